@@ -1,22 +1,26 @@
 //! The reader's actions and their buttons.
+//!
+//! The *sheet* is a text with one named quantity on each line. Most actions rewrite that text (see
+//! `edit`) and evaluate it again. An *input* is a line that is only a number, and an *order* is the
+//! number of machines to buy (see `order`).
 
 use crate::currency::Currency;
 use crate::quantity::Quantity;
 use crate::settings::Action;
-use crate::subjects::line;
+use crate::subjects::line_subject;
 use crate::world::World;
 use crate::{edit, order, sliders};
 use explainer::{ActionButton, Actions, TextAction};
 use sim::Micros;
 
-/// At most this many actions are offered to the reader.
-const MOST_OFFERS: usize = 6;
+/// No more buttons for solving are added once there are this many buttons.
+const MOST_BUTTONS: usize = 6;
 /// For how many amounts of data a button offers to add servers.
 const MOST_ADDED: usize = 2;
 
 impl World {
-    /// The action names no value, because an author's figure keeps its button after the input has
-    /// changed.
+    /// A button that multiplies or divides an input. Its action names no value, so that an embedded
+    /// figure can keep the button after the input has changed.
     fn offer_to_scale(
         &self,
         input: usize,
@@ -24,7 +28,11 @@ impl World {
         label: String,
     ) -> Option<ActionButton<Action>> {
         let sheet = &self.eval.sheet;
-        let name = edit::scaled(sheet, input, 1.0).and(sheet.lines[input].name.clone())?;
+        let can_be_scaled = edit::scaled(sheet, input, 1.0).is_some();
+        if !can_be_scaled {
+            return None;
+        }
+        let name = sheet.lines[input].name.clone()?;
         Some(ActionButton { label, act: scale(name), subject: None, key: None })
     }
 
@@ -42,34 +50,38 @@ impl World {
     fn offers_to_add_lines(&self) -> Vec<ActionButton<Action>> {
         let eval = &self.eval;
         let has_machines =
-            (0..eval.sheet.lines.len()).any(|i| eval.quantity(i) == Quantity::Machines);
-        let missing = match self.order() {
+            (0..eval.sheet.lines.len()).any(|line| eval.quantity(line) == Quantity::Machines);
+
+        // The name and the formula of each missing line.
+        let mut missing = Vec::new();
+        match self.order() {
             Some(Ok(order)) => {
-                let data = order.data_without_machines(eval).into_iter().take(MOST_ADDED);
-                let price = order
-                    .rent(eval)
-                    .and_then(Result::err)
-                    .and_then(|it| Some((it.name, it.suggestion?)));
-                price
-                    .into_iter()
-                    .chain(data.filter_map(|line| order::servers_for_data(eval, line)))
-                    .collect::<Vec<_>>()
+                if let Some(Err(price)) = order.rent(eval)
+                    && let Some(formula) = price.suggestion
+                {
+                    missing.push((price.name, formula));
+                }
+                for data in order.data_without_machines(eval).into_iter().take(MOST_ADDED) {
+                    missing.extend(order::servers_for_data(eval, data));
+                }
             }
-            Some(Err(_)) if !has_machines => order::servers_formula(eval)
-                .map(|it| ("servers".into(), it))
-                .into_iter()
-                .collect::<Vec<_>>(),
-            _ => Vec::new(),
-        };
+            Some(Err(_)) if !has_machines => {
+                missing.extend(
+                    order::servers_formula(eval).map(|formula| ("servers".into(), formula)),
+                );
+            }
+            _ => {}
+        }
+
         let can_be_added = |(name, formula): &(String, String)| {
             eval.sheet.find(name).is_none()
                 && edit::set(&self.text, &eval.sheet, name, formula).is_ok()
         };
-        let offer = |(name, formula): (String, String)| {
+        let button = |(name, formula): (String, String)| {
             let label = format!("Add a line for {}", name.replace('_', " "));
             ActionButton { label, act: Action::Set(name, formula), subject: None, key: None }
         };
-        missing.into_iter().filter(can_be_added).map(offer).collect()
+        missing.into_iter().filter(can_be_added).map(button).collect()
     }
 }
 
@@ -88,10 +100,12 @@ impl Actions for World {
                 let expression = completed.as_ref().unwrap_or(expression);
                 let (text, changed) = edit::set(&self.text, &self.eval.sheet, name, expression)?;
                 let before = self.change(text);
-                let had = before.sheet.find(name).filter(|i| before.sheet.outcome(*i).is_some());
-                let previous = had
-                    .map(|i| format!("It was {}. ", before.value_or_range(i)))
-                    .unwrap_or_default();
+                let previous = match before.sheet.find(name) {
+                    Some(old) if before.sheet.outcome(old).is_some() => {
+                        format!("It was {}. ", before.value_or_range(old))
+                    }
+                    _ => String::new(),
+                };
                 let head = format!(
                     "{} = {}.",
                     self.eval.title(changed),
@@ -125,56 +139,64 @@ impl Actions for World {
     /// what halves a result.
     fn action_buttons(&self) -> Vec<ActionButton<Action>> {
         let eval = &self.eval;
-        let mut all = self.proposals.clone();
-        all.extend(self.offers_to_show());
+        let mut buttons = self.proposals.clone();
+        buttons.extend(self.offers_to_show());
+
         let mut inputs =
-            (0..eval.sheet.lines.len()).filter(|i| eval.is_input(*i) && eval.is_known(*i));
-        let is_demand = |i: &usize| {
-            matches!(eval.quantity(*i), Quantity::Count | Quantity::Rate)
-                || eval.is_called(*i, &["users", "dau"])
+            (0..eval.sheet.lines.len()).filter(|line| eval.is_input(*line) && eval.is_known(*line));
+        let is_demand = |line: &usize| {
+            matches!(eval.quantity(*line), Quantity::Count | Quantity::Rate)
+                || eval.is_called(*line, &["users", "dau"])
         };
         if let Some(demand) = inputs.clone().find(is_demand) {
-            let things = eval.noun(demand).map_or_else(
+            let counted = eval.noun(demand).map_or_else(
                 || eval.title(demand),
                 |noun| eval.wording.shown(&estimate::plural(noun)),
             );
-            all.extend(self.offer_to_scale(
+            buttons.extend(self.offer_to_scale(
                 demand,
                 |name| Action::Multiply(name, 10),
-                format!("10× the {things}"),
+                format!("10× the {counted}"),
             ));
             if eval.figure(demand) >= Some(10.0) {
-                all.extend(self.offer_to_scale(
+                buttons.extend(self.offer_to_scale(
                     demand,
                     |name| Action::Divide(name, 10),
                     "A tenth as many".into(),
                 ));
             }
         }
-        all.extend(self.offers_to_add_lines());
-        for result in eval.results().into_iter().rev().filter(|i| !eval.hidden[*i]) {
+        buttons.extend(self.offers_to_add_lines());
+
+        for result in eval.results().into_iter().rev().filter(|line| !eval.hidden[*line]) {
             let Some(name) = eval.sheet.lines[result].name.clone() else { continue };
             let Some((wanted, _)) = self.way_to_halve(result) else { continue };
             let label =
                 format!("Solve for {} = {}", eval.title(result), eval.wording.shown(&wanted));
             let act = Action::Goal(format!("{name} = {wanted}"));
-            all.push(ActionButton { label, act, subject: Some(line(result)), key: None });
-            if all.len() >= MOST_OFFERS {
+            buttons.push(ActionButton {
+                label,
+                act,
+                subject: Some(line_subject(result)),
+                key: None,
+            });
+            if buttons.len() >= MOST_BUTTONS {
                 break;
             }
         }
-        if all.is_empty() {
+
+        if buttons.is_empty() {
             let double = |name| Action::Multiply(name, 2);
-            all.extend(
-                inputs.find_map(|i| {
-                    self.offer_to_scale(i, double, format!("Double {}", eval.title(i)))
-                }),
-            );
+            buttons.extend(inputs.find_map(|line| {
+                self.offer_to_scale(line, double, format!("Double {}", eval.title(line)))
+            }));
         }
-        self.offer_currency(&mut all);
-        if let Some(first) = all.first_mut() {
+        self.offer_currency(&mut buttons);
+
+        // Without a subject, a button is shown even if no line is selected.
+        if let Some(first) = buttons.first_mut() {
             first.subject = None;
         }
-        all
+        buttons
     }
 }

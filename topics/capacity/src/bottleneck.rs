@@ -1,8 +1,9 @@
-//! Which resource decides a result such as `servers = max(by_cpu; by_network)`.
+//! Finds the resource that decides a result such as `servers = max(by_cpu; by_network)`, and
+//! describes it. Each argument of `max` is a line with the machines that one resource needs.
 
+use crate::eval::Eval;
 use crate::formula::choice;
 use crate::picture::plan::Panel;
-use crate::world::Eval;
 use explainer::words::whole_percent;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -14,6 +15,7 @@ pub struct Bottleneck {
 }
 
 impl Bottleneck {
+    /// `None` unless the line's value is visible, and it takes the `max` of several lines.
     pub fn of(eval: &Eval, line: usize) -> Option<Bottleneck> {
         let choice = choice(eval, line).filter(|choice| choice.largest && eval.is_known(line))?;
         Some(Bottleneck { binding: choice.chosen, next: eval.largest(&choice.others)? })
@@ -39,6 +41,7 @@ impl Bottleneck {
         }
     }
 
+    /// The verdict, and how it compares with the next resource.
     pub fn explanation(self, eval: &Eval) -> String {
         let need = eval.number(self.binding);
         let enough = round_up(eval.number(self.next)).max(1.0);

@@ -26,6 +26,7 @@ impl Currency {
         }
     }
 
+    /// Whether a calculation in the text has this currency's sign.
     fn is_in(self, text: &str) -> bool {
         text.lines().any(|line| estimate::without_remark(line).contains(self.sign()))
     }
@@ -55,6 +56,7 @@ impl World {
         if !currency.other().is_in(&self.text) {
             return Err(format!("the sheet has no price in {}", currency.other().sign()));
         }
+
         self.change(currency.applied_to(&self.text));
         self.before = None;
         let head = format!("Prices are in {}.", currency.sign());
@@ -63,12 +65,17 @@ impl World {
         Ok(())
     }
 
-    /// An example in euros, for a slider that gets such a price for this line. `None` if that would
-    /// relabel another price that the reader has put in.
+    /// This world with all prices in euros, for when the reader types a price in euros into the
+    /// slider of `line`. `None` if that would relabel a price in dollars that the reader has
+    /// written.
     pub fn example_in_euros(&self, line: usize) -> Option<World> {
         let is_own_price = |text: &str| {
             Currency::Usd.is_in(text)
-                && self.preset.text(self.eval.prices).lines().all(|it| it != text)
+                && self
+                    .preset
+                    .text(self.eval.prices)
+                    .lines()
+                    .all(|example_line| example_line != text)
         };
         if self.text.lines().enumerate().any(|(other, text)| other != line && is_own_price(text)) {
             return None;
@@ -78,7 +85,7 @@ impl World {
         Some(world)
     }
 
-    /// Puts a remedy first among the buttons, if mixed currencies may have broken a line.
+    /// Puts a button that switches to euros first, if mixed currencies may have broken a line.
     pub fn offer_currency(&self, buttons: &mut Vec<ActionButton<Action>>) {
         let is_mixed = Currency::Usd.is_in(&self.text) && Currency::Eur.is_in(&self.text);
         if is_mixed && !self.uses_list_prices() && !self.eval.faults().is_empty() {

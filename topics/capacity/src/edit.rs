@@ -1,8 +1,12 @@
-//! Changes of the sheet’s text: set a line, remove it, or solve for a number in it.
+//! Rewrites the sheet's text: sets a line, removes it, scales it, or solves for a number in it.
+//!
+//! A *literal* is a number or a range with its unit, as it is written in a line: `50..80 M users`.
+//! Each function takes the text together with the `Sheet` that was parsed from it.
 
-use crate::world::literals;
+use crate::eval::literals;
 use estimate::{
-    Base, Dim, Kind, Literal, Outcome, Sheet, Shown, number, remark_at, shown, solve as solve_for,
+    Base, Dim, Expr, Kind, Literal, Outcome, Sheet, Shown, number, remark_at, shown,
+    solve as solve_for,
 };
 use sim::decimal;
 use std::borrow::Cow;
@@ -16,11 +20,11 @@ fn lines(text: &str) -> Vec<String> {
 
 /// Trims an action's argument. Fails if it is too long, spans several lines, or contains a `#`
 /// comment.
-fn plain(text: &str) -> Result<&str, String> {
-    match text.chars().count() > LONGEST || text.contains(['\n', '\r', '#']) {
-        true => Err(format!("this takes one line of up to {LONGEST} characters, without #")),
-        false => Ok(text.trim()),
+fn one_line(text: &str) -> Result<&str, String> {
+    if text.chars().count() > LONGEST || text.contains(['\n', '\r', '#']) {
+        return Err(format!("this takes one line of up to {LONGEST} characters, without #"));
     }
+    Ok(text.trim())
 }
 
 /// The old and the new names of lines that were renamed in the presets. Links may still use the old
@@ -49,51 +53,52 @@ pub fn find(sheet: &Sheet, name: &str) -> Result<usize, String> {
 }
 
 /// Replaces the expression of a line and keeps its trailing comment. If no line has this name, a
-/// new line is added at the end.
+/// new line is added at the end. Returns the new text and the line's index, or why the line has no
+/// value.
 pub fn set(
     text: &str,
     sheet: &Sheet,
     name: &str,
     expression: &str,
 ) -> Result<(String, usize), String> {
-    let name = with_new_names(sheet, plain(name)?);
-    let expression = with_new_names(sheet, plain(expression)?);
+    let name = with_new_names(sheet, one_line(name)?);
+    let expression = with_new_names(sheet, one_line(expression)?);
     let name = &*name;
-    let mut all = lines(text);
-    let place =
-        match sheet.find(name).or_else(|| find(sheet, name).ok().filter(|_| name.contains(' '))) {
-            Some(place) => {
-                if let (Some(line), Some(known)) = (all.get_mut(place), sheet.lines.get(place)) {
-                    let remark = line.get(remark_at(line)..).filter(|remark| !remark.is_empty());
-                    let remark = remark.map(|remark| format!("  {remark}")).unwrap_or_default();
-                    // The name stays as it was typed in the sheet, because the formulas of other
-                    // lines refer to it in this form.
-                    let typed =
-                        known.parts.name.clone().and_then(|name| line.get(name)).unwrap_or(name);
-                    *line = format!("{typed} = {expression}{remark}");
-                }
-                place
-            }
-            None => {
-                all.push(format!("{name} = {expression}"));
-                all.len() - 1
-            }
-        };
-    let text = all.join("\n");
-    // Notes may use sums and labels, but a faulty note is only prose, without a message.
-    let (notes, _) = Sheet::read_with_prices(&text, sheet.prices());
-    match notes
+    let existing = if name.contains(' ') {
+        sheet.find(name).or_else(|| find(sheet, name).ok())
+    } else {
+        sheet.find(name)
+    };
+
+    let mut new_lines = lines(text);
+    let index = existing.unwrap_or(new_lines.len());
+    if existing.is_none() {
+        new_lines.push(format!("{name} = {expression}"));
+    } else if let (Some(line), Some(old)) = (new_lines.get_mut(index), sheet.lines.get(index)) {
+        let remark = line.get(remark_at(line)..).filter(|remark| !remark.is_empty());
+        let remark = remark.map(|remark| format!("  {remark}")).unwrap_or_default();
+        // The name stays as it was typed in the sheet, because the formulas of other lines refer to
+        // it in this form.
+        let typed = old.parts.name.clone().and_then(|name| line.get(name)).unwrap_or(name);
+        *line = format!("{typed} = {expression}{remark}");
+    }
+    let text = new_lines.join("\n");
+
+    // The lenient reader accepts sums and labels, but takes a faulty line for prose. If it finds no
+    // value, the strict reader gives the error message.
+    let (lenient, _) = Sheet::read_with_prices(&text, sheet.prices());
+    match lenient
         .lines
-        .get(place)
+        .get(index)
         .filter(|line| line.name.is_some())
         .and_then(|line| line.outcome.as_ref())
     {
-        Some(Ok(_)) => return Ok((text, place)),
+        Some(Ok(_)) => return Ok((text, index)),
         Some(Err(fault)) if !sheet.prices().is_empty() => return Err(fault.why.clone()),
         _ => {}
     }
-    match Sheet::read(&text).lines.get(place).map(|line| line.outcome.clone()) {
-        Some(Some(Ok(_))) => Ok((text, place)),
+    match Sheet::read(&text).lines.get(index).map(|line| line.outcome.clone()) {
+        Some(Some(Ok(_))) => Ok((text, index)),
         Some(Some(Err(fault))) => Err(fault.why),
         _ => Err("the sheet is full: remove a line first".into()),
     }
@@ -118,7 +123,7 @@ type SolveRequest<'a> = (&'a str, &'a str, Option<&'a str>);
 /// Parses “servers = 10”, “servers = 10, users”, “servers = 10 by users” or “users for servers =
 /// 10”. `None` if the text has no “=”.
 pub fn parse_solve_request(text: &str) -> Result<Option<SolveRequest<'_>>, String> {
-    let text = plain(text)?;
+    let text = one_line(text)?;
     let text = text.strip_prefix("Solve ").or(text.strip_prefix("solve ")).unwrap_or(text);
     let Some((before, after)) = text.split_once('=') else { return Ok(None) };
     if let Some((input, result)) = before.split_once(" for ") {
@@ -146,7 +151,7 @@ pub struct Solved {
     pub grows: bool,
     /// Whether the result is an availability, for which the target is a minimum. For other results
     /// it is a maximum.
-    pub up: bool,
+    pub is_availability: bool,
     /// How likely readers are to change the input, as ranked by `input_rank`. 0 is the most likely:
     /// a number of users.
     pub rank: u8,
@@ -157,18 +162,23 @@ pub struct Solved {
 fn input_rank(literal: &Literal) -> Option<u8> {
     let dim = &literal.unit.dim;
     let people = ["user", "customer", "person", "people"];
-    let counted = dim.parts().iter().all(|(base, n)| matches!(base, Base::Thing(_)) && *n > 0);
-    let person = dim
+    let is_count = dim.parts().iter().all(|(base, n)| matches!(base, Base::Thing(_)) && *n > 0);
+    let counts_people = dim
         .parts()
         .iter()
         .any(|(base, n)| matches!(base, Base::Thing(noun) if people.contains(&&**noun)) && *n > 0);
-    let each = dim.parts().iter().any(|(base, n)| matches!(base, Base::Thing(_)) && *n < 0);
+    let is_per_item = dim.parts().iter().any(|(base, n)| matches!(base, Base::Thing(_)) && *n < 0);
+
+    if dim.is_plain() {
+        return Some(if literal.percent { 4 } else { 5 });
+    }
+    if *dim == Dim::of(Base::Time) {
+        return None;
+    }
     match dim.exponent(&Base::Time) {
-        _ if dim.is_plain() => Some(if literal.percent { 4 } else { 5 }),
-        _ if *dim == Dim::of(Base::Time) => None,
-        0 if each && dim.exponent(&Base::Data) != 0 => None,
-        0 if counted && person => Some(0),
-        0 if counted => Some(1),
+        0 if is_per_item && dim.exponent(&Base::Data) != 0 => None,
+        0 if is_count && counts_people => Some(0),
+        0 if is_count => Some(1),
         -1 => Some(2),
         _ => Some(3),
     }
@@ -202,63 +212,49 @@ pub fn solve(
     if result == input {
         return Err("a result cannot be solved for itself: change its line instead".into());
     }
-    let wanted = amount(sheet, result, outcome, plain(wanted)?)?;
+
+    let wanted = amount(sheet, result, outcome, one_line(wanted)?)?;
     let parsed = sheet
         .lines
         .get(input)
         .and_then(|line| line.parsed.as_ref())
         .ok_or("the input has no value yet: correct its line first")?;
-    let mut places = Vec::new();
-    literals(&parsed.expr, &mut |from, to| places.push((from, to)));
-    let own = sheet.literals.iter().enumerate().filter(|(_, (line, _))| *line == input);
-    let own: Vec<_> = own.zip(places).filter(|(_, (from, to))| from < to).collect();
-    let ranks: Vec<_> = own
+    let candidates = candidate_numbers(sheet, input, &parsed.expr);
+    let ranks: Vec<_> = candidates
         .iter()
-        .map(|((_, (_, literal)), _)| input_rank(literal).map_or(u64::MAX, u64::from))
+        .map(|candidate| input_rank(candidate.literal).map_or(u64::MAX, u64::from))
         .collect();
-    let among = sheet.dependencies(result);
-    let up = outcome.downtime.is_some();
+
+    let dependencies = sheet.dependencies(result);
+    let is_availability = outcome.downtime.is_some();
     // Availability is stored as downtime, so a minimum availability becomes an upper limit, like
     // any other target.
-    let limit = if up { 1.0 - wanted } else { wanted };
+    let limit = if is_availability { 1.0 - wanted } else { wanted };
     let mut why = "there is no number in this line to solve for: choose another line".to_string();
     for index in sim::order::sorted_indices(&ranks) {
-        let ((id, (_, literal)), (from, to)) = own[index as usize];
+        let Candidate { id, literal, from, to } = candidates[index as usize];
         let found = match solve_for(sheet, result, wanted, id) {
             Ok(found) => found,
-            Err(said) => {
-                why = said;
+            Err(error) => {
+                why = error;
                 continue;
             }
         };
-        let with = |v: f64| {
-            sheet.stored_with(&among, &|other| match other == id {
-                true => v * literal.unit.factor,
-                false => sheet.literals[other].1.at(0.5),
+
+        // The result if this number had another value, and all ranges their midpoints.
+        let result_with = |value: f64| {
+            sheet.stored_with(&dependencies, &|other| {
+                if other == id {
+                    value * literal.unit.factor
+                } else {
+                    sheet.literals[other].1.at(0.5)
+                }
             })
         };
-        let fits = |v: f64| with(v) <= limit;
-        let grows = with(found * 2.0) > limit || with(found / 2.0) < with(found);
-        let share = literal.percent && literal.middle() <= 1.0;
-        // Rounds the solution in the direction that still meets the target. For a percentage near
-        // 100%, rounds its distance from 100% instead.
-        let share_near_one = share && found > 0.9;
-        let rounded = match share_near_one {
-            true => {
-                1.0 - round_until_it_fits(1.0 - found, |downtime| {
-                    (0.0..=1.0).contains(&downtime) && fits(1.0 - downtime)
-                })
-            }
-            false => round_until_it_fits(found, fits),
-        };
-        let times = found / literal.middle();
-        let ends = [literal.low, literal.high].map(|end| round_to_side(end * times, grows));
-        let has_range = literal.is_range() && !(share && ends[1] > 1.0) && ends[0] < ends[1];
-        let new = if has_range {
-            written(literal, ends[0], ends[1])
-        } else {
-            written(literal, rounded, rounded)
-        };
+        let grows =
+            result_with(found * 2.0) > limit || result_with(found / 2.0) < result_with(found);
+        let new = solution_text(literal, found, grows, &|value| result_with(value) <= limit);
+
         let mut all = lines(text);
         if let Some(line) = all.get_mut(input)
             && line.is_char_boundary(from)
@@ -270,6 +266,7 @@ pub fn solve(
             line.replace_range(from..to, &if alone { new } else { new.replace(',', "") });
         }
         let text = all.join("\n");
+
         // Checks that the result still meets the wanted value with the rounded number.
         let (after, _) = Sheet::read_with_prices(&text, sheet.prices());
         let reached =
@@ -279,21 +276,70 @@ pub fn solve(
             continue;
         }
         let rank = input_rank(literal).unwrap_or(u8::MAX);
-        return Ok(Solved { text, input, result, grows, up, rank });
+        return Ok(Solved { text, input, result, grows, is_availability, rank });
     }
     Err(why)
 }
 
+/// A number that `solve` may change.
+#[derive(Clone, Copy)]
+struct Candidate<'a> {
+    /// Its index in `Sheet::literals`.
+    id: usize,
+    literal: &'a Literal,
+    /// Its bytes in its line.
+    from: usize,
+    to: usize,
+}
+
+/// The numbers that are written in a line, whose expression is `expr`.
+fn candidate_numbers<'a>(sheet: &'a Sheet, line: usize, expr: &Expr) -> Vec<Candidate<'a>> {
+    let mut in_line = sheet.literals.iter().enumerate().filter(|(_, (at, _))| *at == line);
+    let mut candidates = Vec::new();
+    literals(expr, &mut |from, to| {
+        // An implied number, such as the 1 of `+ 25%`, has no bytes.
+        if let Some((id, (_, literal))) = in_line.next()
+            && from < to
+        {
+            candidates.push(Candidate { id, literal, from, to });
+        }
+    });
+    candidates
+}
+
+/// The text that replaces a number with the exact solution `found`, rounded so that it still `fits`
+/// the target. A range stays a range if it can, with both ends scaled alike.
+fn solution_text(literal: &Literal, found: f64, grows: bool, fits: &dyn Fn(f64) -> bool) -> String {
+    let is_share = literal.percent && literal.middle() <= 1.0;
+    let times = found / literal.middle();
+    let [low, high] = [literal.low, literal.high].map(|end| round_to_side(end * times, grows));
+    let exceeds_whole = is_share && high > 1.0;
+    if literal.is_range() && !exceeds_whole && low < high {
+        return written(literal, low, high);
+    }
+
+    // For a percentage near 100%, the digits that matter are those of its distance from 100%.
+    let rounded = if is_share && found > 0.9 {
+        let rest_fits = |rest: f64| (0.0..=1.0).contains(&rest) && fits(1.0 - rest);
+        1.0 - round_until_it_fits(1.0 - found, &rest_fits)
+    } else {
+        round_until_it_fits(found, fits)
+    };
+    written(literal, rounded, rounded)
+}
+
 /// Rounds to four significant digits: down if `to_smaller`, otherwise up.
-fn round_to_side(v: f64, to_smaller: bool) -> f64 {
-    let scale = number::ten(number::magnitude(v) - 3);
-    let steps = v / scale;
+fn round_to_side(value: f64, to_smaller: bool) -> f64 {
+    let scale = number::ten(number::magnitude(value) - 3);
+    let steps = value / scale;
     // Snaps to the nearest step if the difference is only floating-point error.
     let nearest = libm::round(steps);
-    let steps = match () {
-        _ if (steps - nearest).abs() < 1e-9 => nearest,
-        _ if to_smaller => libm::floor(steps),
-        _ => libm::ceil(steps),
+    let steps = if (steps - nearest).abs() < 1e-9 {
+        nearest
+    } else if to_smaller {
+        libm::floor(steps)
+    } else {
+        libm::ceil(steps)
     };
     steps * scale
 }
@@ -324,65 +370,68 @@ fn amount(sheet: &Sheet, line: usize, outcome: &Outcome, wanted: &str) -> Result
 /// Whether `wanted` is a bare number for a result whose unit changes with its size, as from GB to
 /// TB.
 pub fn lacks_unit(sheet: &Sheet, result: usize, wanted: &str) -> bool {
-    let is_bare = Sheet::read(wanted).outcome(0).is_some_and(|it| it.dim.is_plain());
+    let is_bare = Sheet::read(wanted).outcome(0).is_some_and(|outcome| outcome.dim.is_plain());
     let has_fixed_unit =
-        sheet.lines[result].parsed.as_ref().is_some_and(|it| it.shown_in.is_some());
+        sheet.lines[result].parsed.as_ref().is_some_and(|parsed| parsed.shown_in.is_some());
     let is_scaled = shown(sheet, result)
-        .is_some_and(|it| !it.units.is_empty() && estimate::unit_size(&it) != 1.0);
+        .is_some_and(|shown| !shown.units.is_empty() && estimate::unit_size(&shown) != 1.0);
     let is_rescaled =
-        sheet.outcome(result).is_some_and(|it| has_other_prefix(sheet, result, it.value));
+        sheet.outcome(result).is_some_and(|outcome| has_other_prefix(sheet, result, outcome.value));
     is_bare && ((is_scaled && !has_fixed_unit) || is_rescaled)
 }
 
 /// Whether the picture shows this value of a line with another prefix than the line asks for.
 fn has_other_prefix(sheet: &Sheet, line: usize, value: f64) -> bool {
-    let asked = sheet.lines[line]
-        .parsed
-        .as_ref()
-        .and_then(|it| it.shown_in.as_ref())
-        .zip(sheet.outcome(line));
-    let asked = asked
-        .map(|(unit, outcome)| estimate::unit_size(&estimate::show_in(value, &outcome.dim, unit)));
-    asked.is_some()
-        && asked != estimate::shown_briefly(sheet, line, value).as_ref().map(estimate::unit_size)
+    let unit = sheet.lines[line].parsed.as_ref().and_then(|parsed| parsed.shown_in.as_ref());
+    let (Some(unit), Some(outcome)) = (unit, sheet.outcome(line)) else { return false };
+    let asked = estimate::unit_size(&estimate::show_in(value, &outcome.dim, unit));
+    Some(asked) != estimate::shown_briefly(sheet, line, value).as_ref().map(estimate::unit_size)
 }
 
-/// Rounds `v` to a nearby value that `fits` accepts, using four significant digits, or more if
+/// Rounds `value` to a nearby value that `fits` accepts, using four significant digits, or more if
 /// needed.
-fn round_until_it_fits(v: f64, fits: impl Fn(f64) -> bool) -> f64 {
+fn round_until_it_fits(value: f64, fits: &dyn Fn(f64) -> bool) -> f64 {
     for digits in 3..9 {
-        let scale = number::ten(number::magnitude(v) - digits);
-        let below = libm::floor(v / scale) * scale;
+        let scale = number::ten(number::magnitude(value) - digits);
+        let below = libm::floor(value / scale) * scale;
         for candidate in [below + scale, below, below - scale] {
-            if fits(candidate) && (candidate - v).abs() <= scale {
+            if fits(candidate) && (candidate - value).abs() <= scale {
                 return candidate;
             }
         }
     }
-    v
+    value
 }
 
 /// Formats a number or range in sheet syntax, in the unit of `literal`: `11.52 M users`,
 /// `50..80 M users`.
 pub fn written(literal: &Literal, low: f64, high: f64) -> String {
-    let (by, scale) = match high.abs() {
-        _ if literal.percent => (0.01, "%"),
-        a if (1e9..1e15).contains(&a) => (1e9, " billion"),
-        a if (1e6..1e15).contains(&a) => (1e6, " M"),
-        _ => (1.0, ""),
-    };
-    let one = |v: f64| match literal.percent {
-        true if v > 0.9 && v < 1.0 => percent_below_100(1.0 - v),
-        true => nine_digits(v * 100.0),
-        false => nine_digits(v / by),
-    };
-    let number = if low == high {
-        one(high)
+    let (divisor, suffix) = if literal.percent {
+        (0.01, "%")
+    } else if (1e9..1e15).contains(&high.abs()) {
+        (1e9, " billion")
+    } else if (1e6..1e15).contains(&high.abs()) {
+        (1e6, " M")
     } else {
-        [one(low).replace(',', ""), one(high).replace(',', "")].join("..")
+        (1.0, "")
+    };
+    let format_end = |value: f64| {
+        if !literal.percent {
+            nine_digits(value / divisor)
+        } else if value > 0.9 && value < 1.0 {
+            percent_below_100(1.0 - value)
+        } else {
+            nine_digits(value * 100.0)
+        }
+    };
+
+    let number = if low == high {
+        format_end(high)
+    } else {
+        [format_end(low).replace(',', ""), format_end(high).replace(',', "")].join("..")
     };
     let units = estimate::literal_shown(literal, high * literal.unit.factor).units;
-    Shown { number: [&number, scale].concat(), units }.text().replace('\u{a0}', " ")
+    Shown { number: number + suffix, units }.text().replace('\u{a0}', " ")
 }
 
 /// Formats `1 - downtime` as a percentage, such as `99.9996`.
@@ -394,17 +443,17 @@ fn percent_below_100(downtime: f64) -> String {
 
 /// Writes a number with up to nine digits and with commas between thousands. Very large and very
 /// small numbers get a power of ten.
-fn nine_digits(v: f64) -> String {
-    let power = number::magnitude(v);
-    let (v, e) = if (-4..15).contains(&power) {
-        (v, String::new())
+fn nine_digits(value: f64) -> String {
+    let power = number::magnitude(value);
+    let (value, exponent) = if (-4..15).contains(&power) {
+        (value, String::new())
     } else {
-        (v / number::ten(power), format!("e{power}"))
+        (value / number::ten(power), format!("e{power}"))
     };
-    let places = (8 - number::magnitude(v)).clamp(0, 9) as u32;
-    let text = decimal::trimmed(v, places);
-    let plain = text.len() <= 4 || text.contains('.') || !e.is_empty();
-    if plain { text + &e } else { decimal::with_thousands_separators(&text) }
+    let places = (8 - number::magnitude(value)).clamp(0, 9) as u32;
+    let text = decimal::trimmed(value, places);
+    let plain = text.len() <= 4 || text.contains('.') || !exponent.is_empty();
+    if plain { text + &exponent } else { decimal::with_thousands_separators(&text) }
 }
 
 /// Multiplies a line's value and formats it in sheet syntax. `None` unless the line is a positive
@@ -428,14 +477,24 @@ pub fn with_scaled_input(text: &str, sheet: &Sheet, line: usize, times: f64) -> 
     let is_count = literal.unit.dim.is_plain()
         && !literal.percent
         && libm::floor(literal.high) == literal.high;
-    let scaled = |end: f64| match round_to_side(end * times, true) {
-        share if is_share => share.min(1.0),
-        count if is_count => libm::floor(count).max(1.0),
-        other => other,
+    let scaled = |end: f64| {
+        let value = round_to_side(end * times, true);
+        if is_share {
+            value.min(1.0)
+        } else if is_count {
+            libm::floor(value).max(1.0)
+        } else {
+            value
+        }
     };
-    let value =
-        (literal.low > 0.0).then(|| written(literal, scaled(literal.low), scaled(literal.high)))?;
-    Some(set(text, sheet, input.name.as_deref()?, &value).ok()?.0)
+
+    let is_positive = literal.low > 0.0;
+    if !is_positive {
+        return None;
+    }
+    let value = written(literal, scaled(literal.low), scaled(literal.high));
+    let (text, _) = set(text, sheet, input.name.as_deref()?, &value).ok()?;
+    Some(text)
 }
 
 /// Roughly halves a line's value and formats it in sheet syntax. `None` if the text would parse to

@@ -1,5 +1,6 @@
-//! The estimate as a table and as a design document. Both take their words from the readouts and
-//! from the editor's notes, so that they state what the screen states.
+//! Exports the sheet as a table (for CSV) and as a design document in Markdown. Both take their
+//! text from the readouts and from the notes beside the editor's lines, so that they agree with the
+//! screen.
 
 use crate::bottleneck::Bottleneck;
 use crate::formula::formula;
@@ -22,7 +23,8 @@ const HEAD: [&str; 8] = [
     "remark",
 ];
 
-fn ordered(world: &World) -> Vec<Readout> {
+/// The readouts of the order of machines. Empty if there is no order.
+fn order_rows(world: &World) -> Vec<Readout> {
     world
         .order()
         .and_then(Result::ok)
@@ -30,6 +32,7 @@ fn ordered(world: &World) -> Vec<Readout> {
         .unwrap_or_default()
 }
 
+/// A line's error, or else its warning.
 fn problem(note: &Note) -> Option<&str> {
     note.error.as_ref().map(|error| &*error.why).or(note.doubt.as_deref())
 }
@@ -37,44 +40,48 @@ fn problem(note: &Note) -> Option<&str> {
 /// A row for each line that has a value or a note, and then the order. `None` if there is no row.
 pub fn table(world: &World, view_cache: &ViewCache) -> Option<Table> {
     let eval = &*world.eval;
-    let order = ordered(world);
+    let order = order_rows(world);
     let mut rows = Vec::new();
     let mut add = |cells: [&str; HEAD.len()]| {
         rows.push(cells.map(|cell| cell.replace('\u{a0}', " ")).to_vec())
     };
-    for (i, (text, note)) in
+
+    for (index, (text, note)) in
         world.text.lines().zip(SheetEditor.page(world, view_cache).notes).enumerate()
     {
-        let value = eval.precise_value(i);
+        let value = eval.precise_value(index);
         if value.is_empty() && note.result.is_empty() && problem(&note).is_none() {
             continue;
         }
+
         let name = eval
             .sheet
             .lines
-            .get(i)
+            .get(index)
             .and_then(|line| line.name.clone())
-            .unwrap_or_else(|| subjects::word(i));
-        let steps = if eval.is_known(i) {
-            page::note_with_steps(world, view_cache, i)
+            .unwrap_or_else(|| subjects::word(index));
+        let steps = if eval.is_known(index) {
+            page::note_with_steps(world, view_cache, index)
         } else {
             Note::default()
         };
         let working: String = steps.working.iter().map(|piece| piece.text.as_str()).collect();
         let published =
-            eval.published.get(i).and_then(Option::as_ref).map_or("", |found| &found.text);
-        let whole_machines = eval.whole_machines(i).map(|whole| format!("rounded up: {whole}"));
+            eval.published.get(index).and_then(Option::as_ref).map_or("", |found| &found.text);
+
+        let whole_machines = eval.whole_machines(index).map(|whole| format!("rounded up: {whole}"));
+        let result_says_more = !note.result.is_empty() && eval.wording.shown(&note.result) != value;
         let remarks = [
-            Some(&*note.result)
-                .filter(|result| !result.is_empty() && eval.wording.shown(result) != value),
+            result_says_more.then_some(&*note.result),
             whole_machines.as_deref(),
-            if order.is_empty() { None } else { eval.beside_order(i) },
+            if order.is_empty() { None } else { eval.beside_order(index) },
             problem(&note),
         ];
         let remark = remarks.into_iter().flatten().collect::<Vec<_>>().join("; ");
         let line = estimate::without_remark(text).trim();
         add([&name, line, &value, &note.range, &steps.rough, &working, published, &remark]);
     }
+
     if let Some(words) = world.order_in_words() {
         add(["order", "", "", "", "", "", "", &words]);
     }
@@ -85,38 +92,51 @@ pub fn table(world: &World, view_cache: &ViewCache) -> Option<Table> {
         add([key, "", &(text + unit), "", "", "", "", &label]);
     }
     let numeric_columns = &["result", "in your head", "published"];
+    if rows.is_empty() {
+        return None;
+    }
     Some(Table { head: HEAD.map(String::from).to_vec(), rows, numeric_columns })
-        .filter(|table| !table.rows.is_empty())
 }
 
+/// The design document: the conclusions, and then a table each for the order, the inputs, the
+/// results, the costs and the problems.
 pub fn markdown(world: &World, view_cache: &ViewCache, notes: &[Note]) -> String {
     let eval = &*world.eval;
-    let [mut verdicts, mut inputs, mut results, mut costs, mut problems] =
-        [const { String::new() }; 5];
+    let mut verdicts = String::new();
+    let mut inputs = String::new();
+    let mut results = String::new();
+    let mut costs = String::new();
+    let mut problems = String::new();
     if let Some(words) = world.order_in_words() {
         verdicts += &format!("\n{}\n", escaped(&words));
     }
-    let order_row = |it: Readout| row([&it.key.replace('_', " "), &(it.text + it.unit), &it.label]);
-    let order: String = ordered(world).into_iter().map(order_row).collect();
-    for (i, (text, note)) in world.text.lines().zip(notes).enumerate() {
-        let quantity = eval.quantity(i);
+    let order_row = |readout: Readout| {
+        row([&readout.key.replace('_', " "), &(readout.text + readout.unit), &readout.label])
+    };
+    let order: String = order_rows(world).into_iter().map(order_row).collect();
+
+    for (line, (text, note)) in world.text.lines().zip(notes).enumerate() {
+        let quantity = eval.quantity(line);
         if quantity == Quantity::Faulty {
             problems
                 .extend(problem(note).map(|why| row([&link::shorten(text.trim()), "none", why])));
             continue;
         }
-        let mut title = eval.title(i);
-        let mut value = eval.drawn_value(i);
+
+        let mut title = eval.title(line);
+        let mut value = eval.drawn_value(line);
         problems.extend(problem(note).map(|why| row([&title, &value, why])));
-        if !world.has_use_for(i) {
+        if !world.has_use_for(line) {
             continue;
         }
-        if eval.is_input(i) {
+        if eval.is_input(line) {
             let remark = text.get(estimate::remark_at(text)..).unwrap_or_default();
             inputs += &row([&title, &value, remark.trim_start_matches(['#', '/', ' '])]);
             continue;
         }
-        if let Some(bottleneck) = Bottleneck::of(eval, i).filter(|_| quantity == Quantity::Machines)
+
+        if let Some(bottleneck) = Bottleneck::of(eval, line)
+            && quantity == Quantity::Machines
         {
             verdicts += &format!(
                 "\n**Bare need: {}.** {}\n",
@@ -124,21 +144,24 @@ pub fn markdown(world: &World, view_cache: &ViewCache, notes: &[Note]) -> String
                 escaped(&bottleneck.explanation(eval))
             );
         }
-        if eval.whole_machines(i).is_some() {
-            value += &format!(", rounded up from {}", eval.value(i));
+        if eval.whole_machines(line).is_some() {
+            value += &format!(", rounded up from {}", eval.value(line));
         }
-        if let Some(spread) = view_cache.spread(eval, i).filter(|_| eval.is_known(i)) {
-            value += &format!(" (90% range: {})", page::range(eval, i, spread));
+        if let Some(spread) = view_cache.spread(eval, line)
+            && eval.is_known(line)
+        {
+            value += &format!(" (90% range: {})", page::range(eval, line, spread));
         }
         if !order.is_empty() {
-            title.extend(eval.beside_order(i).map(|scope| format!(", {scope}")));
+            title.extend(eval.beside_order(line).map(|scope| format!(", {scope}")));
         }
         let table = if quantity == Quantity::Money { &mut costs } else { &mut results };
-        *table += &row([&title, &value, &formula(eval, i, &|_| false)]);
+        *table += &row([&title, &value, &formula(eval, line, &|_| false)]);
     }
     if let Some(notice) = eval.price_notice() {
         verdicts += &format!("\n{}\n", notice.text());
     }
+
     let mut text = format!("## Capacity estimate\n{verdicts}");
     for (heading, last_column, rows) in [
         ("Order", "meaning", order),
@@ -160,6 +183,7 @@ fn row(cells: [&str; 3]) -> String {
     format!("| {} |\n", cells.map(escaped).join(" | "))
 }
 
+/// The text with a backslash before each character that Markdown would interpret.
 fn escaped(text: &str) -> String {
     let mut out = String::new();
     for letter in text.chars() {

@@ -1,6 +1,6 @@
 //! The formula of a sheet line: its text for display, and its structure.
 
-use crate::world::Eval;
+use crate::eval::Eval;
 use estimate::{Call, Dim, Expr, Kind};
 
 /// Formats a line's formula with display names. A reference to a line for which `inlined` is true
@@ -14,21 +14,31 @@ pub fn formula(eval: &Eval, line: usize, inlined: &dyn Fn(usize) -> bool) -> Str
     if eval.is_input(line) {
         return String::new();
     }
+
     let text = written.text.as_str();
-    let place = written.parts.calculation.clone();
+    let calculation = written.parts.calculation.clone();
     // Omits a trailing `in <unit>` conversion, because the displayed value already shows the unit.
-    let end = if parsed.shown_in.is_some() { parsed.expr.to } else { place.end };
-    let mut at = place.start;
+    let end = if parsed.shown_in.is_some() { parsed.expr.to } else { calculation.end };
+
+    // Copy the typed text, and replace each name in it. `at` is how far it has been copied.
+    let mut at = calculation.start;
     let mut out = String::new();
     names(&parsed.expr, &mut |expr, name| {
-        // A word such as `total` stands for several lines, and stays as it is typed.
+        // A word such as `total` refers to several lines, and stays as it is typed.
         let mut meanings = 0;
-        names(&parsed.expr, &mut |other, _| meanings += usize::from(other.from == expr.from));
-        let shown =
-            eval.sheet.find(name).filter(|_| meanings == 1).map(|used| match inlined(used) {
-                true => literal_of(eval, used).unwrap_or_else(|| eval.value(used)),
-                false => eval.title(used),
-            });
+        names(&parsed.expr, &mut |other, _| {
+            if other.from == expr.from {
+                meanings += 1;
+            }
+        });
+        let used = if meanings == 1 { eval.sheet.find(name) } else { None };
+        let shown = used.map(|used| {
+            if inlined(used) {
+                literal_of(eval, used).unwrap_or_else(|| eval.value(used))
+            } else {
+                eval.title(used)
+            }
+        });
         if let (Some(before), Some(shown)) = (text.get(at..expr.from), shown) {
             out.extend([eval.wording.shown(before), shown]);
             // The first operand of a continued line is not typed.
@@ -64,7 +74,7 @@ fn names(expr: &Expr, each: &mut dyn FnMut(&Expr, &str)) {
             names(a, each);
             names(b, each);
         }
-        Kind::Call(_, given) => given.iter().for_each(|value| names(value, each)),
+        Kind::Call(_, arguments) => arguments.iter().for_each(|value| names(value, each)),
     }
 }
 
@@ -83,8 +93,10 @@ pub struct Choice {
 pub fn choice(eval: &Eval, line: usize) -> Option<Choice> {
     fn find(expr: &Expr) -> Option<(bool, &[Expr])> {
         match &expr.kind {
-            Kind::Call(call @ (Call::Max | Call::Min), given) => Some((*call == Call::Max, given)),
-            Kind::Call(_, given) => given.iter().find_map(find),
+            Kind::Call(call @ (Call::Max | Call::Min), arguments) => {
+                Some((*call == Call::Max, arguments))
+            }
+            Kind::Call(_, arguments) => arguments.iter().find_map(find),
             Kind::Negative(a) => find(a),
             Kind::Add(a, b)
             | Kind::Sub(a, b)
@@ -94,17 +106,20 @@ pub fn choice(eval: &Eval, line: usize) -> Option<Choice> {
             _ => None,
         }
     }
-    let (largest, given) = find(&eval.sheet.lines.get(line)?.parsed.as_ref()?.expr)?;
+
+    let (largest, arguments) = find(&eval.sheet.lines.get(line)?.parsed.as_ref()?.expr)?;
     let line_of = |expr: &Expr| match &expr.kind {
         Kind::Name(name) => eval.sheet.find(name),
         _ => None,
     };
-    let candidates: Vec<usize> = given.iter().map(line_of).collect::<Option<_>>()?;
-    let value = |i: &usize| eval.sheet.outcome(*i).map_or(f64::NAN, |outcome| outcome.value);
+    let candidates: Vec<usize> = arguments.iter().map(line_of).collect::<Option<_>>()?;
+
+    let value =
+        |index: &usize| eval.sheet.outcome(*index).map_or(f64::NAN, |outcome| outcome.value);
     let by_value = |a: &usize, b: &usize| value(a).total_cmp(&value(b));
     let lines = candidates.iter().copied();
     let chosen = if largest { lines.max_by(by_value) } else { lines.min_by(by_value) }?;
-    let others = candidates.into_iter().filter(|i| *i != chosen).collect();
+    let others = candidates.into_iter().filter(|index| *index != chosen).collect();
     Some(Choice { largest, chosen, others })
 }
 
@@ -127,26 +142,32 @@ pub fn factors(eval: &Eval, line: usize) -> Vec<Factor<'_>> {
 pub fn factors_in<'a>(eval: &'a Eval, product: &'a Expr) -> Vec<Factor<'a>> {
     let is_percentage =
         |expr: &Expr| matches!(&expr.kind, Kind::Literal(literal) if literal.percent);
-    let mut open = vec![(product, false)];
-    let mut all = Vec::new();
-    while let Some((expr, divides)) = open.pop() {
+    let mut pending = vec![(product, false)];
+    let mut factors = Vec::new();
+    while let Some((expr, divides)) = pending.pop() {
         match &expr.kind {
-            Kind::Mul(a, b) => open.extend([(&**b, divides), (&**a, divides)]),
-            Kind::Div(a, b) => open.extend([(&**b, !divides), (&**a, divides)]),
+            Kind::Mul(a, b) => pending.extend([(&**b, divides), (&**a, divides)]),
+            Kind::Div(a, b) => pending.extend([(&**b, !divides), (&**a, divides)]),
             Kind::Literal(literal) => {
                 let value = literal.at(0.5);
                 let dim = &literal.unit.dim;
-                all.push(Factor { line: None, value, dim, divides, is_percentage: literal.percent })
+                factors.push(Factor {
+                    line: None,
+                    value,
+                    dim,
+                    divides,
+                    is_percentage: literal.percent,
+                })
             }
             Kind::Name(name) => {
                 let line = eval.sheet.find(name);
                 let outcome = line.and_then(|line| eval.sheet.outcome(line));
                 let is_percentage =
                     line.and_then(|line| eval.expression(line)).is_some_and(is_percentage);
-                all.extend(outcome.map(|it| Factor {
+                factors.extend(outcome.map(|outcome| Factor {
                     line,
-                    value: it.value,
-                    dim: &it.dim,
+                    value: outcome.value,
+                    dim: &outcome.dim,
                     divides,
                     is_percentage,
                 }));
@@ -154,7 +175,7 @@ pub fn factors_in<'a>(eval: &'a Eval, product: &'a Expr) -> Vec<Factor<'a>> {
             _ => {}
         }
     }
-    all
+    factors
 }
 
 /// The lines that a line adds up. `None` if it does anything else.
@@ -165,7 +186,8 @@ pub fn addends(eval: &Eval, line: usize) -> Option<Vec<usize>> {
             other => matches!(other, Kind::Name(_)),
         }
     }
-    (is_sum(eval.expression(line)?) && eval.uses(line).len() > 1).then(|| eval.uses(line).to_vec())
+    let items = eval.uses(line);
+    if is_sum(eval.expression(line)?) && items.len() > 1 { Some(items.to_vec()) } else { None }
 }
 
 #[cfg(test)]

@@ -40,9 +40,12 @@ fn cleaned(text: &str) -> Rc<str> {
     parsers::paste::without_escape_sequences(&LIMIT.clip(text)).into()
 }
 
-/// A sheet is about users or traffic, or calculates with sizes.
+/// How well a pasted text suits this topic. It is probably a sheet if it is about users or traffic,
+/// or calculates with sizes, and is not JSON or code.
 fn fit(text: &str) -> Fit {
     let text = text.to_ascii_lowercase();
+
+    // Whether the text has one of the terms, which are separated by `|`, as a whole word.
     let has_any = |line: &str, terms: &str| {
         let mut found = terms.split('|').flat_map(|term| line.match_indices(term));
         found.any(|(at, term)| {
@@ -50,6 +53,7 @@ fn fit(text: &str) -> Fit {
             begins_word && !line[at + term.len()..].starts_with(char::is_alphabetic)
         })
     };
+
     let is_about_traffic = has_any(
         &text,
         "86400|86,400|dau|daus|mau|qps|rps|active users|per day|/day|per month|/month|bytes per",
@@ -72,11 +76,8 @@ impl OwnData for Data {
             None => (Vec::new(), None),
             Some(text) if text.len() <= IN_LINK => (vec![(KEY, text.to_string())], None),
             Some(text) => {
-                let lines = text.lines().count();
-                (
-                    Vec::new(),
-                    Some(format!("your sheet of {}", explainer::grouped(lines as i64) + " lines")),
-                )
+                let lines = explainer::grouped(text.lines().count() as i64);
+                (Vec::new(), Some(format!("your sheet of {lines} lines")))
             }
         }
     }

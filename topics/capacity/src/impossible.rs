@@ -1,8 +1,8 @@
 //! A hit ratio above 100%. The sheet calculates with it, but the picture and the charts show
 //! nothing that follows from it.
 
+use crate::eval::Eval;
 use crate::quantity::Quantity;
-use crate::world::Eval;
 
 const ADVICE: &str = "a hit ratio cannot be above 100%, so write one from 0% to 100%";
 

@@ -1,11 +1,12 @@
 //! The sizing of a Kafka cluster, and the link that opens its consumer group in the Kafka
 //! simulator.
 
+use crate::eval::Eval;
 use crate::presets::{Versions, versions};
-use crate::world::Eval;
 use explainer::RelatedLink;
 use explainer::words::{count, number};
 
+/// The example sheet. In its text, a `\` only continues a long line.
 pub const CLUSTER: Versions = versions!(
     "# A Kafka cluster. All inputs are assumptions: put in yours
 writes = 30 MB/s  # the average, after compression
@@ -81,8 +82,9 @@ const MOST_COPIES: f64 = 5.0;
 /// At a higher rate, the simulator runs out of records within its minute.
 const MOST_RECORDS_PER_SECOND: f64 = 600.0;
 
-/// A group that is too large or too fast for the simulator is scaled so that its consumers are
-/// equally busy.
+/// A link to the sheet's consumer group in the Kafka simulator. `None` if the sheet lacks one of
+/// the lines. A group that is too large or too fast for the simulator is scaled, so that its
+/// consumers are as busy as before.
 pub fn simulator_link(eval: &Eval) -> Option<RelatedLink> {
     let value = |name| {
         let line = eval.sheet.find(name).filter(|line| eval.is_known(*line))?;
@@ -98,6 +100,8 @@ pub fn simulator_link(eval: &Eval) -> Option<RelatedLink> {
     let scale = (MOST_CONSUMERS / real_consumers).min(MOST_PARTITIONS / real_partitions).min(1.0);
     let consumers = whole(real_consumers * scale, MOST_CONSUMERS);
     let partitions = whole(real_partitions * scale, MOST_PARTITIONS);
+
+    // Keep the work per consumer. If the rate is too high, use fewer records that each take longer.
     let work_ms_per_second = real_rate * real_processing_ms * consumers / real_consumers;
     let shortest_ms = libm::ceil(work_ms_per_second / MOST_RECORDS_PER_SECOND);
     let processing_ms =
@@ -118,11 +122,11 @@ pub fn simulator_link(eval: &Eval) -> Option<RelatedLink> {
         link += &format!("&{key}={}", value as u64);
     }
     let mut label = "This consumer group in the Kafka simulator".to_string();
-    if scale < 1.0
+    let is_scaled = scale < 1.0
         || rate != libm::round(real_rate)
         || brokers != real_brokers
-        || copies != value("copies")?
-    {
+        || copies != value("copies")?;
+    if is_scaled {
         label += &format!(
             ", scaled to {} records/s, {} and {}",
             number(rate as u64),

@@ -1,10 +1,12 @@
-//! The capacity explainer: a sheet of quantities with units, which is calculated while the reader
-//! types.
+//! The capacity explainer: a *sheet* of named quantities with units, which is calculated while the
+//! reader types. The crate `estimate` parses and evaluates it. This crate interprets the results,
+//! draws them, and turns them into an order of machines. The README has a map of the code.
 
 mod actions;
 mod bottleneck;
 mod currency;
 mod edit;
+mod eval;
 mod export;
 mod formula;
 mod guess;
@@ -35,7 +37,6 @@ pub use settings::Settings;
 pub use world::World;
 
 use explainer::*;
-use page::index;
 use sim::SECOND;
 
 explainer::register!(World, listing::LISTING);
@@ -45,7 +46,8 @@ impl Explainer for World {
         slug: "capacity",
         title: "Capacity estimation",
         question: "How many requests, how much storage, how many machines?",
-        claim: "A few multiplications with units estimate what a system needs. Ranges show how sure you can be, and which input matters most.",
+        claim: "A few multiplications with units estimate what a system needs. Ranges show how \
+                sure you can be, and which input matters most.",
         pace: SECOND,
         first: "preset=photo-sharing&show=quantities&prices=aws&t=11&play=1",
         opening: "preset=photo-sharing&show=quantities&prices=aws",
@@ -55,19 +57,23 @@ impl Explainer for World {
                 url: "https://github.com/donnemartin/system-design-primer",
             },
             Source {
-                what: "Google, The Site Reliability Workbook, chapter 12: Non-Abstract Large System Design",
+                what: "Google, The Site Reliability Workbook, chapter 12: Non-Abstract Large \
+                       System Design",
                 url: "https://sre.google/workbook/non-abstract-design/",
             },
             Source {
-                what: "Xu, System Design Interview, volume 1, chapter 2: Back-of-the-Envelope Estimation",
+                what: "Xu, System Design Interview, volume 1, chapter 2: Back-of-the-Envelope \
+                       Estimation",
                 url: "https://bytebytego.com/courses/system-design-interview/back-of-the-envelope-estimation",
             },
             Source {
-                what: "Kleppmann & Riccomini, Designing Data-Intensive Applications, 2nd edition, chapter 2",
+                what: "Kleppmann & Riccomini, Designing Data-Intensive Applications, 2nd edition, \
+                       chapter 2",
                 url: "https://dataintensive.net",
             },
             Source {
-                what: "Rao, How to Choose the Number of Topics/Partitions in a Kafka Cluster?, 2015",
+                what: "Rao, How to Choose the Number of Topics/Partitions in a Kafka Cluster?, \
+                       2015",
                 url: "https://www.confluent.io/blog/how-choose-number-topics-partitions-kafka-cluster/",
             },
             Source {
@@ -79,15 +85,18 @@ impl Explainer for World {
                 url: "https://prometheus.io/docs/prometheus/latest/storage/",
             },
             Source {
-                what: "DataStax, capacity planning for Apache Cassandra (data a node, how full its disks)",
+                what: "DataStax, capacity planning for Apache Cassandra (data a node, how full its \
+                       disks)",
                 url: "https://docs.datastax.com/en/planning/oss/oss-capacity-planning.html",
             },
             Source {
-                what: "Weiss & Furr, Static stability using Availability Zones (Amazon Builders’ Library)",
+                what: "Weiss & Furr, Static stability using Availability Zones (Amazon Builders’ \
+                       Library)",
                 url: "https://aws.amazon.com/builders-library/static-stability-using-availability-zones/",
             },
             Source {
-                what: "Austin et al., How To Scale Your Model, part 8 (weights and KV cache of Llama 3 70B)",
+                what: "Austin et al., How To Scale Your Model, part 8 (weights and KV cache of \
+                       Llama 3 70B)",
                 url: "https://github.com/jax-ml/scaling-book/blob/main/applied-inference.md",
             },
             Source {
@@ -95,26 +104,42 @@ impl Explainer for World {
                 url: "https://docs.opensearch.org/latest/mappings/supported-field-types/knn-methods-engines",
             },
             Source {
-                what: "BIPM, The International System of Units (decimal prefixes); IEC 80000-13 (binary ones)",
+                what: "BIPM, The International System of Units (decimal prefixes); IEC 80000-13 \
+                       (binary ones)",
                 url: "https://www.bipm.org/en/publications/si-brochure",
             },
         ],
         simplified: &[
             "A year has 365 days, and a month a twelfth of them.",
-            "All values within a range are equally likely. Where its ends are ten times apart or more, the range is log-uniform. Ranges are independent of each other, although real quantities often are not.",
-            "Load is an average, or an average times a peak factor that you choose. Bursts within a second, and queues, are not included.",
-            "In the examples, the load is drawn as a typical day with the sheet’s average and peak. Servers and icons are counted; the load, pipes and piles of disks grow with their values, but not in proportion.",
-            "Price lists are for one US region, or for Germany at Hetzner, and most rows are second-hand. Without a list, prices are round assumptions. The bill is for the minimum: it has no spare servers, backups, NAT gateways, discounts, free allowances, tax or staff.",
-            "In an order, machines share their work evenly, and those that hold data keep room to rebuild the lost copies. Utilisation is a share of the limits in the sheet.",
-            "Data survives a loss if one whole copy remains. The copies are spread evenly over the zones; backups and erasure coding are not included.",
-            "A database has equal shards. Every server of a shard applies all its writes, and they share its reads, so a read may be stale. One survivor keeps a shard running; a database that needs a majority may need more replicas.",
-            "Parts fail independently of each other here. Real ones share racks, power, releases and mistakes, so real systems have more downtime.",
-            "Quantities that look wrong by a factor of 10 to 100 get a warning, by rules of thumb. A sheet without warnings may still be wrong.",
+            "All values within a range are equally likely. Where its ends are ten times apart or \
+             more, the range is log-uniform. Ranges are independent of each other, although real \
+             quantities often are not.",
+            "Load is an average, or an average times a peak factor that you choose. Bursts within \
+             a second, and queues, are not included.",
+            "In the examples, the load is drawn as a typical day with the sheet’s average and \
+             peak. Servers and icons are counted; the load, pipes and piles of disks grow with \
+             their values, but not in proportion.",
+            "Price lists are for one US region, or for Germany at Hetzner, and most rows are \
+             second-hand. Without a list, prices are round assumptions. The bill is for the \
+             minimum: it has no spare servers, backups, NAT gateways, discounts, free allowances, \
+             tax or staff.",
+            "In an order, machines share their work evenly, and those that hold data keep room to \
+             rebuild the lost copies. Utilisation is a share of the limits in the sheet.",
+            "Data survives a loss if one whole copy remains. The copies are spread evenly over the \
+             zones; backups and erasure coding are not included.",
+            "A database has equal shards. Every server of a shard applies all its writes, and they \
+             share its reads, so a read may be stale. One survivor keeps a shard running; a \
+             database that needs a majority may need more replicas.",
+            "Parts fail independently of each other here. Real ones share racks, power, releases \
+             and mistakes, so real systems have more downtime.",
+            "Quantities that look wrong by a factor of 10 to 100 get a warning, by rules of thumb. \
+             A sheet without warnings may still be wrong.",
         ],
         agreement: include_str!("../agreement.txt"),
         corrections: &[
             Correction {
-                what: "Kafka’s replication counts all writes, and its leaders follow the number of copies",
+                what: "Kafka’s replication counts all writes, and its leaders follow the number of \
+                       copies",
                 touches: &["preset=kafka"],
             },
             Correction {
@@ -138,7 +163,8 @@ impl Explainer for World {
                 touches: &["sheet"],
             },
             Correction {
-                what: "Google Cloud’s vCPUs and memory are priced without a discount, and Archive for one region",
+                what: "Google Cloud’s vCPUs and memory are priced without a discount, and Archive \
+                       for one region",
                 touches: &["prices=google"],
             },
             Correction {

@@ -1,18 +1,20 @@
-//! An author's words for what a sheet counts, and for its results. The sheet's text keeps its own,
-//! because formulas and links refer to them.
+//! Custom words from a link, for what a sheet counts (`names.units=couriers,scans`) and for its
+//! results (`names.results=…`). They change only what is displayed. The sheet's text keeps its own
+//! words, because formulas and links refer to them.
 
+use crate::eval::Eval;
 use crate::picture::plan::{Form, is_given};
-use crate::world::Eval;
 use estimate::{Base, plural, singular};
 use explainer::{NameGroup, Names};
 
 pub const UNITS: &str = "units";
 pub const RESULTS: &str = "results";
-/// What our examples count, and what plain things put in their place.
+/// What the examples count. With `picture.things=plain`, the neutral `PLAIN_NOUNS` replace them.
 pub const EXAMPLE_NOUNS: [&str; 5] = ["picture", "photo", "video", "post", "tweet"];
 const PLAIN_NOUNS: [&str; 5] = ["request", "item", "record", "object", "entry"];
 
-/// It is made from the sheet as the run begins, so no action moves a name to another line.
+/// The mapping from the sheet's words to the displayed ones. It is made as the run begins, so no
+/// action moves a name to another line.
 #[derive(Default)]
 pub struct Wording {
     /// What can be named: nouns in the singular, and the written titles of lines.
@@ -26,6 +28,7 @@ pub struct Wording {
 impl Wording {
     pub fn of(eval: &Eval, names: &Names) -> Wording {
         let nouns = counted_nouns(eval);
+        // The neutral nouns that the sheet does not use yet.
         let mut plain =
             PLAIN_NOUNS.into_iter().filter(|plain| !nouns.iter().any(|noun| noun == plain));
         let mut words = Vec::new();
@@ -50,12 +53,13 @@ impl Wording {
         [units, results].into_iter().filter(|group| !group.defaults.is_empty()).collect()
     }
 
+    /// The custom name of the result with this written title, if the link gives one.
     pub fn own_title(&self, written: &str) -> Option<String> {
         let index = self.results.iter().position(|result| result == written)?;
         self.names.listed(RESULTS).get(index).filter(|own| *own != written).cloned()
     }
 
-    /// Puts the author's nouns into a text that has those of the sheet.
+    /// Puts the custom nouns into a text that has those of the sheet.
     pub fn shown(&self, text: &str) -> String {
         replace_words(
             text,
@@ -81,8 +85,10 @@ fn replace_words(text: &str, pairs: &[(&str, &str)]) -> String {
         let is_next = |word: &str| {
             rest.strip_prefix(word).is_some_and(|after| !after.starts_with(char::is_alphabetic))
         };
-        let length =
-            rest.find(|it: char| !it.is_alphabetic()).unwrap_or(rest.len()).max(first.len_utf8());
+        let length = rest
+            .find(|letter: char| !letter.is_alphabetic())
+            .unwrap_or(rest.len())
+            .max(first.len_utf8());
         let found = pairs.iter().filter(|(old, _)| is_next(old)).max_by_key(|(old, _)| old.len());
         let (old, new) = found.copied().unwrap_or((&rest[..length], &rest[..length]));
         replaced += new;
@@ -91,6 +97,7 @@ fn replace_words(text: &str, pairs: &[(&str, &str)]) -> String {
     replaced
 }
 
+/// The nouns in the sheet's units, such as “user”, in the order of their first use.
 fn counted_nouns(eval: &Eval) -> Vec<String> {
     let mut nouns: Vec<String> = Vec::new();
     for (_, literal) in eval.sheet.literals.iter().filter(|(line, _)| !eval.is_for_order[*line]) {
@@ -105,7 +112,8 @@ fn counted_nouns(eval: &Eval) -> Vec<String> {
     nouns
 }
 
-/// The calculated lines with a shape, and the parts of availabilities.
+/// The titles of the lines that can be renamed: the calculated lines that are drawn, and the parts
+/// of availabilities.
 fn drawn_results(eval: &Eval) -> Vec<String> {
     let mut drawn = Vec::new();
     for panel in eval.panels().iter().filter(|panel| !is_given(eval, panel.line)) {
@@ -135,7 +143,7 @@ impl Eval {
     pub fn title(&self, line: usize) -> String {
         let written = self.written_title(line);
         self.wording.own_title(&written).unwrap_or_else(|| match written.split_once(' ') {
-            // What people do with pictures does not fit an author's things.
+            // “Pictures viewed” becomes “scans”, because the verb would not fit the new noun.
             Some((things, "viewed" | "watched")) if self.wording.shown(things) != things => {
                 self.wording.shown(things)
             }

@@ -1,14 +1,17 @@
-//! Builds the annotations shown beside each line in the sheet editor.
+//! The sheet editor: the *note* beside each line, with its result, its range, and any error or
+//! warning (*doubt*).
+//!
+//! Pasted estimates often state their own results, as in `2 × 3 GB = 6 GB`. Such a *claim* is
+//! checked, and the note says what came of that.
 
+use crate::eval::{Eval, compare_with_published};
 use crate::import::{self, Data};
 use crate::picture::{self, ViewCache};
 use crate::prices::PriceList;
 use crate::settings::Settings;
-use crate::subjects::SubjectKind;
-use crate::subjects::line;
-use crate::world::{Eval, World, compare_with_published};
+use crate::subjects::line_subject;
+use crate::world::World;
 use crate::{export, reading};
-use draw::scene::Subject;
 use estimate::{MOST_LINES, Shown, Spread, Unused, shown_as, shown_briefly};
 use explainer::page::{Example, KnownName};
 use explainer::{Calculator, Note, Page, ParseError, Piece, Table};
@@ -32,58 +35,53 @@ const EXAMPLES: &[Example] = &[
     Example { label: "A range", text: "profile_data = 2..5 M users × 20..50 kB/user in GB" },
 ];
 
-/// Builds the annotation for line `i`. This runs for every line on each keystroke, so the
+/// Builds the annotation for a line. This runs for every line on each keystroke, so the
 /// calculation steps are left to `note_with_steps`.
-fn note(world: &World, i: usize, spread: Option<Spread>) -> Note {
+fn note(world: &World, line: usize, spread: Option<Spread>) -> Note {
     let eval = &world.eval;
     let mut note = Note::default();
-    let Some(written) = eval.sheet.lines.get(i) else { return note };
-    if let Some(Err(fault)) = &written.outcome {
-        let word =
-            written.text.get(fault.from..fault.to).filter(|word| eval.sheet.find(word).is_none());
-        let needs_list = eval.prices == PriceList::Own
-            && PriceList::Aws.rows().any(|row| Some(row.name) == word);
-        let why = if needs_list {
-            "choose a price list, or add a line with this name"
-        } else {
-            &fault.why
-        };
-        note.error = Some(ParseError { from: fault.from, to: fault.to, why: why.into() });
-    }
+    let Some(written) = eval.sheet.lines.get(line) else { return note };
+    note.error = parse_error(eval, line);
+
+    // A line of prose has no value, but may claim a result that can be checked.
     let words = estimate::without_remark(&written.text).trim_end();
     let is_heading =
         (words.ends_with(':') || written.parts.is_blank()) && !words.contains(char::is_numeric);
     if written.outcome.is_none() && words.contains(char::is_alphanumeric) && !is_heading {
-        let claim = eval.claims[i].as_ref();
-        note.result = if claim.is_some() { checked(eval, i, "") } else { "not judged".into() };
-        note.doubt = claim.map(|it| it.doubts.join("; ")).filter(|it| !it.is_empty());
+        let claim = eval.claims[line].as_ref();
+        note.result =
+            if claim.is_some() { claim_remark(eval, line, "") } else { "not judged".into() };
+        note.doubt = claim.map(|claim| claim.doubts.join("; ")).filter(|doubts| !doubts.is_empty());
     }
-    if note.error.is_none() && (written.outcome.is_some() || eval.claims[i].is_none()) {
-        note.short = eval.sheet.role(i).unwrap_or_default();
+    if note.error.is_none() && (written.outcome.is_some() || eval.claims[line].is_none()) {
+        note.short = eval.sheet.role(line).unwrap_or_default();
         note.reading = note.short.clone();
     }
-    note.subject = eval.named(i).then(|| line(i));
-    let Some(outcome) = eval.sheet.outcome(i) else { return note };
-    if eval.hidden[i] {
-        note.result = eval.value(i);
+    note.subject = eval.named(line).then_some(line_subject(line));
+    let Some(outcome) = eval.sheet.outcome(line) else { return note };
+    if eval.hidden[line] {
+        note.result = eval.value(line);
         return note;
     }
-    reading::add_to(&mut note, eval, i);
-    note.doubt = eval.doubts.get(i).cloned().flatten();
+    reading::add_to(&mut note, eval, line);
+    note.doubt = eval.doubts.get(line).cloned().flatten();
     if let Some(found) =
-        eval.published.get(i).and_then(|found| found.as_ref()).filter(|found| !found.agrees)
+        eval.published.get(line).and_then(|found| found.as_ref()).filter(|found| !found.agrees)
     {
-        let more = compare_with_published(eval, i, found);
-        note.doubt = Some(note.doubt.map_or(more.clone(), |doubt| format!("{doubt}. {more}")));
+        let addition = compare_with_published(eval, line, found);
+        note.doubt =
+            Some(note.doubt.map_or(addition.clone(), |doubt| format!("{doubt}. {addition}")));
     }
-    let is_last_quotient = i + 1 == eval.sheet.lines.len() && written.calculation().contains(" / ");
-    if !is_last_quotient && let Some(unused) = world.unused(i) {
+
+    let is_last_quotient =
+        line + 1 == eval.sheet.lines.len() && written.calculation().contains(" / ");
+    if !is_last_quotient && let Some(unused) = world.unused(line) {
         return marked_as_unused(note, unused);
     }
     // A line that is only a number has no result to show, unless it is converted into another unit.
     let converted = written.parsed.as_ref().is_some_and(|parsed| parsed.shown_in.is_some());
-    if eval.is_input(i) && !outcome.has_range && !converted {
-        note.result = checked(eval, i, "");
+    if eval.is_input(line) && !outcome.has_range && !converted {
+        note.result = claim_remark(eval, line, "");
         // An amount without a name is a question, such as `2^30 bytes`. So is a last line like
         // `qps = 1M / day`.
         if note.result.is_empty() && (written.name.is_none() || is_last_quotient) {
@@ -91,28 +89,46 @@ fn note(world: &World, i: usize, spread: Option<Spread>) -> Note {
         }
         return note;
     }
-    let Some(shown) = estimate::shown(&eval.sheet, i) else { return note };
+    add_result(&mut note, eval, line, spread);
+    note
+}
+
+fn parse_error(eval: &Eval, line: usize) -> Option<ParseError> {
+    let written = eval.sheet.lines.get(line)?;
+    let Some(Err(fault)) = &written.outcome else { return None };
+    let unknown_name =
+        written.text.get(fault.from..fault.to).filter(|word| eval.sheet.find(word).is_none());
+    let needs_list = eval.prices == PriceList::Own
+        && PriceList::Aws.rows().any(|row| Some(row.name) == unknown_name);
+    let why =
+        if needs_list { "choose a price list, or add a line with this name" } else { &fault.why };
+    Some(ParseError { from: fault.from, to: fault.to, why: why.into() })
+}
+
+/// Adds a calculated line's value to its note, with its 90% range if it has a `spread`.
+fn add_result(note: &mut Note, eval: &Eval, line: usize, spread: Option<Spread>) {
+    let Some(shown) = estimate::shown(&eval.sheet, line) else { return };
     note.result = shown.text();
-    if let Some(price) = eval.sheet.price(written.calculation().trim())
+    // A line that is only a list price shows it as the list has it.
+    if let Some(price) = eval.sheet.price(eval.sheet.lines[line].calculation().trim())
         && let Some(row) = eval.prices.rows().find(|row| row.name == price.name)
     {
         note.result = row.price.into();
     }
-    let more = checked(eval, i, &shown.number);
-    if !more.is_empty() {
-        note.result += &format!(" ({more})");
+    let addition = claim_remark(eval, line, &shown.number);
+    if !addition.is_empty() {
+        note.result += &format!(" ({addition})");
     }
     // No range is shown if both of its ends are equal after rounding.
-    let ends = spread.and_then(|spread| ends(eval, i, spread.low, spread.high));
+    let ends = spread.and_then(|spread| ends(eval, line, spread.low, spread.high));
     if let Some((low, high)) = ends.filter(|(low, high)| low != high) {
         note.range = range_text(&low, &high);
         note.short = short_range_text(shown.units, low, high);
     }
-    note
 }
 
-/// The editor shows a warning beside its line only if there is no result, so each note has one of
-/// the two.
+/// Says that no line uses this input. The editor shows a warning beside a line only if it has no
+/// result, so the note gets one of the two.
 fn marked_as_unused(mut note: Note, unused: Unused) -> Note {
     match unused {
         Unused::ByName => note.result = UNUSED_BY_NAME.into(),
@@ -124,60 +140,68 @@ fn marked_as_unused(mut note: Note, unused: Unused) -> Note {
     note
 }
 
-/// What the results that a line claims come to, apart from the number that is `shown` already.
-fn checked(eval: &Eval, i: usize, shown: &str) -> String {
-    let Some(claim) = &eval.claims[i] else {
-        let line = &eval.sheet.lines[i];
-        if line.parts.result.is_some() && eval.published[i].is_none() {
-            return "claim not checked".into();
-        }
-        let later_cells = estimate::without_remark(&line.text)
-            .get(line.parts.calculation.end..)
-            .unwrap_or_default();
-        if line.parts.result.is_none() && later_cells.contains(char::is_numeric) {
-            return if shown.is_empty() { "not judged" } else { "rest not checked" }.into();
-        }
-        let is_among_claims = shown.is_empty() && eval.claims.iter().any(Option::is_some);
-        return if is_among_claims { "as given" } else { "" }.into();
+/// The outcome of checking a line's claim, without the number that is `shown` already. Empty if
+/// there is nothing to say.
+fn claim_remark(eval: &Eval, line: usize, shown: &str) -> String {
+    let Some(claim) = &eval.claims[line] else {
+        return remark_without_claim(eval, line, shown).into();
     };
-    let last = claim.results.last().filter(|it| {
-        let repeats = !shown.is_empty()
-            && it.trim_start_matches(['$', '€']).starts_with(shown)
-            && !it.contains(';');
-        claim.doubts.is_empty() && !repeats
-    });
-    let unchecked = if claim.results.is_empty() && claim.doubts.is_empty() {
-        "claim not checked"
-    } else {
-        "rest not checked"
-    };
-    last.map(String::as_str)
-        .into_iter()
-        .chain(claim.is_unchecked.then_some(unchecked))
-        .collect::<Vec<_>>()
-        .join("; ")
+
+    let mut remarks = Vec::new();
+    if let Some(result) = claim.results.last()
+        && claim.doubts.is_empty()
+    {
+        let repeats_shown = !shown.is_empty()
+            && result.trim_start_matches(['$', '€']).starts_with(shown)
+            && !result.contains(';');
+        if !repeats_shown {
+            remarks.push(result.as_str());
+        }
+    }
+    if claim.is_unchecked {
+        let is_all_unchecked = claim.results.is_empty() && claim.doubts.is_empty();
+        remarks.push(if is_all_unchecked { "claim not checked" } else { "rest not checked" });
+    }
+    remarks.join("; ")
+}
+
+/// For a line in which no claim could be checked, says so if it has numbers that look like one.
+fn remark_without_claim(eval: &Eval, index: usize, shown: &str) -> &'static str {
+    let line = &eval.sheet.lines[index];
+    if line.parts.result.is_some() && eval.published[index].is_none() {
+        return "claim not checked";
+    }
+    let after_calculation =
+        estimate::without_remark(&line.text).get(line.parts.calculation.end..).unwrap_or_default();
+    if line.parts.result.is_none() && after_calculation.contains(char::is_numeric) {
+        return if shown.is_empty() { "not judged" } else { "rest not checked" };
+    }
+    let is_among_claims = shown.is_empty() && eval.claims.iter().any(Option::is_some);
+    if is_among_claims { "as given" } else { "" }
 }
 
 /// The note of a line with the steps of its calculation.
-pub fn note_with_steps(world: &World, view_cache: &ViewCache, i: usize) -> Note {
+pub fn note_with_steps(world: &World, view_cache: &ViewCache, line: usize) -> Note {
     let eval = &world.eval;
-    let mut note = note(world, i, view_cache.spread(eval, i));
-    let has_lent_unit = || eval.claims[i].as_ref().is_some_and(|claim| claim.lends_unit);
+    let mut note = note(world, line, view_cache.spread(eval, line));
+
+    // There is nothing to explain if the line calculates nothing, or took its unit from its claim.
+    let has_lent_unit = || eval.claims[line].as_ref().is_some_and(|claim| claim.lends_unit);
     if note.result.is_empty()
         || note.result == UNUSED_BY_NAME
-        || !eval.is_known(i)
+        || !eval.is_known(line)
         || has_lent_unit()
-        || (note.result == checked(eval, i, "") && eval.is_input(i))
+        || (note.result == claim_remark(eval, line, "") && eval.is_input(line))
     {
         return note;
     }
-    note.working = estimate::working(&eval.sheet, i)
+    note.working = estimate::working(&eval.sheet, line)
         .into_iter()
-        .map(|p| Piece { text: p.text, struck: p.struck })
+        .map(|piece| Piece { text: piece.text, struck: piece.struck })
         .collect();
-    if let Some(rough) = eval.rough(i) {
+    if let Some(rough) = eval.rough(line) {
         let text =
-            shown_as(&eval.sheet, i, rough.value).map(|shown| shown.text()).unwrap_or_default();
+            shown_as(&eval.sheet, line, rough.value).map(|shown| shown.text()).unwrap_or_default();
         if text != note.result {
             note.rough = format!(
                 "in your head {text}{}{}",
@@ -190,29 +214,32 @@ pub fn note_with_steps(world: &World, view_cache: &ViewCache, i: usize) -> Note 
 }
 
 /// The 90% range of a line, such as “2,900 to 4,100 posts/s”.
-pub fn range(eval: &Eval, i: usize, spread: Spread) -> String {
-    between(eval, i, spread.low, spread.high)
+pub fn range(eval: &Eval, line: usize, spread: Spread) -> String {
+    between(eval, line, spread.low, spread.high)
 }
 
 /// Writes two values of a line as a range. If both have the same unit, the unit is written only
 /// once.
-pub fn between(eval: &Eval, i: usize, low: f64, high: f64) -> String {
-    ends(eval, i, low, high)
+pub fn between(eval: &Eval, line: usize, low: f64, high: f64) -> String {
+    ends(eval, line, low, high)
         .map(|(low, high)| eval.wording.shown(&range_text(&low, &high)))
         .unwrap_or_default()
 }
 
-fn ends(eval: &Eval, i: usize, low: f64, high: f64) -> Option<(Shown, Shown)> {
-    shown_briefly(&eval.sheet, i, low).zip(shown_briefly(&eval.sheet, i, high))
+fn ends(eval: &Eval, line: usize, low: f64, high: f64) -> Option<(Shown, Shown)> {
+    shown_briefly(&eval.sheet, line, low).zip(shown_briefly(&eval.sheet, line, high))
 }
 
 fn range_text(low: &Shown, high: &Shown) -> String {
-    let sign =
-        low.units.first().filter(|unit| ["$", "€"].contains(&unit.0.as_str()) && unit.1 == 1);
-    match low.units == high.units {
-        true => format!("{}{} to {}", sign.map_or("", |unit| &unit.0), low.number, high.text()),
-        false => format!("{} to {}", low.text(), high.text()),
+    if low.units != high.units {
+        return format!("{} to {}", low.text(), high.text());
     }
+    // The unit is written once, but a currency sign on both ends.
+    let sign = match low.units.first() {
+        Some((unit, 1)) if ["$", "€"].contains(&unit.as_str()) => unit.as_str(),
+        _ => "",
+    };
+    format!("{sign}{} to {}", low.number, high.text())
 }
 
 /// Formats a range compactly for display beside the result: “2,900–4,100”. Units that the result
@@ -222,15 +249,17 @@ fn short_range_text(mut result: Vec<(String, i16)>, mut low: Shown, mut high: Sh
         .last()
         .is_some_and(|unit| low.units.last() == Some(unit) && high.units.last() == Some(unit))
     {
-        [&mut result, &mut low.units, &mut high.units]
-            .into_iter()
-            .for_each(|units| drop(units.pop()));
+        result.pop();
+        low.units.pop();
+        high.units.pop();
     }
-    let prefix = |number: &str| {
+
+    let abbreviate = |number: &str| {
         let text = number.replace(" million", "\u{a0}M").replace(" billion", "\u{a0}bn");
         text.replace(" trillion", "\u{a0}tn").replace('%', "\u{a0}%")
     };
-    (low.number, high.number) = (prefix(&low.number), prefix(&high.number));
+    low.number = abbreviate(&low.number);
+    high.number = abbreviate(&high.number);
     // A unit or suffix such as “M” that both bounds share appears only on the upper bound. Currency
     // signs appear on both.
     if low.units == high.units {
@@ -246,12 +275,7 @@ fn short_range_text(mut result: Vec<(String, i16)>, mut low: Shown, mut high: Sh
     } else {
         "–"
     };
-    [&low.text(), between, &high.text()].concat().replace("\u{a0}%", "%")
-}
-
-/// The index of the sheet line that `subject` identifies, or `None` for other subjects.
-pub fn index(subject: Subject) -> Option<usize> {
-    SubjectKind::Line.includes(subject).then_some(subject.id.checked_sub(1)? as usize)
+    format!("{}{between}{}", low.text(), high.text()).replace("\u{a0}%", "%")
 }
 
 pub struct SheetEditor;
@@ -272,6 +296,8 @@ impl Calculator<World> for SheetEditor {
     fn known_names(&self, world: &World, line: usize) -> Vec<KnownName> {
         let eval = &world.eval;
         let sheet = &eval.sheet;
+
+        // A line cannot use itself, or any line that depends on it.
         let mut would_be_circular: Vec<_> =
             (0..sheet.lines.len()).map(|other| other == line).collect();
         for &other in sheet.order() {
@@ -286,6 +312,7 @@ impl Calculator<World> for SheetEditor {
                 value: eval.value_or_range(other),
             })
         });
+
         let prices = eval.prices.rows().filter(|row| row.from.is_empty()).filter_map(|row| {
             let limit = if sheet.price(row.name)?.tiers.len() > 1 { "up to " } else { "" };
             Some(KnownName {
@@ -299,7 +326,7 @@ impl Calculator<World> for SheetEditor {
     fn page(&self, world: &World, view_cache: &picture::ViewCache) -> Page {
         let eval = &world.eval;
         let mut notes: Vec<Note> = (0..eval.sheet.lines.len())
-            .map(|i| note(world, i, view_cache.spread(eval, i)))
+            .map(|line| note(world, line, view_cache.spread(eval, line)))
             .collect();
         let lines = world.text.split('\n').count();
         // If the sheet exceeds the line limit, adds a note to the first ignored line.
@@ -312,6 +339,7 @@ impl Calculator<World> for SheetEditor {
             notes.push(Note { error: Some(ParseError { from: 0, to, why }), ..Note::default() });
         }
         notes.resize(lines.max(notes.len()), Note::default());
+
         let markdown = export::markdown(world, view_cache, &notes);
         Page {
             text: world.text.to_string(),

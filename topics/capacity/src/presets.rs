@@ -11,6 +11,7 @@ pub struct Versions {
 }
 
 impl Versions {
+    /// The text for this price list.
     fn at(self, prices: PriceList) -> &'static str {
         if prices == PriceList::Own { self.own } else { self.listed }
     }

@@ -1,9 +1,9 @@
 //! The providers' price lists in `prices/`, and what a bill says about them. The README describes
 //! the files.
 
+use crate::eval::Eval;
 use crate::presets::Preset;
 use crate::quantity::Quantity;
-use crate::world::Eval;
 use estimate::{Base, Dim, Outcome, Price, Sheet, Tier};
 
 explainer::choice! {
@@ -28,8 +28,8 @@ macro_rules! list_remark {
 }
 pub(crate) use list_remark;
 
-/// An example that was edited with a price list needs lines for its prices once the user chooses
-/// their own.
+/// Adds a line for each list price that an edited example uses, so that it still calculates after
+/// the user has switched the price list off.
 pub fn with_own_prices(text: &str) -> String {
     let Some((before, after)) = text.split_once(list_remark!()) else { return text.into() };
     let eval = Eval::new(text, Preset::Empty, PriceList::Aws, &[]);
@@ -42,10 +42,10 @@ pub fn with_own_prices(text: &str) -> String {
     own + after
 }
 
-/// A price, or one of its tiers.
+/// A row of a price list's file: a price such as `$0.09/GiB`, or one of its tiers.
 pub struct Row {
     pub name: &'static str,
-    /// Empty for the first tier.
+    /// The amount at which the tier begins. Empty for the first tier.
     pub from: &'static str,
     pub price: &'static str,
     pub product: &'static str,
@@ -69,6 +69,7 @@ impl Row {
     }
 }
 
+/// The value of a cell, which is written like a line of a sheet.
 pub fn amount(cell: &str) -> Option<Outcome> {
     Sheet::read(cell).outcome(0).cloned()
 }
@@ -96,26 +97,27 @@ impl PriceList {
         self.file().lines().skip(1).filter_map(Row::read)
     }
 
-    /// In dollars. Every list has the names of all lists, without tiers where it lacks the price.
+    /// The list's prices in dollars. It also has the names that only other lists have, without
+    /// tiers, so that using one gives a clear error.
     pub fn prices(self) -> Vec<Price> {
-        let mut all: Vec<Price> = Vec::new();
-        for Row { name, .. } in [PriceList::Aws, PriceList::Google, PriceList::Hetzner]
-            .into_iter()
-            .flat_map(PriceList::rows)
-        {
-            if self != PriceList::Own
-                && name != EXCHANGE_RATE
-                && all.iter().all(|known| known.name != name)
-            {
-                all.push(Price { name, dim: Dim::plain(), tiers: Vec::new() });
+        if self == PriceList::Own {
+            return Vec::new();
+        }
+        let mut prices: Vec<Price> = Vec::new();
+        let lists = [PriceList::Aws, PriceList::Google, PriceList::Hetzner];
+        for Row { name, .. } in lists.into_iter().flat_map(PriceList::rows) {
+            if name != EXCHANGE_RATE && prices.iter().all(|known| known.name != name) {
+                prices.push(Price { name, dim: Dim::plain(), tiers: Vec::new() });
             }
         }
+
+        // In a list with euros, the exchange rate comes before the prices.
         let mut euros_per_dollar = f64::NAN;
         for row in self.rows() {
             let Some(Outcome { mut value, mut dim, .. }) = amount(row.price) else { continue };
             if row.name == EXCHANGE_RATE {
                 euros_per_dollar = value;
-            } else if let Some(price) = all.iter_mut().find(|price| price.name == row.name) {
+            } else if let Some(price) = prices.iter_mut().find(|price| price.name == row.name) {
                 if dim.exponent(&Base::Euro) == 1 {
                     value /= euros_per_dollar;
                     dim = dim.over(&Dim::of(Base::Euro)).times(&Dim::of(Base::Dollar));
@@ -127,7 +129,7 @@ impl PriceList {
                 });
             }
         }
-        all
+        prices
     }
 
     /// A price with its tiers, date and source.
@@ -174,6 +176,7 @@ impl Eval {
         {
             return None;
         }
+
         let provider = self.prices.provider();
         let mut used = Vec::new();
         for line in lines {
@@ -189,10 +192,14 @@ impl Eval {
             let origin = format!("The sheet’s own prices, none from {provider}.");
             return Some(PriceNotice { origin, omissions: String::new() });
         };
+
         let period =
             if oldest == newest { oldest.to_string() } else { format!("{oldest}–{newest}") };
-        let has_own =
-            self.sheet.literals.iter().any(|(_, it)| it.unit.dim.exponent(&Base::Dollar) > 0);
+        let has_own = self
+            .sheet
+            .literals
+            .iter()
+            .any(|(_, literal)| literal.unit.dim.exponent(&Base::Dollar) > 0);
         let origin = format!(
             "{provider} list prices, {period}{}.",
             if has_own { ", and your own" } else { "" }

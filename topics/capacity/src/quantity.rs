@@ -1,6 +1,6 @@
 //! What a line measures, judged by its dimension and, where that is not enough, by its name.
 
-use crate::world::Eval;
+use crate::eval::Eval;
 use draw::scene::Token;
 use estimate::Base;
 
@@ -72,7 +72,7 @@ impl Eval {
         })
     }
 
-    /// Machines and costs have the colour of what they are needed for.
+    /// The colour of a line. Machines and costs have the colour of what they are needed for.
     pub fn colour(&self, line: usize) -> Token {
         let causes = self.uses(line).iter().map(|used| self.own_colour(*used));
         let mut causes = causes.filter(|colour| ![Token::Blue, Token::Soft].contains(colour));
@@ -83,6 +83,7 @@ impl Eval {
         }
     }
 
+    /// The colour of a line's own kind of quantity.
     fn own_colour(&self, line: usize) -> Token {
         let has_data =
             self.sheet.outcome(line).is_some_and(|outcome| outcome.dim.exponent(&Base::Data) > 0);

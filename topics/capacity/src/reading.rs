@@ -1,7 +1,7 @@
 //! Says how the numbers of a line were read, and asks where there are two plausible readings.
 
 use crate::edit::written;
-use crate::world::{Eval, literals};
+use crate::eval::{Eval, literals};
 use estimate::{Literal, literal_text};
 use explainer::page::{Clarification, Note, Rewrite};
 use quantity::{Number, Separators};
@@ -16,12 +16,14 @@ struct Operand<'a> {
     literal: &'a Literal,
 }
 
+/// Adds to a line's note which numbers it uses, how they were read, and any question about them.
 pub fn add_to(note: &mut Note, eval: &Eval, index: usize) {
     let Some(expr) = eval.expression(index) else { return };
     let line = &*eval.sheet.lines[index].text;
     let mut own = eval.sheet.literals.iter().filter(|(at, _)| *at == index);
     let mut operands: Vec<Operand> = Vec::new();
     literals(expr, &mut |from, to| {
+        // Skip numbers that are only implied, or that overlap an earlier one.
         let is_ascending = from < to && operands.last().is_none_or(|last| last.bytes.end <= from);
         if let (Some((_, literal)), Some(typed)) = (own.next(), line.get(from..to))
             && is_ascending
@@ -29,6 +31,7 @@ pub fn add_to(note: &mut Note, eval: &Eval, index: usize) {
             operands.push(Operand { line, bytes: from..to, typed, literal });
         }
     });
+
     let mut readings: Vec<_> = eval
         .sheet
         .role(index)
@@ -39,19 +42,20 @@ pub fn add_to(note: &mut Note, eval: &Eval, index: usize) {
         eval.sheet.prices_in(index).iter().filter_map(|price| eval.prices.citation(price.name)),
     );
     note.reading = readings.join("; ");
-    note.clarification =
-        operands.iter().find_map(|it| it.point_or_thousands().or_else(|| it.bits_or_bytes()));
-    note.operands = operands.into_iter().map(|it| it.bytes).collect();
+    note.clarification = operands
+        .iter()
+        .find_map(|operand| operand.point_or_thousands().or_else(|| operand.bits_or_bytes()));
+    note.operands = operands.into_iter().map(|operand| operand.bytes).collect();
     note.colour = Some(eval.colour(index));
 }
 
 impl Operand<'_> {
-    /// `None` if it is typed as the sheet would write it.
+    /// Such as `“4k rps” is 4,000 requests/s`. `None` if it is typed as the sheet would write it.
     fn reading(&self) -> Option<String> {
         let compact = |text: &str| text.replace([' ', '\u{a0}', ',', '(', ')'], "");
         let read = literal_text(self.literal).text();
         let usual = [&read, &written(self.literal, self.literal.low, self.literal.high)]
-            .map(|it| compact(it));
+            .map(|text| compact(text));
         if usual.contains(&compact(self.typed)) {
             None
         } else {
@@ -59,6 +63,7 @@ impl Operand<'_> {
         }
     }
 
+    /// The whole line, with `old` replaced by `new` in this number.
     fn rewrite(&self, label: &str, old: &str, new: &str) -> Rewrite {
         let mut line = self.line.to_string();
         line.replace_range(self.bytes.clone(), &self.typed.replacen(old, new, 1));
@@ -69,26 +74,23 @@ impl Operand<'_> {
     fn point_or_thousands(&self) -> Option<Clarification> {
         let typed = self.typed.trim_start_matches(['$', '€', '~', '(']);
         let (number, rest) = Number::at_start(typed, Separators::Typed).ok()?;
-        let digits = typed
-            .strip_suffix(rest)
-            .filter(|it| it.contains('.') && it.ends_with('0') && !self.literal.percent)?;
+        let digits = typed.strip_suffix(rest).filter(|digits| {
+            digits.contains('.') && digits.ends_with('0') && !self.literal.percent
+        })?;
         let values = [number.value, number.alternative?].map(|value| decimal::trimmed(value, 3));
         let choices = values.iter().map(|value| self.rewrite(value, digits, value)).collect();
         Some(Clarification { question: "Which number?".into(), choices })
     }
 
+    /// In `500 Kb`, the small b may mean bits or bytes.
     fn bits_or_bytes(&self) -> Option<Clarification> {
         let mut words = self.typed.split(|letter: char| !letter.is_ascii_alphabetic());
         let (word, prefix) = words.find_map(|word| {
             let typed_prefix = word.strip_suffix('b')?;
-            Some((
-                word,
-                ["k", "M", "G", "T", "P"]
-                    .into_iter()
-                    .find(|it| it.eq_ignore_ascii_case(typed_prefix))?,
-            ))
+            let mut prefixes = ["k", "M", "G", "T", "P"].into_iter();
+            Some((word, prefixes.find(|prefix| prefix.eq_ignore_ascii_case(typed_prefix))?))
         })?;
-        let units = ["B", "bit"].map(|unit| [prefix, unit].concat());
+        let units = ["B", "bit"].map(|unit| format!("{prefix}{unit}"));
         let choices = units.iter().map(|unit| self.rewrite(unit, word, unit)).collect();
         Some(Clarification { question: "Bytes or bits?".into(), choices })
     }

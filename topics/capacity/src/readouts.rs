@@ -1,13 +1,16 @@
-//! The readouts and checks.
+//! The numbers (readouts) and checks that the page shows beside the picture, and the *key results*
+//! by which two runs are compared. A readout without a label is not shown; lessons and charts refer
+//! to it by its key. A *service* is an example that sizes a whole system and ends in its cost.
 
 use crate::bottleneck::round_up;
+use crate::eval::{self, Eval};
 use crate::formula::addends;
 use crate::order::{Fleet, Order};
 use crate::picture::heading::abbreviated;
 use crate::presets::Preset;
 use crate::quantity::Quantity;
 use crate::subjects;
-use crate::world::{self, Eval, World};
+use crate::world::World;
 use explainer::summary::{Better, ranked};
 use explainer::words::{number, shortened};
 use explainer::{Check, KeyResult, Ranked, Readout, Readouts, Verdict};
@@ -83,6 +86,7 @@ impl Eval {
     }
 }
 
+/// The machines of an order by their purpose, their utilisation, and their rent.
 pub fn order_readouts(order: &Order, eval: &Eval) -> Vec<Readout> {
     let count = |key, machines: u64, label: &str| {
         Readout::word(key, Some((machines as f64, number(machines))), label)
@@ -95,16 +99,17 @@ pub fn order_readouts(order: &Order, eval: &Eval) -> Vec<Readout> {
         .plan
         .loss()
         .map_or("at the peak".into(), |loss| format!("at the peak, after losing {loss}"));
-    let mut all = vec![count("to_order", order.machines(), "machines to order, in all")];
+
+    let mut list = vec![count("to_order", order.machines(), "machines to order, in all")];
     if !order.fleets.is_empty() {
-        all.extend([
+        list.extend([
             count("order_needed", sum(|fleet| fleet.needed), "of them as the minimum"),
             count("order_headroom", sum(|fleet| fleet.headroom), "for headroom"),
             count("order_spares", sum(|fleet| fleet.spares), "as spares"),
         ]);
     }
     if let Some(database) = &order.database {
-        all.push(count(
+        list.push(count(
             "order_database",
             database.machines(),
             &format!("for the database: {}", database.layout()),
@@ -112,10 +117,10 @@ pub fn order_readouts(order: &Order, eval: &Eval) -> Vec<Readout> {
     }
     if !order.fleets.is_empty() {
         let label = format!("of its limit is used on the fullest machine {when}, database aside");
-        all.push(share("order_used", highest(Fleet::utilisation_after_loss), &label));
+        list.push(share("order_used", highest(Fleet::utilisation_after_loss), &label));
     }
     if let Some(database) = &order.database {
-        all.extend([
+        list.extend([
             share("order_disks", database.disk_utilisation(), "of the database’s disks is full"),
             share(
                 "order_busy",
@@ -125,12 +130,13 @@ pub fn order_readouts(order: &Order, eval: &Eval) -> Vec<Readout> {
         ]);
     }
     let rent = order.rent(eval).and_then(Result::ok).map(|rent| (rent.per_month, rent.text));
-    all.extend(rent.map(|rent| {
+    list.extend(rent.map(|rent| {
         Readout::word("order_rent", Some(rent), "rent for the ordered machines, and nothing else")
     }));
-    all
+    list
 }
 
+/// A key result for which neither more nor less is better.
 fn neutral_result(title: &str, value: f64, text: String) -> KeyResult {
     let name = shortened(title, Ranked::MOST_LETTERS);
     KeyResult { key: "", name, better: Better::Neither, value: Some(value), text, unit: "" }
@@ -156,8 +162,21 @@ impl World {
         lines
     }
 
-    /// Only a service's cost has a better direction: nothing says what the reader wants of another
-    /// quantity.
+    /// A line's title, with how it differs from the order, or else with its published figure.
+    fn readout_label(&self, line: usize, has_order: bool) -> String {
+        let eval = &self.eval;
+        let title = eval.title(line);
+        if has_order && let Some(scope) = eval.beside_order(line) {
+            return format!("{title}, {scope}");
+        }
+        match &eval.published[line] {
+            Some(published) if !eval.hidden[line] => format!("{title}; {}", published.said),
+            _ => title,
+        }
+    }
+
+    /// A line as a key result. Only a service's cost has a better direction: nothing says what the
+    /// reader wants of another quantity.
     fn line_result(&self, line: usize) -> KeyResult {
         let eval = &self.eval;
         let value = if eval.whole_machines(line).is_some() {
@@ -204,10 +223,10 @@ impl Readouts for World {
         const PER_MONTH: &str = "/month";
         let eval = &self.eval;
         let mut lines = self.ranked_lines();
-        let mut all = Vec::new();
+        let mut list = Vec::new();
         let mut fleets = Vec::new();
         if let Some(Ok(order)) = self.order() {
-            all = ranked(ORDER_RANKING, &order_readouts(&order, eval));
+            list = ranked(ORDER_RANKING, &order_readouts(&order, eval));
             // A fleet has the name of its line, so that it is compared with the minimum.
             fleets.extend(order.fleets.iter().map(|fleet| {
                 let machines = fleet.survivors() + fleet.spares;
@@ -217,93 +236,97 @@ impl Readouts for World {
         }
         for result in fleets.into_iter().chain(lines.into_iter().map(|line| self.line_result(line)))
         {
-            if all.iter().all(|known| known.name != result.name) {
-                all.push(result);
+            if list.iter().all(|known| known.name != result.name) {
+                list.push(result);
             }
         }
-        for result in &mut all {
+
+        // Shorten the texts: `$1.2 million/month` becomes `$1.2M`, with the unit “a month”.
+        for result in &mut list {
             if result.text.ends_with(PER_MONTH) {
                 result.unit = "a month";
             }
             result.text = abbreviated(result.text.trim_end_matches(PER_MONTH));
         }
-        all
+        list
     }
 
     fn readouts(&self) -> Vec<Readout> {
         let results = self.main_results();
         let shown: Vec<usize> = results.iter().rev().take(MOST_READOUTS).rev().copied().collect();
         let order = self.order().and_then(Result::ok);
-        let mut all =
+        let mut list =
             order.as_ref().map(|order| order_readouts(order, &self.eval)).unwrap_or_default();
-        for (i, written) in self.eval.sheet.lines.iter().enumerate() {
-            let Some(name) =
-                written.name.as_deref().filter(|_| self.eval.sheet.outcome(i).is_some())
-            else {
+
+        // Every line of the preset gets a readout, so that lessons can quote it by its name. Only
+        // those with a label are shown.
+        for (line, written) in self.eval.sheet.lines.iter().enumerate() {
+            let (Some(name), Some(_)) = (&written.name, self.eval.sheet.outcome(line)) else {
                 continue;
             };
-            let place = shown.iter().position(|result| *result == i);
+            let position = shown.iter().position(|result| *result == line);
             let key = self
                 .preset
                 .find_name(self.eval.prices, name)
-                .or_else(|| OWN_KEYS.get(place?).copied());
+                .or_else(|| OWN_KEYS.get(position?).copied());
             let Some(key) = key else { continue };
-            let hidden = self.eval.hidden[i];
-            let label = match (place, &self.eval.published[i]) {
-                (None, _) if !(self.has_main_shapes() && results.contains(&i)) => String::new(),
-                _ if let Some(scope) = order.as_ref().and_then(|_| self.eval.beside_order(i)) => {
-                    format!("{}, {scope}", self.eval.title(i))
-                }
-                _ if hidden => self.eval.title(i),
-                (_, Some(found)) => format!("{}; {}", self.eval.title(i), found.said),
-                _ => self.eval.title(i),
-            };
-            let value = if self.eval.is_known(i) { self.eval.figure(i) } else { None };
-            all.push(Readout { key, value, text: self.eval.value(i), unit: "", label });
+            let is_shown =
+                position.is_some() || (self.has_main_shapes() && results.contains(&line));
+            let label =
+                if is_shown { self.readout_label(line, order.is_some()) } else { String::new() };
+            let value = if self.eval.is_known(line) { self.eval.figure(line) } else { None };
+            list.push(Readout { key, value, text: self.eval.value(line), unit: "", label });
         }
         if self.is_service() {
-            all.extend(chart_readouts(&self.eval));
+            list.extend(chart_readouts(&self.eval));
         }
         // A readout that only lessons use: the number of mistakes in the published figures.
         let found =
             self.eval.published.iter().zip(&self.eval.hidden).filter(|(_, hidden)| !**hidden);
-        let off =
+        let mismatches =
             found.filter(|(found, _)| found.as_ref().is_some_and(|found| !found.agrees)).count();
-        let key = "slips";
-        let label = String::new();
-        let unit = "";
-        all.push(Readout { key, value: Some(off as f64), text: off.to_string(), unit, label });
-        all
+        list.push(Readout {
+            key: "slips",
+            value: Some(mismatches as f64),
+            text: mismatches.to_string(),
+            unit: "",
+            label: String::new(),
+        });
+        list
     }
 
     fn checks(&self) -> Vec<Check> {
         let since = self.events.last().map_or(0, |event| event.at);
-        let link = |i: usize| format!("[{}]({})", self.eval.title(i), subjects::word(i));
-        let verdict = |all: Vec<String>| match all.first() {
-            None => Verdict::Holds,
-            Some(first) => {
-                let more = if all.len() > 1 {
-                    format!("; and {} more", all.len() - 1)
-                } else {
-                    String::new()
-                };
-                Verdict::Broken(since, [first.as_str(), &more].concat())
+        let link = |line: usize| format!("[{}]({})", self.eval.title(line), subjects::word(line));
+        let verdict = |problems: Vec<String>| match problems.as_slice() {
+            [] => Verdict::Holds,
+            [only] => Verdict::Broken(since, only.clone()),
+            [first, rest @ ..] => {
+                Verdict::Broken(since, format!("{first}; and {} more", rest.len()))
             }
         };
+
         let faults = self.eval.faults().into_iter();
-        let faults = faults.map(|(i, why)| format!("{}: {why}", self.linked(i))).collect();
+        let faults = faults.map(|(line, why)| format!("{}: {why}", self.linked(line))).collect();
         let doubts = self.eval.doubts.iter().enumerate();
-        let doubts = doubts.filter(|(i, _)| !self.eval.hidden[*i]);
-        let doubts =
-            doubts.filter_map(|(i, why)| Some(format!("{}: {}", link(i), why.as_ref()?))).collect();
-        let off = self.eval.published.iter().enumerate().filter_map(|(i, found)| {
-            let found = found.as_ref().filter(|found| !found.agrees && !self.eval.hidden[i])?;
-            Some(format!("{}: {}", link(i), world::compare_with_published(&self.eval, i, found)))
+        let doubts = doubts.filter(|(line, _)| !self.eval.hidden[*line]);
+        let doubts = doubts
+            .filter_map(|(line, why)| Some(format!("{}: {}", link(line), why.as_ref()?)))
+            .collect();
+
+        let mismatches = self.eval.published.iter().enumerate().filter_map(|(line, found)| {
+            let found = found.as_ref().filter(|found| !found.agrees && !self.eval.hidden[line])?;
+            Some(format!(
+                "{}: {}",
+                link(line),
+                eval::compare_with_published(&self.eval, line, found)
+            ))
         });
-        let off = off.collect();
+        let mismatches = mismatches.collect();
+
         let mut figures = self.eval.published.iter().zip(&self.eval.hidden);
         let is_compared = figures.any(|(found, hidden)| found.is_some() && !hidden);
-        let mut published = Invariant::Published.judged(verdict(off));
+        let mut published = Invariant::Published.judged(verdict(mismatches));
         if !is_compared {
             published.claim =
                 "No published figure applies to these results, so nothing is compared";
@@ -311,16 +334,17 @@ impl Readouts for World {
             published.claim = "Unchanged results match the published figures; where you changed \
                                the numbers, nothing is compared";
         }
-        let mut all = vec![
+
+        let mut list = vec![
             Invariant::Dimensions.judged(verdict(faults)),
             Invariant::Plausible.judged(verdict(doubts)),
             published,
         ];
         let order = self.order().and_then(Result::ok).filter(|order| order.risks_data(&self.eval));
-        all.extend(order.map(|order| {
+        list.extend(order.map(|order| {
             Invariant::Durable
                 .judged(verdict(order.danger(&self.eval).into_iter().collect::<Vec<_>>()))
         }));
-        all
+        list
     }
 }

@@ -1,15 +1,27 @@
-//! Sheets for kinds of service. The first five inputs of each are those that readers change most.
+//! The example sheets for kinds of service, such as photo sharing. The first five inputs of each
+//! are those that readers change most.
+//!
+//! The sheets share most of their lines, so macros join them from pieces at compile time. Each has
+//! two `Versions`: with prices of its own, and with the names of list prices.
 
 use crate::presets::{Versions, versions};
 use crate::prices::list_remark;
 
-/// A service's sheets, from its main inputs, what a request asks of the database, and the limits of
-/// one server. `$each` and `$size` name the lines for the requests of one user and for the size of
-/// one answer. `$design` says what the service rents at list prices.
+/// Builds both versions of a service's sheet from:
+///
+/// - `$inputs`, its first lines. Each `own: …, listed: …, $more` continues them with a piece that
+///   differs between the versions, and a piece that does not.
+/// - `$database`, what one request asks of the database.
+/// - `$each` and `$size`, the names of the lines for the requests of one user, and for the size of
+///   one answer.
+/// - `$limits`, the lines that calculate `servers`.
+/// - `$design`, the macro for the version with list prices: `on_disks` or `behind_cdn`. The other
+///   version always uses `on_disks`.
 macro_rules! service {
     (
         $inputs:literal, $(own: $own:literal, listed: $listed:literal, $more:literal,)*
-        database: $database:literal, each: $each:literal, size: $size:literal, $limits:literal, $design:ident
+        database: $database:literal, each: $each:literal, size: $size:literal,
+        $limits:literal, $design:ident
     ) => {
         Versions {
             own: concat!(
@@ -28,7 +40,10 @@ memory_price = $3/GB/month  # assumed
 server_price = 8 × vcpu_price / 1 server in $/server/month
 ",
                 $design!($each, $size, $limits),
-                database!($database, "2 × server_price + database_disk × ssd_price in $/server/month")
+                database!(
+                    $database,
+                    "2 × server_price + database_disk × ssd_price in $/server/month"
+                )
             ),
         }
     };
@@ -95,6 +110,7 @@ cost = servers_cost + CDN_cost + storage_cost + cache_cost in $/month")
     };
 }
 
+/// The lines from which an order of machines sizes the database.
 #[rustfmt::skip]
 macro_rules! database {
     ($demands:literal, $price:literal) => {

@@ -2,8 +2,9 @@
 //! else.
 
 use crate::edit::{self, written};
+use crate::eval::literals;
 use crate::names::Wording;
-use crate::world::{World, literals};
+use crate::world::World;
 use estimate::{Base, Kind, Literal, Sheet, number};
 use explainer::{Slider, Sliders};
 use std::ops::Range;
@@ -19,9 +20,10 @@ const PERCENTAGES: [f64; 23] = [
     98.0, 99.0, 99.5, 99.9, 99.99, 99.999, 100.0,
 ];
 
+/// A number or range in the sheet, which gets a slider.
 struct Number<'a> {
     line: usize,
-    /// Where it stands in its line.
+    /// Its position in its line.
     bytes: Range<usize>,
     literal: &'a Literal,
     is_whole_line: bool,
@@ -32,23 +34,18 @@ fn numbers(world: &World) -> Vec<Number<'_>> {
     let eval = &world.eval;
     let mut alone = Vec::new();
     let mut within = Vec::new();
-    for (line, parsed) in
-        eval.sheet.lines.iter().enumerate().filter_map(|(i, it)| Some((i, it.parsed.as_ref()?)))
-    {
+    for (line, written) in eval.sheet.lines.iter().enumerate() {
+        let Some(parsed) = &written.parsed else { continue };
+        if eval.hidden[line] || !world.has_use_for(line) {
+            continue;
+        }
         let is_whole_line = eval.is_input(line);
-        let mut own = eval
-            .sheet
-            .literals
-            .iter()
-            .filter(|(at, _)| *at == line && !eval.hidden[line] && world.has_use_for(line));
+        let list = if is_whole_line { &mut alone } else { &mut within };
+        let mut in_line = eval.sheet.literals.iter().filter(|(at, _)| *at == line);
         literals(&parsed.expr, &mut |from, to| {
-            let number = own.next().map(|(_, literal)| Number {
-                line,
-                bytes: from..to,
-                literal,
-                is_whole_line,
-            });
-            if is_whole_line { alone.extend(number) } else { within.extend(number) }
+            if let Some((_, literal)) = in_line.next() {
+                list.push(Number { line, bytes: from..to, literal, is_whole_line });
+            }
         });
     }
     // `+ 25%` stands for `× (1 + 25%)`, whose 1 is not in the text.
@@ -70,14 +67,19 @@ impl Number<'_> {
             return title;
         }
         let has = |base: Base| dim.exponent(&base) > 0;
-        let kind = match dim.exponent(&Base::Time) {
-            _ if self.literal.percent => "share",
-            _ if dim.is_plain() => "factor",
-            _ if has(Base::Dollar) || has(Base::Euro) => "price",
-            ..0 => "rate",
-            1.. => "duration",
-            0 if has(Base::Data) => "size",
-            0 => "count",
+        let kind = if self.literal.percent {
+            "share"
+        } else if dim.is_plain() {
+            "factor"
+        } else if has(Base::Dollar) || has(Base::Euro) {
+            "price"
+        } else {
+            match dim.exponent(&Base::Time) {
+                ..0 => "rate",
+                1.. => "duration",
+                0 if has(Base::Data) => "size",
+                0 => "count",
+            }
         };
         let per = dim.parts().iter().find_map(|part| match part {
             (Base::Thing(noun), ..0) => Some(format!(" per {}", wording.shown(noun))),
@@ -99,6 +101,7 @@ impl Number<'_> {
         if is_count && *high < f64::from(SMALL_COUNT) {
             return (1..=SMALL_COUNT).map(f64::from).collect();
         }
+
         let middle = if *high > 0.0 { *high } else { 1.0 };
         let powers = number::magnitude(middle) - REACH..=number::magnitude(middle) + REACH;
         let reach = middle / number::ten(REACH)..=middle * number::ten(REACH);
@@ -125,21 +128,26 @@ impl Number<'_> {
         below.chain([self.text(world).into()]).chain(above).collect()
     }
 
-    /// Within a calculation, a comma would separate arguments.
+    /// Removes the commas between thousands within a calculation, where they would separate
+    /// arguments.
     fn fitted(&self, text: String) -> String {
         if self.is_whole_line { text } else { text.replace(',', "") }
     }
 
-    /// An ending such as “m” or “kb” is ambiguous in a sheet, but not in the field for a count or a
-    /// size.
+    /// Replaces an ending such as “m” or “kb” with what it must mean for this number. It would be
+    /// ambiguous in a sheet, but is not in the field for a count or a size.
     fn spelt_out(&self, typed: &str) -> String {
         let number = typed.trim_end_matches(|letter: char| letter.is_ascii_alphabetic());
+        let is_after_slash = number.ends_with('/');
+        if is_after_slash {
+            return typed.into();
+        }
+
         let unit = &self.literal.unit;
         let is_in_bytes = unit.words.first().is_some_and(|(word, _)| word.ends_with('B'))
             && unit.dim.exponent(&Base::Data) > 0;
         let is_count = unit.dim.exponent(&Base::Data) <= 0 && unit.dim.exponent(&Base::Time) <= 0;
         let ending = match &typed[number.len()..] {
-            _ if number.ends_with('/') => return typed.into(),
             "k" | "K" | "kb" | "Kb" if is_in_bytes => "kB",
             "m" | "M" | "mb" if is_in_bytes => "MB",
             "g" | "G" | "gb" if is_in_bytes => "GB",
@@ -150,7 +158,7 @@ impl Number<'_> {
             "DAU" | "dau" => "users",
             ending => ending,
         };
-        [number, ending].concat().trim_end().into()
+        format!("{number}{ending}").trim_end().into()
     }
 
     /// The text that takes this number's place when the reader types a value for it.
@@ -158,16 +166,18 @@ impl Number<'_> {
         let value = &*self.spelt_out(typed);
         // For “1 MB/picture”, people type “2 MB”.
         let per = self.text(world).find('/').map_or("", |slash| &self.text(world)[slash..]);
-        self.completed(value).or_else(|why| self.completed(&[value, per].concat()).map_err(|_| why))
+        self.completed(value)
+            .or_else(|why| self.completed(&format!("{value}{per}")).map_err(|_| why))
     }
 
     /// What the reader has typed, with this number's unit if it has none.
     fn completed(&self, typed: &str) -> Result<String, String> {
         const HOW: &str = "write one number or range, from 0 up; calculations go into the sheet";
         let sheet = Sheet::read(&format!("x = {typed}"));
-        let ([line], false) = (&sheet.lines[..], typed.contains(['#', '='])) else {
+        let [line] = &sheet.lines[..] else { return Err(HOW.into()) };
+        if typed.contains(['#', '=']) {
             return Err(HOW.into());
-        };
+        }
         if let Some(Err(fault)) = &line.outcome {
             return Err(fault.why.clone());
         }
@@ -175,9 +185,10 @@ impl Number<'_> {
         let Some(Kind::Literal(new)) = parsed.map(|parsed| &parsed.expr.kind) else {
             return Err(HOW.into());
         };
+
         let old = self.literal;
-        if new.unit.words.is_empty() && !new.percent && (old.percent || !old.unit.words.is_empty())
-        {
+        let has_unit = |literal: &Literal| literal.percent || !literal.unit.words.is_empty();
+        if has_unit(old) && !has_unit(new) {
             let scale = if old.percent { 0.01 } else { 1.0 };
             return Ok(self.fitted(written(old, new.low * scale, new.high * scale)));
         }
@@ -235,18 +246,21 @@ impl Sliders<World> for SheetSliders {
         if !value.bytes().any(|byte| byte.is_ascii_digit()) {
             return Err(format!("write a number, such as {}", number.text(world)));
         }
+
         let wording = &world.eval.wording;
         let stop = number.stops(world).into_iter().find(|stop| wording.shown(stop) == value);
         let value = match number.replacement(world, &stop.unwrap_or_else(|| wording.written(value)))
         {
             Ok(value) => value,
             Err(why) => {
+                // The value may be a price in euros, in an example that has dollars.
                 return world
                     .example_in_euros(number.line)
-                    .and_then(|it| self.text_with(&it, nth, value).ok())
+                    .and_then(|in_euros| self.text_with(&in_euros, nth, value).ok())
                     .ok_or(why);
             }
         };
+
         let mut lines: Vec<_> = world.text.split('\n').map(String::from).collect();
         let line = lines
             .get_mut(number.line)

@@ -2,10 +2,11 @@
 //! has a wanted value.
 
 use crate::edit;
+use crate::eval::Eval;
 use crate::order::{Order, Plan};
 use crate::quantity::Quantity;
 use crate::settings::Action;
-use crate::world::{Eval, World};
+use crate::world::World;
 use estimate::number::ten;
 use estimate::{Base, Sheet};
 use explainer::words::count;
@@ -51,6 +52,7 @@ impl World {
                 self.eval.value(line)
             ));
         }
+
         let inputs = match input {
             Some(input) => vec![input],
             None => self.candidates(result)?,
@@ -63,21 +65,26 @@ impl World {
                 Err(why) => first_error = first_error.or(Some(why)),
             }
         }
-        if found.iter().any(|(_, after, it)| is_practical(&self.eval, after, it.input)) {
-            found.retain(|(_, after, it)| is_practical(&self.eval, after, it.input));
+        // Offer impractical values only if there are no others.
+        let is_usable = |(_, after, solution): &(&str, Eval, Solution)| {
+            is_practical(&self.eval, after, solution.input)
+        };
+        if found.iter().any(is_usable) {
+            found.retain(is_usable);
         }
         let Some((_, _, first)) = found.first() else {
             return Err(
                 first_error.unwrap_or_else(|| self.with_example("this line depends on no input"))
             );
         };
+
         let head = format!("Choose an input below to keep {}.", first.goal);
-        let mut ways = Vec::new();
+        let mut descriptions = Vec::new();
         let mut proposals = Vec::new();
         for (name, after, solution) in found.iter().take(MOST_PROPOSALS) {
             let title = after.title(solution.input);
             let value = after.value_or_range(solution.input);
-            ways.push(format!("{title} = {value}"));
+            descriptions.push(format!("{title} = {value}"));
             let act = Action::Solve(result.into(), wanted.into(), name.to_string());
             proposals.push(ActionButton {
                 label: format!("Set {title} to {value}"),
@@ -86,11 +93,12 @@ impl World {
                 key: None,
             });
         }
+
         let others =
             if input.is_none() { " For another input, add “by” and its name." } else { "" };
         let text = format!(
             "{}. Nothing changes until you press a “Set” button.{others}",
-            ways.join(", or ")
+            descriptions.join(", or ")
         );
         self.proposals = proposals;
         self.events.push(Event { at, head, text, tone: Tone::Plain, subject: None });
@@ -121,6 +129,7 @@ impl World {
         Ok(names)
     }
 
+    /// The lines on which a result may depend. For the order, those are all lines.
     fn sources_of(&self, result: &str) -> Result<Vec<usize>, String> {
         Ok(match self.plan_called(result) {
             Some(_) => self.eval.sheet.order().to_vec(),
@@ -140,6 +149,7 @@ impl World {
         self.solve(at, result, wanted, &input)
     }
 
+    /// Changes `input` so that `result` has the `wanted` value.
     pub fn solve(
         &mut self,
         at: Micros,
@@ -161,7 +171,7 @@ impl World {
             self.plan.is_some() && self.eval.quantity(solved.result) == Quantity::Machines;
         let aside =
             if is_part_of_order { ", before the order’s headroom and spares" } else { "" };
-        let side = if solved.up { "more" } else { "less" };
+        let side = if solved.is_availability { "more" } else { "less" };
         let wanted = self.eval.wording.shown(wanted);
         let goal = format!("“{}” at {wanted} or {side}{aside}", self.eval.title(solved.result));
         Ok(Solution { text: solved.text, input: solved.input, grows: solved.grows, goal })
@@ -187,15 +197,14 @@ impl World {
     fn likely_inputs(&self, lines: &[usize]) -> Vec<(u8, &str)> {
         let eval = &self.eval;
         let mut ranked = Vec::new();
-        for key in lines
-            .iter()
-            .filter_map(|i| Some((edit::best_input_rank(&eval.sheet, *i)?, !eval.is_input(*i), *i)))
-        {
+        for &line in lines {
+            let Some(rank) = edit::best_input_rank(&eval.sheet, line) else { continue };
+            let key = (rank, !eval.is_input(line), line);
             ranked.insert(ranked.partition_point(|other| *other < key), key);
         }
         ranked
             .into_iter()
-            .filter_map(|(rank, _, i)| Some((rank, eval.sheet.lines[i].name.as_deref()?)))
+            .filter_map(|(rank, _, index)| Some((rank, eval.sheet.lines[index].name.as_deref()?)))
             .collect()
     }
 
@@ -203,9 +212,10 @@ impl World {
         edit::find(&self.eval.sheet, name).map_err(|why| self.with_example(&why))
     }
 
-    /// The plan, if this name stands for the order's total.
+    /// The order's plan, if this name means the order's total.
     fn plan_called(&self, name: &str) -> Option<Plan> {
-        self.plan.filter(|_| ORDER_NAMES.contains(&name) && self.eval.sheet.find(name).is_none())
+        let means_order = ORDER_NAMES.contains(&name) && self.eval.sheet.find(name).is_none();
+        if means_order { self.plan } else { None }
     }
 
     /// Adds a request that works in this sheet to a message.
@@ -222,10 +232,11 @@ impl World {
         });
         let total = ORDER_NAMES.iter().find(|name| self.plan_called(name).is_some());
         let total = total.map(|name| format!("; the whole order is called “{name}”"));
-        [message.into(), example.unwrap_or_default(), total.unwrap_or_default()].concat()
+        format!("{message}{}{}", example.unwrap_or_default(), total.unwrap_or_default())
     }
 
-    /// Searches by bisection, because an order is no formula of the sheet.
+    /// Solves for the order's total. That is no formula of the sheet, so this searches by
+    /// bisection.
     fn solution_for_order(
         &self,
         plan: Plan,
@@ -243,18 +254,18 @@ impl World {
         let text_at =
             |times: f64| edit::with_scaled_input(&self.text, &self.eval.sheet, input, times);
         let machines_at = |times: f64| {
-            Some(
-                Order::of(&Eval::new(&text_at(times)?, self.preset, self.eval.prices, &[]), plan)
-                    .ok()?
-                    .machines(),
-            )
+            let eval = Eval::new(&text_at(times)?, self.preset, self.eval.prices, &[]);
+            Some(Order::of(&eval, plan).ok()?.machines())
         };
+
+        // Scale the input by powers of ten, and find two neighbours of which exactly one fits.
         let tried: Vec<_> = (-REACH..=REACH)
             .map(ten)
             .filter_map(|times| Some((times, machines_at(times)?)))
             .collect();
         let mut neighbours = tried.iter().zip(tried.iter().skip(1));
-        let Some((low, high)) = neighbours.find(|(low, high)| (low.1 <= most) != (high.1 <= most))
+        let Some((&(low, machines_at_low), &(high, _))) =
+            neighbours.find(|((_, at_low), (_, at_high))| (*at_low <= most) != (*at_high <= most))
         else {
             let sizes = || tried.iter().map(|(_, machines)| *machines);
             let (bound, machines) = match sizes().min().unwrap_or(0) {
@@ -266,8 +277,9 @@ impl World {
                 "whatever “{title}” is, the order has at {bound} {machines}: choose another input"
             ));
         };
-        let grows = low.1 <= most;
-        let (mut fit, mut over) = if grows { (low.0, high.0) } else { (high.0, low.0) };
+
+        let grows = machines_at_low <= most;
+        let (mut fit, mut over) = if grows { (low, high) } else { (high, low) };
         for _ in 0..HALVINGS {
             let between = libm::sqrt(fit * over);
             if machines_at(between).is_some_and(|machines| machines <= most) {
@@ -303,7 +315,8 @@ impl World {
     }
 }
 
-/// Nobody can have a peak factor below 1, or a part of a copy.
+/// Whether an input's new value can exist. Nobody can have a peak factor below 1, or a part of a
+/// copy.
 fn is_practical(before: &Eval, after: &Eval, input: usize) -> bool {
     let value = after.number(input);
     let is_factor = before.quantity(input) == Quantity::Plain && before.number(input) > 1.0;

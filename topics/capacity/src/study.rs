@@ -1,8 +1,10 @@
 //! A Monte Carlo histogram of a result, computed by sampling the input ranges.
 
+use crate::eval::Eval;
+use crate::page;
 use crate::picture::samples::{SAMPLES, SEED, lines_per_slice};
-use crate::world::{Eval, World};
-use crate::{index, page};
+use crate::subjects::line_index;
+use crate::world::World;
 use draw::chart::{Bar, Chart, Plot};
 use draw::scene::Token;
 use estimate::{Sampler, Spread, shown_briefly};
@@ -38,26 +40,24 @@ impl Histogram {
         // Omits the outer 0.5% of samples at each end, because outliers would squeeze the
         // histogram.
         let (Some(low), Some(high)) = (at(0.005), at(0.995)) else { return Vec::new() };
-        let shown = |v: f64| shown_briefly(&self.eval.sheet, self.line, v);
+        let shown = |value: f64| shown_briefly(&self.eval.sheet, self.line, value);
         let step = (high - low) / BINS as f64;
-        let bar = |i: usize| {
-            let from = low + step * i as f64;
-            let to = low + step * (i + 1) as f64;
-            let before = |v: f64| sorted.partition_point(|known| *known < v);
-            let count =
-                if i + 1 == BINS { sorted.len() - before(from) } else { before(to) - before(from) };
-            let value =
-                (count + if i == 0 { before(low) } else { 0 }) as f64 / sorted.len() as f64 * 100.0;
-            let ends = [from, to].map(|v| shown(v).map(|shown| shown.text()).unwrap_or_default());
+        let bar = |bin: usize| {
+            let from = low + step * bin as f64;
+            let to = low + step * (bin + 1) as f64;
+            let before = |value: f64| sorted.partition_point(|known| *known < value);
+            // The first and the last bin also count the samples beyond the ends.
+            let first = if bin == 0 { 0 } else { before(from) };
+            let end = if bin + 1 == BINS { sorted.len() } else { before(to) };
+            let value = (end - first) as f64 / sorted.len() as f64 * 100.0;
+            let ends =
+                [from, to].map(|value| shown(value).map(|shown| shown.text()).unwrap_or_default());
             let name =
                 format!("{} to {}: {} of 100 samples", ends[0], ends[1], decimal::fixed(value, 1));
             let label = shown((from + to) / 2.0).map(|shown| shown.number).unwrap_or_default();
             Bar { label, value, ink: Token::Blue, subject: None, name }
         };
-        match step > 0.0 {
-            true => (0..BINS).map(bar).collect(),
-            false => Vec::new(),
-        }
+        if step > 0.0 { (0..BINS).map(bar).collect() } else { Vec::new() }
     }
 }
 
@@ -123,11 +123,16 @@ impl Studies<World> for RangeStudies {
     fn studies(&self, run: &Run<World>) -> Vec<Box<dyn Study>> {
         let mut world = World::new(run.settings, 0, run.data);
         for (at, action) in run.actions {
+            // A refused action leaves the sheet as it is, here as in the run.
             let _ = world.act(*at, action);
         }
+
+        // Chart the selected line, or else the last result that has a range.
         let eval = &world.eval;
-        let has_range = |i: &usize| eval.sheet.outcome(*i).is_some_and(|outcome| outcome.has_range);
-        let followed = run.follow.and_then(index).filter(|i| eval.named(*i)).filter(has_range);
+        let has_range =
+            |index: &usize| eval.sheet.outcome(*index).is_some_and(|outcome| outcome.has_range);
+        let followed =
+            run.follow.and_then(line_index).filter(|index| eval.named(*index)).filter(has_range);
         let line = followed.or_else(|| eval.results().into_iter().rfind(has_range));
         line.map(|line| Box::new(Histogram::new(eval.clone(), line)) as Box<dyn Study>)
             .into_iter()

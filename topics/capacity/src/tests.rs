@@ -1,7 +1,7 @@
 //! Tests of the capacity explainer, in addition to the tests that all explainers share.
 
-use explainer::Simulation;
 mod answers;
+mod any_text;
 mod editing;
 mod exports;
 mod order;
@@ -14,6 +14,7 @@ use crate::import;
 use crate::presets::Preset;
 use crate::prices::PriceList;
 use estimate::{Sheet, WarningKind, classified_warnings, plausibility_warnings};
+use explainer::Simulation;
 use explainer::settings::Choice;
 use testkit::Json;
 
@@ -46,8 +47,8 @@ fn linked_words_are_the_names_of_their_lines() {
     let mut seen = 0;
     for step in (crate::ENTRY.lessons)().iter().flat_map(|lesson| lesson.steps) {
         let (link, _) = link::parse(&format!("#/capacity?{}", step.state));
-        let (mut player, bad) = (crate::ENTRY.open)(&link);
-        assert!(bad.is_empty(), "{}: {bad:?}", step.title);
+        let (mut player, complaints) = (crate::ENTRY.open)(&link);
+        assert!(complaints.is_empty(), "{}: {complaints:?}", step.title);
         player.seek(player.end());
         for words in [step.lead, step.text].iter().flat_map(|text| text.split('[').skip(1)) {
             let (words, rest) = words.split_once("](").unwrap();
@@ -62,14 +63,14 @@ fn linked_words_are_the_names_of_their_lines() {
     assert!(seen > 10, "{seen}");
 }
 
-fn file(text: &str) -> serde_json::Value {
+fn parse_json(text: &str) -> serde_json::Value {
     serde_json::from_str(text).unwrap()
 }
 
 /// Compares every published estimate with the preset that reproduces it.
 #[test]
 fn presets_have_the_published_results() {
-    let truth = file(include_str!("../tests/truth/capacity_cases.json"));
+    let truth = parse_json(include_str!("../tests/truth/capacity_cases.json"));
     // Columns: published estimate, its result, the preset and line that reproduce the result, and
     // the published unit.
     let known = [
@@ -110,6 +111,8 @@ fn presets_have_the_published_results() {
         ("ddia_timeline_fanout", "lookups_s", "fanout", "lookups", "lookups/s"),
         ("ddia_timeline_fanout", "fanout_writes_s", "fanout", "fan_out", "writes/s"),
     ];
+
+    // Every result in the file must be one of these.
     let mut seen = 0;
     for case in truth.list("cases") {
         for output in case.list("outputs") {
@@ -135,17 +138,10 @@ fn presets_have_the_published_results() {
             };
             let sheet = Sheet::read(&format!("{text}\nasked_for = {name} in {unit}"));
             let outcome = sheet.outcome(sheet.find("asked_for").unwrap()).unwrap();
-            let unit = sheet
-                .lines
-                .last()
-                .unwrap()
-                .parsed
-                .as_ref()
-                .unwrap()
-                .shown_in
-                .as_ref()
-                .unwrap()
-                .factor;
+            let asked_for = sheet.lines.last().unwrap().parsed.as_ref().unwrap();
+            let unit = asked_for.shown_in.as_ref().unwrap().factor;
+
+            // Our result may differ from theirs by as much as their own rounding does.
             let ours = outcome.value / unit;
             let theirs = output.f64("published");
             let off = output.f64("rel_diff").abs();
@@ -155,12 +151,13 @@ fn presets_have_the_published_results() {
             );
             // The comment in the preset also quotes the published value, rounded as in its source.
             let line = sheet.find(name).unwrap();
-            let said = estimate::published(&sheet, line);
+            let quoted = estimate::published(&sheet, line);
             let is_mistake = *key == "posts" && *name == "peak";
             assert!(
                 is_mistake
                     || text != preset.text(PriceList::Own)
-                    || said.is_some_and(|said| (said.value / unit / theirs - 1.0).abs() < 1e-3),
+                    || quoted
+                        .is_some_and(|quoted| (quoted.value / unit / theirs - 1.0).abs() < 1e-3),
                 "{key}: {name}"
             );
             seen += 1;
@@ -208,12 +205,14 @@ fn mistakes_of_sources_are_found() {
 #[test]
 fn solving_writes_what_was_asked_for() {
     let open = |query: &str| {
-        let (link, bad) = link::parse(&format!("#/capacity?{query}"));
-        assert!(bad.is_empty(), "{bad:?}");
+        let (link, complaints) = link::parse(&format!("#/capacity?{query}"));
+        assert!(complaints.is_empty(), "{complaints:?}");
         (crate::ENTRY.open)(&link)
     };
-    let (mut player, bad) = open("preset=timelines&do=0s:solve(machines,100 machines,timelines)");
-    assert!(bad.is_empty(), "{bad:?}");
+
+    let (mut player, complaints) =
+        open("preset=timelines&do=0s:solve(machines,100 machines,timelines)");
+    assert!(complaints.is_empty(), "{complaints:?}");
     assert!(
         player.annotated_text().text.contains("timelines = 260.4 M timelines"),
         "{}",
@@ -253,10 +252,10 @@ fn solving_writes_what_was_asked_for() {
 /// published figures.
 #[test]
 fn results_of_changed_inputs_are_not_compared() {
-    let broken = |do_: &str| {
+    let broken = |action: &str| {
         let (mut player, _) = (crate::ENTRY.open)(&link::parse("#/capacity").0);
-        if !do_.is_empty() {
-            player.act(do_).unwrap();
+        if !action.is_empty() {
+            player.act(action).unwrap();
         }
         let check = player.checks().into_iter().find(|check| check.key == "published").unwrap();
         (matches!(check.verdict, explainer::Verdict::Broken(..)), check.claim)
@@ -297,29 +296,31 @@ fn solutions_lead_to_the_wanted_result() {
         (Sheet::read(&player.annotated_text().text), player.events().last().unwrap().clone())
     };
     let value = |sheet: &Sheet, name: &str| sheet.outcome(sheet.find(name).unwrap()).unwrap().value;
-    let (sheet, told) = solved("preset=nines", "solve(a_month,4.5 min/month,balancer)");
+    let (sheet, caption) = solved("preset=nines", "solve(a_month,4.5 min/month,balancer)");
     let downtime = 1.0 - value(&sheet, "balancer");
     let wanted = 4.5 / (365.0 * 1_440.0 / 12.0);
-    assert!(downtime > 1e-7 && value(&sheet, "a_month") <= wanted, "{downtime} {told:?}");
+    assert!(downtime > 1e-7 && value(&sheet, "a_month") <= wanted, "{downtime} {caption:?}");
     assert!(value(&sheet, "a_month") > wanted * 0.999, "and no better than it has to be");
-    let (sheet, told) = solved("preset=nines", "solve(site,99.985%,balancer)");
+
+    let (sheet, caption) = solved("preset=nines", "solve(site,99.985%,balancer)");
     assert!(value(&sheet, "site") >= 0.99985 && value(&sheet, "balancer") < 1.0);
     assert!(
-        told.text.contains("the smallest value that keeps “site” at 99.985% or more"),
-        "{told:?}"
+        caption.text.contains("the smallest value that keeps “site” at 99.985% or more"),
+        "{caption:?}"
     );
+
     for act in [
         "want(users for servers = 100)",
         "want(servers = 100 by users)",
         "want(servers = 100%2C users)",
     ] {
-        let (sheet, told) = solved("preset=photos", act);
+        let (sheet, caption) = solved("preset=photos", act);
         let line = &sheet.lines[sheet.find("users").unwrap()].text;
         assert!(line.contains("..") && line.ends_with(" users"), "{line}");
         assert_eq!(value(&sheet, "servers"), 100.0, "{line}");
         assert!(
-            told.text.contains("both ends have changed") && told.text.contains("50–80"),
-            "{told:?}"
+            caption.text.contains("both ends have changed") && caption.text.contains("50–80"),
+            "{caption:?}"
         );
     }
     let (mut player, _) = (crate::ENTRY.open)(&link::parse("#/capacity").0);
@@ -441,93 +442,6 @@ fn only_a_single_line_has_the_steps_of_its_calculation() {
     assert_eq!((&short.result, &short.range), (&full.result, &full.range));
 }
 
-mod props {
-    use explainer::{Player, View};
-    use proptest::prelude::*;
-
-    fn player() -> Box<dyn Player> {
-        (crate::ENTRY.open)(&link::parse("#/capacity").0).0
-    }
-
-    fn lines() -> impl Strategy<Value = String> {
-        let word = prop::sample::select(vec![
-            "users",
-            "a",
-            "x",
-            " = ",
-            "=",
-            "300 M",
-            "5",
-            "50..80",
-            "MB",
-            "/day",
-            " in ",
-            " + ",
-            " × ",
-            " / ",
-            "^",
-            "(",
-            ")",
-            "ceil(",
-            "series(",
-            "of(2; ",
-            "nines(",
-            "%",
-            "# published: 5 MB",
-            "\n",
-            "\n",
-            "🙂",
-            "&",
-            ";",
-            "10^400",
-            "99.9%",
-            "$",
-            "\r\n",
-            "\t",
-        ]);
-        prop_oneof![
-            prop::collection::vec(word, 0..60).prop_map(|words| words.concat()),
-            "\\PC{0,200}"
-        ]
-    }
-
-    proptest! {
-        #![proptest_config(ProptestConfig { cases: 96, ..ProptestConfig::default() })]
-
-        /// Arbitrary sheet text survives a round trip through a URL and can be drawn.
-        #[test]
-        fn any_text_is_kept(text in lines(), width in 200.0f32..1400.0) {
-            let mut player = player();
-            player.set_text(&text);
-            let page = player.annotated_text();
-            prop_assert_eq!(&page.text, &text);
-            prop_assert!(page.notes.len() >= text.split('\n').count());
-            for (line, note) in text.lines().zip(&page.notes) {
-                if let Some(fault) = &note.error {
-                    prop_assert!(line.is_char_boundary(fault.from) && line.is_char_boundary(fault.to), "{:?}", line);
-                }
-            }
-            let link = link::write(&player.link());
-            let (parsed, bad) = link::parse(&link);
-            prop_assert!(bad.is_empty(), "{:?}", bad);
-            let (copy, bad) = (crate::ENTRY.open)(&parsed);
-            prop_assert!(bad.is_empty(), "{:?}", bad);
-            prop_assert_eq!(copy.annotated_text().text, text);
-            prop_assert_eq!(copy.digest(), player.digest());
-            while player.refine() {}
-            for focus in player.followable().into_iter().take(5).map(Some).chain([None]) {
-                let view = View { focus, ..View::sized(width, 600.0) };
-                let _ = (player.scene(&view), player.diagram(&view), player.table());
-            }
-            for offer in player.action_buttons() {
-                let mut player = (crate::ENTRY.open)(&parsed).0;
-                prop_assert!(player.act(&offer.act).is_ok(), "{}: {:?}", offer.act, player.act(&offer.act));
-            }
-            let _ = (player.checks(), player.readouts(), player.describe(), player.annotated_text());
-        }
-    }
-}
-
 /// The block diagram shows the availability formula with the most components. If a component is
 /// highlighted, only formulas that use it are considered.
 #[test]
@@ -563,6 +477,7 @@ fn a_long_sheet_leaves_lines_out() {
         .collect();
     player.set_text(&text);
     while player.refine() {}
+
     let follow = player.parse_subject("line-100");
     let view = explainer::View { follow, ..explainer::View::sized(1200.0, 700.0) };
     let texts: Vec<String> = player
@@ -580,6 +495,7 @@ fn a_long_sheet_leaves_lines_out() {
     assert!(texts.iter().any(|text| text == "l99"));
     assert!(player.annotated_text().notes[199].range.contains(" to "));
     assert!(player.data_missing_from_link().is_none());
+
     player.set_text(&text.repeat(4));
     assert!(player.data_missing_from_link().is_some_and(|words| words.contains("800 lines")));
     assert!(player.annotated_text().notes.iter().any(|note| {
@@ -604,6 +520,7 @@ fn long_chains_of_ranges_are_bounded() {
     let steps = std::iter::from_fn(|| player.refine().then_some(())).count();
     assert!(steps <= crate::picture::samples::MOST_SLICES + 1, "{steps}");
     assert!(player.annotated_text().notes[299].range.contains(" to "));
+
     let data = import::Data { sheet: Some(text.into()), is_edited: false };
     let world = crate::World::new(&<crate::Settings as explainer::SettingsSchema>::new(), 0, &data);
     let swings = world.eval.tornado(299);
@@ -619,6 +536,7 @@ fn a_single_range_is_shown() {
     player.set_text("disk = 10..20 GB");
     let before = player.annotated_text();
     assert!(player.refine(), "there is something to see");
+
     while player.refine() {}
     assert!(
         before != player.annotated_text()
@@ -674,9 +592,11 @@ fn hidden_values_are_nowhere_on_the_page() {
         }
         all.replace('\u{a0}', " ").replace("\\u{a0}", " ")
     };
+
     let values = ["30 TB/day", "54.75 PB", "54.8 PB", "109.5 PB"];
     let before = all_texts(&mut *player);
     assert!(values.iter().all(|value| before.contains(value)));
+
     player.act("hide(media)").unwrap();
     let hidden = all_texts(&mut *player);
     for value in values {

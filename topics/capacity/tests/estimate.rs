@@ -9,10 +9,11 @@ use proptest::prelude::*;
 use serde_json::Value;
 use testkit::Json;
 
-fn file(text: &str) -> Value {
+fn parse_json(text: &str) -> Value {
     serde_json::from_str(text).expect("a file of truth")
 }
 
+/// Whether `a` differs from `b` by at most the share `within`.
 fn is_close(a: f64, b: f64, within: f64) -> bool {
     (a - b).abs() <= b.abs() * within
 }
@@ -35,7 +36,7 @@ fn with_prefixed_names(formula: &str) -> String {
 
 #[test]
 fn published_estimates_are_reproduced() {
-    let cases = file(include_str!("truth/capacity_cases.json"));
+    let cases = parse_json(include_str!("truth/capacity_cases.json"));
     let mut seen = 0;
     for case in cases.list("cases") {
         let mut sheet = String::new();
@@ -47,6 +48,9 @@ fn published_estimates_are_reproduced() {
             let formula = with_prefixed_names(output.text("formula"));
             sheet += &format!("v_{} = {formula}\n", output.text("name"));
         }
+
+        // Each result must be exact, and as near to the printed figure as the source's rounding
+        // allows.
         let sheet = Sheet::read(&sheet);
         for output in outputs {
             let name = output.text("name");
@@ -80,7 +84,7 @@ fn published_estimates_are_reproduced() {
 
 #[test]
 fn downtime_of_nines() {
-    let truth = file(include_str!("truth/availability.json"));
+    let truth = parse_json(include_str!("truth/availability.json"));
     for row in truth.list("nines") {
         let downtime = row.f64("unavailability");
         let wanted = &row["downtime_s"];
@@ -124,7 +128,7 @@ fn downtime_of_nines() {
 
 #[test]
 fn availability_in_a_sheet_loses_no_digits() {
-    let truth = file(include_str!("truth/availability.json"));
+    let truth = parse_json(include_str!("truth/availability.json"));
     let mut seen = 0;
     for row in truth.list("combinations") {
         let parts: Vec<String> = match row["kind"].as_str() {
@@ -207,8 +211,11 @@ proptest! {
         let sheet = Sheet::read(&text);
         for (i, line) in sheet.lines.iter().enumerate() {
             if let Some(Err(fault)) = &line.outcome {
-                prop_assert!(fault.from <= fault.to && fault.to <= line.text.len(), "{:?} {:?}", line.text, fault);
-                prop_assert!(line.text.is_char_boundary(fault.from) && line.text.is_char_boundary(fault.to), "{:?} {:?}", line.text, fault);
+                let text = &line.text;
+                let is_inside = fault.from <= fault.to && fault.to <= text.len();
+                let splits_no_letter =
+                    text.is_char_boundary(fault.from) && text.is_char_boundary(fault.to);
+                prop_assert!(is_inside && splits_no_letter, "{:?} {:?}", text, fault);
                 prop_assert!(!fault.why.is_empty());
             }
             if let Some(outcome) = sheet.outcome(i) {
@@ -224,7 +231,11 @@ proptest! {
     /// A result stays the same if its inputs are written in other units, or if the lines are in
     /// another order.
     #[test]
-    fn units_and_order_do_not_matter(users in 1u32..1_000_000, posts in 1u32..1000, size in 1u32..100_000) {
+    fn units_and_order_do_not_matter(
+        users in 1u32..1_000_000,
+        posts in 1u32..1000,
+        size in 1u32..100_000,
+    ) {
         let lines = [
             format!("crowd = {users} users"),
             format!("rate = crowd × {posts} posts/user/day"),
@@ -237,13 +248,20 @@ proptest! {
             let line = sheet.find("daily").expect("daily");
             prop_assert!(is_close(sheet.outcome(line).expect("a value").value, exact, 1e-12));
         }
-        let bits = Sheet::read(&format!("x = {users} users × {posts} posts/user × {} bit/post", u64::from(size) * 8));
+
+let size_in_bits = u64::from(size) * 8;
+        let text = format!("x = {users} users × {posts} posts/user × {size_in_bits} bit/post");
+        let bits = Sheet::read(&text);
         prop_assert!(is_close(bits.outcome(0).expect("a value").value, exact, 1e-12));
     }
 
     /// The input that `solve` finds leads to the wanted result.
     #[test]
-    fn solving_and_calculating_agree(a in 1u32..1000, per in 1u32..1000, wanted in 1u32..1_000_000) {
+    fn solving_and_calculating_agree(
+        a in 1u32..1000,
+        per in 1u32..1000,
+        wanted in 1u32..1_000_000,
+    ) {
         let sheet = Sheet::read(&format!("a = {a} users\nload = a × {per} requests/user"));
         let found = solve(&sheet, 1, f64::from(wanted), 0).expect("it rises");
         prop_assert!(is_close(found * f64::from(per), f64::from(wanted), 1e-9));

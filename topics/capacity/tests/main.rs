@@ -1,4 +1,5 @@
-//! The laws, and this topic's own tests. `src/lib.rs` includes this module.
+//! The tests that `testkit` runs for every topic, and this topic's own. `src/lib.rs` includes this
+//! module.
 
 mod estimate;
 mod own_names;

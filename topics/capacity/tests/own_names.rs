@@ -1,4 +1,4 @@
-//! An author's names, where the laws do not look.
+//! Custom names and notes from a link, in cases that the tests for every topic do not cover.
 
 use draw::scene::Shape;
 use explainer::{Player, View};
@@ -15,7 +15,7 @@ fn drawn(query: &str) -> String {
     let scene = player.scene(&View { parts: player.first_parts(), ..View::sized(358.0, 360.0) });
     let texts = scene
         .shapes()
-        .filter_map(|it| if let Shape::Text { text, .. } = it { Some(text) } else { None });
+        .filter_map(|shape| if let Shape::Text { text, .. } = shape { Some(text) } else { None });
     texts.fold("|".into(), |all: String, text| all + text + "|")
 }
 
@@ -30,7 +30,7 @@ fn a_slider_shows_own_units_and_writes_those_of_the_sheet() {
             let text = run.text_with_slider_at(nth, &run.slider_values(nth)[0]).unwrap();
             let sheet = estimate::Sheet::read(&text);
             (0..sheet.lines.len())
-                .map(|line| sheet.outcome(line).map(|it| (it.value, it.dim.clone())))
+                .map(|line| sheet.outcome(line).map(|outcome| (outcome.value, outcome.dim.clone())))
                 .collect::<Vec<_>>()
         };
         assert_eq!(moved(&*named), moved(&*ours), "{}", slider.name);

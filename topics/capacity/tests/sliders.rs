@@ -14,6 +14,8 @@ fn a_typed_value_changes_only_its_number() {
     let player = with_sheet(sheet);
     let labels: Vec<_> = player.sliders().unwrap().into_iter().map(|slider| slider.label).collect();
     assert_eq!(labels, ["size", "hot", "all: count", "all: size"]);
+
+    // (slider, typed value, old text of its number, new text)
     for (nth, typed, old, new) in [
         (0, "3", "1 MB", "3 MB"),
         (0, " 200 kB ", "1 MB", "200 kB"),
@@ -49,7 +51,7 @@ fn a_number_within_a_calculation_says_what_it_is() {
         "bandwidth: size per request",
         "stored: duration",
     ] {
-        assert!(labels.iter().any(|it| it == label), "{label} in {labels:?}");
+        assert!(labels.iter().any(|known| known == label), "{label} in {labels:?}");
     }
 }
 
@@ -67,7 +69,7 @@ fn copies_are_whole_and_a_share_ends_at_all() {
 #[test]
 fn every_slider_of_every_preset_shows_the_end_to_which_it_was_moved() {
     let preset = with_sheet("").schema()[0];
-    for word in (0..=preset.range().1).map(|it| preset.write(it)) {
+    for word in (0..=preset.range().1).map(|value| preset.write(value)) {
         let query = format!("preset={word}&order=1-spare");
         let (player, _) = testkit::steps::open(&crate::REGISTRATION, &query);
         let before = player.sliders().unwrap();

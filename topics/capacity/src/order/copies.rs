@@ -1,15 +1,15 @@
-//! The copies of the data, and whether one of them remains after the loss. They are spread evenly
-//! over the zones, each on a machine of its own.
+//! The copies of the data, and whether one of them survives the planned loss of machines or of a
+//! zone. They are spread evenly over the zones, each on a machine of its own.
 
 use super::Plan;
+use crate::eval::Eval;
 use crate::picture::disks::Piles;
 use crate::quantity::Quantity;
-use crate::world::Eval;
 use estimate::number::digits;
 
 const MOST_COPIES: u32 = 100;
 
-/// The line `copies` or `replicas`.
+/// The line `copies` or `replicas`, if the sheet has one. An error if its value is too large.
 pub fn copies_line(eval: &Eval) -> Result<Option<usize>, String> {
     let found = eval.sheet.find("copies").or(eval.sheet.find("replicas"));
     let Some(line) = found.filter(|line| eval.quantity(*line) != Quantity::Machines) else {
@@ -38,10 +38,15 @@ impl Data {
         let named = copies_line(eval)
             .ok()
             .flatten()
-            .filter(|it| eval.sheet.dependencies(line).contains(it));
-        let drawn = Some(Piles::of(eval, line).copies as f64).filter(|copies| *copies > 1.0);
-        let is_on_disks = eval.quantity(line) == Quantity::Storage;
-        Data { line, copies: named.map(|it| eval.number(it)).or(drawn.filter(|_| is_on_disks)) }
+            .filter(|copies| eval.sheet.dependencies(line).contains(copies));
+        if let Some(copies_line) = named {
+            return Data { line, copies: Some(eval.number(copies_line)) };
+        }
+
+        // On disks, a small whole factor such as `× 3` is taken for the copies.
+        let factor = Piles::of(eval, line).copies;
+        let has_copies = factor > 1 && eval.quantity(line) == Quantity::Storage;
+        Data { line, copies: has_copies.then_some(factor as f64) }
     }
 
     /// Memory without copies is taken for a cache, which can be filled again.

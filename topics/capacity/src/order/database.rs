@@ -1,11 +1,12 @@
-//! A database in equal shards. Every server of a shard stores its data and applies its writes; they
-//! share its reads.
+//! Sizes a database in equal shards. Every server of a shard stores its data and applies its
+//! writes; they share its reads. The sheet gives each demand and the limit of one server in lines
+//! with fixed names.
 
 use super::need::{BareValues, Margin};
 use super::{Plan, checked_need};
 use crate::bottleneck::round_up;
+use crate::eval::Eval;
 use crate::quantity::Quantity;
-use crate::world::Eval;
 use explainer::words::{count, listed, number};
 
 /// The names of the lines for a demand, and for how much of it one server can take.
@@ -32,6 +33,7 @@ pub struct Database {
     pub demand: Demand,
     /// How many copies of its data the sheet asks for.
     copies: u64,
+    /// A safety margin that the sheet already has in these lines.
     margin: Option<Margin>,
     pub shards: u64,
     /// The primary and its replicas.
@@ -54,6 +56,7 @@ impl Database {
         if lines.is_empty() {
             return Ok(None);
         }
+
         let demand = Demand::of(eval, &|line| bare.value(line))?;
         let with_margins = Demand::of(eval, &|line| eval.number(line))?;
         let margin = LINE_NAMES
@@ -61,6 +64,9 @@ impl Database {
             .flatten()
             .find_map(|name| bare.margin_in(eval, eval.sheet.find(name)?));
         let copies = copies_line.map_or(USUAL_COPIES, |line| round_up(eval.number(line)) as u64);
+
+        // Try each size of a shard. It needs enough shards to stay within both the sheet's own
+        // margins and the plan's target, even after the loss.
         let smallest_shard = copies.max(plan.machines_for(1));
         let layout = |servers_per_shard: u64| {
             let survivors_per_shard = plan.survivors(servers_per_shard);
@@ -78,7 +84,7 @@ impl Database {
             }
         };
         let layouts = (smallest_shard..=smallest_shard.max(LARGEST_SHARD_FOR_READS)).map(layout);
-        Ok(layouts.min_by_key(|it| (it.machines(), it.shards)))
+        Ok(layouts.min_by_key(|database| (database.machines(), database.shards)))
     }
 
     pub fn machines(&self) -> u64 {
@@ -94,7 +100,8 @@ impl Database {
         self.demand.work(self.survivors_per_shard) / self.shards as f64
     }
 
-    /// The demand that fills the servers most, unless no database could have fewer.
+    /// What decides the number of servers, in words: the demand that fills them most, or the copies
+    /// if no database could be smaller.
     pub fn limit(&self) -> &'static str {
         if self.machines() == self.copies || (self.shards == 1 && self.survivors_per_shard == 1) {
             "its copies"
@@ -142,9 +149,12 @@ impl Database {
         };
         let kept = self.servers_per_shard;
         let asked = self.copies;
-        let more_copies = (kept > asked.max(1))
-            .then(|| format!("The database has {kept} copies, not {asked}, {reason}."));
-        more_copies.into_iter().chain(self.margin.map(|margin| margin.remark(eval))).collect()
+        let mut remarks = Vec::new();
+        if kept > asked.max(1) {
+            remarks.push(format!("The database has {kept} copies, not {asked}, {reason}."));
+        }
+        remarks.extend(self.margin.map(|margin| margin.remark(eval)));
+        remarks
     }
 
     /// “each may lose 1”. `None` if nothing may fail.
@@ -181,6 +191,7 @@ fn need(
             "Add a line {limit_name}: how much of {demand_name} one server can take."
         ));
     };
+
     let dims = eval
         .sheet
         .outcome(demand)

@@ -1,11 +1,13 @@
-//! Machines of one kind that share their work evenly, such as web servers.
+//! A *fleet*: machines of one kind that share their work evenly, such as web servers. Its size is
+//! the sum of what the work needs, headroom to reach the target utilisation, and spares for the
+//! planned loss.
 
 use super::need::{BareValues, Margin, bare_expression, machines_with_margins};
 use super::{Data, Plan, checked_need};
 use crate::bottleneck::{Bottleneck, resource, round_up};
+use crate::eval::Eval;
 use crate::formula::{addends, choice};
 use crate::quantity::Quantity;
-use crate::world::Eval;
 use estimate::number::{to_digits, words};
 use estimate::{Kind, plural};
 use explainer::words::number;
@@ -24,28 +26,33 @@ pub struct Fleet {
     pub headroom: u64,
     /// The further machines that make up for the loss.
     pub spares: u64,
+    /// The amounts of data that these machines hold.
     pub data: Vec<Data>,
     /// How much one machine can hold, if data decides the need.
     pub bytes_per_machine: Option<f64>,
     /// How many copies of data the fleet holds, as far as the sheet counts them.
     copies: u64,
+    /// A safety margin that the sheet already has in this calculation.
     margin: Option<Margin>,
 }
 
 impl Fleet {
-    /// A fleet for each line that calculates machines, apart from steps on the way and from sums of
-    /// fleets.
+    /// A fleet for each line that calculates machines, apart from intermediate results and from
+    /// sums of fleets.
     pub fn all(eval: &Eval, bare: &BareValues, plan: Plan) -> Result<Vec<Fleet>, String> {
         let is_machines = |line: usize| eval.quantity(line) == Quantity::Machines;
         let is_sum = |line: usize| {
-            addends(eval, line).is_some_and(|all| all.iter().all(|it| !eval.is_input(*it)))
+            addends(eval, line).is_some_and(|items| items.iter().all(|item| !eval.is_input(*item)))
         };
-        let is_step = |line: usize| {
+        let is_intermediate = |line: usize| {
             eval.used_by[line].iter().any(|user| is_machines(*user) && !is_sum(*user))
         };
         (0..eval.sheet.lines.len())
             .filter(|line| {
-                is_machines(*line) && !eval.is_input(*line) && !is_sum(*line) && !is_step(*line)
+                is_machines(*line)
+                    && !eval.is_input(*line)
+                    && !is_sum(*line)
+                    && !is_intermediate(*line)
             })
             .map(|line| Fleet::of(eval, bare, line, plan))
             .collect()
@@ -54,21 +61,28 @@ impl Fleet {
     fn of(eval: &Eval, bare: &BareValues, line: usize, plan: Plan) -> Result<Fleet, String> {
         let bare_need = checked_need(eval, line, bare.machines(eval, line))?;
         let with_margins = checked_need(eval, line, machines_with_margins(eval, line))?;
+
         let steps = eval
             .sheet
             .dependencies(line)
             .into_iter()
-            .filter(|it| eval.quantity(*it) == Quantity::Machines);
+            .filter(|dependency| eval.quantity(*dependency) == Quantity::Machines);
         let held = steps.flat_map(|step| eval.uses(step)).filter(|used| eval.is_data(**used));
         let data: Vec<_> = held.map(|used| Data::of(eval, *used)).collect();
-        let copies = round_up(data.iter().filter_map(|it| it.copies).fold(0.0, f64::max)) as u64;
-        let [for_work, within_targets] = [bare_need, with_margins.max(bare_need / plan.target)]
-            .map(|need| (round_up(need) as u64).max(1));
+        let copies =
+            round_up(data.iter().filter_map(|data| data.copies).fold(0.0, f64::max)) as u64;
+
+        // After the loss, the survivors must keep both the sheet's own margins and the plan's
+        // target.
+        let whole = |need: f64| (round_up(need) as u64).max(1);
+        let for_work = whole(bare_need);
+        let within_targets = whole(with_margins.max(bare_need / plan.target));
         let machines = plan.machines_for(within_targets).max(copies);
         let needed = for_work.max(plan.survivors(copies));
         let survivors = plan.survivors(machines);
         let headroom = survivors - needed;
         let spares = machines - survivors;
+
         let limit = deciding_line(eval, bare, line);
         let bytes_per_machine = bare.bytes_per_machine(eval, limit);
         let margin = bare.margin_in(eval, line);
@@ -116,7 +130,7 @@ impl Fleet {
         let words = eval
             .wording
             .own_title(&name)
-            .unwrap_or_else(|| eval.wording.shown(&[kind, &noun].concat()));
+            .unwrap_or_else(|| eval.wording.shown(&format!("{kind}{noun}")));
         format!("{} {words}", number(self.machines()))
     }
 
@@ -132,9 +146,10 @@ impl Fleet {
     /// “minimum 46.3, for the network”. The need is rounded up, so that it never looks as if fewer
     /// would do.
     pub fn reason(&self, eval: &Eval) -> String {
-        let need = match self.bare_need < 1.0 {
-            true => words(to_digits(self.bare_need, 2)),
-            false => with_thousands_separators(&trimmed(round_up(self.bare_need * 10.0) / 10.0, 1)),
+        let need = if self.bare_need < 1.0 {
+            words(to_digits(self.bare_need, 2))
+        } else {
+            with_thousands_separators(&trimmed(round_up(self.bare_need * 10.0) / 10.0, 1))
         };
         match Bottleneck::of(eval, self.line) {
             Some(_) => format!("minimum {need}, for {}", resource(eval, self.limit)),
@@ -148,19 +163,20 @@ impl Fleet {
 
     /// What the reader has to know about the lines from which the need comes.
     pub fn remarks(&self, eval: &Eval, plan: Plan) -> Vec<String> {
-        let mut all: Vec<_> = self.margin.map(|margin| margin.remark(eval)).into_iter().collect();
+        let mut remarks: Vec<_> =
+            self.margin.map(|margin| margin.remark(eval)).into_iter().collect();
         let is_load =
             |line: &usize| matches!(eval.quantity(*line), Quantity::Rate | Quantity::Bandwidth);
         if eval.uses(self.limit).iter().any(is_load) && !self.has_peak(eval) {
-            all.push("The load has no peak factor.".into());
+            remarks.push("The load has no peak factor.".into());
         }
         if self.copies > 1 && self.machines() == self.copies {
-            all.push("Each copy of the data needs a machine of its own.".into());
+            remarks.push("Each copy of the data needs a machine of its own.".into());
         }
         if self.copies > 1 && plan.zones.is_some() && self.keeps_data(eval, plan) {
-            all.push("The spares include room to rebuild the lost zone’s data.".into());
+            remarks.push("The spares include room to rebuild the lost zone’s data.".into());
         }
-        all
+        remarks
     }
 }
 
@@ -170,11 +186,7 @@ fn deciding_line(eval: &Eval, bare: &BareValues, line: usize) -> usize {
     if let Some(Kind::Name(name)) = bare_expression(eval, line).map(|expr| &expr.kind) {
         return eval.sheet.find(name).unwrap_or(line);
     }
-    let limits =
-        choice(eval, line).filter(|it| it.largest).map(|it| [it.others, vec![it.chosen]].concat());
-    limits
-        .into_iter()
-        .flatten()
-        .max_by(|a, b| bare.value(*a).total_cmp(&bare.value(*b)))
-        .unwrap_or(line)
+    let Some(choice) = choice(eval, line).filter(|choice| choice.largest) else { return line };
+    let limits = choice.others.into_iter().chain([choice.chosen]);
+    limits.max_by(|a, b| bare.value(*a).total_cmp(&bare.value(*b))).unwrap_or(line)
 }

@@ -1,5 +1,9 @@
-//! How many machines to order: the sheet's minimum, with headroom, spares and database servers. The
-//! picture, the readouts, the captions and the Markdown all take their numbers from `Order`.
+//! How many machines to order. The sheet calculates a minimum, at which every machine is fully busy
+//! and none may fail. An `Order` adds headroom, spares and database servers, so that after the
+//! *loss* in its `Plan` (some machines, or a zone) no machine is above a target utilisation. It is
+//! the smallest order that does so.
+//!
+//! The picture, the readouts, the captions and the exports all take their numbers from `Order`.
 
 mod copies;
 mod database;
@@ -13,9 +17,9 @@ pub use fleet::Fleet;
 pub use plan::Plan;
 
 use crate::bottleneck::holds_data;
+use crate::eval::Eval;
 use crate::prices::OBJECT_STORAGE;
 use crate::quantity::Quantity;
-use crate::world::Eval;
 use copies::{Data, copies_line};
 use explainer::words::{count, listed};
 use need::BareValues;
@@ -34,7 +38,7 @@ pub struct Order {
 }
 
 impl Order {
-    /// The error says what the sheet lacks.
+    /// The order for a sheet. The error says what the sheet lacks.
     pub fn of(eval: &Eval, plan: Plan) -> Result<Order, String> {
         if let Some((line, why)) = eval.faults().first() {
             return Err(format!("Line {} has no value: {why}.", line + 1));
@@ -45,6 +49,7 @@ impl Order {
         if eval.hidden.contains(&true) {
             return Err("A value is hidden. Show it to see the order.".into());
         }
+
         let copies = copies_line(eval)?;
         let bare = BareValues::of(eval);
         let database = Database::of(eval, &bare, copies, plan)?;
@@ -73,15 +78,17 @@ impl Order {
 
     /// One sentence for each kind of machine.
     pub fn parts(&self, eval: &Eval) -> Vec<String> {
-        let fleets =
-            self.fleets.iter().map(|it| format!("{}: {}.", it.title(eval), it.parts().join(" ")));
-        let database = self.database.iter().map(|it| {
+        let fleets = self
+            .fleets
+            .iter()
+            .map(|fleet| format!("{}: {}.", fleet.title(eval), fleet.parts().join(" ")));
+        let database = self.database.iter().map(|database| {
             format!(
                 "{} for {}: {}, decided by {}.",
-                it.title(),
-                it.demands(eval),
-                it.layout(),
-                it.limit()
+                database.title(),
+                database.demands(eval),
+                database.layout(),
+                database.limit()
             )
         });
         fleets.chain(database).collect()
@@ -94,20 +101,23 @@ impl Order {
             .and_then(Result::ok)
             .map(|rent| format!(" for {}", rent.text))
             .unwrap_or_default();
-        let head: Vec<_> =
-            [self.headline() + &rent + "."].into_iter().chain(self.omission(eval)).collect();
-        [head, self.parts(eval), vec![self.verdict(eval)], self.remarks(eval)].concat().join(" ")
+        let mut sentences = vec![self.headline() + &rent + "."];
+        sentences.extend(self.omission(eval));
+        sentences.extend(self.parts(eval));
+        sentences.push(self.verdict(eval));
+        sentences.extend(self.remarks(eval));
+        sentences.join(" ")
     }
 
     /// The data that has to survive the loss, apart from the database, which gets as many copies as
     /// it needs.
     fn data_at_risk(&self, eval: &Eval) -> Vec<Data> {
-        let placed = self.fleets.iter().flat_map(|fleet| fleet.data.iter().copied());
-        let unplaced =
+        let on_machines = self.fleets.iter().flat_map(|fleet| fleet.data.iter().copied());
+        let without_machines =
             self.data_without_machines(eval).into_iter().map(|line| Data::of(eval, line));
-        placed
+        on_machines
             .filter(|data| !data.is_cache(eval))
-            .chain(unplaced.filter(|data| data.copies.is_some()))
+            .chain(without_machines.filter(|data| data.copies.is_some()))
             .collect()
     }
 
@@ -127,36 +137,40 @@ impl Order {
         self.danger(eval).unwrap_or_else(|| self.plan.promise())
     }
 
-    /// The data for which the headline counts no machines.
+    /// A sentence about the data for which the order has no machines, if there is any.
     pub fn omission(&self, eval: &Eval) -> Option<String> {
         let with_value = |line: usize| format!("“{}” ({})", eval.title(line), eval.value(line));
-        let unplaced: Vec<_> =
+        let without_machines: Vec<_> =
             self.data_without_machines(eval).into_iter().map(with_value).collect();
-        (!unplaced.is_empty()).then(|| format!("Not included: machines for {}.", listed(&unplaced)))
+        if without_machines.is_empty() {
+            return None;
+        }
+        Some(format!("Not included: machines for {}.", listed(&without_machines)))
     }
 
     /// What the order assumes or lacks.
     pub fn remarks(&self, eval: &Eval) -> Vec<String> {
-        let mut all: Vec<_> =
+        let mut remarks: Vec<_> =
             self.database.iter().flat_map(|database| database.remarks(eval, self.plan)).collect();
         for remark in self.fleets.iter().flat_map(|fleet| fleet.remarks(eval, self.plan)) {
-            if !all.contains(&remark) {
-                all.push(remark);
+            if !remarks.contains(&remark) {
+                remarks.push(remark);
             }
         }
-        all.extend(self.rent(eval).and_then(Result::err).map(|missing| missing.remark(eval)));
+        remarks.extend(self.rent(eval).and_then(Result::err).map(|missing| missing.remark(eval)));
+
         if self
             .lines()
             .any(|line| eval.sheet.outcome(line).is_some_and(|outcome| outcome.has_range))
         {
-            all.push("Ranges count with their midpoints.".into());
+            remarks.push("Ranges count with their midpoints.".into());
         }
         if self.database.is_none() && !self.fleets.iter().any(|fleet| holds_data(eval, fleet.limit))
         {
-            all.push("No database servers are included.".into());
+            remarks.push("No database servers are included.".into());
         }
-        all.extend(eval.price_notice().map(|notice| notice.text()));
-        all
+        remarks.extend(eval.price_notice().map(|notice| notice.text()));
+        remarks
     }
 
     /// The lines from which the order is calculated.
@@ -172,15 +186,15 @@ impl Order {
         let is_total = |line: &usize| {
             is_data(line) && !eval.is_input(*line) && !eval.used_by[*line].iter().any(is_data)
         };
-        let is_placed = |line: &usize| {
+        let has_machines = |line: &usize| {
             counted.contains(line)
-                || self.database.as_ref().is_some_and(|it| it.stores(eval, *line))
+                || self.database.as_ref().is_some_and(|database| database.stores(eval, *line))
         };
         let is_rented = |line: &usize| {
             eval.used_by[*line].iter().any(|cost| eval.uses_price(*cost, OBJECT_STORAGE))
         };
         (0..eval.sheet.lines.len())
-            .filter(|line| is_total(line) && !is_placed(line) && !is_rented(line))
+            .filter(|line| is_total(line) && !has_machines(line) && !is_rented(line))
             .collect()
     }
 }
@@ -220,11 +234,9 @@ pub fn servers_for_data(eval: &Eval, line: usize) -> Option<(String, String)> {
 
 /// Refuses a number of machines that nobody can order. `line` is where it comes from.
 fn checked_need(eval: &Eval, line: usize, machines: f64) -> Result<f64, String> {
-    match (0.0..=MOST_MACHINES).contains(&machines) {
-        true => Ok(machines),
-        false => Err(format!(
-            "“{}” must need from 0 to a billion machines: check its inputs.",
-            eval.title(line)
-        )),
+    if (0.0..=MOST_MACHINES).contains(&machines) {
+        return Ok(machines);
     }
+    let title = eval.title(line);
+    Err(format!("“{title}” must need from 0 to a billion machines: check its inputs."))
 }

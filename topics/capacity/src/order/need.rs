@@ -1,13 +1,14 @@
-//! The minimum behind a line of the sheet: its value without its rounding, its spares and its
+//! The *bare* value of a line of the sheet: without its rounding, its spares and its safety
 //! margins. An order adds its own, and would otherwise count them twice.
 
+use crate::eval::Eval;
 use crate::formula::{Factor, factors_in};
 use crate::quantity::Quantity;
-use crate::world::Eval;
 use estimate::{Base, Call, Expr, Kind};
 use explainer::words::whole_percent;
 
-/// A percentage by which a line leaves room, as in `2 TB/broker × 70%` or `stored / 80%`.
+/// A percentage by which a line leaves room. It multiplies a machine's capacity (`2 TB/broker ×
+/// 70%`), or divides a need (`stored / 80%`).
 #[derive(Clone, Copy)]
 pub struct Margin {
     line: usize,
@@ -19,12 +20,12 @@ impl Margin {
     fn of(eval: &Eval, line: usize) -> Option<Margin> {
         let is_capacity = eval.sheet.outcome(line)?.dim.parts().iter().any(is_per_machine);
         let is_need = eval.quantity(line) == Quantity::Machines || eval.is_data(line);
-        let leaves_room = |it: &&Factor| if it.divides { is_need } else { is_capacity };
+        let leaves_room = |factor: &&Factor| if factor.divides { is_need } else { is_capacity };
         let factors = factors_in(eval, bare_expression(eval, line)?);
         let found = factors
             .iter()
             .filter(leaves_room)
-            .find(|it| it.is_percentage && it.value > 0.0 && it.value < 1.0)?;
+            .find(|factor| factor.is_percentage && factor.value > 0.0 && factor.value < 1.0)?;
         Some(Margin { line, share: found.value, divides: found.divides })
     }
 
@@ -49,6 +50,8 @@ impl BareValues {
     pub fn of(eval: &Eval) -> BareValues {
         let values: Vec<_> = (0..eval.sheet.lines.len()).map(|line| eval.number(line)).collect();
         let mut bare = BareValues { values, margins: Vec::new() };
+
+        // In the order of evaluation, recalculate each line that has a margin or depends on one.
         for &line in eval.sheet.order() {
             let margin = Margin::of(eval, line);
             let has_changed = |used: &usize| bare.values[*used] != eval.number(*used);
@@ -69,10 +72,11 @@ impl BareValues {
 
     /// How many machines the work of a line fills completely.
     pub fn machines(&self, eval: &Eval, line: usize) -> f64 {
-        match self.margins.iter().any(|margin| margin.line == line) {
-            true => self.value(line),
-            false => unrounded(eval, line, &|used| self.value(used)).unwrap_or(self.value(line)),
+        // A line with a margin of its own was already unrounded in `of`.
+        if self.margins.iter().any(|margin| margin.line == line) {
+            return self.value(line);
         }
+        unrounded(eval, line, &|used| self.value(used)).unwrap_or(self.value(line))
     }
 
     /// The first margin in the calculation of a line.
@@ -84,8 +88,8 @@ impl BareValues {
     /// How many bytes one machine can hold, if a line divides by that.
     pub fn bytes_per_machine(&self, eval: &Eval, line: usize) -> Option<f64> {
         let factors = factors_in(eval, bare_expression(eval, line)?);
-        let size = factors.iter().find(|it| match it.dim.parts() {
-            [(Base::Data, 1), machine] => it.divides && is_per_machine(machine),
+        let size = factors.iter().find(|factor| match factor.dim.parts() {
+            [(Base::Data, 1), machine] => factor.divides && is_per_machine(machine),
             _ => false,
         })?;
         Some(size.line.map_or(size.value, |line| self.value(line)))
@@ -112,13 +116,14 @@ pub fn bare_expression(eval: &Eval, line: usize) -> Option<&Expr> {
     while eval.quantity(line) == Quantity::Machines {
         expr = match &expr.kind {
             Kind::Add(need, spares) if is_fixed(spares) && !is_fixed(need) => need,
-            Kind::Call(Call::Ceil, given) => given.first()?,
+            Kind::Call(Call::Ceil, arguments) => arguments.first()?,
             _ => break,
         };
     }
     Some(expr)
 }
 
+/// The value of a line's `bare_expression`, where `line_value` gives the values of other lines.
 fn unrounded(eval: &Eval, line: usize, line_value: &dyn Fn(usize) -> f64) -> Option<f64> {
     value_of(eval, bare_expression(eval, line)?, line_value)
 }
@@ -132,8 +137,8 @@ fn value_of(eval: &Eval, expr: &Expr, line_value: &dyn Fn(usize) -> f64) -> Opti
         Kind::Add(a, b) => part(a)? + part(b)?,
         Kind::Mul(a, b) => part(a)? * part(b)?,
         Kind::Div(a, b) => part(a)? / part(b)?,
-        Kind::Call(Call::Max, given) => {
-            given.iter().try_fold(f64::MIN, |most, it| Some(most.max(part(it)?)))?
+        Kind::Call(Call::Max, arguments) => {
+            arguments.iter().try_fold(f64::MIN, |most, argument| Some(most.max(part(argument)?)))?
         }
         _ => return None,
     })

@@ -37,6 +37,7 @@ impl Plan {
         }
     }
 
+    /// What an order for this plan guarantees, as a sentence.
     pub fn promise(self) -> String {
         let target = whole_percent(self.target);
         match self.loss() {

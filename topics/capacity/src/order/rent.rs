@@ -2,8 +2,8 @@
 
 use super::{Fleet, Order};
 use crate::edit;
+use crate::eval::Eval;
 use crate::quantity::Quantity;
-use crate::world::Eval;
 use estimate::Base;
 use sim::decimal::trimmed;
 
@@ -28,47 +28,62 @@ pub struct MissingPrice {
 }
 
 impl Order {
-    /// `None` if the sheet does not calculate a rent for its servers at all.
+    /// The rent for all machines, or the first price that is missing. `None` if the sheet does not
+    /// calculate a rent for its servers at all.
     pub fn rent(&self, eval: &Eval) -> Option<Result<Rent, MissingPrice>> {
         let server_price = eval.sheet.find(SERVER_PRICE)?;
         let is_rent = |line: &&usize| {
-            let is_per_time =
-                eval.sheet.outcome(**line).is_some_and(|it| it.dim.exponent(&Base::Time) == -1);
+            let is_per_time = eval
+                .sheet
+                .outcome(**line)
+                .is_some_and(|outcome| outcome.dim.exponent(&Base::Time) == -1);
             eval.quantity(**line) == Quantity::Money && is_per_time
         };
         let cost = *eval.used_by[server_price].iter().find(is_rent)?;
+
+        // `data_price` is what one machine's disks or memory add to the price of a plain server.
+        let price_of = |kind: String, name: String, data_price: Option<f64>| match eval
+            .sheet
+            .find(&name)
+            .filter(|price| eval.is_comparable(*price, server_price))
+        {
+            Some(price) => Ok(eval.number(price)),
+            None => {
+                let suggestion = suggested_price(eval, server_price, data_price);
+                Err(MissingPrice { kind, name, suggestion })
+            }
+        };
         let fleets = self.fleets.iter().map(|fleet| {
-            let name = price_name(eval, fleet.line);
-            (
-                fleet.machines(),
-                eval.title(fleet.line),
-                name,
-                price_of_data(eval, fleet, server_price),
-            )
+            let data_price = price_of_data(eval, fleet, server_price);
+            let price = price_of(eval.title(fleet.line), price_name(eval, fleet.line), data_price);
+            (fleet.machines(), price)
         });
-        let database = self
-            .database
-            .iter()
-            .map(|it| (it.machines(), "database servers".into(), DATABASE_PRICE.into(), None));
+        let database = self.database.iter().map(|database| {
+            (database.machines(), price_of("database servers".into(), DATABASE_PRICE.into(), None))
+        });
+
         let mut per_second = 0.0;
-        for (machines, kind, name, extra) in fleets.chain(database) {
-            let Some(price) =
-                eval.sheet.find(&name).filter(|it| eval.is_comparable(*it, server_price))
-            else {
-                let times = 1.0 + extra.unwrap_or(0.0) / eval.number(server_price);
-                let suggestion = edit::scaled(&eval.sheet, server_price, times).or_else(|| {
-                    Some(format!("{SERVER_PRICE} × {}", trimmed(times, 1)))
-                        .filter(|_| !eval.sheet.prices_in(server_price).is_empty())
-                });
-                return Some(Err(MissingPrice { kind, name, suggestion }));
-            };
-            per_second += machines as f64 * eval.number(price);
+        for (machines, price) in fleets.chain(database) {
+            match price {
+                Ok(price) => per_second += machines as f64 * price,
+                Err(missing) => return Some(Err(missing)),
+            }
         }
         Some(Ok(Rent {
             per_month: per_second * MONTH_SECONDS,
             text: eval.rounded(cost, per_second),
         }))
     }
+}
+
+/// A formula for a missing price: that of a server, plus `data_price`.
+fn suggested_price(eval: &Eval, server_price: usize, data_price: Option<f64>) -> Option<String> {
+    let times = 1.0 + data_price.unwrap_or(0.0) / eval.number(server_price);
+    if let Some(number) = edit::scaled(&eval.sheet, server_price, times) {
+        return Some(number);
+    }
+    let is_from_price_list = !eval.sheet.prices_in(server_price).is_empty();
+    if is_from_price_list { Some(format!("{SERVER_PRICE} × {}", trimmed(times, 1))) } else { None }
 }
 
 impl MissingPrice {
@@ -96,8 +111,9 @@ fn price_of_data(eval: &Eval, fleet: &Fleet, server_price: usize) -> Option<f64>
     {
         return Some(fleet.bytes_per_machine? * listed.tiers.first()?.price);
     }
+
     let price = eval.sheet.find(if is_memory { "memory_price" } else { "disk_price" })?;
     let ratio = eval.sheet.outcome(server_price)?.dim.over(&eval.sheet.outcome(price)?.dim);
     let is_per_byte = matches!(ratio.parts(), [(Base::Data, 1), (Base::Thing(_), -1)]);
-    Some(fleet.bytes_per_machine? * eval.number(price)).filter(|_| is_per_byte)
+    if is_per_byte { Some(fleet.bytes_per_machine? * eval.number(price)) } else { None }
 }

@@ -1,7 +1,8 @@
-//! Named bars on one axis, which all forms of the second picture use.
+//! A list of horizontal bars, each under a line with its name at the left and its value at the
+//! right. All forms of the second picture (see `diagram`) use it.
 
 use super::heading::abbreviated;
-use crate::subjects::line;
+use crate::subjects::line_subject;
 use draw::scene::Token;
 use sketch::sizes::{CELL_CORNER, HAIRLINE, LINE_HEIGHT, THICK};
 use sketch::{Area, Em, Place, Sketch, Style, Text, Track};
@@ -13,15 +14,16 @@ const HIGHEST_ROW: Em = Em(7.0);
 const WIDEST_VALUE: f32 = 0.62;
 
 pub struct Bar {
+    /// The line of the sheet that pointing at the bar selects.
     pub line: Option<usize>,
     pub name: String,
     /// Words after the name, if there is room.
     pub detail: String,
     pub value: String,
-    /// In shares of the axis.
+    /// Where the bar begins and ends, as shares of the axis.
     pub span: Range<f32>,
     pub style: Style,
-    /// Where a line crosses the bar.
+    /// Where thin lines cross the bar, as shares of the axis.
     pub marks: Vec<f32>,
 }
 
@@ -32,6 +34,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, bars: &[Bar]) {
     let [room, more] = area.rows(0.0, [Track::rest(), sketch.lines(1).only_if(is_cut)]);
     let shown = bars.len().min(fit(room.h));
     let room = room.flattened_to(HIGHEST_ROW * sketch.em * shown as f32);
+
     let names: Vec<_> = bars.iter().map(|bar| bar.name.clone()).collect();
     for (nth, bar) in bars.iter().take(shown).enumerate() {
         let (words, rest) = room.row(nth, shown).split_top(LINE_HEIGHT * sketch.em);
@@ -39,10 +42,11 @@ pub fn draw(sketch: &mut Sketch, area: Area, bars: &[Bar]) {
         if let Some(index) = bar.line {
             sketch.hit_area(
                 words.union(axis),
-                line(index),
+                line_subject(index),
                 &format!("{}: {}", bar.name, bar.value),
             );
         }
+
         let value = sketch.clipped(Text::new(&abbreviated(&bar.value)), words.w * WIDEST_VALUE);
         let (left, right) = words.split_right(sketch.width_of(&value) + sketch.space.small);
         let name = sketch
@@ -50,6 +54,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, bars: &[Bar]) {
             .then(Text::soft(&bar.detail).optional());
         sketch.label(name, Place::left_in(left));
         sketch.label(value, Place::right_in(right));
+
         let at = |share: f32, y: f32| axis.point(if share > 0.0 { share.min(1.0) } else { 0.0 }, y);
         let filled = Area::between(at(bar.span.start, 0.0), at(bar.span.end, 1.0));
         sketch.rect(axis, CELL_CORNER * sketch.em, Style::filled(Token::Wash));
@@ -58,6 +63,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, bars: &[Bar]) {
             sketch.line(at(*mark, 0.0), at(*mark, 1.0), Style::line(Token::Ink, HAIRLINE));
         }
     }
+
     if is_cut {
         sketch.label(Text::soft(&format!("and {} more", bars.len() - shown)), Place::left_in(more));
     }

@@ -1,15 +1,17 @@
-//! A sum of costs, with a bar or a stack of coins for each item.
+//! Draws a sum of costs. Depending on the room, its items are stacks of coins side by side, rows
+//! with a name and a bar, or the parts of a single bar. A dashed outline shows an item's earlier
+//! size.
 
 use super::heading::abbreviated;
 use super::plan::Panel;
 use super::{Painter, baseline_style};
-use crate::world::Eval;
+use crate::eval::Eval;
 use draw::scene::Token;
 use explainer::ShortNames;
 use sketch::sizes::{CELL_CORNER, ICON, THICK, THIN};
 use sketch::{Area, Em, Path, Place, Point, Sketch, Style, Text, Track};
 
-/// In letters.
+/// A custom name of an item is shortened to this many letters.
 const LONGEST_ITEM: usize = 10;
 const HIGHEST_ITEM: Em = Em(2.4);
 /// With this much room for each item, it is a stack of coins under its name.
@@ -29,6 +31,7 @@ pub fn item_name(eval: &Eval, item: usize) -> String {
     own.unwrap_or_else(|| eval.title(item).trim_end_matches(" cost").into())
 }
 
+/// One line's value as a share of another's, from 0 to 1.
 pub fn share_of(eval: &Eval, item: usize, whole: usize) -> f32 {
     (eval.number(item) / eval.number(whole).max(f64::MIN_POSITIVE)).clamp(0.0, 1.0) as f32
 }
@@ -39,6 +42,7 @@ fn stack_area(sketch: &Sketch, column: Area, share: f32) -> Area {
     column.narrowed_to(COIN_WIDTH * sketch.em).bottom_part(sketch.em + rise)
 }
 
+/// Fills the area with ellipses, from the bottom up.
 fn draw_coins(sketch: &mut Sketch, stack: Area, colour: Token) {
     let face = stack.bottom_part(sketch.em);
     let height = stack.h - face.h;
@@ -63,7 +67,7 @@ impl Painter<'_> {
         sketch.label(text.or(&brief).or(&notice.origin).optional(), Place::right_in(foot));
     }
 
-    /// Returns a point on the largest item.
+    /// Draws the bill. Returns a point on the largest item, for a note to point at.
     pub fn bill(&self, sketch: &mut Sketch, body: Area, panel: &Panel) -> Option<Point> {
         let eval = self.eval;
         let items = &panel.includes;
@@ -75,7 +79,9 @@ impl Painter<'_> {
         let words = |item: &usize| {
             Text::soft(&[item_name(eval, *item), amount(*item)].join(" ")).optional()
         };
+
         if body.h < sketch.em * items.len() as f32 {
+            // There is no room for a row for each item, so they share one bar.
             let [mut bar, name] = body
                 .rows(0.0, [Track::rest().at_most(ICON * sketch.em), sketch.lines(1).optional()]);
             for item in items {
@@ -86,6 +92,7 @@ impl Painter<'_> {
             sketch.label(words(&largest).ink(eval.colour(largest)), Place::left_in(name));
             return None;
         }
+
         let texts: Vec<_> = items.iter().map(words).collect();
         let has_coins = body.h >= LOWEST_STACK * sketch.em
             && body.w >= NARROWEST_STACK * sketch.em * items.len() as f32;
@@ -94,6 +101,8 @@ impl Painter<'_> {
             sketch.space.small,
             [sketch.column_for(&texts), Track::rest().at_least(THICK)],
         );
+
+        // All items have the scale of the largest one, now or earlier.
         let highest = self.farthest_reaching(items.iter().copied(), largest);
         let reach = self.reach(highest);
         let share_for =
@@ -130,7 +139,9 @@ impl Painter<'_> {
                 sketch.label(text, Place::left_in(names.in_row(row)));
                 bar.point(0.9, 1.0)
             };
-            tip = tip.or((*item == largest).then_some(foot));
+            if *item == largest && tip.is_none() {
+                tip = Some(foot);
+            }
         }
         tip
     }

@@ -1,10 +1,11 @@
-//! An availability as the way of a request: parts in series stand in a row, and parallel parts
-//! above each other.
+//! A reliability block diagram of an availability such as `series(balancer; parallel(app; app))`.
+//! Each part is a card with its availability. A request passes from left to right: parts in series
+//! are drawn in a row, and parallel parts above each other.
 
 use super::bars::{self, Bar, LOWEST_ROW};
 use super::diagram::titled;
-use crate::subjects::line;
-use crate::world::Eval;
+use crate::eval::Eval;
+use crate::subjects::line_subject;
 use draw::scene::Token;
 use estimate::{Base, Call, Dim, Expr, Kind, number, percent};
 use explainer::ShortNames;
@@ -17,13 +18,15 @@ const MOST_PARTS: usize = 60;
 /// Among more parts than this, equal neighbours share one bar.
 const MOST_EQUAL_BARS: usize = 2;
 const NARROWEST_CELL: Em = Em(5.0);
-const LARGEST_CELL: (Em, Em) = (Em(16.0), Em(6.0));
+const WIDEST_CELL: Em = Em(16.0);
+const HIGHEST_CELL: Em = Em(6.0);
 const HIGHEST_CARD: Em = Em(3.6);
 /// From this width, a part has room for a server beside its words.
 const WIDE_PART: Em = Em(8.0);
 const LOWEST_CELL: Em = Em(2.2);
 const YEAR_SECONDS: f64 = 365.0 * 86_400.0;
 
+/// A single part, or a group of `parts` in series or in parallel.
 #[derive(Default, PartialEq)]
 struct Block {
     name: String,
@@ -35,9 +38,16 @@ struct Block {
     parts: Vec<Block>,
 }
 
+/// The room that a block needs, where a single part takes one cell.
+struct GridSize {
+    columns: usize,
+    rows: usize,
+}
+
+/// Whether a line combines availabilities with `series`, `parallel` or `of`.
 pub fn is_composed(eval: &Eval, line: usize) -> bool {
-    eval.expression(line).is_some_and(|it| {
-        matches!(it.kind, Kind::Call(Call::Series | Call::Parallel | Call::Of, _))
+    eval.expression(line).is_some_and(|expr| {
+        matches!(expr.kind, Kind::Call(Call::Series | Call::Parallel | Call::Of, _))
     })
 }
 
@@ -45,8 +55,8 @@ pub fn is_composed(eval: &Eval, line: usize) -> bool {
 pub fn behind(eval: &Eval, line: usize) -> Option<usize> {
     let converts =
         matches!(eval.expression(line)?.kind, Kind::Call(Call::Nines | Call::Downtime, _));
-    Some(if converts { *eval.uses(line).first()? } else { line })
-        .filter(|line| is_composed(eval, *line))
+    let availability = if converts { *eval.uses(line).first()? } else { line };
+    is_composed(eval, availability).then_some(availability)
 }
 
 /// The availability with the most parts; with `part`, among those that depend on this line.
@@ -63,22 +73,24 @@ pub fn largest(eval: &Eval, part: Option<usize>) -> Option<usize> {
 pub fn draw_with_downtimes(sketch: &mut Sketch, eval: &Eval, before: Option<&Eval>, line: usize) {
     let whole = Block::whole(eval, line);
     let earlier = before
-        .filter(|it| is_composed(it, line))
-        .map(|it| Block::of_line(it, line, 0))
-        .filter(|it| {
-            it.name == whole.name && whole.downtime.is_some() && it.downtime > whole.downtime
+        .filter(|before| is_composed(before, line))
+        .map(|before| Block::of_line(before, line, 0))
+        .filter(|block| {
+            block.name == whole.name && whole.downtime.is_some() && block.downtime > whole.downtime
         })
-        .map(|it| Block { name: "before".into(), ..it });
+        .map(|block| Block { name: "before".into(), ..block });
     let remark = whole
         .downtime
         .map(|down| format!("The whole is up {} of the time.", percent(1.0 - down, down)));
     let room = titled(sketch, &eval.title(line), Text::note(&remark.unwrap_or_default()));
+
     let mut compared = whole.downtime_bars(earlier.as_ref());
-    let least_of_parts = (LOWEST_CELL * sketch.em * whole.size().1 as f32).min(room.h);
+    let least_of_parts = (LOWEST_CELL * sketch.em * whole.size().rows as f32).min(room.h);
     let room_for_bars = room.h - least_of_parts - sketch.space.medium;
     if earlier.is_some() && room_for_bars < LOWEST_ROW * sketch.em * compared.len() as f32 {
         compared.pop();
     }
+
     let least = LOWEST_ROW * sketch.em * compared.len() as f32;
     let parts = Track::share(2.0).at_least(least_of_parts);
     let [parts, downtimes] =
@@ -105,6 +117,7 @@ fn wire(sketch: &mut Sketch, points: &[Point]) {
 }
 
 impl Block {
+    /// The block of a line, expanded as deep as `MOST_PARTS` allows.
     fn whole(eval: &Eval, line: usize) -> Block {
         let deeper = (1..=MOST_DEPTH).map(|depth| Block::of_line(eval, line, depth));
         deeper
@@ -113,44 +126,44 @@ impl Block {
             .unwrap_or_else(|| Block::of_line(eval, line, 0))
     }
 
+    /// The block of a line, with `depth` levels of parts.
     fn of_line(eval: &Eval, line: usize, depth: usize) -> Block {
-        let inner = eval
-            .expression(line)
-            .filter(|_| is_composed(eval, line))
-            .map(|it| Block::of(eval, it, depth));
-        let outcome = eval.sheet.outcome(line).filter(|_| eval.is_known(line));
-        let downtime = outcome.map(|it| it.downtime.unwrap_or(1.0 - it.value));
-        Block {
-            name: eval.title(line),
-            line: eval.named(line).then_some(line),
-            downtime,
-            ..inner.unwrap_or_default()
-        }
+        let inner = match eval.expression(line) {
+            Some(expr) if is_composed(eval, line) => Block::of(eval, expr, depth),
+            _ => Block::default(),
+        };
+        let outcome = if eval.is_known(line) { eval.sheet.outcome(line) } else { None };
+        let downtime = outcome.map(|outcome| outcome.downtime.unwrap_or(1.0 - outcome.value));
+        Block { name: eval.title(line), line: eval.named(line).then_some(line), downtime, ..inner }
     }
 
+    /// The block of an expression. At `depth` 0, a group counts as a single part.
     fn of(eval: &Eval, expr: &Expr, depth: usize) -> Block {
         let number = |expr: &Expr| match &expr.kind {
             Kind::Literal(literal) => Some(literal.at(0.5)),
             Kind::Name(name) => eval.sheet.find(name).map(|line| eval.number(line)),
             _ => None,
         };
-        let (needed, given) = match &expr.kind {
+        let (needed, arguments) = match &expr.kind {
             Kind::Name(name) => {
                 return eval
                     .sheet
                     .find(name)
-                    .map(|it| Block::of_line(eval, it, depth))
+                    .map(|part| Block::of_line(eval, part, depth))
                     .unwrap_or_default();
             }
-            Kind::Call(Call::Series, given) if depth > 0 => (None, &given[..]),
-            Kind::Call(Call::Parallel, given) if depth > 0 => (Some(1), &given[..]),
-            Kind::Call(Call::Of, given) if depth > 0 => match given.first().and_then(number) {
-                Some(needed) => (Some(needed as usize), &given[1..]),
-                None => return Block::default(),
-            },
+            Kind::Call(Call::Series, arguments) if depth > 0 => (None, &arguments[..]),
+            Kind::Call(Call::Parallel, arguments) if depth > 0 => (Some(1), &arguments[..]),
+            Kind::Call(Call::Of, arguments) if depth > 0 => {
+                match arguments.first().and_then(number) {
+                    Some(needed) => (Some(needed as usize), &arguments[1..]),
+                    None => return Block::default(),
+                }
+            }
             _ => return Block { downtime: number(expr).map(|up| 1.0 - up), ..Block::default() },
         };
-        let parts: Vec<_> = given.iter().map(|part| Block::of(eval, part, depth - 1)).collect();
+
+        let parts: Vec<_> = arguments.iter().map(|part| Block::of(eval, part, depth - 1)).collect();
         let downtimes: Option<Vec<f64>> = parts.iter().map(|part| part.downtime).collect();
         let downtime =
             downtimes.map(|all| estimate::availability::too_few(needed.unwrap_or(all.len()), &all));
@@ -165,8 +178,11 @@ impl Block {
     /// they coincide. One bar for each part cannot show the overlaps of more than two parallel
     /// parts.
     fn outage_ends(&self) -> Option<Vec<f64>> {
-        self.downtime
-            .filter(|_| matches!((self.needed, self.parts.len()), (None, 2..) | (Some(1), 2)))?;
+        let is_series = self.needed.is_none() && self.parts.len() >= 2;
+        let is_redundant_pair = self.needed == Some(1) && self.parts.len() == 2;
+        if self.downtime.is_none() || !(is_series || is_redundant_pair) {
+            return None;
+        }
         let downtimes =
             self.parts.iter().map(|part| part.downtime).collect::<Option<Vec<f64>>>()?;
         Some(
@@ -196,12 +212,14 @@ impl Block {
                 marks: Vec::new(),
             }
         };
+
         let mut bars = Vec::new();
         for (nth, part) in self.parts.iter().enumerate() {
             if self.parts.len() <= MOST_EQUAL_BARS || self.parts[..nth].last() != Some(part) {
                 bars.push(bar(part, ends.get(nth)));
             }
         }
+
         let whole = match ends.split_last() {
             None => bar(self, None),
             Some(_) if self.needed.is_some() => {
@@ -227,30 +245,33 @@ impl Block {
         }
     }
 
+    /// The number of its single parts.
     fn count(&self) -> usize {
         self.parts.iter().map(Block::count).sum::<usize>().max(1)
     }
 
-    /// In columns and rows of single parts.
-    fn size(&self) -> (usize, usize) {
-        let join = |all: (usize, usize), part: (usize, usize)| match self.needed {
-            Some(_) => (all.0.max(part.0), all.1 + part.1),
-            None => (all.0 + part.0, all.1.max(part.1)),
+    fn size(&self) -> GridSize {
+        let join = |all: GridSize, part: GridSize| match self.needed {
+            Some(_) => {
+                GridSize { columns: all.columns.max(part.columns), rows: all.rows + part.rows }
+            }
+            None => GridSize { columns: all.columns + part.columns, rows: all.rows.max(part.rows) },
         };
-        self.parts.iter().map(Block::size).reduce(join).unwrap_or((1, 1))
+        self.parts.iter().map(Block::size).reduce(join).unwrap_or(GridSize { columns: 1, rows: 1 })
     }
 
-    /// A series that is too long for one row goes on in the next.
+    /// Draws the block. A series that is too long for one row continues in the next.
     fn draw_in_rows(&self, sketch: &mut Sketch, room: Area) {
-        let (columns, rows) = self.size();
+        let GridSize { columns, rows } = self.size();
         let is_series = self.needed.is_none() && !self.parts.is_empty();
         let chain = if is_series { &self.parts[..] } else { std::slice::from_ref(self) };
         let breaks =
             (NARROWEST_CELL * sketch.em * columns as f32 / room.w.max(1.0) * 1.05) as usize;
         let pieces = chain.chunks(chain.len().div_ceil(breaks + 1));
         let count = pieces.len();
-        let room = room.narrowed_to(LARGEST_CELL.0 * sketch.em * columns as f32);
-        let room = room.flattened_to(LARGEST_CELL.1 * sketch.em * (rows * count) as f32);
+        let room = room.narrowed_to(WIDEST_CELL * sketch.em * columns as f32);
+        let room = room.flattened_to(HIGHEST_CELL * sketch.em * (rows * count) as f32);
+
         for (nth, piece) in pieces.enumerate() {
             let row = room.row(nth, count);
             draw_series(sketch, row, piece, &self.names());
@@ -268,6 +289,7 @@ impl Block {
         }
     }
 
+    /// Draws a single part, a series, or parallel parts between two forks.
     fn draw(&self, sketch: &mut Sketch, area: Area, names: &[String]) {
         let Some(needed) = self.needed else {
             return if self.parts.is_empty() {
@@ -276,10 +298,11 @@ impl Block {
                 draw_series(sketch, area, &self.parts, names)
             };
         };
+
         let words = LINE_HEIGHT * sketch.em;
-        let has_words = area.h >= words * (self.size().1 + 2) as f32;
+        let has_words = area.h >= words * (self.size().rows + 2) as f32;
         let inner = area.padded(area.w / 16.0, if has_words { words } else { 0.0 });
-        let tracks = self.parts.iter().map(|part| Track::share(part.size().1 as f32)).collect();
+        let tracks = self.parts.iter().map(|part| Track::share(part.size().rows as f32)).collect();
         for (part, row) in self.parts.iter().zip(inner.rows_of(0.0, tracks)) {
             wire(sketch, &[area.left_middle(), inner.left_middle(), row.left_middle()]);
             wire(sketch, &[area.right_middle(), inner.right_middle(), row.right_middle()]);
@@ -294,6 +317,7 @@ impl Block {
         }
     }
 
+    /// Draws a card with the part's availability and name, and a wire on each side.
     fn draw_part(&self, sketch: &mut Sketch, cell: Area, names: &[String]) {
         let card = cell.scaled(0.82).flattened_to(HIGHEST_CARD * sketch.em);
         wire(sketch, &[cell.left_middle(), card.left_middle()]);
@@ -302,7 +326,7 @@ impl Block {
         if let Some(index) = self.line {
             sketch.hit_area(
                 card,
-                line(index),
+                line_subject(index),
                 &format!("{}: {up}, {}", self.name, self.downtime.map_or("?".into(), yearly)),
             );
         }
@@ -313,6 +337,7 @@ impl Block {
         if has_server {
             sketch.server(server.fitted(1.0).scaled(0.8), Look::Plain);
         }
+
         let up = Text::name(&up).shrinking();
         let has_two_lines = words.h >= LINE_HEIGHT * sketch.em + sketch.em;
         let room = if has_two_lines {
@@ -330,7 +355,7 @@ impl Block {
 }
 
 fn draw_series(sketch: &mut Sketch, area: Area, parts: &[Block], names: &[String]) {
-    let tracks = parts.iter().map(|part| Track::share(part.size().0 as f32)).collect();
+    let tracks = parts.iter().map(|part| Track::share(part.size().columns as f32)).collect();
     for (part, column) in parts.iter().zip(area.columns_of(0.0, tracks)) {
         part.draw(sketch, column, names);
     }
@@ -348,7 +373,7 @@ mod tests {
             let bars = Block { needed, downtime: Some(downtime), parts, ..Block::default() }
                 .downtime_bars(None);
             bars.iter()
-                .map(|bar| [bar.span.start, bar.span.end].map(|it| (3.0 * it).round() as u8))
+                .map(|bar| [bar.span.start, bar.span.end].map(|share| (3.0 * share).round() as u8))
                 .collect::<Vec<_>>()
         };
         assert_eq!(spans_in_thirds(None, 0.75), [[0, 2], [1, 3], [0, 3]]);

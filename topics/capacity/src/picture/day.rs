@@ -1,11 +1,13 @@
-//! The load over a day. A sheet gives only its average and its peak. An example is drawn as a
-//! typical day with these two, and the reader's own sheet as two bars.
+//! The load over a day. A sheet gives only its average and its peak. For an example, this draws a
+//! typical curve from midnight to midnight with these two, and the reader can drag its peak. For
+//! the reader's own sheet, it draws only two bars.
 
 use super::{Painter, ViewCache, baseline_style};
+use crate::eval::Eval;
 use crate::formula::factors;
 use crate::quantity::Quantity;
 use crate::settings::{Action, Settings};
-use crate::world::{Eval, World};
+use crate::world::World;
 use draw::scene::Token;
 use explainer::{Drawn, Gesture, Strokes, View};
 use sim::{Micros, SECOND};
@@ -26,6 +28,7 @@ const FLATTEST: f32 = 0.08;
 const LARGEST_DRAGGED_FACTOR: f32 = 10.0;
 
 pub struct Day {
+    /// The lines of the average load and of the peak.
     pub average: usize,
     pub peak: usize,
     /// The peak, divided by the average.
@@ -37,21 +40,21 @@ pub struct Day {
 }
 
 impl Day {
+    /// `None` unless `peak` is a rate with “peak” in its name, and a plausible multiple of
+    /// `average`.
     pub fn of(eval: &Eval, average: usize, peak: usize) -> Option<Day> {
         let factor = eval.number(peak) / eval.number(average);
         let is_peak = eval.quantity(peak) == Quantity::Rate && eval.is_called(peak, &["peak"]);
-        (is_peak && !eval.is_called(average, &["peak"]) && (1.0..1e3).contains(&factor)).then(
-            || {
-                let holds_factor = |line: &usize| {
-                    *line != average
-                        && eval.is_input(*line)
-                        && (eval.number(*line) - factor).abs() < 1e-9
-                };
-                let factor_line =
-                    factors(eval, peak).iter().filter_map(|factor| factor.line).find(holds_factor);
-                Day { average, peak, factor, factor_line, loads: loads(factor) }
-            },
-        )
+        if !is_peak || eval.is_called(average, &["peak"]) || !(1.0..1e3).contains(&factor) {
+            return None;
+        }
+
+        let holds_factor = |line: &usize| {
+            *line != average && eval.is_input(*line) && (eval.number(*line) - factor).abs() < 1e-9
+        };
+        let factor_line =
+            factors(eval, peak).iter().filter_map(|factor| factor.line).find(holds_factor);
+        Some(Day { average, peak, factor, factor_line, loads: loads(factor) })
     }
 
     /// The load at a moment of the run, as a share of the peak.
@@ -66,8 +69,8 @@ fn share_of_day(at: Micros) -> f32 {
     (PEAK_SHARE_OF_DAY + (at % DAY) as f32 / DAY as f32).fract()
 }
 
-/// A quiet night, a bump at noon and the evening's peak, raised to the power at which their mean is
-/// the average.
+/// A typical day whose peak is `factor` times its average, as shares of the peak. It has a quiet
+/// night, a bump at noon and a peak in the evening.
 fn loads(factor: f64) -> Vec<f32> {
     let typical = |hour: f64| {
         let bump = |middle: f64, hours: f64| {
@@ -79,6 +82,8 @@ fn loads(factor: f64) -> Vec<f32> {
     let shape: Vec<_> = (0..SAMPLES)
         .map(|nth| typical(24.0 * nth as f64 / SAMPLES as f64) / typical(PEAK_HOUR))
         .collect();
+
+    // A higher power lowers the mean and keeps the peak at 1. Bisect for the right one.
     let raised =
         |power: f64| shape.iter().map(|load| libm::pow(*load, power) as f32).collect::<Vec<_>>();
     let mut low = 0.0;
@@ -95,6 +100,8 @@ impl Painter<'_> {
     /// The area from the axis up to a peak of this value.
     fn plot(&self, sketch: &Sketch, body: Area, day: &Day, peak: f64) -> Area {
         let room = body.split_bottom(LINE_HEIGHT * sketch.em).0.split_top(sketch.space.small).1;
+
+        // The height follows the average, and the peak factor relative to the example's.
         let usual_factor =
             self.usual(day.peak).zip(self.usual(day.average)).map(|(peak, average)| peak / average);
         let average = self.reach(day.average);
@@ -111,11 +118,12 @@ impl Painter<'_> {
         let eval = self.eval;
         let is_servers =
             |line: &&usize| eval.quantity(**line) == Quantity::Machines && eval.is_known(**line);
-        let servers =
-            eval.used_by[day.peak].iter().find(is_servers).filter(|_| self.bottleneck().is_none());
-        let Some((&servers, &[_, speed])) = servers.map(|line| (line, eval.uses(*line))) else {
+        if self.bottleneck().is_some() {
             return;
-        };
+        }
+        let Some(&servers) = eval.used_by[day.peak].iter().find(is_servers) else { return };
+        // The formula has to be like `peak / speed`.
+        let &[_, speed] = eval.uses(servers) else { return };
         let share = (eval.number(speed) / eval.number(day.peak)) as f32;
         if share * plot.h < THINNEST_PX || f64::from((1.0 / share).ceil()) != eval.number(servers) {
             return;
@@ -131,6 +139,7 @@ impl Painter<'_> {
         }
     }
 
+    /// Two bars: the peak, and below it the average.
     pub fn peak_over_average(&self, sketch: &mut Sketch, body: Area, day: &Day) {
         let bar = || Track::rest().at_most(THICKEST_BAR * sketch.em);
         let room = body.top_part(2.0 * (THICKEST_BAR * sketch.em + sketch.em));
@@ -150,6 +159,22 @@ impl Painter<'_> {
         sketch.label(sketch.clipped(text.ink(Token::Blue), words.w), Place::left_in(words));
     }
 
+    /// Such as “average 17,400 pictures/s”. A phone leaves the unit out if the peak shows it.
+    fn average_label(&self, size: Size, day: &Day) -> String {
+        let eval = self.eval;
+        let name =
+            eval.wording.own_title(&eval.written_title(day.average)).unwrap_or("average".into());
+        let value = eval.value(day.average);
+        let has_unit_of_peak = eval.rounded(day.peak, eval.number(day.average)) == value;
+        match value.rsplit_once('\u{a0}') {
+            Some((number, _)) if size == Size::Phone && has_unit_of_peak => {
+                format!("{name} {number}")
+            }
+            _ => format!("{name} {value}"),
+        }
+    }
+
+    /// Draws the day's curve, a dashed line at the average, and a marker at the present hour.
     pub fn day_of_load(&self, sketch: &mut Sketch, head: Area, body: Area, day: &Day) {
         let plot = self.plot(sketch, body, day, self.eval.number(day.peak));
         let point = |time: f32, load: f32| plot.point(time, 1.0 - load.clamp(0.0, 1.0));
@@ -161,6 +186,7 @@ impl Painter<'_> {
         self.server_bands(sketch, plot, day);
         sketch.line(plot.bottom_left(), plot.bottom_right(), Style::line(WIRE, HAIRLINE));
         sketch.path(&curve, Style::line(Token::Blue, THICK));
+
         if let Some(earlier) = self.earlier(day.peak) {
             let outline = self.plot(sketch, body, day, earlier);
             let evening = Area::around(
@@ -170,9 +196,12 @@ impl Painter<'_> {
             );
             sketch.rect(evening.moved_into(body), 0.0, baseline_style());
         }
+
         let level = (1.0 / day.factor) as f32;
         sketch.line(point(0.0, level), point(1.0, level), Style::line(Token::Blue, THIN).dashed());
         let eval = self.eval;
+
+        // A red dashed line shows a wrong published peak.
         if let Some(found) = self.mistake(day.peak) {
             let level = (found.value / eval.number(day.peak)) as f32;
             sketch.line(
@@ -181,25 +210,21 @@ impl Painter<'_> {
                 Style::line(Token::Red, THICK).dashed(),
             );
         }
-        let value = eval.value(day.average);
-        let has_peak_s_unit = eval.rounded(day.peak, eval.number(day.average)) == value;
-        let without_unit =
-            value.rsplit_once('\u{a0}').filter(|_| sketch.size == Size::Phone && has_peak_s_unit);
-        let name =
-            eval.wording.own_title(&eval.written_title(day.average)).unwrap_or("average".into());
-        let words = Text::soft(&format!("{name} {}", without_unit.map_or(&*value, |it| it.0)))
-            .ink(Token::Blue);
+
+        let words = Text::soft(&self.average_label(sketch.size, day)).ink(Token::Blue);
         sketch
             .label(words, Place::starting_at(point(0.02, level).up(LINE_HEIGHT * sketch.em / 2.0)));
         sketch.label(
             Text::name("An assumed day’s load").or("An assumed day").optional(),
             Place::aligned_in(head, 0.0, 0.0),
         );
+
         let axis = body.bottom_part(sketch.em);
         sketch.label(Text::soft("midnight"), Place::left_in(axis));
         sketch.label(Text::soft("noon").optional(), Place::inside(axis));
         sketch.label(Text::soft("8 pm"), Place::at(axis.point(PEAK_SHARE_OF_DAY, 0.5)));
 
+        // The present hour, and the knob by which the peak is dragged.
         let radius = KNOB_RADIUS * sketch.em;
         let now = point(share_of_day(self.at), day.load_at(self.at));
         sketch.line(now, Point::new(now.x, plot.bottom()), Style::line(Token::Blue, THIN));
@@ -234,7 +259,11 @@ pub fn dragged(world: &World, view: &View, from: (f32, f32), to: (f32, f32)) -> 
             <= ICON * sketch.em;
         let factor = (day.factor as f32 * (1.0 + (from.1 - to.1) / plot.h.max(sketch.em)))
             .clamp(1.0, LARGEST_DRAGGED_FACTOR);
-        is_held.then(|| Action::Set(name, sim::decimal::trimmed(factor.into(), 1)))
+        if is_held {
+            Some(Action::Set(name, sim::decimal::trimmed(factor.into(), 1)))
+        } else {
+            None
+        }
     })
 }
 

@@ -2,8 +2,9 @@
 //! comparison of all quantities on logarithmic axes.
 
 use super::{Extra, blocks, scales, tornado};
-use crate::index;
-use crate::world::{Eval, World};
+use crate::eval::Eval;
+use crate::subjects::line_index;
+use crate::world::World;
 use draw::scene::Scene;
 use explainer::{Diagram, View};
 use sim::Micros;
@@ -11,25 +12,45 @@ use sketch::{Area, Place, Size, Sketch, Text, Track};
 
 fn diagram(eval: &Eval, before: Option<&Eval>, view: &View) -> Scene {
     let mut sketch = Sketch::new(view);
-    let lit =
-        view.lit().and_then(index).filter(|i| eval.named(*i) && eval.sheet.outcome(*i).is_some());
-    if let Some(whole) = lit.and_then(|line| blocks::behind(eval, line)) {
-        blocks::draw_with_downtimes(&mut sketch, eval, before, whole);
-    } else if !lit.is_some_and(|line| tornado::draw(&mut sketch, eval, line)) {
-        let around = lit.and_then(|_| blocks::largest(eval, lit));
-        if around.is_some()
-            || !scales::draw(&mut sketch, eval, lit, view.parts.has(Extra::Published))
-        {
-            match around.or_else(|| blocks::largest(eval, None)) {
-                Some(whole) => blocks::draw_with_downtimes(&mut sketch, eval, before, whole),
-                None => sketch.label(
-                    Text::heading("No sizes to compare yet."),
-                    Place::inside(sketch.stage()),
-                ),
-            }
+    let lit = view
+        .lit()
+        .and_then(line_index)
+        .filter(|line| eval.named(*line) && eval.sheet.outcome(*line).is_some());
+    draw_analysis(&mut sketch, eval, before, lit, view.parts.has(Extra::Published));
+    sketch.finish()
+}
+
+/// Draws the first kind of picture that applies. `lit` is the line that the reader has selected.
+fn draw_analysis(
+    sketch: &mut Sketch,
+    eval: &Eval,
+    before: Option<&Eval>,
+    lit: Option<usize>,
+    shows_published: bool,
+) {
+    if let Some(line) = lit {
+        if let Some(whole) = blocks::behind(eval, line) {
+            return blocks::draw_with_downtimes(sketch, eval, before, whole);
+        }
+        let has_ranges = tornado::draw(sketch, eval, line);
+        if has_ranges {
+            return;
+        }
+        if let Some(containing) = blocks::largest(eval, lit) {
+            return blocks::draw_with_downtimes(sketch, eval, before, containing);
         }
     }
-    sketch.finish()
+
+    let has_sizes = scales::draw(sketch, eval, lit, shows_published);
+    if has_sizes {
+        return;
+    }
+    match blocks::largest(eval, None) {
+        Some(whole) => blocks::draw_with_downtimes(sketch, eval, before, whole),
+        None => {
+            sketch.label(Text::heading("No sizes to compare yet."), Place::inside(sketch.stage()))
+        }
+    }
 }
 
 /// Writes a title at the top and a note at the bottom. Returns the room between them.
@@ -46,8 +67,10 @@ pub struct Analysis;
 
 impl Diagram<World> for Analysis {
     fn draw(&self, world: &World, _at: Micros, view: &View) -> Option<Scene> {
-        (world.sizes || view.lit().is_some())
-            .then(|| diagram(&world.eval, world.before.as_deref(), view))
+        if !world.sizes && view.lit().is_none() {
+            return None;
+        }
+        Some(diagram(&world.eval, world.before.as_deref(), view))
     }
 
     fn placeholder(&self) -> &'static str {

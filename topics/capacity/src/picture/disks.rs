@@ -1,10 +1,11 @@
-//! Storage as piles of disks: a group for each year, and in each group a pile for each copy.
+//! Draws storage as piles of disks, growing from left to right: a group for each year, and in each
+//! group a pile for each copy.
 
 use super::plan::Form;
 use super::{Painter, baseline_style};
+use crate::eval::Eval;
 use crate::formula::factors;
 use crate::quantity::Quantity;
-use crate::world::Eval;
 use draw::scene::{Ink, Token};
 use estimate::{Base, Dim};
 use sketch::sizes::HAIRLINE;
@@ -31,11 +32,15 @@ pub struct Piles {
     filled: f64,
 }
 
+/// The value as a whole number from 1 to `most`, if it is one.
 fn as_whole(value: f64, most: usize) -> Option<usize> {
     (1..=most).find(|whole| (value - *whole as f64).abs() < 1e-6)
 }
 
 impl Piles {
+    /// Guesses from the factors of a line such as `rate × 5 years × 3 / 80%`: a duration is the
+    /// time, a small whole number the copies, and a divisor below 1 how full the disks are. It
+    /// follows a factor that is itself an amount of storage.
     pub fn of(eval: &Eval, line: usize) -> Piles {
         let mut piles = Piles { seconds: None, copies: 1, filled: 1.0 };
         let mut next = Some(line);
@@ -59,6 +64,7 @@ impl Piles {
         piles
     }
 
+    /// The time in years, if that is a small whole number.
     pub fn years(&self) -> Option<usize> {
         as_whole(self.seconds? / YEAR_SECONDS, MOST_YEARS)
     }
@@ -71,10 +77,13 @@ impl Painter<'_> {
             body.rows(0.0, [Track::rest().at_least((LOWEST_PILE * sketch.em).min(body.h)), axis]);
         let groups = piles.years().or(piles.seconds.map(|_| USUAL_GROUPS)).unwrap_or(1);
         let widest = if groups == 1 { WIDEST_SINGLE_PILE } else { WIDEST_PILE } * sketch.em;
+
+        // Half a pile's width separates two groups.
         let step = piles.copies as f32 + 0.5;
         let width =
             (room.w / (step * groups as f32 - 0.5)).min(widest.max(room.h / 2.5)).min(room.h);
         let [height, earlier_height] = self.pile_heights(line, piles).map(|share| room.h * share);
+
         let mut group = room;
         for nth in 0..groups {
             let grown =
@@ -89,10 +98,14 @@ impl Painter<'_> {
                 draw_pile(sketch, pile, piles.filled as f32, 1.0 / (nth + 1) as f32);
             }
         }
+
         if earlier_height > 0.0 && (earlier_height - height).abs() > HAIRLINE {
             sketch.rect(group.in_row(room.bottom_part(earlier_height)), 0.0, baseline_style());
         }
-        if let Some(seconds) = piles.seconds.filter(|_| !axis.is_empty()) {
+
+        if let Some(seconds) = piles.seconds
+            && !axis.is_empty()
+        {
             let after = || format!("after {}", estimate::count(seconds, &Dim::of(Base::Time)));
             let last =
                 Text::soft(&piles.years().map_or_else(after, |years| format!("year {years}")))
@@ -115,8 +128,8 @@ impl Painter<'_> {
         [self.eval.number(line) / piles.copies as f64, earlier.unwrap_or(0.0)]
     }
 
-    /// As shares of the room, now and in the baseline. All piles of a picture have the scale of the
-    /// highest.
+    /// The height of the last pile as a share of the room, now and in the baseline. All piles of a
+    /// picture have the scale of the highest.
     fn pile_heights(&self, line: usize, piles: &Piles) -> [f32; 2] {
         let one_copy = |(line, piles)| {
             self.bytes_per_copy(line, piles).into_iter().fold(f64::MIN_POSITIVE, f64::max)
@@ -129,6 +142,7 @@ impl Painter<'_> {
                 highest = (panel.line, other);
             }
         }
+
         let usual_copies = self
             .usual_line(highest.0)
             .map_or(1, |line| Piles::of(&self.world.example, line).copies);
@@ -138,8 +152,8 @@ impl Painter<'_> {
     }
 }
 
-/// `filled` is the share of the pile that holds data, and `new` the share of that data which the
-/// last year has added.
+/// Draws a cylinder with a rim for each disk. `filled` is the share of it that holds data, and
+/// `new` the share of that data which the last year has added.
 fn draw_pile(sketch: &mut Sketch, pile: Area, filled: f32, new: f32) {
     let lid = pile.bottom_part(pile.w / 3.0);
     let rise = pile.h - lid.h;
@@ -147,6 +161,7 @@ fn draw_pile(sketch: &mut Sketch, pile: Area, filled: f32, new: f32) {
     let wall = |from: f32, to: f32| {
         Path::default().arc(level(from), 0.25, 0.75).arc(level(to), 0.75, 0.25).close()
     };
+
     let edge = faded(Token::Green);
     sketch.path(&wall(0.0, filled), Style::filled(tint(Token::Green)));
     sketch.path(&wall(filled * (1.0 - new), filled), Style::filled(NEW_DATA));
@@ -155,6 +170,7 @@ fn draw_pile(sketch: &mut Sketch, pile: Area, filled: f32, new: f32) {
     let lines = rims
         .fold(wall(0.0, 1.0), |path, rim| path.jump_to(rim.right_middle()).arc(rim, 0.25, 0.75));
     sketch.path(&lines, Style::line(edge, HAIRLINE));
+
     let top = if filled < 1.0 { Token::Card.into() } else { tint(Token::Green) };
     sketch.path(
         &Path::default().arc(level(1.0), 0.0, 1.0).close(),

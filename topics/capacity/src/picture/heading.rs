@@ -1,4 +1,5 @@
-//! The words above a shape: the line's name and value, its formula, and remarks on it.
+//! The heading above a panel's shape: the line's name and value, its formula, and remarks on it. It
+//! is measured before it is drawn, because the layout needs its height.
 
 use super::plan::{Form, Panel, is_given};
 use super::{Extra, Painter};
@@ -10,6 +11,7 @@ use draw::scene::Token;
 use sketch::sizes::LINE_HEIGHT;
 use sketch::{Area, Place, Size, Sketch, Text};
 
+/// On a desktop, the value is this many times larger than other text.
 const VALUE_ON_DESK: f32 = 1.15;
 const MOST_FORMULA_LINES: f32 = 2.0;
 
@@ -19,7 +21,7 @@ pub struct Heading {
     texts: Vec<(Text, f32)>,
     pub height: f32,
     width: f32,
-    /// 0 if it stands at the left edge, and 1 at the right.
+    /// 0 if it is aligned left, and 1 if it is aligned right.
     side: f32,
 }
 
@@ -31,6 +33,7 @@ impl Heading {
         self.height += height;
     }
 
+    /// The part of `head` that the texts cover.
     pub fn area_in(&self, head: Area) -> Area {
         Area { x: head.x + (head.w - self.width) * self.side, w: self.width, ..head }
     }
@@ -62,24 +65,58 @@ impl Painter<'_> {
             0.0
         };
         let mut heading = Heading { side, ..Heading::default() };
+        let colour = if matches!(panel.form, Form::Racks { .. } | Form::Blocks) {
+            Token::Ink
+        } else {
+            eval.colour(line)
+        };
+
+        self.add_name_and_value(sketch, &mut heading, panel, width, colour);
+        let is_calculated = eval.expression(line).is_some() && !eval.is_input(line);
+        if has_formula && is_calculated && panel.includes.len() < 2 {
+            self.add_formula(sketch, &mut heading, line, width);
+        }
+        if self.view.parts.has(Extra::Ranges)
+            && let Some(range) = self.range(line)
+        {
+            let text =
+                Text::new(&format!("90% range: {}", abbreviated(&range))).small().ink(colour);
+            heading.add(sketch, text.wrapping(), width);
+        }
+        if let Some(found) = self.mistake(line) {
+            let text = sketch.clipped(Text::soft(&found.said).ink(Token::Red), width);
+            heading.add(sketch, text, width);
+        }
+        heading
+    }
+
+    /// Adds the line's name and value, in one row if they fit.
+    fn add_name_and_value(
+        &self,
+        sketch: &Sketch,
+        heading: &mut Heading,
+        panel: &Panel,
+        width: f32,
+        colour: Token,
+    ) {
+        let eval = self.eval;
+        let line = panel.line;
         let mut title = eval.title(line);
         let is_peak_unsaid =
             panel.is_joined_pipe() && self.is_at_peak(line) && !eval.is_called(line, &["peak"]);
         if is_peak_unsaid && title == eval.written_title(line) && sketch.size != Size::Phone {
             title = format!("peak {title}");
         }
+
         let has_no_value = eval.quantity(line) == Quantity::Faulty || eval.is_impossible(line);
         let words = if has_no_value { "no value".into() } else { eval.drawn_value(line) };
         let scale = if sketch.size == Size::Desk { VALUE_ON_DESK } else { 1.0 };
-        let colour = if matches!(panel.form, Form::Racks { .. } | Form::Blocks) {
-            Token::Ink
-        } else {
-            eval.colour(line)
-        };
         let mut value = Text::name(&words).scaled(scale).ink(colour);
         if sketch.width_of(&value) > width {
             value = sketch.clipped(Text::name(&abbreviated(&words)).small().ink(colour), width);
         }
+
+        // “47 servers” needs no name “servers” before it.
         let name =
             sketch.clipped_among(&title, &eval.panel_titles(), width, &Text::new).ink(Token::Soft);
         let says_name = words
@@ -93,7 +130,9 @@ impl Painter<'_> {
                 heading.add(sketch, name, width);
             }
         }
-        if let Some(previous) = self.world.previous(line).filter(|_| side == 0.0) {
+
+        let is_left_aligned = heading.side == 0.0;
+        if is_left_aligned && let Some(previous) = self.world.previous(line) {
             value = value.then(Text::soft(&format!("was {previous}")).optional());
         } else if eval.whole_machines(line).is_some() {
             let need = estimate::number::words(eval.number(line));
@@ -103,43 +142,29 @@ impl Painter<'_> {
             value = value.then(Text::soft("with no headroom or spares").or("no spares").optional());
         }
         heading.add(sketch, value, width);
-        if has_formula
-            && eval.expression(line).is_some()
-            && !eval.is_input(line)
-            && panel.includes.len() < 2
-        {
-            let calculation = self.calculation(line);
-            let is_nested = calculation.split(')').any(|part| part.matches('(').count() > 1);
-            let text = Text::soft(&calculation).wrapping().optional();
-            if !is_nested
-                && sketch.height_of(&text, width) <= LINE_HEIGHT * sketch.em * MOST_FORMULA_LINES
-            {
-                heading.add(sketch, text, width);
-            }
+    }
+
+    /// Adds the line's formula, unless it has nested brackets or is too long.
+    fn add_formula(&self, sketch: &Sketch, heading: &mut Heading, line: usize, width: f32) {
+        let calculation = self.calculation(line);
+        let is_nested = calculation.split(')').any(|part| part.matches('(').count() > 1);
+        let text = Text::soft(&calculation).wrapping().optional();
+        let most_height = LINE_HEIGHT * sketch.em * MOST_FORMULA_LINES;
+        if !is_nested && sketch.height_of(&text, width) <= most_height {
+            heading.add(sketch, text, width);
         }
-        if let Some(range) = self.range(line).filter(|_| self.view.parts.has(Extra::Ranges)) {
-            let text =
-                Text::new(&format!("90% range: {}", abbreviated(&range))).small().ink(colour);
-            heading.add(sketch, text.wrapping(), width);
-        }
-        if let Some(found) = self.mistake(line) {
-            heading.add(
-                sketch,
-                sketch.clipped(Text::soft(&found.said).ink(Token::Red), width),
-                width,
-            );
-        }
-        heading
     }
 
     /// Whether a panel shows servers that are only just enough for their bottleneck.
     fn is_bare_need(&self, panel: &Panel) -> bool {
-        let is_only_rounded =
-            |it: Bottleneck| round_up(self.eval.number(it.binding)) == self.eval.number(panel.line);
+        let is_only_rounded = |bottleneck: Bottleneck| {
+            round_up(self.eval.number(bottleneck.binding)) == self.eval.number(panel.line)
+        };
         let is_racks = matches!(panel.form, Form::Racks { .. });
         is_racks
-            && Bottleneck::of(self.eval, panel.line)
-                .is_some_and(|it| it.is_reached(self.eval) && is_only_rounded(it))
+            && Bottleneck::of(self.eval, panel.line).is_some_and(|bottleneck| {
+                bottleneck.is_reached(self.eval) && is_only_rounded(bottleneck)
+            })
     }
 
     /// A line's formula, with the values of the inputs that have no panel.
@@ -148,13 +173,13 @@ impl Painter<'_> {
         let inlined = |used| {
             is_given(eval, used)
                 && eval.is_known(used)
-                && self.panels.iter().all(|it| it.line != used)
+                && self.panels.iter().all(|panel| panel.line != used)
         };
         let text = formula(eval, line, &inlined).replace(" / ", " ÷ ");
         match text
             .strip_prefix("ceil(")
             .and_then(|rest| rest.strip_suffix(')'))
-            .filter(|it| !it.contains('('))
+            .filter(|inner| !inner.contains('('))
         {
             Some(rounded) => format!("= {rounded}, rounded up"),
             None => format!("= {text}"),
@@ -164,7 +189,7 @@ impl Painter<'_> {
     /// The 90% range of a calculated line, once it is sampled.
     pub fn range(&self, line: usize) -> Option<String> {
         let spread = self.samples.spread(self.eval, line)?;
-        (self.eval.is_known(line) && !self.eval.is_input(line))
-            .then(|| page::range(self.eval, line, spread))
+        let is_result = self.eval.is_known(line) && !self.eval.is_input(line);
+        if is_result { Some(page::range(self.eval, line, spread)) } else { None }
     }
 }

@@ -1,10 +1,12 @@
-//! The sampled results of a line as a histogram with its 90% range, under the inputs that they come
-//! from. After a change, the earlier histogram stays as an outline.
+//! A histogram of the sampled results of one line, with a bracket under its 90% range. Above it are
+//! the ranges of the inputs that the samples come from. After a change, the earlier histogram stays
+//! as a dashed outline.
 
 use super::heading::abbreviated;
 use super::samples::{Distribution, ViewCache};
 use super::tornado::input_name;
-use crate::world::{Eval, World};
+use crate::eval::Eval;
+use crate::world::World;
 use crate::{page, subjects};
 use draw::scene::{Scene, Token};
 use estimate::{Literal, Spread, literal_text};
@@ -26,14 +28,14 @@ const RESULT_COLOUR: Token = Token::Blue;
 pub fn scene(world: &World, view: &View, samples: &mut ViewCache) -> Option<Scene> {
     let eval = &*world.eval;
     let has_range = |line: &usize| {
-        eval.is_known(*line) && eval.sheet.outcome(*line).is_some_and(|it| it.has_range)
+        eval.is_known(*line) && eval.sheet.outcome(*line).is_some_and(|outcome| outcome.has_range)
     };
     let line = eval.results().into_iter().rfind(has_range)?;
     let now = samples.distribution(eval, line)?;
     let earlier = world
         .before_latest_action(line)
         .and_then(|(before, line)| samples.distribution(before, line));
-    let earlier = earlier.as_deref().filter(|it| it.spread != now.spread);
+    let earlier = earlier.as_deref().filter(|earlier| earlier.spread != now.spread);
     let axis = Axis::over(&now, earlier.unwrap_or(&now))?;
 
     let mut sketch = Sketch::new(view);
@@ -45,10 +47,12 @@ pub fn scene(world: &World, view: &View, samples: &mut ViewCache) -> Option<Scen
         sketch.space.tiny,
         [sketch.lines(1), Track::rest(), bracket(), sketch.lines(1), bracket(), sketch.lines(1)],
     );
+
     let name = format!("{} results for {}", number(now.sorted.len() as u64), eval.title(line));
-    sketch.hit_area(title.union(plot), subjects::line(line), &name);
+    sketch.hit_area(title.union(plot), subjects::line_subject(line), &name);
     sketch.label(sketch.clipped(Text::name(&name), title.w), Place::left_in(title));
     draw_histogram(&mut sketch, plot, &axis, &now, earlier);
+
     let range = |spread: Spread| abbreviated(&page::range(eval, line, spread));
     let text = Text::name(&format!("90% range: {}", range(now.spread))).ink(RESULT_COLOUR);
     draw_bracket(
@@ -82,6 +86,7 @@ struct Axis {
 }
 
 impl Axis {
+    /// The axis for two distributions. `None` if it would have no length.
     fn over(one: &Distribution, other: &Distribution) -> Option<Axis> {
         let low = one.sorted.first()?.min(*other.sorted.first()?).min(0.0);
         let high = quantile::upper(&one.sorted, LAST_QUANTILE)?
@@ -100,9 +105,12 @@ impl Axis {
         )
     }
 
+    /// The number of samples in each bin.
     fn counts(&self, distribution: &Distribution) -> [usize; BINS] {
         let below = |bin: usize| {
-            distribution.sorted.partition_point(|it| self.share(*it) < bin as f32 / BINS as f32)
+            distribution
+                .sorted
+                .partition_point(|value| self.share(*value) < bin as f32 / BINS as f32)
         };
         std::array::from_fn(|bin| below(bin + 1) - below(bin))
     }
@@ -116,7 +124,7 @@ fn draw_histogram(
     earlier: Option<&Distribution>,
 ) {
     let counts = axis.counts(now);
-    let earlier_counts = earlier.map(|it| axis.counts(it));
+    let earlier_counts = earlier.map(|earlier| axis.counts(earlier));
     let most = counts
         .iter()
         .chain(earlier_counts.iter().flatten())
@@ -125,6 +133,7 @@ fn draw_histogram(
     let bar = |(bin, count): (usize, usize)| {
         plot.column(bin, BINS).bottom_part(height * count as f32 / most as f32)
     };
+
     let band = axis.span(plot, now.spread);
     sketch.rect(band, 0.0, Style::filled(tint(RESULT_COLOUR)));
     for area in counts.into_iter().enumerate().map(bar).filter(|area| area.h > 0.0) {
@@ -134,7 +143,7 @@ fn draw_histogram(
     }
     if let Some(counts) = earlier_counts {
         sketch.path(
-            &Path::through(counts.into_iter().enumerate().map(|it| bar(it).top_middle())),
+            &Path::through(counts.into_iter().enumerate().map(|bin| bar(bin).top_middle())),
             earlier_style(),
         );
     }
@@ -154,7 +163,8 @@ fn literals_in(eval: &Eval, line: usize) -> Vec<&Literal> {
     eval.sheet.literals.iter().filter(|(at, _)| *at == line).map(|(_, literal)| literal).collect()
 }
 
-/// The numbers behind a result that are ranges, or were before the latest action.
+/// Draws a column for each number behind a result that is a range, or was one before the latest
+/// action.
 fn draw_inputs(sketch: &mut Sketch, area: Area, world: &World, result: usize) {
     let mut inputs = Vec::new();
     for line in world.eval.sheet.dependencies(result) {
@@ -163,12 +173,14 @@ fn draw_inputs(sketch: &mut Sketch, area: Area, world: &World, result: usize) {
             .map(|(before, line)| literals_in(before, line))
             .unwrap_or_default();
         for (nth, now) in literals_in(&world.eval, line).into_iter().enumerate() {
-            let earlier = before.get(nth).copied().filter(|it| it.unit == now.unit).unwrap_or(now);
+            let earlier =
+                before.get(nth).copied().filter(|old| old.unit == now.unit).unwrap_or(now);
             if now.is_range() || earlier.is_range() {
                 inputs.push((line, now, earlier));
             }
         }
     }
+
     let names: Vec<_> =
         inputs.iter().map(|(line, now, _)| input_name(&world.eval, *line, now)).collect();
     let columns = area.grid(inputs.len().clamp(1, MOST_INPUTS), 1, sketch.space.huge);
@@ -178,7 +190,7 @@ fn draw_inputs(sketch: &mut Sketch, area: Area, world: &World, result: usize) {
         let value = world.eval.literal_text(now).replace("..", "–");
         let [title, bar, words] =
             column.rows(0.0, [sketch.lines(1), Track::rest(), sketch.lines(1)]);
-        sketch.hit_area(column, subjects::line(line), &format!("{name}: {value}"));
+        sketch.hit_area(column, subjects::line_subject(line), &format!("{name}: {value}"));
         sketch.label(
             sketch.clipped_among(&name, &names, title.w, &Text::name),
             Place::left_in(title),
@@ -198,8 +210,9 @@ fn draw_inputs(sketch: &mut Sketch, area: Area, world: &World, result: usize) {
 /// A range as a bar on a line from 0, or a single number as a dot.
 fn draw_range(sketch: &mut Sketch, row: Area, now: &Literal, earlier: &Literal, colour: Token) {
     let axis = Axis { low: now.low.min(earlier.low).min(0.0), high: now.high.max(earlier.high) };
-    let span =
-        |it: &Literal| axis.span(row, Spread { low: it.low, middle: it.middle(), high: it.high });
+    let span = |literal: &Literal| {
+        axis.span(row, Spread { low: literal.low, middle: literal.middle(), high: literal.high })
+    };
     sketch.line(row.left_middle(), row.right_middle(), Style::line(WIRE, HAIRLINE));
     if earlier != now {
         sketch.rect(span(earlier), row.h / 2.0, Look::Ghost(Token::Soft).style());

@@ -1,10 +1,11 @@
-//! A quantity as a number of small pictures of what it counts.
+//! Draws a quantity as a grid of icons of what it counts, such as people or coins. A key below the
+//! grid says what one icon is worth.
 
 use super::heading::abbreviated;
 use super::{Extra, Painter, baseline_style};
 use crate::bottleneck::round_up;
+use crate::eval::Eval;
 use crate::quantity::Quantity;
-use crate::world::Eval;
 use draw::scene::Token;
 use estimate::number::{magnitude, ten};
 use estimate::{Base, Dim};
@@ -40,6 +41,7 @@ impl Icon {
         // Renamed users are still people, but renamed pictures are no longer pictures.
         let shown =
             noun.map(|noun| if noun == "user" { noun.into() } else { eval.wording.shown(noun) });
+        let is_media = eval.is_called(line, &["media"]) && shown.as_deref() == noun;
         match (eval.quantity(line), shown.as_deref().unwrap_or_default()) {
             (Quantity::Memory, _) => Icon::Memory,
             (Quantity::Money, _) => Icon::Coin,
@@ -50,13 +52,14 @@ impl Icon {
                 "user" | "customer" | "people" | "person" | "visitor" | "friend" | "connection",
             ) => Icon::Person,
             (_, "picture" | "photo" | "image" | "view") => Icon::Picture,
-            _ if eval.is_called(line, &["media"]) && shown.as_deref() == noun => Icon::Picture,
+            (_, _) if is_media => Icon::Picture,
             (_, "video" | "stream") => Icon::Video,
             (_, "message" | "post" | "comment" | "tweet") => Icon::Message,
             _ => Icon::Page,
         }
     }
 
+    /// Its width divided by its height.
     pub fn aspect(self) -> f32 {
         match self {
             Icon::Picture | Icon::Video | Icon::Message => 1.3,
@@ -73,6 +76,8 @@ impl Icon {
         let solid = Style::filled(colour);
         let line = Style::line(colour, width);
         let outline = |shares: &[(f32, f32)]| Path::in_area(area, shares);
+
+        // First the outline.
         match self {
             Icon::Person => sketch.person(area.middle(), area.h, colour),
             Icon::Coin | Icon::Clock => sketch.circle(area.middle(), area.h / 2.0, frame),
@@ -90,6 +95,8 @@ impl Icon {
             }
             _ => sketch.rect(area, area.h / 8.0, frame),
         }
+
+        // Then the details: mountains, a play button, lines of text, chips, a rim or hands.
         match self {
             Icon::Picture => sketch.path(
                 &outline(&[(0.1, 0.86), (0.36, 0.34), (0.55, 0.66), (0.69, 0.48), (0.9, 0.86)]),
@@ -103,9 +110,11 @@ impl Icon {
                     line,
                 );
             }
-            Icon::Memory => (0..3).for_each(|chip| {
-                sketch.rect(area.scaled(FILL).column(chip, 3).scaled(0.65), 0.0, solid)
-            }),
+            Icon::Memory => {
+                for chip in 0..3 {
+                    sketch.rect(area.scaled(FILL).column(chip, 3).scaled(0.65), 0.0, solid);
+                }
+            }
             Icon::Coin => sketch.circle(area.middle(), area.h / 3.0, line),
             Icon::Clock => sketch.path(&outline(&[(0.5, 0.2), (0.5, 0.5), (0.72, 0.62)]), line),
             Icon::Person | Icon::Square => {}
@@ -121,8 +130,10 @@ fn memory_per_machine(eval: &Eval, line: usize) -> Option<f64> {
     let direct = &eval.used_by[line];
     let users = direct.iter().chain(direct.iter().flat_map(|user| &eval.used_by[*user]));
     users.flat_map(|user| eval.uses(*user)).find_map(|size| {
-        let outcome =
-            eval.sheet.outcome(*size).filter(|it| it.value > 0.0 && eval.is_known(*size))?;
+        let outcome = eval
+            .sheet
+            .outcome(*size)
+            .filter(|outcome| outcome.value > 0.0 && eval.is_known(*size))?;
         match outcome.dim.parts() {
             [(Base::Data, 1), (machine, -1)] if Quantity::is_machine(machine) => {
                 Some(outcome.value)
@@ -140,8 +151,26 @@ fn draw_part_of_module(sketch: &mut Sketch, room: Area, share: f32, colour: Toke
     sketch.rect(inside.left_part((inside.w * share).max(THICK)), 0.0, Style::filled(colour));
 }
 
+/// Draws a dashed outline around the first `cells` cells of a grid. Returns how many rows that is.
+fn outline_cells(sketch: &mut Sketch, first_cell: Area, cells: f32, grid_columns: usize) -> f32 {
+    let columns = cells.min(grid_columns as f32);
+    let rows = (cells / columns).ceil();
+    let in_last_row = cells - (rows - 1.0) * columns;
+    let corners = [
+        (0.0, 0.0),
+        (columns, 0.0),
+        (columns, rows - 1.0),
+        (in_last_row, rows - 1.0),
+        (in_last_row, rows),
+        (0.0, rows),
+    ];
+    sketch.path(&Path::in_area(first_cell, &corners).close(), baseline_style());
+    rows
+}
+
 impl Painter<'_> {
-    /// Grey icons go on to the whole, or to the high end of the 90% range.
+    /// Draws coloured icons for the line's value. Grey icons continue up to the line `whole`, or to
+    /// the high end of the 90% range.
     pub fn icons(
         &self,
         sketch: &mut Sketch,
@@ -154,27 +183,23 @@ impl Painter<'_> {
         let all = whole.unwrap_or(line);
         let [room, key] =
             body.rows(0.0, [Track::rest().at_least(sketch.em), sketch.lines(1).optional()]);
-        let is_peer = |other: &usize| {
-            eval.is_known(*other)
-                && eval.quantity(*other) == eval.quantity(all)
-                && eval.is_comparable(*other, all)
-                && eval.number(*other) <= COMPARABLE * eval.number(all)
-        };
-        let peers: Vec<_> =
-            self.panels.iter().map(|panel| panel.line).filter(is_peer).chain([all]).collect();
-        let largest = eval.largest(&peers).unwrap_or(all);
+
+        // Choose what one icon is worth, so that the largest comparable line fits.
+        let largest = self.largest_peer(all);
         let smallest = SMALLEST_CELL * sketch.em;
         let most =
             (room.w * room.h / (smallest * smallest * icon.aspect())).clamp(20.0, MOST_ICONS);
         let unit = self.icon_value(largest, most.into());
         let round = if icon == Icon::Memory { round_up } else { libm::round };
         let count = |value: f64| {
-            (round(value / unit).min(most.into()) as usize).max(usize::from(value > 0.0))
+            let icons = round(value / unit).min(most.into()) as usize;
+            if value > 0.0 { icons.max(1) } else { icons }
         };
-        let spread = self
-            .samples
-            .spread(eval, line)
-            .filter(|_| self.view.parts.has(Extra::Ranges) && !eval.is_input(line));
+
+        // The grid also has room for the range, the example's value and the earlier value, so that
+        // icons keep their size when the value changes.
+        let shows_range = self.view.parts.has(Extra::Ranges) && !eval.is_input(line);
+        let spread = if shows_range { self.samples.spread(eval, line) } else { None };
         let reach = eval.number(all).max(spread.map_or(0.0, |spread| spread.high));
         let places = count(
             eval.number(largest)
@@ -189,6 +214,7 @@ impl Painter<'_> {
             .unwrap_or(0.0);
         let grid = room.packed(places.max(earlier.ceil() as usize), icon.aspect(), 0.0);
         let cell = grid.cell(0).narrowed_to(LARGEST_CELL * sketch.em).fitted(icon.aspect());
+
         let grey = if icon == Icon::Person { Token::Line } else { Token::Soft };
         let coloured = count(eval.number(line));
         let mut bottom = room.y;
@@ -209,24 +235,13 @@ impl Painter<'_> {
             }
             bottom = place.bottom();
         }
+
         if earlier > 0.0 {
-            let columns = earlier.min(grid.columns as f32);
-            let rows = (earlier / columns).ceil();
-            let rest = earlier - (rows - 1.0) * columns;
-            let corners = [
-                (0.0, 0.0),
-                (columns, 0.0),
-                (columns, rows - 1.0),
-                (rest, rows - 1.0),
-                (rest, rows),
-                (0.0, rows),
-            ];
-            sketch.path(
-                &Path::in_area(Area { x: room.x, y: room.y, ..cell }, &corners).close(),
-                baseline_style(),
-            );
+            let first_cell = Area { x: room.x, y: room.y, ..cell };
+            let rows = outline_cells(sketch, first_cell, earlier, grid.columns);
             bottom = bottom.max(room.y + cell.h * rows);
         }
+
         if !key.is_empty() && coloured > 0 {
             let (sample, words) = Area { y: bottom, ..key }.split_left(sketch.em * icon.aspect());
             let value = format!("= {}", self.icon_words(largest, unit));
@@ -243,6 +258,21 @@ impl Painter<'_> {
         }
     }
 
+    /// The largest drawn line that shares its scale with this one. It may be the line itself.
+    fn largest_peer(&self, line: usize) -> usize {
+        let eval = self.eval;
+        let is_peer = |other: &usize| {
+            eval.is_known(*other)
+                && eval.quantity(*other) == eval.quantity(line)
+                && eval.is_comparable(*other, line)
+                && eval.number(*other) <= COMPARABLE * eval.number(line)
+        };
+        let peers: Vec<_> =
+            self.panels.iter().map(|panel| panel.line).filter(is_peer).chain([line]).collect();
+        eval.largest(&peers).unwrap_or(line)
+    }
+
+    /// The value of one icon, as text.
     fn icon_words(&self, line: usize, icon_value: f64) -> String {
         match memory_per_machine(self.eval, line) {
             Some(_) => estimate::show(icon_value, &Dim::of(Base::Data)).text(),
@@ -250,13 +280,14 @@ impl Painter<'_> {
         }
     }
 
-    /// What one icon stands for: the memory of a machine, or a power of ten. It stays as in the
+    /// What one icon is worth: the memory of a machine, or a power of ten. It stays as in the
     /// preset for as long as it can, so that a slider adds and removes icons.
     fn icon_value(&self, line: usize, most_icons: f64) -> f64 {
         let value = self.eval.number(line);
         if let Some(bytes) = memory_per_machine(self.eval, line) {
             return bytes * ten((magnitude(value / bytes / most_icons) + 1).max(0));
         }
+
         let unit = estimate::shown(&self.eval.sheet, line)
             .map_or(1.0, |shown| estimate::unit_size(&shown));
         let usual = magnitude(self.usual(line).unwrap_or(value) / unit / USUAL_LEAST);

@@ -1,9 +1,10 @@
-//! Divides the picture among the panels and the note.
+//! Divides the picture among the panels and the note. Panels flow into rows like words into lines.
+//! If they do not all fit, the least important ones are left out.
 
 use super::heading::Heading;
 use super::plan::{Form, Panel, home_of};
 use super::{Extra, Painter};
-use crate::index;
+use crate::subjects::line_index;
 use sim::order;
 use sketch::sizes::LINE_HEIGHT;
 use sketch::{Area, Em, Size, Sketch, Track};
@@ -23,6 +24,7 @@ const BILL_ROW: f32 = 2.0;
 /// The height of a row of icons above the main shape.
 const OPENING_ROW: f32 = 0.55;
 
+/// A panel with its position: `head` is the room for its heading, and `body` that for its shape.
 pub struct Cell<'a> {
     pub panel: &'a Panel,
     pub heading: Heading,
@@ -49,23 +51,21 @@ impl<'a> Painter<'a> {
         let rows = self.fitting_rows(sketch);
         let wanted = self.panels.iter().filter(|panel| self.is_wanted(sketch, panel)).count();
         let omitted = wanted - rows.iter().map(Vec::len).sum::<usize>();
-        let fleet = rows.iter().position(|row| row.iter().any(|panel| panel.is_joined_pipe()));
-        let note_index = fleet
-            .filter(|_| omitted == 0 && !self.view.parts.has(Extra::Bill))
-            .map_or(rows.len(), |row| row + 1);
-        let has_main = self.panels.iter().any(Panel::ends_row);
-        let is_whole_service = fleet.is_some() && self.day().is_some();
-        let weight = |row: &Vec<&Panel>| match row[..] {
-            [Panel { form: Form::Icons { .. }, .. }] if has_main => OPENING_ROW,
-            [Panel { form: Form::Day(_), .. }] if is_whole_service => 1.0,
-            [Panel { form: Form::Bill, .. }] if self.view.parts.has(Extra::Bill) => BILL_ROW,
-            [.., last] if last.ends_row() => MAIN_ROW,
-            _ => 1.0,
+        let servers_row =
+            rows.iter().position(|row| row.iter().any(|panel| panel.is_joined_pipe()));
+        // The note goes right below the servers and their pipe if it can be about them, and
+        // otherwise to the bottom.
+        let note_index = match servers_row {
+            Some(row) if omitted == 0 && !self.view.parts.has(Extra::Bill) => row + 1,
+            _ => rows.len(),
         };
+        let is_whole_service = servers_row.is_some() && self.day().is_some();
         let mut tracks: Vec<_> = rows
             .iter()
-            .map(|it| Track::share(weight(it)).at_most(HIGHEST_ROW * sketch.em))
+            .map(|row| Track::share(self.row_weight(row, is_whole_service)))
+            .map(|track| track.at_most(HIGHEST_ROW * sketch.em))
             .collect();
+
         let is_low = stage.h < LOWEST_ROW * sketch.em * (rows.len() + 1) as f32;
         let is_brief = is_low || (is_whole_service && sketch.size == Size::Phone && omitted == 0);
         let lines = if stage.w >= WIDE_NOTE * sketch.em || is_brief { 1 } else { 2 };
@@ -76,6 +76,7 @@ impl<'a> Painter<'a> {
             note_index,
             if is_warning_only { sketch.lines(1) } else { sketch.note_row(lines) },
         );
+
         let mut bands = stage.rows_of(
             if is_low || (is_whole_service && stage.h < ROOMY_SERVICE * sketch.em) {
                 sketch.space.medium
@@ -85,8 +86,9 @@ impl<'a> Painter<'a> {
             tracks,
         );
         let note = bands.remove(note_index);
+
         let has_formulas = !is_whole_service
-            && ((fleet.is_none() && !self.view.parts.has(Extra::Result))
+            && ((servers_row.is_none() && !self.view.parts.has(Extra::Result))
                 || sketch.size != Size::Phone);
         let mut cells = Vec::new();
         for (row, band) in rows.iter().zip(bands) {
@@ -105,6 +107,19 @@ impl<'a> Painter<'a> {
         Layout { cells, note, foot, omitted }
     }
 
+    /// The height of a row, relative to the others.
+    fn row_weight(&self, row: &[&Panel], is_whole_service: bool) -> f32 {
+        let has_main = self.panels.iter().any(Panel::ends_row);
+        match row {
+            [Panel { form: Form::Icons { .. }, .. }] if has_main => OPENING_ROW,
+            [Panel { form: Form::Day(_), .. }] if is_whole_service => 1.0,
+            [Panel { form: Form::Bill, .. }] if self.view.parts.has(Extra::Bill) => BILL_ROW,
+            [.., last] if last.ends_row() => MAIN_ROW,
+            _ => 1.0,
+        }
+    }
+
+    /// Divides a band among the panels of a row, and appends their cells.
     fn add_row(
         &self,
         sketch: &Sketch,
@@ -129,8 +144,10 @@ impl<'a> Painter<'a> {
             row.iter().zip(&columns).map(heading).collect::<Vec<_>>()
         };
         let height = |all: &[Heading]| {
-            all.iter().map(|it| it.height).fold(0.0, f32::max) + sketch.space.small
+            all.iter().map(|heading| heading.height).fold(0.0, f32::max) + sketch.space.small
         };
+
+        // All shapes of a row begin below its highest heading.
         let mut all = headings(has_formulas);
         if has_formulas && band.h - height(&all) < LOWEST_SHAPE * sketch.em {
             all = headings(false);
@@ -148,8 +165,10 @@ impl<'a> Painter<'a> {
         }
     }
 
+    /// Whether a panel is shown at all. A lesson can narrow the picture to some kinds of panel.
     fn is_wanted(&self, sketch: &Sketch, panel: &Panel) -> bool {
-        let is_bill = |it: &Panel| matches!(it.form, Form::Bill) && self.eval.is_known(it.line);
+        let is_bill =
+            |panel: &Panel| matches!(panel.form, Form::Bill) && self.eval.is_known(panel.line);
         if self.view.parts.has(Extra::Bill)
             && sketch.size == Size::Phone
             && self.panels.iter().any(is_bill)
@@ -158,7 +177,7 @@ impl<'a> Painter<'a> {
         }
         if self.view.parts.has(Extra::HideDisksOnPhone) && sketch.size == Size::Phone {
             return !matches!(panel.form, Form::Piles(_))
-                || self.view.lit().and_then(index) == Some(panel.line);
+                || self.view.lit().and_then(line_index) == Some(panel.line);
         }
         // Another sheet may have none of these panels.
         let is_service =
@@ -185,6 +204,8 @@ impl<'a> Painter<'a> {
         } else {
             most_columns.min(3)
         };
+
+        // Drop the least important panel until the rest fit.
         let mut kept = self.by_importance();
         kept.retain(|nth| self.is_wanted(sketch, &self.panels[*nth as usize]));
         kept.truncate(most_rows * most_columns);
@@ -192,13 +213,13 @@ impl<'a> Painter<'a> {
             let panels: Vec<_> = (0..)
                 .zip(self.panels)
                 .filter(|(nth, _)| kept.contains(nth))
-                .map(|it| it.1)
+                .map(|(_, panel)| panel)
                 .collect();
-            let counts =
-                (usual_columns..=most_columns).map(|columns| broken(&panels, columns).len());
+            let counts = (usual_columns..=most_columns)
+                .map(|columns| break_into_rows(&panels, columns).len());
             if let Some(count) = counts.into_iter().find(|count| *count <= most_rows) {
                 // Fewer columns make the rows more even.
-                let mut all = (2..=most_columns).map(|columns| broken(&panels, columns));
+                let mut all = (2..=most_columns).map(|columns| break_into_rows(&panels, columns));
                 return all.find(|rows| rows.len() == count).unwrap_or_default();
             }
             kept.pop();
@@ -212,31 +233,35 @@ impl<'a> Painter<'a> {
         let followed = self
             .view
             .follow
-            .and_then(index)
+            .and_then(line_index)
             .and_then(|line| Some(home_of(eval, self.panels, line)?.line));
-        let rank = |panel: &Panel| match followed {
-            Some(line) if line == panel.line => 0,
-            Some(line)
-                if eval.uses(line).contains(&panel.line)
-                    || eval.uses(panel.line).contains(&line) =>
-            {
+        let rank = |panel: &Panel| {
+            let is_neighbour = followed.is_some_and(|line| {
+                eval.uses(line).contains(&panel.line) || eval.uses(panel.line).contains(&line)
+            });
+            if followed == Some(panel.line) {
+                0
+            } else if is_neighbour {
                 1
+            } else if eval.used_by[panel.line].is_empty() {
+                2
+            } else {
+                3
             }
-            _ if eval.used_by[panel.line].is_empty() => 2,
-            _ => 3,
         };
         order::sorted_indices(&self.panels.iter().map(rank).collect::<Vec<_>>())
     }
 }
 
-fn broken<'a>(panels: &[&'a Panel], columns: usize) -> Rows<'a> {
+/// Breaks the panels into rows of at most `columns`.
+fn break_into_rows<'a>(panels: &[&'a Panel], columns: usize) -> Rows<'a> {
     let mut rows: Rows = Vec::new();
     for panel in panels {
         match rows.last_mut() {
             Some(row)
                 if row.len() < columns
                     && !panel.begins_row()
-                    && !row.iter().any(|it| it.ends_row()) =>
+                    && !row.iter().any(|panel| panel.ends_row()) =>
             {
                 row.push(panel)
             }

@@ -1,4 +1,10 @@
-//! The main picture: each result of the sheet as a shape that suits its dimension.
+//! The main picture: each result of the sheet is a *panel*, with a heading and a shape that suits
+//! its dimension. Machines are racks, bandwidth is a pipe, storage is piles of disks, and so on. A
+//! one-sentence note explains them.
+//!
+//! `plan` chooses the panels, `layout` places them, and each shape has a module that extends
+//! `Painter`. The *baseline* is the sheet before the latest change; its shapes are drawn as dashed
+//! outlines. If machines are ordered, `order` draws that in place of the panels.
 
 mod bars;
 mod bill;
@@ -22,9 +28,10 @@ mod tornado;
 pub use samples::ViewCache;
 
 use crate::bottleneck::Bottleneck;
+use crate::eval::Eval;
 use crate::quantity::Quantity;
-use crate::world::{Eval, World};
-use crate::{index, subjects};
+use crate::subjects::{self, line_index};
+use crate::world::World;
 use day::Day;
 use draw::scene::{Scene, Token};
 use explainer::{Actions, Drawing, Part, View};
@@ -68,6 +75,8 @@ impl Drawing for World {
         {
             return scene;
         }
+
+        // While the reader drags the day's peak, draw the sheet as it would be after the drop.
         let preview = view.drag.as_ref().and_then(|drag| {
             let mut world = self.clone();
             world.act(at, &day::dragged(self, view, drag.from, drag.to)?).ok()?;
@@ -123,15 +132,18 @@ impl<'a> Painter<'a> {
         let (note, subject) = self.note(layout.omitted);
         let is_about_bottleneck =
             subject.is_some_and(|line| Bottleneck::of(self.eval, line).is_some());
+
+        // `racks` is the area of the previous panel's racks, and `target` is where the note points.
         let mut racks = None;
         let mut target = None;
         self.arrows(&mut sketch, &layout.cells);
         for cell in layout.cells {
             self.make_touchable(&mut sketch, &cell);
             let panel = cell.panel;
-            let (shape, tip) =
-                self.shape(&mut sketch, &cell, racks.filter(|_| panel.is_joined_pipe()));
+            let source = if panel.is_joined_pipe() { racks } else { None };
+            let (shape, tip) = self.shape(&mut sketch, &cell, source);
             racks = matches!(panel.form, Form::Racks { pipe: Some(_) }).then_some(shape);
+
             let is_next_to_note = (layout.note.y - cell.body.bottom()).abs() <= sketch.space.huge;
             if subject == Some(panel.line) && is_next_to_note {
                 target = tip;
@@ -144,6 +156,7 @@ impl<'a> Painter<'a> {
             }
             cell.heading.draw(&mut sketch, cell.head);
         }
+
         match target {
             // The words keep their place while the line comes and goes with the peak.
             Some(target) if is_about_bottleneck && self.world.plays => {
@@ -176,8 +189,8 @@ impl<'a> Painter<'a> {
         }
     }
 
-    /// Returns the area that the shape takes, and a point for a note below it. `racks` are those at
-    /// the start of a pipe.
+    /// Draws a panel's shape. Returns the area that it takes, and a point for a note below it.
+    /// `racks` are those at the start of a pipe.
     fn shape(
         &self,
         sketch: &mut Sketch,
@@ -187,15 +200,17 @@ impl<'a> Painter<'a> {
         let eval = self.eval;
         let line = cell.panel.line;
         let body = cell.body;
+        if body.shorter_side() < sketch.em {
+            return (body, None);
+        }
+        if !eval.is_known(line) {
+            sketch.rect(body, CARD_CORNER * sketch.em, Look::Ghost(eval.colour(line)).style());
+            let question_mark = Text::name("?").scaled(2.0).ink(Token::Soft).shrinking().optional();
+            sketch.label(question_mark, Place::inside(body));
+            return (body, None);
+        }
+
         match &cell.panel.form {
-            _ if body.shorter_side() < sketch.em => {}
-            _ if !eval.is_known(line) => {
-                sketch.rect(body, CARD_CORNER * sketch.em, Look::Ghost(eval.colour(line)).style());
-                sketch.label(
-                    Text::name("?").scaled(2.0).ink(Token::Soft).shrinking().optional(),
-                    Place::inside(body),
-                );
-            }
             Form::Day(day) if self.world.is_example => {
                 self.day_of_load(sketch, cell.head, body, day)
             }
@@ -220,23 +235,18 @@ impl<'a> Painter<'a> {
         (body, None)
     }
 
-    /// A line without a panel lights the heading of the panel that uses it.
+    /// Lets the reader point at a panel. A selected line without a panel highlights the panel that
+    /// uses it.
     fn make_touchable(&self, sketch: &mut Sketch, cell: &Cell) {
         let eval = self.eval;
         let own = cell.panel.line;
         let is_here = |lit: &usize| {
-            *lit != own && plan::home_of(eval, self.panels, *lit).is_some_and(|it| it.line == own)
+            *lit != own
+                && plan::home_of(eval, self.panels, *lit).is_some_and(|home| home.line == own)
         };
-        for line in self
-            .view
-            .lit()
-            .and_then(index)
-            .filter(is_here)
-            .into_iter()
-            .chain([own])
-            .filter(|it| eval.named(*it))
-        {
-            let subject = subjects::line(line);
+        let lit_here = self.view.lit().and_then(line_index).filter(is_here);
+        for line in lit_here.into_iter().chain([own]).filter(|line| eval.named(*line)) {
+            let subject = subjects::line_subject(line);
             let is_only_followed = sketch.is_lit(subject) && self.view.focus.is_none();
             // A tooltip over the day would cover the peak that the reader wants to drag.
             let area = if is_only_followed || cell.panel.day().is_some() {
@@ -273,13 +283,17 @@ impl<'a> Painter<'a> {
 
     /// The load at this moment, as a share of the peak.
     fn load(&self) -> f32 {
-        self.day().filter(|_| self.world.is_example).map_or(1.0, |day| day.load_at(self.at))
+        match self.day() {
+            Some(day) if self.world.is_example => day.load_at(self.at),
+            _ => 1.0,
+        }
     }
 
     /// Whether this line decides the number of servers, and is near its limit at this moment.
     fn is_limiting_now(&self, line: usize) -> bool {
-        let decides =
-            |it: Bottleneck| it.is_reached(self.eval) && self.eval.uses(it.binding).contains(&line);
+        let decides = |bottleneck: Bottleneck| {
+            bottleneck.is_reached(self.eval) && self.eval.uses(bottleneck.binding).contains(&line)
+        };
         self.load() >= NEAR_PEAK && self.bottleneck().is_some_and(decides)
     }
 
@@ -295,6 +309,7 @@ impl<'a> Painter<'a> {
         (example.quantity(found) == self.eval.quantity(line)).then_some(found)
     }
 
+    /// A line's value in the unchanged preset.
     fn usual(&self, line: usize) -> Option<f64> {
         self.usual_line(line).map(|line| self.world.example.number(line))
     }
@@ -320,6 +335,7 @@ impl<'a> Painter<'a> {
         self.eval.number(line).max(self.earlier(line).unwrap_or(f64::MIN_POSITIVE))
     }
 
+    /// Of `first` and these lines, the one with the largest `reach`.
     fn farthest_reaching(&self, lines: impl Iterator<Item = usize>, first: usize) -> usize {
         lines.fold(
             first,
@@ -333,6 +349,9 @@ impl<'a> Painter<'a> {
     fn fullness(&self, line: usize, value: f64) -> f32 {
         let least = if self.eval.quantity(line) == Quantity::Bandwidth { 0.14 } else { 0.3 };
         let value = value.max(f64::MIN_POSITIVE);
+
+        // A logistic curve over the logarithm of the value. `half_full` is the value at its middle,
+        // in bytes, seconds and dollars.
         let (half_full, steepness) = match (self.eval.quantity(line), self.usual(line)) {
             // The pipes of different kinds of service can be compared.
             (Quantity::Bandwidth, Some(usual)) if self.world.preset.plays() => {

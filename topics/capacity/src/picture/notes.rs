@@ -1,12 +1,14 @@
-//! The picture's one sentence.
+//! Chooses the note: the one sentence in the main picture. In order of priority it is about an
+//! error, a pending goal, panels that were left out, the selected line, the bottleneck, or the last
+//! panel.
 
 use super::bill::{item_name, share_of};
 use super::heading::abbreviated;
 use super::plan::{Form, Panel, home_of};
 use super::{Extra, NEAR_PEAK, Painter};
 use crate::bottleneck::{Bottleneck, share_used};
-use crate::index;
 use crate::quantity::Quantity;
+use crate::subjects::line_index;
 use draw::scene::Token;
 use estimate::number::{digits, words};
 use explainer::words::{capitalised, count, whole_percent};
@@ -15,7 +17,8 @@ use sketch::Text;
 const DAY_SECONDS: f64 = 86_400.0;
 
 impl Painter<'_> {
-    /// The note, and the line whose panel it is about.
+    /// The note, and the line whose panel it is about. `omitted` is the number of panels without
+    /// room.
     pub fn note(&self, omitted: usize) -> (Text, Option<usize>) {
         let eval = self.eval;
         if let Some((line, why)) = eval.faults().first() {
@@ -28,38 +31,46 @@ impl Painter<'_> {
         if let Some(note) = self.goal_note() {
             return (note, None);
         }
+
         let change = self.change();
         if omitted > 0 && change.is_none() && self.view.focus.is_none() {
             return (Text::heading(&format!("and {}", count(omitted, "more line"))), None);
         }
         if let Some(note) = self.lit_line_note() {
-            return (note, self.view.lit().and_then(index));
+            return (note, self.view.lit().and_then(line_index));
         }
+
         let is_about_bill = self.view.parts.has(Extra::Bill) || self.view.parts.has(Extra::Disks);
-        if let Some(found) = self.bottleneck().filter(|_| !is_about_bill) {
+        if let Some(found) = self.bottleneck()
+            && !is_about_bill
+        {
             return (
                 self.bottleneck_note(found, change),
-                home_of(eval, self.panels, found.binding).map(|it| it.line),
+                home_of(eval, self.panels, found.binding).map(|panel| panel.line),
             );
         }
+
         let remark = match self.panels.last() {
             None => Some("Write a quantity, such as users = 5 M users.".into()),
             Some(last) => self.remark(last),
         };
-        let subject = self.panels.last().filter(|_| remark.is_some()).map(|it| it.line);
+        let subject =
+            if remark.is_some() { self.panels.last().map(|last| last.line) } else { None };
         let remark = remark.unwrap_or_default();
         let with_key = format!("{remark} {}", self.outline_key().unwrap_or_default());
         (Text::note(with_key.trim()).or(&remark).optional(), subject)
     }
 
-    /// What the dashed outlines stand for, if there are any.
+    /// Explains the dashed outlines, if there are any.
     fn outline_key(&self) -> Option<&'static str> {
         let mut outlined = self.panels.iter().filter(|panel| match panel.form {
             Form::Blocks | Form::Share => false,
             Form::Day(_) => self.world.is_example,
             _ => true,
         });
-        outlined.find_map(|panel| self.earlier(panel.line))?;
+        if !outlined.any(|panel| self.earlier(panel.line).is_some()) {
+            return None;
+        }
         Some(if self.world.before.is_some() {
             "Dashed outline: before."
         } else {
@@ -70,7 +81,10 @@ impl Painter<'_> {
     /// Names the input of a service that the reader has changed, and explains the dashed outlines.
     fn change(&self) -> Option<String> {
         let eval = self.eval;
-        let key = self.outline_key().filter(|_| self.world.plays)?;
+        if !self.world.plays {
+            return None;
+        }
+        let key = self.outline_key()?;
         let input = (0..eval.sheet.lines.len())
             .find(|line| eval.is_input(*line) && self.earlier(*line).is_some());
         let Some((input, was)) = input.zip(input.and_then(|input| self.world.previous(input)))
@@ -100,16 +114,20 @@ impl Painter<'_> {
     /// Repeats the caption of a goal that waits for the reader's choice, because the page may show
     /// no captions.
     pub fn goal_note(&self) -> Option<Text> {
-        let asked = self.world.events.last().filter(|_| !self.world.proposals.is_empty())?;
+        if self.world.proposals.is_empty() {
+            return None;
+        }
+        let asked = self.world.events.last()?;
         Some(Text::note(&asked.head).or("Choose an input below."))
     }
 
     /// A note about the line that the reader points at or follows.
     pub fn lit_line_note(&self) -> Option<Text> {
         let eval = self.eval;
-        let line = self.view.lit().and_then(index).filter(|line| eval.is_known(*line))?;
+        let line = self.view.lit().and_then(line_index).filter(|line| eval.is_known(*line))?;
         let has_remark = self.view.focus.is_none() && self.world.plan.is_none();
-        let panel = home_of(eval, self.panels, line).filter(|it| it.line == line && has_remark);
+        let panel =
+            home_of(eval, self.panels, line).filter(|panel| panel.line == line && has_remark);
         let value = format!("{} = {}", eval.title(line), eval.value_or_range(line));
         let calculation = if eval.is_input(line) { String::new() } else { self.calculation(line) };
         let words = panel
@@ -118,11 +136,14 @@ impl Painter<'_> {
         Some(Text::note(words.trim_end()).or(&value).optional())
     }
 
-    /// A panel's value, seen in another way.
+    /// A sentence that puts a panel's value in other terms, such as “Every year adds 2 PB.”
     fn remark(&self, panel: &Panel) -> Option<String> {
         let eval = self.eval;
         let line = panel.line;
-        let value = Some(eval.number(line)).filter(|_| eval.is_known(line))?;
+        if !eval.is_known(line) {
+            return None;
+        }
+        let value = eval.number(line);
         Some(match &panel.form {
             Form::Day(day) if day.factor == 1.0 => "The load is the same all day.".into(),
             Form::Day(day) => format!("The peak is {} times the average.", digits(day.factor)),

@@ -1,5 +1,6 @@
-//! The order of machines: its total, and a row for each kind of machine with its parts and its
-//! utilisation.
+//! The picture of an order of machines. From the top: the total with its rent, what the order
+//! withstands, a row for each kind of machine, and remarks. A row shows the machines by zone or by
+//! shard, coloured by their purpose, and *meters* (bars) for their utilisation.
 
 use super::racks::{draw_racks, machines_per_slot};
 use super::{Extra, Painter};
@@ -43,15 +44,16 @@ const DATABASE_ASPECT: f32 = 0.85;
 type Meter<'a> = (f64, [&'a str; 2]);
 
 impl Painter<'_> {
+    /// Draws the order, or says what the sheet lacks for one.
     pub fn order_scene(&self, order: &Result<Order, String>) -> Scene {
         let mut sketch = Sketch::new(self.view);
         match order {
             Ok(order) => self.order(&mut sketch, order),
             Err(missing) => {
-                let note = self
-                    .lit_line_note()
-                    .filter(|_| sketch.has_note_room())
-                    .unwrap_or(Text::heading(missing).or("There is no order yet."));
+                let note = match self.lit_line_note() {
+                    Some(note) if sketch.has_note_room() => note,
+                    _ => Text::heading(missing).or("There is no order yet."),
+                };
                 sketch.label(note.wrapping(), Place::inside(sketch.stage()));
             }
         }
@@ -79,14 +81,18 @@ impl Painter<'_> {
         let left_out_height =
             if omission.is_some() { height(&left_out).min(stage.h * HIGHEST_REMARKS) } else { 0.0 };
         let headline_height = LINE_HEIGHT * sketch.em * scale;
-        let all = if self.view.parts.has(Extra::Result) {
+
+        // If the remarks do not fit, they are dropped from the end.
+        let all_remarks = if self.view.parts.has(Extra::Result) {
             self.eval.price_notice().map(|notice| notice.text()).into_iter().collect::<Vec<_>>()
         } else {
             order.remarks(self.eval)
         };
-        let fewer = (1..all.len()).rev().map(|kept| all[..kept].join(" ") + " …");
-        let remarks =
-            fewer.fold(Text::soft(&all.join(" ")), |text, shorter| text.or(&shorter)).wrapping();
+        let fewer = (1..all_remarks.len()).rev().map(|kept| all_remarks[..kept].join(" ") + " …");
+        let remarks = fewer
+            .fold(Text::soft(&all_remarks.join(" ")), |text, shorter| text.or(&shorter))
+            .wrapping();
+
         let [head, note, rows, foot] = stage.rows(
             sketch.space.medium,
             [
@@ -94,33 +100,41 @@ impl Painter<'_> {
                 Track::fixed(height(&verdict)).only_if(danger.is_some() || sketch.has_note_room()),
                 Track::rest(),
                 Track::fixed(height(&remarks).min(stage.h * HIGHEST_REMARKS))
-                    .only_if(!all.is_empty()),
+                    .only_if(!all_remarks.is_empty()),
             ],
         );
-        let rent = match order.rent(self.eval) {
-            Some(Ok(rent))
-                if self
-                    .panels
-                    .iter()
-                    .any(|panel| self.eval.is_bill_beyond_machines(panel.line)) =>
-            {
-                Text::new(&format!("for {} (machines only)", rent.text))
-                    .or(&format!("for {}", rent.text))
-            }
-            Some(Ok(rent)) => Text::new(&format!("for {}", rent.text)),
-            Some(Err(missing)) => Text::new(&format!("no price yet for the {}", missing.kind))
-                .or("a price is missing"),
-            None => Text::new(""),
-        };
+
+        let rent = self.rent_text(order);
         let (head, below_head) = head.split_top(headline_height);
         sketch.label(headline.then(rent.ink(Token::Soft).optional()), Place::left_in(head));
         sketch.label(left_out, Place::left_in(below_head));
         let answer = self.goal_note().or_else(|| self.lit_line_note());
-        sketch.label(answer.filter(|_| danger.is_none()).unwrap_or(verdict), Place::left_in(note));
+        let note_text = if danger.is_some() { verdict } else { answer.unwrap_or(verdict) };
+        sketch.label(note_text, Place::left_in(note));
         sketch.label(remarks.optional(), Place::left_in(foot));
         self.order_rows(sketch, rows, order);
     }
 
+    /// What follows the headline: the order's rent, or which price is missing.
+    fn rent_text(&self, order: &Order) -> Text {
+        match order.rent(self.eval) {
+            Some(Ok(rent)) => {
+                let short = format!("for {}", rent.text);
+                let has_other_costs =
+                    self.panels.iter().any(|panel| self.eval.is_bill_beyond_machines(panel.line));
+                if has_other_costs {
+                    Text::new(&format!("{short} (machines only)")).or(&short)
+                } else {
+                    Text::new(&short)
+                }
+            }
+            Some(Err(missing)) => Text::new(&format!("no price yet for the {}", missing.kind))
+                .or("a price is missing"),
+            None => Text::new(""),
+        }
+    }
+
+    /// Draws a row for each kind of machine, as far as they fit.
     fn order_rows(&self, sketch: &mut Sketch, area: Area, order: &Order) {
         let kinds = order.fleets.len() + order.database.iter().len();
         let shown = kinds.min(((area.h / (LOWEST_ROW * sketch.em)) as usize).max(1));
@@ -154,6 +168,7 @@ impl Painter<'_> {
             parts,
             &fleet.reason(eval),
         );
+
         let of_size = fleet
             .bytes_per_machine
             .map(|bytes| format!("of {} each", show(bytes, &Dim::of(Base::Data)).text()));
@@ -185,6 +200,7 @@ impl Painter<'_> {
             parts,
             &format!("decided by {}", database.limit()),
         );
+
         let busy =
             if order.plan.loss().is_some() { "busy after the loss" } else { "busy at the peak" };
         let disks = (database.disk_utilisation(), ["of the disks full", "full"]);
@@ -210,12 +226,13 @@ impl Painter<'_> {
         reason: &str,
     ) -> Area {
         if self.eval.named(line) {
-            sketch.hit_area(row, subjects::line(line), title);
+            sketch.hit_area(row, subjects::line_subject(line), title);
         }
         let title = sketch.clipped(Text::name(title), row.w);
         let reason = Text::soft(reason).optional();
         let [title_width, parts_width, reason_width] =
             [&title, &parts, &reason].map(|text| sketch.width_of(text) + sketch.space.large);
+
         let (first, mut body) = row.split_top(LINE_HEIGHT * sketch.em);
         let mut parts_area = first.split_left(title_width).1;
         if title_width + parts_width + reason_width > row.w {
@@ -248,6 +265,7 @@ fn draw_meters(
         let [room, column] = area.columns(sketch.space.large, [Track::rest(), width]);
         (room, column.flattened_to(height * meters.len() as f32).grid(1, meters.len(), 0.0))
     };
+
     for ((share, [long, short]), cell) in meters.iter().zip(grid.cells()) {
         let (words, below) = cell.split_top(LINE_HEIGHT * sketch.em);
         sketch.label(
@@ -273,8 +291,8 @@ fn draw_zones(sketch: &mut Sketch, area: Area, fleet: &Fleet, zones: Option<u64>
     if area.shorter_side() < sketch.em {
         return;
     }
-    let all = fleet.machines();
-    let per_slot = machines_per_slot(area, all as f64) as u64;
+    let machines = fleet.machines();
+    let per_slot = machines_per_slot(area, machines as f64) as u64;
     let [area, key] = area.rows(0.0, [Track::rest(), sketch.lines(1).only_if(per_slot > 1)]);
     if per_slot > 1 {
         sketch.label(
@@ -282,21 +300,31 @@ fn draw_zones(sketch: &mut Sketch, area: Area, fleet: &Fleet, zones: Option<u64>
             Place::left_in(key),
         );
     }
-    let colour_of = |rank: u64| match rank {
-        _ if rank < fleet.needed => Ink::from(NEEDED),
-        _ if rank < fleet.survivors() => Ink::from(HEADROOM),
-        _ => Ink::from(SPARE),
+
+    // Machines are ranked: first the needed ones, then the headroom, then the spares.
+    let colour_of = |rank: u64| {
+        if rank < fleet.needed {
+            Ink::from(NEEDED)
+        } else if rank < fleet.survivors() {
+            Ink::from(HEADROOM)
+        } else {
+            Ink::from(SPARE)
+        }
     };
     let Some(zones) = zones else {
-        let ink =
-            |slot: usize| Some(slot as u64 * per_slot).filter(|rank| *rank < all).map(colour_of);
-        draw_racks(sketch, area, all.div_ceil(per_slot) as usize, 0, &ink);
+        let ink = |slot: usize| {
+            Some(slot as u64 * per_slot).filter(|rank| *rank < machines).map(colour_of)
+        };
+        draw_racks(sketch, area, machines.div_ceil(per_slot) as usize, 0, &ink);
         return;
     };
-    let largest = all.div_ceil(zones);
+
+    let largest = machines.div_ceil(zones);
     for (zone, frame) in (0..zones).zip(area.grid(zones as usize, 1, sketch.space.medium).cells()) {
         let is_lost = zone + 1 == zones;
-        let size = (all + zone) / zones;
+
+        // Machines are spread evenly, and the later zones get the remainder.
+        let size = (machines + zone) / zones;
         let outline =
             if is_lost { Style::line(SPARE, THIN).dashed() } else { Style::line(WIRE, HAIRLINE) };
         sketch.rect(frame, CARD_CORNER * sketch.em, outline);
@@ -338,11 +366,13 @@ fn draw_shards(sketch: &mut Sketch, area: Area, database: &Database) {
         let words = format!("and {}", count(database.shards - shown, "more shard"));
         sketch.label(Text::soft(&words).optional(), Place::left_in(key));
     }
+
     let aspect = DATABASE_ASPECT * servers as f32;
     let grid = area.packed(shown as usize, aspect, 0.0);
     let cell = grid.cell(0).flattened_to(HIGHEST_SHARD * sketch.em).fitted(aspect);
     let used =
         Area { w: cell.w * grid.columns as f32, ..area.flattened_to(cell.h * grid.rows as f32) };
+
     for place in used.grid(grid.columns, grid.rows, 0.0).cells().take(shown as usize) {
         let frame = place.inset(place.h / 14.0);
         sketch.rect(
@@ -351,10 +381,12 @@ fn draw_shards(sketch: &mut Sketch, area: Area, database: &Database) {
             Style::filled(Token::Wash).outlined(WIRE, HAIRLINE),
         );
         for nth in 0..servers {
-            let look = match nth {
-                0 => Look::Solid(DATA),
-                _ if nth < database.survivors_per_shard => Look::Tinted(DATA),
-                _ => Look::Tinted(SPARE),
+            let look = if nth == 0 {
+                Look::Solid(DATA)
+            } else if nth < database.survivors_per_shard {
+                Look::Tinted(DATA)
+            } else {
+                Look::Tinted(SPARE)
             };
             let server =
                 frame.inset(frame.h / 10.0).column(nth as usize, servers as usize).scaled(0.84);

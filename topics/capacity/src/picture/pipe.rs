@@ -1,4 +1,6 @@
-//! Bandwidth as a pipe, which is wider when it carries more.
+//! Draws bandwidth as a horizontal pipe, which is wider when it carries more. Icons of what it
+//! carries (its *cargo*) move through it. It may be joined by wires to the servers' racks at its
+//! left, and then has users at its right.
 
 use super::icons::Icon;
 use super::plan::Form;
@@ -8,6 +10,7 @@ use sim::SECOND;
 use sketch::sizes::{ICON, MEDIUM, THICK, THIN};
 use sketch::{Area, Em, Path, Sketch, Style, Track, tint};
 
+/// The usual height of one row of cargo.
 const LANE: Em = Em(1.9);
 /// The width of the pipe's opening, as a share of its height.
 const MOUTH: f32 = 0.3;
@@ -17,7 +20,7 @@ const USERS: usize = 3;
 const SPEED: u64 = 2;
 
 impl Painter<'_> {
-    /// With `racks`, the pipe leads from them to the users. Returns the pipe's area.
+    /// Draws the pipe and returns its area. With `racks`, it leads from them to the users.
     pub fn pipe(
         &self,
         sketch: &mut Sketch,
@@ -35,10 +38,11 @@ impl Painter<'_> {
             let [_, between, users] =
                 beside.columns(sketch.space.medium, [ends, Track::rest(), ends]);
             room = between;
-            (0..USERS).for_each(|user| {
-                Icon::Person.draw(sketch, users.row(user, USERS).inset(1.0), Token::Blue)
-            });
+            for user in 0..USERS {
+                Icon::Person.draw(sketch, users.row(user, USERS).inset(1.0), Token::Blue);
+            }
         }
+
         let pipe = room.flattened_to(room.h * self.diameter(line, self.eval.number(line)));
         let mouth = (pipe.h * MOUTH).min(pipe.w / 4.0);
         let back = pipe.left_part(mouth);
@@ -46,6 +50,8 @@ impl Painter<'_> {
         if let Some(racks) = racks {
             for wire in 0..WIRES {
                 let share = (wire as f32 + 0.5) / WIRES as f32;
+
+                // The wires end on the curve of the pipe's elliptical opening.
                 let end = back.point(0.5 - (share * (1.0 - share)).sqrt(), share);
                 sketch.path(
                     &Path::at(racks.point(1.0, share)).sweep_to(end),
@@ -53,6 +59,7 @@ impl Painter<'_> {
                 );
             }
         }
+
         let is_lit = racks.is_some() && self.is_limiting_now(line);
         let width = if is_lit { THICK } else { MEDIUM };
         let wall = Path::default().arc(back, 0.5, 1.0).arc(front, 0.0, 0.5).close();
@@ -68,6 +75,7 @@ impl Painter<'_> {
             &Path::default().arc(front, 0.0, 1.0).close(),
             Style::filled(Token::Card).outlined(colour, width),
         );
+
         if let Some(earlier) = self.earlier(line) {
             let outline = room.flattened_to(room.h * self.diameter(line, earlier));
             sketch.rect(outline, outline.h * MOUTH / 2.0, baseline_style());
@@ -75,8 +83,8 @@ impl Painter<'_> {
         pipe
     }
 
-    /// As a share of the room. Among the pipes of one picture, the area of the opening shows the
-    /// bandwidth.
+    /// The pipe's diameter for a value, as a share of the room. Among the pipes of one picture, the
+    /// area of the opening shows the bandwidth.
     fn diameter(&self, line: usize, value: f64) -> f32 {
         const THINNEST: f32 = 0.14;
         let pipes = self
@@ -98,10 +106,13 @@ impl Painter<'_> {
         let lanes = ((inside.h / lane_height).round() as usize).max(1);
         let height = inside.h / lanes as f32;
         let places = ((inside.w / (1.5 * height)) as u64).clamp(2, MOST_PLACES);
+
         let load = self.load();
         for lane in 0..lanes {
             let travelled = self.at * SPEED + lane as u64 * SECOND / 2;
             for place in 0..places {
+                // An icon keeps its identity as it moves on by one place each second. That gives it
+                // a fixed load from which it is visible.
                 let identity = travelled / SECOND + places - place + lane as u64 * MOST_PLACES;
                 let needed_load = (identity * GOLDEN_PER_MILLE % 1_000) as f32 / 1_100.0;
                 let along = place as f32 + (travelled % SECOND) as f32 / SECOND as f32;

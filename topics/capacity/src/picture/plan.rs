@@ -1,13 +1,14 @@
-//! Decides which lines of a sheet get a panel, and which shape each has. No preset is treated
-//! specially.
+//! Decides which lines of a sheet get a *panel* (a heading with a shape) in the main picture, and
+//! which shape each has. That depends only on a line's unit, name and formula, so no preset is
+//! treated specially.
 
 use super::blocks;
 use super::day::Day;
 use super::disks::Piles;
 use super::icons::Icon;
+use crate::eval::Eval;
 use crate::formula::{addends, choice, factors};
 use crate::quantity::Quantity;
-use crate::world::Eval;
 
 /// With at most this many results, the counts and rates that they start from are drawn, too.
 const FEW_PANELS: usize = 3;
@@ -20,24 +21,22 @@ pub struct Panel {
 }
 
 pub enum Form {
+    /// The load over a day, for a peak rate.
     Day(Day),
     /// `pipe` is the line of the bandwidth that leaves these servers.
-    Racks {
-        pipe: Option<usize>,
-    },
-    Pipe {
-        cargo: Icon,
-        is_joined: bool,
-    },
+    Racks { pipe: Option<usize> },
+    /// A bandwidth. `is_joined` says whether it is connected to the racks before it.
+    Pipe { cargo: Icon, is_joined: bool },
+    /// Piles of disks, for storage.
     Piles(Piles),
+    /// A sum of costs.
     Bill,
+    /// A block diagram, for an availability.
     Blocks,
     /// As many icons as the value says. With a `whole`, they are the coloured part of that line's
     /// icons.
-    Icons {
-        icon: Icon,
-        whole: Option<usize>,
-    },
+    Icons { icon: Icon, whole: Option<usize> },
+    /// A bar up to 100%.
     Share,
 }
 
@@ -53,7 +52,9 @@ impl Panel {
         } else if blocks::is_composed(eval, line) {
             includes.extend(eval.uses(line));
             Form::Blocks
-        } else if let Some(items) = addends(eval, line).filter(|_| quantity == Quantity::Money) {
+        } else if let Some(items) = addends(eval, line)
+            && quantity == Quantity::Money
+        {
             includes = items;
             Form::Bill
         } else {
@@ -125,36 +126,41 @@ fn scaled_line(eval: &Eval, line: usize) -> Option<usize> {
 }
 
 /// The panels in the order of the sheet, but with servers before their pipe. Most inputs have none,
-/// because they stand in the formulas of the results.
+/// because their values are shown in the formulas of the results.
 pub fn panels(eval: &Eval) -> Vec<Panel> {
     let lines = (0..eval.sheet.lines.len())
         .filter(|line| eval.sheet.lines[*line].outcome.is_some() && !eval.is_for_order[*line]);
-    let mut all: Vec<_> = lines.map(|line| Panel::of(eval, line)).collect();
-    let included: Vec<_> = all.iter().flat_map(|panel| &panel.includes).copied().collect();
-    all.retain(|panel| !included.contains(&panel.line));
+    let mut panels: Vec<_> = lines.map(|line| Panel::of(eval, line)).collect();
+    let included: Vec<_> = panels.iter().flat_map(|panel| &panel.includes).copied().collect();
+    panels.retain(|panel| !included.contains(&panel.line));
+
+    // Keep the results. If they are few, keep the counts and rates that they start from, too.
     let is_result = |panel: &Panel| {
         !is_given(eval, panel.line)
             || eval.used_by[panel.line].iter().all(|user| eval.sheet.outcome(*user).is_none())
     };
-    let has_room = all.iter().filter(|it| is_result(it)).count() <= FEW_PANELS
-        && all.iter().all(|it| it.day().is_none());
-    all.retain(|it| {
-        is_result(it)
-            || (has_room && matches!(eval.quantity(it.line), Quantity::Count | Quantity::Rate))
+    let has_room = panels.iter().filter(|panel| is_result(panel)).count() <= FEW_PANELS
+        && panels.iter().all(|panel| panel.day().is_none());
+    panels.retain(|panel| {
+        is_result(panel)
+            || (has_room && matches!(eval.quantity(panel.line), Quantity::Count | Quantity::Rate))
     });
-    for racks in 0..all.len() {
-        let Form::Racks { pipe: Some(line) } = all[racks].form else { continue };
-        let Some(pipe) = all[..racks].iter().position(|it| it.line == line && !it.is_joined_pipe())
+
+    // Move each group of racks right before its pipe, and join the two.
+    for racks in 0..panels.len() {
+        let Form::Racks { pipe: Some(line) } = panels[racks].form else { continue };
+        let Some(pipe) =
+            panels[..racks].iter().position(|panel| panel.line == line && !panel.is_joined_pipe())
         else {
             continue;
         };
-        if let Form::Pipe { is_joined, .. } = &mut all[pipe].form {
+        if let Form::Pipe { is_joined, .. } = &mut panels[pipe].form {
             *is_joined = true;
         }
-        let racks = all.remove(racks);
-        all.insert(pipe, racks);
+        let racks = panels.remove(racks);
+        panels.insert(pipe, racks);
     }
-    all
+    panels
 }
 
 /// The panel that shows a line, or else one whose calculation uses it.

@@ -1,5 +1,6 @@
-//! Servers in racks, in the colour of their bottleneck. Those that the hour's load leaves idle are
-//! pale.
+//! Draws servers in racks, in the colour of their bottleneck. Those that the hour's load leaves
+//! idle are pale. If there are too many, one slot represents a power of ten of them. Below the
+//! racks are a key, and bars for how many servers each resource needs.
 
 use super::bill::share_of;
 use super::{Painter, baseline_style};
@@ -14,8 +15,9 @@ use sketch::{Area, Em, Look, Place, Point, Sketch, Style, Text, Track, WIRE};
 const LEAST_ROOM: f32 = 30.0;
 const MOST_DRAWN: f32 = 600.0;
 const RACK_SLOTS: usize = 12;
-/// A few servers stand in low racks, so that they are large.
+/// The slots of a low rack.
 const LOW_RACK_SLOTS: usize = 4;
+/// Up to this many servers are drawn in low racks, so that they are large.
 const FEW_SERVERS: usize = 24;
 /// A slot's width, divided by its height.
 const SLOT_ASPECT: f32 = 4.6;
@@ -27,7 +29,7 @@ const LOWEST_RACK: Em = Em(3.2);
 const LOWEST_WITH_BARS: Em = Em(12.0);
 const BARS_HEIGHT: Em = Em(3.6);
 const IDLE_ALPHA: u8 = 95;
-/// Each power of ten that a slot stands for adds this many rows behind the racks.
+/// Each power of ten in a slot's worth adds this many rows behind the racks.
 const ROWS_PER_POWER: f32 = 5.0;
 const ROW_OFFSET_PX: f32 = 3.0;
 /// The share of the racks' room that those rows may take.
@@ -62,8 +64,11 @@ impl Painter<'_> {
             groups.push(Group { up_to: found.value, colour: Token::Red, reason });
             servers = found.value;
         }
-        let needs =
-            Bottleneck::of(self.eval, line).map_or(Vec::new(), |it| vec![it.next, it.binding]);
+
+        // The needs of the two tightest resources get bars if there is room, and otherwise go into
+        // the key.
+        let needs = Bottleneck::of(self.eval, line)
+            .map_or(Vec::new(), |bottleneck| vec![bottleneck.next, bottleneck.binding]);
         let has_bars = !needs.is_empty() && body.h >= LOWEST_WITH_BARS * sketch.em;
         let in_key = if has_bars { &[] } else { &needs[..] };
         // The earlier servers keep their slots, unless those that remain would not fill one.
@@ -71,20 +76,21 @@ impl Painter<'_> {
             .earlier(line)
             .filter(|earlier| machines_per_slot(body, *earlier) <= servers)
             .unwrap_or(0.0);
-        let unit = machines_per_slot(body, servers.max(earlier));
-        let has_key = unit > 1.0
+        let per_slot = machines_per_slot(body, servers.max(earlier));
+        let has_key = per_slot > 1.0
             || (groups.len() + in_key.len() > 1 && body.h > LOWEST_RACK * sketch.em + sketch.em);
         let bars = Track::fixed(BARS_HEIGHT * sketch.em).only_if(has_bars);
         let [room, key, bars] =
             body.rows(sketch.space.tiny, [Track::rest(), sketch.lines(1).only_if(has_key), bars]);
+
         let ink = |slot: usize| {
-            let before = slot as f64 * unit;
+            let before = slot as f64 * per_slot;
             let group = groups.iter().find(|group| before < group.up_to)?;
             Some(Ink::with_alpha(group.colour, if before < busy { u8::MAX } else { IDLE_ALPHA }))
         };
         let [count, outlined] =
-            [servers, earlier].map(|servers| libm::ceil(servers / unit) as usize);
-        let rows_behind = (ROWS_PER_POWER * magnitude(unit) as f32)
+            [servers, earlier].map(|servers| libm::ceil(servers / per_slot) as usize);
+        let rows_behind = (ROWS_PER_POWER * magnitude(per_slot) as f32)
             .min(MOST_DEPTH * room.shorter_side() / ROW_OFFSET_PX) as u32;
         let depth = ROW_OFFSET_PX * rows_behind as f32;
         let used = draw_racks(
@@ -95,9 +101,10 @@ impl Painter<'_> {
             &ink,
         );
         draw_rows_behind(sketch, used, rows_behind);
+
         if has_key {
-            let scale = if unit > 1.0 {
-                format!("1 slot = {}", self.eval.in_unit_of(line, unit))
+            let scale = if per_slot > 1.0 {
+                format!("1 slot = {}", self.eval.in_unit_of(line, per_slot))
             } else {
                 String::new()
             };
@@ -108,18 +115,23 @@ impl Painter<'_> {
                 .fold(Text::soft(&scale), Text::then);
             sketch.label(text.optional(), Place::left_in(Area { w: key_width, ..key }));
         }
-        let tip = match has_bars {
-            true => self.need_bars(sketch, Area { w: key_width, ..bars }, &needs),
-            false => (!has_key).then(|| used.bottom_left().right(used.shorter_side() / 2.0)),
+
+        let tip = if has_bars {
+            self.need_bars(sketch, Area { w: key_width, ..bars }, &needs)
+        } else if has_key {
+            None
+        } else {
+            Some(used.bottom_left().right(used.shorter_side() / 2.0))
         };
         (used.union(used.moved(depth, -depth)), tip)
     }
 
+    /// Such as “network needs 47”.
     fn need_words(&self, need: usize) -> Text {
         let limit = resource(self.eval, need);
         let servers = words(round_up(self.eval.number(need)));
         let verb = if limit.ends_with('s') { " need " } else { " needs " };
-        Text::soft(&[limit.trim_start_matches("the "), verb, &servers].concat())
+        Text::soft(&format!("{}{verb}{servers}", limit.trim_start_matches("the ")))
             .ink(self.eval.colour(need))
             .optional()
     }
@@ -143,10 +155,11 @@ impl Painter<'_> {
         Some(bar.point(0.2, 0.5))
     }
 
+    /// The needed servers, and any spares that the line adds.
     fn groups(&self, line: usize) -> Vec<Group> {
         let eval = self.eval;
         let all = round_up(eval.number(line));
-        let binding = Bottleneck::of(eval, line).map(|it| it.binding);
+        let binding = Bottleneck::of(eval, line).map(|bottleneck| bottleneck.binding);
         let needed = binding.map_or(all, |need| round_up(eval.number(need)).min(all));
         let mut groups = vec![Group {
             up_to: needed,
@@ -167,9 +180,14 @@ impl Painter<'_> {
     /// no days go by.
     pub fn busy_servers(&self, line: usize) -> Option<f64> {
         let eval = self.eval;
-        self.day().filter(|_| self.world.plays && self.world.is_example)?;
+        if self.day().is_none() || !self.world.plays || !self.world.is_example {
+            return None;
+        }
         let limits = match choice(eval, line).filter(|choice| choice.largest) {
-            Some(choice) => [choice.others, vec![choice.chosen]].concat(),
+            Some(mut choice) => {
+                choice.others.push(choice.chosen);
+                choice.others
+            }
             None => vec![line],
         };
         let need_now = |limit: usize| {
@@ -179,7 +197,7 @@ impl Painter<'_> {
     }
 }
 
-/// How many machines one slot has to stand for, so that all fit in an area: a power of ten.
+/// How many machines one slot has to represent, so that all fit in an area: a power of ten.
 pub fn machines_per_slot(area: Area, machines: f64) -> f64 {
     let most = f64::from((area.w * area.h / LEAST_ROOM).clamp(60.0, MOST_DRAWN));
     if machines > most { ten(magnitude(machines / most) + 1) } else { 1.0 }
@@ -205,6 +223,7 @@ pub fn draw_racks(
         .flattened_to(cell.w / aspect * MOST_STRETCH);
     let used =
         Area { w: cell.w * grid.columns as f32, ..room.flattened_to(cell.h * grid.rows as f32) };
+
     for (nth, place) in
         used.grid(grid.columns, grid.rows, cell.w / 12.0).cells().take(racks).enumerate()
     {

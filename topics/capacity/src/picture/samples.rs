@@ -1,6 +1,7 @@
-//! The 90% ranges of a sheet, sampled a few lines at a time.
+//! The 90% range of each line of a sheet, found by sampling its inputs' ranges (Monte Carlo). That
+//! is done a few lines at a time (a *slice*), so that the page stays responsive.
 
-use crate::world::Eval;
+use crate::eval::Eval;
 use estimate::{Sampler, Spread};
 use sim::order;
 use std::rc::Rc;
@@ -70,7 +71,7 @@ impl ViewCache {
             let lines = 0..eval.sheet.lines.len();
             let has_range = lines
                 .clone()
-                .any(|i| eval.sheet.outcome(i).is_some_and(|outcome| outcome.has_range));
+                .any(|line| eval.sheet.outcome(line).is_some_and(|outcome| outcome.has_range));
             self.sampled_revision = eval.revision;
             self.spreads = vec![None; lines.len()];
             self.done = !has_range;
@@ -83,11 +84,16 @@ impl ViewCache {
                 return true;
             }
         }
-        let Some(sampler) = self.sampler.as_mut().filter(|_| !self.done) else { return false };
-        if (0..lines_per_slice(eval.sheet.lines.len())).all(|_| sampler.step()) {
+
+        if self.done {
+            return false;
+        }
+        let Some(sampler) = &mut self.sampler else { return false };
+        let has_more = (0..lines_per_slice(eval.sheet.lines.len())).all(|_| sampler.step());
+        if has_more {
             return true;
         }
-        self.spreads = (0..eval.sheet.lines.len()).map(|i| sampler.spread(i)).collect();
+        self.spreads = (0..eval.sheet.lines.len()).map(|line| sampler.spread(line)).collect();
         self.done = true;
         true
     }

@@ -1,9 +1,10 @@
-//! Quantities of the same dimension on a common logarithmic axis.
+//! Compares orders of magnitude: each quantity is a bar, and those of the same dimension share a
+//! logarithmic axis.
 
 use super::bars::{self, Bar};
 use super::diagram::titled;
+use crate::eval::Eval;
 use crate::quantity::Quantity;
-use crate::world::Eval;
 use draw::scene::Token;
 use estimate::number::magnitude;
 use sketch::{Look, Sketch, Style, Text};
@@ -11,12 +12,17 @@ use sketch::{Look, Sketch, Style, Text};
 /// An axis with more powers of ten has no marks.
 const MOST_MARKS: i32 = 30;
 
-/// `false`: no line has a value with a unit.
+/// Draws the bars, and returns whether there are any. `lit` is the selected line. With
+/// `shows_published`, a wrong published figure gets a red bar below its line.
 pub fn draw(sketch: &mut Sketch, eval: &Eval, lit: Option<usize>, shows_published: bool) -> bool {
-    let mut all = Vec::new();
+    let mut all_bars = Vec::new();
     let published = |line: usize| {
-        eval.published[line].as_ref().filter(|it| shows_published && !it.agrees && it.value > 0.0)
+        eval.published[line]
+            .as_ref()
+            .filter(|figure| shows_published && !figure.agrees && figure.value > 0.0)
     };
+
+    // Prefer groups that compare something: only that of the selected line, or else all of them.
     let mut groups = groups(eval, lit);
     let compares =
         |group: &Vec<usize>| group.len() > 1 || group.iter().any(|line| published(*line).is_some());
@@ -26,14 +32,18 @@ pub fn draw(sketch: &mut Sketch, eval: &Eval, lit: Option<usize>, shows_publishe
     } else if groups.iter().any(compares) {
         groups.retain(|group| compares(group) || has_lit(group));
     }
+
     for group in groups {
-        let values = group
-            .iter()
-            .flat_map(|line| [Some(eval.number(*line)), published(*line).map(|it| it.value)]);
+        let values = group.iter().flat_map(|line| {
+            [Some(eval.number(*line)), published(*line).map(|figure| figure.value)]
+        });
         let powers = values.flatten().map(magnitude);
-        let (first, last) =
-            powers.fold((i32::MAX, i32::MIN), |all, it| (all.0.min(it - 1), all.1.max(it + 1)));
+        // The axis goes from a power of ten below the smallest value to one above the largest.
+        let (first, last) = powers.fold((i32::MAX, i32::MIN), |(first, last), power| {
+            (first.min(power - 1), last.max(power + 1))
+        });
         let decades = last - first;
+        let marks = if decades <= MOST_MARKS { 1..decades } else { 0..0 };
         let bar =
             |line: Option<usize>, name: String, value: String, number: f64, style: Style| Bar {
                 line,
@@ -42,13 +52,10 @@ pub fn draw(sketch: &mut Sketch, eval: &Eval, lit: Option<usize>, shows_publishe
                 value,
                 span: 0.0..(libm::log10(number) as f32 - first as f32) / decades as f32,
                 style,
-                marks: (1..decades)
-                    .filter(|_| decades <= MOST_MARKS)
-                    .map(|nth| nth as f32 / decades as f32)
-                    .collect(),
+                marks: marks.clone().map(|nth| nth as f32 / decades as f32).collect(),
             };
         for line in group {
-            all.push(bar(
+            all_bars.push(bar(
                 Some(line),
                 eval.title(line),
                 eval.value(line),
@@ -56,31 +63,31 @@ pub fn draw(sketch: &mut Sketch, eval: &Eval, lit: Option<usize>, shows_publishe
                 Style::filled(eval.colour(line)),
             ));
             let wrong = Look::Tinted(Token::Red).style().dashed();
-            all.extend(
-                published(line)
-                    .map(|it| bar(None, "published".into(), it.text.clone(), it.value, wrong)),
-            );
+            all_bars.extend(published(line).map(|figure| {
+                bar(None, "published".into(), figure.text.clone(), figure.value, wrong)
+            }));
         }
     }
-    if !all.is_empty() {
+
+    if !all_bars.is_empty() {
         let room = titled(
             sketch,
             "Orders of magnitude",
             Text::note("From one mark to the next, a value grows tenfold."),
         );
-        bars::draw(sketch, room, &all);
+        bars::draw(sketch, room, &all_bars);
     }
-    !all.is_empty()
+    !all_bars.is_empty()
 }
 
 /// The lines by their dimensions: the lit line first, and then from the end of the sheet, where its
 /// results are.
 fn groups(eval: &Eval, lit: Option<usize>) -> Vec<Vec<usize>> {
-    let has_size = |it: &usize| {
-        eval.named(*it)
-            && eval.is_known(*it)
-            && eval.number(*it) > 0.0
-            && eval.quantity(*it) != Quantity::Plain
+    let has_size = |line: &usize| {
+        eval.named(*line)
+            && eval.is_known(*line)
+            && eval.number(*line) > 0.0
+            && eval.quantity(*line) != Quantity::Plain
     };
     let others = (0..eval.sheet.lines.len())
         .rev()

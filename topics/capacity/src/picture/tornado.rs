@@ -1,22 +1,25 @@
-//! How much each range matters for a result: a bar goes from the result at the range's low end to
-//! that at its high end.
+//! A tornado diagram: how much each range among the inputs matters for a result. Its bar (a
+//! *swing*) goes from the result at the range's low end to that at its high end. The widest is at
+//! the top.
 
 use super::bars::{self, Bar};
 use super::diagram::titled;
+use crate::eval::Eval;
 use crate::page;
 use crate::quantity::Quantity;
-use crate::world::Eval;
 use estimate::{Base, Literal, Swing};
 use sketch::{Sketch, Style, Text, faded};
 
 /// The axis is logarithmic if its ends are more than this many times apart.
 const WIDEST_LINEAR: f64 = 20.0;
 
-/// What a number stands for. Within a calculation, its unit may say that better than the name of
-/// its line.
+/// The name of a number. Within a calculation, its unit may say more than the name of its line: `80
+/// kB/view` is the “view size”, and `2,000 views/s/server` the “server speed”.
 pub fn input_name(eval: &Eval, line: usize, literal: &Literal) -> String {
+    if eval.is_input(line) {
+        return eval.title(line);
+    }
     match literal.unit.dim.parts() {
-        _ if eval.is_input(line) => eval.title(line),
         [(Base::Data, 1), (Base::Thing(noun), -1)] => format!("{} size", eval.wording.shown(noun)),
         [(Base::Time, -1), (Base::Thing(_), 1), (machine @ Base::Thing(noun), -1)]
         | [(Base::Time, -1), (machine @ Base::Thing(noun), -1), (Base::Thing(_), 1)]
@@ -28,21 +31,27 @@ pub fn input_name(eval: &Eval, line: usize, literal: &Literal) -> String {
     }
 }
 
-/// `false`: the line depends on no range.
+/// Draws the diagram. Returns `false`, and draws nothing, if the result is hidden or depends on no
+/// range.
 pub fn draw(sketch: &mut Sketch, eval: &Eval, result: usize) -> bool {
     let swings = eval.tornado(result);
     let middle = eval.number(result);
     if swings.is_empty() || !eval.is_known(result) {
         return false;
     }
+
     let ends = |swing: &Swing| (swing.low.min(swing.high), swing.low.max(swing.high));
     let (low, top) = swings
         .iter()
         .map(ends)
-        .fold((middle, middle), |all, it| (all.0.min(it.0), all.1.max(it.1)));
-    let share = |value: f64| match low > 0.0 && top > low * WIDEST_LINEAR {
-        true => (libm::log(value / low) / libm::log(top / low)) as f32,
-        false => ((value - low.min(0.0)) / (top - low.min(0.0))) as f32,
+        .fold((middle, middle), |(low, top), (from, to)| (low.min(from), top.max(to)));
+    let is_logarithmic = low > 0.0 && top > low * WIDEST_LINEAR;
+    let share = |value: f64| {
+        if is_logarithmic {
+            (libm::log(value / low) / libm::log(top / low)) as f32
+        } else {
+            ((value - low.min(0.0)) / (top - low.min(0.0))) as f32
+        }
     };
     let bar = |(nth, swing): (usize, &Swing)| {
         let (line, literal) = eval.sheet.literals.get(swing.literal)?;
@@ -61,6 +70,7 @@ pub fn draw(sketch: &mut Sketch, eval: &Eval, result: usize) -> bool {
             marks: vec![share(middle)],
         })
     };
+
     let remark = Text::note(&format!(
         "The line marks {}: all inputs at their midpoints.",
         eval.value(result)

@@ -9,6 +9,7 @@ use explainer::{Player, View};
 
 const SERVICE: &str = "preset=photo-sharing&show=quantities&t=11";
 
+/// Whether a text in the picture contains these words.
 fn says(player: &mut dyn Player, words: &str) -> bool {
     let scene = player.scene(&View::sized(900.0, 440.0));
     scene.shapes().any(|shape| matches!(shape, Shape::Text { text, .. } if text.contains(words)))
@@ -22,9 +23,10 @@ fn a_tenth_is_drawn_as_a_tenth_beside_its_outline() {
     let scene = player.scene(&View::sized(900.0, 440.0));
     let bounds: Vec<_> = scene.shapes().map(Shape::bounds).collect();
     let is_bar_in_outline = |pair: &[(f32, f32, f32, f32)]| {
-        let [bar, outline] = [pair[0], pair[1]];
-        (bar.1 - outline.1).abs() < 1.0
-            && (9.5..10.5).contains(&((outline.2 - outline.0) / (bar.2 - bar.0)))
+        let (bar_left, bar_top, bar_right, _) = pair[0];
+        let (outline_left, outline_top, outline_right, _) = pair[1];
+        let ratio = (outline_right - outline_left) / (bar_right - bar_left);
+        (bar_top - outline_top).abs() < 1.0 && (9.5..10.5).contains(&ratio)
     };
     assert!(bounds.windows(2).any(is_bar_in_outline));
 }
@@ -50,24 +52,29 @@ fn only_the_cost_of_a_service_has_a_better_direction() {
 #[test]
 fn an_order_is_compared_with_the_minimum() {
     let servers = |query| {
-        open(query).final_results().into_iter().find(|it| it.name == "servers").unwrap().text
+        open(query)
+            .final_results()
+            .into_iter()
+            .find(|result| result.name == "servers")
+            .unwrap()
+            .text
     };
     assert_eq!(["preset=peak-load", "preset=peak-load&order=3-zones"].map(servers), ["40", "87"]);
 }
 
 #[test]
-fn every_preset_offers_something() {
+fn every_preset_has_buttons_that_work() {
     for preset in Preset::all() {
         let (link, _) = link::parse(&format!("#/capacity?preset={}", preset.word()));
         let (mut player, _) = (crate::ENTRY.open)(&link);
         for round in 0..6 {
-            let offers = player.action_buttons();
-            let offer = &offers[round % offers.len()];
+            let buttons = player.action_buttons();
+            let button = &buttons[round % buttons.len()];
             player
-                .act(&offer.act)
-                .unwrap_or_else(|why| panic!("{}: {}: {why}", preset.word(), offer.act));
-            let told = player.events().last().unwrap();
-            assert!(!told.head.contains("no value"), "{told:?}");
+                .act(&button.act)
+                .unwrap_or_else(|why| panic!("{}: {}: {why}", preset.word(), button.act));
+            let caption = player.events().last().unwrap();
+            assert!(!caption.head.contains("no value"), "{caption:?}");
         }
     }
 }

@@ -8,8 +8,9 @@ use crate::prices::PriceList;
 use explainer::settings::Choice;
 use explainer::{ActionButton, Player, View};
 
+/// The buttons that a goal has produced, each of which changes one input.
 fn proposals(player: &dyn Player) -> Vec<ActionButton> {
-    player.action_buttons().into_iter().filter(|offer| offer.act.starts_with("solve(")).collect()
+    player.action_buttons().into_iter().filter(|button| button.act.starts_with("solve(")).collect()
 }
 
 #[test]
@@ -26,22 +27,26 @@ fn a_goal_changes_only_the_input_that_the_reader_then_chooses() {
             words(&asked.scene(&View::sized(880.0, 600.0)))
                 .contains("Choose an input below to keep")
         );
-        let offers = proposals(&*asked);
+
+        let buttons = proposals(&*asked);
         assert!(
-            offers.iter().any(|it| it.label.starts_with("Set picture size")) && offers.len() > 2,
-            "{offers:?}"
+            buttons.iter().any(|button| button.label.starts_with("Set picture size"))
+                && buttons.len() > 2,
+            "{buttons:?}"
         );
-        for offer in &offers {
+
+        for button in &buttons {
             let mut player = open(&query);
-            player.act(&offer.act).unwrap();
-            assert!(readout(&*player, key) <= most, "{offer:?}");
+            player.act(&button.act).unwrap();
+            assert!(readout(&*player, key) <= most, "{button:?}");
             let text = player.annotated_text().text;
             let changed: Vec<_> = text.lines().filter(|line| !original.contains(line)).collect();
             let name = changed[0].split_once(" = ").unwrap().0.replace('_', " ");
-            assert!(changed.len() == 1 && offer.label.contains(&name), "{offer:?}: {changed:?}");
+            assert!(changed.len() == 1 && button.label.contains(&name), "{button:?}: {changed:?}");
             assert!(readout(&*player, "peak_factor") >= 1.0);
         }
-        asked.act(&offers[0].act).unwrap();
+
+        asked.act(&buttons[0].act).unwrap();
         assert_eq!(proposals(&*asked), []);
     }
 }
@@ -62,7 +67,7 @@ fn a_goal_may_name_its_result_by_the_unit() {
     let labels = |goal: &str| {
         let mut player = open("preset=photo-sharing");
         player.act(&format!("goal({goal})")).unwrap();
-        proposals(&*player).into_iter().map(|it| it.label).collect::<Vec<_>>()
+        proposals(&*player).into_iter().map(|button| button.label).collect::<Vec<_>>()
     };
     assert_eq!(labels("100 servers"), labels("servers = 100"));
     assert_eq!(labels("100 servers by picture size"), labels("servers = 100 by picture size"));
@@ -72,12 +77,15 @@ fn a_goal_may_name_its_result_by_the_unit() {
 fn no_button_solves_for_an_input_of_its_own_choice() {
     for preset in Preset::all() {
         let mut player = open(&format!("preset={}", preset.word()));
-        for offer in
-            player.action_buttons().iter().filter(|offer| offer.label.starts_with("Solve")).take(1)
+        for button in player
+            .action_buttons()
+            .iter()
+            .filter(|button| button.label.starts_with("Solve"))
+            .take(1)
         {
-            player.act(&offer.act).unwrap();
+            player.act(&button.act).unwrap();
             assert_eq!(player.annotated_text().text, preset.text(PriceList::Own));
-            assert!(!proposals(&*player).is_empty(), "{offer:?}");
+            assert!(!proposals(&*player).is_empty(), "{button:?}");
         }
     }
 }
@@ -125,9 +133,9 @@ fn an_own_sheet_has_whole_servers_and_no_time_of_day() {
     assert!(words(&player.scene(&view)).contains("8 pm"));
     player.set_text("average = 1000 rps\npeak = average × 2.5\nservers = peak / (300 rps/server)");
     player.seek(DAY / 3);
-    let said = words(&player.scene(&view));
-    assert!(said.contains("9 servers rounded up from 8.33"), "{said}");
-    assert!(["pm", "midnight", "hour"].iter().all(|invented| !said.contains(invented)), "{said}");
+    let drawn = words(&player.scene(&view));
+    assert!(drawn.contains("9 servers rounded up from 8.33"), "{drawn}");
+    assert!(["pm", "midnight", "hour"].iter().all(|invented| !drawn.contains(invented)), "{drawn}");
 }
 
 #[test]
@@ -141,7 +149,8 @@ fn kafka_replicates_every_write_to_every_follower() {
 fn the_examples_can_be_added_to_every_preset() {
     for preset in Preset::all() {
         let mut player = open(&format!("preset={}", preset.word()));
-        let examples: Vec<_> = player.annotated_text().examples.iter().map(|it| it.text).collect();
+        let examples: Vec<_> =
+            player.annotated_text().examples.iter().map(|example| example.text).collect();
         player.set_text(&format!("{}\n{}", preset.text(PriceList::Own), examples.join("\n")));
         for note in player.annotated_text().notes {
             assert!(
@@ -164,8 +173,8 @@ fn a_line_says_how_it_was_read_and_asks_if_it_is_ambiguous() {
         notes[line]
             .clarification
             .iter()
-            .flat_map(|it| &it.choices)
-            .map(|it| &it.line)
+            .flat_map(|clarification| &clarification.choices)
+            .map(|choice| &choice.line)
             .collect::<Vec<_>>()
     };
     assert_eq!(choices(2), ["keys = 1.7 keys", "keys = 1700 keys"]);
@@ -177,7 +186,7 @@ fn an_added_percentage_has_one_slider() {
     let mut player = open("");
     player.set_text("room = 8 TB + 25%");
     assert_eq!(
-        player.sliders().unwrap().into_iter().map(|it| it.value).collect::<Vec<_>>(),
+        player.sliders().unwrap().into_iter().map(|slider| slider.value).collect::<Vec<_>>(),
         ["8 TB", "25%"]
     );
 }

@@ -12,9 +12,10 @@ use explainer::settings::Choice;
 fn exports(player: &dyn Player) -> [String; 3] {
     let table = player.table().unwrap();
     [player.annotated_text().copies.remove(0).1, table.markdown(), table.csv(Dialect::Comma)]
-        .map(|it| it.replace('\\', ""))
+        .map(|export| export.replace('\\', ""))
 }
 
+/// Asserts that one line of the export contains all these parts.
 fn assert_in_one_row(export: &str, parts: &[&str]) {
     let has_all = |row: &str| parts.iter().all(|part| row.contains(&part.replace('\u{a0}', " ")));
     assert!(export.lines().any(has_all), "{parts:?} in {export}");
@@ -27,7 +28,7 @@ fn all_presets_and_orders_are_exported_as_they_are_shown() {
     {
         let player = open(&format!("preset={}&order={}", preset.word(), order.word()));
         let [document, markdown, csv] = &exports(&*player);
-        for readout in player.readouts().iter().filter(|it| !it.label.is_empty()) {
+        for readout in player.readouts().iter().filter(|readout| !readout.label.is_empty()) {
             let label = readout.label.split(';').next().unwrap();
             assert_in_one_row(document, &[&readout.text, label]);
             for table in [markdown, csv] {
@@ -47,7 +48,7 @@ fn all_presets_and_orders_are_exported_as_they_are_shown() {
 }
 
 #[test]
-fn the_rent_of_an_order_and_the_sheet_s_cost_say_what_they_cover() {
+fn the_rent_of_an_order_and_the_cost_of_the_sheet_say_what_they_cover() {
     for export in exports(&*open("preset=peak-load&order=3-zones")) {
         assert_in_one_row(&export, &["$26,100/month", "rent for the ordered machines"]);
         assert_in_one_row(&export, &["$12,000/month", "without the order’s headroom"]);

@@ -1,4 +1,5 @@
-//! The order of machines, against machines that are placed and failed one by one.
+//! Tests the order of machines against a simple reference, which places machines in zones and fails
+//! them one by one.
 
 use super::services::{open, words};
 use crate::presets::Preset;
@@ -28,8 +29,8 @@ pub fn readout(player: &dyn Player, key: &str) -> f64 {
     player
         .readouts()
         .iter()
-        .find(|it| it.key == key)
-        .and_then(|it| it.value)
+        .find(|readout| readout.key == key)
+        .and_then(|readout| readout.value)
         .unwrap_or_else(|| panic!("no {key}"))
 }
 
@@ -43,6 +44,8 @@ fn survivors(machines: usize, (_, zones, failing): Loss) -> usize {
     (0..zones).map(outside).min().unwrap_or(machines).saturating_sub(failing)
 }
 
+/// Asserts that `machines` keep the target utilisation after the loss and hold all copies, and that
+/// one fewer would not. `need` is how many machines the work fills.
 fn assert_is_smallest_fleet(machines: f64, need: f64, copies: f64, loss: Loss, target: f64) {
     let utilisation = |machines: f64| need / survivors(machines as usize, loss) as f64;
     let is_enough =
@@ -55,36 +58,72 @@ fn fleet_size(player: &dyn Player) -> f64 {
     ["order_needed", "order_headroom", "order_spares"].iter().map(|key| readout(player, key)).sum()
 }
 
+/// Asserts that the racks have one slot for each machine, in the colour of its purpose.
+fn assert_racks_match_readouts(player: &mut dyn Player, has_loss: bool) {
+    let scene = player.scene(&View::sized(1_200.0, 800.0));
+    // The meters are blue, too. With a loss there is a second one.
+    let blue_meters = if has_loss { 2 } else { 1 };
+    for (key, colour, meters) in [
+        ("order_needed", Token::Blue, blue_meters),
+        ("order_headroom", Token::Pink, 0),
+        ("order_spares", Token::Gold, 0),
+    ] {
+        let has_colour = |shape: &&Shape| match shape {
+            Shape::Rect { fill, .. } => *fill == Some(colour.into()),
+            _ => false,
+        };
+        let slots = scene.shapes().filter(has_colour).count() - meters;
+        assert_eq!(slots as f64, readout(player, key), "{key}");
+    }
+}
+
+/// All ways to divide machines into equal shards of `copies` to 6 servers, as (shards, servers).
+fn layouts(machines: usize, copies: usize) -> impl Iterator<Item = (usize, usize)> {
+    let sizes = (copies..=6).filter(move |servers| machines.is_multiple_of(*servers));
+    sizes.map(move |servers| (machines / servers, servers))
+}
+
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 60, rng_seed: RngSeed::Fixed(81), ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig {
+        cases: 60,
+        rng_seed: RngSeed::Fixed(81),
+        ..ProptestConfig::default()
+    })]
 
     #[test]
     fn a_fleet_survives_the_loss_and_one_machine_fewer_would_not(
-        load in 1u32..60_000, speed in 300u32..2_000, loss in prop::sample::select(&LOSSES[..]), target in 30u32..=100,
+        load in 1u32..60_000,
+        speed in 300u32..2_000,
+        loss in prop::sample::select(&LOSSES[..]),
+        target in 30u32..=100,
     ) {
-        let mut player = open(&format!("order={}&utilisation={target}", loss.0));
-        player.set_text(&format!("peak = {load} requests/s\nservers = ceil(peak / ({speed} requests/s/server)) + 1 server"));
-        let (machines, need) = (readout(&*player, "to_order"), f64::from(load) / f64::from(speed));
+        let (order, ..) = loss;
+        let mut player = open(&format!("order={order}&utilisation={target}"));
+        player.set_text(&format!(
+            "peak = {load} requests/s\n\
+             servers = ceil(peak / ({speed} requests/s/server)) + 1 server"
+        ));
+
+        let machines = readout(&*player, "to_order");
+        let need = f64::from(load) / f64::from(speed);
         assert_is_smallest_fleet(machines, need, 1.0, loss, f64::from(target) / 100.0);
         let used = 100.0 * need / survivors(machines as usize, loss) as f64;
         prop_assert!((readout(&*player, "order_used") - used).abs() < 1e-6);
 
-        // The racks have one slot for each machine, in the colour of its part. The meters are blue,
-        // too.
-        let scene = player.scene(&View::sized(1_200.0, 800.0));
-        for (key, colour) in [("order_needed", Token::Blue), ("order_headroom", Token::Pink), ("order_spares", Token::Gold)] {
-            let is_slot = |shape: &&Shape| matches!(shape, Shape::Rect { fill, .. } if *fill == Some(colour.into()));
-            let meters = if colour == Token::Blue { 1 + usize::from(loss.0 != "no-loss") } else { 0 };
-            if machines <= 600.0 {
-                prop_assert_eq!((scene.shapes().filter(is_slot).count() - meters) as f64, readout(&*player, key), "{}", key);
-            }
+        // With more machines, one slot represents several.
+        if machines <= 600.0 {
+            assert_racks_match_readouts(&mut *player, order != "no-loss");
         }
     }
 
     #[test]
     fn a_database_survives_the_loss_and_no_smaller_one_would(
-        gigabytes in 1u32..20_000, reads in 0u32..200_000, writes in 0u32..20_000, copies in 1usize..5,
-        loss in prop::sample::select(&LOSSES[..]), target in 30u32..=100,
+        gigabytes in 1u32..20_000,
+        reads in 0u32..200_000,
+        writes in 0u32..20_000,
+        copies in 1usize..5,
+        loss in prop::sample::select(&LOSSES[..]),
+        target in 30u32..=100,
     ) {
         let mut player = open(&format!("order={}&utilisation={target}", loss.0));
         player.set_text(&format!(
@@ -92,51 +131,71 @@ proptest! {
              database_reads = {reads} reads/s\ndatabase_read_speed = 10000 reads/s/node\n\
              database_writes = {writes} writes/s\ndatabase_write_speed = 5000 writes/s/node"
         ));
-        let is_enough = |shards: usize, servers: usize| {
-            let (shards, readers) = (shards as f64, survivors(servers, loss) as f64);
+
+        // Find the smallest database by trying every layout.
+        let is_enough = |(shards, servers): (usize, usize)| {
+            let shards = shards as f64;
+            let readers = survivors(servers, loss) as f64;
             let disk = f64::from(gigabytes) / shards / 4_000.0;
-            let busy = f64::from(writes) / shards / 5_000.0 + f64::from(reads) / shards / readers / 10_000.0;
+            let busy = f64::from(writes) / shards / 5_000.0
+                + f64::from(reads) / shards / readers / 10_000.0;
             readers > 0.0 && disk.max(busy) <= f64::from(target) / 100.0 + ROUNDING
         };
-        let layouts = |machines: usize| (copies..=6).filter(move |servers| machines.is_multiple_of(*servers)).map(move |servers| (machines / servers, servers));
-        let fewest = (1..).find(|machines| layouts(*machines).any(|(shards, servers)| is_enough(shards, servers))).unwrap();
+        let fewest = (1..).find(|machines| layouts(*machines, copies).any(is_enough)).unwrap();
         prop_assert_eq!(readout(&*player, "to_order"), fewest as f64);
+
+        // The picture names a layout of that size which is enough.
         let said = words(&player.scene(&desk()));
         let is_shown = |(shards, servers): (usize, usize)| {
             let name = if shards == 1 { "shard" } else { "shards" };
-            is_enough(shards, servers) && said.contains(&format!(" {shards} {name} × (1 primary + {} replica", servers - 1))
+            let layout = format!(" {shards} {name} × (1 primary + {} replica", servers - 1);
+            is_enough((shards, servers)) && said.contains(&layout)
         };
-        prop_assert!(layouts(fewest).any(is_shown), "{}", said);
+        prop_assert!(layouts(fewest, copies).any(is_shown), "{}", said);
     }
 
     #[test]
     fn picture_words_and_readouts_follow_the_sliders_together(
-        preset in prop::sample::select(&SERVICES[..]), loss in prop::sample::select(&LOSSES[..]), target in 30u32..=100,
+        preset in prop::sample::select(&SERVICES[..]),
+        loss in prop::sample::select(&LOSSES[..]),
+        target in 30u32..=100,
         moves in prop::collection::vec(any::<(prop::sample::Index, prop::sample::Index)>(), 0..3),
     ) {
         let mut player = open(&format!("preset={preset}&order={}&utilisation={target}", loss.0));
         for (slider, stop) in moves {
             let nth = slider.index(player.sliders().unwrap().len());
-            let text = player.text_with_slider_at(nth, stop.get::<String>(&player.slider_values(nth))).unwrap();
+            let values = player.slider_values(nth);
+            let text = player.text_with_slider_at(nth, stop.get::<String>(&values)).unwrap();
             player.set_text(&text);
         }
-        let limits = player.readouts().into_iter().filter(|it| it.key.starts_with("by_"));
-        let need = limits.filter_map(|it| it.value).fold(0.0, f64::max);
-        let (servers, database) = (fleet_size(&*player), readout(&*player, "order_database"));
-        let copies = if preset == "files" { readout(&*player, "copies") } else { 1.0 };
-        assert_is_smallest_fleet(servers, need, copies, loss, f64::from(target) / 100.0);
-        prop_assert!(need < copies || readout(&*player, "order_needed") == readout(&*player, "servers"));
-        prop_assert_eq!(readout(&*player, "to_order"), servers + database);
-        let rent = servers * readout(&*player, "server_price") + database * readout(&*player, "database_price");
-        prop_assert!((readout(&*player, "order_rent") / rent - 1.0).abs() < ROUNDING);
 
-        let figure = |key: &str| grouped(readout(&*player, key) as i64);
+        // The readouts agree with each other.
+        let value = |key: &str| readout(&*player, key);
+        let limits = player.readouts().into_iter().filter(|limit| limit.key.starts_with("by_"));
+        let need = limits.filter_map(|limit| limit.value).fold(0.0, f64::max);
+        let servers = fleet_size(&*player);
+        let database = value("order_database");
+        let copies = if preset == "files" { value("copies") } else { 1.0 };
+        assert_is_smallest_fleet(servers, need, copies, loss, f64::from(target) / 100.0);
+        prop_assert!(need < copies || value("order_needed") == value("servers"));
+        prop_assert_eq!(value("to_order"), servers + database);
+        let rent = servers * value("server_price") + database * value("database_price");
+        prop_assert!((value("order_rent") / rent - 1.0).abs() < ROUNDING);
+
+        // The picture, its description and the Markdown have the same numbers.
+        let figure = |key: &str| grouped(value(key) as i64);
         let parts = [
             format!("Order {} machines", figure("to_order")),
-            format!("{} needed + {} for headroom + {} spare", figure("order_needed"), figure("order_headroom"), figure("order_spares")),
+            format!(
+                "{} needed + {} for headroom + {} spare",
+                figure("order_needed"),
+                figure("order_headroom"),
+                figure("order_spares")
+            ),
             format!("{} database server", figure("order_database")),
         ];
-        for said in [words(&player.scene(&desk())), player.describe(), player.annotated_text().copies.remove(0).1] {
+        let (_, markdown) = player.annotated_text().copies.remove(0);
+        for said in [words(&player.scene(&desk())), player.describe(), markdown] {
             prop_assert!(parts.iter().all(|part| said.contains(part)), "{:?} in {}", parts, said);
         }
     }
@@ -147,13 +206,15 @@ fn every_preset_has_an_order_or_says_what_is_missing() {
     for preset in Preset::all() {
         let mut player = open(&format!("preset={}&order=1-spare", preset.word()));
         if player.describe().starts_with("No line calculates machines") {
-            let Some(offer) =
-                player.action_buttons().into_iter().find(|it| it.label == "Add a line for servers")
+            let Some(button) = player
+                .action_buttons()
+                .into_iter()
+                .find(|button| button.label == "Add a line for servers")
             else {
                 assert_eq!(preset, Preset::Nines);
                 continue;
             };
-            player.act(&offer.act).unwrap();
+            player.act(&button.act).unwrap();
         }
         assert!(readout(&*player, "order_spares") >= 1.0, "{}", preset.word());
     }
@@ -191,7 +252,7 @@ fn too_few_copies_fail_a_check_and_the_picture_says_so() {
             let fails = player
                 .checks()
                 .iter()
-                .any(|it| it.key == "durable" && it.verdict != Verdict::Holds);
+                .any(|check| check.key == "durable" && check.verdict != Verdict::Holds);
             assert_eq!(fails, is_lost, "{preset}, {loss:?}, {copies}");
             for said in [
                 words(&player.scene(&desk())),
@@ -203,6 +264,7 @@ fn too_few_copies_fail_a_check_and_the_picture_says_so() {
             }
         }
     }
+
     for (query, said) in [
         (
             "photo-sharing&order=3-zones&do=0s:set(copies,1)",
@@ -231,7 +293,7 @@ fn a_margin_of_the_sheet_is_not_counted_twice() {
         ("photos&do=0s:set(egress,905 Gbit/s)", 90.5, 60),
     ];
     for ((preset, need, own_target), loss) in
-        sheets.into_iter().flat_map(|it| LOSSES.map(|loss| (it, loss)))
+        sheets.into_iter().flat_map(|sheet| LOSSES.map(|loss| (sheet, loss)))
     {
         for target in [50, 70, 100] {
             let player = open(&format!("order={}&utilisation={target}&preset={preset}", loss.0));
@@ -247,6 +309,7 @@ fn a_margin_of_the_sheet_is_not_counted_twice() {
             assert!((readout(&*player, "order_used") - used).abs() < 1e-6, "{preset}");
         }
     }
+
     let mut player = open("order=no-loss&utilisation=50");
     player.set_text("copies = 1\ndatabase_size = 10 TB\ndatabase_disk = 4 TB/server × 50%");
     assert_eq!((readout(&*player, "to_order"), readout(&*player, "order_disks")), (5.0, 50.0));
@@ -300,22 +363,26 @@ fn servers_for_files_and_cache_join_the_order() {
     let mut player = open("preset=photo-sharing&order=no-loss&utilisation=100");
     let before = readout(&*player, "to_order");
     for label in ["Add a line for storage servers", "Add a line for cache servers"] {
-        let offer = player.action_buttons().into_iter().find(|it| it.label == label).unwrap();
-        player.act(&offer.act).unwrap();
+        let button =
+            player.action_buttons().into_iter().find(|button| button.label == label).unwrap();
+        player.act(&button.act).unwrap();
     }
+
     let added =
         (readout(&*player, "stored") / 200e12).ceil() + (readout(&*player, "cache") / 256e9).ceil();
     assert_eq!(readout(&*player, "to_order"), before + added);
     assert!(!player.describe().contains("Not included"));
     assert!(
-        player.readouts().iter().all(|it| it.key != "order_rent"),
+        player.readouts().iter().all(|readout| readout.key != "order_rent"),
         "the new servers have no price"
     );
     assert!(words(&player.scene(&desk())).contains("no price yet for the storage servers"));
     for label in ["Add a line for storage server price", "Add a line for cache server price"] {
-        let offer = player.action_buttons().into_iter().find(|it| it.label == label).unwrap();
-        player.act(&offer.act).unwrap();
+        let button =
+            player.action_buttons().into_iter().find(|button| button.label == label).unwrap();
+        player.act(&button.act).unwrap();
     }
+
     let value = |key: &str| readout(&*player, key);
     let [storage, cache] = [("stored", 200e12, "disk_price"), ("cache", 256e9, "memory_price")]
         .map(|(data, size, price)| {
@@ -341,6 +408,7 @@ fn an_order_says_what_it_assumes_and_lacks() {
             open(&format!("preset={preset}&order=no-loss")).describe().replace('\u{a0}', " ");
         assert!(said.contains(remark), "{preset}: {said}");
     }
+
     for (sheet, said) in [
         ("database_size = 1 TB", "Add a line database_disk"),
         ("database_size = 1 TB\ndatabase_disk = 1 TB", "followed by “/server”"),

@@ -23,18 +23,23 @@ pub fn first_misfit(scene: &Scene, (width, height): (f32, f32)) -> Option<String
 
 /// Checks both pictures of a sheet: once for each element that can be highlighted, and once without
 /// a highlight.
-fn check(player: &mut Box<dyn Player>, width: f32, height: f32, text: f32) -> Result<(), String> {
+fn check(
+    player: &mut Box<dyn Player>,
+    width: f32,
+    height: f32,
+    text_px: f32,
+) -> Result<(), String> {
     for focus in player.followable().into_iter().map(Some).chain([None]) {
-        let view = View { focus, text, ..View::sized(width, height) };
-        let of = |what: &str, why: String| {
-            format!("{what}, {width}×{height}, {text} px, {focus:?}: {why}")
+        let view = View { focus, text: text_px, ..View::sized(width, height) };
+        let in_context = |what: &str, why: String| {
+            format!("{what}, {width}×{height}, {text_px} px, {focus:?}: {why}")
         };
         let scenes = [("scene", Some(player.scene(&view))), ("diagram", player.diagram(&view))];
         for (what, scene) in scenes.into_iter().filter_map(|(what, scene)| Some((what, scene?))) {
             if let Some(why) =
                 first_overlap(&scene).or_else(|| first_misfit(&scene, (width, height)))
             {
-                return Err(of(what, why));
+                return Err(in_context(what, why));
             }
         }
     }
@@ -64,7 +69,9 @@ fn a_hit_ratio_above_100_percent_is_named_and_its_results_are_not_drawn() {
         );
         let scene = player.scene(&View::sized(850.0, 470.0));
         let has = |words| {
-            scene.shapes().any(|it| matches!(it, Shape::Text { text, .. } if text.contains(words)))
+            scene
+                .shapes()
+                .any(|shape| matches!(shape, Shape::Text { text, .. } if text.contains(words)))
         };
         assert!(has("above 100%") && !has("139") && !has("$"), "{more}");
         let page = player.annotated_text();
@@ -80,7 +87,7 @@ fn a_bill_names_its_items_at_the_width_of_a_blog() {
         assert!(
             scene
                 .shapes()
-                .any(|it| matches!(it, Shape::Text { text, .. } if text.starts_with(item))),
+                .any(|shape| matches!(shape, Shape::Text { text, .. } if text.starts_with(item))),
             "{item}"
         );
     }
@@ -96,8 +103,10 @@ fn orders_of_every_preset_can_be_read() {
             [(320.0, 300.0, 14.0), (358.0, 480.0, 19.0), (838.0, 384.0, 14.0)]
         {
             let scene = player.scene(&View { text, ..View::sized(width, height) });
-            let left_out =
-                scene.left_out().find(|it| !it.is_optional).map(|it| it.words.to_string());
+            let left_out = scene
+                .left_out()
+                .find(|label| !label.is_optional)
+                .map(|label| label.words.to_string());
             let fault =
                 first_overlap(&scene).or(first_misfit(&scene, (width, height))).or(left_out);
             assert_eq!(fault, None, "{}, {width}×{height}", preset.word());
@@ -114,9 +123,12 @@ fn no_meter_of_an_order_touches_a_text() {
         let mut player = open(&format!("preset=photo-sharing&order=3-zones&do={actions}"));
         for height in (300..700).step_by(20) {
             let scene = player.scene(&View::sized(358.0, height as f32));
-            let is_meter = |it: &&Shape| matches!(it, Shape::Rect { fill, .. } if *fill == Some(Token::Line.into()));
-            assert!(scene.shapes().any(|it| is_meter(&it)) || height < 480);
-            for text in scene.shapes().filter(|it| matches!(it, Shape::Text { .. })) {
+            let is_meter = |shape: &&Shape| match shape {
+                Shape::Rect { fill, .. } => *fill == Some(Token::Line.into()),
+                _ => false,
+            };
+            assert!(scene.shapes().any(|shape| is_meter(&shape)) || height < 480);
+            for text in scene.shapes().filter(|shape| matches!(shape, Shape::Text { .. })) {
                 let (left, top, right, bottom) = text.bounds();
                 let touches = |(x0, y0, x1, y1): (f32, f32, f32, f32)| {
                     x0 < right && left < x1 && y0 < bottom && top < y1
@@ -151,6 +163,7 @@ fn pictures_of_every_lesson_step_can_be_read() {
     }
 }
 
+/// Random names of lines. The final `q` keeps them from being units.
 fn names() -> impl Strategy<Value = String> {
     prop_oneof!["[a-z]{1,3}q", "[a-z]{4,9}q", "[a-z]{5,9}_[a-z]{5,12}_of_[a-z]{3,9}q"]
 }
@@ -167,6 +180,8 @@ fn composed() -> impl Strategy<Value = String> {
         (1..9_000u32, 1..40u32).prop_map(|(up, downtime)| format!("up({up} h; {downtime} h)")),
     ];
     let call = prop::sample::select(vec!["series", "parallel", "of"]);
+
+    // (name, function, parts, how many are needed, perhaps a large number of equal parts)
     let line = (
         names(),
         call,
@@ -185,9 +200,9 @@ fn composed() -> impl Strategy<Value = String> {
             let needed = many.map_or(needed, |many| many - needed);
             let mut parts: Vec<String> = parts
                 .into_iter()
-                .map(|(which, leaf)| match known.is_empty() || which.index(4) == 0 {
-                    true => leaf,
-                    false => known[which.index(known.len())].clone(),
+                .map(|(which, leaf)| {
+                    let is_new = known.is_empty() || which.index(4) == 0;
+                    if is_new { leaf } else { known[which.index(known.len())].clone() }
                 })
                 .collect();
             // Some parts are left out if the line would become too long.
@@ -216,6 +231,8 @@ fn quantities() -> impl Strategy<Value = String> {
         "s",
         "requests/server",
     ]);
+
+    // (digits, power of ten, unit, whether it is a range)
     let given = (1..99_999u32, -6..13i32, unit, any::<bool>());
     let line = (
         names(),
@@ -233,7 +250,8 @@ fn quantities() -> impl Strategy<Value = String> {
                 String::new()
             };
             let literal = format!("{number}e{power}{range} {unit}");
-            text += &match of.filter(|_| !known.is_empty()) {
+            let factors = if known.is_empty() { None } else { of };
+            text += &match factors {
                 None => format!("{name} = {literal}\n"),
                 Some((a, b)) => {
                     format!(
@@ -253,21 +271,32 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 32, ..ProptestConfig::default() })]
 
     #[test]
-    fn pictures_of_availabilities_can_be_read(sheet in composed(), width in 320.0f32..1_300.0, text in 13.0f32..26.0) {
+    fn pictures_of_availabilities_can_be_read(
+        sheet in composed(),
+        width in 320.0f32..1_300.0,
+        text in 13.0f32..26.0,
+    ) {
         let mut player = open("");
         player.set_text(&sheet);
-        prop_assert!(player.annotated_text().notes.iter().all(|note| note.error.is_none()), "{}", sheet);
+        let notes = player.annotated_text().notes;
+        prop_assert!(notes.iter().all(|note| note.error.is_none()), "{}", sheet);
+
         let found = check(&mut player, width, 560.0, text);
         prop_assert!(found.is_ok(), "{}\n{}", sheet, found.unwrap_err());
         for focus in player.followable() {
             let view = View { focus: Some(focus), text, ..View::sized(width, 560.0) };
             let found = player.diagram(&view).and_then(|scene| first_crossed_text(&scene));
-            prop_assert!(found.is_none(), "{}\n{}, {}: {}", sheet, width, text, found.unwrap_or_default());
+            prop_assert_eq!(found, None, "{}\n{}, {}", sheet, width, text);
         }
     }
 
     #[test]
-    fn pictures_of_quantities_can_be_read(sheet in quantities(), width in 320.0f32..1_300.0, height in 300.0f32..900.0, text in 13.0f32..20.0) {
+    fn pictures_of_quantities_can_be_read(
+        sheet in quantities(),
+        width in 320.0f32..1_300.0,
+        height in 300.0f32..900.0,
+        text in 13.0f32..20.0,
+    ) {
         let mut player = open("");
         player.set_text(&sheet);
         while player.refine() {}

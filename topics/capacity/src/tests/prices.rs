@@ -1,10 +1,10 @@
 //! Tests of the price lists, of the presets that use them, and against published bills.
 
 use super::services::{open, words};
+use crate::eval::Eval;
 use crate::page::SheetEditor;
 use crate::presets::Preset;
 use crate::prices::{PriceList, Row, amount};
-use crate::world::Eval;
 use crate::{Settings, World};
 use explainer::settings::Choice;
 use explainer::{
@@ -17,6 +17,7 @@ fn evaluate(prices: PriceList, text: &str) -> Eval {
     Eval::new(text, Preset::Empty, prices, &[])
 }
 
+/// The first line's cost per month, at AWS's prices.
 fn monthly_at_aws(text: &str) -> f64 {
     evaluate(PriceList::Aws, text).number(0) * MONTH_SECONDS
 }
@@ -28,6 +29,7 @@ fn first_note(prices: &str, text: &str) -> Note {
         .remove(0)
 }
 
+/// The query of the Kafka example at AWS's prices. Each input is `name,value`.
 fn kafka_query(inputs: &[&str]) -> String {
     let actions: Vec<_> =
         inputs.iter().map(|input| format!("0s:set({})", input.replace('%', "%25"))).collect();
@@ -35,9 +37,15 @@ fn kafka_query(inputs: &[&str]) -> String {
 }
 
 fn readout(query: &str, key: &str) -> f64 {
-    open(query).readouts().iter().find(|it| it.key == key).and_then(|it| it.value).expect(key)
+    open(query)
+        .readouts()
+        .iter()
+        .find(|readout| readout.key == key)
+        .and_then(|readout| readout.value)
+        .expect(key)
 }
 
+/// Asserts that two numbers differ by at most this factor.
 #[track_caller]
 fn assert_within(factor: f64, ours: f64, wanted: f64) {
     assert!((ours / wanted).max(wanted / ours) <= factor && ours > 0.0, "{ours}, not {wanted}");
@@ -46,9 +54,9 @@ fn assert_within(factor: f64, ours: f64, wanted: f64) {
 #[test]
 fn every_row_has_a_price_a_date_and_a_source() {
     let reference: Vec<_> =
-        PriceList::Aws.prices().into_iter().filter(|it| !it.tiers.is_empty()).collect();
+        PriceList::Aws.prices().into_iter().filter(|price| !price.tiers.is_empty()).collect();
     // A provider's own variant, such as `shared_vcpu_price`, ends with the usual name.
-    let usual = |name: &str| reference.iter().find(|it| name.ends_with(it.name));
+    let usual = |name: &str| reference.iter().find(|price| name.ends_with(price.name));
     for list in PriceList::all() {
         for line in list.file().lines().skip(1) {
             let place = format!("prices/{}.tsv: {line}", list.word());
@@ -62,16 +70,16 @@ fn every_row_has_a_price_a_date_and_a_source() {
                 row.from.is_empty() || (row.from.ends_with('B') && amount(row.from).is_some()),
                 "{place}: bad tier"
             );
-            let date = row.date.replace(|it: char| it.is_ascii_digit(), "0");
+            let date = row.date.replace(|letter: char| letter.is_ascii_digit(), "0");
             assert!(["0000", "0000-00"].contains(&&*date), "{place}: bad date");
             assert!(["vendor", "second-hand"].contains(&row.evidence), "{place}: bad evidence");
             assert!(row.source.starts_with("https://"), "{place}: bad source");
         }
-        for price in list.prices().iter().filter(|it| !it.tiers.is_empty()) {
+        for price in list.prices().iter().filter(|price| !price.tiers.is_empty()) {
             let place = format!("prices/{}.tsv: {}", list.word(), price.name);
             assert_eq!(price.dim, usual(price.name).unwrap().dim, "{place}");
             assert!(
-                price.tiers.iter().all(|it| it.price >= 0.0),
+                price.tiers.iter().all(|tier| tier.price >= 0.0),
                 "{place}: is the exchange rate above it?"
             );
             assert!(
@@ -125,7 +133,7 @@ fn published_nat_gateway_bill() {
 /// Infracost's test `compute_instance_test.golden`: an n2-standard-8 and 20 GB of a custom N2, each
 /// with 20% off.
 #[test]
-fn google_s_machines_have_no_discount() {
+fn google_machines_have_no_discount() {
     for (text, discounted) in [("8 × vcpu_price", 226.87), ("20 GiB × memory_price", 51.96)] {
         assert_within(
             1.001,
@@ -180,8 +188,8 @@ fn only_links_with_a_corrected_figure_get_a_notice() {
     let notice = |query: &str| {
         revision::opened(&World::META, &link::parse(&format!("#/capacity?rev=7&{query}")).0).1
     };
-    assert!(notice("preset=shop&prices=google").is_some_and(|it| it.contains("Google")));
-    assert!(notice(&kafka_query(&["zones,2"])).is_some_and(|it| it.contains("lost zone")));
+    assert!(notice("preset=shop&prices=google").is_some_and(|notice| notice.contains("Google")));
+    assert!(notice(&kafka_query(&["zones,2"])).is_some_and(|notice| notice.contains("lost zone")));
     for query in ["preset=shop&prices=aws&order=3-zones", &kafka_query(&["writes,1 GB/s"])] {
         assert_eq!(notice(query), None, "{query}");
     }
@@ -210,8 +218,10 @@ fn the_simulator_gets_an_equally_busy_group() {
             panic!("{query}")
         };
         let parts = link::parse(&address).0.parts;
-        let setting =
-            |key: &str| parts.iter().find(|it| it.0 == key).unwrap().1.parse::<f64>().unwrap();
+        let setting = |key: &str| {
+            let (_, value) = parts.iter().find(|(name, _)| name == key).unwrap();
+            value.parse::<f64>().unwrap()
+        };
         let busy = setting("rate") * setting("process") / 1_000.0 / setting("consumers");
         assert_within(1.01, busy, megabytes / readout(&query, "consumers"));
         assert!(
@@ -224,7 +234,7 @@ fn the_simulator_gets_an_equally_busy_group() {
 }
 
 #[test]
-fn a_metrics_store_follows_prometheus_s_formula() {
+fn a_metrics_store_follows_the_formula_of_prometheus() {
     assert_within(1.001, readout("preset=metrics", "stored"), 15.0 * 86_400.0 * (1e6 / 15.0) * 1.5);
 }
 
@@ -298,7 +308,7 @@ fn every_offered_name_is_understood() {
         let data = crate::import::Data { sheet: Some(text.into()), is_edited: false };
         let names = SheetEditor
             .known_names(&World::new(&Settings { prices, ..Settings::new() }, 0, &data), 3);
-        assert_eq!(names.iter().filter(|it| it.name == "ssd_price").count(), 1);
+        assert_eq!(names.iter().filter(|known| known.name == "ssd_price").count(), 1);
         assert_eq!(names.len() > 3, prices != PriceList::Own);
         for known in names {
             let eval =

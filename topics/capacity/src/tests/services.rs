@@ -19,9 +19,10 @@ fn desk() -> View {
     View::sized(880.0, 600.0)
 }
 
+/// All texts of a picture, joined by spaces.
 pub fn words(scene: &Scene) -> String {
-    let texts = scene.shapes().filter_map(|it| {
-        if let Shape::Text { text, .. } = it { Some(text.as_str()) } else { None }
+    let texts = scene.shapes().filter_map(|shape| {
+        if let Shape::Text { text, .. } = shape { Some(text.as_str()) } else { None }
     });
     texts.into_iter().collect::<Vec<_>>().join(" ").replace('\u{a0}', " ")
 }
@@ -36,8 +37,8 @@ fn each_kind_of_service_names_its_bottleneck() {
         ("shop", "CPU"),
         ("files", "disks"),
     ] {
-        let said = words(&open(&format!("preset={query}")).scene(&desk()));
-        assert!(said.contains(&format!("bottleneck is the {resource}.")), "{query}: {said}");
+        let drawn = words(&open(&format!("preset={query}")).scene(&desk()));
+        assert!(drawn.contains(&format!("bottleneck is the {resource}.")), "{query}: {drawn}");
     }
     assert!(!words(&open("preset=shop&do=0s:hide(servers)").scene(&desk())).contains("CPU"));
 }
@@ -51,8 +52,8 @@ fn the_first_buttons_scale_the_users_and_results_are_rounded() {
         (1, ["463 servers", "347,000"]),
     ] {
         player.act(&player.action_buttons()[button].act).unwrap();
-        let said = words(&player.scene(&desk()));
-        assert!(parts.iter().all(|part| said.contains(part)), "{said}");
+        let drawn = words(&player.scene(&desk()));
+        assert!(parts.iter().all(|part| drawn.contains(part)), "{drawn}");
     }
 }
 
@@ -61,13 +62,16 @@ fn all_servers_work_at_the_peak_and_few_at_night() {
     let mut player = open("preset=small-app");
     let busy = [0, DAY / 3].map(|at| {
         player.seek(at);
-        let is_busy = |shape: &&Shape| matches!(shape, Shape::Rect { fill, .. } if *fill == Some(Token::Blue.into()));
+        let is_busy = |shape: &&Shape| match shape {
+            Shape::Rect { fill, .. } => *fill == Some(Token::Blue.into()),
+            _ => false,
+        };
         player.scene(&desk()).shapes().filter(is_busy).count()
     });
     assert_eq!(busy, [7, 1]);
 }
 
-/// The pointer to the pipe ends in the only dot of the text's ink.
+/// The note's pointer is recognised by its tip, which is the only circle in the text's colour.
 #[test]
 fn the_note_points_at_the_pipe_only_while_it_is_full_and_decides() {
     let mut pointers = 0;
@@ -77,21 +81,29 @@ fn the_note_points_at_the_pipe_only_while_it_is_full_and_decides() {
                 "preset={preset}&do=0s:set(daily_users,{users} users);0s:set(peak_factor,{factor})"
             ));
             let by_network = super::order::readout(&*player, "by_network");
-            let decides = by_network >= 1.0
+            let network_decides = by_network >= 1.0
                 && by_network.ceil() == super::order::readout(&*player, "servers");
             for at in (0..24).map(|hour| hour * DAY / 24) {
                 player.seek(at);
                 let scene = player.scene(&desk());
-                let is_tip = |it: &Shape| matches!(it, Shape::Circle { fill, .. } if *fill == Some(Token::Ink.into()));
-                let points = scene.shapes().any(is_tip);
-                let said = words(&scene);
-                let place = format!("{preset}, {users} users, factor {factor}, at {at}: {said}");
+                let is_tip = |shape: &Shape| match shape {
+                    Shape::Circle { fill, .. } => *fill == Some(Token::Ink.into()),
+                    _ => false,
+                };
+                let has_pointer = scene.shapes().any(is_tip);
+                let drawn = words(&scene);
+                let place = format!("{preset}, {users} users, factor {factor}, at {at}: {drawn}");
+
+                // A run begins at the evening's peak.
                 let is_evening = !(DAY / 8..DAY * 7 / 8).contains(&at) || factor == 1;
-                assert!(!points || (decides && is_evening), "{place}");
-                assert!(points || !decides || at > 0, "{place}");
-                assert!(is_evening || !decides || said.contains("% of the peak"), "{place}");
-                assert!(users != "100" || said.contains("no bottleneck yet"), "{place}");
-                pointers += usize::from(points);
+                assert!(!has_pointer || (network_decides && is_evening), "{place}");
+                assert!(has_pointer || !network_decides || at > 0, "{place}");
+                assert!(
+                    is_evening || !network_decides || drawn.contains("% of the peak"),
+                    "{place}"
+                );
+                assert!(users != "100" || drawn.contains("no bottleneck yet"), "{place}");
+                pointers += usize::from(has_pointer);
             }
         }
     }
@@ -108,9 +120,9 @@ fn servers_that_hold_data_stay_busy_at_night() {
     let follow = player
         .followable()
         .into_iter()
-        .find(|it| player.subject_name(*it).as_deref() == Some("servers"));
-    let said = words(&player.scene(&View { follow, ..desk() }));
-    assert!(said.contains(&format!("{for_disks} of {all} servers are needed")), "{said}");
+        .find(|subject| player.subject_name(*subject).as_deref() == Some("servers"));
+    let drawn = words(&player.scene(&View { follow, ..desk() }));
+    assert!(drawn.contains(&format!("{for_disks} of {all} servers are needed")), "{drawn}");
 }
 
 #[test]
@@ -122,9 +134,9 @@ fn an_own_sheet_gets_shapes_by_its_dimensions() {
          logs = 2 TB/yr × 10y\n\
          fleet = peak load / (500 rps/node)",
     );
-    let said = words(&player.scene(&desk()));
+    let drawn = words(&player.scene(&desk()));
     for part in ["load 4,000 requests/s", "20 TB", "year 10", "24 nodes"] {
-        assert!(said.contains(part), "{part} in {said}");
+        assert!(drawn.contains(part), "{part} in {drawn}");
     }
 }
 
@@ -136,6 +148,8 @@ fn dragging_the_peak_changes_its_factor() {
         &Default::default(),
     );
     let scene = world.scene(0, &desk(), &mut Default::default());
+
+    // At time 0, the vertical line of the present hour goes from the peak down to the axis.
     let upright = scene.shapes().find_map(|shape| match *shape {
         Shape::Line { x1, y1, x2, y2, .. } if x1 == x2 => Some((x1, y1, y2)),
         _ => None,
@@ -173,7 +187,7 @@ fn a_service_keeps_its_labels_with_extreme_inputs() {
                         "{place}"
                     );
                     assert_eq!(
-                        scene.left_out().find(|it| !it.is_optional).map(|it| it.words),
+                        scene.left_out().find(|label| !label.is_optional).map(|label| label.words),
                         None,
                         "{place}"
                     );
@@ -196,9 +210,11 @@ fn the_markdown_has_inputs_results_bottleneck_and_cost() {
     ] {
         assert!(text.contains(part), "{part} in {text}");
     }
+
     player.act("hide(peak)").unwrap();
     let text = player.annotated_text().copies.remove(0).1;
     assert!(!text.contains("278") && !text.contains("bottleneck"), "{text}");
+
     player.set_text("a = 2 # x | y\nc = a*a*a\ne = 1 GB + 1 s");
     let text = player.annotated_text().copies.remove(0).1;
     assert!(
@@ -213,7 +229,7 @@ fn readouts_and_description_have_all_that_a_service_needs() {
     let labels: Vec<_> = player
         .readouts()
         .into_iter()
-        .map(|it| it.label)
+        .map(|readout| readout.label)
         .filter(|label| !label.is_empty())
         .collect();
     assert_eq!(labels, ["peak", "bandwidth", "stored", "cache", "servers", "cost"]);
@@ -228,7 +244,7 @@ fn racks_get_rows_behind_them_when_a_slot_stands_for_ten_servers() {
         scene
             .shapes()
             .filter(
-                |it| matches!(it, Shape::Line { stroke, .. } if stroke.ink.token == Token::Soft),
+                |shape| matches!(shape, Shape::Line { stroke, .. } if stroke.ink.token == Token::Soft),
             )
             .count()
     });
@@ -240,26 +256,31 @@ fn every_example_with_prices_takes_euros() {
     for preset in Preset::all().filter(|preset| preset.text(PriceList::Own).contains('$')) {
         let mut player = open(&format!("preset={}&order=3-zones", preset.word()));
         let wanted: Vec<_> =
-            player.readouts().into_iter().map(|it| it.text.replace('$', "€")).collect();
-        assert!(player.action_buttons().iter().all(|it| it.act != "euros"));
+            player.readouts().into_iter().map(|readout| readout.text.replace('$', "€")).collect();
+        assert!(player.action_buttons().iter().all(|button| button.act != "euros"));
         player.act("euros").unwrap();
-        assert_eq!(player.readouts().into_iter().map(|it| it.text).collect::<Vec<_>>(), wanted);
+        assert_eq!(
+            player.readouts().into_iter().map(|readout| readout.text).collect::<Vec<_>>(),
+            wanted
+        );
     }
 }
 
 #[test]
-fn a_price_in_euros_relabels_assumed_prices_but_not_the_reader_s() {
+fn a_price_in_euros_relabels_assumed_prices_but_not_typed_ones() {
     let mut player = open("preset=photo-sharing");
-    let nth = player.sliders().unwrap().iter().position(|it| it.name == "server price").unwrap();
+    let nth =
+        player.sliders().unwrap().iter().position(|slider| slider.name == "server price").unwrap();
     for typed in ["€250", "250 €", "250 EUR", "€250/server/month"] {
         let text = player.text_with_slider_at(nth, typed).unwrap();
         let readouts =
             open(&format!("preset=photo-sharing&sheet={}", link::encode(&text))).readouts();
         assert!(
-            readouts.iter().any(|it| it.text == "€11,800/month") && !text.contains('$'),
+            readouts.iter().any(|readout| readout.text == "€11,800/month") && !text.contains('$'),
             "{text}"
         );
     }
+
     player.act("set(traffic_price,$0.09/GB)").unwrap();
     assert!(player.text_with_slider_at(nth, "€250").is_err());
     player.set_text(&Preset::PhotoSharing.text(PriceList::Own).replace("$300", "€250"));
@@ -274,7 +295,10 @@ fn the_vector_index_and_the_language_model_agree_with_their_sources() {
     let mut model = open("preset=language-model");
     assert_eq!(super::order::readout(&*model, "kv_size"), 2.0 * 160.0 * 1_024.0);
     model.act("set(parameters,405 billion)").unwrap();
-    assert!(model.readouts().iter().all(|it| it.key != "servers"), "the weights fit on no server");
+    assert!(
+        model.readouts().iter().all(|readout| readout.key != "servers"),
+        "the weights fit on no server"
+    );
 }
 
 #[test]
@@ -286,10 +310,12 @@ fn only_the_editor_asks_the_reader_to_edit() {
         "sheet=x=1",
     ] {
         let mut player = open(query);
-        let said = words(&player.scene(&desk())) + &player.events()[0].text;
+        let drawn = words(&player.scene(&desk())) + &player.events()[0].text;
         assert!(
-            ["you change", "add the line", "multiply", "Write"].iter().all(|it| !said.contains(it)),
-            "{said}"
+            ["you change", "add the line", "multiply", "Write"]
+                .iter()
+                .all(|word| !drawn.contains(word)),
+            "{drawn}"
         );
     }
 }

@@ -1,4 +1,4 @@
-//! A number that nothing uses says so, and a result does not.
+//! An input that no line uses is marked as unused, but a calculated result is not.
 
 use super::services::open;
 use crate::presets::Preset;
@@ -6,12 +6,13 @@ use crate::prices::PriceList;
 use explainer::Page;
 use explainer::settings::Choice;
 
-/// The editor shows a warning beside a line that has no result.
+/// The lines that have the warning about an unused number. The editor shows it only if the line has
+/// no result.
 fn marked_lines(page: &Page) -> Vec<String> {
     let mut marked = Vec::new();
     for (line, note) in page.text.lines().zip(&page.notes) {
         if note.result.is_empty()
-            && note.doubt.as_ref().is_some_and(|it| it.starts_with("no line uses this"))
+            && note.doubt.as_ref().is_some_and(|doubt| doubt.starts_with("no line uses this"))
         {
             marked.push(line.to_string());
         }
