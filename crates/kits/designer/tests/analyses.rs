@@ -1,3 +1,7 @@
+//! Tests of the search for a design's highest load, and of crashing each part in turn.
+//!
+//! In the designs, `; ` separates lines. Parts are numbered from 0 in the order of their lines.
+
 use super::*;
 
 #[test]
@@ -29,13 +33,15 @@ fn the_limit_is_just_below_the_capacity_of_the_weakest_part() {
 
 #[test]
 fn breaking_finds_the_single_points_and_each_can_be_run_again() {
-    let text = "u: clients -> b\nb: balancer -> a\na: service machines=2 -> c, d, q\nc: cache\nd: database replicas=1\n\
+    let text = "u: clients -> b\nb: balancer -> a\na: service machines=2 -> c, d, q\n\
+                c: cache\nd: database replicas=1\n\
                 q: queue machines=2 -> w\nw: workers -> o\no: outside work=50ms";
     let mut search = BreakEach::new(&design(text), 1);
     search.finish();
     let results = search.results();
     let single: Vec<usize> =
-        results.iter().filter(|it| it.is_single_point).map(|it| it.part).collect();
+        results.iter().filter(|result| result.is_single_point).map(|result| result.part).collect();
+    // The balancer, the workers and the outside service have no spare machine.
     assert_eq!((results.len(), single), (7, vec![1, 6, 7]), "{results:#?}");
     for result in results {
         assert_eq!(

@@ -1,7 +1,13 @@
-//! What emerges from the parts' models.
+//! Tests of the behaviour that emerges from the parts: retry storms, hot shards, failovers and so
+//! on.
+//!
+//! `run(text, seconds)` simulates a design in which `; ` separates lines. Parts are named by their
+//! initial (`u` users, `a` app, `c` cache, `d` database, `q` queue, `w` workers), and numbered from
+//! 0 in the order of their lines.
 
 use super::*;
 
+/// The percentage of requests that failed in one second.
 fn errors_in(engine: &Engine, second: usize) -> f64 {
     percent(engine.seconds().get(second).unwrap().figures.get(Metric::Errors))
 }
@@ -66,6 +72,7 @@ fn failover_loses_the_writes_of_the_lag_unless_they_wait() {
         )
     };
     let unsafe_run = run(&text("replicas=2"), 10);
+    // 500 writes a second, of which the replicas lack 0.2 s.
     assert_near("lost", unsafe_run.totals().lost as f64, 500.0 * 0.2, 0.25);
     assert!(
         unsafe_run.totals().stale > 0
@@ -88,6 +95,7 @@ fn a_cache_starts_warm_and_refills() {
     };
     assert_near("first second", ratio(0), ratio(4), 0.08);
     assert!(ratio(5) < ratio(4) - 20.0 && ratio(19) > ratio(5) + 15.0);
+    // Old copies are read most if they are kept for ever, and least if writes delete them.
     let stale = |options: &str| {
         run(&format!("u: clients -> a; a: service -> c, d; c: cache {options}; d: database"), 10)
             .totals()
@@ -114,12 +122,14 @@ fn a_queue_keeps_what_its_workers_cannot_do() {
     let lost =
         |options: &str| run(&(text(options) + "; fault 5s crash q for 1s"), 10).totals().lost;
     assert!(lost("") == 0 && lost("durable=off") > 1_500);
+    // With the database down, every write is in the queue or in one of the workers' 16 slots.
     let down = run(&(text("") + "; fault 0s crash d"), 5);
     assert!(down.totals().lost == 0 && down.totals().writes - down.totals().backlog <= 16);
 }
 
 #[test]
 fn only_a_balancer_avoids_a_crashed_machine_of_a_service() {
+    // One machine of 40 gets 2.5% of the requests.
     let rest = "a: service machines=40; fault 1s crash a machine 35";
     assert_near(
         "errors",
@@ -144,7 +154,7 @@ fn faults_overlap_and_can_be_injected() {
 }
 
 #[test]
-fn a_trace_shows_the_way_of_a_miss() {
+fn a_trace_of_a_miss_visits_the_cache_and_then_the_database() {
     let engine =
         run("u: clients distance=30ms -> a; a: service -> d, c; c: cache size=100; d: database", 5);
     let trace = engine
@@ -152,9 +162,10 @@ fn a_trace_shows_the_way_of_a_miss() {
         .iter()
         .find(|trace| trace.op == Op::Read && trace.spans.len() == 4)
         .unwrap();
-    let way: Vec<_> = trace.spans.iter().map(|span| (span.part, span.depth, span.ending)).collect();
+    let visits: Vec<_> =
+        trace.spans.iter().map(|span| (span.part, span.depth, span.ending)).collect();
     assert_eq!(
-        way,
+        visits,
         [(0, 0, Ending::Done), (1, 1, Ending::Done), (2, 2, Ending::Miss), (3, 2, Ending::Done)]
     );
     assert!(
@@ -208,6 +219,7 @@ fn a_failover_loses_all_that_the_best_replica_lacks() {
             "u: clients rate=500 writes=100% -> a; a: service -> d; fault 4s crash d machine 1";
         run(&format!("{front}; d: database {back}"), 10).totals().lost as f64
     };
+    // At 500 writes a second, the replica lacks 600 ms, 200 ms, or the 3 s since it crashed.
     assert_near(
         "a slow replica",
         lost("replicas=1 lag=200ms; fault 0s slow d machine 2 x3"),
@@ -229,7 +241,7 @@ fn a_failover_loses_all_that_the_best_replica_lacks() {
 }
 
 #[test]
-fn a_cache_that_keeps_its_copies_hears_of_no_write() {
+fn a_cache_that_keeps_its_copies_gets_no_writes() {
     let writes = |options: &str| {
         let engine = run(
             &format!("u: clients -> a; a: service -> c, d; c: cache {options}; d: database"),

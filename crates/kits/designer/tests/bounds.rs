@@ -1,11 +1,11 @@
-//! No legal design makes a run unbounded. Its time follows from the simulated calls, and most of
-//! its memory from the simulated messages.
+//! Tests that no legal design makes a run take unbounded time or memory. The time follows from the
+//! number of simulated calls, and most of the memory from the simulated messages.
 
 use super::*;
 use sim::random::{Stream, stream};
 
-const MOST_CALLS: u64 = 5_000_000;
-const MOST_MESSAGES: u64 = 100_000;
+const MAX_CALLS: u64 = 5_000_000;
+const MAX_MESSAGES: u64 = 100_000;
 
 fn pick<T: Copy>(random: &mut Stream, choices: &[T]) -> T {
     choices[random.below(choices.len() as u32) as usize]
@@ -33,10 +33,8 @@ fn extreme_text(random: &mut Stream) -> String {
         if let Some(last) = targets.last() {
             let mut chosen = vec![targets[0], pick(random, &targets), *last];
             chosen.dedup();
-            text += &format!(
-                " -> {}",
-                chosen.iter().map(|to| format!("p{to}")).collect::<Vec<_>>().join(", ")
-            );
+            let names: Vec<_> = chosen.iter().map(|to| format!("p{to}")).collect();
+            text += &format!(" -> {}", names.join(", "));
         }
         text += "\n";
     }
@@ -64,10 +62,13 @@ fn extreme_designs_take_bounded_work() {
         engine.advance(design.length());
         let wires = engine.seconds().iter().flat_map(|second| &second.wires);
         let calls = wires.map(|wire| wire.reads + wire.writes).sum::<u64>() / engine.scale();
-        assert!(calls <= MOST_CALLS, "{calls} calls in {text}");
+        assert!(calls <= MAX_CALLS, "{calls} calls in {text}");
         // Messages that workers have taken may return to a full queue.
-        assert!(engine.totals().backlog / engine.scale() <= 2 * MOST_MESSAGES, "{text}");
-        runs += u32::from(calls > 0);
+        assert!(engine.totals().backlog / engine.scale() <= 2 * MAX_MESSAGES, "{text}");
+        if calls > 0 {
+            runs += 1;
+        }
     }
+    // Many random designs are invalid and send nothing, but enough must have run.
     assert!(runs >= 15, "{runs}");
 }

@@ -1,3 +1,8 @@
+//! Tests of the challenges and their judge: sound designs pass, and tricks do not.
+//!
+//! A design is written as changes to the challenge's start: `; ` separates lines, each replaces the
+//! line of the part that it names, and `name: gone` removes a part.
+
 use super::*;
 
 fn judge(challenge: &Challenge, design: &Design, seed: u64) -> Verdict {
@@ -11,15 +16,12 @@ fn changed(challenge: &Challenge, lines: &str) -> Design {
     let name = |line: &str| line.split(':').next().unwrap().to_string();
     let kept =
         challenge.start.lines().filter(|line| lines.split("; ").all(|new| name(new) != name(line)));
-    design(
-        &kept
-            .chain(lines.split("; "))
-            .filter(|line| !line.ends_with(": gone"))
-            .collect::<Vec<_>>()
-            .join("\n"),
-    )
+    let all = kept.chain(lines.split("; "));
+    let remaining: Vec<_> = all.filter(|line| !line.ends_with(": gone")).collect();
+    design(&remaining.join("\n"))
 }
 
+/// Two different solutions for each challenge.
 const SOLUTIONS: [(&str, [&str; 2]); 12] = [
     (
         "busy",
@@ -135,6 +137,7 @@ fn verdict_on(slug: &str, lines: &str) -> Verdict {
     judge(challenge, &changed(challenge, lines), 1)
 }
 
+/// The start of a solution to “partner”, which sends the mail from a queue.
 const MAIL_LATER: &str = "app: service -> db, q; q: queue -> w; w: workers machines=4";
 
 #[test]
@@ -180,7 +183,7 @@ fn a_design_that_moves_the_harm_elsewhere_misses_a_goal() {
     ] {
         let goals = verdict_on(slug, lines).goals;
         let missed: Vec<_> =
-            goals.iter().filter(|it| !it.is_met).map(|it| it.goal.metric).collect();
+            goals.iter().filter(|result| !result.is_met).map(|result| result.goal.metric).collect();
         assert_eq!(missed, [metric], "{lines}: {goals:?}");
     }
 }
@@ -249,7 +252,10 @@ fn a_cdn_does_not_pass_where_reads_must_be_fresh() {
             1,
         );
         assert!(
-            verdict.goals.iter().any(|it| it.goal.metric == Metric::Stale && !it.is_met),
+            verdict
+                .goals
+                .iter()
+                .any(|result| result.goal.metric == Metric::Stale && !result.is_met),
             "{slug}: {:?}",
             verdict.goals
         );

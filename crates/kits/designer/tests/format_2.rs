@@ -1,4 +1,7 @@
-//! What format 2 can say, each against theory.
+//! Tests of the options that version 2 of the text format added, each against what theory predicts.
+//!
+//! In the designs, `; ` separates lines. `assert_near(what, found, expected, tolerance)` allows a
+//! relative error.
 
 use super::*;
 
@@ -15,12 +18,14 @@ fn both_runs(text: &str, seconds: u64) -> [Engine; 2] {
     })
 }
 
+/// The mean calls a second that reach a part.
 fn calls(engine: &Engine, name: &str) -> f64 {
     let part = engine.design().find(name).unwrap();
     engine.seconds().iter().map(|second| second.parts[part].calls).sum::<u64>() as f64
         / engine.seconds().len() as f64
 }
 
+/// The percentage of requests that failed.
 fn errors(figures: Figures) -> f64 {
     percent(figures.get(Metric::Errors))
 }
@@ -30,7 +35,7 @@ const SHOP: &str = "browse: clients rate=500 writes=0% -> app; pay: clients rate
                     bank: outside work=50ms";
 
 #[test]
-fn each_kind_of_request_takes_its_own_way_also_after_edits() {
+fn each_kind_of_request_takes_its_own_wires_also_after_edits() {
     let text = SHOP.replace("; ", "\n");
     let renamed = edit::rename(&write(&design(SHOP)), "pay", "checkout").unwrap();
     let limited = edit::add_between(&text, Kind::Limiter, "app", "bank").unwrap().0;
@@ -49,7 +54,7 @@ fn format_1_keeps_the_names_that_are_words_of_format_2() {
         "u: clients -> east; east: service reads -> for writes -> for; for: database; fault at \
          1s: crash east",
     );
-    assert_eq!(design.wires[1].way, Way::Both);
+    assert_eq!(design.wires[1].mode, WireMode::Both);
     assert_eq!(design.targets(design.faults[0].trouble.target().unwrap()), [1]);
 }
 
@@ -63,6 +68,8 @@ fn a_slow_partner_takes_all_threads_unless_a_pool_holds_it_back() {
             "“bank” is the bottleneck: “app” has run out of threads, waiting for it."
         );
     }
+    // The browsing clients (part 0) are spared by a bulkhead, by a crash that fails calls at once,
+    // and by the unlimited threads of format 1.
     assert_eq!(
         run(&slow.replace("timeout=30s", "pool=30 pool-full=fail"), 12).totals_of(0).errors,
         0
@@ -79,6 +86,7 @@ fn a_pool_refuses_and_waits_as_erlang_says() {
              p; p: outside work=10ms"
         )
     };
+    // Erlang's loss formula for 5 connections and an offered load of 400/s × 10 ms = 4.
     let blocked =
         (1..=5).fold(1.0, |blocked, servers| 4.0 * blocked / (f64::from(servers) + 4.0 * blocked));
     assert_near("refused", errors(run(&text("fail"), 100).totals()), 100.0 * blocked, 0.05);
@@ -90,6 +98,8 @@ fn a_pool_refuses_and_waits_as_erlang_says() {
 fn parallel_calls_take_as_long_as_the_slowest_and_all_must_succeed() {
     let text = "u: clients writes=0% -> a; a: service calls=parallel -> x, y, z; x: store; y: \
                 store; z: store";
+    // The service takes 10 ms. The slowest of three exponential times takes 1 + 1/2 + 1/3 times
+    // their mean.
     assert_near("mean", mean_ms(&run(text, 20)), 10.0 + 30.0 * (1.0 + 1.0 / 2.0 + 1.0 / 3.0), 0.02);
     assert_eq!(run(&format!("{text}; fault at 0s: crash y"), 2).totals().reads, 0);
 }
@@ -113,6 +123,7 @@ fn writes_of_one_row_clash_fail_or_wait() {
             200,
         )
     };
+    // 50 writes a second hold the row for 10 ms each, which is a load of 0.5.
     for totals in runs(50, "none").map(|engine| engine.totals()) {
         assert_near(
             "another came within 10 ms",
@@ -130,7 +141,7 @@ fn writes_of_one_row_clash_fail_or_wait() {
         assert_eq!(engine.totals().clashes, 0);
     }
     for engine in runs(150, "lock") {
-        assert_eq!(engine.bottleneck().unwrap().matter, Matter::Contended);
+        assert_eq!(engine.bottleneck().unwrap().symptom, Symptom::Contended);
     }
 }
 
@@ -146,6 +157,8 @@ fn a_retry_after_a_timeout_writes_twice_without_an_idempotency_key() {
         )
         .totals()
     };
+    // The partner's time is exponential with the mean 200 ms, so 1/e of the calls exceed the
+    // timeout.
     let off = totals("off");
     assert_near(
         "late first attempts",
@@ -193,6 +206,7 @@ fn a_failover_across_a_cut_loses_writes_and_moves_the_primary_far_away() {
     };
     let moved = cut("");
     assert_near("the writes of 2 s", moved.totals().lost as f64, 400.0, 0.15);
+    // 10 ms in the service, 8 ms in the database, and 70 ms between east and west.
     assert_near("mean", moved.recent().figures.mean as f64, 88e3, 0.05);
     let stayed = cut("promote=same-region").totals();
     assert_eq!((stayed.lost, stayed.errors), (0, 0));
@@ -247,6 +261,7 @@ fn on_a_ring_the_other_machines_take_over_the_keys() {
             "u: clients writes=0% keys=500 skew=0 -> a; a: service -> c, d; d: database; c: cache \
              machines=4 spread={spread}; fault at 1s: crash c machine 1"
         );
+        // The misses are the database's share of the 1,000 reads a second.
         100.0 - run(&text, 8).recent().parts[2].calls as f64 / 10.0
     };
     assert_near("ring", hits("ring"), 100.0, 0.01);

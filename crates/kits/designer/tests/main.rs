@@ -5,7 +5,7 @@ mod behaviour;
 mod bounds;
 mod challenges;
 mod format_2;
-mod laws;
+mod invariants;
 mod sampling;
 mod support;
 mod text;

@@ -1,5 +1,7 @@
-//! Sampled runs against full ones. `topics/design/FORMAT.md` and `SIMPLIFIED` state
-//! the bounds that are asserted here.
+//! Compares sampled runs, in which one request stands for many, with full runs of the same designs.
+//! `topics/design/FORMAT.md` and `SIMPLIFIED` state the bounds that are asserted here.
+//!
+//! In the designs, `; ` separates lines.
 
 use super::*;
 
@@ -12,7 +14,8 @@ fn front(rate: u64, options: &str) -> String {
     )
 }
 
-/// `p99_factor` is by how much the two runs' p99 may differ.
+/// Runs a design in full and sampled, and asserts that the results agree. `p99_factor` is by how
+/// much their p99 may differ.
 #[track_caller]
 fn compare(text: &str, p99_factor: f64) {
     let design = design(text);
@@ -44,6 +47,7 @@ fn compare(text: &str, p99_factor: f64) {
     assert!(!full.is_trouble || full.part == sampled.part, "{full:?} {sampled:?}");
 }
 
+// By what factor the p99 may differ, depending on how loaded the design is.
 const WITH_ROOM: f64 = 1.1;
 const OVERLOADED: f64 = 1.5;
 const NEARLY_FULL: f64 = 2.5;
@@ -106,8 +110,9 @@ fn refusals_and_a_storm() {
 
 #[test]
 fn the_largest_numbers_do_not_overflow() {
-    let mut text: String =
-        (0..30).map(|it| format!("u{it}: clients rate=1M keys=1000M retries=5 -> l; ")).collect();
+    let mut text: String = (0..30)
+        .map(|number| format!("u{number}: clients rate=1M keys=1000M retries=5 -> l; "))
+        .collect();
     text += "l: limiter limit=1M burst=100k -> a; a: service slots=10k work=50us retries=5 -> c, \
              d, q; c: cache size=1 ttl=24h; d: database work=10s write-work=10s slots=1 \
              replicas=5 lag=10s queue=100k; q: queue -> w; w: workers slots=1 work=10s -> d; \

@@ -1,4 +1,4 @@
-//! What the tests of this crate share with `tests/doors.rs` of the workspace.
+//! Helpers that the tests of this crate share with `tests/design_links.rs` of the workspace.
 
 use super::*;
 use sim::random::stream;
@@ -24,11 +24,12 @@ pub fn percent(share: u64) -> f64 {
 pub fn hits(engine: &Engine, name: &str) -> f64 {
     let part = engine.design().find(name).unwrap();
     let sum = |count: fn(&PartFigures) -> u64| {
-        engine.seconds().iter().map(|it| count(&it.parts[part])).sum::<u64>() as f64
+        engine.seconds().iter().map(|second| count(&second.parts[part])).sum::<u64>() as f64
     };
-    100.0 * sum(|it| it.hits) / sum(|it| it.hits + it.misses)
+    100.0 * sum(|figures| figures.hits) / sum(|figures| figures.hits + figures.misses)
 }
 
+/// Asserts that `found` is within the relative `tolerance` of `expected`.
 #[track_caller]
 pub fn assert_near(what: &str, found: f64, expected: f64, tolerance: f64) {
     assert!(
@@ -51,13 +52,14 @@ pub fn randomly_edited(seed: u64) -> String {
     );
     for _ in 0..30 {
         let design = read(&text).design;
-        let one = &design.parts[below(design.parts.len())];
+        let part = &design.parts[below(design.parts.len())];
         let other = &design.parts[below(design.parts.len())];
         let kind = Kind::ALL[below(Kind::ALL.len())];
-        let spec = one.kind.options()[below(one.kind.options().len())];
+        let spec = part.kind.options()[below(part.kind.options().len())];
         let value =
-            [spec.least, spec.most, (spec.default_in(one.format) + 1).min(spec.most)][below(3)];
-        let target = Target { name: one.name.clone(), machine: [None, Some(0), Some(1)][below(3)] };
+            [spec.least, spec.most, (spec.default_in(part.format) + 1).min(spec.most)][below(3)];
+        let target =
+            Target { name: part.name.clone(), machine: [None, Some(0), Some(1)][below(3)] };
         let trouble = match below(8) {
             7 => Trouble::Cut(choices::Region::East),
             0 => Trouble::Slow(target, 100 * WHOLE),
@@ -72,19 +74,23 @@ pub fn randomly_edited(seed: u64) -> String {
             trouble,
             lasts: [None, Some(SECOND)][below(2)],
         };
+        let mut faults = design.faults.clone();
+        faults.push(fault);
+
         let edited = match below(12) {
-            0 => edit::add(&text, kind, Some(&one.name)).map(|it| it.0),
-            1..4 => edit::add_between(&text, kind, &one.name, &other.name).map(|it| it.0),
+            0 => edit::add(&text, kind, Some(&part.name)).map(|(text, _)| text),
+            1..4 => edit::add_between(&text, kind, &part.name, &other.name).map(|(text, _)| text),
             4 => edit::join(
                 &text,
-                &one.name,
+                &part.name,
                 &other.name,
-                [Way::Usual, Way::Reads, Way::Writes, Way::Both][below(4)],
+                [WireMode::Usual, WireMode::Reads, WireMode::Writes, WireMode::Both][below(4)],
             ),
-            5 if design.parts.len() > 3 => edit::remove(&text, &one.name),
-            6 | 7 => edit::set_faults(&text, &[design.faults.clone(), vec![fault]].concat()),
-            _ => edit::set(&text, &one.name, spec.word, &spec.unit.write(value)),
+            5 if design.parts.len() > 3 => edit::remove(&text, &part.name),
+            6 | 7 => edit::set_faults(&text, &faults),
+            _ => edit::set(&text, &part.name, spec.word, &spec.unit.write(value)),
         };
+        // An edit that stops the design from running is kept only one time in eight.
         text = edited.ok().filter(|edited| read(edited).can_run() || below(8) == 0).unwrap_or(text);
     }
     text

@@ -1,3 +1,6 @@
+//! Tests of reading, writing and editing the text of a design. In one-line designs, `; ` separates
+//! lines.
+
 use super::*;
 use sim::random::stream;
 
@@ -10,14 +13,16 @@ goal p99 <= 100ms # promised
 fault at 3s: crash db machine 2 for 2s
 ";
 
+/// Lists what each wire carries: `a>d:rw` says that reads and writes go from `a` to `d`.
 fn ways(text: &str) -> String {
     let design = read(&text.replace("; ", "\n")).design;
-    let way = |wire: &Wire| {
-        let carried =
-            [if wire.reads { "r" } else { "" }, if wire.writes { "w" } else { "" }].concat();
-        format!("{}>{}:{carried}", design.parts[wire.from].name, design.parts[wire.to].name)
+    let mode = |wire: &Wire| {
+        let reads = if wire.reads { "r" } else { "" };
+        let writes = if wire.writes { "w" } else { "" };
+        format!("{}>{}:{reads}{writes}", design.parts[wire.from].name, design.parts[wire.to].name)
     };
-    design.wires.iter().map(way).collect::<Vec<_>>().join(" ")
+    let wires: Vec<_> = design.wires.iter().map(mode).collect();
+    wires.join(" ")
 }
 
 #[test]
@@ -37,6 +42,7 @@ fn spellings_of_one_design_read_alike() {
 
 #[test]
 fn each_problem_points_at_its_words_and_says_what_to_do() {
+    // A text, the line of its first problem, the words that are underlined, and part of the advice.
     for (text, line, marked, advice) in [
         ("u: clients -> a; a: service machnes=2", 1, "machnes", "Did you mean “machines”?"),
         ("u: clients -> a; a: servce", 1, "servce", "Did you mean “service”?"),
@@ -94,7 +100,7 @@ fn an_unfinished_design_has_its_parts() {
 }
 
 #[test]
-fn reads_and_writes_take_sensible_ways() {
+fn plain_arrows_carry_the_requests_that_make_sense() {
     assert_eq!(
         ways("a: service -> c, d, o; c: cache; d: database; o: outside"),
         "a>c:rw a>d:rw a>o:w"
@@ -108,7 +114,7 @@ fn reads_and_writes_take_sensible_ways() {
 }
 
 #[test]
-fn edits_keep_remarks_and_order() {
+fn edits_keep_comments_and_order() {
     let (text, name) = edit::add_between(SHOP, Kind::Balancer, "users", "app").unwrap();
     let text = edit::rename(&text, &name, "lb").unwrap();
     let text = edit::add_between(&text, Kind::Cache, "app", "db").unwrap().0;
@@ -132,7 +138,7 @@ fault at 3s: crash orders machine 2 for 2s
         "users>app:rw app>orders:rw app>cache:rw"
     );
     assert!(!edit::set(&text, "orders", "replicas", "0").unwrap().contains("fault"));
-    assert!(edit::join(&text, "app", "lb", Way::Usual).unwrap_err().contains("circle"));
+    assert!(edit::join(&text, "app", "lb", WireMode::Usual).unwrap_err().contains("circle"));
     assert!(
         edit::rename(&text, "lb", "APP").is_err() && edit::rename(&text, "lb", "a -> b").is_err()
     );
@@ -162,7 +168,9 @@ fn random_designs_survive_writing_and_running() {
         assert_eq!(write(&read(&write(&reading.design)).design), write(&reading.design), "{text}");
         let mut engine = Engine::new(&reading.design, seed);
         engine.advance(4 * SECOND);
-        runs += u32::from(engine.totals().requests() > 0);
+        if engine.totals().requests() > 0 {
+            runs += 1;
+        }
         for part in 0..reading.design.parts.len() {
             assert_eq!(engine.machines(part).len() as u64, reading.design.parts[part].machines());
         }
@@ -196,6 +204,7 @@ fn mangled_texts_give_problems_within_their_lines() {
                 "{text}: {problem:?}"
             );
         }
+        // Edits may fail on such a text, but must not panic.
         let _ = (
             edit::rename(&text, "db", "é"),
             edit::remove(&text, "app"),

@@ -1,4 +1,5 @@
-//! The engine against queueing theory.
+//! Compares the engine's latencies and refusals with the formulas of queueing theory. In the
+//! designs, `; ` separates lines.
 
 use super::*;
 
@@ -28,6 +29,8 @@ fn several_slots_wait_as_erlang_says() {
 #[test]
 fn a_short_queue_refuses_as_m_m_1_k() {
     let totals = run(&format!("{USERS} -> a; a: service slots=1 work=2ms queue=3"), 100).totals();
+    // At a load of 700/s × 2 ms = 1.4, the chance of n requests inside is proportional to 1.4ⁿ. A
+    // request is refused if 4 are inside.
     let states: Vec<f64> = (0..=4).map(|inside| libm::pow(1.4, inside.into())).collect();
     assert_near(
         "refused",

@@ -1,6 +1,6 @@
 //! Where the reader has put the parts of a design, and their notes. None of it changes a run.
 
-pub const MOST_NOTES: usize = 12;
+pub const MAX_NOTES: usize = 12;
 pub const LONGEST_NOTE: usize = 120;
 
 /// A place on the board, in per cent: along the flow of requests, and across it.
@@ -10,6 +10,7 @@ pub struct Spot {
     pub across: u8,
 }
 
+/// A short remark that the reader has put on the board.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct StickyNote {
     pub spot: Spot,
@@ -30,6 +31,7 @@ impl Arrangement {
 }
 
 impl Spot {
+    /// The line of a design's text that puts the part `name` here.
     pub(super) fn line(self, name: &str) -> String {
         format!("place {name} at {}% {}%", self.along, self.across)
     }
@@ -45,11 +47,12 @@ impl StickyNote {
         }
     }
 
+    /// The note's line in a design's text.
     pub(super) fn line(&self) -> String {
         format!("note at {}% {}%: {}", self.spot.along, self.spot.across, self.words)
     }
 }
 
 pub(super) fn too_many_notes() -> String {
-    format!("A design has at most {MOST_NOTES} notes. Remove one.")
+    format!("A design has at most {MAX_NOTES} notes. Remove one.")
 }

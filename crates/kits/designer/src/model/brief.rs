@@ -1,14 +1,16 @@
-//! What a design is asked to do. A brief fixes the load, the hardware, the faults and the goals,
-//! whatever the text says.
+//! The task that a design must solve, in a challenge or an interview.
+//!
+//! A [`Brief`] fixes the load, the hardware, the faults and the goals, whatever the reader's text
+//! says. It also rejects designs that skip the work, such as one without a database.
 
 use super::design::{Design, Fault, Goal, Metric, Op, Part};
 use super::kinds::Kind;
 use super::options::Key;
-use super::sense;
 use super::text::read;
-use super::ways;
+use super::topology;
+use super::wiring;
 
-/// Every request of this sort must be able to reach a part of this kind.
+/// A requirement: every read, or every write, must be able to reach a part of this kind.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Need {
     /// The name of the clients in the brief, or `None` for all.
@@ -76,7 +78,7 @@ impl Brief {
         for part in &mut design.parts {
             let kind = part.kind;
             let is_given =
-                |option: &(Key, u64)| kind.spec(option.0).is_some_and(|spec| spec.is_given);
+                |(key, _): &(Key, u64)| kind.spec(*key).is_some_and(|spec| spec.is_given);
             part.options.retain(|option| !is_given(option));
             let given = self.model_for(part).map(|given| given.options.clone()).unwrap_or_default();
             part.options.extend(given.into_iter().filter(is_given));
@@ -92,49 +94,47 @@ impl Brief {
     /// Why a design does not answer this brief, whatever its run would show.
     pub fn objections(&self, design: &Design) -> Vec<String> {
         let design = self.impose(design);
-        let mut objections: Vec<String> = sense::problems(&design)
-            .into_iter()
-            .filter(|it| it.stops)
-            .map(|it| it.sentence)
-            .collect();
-        let clients =
-            || design.parts.iter().enumerate().filter(|(_, part)| part.kind == Kind::Clients);
-        if clients().count() != self.clients().count()
-            || clients().any(|(_, part)| self.model_for(part).is_none())
-        {
+        let errors = topology::problems(&design).into_iter().filter(|problem| problem.stops);
+        let mut objections: Vec<String> = errors.map(|problem| problem.sentence).collect();
+
+        let has_given_clients = design.clients().count() == self.clients().count()
+            && design.clients().all(|clients| self.model_for(&design.parts[clients]).is_some());
+        if !has_given_clients {
             let names: Vec<&str> = self.clients().map(|part| part.name.as_str()).collect();
-            objections.push(format!(
-                "The load is given. Keep exactly these clients: {}.",
-                names.join(", ")
-            ));
+            let names = names.join(", ");
+            objections.push(format!("The load is given. Keep exactly these clients: {names}."));
         }
-        for (index, part) in clients() {
-            let name = self.model_for(part).map(|given| &given.name);
-            for need in self
-                .needs
-                .iter()
-                .filter(|need| need.clients.is_none() || need.clients.as_ref() == name)
-            {
-                if sense::sends(&design, index, need.op)
-                    && !meets(&ways::as_seen_by(&design, index), need)[index]
-                {
-                    let requests = need.op.plural();
-                    let kind = need.kind.label().to_ascii_lowercase();
-                    objections.push(format!(
-                        "All {requests} of “{}” need a way to the {kind}.",
-                        part.name
-                    ));
-                }
-            }
+
+        for clients in design.clients() {
+            objections.extend(self.unmet_needs(&design, clients));
         }
-        if objections.is_empty()
-            && !design.clients().all(|it| reads_what_it_writes(&ways::as_seen_by(&design, it), it))
-        {
+
+        let is_consistent =
+            |clients| reads_what_it_writes(&wiring::as_seen_by(&design, clients), clients);
+        if objections.is_empty() && !design.clients().all(is_consistent) {
             objections.push(
                 "Reads go to a database that no write reaches. Read from where you write.".into(),
             );
         }
         objections
+    }
+
+    /// A sentence for each need that the requests of these clients do not meet.
+    fn unmet_needs(&self, design: &Design, clients: usize) -> Vec<String> {
+        let part = &design.parts[clients];
+        let name_in_brief = self.model_for(part).map(|given| &given.name);
+        let mut sentences = Vec::new();
+        for need in &self.needs {
+            let is_for_them = need.clients.is_none() || need.clients.as_ref() == name_in_brief;
+            let applies = is_for_them && topology::sends(design, clients, need.op);
+            if applies && !meets(&wiring::as_seen_by(design, clients), need)[clients] {
+                let requests = need.op.plural();
+                let kind = need.kind.label().to_ascii_lowercase();
+                let name = &part.name;
+                sentences.push(format!("All {requests} of “{name}” need a way to the {kind}."));
+            }
+        }
+        sentences
     }
 }
 
@@ -168,8 +168,10 @@ fn meets(design: &Design, need: &Need) -> Vec<bool> {
                     .filter(|wire| wire.carries(need.op))
                     .map(|wire| meets[wire.to])
             };
-            meets[index] |=
-                onward().any(|it| it) && (sense::calls_all(part) || onward().all(|it| it));
+            // A part that picks one of its targets meets the need only if all of them do.
+            let some_target_meets = onward().any(|is_met| is_met);
+            let all_targets_meet = onward().all(|is_met| is_met);
+            meets[index] |= some_target_meets && (topology::calls_all(part) || all_targets_meet);
         }
     }
     meets
@@ -179,30 +181,36 @@ fn meets(design: &Design, need: &Need) -> Vec<bool> {
 /// that they can take. Otherwise a design could spread its load over databases that know nothing of
 /// each other.
 fn reads_what_it_writes(design: &Design, clients: usize) -> bool {
-    let databases =
-        (0..design.parts.len()).filter(|part| design.parts[*part].kind == Kind::Database);
-    let databases: sense::Parts = databases.fold(0, |all, part| all | 1 << part);
-    let always_reached = |op: Op| {
-        let mut reached: Vec<sense::Parts> =
-            (0..design.parts.len()).map(|part| databases & 1 << part).collect();
-        for _ in 0..design.parts.len() {
-            for (index, part) in design.parts.iter().enumerate() {
-                let onward = design
-                    .wires_from(index)
-                    .filter(|wire| wire.carries(op))
-                    .map(|wire| reached[wire.to]);
-                let calls_all = sense::calls_all(part);
-                reached[index] |=
-                    onward.reduce(|a, b| if calls_all { a | b } else { a & b }).unwrap_or(0);
-            }
+    let is_database = |part: &usize| design.parts[*part].kind == Kind::Database;
+    let databases = topology::set_of((0..design.parts.len()).filter(is_database));
+    let uses_database = |op: Op| {
+        topology::sends(design, clients, op)
+            && topology::reach(design, clients, &|wire| wire.carries(op)) & databases != 0
+    };
+    if !uses_database(Op::Read) || !uses_database(Op::Write) {
+        return true;
+    }
+
+    let read = always_reached(design, databases, Op::Read)[clients];
+    let written = always_reached(design, databases, Op::Write)[clients];
+    read & written != 0
+}
+
+/// For each part, those of `targets` that a request reaches from there on every path.
+fn always_reached(design: &Design, targets: topology::Parts, op: Op) -> Vec<topology::Parts> {
+    let mut reached: Vec<_> = (0..design.parts.len()).map(|part| targets & (1 << part)).collect();
+    // Each round carries the result one wire further back, and no path has more wires than this.
+    for _ in 0..design.parts.len() {
+        for (index, part) in design.parts.iter().enumerate() {
+            let wires = design.wires_from(index).filter(|wire| wire.carries(op));
+            let onward = wires.map(|wire| reached[wire.to]);
+            let certain = if topology::calls_all(part) {
+                onward.reduce(|union, next| union | next)
+            } else {
+                onward.reduce(|intersection, next| intersection & next)
+            };
+            reached[index] |= certain.unwrap_or(0);
         }
-        reached
-    };
-    let read = always_reached(Op::Read);
-    let written = always_reached(Op::Write);
-    let uses = |op: Op| {
-        sense::sends(design, clients, op)
-            && sense::reach(design, clients, &|it| it.carries(op)) & databases != 0
-    };
-    !uses(Op::Read) || !uses(Op::Write) || read[clients] & written[clients] != 0
+    }
+    reached
 }

@@ -1,4 +1,5 @@
-//! Challenges, from easy to hard.
+//! The challenges of the design topic, from easy to hard. Each starts from a design that misses its
+//! goals, and the reader changes it until it passes.
 
 use super::brief::{Brief, Need};
 use super::design::Op;
@@ -14,7 +15,9 @@ pub struct Challenge {
     pub hint: &'static str,
     /// A design that fails, with the challenge's load, hardware, goals and faults.
     pub start: &'static str,
+    /// The kinds of parts that all reads or all writes must reach.
     needs: &'static [(Op, Kind)],
+    /// Whether the goals must also be met when any one machine crashes.
     survives_any_crash: bool,
 }
 
@@ -33,6 +36,7 @@ impl Challenge {
     }
 }
 
+/// The defaults of a challenge: all requests must reach a service and a database.
 const USUAL: Challenge = Challenge {
     slug: "",
     title: "",

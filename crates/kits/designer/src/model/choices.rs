@@ -1,4 +1,5 @@
-//! The options that are a choice among words. The first word of each is its default in format 1.
+//! The options of a part that are a choice among words, such as `backoff=jitter`. The first word of
+//! each is its default in version 1 of the text format.
 
 use super::options::Key;
 pub use caching::Policy as Eviction;
@@ -7,13 +8,15 @@ use sim::{MS, Micros};
 pub use traffic_control::limiting::Algorithm;
 pub use traffic_control::retrying::backoff::Backoff;
 
+/// An enum that is the value of an option. A part stores it as an index into `ALL`.
 pub trait Choice: Copy + 'static {
     const KEY: Key;
     const ALL: &'static [Self];
-    /// In the same order.
+    /// How a text spells the values, in the order of `ALL`.
     const WORDS: &'static [&'static str];
 }
 
+/// Implements `Choice` for an existing enum: `Enum for Key: Variant "word", …`.
 macro_rules! words {
     ($name:ident for $key:ident: $($variant:ident $word:literal),+) => {
         impl Choice for $name {
@@ -24,6 +27,7 @@ macro_rules! words {
     };
 }
 
+/// Like `words!`, and also defines the enum.
 macro_rules! choice {
     ($name:ident for $key:ident: $($variant:ident $word:literal),+) => {
         #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -32,13 +36,17 @@ macro_rules! choice {
     };
 }
 
-words!(Backoff for Backoff: None "none", Fixed "fixed", Exponential "exponential", FullJitter "jitter");
+words!(Backoff for Backoff:
+    None "none", Fixed "fixed", Exponential "exponential", FullJitter "jitter");
 words!(Commit for Commit: Local "async", RemoteApply "sync");
 words!(Algorithm for Algorithm:
-    TokenBucket "token-bucket", Gcra "gcra", FixedWindow "fixed-window", SlidingCounter "sliding-counter");
-words!(Eviction for Policy: Lru "lru", Fifo "fifo", Lfu "lfu", Random "random", Clock "clock", TwoQ "2q", Arc "arc",
+    TokenBucket "token-bucket", Gcra "gcra", FixedWindow "fixed-window",
+    SlidingCounter "sliding-counter");
+words!(Eviction for Policy:
+    Lru "lru", Fifo "fifo", Lfu "lfu", Random "random", Clock "clock", TwoQ "2q", Arc "arc",
     Sieve "sieve", S3Fifo "s3-fifo", TinyLfu "tinylfu");
-choice!(Balancing for Policy: RoundRobin "round-robin", LeastConnections "least-connections", Random "random", Two "two");
+choice!(Balancing for Policy:
+    RoundRobin "round-robin", LeastConnections "least-connections", Random "random", Two "two");
 choice!(Breaking for Breaker: Off "off", On "on");
 choice!(Calling for Calls: InSeries "series", InParallel "parallel");
 choice!(Content for Content: Changing "changing", Immutable "immutable");

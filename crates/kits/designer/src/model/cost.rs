@@ -4,7 +4,7 @@
 use super::design::{Design, Op};
 use super::kinds::Kind;
 use super::options::Key;
-use super::sense;
+use super::topology;
 use super::units::WHOLE;
 
 const SECONDS_IN_A_MONTH: f64 = 30.0 * 86_400.0;
@@ -17,8 +17,8 @@ const STORING: f64 = 0.02;
 impl Design {
     /// Whether some requests of these clients reach a part of this kind.
     pub(super) fn leads_to(&self, clients: usize, op: Op, kind: Kind) -> bool {
-        let reached = sense::reach(self, clients, &|wire| wire.is_taken_by(clients, op));
-        sense::members(reached).any(|part| self.parts[part].kind == kind)
+        let reached = topology::reach(self, clients, &|wire| wire.is_taken_by(clients, op));
+        topology::members(reached).any(|part| self.parts[part].kind == kind)
     }
 
     /// The dollars for sending a month's reads, and for storing a month's writes.

@@ -1,17 +1,21 @@
-//! A design: parts, the wires between them, goals and faults. Parts are identified by their index.
+//! The data of a design: its parts, the wires between them, its goals and its faults.
+//!
+//! A *part* is a component such as a service or a database, and is identified by its index. A
+//! *wire* is an arrow along which one part calls another. Shares and factors are integers in
+//! millionths (`WHOLE`).
 
 use super::choices::{Choice, Region};
 use super::kinds::Kind;
 use super::options::Key;
-use super::sense::Parts;
 use super::text::VERSION;
+use super::topology::{Parts, contains};
 use super::units::{Unit, WHOLE};
 use sim::{MS, Micros, SECOND};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Design {
     pub parts: Vec<Part>,
-    /// They never form a circle.
+    /// They never form a cycle.
     pub wires: Vec<Wire>,
     pub goals: Vec<Goal>,
     pub faults: Vec<Fault>,
@@ -29,15 +33,16 @@ pub struct Part {
     pub format: u64,
 }
 
+/// Whether a request reads or writes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Op {
     Read,
     Write,
 }
 
-/// What the text says that a wire carries.
+/// Which requests a wire carries, according to the text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Way {
+pub enum WireMode {
     /// Whatever makes sense for the two parts.
     Usual,
     Reads,
@@ -51,7 +56,7 @@ pub enum Way {
 pub struct Wire {
     pub from: usize,
     pub to: usize,
-    pub way: Way,
+    pub mode: WireMode,
     /// The clients that the text names for it, as in `for uploads -> files`.
     pub named: Parts,
     /// For reads and for writes: the clients whose requests take it.
@@ -61,6 +66,7 @@ pub struct Wire {
     pub writes: bool,
 }
 
+/// A result of a run that a goal can limit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Metric {
     P50,
@@ -72,6 +78,7 @@ pub enum Metric {
     Backlog,
     Machines,
     Duplicates,
+    /// Lost updates: writes that overwrote a change which they had not seen.
     Clashes,
     Cost,
     /// No design may let work pile up without end, so a text cannot set this goal.
@@ -93,6 +100,7 @@ pub struct Fault {
     pub lasts: Option<Micros>,
 }
 
+/// What happens in a fault.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Trouble {
     Crash(Target),
@@ -112,6 +120,7 @@ pub enum Trouble {
     Cut(Region),
 }
 
+/// The machines that a fault hits.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Target {
     /// A part's name. Failing that, the word of a kind or a region, for all that is of that kind or
@@ -133,18 +142,19 @@ impl Design {
         // The first two machines of a part are in all of its regions.
         let is_hit = |part: &usize| {
             (0..self.parts[*part].machines().clamp(1, 2))
-                .any(|it| self.hits(&whole, *part, it as usize))
+                .any(|machine| self.hits(&whole, *part, machine as usize))
         };
         (0..self.parts.len()).filter(is_hit).collect()
     }
 
+    /// Whether a fault with this target hits a machine of a part.
     pub fn hits(&self, target: &Target, part: usize, machine: usize) -> bool {
         let is_named = match (self.find(&target.name), Region::read(&target.name)) {
             (Some(named), _) => named == part,
             (None, Some(region)) => self.parts[part].region_of(machine) == Some(region),
             (None, None) => Kind::read(&target.name) == Some(self.parts[part].kind),
         };
-        is_named && target.machine.is_none_or(|it| it == machine)
+        is_named && target.machine.is_none_or(|wanted| wanted == machine)
     }
 
     /// The parts that send requests. Each is one kind of request.
@@ -152,12 +162,31 @@ impl Design {
         (0..self.parts.len()).filter(|part| self.parts[*part].kind == Kind::Clients)
     }
 
+    /// The version of the text format.
     pub fn format(&self) -> u64 {
         self.parts.first().map_or(VERSION, |part| part.format)
     }
 
     pub fn wires_from(&self, part: usize) -> impl Iterator<Item = &Wire> {
         self.wires.iter().filter(move |wire| wire.from == part)
+    }
+
+    pub fn wires_to(&self, part: usize) -> impl Iterator<Item = &Wire> {
+        self.wires.iter().filter(move |wire| wire.to == part)
+    }
+
+    /// The factors by which faults multiply the load, in millionths.
+    pub(super) fn surges(&self) -> impl Iterator<Item = u64> {
+        self.faults.iter().filter_map(|fault| match fault.trouble {
+            Trouble::Load(factor) => Some(factor),
+            _ => None,
+        })
+    }
+
+    /// `machines`, and those that autoscaling may add.
+    pub(super) fn max_machines(&self) -> u64 {
+        let added: u64 = self.parts.iter().map(|part| part.max_machines() - part.machines()).sum();
+        self.machines() + added
     }
 
     /// The machines that count against a budget.
@@ -178,7 +207,7 @@ impl Design {
             self.faults.iter().map(|fault| fault.at + fault.lasts.unwrap_or(0)).max().unwrap_or(0);
         let longest = |time: fn(&Part) -> u64| self.parts.iter().map(time).max().unwrap_or(0);
         let growing = longest(|part| {
-            if part.most_machines() > part.machines() { 2 * part.get(Key::Startup) } else { 0 }
+            if part.max_machines() > part.machines() { 2 * part.get(Key::Startup) } else { 0 }
         });
         let reaction = (longest(|part| part.get(Key::Reroute)) + growing).min(60 * SECOND);
         (last + reaction + 5 * SECOND).max(10 * SECOND).next_multiple_of(SECOND)
@@ -209,24 +238,29 @@ impl Design {
 impl Part {
     /// The value of an option, or its default. 0 if the kind has no such option.
     pub fn get(&self, key: Key) -> u64 {
-        let set = self.options.iter().find(|option| option.0 == key).map(|option| option.1);
+        let set = self.options.iter().find(|(option, _)| *option == key).map(|(_, value)| *value);
         set.or_else(|| self.kind.spec(key).map(|spec| spec.default_in(self.format))).unwrap_or(0)
     }
 
-    /// The first of the choices if the kind has no such option.
+    /// The value of an option that is a choice, or the first choice if the kind has no such option.
     pub fn chosen<C: Choice>(&self) -> C {
         C::ALL[self.get(C::KEY) as usize % C::ALL.len()]
     }
 
-    /// Clients, a CDN and an outside service are in no region.
+    /// The region of a machine. Clients, a CDN and an outside service are in no region.
     pub fn region_of(&self, machine: usize) -> Option<Region> {
         self.kind.spec(Key::Region)?;
+
+        // The first machine of each shard is its original primary.
         let is_replica = !(machine as u64).is_multiple_of(1 + self.get(Key::Replicas));
-        self.chosen::<Option<Region>>().filter(|_| is_replica).or(Some(self.chosen()))
+        match self.chosen::<Option<Region>>() {
+            Some(replica_region) if is_replica => Some(replica_region),
+            _ => Some(self.chosen()),
+        }
     }
 
-    /// With those that autoscaling may add.
-    pub fn most_machines(&self) -> u64 {
+    /// The number of machines, including those that autoscaling may add.
+    pub fn max_machines(&self) -> u64 {
         self.machines().max(self.get(Key::GrowTo))
     }
 
@@ -256,8 +290,14 @@ impl Part {
 }
 
 impl Wire {
+    /// Whether the reads or the writes of these clients travel along this wire.
     pub fn is_taken_by(&self, clients: usize, op: Op) -> bool {
-        self.taken_by[op as usize] >> clients & 1 == 1
+        contains(self.taken_by[op as usize], clients)
+    }
+
+    /// Whether the text reserves this wire for these clients, as in `for uploads -> files`.
+    pub fn is_named_for(&self, clients: usize) -> bool {
+        contains(self.named, clients)
     }
 
     pub fn carries(&self, op: Op) -> bool {
@@ -288,6 +328,7 @@ impl Metric {
         Metric::Cost,
     ];
 
+    /// The metric's name in a text, its label and its unit.
     fn words(self) -> (&'static str, &'static str, Unit) {
         match self {
             Metric::P50 => ("p50", "Median latency", Unit::Time),
@@ -305,6 +346,7 @@ impl Metric {
         }
     }
 
+    /// The metric's name in a text.
     pub fn word(self) -> &'static str {
         self.words().0
     }
@@ -342,20 +384,20 @@ impl Goal {
 impl Trouble {
     pub fn target(&self) -> Option<&Target> {
         match self {
-            Trouble::Crash(it)
-            | Trouble::Restart(it)
-            | Trouble::Slow(it, _)
-            | Trouble::Empty(it) => Some(it),
+            Trouble::Crash(target)
+            | Trouble::Restart(target)
+            | Trouble::Slow(target, _)
+            | Trouble::Empty(target) => Some(target),
             Trouble::Hot(_) | Trouble::Load(_) | Trouble::Cut(_) => None,
         }
     }
 
     pub fn target_mut(&mut self) -> Option<&mut Target> {
         match self {
-            Trouble::Crash(it)
-            | Trouble::Restart(it)
-            | Trouble::Slow(it, _)
-            | Trouble::Empty(it) => Some(it),
+            Trouble::Crash(target)
+            | Trouble::Restart(target)
+            | Trouble::Slow(target, _)
+            | Trouble::Empty(target) => Some(target),
             Trouble::Hot(_) | Trouble::Load(_) | Trouble::Cut(_) => None,
         }
     }
@@ -369,15 +411,17 @@ impl Trouble {
         match self {
             Trouble::Crash(target) => format!("{} crashes", name(target)),
             Trouble::Restart(target) => format!("{} is back to normal", name(target)),
-            Trouble::Slow(target, by) => {
-                format!("{} takes {} times as long", name(target), Unit::Factor.show(*by))
+            Trouble::Slow(target, factor) => {
+                format!("{} takes {} times as long", name(target), Unit::Factor.show(*factor))
             }
             Trouble::Empty(target) => format!("{} is emptied", name(target)),
             Trouble::Hot(share) => {
                 format!("one key draws {} of the requests", Unit::Share.show(*share))
             }
             Trouble::Cut(region) => format!("{} is cut off from the other regions", region.word()),
-            Trouble::Load(by) => format!("the load is {} times the usual", Unit::Factor.show(*by)),
+            Trouble::Load(factor) => {
+                format!("the load is {} times the usual", Unit::Factor.show(*factor))
+            }
         }
     }
 }
@@ -392,13 +436,13 @@ impl Fault {
         let what = match &self.trouble {
             Trouble::Crash(target) => format!("crash {}", name(target)),
             Trouble::Restart(target) => format!("restart {}", name(target)),
-            Trouble::Slow(target, by) => {
-                format!("slow {} x{}", name(target), Unit::Factor.write(*by))
+            Trouble::Slow(target, factor) => {
+                format!("slow {} x{}", name(target), Unit::Factor.write(*factor))
             }
             Trouble::Empty(target) => format!("empty {}", name(target)),
             Trouble::Hot(share) => format!("hot {}", Unit::Share.write(*share)),
             Trouble::Cut(region) => format!("cut {}", region.word()),
-            Trouble::Load(by) => format!("load x{}", Unit::Factor.write(*by)),
+            Trouble::Load(factor) => format!("load x{}", Unit::Factor.write(*factor)),
         };
         let lasts =
             self.lasts.map(|lasts| format!(" for {}", Unit::Time.write(lasts))).unwrap_or_default();

@@ -1,12 +1,15 @@
-//! Changes to the text of a design. Each returns the new text, with all remarks and lines in their
-//! places, or a sentence that says why it cannot be made.
+//! Edits the text of a design, as the editor's controls do: adds, joins, renames and removes parts,
+//! and sets options, goals, faults and notes.
+//!
+//! Each function returns the new text, or a sentence that says why the edit cannot be made. It
+//! changes only the lines concerned, so the reader's comments and order of lines survive.
 
-use super::arrangement::{MOST_NOTES, Spot, StickyNote, too_many_notes};
-use super::design::{Design, Fault, Goal, Metric, Way, Wire};
+use super::arrangement::{MAX_NOTES, Spot, StickyNote, too_many_notes};
+use super::design::{Design, Fault, Goal, Metric, Wire, WireMode};
 use super::kinds::Kind;
-use super::sense;
 use super::text::lines::{Join, Line, PartLine, check_name, read_line, write_joins};
-use super::text::{MOST_BYTES, MOST_FAULTS, MOST_PARTS, VERSION, check_ranges, read};
+use super::text::{MAX_FAULTS, MOST_BYTES, MOST_PARTS, VERSION, check_ranges, read};
+use super::topology;
 
 /// A text that is being changed, and the design that it was at first.
 struct Draft {
@@ -18,11 +21,16 @@ fn parsed(line: &str) -> Line {
     read_line(line, &mut Vec::new())
 }
 
+/// Whether a line is the `place` line of the part with this name.
 fn is_place_of(line: &str, name: &str) -> bool {
-    matches!(parsed(line), Line::Place(_, name_at) if line[name_at.clone()].eq_ignore_ascii_case(name))
+    match parsed(line) {
+        Line::Place(_, name_at) => line[name_at].eq_ignore_ascii_case(name),
+        _ => false,
+    }
 }
 
 impl Draft {
+    /// Fails if the text is too long or has a newer format. An empty text gets a version line.
     fn of(text: &str) -> Result<Draft, String> {
         let mut reading = read(text);
         if text.len() > MOST_BYTES
@@ -59,6 +67,7 @@ impl Draft {
         found.ok_or_else(|| format!("No part is called “{name}”."))
     }
 
+    /// Changes the arrows at the end of a part's line, and leaves the rest of the line as it is.
     fn change_joins(&mut self, name: &str, change: &dyn Fn(&mut Vec<Join>)) -> Result<(), String> {
         let (line, mut part) = self.part_line(name)?;
         change(&mut part.joins);
@@ -66,6 +75,7 @@ impl Draft {
         Ok(())
     }
 
+    /// The first unused name of `app`, `app-2`, `app-3` and so on.
     fn free_name(&self, kind: Kind) -> String {
         let usual = kind.usual_name();
         let names = (1..)
@@ -76,7 +86,8 @@ impl Draft {
     /// Adds a part, or a queue and its workers. Returns the names of the first and the last new
     /// part.
     fn add(&mut self, kind: Kind, after: Option<usize>) -> Result<(String, String), String> {
-        if self.design.parts.len() + usize::from(kind == Kind::Queue) >= MOST_PARTS {
+        let new_parts = if kind == Kind::Queue { 2 } else { 1 };
+        if self.design.parts.len() + new_parts > MOST_PARTS {
             return Err(format!("A design has at most {MOST_PARTS} parts. Remove one."));
         }
         let before = after.map(|part| &self.design.parts[part]).or(self.design.parts.last());
@@ -92,7 +103,7 @@ impl Draft {
         Ok((name, workers))
     }
 
-    /// Removes the faults that a part can no longer have.
+    /// Removes the faults that name a machine which the part, now with `machines`, no longer has.
     fn drop_faults(&mut self, name: &str, machines: u64) {
         self.lines.retain(|line| {
             let Line::Fault(fault, _) = parsed(line) else { return true };
@@ -109,13 +120,16 @@ pub fn add(text: &str, kind: Kind, from: Option<&str>) -> Result<(String, String
     let mut draft = Draft::of(text)?;
     let (name, _) = draft.add(kind, None)?;
     let text = draft.finish()?;
-    Ok((if let Some(from) = from { join(&text, from, &name, Way::Usual)? } else { text }, name))
+    match from {
+        Some(from) => Ok((join(&text, from, &name, WireMode::Usual)?, name)),
+        None => Ok((text, name)),
+    }
 }
 
 /// Puts a new part on the wire between two parts. Returns the text and the new part's name.
 ///
-/// A cache behind a service or workers stands aside, so the wire stays. A queue takes only the
-/// writes off the wire.
+/// A cache behind a service or workers is a look-aside cache, so the old wire stays. A queue takes
+/// only the writes off the wire.
 pub fn add_between(
     text: &str,
     kind: Kind,
@@ -132,21 +146,27 @@ pub fn add_between(
     let design = draft.design.clone();
     let (first, last) = draft.add(kind, Some(source))?;
     let mut text = draft.finish()?;
+    // Take from the old wire what now goes through the new part.
     if kind == Kind::Queue {
-        text = match wire.way {
-            _ if !wire.reads => unjoin(&text, from, to)?,
-            Way::Both => join(&text, from, to, Way::Reads)?,
-            _ => text,
-        };
+        if !wire.reads {
+            text = unjoin(&text, from, to)?;
+        } else if wire.mode == WireMode::Both {
+            text = join(&text, from, to, WireMode::Reads)?;
+        }
     } else if !is_aside {
         text = unjoin(&text, from, to)?;
     }
-    let keeps_way = !is_aside && kind != Kind::Queue;
-    let is_only_writes = wire.writes && !wire.reads;
-    let way = if is_only_writes { Way::Writes } else { wire.way };
-    text = join_like(&text, &design, &wire, &first, if keeps_way { way } else { Way::Usual })?;
+
+    let mode = if is_aside || kind == Kind::Queue {
+        WireMode::Usual
+    } else if wire.writes && !wire.reads {
+        WireMode::Writes
+    } else {
+        wire.mode
+    };
+    text = join_like(&text, &design, &wire, &first, mode)?;
     if !is_aside {
-        text = join(&text, &last, to, Way::Usual)?;
+        text = join(&text, &last, to, WireMode::Usual)?;
     }
     Ok((text, first))
 }
@@ -157,50 +177,62 @@ pub fn remove(text: &str, name: &str) -> Result<String, String> {
     let mut draft = Draft::of(text)?;
     let index = draft.find(name)?;
     let design = draft.design.clone();
+    // A comment on the part's line stays.
     let line = design.parts[index].line;
-    match draft.lines[line].find('#') {
-        Some(remark) => draft.lines[line].replace_range(..remark, ""),
-        None => _ = draft.lines.remove(line),
+    if let Some(comment_start) = draft.lines[line].find('#') {
+        draft.lines[line].replace_range(..comment_start, "");
+    } else {
+        draft.lines.remove(line);
     }
     draft.drop_faults(name, 0);
     draft.lines.retain(|line| !is_place_of(line, name));
-    let callers = || design.wires.iter().filter(|wire| wire.to == index);
-    for wire in design.wires.iter().filter(|wire| wire.to == index || wire.named >> index & 1 == 1)
-    {
-        let names_it = |join: &Join| {
-            join.name.eq_ignore_ascii_case(name) || join.clients.eq_ignore_ascii_case(name)
-        };
-        draft.change_joins(&design.parts[wire.from].name, &|joins| {
-            joins.retain(|join| !names_it(join))
-        })?;
+
+    let mentions_part = |join: &Join| {
+        join.name.eq_ignore_ascii_case(name) || join.clients.eq_ignore_ascii_case(name)
+    };
+    for wire in design.wires.iter().filter(|wire| wire.to == index || wire.is_named_for(index)) {
+        let caller = &design.parts[wire.from].name;
+        draft.change_joins(caller, &|joins| joins.retain(|join| !mentions_part(join)))?;
     }
-    let mut text = draft.finish()?;
-    if matches!(design.parts[index].kind, Kind::Cdn | Kind::Balancer | Kind::Limiter | Kind::Cache)
-    {
-        for (wire, onward) in
-            callers().flat_map(|wire| design.wires_from(index).map(move |onward| (wire, onward)))
-        {
-            if !design.wires_from(wire.from).any(|other| other.to == onward.to) {
-                let way = if onward.way == Way::Usual { wire.way } else { onward.way };
-                text = join_like(&text, &design, wire, &design.parts[onward.to].name, way)
-                    .unwrap_or(text);
+
+    let text = draft.finish()?;
+    match design.parts[index].kind {
+        Kind::Cdn | Kind::Balancer | Kind::Limiter | Kind::Cache => {
+            Ok(bridge(text, &design, index))
+        }
+        _ => Ok(text),
+    }
+}
+
+/// Joins the callers of a removed part to its targets, where that is allowed. `design` still has
+/// the part.
+fn bridge(mut text: String, design: &Design, removed: usize) -> String {
+    for incoming in design.wires_to(removed) {
+        for onward in design.wires_from(removed) {
+            let is_joined = design.wires_from(incoming.from).any(|wire| wire.to == onward.to);
+            if is_joined {
+                continue;
             }
+            let mode = if onward.mode == WireMode::Usual { incoming.mode } else { onward.mode };
+            let target = &design.parts[onward.to].name;
+            text = join_like(&text, design, incoming, target, mode).unwrap_or(text);
         }
     }
-    Ok(text)
+    text
 }
 
 /// Joins two parts, or changes what their wire carries for clients that have no arrows of their own
 /// there.
-pub fn join(text: &str, from: &str, to: &str, way: Way) -> Result<String, String> {
+pub fn join(text: &str, from: &str, to: &str, mode: WireMode) -> Result<String, String> {
     let mut draft = Draft::of(text)?;
-    sense::check_join(&draft.design, draft.find(from)?, draft.find(to)?, way)?;
+    topology::check_join(&draft.design, draft.find(from)?, draft.find(to)?, mode)?;
     draft.change_joins(from, &|joins| {
-        let is_old = |join: &Join| join.name.eq_ignore_ascii_case(to) && join.way != Way::Named;
+        let is_old =
+            |join: &Join| join.name.eq_ignore_ascii_case(to) && join.mode != WireMode::Named;
         let place = joins.iter().position(is_old).unwrap_or(joins.len());
         joins.retain(|join| !is_old(join));
-        if way != Way::Named {
-            joins.insert(place, Join::to(to, way));
+        if mode != WireMode::Named {
+            joins.insert(place, Join::to(to, mode));
         }
     })?;
     draft.finish()
@@ -216,29 +248,29 @@ pub fn join_for(
 ) -> Result<String, String> {
     let mut draft = Draft::of(text)?;
     draft.find(clients)?;
-    sense::check_join(&draft.design, draft.find(from)?, draft.find(to)?, Way::Named)?;
+    topology::check_join(&draft.design, draft.find(from)?, draft.find(to)?, WireMode::Named)?;
     draft.change_joins(from, &|joins| {
         joins.retain(|join| {
             !(join.name.eq_ignore_ascii_case(to) && join.clients.eq_ignore_ascii_case(clients))
         });
-        joins.extend(
-            is_joined.then(|| Join { clients: clients.into(), ..Join::to(to, Way::Named) }),
-        );
+        if is_joined {
+            joins.push(Join { clients: clients.into(), ..Join::to(to, WireMode::Named) });
+        }
     })?;
     draft.finish()
 }
 
-/// Joins the start of a wire to another part, for the same clients.
+/// Adds a wire like `wire`, from the same part and for the same clients, that leads to `to`.
 pub fn join_like(
     text: &str,
     design: &Design,
     wire: &Wire,
     to: &str,
-    way: Way,
+    mode: WireMode,
 ) -> Result<String, String> {
     let from = &design.parts[wire.from].name;
-    let text = if wire.way == Way::Named { text.into() } else { join(text, from, to, way)? };
-    sense::members(wire.named).try_fold(text, |text, clients| {
+    let text = if wire.mode == WireMode::Named { text.into() } else { join(text, from, to, mode)? };
+    topology::members(wire.named).try_fold(text, |text, clients| {
         join_for(&text, &design.parts[clients].name, from, to, true)
     })
 }
@@ -263,8 +295,9 @@ pub fn set(text: &str, name: &str, option: &str, value: &str) -> Result<String, 
     } else {
         format!(" {}={}", spec.word, spec.unit.write(value))
     };
-    let range = match part.options.iter().find(|option| option.0 == spec.key) {
-        Some((_, _, range)) => line[..range.start].trim_end().len()..range.end,
+    // Replace the old value together with the space before it, or insert before the arrows.
+    let range = match part.options.iter().find(|option| option.key == spec.key) {
+        Some(old) => line[..old.at.start].trim_end().len()..old.at.end,
         None => part.joins_at.start..part.joins_at.start,
     };
     line.replace_range(range, &written);
@@ -273,6 +306,7 @@ pub fn set(text: &str, name: &str, option: &str, value: &str) -> Result<String, 
     draft.finish()
 }
 
+/// Renames a part on its own line, and wherever an arrow, a fault or a position names it.
 pub fn rename(text: &str, name: &str, new_name: &str) -> Result<String, String> {
     let mut draft = Draft::of(text)?;
     let index = draft.find(name)?;
@@ -282,7 +316,7 @@ pub fn rename(text: &str, name: &str, new_name: &str) -> Result<String, String> 
         return Err(format!("Another part is called “{new_name}”."));
     }
     for line in &mut draft.lines {
-        let mut places = match parsed(line) {
+        let mut ranges = match parsed(line) {
             Line::Part(part) => [part.name_at]
                 .into_iter()
                 .chain(part.joins.into_iter().flat_map(|join| [join.clients_at, join.at]))
@@ -290,11 +324,12 @@ pub fn rename(text: &str, name: &str, new_name: &str) -> Result<String, String> 
             Line::Fault(_, name_at) | Line::Place(_, name_at) => vec![name_at],
             _ => Vec::new(),
         };
-        places.sort_by_key(|place| place.start);
-        places.dedup();
-        for place in places.into_iter().rev() {
-            if line[place.clone()].eq_ignore_ascii_case(name) {
-                line.replace_range(place, new_name);
+        ranges.sort_by_key(|range| range.start);
+        ranges.dedup();
+        // From the right, so that a replacement does not shift the ranges that are still to come.
+        for range in ranges.into_iter().rev() {
+            if line[range.clone()].eq_ignore_ascii_case(name) {
+                line.replace_range(range, new_name);
             }
         }
     }
@@ -308,11 +343,13 @@ pub fn set_goal(text: &str, metric: Metric, most: Option<u64>) -> Result<String,
         .lines
         .iter()
         .position(|line| matches!(parsed(line), Line::Goal(goal) if goal.metric == metric));
-    let remark = found.and_then(|place| {
-        draft.lines.remove(place).split_once('#').map(|it| format!(" #{}", it.1))
-    });
-    let line = most.map(|most| Goal { metric, most }.line()).unwrap_or_default()
-        + &remark.unwrap_or_default();
+    let mut line = most.map(|most| Goal { metric, most }.line()).unwrap_or_default();
+    if let Some(index) = found {
+        let old_line = draft.lines.remove(index);
+        if let Some((_, comment)) = old_line.split_once('#') {
+            line += &format!(" #{comment}");
+        }
+    }
     if !line.is_empty() {
         draft.lines.insert(found.unwrap_or(draft.lines.len()), line.trim_start().into());
     }
@@ -322,15 +359,16 @@ pub fn set_goal(text: &str, metric: Metric, most: Option<u64>) -> Result<String,
 /// Replaces all faults.
 pub fn set_faults(text: &str, faults: &[Fault]) -> Result<String, String> {
     let mut draft = Draft::of(text)?;
-    if faults.len() > MOST_FAULTS {
-        return Err(format!("A design has at most {MOST_FAULTS} faults. Remove some first."));
+    if faults.len() > MAX_FAULTS {
+        return Err(format!("A design has at most {MAX_FAULTS} faults. Remove some first."));
     }
-    let kept = |line: &String| {
-        faults.iter().any(|fault| matches!(parsed(line), Line::Fault(it, _) if it == *fault))
-    };
-    draft.lines.retain(|line| kept(line) || !matches!(parsed(line), Line::Fault(..)));
+    // A fault that stays keeps its line, with any comment on it.
+    draft.lines.retain(|line| match parsed(line) {
+        Line::Fault(fault, _) => faults.contains(&fault),
+        _ => true,
+    });
     for fault in faults {
-        sense::check_trouble(&draft.design, &fault.trouble)?;
+        topology::check_trouble(&draft.design, &fault.trouble)?;
         check_ranges(fault)?;
         if !draft.design.faults.contains(fault) {
             draft.lines.push(fault.line());
@@ -346,8 +384,8 @@ pub fn place(text: &str, spots: &[(&str, Spot)]) -> Result<String, String> {
         draft.find(name)?;
         match draft.lines.iter_mut().find(|line| is_place_of(line, name)) {
             Some(line) => {
-                let before_remark = line.split('#').next().unwrap_or_default().trim_end().len();
-                line.replace_range(..before_remark, &spot.line(name));
+                let before_comment = line.split('#').next().unwrap_or_default().trim_end().len();
+                line.replace_range(..before_comment, &spot.line(name));
             }
             None => draft.lines.push(spot.line(name)),
         }
@@ -371,7 +409,7 @@ pub fn set_note(text: &str, index: usize, note: Option<StickyNote>) -> Result<St
     match (found, note) {
         (Some(line), Some(note)) => draft.lines[line] = note.line(),
         (Some(line), None) => _ = draft.lines.remove(line),
-        (None, Some(_)) if index >= MOST_NOTES => return Err(too_many_notes()),
+        (None, Some(_)) if index >= MAX_NOTES => return Err(too_many_notes()),
         (None, note) => draft.lines.extend(note.map(|note| note.line())),
     }
     draft.finish()

@@ -1,4 +1,4 @@
-//! The kinds of parts.
+//! The kinds of parts that a design can have, with their names and the kinds that each may call.
 
 use super::options::{Key, Spec};
 
@@ -32,62 +32,66 @@ impl Kind {
         Kind::Outside,
     ];
 
-    /// The kind's word in a text, its label, a usual name for a part, and what it does.
-    fn words(self) -> [&'static str; 4] {
+    /// The kind's name in a design's text.
+    pub fn word(self) -> &'static str {
         match self {
-            Kind::Clients => ["clients", "Clients", "users", "Send reads and writes."],
-            Kind::Cdn => ["cdn", "CDN", "cdn", "Answers reads from copies near the clients."],
-            Kind::Balancer => {
-                ["balancer", "Load balancer", "balancer", "Spreads requests over running machines."]
-            }
-            Kind::Limiter => {
-                ["limiter", "Rate limiter", "limiter", "Refuses the requests above a limit."]
-            }
-            Kind::Service => {
-                ["service", "Service", "app", "Works on a request, then calls the parts behind it."]
-            }
-            Kind::Cache => {
-                ["cache", "Cache", "cache", "Answers reads of popular keys from memory."]
-            }
-            Kind::Database => {
-                ["database", "Database", "db", "Keeps the data, on shards and their replicas."]
-            }
-            Kind::Queue => {
-                ["queue", "Queue", "queue", "Accepts writes at once, and keeps them for workers."]
-            }
-            Kind::Workers => [
-                "workers",
-                "Workers",
-                "workers",
-                "Consume messages from a queue at their own pace.",
-            ],
-            Kind::Store => {
-                ["store", "Object store", "files", "Keeps files. It is slower than a database."]
-            }
-            Kind::Outside => [
-                "outside",
-                "Outside service",
-                "partner",
-                "Somebody else’s service, such as payments.",
-            ],
+            Kind::Clients => "clients",
+            Kind::Cdn => "cdn",
+            Kind::Balancer => "balancer",
+            Kind::Limiter => "limiter",
+            Kind::Service => "service",
+            Kind::Cache => "cache",
+            Kind::Database => "database",
+            Kind::Queue => "queue",
+            Kind::Workers => "workers",
+            Kind::Store => "store",
+            Kind::Outside => "outside",
         }
     }
 
-    pub fn word(self) -> &'static str {
-        self.words()[0]
-    }
-
     pub fn label(self) -> &'static str {
-        self.words()[1]
+        match self {
+            Kind::Clients => "Clients",
+            Kind::Cdn => "CDN",
+            Kind::Balancer => "Load balancer",
+            Kind::Limiter => "Rate limiter",
+            Kind::Service => "Service",
+            Kind::Cache => "Cache",
+            Kind::Database => "Database",
+            Kind::Queue => "Queue",
+            Kind::Workers => "Workers",
+            Kind::Store => "Object store",
+            Kind::Outside => "Outside service",
+        }
     }
 
+    /// The name that a new part of this kind gets.
     pub(super) fn usual_name(self) -> &'static str {
-        self.words()[2]
+        match self {
+            Kind::Clients => "users",
+            Kind::Service => "app",
+            Kind::Database => "db",
+            Kind::Store => "files",
+            Kind::Outside => "partner",
+            _ => self.word(),
+        }
     }
 
     /// What a part of this kind does, in a sentence.
     pub fn help(self) -> &'static str {
-        self.words()[3]
+        match self {
+            Kind::Clients => "Send reads and writes.",
+            Kind::Cdn => "Answers reads from copies near the clients.",
+            Kind::Balancer => "Spreads requests over running machines.",
+            Kind::Limiter => "Refuses the requests above a limit.",
+            Kind::Service => "Works on a request, then calls the parts behind it.",
+            Kind::Cache => "Answers reads of popular keys from memory.",
+            Kind::Database => "Keeps the data, on shards and their replicas.",
+            Kind::Queue => "Accepts writes at once, and keeps them for workers.",
+            Kind::Workers => "Consume messages from a queue at their own pace.",
+            Kind::Store => "Keeps files. It is slower than a database.",
+            Kind::Outside => "Somebody else’s service, such as payments.",
+        }
     }
 
     pub fn read(word: &str) -> Option<Kind> {

@@ -1,8 +1,8 @@
 //! A design as a flowchart of Mermaid.
 
-use super::design::{Design, Way, Wire};
+use super::design::{Design, Wire, WireMode};
 use super::kinds::Kind;
-use super::sense;
+use super::topology;
 
 /// Nodes are numbered, because a name such as `end` is a word of Mermaid. Names have no signs that
 /// need escaping.
@@ -32,12 +32,12 @@ pub fn mermaid(design: &Design) -> String {
 
 fn label(design: &Design, wire: &Wire) -> Option<String> {
     let named = || {
-        sense::members(wire.named)
+        topology::members(wire.named)
             .map(|clients| design.parts[clients].name.as_str())
             .collect::<Vec<_>>()
     };
-    match (wire.way, wire.reads, wire.writes) {
-        (Way::Named, ..) => Some(named().join(", ")),
+    match (wire.mode, wire.reads, wire.writes) {
+        (WireMode::Named, ..) => Some(named().join(", ")),
         (_, true, false) => Some("reads".into()),
         (_, false, true) => Some("writes".into()),
         _ => None,

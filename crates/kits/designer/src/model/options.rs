@@ -1,4 +1,8 @@
-//! The options of each kind of part.
+//! The options of each kind of part, as in `app: service machines=2 timeout=300ms`: their names,
+//! ranges, defaults and help texts.
+//!
+//! The constants in the middle are options that several kinds share. The tables at the end list the
+//! options of each kind.
 
 use super::choices::*;
 use super::kinds::Kind;
@@ -70,7 +74,7 @@ pub struct Spec {
     pub unit: Unit,
     pub least: u64,
     pub most: u64,
-    /// In format 1, and from format 2 on.
+    /// The default in version 1 of the text format, and from version 2 on.
     defaults: [u64; 2],
     pub help: &'static str,
     /// Whether it describes the load or the hardware, so that a challenge fixes it.
@@ -79,7 +83,8 @@ pub struct Spec {
 
 impl Spec {
     pub fn default_in(&self, format: u64) -> u64 {
-        self.defaults[usize::from(format > 1)]
+        let [in_format_1, later] = self.defaults;
+        if format > 1 { later } else { in_format_1 }
     }
 
     /// Reads a value and checks its range. The error is a sentence that says what to write.
@@ -95,14 +100,17 @@ impl Spec {
         Ok(value)
     }
 
+    /// Sets the default.
     const fn usually(self, default: u64) -> Spec {
         Spec { defaults: [default; 2], ..self }
     }
 
+    /// Sets another default for texts of version 2 and later.
     const fn since_format_2(self, default: u64) -> Spec {
         Spec { defaults: [self.defaults[0], default], ..self }
     }
 
+    /// Marks the option as one that a challenge fixes.
     const fn given(self) -> Spec {
         Spec { is_given: true, ..self }
     }
@@ -112,6 +120,7 @@ impl Spec {
     }
 }
 
+/// A numeric option from `least` to `most`, whose default is `least`.
 const fn number(
     key: Key,
     word: &'static str,

@@ -6,6 +6,7 @@ use super::units::WHOLE;
 use derive_where::derive_where;
 use sim::Micros;
 
+/// `some` as a share of `all` in millionths, or 0 if `all` is 0.
 pub(super) fn share(some: u64, all: u64) -> u64 {
     (u128::from(some) * u128::from(WHOLE)).checked_div(all.into()).unwrap_or(0) as u64
 }
@@ -66,7 +67,8 @@ impl Figures {
         }
     }
 
-    /// A goal for latency is missed if no request has succeeded.
+    /// Compares these figures with a goal. A goal for latency is missed if no request has
+    /// succeeded.
     pub fn judge(&self, goal: Goal) -> GoalResult {
         let value = self.get(goal.metric);
         let is_latency = matches!(goal.metric, Metric::P50 | Metric::P95 | Metric::P99);
@@ -84,7 +86,8 @@ pub struct GoalResult {
     pub is_close: bool,
 }
 
-/// The one verdict on a run.
+/// Whether a run meets its goals, from best to worst. `TooClose` means that a sampled run cannot
+/// decide it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Standing {
     Meets,
@@ -207,9 +210,9 @@ pub struct KeyGroup {
     pub held: u64,
 }
 
-/// What is the matter with a part, the mildest first.
+/// What is wrong with a part, from the mildest to the gravest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Matter {
+pub enum Symptom {
     Busy,
     NearlyFull,
     CatchingUp,
@@ -234,7 +237,7 @@ pub struct Bottleneck {
     pub load: u64,
     /// Whether it is overloaded, down or refusing. Otherwise it is only the busiest.
     pub is_trouble: bool,
-    pub matter: Matter,
+    pub symptom: Symptom,
     #[derive_where(skip)]
     pub sentence: String,
 }

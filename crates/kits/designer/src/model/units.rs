@@ -10,6 +10,12 @@ pub const WHOLE: u64 = 1_000_000;
 const MILLION: u64 = 1_000_000;
 const MEGABIT: Scale = Scale::BIT.times(1e6);
 
+/// A share in millionths as a percentage, rounded to the nearest whole number.
+pub(crate) fn whole_percent(share: u64) -> u64 {
+    (share + WHOLE / 200) / (WHOLE / 100)
+}
+
+/// The units that may follow a number: the spellings of each, separated by spaces, and its scale.
 type Suffixes = &'static [(&'static str, Scale)];
 
 const COUNTS: Suffixes = &[("k", Scale::ONE.times(1e3)), ("m", Scale::ONE.times(1e6))];
@@ -79,10 +85,9 @@ impl Unit {
     pub fn show(self, value: u64) -> String {
         let rounded = |step: u64| {
             let number = value as f64 / step as f64;
-            trimmed(
-                number,
-                [10.0, 1.0, 0.1, 0.01].iter().filter(|bound| number < **bound).count() as u32,
-            )
+            // One more decimal for each of these bounds that the number is below.
+            let decimals = [10.0, 1.0, 0.1, 0.01].iter().filter(|bound| number < **bound).count();
+            trimmed(number, decimals as u32)
         };
         match self {
             Unit::Count => grouped(value as i64),
@@ -130,15 +135,16 @@ impl Unit {
     /// matter.
     fn steps(self, text: &str) -> Option<f64> {
         let (number, suffix) = text.split_at(text.find(char::is_alphabetic).unwrap_or(text.len()));
-        let plain =
-            [number, &suffix.replace(' ', "")].concat().replace('×', "x").to_ascii_lowercase();
+        let compact = format!("{number}{}", suffix.replace(' ', ""));
+        let plain = compact.replace('×', "x").to_ascii_lowercase();
         let notation = Notation::strict(self.suffixes()).with_separators(Separators::Printed);
         let amount = notation.parse(&plain).ok()?;
-        // The format has lists, so it has no decimal comma.
+        // Reject a decimal comma, such as `1,5`: in this format a comma separates list items.
         if notation.parse(&plain.replace(',', "")).ok()?.number.value != amount.number.value {
             return None;
         }
         let millionth = Scale::ONE.per(Scale::ONE.times(WHOLE as f64));
+        let lacks_unit = amount.unit.is_none() && amount.number.value != 0.0;
         match self {
             // A small m could mean minutes or thousandths.
             Unit::Count | Unit::Money | Unit::Rate if suffix.starts_with('m') => None,
@@ -146,7 +152,7 @@ impl Unit {
             Unit::Rate => amount.in_unit(Scale::PER_SECOND).or(amount.in_unit(Scale::ONE)),
             Unit::Factor => Some(amount.number.value * WHOLE as f64),
             Unit::Choice(_) => None,
-            _ if amount.unit.is_none() && amount.number.value != 0.0 => None,
+            Unit::Time | Unit::Share | Unit::Bytes | Unit::Bandwidth if lacks_unit => None,
             Unit::Time => amount.in_unit(Scale::MICROSECOND),
             Unit::Share => amount.in_unit(millionth),
             Unit::Bytes => amount.in_unit(Scale::BYTE),

@@ -1,4 +1,5 @@
-//! What the reader does to a running design.
+//! The actions that the reader can take on a running design, such as crashing a machine, and their
+//! buttons. Each becomes a fault in the engine.
 
 use super::run::{Run, part_subject};
 use crate::model::{Fault, Health, Kind, Role, Target, Trouble, WHOLE, edit};
@@ -8,15 +9,17 @@ use serde::{Deserialize, Serialize};
 use sim::{MS, Micros, SECOND};
 
 /// How long a spike, a slow part and a hot key last.
-const WHILE: Micros = 2 * SECOND;
+const TEMPORARY_FAULT_TIME: Micros = 2 * SECOND;
 /// A reader who changes the design waits at most this long for the first fault that they have
 /// caused.
 const FIRST_KEPT_AT: Micros = 3 * SECOND;
+/// The factor by which `Action::Slow` slows a part.
 const SLOWDOWN: u64 = 10;
+/// The factor by which `Action::Spike` multiplies the load.
 const SPIKE: u32 = 3;
 const HOT_SHARE: u64 = WHOLE / 2;
-const MOST_PERCENT: u32 = 800;
-const MOST_RATE: u32 = 40_000_000;
+const MAX_LOAD_PERCENT: u32 = 800;
+const MAX_RATE: u32 = 40_000_000;
 
 /// In a link, `Crash("db")` is `crash(db)`.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -47,7 +50,7 @@ impl Run {
         if !self.can_run() {
             return Err("the design cannot run yet; finish it first".into());
         }
-        let whole = |name: &String| Target { name: name.clone(), machine: None };
+        let whole_part = |name: &String| Target { name: name.clone(), machine: None };
         let load = |percent: u32| Trouble::Load(u64::from(percent) * WHOLE / 100);
         match action {
             Action::Crash(name) => {
@@ -55,56 +58,69 @@ impl Run {
                 let machine = self
                     .next_to_crash(part)
                     .ok_or("this part has no running machine; choose another")?;
-                let trouble = Trouble::Crash(Target { machine: Some(machine), ..whole(name) });
+                let trouble = Trouble::Crash(Target { machine: Some(machine), name: name.clone() });
                 self.cause(at, trouble, None)?;
             }
             Action::Restart(name) => {
-                self.cause(at, Trouble::Restart(whole(name)), None)?;
+                self.cause(at, Trouble::Restart(whole_part(name)), None)?;
             }
-            Action::Slow(name) => {
-                self.cause(at, Trouble::Slow(whole(name), SLOWDOWN * WHOLE), Some(WHILE))?
-            }
-            Action::Empty(name) => self.cause(at, Trouble::Empty(whole(name)), None)?,
+            Action::Slow(name) => self.cause(
+                at,
+                Trouble::Slow(whole_part(name), SLOWDOWN * WHOLE),
+                Some(TEMPORARY_FAULT_TIME),
+            )?,
+            Action::Empty(name) => self.cause(at, Trouble::Empty(whole_part(name)), None)?,
             Action::Load(percent) => {
-                self.load_percent = within(*percent, 1..=MOST_PERCENT, "the load in percent")?;
+                self.load_percent = within(*percent, 1..=MAX_LOAD_PERCENT, "the load in percent")?;
                 self.cause(at, load(*percent), None)?;
             }
-            Action::Spike => {
-                self.cause(at, load((SPIKE * self.load_percent).min(MOST_PERCENT)), Some(WHILE))?
-            }
-            Action::Hot => self.cause(at, Trouble::Hot(HOT_SHARE), Some(WHILE))?,
+            Action::Spike => self.cause(
+                at,
+                load((SPIKE * self.load_percent).min(MAX_LOAD_PERCENT)),
+                Some(TEMPORARY_FAULT_TIME),
+            )?,
+            Action::Hot => self.cause(at, Trouble::Hot(HOT_SHARE), Some(TEMPORARY_FAULT_TIME))?,
             Action::Rate(_) if at > 0 || !self.actions.is_empty() => {
                 return Err("the rate can only be set by the first action, at 0 s; use load(200) \
                             later"
                     .into());
             }
             Action::Rate(rate) => {
-                self.restart_at_rate(within(*rate, 1..=MOST_RATE, "the rate")?.into())
+                self.restart_at_rate(within(*rate, 1..=MAX_RATE, "the rate")?.into())
             }
         }
         self.final_goals = None;
         self.actions.push((at, link::call::write(action)));
-        self.tell_log(at);
+        self.report_log(at);
         Ok(())
     }
 
+    /// Starts a fault now, and remembers it.
     fn cause(&mut self, at: Micros, trouble: Trouble, lasts: Option<Micros>) -> Result<(), String> {
         self.engine.inject(&trouble, lasts)?;
         self.caused.push(Fault { at, trouble, lasts });
         Ok(())
     }
 
-    /// The design's faults and those that the reader has caused. Under a brief, only its own count.
+    /// The design's faults, and those that the reader has caused. Under a brief, only the brief's
+    /// count.
     pub fn faults(&self) -> Vec<Fault> {
-        let written = &self.written().faults;
-        let first = self.caused.first().filter(|_| written.is_empty());
-        let earlier = first.map_or(0, |first| first.at.saturating_sub(FIRST_KEPT_AT));
-        let kept = self
-            .caused
-            .iter()
-            .filter(|_| self.brief().is_none())
-            .map(|it| Fault { at: (it.at - earlier) / MS * MS, ..it.clone() });
-        written.iter().cloned().chain(kept).collect()
+        let mut faults = self.written().faults.clone();
+        if self.brief().is_some() {
+            return faults;
+        }
+
+        // Without faults in the text, the reader's are moved forward so that the next run shows
+        // them soon.
+        let shift = match self.caused.first() {
+            Some(first) if faults.is_empty() => first.at.saturating_sub(FIRST_KEPT_AT),
+            _ => 0,
+        };
+        for fault in &self.caused {
+            let at_whole_ms = (fault.at - shift) / MS * MS;
+            faults.push(Fault { at: at_whole_ms, ..fault.clone() });
+        }
+        faults
     }
 
     /// The text from which the next change starts: with a line for each of `faults`.
@@ -120,6 +136,7 @@ impl Run {
         format!("there is no such part: the parts are {}", names.join(", "))
     }
 
+    /// The running machine that `Action::Crash` hits: a primary if there is one.
     fn next_to_crash(&self, part: usize) -> Option<usize> {
         let machines = self.engine.machines(part);
         let running =
@@ -132,11 +149,11 @@ impl Run {
         if !self.can_run() {
             return Vec::new();
         }
-        let mut offers = vec![
+        let mut buttons = vec![
             ActionButton::new("Load spike", Action::Spike, 'k'),
             ActionButton::new(
                 "Double the load",
-                Action::Load((2 * self.load_percent).min(MOST_PERCENT)),
+                Action::Load((2 * self.load_percent).min(MAX_LOAD_PERCENT)),
                 'd',
             ),
             ActionButton::new("Halve the load", Action::Load((self.load_percent / 2).max(1)), 'l'),
@@ -149,17 +166,20 @@ impl Run {
             let has_crashed =
                 self.engine.machines(index).iter().any(|machine| machine.health == Health::Crashed);
             let crash = if part.machines() > 1 { "Crash a machine" } else { "Crash it" };
-            let about = [
-                self.next_to_crash(index)
-                    .map(|_| ActionButton::new(crash, Action::Crash(name()), 'c')),
-                Some(ActionButton::new("Slow it down", Action::Slow(name()), 'w')),
-                matches!(part.kind, Kind::Cache | Kind::Cdn)
-                    .then(|| ActionButton::new("Empty it", Action::Empty(name()), 'e')),
-                has_crashed.then(|| ActionButton::new("Restart it", Action::Restart(name()), 'r')),
-            ];
-            offers
-                .extend(about.into_iter().flatten().map(|offer| offer.about(part_subject(index))));
+            let mut add = |label, action, shortcut| {
+                buttons.push(ActionButton::new(label, action, shortcut).about(part_subject(index)));
+            };
+            if self.next_to_crash(index).is_some() {
+                add(crash, Action::Crash(name()), 'c');
+            }
+            add("Slow it down", Action::Slow(name()), 'w');
+            if matches!(part.kind, Kind::Cache | Kind::Cdn) {
+                add("Empty it", Action::Empty(name()), 'e');
+            }
+            if has_crashed {
+                add("Restart it", Action::Restart(name()), 'r');
+            }
         }
-        offers
+        buttons
     }
 }

@@ -1,5 +1,5 @@
-//! The commands that move parts and change notes. Their keys begin with `design/board/`, and they
-//! change no result.
+//! The editor's commands that move parts and change sticky notes, such as
+//! `design/board/move-note/2`. They change the design's text, but no result of its run.
 
 use super::commands::{Change, key, unknown};
 use super::run::{Run, note_subject};
@@ -11,13 +11,15 @@ pub fn note_key(verb: &str, note: usize) -> String {
     key(&["board", verb, &note.to_string()])
 }
 
-/// Spots as the value of a command.
+/// Writes positions as the value of a command: `10,50 40,50`.
 pub fn write_spots(spots: &[Spot]) -> String {
-    spots.iter().map(|spot| format!("{},{}", spot.along, spot.across)).collect::<Vec<_>>().join(" ")
+    let pairs: Vec<_> =
+        spots.iter().map(|spot| format!("{},{}", spot.along, spot.across)).collect();
+    pairs.join(" ")
 }
 
 fn read_spots(value: &str) -> Result<Vec<Spot>, String> {
-    let percent = |word: &str| word.parse().ok().filter(|it| *it <= 100);
+    let percent = |word: &str| word.parse().ok().filter(|percent| *percent <= 100);
     let spot = |(along, across)| Some(Spot { along: percent(along)?, across: percent(across)? });
     value
         .split_whitespace()
@@ -25,17 +27,19 @@ fn read_spots(value: &str) -> Result<Vec<Spot>, String> {
         .collect()
 }
 
-/// `value` has a spot for each part of the run, and then for the one that `text` adds.
+/// Writes the positions of all parts into `text`. `value` has one for each part of the run, and
+/// then one for the part `added`.
 pub fn place(run: &Run, text: &str, added: Option<&str>, value: &str) -> Result<String, String> {
     let names = run.written().parts.iter().map(|part| part.name.as_str()).chain(added);
     edit::place(text, &names.zip(read_spots(value)?).collect::<Vec<_>>())
 }
 
-/// New notes stand in two rows along the edges, where the automatic layout leaves most room.
+/// New notes go in two rows along the edges, where the automatic layout leaves most room.
 fn usual_spot(note: usize) -> Spot {
     Spot { along: 10 + 16 * (note / 2) as u8, across: if note.is_multiple_of(2) { 92 } else { 8 } }
 }
 
+/// Carries out a command. `words` are the pieces of its key after `design/board/`.
 pub fn command(run: &Run, words: &[&str], value: &str) -> Result<Change, String> {
     let text = run.text();
     let notes = &run.arrangement().notes;
@@ -54,7 +58,8 @@ pub fn command(run: &Run, words: &[&str], value: &str) -> Result<Change, String>
             edit::set_note(text, notes.len(), Some(StickyNote::new(spot, "Note")?))?
         }
         [verb, number] => {
-            let index = number.parse().ok().filter(|it| *it < notes.len()).ok_or_else(unknown)?;
+            let index =
+                number.parse().ok().filter(|index| *index < notes.len()).ok_or_else(unknown)?;
             let note = &notes[index];
             let changed = match verb {
                 "open-note" => {

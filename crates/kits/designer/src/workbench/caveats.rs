@@ -1,16 +1,20 @@
-//! What has gone wrong in a run that meets its goals.
+//! Warnings about a run that meets its goals: harm that no goal forbids, and traffic that was not
+//! tested.
 
 use super::run::Run;
 use crate::model::choices::Delivery;
 use crate::model::{Design, Figures, Key, Kind, Metric, Part, Unit};
 use explainer::words::{count, listed};
 
-/// Each sentence begins with a space.
+/// All warnings, to be appended to the verdict. Each sentence begins with a space.
 pub fn caveats(run: &Run) -> String {
-    let harm =
-        losses(&run.engine().totals()).map(|it| format!(" But the goals let this pass: {it}."));
-    let doubts = [harm, failed_calls(run), bypass(run.design())].map(Option::unwrap_or_default);
-    doubts.concat() + &stale_reads(run) + &unsampled_clients(run)
+    let mut text = String::new();
+    if let Some(harm) = losses(&run.engine().totals()) {
+        text += &format!(" But the goals let this pass: {harm}.");
+    }
+    text += &failed_calls(run).unwrap_or_default();
+    text += &bypass(run.design()).unwrap_or_default();
+    text + &stale_reads(run) + &unsampled_clients(run)
 }
 
 /// The harm that a run has done, such as “4 lost writes and 20 failed requests”.
@@ -23,7 +27,7 @@ pub fn losses(figures: &Figures) -> Option<String> {
     ];
     let harms: Vec<_> = all
         .iter()
-        .filter(|it| it.0 > 0)
+        .filter(|(number, _)| *number > 0)
         .map(|(number, noun)| count(*number as usize, noun))
         .collect();
     (!harms.is_empty()).then(|| listed(&harms))
@@ -45,13 +49,14 @@ fn failed_calls(run: &Run) -> Option<String> {
     })
 }
 
-/// Workers that share the messages of a queue, but do not do the same with them.
+/// Warns of pools of workers that share a queue but call different parts, so that some messages
+/// skip a step.
 fn bypass(design: &Design) -> Option<String> {
     let is_shared =
-        |it: &Part| it.kind == Kind::Queue && it.chosen::<Delivery>() == Delivery::ToOne;
+        |part: &Part| part.kind == Kind::Queue && part.chosen::<Delivery>() == Delivery::ToOne;
     design.wires.iter().filter(|wire| is_shared(&design.parts[wire.from])).find_map(|pool| {
         let mut jobs = design.wires_from(pool.from).flat_map(|other| design.wires_from(other.to));
-        let skipped = jobs.find(|job| design.wires_from(pool.to).all(|own| own.to != job.to))?;
+        let skipped = jobs.find(|job| design.wires_from(pool.to).all(|wire| wire.to != job.to))?;
         let [pool, skipped] = [pool.to, skipped.to].map(|part| &design.parts[part].name);
         Some(format!(
             " Each message goes to only one pool, and “{pool}” does not call “{skipped}”."
@@ -61,7 +66,7 @@ fn bypass(design: &Design) -> Option<String> {
 
 /// Stale reads that no goal limits.
 fn stale_reads(run: &Run) -> String {
-    let has_goal = run.engine().goals().iter().any(|it| it.goal.metric == Metric::Stale);
+    let has_goal = run.engine().goals().iter().any(|result| result.goal.metric == Metric::Stale);
     match run.engine().totals().get(Metric::Stale) {
         share if share == 0 || has_goal => String::new(),
         share => {

@@ -1,42 +1,64 @@
-//! The goals of a design as checks. A check breaks once the rest of the run can no longer make up
-//! for it.
+//! Shows the goals of a design as the page's checks, each of which covers several metrics. A check
+//! fails as soon as the rest of the run can no longer make up for a missed goal.
 
 use super::run::Run;
-use crate::model::{GoalResult, Metric, Standing, WHOLE};
+use crate::model::{Goal, GoalResult, Metric, Standing, WHOLE};
 use explainer::Check;
 use explainer::report::{Claim, Violations};
 
-const CAPACITY: Claim = Claim::new(
-    "capacity",
-    "It keeps up with the load, as fast as its goals ask",
-    "It is slower under this load than its goals allow",
-);
-const ANSWERED: Claim = Claim::new(
-    "answered",
-    "No more requests fail than its goals allow",
-    "More requests fail than its goals allow",
-);
-const FRESH: Claim = Claim::new(
-    "fresh",
-    "No more reads are stale than its goals allow",
-    "More reads are stale than its goals allow",
-);
-const DURABLE: Claim = Claim::new(
-    "durable",
-    "No more writes are lost, duplicated or overwritten than its goals allow",
-    "More writes are lost, duplicated or overwritten than its goals allow",
-);
-const AFFORDABLE: Claim =
-    Claim::new("affordable", "It stays within its budget", "It costs more than its budget");
-
-fn claim(metric: Metric) -> Claim {
-    match metric {
-        Metric::P50 | Metric::P95 | Metric::P99 | Metric::Backlog | Metric::Growth => CAPACITY,
-        Metric::Errors => ANSWERED,
-        Metric::Stale => FRESH,
-        Metric::Lost | Metric::Duplicates | Metric::Clashes => DURABLE,
-        Metric::Machines | Metric::Cost => AFFORDABLE,
+explainer::checks! {
+    enum Invariant {
+        Capacity = (
+            "capacity",
+            "It keeps up with the load, as fast as its goals ask",
+            "It is slower under this load than its goals allow",
+        ),
+        Answered = (
+            "answered",
+            "No more requests fail than its goals allow",
+            "More requests fail than its goals allow",
+        ),
+        Fresh = (
+            "fresh",
+            "No more reads are stale than its goals allow",
+            "More reads are stale than its goals allow",
+        ),
+        Durable = (
+            "durable",
+            "No more writes are lost, duplicated or overwritten than its goals allow",
+            "More writes are lost, duplicated or overwritten than its goals allow",
+        ),
+        Affordable = ("affordable", "It stays within its budget", "It costs more than its budget"),
     }
+}
+
+/// The latency percentiles, each with the share of requests that may be slower.
+const PERCENTILES: [(Metric, u64); 3] =
+    [(Metric::P50, WHOLE / 2), (Metric::P95, WHOLE / 20), (Metric::P99, WHOLE / 100)];
+
+/// The check that a goal belongs to.
+fn invariant_of(result: &GoalResult) -> Invariant {
+    match result.goal.metric {
+        Metric::P50 | Metric::P95 | Metric::P99 | Metric::Backlog | Metric::Growth => {
+            Invariant::Capacity
+        }
+        Metric::Errors => Invariant::Answered,
+        Metric::Stale => Invariant::Fresh,
+        Metric::Lost | Metric::Duplicates | Metric::Clashes => Invariant::Durable,
+        Metric::Machines | Metric::Cost => Invariant::Affordable,
+    }
+}
+
+/// The wording of a check for which the design has no goal, or `None` if it is then left out.
+fn without_goal(invariant: Invariant) -> Option<Claim> {
+    let promise = match invariant {
+        Invariant::Capacity => return Some(invariant.claim()),
+        Invariant::Answered => "Not judged: no goal limits failed requests",
+        Invariant::Fresh => "Not judged: no goal limits stale reads",
+        Invariant::Durable => "Not judged: no goal limits lost writes",
+        Invariant::Affordable => return None,
+    };
+    Some(Claim { promise, ..invariant.claim() })
 }
 
 impl Run {
@@ -47,64 +69,57 @@ impl Run {
         }
         let goals = self.goals();
         let mut violations = Violations::default();
-
-        for missed in goals
-            .iter()
-            .filter(|it| self.is_beyond_repair(it))
-            .filter(|it| it.standing() == Standing::Misses)
-        {
-            violations.add(
-                claim(missed.goal.metric),
-                self.engine.now().min(self.end()),
-                missed.describe() + ".",
-            );
+        for result in &goals {
+            if self.is_beyond_repair(result) && result.standing() == Standing::Misses {
+                let at = self.engine.now().min(self.end());
+                violations.add_with(invariant_of(result), at, || result.describe() + ".");
+            }
         }
-        let budget = goals.iter().map(|it| claim(it.goal.metric)).find(|it| *it == AFFORDABLE);
-        // What is too close to call gets no tick.
-        let is_open = |it: Claim| {
-            self.final_goals
-                .iter()
-                .flatten()
-                .any(|result| result.is_close && claim(result.goal.metric) == it)
-        };
-        let claims = [CAPACITY, ANSWERED, FRESH, DURABLE].into_iter().chain(budget);
-        let worded = |it: Claim| match it {
-            _ if goals.iter().any(|result| claim(result.goal.metric) == it) => it,
-            ANSWERED => Claim { promise: "Not judged: no goal limits failed requests", ..it },
-            FRESH => Claim { promise: "Not judged: no goal limits stale reads", ..it },
-            DURABLE => Claim { promise: "Not judged: no goal limits lost writes", ..it },
-            _ => it,
-        };
-        violations.checks(
-            &claims
-                .filter(|it| !(violations.holds(*it) && is_open(*it)))
-                .map(worded)
-                .collect::<Vec<_>>(),
-        )
+
+        let mut checks = Vec::new();
+        for &invariant in Invariant::ALL {
+            // A result that is too close to call must not be shown as passed.
+            let mut final_goals = self.final_goals.iter().flatten();
+            let is_undecided =
+                final_goals.any(|result| result.is_close && invariant_of(result) == invariant);
+            if is_undecided && !violations.contains(invariant) {
+                continue;
+            }
+            let has_goal = goals.iter().any(|result| invariant_of(result) == invariant);
+            let claim = if has_goal { Some(invariant.claim()) } else { without_goal(invariant) };
+            if let Some(claim) = claim {
+                checks.push(claim.judged(violations.verdict(invariant)));
+            }
+        }
+        checks
     }
 
     /// Whether a missed goal stays missed if all further requests go well, at the same rate.
     fn is_beyond_repair(&self, result: &GoalResult) -> bool {
-        let most = result.goal.most;
-        let totals = self.engine.totals();
+        if self.final_goals.is_some() {
+            return true;
+        }
+
+        let Goal { metric, most } = result.goal;
         let of_whole_run = |share: u64| share * self.engine.now() / self.end();
-        let beyond =
-            [(Metric::P50, WHOLE / 2), (Metric::P95, WHOLE / 20), (Metric::P99, WHOLE / 100)];
-        let too_slow = beyond
-            .iter()
-            .find(|(metric, _)| totals.get(*metric) > most)
-            .map_or(0, |(_, share)| *share);
-        match result.goal.metric {
-            _ if self.final_goals.is_some() => true,
-            Metric::Errors | Metric::Stale => of_whole_run(result.value) > most,
+        match metric {
             Metric::Lost
             | Metric::Duplicates
             | Metric::Clashes
             | Metric::Machines
             | Metric::Cost => true,
-            other => beyond
-                .iter()
-                .any(|(metric, allowed)| *metric == other && of_whole_run(too_slow) > *allowed),
+            Metric::Backlog | Metric::Growth => false,
+            Metric::Errors | Metric::Stale => of_whole_run(result.value) > most,
+            Metric::P50 | Metric::P95 | Metric::P99 => {
+                // The lowest percentile above the goal says what share is too slow at least.
+                let totals = self.engine.totals();
+                let exceeded =
+                    PERCENTILES.iter().find(|(percentile, _)| totals.get(*percentile) > most);
+                let too_slow = of_whole_run(exceeded.map_or(0, |(_, share)| *share));
+                PERCENTILES
+                    .iter()
+                    .any(|(percentile, allowed)| *percentile == metric && too_slow > *allowed)
+            }
         }
     }
 

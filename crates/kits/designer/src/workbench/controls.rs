@@ -1,14 +1,18 @@
-//! The controls that change a design: the list of parts, and the options of the selected one.
+//! The form controls that change a design: the list of parts, the goals and faults, and the options
+//! of the selected part. Each control has the key of a command (see `commands`).
+//!
+//! In a challenge, the run has a *brief*, which locks the load, the hardware, the goals and the
+//! faults.
 
 use super::arranging::note_key;
-use super::commands::{WAYS, key};
+use super::commands::{WIRE_MODES, key};
 use super::palette::palette;
 use super::run::Run;
-use crate::model::{Design, Fault, Goal, Key, Kind, Metric, Part, Spec, Unit, Way, Wire};
+use crate::model::{Design, Fault, Goal, Key, Kind, Metric, Part, Spec, Unit, Wire, WireMode};
 use draw::scene::Subject;
 use explainer::form::{Board, Button, Control, Input, TextStyle};
 
-/// How many of a part's options stand above its wires.
+/// How many of a part's options are listed above its wires.
 const FIRST_OPTIONS: usize = 3;
 
 /// The palette, and the options of the selected part, note or wire.
@@ -29,7 +33,7 @@ pub fn board(run: &Run, follow: Option<Subject>) -> Board {
         }
         _ => run.wire(follow).map_or((Vec::new(), None), |wire| {
             let removal = key(&["unjoin", run.part_name(wire.from), run.part_name(wire.to)]);
-            (vec![Control::Inputs(vec![way_choice(run.written(), wire)])], Some(removal))
+            (vec![Control::Inputs(vec![mode_choice(run.written(), wire)])], Some(removal))
         }),
     };
     Board { palette: palette(run), options, removal }
@@ -105,6 +109,7 @@ fn option(part: &Part, spec: &Spec) -> Input {
     }
 }
 
+/// The controls of the selected part.
 fn inspector(run: &Run, index: usize) -> Vec<Control> {
     let design = run.written();
     let is_locked = run.brief().is_some();
@@ -116,17 +121,20 @@ fn inspector(run: &Run, index: usize) -> Vec<Control> {
     // The load is what matters most about clients, and the size about a cache. Other hardware
     // matters least.
     let specs = || part.kind.options().iter();
-    let is_open = |spec: &&Spec| !(is_locked && spec.is_given);
+    let is_editable = |spec: &&Spec| !(is_locked && spec.is_given);
     let matters = |spec: &&Spec| is_clients || !spec.is_given || spec.key == Key::Size;
-    let (mut open, hardware): (Vec<&Spec>, Vec<&Spec>) = specs().filter(is_open).partition(matters);
-    open.extend(hardware);
+    let (mut editable, hardware): (Vec<&Spec>, Vec<&Spec>) =
+        specs().filter(is_editable).partition(matters);
+    editable.extend(hardware);
     let inputs =
         |specs: &[&Spec]| Control::Inputs(specs.iter().map(|spec| option(part, spec)).collect());
-    let (first, more) = open.split_at(FIRST_OPTIONS.min(open.len()));
-    controls.extend((!first.is_empty()).then(|| inputs(first)));
+    let (first, more) = editable.split_at(FIRST_OPTIONS.min(editable.len()));
+    if !first.is_empty() {
+        controls.push(inputs(first));
+    }
     controls.extend(joins(design, index));
-    let is_own = !(is_locked && is_clients);
-    if is_own {
+    let can_rename = !(is_locked && is_clients);
+    if can_rename {
         controls.push(Control::Inputs(vec![Input::field(
             &key(&["name", &part.name]),
             "Name",
@@ -137,16 +145,18 @@ fn inspector(run: &Run, index: usize) -> Vec<Control> {
         controls.extend([Control::Heading(format!("More about {}", part.name)), inputs(more)]);
     }
     let given = |spec: &Spec| format!("{}: {}.", spec.label, spec.unit.show(part.get(spec.key)));
-    let fixed: Vec<_> = specs().filter(|spec| !is_open(spec)).map(given).collect();
+    let fixed: Vec<_> = specs().filter(|spec| !is_editable(spec)).map(given).collect();
     if !fixed.is_empty() {
         controls.push(TextStyle::Soft.text(&format!("Fixed by the task. {}", fixed.join(" "))));
     }
-    let link = |door: crate::model::Door| {
-        let remark = if door.is_scaled { " (scaled down)" } else { "" };
-        (format!("How it works: {}{remark}", door.label), format!("#/{}", door.link))
+    let link = |link: crate::model::ExplainerLink| {
+        let remark = if link.is_scaled { " (scaled down)" } else { "" };
+        (format!("How it works: {}{remark}", link.label), format!("#/{}", link.link))
     };
-    let links: Vec<_> = run.doors(index).into_iter().map(link).collect();
-    controls.extend((!links.is_empty()).then_some(Control::Links(links)));
+    let links: Vec<_> = run.explainer_links(index).into_iter().map(link).collect();
+    if !links.is_empty() {
+        controls.push(Control::Links(links));
+    }
     controls
 }
 
@@ -158,27 +168,34 @@ fn joins(design: &Design, index: usize) -> Vec<Control> {
         .parts
         .iter()
         .enumerate()
-        .filter(|(to, it)| *to != index && part.kind.may_join(it.kind));
+        .filter(|(to, other)| *to != index && part.kind.may_join(other.kind));
     let tick = |(to, other): (usize, &Part)| {
         let is_joined = design.wires_from(index).any(|wire| wire.to == to);
         Button::new(&key(&["join", &part.name, &other.name]), &other.name).switch(is_joined)
     };
     let ticks: Vec<_> = others.map(tick).collect();
-    let mut controls: Vec<_> =
-        (!ticks.is_empty()).then(|| Control::Ticks("Sends to".into(), ticks)).into_iter().collect();
-    let way = |wire| way_choice(design, wire);
+    let mut controls = Vec::new();
+    if !ticks.is_empty() {
+        controls.push(Control::Ticks("Sends to".into(), ticks));
+    }
+
     let has_choice = design.wires_from(index).count() > 1
-        || design.wires_from(index).any(|it| it.way != WAYS[0].0);
-    controls
-        .extend(has_choice.then(|| Control::Inputs(design.wires_from(index).map(way).collect())));
-    let can_tell_apart = !matches!(part.kind, Kind::Clients | Kind::Cache | Kind::Queue)
-        && design.clients().count() > 1;
-    for clients in design.clients().filter(|_| has_choice && can_tell_apart) {
+        || design.wires_from(index).any(|wire| wire.mode != WireMode::Usual);
+    if !has_choice {
+        return controls;
+    }
+    let choices = design.wires_from(index).map(|wire| mode_choice(design, wire));
+    controls.push(Control::Inputs(choices.collect()));
+
+    let treats_all_alike = matches!(part.kind, Kind::Clients | Kind::Cache | Kind::Queue);
+    if treats_all_alike || design.clients().count() <= 1 {
+        return controls;
+    }
+    for clients in design.clients() {
         let name = &design.parts[clients].name;
         let tick = |wire: &Wire| {
             let to = &design.parts[wire.to].name;
-            Button::new(&key(&["for", name, &part.name, to]), to)
-                .switch(wire.named >> clients & 1 == 1)
+            Button::new(&key(&["for", name, &part.name, to]), to).switch(wire.is_named_for(clients))
         };
         controls.push(Control::Ticks(
             format!("Requests of {name} go only to"),
@@ -189,15 +206,14 @@ fn joins(design: &Design, index: usize) -> Vec<Control> {
 }
 
 /// The choice of what a wire carries.
-fn way_choice(design: &Design, wire: &Wire) -> Input {
+fn mode_choice(design: &Design, wire: &Wire) -> Input {
     let to = &design.parts[wire.to].name;
-    let value = WAYS.iter().find(|way| way.0 == wire.way).map_or("", |way| way.1);
+    let current = WIRE_MODES.iter().find(|(mode, ..)| *mode == wire.mode);
+    let value = current.map_or("", |(_, word, _)| word);
+    let available =
+        WIRE_MODES.iter().filter(|(mode, ..)| *mode != WireMode::Named || wire.named != 0);
     Input {
-        options: WAYS
-            .iter()
-            .filter(|way| way.0 != Way::Named || wire.named != 0)
-            .map(|way| (way.1.into(), way.2.into()))
-            .collect(),
+        options: available.map(|&(_, word, label)| (word.into(), label.into())).collect(),
         ..Input::field(
             &key(&["way", &design.parts[wire.from].name, to]),
             &format!("{to} gets"),

@@ -2,16 +2,16 @@
 //! explainer that lets its reader build a design keeps the text in its `Data` and a [`Run`] in its
 //! world, and passes these calls on:
 //!
-//! | of the explainer | to |
-//! | --- | --- |
-//! | `new` | [`Run::new`]. A `Brief` fixes load, hardware, faults and goals, and locks their controls |
-//! | `act`, `advance`, `settled`, `events`, `action_buttons`, `name`, … | the methods of [`Run`] with these names, and [`KINDS`] |
-//! | `scene` | [`scene`], or [`draw()`] for a part of a picture |
-//! | `Workbench::form` | [`status`], [`overview`] and [`board`] |
-//! | `Workbench::dropped` | [`dropped`] |
-//! | `Workbench::command` | [`command`], if it [`owns`] the command; store [`Change::text`] |
-//! | `Strokes` | [`gesture`], [`stroke`] and [`HINT`] |
-//! | `Calculator::page` | [`page`] |
+//! - `new` to [`Run::new`]. A `Brief` fixes load, hardware, faults and goals, and locks their
+//!   controls.
+//! - `act`, `advance`, `settled`, `events`, `action_buttons`, `name` and so on to the methods of
+//!   [`Run`] with these names. Its subjects have the [`KINDS`].
+//! - `scene` to [`scene`], or to [`draw()`] for a part of a picture.
+//! - `Workbench::form` to [`status`], [`overview`] and [`board`].
+//! - `Workbench::dropped` to [`dropped`].
+//! - `Workbench::command` to [`command`], if it [`owns`] the command. Store [`Change::text`].
+//! - `Strokes` to [`gesture`], [`stroke`] and [`HINT`].
+//! - `Calculator::page` to [`page`].
 
 mod actions;
 mod arranging;
@@ -33,7 +33,7 @@ pub use commands::{Change, command, owns};
 pub use controls::{board, overview};
 pub use notes::page;
 pub use picture::{HINT, Shown, draw, dropped, gesture, scene, stroke};
-pub use run::{KINDS, LATEST, Run, part_subject, request_subject, with_rate};
+pub use run::{KINDS, LATEST, Run, SubjectKind, part_subject, request_subject, with_rate};
 pub use status::{status, verdict};
 
 /// The text of a design that has only its clients.

@@ -1,11 +1,11 @@
-//! What can be put on the board.
+//! The palette of the drawing board: a tool for each kind of part, and one for a sticky note.
 
 use super::commands::key;
 use super::run::Run;
 use crate::model::Kind;
 use explainer::form::Tool;
 
-/// A name of one word, and an icon.
+/// A one-word label, and an icon as SVG path data in a 24 × 24 box.
 fn face(kind: Kind) -> (&'static str, &'static str) {
     match kind {
         Kind::Clients => ("Clients", "M8 8a4 4 0 1 0 8 0a4 4 0 1 0-8 0M4 21c0-8 16-8 16 0z"),

@@ -1,9 +1,10 @@
-//! Where a new part goes: next to the selected part if that makes sense, or else where such a part
-//! usually stands.
+//! Decides how a new part is wired into a design: next to the selected part if that makes sense,
+//! and otherwise where such a part usually goes. For example, a balancer goes into the wire in
+//! front of a service, and a database behind a service.
 
-use crate::model::{Design, Kind, Way, Wire, edit, read};
+use crate::model::{Design, Kind, Wire, WireMode, edit, read};
 
-/// Returns the new text, and the name of the new part.
+/// Adds a part and its wires. Returns the new text, and the name of the new part.
 pub fn add(
     text: &str,
     design: &Design,
@@ -13,11 +14,12 @@ pub fn add(
     let name = |part: usize| design.parts[part].name.as_str();
     if let Some(wire) = wire_for(design, kind, selected) {
         let (mut text, added) = edit::add_between(text, kind, name(wire.from), name(wire.to))?;
+        // The other callers of the balancer's target go through the balancer too.
         if kind == Kind::Balancer {
             for other in
                 design.wires.iter().filter(|other| other.to == wire.to && other.from != wire.from)
             {
-                let joined = edit::join_like(&text, design, other, &added, other.way);
+                let joined = edit::join_like(&text, design, other, &added, other.mode);
                 text = joined
                     .and_then(|text| edit::unjoin(&text, name(other.from), name(other.to)))
                     .unwrap_or(text);
@@ -28,24 +30,26 @@ pub fn add(
     let caller = caller_for(design, kind, selected);
     let mut targets = targets_for(design, kind);
     if kind == Kind::Workers {
-        // Workers need a queue. Further ones do the same job, once the first have one.
-        match caller.map(|queue| design.wires_from(queue).next().map(|wire| wire.to)) {
-            None => return add(text, design, Kind::Queue, selected),
-            Some(Some(first)) if is_dead_end(design, first) => {
+        // Workers need a queue, and a new queue comes with its workers.
+        let Some(queue) = caller else { return add(text, design, Kind::Queue, selected) };
+        match design.wires_from(queue).next().map(|wire| wire.to) {
+            // The queue's workers have no job yet, so there is no point in adding more.
+            Some(first) if is_dead_end(design, first) => {
                 return Ok((text.into(), name(first).into()));
             }
-            Some(Some(first)) => targets.extend(design.wires_from(first).map(|wire| wire.to)),
-            Some(None) => targets.extend(caller.and_then(|queue| job_behind(design, queue))),
+            // Further workers do the same job as the first.
+            Some(first) => targets.extend(design.wires_from(first).map(|wire| wire.to)),
+            None => targets.extend(job_behind(design, queue)),
         }
     }
     let (mut text, added) = edit::add(text, kind, caller.map(name))?;
     for target in targets {
-        text = edit::join(&text, &added, name(target), Way::Usual).unwrap_or(text);
+        text = edit::join(&text, &added, name(target), WireMode::Usual).unwrap_or(text);
     }
     // Several clients share the first part that they get.
     for (index, part) in design.parts.iter().enumerate() {
         if part.kind == Kind::Clients && is_dead_end(design, index) {
-            text = edit::join(&text, &part.name, &added, Way::Usual).unwrap_or(text);
+            text = edit::join(&text, &part.name, &added, WireMode::Usual).unwrap_or(text);
         }
     }
     Ok((text, added))
@@ -58,33 +62,38 @@ pub fn without_workers(text: &str, queue: &str) -> Result<String, String> {
     workers.map_or(Ok(text.into()), |wire| edit::remove(text, &design.parts[wire.to].name))
 }
 
-/// What the first workers of a queue call: a part that gets no writes, or else one that the queue's
-/// caller writes to.
+/// What the first workers of a queue call: a part that nothing calls yet, or else a part that
+/// stores writes and is called by the queue's caller.
 fn job_behind(design: &Design, queue: usize) -> Option<usize> {
     let keeps_writes = |part: &usize| design.parts[*part].kind.keeps_writes();
-    let is_cut_off = |part: &usize| design.wires.iter().all(|wire| wire.to != *part);
-    let cut_off = (0..design.parts.len())
-        .filter(is_cut_off)
-        .find(|it| Kind::Workers.may_join(design.parts[*it].kind));
+    let has_no_caller = |part: &usize| design.wires.iter().all(|wire| wire.to != *part);
+    let uncalled = (0..design.parts.len())
+        .filter(has_no_caller)
+        .find(|part| Kind::Workers.may_join(design.parts[*part].kind));
     let caller = design.wires.iter().find(|wire| wire.to == queue)?.from;
     let beside = || design.wires_from(caller).filter(|wire| keeps_writes(&wire.to));
-    cut_off.or(beside().find(|wire| !wire.writes).or(beside().next()).map(|wire| wire.to))
+    uncalled.or(beside().find(|wire| !wire.writes).or(beside().next()).map(|wire| wire.to))
 }
 
-/// Joins two parts. A CDN that is joined to an object store reads from it, and its writes keep
-/// their way.
+/// Joins two parts. If a CDN is joined to an object store, its reads go there, and only its writes
+/// still go to its other targets.
 pub fn join(text: &str, design: &Design, from: &str, to: &str) -> Result<String, String> {
     let of_kind = |name, kind| design.find(name).filter(|part| design.parts[*part].kind == kind);
-    let cdn = of_kind(from, Kind::Cdn).filter(|_| of_kind(to, Kind::Store).is_some());
+    let cdn = if of_kind(to, Kind::Store).is_some() { of_kind(from, Kind::Cdn) } else { None };
     let is_to_app = |wire: &&Wire| {
         Some(wire.from) == cdn
-            && wire.way == Way::Usual
+            && wire.mode == WireMode::Usual
             && design.parts[wire.to].kind != Kind::Store
     };
     let others: Vec<_> = design.wires.iter().filter(is_to_app).collect();
-    let text = edit::join(text, from, to, if others.is_empty() { Way::Usual } else { Way::Reads })?;
+    let text = edit::join(
+        text,
+        from,
+        to,
+        if others.is_empty() { WireMode::Usual } else { WireMode::Reads },
+    )?;
     others.iter().try_fold(text, |text, wire| {
-        edit::join(&text, from, &design.parts[wire.to].name, Way::Writes)
+        edit::join(&text, from, &design.parts[wire.to].name, WireMode::Writes)
     })
 }
 
@@ -92,7 +101,7 @@ fn is_dead_end(design: &Design, part: usize) -> bool {
     design.wires_from(part).next().is_none()
 }
 
-/// The wire into which a part of this kind is put, if it is one that stands between two others.
+/// The wire into which a part of this kind is inserted, if it belongs between two others.
 fn wire_for(design: &Design, kind: Kind, selected: Option<usize>) -> Option<&Wire> {
     let fits = |wire: &&Wire| {
         let from = design.parts[wire.from].kind;
@@ -107,9 +116,8 @@ fn wire_for(design: &Design, kind: Kind, selected: Option<usize>) -> Option<&Wir
         }
     };
     let wires = || design.wires.iter().filter(fits);
-    let to_outside = wires()
-        .find(|wire| design.parts[wire.to].kind == Kind::Outside)
-        .filter(|_| kind == Kind::Queue);
+    let to_outside =
+        wires().find(|wire| kind == Kind::Queue && design.parts[wire.to].kind == Kind::Outside);
     // A rate limiter belongs at the entrance, even though the part that was added last is still
     // selected.
     let is_meant =
@@ -128,7 +136,7 @@ fn caller_for(design: &Design, kind: Kind, selected: Option<usize>) -> Option<us
         Kind::Cache | Kind::Database | Kind::Queue | Kind::Store | Kind::Outside => {
             matches!(kind_of(*part), Kind::Service | Kind::Workers)
         }
-        // It has found no wire to stand in, so it can only go on where the design ends.
+        // It has found no wire to go into, so it can only be added where the design ends.
         Kind::Cdn | Kind::Balancer | Kind::Limiter => {
             kind_of(*part) != Kind::Cache
                 && kind_of(*part).may_join(kind)

@@ -1,8 +1,10 @@
-//! A design in simulated time, with the events that become captions.
+//! A [`Run`] plays one design in simulated time. It wraps the engine, turns what happens into the
+//! events that the page shows as captions, and names and describes the objects in the picture (its
+//! *subjects*).
 
 use crate::model::{
-    self, Arrangement, Brief, Design, Door, Engine, Fault, Figures, GoalResult, Key, Kind, Metric,
-    Op, Problem, Trace, Unit, WHOLE,
+    self, Arrangement, Brief, Design, Engine, ExplainerLink, Fault, Figures, GoalResult, Key, Kind,
+    Metric, Op, Problem, Trace, Unit, WHOLE,
 };
 use crate::workbench::remarks::Remarks;
 use derive_where::derive_where;
@@ -38,39 +40,60 @@ pub struct Run {
     pub(super) engine: Engine,
     /// The clients send this percentage of their rate.
     pub(super) load_percent: u32,
-    /// The reader's actions so far, as they stand in a link.
+    /// The reader's actions so far, as they are written in a link.
     pub(super) actions: Vec<(Micros, String)>,
     /// What they have done, as faults that the design keeps when it is changed.
     pub(super) caused: Vec<Fault>,
     events: Vec<Event>,
     /// How many entries of the engine's log have become events.
-    told: usize,
+    logged: usize,
     /// What the last caption about a second has said. A fault clears it.
     #[derive_where(skip)]
     condition: String,
+    /// The results of the goals at the run's end, once that is reached.
     pub(super) final_goals: Option<Vec<GoalResult>>,
 }
 
-/// A part as a thing in the picture: `part-1` is the first of the text.
-pub fn part_subject(part: usize) -> Subject {
-    Subject { kind: "part", id: part as u32 + 1 }
+explainer::subject_kinds! {
+    pub enum SubjectKind {
+        Part = "part",
+        Request = "request",
+        Note = "note",
+        Wire = "wire",
+    }
 }
 
-/// One of `Engine::traces`. The picture shows the followed one as a waterfall.
+/// The kinds of subjects, for `Subjects::KINDS`.
+pub const KINDS: [&str; 4] = [
+    SubjectKind::Part.key(),
+    SubjectKind::Request.key(),
+    SubjectKind::Note.key(),
+    SubjectKind::Wire.key(),
+];
+
+/// The subject of a part: `part-1` is the first of the text.
+pub fn part_subject(part: usize) -> Subject {
+    SubjectKind::Part.subject(part as u32 + 1)
+}
+
+/// The subject of one of `Engine::traces`. The picture shows the followed one as a waterfall.
 pub fn request_subject(trace: usize) -> Subject {
-    Subject { kind: "request", id: trace as u32 + 1 }
+    SubjectKind::Request.subject(trace as u32 + 1)
 }
 
 pub fn note_subject(note: usize) -> Subject {
-    Subject { kind: "note", id: note as u32 + 1 }
+    SubjectKind::Note.subject(note as u32 + 1)
 }
 
-/// A wire, which can be selected on a drawing board.
 pub fn wire_subject(wire: usize) -> Subject {
-    Subject { kind: "wire", id: wire as u32 + 1 }
+    SubjectKind::Wire.subject(wire as u32 + 1)
 }
 
-pub const KINDS: [&str; 4] = ["part", "request", "note", "wire"];
+/// The index, from 0, of a subject of this kind.
+fn index_of(subject: Option<Subject>, kind: SubjectKind) -> Option<usize> {
+    let subject = subject.filter(|subject| kind.includes(*subject))?;
+    (subject.id as usize).checked_sub(1)
+}
 
 /// The design with the rates of its clients changed in proportion, so that they add up to about
 /// `rate`.
@@ -129,7 +152,7 @@ impl Run {
             actions: Vec::new(),
             caused: Vec::new(),
             events,
-            told: 0,
+            logged: 0,
             condition: String::new(),
             final_goals: None,
         }
@@ -171,7 +194,7 @@ impl Run {
         self.source.seed
     }
 
-    /// Those that stop the design come first.
+    /// What is wrong with the text. Errors come before warnings.
     pub fn problems(&self) -> &[Problem] {
         &self.source.problems
     }
@@ -180,7 +203,7 @@ impl Run {
         !self.problems().iter().any(|problem| problem.stops)
     }
 
-    /// The same for two runs that will go the same way, whatever their moments.
+    /// A hash that is equal for two runs that will go the same way, however far each has advanced.
     pub fn identity(&self) -> u64 {
         sim::digest(&(
             self.written(),
@@ -213,21 +236,21 @@ impl Run {
             let next_second = (self.engine.now() + 1).next_multiple_of(SECOND);
             self.engine.advance(next_second.min(to));
             // A second's event comes before that of a fault at its end, which is the newer news.
-            self.tell_log(next_second - 1);
+            self.report_log(next_second - 1);
             if next_second <= to {
-                self.tell_second(next_second);
+                self.report_second(next_second);
                 if next_second == self.end() {
                     self.final_goals = Some(self.engine.goals());
                 }
-                self.tell_log(next_second);
+                self.report_log(next_second);
             }
         }
     }
 
     /// Turns the engine's log up to a moment into events.
-    pub(super) fn tell_log(&mut self, until: Micros) {
+    pub(super) fn report_log(&mut self, until: Micros) {
         while let Some((at, sentence)) =
-            self.engine.log().get(self.told).filter(|entry| entry.0 <= until)
+            self.engine.log().get(self.logged).filter(|(at, _)| *at <= until)
         {
             let before = (at / SECOND)
                 .checked_sub(1)
@@ -239,42 +262,50 @@ impl Run {
             let at = self.events.last().map_or(*at, |last| last.at.max(*at));
             let head = sentence.trim_end_matches('.').into();
             self.events.push(Event { at, head, text, tone: Tone::Warn, subject: None });
-            self.told += 1;
+            self.logged += 1;
             self.condition.clear();
         }
     }
 
-    fn tell_second(&mut self, at: Micros) {
+    /// Adds the event that sums up the second which ends at `at`.
+    fn report_second(&mut self, at: Micros) {
         let Some(second) = self.engine.seconds().last().cloned() else { return };
         let figures = second.figures;
-        let trouble = self.engine.bottleneck().filter(|it| it.is_trouble);
-        let outcome = match figures.get(Metric::Errors) {
-            _ if figures.errors == 0 => "No request fails",
-            errors if errors < WHOLE * 9 / 10 => "Some requests fail",
-            _ => "Nearly all requests fail",
+        let trouble = self.engine.bottleneck().filter(|bottleneck| bottleneck.is_trouble);
+        let outcome = if figures.errors == 0 {
+            "No request fails"
+        } else if figures.get(Metric::Errors) < WHOLE * 9 / 10 {
+            "Some requests fail"
+        } else {
+            "Nearly all requests fail"
         };
         let (head, tone) = match &trouble {
-            Some(it) => (format!("“{}” is in trouble", self.part_name(it.part)), Tone::Bad),
+            Some(bottleneck) => {
+                (format!("“{}” is in trouble", self.part_name(bottleneck.part)), Tone::Bad)
+            }
             None if figures.errors > 0 => (outcome.into(), Tone::Warn),
             None if figures.lost > 0 => ("Confirmed writes are lost".into(), Tone::Bad),
             None if figures.clashes > 0 => ("Writes overwrite each other".into(), Tone::Bad),
             None => ("Every request is answered now".into(), Tone::Plain),
         };
-        // A caption stays until the condition changes, so it has no figures. Those of each second
-        // are in the log.
-        let condition = [&head, outcome].concat();
-        let (text, tone) = match &trouble {
-            _ if condition == self.condition => (
-                format!("From {} to {} s: {}", at / SECOND - 1, at / SECOND, summary(&figures)),
-                Tone::Minor,
-            ),
-            Some(_) if figures.errors == 0 => ("But no request fails at present.".into(), tone),
-            Some(_) => (format!("{outcome} as a result."), tone),
-            None if figures.errors == 0 && figures.lost + figures.clashes > 0 => {
-                ("No request fails, so nobody notices.".into(), tone)
+        let detail = match &trouble {
+            Some(_) if figures.errors == 0 => "But no request fails at present.".into(),
+            Some(_) => format!("{outcome} as a result."),
+            None if figures.errors > 0 => "No part is overloaded.".into(),
+            None if figures.lost + figures.clashes > 0 => {
+                "No request fails, so nobody notices.".into()
             }
-            None if figures.errors > 0 => ("No part is overloaded.".into(), tone),
-            None => ("No part is overloaded, and no request fails.".into(), tone),
+            None => "No part is overloaded, and no request fails.".into(),
+        };
+
+        // A caption stays until the condition changes, so it has no figures. While the condition
+        // lasts, each second is a minor event with figures, which only the log shows.
+        let condition = format!("{head}{outcome}");
+        let (text, tone) = if condition == self.condition {
+            let end = at / SECOND;
+            (format!("From {} to {end} s: {}", end - 1, summary(&figures)), Tone::Minor)
+        } else {
+            (detail, tone)
         };
         self.condition = condition;
         self.events.push(Event {
@@ -282,7 +313,7 @@ impl Run {
             head,
             text,
             tone,
-            subject: trouble.map(|it| part_subject(it.part)),
+            subject: trouble.map(|bottleneck| part_subject(bottleneck.part)),
         });
     }
 
@@ -294,9 +325,9 @@ impl Run {
         self.design().parts.get(part).map_or("", |part| &part.name)
     }
 
-    /// The index of the part that a thing in the picture is.
+    /// The index of the part that a subject is, if it is one.
     pub fn part(&self, subject: Option<Subject>) -> Option<usize> {
-        let index = (subject.filter(|it| it.kind == "part")?.id as usize).checked_sub(1)?;
+        let index = index_of(subject, SubjectKind::Part)?;
         (index < self.design().parts.len()).then_some(index)
     }
 
@@ -305,15 +336,11 @@ impl Run {
     }
 
     pub fn wire(&self, subject: Option<Subject>) -> Option<&model::Wire> {
-        self.design()
-            .wires
-            .get((subject.filter(|it| it.kind == "wire")?.id as usize).checked_sub(1)?)
+        self.design().wires.get(index_of(subject, SubjectKind::Wire)?)
     }
 
     pub fn trace(&self, subject: Option<Subject>) -> Option<&Trace> {
-        self.engine
-            .traces()
-            .get((subject.filter(|it| it.kind == "request")?.id as usize).checked_sub(1)?)
+        self.engine.traces().get(index_of(subject, SubjectKind::Request)?)
     }
 
     /// The index of the sampled request that has taken longest so far.
@@ -360,7 +387,8 @@ impl Run {
                 let time = Unit::Time.show(span.ended.saturating_sub(span.began));
                 format!("{} {time}, {}", self.part_name(span.part), span.ending.label())
             };
-            return Some(trace.spans.iter().map(call).collect::<Vec<_>>().join("; "));
+            let calls: Vec<_> = trace.spans.iter().map(call).collect();
+            return Some(calls.join("; "));
         }
         let part = self.part(Some(subject))?;
         let figures = self.engine.recent().parts.get(part).copied().unwrap_or_default();
@@ -398,7 +426,7 @@ impl Run {
     }
 
     /// The explainers of a part, with its settings and the calls of the run's first second.
-    pub fn doors(&self, part: usize) -> Vec<Door> {
+    pub fn explainer_links(&self, part: usize) -> Vec<ExplainerLink> {
         let first = self.engine.seconds().get(0).and_then(|second| second.parts.get(part));
         model::doors(
             self.design(),
@@ -407,17 +435,19 @@ impl Run {
         )
     }
 
-    /// A link for each door.
+    /// Links to the explainers of all parts.
     pub fn related(&self) -> Vec<RelatedLink> {
-        let link = |part: usize, door: Door| {
+        let link = |part: usize, explainer: ExplainerLink| {
             RelatedLink::Link(
-                format!("{}: {}", self.part_name(part), door.label),
-                format!("#/{}", door.link),
+                format!("{}: {}", self.part_name(part), explainer.label),
+                format!("#/{}", explainer.link),
             )
         };
         let parts = 0..self.design().parts.len();
         parts
-            .flat_map(|part| self.doors(part).into_iter().map(move |door| link(part, door)))
+            .flat_map(|part| {
+                self.explainer_links(part).into_iter().map(move |explainer| link(part, explainer))
+            })
             .collect()
     }
 }

@@ -1,11 +1,12 @@
-//! Says how a design does, and what to try next.
+//! The verdict that the form shows on a run: whether the design meets its goals, why not, and what
+//! to try next.
 
 use super::caveats::caveats;
 use super::commands::key;
 use super::run::Run;
 use crate::model::choices::{Commit, ReadFrom};
 use crate::model::{
-    Bottleneck, GoalResult, Health, Key, Kind, Matter, Metric, Part, Second, Standing, Unit, WHOLE,
+    Bottleneck, GoalResult, Health, Key, Kind, Metric, Part, Second, Standing, Symptom, Unit, WHOLE,
 };
 use explainer::form::{Button, Control, TextStyle};
 use explainer::words::count;
@@ -16,106 +17,116 @@ const SUGGESTED_LOAD: u64 = WHOLE * 7 / 10;
 /// The `verdict`, and the main figures.
 pub fn status(run: &Run) -> Vec<Control> {
     let mut controls = verdict(run);
-    let has_result = matches!(controls.first(), Some(Control::Text(it)) if matches!(it.text_style, TextStyle::Good | TextStyle::Bad));
-    controls.extend(has_result.then(|| figures(run)));
+    if let Some(Control::Text(text)) = controls.first()
+        && matches!(text.text_style, TextStyle::Good | TextStyle::Bad)
+    {
+        controls.push(figures(run));
+    }
     controls
 }
 
 /// A sentence on the run so far, with advice. For a verdict that does not change while the run
 /// plays, pass a clone that has been advanced to its `end`.
 pub fn verdict(run: &Run) -> Vec<Control> {
-    let objection =
-        || run.brief().and_then(|brief| brief.objections(run.written()).into_iter().next());
-    if let Some(problem) =
-        run.problems().first().map(|problem| problem.sentence.clone()).or_else(objection)
-    {
-        let is_bare = run.design().parts.iter().all(|part| part.kind == Kind::Clients)
-            && run.design().rate() > 0;
-        let has_no_slip = run.problems().iter().all(|problem| problem.part.is_some());
-        let start = "So far there are only clients. Add a service to answer them, then a database \
-                     to keep the data.";
-        return vec![TextStyle::Doubtful.text(if is_bare && has_no_slip {
-            start
-        } else {
-            &problem
-        })];
+    if let Some(problem) = first_problem(run) {
+        return vec![TextStyle::Doubtful.text(&problem)];
     }
-    let engine = run.engine();
-    if engine.seconds().is_empty() {
+    if run.engine().seconds().is_empty() {
         return vec![
             TextStyle::Soft.text("The run has only just begun, so there is no result yet."),
         ];
     }
+
     let goals = run.goals();
-    if let Some(close) =
-        goals.iter().find(|it| it.is_close).filter(|_| Standing::of(&goals) == Standing::TooClose)
+    if Standing::of(&goals) == Standing::TooClose
+        && let Some(close) = goals.iter().find(|result| result.is_close)
     {
         let goal = close.describe();
-        let scale = engine.scale();
+        let scale = run.engine().scale();
         return vec![TextStyle::Doubtful.text(&format!(
             "Too close to call. {goal}. This run simulates one request in {scale}, so leave more \
              headroom."
         ))];
     }
+
+    // Failures matter more than the latency of the requests that are left, so they come first.
     let mut missed: Vec<_> =
         goals.into_iter().filter(|goal| goal.standing() == Standing::Misses).collect();
-    // Failures matter more than the latency of the requests that are left.
-    if let Some(errors) = missed.iter().position(|it| it.goal.metric == Metric::Errors) {
+    if let Some(errors) = missed.iter().position(|result| result.goal.metric == Metric::Errors) {
         missed[..=errors].rotate_right(1);
     }
-    let bottleneck = engine.worst_bottleneck();
-    let mut buttons = Vec::new();
-    let sentence = match missed.first() {
-        None => {
-            let rate = Unit::Count.show(run.design().rate());
-            let busiest = bottleneck
-                .map(|it| {
-                    format!(" {} (in the busiest second).", it.sentence.trim_end_matches('.'))
-                })
-                .unwrap_or_default();
-            let caveats = caveats(run);
-            TextStyle::Good
-                .text(&format!("It meets its goals at {rate} requests a second.{caveats}{busiest}"))
-        }
-        Some(first) => {
-            let trouble = bottleneck.filter(|it| it.is_trouble && is_about_load(first.goal.metric));
-            let cause = trouble.as_ref().map_or(String::new(), |it| format!(" {}", it.sentence));
-            let mut advice = trouble
-                .as_ref()
-                .map_or(advice_on_goal(run, *first), |it| advice_on_part(run, it))
-                .to_string();
-            for other in missed.iter().skip(1) {
-                advice += &format!(" {}.", other.describe());
-                if other.goal.metric == Metric::Lost {
-                    advice += &format!(" {}", advice_on_goal(run, *other));
-                }
-            }
-            buttons.extend(trouble.iter().flat_map(|it| remedies(run, it)));
-            let goals =
-                if missed.len() == 1 { "a goal".into() } else { count(missed.len(), "goal") };
-            TextStyle::Bad
-                .text(&format!("It misses {goals}. {}.{cause} {advice}", first.describe()))
-        }
+    match missed.split_first() {
+        None => vec![success(run)],
+        Some((first, others)) => failure(run, *first, others),
+    }
+}
+
+/// What is wrong with the text, or why it does not answer the task.
+fn first_problem(run: &Run) -> Option<String> {
+    let problem = match run.problems().first() {
+        Some(problem) => problem.sentence.clone(),
+        None => run.brief()?.objections(run.written()).into_iter().next()?,
     };
 
-    [sentence]
-        .into_iter()
-        .chain((!buttons.is_empty()).then_some(Control::Buttons(buttons)))
-        .collect()
+    let design = run.design();
+    let has_only_clients =
+        design.parts.iter().all(|part| part.kind == Kind::Clients) && design.rate() > 0;
+    let has_no_stray_line = run.problems().iter().all(|problem| problem.part.is_some());
+    if has_only_clients && has_no_stray_line {
+        let start = "So far there are only clients. Add a service to answer them, then a database \
+                     to keep the data.";
+        return Some(start.into());
+    }
+    Some(problem)
+}
+
+fn success(run: &Run) -> Control {
+    let rate = Unit::Count.show(run.design().rate());
+    let mut text = format!("It meets its goals at {rate} requests a second.{}", caveats(run));
+    if let Some(busiest) = run.engine().worst_bottleneck() {
+        text += &format!(" {} (in the busiest second).", busiest.sentence.trim_end_matches('.'));
+    }
+    TextStyle::Good.text(&text)
+}
+
+/// Names the missed goals, with the cause of the first and advice on it.
+fn failure(run: &Run, first: GoalResult, others: &[GoalResult]) -> Vec<Control> {
+    let goals = if others.is_empty() { "a goal".into() } else { count(others.len() + 1, "goal") };
+    let mut text = format!("It misses {goals}. {}.", first.describe());
+
+    let worst = run.engine().worst_bottleneck();
+    let cause = worst.filter(|worst| worst.is_trouble && is_about_load(first.goal.metric));
+    text += &match &cause {
+        Some(cause) => format!(" {} {}", cause.sentence, advice_on_part(run, cause)),
+        None => format!(" {}", advice_on_goal(run, first)),
+    };
+    for other in others {
+        text += &format!(" {}.", other.describe());
+        if other.goal.metric == Metric::Lost {
+            text += &format!(" {}", advice_on_goal(run, *other));
+        }
+    }
+
+    let mut controls = vec![TextStyle::Bad.text(&text)];
+    let buttons = cause.map(|cause| remedies(run, &cause)).unwrap_or_default();
+    if !buttons.is_empty() {
+        controls.push(Control::Buttons(buttons));
+    }
+    controls
 }
 
 /// Buttons that lead to a part in trouble. Under a brief, the reader works out the number of
 /// machines.
 fn remedies(run: &Run, bottleneck: &Bottleneck) -> Vec<Button> {
     let Some(part) = run.design().parts.get(bottleneck.part) else { return Vec::new() };
-    let load = run
+    let peak_load = run
         .engine()
         .seconds()
         .iter()
         .map(|second| second.parts[bottleneck.part].load)
         .max()
         .unwrap_or(0);
-    let needed = (part.machines() * load).div_ceil(SUGGESTED_LOAD);
+    let needed = (part.machines() * peak_load).div_ceil(SUGGESTED_LOAD);
     let can_grow = matches!(part.kind, Kind::Service | Kind::Balancer)
         && part.kind.spec(Key::Machines).is_some_and(|spec| needed <= spec.most);
     let grow = Button::new(
@@ -123,11 +134,11 @@ fn remedies(run: &Run, bottleneck: &Bottleneck) -> Vec<Button> {
         &format!("Give {} {needed} machines", part.name),
     );
     let change = Button::new(&key(&["inspect", &part.name]), &format!("Change {}", part.name));
-    (can_grow && load > WHOLE && run.brief().is_none())
-        .then_some(grow)
-        .into_iter()
-        .chain([change])
-        .collect()
+    if can_grow && peak_load > WHOLE && run.brief().is_none() {
+        vec![grow, change]
+    } else {
+        vec![change]
+    }
 }
 
 fn figures(run: &Run) -> Control {
@@ -183,7 +194,7 @@ fn fills_cache_from_replica(run: &Run) -> bool {
 
 /// Whether retries made up over a third of a part's calls in some second.
 fn is_in_storm(run: &Run, part: usize) -> bool {
-    let retries = |second: &Second| second.parts.iter().map(|it| it.retries).sum::<u64>();
+    let retries = |second: &Second| second.parts.iter().map(|figures| figures.retries).sum::<u64>();
     run.engine().seconds().iter().any(|second| {
         second.parts[part].load > WHOLE && retries(second) * 3 > second.parts[part].calls
     })
@@ -224,41 +235,41 @@ fn advice_on_goal(run: &Run, missed: GoalResult) -> &'static str {
 
 fn advice_on_part(run: &Run, bottleneck: &Bottleneck) -> &'static str {
     let Some(part) = run.design().parts.get(bottleneck.part) else { return "" };
-    match bottleneck.matter {
-        Matter::OutOfThreads if !part.kind.has_machines() || bottleneck.load < SUGGESTED_LOAD => {
+    match bottleneck.symptom {
+        Symptom::OutOfThreads if !part.kind.has_machines() || bottleneck.load < SUGGESTED_LOAD => {
             return "Limit the calls that may wait for it: a shorter timeout, a pool that fails \
                     at once, or a queue.";
         }
-        Matter::OutOfConnections => {
+        Symptom::OutOfConnections => {
             return "A pool needs as many connections as calls arrive while one is answered.";
         }
-        Matter::Contended => {
+        Symptom::Contended => {
             return "One row takes one write at a time, however many machines there are. Hold it \
                     for less time, or queue its writes.";
         }
-        Matter::Overloaded if is_in_storm(run, bottleneck.part) => {
+        Symptom::Overloaded if is_in_storm(run, bottleneck.part) => {
             return "Retries add to its load, even with backoff. Retry less, refuse calls that \
                     would wait too long, or give it more machines.";
         }
-        Matter::Unreachable => return "Keep what a request needs in its own region.",
+        Symptom::Unreachable => return "Keep what a request needs in its own region.",
         _ => {}
     }
     let is_hit = |part: usize| {
         run.engine().machines(part).iter().any(|machine| machine.health == Health::Crashed)
     };
     let has_crash = is_hit(bottleneck.part);
-    let is_balanced = |wire: &crate::model::Wire| {
-        wire.to == bottleneck.part && run.design().parts[wire.from].kind == Kind::Balancer
-    };
     let design = run.design();
-    let callers =
-        design.wires.iter().filter(|wire| wire.to == bottleneck.part).map(|wire| wire.from);
-    let neighbours = callers.flat_map(|from| design.wires_from(from).map(|wire| wire.to));
-    let caches: Vec<_> = neighbours.filter(|to| design.parts[*to].kind == Kind::Cache).collect();
-    let mut callers =
-        design.wires.iter().filter(|wire| wire.to == bottleneck.part && wire.writes).peekable();
-    let is_queued = callers.peek().is_some()
-        && callers.all(|wire| design.parts[wire.from].kind == Kind::Workers);
+    let kind_of = |part: usize| design.parts[part].kind;
+    let incoming = || design.wires_to(bottleneck.part);
+    let is_balanced = incoming().any(|wire| kind_of(wire.from) == Kind::Balancer);
+    // The caches that the part's callers use too.
+    let neighbours = incoming().flat_map(|wire| design.wires_from(wire.from)).map(|wire| wire.to);
+    let caches: Vec<_> = neighbours.filter(|other| kind_of(*other) == Kind::Cache).collect();
+    // Whether all its writes come through a queue.
+    let mut writers = incoming().filter(|wire| wire.writes).peekable();
+    let is_queued =
+        writers.peek().is_some() && writers.all(|wire| kind_of(wire.from) == Kind::Workers);
+
     match part.kind {
         Kind::Outside | Kind::Store if is_queued && has_crash => {
             "The queue keeps the messages until it is back. Restart it, and see whether the \
@@ -289,7 +300,7 @@ fn advice_on_part(run: &Run, bottleneck: &Bottleneck) -> &'static str {
         Kind::Database => {
             "A cache or replicas take reads off a database, and shards split its writes."
         }
-        Kind::Service if has_crash && !run.design().wires.iter().any(is_balanced) => {
+        Kind::Service if has_crash && !is_balanced => {
             "Give it a redundant machine, and a load balancer that avoids the crashed one."
         }
         Kind::Balancer | Kind::Limiter | Kind::Queue if has_crash && part.machines() > 1 => {

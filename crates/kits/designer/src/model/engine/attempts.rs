@@ -1,8 +1,10 @@
-//! One attempt to call another part: it is sent, and is answered, fails or times out. A failed one
-//! may be repeated.
+//! One attempt of a call to reach another part: it gets a connection, crosses the network, and is
+//! answered, fails or times out. A failed attempt may be retried.
+//!
+//! All counts grow by `plan.scale`, the number of real requests that a simulated one stands for.
 
 use super::calls::{Answer, Call, Caller, Origin};
-use super::holding::StockId;
+use super::holding::ResourcePoolId;
 use super::plan::{Plan, Step};
 use super::routing::Member;
 use super::tracing::SpanId;
@@ -17,12 +19,13 @@ const BACKOFF: (Micros, Micros) = (100 * MS, 10 * SECOND);
 
 #[derive(Clone, Copy, Default, Hash)]
 pub struct Attempt {
-    /// 0 once its call has stopped waiting for it.
+    /// Identifies the attempt, so that a late answer to an earlier one is ignored. It is 0 once the
+    /// caller has stopped waiting.
     pub number: u32,
     pub to: Member,
     pub span: Option<SpanId>,
-    pub connection: Option<StockId>,
-    /// The call that it has opened.
+    pub connection: Option<ResourcePoolId>,
+    /// The call that it has opened at the target.
     called: Option<u32>,
     is_chosen_by_load: bool,
     /// Whether a circuit breaker has let it pass to test the target.
@@ -30,18 +33,24 @@ pub struct Attempt {
 }
 
 impl Attempt {
+    /// Whether its caller still waits for an answer.
+    pub fn is_pending(&self) -> bool {
+        self.number != 0
+    }
     /// Whether it waits without having reached a machine: for a connection, or in a network that is
     /// cut.
     pub fn is_stalled(&self) -> bool {
-        self.number != 0 && self.called.is_none()
+        self.is_pending() && self.called.is_none()
     }
 }
 
 impl State {
+    /// Whether the caller still waits for this attempt.
     pub(super) fn is_waiting(&self, caller: Caller) -> bool {
         self.calls[caller.call as usize].attempt.number == caller.attempt
     }
 
+    /// Starts an attempt of the call `id`, and its timeout.
     pub(super) fn send(&mut self, plan: &Plan, id: u32, to: Member, is_chosen_by_load: bool) {
         let now = self.now;
         self.attempts = self.attempts.checked_add(1).unwrap_or(1);
@@ -60,6 +69,7 @@ impl State {
             call.attempt.is_trial = is_trial;
         }
         self.ask_for_connection(plan, caller);
+        // All attempts of a part have the same timeout, so one event for the oldest is enough.
         if timeout > 0 && self.is_waiting(caller) {
             if self.nodes[from].deadlines.is_empty() {
                 self.events.schedule(now + timeout, Event::Deadline(from as u32));
@@ -68,7 +78,7 @@ impl State {
         }
     }
 
-    /// An attempt goes over the network.
+    /// Sends an attempt over the network, and opens a call at the target machine.
     pub(super) fn dispatch(&mut self, plan: &Plan, caller: Caller) {
         let Call { part, machine, request, distance, attempt, .. } =
             self.calls[caller.call as usize];
@@ -83,36 +93,51 @@ impl State {
             }
             return;
         };
-        let is_down = !self.nodes[to.part].machines[to.machine].is_running();
-        if is_down || self.open_calls() >= plan.most_open_calls {
-            self.nodes[to.part].down += plan.scale * u64::from(is_down);
+        if !self.nodes[to.part].machines[to.machine].is_running() {
+            self.nodes[to.part].down += plan.scale;
             self.tally.second.parts[to.part].refused += plan.scale;
-            return self.fail(plan, caller, if is_down { Ending::Down } else { Ending::Full });
+            return self.fail(plan, caller, Ending::Down);
         }
-        let way = if plan.parts[to.part].kind == Kind::Cdn { 0 } else { distance };
+        if self.open_calls() >= plan.max_open_calls {
+            self.tally.second.parts[to.part].refused += plan.scale;
+            return self.fail(plan, caller, Ending::Full);
+        }
+
+        // A CDN is near the client, so the client's distance counts only behind it.
+        let from_client = if plan.parts[to.part].kind == Kind::Cdn { 0 } else { distance };
+        let network_time = from_client + between_regions;
         let mut call =
             Call::new(Origin::Caller { caller, wire: to.wire }, request, to.part, self.now);
         call.machine = to.machine;
         call.span = attempt.span;
         call.is_chosen_by_load = attempt.is_chosen_by_load;
-        call.distance = distance - way;
-        // The time on the network must not keep a thread busy.
-        let is_delayed = plan.parts[to.part].threads > 0 && way + between_regions > 0;
-        call.work.way = if is_delayed { 0 } else { way + between_regions };
+        call.distance = distance - from_client;
+
+        // The network time is simply added to the work, unless that would keep a thread busy.
+        let is_delayed = plan.parts[to.part].threads > 0 && network_time > 0;
+        call.work.round_trip = if is_delayed { 0 } else { network_time };
         let called = self.open(call);
         self.calls[caller.call as usize].attempt.called = Some(called);
-        match is_delayed {
-            true => self.events.schedule(self.now + way + between_regions, Event::Arrives(called)),
-            false => self.ask_for_thread(plan, called),
+        if is_delayed {
+            self.events.schedule(self.now + network_time, Event::Arrives(called));
+        } else {
+            self.ask_for_thread(plan, called);
         }
     }
 
     pub(super) fn fail(&mut self, plan: &Plan, caller: Caller, ending: Ending) {
-        self.hear(plan, caller, ending, Answer::default());
+        self.receive_answer(plan, caller, ending, Answer::default());
     }
 
-    /// A caller learns how its attempt has ended, unless it has stopped waiting.
-    pub(super) fn hear(&mut self, plan: &Plan, caller: Caller, ending: Ending, answer: Answer) {
+    /// Hands the result of an attempt to its caller, which then retries, fails or goes on. It does
+    /// nothing if the caller has stopped waiting.
+    pub(super) fn receive_answer(
+        &mut self,
+        plan: &Plan,
+        caller: Caller,
+        ending: Ending,
+        answer: Answer,
+    ) {
         if !self.is_waiting(caller) {
             return;
         }
@@ -122,8 +147,9 @@ impl State {
         self.give_back(attempt.connection);
         self.tracing.end(attempt.span, self.now, ending);
         if ending != Ending::BreakerOpen {
-            self.tally.second.wires[attempt.to.wire].failed +=
-                plan.scale * u64::from(ending.is_failure());
+            if ending.is_failure() {
+                self.tally.second.wires[attempt.to.wire].failed += plan.scale;
+            }
             if let Some(breaker) = &mut self.breakers[attempt.to.wire] {
                 breaker.end(self.now / MS, attempt.is_trial, ending.is_failure());
             }
@@ -131,8 +157,9 @@ impl State {
         if self.has_crashed(id) {
             return self.end(plan, id, Ending::Down);
         }
+        // A hit in a look-aside cache answers the request, and a failure there is only a miss.
         let call = &mut self.calls[id as usize];
-        let own = &plan.parts[call.part];
+        let part_plan = &plan.parts[call.part];
         let is_aside =
             matches!(plan.steps(call.part, &call.request).get(call.step), Some(Step::Aside(_)));
         if is_aside && matches!(ending, Ending::Hit | Ending::Stale) {
@@ -140,10 +167,10 @@ impl State {
             return self.succeed(plan, id);
         }
         if ending.is_failure() && !is_aside {
-            if call.retries >= own.retries || self.tally.simulated_calls > plan.most_calls {
+            if call.retries >= part_plan.retries || self.tally.simulated_calls > plan.max_calls {
                 return self.end(plan, id, ending);
             }
-            let wait = own.backoff.wait(BACKOFF, call.retries, 0, &mut self.random);
+            let wait = part_plan.backoff.wait(BACKOFF, call.retries, 0, &mut self.random);
             call.retries += 1;
             self.tally.second.parts[call.part].retries += plan.scale;
             return self.events.schedule(self.now + wait.max(MS), Event::Retry(id));
@@ -156,26 +183,37 @@ impl State {
         if self.has_crashed(id) { self.end(plan, id, Ending::Down) } else { self.proceed(plan, id) }
     }
 
-    /// Gives up the calls of a part whose time is over.
+    /// Fails the attempts of a part whose deadline has come, and schedules the next deadline.
     pub(super) fn time_out(&mut self, plan: &Plan, part: usize) {
         while let Some(&(deadline, caller)) = self.nodes[part].deadlines.front() {
             if self.is_waiting(caller) {
                 if deadline > self.now {
                     return self.events.schedule(deadline, Event::Deadline(part as u32));
                 }
-                let mut last = &self.calls[caller.call as usize];
-                while let Some(called) = last.attempt.called.filter(|_| last.attempt.number != 0) {
-                    last = &self.calls[called as usize];
-                }
-                let node = &mut self.nodes[last.part];
-                let lacks_connection = last.attempt.number != 0
-                    && last.attempt.connection.is_none()
-                    && plan.parts[last.part].pool > 0;
-                *(if lacks_connection { &mut node.unconnected } else { &mut node.late }) +=
-                    plan.scale;
+                self.blame_timeout(plan, caller);
                 self.fail(plan, caller, Ending::TimedOut);
             }
             self.nodes[part].deadlines.pop_front();
+        }
+    }
+
+    /// Counts a timeout against the part that holds the request: the last in its chain of calls.
+    fn blame_timeout(&mut self, plan: &Plan, caller: Caller) {
+        let mut last = &self.calls[caller.call as usize];
+        while last.attempt.is_pending()
+            && let Some(called) = last.attempt.called
+        {
+            last = &self.calls[called as usize];
+        }
+
+        let lacks_connection = last.attempt.is_pending()
+            && last.attempt.connection.is_none()
+            && plan.parts[last.part].pool > 0;
+        let node = &mut self.nodes[last.part];
+        if lacks_connection {
+            node.unconnected += plan.scale;
+        } else {
+            node.late += plan.scale;
         }
     }
 }

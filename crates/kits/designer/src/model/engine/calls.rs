@@ -1,9 +1,12 @@
-//! The life of a call: it arrives at a machine, is worked on, calls other parts step by step, and
-//! answers.
+//! The life of a call, which is one visit of a request to one machine. It arrives, is worked on,
+//! calls other parts step by step (see `plan::Step`), and answers.
+//!
+//! Calls live in the arena `State::calls`, and `id` is an index into it. Counts grow by
+//! `plan.scale`, the number of real requests that a simulated one stands for.
 
 use super::State;
 use super::attempts::Attempt;
-use super::holding::StockId;
+use super::holding::ResourcePoolId;
 use super::plan::{Plan, Step};
 use super::tracing::SpanId;
 use super::work::Work;
@@ -11,7 +14,7 @@ use crate::model::choices::{Guard, Idempotent};
 use crate::model::design::Op;
 use crate::model::kinds::Kind;
 use crate::model::report::Ending;
-use crate::model::sense::Parts;
+use crate::model::topology::Parts;
 use sim::Micros;
 use traffic_control::limiting::Decision;
 
@@ -21,6 +24,7 @@ pub struct Request {
     /// The part that has sent it.
     pub clients: u8,
     pub key: u32,
+    /// The group of keys that `key` belongs to (see `Records`).
     pub record: u32,
     /// For a write.
     pub version: u32,
@@ -65,6 +69,7 @@ pub struct Caller {
     pub attempt: u32,
 }
 
+/// Where a call came from, and so who gets its answer.
 #[derive(Clone, Copy, Hash)]
 pub enum Origin {
     Client,
@@ -86,19 +91,21 @@ pub struct Call {
     pub request: Request,
     pub part: usize,
     pub machine: usize,
-    /// Its machine's `life` when it arrived.
+    /// How often its machine had crashed when it arrived. A higher count later means that it is
+    /// lost.
     pub life: u32,
     pub began: Micros,
-    /// The way from the client that is still ahead.
+    /// The part of the client's network round trip that has not been spent yet.
     pub distance: Micros,
     pub span: Option<SpanId>,
     pub answer: Answer,
     /// When it last called another part.
     pub sent: Micros,
+    /// An index into the steps of its part.
     pub step: usize,
     pub retries: u8,
     pub work: Work,
-    pub thread: Option<StockId>,
+    pub thread: Option<ResourcePoolId>,
     pub is_chosen_by_load: bool,
     pub attempt: Attempt,
     /// How many of its parallel calls are open, and the first failure among them.
@@ -131,7 +138,18 @@ impl Call {
     }
 }
 
+/// Adds a number to a growing bit set. Returns whether it was not in the set before.
+fn insert_bit(set: &mut Vec<u64>, number: u32) -> bool {
+    let word = (number / u64::BITS) as usize;
+    let bit = 1 << (number % u64::BITS);
+    set.resize(set.len().max(word + 1), 0);
+    let is_new = set[word] & bit == 0;
+    set[word] |= bit;
+    is_new
+}
+
 impl State {
+    /// Registers a call at its machine, and returns its id.
     pub(super) fn open(&mut self, mut call: Call) -> u32 {
         if let Some(machine) = self.nodes[call.part].machines.get_mut(call.machine) {
             machine.open += 1;
@@ -140,6 +158,7 @@ impl State {
         self.keep(call)
     }
 
+    /// Stores a call in the arena, and returns its id.
     fn keep(&mut self, call: Call) -> u32 {
         let Some(id) = self.free_calls.pop() else {
             self.calls.push(call);
@@ -156,7 +175,9 @@ impl State {
     /// For how long each simulated request that has no answer yet has been waiting.
     pub(super) fn ages_of_requests(&self) -> impl Iterator<Item = Micros> {
         let mut is_open = vec![true; self.calls.len()];
-        self.free_calls.iter().for_each(|id| is_open[*id as usize] = false);
+        for id in &self.free_calls {
+            is_open[*id as usize] = false;
+        }
         let open =
             self.calls.iter().zip(is_open).filter_map(|(call, is_open)| is_open.then_some(call));
         open.filter(|call| matches!(call.origin, Origin::Client)).map(|call| self.now - call.began)
@@ -185,6 +206,7 @@ impl State {
         self.send(plan, id, to, is_chosen_by_load);
     }
 
+    /// Makes a copy of the call for each wire, so that they wait for their answers in parallel.
     fn branch(&mut self, plan: &Plan, id: u32, wires: &[usize]) {
         let call = &mut self.calls[id as usize];
         call.branches = wires.len() as u8;
@@ -209,13 +231,18 @@ impl State {
         }
     }
 
+    /// One of the parallel calls of `id` has ended. After the last, the call fails or goes on.
     fn finish_branch(&mut self, plan: &Plan, id: u32, answer: Answer, ending: Ending) {
         let call = &mut self.calls[id as usize];
         call.answer.include(answer);
-        call.failure = call.failure.or(ending.is_failure().then_some(ending));
+        if ending.is_failure() && call.failure.is_none() {
+            call.failure = Some(ending);
+        }
         call.branches -= 1;
+        if call.branches > 0 {
+            return;
+        }
         match call.failure {
-            _ if call.branches > 0 => {}
             Some(failure) => self.end(plan, id, failure),
             None => self.finish_step(plan, id),
         }
@@ -231,10 +258,8 @@ impl State {
         let node = &mut self.nodes[call.part];
         let figures = &mut self.tally.second.figures;
         if let Some(data) = &node.data {
-            if data
-                .awaited(call.machine, &node.machines)
-                .any(|replica| node.machines[replica].parted_at.is_some())
-            {
+            let mut awaited = data.awaited(call.machine, &node.machines);
+            if awaited.any(|replica| node.machines[replica].parted_at.is_some()) {
                 return Err(Ending::Unreachable);
             }
             if call.work.overlaps && data.guard == Guard::Version {
@@ -242,23 +267,21 @@ impl State {
                 return Err(Ending::Conflict);
             }
         }
-        figures.clashes += plan.scale * u64::from(call.work.overlaps);
+        if call.work.overlaps {
+            figures.clashes += plan.scale;
+        }
+
         let Origin::Caller { wire, .. } = call.origin else { return Ok(()) };
-        let done = &mut self.written[wire];
-        let version = call.request.version;
-        let word = (version / u64::BITS) as usize;
-        let bit = 1 << (version % u64::BITS);
-        done.resize(done.len().max(word + 1), 0);
-        if done[word] & bit != 0
-            && plan.design.parts[call.part].chosen::<Idempotent>() == Idempotent::Off
-        {
+        let is_new = insert_bit(&mut self.written[wire], call.request.version);
+        if !is_new && plan.design.parts[call.part].chosen::<Idempotent>() == Idempotent::Off {
             figures.duplicates += plan.scale;
         }
-        done[word] |= bit;
         Ok(())
     }
 
-    /// A machine has done its own work on a call.
+    /// A machine has finished its own work on a call. Now the part does what is special to its
+    /// kind: a limiter decides, a database reads or writes, a cache looks up, a queue stores a
+    /// message.
     pub(super) fn worked(&mut self, plan: &Plan, id: u32) {
         let call = self.calls[id as usize];
         if self.has_crashed(id) {
@@ -273,13 +296,14 @@ impl State {
         {
             return self.refuse(plan, id, ending);
         }
-        let own = &plan.parts[part];
+        let part_plan = &plan.parts[part];
         let node = &mut self.nodes[part];
         let figures = &mut self.tally.second.parts[part];
         let answer = &mut self.calls[id as usize].answer;
-        answer.is_kept = own.kind.keeps_writes() || own.kind == Kind::Queue;
+        answer.is_kept = part_plan.kind.keeps_writes() || part_plan.kind == Kind::Queue;
         if let Some((rule, limiter)) = &mut node.limiter {
-            if !matches!(limiter.decide(*rule, now * 1_000, 1), Decision::Pass(_)) {
+            let now_nanos = now * 1_000;
+            if !matches!(limiter.decide(*rule, now_nanos, 1), Decision::Pass(_)) {
                 return self.refuse(plan, id, Ending::Limited);
             }
         } else if let Some(data) = &mut node.data {
@@ -290,21 +314,19 @@ impl State {
                 let behind = data.behind(now, call.machine, &node.machines[call.machine]);
                 let version = data.read(plan, now, request.record, behind);
                 answer.behind = Some(behind);
-                return self.answer_read(
-                    plan,
-                    id,
-                    Value { source: Some(part as u8), version },
-                    Ending::Done,
-                );
+                let value = Value { source: Some(part as u8), version };
+                return self.answer_read(plan, id, value, Ending::Done);
             }
-        } else if let Some(copies) = node.copies.as_mut().filter(|_| request.op == Op::Read) {
+        } else if request.op == Op::Read
+            && let Some(copies) = &mut node.copies
+        {
             if let Some(value) = copies.read(plan, now, &request, &mut self.random) {
                 figures.hits += plan.scale;
                 return self.answer_read(plan, id, value, Ending::Hit);
             }
             figures.misses += plan.scale;
-        } else if own.kind == Kind::Queue {
-            answer.written = own.written_later[usize::from(request.clients)];
+        } else if part_plan.kind == Kind::Queue {
+            answer.written = part_plan.written_later[usize::from(request.clients)];
             if !self.enqueue(plan, part, request) {
                 return self.end(plan, id, Ending::Full);
             }
@@ -335,15 +357,17 @@ impl State {
             }
             _ => {}
         }
-        for passed in
-            plan.steps(part, &request).iter().take(step).filter(|_| request.op == Op::Read)
-        {
-            let Step::Aside(wire) = passed else { break };
-            self.fill(plan, plan.design.wires[*wire].to, id);
+        // A read asks the look-aside caches first, so these are the ones that it has missed.
+        if request.op == Op::Read {
+            for passed in plan.steps(part, &request).iter().take(step) {
+                let Step::Aside(wire) = passed else { break };
+                self.fill(plan, plan.design.wires[*wire].to, id);
+            }
         }
         self.end(plan, id, ending);
     }
 
+    /// Frees a call, and hands its result to whoever has made it.
     pub(super) fn end(&mut self, plan: &Plan, id: u32, ending: Ending) {
         let call = self.calls[id as usize];
         self.free_calls.push(id);
@@ -357,8 +381,8 @@ impl State {
         }
         match call.origin {
             Origin::Client => self.answer_client(plan, &call, ending),
-            Origin::Caller { caller, .. } => self.hear(plan, caller, ending, call.answer),
-            Origin::Branch(of) => self.finish_branch(plan, of, call.answer, ending),
+            Origin::Caller { caller, .. } => self.receive_answer(plan, caller, ending, call.answer),
+            Origin::Branch(parent) => self.finish_branch(plan, parent, call.answer, ending),
             Origin::Queue { wire } => self.finish_message(plan, wire, &call, ending),
         }
     }

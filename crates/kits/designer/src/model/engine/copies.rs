@@ -1,4 +1,8 @@
-//! The copies in a cache or a CDN. All machines of a part share one eviction policy.
+//! The contents of a cache or a CDN. All machines of a part share one eviction policy.
+//!
+//! Two structures describe them. `room` runs the real eviction policy, and decides which keys are
+//! resident. `copies` says for each record (a group of neighbouring keys, see `Records`) whether
+//! its copy is still valid. A cache starts warm, as if it had been running for long.
 
 use super::calls::{Request, Value};
 use super::plan::{Plan, has_versions};
@@ -7,7 +11,7 @@ use crate::model::design::Op;
 use crate::model::kinds::Kind;
 use crate::model::options::Key;
 use crate::model::report::KeyGroup;
-use crate::model::sense;
+use crate::model::topology;
 use crate::model::units::WHOLE;
 use caching::Cache;
 use sim::random::{Stream, stream};
@@ -15,8 +19,9 @@ use sim::{MS, Micros, SECOND};
 
 /// Keys are grouped only so far that a cache has this many entries.
 const FEWEST_ENTRIES: u64 = 64;
-const MOST_WARMING_READS: u64 = 60_000;
+const MAX_WARMING_READS: u64 = 60_000;
 
+/// The state of the cached copy of one record.
 #[derive(Clone, Copy, Hash)]
 enum Held {
     /// From before the run. Whether it is still valid is drawn when it is first read.
@@ -51,27 +56,32 @@ impl Copies {
         let design = &plan.design;
         let part = &design.parts[index];
         let reaches = |from: usize, op: Op| {
-            sense::sends(design, from, op)
-                && sense::reach(design, from, &|wire| wire.is_taken_by(from, op)) >> index & 1 == 1
+            topology::sends(design, from, op)
+                && topology::contains(
+                    topology::reach(design, from, &|wire| wire.is_taken_by(from, op)),
+                    index,
+                )
         };
         let rate = |from: &usize| design.parts[*from].get(Key::Rate);
         let clients =
             (0..design.parts.len()).filter(|from| reaches(*from, Op::Read)).max_by_key(rate);
-        let caller = design
-            .wires
-            .iter()
-            .find(|wire| wire.to == index && wire.reads && plan.parts[index].is_aside);
+        // The values come from a database or a store behind this part, or behind its caller if it
+        // is a look-aside cache.
+        let caller = design.wires_to(index).find(|wire| wire.reads && plan.parts[index].is_aside);
         let behind =
-            sense::reach(design, caller.map_or(index, |wire| wire.from), &|wire| wire.reads);
+            topology::reach(design, caller.map_or(index, |wire| wire.from), &|wire| wire.reads);
+        let origin =
+            topology::members(behind).find(|other| has_versions(design.parts[*other].kind));
         let on_write = if part.kind == Kind::Cdn { OnWrite::Keep } else { part.chosen() };
         let deleters = clients.filter(|from| {
             on_write == OnWrite::Delete
                 && design.parts[*from].chosen::<Content>() == Content::Changing
                 && reaches(*from, Op::Write)
         });
+        // To save memory, a sampled run or a large key space lets one entry stand for several keys.
         let size = part.get(Key::Size) * part.machines();
         let width = (plan.scale.min(size / FEWEST_ENTRIES) as u32)
-            .max(plan.keys.div_ceil(plan.most_records));
+            .max(plan.keys.div_ceil(plan.max_records));
         let entries = ((size + u64::from(width / 2)) / u64::from(width))
             .min(2 * u64::from(plan.keys.div_ceil(width)));
         let mut copies = Copies {
@@ -81,9 +91,7 @@ impl Copies {
             ttl: part.get(Key::Ttl),
             on_write,
             clients,
-            origin: sense::members(behind)
-                .find(|it| has_versions(design.parts[*it].kind))
-                .map(|it| it as u8),
+            origin: origin.map(|origin| origin as u8),
             deleted: deleters.map_or(0, |from| design.parts[from].get(Key::Writes)),
         };
         copies.warm(plan);
@@ -95,19 +103,23 @@ impl Copies {
         let Some(clients) = self.clients.and_then(|part| plan.parts[part].clients.as_ref()) else {
             return;
         };
-        let room = self.room.capacity();
-        let all = u64::from(clients.popularity.keys().div_ceil(self.width));
-        for entry in (0..room.min(all) as u32).rev() {
+        let capacity = self.room.capacity();
+        let all_entries = u64::from(clients.popularity.keys().div_ceil(self.width));
+        for entry in (0..capacity.min(all_entries) as u32).rev() {
             self.room.request(entry);
         }
+        if capacity >= all_entries {
+            return;
+        }
+
         let mut random = stream(plan.seed, "warming");
-        let most = MOST_WARMING_READS.min(plan.most_records.into());
-        for _ in 0..if room < all { (6 * room).clamp(2_000, most) } else { 0 } {
+        let max_reads = MAX_WARMING_READS.min(plan.max_records.into());
+        for _ in 0..(6 * capacity).clamp(2_000, max_reads) {
             self.room.request(clients.popularity.key(random.unit()) / self.width);
         }
     }
 
-    /// What has become of a copy from before the run.
+    /// Draws whether a copy from before the run is still valid, and when it expires.
     fn aged(&self, plan: &Plan, request: &Request, random: &mut Stream) -> Held {
         let Some(clients) = self.clients.and_then(|part| plan.parts[part].clients.as_ref()) else {
             return Held::Invalid;
@@ -127,6 +139,7 @@ impl Copies {
         Held::Valid { value, expires_ms: in_ms(plan.stretched(left as Micros, request.record)) }
     }
 
+    /// Looks up a key. `None` is a miss.
     pub fn read(
         &mut self,
         plan: &Plan,
@@ -161,8 +174,10 @@ impl Copies {
     }
 
     pub fn write(&mut self, plan: &Plan, now: Micros, request: &Request) {
+        if plan.is_immutable(request) {
+            return;
+        }
         match self.on_write {
-            _ if plan.is_immutable(request) => {}
             OnWrite::Set => self.fill(
                 plan,
                 now,
@@ -174,6 +189,7 @@ impl Copies {
         }
     }
 
+    /// Drops a copy in a crash or when the cache is emptied.
     pub fn forget(&mut self, plan: &Plan, record: u32) {
         self.delete(plan, record);
         self.copies[record as usize] = Held::Emptied;

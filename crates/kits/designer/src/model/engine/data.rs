@@ -1,4 +1,10 @@
-//! The versions in a database or an object store, and the shards that hold them.
+//! The data in a database or an object store, and the shards that hold it.
+//!
+//! No values are stored, only a version number for each record (a group of neighbouring keys). That
+//! is enough to tell whether a read is stale. A replica keeps no versions of its own: it sees the
+//! newest version once its lag has passed, and the previous one until then.
+//!
+//! The machines are numbered shard by shard, `copies` for each.
 
 use super::calls::Request;
 use super::machine::Machine;
@@ -39,7 +45,9 @@ pub struct Shard {
     pub primary: usize,
     /// The writes that the crashed primary had acknowledged, and no replica has.
     pub at_risk: u64,
+    /// Counts the reads, which go to the shard's machines in turn.
     turn: u32,
+    /// When the recent writes happened.
     commits: VecDeque<Micros>,
 }
 
@@ -47,7 +55,7 @@ pub struct Shard {
 pub struct Data {
     versions: Versions,
     pub shards: Vec<Shard>,
-    /// The machines of each shard.
+    /// The number of machines of each shard: its primary and its replicas.
     pub copies: usize,
     pub lag: Micros,
     pub commit: Commit,
@@ -68,13 +76,13 @@ impl Data {
             turn: 0,
             commits: VecDeque::new(),
         };
-        let none = vec![0; plan.records.count as usize];
-        let written_at = vec![0; none.len()];
+        let zeros = vec![0; plan.records.count as usize];
+        let written_at = vec![0; zeros.len()];
         Data {
             versions: Versions {
-                newest: none.clone(),
-                previous: none.clone(),
-                promised: none,
+                newest: zeros.clone(),
+                previous: zeros.clone(),
+                promised: zeros,
                 written_at,
             },
             shards: (0..part.get(Key::Shards).max(1) as usize).map(shard).collect(),
@@ -109,7 +117,7 @@ impl Data {
     /// The replicas that must have a write before this primary acknowledges it.
     pub fn awaited(&self, primary: usize, machines: &[Machine]) -> impl Iterator<Item = usize> {
         self.replicas_of(primary / self.copies)
-            .filter(|it| self.commit.waits_for_followers() && machines[*it].is_running())
+            .filter(|replica| self.commit.waits_for_followers() && machines[*replica].is_running())
     }
 
     /// The machine of a shard for a request: the `nth` of those that may answer it.
@@ -125,15 +133,18 @@ impl Data {
             return primary;
         }
         let reads_all = self.read_from == ReadFrom::All;
-        let mut readers =
-            self.machines_of(shard).filter(|it| is_usable(*it) && (reads_all || *it != primary));
+        let mut readers = self
+            .machines_of(shard)
+            .filter(|machine| is_usable(*machine) && (reads_all || *machine != primary));
         let count = readers.clone().count();
         readers.nth(nth as usize % count.max(1)).unwrap_or(primary)
     }
 
     pub fn next_turn(&mut self, shard: usize, op: Op) -> u32 {
         let turn = &mut self.shards[shard].turn;
-        *turn = turn.wrapping_add((op == Op::Read).into());
+        if op == Op::Read {
+            *turn = turn.wrapping_add(1);
+        }
         *turn
     }
 
@@ -144,11 +155,12 @@ impl Data {
         } else {
             machine.slowed(self.lag)
                 + machine.delay(now)
-                + machine.way
+                + machine.round_trip
                 + machine.parted_at.map_or(0, |at| now - at)
         }
     }
 
+    /// The version of a record that a machine sees if it lags by `behind`.
     pub fn read(&self, plan: &Plan, now: Micros, record: u32, behind: Micros) -> u32 {
         let versions = &self.versions;
         let index = record as usize;
@@ -170,6 +182,7 @@ impl Data {
         commits.push_back(now);
     }
 
+    /// Records that a client has been told that this write has succeeded.
     pub fn promise(&mut self, request: &Request) {
         let promised = &mut self.versions.promised[request.record as usize];
         *promised = request.version.max(*promised);
@@ -199,6 +212,8 @@ impl Data {
             (None, None) => 0,
         };
         let behind = behind.min(now);
+        // A full run counts the writes of exactly that time. A sampled run sees too few of them, so
+        // it counts over a longer window, and scales the result down.
         let remembered = self.lag.max(COUNTING_TIME).min(now);
         let window = if scale == 1 { behind.min(remembered) } else { remembered };
         let shard = &mut self.shards[shard];

@@ -1,8 +1,8 @@
-//! What a read has found goes into the caches that it has missed.
+//! Puts the value that a read has found into the caches that it has missed.
 //!
 //! Until it is there, other reads of the key miss too, which can overload the shard of a popular
-//! key. A sampled run sees that key less often, so it stretches this time as it does the others in
-//! a key's life.
+//! key. A sampled run sees each key less often, so it delays the fill (`Plan::stretched`) to get
+//! the same share of misses.
 
 use super::calls::{Request, Value};
 use super::node::Node;
@@ -24,6 +24,7 @@ pub struct Fill {
 }
 
 impl State {
+    /// Fills a cache with the answer of a call, at once or after a delay.
     pub(super) fn fill(&mut self, plan: &Plan, cache: usize, call: u32) {
         let call = &self.calls[call as usize];
         let record = call.request.record;
@@ -31,7 +32,7 @@ impl State {
         let delay = plan.stretched(taken, record).min(LONGEST_DELAY).saturating_sub(taken);
         let is_emptied =
             self.nodes[cache].copies.as_ref().is_some_and(|copies| copies.is_emptied(record));
-        let behind = call.answer.behind.filter(|_| delay > 0 && !is_emptied);
+        let behind = if delay > 0 && !is_emptied { call.answer.behind } else { None };
         let fill = Fill { cache, request: call.request, value: call.answer.value, behind };
         if behind.is_none() {
             return self.finish_fill(plan, fill);
@@ -50,10 +51,11 @@ impl State {
             value.version = data.read(plan, self.now, request.record, behind);
         }
         let Node { machines, copies, .. } = &mut self.nodes[cache];
-        let is_running = machines
-            [spread::holder(&plan.parts[cache], request.record, |it| machines[it].is_running())]
-        .is_running();
-        if let Some(copies) = copies.as_mut().filter(|_| is_running) {
+        let is_running = |machine: usize| machines[machine].is_running();
+        let holder = spread::holder(&plan.parts[cache], request.record, is_running);
+        if is_running(holder)
+            && let Some(copies) = copies
+        {
             copies.fill(plan, self.now, &request, value);
         }
     }

@@ -1,6 +1,8 @@
-//! Threads and connections, which a call holds while it waits for other parts.
+//! Pools of threads and connections, which a call holds while it waits for other parts. This is how
+//! one slow dependency can block a whole service.
 //!
-//! A sampled run has too few calls for each machine, so there the machines of a part share theirs.
+//! In a full run, each machine has its own pools. A sampled run has too few calls for that, so
+//! there the machines of a part share theirs.
 
 use super::calls::{Call, Caller};
 use super::plan::Plan;
@@ -16,35 +18,44 @@ pub enum Resource {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct StockId {
+pub struct ResourcePoolId {
     part: u8,
     resource: Resource,
-    /// The machine and its life.
+    /// The machine and its number of crashes, so that a restarted machine has a fresh pool.
     owner: (u16, u32),
 }
 
 /// The threads of a machine, or its connections to one target.
 #[derive(Clone, Default, Hash)]
-pub struct Stock {
+pub struct ResourcePool {
     taken: u64,
     /// What happens when one becomes free, in the order of arrival.
     waiting: VecDeque<Event>,
 }
 
 impl State {
-    /// The stock that a call draws on, and whether the call has got one of its `limit` for each
-    /// machine.
-    fn take(&mut self, plan: &Plan, id: u32, resource: Resource, limit: u64) -> (StockId, bool) {
+    /// Tries to take a thread or a connection for the call `id`, of which each machine has `limit`.
+    /// Returns the pool, and whether one was free.
+    fn take(
+        &mut self,
+        plan: &Plan,
+        id: u32,
+        resource: Resource,
+        limit: u64,
+    ) -> (ResourcePoolId, bool) {
         let Call { part, machine, life, .. } = self.calls[id as usize];
         let owner = if plan.scale == 1 { (machine as u16, life) } else { (0, 0) };
-        let id = StockId { part: part as u8, resource, owner };
+        let id = ResourcePoolId { part: part as u8, resource, owner };
         let limit = self.in_calls(plan, part, limit);
         let stock = self.stocks.entry(id).or_default();
         let is_free = stock.taken < limit;
-        stock.taken += u64::from(is_free);
+        if is_free {
+            stock.taken += 1;
+        }
         (id, is_free)
     }
 
+    /// Converts a limit for one machine into the size of a pool, in simulated calls.
     fn in_calls(&self, plan: &Plan, part: usize, for_a_machine: u64) -> u64 {
         if plan.scale == 1 {
             for_a_machine
@@ -53,7 +64,8 @@ impl State {
         }
     }
 
-    pub(super) fn give_back(&mut self, id: Option<StockId>) {
+    /// Returns a thread or a connection to its pool, or hands it to the next call that waits.
+    pub(super) fn give_back(&mut self, id: Option<ResourcePoolId>) {
         let Some(stock) = id.and_then(|id| self.stocks.get_mut(&id)) else { return };
         match stock.waiting.pop_front() {
             Some(event) => self.events.schedule(self.now, event),
@@ -61,32 +73,34 @@ impl State {
         }
     }
 
-    /// A call has arrived at its machine.
+    /// A call has arrived at its machine. It gets a thread, waits for one, or is refused.
     pub(super) fn ask_for_thread(&mut self, plan: &Plan, id: u32) {
         let Call { part, machine, request, span, .. } = self.calls[id as usize];
-        let own = &plan.parts[part];
-        if own.threads == 0 {
+        let part_plan = &plan.parts[part];
+        if part_plan.threads == 0 {
             return self.begin_work(plan, id);
         }
-        let (stock, is_free) = self.take(plan, id, Resource::Threads, own.threads);
+        let (stock, is_free) = self.take(plan, id, Resource::Threads, part_plan.threads);
         if is_free {
             return self.get_thread(plan, id, stock);
         }
+        // The work counts as load now, although it has to wait.
         let machine = &mut self.nodes[part].machines[machine];
         machine.offered =
             machine.offered.saturating_add(machine.slowed(plan.work(part, &request)) * plan.scale);
         self.calls[id as usize].work.is_counted = true;
-        self.tracing.work(span, u64::MAX, u64::MAX);
-        let room = self.in_calls(plan, part, own.queue);
-        match &mut self.stocks.entry(stock).or_default().waiting {
-            waiting if (waiting.len() as u64) < room => {
-                waiting.push_back(Event::ThreadFree(id, stock))
-            }
-            _ => self.refuse(plan, id, Ending::Full),
+        self.tracing.wait(span);
+
+        let queue_limit = self.in_calls(plan, part, part_plan.queue);
+        let waiting = &mut self.stocks.entry(stock).or_default().waiting;
+        if (waiting.len() as u64) < queue_limit {
+            waiting.push_back(Event::ThreadFree(id, stock));
+        } else {
+            self.refuse(plan, id, Ending::Full);
         }
     }
 
-    pub(super) fn get_thread(&mut self, plan: &Plan, id: u32, stock: StockId) {
+    pub(super) fn get_thread(&mut self, plan: &Plan, id: u32, stock: ResourcePoolId) {
         self.calls[id as usize].thread = Some(stock);
         if self.has_crashed(id) {
             self.end(plan, id, Ending::Down)
@@ -95,7 +109,7 @@ impl State {
         }
     }
 
-    /// An attempt is about to leave its machine.
+    /// An attempt is about to leave its machine. It gets a connection, waits for one, or fails.
     pub(super) fn ask_for_connection(&mut self, plan: &Plan, caller: Caller) {
         let Call { part, attempt, .. } = self.calls[caller.call as usize];
         let pool = plan.parts[part].pool;
@@ -108,10 +122,12 @@ impl State {
             Resource::Connections { wire: attempt.to.wire as u16 },
             pool,
         );
+        if is_free {
+            return self.get_connection(plan, caller, stock);
+        }
         match plan.design.parts[part].chosen() {
-            _ if is_free => self.get_connection(plan, caller, stock),
             PoolFull::Wait => {
-                self.tracing.work(attempt.span, u64::MAX, u64::MAX);
+                self.tracing.wait(attempt.span);
                 self.stocks
                     .entry(stock)
                     .or_default()
@@ -125,7 +141,7 @@ impl State {
         }
     }
 
-    pub(super) fn get_connection(&mut self, plan: &Plan, caller: Caller, stock: StockId) {
+    pub(super) fn get_connection(&mut self, plan: &Plan, caller: Caller, stock: ResourcePoolId) {
         if !self.is_waiting(caller) {
             return self.give_back(Some(stock));
         }
@@ -135,23 +151,26 @@ impl State {
 
     /// How many threads of a part are in use, and how many requests wait for one.
     pub(super) fn threads(&self, plan: &Plan, part: usize) -> (u64, u64) {
-        let own = self
-            .stocks
-            .iter()
-            .filter(|(id, _)| usize::from(id.part) == part && id.resource == Resource::Threads);
-        own.fold((0, 0), |sum, (_, it)| {
-            (sum.0 + it.taken * plan.scale, sum.1 + it.waiting.len() as u64 * plan.scale)
-        })
+        let mut in_use = 0;
+        let mut waiting = 0;
+        for (id, stock) in &self.stocks {
+            if usize::from(id.part) == part && id.resource == Resource::Threads {
+                in_use += stock.taken * plan.scale;
+                waiting += stock.waiting.len() as u64 * plan.scale;
+            }
+        }
+        (in_use, waiting)
     }
 
-    /// The target for which most threads of a part wait, if hardly any is free.
+    /// The target for which more than half of a part's busy threads wait, if over 90% are busy.
     pub(super) fn holder_of_threads(&self, plan: &Plan, part: usize) -> Option<usize> {
         let (taken, _) = self.threads(plan, part);
         if taken * 10 <= plan.parts[part].threads * self.nodes[part].running() * 9 {
             return None;
         }
         let mut waiting = vec![0; self.nodes.len()];
-        for call in self.calls.iter().filter(|call| call.part == part && call.attempt.number != 0) {
+        for call in self.calls.iter().filter(|call| call.part == part && call.attempt.is_pending())
+        {
             waiting[call.attempt.to.part] += plan.scale;
         }
         (0..waiting.len())

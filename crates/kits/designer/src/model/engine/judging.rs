@@ -1,10 +1,13 @@
-//! Whether a run meets its goals, and how sure that is.
+//! Decides whether a run meets its goals, and how sure that is.
+//!
+//! Besides the goals of the text, no design may let work pile up without end. That *growth* is
+//! measured in the run where it shows, and predicted where the run is too short.
 
 use super::messages::MessageLine;
 use super::plan::Plan;
 use super::{Engine, State};
 use crate::model::design::{Goal, Metric};
-use crate::model::report::{GoalResult, PartFigures, share};
+use crate::model::report::{Figures, GoalResult, share};
 use crate::model::units::WHOLE;
 use sim::{Micros, SECOND};
 
@@ -22,55 +25,62 @@ fn by_chance(count: u64) -> u64 {
 impl State {
     /// How many requests or messages keep piling up each second, at the worst part.
     pub(super) fn growth(&self, plan: &Plan) -> u64 {
+        let of_part = |part: usize| {
+            let waiting = |second: usize| {
+                self.tally.seconds.get(second).map_or(0, |second| second.parts[part].waiting)
+            };
+            self.seen_growth(plan, part, waiting)
+        };
+        let of_parts = (0..self.nodes.len()).filter_map(of_part);
         let lines = self.nodes.iter().flat_map(|node| &node.lines);
-        let seen = (0..self.nodes.len()).filter_map(|part| {
-            self.seen_growth(plan, part, |second| {
-                self.tally.seconds.get(second).map_or(0, |it| it.parts[part].waiting)
-            })
-        });
-        let counted = seen
-            .chain(lines.map(|line| self.certain_growth(plan, line)))
-            .max()
-            .filter(|growth| *growth > 0);
-        counted.or_else(|| self.stalled_growth(plan)).unwrap_or_else(|| self.foreseen_growth(plan))
+        let of_messages = lines.map(|line| self.certain_growth(plan, line));
+
+        let measured = of_parts.chain(of_messages).max().filter(|growth| *growth > 0);
+        measured
+            .or_else(|| self.stalled_growth(plan))
+            .unwrap_or_else(|| self.predicted_growth(plan))
     }
 
-    /// Stalled requests are in no machine's queue, so they show only in what the clients still wait
-    /// for.
+    /// The growth of requests that wait for a connection or in a cut network. They are in no
+    /// machine's queue, so they show only in what the clients still wait for.
     fn stalled_growth(&self, plan: &Plan) -> Option<u64> {
-        let of_clients = |part: usize| {
-            self.seen_growth(plan, part, |second| {
-                let sum = |count: fn(&PartFigures) -> u64| -> u64 {
-                    self.tally
-                        .seconds
-                        .iter()
-                        .take(second + 1)
-                        .map(|it| count(&it.parts[part]))
-                        .sum()
-                };
-                sum(|it| it.calls).saturating_sub(sum(|it| it.answered + it.refused))
-            })
-        };
-        let stalled = || {
-            self.calls.iter().filter(|call| call.attempt.is_stalled()).count() as u64 * plan.scale
-        };
-        plan.design.clients().filter_map(of_clients).max().filter(|growth| stalled() >= *growth)
+        let of_clients =
+            |part| self.seen_growth(plan, part, |second| self.unanswered(part, second));
+        let growth = plan.design.clients().filter_map(of_clients).max()?;
+        let stalled = self.calls.iter().filter(|call| call.attempt.is_stalled()).count() as u64;
+        (stalled * plan.scale >= growth).then_some(growth)
     }
 
-    /// In the second half of the time since anything changed, and still in the last seconds.
+    /// How many requests of these clients had not ended by the end of a second.
+    fn unanswered(&self, clients: usize, last_second: usize) -> u64 {
+        let mut sent: u64 = 0;
+        let mut ended = 0;
+        for second in self.tally.seconds.iter().take(last_second + 1) {
+            let figures = &second.parts[clients];
+            sent += figures.calls;
+            ended += figures.answered + figures.refused;
+        }
+        sent.saturating_sub(ended)
+    }
+
+    /// By how much a queue has grown each second, over the second half of the time since anything
+    /// changed. `None` if chance explains that, or the growth has stopped. `waiting` gives the
+    /// queue's length at the end of a second.
     fn seen_growth(&self, plan: &Plan, part: usize, waiting: impl Fn(usize) -> u64) -> Option<u64> {
         let seconds = &self.tally.seconds;
         let last = seconds.len().checked_sub(1)?;
-        let middle = (self.log.last().map_or(0, |entry| entry.0 / SECOND) as usize + last) / 2;
-        let calls: u64 = seconds.iter().skip(middle + 1).map(|it| it.parts[part].calls).sum();
+        let last_change = self.log.last().map_or(0, |(at, _)| at / SECOND) as usize;
+        let middle = (last_change + last) / 2;
+        let calls: u64 =
+            seconds.iter().skip(middle + 1).map(|second| second.parts[part].calls).sum();
         let grown = waiting(last).checked_sub(waiting(middle))?;
         let goes_on = waiting(last) > waiting((middle + last) / 2);
         (goes_on && grown > by_chance(calls * plan.scale) + plan.scale)
             .then(|| grown.div_ceil((last - middle) as u64))
     }
 
-    /// Slow workers with many slots take longer than a run to fill them, so their backlog has to be
-    /// foreseen.
+    /// How many more messages arrive each second than the workers can possibly handle. Slow workers
+    /// with many slots take longer than a run to fill them, so their backlog would not show.
     fn certain_growth(&self, plan: &Plan, line: &MessageLine) -> u64 {
         let elapsed = (self.now - self.changed_at).max(SECOND);
         let possible = line.arrivals * share(elapsed, line.demand.max(elapsed)) / WHOLE;
@@ -87,27 +97,33 @@ impl Engine {
     /// `Design::goals_or_usual`, judged by the run so far. Work that keeps piling up misses one
     /// more goal.
     pub fn goals(&self) -> Vec<GoalResult> {
-        let design = self.design();
         let totals = self.totals();
-        let mut goals = design.goals_or_usual();
-        goals.extend((totals.growth > 0).then_some(Goal { metric: Metric::Growth, most: 0 }));
-        let judge = |goal: Goal| {
-            // A rare kind of request must not fail unseen among the others.
-            let kinds =
-                design.clients().filter(|_| goal.metric == Metric::Errors && design.format() > 1);
-            let worst = kinds
-                .map(|clients| self.totals_of(clients).judge(goal))
-                .max_by_key(|result| result.value);
-            let mut result = worst.unwrap_or(totals.judge(goal));
-            if result.is_met && matches!(goal.metric, Metric::P50 | Metric::P95 | Metric::P99) {
-                let late =
-                    self.state.ages_of_requests().filter(|age| *age > goal.most.max(OVERDUE));
-                let with_late = self.state.tally.with_more_latencies(totals, late).judge(goal);
-                result = if with_late.is_met { result } else { with_late };
+        let mut goals = self.design().goals_or_usual();
+        if totals.growth > 0 {
+            goals.push(Goal { metric: Metric::Growth, most: 0 });
+        }
+        goals.into_iter().map(|goal| self.judge(goal, totals)).collect()
+    }
+
+    fn judge(&self, goal: Goal, totals: Figures) -> GoalResult {
+        let design = self.design();
+        let mut result = totals.judge(goal);
+
+        // A rare kind of request must not fail unseen among the others.
+        if goal.metric == Metric::Errors && design.format() > 1 {
+            let of_each = design.clients().map(|clients| self.totals_of(clients).judge(goal));
+            result = of_each.max_by_key(|result| result.value).unwrap_or(result);
+        }
+
+        // Requests that still hang have no latency yet, but can already break a goal for it.
+        if result.is_met && matches!(goal.metric, Metric::P50 | Metric::P95 | Metric::P99) {
+            let late = self.state.ages_of_requests().filter(|age| *age > goal.most.max(OVERDUE));
+            let with_late = self.state.tally.with_more_latencies(totals, late).judge(goal);
+            if !with_late.is_met {
+                result = with_late;
             }
-            GoalResult { is_close: self.is_close(&result), ..result }
-        };
-        goals.into_iter().map(judge).collect()
+        }
+        GoalResult { is_close: self.is_close(&result), ..result }
     }
 
     /// The requests that have waited for over a second and have no answer yet. `totals` leaves them
@@ -116,6 +132,7 @@ impl Engine {
         self.state.ages_of_requests().filter(|age| *age > OVERDUE).count() as u64 * self.scale()
     }
 
+    /// Whether a result of a sampled run is so near its goal that a full run might end otherwise.
     fn is_close(&self, result: &GoalResult) -> bool {
         let is_near_full = |part: usize| {
             let near = self

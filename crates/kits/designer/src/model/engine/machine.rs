@@ -1,4 +1,9 @@
-//! One machine: slots, and a queue that is served in order of arrival.
+//! One machine: a number of slots that work on requests, and a first-in, first-out queue.
+//!
+//! There are two models of that queue. A full run simulates every request, and knows when each slot
+//! becomes free ([`Machine::admit`]). In a sampled run, one request (a *sample*) stands for many:
+//! [`Machine::charge`] adds their work like a fluid, and [`Machine::sample`] draws the sample's
+//! wait from queueing theory.
 
 use super::plan::PartPlan;
 use super::rows::Rows;
@@ -13,16 +18,16 @@ const TIME_TO_NOTICE: Micros = SECOND;
 /// as a queue.
 const CHANCE_SAMPLES: u64 = 6;
 /// The bound on the work of one sample, which keeps sums within 64 bits.
-const MOST_WORK: Micros = 1 << 48;
+const MAX_WORK: Micros = 1 << 48;
 /// The formula for waits holds only below full load. Above, the work that piles up decides.
-const MOST_STEADY_LOAD: f64 = 0.98;
+const MAX_STEADY_LOAD: f64 = 0.98;
 
 #[derive(Clone, Default, Hash)]
 pub struct Machine {
     pub crashed_at: Option<Micros>,
     /// How often it has crashed.
     pub life: u32,
-    /// In millionths.
+    /// By what factor work takes longer than usual, in millionths.
     pub slowness: u64,
     /// The simulated calls that it has not answered yet.
     pub open: u32,
@@ -30,9 +35,9 @@ pub struct Machine {
     pub offered: Micros,
     /// In the last second, in millionths.
     pub load: u64,
-    /// For a replica: the round trip to its primary, and since when the network has kept them
-    /// apart.
-    pub way: Micros,
+    /// For a replica: the network round trip to its primary.
+    pub round_trip: Micros,
+    /// For a replica: since when a network partition has separated it from its primary.
     pub parted_at: Option<Micros>,
     pub rows: Rows,
     line: Line,
@@ -52,6 +57,7 @@ impl SpeedChange {
         (u128::from(length) * u128::from(self.new_slowness) / u128::from(self.old_slowness)) as u64
     }
 
+    /// When something that was due at `at` happens after the change.
     pub fn of_moment(self, at: Micros) -> Micros {
         at.min(self.now) + self.of_length(at.saturating_sub(self.now))
     }
@@ -77,7 +83,7 @@ struct Flow {
     last_arrival: Micros,
     /// The queue counts as full until then.
     full_until: Micros,
-    /// How many charges it has refused without having refused a sample for them.
+    /// How many of the next samples must be refused, because work has found the queue full.
     owed_refusals: u64,
 }
 
@@ -90,6 +96,7 @@ impl Machine {
         self.crashed_at.is_none()
     }
 
+    /// Whether callers still believe that it runs.
     pub fn seems_running(&self, now: Micros) -> bool {
         self.crashed_at.is_none_or(|at| now < at + TIME_TO_NOTICE)
     }
@@ -103,7 +110,7 @@ impl Machine {
         };
     }
 
-    /// Applies to the work that it has begun or that waits, too.
+    /// Changes its speed, also for the work that has begun or waits.
     pub fn set_slowness(&mut self, now: Micros, slowness: u64) -> SpeedChange {
         let change = SpeedChange { now, old_slowness: self.slowness, new_slowness: slowness };
         let Machine { line, flow, rows, .. } = self;
@@ -116,12 +123,14 @@ impl Machine {
         change
     }
 
+    /// How long work of this usual length takes at the present speed.
     pub fn slowed(&self, time: Micros) -> Micros {
         time / WHOLE * self.slowness + time % WHOLE * self.slowness / WHOLE
     }
 
     /// Takes a request of a full run. Returns when its work starts and ends, or `None` if the queue
-    /// is full. `at_row` is told the start, and says for how much longer the slot is taken.
+    /// is full. `at_row` gets the start time, and returns how much longer the slot is taken because
+    /// the request uses a database row.
     pub fn admit(
         &mut self,
         now: Micros,
@@ -151,14 +160,15 @@ impl Machine {
     /// Takes the work of all the requests that one sample stands for, unless the queue is full.
     pub fn charge(&mut self, now: Micros, work: Micros, scale: u64, plan: &PartPlan) {
         let is_full = self.pile(now) > self.longest_wait(work, plan);
-        let all_work = (self.slowed(work) * scale).min(MOST_WORK);
+        let all_work = (self.slowed(work) * scale).min(MAX_WORK);
         self.offered = self.offered.saturating_add(all_work);
         let time = all_work.div_ceil(plan.slots);
         let flow = &mut self.flow;
         flow.sample_time = (work * scale / plan.slots).max(flow.sample_time * 15 / 16);
-        let memory = (20 * time).max(200 * MS) as f64;
-        let load = (flow.load as f64 * memory + time as f64 * WHOLE as f64)
-            / (memory + (now - flow.last_arrival) as f64);
+        // A moving average of the load, over about 20 samples or 200 ms.
+        let window = (20 * time).max(200 * MS) as f64;
+        let load = (flow.load as f64 * window + time as f64 * WHOLE as f64)
+            / (window + (now - flow.last_arrival) as f64);
         flow.load = load as u64;
         flow.last_arrival = now;
         if is_full {
@@ -174,6 +184,7 @@ impl Machine {
         let pile = self.flow.drained_at.saturating_sub(now);
         let by_chance =
             (CHANCE_SAMPLES * self.flow.sample_time).max(2 * self.slowed(self.flow.sample_time));
+        // Ignore a pile that chance explains, and count it in full from twice that size.
         pile.min(2 * pile.saturating_sub(by_chance))
     }
 
@@ -197,9 +208,10 @@ impl Machine {
         }
         let slots = plan.slots as f64;
         let longest = self.longest_wait(work, plan);
-        let load = (self.flow.load as f64 / WHOLE as f64).min(MOST_STEADY_LOAD);
+        let load = (self.flow.load as f64 / WHOLE as f64).min(MAX_STEADY_LOAD);
         let work = self.slowed(work);
         let mut wait = if now < self.flow.full_until { longest } else { self.pile(now) };
+        // The first comparison follows from the second, and mostly saves computing the power.
         let chance = random.unit();
         if chance < load && chance < libm::pow(load, libm::sqrt(2.0 * (slots + 1.0)) - 1.0) {
             wait += random.exponential((work as f64 / (slots * (1.0 - load))) as Micros);
@@ -213,6 +225,7 @@ impl Machine {
         self.line.starts.back().map_or(0, |start| start.saturating_sub(now)) + self.pile(now)
     }
 
+    /// The number of requests in the queue.
     pub fn waiting(&self, now: Micros, plan: &PartPlan) -> u64 {
         let in_line =
             self.line.starts.len() - self.line.starts.partition_point(|start| *start <= now);

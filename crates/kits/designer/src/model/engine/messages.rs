@@ -1,5 +1,7 @@
-//! Queues and their workers. A message stays in the design until a worker has handled it without a
-//! failure.
+//! Message queues and their workers. A message stays in the design until a worker has handled it
+//! without a failure.
+//!
+//! In a sampled run, one simulated message stands for `plan.scale` real ones.
 
 use std::collections::BTreeSet;
 
@@ -77,6 +79,7 @@ impl State {
         self.nodes[queue].lines.iter().map(|line| line.backlog(plan)).sum()
     }
 
+    /// The messages that wait for the workers at the end of this wire.
     fn messages_for(
         &mut self,
         plan: &Plan,
@@ -86,13 +89,13 @@ impl State {
         lines.find(|line| line.wires.contains(&wire)).map(|line| &mut line.messages)
     }
 
-    /// Returns whether there was room.
+    /// Adds a write to each line of a queue. Returns whether there was room.
     pub(super) fn enqueue(&mut self, plan: &Plan, queue: usize, request: Request) -> bool {
         let lines = &self.nodes[queue].lines;
         let limit = plan.design.parts[queue].get(Key::Limit);
         let is_full = |line: &MessageLine| {
             line.backlog(plan) >= limit
-                || line.messages.ready.len() * lines.len() >= plan.most_messages
+                || line.messages.ready.len() * lines.len() >= plan.max_messages
         };
         if lines.iter().any(is_full) {
             self.tally.second.parts[queue].refused += plan.scale;
@@ -104,6 +107,7 @@ impl State {
                 let slots = self.nodes[workers].running() * plan.parts[workers].slots;
                 slots as f64 / plan.least_time(workers, &request) as f64
             };
+            // Messages a microsecond, for all workers of this line together.
             let speed: f64 = self.nodes[queue].lines[index].wires.iter().map(speed).sum();
             let line = &mut self.nodes[queue].lines[index];
             line.arrivals += 1;
@@ -114,7 +118,8 @@ impl State {
         true
     }
 
-    /// Hands messages to free workers, over the wires from a queue to workers that are selected.
+    /// Hands messages to free workers, over the wires for which `is_selected(queue, workers)`
+    /// holds.
     pub(super) fn deliver(&mut self, plan: &Plan, is_selected: impl Fn(usize, usize) -> bool) {
         // Beginning anywhere lets several queues share workers, and several workers a queue.
         let wires = &plan.design.wires;
@@ -127,23 +132,26 @@ impl State {
         }
     }
 
+    /// Hands one message over a wire. `None` if none waits, or no worker can take it.
     fn deliver_one(&mut self, plan: &Plan, wire: usize) -> Option<()> {
         let queue = plan.design.wires[wire].from;
         let workers = plan.design.wires[wire].to;
         self.messages_for(plan, wire)?.ready.front()?;
-        let own = &plan.parts[workers];
-        let way = self.network.round_trip((plan.parts[queue].regions[0], own.regions[0]))?;
-        let is_bounded = self.tally.simulated_calls > plan.most_calls
-            || 2 * self.open_calls() > plan.most_open_calls;
-        if is_bounded
+        let part_plan = &plan.parts[workers];
+        let round_trip =
+            self.network.round_trip((plan.parts[queue].regions[0], part_plan.regions[0]))?;
+        let is_over_budget = self.tally.simulated_calls > plan.max_calls
+            || 2 * self.open_calls() > plan.max_open_calls;
+        if is_over_budget
             || self.nodes[queue].running() == 0
             || self.nodes[workers].busy >= self.places(plan, workers)
         {
             return None;
         }
         let node = &mut self.nodes[workers];
-        let machine =
-            node.next_machine(Op::Write, |it| it.is_running() && u64::from(it.open) < own.slots)?;
+        let machine = node.next_machine(Op::Write, |machine| {
+            machine.is_running() && u64::from(machine.open) < part_plan.slots
+        })?;
         node.busy += 1;
         let request = as_write(plan, self.messages_for(plan, wire)?.pop(QUEUE_TYPE)?);
         let mean = self.nodes[workers].machines[machine].slowed(plan.work(workers, &request));
@@ -154,7 +162,7 @@ impl State {
         let id = self.open(call);
         self.schedule_work(
             id,
-            Work { start: self.now, end: self.now + work, way, ..Work::default() },
+            Work { start: self.now, end: self.now + work, round_trip, ..Work::default() },
         );
         Some(())
     }
@@ -177,6 +185,7 @@ impl State {
             && lines.any(|line| line.messages.ready.len() as u64 > places.max(LEAST_WAITING))
     }
 
+    /// A worker has handled a message. After a failure, the message returns to the queue.
     pub(super) fn finish_message(&mut self, plan: &Plan, wire: usize, call: &Call, ending: Ending) {
         let mut time = self.now - call.began;
         if ending.is_failure() {
@@ -185,7 +194,9 @@ impl State {
             }
             time += PAUSE;
         } else {
-            self.tally.second.figures.lost += plan.scale * u64::from(!call.answer.is_kept);
+            if !call.answer.is_kept {
+                self.tally.second.figures.lost += plan.scale;
+            }
             self.spawn(plan, plan.design.wires[wire].from, call);
         }
         self.nodes[call.part].machines[call.machine].offered += time * plan.scale;
@@ -194,7 +205,7 @@ impl State {
         let slots = self.nodes[call.part].running() * plan.parts[call.part].slots;
         let taken =
             (time * self.places(plan, call.part) * plan.scale).checked_div(slots).unwrap_or(time);
-        self.events.schedule(call.began + taken, Event::Rested(call.part as u32));
+        self.events.schedule(call.began + taken, Event::WorkerSlotFree(call.part as u32));
     }
 
     /// Adds the messages that a handled one leads to. Those that find the queue full are lost.
@@ -211,7 +222,8 @@ impl State {
         }
     }
 
-    pub(super) fn rested(&mut self, plan: &Plan, workers: usize) {
+    /// A slot of these workers has become free.
+    pub(super) fn free_worker_slot(&mut self, plan: &Plan, workers: usize) {
         self.nodes[workers].busy -= 1;
         self.deliver(plan, |_, to| to == workers);
     }

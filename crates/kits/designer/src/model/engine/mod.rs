@@ -1,8 +1,13 @@
-//! Sends requests through a design.
+//! The discrete-event simulation that sends requests through a design.
 //!
-//! Up to a few thousand requests a second, every request is simulated. Above, the run is *sampled*:
-//! one request stands for `scale` real ones. It brings the work of all of them to a machine, and
-//! has the latency of one (`machine`).
+//! Clients send *requests*. Each visit of a request to a machine is a *call* (`calls`): it queues
+//! for a slot, is worked on (`work`), and then makes *attempts* to call the parts behind it
+//! (`attempts`). [`Plan`] holds what is fixed during a run and [`State`] what changes; most modules
+//! add methods to `State`.
+//!
+//! Up to a few thousand requests a second, every request is simulated: this is a *full* run. Above,
+//! the run is *sampled*: one request stands for `scale` real ones. It brings the work of all of
+//! them to a machine, and has the latency of one (`machine`).
 
 mod attempts;
 mod bottleneck;
@@ -10,8 +15,8 @@ mod calls;
 mod clients;
 mod copies;
 mod data;
+mod faults;
 mod fills;
-mod foresight;
 mod holding;
 mod judging;
 mod machine;
@@ -19,6 +24,7 @@ mod messages;
 mod network;
 mod node;
 mod plan;
+mod prediction;
 mod records;
 mod routing;
 mod rows;
@@ -26,17 +32,17 @@ mod scaling;
 mod spread;
 mod tally;
 mod tracing;
-mod troubles;
 mod work;
 
 use super::choices::Breaking;
 use super::design::{Design, Fault, Trouble, Wire};
+use super::kinds::Kind;
 use super::report::{Bottleneck, Figures, Health, KeyGroup, MachineState, Role, Second, Trace};
-use super::sense;
+use super::topology;
 use super::units::WHOLE;
 use calls::Call;
 use derive_where::derive_where;
-use holding::{Stock, StockId};
+use holding::{ResourcePool, ResourcePoolId};
 use node::Node;
 use plan::Plan;
 use sim::random::{Stream, stream};
@@ -92,21 +98,29 @@ const BREAKER: Config = Config {
     open_ms: (3_000, 3_000),
     successes_to_close: 1,
 };
-const MOST_SCALE: u64 = 1_000_000;
+const MAX_SCALE: u64 = 1_000_000;
 
-/// The numbers are calls, parts or faults.
 #[derive(Clone, Copy, Hash)]
 enum Event {
+    /// The clients with this part index send their next request.
     Request(u32),
+    /// This call has crossed the network.
     Arrives(u32),
-    ThreadFree(u32, StockId),
-    ConnectionFree(calls::Caller, StockId),
+    /// This call gets the thread that it has waited for.
+    ThreadFree(u32, ResourcePoolId),
+    /// This attempt gets the connection that it has waited for.
+    ConnectionFree(calls::Caller, ResourcePoolId),
+    /// A machine has finished its own work on this call.
     Worked(u32),
+    /// The backoff of this call is over.
     Retry(u32),
     /// The next of `State::fills` is due.
     Fill,
+    /// The oldest attempt of this part may have timed out.
     Deadline(u32),
-    Rested(u32),
+    /// A slot of the workers with this part index can take the next message.
+    WorkerSlotFree(u32),
+    /// The number is an index into `State::faults`.
     FaultBegins(u32),
     FaultEnds(u32),
     Failover {
@@ -131,18 +145,24 @@ struct State {
     breakers: Vec<Option<Breaker>>,
     /// For each wire, a bit for each write that has been carried out at its end.
     written: Vec<Vec<u64>>,
-    stocks: BTreeMap<StockId, Stock>,
+    /// The pools of threads and connections.
+    stocks: BTreeMap<ResourcePoolId, ResourcePool>,
     network: network::Network,
     /// When a fault last began or ended, or machines started.
     changed_at: Micros,
+    /// An arena of calls. A call's id is its index, and `free_calls` lists the ids that can be
+    /// reused.
     calls: Vec<Call>,
     free_calls: Vec<u32>,
+    /// The number of the latest attempt.
     attempts: u32,
+    /// The version of the latest write.
     versions: u32,
     faults: Vec<Fault>,
     active_faults: Vec<u32>,
-    /// The share of the hot key and the factor of the load, in millionths.
+    /// The share of requests that ask for the hot key, in millionths.
     hot: u64,
+    /// The factor by which a fault multiplies the clients' rates, in millionths.
     load: u64,
     /// Clients have their own generator, so that all designs get the same requests.
     arrivals: Stream,
@@ -170,7 +190,7 @@ impl Engine {
 
     /// A run in which each simulated request stands for `scale` real ones. At 1, it is a full run.
     pub fn with_scale(design: &Design, seed: u64, scale: u64) -> Engine {
-        let plan = Plan::new(design, seed, scale.clamp(1, MOST_SCALE));
+        let plan = Plan::new(design, seed, scale.clamp(1, MAX_SCALE));
         let breaker = |wire: &Wire| {
             (design.parts[wire.from].chosen::<Breaking>() == Breaking::On)
                 .then(|| Breaker::new(BREAKER))
@@ -198,10 +218,12 @@ impl Engine {
             tally: Tally::new(design),
             tracing: Tracing::default(),
             log: Vec::new(),
-            can_run: !sense::problems(design).iter().any(|problem| problem.stops),
+            can_run: !topology::problems(design).iter().any(|problem| problem.stops),
         };
         state.build_pools(&plan);
-        (0..design.parts.len()).for_each(|part| state.link_replicas(&plan, part));
+        for part in 0..design.parts.len() {
+            state.link_replicas(&plan, part);
+        }
         state.events.schedule(SECOND, Event::SecondEnds);
         for fault in &design.faults {
             let id = state.add_fault(fault.clone());
@@ -248,7 +270,7 @@ impl Engine {
                     }
                 }
                 Event::Deadline(part) => state.time_out(plan, part as usize),
-                Event::Rested(part) => state.rested(plan, part as usize),
+                Event::WorkerSlotFree(part) => state.free_worker_slot(plan, part as usize),
                 Event::FaultBegins(fault) => state.begin_fault(plan, fault),
                 Event::FaultEnds(fault) => state.end_fault(plan, fault),
                 Event::Failover { part, primary } => {
@@ -265,11 +287,11 @@ impl Engine {
         state.now = to;
     }
 
-    /// Makes trouble now, on top of the design's faults. The scale stays, so a higher load takes
+    /// Starts a fault now, on top of the design's faults. The scale stays, so a higher load takes
     /// longer to compute.
     pub fn inject(&mut self, trouble: &Trouble, lasts: Option<Micros>) -> Result<(), String> {
         let fault = Fault { at: 0, trouble: trouble.clone(), lasts };
-        sense::check_trouble(self.design(), trouble)?;
+        topology::check_trouble(self.design(), trouble)?;
         super::text::check_ranges(&fault)?;
         let state = Rc::make_mut(&mut self.state);
         let id = state.add_fault(fault);
@@ -303,7 +325,8 @@ impl Engine {
     /// The machines of a part, now.
     pub fn machines(&self, part: usize) -> Vec<MachineState> {
         let Some(node) = self.state.nodes.get(part) else { return Vec::new() };
-        let database = node.data.as_ref().filter(|_| self.plan.parts[part].kind.has_machines());
+        let is_database = self.plan.parts[part].kind == Kind::Database;
+        let database = if is_database { node.data.as_ref() } else { None };
         let state = |(index, machine): (usize, &machine::Machine)| MachineState {
             health: match machine.crashed_at {
                 Some(_) => Health::Crashed,

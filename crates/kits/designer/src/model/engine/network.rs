@@ -1,4 +1,4 @@
-//! The network between regions.
+//! The network between regions: its round-trip times, and partitions that cut a region off.
 
 use super::plan::Plan;
 use super::{Event, State};
@@ -12,14 +12,15 @@ pub struct Network {
 }
 
 impl Network {
-    /// `None` if the two cannot reach each other.
+    /// The round trip between two machines, or `None` if a partition separates them. It is 0 within
+    /// a region, and for parts that are in no region.
     pub fn round_trip(&self, regions: (Option<Region>, Option<Region>)) -> Option<Micros> {
-        match regions {
-            (Some(one), Some(other)) if one != other => (!self.cut_off.contains(&one)
-                && !self.cut_off.contains(&other))
-            .then(|| one.round_trip(other)),
-            _ => Some(0),
+        let (Some(from), Some(to)) = regions else { return Some(0) };
+        if from == to {
+            return Some(0);
         }
+        let is_cut = self.cut_off.contains(&from) || self.cut_off.contains(&to);
+        if is_cut { None } else { Some(from.round_trip(to)) }
     }
 }
 
@@ -33,7 +34,10 @@ impl State {
         for (index, machine) in node.machines.iter_mut().enumerate() {
             let primary = data.shards[index / data.copies].primary;
             match self.network.round_trip((regions[primary], regions[index])) {
-                Some(way) => (machine.way, machine.parted_at) = (way, None),
+                Some(round_trip) => {
+                    machine.round_trip = round_trip;
+                    machine.parted_at = None;
+                }
                 None if machine.parted_at.is_some() => {}
                 None => {
                     machine.parted_at = Some(self.now);

@@ -1,4 +1,5 @@
-//! The state of one part.
+//! The changing state of one part during a run: its machines, what its kind keeps (cached copies,
+//! data, messages), and counters for the current second.
 
 use super::messages::MessageLine;
 
@@ -27,9 +28,9 @@ pub struct Node {
     /// When its calls time out, in order.
     pub deadlines: VecDeque<(Micros, Caller)>,
     pub has_slow_machine: bool,
-    /// The calls of this second that found their machine crashed, and that were here when a caller
-    /// gave up.
+    /// The calls of this second that found their machine crashed.
     pub down: u64,
+    /// The calls of this second that were here when a caller timed out.
     pub late: u64,
     pub copies: Option<Copies>,
     pub data: Option<Data>,
@@ -40,10 +41,11 @@ pub struct Node {
     pub lines: Vec<MessageLine>,
     /// The machines that autoscaling has ordered, and that have not started yet.
     pub starting: u64,
-    /// In this second: for how long writes have waited for locks, how many have failed at their
-    /// row, and how many calls have found no connection.
+    /// For how long writes have waited for row locks in this second.
     pub lock_wait: Micros,
+    /// The writes of this second that failed a version check.
     pub conflicts: u64,
+    /// The calls of this second that found no free connection.
     pub unconnected: u64,
     /// The calls of this second that could not reach it.
     pub unreached: u64,
@@ -82,7 +84,7 @@ impl Node {
         let count = self.machines.len();
         let found = (1..=count)
             .map(|ahead| (*turn as usize + ahead) % count)
-            .find(|it| is_usable(&self.machines[*it]))?;
+            .find(|machine| is_usable(&self.machines[*machine]))?;
         *turn = found as u32;
         Some(found)
     }

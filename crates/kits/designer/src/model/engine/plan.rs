@@ -1,13 +1,17 @@
-//! What does not change during a run, worked out once from the design.
+//! What does not change during a run, worked out once from the design: the scale of sampling, the
+//! limits that bound the run, and for each part its speeds and the steps that it takes.
+//!
+//! Shares and factors are in millionths (`WHOLE`). Arrays of two are indexed by `Op`: reads first,
+//! then writes.
 
 use super::calls::Request;
 use super::records::Records;
 use super::spread;
 use crate::model::choices::{Calling, Content, OnWrite, Region, Spread};
-use crate::model::design::{Design, Op, Part, Trouble};
+use crate::model::design::{Design, Op, Part};
 use crate::model::kinds::Kind;
 use crate::model::options::Key;
-use crate::model::sense::{self, Parts};
+use crate::model::topology::{self, Parts};
 use crate::model::units::WHOLE;
 use placement::Point;
 use sim::zipf;
@@ -16,15 +20,15 @@ use std::hash::{Hash, Hasher};
 use traffic_control::retrying::backoff::Backoff;
 
 /// How many requests, and how many calls between parts, are simulated in a second at most.
-const MOST_REQUESTS: u64 = 3_000;
-const MOST_CALLS: u64 = 15_000;
+const MAX_REQUESTS: u64 = 3_000;
+const MAX_CALLS: u64 = 15_000;
 /// A longer run simulates fewer in each second.
 const LONGEST_AT_FULL_RATE: Micros = 30 * SECOND;
 /// How many records one part keeps at most, and all parts together.
-const MOST_RECORDS: u32 = 100_000;
-const MOST_RECORDS_IN_ALL: u32 = 300_000;
+const MAX_RECORDS: u32 = 100_000;
+const MAX_RECORDS_IN_ALL: u32 = 300_000;
 /// How many simulated messages all queues hold together, to bound the memory of a run.
-const MOST_MESSAGES: usize = 100_000;
+const MAX_MESSAGES: usize = 100_000;
 
 /// Longer than any run. The bound keeps sums of work within 64 bits.
 const LONGEST_WORK: Micros = 200 * SECOND;
@@ -36,7 +40,8 @@ pub enum Step {
     Call(usize),
     /// Calls all of these at once, and waits for all answers.
     Together(Vec<usize>),
-    /// Asks a cache, or tells it of a write. A hit ends the request, and a failure does not.
+    /// Reads from a look-aside cache, or updates it after a write. A hit ends the request, and a
+    /// failure does not.
     Aside(usize),
 }
 
@@ -48,7 +53,7 @@ pub struct PartPlan {
     pub work: [Micros; 2],
     pub slots: u64,
     pub queue: u64,
-    /// 0: none.
+    /// 0 means no timeout.
     pub timeout: Micros,
     pub retries: u8,
     pub backoff: Backoff,
@@ -90,15 +95,15 @@ pub struct Plan {
     pub records: Records,
     pub keys: u32,
     pub cost_of_bytes: u64,
-    pub most_records: u32,
+    pub max_records: u32,
     /// For each queue.
-    pub most_messages: usize,
+    pub max_messages: usize,
     /// Beyond this many simulated calls in a second, nothing is retried or delivered. This bounds
     /// the time of a run.
-    pub most_calls: u64,
+    pub max_calls: u64,
     /// Beyond this many unanswered simulated calls, further ones are refused. This bounds its
     /// memory.
-    pub most_open_calls: u64,
+    pub max_open_calls: u64,
 }
 
 /// All the rest follows from these.
@@ -108,13 +113,14 @@ impl Hash for Plan {
     }
 }
 
+/// Whether a part of this kind stores data, so that reads of it can be stale.
 pub fn has_versions(kind: Kind) -> bool {
     matches!(kind, Kind::Database | Kind::Store)
 }
 
 /// The calls a second that a design makes at most, without retries.
 fn calls(design: &Design) -> u64 {
-    let [reads, writes] = Op::BOTH.map(|op| sense::visits(design, op));
+    let [reads, writes] = Op::BOTH.map(|op| topology::visits(design, op));
     let of_part = |(index, part): (usize, &Part)| {
         let share = part.get(Key::Writes);
         part.get(Key::Rate) * ((reads[index] - 1) * (WHOLE - share) + (writes[index] - 1) * share)
@@ -128,14 +134,11 @@ fn calls(design: &Design) -> u64 {
 
 /// The smallest scale at which a run is quick. A surge may take twice the usual time.
 pub fn usual_scale(design: &Design) -> u64 {
-    let surges = design
-        .faults
-        .iter()
-        .map(|fault| if let Trouble::Load(by) = fault.trouble { by / 2 } else { 0 });
+    let surges = design.surges().map(|factor| factor / 2);
     let peak = surges.fold(WHOLE, u64::max) * design.length().max(LONGEST_AT_FULL_RATE)
         / LONGEST_AT_FULL_RATE;
-    let by_requests = (design.rate() * peak).div_ceil(MOST_REQUESTS * WHOLE);
-    by_requests.max((calls(design) * peak).div_ceil(MOST_CALLS * WHOLE)).max(1)
+    let by_requests = (design.rate() * peak).div_ceil(MAX_REQUESTS * WHOLE);
+    by_requests.max((calls(design) * peak).div_ceil(MAX_CALLS * WHOLE)).max(1)
 }
 
 impl Plan {
@@ -144,20 +147,20 @@ impl Plan {
         let keeps_records =
             |part: &&Part| has_versions(part.kind) || matches!(part.kind, Kind::Cache | Kind::Cdn);
         let keepers = design.parts.iter().filter(keeps_records).count().max(1);
-        let most_records = MOST_RECORDS.min(MOST_RECORDS_IN_ALL / keepers as u32);
+        let max_records = MAX_RECORDS.min(MAX_RECORDS_IN_ALL / keepers as u32);
         Plan {
             design: design.clone(),
             seed,
             scale,
             parts: (0..design.parts.len()).map(|part| PartPlan::new(design, part)).collect(),
-            records: Records::new(keys, keys.div_ceil(most_records).max(scale as u32)),
+            records: Records::new(keys, keys.div_ceil(max_records).max(scale as u32)),
             keys,
-            most_records,
+            max_records,
             cost_of_bytes: design.cost_of_bytes(),
-            most_messages: MOST_MESSAGES
+            max_messages: MAX_MESSAGES
                 / design.parts.iter().filter(|part| part.kind == Kind::Queue).count().max(1),
-            most_calls: 20_000 + 8 * calls(design) / scale,
-            most_open_calls: 40_000.max(3 * calls(design) / scale),
+            max_calls: 20_000 + 8 * calls(design) / scale,
+            max_open_calls: 40_000.max(3 * calls(design) / scale),
         }
     }
 
@@ -177,20 +180,24 @@ impl Plan {
     pub fn bytes(&self, part: usize, request: &Request) -> u64 {
         let keeps_address = matches!(self.parts[part].kind, Kind::Database | Kind::Queue);
         self.sender(request)
-            .filter(|it| !(keeps_address && it.has_files[request.op as usize]))
-            .map_or(0, |it| it.bytes)
+            .filter(|clients| !(keeps_address && clients.has_files[request.op as usize]))
+            .map_or(0, |clients| clients.bytes)
     }
 
     /// How long a request keeps a slot busy on average: for its work or for its bytes, whichever
     /// takes longer.
     pub fn work(&self, part: usize, request: &Request) -> Micros {
-        let own = &self.parts[part];
-        let feels_effort = matches!(own.kind, Kind::Service | Kind::Workers | Kind::Database);
-        let effort =
-            self.sender(request).filter(|_| feels_effort).map_or(WHOLE, |clients| clients.effort);
-        let sending =
-            (8 * self.bytes(part, request) * own.slots).checked_div(own.bandwidth).unwrap_or(0);
-        (own.work[request.op as usize] * effort / WHOLE).max(sending).min(LONGEST_WORK)
+        let part_plan = &self.parts[part];
+        let feels_effort = matches!(part_plan.kind, Kind::Service | Kind::Workers | Kind::Database);
+        let effort = match self.sender(request) {
+            Some(clients) if feels_effort => clients.effort,
+            _ => WHOLE,
+        };
+        // Bits divided by megabits a second are microseconds. Each slot has an equal share of the
+        // link.
+        let bits = 8 * self.bytes(part, request);
+        let sending = (bits * part_plan.slots).checked_div(part_plan.bandwidth).unwrap_or(0);
+        (part_plan.work[request.op as usize] * effort / WHOLE).max(sending).min(LONGEST_WORK)
     }
 
     /// The time that a request needs at a part and behind it, on average, if nothing has to wait.
@@ -207,8 +214,8 @@ impl Plan {
             + self.steps(part, request).iter().filter_map(of_step).sum::<Micros>()
     }
 
-    /// A time in the life of a key, as a time in the life of its record, which sees requests at
-    /// another rate.
+    /// Converts a time such as a TTL for use with a record. A record sees its keys' requests `size
+    /// / scale` times as often as one key really does, so the time is scaled by the inverse.
     pub fn stretched(&self, time: Micros, record: u32) -> Micros {
         time.saturating_mul(self.scale).min(Micros::MAX / 2) / u64::from(self.records.size(record))
     }
@@ -226,39 +233,27 @@ impl PartPlan {
 
     fn new(design: &Design, index: usize) -> PartPlan {
         let part = &design.parts[index];
-        let or = |key: Key, otherwise: u64| {
+        let get_or = |key: Key, otherwise: u64| {
             if part.kind.spec(key).is_some() { part.get(key) } else { otherwise }
         };
-        let written_by = |clients: usize| {
-            let written = sense::members(sense::reach(design, index, &|wire| {
-                wire.is_taken_by(clients, Op::Write)
-            }));
-            written
-                .filter(|it| has_versions(design.parts[*it].kind))
-                .fold(0, |all, it| all | 1 << it)
+        let written_later = if part.kind == Kind::Queue {
+            (0..design.parts.len()).map(|clients| written_behind(design, index, clients)).collect()
+        } else {
+            Vec::new()
         };
-        let is_same_for_all = |op| {
-            design
-                .wires_from(index)
-                .all(|wire| design.clients().all(|it| wire.is_taken_by(it, op) == wire.carries(op)))
-        };
-        let route = |clients| Op::BOTH.map(|op| steps(design, index, clients, op));
         PartPlan {
             kind: part.kind,
-            routes: match Op::BOTH.into_iter().all(is_same_for_all) {
-                true => vec![route(design.clients().next().unwrap_or(0))],
-                false => (0..design.parts.len()).map(route).collect(),
-            },
-            work: [part.get(Key::Work), or(Key::WriteWork, part.get(Key::Work))],
+            routes: routes(design, index),
+            work: [part.get(Key::Work), get_or(Key::WriteWork, part.get(Key::Work))],
             slots: part.get(Key::Slots).max(1),
-            queue: or(Key::Queue, 10_000),
+            queue: get_or(Key::Queue, 10_000),
             timeout: part.get(Key::Timeout),
             retries: part.get(Key::Retries) as u8,
             backoff: part.chosen(),
             threads: part.get(Key::Threads),
             pool: part.get(Key::Pool),
             bandwidth: part.get(Key::Bandwidth),
-            regions: (0..part.most_machines().max(1) as usize)
+            regions: (0..part.max_machines().max(1) as usize)
                 .map(|machine| part.region_of(machine))
                 .collect(),
             ring: if part.chosen::<Spread>() == Spread::Ring {
@@ -266,11 +261,8 @@ impl PartPlan {
             } else {
                 Vec::new()
             },
-            is_aside: sense::is_aside(design, index),
-            written_later: (0..design.parts.len())
-                .filter(|_| part.kind == Kind::Queue)
-                .map(written_by)
-                .collect(),
+            is_aside: topology::is_aside(design, index),
+            written_later,
             clients: (part.kind == Kind::Clients).then(|| Clients {
                 rate: part.get(Key::Rate),
                 writes: part.get(Key::Writes),
@@ -288,26 +280,50 @@ impl PartPlan {
     }
 }
 
-/// A read asks the caches first. A write tells them last, unless they keep their copies.
+/// The databases and stores that the writes of these clients reach from a part.
+fn written_behind(design: &Design, part: usize, clients: usize) -> Parts {
+    let reached = topology::reach(design, part, &|wire| wire.is_taken_by(clients, Op::Write));
+    topology::set_of(
+        topology::members(reached).filter(|other| has_versions(design.parts[*other].kind)),
+    )
+}
+
+/// See `PartPlan::routes`.
+fn routes(design: &Design, part: usize) -> Vec<[Vec<Step>; 2]> {
+    let is_same_for_all = |op| {
+        design.wires_from(part).all(|wire| {
+            design.clients().all(|clients| wire.is_taken_by(clients, op) == wire.carries(op))
+        })
+    };
+    let route = |clients| Op::BOTH.map(|op| steps(design, part, clients, op));
+    if Op::BOTH.into_iter().all(is_same_for_all) {
+        vec![route(design.clients().next().unwrap_or(0))]
+    } else {
+        (0..design.parts.len()).map(route).collect()
+    }
+}
+
+/// What a part does with the reads or the writes of these clients. A read asks the look-aside
+/// caches first. A write updates them last, unless they keep their old copies.
 fn steps(design: &Design, part: usize, clients: usize, op: Op) -> Vec<Step> {
     let kind = design.parts[part].kind;
     let wires = || {
-        (0..design.wires.len()).filter(|it| {
-            design.wires[*it].from == part && design.wires[*it].is_taken_by(clients, op)
+        (0..design.wires.len()).filter(|wire| {
+            design.wires[*wire].from == part && design.wires[*wire].is_taken_by(clients, op)
         })
     };
     if kind == Kind::Queue || wires().next().is_none() {
         return Vec::new();
     }
-    if !sense::calls_all(&design.parts[part]) {
+    if !topology::calls_all(&design.parts[part]) {
         return vec![Step::Forward(wires().collect())];
     }
-    let is_aside = |wire: &usize| sense::is_aside(design, design.wires[*wire].to);
-    let is_told = |wire: &usize| {
+    let is_aside = |wire: &usize| topology::is_aside(design, design.wires[*wire].to);
+    let is_involved = |wire: &usize| {
         op == Op::Read || design.parts[design.wires[*wire].to].chosen::<OnWrite>() != OnWrite::Keep
     };
-    let caches = wires().filter(is_aside).filter(is_told).map(Step::Aside);
-    let others: Vec<_> = wires().filter(|it| !is_aside(it)).collect();
+    let caches = wires().filter(is_aside).filter(is_involved).map(Step::Aside);
+    let others: Vec<_> = wires().filter(|wire| !is_aside(wire)).collect();
     let others = match design.parts[part].chosen() {
         Calling::InParallel if others.len() > 1 => vec![Step::Together(others)],
         _ => others.into_iter().map(Step::Call).collect(),

@@ -1,4 +1,5 @@
-//! How keys are grouped, so that a run needs little memory.
+//! Groups neighbouring keys into *records*, so that a run with millions of keys needs little
+//! memory. Keys are numbered by popularity, the most popular first.
 
 /// A record stands for neighbouring keys, and has one version. If one request in `n` is simulated,
 /// a record of `n` keys is read and written as often as each of them really is. Popular keys have
@@ -27,10 +28,12 @@ impl Records {
         records
     }
 
+    /// The number of records that are narrower than `width`.
     fn small(&self) -> u32 {
         self.starts.len() as u32 - 1
     }
 
+    /// The record that contains a key.
     pub fn of(&self, key: u32) -> u32 {
         match key.checked_sub(self.starts[self.small() as usize]) {
             Some(beyond) => self.small() + beyond / self.width,

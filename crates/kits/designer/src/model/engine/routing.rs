@@ -1,4 +1,5 @@
-//! Which machine gets a call.
+//! Chooses the machine that gets a call. A balancer follows its policy, a database and a cache go
+//! by the key, and other parts are chosen at random.
 
 use super::State;
 use super::calls::Call;
@@ -17,6 +18,7 @@ use traffic_control::balancing::nginx::{Method, Peer, Upstream};
 /// The model of nginx chooses among at most this many machines.
 const GROUP: usize = 32;
 
+/// A machine that can be called, with the wire that leads to it.
 #[derive(Clone, Copy, Default, Hash)]
 pub struct Member {
     pub wire: usize,
@@ -75,6 +77,8 @@ impl Pool {
         matches!(self.policy, Balancing::LeastConnections | Balancing::Two)
     }
 
+    /// The machine for the next request. If none runs, it returns a crashed one, and the call
+    /// fails.
     pub fn choose(&mut self, nodes: &[Node], random: &mut Stream) -> Option<Member> {
         let machine = |member: &Member| &nodes[member.part].machines[member.machine];
         if matches!(self.policy, Balancing::Random | Balancing::Two) {
@@ -84,7 +88,8 @@ impl Pool {
                 best_of(draws, running.len(), random, |index| machine(&running[index]).open.into());
             return chosen.map(|index| running[index]).or(self.members.first().copied());
         }
-        // Each group has as many turns as it has running machines.
+        // Round robin and least connections use the model of nginx. First choose one of its groups:
+        // each has as many turns as it has running machines.
         let count = self.members.len();
         let mut turns = (1..=count).map(|ahead| (self.turn + ahead) % count);
         self.turn = turns.find(|turn| machine(&self.members[*turn]).is_running()).unwrap_or(0);
@@ -110,31 +115,37 @@ impl State {
         }
     }
 
-    /// Where a call is passed on to, and whether that was chosen by its load.
+    /// Chooses among `wires` where a call is passed on to. The flag says whether the machine was
+    /// chosen by its load.
     pub(super) fn forward(&mut self, plan: &Plan, id: u32, wires: &[usize]) -> (Member, bool) {
         let Call { part, request, .. } = self.calls[id as usize];
         let route = plan.parts[part].route(&request);
         let op = request.op as usize;
+
+        // Only balancers have pools. They are taken out so that they can look at the nodes.
         let mut pools = std::mem::take(&mut self.nodes[part].pools);
         let chosen = pools.get_mut(route).and_then(|pools| {
-            Some((pools[op].choose(&self.nodes, &mut self.random)?, pools[op].looks_at_load()))
+            let member = pools[op].choose(&self.nodes, &mut self.random)?;
+            Some((member, pools[op].looks_at_load()))
         });
         self.nodes[part].pools = pools;
-        chosen.unwrap_or_else(|| {
-            let reroute = plan.design.parts[part].get(Key::Reroute);
-            let is_listed = |turn: &usize| {
-                let mut machines = self.nodes[plan.design.wires[wires[*turn]].to].machines.iter();
-                reroute == 0
-                    || machines.any(|it| it.crashed_at.is_none_or(|at| self.now < at + reroute))
-            };
-            let last = self.nodes[part].target_turns[route][op] as usize;
-            let turn = (1..=wires.len())
-                .map(|ahead| (last + ahead) % wires.len())
-                .find(is_listed)
-                .unwrap_or(0);
-            self.nodes[part].target_turns[route][op] = turn as u32;
-            (self.member_at(plan, id, wires[turn]), false)
-        })
+        if let Some(chosen) = chosen {
+            return chosen;
+        }
+
+        // Other parts take their targets in turn. As with DNS, a crashed target stays listed for
+        // the time `reroute`, or for ever if that is 0.
+        let reroute = plan.design.parts[part].get(Key::Reroute);
+        let is_listed = |turn: &usize| {
+            let target = &self.nodes[plan.design.wires[wires[*turn]].to];
+            let mut crashes = target.machines.iter().map(|machine| machine.crashed_at);
+            reroute == 0 || crashes.any(|crash| crash.is_none_or(|at| self.now < at + reroute))
+        };
+        let last = self.nodes[part].target_turns[route][op] as usize;
+        let mut turns = (1..=wires.len()).map(|ahead| (last + ahead) % wires.len());
+        let turn = turns.find(is_listed).unwrap_or(0);
+        self.nodes[part].target_turns[route][op] = turn as u32;
+        (self.member_at(plan, id, wires[turn]), false)
     }
 
     /// The machine that a caller other than a balancer reaches over a wire.
@@ -143,9 +154,10 @@ impl State {
         Member { wire, part, machine: self.machine_for(plan, id, part) }
     }
 
+    /// The machine of `part` that the call `id` goes to.
     fn machine_for(&mut self, plan: &Plan, id: u32, part: usize) -> usize {
         let call = &self.calls[id as usize];
-        let own = &plan.parts[part];
+        let part_plan = &plan.parts[part];
         let request = call.request;
         let region = plan.parts[call.part].regions[call.machine];
         let node = &mut self.nodes[part];
@@ -161,23 +173,28 @@ impl State {
             } else {
                 self.random.next_u32()
             };
-            let is_near = |machine: usize| !own.spans_regions() || own.regions[machine] == region;
+            let is_near =
+                |machine: usize| !part_plan.spans_regions() || part_plan.regions[machine] == region;
             return data.machine(shard, request.op, nth, |machine| {
                 is_near(machine) && node.machines[machine].seems_running(now)
             });
         }
-        let any = self.random.below(count as u32) as usize;
+        let random_machine = self.random.below(count as u32) as usize;
         match plan.parts[part].kind {
-            Kind::Cache => {
-                spread::holder(own, request.record, |machine| node.machines[machine].is_running())
-            }
+            Kind::Cache => spread::holder(part_plan, request.record, |machine| {
+                node.machines[machine].is_running()
+            }),
             // Without a balancer, nobody checks the machines of a service.
-            Kind::Service => any,
-            _ if node.machines[any].seems_running(now) => any,
+            Kind::Service => random_machine,
             _ => {
+                if node.machines[random_machine].seems_running(now) {
+                    return random_machine;
+                }
                 let mut usable =
                     (0..count).filter(|machine| node.machines[*machine].seems_running(now));
-                usable.nth(self.random.below(usable.clone().count() as u32) as usize).unwrap_or(any)
+                usable
+                    .nth(self.random.below(usable.clone().count() as u32) as usize)
+                    .unwrap_or(random_machine)
             }
         }
     }

@@ -11,7 +11,8 @@ const TARGET_LOAD: u64 = WHOLE * 7 / 10;
 const TOLERATED_LOAD: u64 = TARGET_LOAD * 11 / 10;
 
 impl State {
-    /// A machine cannot look more than fully busy, so a large overload takes several rounds.
+    /// Orders enough machines to bring each part's load down to the target. A machine cannot look
+    /// more than fully busy, so a large overload takes several rounds.
     pub(super) fn order_machines(&mut self, plan: &Plan) {
         let Some(second) = self.tally.seconds.last() else { return };
         for (index, part) in plan.design.parts.iter().enumerate() {
@@ -21,7 +22,7 @@ impl State {
                 .div_ceil(TARGET_LOAD)
                 .saturating_sub(node.running() + node.starting);
             let ordered =
-                lacking.min(part.most_machines() - node.machines.len() as u64 - node.starting);
+                lacking.min(part.max_machines() - node.machines.len() as u64 - node.starting);
             if load > TOLERATED_LOAD && ordered > 0 {
                 node.starting += ordered;
                 let event = Event::MachinesStart { part: index as u8, count: ordered as u16 };

@@ -1,4 +1,8 @@
-//! Counts what happens, second by second.
+//! Counts what happens in a run, second by second, and turns the counts into the figures that are
+//! reported.
+//!
+//! Each simulated request counts as `plan.scale` real ones. Loads are in millionths of the capacity
+//! (`WHOLE` is 100%).
 
 use super::State;
 use super::bottleneck::{Finding, find};
@@ -14,7 +18,7 @@ use std::collections::BTreeMap;
 use traffic_control::retrying::breaker;
 
 /// A load is reported as at most this many times what a machine can do.
-const MOST_LOAD: u64 = 10_000;
+const MAX_LOAD: u64 = 10_000;
 
 fn with_latencies(figures: Figures, latencies: &histogram::Counts) -> Figures {
     let [p50, p95, p99] = [50, 95, 99].map(|percent| latencies.percentile(percent).unwrap_or(0));
@@ -45,7 +49,7 @@ fn empty_second(design: &Design) -> Second {
     }
 }
 
-/// Combines the counts of two sets of figures. The rest is that of the second.
+/// Combines each count of `a` with that of `b`. Latencies and other figures are taken from `b`.
 fn combined(a: &Figures, b: &Figures, combine: &dyn Fn(u64, u64) -> u64) -> Figures {
     Figures {
         reads: combine(a.reads, b.reads),
@@ -72,15 +76,18 @@ impl Tally {
         let bytes = &mut self.second.parts[part].bytes;
         *bytes = bytes.saturating_add(scale * plan.bytes(part, request));
         let wire = &mut self.second.wires[wire];
-        *(if op == Op::Read { &mut wire.reads } else { &mut wire.writes }) += scale;
+        match op {
+            Op::Read => wire.reads += scale,
+            Op::Write => wire.writes += scale,
+        }
         self.second.parts[part].calls += scale;
         self.simulated_calls += 1;
     }
 
     pub fn count_answer(&mut self, plan: &Plan, call: &Call, ending: Ending, latency: Micros) {
-        let (own, own_latencies) = self.of_clients.entry(call.part).or_default();
-        let count_if = |holds: bool| plan.scale * u64::from(holds);
-        for figures in [own, &mut self.second.figures] {
+        let (of_clients, latencies_of_clients) = self.of_clients.entry(call.part).or_default();
+        let count_if = |holds: bool| if holds { plan.scale } else { 0 };
+        for figures in [of_clients, &mut self.second.figures] {
             if ending.is_failure() {
                 figures.errors += plan.scale;
                 figures.limited += count_if(ending == Ending::Limited);
@@ -95,7 +102,7 @@ impl Tally {
         self.second.parts[call.part].refused += count_if(ending.is_failure());
         if !ending.is_failure() {
             self.second.parts[call.part].answered += plan.scale;
-            for latencies in [own_latencies, &mut self.latencies, &mut self.all_latencies] {
+            for latencies in [latencies_of_clients, &mut self.latencies, &mut self.all_latencies] {
                 latencies.add(latency);
             }
         }
@@ -121,6 +128,7 @@ impl Tally {
 }
 
 impl State {
+    /// Adds the figures that describe the present state: backlog, machines and cost.
     fn with_state(&self, plan: &Plan, figures: Figures) -> Figures {
         let backlog = (0..self.nodes.len()).map(|part| self.backlog(plan, part)).sum();
         let mut machines = plan.design.machines();
@@ -149,7 +157,7 @@ impl State {
         let rates = combined(&second.figures, &second.figures, &|count, _| as_rate(count));
         second.figures = self.with_state(plan, with_latencies(rates, &self.tally.latencies));
         for (index, part) in second.parts.iter_mut().enumerate() {
-            let own = &plan.parts[index];
+            let part_plan = &plan.parts[index];
             let node = &self.nodes[index];
             for count in [
                 &mut part.calls,
@@ -167,21 +175,23 @@ impl State {
             part.load = loads.clone().sum::<u64>() / node.running().max(1);
             part.busiest = loads.max().unwrap_or(0);
             let in_machines: u64 =
-                node.machines.iter().map(|machine| machine.waiting(self.now, own)).sum();
+                node.machines.iter().map(|machine| machine.waiting(self.now, part_plan)).sum();
             let (threads, for_threads) = self.threads(plan, index);
             part.threads = threads;
             part.waiting = in_machines + for_threads + self.backlog(plan, index);
         }
         for (wire, breaker) in second.wires.iter_mut().zip(&self.breakers) {
-            (wire.reads, wire.writes, wire.failed) =
-                (as_rate(wire.reads), as_rate(wire.writes), as_rate(wire.failed));
+            wire.reads = as_rate(wire.reads);
+            wire.writes = as_rate(wire.writes);
+            wire.failed = as_rate(wire.failed);
             wire.is_breaker_open = breaker
                 .as_ref()
-                .is_some_and(|it| it.state(self.now / MS) != breaker::State::Closed);
+                .is_some_and(|breaker| breaker.state(self.now / MS) != breaker::State::Closed);
         }
         second
     }
 
+    /// The load of a machine in the current second, of which `elapsed` has passed.
     pub(super) fn running_load(
         &self,
         plan: &Plan,
@@ -189,23 +199,24 @@ impl State {
         machine: usize,
         elapsed: Micros,
     ) -> u64 {
-        let own = &plan.parts[part];
+        let part_plan = &plan.parts[part];
         let machine = &self.nodes[part].machines[machine];
-        let capacity = own.slots * elapsed;
+        let capacity = part_plan.slots * elapsed;
         let load = if machine.is_running() {
-            share(machine.offered.min(MOST_LOAD * capacity), capacity)
+            share(machine.offered.min(MAX_LOAD * capacity), capacity)
         } else {
             0
         };
         // Workers take no more than they can do, though a message counts in the second in which it
         // ends.
-        match own.kind {
+        match part_plan.kind {
             Kind::Workers if machine.is_running() && self.is_swamped(plan, part) => WHOLE,
             Kind::Workers => load.min(WHOLE),
             _ => load,
         }
     }
 
+    /// Stores the figures and the bottleneck of the second that has ended, and resets the counters.
     pub(super) fn close_second(&mut self, plan: &Plan) {
         let second = self.running_second(plan, SECOND);
         for part in 0..self.nodes.len() {
@@ -219,18 +230,17 @@ impl State {
         }
         let finding = find(plan, &self.nodes, &second, self.tally.seconds.last());
         for node in &mut self.nodes {
-            [
-                node.down,
-                node.late,
-                node.lock_wait,
-                node.conflicts,
-                node.unconnected,
-                node.unreached,
-            ] = [0; 6];
+            node.down = 0;
+            node.late = 0;
+            node.lock_wait = 0;
+            node.conflicts = 0;
+            node.unconnected = 0;
+            node.unreached = 0;
         }
         let tally = &mut self.tally;
-        if finding.as_ref().map(|it| it.gravity) > tally.worst_finding.as_ref().map(|it| it.gravity)
-        {
+        let severity_of =
+            |finding: &Option<Finding>| finding.as_ref().map(|finding| finding.severity);
+        if severity_of(&finding) > severity_of(&tally.worst_finding) {
             tally.worst_finding = finding.clone();
         }
         tally.last_finding = finding;

@@ -1,4 +1,7 @@
-//! Follows some requests, for a waterfall.
+//! Records a trace of a few requests each second, as distributed tracing does: a span for each
+//! call. The picture draws a trace as a waterfall.
+//!
+//! The methods take an `Option<SpanId>`, and do nothing for a request that is not traced.
 
 use super::calls::Request;
 use crate::model::report::{Ending, Span, Trace};
@@ -6,7 +9,7 @@ use sim::{CowVec, MS, Micros};
 
 /// The time between two followed reads, and between two followed writes.
 const INTERVAL: Micros = 200 * MS;
-const MOST_SPANS: usize = 60;
+const MAX_SPANS: usize = 60;
 const UNFINISHED: Micros = Micros::MAX;
 
 #[derive(Clone, Copy, Hash)]
@@ -51,13 +54,18 @@ fn close(span: &mut Span, now: Micros, ending: Ending) {
 
 impl Tracing {
     fn spans(&mut self, id: SpanId) -> Option<&mut Vec<Span>> {
-        self.open.iter_mut().find(|open| open.0 == id.trace).map(|open| &mut open.1.spans)
+        self.open
+            .iter_mut()
+            .find(|(number, _)| *number == id.trace)
+            .map(|(_, trace)| &mut trace.spans)
     }
 
     /// Begins to follow a new request, if it is time for one.
     pub fn follow(&mut self, request: &Request, clients: usize, now: Micros) -> Option<SpanId> {
-        let next_at =
-            Some(&mut self.next_at[request.op as usize]).filter(|next_at| **next_at <= now)?;
+        let next_at = &mut self.next_at[request.op as usize];
+        if now < *next_at {
+            return None;
+        }
         *next_at = now + INTERVAL;
         self.count += 1;
         let trace = Trace {
@@ -69,6 +77,7 @@ impl Tracing {
         Some(SpanId { trace: self.count, span: 0 })
     }
 
+    /// Begins a span under that of its caller.
     pub fn begin(
         &mut self,
         caller: Option<SpanId>,
@@ -77,11 +86,17 @@ impl Tracing {
         now: Micros,
     ) -> Option<SpanId> {
         let caller = caller?;
-        let spans = self.spans(caller).filter(|spans| spans.len() < MOST_SPANS)?;
+        let spans = self.spans(caller).filter(|spans| spans.len() < MAX_SPANS)?;
         spans.push(span(part, machine, spans[usize::from(caller.span)].depth + 1, now));
         Some(SpanId { span: spans.len() as u8 - 1, ..caller })
     }
 
+    /// Marks a span as waiting for a thread or a connection, for a time that is not known yet.
+    pub fn wait(&mut self, id: Option<SpanId>) {
+        self.work(id, UNFINISHED, UNFINISHED);
+    }
+
+    /// Records when the work on a call starts and ends.
     pub fn work(&mut self, id: Option<SpanId>, started: Micros, worked: Micros) {
         if let Some(span) = id.and_then(|id| self.spans(id)?.get_mut(usize::from(id.span))) {
             span.started = started;
@@ -93,8 +108,11 @@ impl Tracing {
     /// trace.
     pub fn end(&mut self, id: Option<SpanId>, now: Micros, ending: Ending) {
         let Some(id) = id else { return };
-        let Some(index) = self.open.iter().position(|open| open.0 == id.trace) else { return };
-        close(&mut self.open[index].1.spans[usize::from(id.span)], now, ending);
+        let Some(index) = self.open.iter().position(|(number, _)| *number == id.trace) else {
+            return;
+        };
+        let (_, trace) = &mut self.open[index];
+        close(&mut trace.spans[usize::from(id.span)], now, ending);
         if id.span == 0 {
             let (_, mut trace) = self.open.remove(index);
             trace.spans.iter_mut().for_each(|span| close(span, now, Ending::TimedOut));

@@ -1,10 +1,22 @@
-//! Reads one line, and remembers where its pieces are, so that edits can replace them.
+//! Parses one line of a design's text. These are the kinds of lines:
+//!
+//! ```text
+//! design 2
+//! app: service machines=2 -> cache, db writes -> queue for uploads -> files
+//! goal p99 <= 200ms
+//! fault at 3s: crash db machine 1 for 5s
+//! place app at 40% 50%
+//! note at 10% 90%: Ask about peak load
+//! ```
+//!
+//! Fields that end in `at` are byte ranges within the line, so that an edit can replace one piece
+//! and an error can underline it.
 
 use super::VERSION;
-use super::words::{ARROW, Slip, Word, Words, suggest};
+use super::words::{ARROW, SyntaxError, Word, Words, suggest};
 use crate::model::arrangement::{Spot, StickyNote};
 use crate::model::choices::{Choice, Region};
-use crate::model::design::{Fault, Goal, Metric, Target, Trouble, Way};
+use crate::model::design::{Fault, Goal, Metric, Target, Trouble, WireMode};
 use crate::model::kinds::Kind;
 use crate::model::options::Key;
 use crate::model::units::{Unit, WHOLE};
@@ -13,11 +25,11 @@ use std::ops::Range;
 
 const LONGEST_NAME: usize = 20;
 const RESERVED: [&str; 6] = ["design", "goal", "fault", "reads", "writes", "both"];
-const WAYS: [(&str, Way); 3] =
-    [("reads", Way::Reads), ("writes", Way::Writes), ("both", Way::Both)];
+const WIRE_MODES: [(&str, WireMode); 3] =
+    [("reads", WireMode::Reads), ("writes", WireMode::Writes), ("both", WireMode::Both)];
 
 pub enum Line {
-    /// Empty, a remark, or not readable.
+    /// An empty line, a comment, or a line with a syntax error.
     Other,
     Version(u64),
     NewerVersion,
@@ -34,26 +46,34 @@ pub struct PartLine {
     pub name: String,
     pub name_at: Range<usize>,
     pub kind: Kind,
-    /// An option's value is `None` if it is not readable.
-    pub options: Vec<(Key, Option<u64>, Range<usize>)>,
+    pub options: Vec<WrittenOption>,
     pub joins: Vec<Join>,
     /// From the end of the options to the end of the last word.
     pub joins_at: Range<usize>,
 }
 
+/// An option on a part's line, such as `machines=2`.
+pub struct WrittenOption {
+    pub key: Key,
+    /// `None` if the value is invalid.
+    pub value: Option<u64>,
+    pub at: Range<usize>,
+}
+
+/// One target after an arrow.
 #[derive(Clone)]
 pub struct Join {
     pub name: String,
-    pub way: Way,
+    pub mode: WireMode,
     pub at: Range<usize>,
-    /// For `Way::Named`: the name of the clients, and its bytes.
+    /// For `WireMode::Named`: the name of the clients, and its bytes.
     pub clients: String,
     pub clients_at: Range<usize>,
 }
 
 impl Join {
-    pub fn to(name: &str, way: Way) -> Join {
-        Join { name: name.into(), way, at: 0..0, clients: String::new(), clients_at: 0..0 }
+    pub fn to(name: &str, mode: WireMode) -> Join {
+        Join { name: name.into(), mode, at: 0..0, clients: String::new(), clients_at: 0..0 }
     }
 }
 
@@ -79,22 +99,27 @@ pub fn check_name(name: &str) -> Result<(), String> {
 /// look like a chain.
 pub fn write_joins(joins: &[Join]) -> String {
     let mut text = String::new();
-    let mut last_way = None;
-    let usual = joins.iter().filter(|join| join.way == Way::Usual);
-    for join in usual.chain(joins.iter().filter(|join| join.way != Way::Usual)) {
-        match WAYS.iter().find(|way| way.1 == join.way) {
-            _ if last_way == Some((join.way, &join.clients)) => text += ", ",
-            _ if join.way == Way::Named => text += &format!(" for {} -> ", join.clients),
-            Some((word, _)) => text += &format!(" {word} -> "),
-            None => text += " -> ",
+    let mut last_mode = None;
+    let usual = joins.iter().filter(|join| join.mode == WireMode::Usual);
+    for join in usual.chain(joins.iter().filter(|join| join.mode != WireMode::Usual)) {
+        let shares_arrow = last_mode == Some((join.mode, &join.clients));
+        if shares_arrow {
+            text += ", ";
+        } else if join.mode == WireMode::Named {
+            text += &format!(" for {} -> ", join.clients);
+        } else if let Some((word, _)) = WIRE_MODES.iter().find(|(_, mode)| *mode == join.mode) {
+            text += &format!(" {word} -> ");
+        } else {
+            text += " -> ";
         }
         text += &join.name;
-        last_way = Some((join.way, &join.clients));
+        last_mode = Some((join.mode, &join.clients));
     }
     text
 }
 
-pub fn read_line(line: &str, slips: &mut Vec<Slip>) -> Line {
+/// Parses a line, and adds its syntax errors to `errors`.
+pub fn read_line(line: &str, errors: &mut Vec<SyntaxError>) -> Line {
     let mut words = Words::of(line);
     let Some(first) = words.take() else { return Line::Other };
     let read = if first.is("design") {
@@ -109,15 +134,15 @@ pub fn read_line(line: &str, slips: &mut Vec<Slip>) -> Line {
     } else if first.is("note") && words.is_ahead(0, "at") {
         note(line, &mut words)
     } else {
-        part(first, &mut words, slips)
+        part(first, &mut words, errors)
     };
-    read.unwrap_or_else(|slip| {
-        slips.push(slip);
+    read.unwrap_or_else(|error| {
+        errors.push(error);
         Line::Other
     })
 }
 
-fn spot(words: &mut Words) -> Result<Spot, Slip> {
+fn spot(words: &mut Words) -> Result<Spot, SyntaxError> {
     let mut percent = || {
         words.skip(&["at", ","]);
         words.number(Unit::Share, 0, WHOLE).map(|share| (share * 100 / WHOLE) as u8)
@@ -125,7 +150,7 @@ fn spot(words: &mut Words) -> Result<Spot, Slip> {
     Ok(Spot { along: percent()?, across: percent()? })
 }
 
-fn place(words: &mut Words) -> Result<Line, Slip> {
+fn place(words: &mut Words) -> Result<Line, SyntaxError> {
     words.take();
     let name_at = words.last();
     let spot = spot(words)?;
@@ -133,7 +158,7 @@ fn place(words: &mut Words) -> Result<Line, Slip> {
 }
 
 /// The rest of the line belongs to the note, with any `#`.
-fn note(line: &str, words: &mut Words) -> Result<Line, Slip> {
+fn note(line: &str, words: &mut Words) -> Result<Line, SyntaxError> {
     let spot = spot(words)?;
     words.skip(&[":"]);
     StickyNote::new(spot, &line[words.last().end..])
@@ -141,7 +166,7 @@ fn note(line: &str, words: &mut Words) -> Result<Line, Slip> {
         .map_err(|sentence| (words.all(), sentence))
 }
 
-fn version(words: &mut Words) -> Result<Line, Slip> {
+fn version(words: &mut Words) -> Result<Line, SyntaxError> {
     let version = words.number(Unit::Count, 1, u64::MAX);
     let version = version.map_err(|_| {
         (words.all(), format!("Write “design {VERSION}”: the version of the format."))
@@ -152,7 +177,7 @@ fn version(words: &mut Words) -> Result<Line, Slip> {
     words.end().map(|()| Line::Version(version))
 }
 
-fn goal(words: &mut Words) -> Result<Line, Slip> {
+fn goal(words: &mut Words) -> Result<Line, SyntaxError> {
     words.skip(&[":"]);
     let word =
         words.take().ok_or((words.all(), "Write a goal like “goal p99 <= 200ms”.".into()))?;
@@ -163,17 +188,14 @@ fn goal(words: &mut Words) -> Result<Line, Slip> {
             suggest(word.text, &Metric::ALL.map(Metric::word))
         )
     };
-    let metric = Metric::read(word.text).ok_or_else(|| word.slip(unknown()))?;
+    let metric = Metric::read(word.text).ok_or_else(|| word.error(unknown()))?;
     words.skip(&["<=", "≤", "<", "=", ":"]);
-    let most = words.number(
-        metric.unit(),
-        0,
-        if metric.unit() == Unit::Share { WHOLE } else { 1_000_000_000 },
-    )?;
+    let highest = if metric.unit() == Unit::Share { WHOLE } else { 1_000_000_000 };
+    let most = words.number(metric.unit(), 0, highest)?;
     words.end().map(|()| Line::Goal(Goal { metric, most }))
 }
 
-fn fault(words: &mut Words) -> Result<Line, Slip> {
+fn fault(words: &mut Words) -> Result<Line, SyntaxError> {
     const VERBS: [&str; 7] = ["crash", "restart", "slow", "empty", "hot", "load", "cut"];
     let all = words.all();
     let incomplete = || {
@@ -183,11 +205,11 @@ fn fault(words: &mut Words) -> Result<Line, Slip> {
     words.skip(&["at"]);
     let at = words
         .number(Unit::Time, 0, 60 * SECOND)
-        .map_err(|slip| (slip.0, format!("When? {}", slip.1)))?;
+        .map_err(|(range, advice)| (range, format!("When? {advice}")))?;
     words.skip(&[":", ","]);
     let verb = words.take().ok_or_else(incomplete)?;
     let mut name_at = 0..0;
-    let mut target = |words: &mut Words| -> Result<Target, Slip> {
+    let mut target = |words: &mut Words| -> Result<Target, SyntaxError> {
         let name = words.take().ok_or_else(incomplete)?;
         name_at = name.range();
         let machine = if words.skip(&["machine"]) {
@@ -205,7 +227,7 @@ fn fault(words: &mut Words) -> Result<Line, Slip> {
         "cut" => {
             let word = words.take().ok_or_else(incomplete)?;
             let unknown = || {
-                word.slip(format!(
+                word.error(format!(
                     "“{}” is no region. {}",
                     word.text,
                     suggest(word.text, Region::WORDS)
@@ -216,7 +238,7 @@ fn fault(words: &mut Words) -> Result<Line, Slip> {
         "hot" => Trouble::Hot(words.number(Unit::Share, 0, WHOLE)?),
         "load" => Trouble::Load(words.number(Unit::Factor, 0, 20 * WHOLE)?),
         _ => {
-            return Err(verb.slip(format!(
+            return Err(verb.error(format!(
                 "“{}” is no fault. {}",
                 verb.text,
                 suggest(verb.text, &VERBS)
@@ -232,12 +254,13 @@ fn fault(words: &mut Words) -> Result<Line, Slip> {
     words.end().map(|()| Line::Fault(Fault { at, trouble, lasts }, name_at))
 }
 
-fn part(name: Word, words: &mut Words, slips: &mut Vec<Slip>) -> Result<Line, Slip> {
+fn part(name: Word, words: &mut Words, errors: &mut Vec<SyntaxError>) -> Result<Line, SyntaxError> {
     let has_colon = words.skip(&[":"]);
+    // The colon may be left out if a valid kind follows.
     let word = words.take().filter(|word| has_colon || Kind::read(word.text).is_some());
     let word =
         word.ok_or((words.all(), "Write a part like “app: service machines=2 -> db”.".into()))?;
-    check_name(name.text).map_err(|sentence| name.slip(sentence))?;
+    check_name(name.text).map_err(|sentence| name.error(sentence))?;
     let unknown = || {
         format!(
             "“{}” is no kind of part. {}",
@@ -245,10 +268,10 @@ fn part(name: Word, words: &mut Words, slips: &mut Vec<Slip>) -> Result<Line, Sl
             suggest(word.text, &Kind::ALL.map(Kind::word))
         )
     };
-    let kind = Kind::read(word.text).ok_or_else(|| word.slip(unknown()))?;
-    let options = options(kind, words, slips);
+    let kind = Kind::read(word.text).ok_or_else(|| word.error(unknown()))?;
+    let options = options(kind, words, errors);
     let joins_at = words.last().end..words.all().end;
-    let joins = joins(words, slips);
+    let joins = joins(words, errors);
     Ok(Line::Part(PartLine {
         name: name.text.into(),
         name_at: name.range(),
@@ -259,25 +282,27 @@ fn part(name: Word, words: &mut Words, slips: &mut Vec<Slip>) -> Result<Line, Sl
     }))
 }
 
-/// The way that the next words announce, if they are an arrow.
-fn arrow_ahead(words: &Words) -> Option<Way> {
+/// If the next words are an arrow (`->`, `reads ->` or `for uploads ->`), which requests it
+/// carries.
+fn arrow_ahead(words: &Words) -> Option<WireMode> {
     // In format 1, a part may be called “for”.
     if words.is_ahead(0, "for")
         && words.is_ahead(2, ARROW)
-        && !WAYS.iter().any(|way| words.is_ahead(1, way.0))
+        && !WIRE_MODES.iter().any(|(word, _)| words.is_ahead(1, word))
     {
-        return Some(Way::Named);
+        return Some(WireMode::Named);
     }
-    let named = WAYS.iter().find(|way| words.is_ahead(0, way.0) && words.is_ahead(1, ARROW));
-    named.map(|way| way.1).or(words.is_ahead(0, ARROW).then_some(Way::Usual))
+    for (word, mode) in WIRE_MODES {
+        if words.is_ahead(0, word) && words.is_ahead(1, ARROW) {
+            return Some(mode);
+        }
+    }
+    words.is_ahead(0, ARROW).then_some(WireMode::Usual)
 }
 
-fn options(
-    kind: Kind,
-    words: &mut Words,
-    slips: &mut Vec<Slip>,
-) -> Vec<(Key, Option<u64>, Range<usize>)> {
-    let mut options: Vec<(Key, Option<u64>, Range<usize>)> = Vec::new();
+/// Parses the options of a part, up to its first arrow.
+fn options(kind: Kind, words: &mut Words, errors: &mut Vec<SyntaxError>) -> Vec<WrittenOption> {
+    let mut options: Vec<WrittenOption> = Vec::new();
     while arrow_ahead(words).is_none() {
         let Some(word) = words.take() else { break };
         if word.is(",") {
@@ -286,11 +311,12 @@ fn options(
         let Some(spec) = kind.option(word.text) else {
             let known: Vec<&str> = kind.options().iter().map(|spec| spec.word).collect();
             let advice = suggest(word.text, &known);
-            slips.push(word.slip(format!(
+            errors.push(word.error(format!(
                 "“{}” is no option of the kind {}. {advice}",
                 word.text,
                 kind.word()
             )));
+            // Skip the unknown option's value, so that it causes no second error.
             while arrow_ahead(words).is_none()
                 && words.peek(0).is_some_and(|next| kind.option(next.text).is_none())
             {
@@ -302,20 +328,21 @@ fn options(
         let value = words.value(spec.unit);
         let read = spec
             .read(value.text)
-            .map_err(|advice| slips.push(value.slip(format!("{}: {advice}", spec.word))));
-        if options.iter().any(|option| option.0 == spec.key) {
-            slips.push(word.slip(format!("“{}” is set twice. Remove one.", spec.word)));
+            .map_err(|advice| errors.push(value.error(format!("{}: {advice}", spec.word))));
+        if options.iter().any(|option| option.key == spec.key) {
+            errors.push(word.error(format!("“{}” is set twice. Remove one.", spec.word)));
         }
-        options.push((spec.key, read.ok(), word.start..value.end));
+        options.push(WrittenOption { key: spec.key, value: read.ok(), at: word.start..value.end });
     }
     options
 }
 
-fn joins(words: &mut Words, slips: &mut Vec<Slip>) -> Vec<Join> {
+/// Parses the arrows and their targets, up to the end of the line.
+fn joins(words: &mut Words, errors: &mut Vec<SyntaxError>) -> Vec<Join> {
     let mut joins = Vec::new();
-    while let Some(way) = arrow_ahead(words) {
-        let is_chain = way == Way::Usual && !joins.is_empty();
-        words.skip(&WAYS.map(|way| way.0));
+    while let Some(mode) = arrow_ahead(words) {
+        let is_chain = mode == WireMode::Usual && !joins.is_empty();
+        words.skip(&WIRE_MODES.map(|(word, _)| word));
         let clients = if words.skip(&["for"]) { words.take() } else { None };
         let (clients, clients_at) = clients.map_or(("", 0..0), |word| (word.text, word.range()));
         words.take();
@@ -324,17 +351,17 @@ fn joins(words: &mut Words, slips: &mut Vec<Slip>) -> Vec<Join> {
         if is_chain {
             let advice = "Arrows do not chain. List this part’s targets with commas, and give \
                           each its own line.";
-            slips.push((arrow.clone(), advice.into()));
+            errors.push((arrow.clone(), advice.into()));
         }
         while arrow_ahead(words).is_none() {
             let Some(word) = words.take() else { break };
             if words.skip(&["="]) {
                 words.take();
-                slips.push(word.slip("Put the options before the first arrow.".into()));
+                errors.push(word.error("Put the options before the first arrow.".into()));
             } else if !word.is(",") {
                 joins.push(Join {
                     name: word.text.into(),
-                    way,
+                    mode,
                     at: word.range(),
                     clients: clients.into(),
                     clients_at: clients_at.clone(),
@@ -342,7 +369,7 @@ fn joins(words: &mut Words, slips: &mut Vec<Slip>) -> Vec<Join> {
             }
         }
         if joins.len() == before {
-            slips.push((arrow, "Write the name of a part after the arrow.".into()));
+            errors.push((arrow, "Write the name of a part after the arrow.".into()));
         }
     }
     joins

@@ -1,12 +1,22 @@
-//! Reads and writes the text of a design.
+//! Reads and writes the text of a design, such as:
+//!
+//! ```text
+//! design 2
+//! users: clients rate=2000/s -> app
+//! app: service machines=2 -> db
+//! db: database
+//! goal p99 <= 150ms
+//! ```
+//!
+//! Reading never fails: it returns what it could understand, with a list of problems.
 
 pub(super) mod lines;
 mod words;
 
-use super::arrangement::{Arrangement, MOST_NOTES, Spot, too_many_notes};
-use super::design::{Design, Fault, Part, Trouble, Way, Wire};
+use super::arrangement::{Arrangement, MAX_NOTES, Spot, too_many_notes};
+use super::design::{Design, Fault, Part, Trouble, Wire, WireMode};
 use super::kinds::Kind;
-use super::sense;
+use super::topology;
 use lines::{Join, Line, PartLine, read_line, write_joins};
 use std::ops::Range;
 
@@ -14,7 +24,7 @@ use std::ops::Range;
 pub const VERSION: u64 = 2;
 pub const MOST_BYTES: usize = 4_000;
 pub const MOST_PARTS: usize = 40;
-pub(super) const MOST_FAULTS: usize = 20;
+pub(super) const MAX_FAULTS: usize = 20;
 
 /// Something that is wrong with a text.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -30,7 +40,7 @@ pub struct Problem {
     pub stops: bool,
 }
 
-/// All that could be read of a text. An unfinished design has its parts and wires too.
+/// All that could be read of a text. A design with problems still has its valid parts and wires.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Reading {
     pub design: Design,
@@ -44,6 +54,7 @@ impl Reading {
         !self.problems.iter().any(|problem| problem.stops)
     }
 
+    /// Records an error that prevents the design from running.
     fn stop(&mut self, line: usize, range: Range<usize>, sentence: String) {
         let part = self.design.parts.iter().position(|part| part.line == line);
         self.problems.push(Problem { line, range, sentence, part, stops: true });
@@ -60,7 +71,7 @@ impl Reading {
             return Err(format!("A design has at most {MOST_PARTS} parts. Remove one."));
         }
         let options =
-            read.options.iter().filter_map(|(key, value, _)| Some((*key, (*value)?))).collect();
+            read.options.iter().filter_map(|option| Some((option.key, option.value?))).collect();
         self.design.parts.push(Part {
             name: read.name.clone(),
             kind: read.kind,
@@ -71,14 +82,16 @@ impl Reading {
         Ok(())
     }
 
+    /// The error message for a name that no part has.
     fn unknown_part(&self, name: &str) -> String {
         let names: Vec<&str> = self.design.parts.iter().map(|part| part.name.as_str()).collect();
         let advice = if names.is_empty() { "Add it.".into() } else { words::suggest(name, &names) };
         format!("No part is called “{name}”. {advice}")
     }
 
-    fn named_by(&self, join: &Join) -> Result<sense::Parts, String> {
-        if join.way != Way::Named {
+    /// The clients that an arrow such as `for uploads -> files` names, as a set.
+    fn named_by(&self, join: &Join) -> Result<topology::Parts, String> {
+        if join.mode != WireMode::Named {
             return Ok(0);
         }
         let part =
@@ -99,15 +112,15 @@ impl Reading {
             self.design.wires.iter_mut().find(|wire| (wire.from, wire.to) == (from, to))
         {
             wire.named |= named;
-            wire.way = sense::merged(wire.way, join.way)
+            wire.mode = topology::merged(wire.mode, join.mode)
                 .ok_or(format!("“{}” is named twice. Remove one.", join.name))?;
-            return sense::check_way(&self.design, from, to, join.way);
+            return topology::check_mode(&self.design, from, to, join.mode);
         }
-        sense::check_join(&self.design, from, to, join.way)?;
+        topology::check_join(&self.design, from, to, join.mode)?;
         self.design.wires.push(Wire {
             from,
             to,
-            way: join.way,
+            mode: join.mode,
             named,
             taken_by: [0; 2],
             reads: false,
@@ -130,11 +143,13 @@ impl Reading {
             Some(target) if self.design.targets(target).is_empty() => {
                 Err(self.unknown_part(&target.name))
             }
-            _ => sense::check_trouble(&self.design, trouble),
+            _ => topology::check_trouble(&self.design, trouble),
         }
     }
 }
 
+/// Parses a text. The lines are read first, and the names in them are resolved afterwards, so that
+/// a line may name a part that comes later.
 pub fn read(text: &str) -> Reading {
     let mut reading = Reading::default();
     if text.len() > MOST_BYTES {
@@ -150,8 +165,8 @@ pub fn read(text: &str) -> Reading {
     let mut format = 1;
     let mut places = Vec::new();
     for (number, line) in text.lines().enumerate() {
-        let mut slips = Vec::new();
-        match read_line(line, &mut slips) {
+        let mut errors = Vec::new();
+        match read_line(line, &mut errors) {
             Line::Other => {}
             Line::Version(version) => format = version,
             Line::NewerVersion => {
@@ -164,36 +179,37 @@ pub fn read(text: &str) -> Reading {
             }
             Line::Part(part) => match reading.add_part(number, &part) {
                 Ok(()) => part_lines.push(part),
-                Err(sentence) => slips.push((part.name_at, sentence)),
+                Err(sentence) => errors.push((part.name_at, sentence)),
             },
             Line::Goal(goal)
                 if reading.design.goals.iter().any(|other| other.metric == goal.metric) =>
             {
-                slips.push((
+                errors.push((
                     0..line.len(),
                     format!("There is another goal for {}. Remove one.", goal.metric.word()),
                 ));
             }
             Line::Goal(goal) => reading.design.goals.push(goal),
-            Line::Fault(..) if faults.len() == MOST_FAULTS => {
-                slips.push((
+            Line::Fault(..) if faults.len() == MAX_FAULTS => {
+                errors.push((
                     0..line.len(),
-                    format!("A design has at most {MOST_FAULTS} faults. Remove one."),
+                    format!("A design has at most {MAX_FAULTS} faults. Remove one."),
                 ));
             }
             Line::Fault(fault, name_at) => faults.push((number, fault, name_at)),
             Line::Place(spot, name_at) => {
                 places.push((number, &line[name_at.clone()], name_at, spot))
             }
-            Line::Note(_) if reading.arrangement.notes.len() == MOST_NOTES => {
-                slips.push((0..line.len(), too_many_notes()))
+            Line::Note(_) if reading.arrangement.notes.len() == MAX_NOTES => {
+                errors.push((0..line.len(), too_many_notes()))
             }
             Line::Note(note) => reading.arrangement.notes.push(note),
         }
-        for (range, sentence) in slips {
+        for (range, sentence) in errors {
             reading.stop(number, range, sentence);
         }
     }
+    // Now that all parts are known, resolve the names in arrows, faults and positions.
     for (from, part) in part_lines.iter().enumerate() {
         reading.design.parts[from].format = format;
         for join in &part.joins {
@@ -213,30 +229,30 @@ pub fn read(text: &str) -> Reading {
             reading.stop(line, name_at, sentence);
         }
     }
-    super::ways::choose(&mut reading.design);
-    // What a misspelt line leaves unconnected is no second problem.
+    super::wiring::choose(&mut reading.design);
+    // Check the graph only if all lines are valid: a typo would also leave parts unconnected.
     if reading.problems.is_empty() {
         let range =
             |part: Option<usize>| part.map_or(0..0, |part| part_lines[part].name_at.clone());
-        let problems = sense::problems(&reading.design).into_iter();
+        let problems = topology::problems(&reading.design).into_iter();
         reading.problems =
             problems.map(|problem| Problem { range: range(problem.part), ..problem }).collect();
     }
     reading
 }
 
-/// The text of a design, without remarks.
+/// The text of a design, without comments.
 pub fn write(design: &Design) -> String {
     let mut lines = vec![format!("design {}", design.format())];
     for (index, part) in design.parts.iter().enumerate() {
-        let join = |wire: &Wire, way| Join::to(&design.parts[wire.to].name, way);
-        let general = design.wires_from(index).filter(|wire| wire.way != Way::Named);
-        let mut joins: Vec<_> = general.map(|wire| join(wire, wire.way)).collect();
+        let join = |wire: &Wire, mode| Join::to(&design.parts[wire.to].name, mode);
+        let general = design.wires_from(index).filter(|wire| wire.mode != WireMode::Named);
+        let mut joins: Vec<_> = general.map(|wire| join(wire, wire.mode)).collect();
         for clients in design.clients() {
-            let named = design.wires_from(index).filter(|wire| wire.named >> clients & 1 == 1);
+            let named = design.wires_from(index).filter(|wire| wire.is_named_for(clients));
             joins.extend(named.map(|wire| Join {
                 clients: design.parts[clients].name.clone(),
-                ..join(wire, Way::Named)
+                ..join(wire, WireMode::Named)
             }));
         }
         lines.push(write_part(&part.name, part.kind, &part.options) + &write_joins(&joins));
@@ -255,9 +271,9 @@ fn write_part(name: &str, kind: Kind, options: &[(super::Key, u64)]) -> String {
     line
 }
 
-/// Whether the numbers of a fault are such as a text may have.
+/// Checks the numbers of a fault against the ranges of the format, by parsing its line.
 pub(super) fn check_ranges(fault: &Fault) -> Result<(), String> {
-    let mut slips = Vec::new();
-    read_line(&fault.line(), &mut slips);
-    slips.pop().map_or(Ok(()), |slip| Err(slip.1))
+    let mut errors = Vec::new();
+    read_line(&fault.line(), &mut errors);
+    errors.pop().map_or(Ok(()), |(_, sentence)| Err(sentence))
 }

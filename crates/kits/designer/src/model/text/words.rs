@@ -1,10 +1,11 @@
-//! Splits a line into words, and reads them one by one.
+//! The tokenizer of a design's text. It splits a line such as `app: service machines=2 -> db` into
+//! `app`, `:`, `service`, `machines`, `=`, `2`, `->` and `db`, which the parser takes one by one.
 
 use crate::model::units::Unit;
 use std::ops::Range;
 
-/// What is wrong, and at which bytes of the line.
-pub type Slip = (Range<usize>, String);
+/// A syntax error: its byte range in the line, and a sentence for the reader.
+pub type SyntaxError = (Range<usize>, String);
 
 pub const ARROW: &str = "->";
 
@@ -24,23 +25,29 @@ impl Word<'_> {
         self.start..self.end
     }
 
-    pub fn slip(&self, sentence: String) -> Slip {
+    pub fn error(&self, sentence: String) -> SyntaxError {
         (self.range(), sentence)
     }
 }
 
-/// The words of a line, without its remark. Arrows, colons, commas and equals signs are words too.
+/// The words of a line, without its comment. Arrows, colons, commas and equals signs are words too.
 pub struct Words<'a> {
     line: &'a str,
     words: Vec<Word<'a>>,
     next: usize,
 }
 
-/// The sign at the start of a text, and its length.
+/// The punctuation at the start of a text, and its length in bytes. All spellings of an arrow
+/// become `ARROW`.
 fn sign(text: &str) -> Option<(&'static str, usize)> {
-    let signs = [ARROW, "→", "–>", "-->", "=>", "<=", "<", "≤", ":", "=", ","];
-    let index = signs.iter().position(|sign| text.starts_with(sign))?;
-    Some((if index < 5 { ARROW } else { signs[index] }, signs[index].len()))
+    const ARROWS: [&str; 5] = [ARROW, "→", "–>", "-->", "=>"];
+    const OTHER_SIGNS: [&str; 6] = ["<=", "<", "≤", ":", "=", ","];
+
+    if let Some(arrow) = ARROWS.iter().find(|arrow| text.starts_with(*arrow)) {
+        return Some((ARROW, arrow.len()));
+    }
+    let sign = OTHER_SIGNS.into_iter().find(|sign| text.starts_with(sign))?;
+    Some((sign, sign.len()))
 }
 
 fn is_space(letter: char) -> bool {
@@ -59,8 +66,7 @@ impl<'a> Words<'a> {
                 is_space(*letter) || (sign(&rest[*at..]).is_some() && !is_in_number)
             };
             let (text, length) = sign(rest).unwrap_or_else(|| {
-                let length =
-                    rest.char_indices().find(ends_word).map_or(rest.len(), |found| found.0);
+                let length = rest.char_indices().find(ends_word).map_or(rest.len(), |(at, _)| at);
                 (&rest[..length], length)
             });
             let start = line.len() - rest.len();
@@ -92,13 +98,14 @@ impl<'a> Words<'a> {
         self.words.get(self.next.saturating_sub(1)).map_or(0..0, Word::range)
     }
 
+    /// The byte range from the first word to the last.
     pub fn all(&self) -> Range<usize> {
         self.words.first().map_or(0, |word| word.start)
             ..self.words.last().map_or(0, |word| word.end)
     }
 
-    /// Takes a value together with its unit, which may stand after a space. It is empty if there is
-    /// none.
+    /// Takes a value together with its unit, which may follow after a space. The result is empty if
+    /// there is no value.
     pub fn value(&mut self, unit: Unit) -> Word<'a> {
         if self.peek(0).is_none_or(|word| sign(word.text).is_some()) {
             return Word { text: "", start: self.last().start, end: self.last().end };
@@ -112,11 +119,11 @@ impl<'a> Words<'a> {
         Word { text: &self.line[start..end], start, end }
     }
 
-    pub fn number(&mut self, unit: Unit, least: u64, most: u64) -> Result<u64, Slip> {
+    pub fn number(&mut self, unit: Unit, least: u64, most: u64) -> Result<u64, SyntaxError> {
         let word = self.value(unit);
-        let value = unit.read(word.text).map_err(|sentence| word.slip(sentence))?;
+        let value = unit.read(word.text).map_err(|sentence| word.error(sentence))?;
         if !(least..=most).contains(&value) {
-            return Err(word.slip(format!(
+            return Err(word.error(format!(
                 "Write a value from {} to {}.",
                 unit.show(least),
                 unit.show(most)
@@ -125,9 +132,10 @@ impl<'a> Words<'a> {
         Ok(value)
     }
 
-    pub fn end(&mut self) -> Result<(), Slip> {
+    /// Checks that no word is left.
+    pub fn end(&mut self) -> Result<(), SyntaxError> {
         match self.take() {
-            Some(word) => Err(word.slip(format!(
+            Some(word) => Err(word.error(format!(
                 "“{}” has no meaning here. Remove it, or put # before it.",
                 word.text
             ))),
@@ -137,14 +145,16 @@ impl<'a> Words<'a> {
 }
 
 /// A sentence that suggests the nearest known word, or lists all of them if none is near.
-pub fn suggest(word: &str, known: &[&str]) -> String {
-    let nearest =
-        known.iter().map(|other| (distance(word, other), other)).min_by_key(|found| found.0);
+pub fn suggest(word: &str, candidates: &[&str]) -> String {
+    let nearest = candidates
+        .iter()
+        .map(|candidate| (distance(word, candidate), candidate))
+        .min_by_key(|(edits, _)| *edits);
     match nearest {
-        Some((edits, other)) if edits <= 2 && edits < word.len() / 2 + 1 => {
-            format!("Did you mean “{other}”?")
+        Some((edits, candidate)) if edits <= 2 && edits < word.len() / 2 + 1 => {
+            format!("Did you mean “{candidate}”?")
         }
-        _ => format!("Write one of: {}.", known.join(", ")),
+        _ => format!("Write one of: {}.", candidates.join(", ")),
     }
 }
 

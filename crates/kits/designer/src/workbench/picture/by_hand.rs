@@ -1,5 +1,8 @@
-//! The layout of parts that the reader has placed. In this file, `x` runs along the flow of
-//! requests.
+//! Lays out a design whose parts the reader has positioned. Cards shrink where they would overlap,
+//! a part without a position finds a free one, and wires are routed around the cards.
+//!
+//! In this file, `x` runs along the flow of requests and `y` across it. A *lane* is the `y` at
+//! which a wire runs straight past a card.
 
 use crate::model::Design;
 use blueprint::layout::Extent;
@@ -8,12 +11,13 @@ use sketch::{Area, Point};
 /// How much of the distance between their middles two neighbours take. The rest is for the wires.
 const USED: Extent = Extent { w: 0.74, h: 0.94 };
 /// A crowded card keeps this share of its width and height.
-const LEAST_SHARE: f32 = 0.15;
+const MIN_SHARE: f32 = 0.15;
 /// How many spots in each direction are tried for a part that has none.
 const TRIES: usize = 16;
 /// How much a spot's distance from the part's neighbours counts against its room.
 const DISTANCE_WEIGHT: f32 = 0.8;
 
+/// The area on which the cards are laid out.
 pub struct Table {
     pub area: Area,
     /// The size of a card that has room.
@@ -23,25 +27,28 @@ pub struct Table {
 }
 
 impl Table {
-    /// The shares of their width, or else of their height, with which two cards keep apart.
-    fn room_between(&self, one: Point, other: Point) -> Extent {
+    /// To what share of their width, or else of their height, two cards with these centres must
+    /// shrink to keep apart.
+    fn room_between(&self, first: Point, other: Point) -> Extent {
         Extent {
-            w: USED.w * (one.x - other.x).abs() / self.card.w,
-            h: USED.h * (one.y - other.y).abs() / self.card.h,
+            w: USED.w * (first.x - other.x).abs() / self.card.w,
+            h: USED.h * (first.y - other.y).abs() / self.card.h,
         }
     }
 
-    /// A part without a middle finds a free one near the parts that it is joined to.
+    /// The card of each part. A part without a centre gets a free one near the parts that it is
+    /// joined to.
     pub fn places(&self, design: &Design, mut middles: Vec<Option<Point>>) -> Vec<Area> {
         for part in 0..middles.len() {
             middles[part] = middles[part]
-                .or_else(|| self.free_middle(self.wish(design, &middles, part), &middles));
+                .or_else(|| self.free_middle(self.ideal_middle(design, &middles, part), &middles));
         }
         let middles: Vec<_> = middles.into_iter().flatten().collect();
         (0..middles.len()).map(|part| self.squeezed(&middles, part)).collect()
     }
 
-    fn wish(&self, design: &Design, middles: &[Option<Point>], part: usize) -> Point {
+    /// Where a part would ideally be: between its caller and its target, or next to either.
+    fn ideal_middle(&self, design: &Design, middles: &[Option<Point>], part: usize) -> Point {
         let caller =
             design.wires.iter().filter(|wire| wire.to == part).find_map(|wire| middles[wire.from]);
         let step = self.card.w / USED.w;
@@ -53,20 +60,22 @@ impl Table {
         }
     }
 
-    fn free_middle(&self, wish: Point, taken: &[Option<Point>]) -> Option<Point> {
+    /// The point of a grid that best combines free room with nearness to `ideal`.
+    fn free_middle(&self, ideal: Point, taken: &[Option<Point>]) -> Option<Point> {
         let inner = self.area.padded(self.card.w / 3.0, self.card.h / 3.0);
         let share = |step: usize| step as f32 / (TRIES - 1) as f32;
         let rated = |middle: Point| {
             let rooms = taken.iter().flatten().map(|other| self.room_between(middle, *other));
             let room = rooms.map(|room| room.w.max(room.h)).fold(1.0, f32::min);
-            (room - DISTANCE_WEIGHT * middle.distance_to(wish) / self.area.w, middle)
+            (room - DISTANCE_WEIGHT * middle.distance_to(ideal) / self.area.w, middle)
         };
-        let tried =
-            (0..TRIES * TRIES).map(|it| rated(inner.point(share(it / TRIES), share(it % TRIES))));
-        tried.max_by(|one, other| one.0.total_cmp(&other.0)).map(|(_, middle)| middle)
+        let grid =
+            (0..TRIES * TRIES).map(|cell| inner.point(share(cell / TRIES), share(cell % TRIES)));
+        let best = grid.map(rated).max_by(|(a, _), (b, _)| a.total_cmp(b));
+        best.map(|(_, middle)| middle)
     }
 
-    /// A card gives way to its neighbours and to the edges.
+    /// A part's card, shrunk to avoid its neighbours and the edges.
     fn squeezed(&self, middles: &[Point], part: usize) -> Area {
         let middle = middles[part];
         let area = self.area;
@@ -75,12 +84,15 @@ impl Table {
             h: 2.0 * (middle.y - area.y).min(area.bottom() - middle.y) / self.card.h,
         };
         for other in (0..middles.len()).filter(|other| *other != part) {
-            match self.room_between(middle, middles[other]) {
-                room if room.w >= room.h => share.w = share.w.min(room.w),
-                room => share.h = share.h.min(room.h),
+            // Shrink in the direction that needs it less.
+            let room = self.room_between(middle, middles[other]);
+            if room.w >= room.h {
+                share.w = share.w.min(room.w);
+            } else {
+                share.h = share.h.min(room.h);
             }
         }
-        let [w, h] = [share.w, share.h].map(|share| share.clamp(LEAST_SHARE, 1.0));
+        let [w, h] = [share.w, share.h].map(|share| share.clamp(MIN_SHARE, 1.0));
         Area::around(middle, w * self.card.w, h * self.card.h).moved_into(area)
     }
 
@@ -91,12 +103,13 @@ impl Table {
         let end = to.left_middle();
         if end.x < start.x {
             let lane = self.lane_back(places, start, end);
-            let turns = [
-                (start.x + self.clearance).min(self.area.right()),
-                (end.x - self.clearance).max(self.area.x),
-            ];
-            return vec![start, Point::new(turns[0], lane), Point::new(turns[1], lane), end];
+            let first_turn = (start.x + self.clearance).min(self.area.right());
+            let last_turn = (end.x - self.clearance).max(self.area.x);
+            return vec![start, Point::new(first_turn, lane), Point::new(last_turn, lane), end];
         }
+
+        // Head straight for the end, and step around the first card in the way, until there is
+        // none.
         let mut stations = vec![start];
         let mut last = start;
         loop {
@@ -106,7 +119,9 @@ impl Table {
             let crossed = between.filter(|card| {
                 (height_at(card) - card.middle().y).abs() < card.h / 2.0 + self.clearance
             });
-            let Some(card) = crossed.min_by(|one, other| one.x.total_cmp(&other.x)) else { break };
+            let Some(card) = crossed.min_by(|first, other| first.x.total_cmp(&other.x)) else {
+                break;
+            };
             let lane = self.lane_past(*card, height_at(card));
             last = Point::new(card.right().max(card.x), lane);
             stations.extend([Point::new(card.x, lane), last]);
@@ -131,12 +146,12 @@ impl Table {
             .unwrap_or(start.y)
     }
 
-    /// The side of an obstacle that is nearer to `wish`, if the table has room there.
-    fn lane_past(&self, obstacle: Area, wish: f32) -> f32 {
+    /// The side of an obstacle that is nearer to `ideal`, if the table has room there.
+    fn lane_past(&self, obstacle: Area, ideal: f32) -> f32 {
         let above = obstacle.y - self.clearance;
         let below = obstacle.bottom() + self.clearance;
         let is_above =
-            above > self.area.y && (wish < obstacle.middle().y || below > self.area.bottom());
+            above > self.area.y && (ideal < obstacle.middle().y || below > self.area.bottom());
         if is_above { above } else { below.min(self.area.bottom()) }
     }
 }

@@ -1,10 +1,12 @@
-//! One part: its name, its inside, the requests that wait for it, and its state in words.
+//! Draws one part as a card. From the top: its name, with a badge that links to its explainer; a
+//! subtitle; an illustration of its machines, with the waiting requests as a pile of dots on the
+//! left; and remarks such as “64% load”.
 
 use super::Picture;
 use super::close_up;
 use super::databases;
 use super::figures::{self, Machine};
-use super::people::{self, Fate};
+use super::people::{self, Outcomes};
 use super::words::Words;
 use crate::model::{Design, Health, Key, Kind, Metric, Part, PartFigures, Role, Unit, WHOLE};
 use crate::workbench::remarks::Remarks;
@@ -21,16 +23,19 @@ const KEY_GROUPS: u32 = 10;
 /// The least room of a cache for those bars.
 const BARS_WIDTH: Em = Em(6.5);
 const BARS_HEIGHT: Em = Em(5.0);
-/// A narrower card has no door and no subtitle.
+/// A narrower card has no link badge and no subtitle.
 const ROOMY_WIDTH: Em = Em(5.6);
-const LEAST_WITH_DOOR: Em = Em(6.0);
+/// A lower card has no link badge.
+const MIN_HEIGHT_FOR_LINK: Em = Em(6.0);
 /// The height that a card keeps below its subtitle.
 const UNDER_SUBTITLE: Em = Em(5.2);
 /// The share of a card's inside that a pile of waiting requests takes.
 const PILE_SHARE: f32 = 0.2;
 /// Nothing is drawn in less room than this.
 const SMALLEST_PX: f32 = 6.0;
+/// The speed of the animation of a balancer.
 const BRANCHES_A_SECOND: f32 = 3.0;
+/// The speed of the gears of workers.
 const TURNS_A_SECOND: f32 = 0.15;
 
 pub fn corner(sketch: &Sketch, card: Area) -> f32 {
@@ -41,11 +46,12 @@ fn fraction(millionths: u64) -> f32 {
     millionths as f32 / WHOLE as f32
 }
 
+/// Whether any part or replica is outside the default region.
 pub fn has_regions(design: &Design) -> bool {
-    design.parts.iter().any(|it| it.get(Key::Region) + it.get(Key::ReplicaRegion) > 0)
+    design.parts.iter().any(|part| part.get(Key::Region) + part.get(Key::ReplicaRegion) > 0)
 }
 
-/// What a part is and has.
+/// A part's kind and its main option, with shorter forms for a narrow card.
 fn subtitle(design: &Design, part: &Part, machines: usize) -> Text {
     let show = |unit: Unit, key: Key| unit.show(part.get(key));
     let detail = match part.kind {
@@ -61,8 +67,9 @@ fn subtitle(design: &Design, part: &Part, machines: usize) -> Text {
         Kind::Store | Kind::Outside => show(Unit::Time, Key::Work) + " a call",
         Kind::Service | Kind::Database | Kind::Queue | Kind::Workers => count(machines, "machine"),
     };
-    if let (true, Some(first), Some(second)) =
-        (has_regions(design), part.region_of(0), part.region_of(1))
+    if has_regions(design)
+        && let Some(first) = part.region_of(0)
+        && let Some(second) = part.region_of(1)
     {
         let regions = if first == second {
             first.word().into()
@@ -79,6 +86,7 @@ fn subtitle(design: &Design, part: &Part, machines: usize) -> Text {
 }
 
 impl Picture<'_> {
+    /// The machines of a part, as they are drawn. In a design that cannot run, all are idle.
     pub(super) fn machines(&self, index: usize) -> Vec<Machine> {
         let part = &self.run.design().parts[index];
         let states =
@@ -101,12 +109,13 @@ impl Picture<'_> {
         (0..states.len().max(part.machines() as usize)).map(machine).collect()
     }
 
-    fn fate(&self, clients: usize) -> Fate {
+    /// The shares of these clients' requests that fail or read stale values.
+    fn outcomes(&self, clients: usize) -> Outcomes {
         let mut wires = self.run.design().wires.iter().zip(&self.recent.wires);
         let is_reading = wires.any(|(wire, traffic)| wire.from == clients && traffic.reads > 0);
-        let own = self.recent.parts.get(clients).copied().unwrap_or_default();
-        let failing = own.refused as f32 / (own.refused + own.answered).max(1) as f32;
-        Fate {
+        let figures = self.recent.parts.get(clients).copied().unwrap_or_default();
+        let failing = figures.refused as f32 / (figures.refused + figures.answered).max(1) as f32;
+        Outcomes {
             failing,
             stale: if is_reading {
                 fraction(self.run.engine().totals().get(Metric::Stale))
@@ -124,14 +133,17 @@ impl Picture<'_> {
         wanted: Remarks,
     ) -> Vec<String> {
         let mut remarks = self.run.remarks(index, figures, wanted);
-        if self.run.design().clients().eq([index]) {
-            let Fate { failing, stale } = self.fate(index);
-            let (share, word) =
-                if failing >= figures::LEAST_SHOWN { (failing, "fail") } else { (stale, "stale") };
-            remarks.extend(
-                (share >= figures::LEAST_SHOWN)
-                    .then(|| format!("{}% {word}", (100.0 * share).round() as u32)),
-            );
+        let is_only_clients = self.run.design().clients().eq([index]);
+        if is_only_clients {
+            let Outcomes { failing, stale } = self.outcomes(index);
+            let (share, word) = if failing >= figures::MIN_SHARE_SHOWN {
+                (failing, "fail")
+            } else {
+                (stale, "stale")
+            };
+            if share >= figures::MIN_SHARE_SHOWN {
+                remarks.push(format!("{}% {word}", (100.0 * share).round() as u32));
+            }
         }
         remarks
     }
@@ -147,8 +159,8 @@ impl Picture<'_> {
 
         let remarks = self.remarks(index, &figures, Remarks::All);
         let mut words = Words::new(sketch, place, part, remarks.len());
-        if is_roomy && place.h >= LEAST_WITH_DOOR * em {
-            self.draw_door(sketch, index, &mut words.name);
+        if is_roomy && place.h >= MIN_HEIGHT_FOR_LINK * em {
+            self.draw_link_badge(sketch, index, &mut words.name);
         }
         words.write(
             sketch,
@@ -202,6 +214,7 @@ impl Picture<'_> {
         sketch.rect(place, corner(sketch, place), style);
     }
 
+    /// Draws the illustration of a part's kind.
     pub(super) fn draw_inside(
         &self,
         sketch: &mut Sketch,
@@ -213,6 +226,7 @@ impl Picture<'_> {
         let machines = self.machines(index);
         let first = machines.first().copied().unwrap_or_default();
         let seconds = self.at as f32 / SECOND as f32;
+        // The clock of the animations, which stand still while no calls arrive.
         let moving = (self.run.can_run() && figures.calls > 0).then_some(seconds);
         let hit_ratio = fraction(figures.hit_ratio().unwrap_or(0));
 
@@ -221,66 +235,54 @@ impl Picture<'_> {
                 let rate = if figures.calls > 0 { figures.calls } else { part.get(Key::Rate) };
                 // Half as much again keeps a round rate, such as 1,000, from flickering between two
                 // crowds.
-                people::crowd(sketch, area, 1.5 * rate as f64, self.fate(index));
+                people::crowd(sketch, area, 1.5 * rate as f64, self.outcomes(index));
             }
-            Kind::Cdn | Kind::Cache => {
-                let is_large = area.w >= BARS_WIDTH * sketch.em
-                    && area.h >= BARS_HEIGHT * sketch.em
-                    && self.run.can_run();
-                let mut groups = if is_large {
-                    self.run.engine().key_groups(index, KEY_GROUPS)
-                } else {
-                    Vec::new()
-                };
-                // Until reads arrive, the bars would give the hit ratio away.
-                groups.iter_mut().filter(|_| figures.calls == 0).for_each(|group| group.held = 0);
-                let plot = area.flattened_to(1.6 * area.w);
-                let area = if groups.is_empty() {
-                    area
-                } else {
-                    close_up::popularity(sketch, plot, &groups)
-                };
-                if part.kind == Kind::Cdn {
-                    let inside = figures::hit_ring(sketch, area.inset(1.0), hit_ratio);
-                    figures::globe(sketch, inside, first);
-                } else {
-                    let sign = figures::beside_machines(sketch, area, &machines);
-                    let inside = figures::hit_ring(sketch, sign, hit_ratio);
-                    figures::entries(sketch, inside, &machines);
-                }
+            Kind::Cdn => {
+                let area = self.draw_key_bars(sketch, area, index, figures);
+                let inside = figures::hit_ring(sketch, area.inset(1.0), hit_ratio);
+                figures::globe(sketch, inside, first);
+            }
+            Kind::Cache => {
+                let area = self.draw_key_bars(sketch, area, index, figures);
+                let icon = figures::beside_machines(sketch, area, &machines);
+                let inside = figures::hit_ring(sketch, icon, hit_ratio);
+                figures::entries(sketch, inside, &machines);
             }
             Kind::Balancer => {
                 let targets =
                     self.run.design().wires_from(index).flat_map(|wire| self.machines(wire.to));
-                let sign = figures::beside_machines(sketch, area, &machines);
-                let turn = moving
-                    .filter(|_| machines.iter().any(|it| !it.is_down))
-                    .map(|seconds| BRANCHES_A_SECOND * seconds);
-                figures::fan(sketch, sign, &targets.into_iter().collect::<Vec<_>>(), turn);
+                let icon = figures::beside_machines(sketch, area, &machines);
+                let is_running = machines.iter().any(|machine| !machine.is_down);
+                let turn = if is_running {
+                    moving.map(|seconds| BRANCHES_A_SECOND * seconds)
+                } else {
+                    None
+                };
+                let targets: Vec<_> = targets.collect();
+                figures::fan(sketch, icon, &targets, turn);
             }
             Kind::Limiter => {
-                let sign = figures::beside_machines(sketch, area, &machines);
+                let icon = figures::beside_machines(sketch, area, &machines);
                 let refused = figures.refused as f32 / figures.calls.max(1) as f32;
-                figures::funnel(sketch, sign.fitted(1.0), refused, seconds);
+                figures::funnel(sketch, icon.fitted(1.0), refused, seconds);
             }
-            Kind::Service if figures::open_racks(sketch, area, &machines, seconds) => {}
-            Kind::Service => figures::racks(sketch, area, &machines),
+            Kind::Service => {
+                let is_drawn = figures::open_racks(sketch, area, &machines, seconds);
+                if !is_drawn {
+                    figures::racks(sketch, area, &machines);
+                }
+            }
             Kind::Database => {
                 let copies = 1 + part.get(Key::Replicas) as usize;
                 let mut wires = self.run.design().wires.iter().zip(&self.recent.wires);
                 let is_written =
                     wires.any(|(wire, traffic)| wire.to == index && traffic.writes > 0);
-                databases::shards(
-                    sketch,
-                    area,
-                    &machines,
-                    copies,
-                    moving.filter(|_| is_written).map(f32::fract),
-                );
+                let phase = if is_written { moving.map(f32::fract) } else { None };
+                databases::shards(sketch, area, &machines, copies, phase);
             }
             Kind::Queue => {
-                let sign = figures::beside_machines(sketch, area, &machines);
-                figures::pipe(sketch, sign.fitted(1.0), figures.waiting);
+                let icon = figures::beside_machines(sketch, area, &machines);
+                figures::pipe(sketch, icon.fitted(1.0), figures.waiting);
             }
             Kind::Workers => {
                 figures::gears(sketch, area, &machines, TURNS_A_SECOND * moving.unwrap_or(0.0))
@@ -290,9 +292,34 @@ impl Picture<'_> {
         }
     }
 
-    /// The door stands in the card if the name can make room for it, and else on its corner.
-    fn draw_door(&self, sketch: &mut Sketch, index: usize, name: &mut Area) {
-        let Some(door) = self.run.doors(index).into_iter().next() else { return };
+    /// On a large card, draws which keys a cache holds. Returns the room that is left for its icon.
+    fn draw_key_bars(
+        &self,
+        sketch: &mut Sketch,
+        area: Area,
+        index: usize,
+        figures: &PartFigures,
+    ) -> Area {
+        let is_large = area.w >= BARS_WIDTH * sketch.em && area.h >= BARS_HEIGHT * sketch.em;
+        if !is_large || !self.run.can_run() {
+            return area;
+        }
+        let mut groups = self.run.engine().key_groups(index, KEY_GROUPS);
+        if groups.is_empty() {
+            return area;
+        }
+
+        // Until reads arrive, the bars would give the hit ratio away.
+        if figures.calls == 0 {
+            groups.iter_mut().for_each(|group| group.held = 0);
+        }
+        close_up::popularity(sketch, area.flattened_to(1.6 * area.w), &groups)
+    }
+
+    /// Draws the badge that links to the part's explainer: inside the card if the name can make
+    /// room for it, and else on its corner.
+    fn draw_link_badge(&self, sketch: &mut Sketch, index: usize, name: &mut Area) {
+        let Some(link) = self.run.explainer_links(index).into_iter().next() else { return };
         let radius = DOOR_RADIUS * sketch.em;
         let corner = self.plan.places[index].top_right();
         let margin = radius + sketch.space.small;
@@ -305,6 +332,6 @@ impl Picture<'_> {
         } else {
             corner.left(sketch.space.small).up(sketch.space.tiny)
         };
-        door_badge(sketch, centre, door.label, &format!("#/{}", door.link));
+        door_badge(sketch, centre, link.label, &format!("#/{}", link.link));
     }
 }

@@ -1,4 +1,4 @@
-//! The keys that a cache holds, on a large card.
+//! Draws a bar chart of the keys that a cache holds, on a card that is large enough.
 
 use super::figures::{READ, SMALL_CORNER_PX};
 use crate::model::{KeyGroup, WHOLE};

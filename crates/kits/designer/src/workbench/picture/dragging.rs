@@ -1,5 +1,7 @@
-//! What a drag on the board means: it moves a part or a note, joins two parts, or brings a new
-//! part.
+//! Interprets a drag on the drawing board. It moves a part or a sticky note, pulls a wire from one
+//! part to another, or brings a new part from the palette.
+//!
+//! A *plug* is the small round handle on a card from which a wire is pulled.
 
 use super::plan::Plan;
 use super::{Bands, Picture, Shown, cards, stickies};
@@ -19,8 +21,10 @@ pub const HINT: &str = "Drag a part to move it. Drag its › onto another to add
 /// How near to a plug a press takes it, and how near to a wire a new part is put into it.
 const PLUG_REACH: Em = Em(0.9);
 const WIRE_REACH: Em = Em(1.8);
+/// At how many points the distance to a wire is measured.
 const POINTS_OF_A_WIRE: u8 = 24;
 
+/// What the pointer has picked up.
 #[derive(Clone, Copy)]
 enum Held {
     Part(usize),
@@ -50,6 +54,7 @@ impl Intent {
     }
 }
 
+/// The centre of a part's plug, or `None` if its kind calls no other part.
 fn plug(run: &Run, plan: &Plan, part: usize) -> Option<Point> {
     let can_call = Kind::ALL.into_iter().any(|kind| run.design().parts[part].kind.may_join(kind));
     can_call.then(|| {
@@ -57,7 +62,7 @@ fn plug(run: &Run, plan: &Plan, part: usize) -> Option<Point> {
     })
 }
 
-/// The picture as it was before the drag.
+/// The layout as it was before the drag, for finding what is under the pointer.
 pub(super) struct Surface<'a> {
     run: &'a Run,
     view: &'a View,
@@ -80,41 +85,49 @@ impl<'a> Surface<'a> {
         Surface { run, view, window, plan, notes }
     }
 
-    /// The selected thing can be taken even where another covers it.
+    /// What a press at this point picks up. The selected object wins even where another covers it.
     fn held(&self, point: Point) -> Option<Held> {
-        let run = self.run;
         let places = &self.plan.places;
-        let has_plug_there = |part: &usize| {
-            let reach = (PLUG_REACH * self.view.text).min(places[*part].shorter_side() / 3.0);
-            self.view
-                .camera
-                .and(plug(run, &self.plan, *part))
-                .is_some_and(|plug| plug.distance_to(point) <= reach)
-        };
-        let candidates = [
-            run.note(self.view.follow)
-                .filter(|note| self.notes[*note].contains(point))
-                .map(Held::Note),
-            (0..places.len()).find(has_plug_there).map(Held::Plug),
-            run.part(self.view.follow).filter(|part| places[*part].contains(point)).map(Held::Part),
-            self.notes.iter().rposition(|note| note.contains(point)).map(Held::Note),
-            self.plan.part_at(point).map(Held::Part),
-        ];
-        candidates.into_iter().flatten().next()
+        if let Some(note) = self.run.note(self.view.follow)
+            && self.notes[note].contains(point)
+        {
+            return Some(Held::Note(note));
+        }
+        if let Some(part) = (0..places.len()).find(|part| self.has_plug_at(*part, point)) {
+            return Some(Held::Plug(part));
+        }
+        if let Some(part) = self.run.part(self.view.follow)
+            && places[part].contains(point)
+        {
+            return Some(Held::Part(part));
+        }
+        if let Some(note) = self.notes.iter().rposition(|note| note.contains(point)) {
+            return Some(Held::Note(note));
+        }
+        self.plan.part_at(point).map(Held::Part)
+    }
+
+    /// Plugs exist only on the drawing board, which is the view that has a camera.
+    fn has_plug_at(&self, part: usize, point: Point) -> bool {
+        let reach = (PLUG_REACH * self.view.text).min(self.plan.places[part].shorter_side() / 3.0);
+        self.view.camera.is_some()
+            && plug(self.run, &self.plan, part).is_some_and(|plug| plug.distance_to(point) <= reach)
     }
 
     pub fn intent(&self, from: Point, to: Point) -> Option<Intent> {
         let moved = |area: Area| self.plan.spot_of(area.moved(to.x - from.x, to.y - from.y));
-        let other =
-            |part: usize| self.plan.part_at(to).filter(|_| !self.plan.places[part].contains(to));
+        // The part under the pointer, unless that is still over the dragged part.
+        let target = |part: usize| {
+            if self.plan.places[part].contains(to) { None } else { self.plan.part_at(to) }
+        };
         Some(match self.held(from)? {
             Held::Note(note) => Intent::MoveNote(note, moved(self.notes[note])),
-            Held::Part(part) if other(part).is_none() => {
+            Held::Part(part) if target(part).is_none() => {
                 let mut spots = self.plan.spots();
                 spots[part] = moved(self.plan.places[part]);
                 Intent::Place(spots)
             }
-            Held::Part(part) | Held::Plug(part) => Intent::Join { from: part, to: other(part) },
+            Held::Part(part) | Held::Plug(part) => Intent::Join { from: part, to: target(part) },
         })
     }
 
@@ -122,24 +135,26 @@ impl<'a> Surface<'a> {
         let distances = self.plan.stations.iter().map(|stations| {
             let route = self.plan.route(stations, self.view.text);
             let points = (0..=POINTS_OF_A_WIRE)
-                .map(|it| route.point_at(f32::from(it) / f32::from(POINTS_OF_A_WIRE)));
-            points.map(|it| it.distance_to(point)).fold(f32::MAX, f32::min)
+                .map(|step| route.point_at(f32::from(step) / f32::from(POINTS_OF_A_WIRE)));
+            points.map(|on_wire| on_wire.distance_to(point)).fold(f32::MAX, f32::min)
         });
         nearest(distances, WIRE_REACH * self.view.text)
     }
 }
 
+/// The index of the smallest distance, if that is within `reach`.
 fn nearest(distances: impl Iterator<Item = f32>, reach: f32) -> Option<usize> {
     let near = distances.enumerate().filter(|(_, distance)| *distance <= reach);
-    near.min_by(|one, other| one.1.total_cmp(&other.1)).map(|(index, _)| index)
+    near.min_by(|(_, a), (_, b)| a.total_cmp(b)).map(|(index, _)| index)
 }
 
 /// A press on a part or a note begins a drag. `shown` is the same as for `scene`.
 pub fn gesture(run: &Run, view: &View, shown: Shown, point: Point) -> Option<Gesture> {
     let surface = Surface::new(run, view, shown);
-    surface.held(point).filter(|_| surface.window.contains(point)).map(|_| Gesture::Drag)
+    (surface.window.contains(point) && surface.held(point).is_some()).then_some(Gesture::Drag)
 }
 
+/// The command for a finished drag, or a message why it has none.
 pub fn stroke(
     run: &Run,
     view: &View,
@@ -185,8 +200,8 @@ pub fn dropped(run: &Run, view: &View, shown: Shown, tool: &str, point: Point) -
         }
         (None, None) => {
             let side = plan.places[neighbour].shorter_side();
-            let spots =
-                [plan.spots(), vec![plan.spot_of(Area::around(point, side, side))]].concat();
+            let mut spots = plan.spots();
+            spots.push(plan.spot_of(Area::around(point, side, side)));
             Command::new(&[tool, run.part_name(neighbour)].join("/"), &write_spots(&spots))
         }
     }

@@ -1,5 +1,8 @@
-//! The inside of each kind of part: its machines, filled to their load, and what else makes it
-//! work.
+//! The small illustrations inside the parts' cards: racks for a service, a ring for a cache's hit
+//! ratio, a funnel for a rate limiter, a pipe for a queue, gears for workers, and so on. Machines
+//! fill with colour as their load rises.
+//!
+//! Coordinates such as `area.point(0.14, 0.5)` are shares of the area's width and height.
 
 use blueprint::Sign;
 use draw::scene::{Ink, Token};
@@ -13,11 +16,11 @@ pub const STALE: Token = Token::Pink;
 pub const OVERLOADED: f32 = 0.95;
 const BUSY: f32 = 0.8;
 /// More slots than this are not drawn one by one.
-const MOST_SLOTS: u64 = 32;
-/// Multiples of this leave even gaps between 0 and 1, whatever their number.
+const MAX_SLOTS: u64 = 32;
+/// The golden ratio's fraction. Its multiples, modulo 1, spread evenly however many are taken.
 pub const GOLDEN: f32 = 0.618_034;
 /// A smaller share, of the requests or of a machine's time, is not drawn.
-pub const LEAST_SHOWN: f32 = 0.005;
+pub const MIN_SHARE_SHOWN: f32 = 0.005;
 pub const SMALL_CORNER_PX: f32 = 1.5;
 /// The distance between the marks of waiting requests.
 const WAITING_PITCH: Em = Em(0.52);
@@ -68,8 +71,8 @@ impl Machine {
     }
 }
 
-/// Divides the middle of an area into `count` cells, row by row. They are `w` wide and `h` high, or
-/// as near to that as they can be in the same shape.
+/// Places `count` cells in a centred grid, row by row. They are `w` wide and `h` high, or scaled
+/// down to fit. It chooses the number of columns that makes them largest.
 pub fn cells(area: Area, count: usize, w: f32, h: f32) -> impl Iterator<Item = Area> {
     /// Full rows are worth slightly smaller cells.
     const MERIT_OF_FULL_ROWS: f32 = 1.4;
@@ -142,32 +145,34 @@ fn slot(sketch: &mut Sketch, centre: Point, radius: f32, machine: Machine, done:
     sketch.sector(centre, 0.0..radius, 0.0..done, machine.load_ink());
 }
 
-/// Machines that are large enough to show their slots, of which the load takes its share. Returns
-/// whether they are.
+/// Draws each machine with a circle for each slot, and a bar for its load. If the area is too small
+/// for that, it draws nothing and returns `false`.
 pub fn open_racks(sketch: &mut Sketch, area: Area, machines: &[Machine], seconds: f32) -> bool {
     const SMALLEST_SLOT: Em = Em(0.7);
     const LARGEST_SLOT: Em = Em(2.6);
-    const HIGHEST_GAUGE: Em = Em(0.6);
+    const HIGHEST_LOAD_BAR: Em = Em(0.6);
     const SLOW_PACE: f32 = 0.1;
     let em = sketch.em;
     let space = sketch.space;
-    let slots = machines.first().map_or(0, |it| it.slots).min(MOST_SLOTS + 1) as usize;
+    let slots = machines.first().map_or(0, |machine| machine.slots).min(MAX_SLOTS + 1) as usize;
+    // A machine's case, and within it the areas of its slots and of its load bar.
     let parts = |index: usize| {
         let unit = with_margin(area.row(index, machines.len()));
-        let gauge = Track::fixed((0.1 * unit.h).min(HIGHEST_GAUGE * em));
-        let [grid, gauge] =
-            unit.inset((0.08 * unit.h).min(space.medium)).rows(space.tiny, [Track::rest(), gauge]);
-        [unit, grid, gauge]
+        let load_bar = Track::fixed((0.1 * unit.h).min(HIGHEST_LOAD_BAR * em));
+        let [grid, load_bar] = unit
+            .inset((0.08 * unit.h).min(space.medium))
+            .rows(space.tiny, [Track::rest(), load_bar]);
+        [unit, grid, load_bar]
     };
     let slots_in = |grid: Area| cells(grid, slots, LARGEST_SLOT * em, LARGEST_SLOT * em);
     let [_, grid, _] = parts(0);
-    if slots as u64 > MOST_SLOTS
+    if slots as u64 > MAX_SLOTS
         || slots_in(grid).next().is_none_or(|cell| cell.w < SMALLEST_SLOT * em)
     {
         return false;
     }
     for (index, machine) in machines.iter().enumerate() {
-        let [unit, grid, gauge] = parts(index);
+        let [unit, grid, load_bar] = parts(index);
         machine.draw_case(sketch, unit);
         if machine.is_down {
             machine.draw_fault(sketch, unit);
@@ -177,40 +182,45 @@ pub fn open_racks(sketch: &mut Sketch, area: Area, machines: &[Machine], seconds
         let pace = if machine.is_slow { SLOW_PACE } else { 1.0 };
         for (number, cell) in slots_in(grid).enumerate() {
             let is_busy = (number as f32) < (load * slots as f32).round();
+            // The progress is only an animation, with another phase for each slot.
             let done = (pace * seconds + GOLDEN * (number + 5 * index) as f32).fract();
             slot(sketch, cell.middle(), 0.4 * cell.w, *machine, is_busy.then_some(done));
         }
-        sketch.rect(gauge, gauge.h, Style::filled(Token::Line));
-        sketch.rect(gauge.left_part(gauge.w * load), gauge.h, Style::filled(machine.load_ink()));
+        sketch.rect(load_bar, load_bar.h, Style::filled(Token::Line));
+        sketch.rect(
+            load_bar.left_part(load_bar.w * load),
+            load_bar.h,
+            Style::filled(machine.load_ink()),
+        );
         machine.draw_fault(sketch, unit);
     }
     true
 }
 
-/// Draws a part's machines under or beside its sign, and returns the room for the sign.
+/// Draws a part's machines under or beside its icon, and returns the room for the icon.
 pub fn beside_machines(sketch: &mut Sketch, area: Area, machines: &[Machine]) -> Area {
-    /// In an area with a flatter shape than this, the machines stand beside the sign.
+    /// In an area with a flatter shape than this, the machines go beside the icon.
     const FLAT: f32 = 1.5;
-    /// The height of the sign, as a multiple of its width.
-    const TALLEST_SIGN: f32 = 1.7;
+    /// The height of the icon, as a multiple of its width.
+    const TALLEST_ICON: f32 = 1.7;
     const SHARE_OF_RACKS: f32 = 0.3;
     const ONE_ROW: Em = Em(2.0);
     const TWO_ROWS: Em = Em(3.6);
     if machines.is_empty() {
         return area.fitted(1.0);
     }
-    let [sign, rest] = if area.w > FLAT * area.h {
+    let [icon, rest] = if area.w > FLAT * area.h {
         area.columns(sketch.space.tiny, [Track::fixed(area.h), Track::rest()])
     } else {
         let height = (SHARE_OF_RACKS * area.h)
             .min(if machines.len() > 2 { TWO_ROWS } else { ONE_ROW } * sketch.em);
         area.rows(
             sketch.space.tiny,
-            [Track::rest().at_most(TALLEST_SIGN * area.w), Track::fixed(height)],
+            [Track::rest().at_most(TALLEST_ICON * area.w), Track::fixed(height)],
         )
     };
     racks(sketch, rest, machines);
-    sign
+    icon
 }
 
 /// The ring is the share of reads that hit. Returns the room inside it.
@@ -244,8 +254,8 @@ pub fn globe(sketch: &mut Sketch, area: Area, machine: Machine) {
     machine.draw_fault(sketch, area);
 }
 
-/// A branch for each machine behind a balancer. Requests take the branches in turn. `turn` counts
-/// them.
+/// Draws a balancer: a hub with a branch for each machine behind it. Requests take the branches in
+/// turn: the whole part of `turn` counts them, and its fraction is the current one's progress.
 pub fn fan(sketch: &mut Sketch, area: Area, targets: &[Machine], turn: Option<f32>) {
     const MOST_BRANCHES: usize = 8;
     const LARGEST_REQUEST_PX: f32 = 4.0;
@@ -254,7 +264,7 @@ pub fn fan(sketch: &mut Sketch, area: Area, targets: &[Machine], turn: Option<f3
     let hub_radius = 0.15 * area.w;
     let end_radius = (0.3 / branches as f32).min(0.07) * area.w;
     let stream = Style::line(Ink::with_alpha(READ, 70), (hub_radius / branches as f32).max(THIN));
-    let mut open = Vec::new();
+    let mut usable_routes = Vec::new();
     for index in 0..branches {
         let end = area.row(index, branches).point(0.9, 0.5);
         let route = Path::at(hub).sweep_to(end);
@@ -268,10 +278,13 @@ pub fn fan(sketch: &mut Sketch, area: Area, targets: &[Machine], turn: Option<f3
             end_radius,
             Style::filled(if is_down { Token::Red } else { Token::Soft }),
         );
-        open.extend((!is_down).then_some(route));
+        if !is_down {
+            usable_routes.push(route);
+        }
     }
-    let taken =
-        turn.and_then(|turn| Some((turn.fract(), open.get(turn as usize % open.len().max(1))?)));
+    let taken = turn.and_then(|turn| {
+        Some((turn.fract(), usable_routes.get(turn as usize % usable_routes.len().max(1))?))
+    });
     if let Some((share, route)) = taken {
         sketch.circle(
             route.point_at(share),
@@ -294,7 +307,8 @@ pub fn fan(sketch: &mut Sketch, area: Area, targets: &[Machine], turn: Option<f3
 pub fn funnel(sketch: &mut Sketch, area: Area, refused: f32, phase: f32) {
     const MOST_BOUNCES: f32 = 5.0;
     let outline = [(0.22, 0.08), (0.66, 0.4), (0.98, 0.4), (0.98, 0.6), (0.66, 0.6), (0.22, 0.92)];
-    let bounces = if refused < LEAST_SHOWN { 0 } else { (MOST_BOUNCES * refused).ceil() as usize };
+    let bounces =
+        if refused < MIN_SHARE_SHOWN { 0 } else { (MOST_BOUNCES * refused).ceil() as usize };
     let look = Look::Tinted(if bounces > 0 { Token::Gold } else { Token::Soft });
     sketch.path(&Path::in_area(area, &outline).close(), look.style());
     for bounce in 0..bounces {
@@ -317,11 +331,8 @@ pub fn pipe(sketch: &mut Sketch, area: Area, backlog: u64) {
     }
     let row = |job: usize| inside.row(rows - 1 - job % rows, rows);
     let place = |job: usize| row(job).right_middle().left(pitch * ((job / rows) as f32 + 0.5));
-    diamonds(
-        sketch,
-        &(0..marks_for(backlog).min(rows * columns)).map(place).collect::<Vec<_>>(),
-        0.45 * pitch,
-    );
+    let messages: Vec<_> = (0..marks_for(backlog).min(rows * columns)).map(place).collect();
+    diamonds(sketch, &messages, 0.45 * pitch);
 }
 
 /// A gear for each machine of the workers, with its load in the middle.
@@ -331,7 +342,7 @@ pub fn gears(sketch: &mut Sketch, area: Area, workers: &[Machine], turns: f32) {
     for (cell, worker) in
         cells(area, workers.len(), LARGEST * sketch.em, LARGEST * sketch.em).zip(workers)
     {
-        let turned = if worker.is_down || worker.load < LEAST_SHOWN { 0.0 } else { turns };
+        let turned = if worker.is_down || worker.load < MIN_SHARE_SHOWN { 0.0 } else { turns };
         if cell.w >= LEAST_WITH_TEETH * sketch.em {
             sketch.gear(cell.middle(), 0.46 * cell.w, turned, worker.look());
         }
@@ -359,7 +370,7 @@ pub fn bucket(sketch: &mut Sketch, area: Area, machine: Machine) {
     machine.draw_fault(sketch, area.bottom_part(0.7 * area.h));
 }
 
-/// Fills a square.
+/// Draws an outside service as a cloud, in a square area.
 pub fn cloud(sketch: &mut Sketch, area: Area, machine: Machine) {
     Sign::Cloud.draw(
         sketch,
@@ -369,7 +380,7 @@ pub fn cloud(sketch: &mut Sketch, area: Area, machine: Machine) {
     machine.draw_fault(sketch, area);
 }
 
-/// How many marks stand for a number: one each up to 16, and then twice as many for four times the
+/// How many marks represent a number: one each up to 16, and then twice as many for four times the
 /// number.
 fn marks_for(count: u64) -> usize {
     count.min((16 * count.min(1 << 40)).isqrt()) as usize

@@ -1,4 +1,5 @@
-//! The line under the cards: what travels on the wires, and the scale of a sampled run.
+//! Draws the legend under the cards: the marks for reads and writes on the left, and the scale of a
+//! sampled run on the right.
 
 use super::Picture;
 use super::figures::{READ, WRITE};

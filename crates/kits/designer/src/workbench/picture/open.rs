@@ -1,5 +1,6 @@
-//! A small design in a figure has no cards: its machines stand free, and the requests that wait
-//! crowd in front of them.
+//! Draws the parts of a small design without cards. A part's machines are stacked in a column, with
+//! its name above and its remarks below. The requests that wait for it form a *heap*: half an oval
+//! of dots on its left.
 
 use super::figures::{self, Machine, READ, STALE, WRITE};
 use super::{Picture, databases};
@@ -14,7 +15,7 @@ use sketch::{Area, Em, Place, Point, Product, Sketch, Style, Text};
 /// The room for a part's name above it, and for its remarks below.
 pub const HEAD: Em = Em(1.8);
 pub const FOOT: Em = Em(2.7);
-const MOST_STACKED: u64 = 6;
+const MAX_STACKED: u64 = 6;
 /// The numbers of waiting requests that make the smallest heap and the largest.
 const SMALLEST_HEAP: u64 = 100;
 const LARGEST_HEAP: f32 = 2_000.0;
@@ -24,18 +25,19 @@ const HEAP_HEIGHT: f32 = 0.56;
 const HEAP_PITCH: Em = Em(0.62);
 /// The rate from which clients are enough people for a tall column.
 const LARGE_CROWD: u64 = 700;
+/// How many product icons a machine of a cache shows.
 const PRODUCTS: usize = 6;
 
-/// Whether a part's machines stand above each other, each with its own stream.
+/// Whether a part's machines are drawn above each other, each with its own stream.
 pub fn is_stacked(part: &Part) -> bool {
     let has_rows =
         matches!(part.kind, Kind::Service | Kind::Database | Kind::Cache | Kind::Balancer);
-    has_rows && part.most_machines() <= MOST_STACKED && part.get(Key::Shards) <= 1
+    has_rows && part.max_machines() <= MAX_STACKED && part.get(Key::Shards) <= 1
 }
 
-/// How high a part wants to be without its words, in a picture of this height.
+/// The preferred height of a part without its labels. `room` is the height of the picture.
 pub fn height(part: &Part, width: f32, room: f32) -> f32 {
-    let machines = part.most_machines() as f32;
+    let machines = part.max_machines() as f32;
     match part.kind {
         Kind::Clients if room > 3.0 * width && part.get(Key::Rate) >= LARGE_CROWD => {
             (0.7 * room).min(2.8 * width)
@@ -82,18 +84,13 @@ impl Picture<'_> {
         let mut line =
             Area { y: body.bottom() + sketch.space.tiny, h: LINE_HEIGHT * sketch.em, ..column };
         for remark in remarks.iter().take(2) {
+            // A bare rate such as “500/s” is spelt out if there is room.
             let long = if remark.contains(' ') {
                 remark.clone()
             } else {
                 remark.replace("/s", " requests/s")
             };
-            let ink = match remark.rsplit(' ').next().unwrap_or_default() {
-                "stale" => STALE,
-                "load" if figures.load < WHOLE => Token::Soft,
-                "load" | "fail" | "fail/s" | "down" | "lost" => Token::Red,
-                _ if is_trouble => Token::Red,
-                _ => Token::Soft,
-            };
+            let ink = remark_colour(remark, &figures, is_trouble);
             let text = Text::soft(&long).or(&remark.replace(" of", "")).ink(ink).optional();
             let room = if long == *remark { line.w } else { body.w };
             sketch.label(text, Place::at(line.middle()).within(room));
@@ -101,7 +98,8 @@ impl Picture<'_> {
         }
     }
 
-    /// Where a note's line ends: on the top machine, or above a name that leaves no way past it.
+    /// Where the annotation's line ends: on the top machine, or above the name if that is in the
+    /// way.
     pub(super) fn shoulder(&self, sketch: &Sketch, index: usize) -> Point {
         /// As a share of the part's width.
         const OFF_MIDDLE: f32 = 0.37;
@@ -121,7 +119,7 @@ impl Picture<'_> {
         body.row(0, machines).point(0.5 + OFF_MIDDLE, depth).down(THICK)
     }
 
-    /// The stretch of a part from its first running machine to its last.
+    /// The area of a part from its first running machine to its last.
     pub(super) fn running(&self, index: usize) -> Area {
         let body = self.plan.places[index];
         let machines = self.machines(index);
@@ -176,14 +174,12 @@ impl Picture<'_> {
         }
     }
 
-    /// The room of the requests that wait in front of a part.
+    /// The area of the heap in front of a part, or `None` if it has none.
     pub(super) fn heap(&self, index: usize, em: f32) -> Option<Area> {
-        let waiting = self
-            .recent
-            .parts
-            .get(index)
-            .filter(|it| self.plan.is_open && it.waiting >= SMALLEST_HEAP)?
-            .waiting;
+        let waiting = self.recent.parts.get(index)?.waiting;
+        if !self.plan.is_open || waiting < SMALLEST_HEAP {
+            return None;
+        }
         let body = self.running(index);
         let size = (waiting as f32 / LARGEST_HEAP).sqrt().min(1.0);
         let depth = (size * HEAP_DEPTH * self.plan.gap).max(HEAP_PITCH * em);
@@ -192,31 +188,33 @@ impl Picture<'_> {
         is_shown.then(|| Area::around(body.left_middle().left(depth / 2.0), depth, height))
     }
 
-    /// Half an oval of requests, whose area is their number. The oldest are hollow if their callers
-    /// have given up.
+    /// Draws the waiting requests as half an oval, whose area shows their number. The oldest, at
+    /// the centre, are hollow if their callers have given up.
     fn draw_heap(&self, sketch: &mut Sketch, index: usize, figures: &PartFigures) {
         let Some(oval) = self.heap(index, sketch.em) else { return };
         let body = self.running(index);
         let pitch = HEAP_PITCH * sketch.em;
         let ink = if self.recent.wires.iter().any(|wire| wire.reads > 0) { READ } else { WRITE };
         let depth = oval.w;
-        let half = oval.h / 2.0;
+        let half_height = oval.h / 2.0;
         let given_up = 1.0 - self.still_wanted(index, figures) as f32 / figures.waiting as f32;
-        let rows = (half / pitch) as i32;
+        let rows = (half_height / pitch) as i32;
         for row in -rows..=rows {
             for column in 0..=(depth / pitch) as i32 {
                 let x = pitch * (column as f32 + if row % 2 == 0 { 0.5 } else { 1.0 });
                 let y = pitch * row as f32;
-                let rank = (x * x) / (depth * depth) + (y * y) / (half * half);
-                if rank <= 1.0 {
-                    let style = Style::filled(if rank < given_up { Token::Card } else { ink })
-                        .outlined(ink, THIN);
+                // The share of the oval that is nearer to the centre than this dot.
+                let inner_share = (x * x) / (depth * depth) + (y * y) / (half_height * half_height);
+                if inner_share <= 1.0 {
+                    let style =
+                        Style::filled(if inner_share < given_up { Token::Card } else { ink })
+                            .outlined(ink, THIN);
                     sketch.circle(body.left_middle().moved(-x, y), 0.36 * pitch, style);
                 }
             }
         }
         let count = Text::name(&Unit::Count.show(figures.waiting)).small().ink(ink);
-        let reach = half.max(self.inflow(index, sketch.em) / 2.0);
+        let reach = half_height.max(self.inflow(index, sketch.em) / 2.0);
         let heap =
             Area::around(body.left_middle().left(self.plan.gap / 2.0), self.plan.gap, 2.0 * reach);
         let place = Place::below(heap).or(Place::above(heap));
@@ -224,7 +222,7 @@ impl Picture<'_> {
     }
 }
 
-/// A machine of a cache with some of what it holds, or one of a balancer with its fork.
+/// Draws a machine of a cache with some product icons in it, or one of a balancer with two arrows.
 fn draw_box(sketch: &mut Sketch, cell: Area, kind: Kind, machine: Machine, number: usize) {
     machine.draw_case(sketch, cell);
     let inside = cell.flattened_to(cell.w).scaled(0.86);
@@ -250,4 +248,15 @@ fn draw_box(sketch: &mut Sketch, cell: Area, kind: Kind, machine: Machine, numbe
         );
     }
     machine.draw_fault(sketch, cell);
+}
+
+/// The colour of a remark, which goes by its last word.
+fn remark_colour(remark: &str, figures: &PartFigures, is_trouble: bool) -> Token {
+    let usual = if is_trouble { Token::Red } else { Token::Soft };
+    match remark.rsplit(' ').next().unwrap_or_default() {
+        "stale" => STALE,
+        "load" if figures.load < WHOLE => Token::Soft,
+        "load" | "fail" | "fail/s" | "down" | "lost" => Token::Red,
+        _ => usual,
+    }
 }

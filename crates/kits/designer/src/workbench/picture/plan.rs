@@ -1,4 +1,8 @@
-//! Where the parts and wires of a design lie.
+//! Computes where the parts and wires of a design go in the picture.
+//!
+//! The automatic layout puts the parts into *layers* by their distance from the clients. Requests
+//! flow to the right, or downwards in a narrow picture. If the reader has positioned parts,
+//! `by_hand` lays them out instead.
 
 use super::by_hand::Table;
 use super::{cards, open};
@@ -9,7 +13,7 @@ use sketch::{Area, Em, Path, Point};
 use std::ops::Range;
 
 /// Requests flow downwards if a layer would be narrower than this, unless it would then be lower
-/// than the next.
+/// than `LOWEST_LAYER`.
 const NARROWEST_LAYER: Em = Em(6.0);
 const LOWEST_LAYER: Em = Em(1.6);
 /// The share of its layer that a card takes where there is room, and at most. The rest is for the
@@ -36,19 +40,21 @@ const LOWEST_OPEN: Em = Em(7.0);
 const OPEN_DEPTH: f32 = 0.66;
 
 pub struct Plan {
-    /// Whether the parts have no cards. Their words then stand outside their places.
+    /// Whether the parts are drawn without cards. Their labels are then outside their `places`.
     pub is_open: bool,
     /// All the room of the parts. With a camera, it may reach out of the picture.
     pub sheet: Area,
     pub direction: Direction,
-    /// In the order of the design's parts and wires.
+    /// The area of each part.
     pub places: Vec<Area>,
+    /// The points that each wire passes through, including its ends.
     pub stations: Vec<Vec<Point>>,
     /// The length of a wire between two neighbouring layers, along the flow.
     pub gap: f32,
 }
 
-/// For each part, its place in an order in which every part comes after those that call it.
+/// Sorts the parts topologically: for each part, its position in an order in which every part comes
+/// after those that call it.
 fn ranks(design: &Design) -> Vec<usize> {
     let count = design.parts.len();
     let mut ranks = vec![None; count];
@@ -64,6 +70,31 @@ fn ranks(design: &Design) -> Vec<usize> {
     ranks.into_iter().flatten().collect()
 }
 
+/// The direction of the flow, the size of a card, and the gap between two layers. `layer` has the
+/// width of a layer if requests flow to the right, and its height if they flow down.
+fn flow_and_card(layer: Extent, em: f32) -> (Direction, Extent, f32) {
+    let within =
+        |pixels: f32, limits: Range<Em>| pixels.max(limits.start * em).min(limits.end * em);
+    if layer.w >= NARROWEST_LAYER * em || layer.h < LOWEST_LAYER * em {
+        let w = within(USUAL_DEPTH * layer.w, UPRIGHT_WIDTH).min(MOST_DEPTH * layer.w);
+        let h = within(UPRIGHT_SHAPE * w, UPRIGHT_HEIGHT);
+        (Direction::Right, Extent { w, h }, layer.w - w)
+    } else {
+        let h = (MOST_DEPTH * layer.h).min(FLAT_HEIGHT * em);
+        (Direction::Down, Extent { w: FLAT_WIDTH * em, h }, layer.h - h)
+    }
+}
+
+/// The smaller card of a drawing board.
+fn board_card(card: Extent, direction: Direction, em: f32) -> Extent {
+    match direction {
+        Direction::Right => {
+            Extent { w: card.w.min(BOARD_WIDTH * em), h: card.h.min(BOARD_HEIGHT * em) }
+        }
+        Direction::Down => Extent { w: FLAT_BOARD_WIDTH * em, ..card },
+    }
+}
+
 impl Plan {
     pub fn new(
         design: &Design,
@@ -76,29 +107,10 @@ impl Plan {
         let wires: Vec<_> =
             design.wires.iter().map(|wire| (ranks[wire.from], ranks[wire.to])).collect();
         let layers = Layout::layer_count(ranks.len(), &wires) as f32;
-        let within =
-            |pixels: f32, limits: Range<Em>| pixels.max(limits.start * em).min(limits.end * em);
         let layer = Extent { w: area.w / layers, h: area.h / layers };
-        let (direction, wanted, gap) =
-            if layer.w >= NARROWEST_LAYER * em || layer.h < LOWEST_LAYER * em {
-                let w = within(USUAL_DEPTH * layer.w, UPRIGHT_WIDTH).min(MOST_DEPTH * layer.w);
-                (
-                    Direction::Right,
-                    Extent { w, h: within(UPRIGHT_SHAPE * w, UPRIGHT_HEIGHT) },
-                    layer.w - w,
-                )
-            } else {
-                let h = (MOST_DEPTH * layer.h).min(FLAT_HEIGHT * em);
-                (Direction::Down, Extent { w: FLAT_WIDTH * em, h }, layer.h - h)
-            };
+        let (direction, card, gap) = flow_and_card(layer, em);
         let is_board = camera.is_some() || *arrangement != Arrangement::default();
-        let card = match direction {
-            _ if !is_board => wanted,
-            Direction::Right => {
-                Extent { w: wanted.w.min(BOARD_WIDTH * em), h: wanted.h.min(BOARD_HEIGHT * em) }
-            }
-            Direction::Down => Extent { w: FLAT_BOARD_WIDTH * em, ..wanted },
-        };
+        let card = if is_board { board_card(card, direction, em) } else { card };
         let mut plan = Plan {
             is_open: false,
             sheet: area,
@@ -107,6 +119,7 @@ impl Plan {
             stations: Vec::new(),
             gap,
         };
+        // A small design does without cards, if each of its parts gets enough height.
         let is_small =
             ranks.len() <= MOST_OPEN_PARTS && layers > 2.0 && !cards::has_regions(design);
         if is_small && !is_board && layer.w >= NARROWEST_LAYER * em {
@@ -116,11 +129,8 @@ impl Plan {
             let layout = Layout::towards(direction, ranks.len(), &wires, wider, column);
             if layout.places.iter().all(|place| place.h >= LOWEST_OPEN * em) {
                 let body = |(part, rank): (_, &usize)| {
-                    let room = layout.places[*rank]
-                        .split_top(open::HEAD * em)
-                        .1
-                        .split_bottom(open::FOOT * em)
-                        .0;
+                    let (_, below_name) = layout.places[*rank].split_top(open::HEAD * em);
+                    let (room, _) = below_name.split_bottom(open::FOOT * em);
                     room.flattened_to(open::height(part, room.w, area.h))
                 };
                 let places = design.parts.iter().zip(&ranks).map(body).collect();
@@ -166,7 +176,7 @@ impl Plan {
         self.places = places.into_iter().map(|place| direction.turned_area(place)).collect();
     }
 
-    /// Cards grow and texts do not, so zooming in shows more of the inside of a part.
+    /// Applies the camera's pan and zoom. Texts keep their size, so zooming in shows more detail.
     fn look_through(&mut self, camera: Camera) {
         let seen = |point: Point| Point::from(camera.show(point.into()));
         for area in self.places.iter_mut().chain([&mut self.sheet]) {
@@ -197,7 +207,7 @@ impl Plan {
         self.places.iter().map(|place| self.spot_of(*place)).collect()
     }
 
-    /// A wire that runs against the flow goes round corners.
+    /// The curve of a wire. One that runs against the flow goes round corners.
     pub fn route(&self, stations: &[Point], em: f32) -> Path {
         let turned = |point| self.direction.turned(point);
         let corner = |turn, port| turned(Point::new(turned(turn).x, turned(port).y));

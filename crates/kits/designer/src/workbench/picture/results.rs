@@ -1,5 +1,5 @@
-//! What the clients see: the main figures of the run so far, and latency and errors second by
-//! second.
+//! Draws the results at the bottom of the picture: tiles with the main figures of the run so far,
+//! and charts of the load, the latency and the errors in each second.
 
 use super::Shown;
 use super::figures::READ;
@@ -25,25 +25,30 @@ const VALUE_SCALE: f32 = 1.15;
 const LEAST_TOP: f64 = 2.0;
 const LEAST_TOP_OF_LOAD: f64 = 1.2;
 
-const TILES: [(Metric, &str, &str); 6] = [
-    (Metric::P50, "p50 so far", "p50"),
-    (Metric::P99, "p99 so far", "p99"),
-    (Metric::Errors, "errors so far", "errors"),
-    (Metric::Stale, "stale reads", "stale"),
-    (Metric::Lost, "lost writes", "lost"),
-    (Metric::Machines, "machines", "machines"),
-];
+/// A figure with a label, and a shorter label for a narrow tile.
+#[derive(Clone, Copy)]
+struct Tile {
+    metric: Metric,
+    label: &'static str,
+    short: &'static str,
+}
 
-/// Figures that take the place of the tile with this index, in a run in which they matter.
-const RARER_TILES: [(usize, (Metric, &str, &str)); 2] =
-    [(0, (Metric::Duplicates, "duplicates", "twice")), (5, (Metric::Cost, "a month", "cost"))];
+const P50: Tile = Tile { metric: Metric::P50, label: "p50 so far", short: "p50" };
+const P99: Tile = Tile { metric: Metric::P99, label: "p99 so far", short: "p99" };
+const ERRORS: Tile = Tile { metric: Metric::Errors, label: "errors so far", short: "errors" };
+const STALE: Tile = Tile { metric: Metric::Stale, label: "stale reads", short: "stale" };
+const LOST: Tile = Tile { metric: Metric::Lost, label: "lost writes", short: "lost" };
+const MACHINES: Tile = Tile { metric: Metric::Machines, label: "machines", short: "machines" };
+const DUPLICATES: Tile = Tile { metric: Metric::Duplicates, label: "duplicates", short: "twice" };
+const COST: Tile = Tile { metric: Metric::Cost, label: "a month", short: "cost" };
 
 /// Whether the figures can stand beside the charts.
 fn is_wide(sketch: &Sketch, area: Area) -> bool {
     area.w >= LEAST_FOR_SIDE_BY_SIDE * sketch.em
 }
 
-/// `spare` is the room that the parts can do without. The figures take their height in any case.
+/// The height of the results. `spare` is the room that the parts can do without: the charts need
+/// it, while the tiles take their height in any case.
 pub fn height(sketch: &Sketch, spare: Area, shown: Shown) -> f32 {
     let figures = if shown.figures { FIGURES_HEIGHT * sketch.em } else { 0.0 };
     let above_charts = if is_wide(sketch, spare) { 0.0 } else { figures };
@@ -63,9 +68,10 @@ pub fn draw(sketch: &mut Sketch, area: Area, run: &Run, shown: Shown) {
     let is_beside = has_charts && is_wide(sketch, area);
     let tracks =
         |figures: Em| [Track::fixed(figures * sketch.em).only_if(shown.figures), Track::rest()];
-    let [tiles, charts] = match is_beside {
-        true => area.columns(sketch.space.large, tracks(FIGURES_WIDTH)),
-        false => area.rows(0.0, tracks(FIGURES_HEIGHT)),
+    let [tiles, charts] = if is_beside {
+        area.columns(sketch.space.large, tracks(FIGURES_WIDTH))
+    } else {
+        area.rows(0.0, tracks(FIGURES_HEIGHT))
     };
     if shown.figures {
         draw_tiles(sketch, tiles, run, if is_beside { 2 } else { 1 });
@@ -78,21 +84,21 @@ pub fn draw(sketch: &mut Sketch, area: Area, run: &Run, shown: Shown) {
 fn draw_tiles(sketch: &mut Sketch, area: Area, run: &Run, rows: usize) {
     let totals = run.engine().totals();
     let goals = run.design().goals_or_usual();
-    let mut shown = TILES;
-    for (place, tile) in RARER_TILES {
-        if goals.iter().any(|goal| goal.metric == tile.0)
-            || (tile.0 == Metric::Duplicates && totals.get(tile.0) > 0)
-        {
-            shown[place] = tile;
-        }
+    // Duplicates and cost replace other figures in a run in which they matter.
+    let has_goal = |metric: Metric| goals.iter().any(|goal| goal.metric == metric);
+    let first =
+        if has_goal(Metric::Duplicates) || totals.duplicates > 0 { DUPLICATES } else { P50 };
+    let last = if has_goal(Metric::Cost) { COST } else { MACHINES };
+    let mut shown = vec![first, P99, ERRORS, STALE, LOST, last];
+    if sketch.size == Size::Phone {
+        shown.retain(|tile| match tile.metric {
+            Metric::P50 => false,
+            Metric::Stale | Metric::Lost => totals.get(tile.metric) > 0,
+            _ => true,
+        });
     }
-    let is_idle = |it: Metric| {
-        it == Metric::P50 || (matches!(it, Metric::Stale | Metric::Lost) && totals.get(it) == 0)
-    };
-    let shown: Vec<_> =
-        shown.into_iter().filter(|tile| sketch.size != Size::Phone || !is_idle(tile.0)).collect();
     let tiles = area.split_top(sketch.space.small).1.grid(shown.len().div_ceil(rows), rows, 0.0);
-    for ((metric, label, short), tile) in shown.into_iter().zip(tiles.cells()) {
+    for (Tile { metric, label, short }, tile) in shown.into_iter().zip(tiles.cells()) {
         let is_known = match metric {
             Metric::Machines => true,
             Metric::P50 | Metric::P99 => totals.reads + totals.writes > 0,
@@ -131,12 +137,14 @@ fn draw_charts(sketch: &mut Sketch, area: Area, run: &Run) {
     draw_metric(sketch, errors, run, Metric::Errors);
 }
 
-/// A second without answers has no latency, so that line has a shaded gap there.
+/// Charts the errors or the p99 latency. A second without answers has no latency, so that line has
+/// a shaded gap there.
 fn draw_metric(sketch: &mut Sketch, area: Area, run: &Run, metric: Metric) {
     let (title, unit, colour) = match metric {
         Metric::Errors => ("errors in %", (WHOLE / 100) as f64, Token::Red),
         _ => ("p99 in ms", MS as f64, Token::Ink),
     };
+    // Split the run into stretches of seconds that have a value, and the gaps between them.
     let mut stretches: Vec<Vec<(Micros, f64)>> = Vec::new();
     let mut gaps: Vec<Band> = Vec::new();
     let mut now = 0;
@@ -145,9 +153,10 @@ fn draw_metric(sketch: &mut Sketch, area: Area, run: &Run, metric: Metric) {
         now += SECOND;
         if metric == Metric::Errors || figures.reads + figures.writes > 0 {
             let ends = [from, now].map(|at| (at, figures.get(metric) as f64 / unit));
-            match stretches.last_mut().filter(|_| gaps.last().is_none_or(|gap| gap.until < from)) {
-                Some(values) => values.extend(ends),
-                None => stretches.push(ends.into()),
+            let follows_gap = gaps.last().is_some_and(|gap| gap.until >= from);
+            match stretches.last_mut() {
+                Some(values) if !follows_gap => values.extend(ends),
+                _ => stretches.push(ends.into()),
             }
         } else if let Some(gap) = gaps.last_mut().filter(|gap| gap.until == from) {
             gap.until = now;

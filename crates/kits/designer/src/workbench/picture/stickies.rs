@@ -1,4 +1,4 @@
-//! The reader's notes, which lie above the parts.
+//! Draws the reader's sticky notes, on top of the parts.
 
 use super::plan::Plan;
 use crate::model::StickyNote;
@@ -15,9 +15,11 @@ const LONGEST_WORD: usize = 18;
 fn text(note: &StickyNote) -> Text {
     let letters: Vec<_> = note.words.chars().collect();
     let words = letters.split(|letter| *letter == ' ').flat_map(|word| word.chunks(LONGEST_WORD));
-    Text::new(&words.map(String::from_iter).collect::<Vec<_>>().join(" ")).wrapping()
+    let words: Vec<String> = words.map(|word| word.iter().collect()).collect();
+    Text::new(&words.join(" ")).wrapping()
 }
 
+/// The area of a note: centred on its position, and as large as its wrapped text needs.
 pub fn area(sketch: &Sketch, plan: &Plan, note: &StickyNote) -> Area {
     let text = text(note);
     let widest_word = note.words.split(' ').map(|word| {

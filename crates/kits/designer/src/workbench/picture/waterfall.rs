@@ -1,4 +1,6 @@
-//! One request over time: a bar for each call, under the call that made it.
+//! Draws one request as a waterfall, with a row for each call: the part's name on the left,
+//! indented under its caller; a bar on a time axis; and the duration on the right. A bar is red
+//! while the call is queued, green during its work, and grey while it waits for other parts.
 
 use crate::model::{Ending, Op, Span, Trace, Unit};
 use crate::workbench::Run;
@@ -13,7 +15,7 @@ const LOWEST_ROW: Em = Em(1.0);
 /// The waterfall keeps room for this many calls, so that the parts stay in place from one request
 /// to the next.
 const LEAST_ROWS: usize = 3;
-/// How far a call's name stands right of its caller's.
+/// How far a call's name is indented from its caller's.
 const INDENT: Em = Em(0.5);
 /// The most that the names take of the width, and the least that the bars do.
 const NAMES_SHARE: f32 = 0.26;
@@ -67,7 +69,7 @@ fn draw_head(sketch: &mut Sketch, area: Area, trace: &Trace, shown: usize) {
         "".into()
     };
     sketch.label(
-        Text::name(&format!("{noun}{cut}, from start to end")).or(&[noun, &cut].concat()),
+        Text::name(&format!("{noun}{cut}, from start to end")).or(&format!("{noun}{cut}")),
         Place::left_in(area),
     );
 }
@@ -97,7 +99,8 @@ fn draw_bar(sketch: &mut Sketch, row: Area, scale: TimeScale, span: &Span) {
     }
 }
 
-/// How long a call took, and how it ended. Its bar shows the time too, so that goes first.
+/// How long a call took, and how it ended. If room is short, the time is dropped, since the bar
+/// shows it.
 fn ending(span: &Span) -> Text {
     let time = Unit::Time.show(span.ended.saturating_sub(span.began));
     let text = match span.ending {

@@ -1,4 +1,5 @@
-//! The name and the remarks of a part, arranged to suit the shape of its card.
+//! Divides a part's card between its name, its remarks (such as “64% load”) and the drawing of its
+//! machines, in the way that suits the card's shape.
 
 use crate::model::{Kind, Part};
 use draw::pen::truncate;
@@ -27,7 +28,7 @@ pub struct Words {
     /// The room that the words leave for the machines.
     pub inside: Area,
     remarks: Area,
-    /// How many remarks stand above each other.
+    /// How many lines of remarks fit.
     lines: usize,
 }
 
@@ -37,6 +38,7 @@ impl Words {
         let inner = card
             .inset((0.04 * card.shorter_side()).max(sketch.space.tiny).min(sketch.space.medium));
         let across = card.padded(sketch.space.small, 0.0);
+        // A tall or narrow card: the name on top, the machines in the middle, remarks at the foot.
         let foot_lines = LEAST_FOR_FOOT.into_iter().filter(|least| inner.h >= *least * em).count();
         if foot_lines > 0 || inner.w < LEAST_FOR_SIDE * em {
             // Other parts keep a line free for remarks that come and go.
@@ -54,12 +56,14 @@ impl Words {
                 lines,
             };
         }
+        // A low card of medium width: the name on top, and one remark to the right of the machines.
         let rows = (inner.h / (LOWEST_LINE * em)) as usize;
         if inner.w < LEAST_FOR_FLAT * em && rows > 1 {
             let (name, rest) = inner.split_top(LOWEST_LINE * em);
             let (inside, remarks) = rest.split_right((rest.w / 2.0).min(NUMBER_WIDTH * em));
             return Words { name: across.in_row(name), inside, remarks, lines: 1 };
         }
+        // A flat card: the machines on the left, and the name above the remarks on the right.
         let name_width = sketch.width_of(&Text::name(&part.name).small());
         let least = if rows > 1 { name_width.max(REMARK_WIDTH * em) } else { name_width };
         let (left, words) = inner.split_right(least.max(WORDS_SHARE * inner.w));
@@ -70,6 +74,7 @@ impl Words {
             let (name, remarks) = block.split_top(block.h / (lines + 1) as f32);
             return Words { name, inside, remarks, lines };
         }
+        // A card of one line: the machines, the name and one remark side by side.
         let remark = Track::rest().at_least(NUMBER_WIDTH * em).optional();
         let tracks = [Track::share(0.0).at_least(name_width), remark];
         let [name, remarks] = words.in_row(card).columns(sketch.space.small, tracks);
@@ -95,7 +100,7 @@ impl Words {
                 Area::default()
             };
             // The first remark begins with the number that matters.
-            let number = remark.split(' ').next().filter(|_| index == 0).unwrap_or_default();
+            let number = if index == 0 { remark.split(' ').next().unwrap_or_default() } else { "" };
             sketch.label(
                 Text::soft(remark).or(number).ink(ink).optional_if(index > 0),
                 Place::inside(line),

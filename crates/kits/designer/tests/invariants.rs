@@ -1,7 +1,11 @@
-//! What holds in every run, whatever goes wrong in it.
+//! Tests of what must hold in every run: machines never idle while work waits, Little's law, faults
+//! end, and work that piles up is found.
+//!
+//! In the designs, `; ` separates lines. Part 1 is the one on the second line.
 
 use super::*;
 
+/// 800 requests a second for a service that handles 1,600, but only 160 from 3 s to 5 s.
 const SLOWED: &str = "u: clients rate=800/s writes=0% timeout=60s -> a; a: service queue=100k; \
                       fault at 3s: slow a x10 for 2s";
 
@@ -42,7 +46,8 @@ fn waiting_requests_and_busy_threads_follow_littles_law() {
         engine.advance(hundredth * SECOND / 100);
         waiting += engine.machines(1)[0].waiting;
     }
-    // About 10 requests are in work.
+    // Little's law: the mean number inside is the rate times the mean latency. `waiting` is the sum
+    // of 1,000 observations in 10 s, and about 10 more requests are being worked on.
     assert_near(
         "inside",
         waiting as f64 / 1e3 + 10.0,
@@ -65,12 +70,8 @@ fn the_effect_of_a_fault_ends() {
                   guard=lock; q: queue -> w; w: workers -> s; s: store region=west";
     let on_parts = ["b", "a", "c", "d", "q", "w", "s"]
         .map(|part| [format!("slow {part} x100"), format!("crash {part}")]);
-    for fault in on_parts.concat().iter().map(String::as_str).chain([
-        "load x10",
-        "hot 100%",
-        "cut west",
-        "crash east",
-    ]) {
+    let global = ["load x10", "hot 100%", "cut west", "crash east"];
+    for fault in on_parts.iter().flatten().map(String::as_str).chain(global) {
         for text in in_both_formats(&format!("{system}; fault at 1s: {fault} for 2s")) {
             let engine = run(&text, 9);
             let last = engine.recent().figures;
@@ -166,8 +167,12 @@ fn requests_that_hang_until_the_end_miss_the_goals() {
     let system = "u: clients rate=100 timeout=60s -> a; a: service timeout=60s -> d; d: database \
                   region=west";
     let engine = run(&format!("{system}; goal p99 <= 300ms; fault at 3s: cut west"), 10);
-    let missed: Vec<_> =
-        engine.goals().iter().filter(|it| !it.is_met).map(|it| it.goal.metric).collect();
+    let missed: Vec<_> = engine
+        .goals()
+        .iter()
+        .filter(|result| !result.is_met)
+        .map(|result| result.goal.metric)
+        .collect();
     assert_eq!(missed, [Metric::P99, Metric::Growth]);
     assert_near("the requests from 3 s to 9 s", engine.overdue() as f64, 600.0, 0.1);
 

@@ -1,4 +1,8 @@
-//! Faults begin and end, and replicas replace crashed primaries.
+//! Applies faults to a run: machines crash, slow down and restart, regions are cut off, the load
+//! changes, and replicas replace lost primaries.
+//!
+//! Faults can overlap, so whenever one begins or ends, the state is derived again from all active
+//! ones.
 
 use super::machine::SpeedChange;
 use super::plan::Plan;
@@ -20,11 +24,10 @@ impl State {
         let Fault { trouble, lasts, .. } = self.faults[id as usize].clone();
         self.log.push((self.now, format!("Now {}.", trouble.describe())));
         if let Trouble::Empty(target) = &trouble {
-            return plan
-                .design
-                .targets(target)
-                .into_iter()
-                .for_each(|part| self.empty(plan, part, target.machine));
+            for part in plan.design.targets(target) {
+                self.empty(plan, part, target.machine);
+            }
+            return;
         }
         if let Some(lasts) = lasts {
             self.events.schedule(self.now + lasts, Event::FaultEnds(id));
@@ -53,12 +56,41 @@ impl State {
     pub(super) fn apply_faults(&mut self, plan: &Plan) {
         let active: Vec<Trouble> =
             self.active_faults.iter().map(|id| self.faults[*id as usize].trouble.clone()).collect();
+        self.changed_at = self.now;
+        self.apply_global_faults(plan, &active);
+
+        let mut speed_changes = BTreeMap::new();
+        for part in 0..self.nodes.len() {
+            for line in &mut self.nodes[part].lines {
+                line.arrivals = 0;
+                line.demand = 0;
+            }
+            for machine in 0..self.nodes[part].machines.len() {
+                if let Some(change) = self.apply_machine_faults(plan, &active, part, machine) {
+                    speed_changes.insert((part, machine), change);
+                }
+            }
+            self.link_replicas(plan, part);
+            let node = &mut self.nodes[part];
+            node.has_slow_machine = node.machines.iter().any(|machine| machine.slowness > WHOLE);
+        }
+
+        // Balancers learn at once which machines run.
+        for part in 0..self.nodes.len() {
+            let mut pools = std::mem::take(&mut self.nodes[part].pools);
+            pools.iter_mut().flatten().for_each(|pool| pool.find_running(&self.nodes));
+            self.nodes[part].pools = pools;
+        }
+        self.reschedule_work(&speed_changes);
+        self.deliver(plan, |_, _| true);
+    }
+
+    /// Applies the faults that name no part: the hot key, the load and network partitions.
+    fn apply_global_faults(&mut self, plan: &Plan, active: &[Trouble]) {
         let mut hot = 0;
         let mut load = WHOLE;
         self.network.cut_off.clear();
-        self.changed_at = self.now;
-        let mut changes = BTreeMap::new();
-        for trouble in &active {
+        for trouble in active {
             match trouble {
                 Trouble::Hot(share) => hot = *share,
                 Trouble::Load(factor) => load = *factor,
@@ -71,50 +103,46 @@ impl State {
             self.load = load;
             self.restart_clients(plan);
         }
-        for part in 0..self.nodes.len() {
-            self.nodes[part]
-                .lines
-                .iter_mut()
-                .for_each(|line| (line.arrivals, line.demand) = (0, 0));
-            for machine in 0..self.nodes[part].machines.len() {
-                let mut is_running = true;
-                let mut slowness = WHOLE;
-                for trouble in active
-                    .iter()
-                    .filter(|it| it.target().is_some_and(|it| plan.design.hits(it, part, machine)))
-                {
-                    match trouble {
-                        Trouble::Crash(_) => is_running = false,
-                        Trouble::Slow(_, factor) => slowness = *factor,
-                        _ => (is_running, slowness) = (true, WHOLE),
-                    }
-                }
-                match (self.nodes[part].machines[machine].is_running(), is_running) {
-                    (true, false) => changes
-                        .extend(self.crash(plan, part, machine).map(|it| ((part, machine), it))),
-                    (false, true) => self.restart(plan, part, machine),
-                    _ => {}
-                }
-                let changed = &mut self.nodes[part].machines[machine];
-                if is_running && changed.slowness != slowness {
-                    changes.insert((part, machine), changed.set_slowness(self.now, slowness));
-                }
-            }
-            self.link_replicas(plan, part);
-            self.nodes[part].has_slow_machine =
-                self.nodes[part].machines.iter().any(|it| it.slowness > WHOLE);
-        }
-        for part in 0..self.nodes.len() {
-            let mut pools = std::mem::take(&mut self.nodes[part].pools);
-            pools.iter_mut().flatten().for_each(|pool| pool.find_running(&self.nodes));
-            self.nodes[part].pools = pools;
-        }
-        self.reschedule_work(&changes);
-        self.deliver(plan, |_, _| true);
     }
 
-    /// The work on the machine fails at once, or in format 1 when it would have ended at the usual
-    /// speed.
+    /// Crashes, restarts or slows one machine. Returns the change of its speed, if there is one.
+    fn apply_machine_faults(
+        &mut self,
+        plan: &Plan,
+        active: &[Trouble],
+        part: usize,
+        machine: usize,
+    ) -> Option<SpeedChange> {
+        let hits_machine = |trouble: &&Trouble| {
+            trouble.target().is_some_and(|target| plan.design.hits(target, part, machine))
+        };
+        let mut should_run = true;
+        let mut slowness = WHOLE;
+        for trouble in active.iter().filter(hits_machine) {
+            match trouble {
+                Trouble::Crash(_) => should_run = false,
+                Trouble::Slow(_, factor) => slowness = *factor,
+                // A restart undoes the earlier faults.
+                _ => {
+                    should_run = true;
+                    slowness = WHOLE;
+                }
+            }
+        }
+
+        let is_running = self.nodes[part].machines[machine].is_running();
+        if !should_run {
+            return if is_running { self.crash(plan, part, machine) } else { None };
+        }
+        if !is_running {
+            self.restart(plan, part, machine);
+        }
+        let machine = &mut self.nodes[part].machines[machine];
+        (machine.slowness != slowness).then(|| machine.set_slowness(self.now, slowness))
+    }
+
+    /// Crashes a machine. Its work fails at once, or in version 1 of the text format when it would
+    /// have ended at the usual speed. The returned change of speed moves the work to that moment.
     fn crash(&mut self, plan: &Plan, part: usize, machine: usize) -> Option<SpeedChange> {
         let crashing = &mut self.nodes[part].machines[machine];
         let slowness = if plan.design.format() > 1 { 0 } else { WHOLE };
@@ -154,23 +182,23 @@ impl State {
         }
     }
 
+    /// Promotes the best replica of a shard, if `primary` is still its primary and still lost.
     pub(super) fn fail_over(&mut self, plan: &Plan, part: usize, primary: usize) {
         let node = &mut self.nodes[part];
-        let own = &plan.design.parts[part];
+        let database = &plan.design.parts[part];
         let Some(data) = &mut node.data else { return };
         let shard = primary / data.copies;
         let Some(successor) = data.successor(self.now, shard, &node.machines) else { return };
-        let [region, new_region] =
-            [primary, successor].map(|machine| plan.parts[part].regions[machine]);
-        // The side that can still reach the third region decides.
-        let is_cut_off =
-            |region: Option<_>| region.is_some_and(|region| self.network.cut_off.contains(&region));
-        let parted_at = node.machines[successor].parted_at.filter(|_| !is_cut_off(new_region));
-        let is_due = node.machines[primary]
-            .crashed_at
-            .or(parted_at)
-            .is_some_and(|at| at + own.get(Key::Failover) <= self.now);
-        let is_allowed = region == new_region || own.chosen::<Promote>() == Promote::Anywhere;
+        let region = plan.parts[part].regions[primary];
+        let new_region = plan.parts[part].regions[successor];
+
+        // In a partition, a replica takes over only if its own region is not the one that is cut
+        // off.
+        let is_cut_off = new_region.is_some_and(|region| self.network.cut_off.contains(&region));
+        let parted_at = if is_cut_off { None } else { node.machines[successor].parted_at };
+        let lost_at = node.machines[primary].crashed_at.or(parted_at);
+        let is_due = lost_at.is_some_and(|at| at + database.get(Key::Failover) <= self.now);
+        let is_allowed = region == new_region || database.chosen::<Promote>() == Promote::Anywhere;
         if !is_due || !is_allowed || data.shards[shard].primary != primary {
             return;
         }
@@ -180,7 +208,8 @@ impl State {
         data.shards[shard].primary = successor;
         let lost = data.shards[shard].at_risk;
         self.tally.second.figures.lost += lost;
-        let sentence = format!("Machine {} of {} takes over as primary.", successor + 1, own.name);
+        let sentence =
+            format!("Machine {} of {} takes over as primary.", successor + 1, database.name);
         let loss = if lost > 0 {
             format!(" Writes that it never got: {}.", Unit::Count.show(lost))
         } else {

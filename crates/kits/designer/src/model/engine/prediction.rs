@@ -1,8 +1,8 @@
-//! Finds overloads that are too slight to show in a run, from the clients' rates and the parts'
-//! speeds.
+//! Predicts overloads that are too slight to show in a run of a few seconds. It follows each
+//! client's rate through the design, and compares the work at each part with its capacity.
 //!
 //! It counts only the calls that are certain, so it stops at a cache's reads, at a choice between
-//! targets, and at an arrow on which calls fail.
+//! targets, and at a wire on which calls fail.
 
 use super::State;
 use super::calls::Request;
@@ -23,15 +23,16 @@ fn fraction(millionths: u64) -> f64 {
     millionths as f64 / WHOLE as f64
 }
 
-/// Requests of one sort on their way.
+/// The reads or the writes of one part of clients, as they arrive at a part.
 #[derive(Clone, Copy)]
 struct Traffic {
     request: Request,
+    /// Requests a second.
     rate: f64,
     /// Whether they come from a queue, to which they return if they fail.
     is_queued: bool,
     /// The round trip from that queue to its workers.
-    way: Micros,
+    round_trip: Micros,
 }
 
 /// What a part gets in a second.
@@ -47,41 +48,43 @@ struct Demand {
 
 impl State {
     /// How many more calls a second the worst part gets than it can handle.
-    pub(super) fn foreseen_growth(&self, plan: &Plan) -> u64 {
+    pub(super) fn predicted_growth(&self, plan: &Plan) -> u64 {
         if !self.can_run || self.now < self.changed_at + TIME_TO_SETTLE {
             return 0;
         }
         let mut demands = vec![Demand::default(); plan.parts.len()];
-        for (part, own) in plan.parts.iter().enumerate() {
-            let Some(clients) = &own.clients else { continue };
+        for (part, part_plan) in plan.parts.iter().enumerate() {
+            let Some(clients) = &part_plan.clients else { continue };
             for (op, share) in [(Op::Read, WHOLE - clients.writes), (Op::Write, clients.writes)] {
                 let request = Request { op, clients: part as u8, key: 0, record: 0, version: 0 };
                 let rate = clients.rate as f64 * fraction(self.load) * fraction(share);
                 self.add_demand(
                     plan,
                     part,
-                    Traffic { request, rate, is_queued: false, way: 0 },
+                    Traffic { request, rate, is_queued: false, round_trip: 0 },
                     &mut demands,
                 );
             }
         }
         let excess = |(part, demand): (usize, &Demand)| {
             let load =
-                self.foreseen_load(plan, part, demand).filter(|load| *load > 1.0 + ROUNDING)?;
+                self.predicted_load(plan, part, demand).filter(|load| *load > 1.0 + ROUNDING)?;
             Some(((demand.calls - demand.calls / load).round() as u64).max(1))
         };
         demands.iter().enumerate().filter_map(excess).max().unwrap_or(0)
     }
 
+    /// Adds traffic to the demand on a part, and recursively on the parts that it is sure to reach.
     fn add_demand(&self, plan: &Plan, part: usize, mut traffic: Traffic, demands: &mut [Demand]) {
         let request = traffic.request;
         let node = &self.nodes[part];
+        // A message that spawns `s` others leads to 1 / (1 − s) messages in all.
         let spawn = plan.design.parts[part].get(Key::Spawn);
         if spawn < WHOLE {
             traffic.rate /= fraction(WHOLE - spawn);
         }
         let time = match plan.parts[part].kind {
-            Kind::Workers => traffic.way + self.least_time_of_message(plan, part, &request),
+            Kind::Workers => traffic.round_trip + self.least_time_of_message(plan, part, &request),
             _ => plan.work(part, &request),
         };
         let demand = &mut demands[part];
@@ -91,15 +94,21 @@ impl State {
         if request.op == Op::Read && node.copies.is_some() {
             return;
         }
+        // From a queue to the workers that get all of its messages.
         for wire in
             node.lines.iter().filter(|line| line.wires.len() == 1).flat_map(|line| &line.wires)
         {
             let workers = plan.design.wires[*wire].to;
-            let way = self
+            let round_trip = self
                 .network
                 .round_trip((plan.parts[part].regions[0], plan.parts[workers].regions[0]))
                 .unwrap_or(0);
-            self.add_demand(plan, workers, Traffic { is_queued: true, way, ..traffic }, demands);
+            self.add_demand(
+                plan,
+                workers,
+                Traffic { is_queued: true, round_trip, ..traffic },
+                demands,
+            );
         }
         for step in plan.steps(part, &request) {
             let wires = match step {
@@ -124,38 +133,43 @@ impl State {
         }
     }
 
-    /// On the fastest machine of these workers. Only their own work is slowed, not their calls.
+    /// The mean time for a message on the fastest machine of these workers. A slow machine slows
+    /// only its own work, not its calls.
     fn least_time_of_message(&self, plan: &Plan, workers: usize, request: &Request) -> Micros {
-        let own = plan.work(workers, request);
-        let slowed = self.nodes[workers].machines.iter().map(|machine| machine.slowed(own)).min();
-        plan.least_time(workers, request) - own + slowed.unwrap_or(own)
+        let part_plan = plan.work(workers, request);
+        let slowed =
+            self.nodes[workers].machines.iter().map(|machine| machine.slowed(part_plan)).min();
+        plan.least_time(workers, request) - part_plan + slowed.unwrap_or(part_plan)
     }
 
-    /// The first second does not count: a crash fails the calls that are under way.
+    /// Whether calls on a wire have failed since the last fault began or ended. The first second
+    /// does not count, because a crash fails the calls that are under way.
     fn has_failed_since_change(&self, wire: usize) -> bool {
         let mut seconds = self.tally.seconds.iter().skip((self.changed_at / SECOND) as usize + 1);
         seconds.any(|second| second.wires[wire].failed > 0 || second.wires[wire].is_breaker_open)
     }
 
-    /// `None` if no machine of the part runs, or if autoscaling can still add one.
-    fn foreseen_load(&self, plan: &Plan, index: usize, demand: &Demand) -> Option<f64> {
+    /// The demand as a multiple of the part's capacity. `None` if no machine of the part runs, or
+    /// if autoscaling can still add one.
+    fn predicted_load(&self, plan: &Plan, index: usize, demand: &Demand) -> Option<f64> {
         let part = &plan.design.parts[index];
         let node = &self.nodes[index];
-        if node.running() == 0 || part.most_machines() > node.machines.len() as u64 {
+        if node.running() == 0 || part.max_machines() > node.machines.len() as u64 {
             return None;
         }
         // In machines at their usual speed.
         let [reads, writes] = demand.slots.map(|slots| slots / plan.parts[index].slots as f64);
         let running = node.machines.iter().filter(|machine| machine.is_running());
         let capacity: f64 = running.map(|machine| 1.0 / fraction(machine.slowness)).sum();
-        let of_all = (reads + writes) / capacity;
+        let mean_load = (reads + writes) / capacity;
         Some(match part.kind {
             Kind::Workers => match part.get(Key::Pool) {
                 0 => writes / node.running() as f64,
                 pool => writes.max(demand.connections / pool as f64) / node.running() as f64,
             },
-            Kind::Limiter => of_all.max(demand.queued_calls / part.get(Key::Limit) as f64),
+            Kind::Limiter => mean_load.max(demand.queued_calls / part.get(Key::Limit) as f64),
             Kind::Database => {
+                // Primaries take all writes, so they can be overloaded while replicas have room.
                 let reads_of_primaries = match part.chosen() {
                     ReadFrom::Primary => reads,
                     ReadFrom::All if part.region_of(0) == part.region_of(1) => {
@@ -163,9 +177,9 @@ impl State {
                     }
                     _ => 0.0,
                 };
-                of_all.max((reads_of_primaries + writes) / part.get(Key::Shards) as f64)
+                mean_load.max((reads_of_primaries + writes) / part.get(Key::Shards) as f64)
             }
-            _ => of_all,
+            _ => mean_load,
         })
     }
 }
