@@ -1,6 +1,6 @@
 //! The design as a text that the reader edits.
 
-use crate::form::Desk;
+use crate::form::FormState;
 use crate::import::{self, Data};
 use crate::settings::Settings;
 use crate::world::World;
@@ -22,7 +22,7 @@ impl Calculator<World> for TextEditor {
         true
     }
 
-    fn page(&self, world: &World, _desk: &Desk) -> Page {
+    fn page(&self, world: &World, _state: &FormState) -> Page {
         workbench::page(&world.run)
     }
 
@@ -30,11 +30,11 @@ impl Calculator<World> for TextEditor {
         data.write(text);
     }
 
-    fn refine(&self, _world: &World, _desk: &mut Desk) -> bool {
+    fn refine(&self, _world: &World, _state: &mut FormState) -> bool {
         false
     }
 
-    fn table(&self, _world: &World, _desk: &Desk) -> Option<Table> {
+    fn table(&self, _world: &World, _state: &FormState) -> Option<Table> {
         None
     }
 }

@@ -12,6 +12,7 @@ pub struct Example {
     pub text: &'static str,
 }
 
+/// An example whose text is in the file named after its slug. The last argument is `is_stage`.
 macro_rules! example {
     ($slug:literal, $title:literal, $is_stage:literal) => {
         Example {

@@ -1,4 +1,5 @@
-//! Which design the reader works on, and how it travels in a link.
+//! Which design the reader works on, and how it is stored in a link: `example=chat`,
+//! `challenge=busy`, or `design=` with the whole text.
 
 use crate::examples::{EXAMPLES, Example};
 use crate::model::{CHALLENGES, Challenge, MOST_BYTES};
@@ -15,6 +16,7 @@ pub struct Data {
     text: Option<String>,
 }
 
+/// The design that the reader has started from.
 #[derive(Clone, Copy, Default)]
 pub enum Start {
     #[default]
@@ -37,11 +39,11 @@ impl Start {
         let (found, slugs): (_, Vec<&str>) = match key {
             "example" => (
                 Example::find(slug).map(Start::Example),
-                EXAMPLES.iter().map(|it| it.slug).collect(),
+                EXAMPLES.iter().map(|example| example.slug).collect(),
             ),
             "challenge" => (
                 Challenge::find(slug).map(Start::Challenge),
-                CHALLENGES.iter().map(|it| it.slug).collect(),
+                CHALLENGES.iter().map(|challenge| challenge.slug).collect(),
             ),
             _ => return None,
         };
@@ -79,7 +81,7 @@ impl Data {
     }
 }
 
-/// Every design has a line such as `users: clients -> app`.
+/// Whether a pasted text is a design. Every design has a line such as `users: clients -> app`.
 fn fit(text: &str) -> Fit {
     let has_clients =
         |(_, rest): (&str, &str)| rest.trim_start().starts_with("clients ") && rest.contains("->");

@@ -1,6 +1,6 @@
 //! The picture of the design, and dragging in it. `designer::workbench` draws it.
 
-use crate::form::Desk;
+use crate::form::FormState;
 use crate::settings::Settings;
 use crate::world::World;
 use designer::workbench::{self, Action, Shown};
@@ -17,15 +17,16 @@ explainer::parts! {
 }
 
 impl Drawing for World {
-    type ViewCache = Desk;
+    type ViewCache = FormState;
     const PARTS: &'static [Part] = Extra::PARTS;
 
-    fn scene(&self, at: Micros, view: &View, _desk: &mut Desk) -> Scene {
+    fn scene(&self, at: Micros, view: &View, _state: &mut FormState) -> Scene {
         workbench::scene(&self.run, at, view, shown(self, view))
     }
 }
 
-/// The board has the room of the charts, until there is a fault to watch.
+/// What the picture shows besides the parts. The drawing board, which is the view with a camera,
+/// also shows the charts once there is a fault to watch.
 pub fn shown(world: &World, view: &View) -> Shown {
     let has = |part| view.parts.has(part);
     Shown {

@@ -27,16 +27,23 @@ impl Readouts for World {
                 label,
             )
         };
+        // The figures of the first part of a kind, in the last second.
         let first =
             |kind: Kind| recent.parts.get(design.parts.iter().position(|part| part.kind == kind)?);
         // Rounded as on the cards.
         let load = |key, kind, label| {
-            Readout::number(key, first(kind).map(|it| percent(it.load).round()), 0, "%", label)
+            Readout::number(
+                key,
+                first(kind).map(|figures| percent(figures.load).round()),
+                0,
+                "%",
+                label,
+            )
         };
         let hits = first(Kind::Cache).and_then(|cache| cache.hit_ratio());
-        let bottleneck = engine
-            .bottleneck()
-            .and_then(|it| Some((it.part as f64 + 1.0, design.parts.get(it.part)?.name.clone())));
+        let bottleneck = engine.bottleneck().and_then(|worst| {
+            Some((worst.part as f64 + 1.0, design.parts.get(worst.part)?.name.clone()))
+        });
         vec![
             latency("p50", &totals, Metric::P50, "median latency so far"),
             latency("p95", &totals, Metric::P95, "p95 latency so far"),
@@ -57,7 +64,7 @@ impl Readouts for World {
             Readout::count("backlog", totals.backlog as usize, "messages wait in queues"),
             Readout::number(
                 "hits",
-                hits.map(|it| percent(it).round()),
+                hits.map(|ratio| percent(ratio).round()),
                 0,
                 "%",
                 "of the reads hit the first cache",

@@ -14,7 +14,7 @@ pub struct World {
     pub run: Run,
     /// The slug of the challenge that fixes load, faults and goals.
     challenge: Option<&'static str>,
-    /// The setting, as far as it applies.
+    /// The setting “Load”, or 100 in a challenge, which fixes the load.
     pub load_percent: u32,
     pub is_edited: bool,
 }
@@ -29,7 +29,7 @@ impl Simulation for World {
         let load_percent = if challenge.is_some() { 100 } else { settings.load };
         // The first edit makes the shop's text the reader's own, and its settings no longer apply.
         let has_no_design = matches!(data.start, Start::Usual) && !data.is_edited();
-        let shop = shop::text(settings).filter(|_| has_no_design);
+        let shop = if has_no_design { shop::text(settings) } else { None };
         let text = shop.as_deref().unwrap_or(data.text());
         World {
             run: Run::under_load(

@@ -1,4 +1,5 @@
-//! The drawing board: moving, joining, dropping, notes and the camera.
+//! Tests of the drawing board: moving and joining parts, dropping new ones, sticky notes and the
+//! camera.
 
 use super::building::press;
 use super::runs::run;
@@ -11,6 +12,7 @@ use testkit::walks::{assert_link_opens_same_run, assert_shapes_inside};
 
 type Point = (f32, f32);
 
+/// A design of three parts.
 const THREE: &str = "users: clients -> app\napp: service -> db\ndb: database\n";
 
 fn view() -> View {
@@ -23,6 +25,7 @@ fn with_text(text: &str) -> Box<dyn Player> {
     player
 }
 
+/// The centre of the object with this name in the picture.
 fn middle(player: &mut dyn Player, view: &View, name: &str) -> Point {
     let scene = player.scene(view);
     let (left, top, right, bottom) =
@@ -50,6 +53,7 @@ fn assert_near(found: Point, expected: Point) {
 #[test]
 fn a_moved_part_lands_under_the_pointer_and_changes_nothing_else() {
     let zoomed = View { camera: Some(Camera::WHOLE.zoomed(1.3, (450.0, 300.0))), ..view() };
+    // In the narrow view, requests flow downwards.
     for view in [view(), zoomed, View { width: 250.0, ..view() }] {
         let player = &mut *with_text(THREE);
         player.seek(3 * SECOND);
@@ -68,7 +72,7 @@ fn a_moved_part_lands_under_the_pointer_and_changes_nothing_else() {
 }
 
 #[test]
-fn dragging_onto_a_part_joins_the_two_and_parts_them_again() {
+fn dragging_onto_a_part_adds_a_wire_and_dragging_again_removes_it() {
     let player = &mut *with_text("users: clients\napp: service");
     for is_joined in [true, false] {
         let [from, to] = ["users", "app"].map(|name| middle(player, &view(), name));

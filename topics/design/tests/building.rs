@@ -1,4 +1,5 @@
-//! The form and the picture, used as a reader would.
+//! Tests that use the form and the picture as a reader would. `press` sends the commands of the
+//! form's controls, and `verdict` reads what the form says about the design.
 
 use super::runs::run;
 use crate::examples::EXAMPLES;
@@ -9,7 +10,7 @@ use explainer::{Parts, Player, View};
 use sim::SECOND;
 use testkit::walks::{assert_link_opens_same_run, assert_shapes_inside};
 
-/// Each command is `key` or `key=value`.
+/// Sends commands, each `key` or `key=value`, and finishes the work that they start.
 pub fn press(player: &mut dyn Player, commands: &[&str]) {
     for command in commands {
         let (key, value) = command.split_once('=').unwrap_or((command, ""));
@@ -22,20 +23,22 @@ pub fn controls(player: &dyn Player) -> Vec<Control> {
     player.form().expect("a form").controls
 }
 
-/// The first sentence of the form that has a sign.
+/// The form's verdict: its first text that is marked as good, doubtful or bad.
 pub fn verdict(player: &dyn Player) -> (TextStyle, String) {
-    let mut texts = controls(player)
-        .into_iter()
-        .filter_map(|it| if let Control::Text(it) = it { Some(it) } else { None });
-    let words = texts
-        .find(|it| matches!(it.text_style, TextStyle::Good | TextStyle::Doubtful | TextStyle::Bad));
-    words.map(|words| (words.text_style, words.text)).expect("a verdict")
+    for control in controls(player) {
+        if let Control::Text(text) = control
+            && matches!(text.text_style, TextStyle::Good | TextStyle::Doubtful | TextStyle::Bad)
+        {
+            return (text.text_style, text.text);
+        }
+    }
+    panic!("the form has no verdict");
 }
 
 pub fn says(player: &dyn Player, words: &str) -> bool {
     controls(player)
         .iter()
-        .any(|control| matches!(control, Control::Text(it) if it.text.contains(words)))
+        .any(|control| matches!(control, Control::Text(text) if text.text.contains(words)))
 }
 
 fn figure_at_end(player: &mut dyn Player, key: &str) -> String {
@@ -89,7 +92,10 @@ fn an_overloaded_design_gets_advice_that_fits_and_no_all_clear() {
 fn a_database_behind_a_crashed_cache_gets_advice_on_the_cache() {
     let player = &mut *run("design");
     player.set_text(
-        "users: clients rate=2900/s -> app\napp: service machines=5 -> cache, db\ncache: cache\ndb: database\n\
+        "users: clients rate=2900/s -> app\n\
+         app: service machines=5 -> cache, db\n\
+         cache: cache\n\
+         db: database\n\
          fault at 1s: crash cache",
     );
     press(player, &[]);
@@ -107,6 +113,7 @@ fn every_kind_of_part_is_joined_when_it_is_added() {
             let text = crate::workbench::command(&run, Some(part_subject(selected)), &add)
                 .expect("room for it")
                 .text;
+            // A queue is complete only with its workers.
             let workers = Command::new("design/add/workers", "");
             let finished = || {
                 crate::workbench::command(&Run::new(&text, None, 1), None, &workers)
@@ -116,7 +123,10 @@ fn every_kind_of_part_is_joined_when_it_is_added() {
             let text = if kind == Kind::Queue { finished() } else { text };
             let problems = crate::model::read(&text).problems;
             assert!(
-                problems.iter().all(|it| !it.stops && !it.sentence.contains("No request reaches")),
+                problems
+                    .iter()
+                    .all(|problem| !problem.stops
+                        && !problem.sentence.contains("No request reaches")),
                 "{text}"
             );
         }
@@ -138,13 +148,14 @@ fn the_buttons_of_the_analyses_play_the_runs_that_they_report() {
     let failing: f64 = figure_at_end(player, "failing").parse().expect("a number");
     assert!(result.text.starts_with(&format!("{failing:.0}%")), "{failing}: {}", result.text);
 
+    // The first two buttons that play a run belong to the search for the limit.
     let plays = player
         .form()
         .expect("a form")
         .commands()
         .into_iter()
-        .filter(|it| it.key.starts_with("play/"));
-    let text_styles: Vec<_> = plays
+        .filter(|command| command.key.starts_with("play/"));
+    let misses_goals: Vec<_> = plays
         .take(2)
         .map(|play| {
             press(player, &[&play.key]);
@@ -153,7 +164,7 @@ fn the_buttons_of_the_analyses_play_the_runs_that_they_report() {
             says(player, "It misses")
         })
         .collect();
-    assert_eq!(text_styles, [false, true], "the runs below and above the limit");
+    assert_eq!(misses_goals, [false, true], "the runs below and above the limit");
 }
 
 #[test]
@@ -202,7 +213,7 @@ fn the_text_of_every_challenge_has_no_problem() {
 }
 
 #[test]
-fn a_text_that_cannot_run_is_drawn_and_told_why() {
+fn a_text_that_cannot_run_is_drawn_and_has_an_error_message() {
     let player = &mut *run("design");
     let chain: String =
         (0..40).map(|part| format!("s{part}: service machines=200 -> s{}\n", part + 1)).collect();
@@ -239,7 +250,7 @@ fn the_suggested_machines_end_an_overload() {
         .expect("a form")
         .commands()
         .into_iter()
-        .find(|it| it.key.contains("app/machines/"));
+        .find(|command| command.key.contains("app/machines/"));
     press(player, &[&suggestion.expect("a suggestion").key]);
     assert_eq!(verdict(player).0, TextStyle::Good);
 }
@@ -266,7 +277,7 @@ fn the_checks_agree_with_the_verdict() {
         player.seek(player.end());
         assert_eq!(verdict(player).0, text_style, "{link}");
         assert_eq!(
-            player.checks().iter().all(|it| matches!(it.verdict, explainer::Verdict::Holds)),
+            player.checks().iter().all(|check| matches!(check.verdict, explainer::Verdict::Holds)),
             text_style == TextStyle::Good,
             "{link}"
         );

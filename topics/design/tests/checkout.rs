@@ -1,4 +1,5 @@
-//! The studio, as an engineer uses it who draws a checkout.
+//! Tests of the editor on one scenario: a checkout that stores an order and calls a payment
+//! partner, either directly or through a queue.
 
 use super::building::{controls, press, says, verdict};
 use super::runs::run;
@@ -6,7 +7,9 @@ use explainer::form::{Cell, Command, Control, TextStyle};
 use explainer::{Camera, Player, View};
 use testkit::walks::assert_link_opens_same_run;
 
-const DIRECT: &str = "design 2\nusers: clients rate=100/s writes=20% -> app\napp: service -> db, partner\n\
+const DIRECT: &str = "design 2\n\
+                      users: clients rate=100/s writes=20% -> app\n\
+                      app: service -> db, partner\n\
                       db: database\npartner: outside\n";
 
 fn direct() -> Box<dyn Player> {
@@ -24,9 +27,9 @@ fn queued() -> Box<dyn Player> {
 /// What “Break each part” says about a part.
 fn after_crash(player: &mut dyn Player, part: &str) -> (TextStyle, String) {
     press(player, &["page/Test", "break"]);
-    let tables = controls(player)
-        .into_iter()
-        .filter_map(|it| if let Control::Table { rows, .. } = it { Some(rows) } else { None });
+    let tables = controls(player).into_iter().filter_map(|control| {
+        if let Control::Table { rows, .. } = control { Some(rows) } else { None }
+    });
     let result = tables.flatten().find_map(|row| match &row[..] {
         [Cell::Words(name), Cell::Words(result), _] if name.text == part => {
             Some((result.text_style, result.text.clone()))
@@ -141,6 +144,7 @@ fn undo_and_redo_take_a_crash_and_a_part_one_at_a_time() {
     player.act("crash(partner)").unwrap();
     let with_crash = player.version().unwrap();
     assert!(!first.is_same(&with_cache) && !with_cache.is_same(&with_crash));
+    // Undo twice and redo twice. Each state says whether the text has the cache and the crash.
     let states = [&with_cache, &first, &with_cache, &with_crash].map(|version| {
         player.begin_restore(version, player.now());
         while player.work() {}
@@ -155,6 +159,7 @@ fn a_change_to_thirty_parts_is_computed_in_slices() {
     let add = Command::new("design/add/cache", "");
     whole.command(&add).unwrap();
     sliced.begin_command(&add).unwrap();
-    assert!(std::iter::repeat_with(|| sliced.work()).take_while(|has_more| *has_more).count() >= 8);
+    let slices = std::iter::repeat_with(|| sliced.work()).take_while(|has_more| *has_more).count();
+    assert!(slices >= 8);
     assert_eq!((sliced.digest(), sliced.followed()), (whole.digest(), whole.followed()));
 }

@@ -1,4 +1,5 @@
-//! The laws, and this topic's own tests. `src/lib.rs` includes this module.
+//! The test suite that all topics share, and this topic's own tests. `src/lib.rs` includes this
+//! module.
 
 mod board;
 mod building;

@@ -1,4 +1,4 @@
-//! `FORMAT.md` against the reader of designs.
+//! Checks that the manual `FORMAT.md` agrees with the parser of designs.
 
 use crate::model::{Kind, Spec, VERSION, read};
 

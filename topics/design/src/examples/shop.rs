@@ -1,5 +1,5 @@
-//! The online shop that the article builds. Links name its designs, so a released one stays as it
-//! is.
+//! The designs of the online shop that the topic's article builds step by step, and the settings
+//! that change their options. Links name these designs, so a released one stays as it is.
 
 use crate::model::edit;
 use crate::settings::Settings;
@@ -36,7 +36,7 @@ const BUYERS: &str = "buyers: clients rate=100/s writes=100% timeout=30s -> web"
 const MAIL: &str = "mail: outside slots=1000";
 
 impl Shop {
-    /// The lines leave out every option that a setting gives.
+    /// The lines of the design's text, without the options that the settings give.
     fn lines(self) -> Option<&'static [&'static str]> {
         Some(match self {
             Shop::None => return None,

@@ -1,4 +1,7 @@
-//! The form: how the design does, and below that one of a few pages.
+//! The form beside the picture. It has tabs for the task, building, testing, examples and
+//! challenges, and shows the verdict on the design.
+//!
+//! Each button has a key such as `page/Test` or `example/chat`, which `command` carries out.
 
 mod challenge;
 mod trials;
@@ -34,21 +37,21 @@ const PAGES: [(Page, &str); 5] = [
     (Page::Challenges, "Challenges"),
 ];
 
-/// What the form keeps outside the link.
+/// The state of the form that is not stored in the link.
 #[derive(Default)]
-pub struct Desk {
+pub struct FormState {
     /// `None` until the reader chooses.
     page: Option<Page>,
     shows_hint: bool,
-    /// A copy of the run on its way to the end, so that the verdict stands still while the picture
-    /// plays.
+    /// A copy of the run that is computed ahead to its end, so that the verdict does not change
+    /// while the picture plays.
     forecast: Option<Run>,
-    /// The last finished forecast. Its verdict stays for the moment that the next one takes.
-    foreseen: Option<Run>,
+    /// The last finished forecast. Its verdict stays while the next one is computed.
+    finished_forecast: Option<Run>,
     trials: Trials,
 }
 
-impl Desk {
+impl FormState {
     fn page(&self, world: &World) -> Page {
         let has_task = world.challenge().is_some();
         match self.page.filter(|page| has_task || *page != Page::Task) {
@@ -58,17 +61,21 @@ impl Desk {
         }
     }
 
-    /// The run of which the verdict tells.
+    /// The run that the verdict describes: the finished forecast if there is one, else the playing
+    /// run.
     fn judged<'a>(&'a self, run: &'a Run) -> &'a Run {
         let is_new = run.problems().is_empty() && run.engine().seconds().is_empty();
-        self.foreseen.as_ref().filter(|it| is_new || it.identity() == run.identity()).unwrap_or(run)
+        self.finished_forecast
+            .as_ref()
+            .filter(|finished| is_new || finished.identity() == run.identity())
+            .unwrap_or(run)
     }
 
-    /// Returns whether there was work to do.
-    fn foresee(&mut self, run: &Run) -> bool {
+    /// Advances the forecast by a step. Returns whether there was work to do.
+    fn advance_forecast(&mut self, run: &Run) -> bool {
         self.forecast.take_if(|forecast| forecast.identity() != run.identity());
         if !run.can_run() {
-            self.foreseen = None;
+            self.finished_forecast = None;
             return false;
         }
         let is_new = self.forecast.is_none();
@@ -78,7 +85,7 @@ impl Desk {
         }
         forecast.advance((forecast.engine().now() + SECOND / 2).min(forecast.end()));
         if forecast.engine().now() >= forecast.end() {
-            self.foreseen = Some(forecast.clone());
+            self.finished_forecast = Some(forecast.clone());
         }
         true
     }
@@ -88,7 +95,9 @@ fn examples() -> Vec<Control> {
     let buttons = |is_stage: bool| {
         let examples = EXAMPLES.iter().filter(|example| example.is_stage == is_stage);
         Control::Buttons(
-            examples.map(|it| Button::new(&format!("example/{}", it.slug), it.title)).collect(),
+            examples
+                .map(|example| Button::new(&format!("example/{}", example.slug), example.title))
+                .collect(),
         )
     };
     vec![
@@ -100,8 +109,11 @@ fn examples() -> Vec<Control> {
 }
 
 fn challenges() -> Vec<Control> {
-    let button = |(number, it): (u32, &crate::model::Challenge)| {
-        Button::new(&format!("challenge/{}", it.slug), &format!("{number}. {}", it.title))
+    let button = |(number, challenge): (u32, &crate::model::Challenge)| {
+        Button::new(
+            &format!("challenge/{}", challenge.slug),
+            &format!("{number}. {}", challenge.title),
+        )
     };
     vec![
         TextStyle::Soft.text(
@@ -111,8 +123,14 @@ fn challenges() -> Vec<Control> {
     ]
 }
 
+/// Restarts the run with these actions.
 fn play(actions: &str) -> Effect {
     Effect { select: Select::Nothing, play: Some(actions.into()), ..Effect::default() }
+}
+
+/// Whether a status begins by saying that the design meets its goals.
+fn is_good(status: &[Control]) -> bool {
+    matches!(status.first(), Some(Control::Text(text)) if text.text_style == TextStyle::Good)
 }
 
 pub struct DesignForm;
@@ -122,26 +140,26 @@ impl Workbench<World> for DesignForm {
         "Design"
     }
 
-    fn form(&self, world: &World, desk: &Desk, follow: Option<Subject>) -> Form {
+    fn form(&self, world: &World, state: &FormState, follow: Option<Subject>) -> Form {
         let run = &world.run;
-        let page = desk.page(world);
+        let page = state.page(world);
         let task = world.challenge();
         let pages = PAGES.iter().filter(|(page, _)| task.is_some() || *page != Page::Task);
-        let switch = |(it, label): &(Page, &str)| {
-            Button::new(&format!("page/{label}"), label).switch(*it == page)
+        let switch = |(tab, label): &(Page, &str)| {
+            Button::new(&format!("page/{label}"), label).switch(*tab == page)
         };
-        let mut controls: Vec<_> =
-            task.map(|task| Control::Title(task.title.into())).into_iter().collect();
+        let mut controls = Vec::new();
+        if let Some(task) = task {
+            controls.push(Control::Title(task.title.into()));
+        }
         controls.push(Control::Buttons(pages.map(switch).collect()));
 
-        let judged = desk.judged(run);
+        let judged = state.judged(run);
         let mut status =
             if page == Page::Test { workbench::status(judged) } else { workbench::verdict(judged) };
         if let Some(task) = task {
-            challenge::add_verdict(&mut status, judged, task, desk.trials.verdict(world));
-        } else if page == Page::Build
-            && matches!(status.first(), Some(Control::Text(it)) if it.text_style == TextStyle::Good)
-        {
+            challenge::add_verdict(&mut status, judged, task, state.trials.verdict(world));
+        } else if page == Page::Build && is_good(&status) {
             status.push(
                 TextStyle::Soft.text("Next, find its limit and its weak spots under “Test”."),
             );
@@ -152,25 +170,28 @@ impl Workbench<World> for DesignForm {
                     .text(&format!("The setting “Load” is at {}%.", world.load_percent)),
             );
         }
-        // The status changes its length, so the buttons that are pressed in a row stand above it.
-        let (above, below) =
-            match (page, task) {
-                (Page::Task, Some(task)) => (challenge::task(task, world, desk), Vec::new()),
-                (Page::Task | Page::Build, _) => {
-                    let mut overview = workbench::overview(run, follow);
-                    overview.extend(task.is_none().then(|| {
-                        Control::Buttons(vec![Button::new("nothing", "Start from nothing")])
-                    }));
-                    (Vec::new(), overview)
+        // The status changes its length, so buttons that are pressed several times in a row go
+        // above it.
+        let (above, below) = match (page, task) {
+            (Page::Task, Some(task)) => (challenge::task(task, world, state), Vec::new()),
+            (Page::Task | Page::Build, _) => {
+                let mut overview = workbench::overview(run, follow);
+                if task.is_none() {
+                    let button = Button::new("nothing", "Start from nothing");
+                    overview.push(Control::Buttons(vec![button]));
                 }
-                (Page::Test, _) => (Vec::new(), desk.trials.controls(world, follow)),
-                (Page::Examples, _) => (examples(), Vec::new()),
-                (Page::Challenges, _) => {
-                    status.clear();
-                    (challenges(), Vec::new())
-                }
-            };
-        controls.extend([above, status, below].concat());
+                (Vec::new(), overview)
+            }
+            (Page::Test, _) => (Vec::new(), state.trials.controls(world, follow)),
+            (Page::Examples, _) => (examples(), Vec::new()),
+            (Page::Challenges, _) => {
+                status.clear();
+                (challenges(), Vec::new())
+            }
+        };
+        controls.extend(above);
+        controls.extend(status);
+        controls.extend(below);
         Form { room: Room::Beside, controls, board: Some(workbench::board(run, follow)) }
     }
 
@@ -179,12 +200,12 @@ impl Workbench<World> for DesignForm {
     }
 
     fn command(&self, context: CommandContext<World>, command: &Command) -> Result<Effect, String> {
-        let CommandContext { world, follow, data, view_cache: desk } = context;
+        let CommandContext { world, follow, data, view_cache: state } = context;
         if workbench::owns(command) {
             let change = workbench::command(&world.run, follow, command)?;
             data.write(&change.text);
             // The task and the tests stay in sight while the reader builds.
-            desk.page = Some(match desk.page(world) {
+            state.page = Some(match state.page(world) {
                 Page::Examples | Page::Challenges => Page::Build,
                 page => page,
             });
@@ -193,31 +214,32 @@ impl Workbench<World> for DesignForm {
         let (verb, object) = command.key.split_once('/').unwrap_or((&command.key, ""));
         if let Some(start) = Start::read(verb, object) {
             *data = Data::at(start?);
-            desk.page = data.challenge().is_none().then_some(Page::Examples);
-            desk.shows_hint = false;
+            state.page = data.challenge().is_none().then_some(Page::Examples);
+            state.shows_hint = false;
             return Ok(play(""));
         }
         match verb {
             "page" => {
-                desk.page = PAGES.iter().find(|(_, label)| *label == object).map(|(page, _)| *page);
+                state.page =
+                    PAGES.iter().find(|(_, label)| *label == object).map(|(page, _)| *page);
                 Ok(Effect { select: Select::Nothing, ..Effect::default() })
             }
             "nothing" => {
                 *data = Data::default();
                 data.write(workbench::NOTHING);
-                desk.page = Some(Page::Build);
+                state.page = Some(Page::Build);
                 Ok(play(""))
             }
             "hint" => {
-                desk.shows_hint = !desk.shows_hint;
+                state.shows_hint = !state.shows_hint;
                 Ok(Effect::default())
             }
             "play" => Ok(Effect { reveal: Reveal::Picture, ..play(object) }),
-            _ => desk.trials.command(world, follow, verb, object),
+            _ => state.trials.command(world, follow, verb, object),
         }
     }
 
-    fn work(&self, world: &World, desk: &mut Desk) -> bool {
-        desk.foresee(&world.run) || desk.trials.work(world)
+    fn work(&self, world: &World, state: &mut FormState) -> bool {
+        state.advance_forecast(&world.run) || state.trials.work(world)
     }
 }

@@ -1,4 +1,6 @@
-//! The page “Test”: the limit, the single points of failure, and one request.
+//! The tab “Test” of the form. It searches for the design's highest load, crashes each part in turn
+//! to find single points of failure, and follows one request. It also runs the judge of a
+//! challenge.
 
 use crate::model::{
     Analysis, BreakEach, Breakage, Design, Ending, FindLimit, Judge, Kind, Op, Outcome, Trace,
@@ -21,17 +23,19 @@ const REQUESTS: [(&str, &str); 5] = [
 /// The analyses that have been asked for. They belong to one design.
 #[derive(Default)]
 pub struct Trials {
-    /// See `identity`.
+    /// The `identity` of the design that they belong to.
     of: u64,
     limit: Option<FindLimit>,
     breaks: Option<BreakEach>,
     judge: Option<Judge>,
 }
 
+/// A hash of all that the analyses depend on.
 fn identity(world: &World) -> u64 {
     sim::digest(&(world.run.written(), world.run.brief(), world.run.seed(), world.load_percent))
 }
 
+/// The reader's design under the chosen load.
 fn design(world: &World) -> Design {
     with_rate(world.run.written(), world.run.written().rate() * u64::from(world.load_percent) / 100)
 }
@@ -43,14 +47,14 @@ fn progress(label: &str, analysis: &dyn Analysis) -> Control {
 /// A button that plays the run of an analysis: the reader's design, with the rate and the crash
 /// that were tried.
 pub fn play_button(world: &World, outcome: &Outcome, label: &str) -> Button {
-    let own = design(world);
+    let readers = design(world);
     let tried = &outcome.design;
-    let keeps_faults = tried.faults.starts_with(&own.faults);
+    let keeps_faults = tried.faults.starts_with(&readers.faults);
     let mut actions = Vec::new();
-    if !keeps_faults || tried.rate() != own.rate() {
+    if !keeps_faults || tried.rate() != readers.rate() {
         actions.push(format!("0s:{}", Action::Rate(tried.rate() as u32).to_link()));
     }
-    for fault in tried.faults.iter().skip(if keeps_faults { own.faults.len() } else { 0 }) {
+    for fault in tried.faults.iter().skip(if keeps_faults { readers.faults.len() } else { 0 }) {
         if let Trouble::Crash(target) = &fault.trouble {
             let crash = Action::Crash(target.name.clone()).to_link();
             actions.push(format!("{}:{crash}", sim::time::with_unit(fault.at)));
@@ -60,6 +64,7 @@ pub fn play_button(world: &World, outcome: &Outcome, label: &str) -> Button {
 }
 
 impl Trials {
+    /// These analyses, unless the design has changed since.
     fn current(&self, world: &World) -> Option<&Trials> {
         (self.of == identity(world)).then_some(self)
     }
@@ -76,16 +81,19 @@ impl Trials {
 
     /// The verdict on a challenge, once it is known.
     pub fn verdict(&self, world: &World) -> Option<Verdict> {
-        self.current(world)?.judge.as_ref()?.verdict().filter(|_| world.run.can_run())
+        if !world.run.can_run() {
+            return None;
+        }
+        self.current(world)?.judge.as_ref()?.verdict()
     }
 
     /// Returns whether there was work to do.
     pub fn work(&mut self, world: &World) -> bool {
         self.forget_other_design(world);
         let analyses: [Option<&mut dyn Analysis>; 3] = [
-            self.judge.as_mut().map(|it| it as _),
-            self.limit.as_mut().map(|it| it as _),
-            self.breaks.as_mut().map(|it| it as _),
+            self.judge.as_mut().map(|analysis| analysis as _),
+            self.limit.as_mut().map(|analysis| analysis as _),
+            self.breaks.as_mut().map(|analysis| analysis as _),
         ];
         analyses.into_iter().flatten().any(|analysis| {
             let before = analysis.progress();
@@ -127,8 +135,8 @@ impl Trials {
             Button::new("limit", "Find the limit"),
             Button::new("break", "Break each part"),
         ])];
-        let limit = current.and_then(|it| it.limit.as_ref());
-        let breaks = current.and_then(|it| it.breaks.as_ref());
+        let limit = current.and_then(|trials| trials.limit.as_ref());
+        let breaks = current.and_then(|trials| trials.breaks.as_ref());
         if limit.is_none() && breaks.is_none() {
             controls.push(TextStyle::Soft.text(
                 "The first raises the load until a goal is missed. The second crashes one machine \
@@ -144,9 +152,9 @@ impl Trials {
             .map(|(word, label)| Button::new(&format!("follow/{word}"), label))
             .into_iter()
             .collect();
-        buttons.extend(
-            world.run.trace(follow).map(|_| Button::new("page/Test", "Back to the figures")),
-        );
+        if world.run.trace(follow).is_some() {
+            buttons.push(Button::new("page/Test", "Back to the figures"));
+        }
         controls.push(Control::Buttons(buttons));
         controls.push(TextStyle::Soft.text(
             "The picture shows its calls as a waterfall. A few requests of each second are kept.",
@@ -169,51 +177,26 @@ fn limit_controls(world: &World, search: &FindLimit) -> Vec<Control> {
 
 fn break_controls(world: &World, breaks: &BreakEach) -> Vec<Control> {
     let results = breaks.results();
-    let name =
-        |part: usize| world.run.written().parts.get(part).map_or("", |part| part.name.as_str());
-    let is_partner = |it: &&Breakage| {
-        world.run.written().parts.get(it.part).is_some_and(|it| it.kind == Kind::Outside)
-    };
-    let single: Vec<_> =
-        results.iter().filter(|it| it.is_single_point).map(|it| name(it.part)).collect();
-    let partner_advice = match results.iter().filter(is_partner).find(|it| it.is_single_point) {
-        Some(it) => format!(
-            " You cannot add one to “{}”: its work must wait until it is back.",
-            name(it.part)
-        ),
-        None => String::new(),
-    };
-    let is_unclear = |it: &&Breakage| !it.is_single_point && it.outcome.last_errors > WHOLE / 100;
-    let unclear =
-        results.iter().filter(is_unclear).map(|it| name(it.part)).collect::<Vec<_>>().join(", ");
-    let single = single.join(", ");
     let summary = if breaks.progress() < 1.0 {
         progress("Crashing one machine of each part", breaks)
-    } else if !unclear.is_empty() {
-        TextStyle::Doubtful.text(&format!(
-            "The test cannot tell whether these parts survive a crash: {unclear}. Mend what their \
-             rows name, and test again."
-        ))
-    } else if single.is_empty() && results.iter().any(|it| it.outcome.figures.lost > 0) {
-        TextStyle::Doubtful
-            .text("No single point of failure was found, but a crash can lose confirmed writes.")
-    } else if single.is_empty() {
-        TextStyle::Plain.text("No single point of failure was found.")
     } else {
-        TextStyle::Strong.text(&format!(
-            "Single points of failure: {single}. Each needs a redundant machine or a replica that \
-             gets the work, and has the headroom.{partner_advice}"
-        ))
+        break_summary(world, &results)
     };
-    let row = |it: &Breakage| {
-        let text_style =
-            match (it.is_single_point, it.outcome.meets_goals() && it.outcome.figures.lost == 0) {
-                (true, _) => TextStyle::Bad,
-                (false, false) => TextStyle::Doubtful,
-                (false, true) => TextStyle::Good,
-            };
-        let play = Cell::Button(play_button(world, &it.outcome, "Play"));
-        vec![TextStyle::Strong.cell(name(it.part)), text_style.cell(&it.sentence), play]
+
+    let row = |result: &Breakage| {
+        let style = if result.is_single_point {
+            TextStyle::Bad
+        } else if result.outcome.meets_goals() && result.outcome.figures.lost == 0 {
+            TextStyle::Good
+        } else {
+            TextStyle::Doubtful
+        };
+        let play = Cell::Button(play_button(world, &result.outcome, "Play"));
+        vec![
+            TextStyle::Strong.cell(crashed_name(world, result)),
+            style.cell(&result.sentence),
+            play,
+        ]
     };
     let head = ["Part", "After the crash", "Run"].map(String::from).to_vec();
     vec![
@@ -223,7 +206,55 @@ fn break_controls(world: &World, breaks: &BreakEach) -> Vec<Control> {
     ]
 }
 
-/// The latest sampled request of a sort. Asking again goes back to the one before the followed one.
+fn crashed_name<'a>(world: &'a World, result: &Breakage) -> &'a str {
+    world.run.written().parts.get(result.part).map_or("", |part| &part.name)
+}
+
+/// Names the single points of failure, or says why that is not possible.
+fn break_summary(world: &World, results: &[Breakage]) -> Control {
+    let names = |is_listed: &dyn Fn(&Breakage) -> bool| {
+        let listed = results.iter().filter(|result| is_listed(result));
+        let names: Vec<_> = listed.map(|result| crashed_name(world, result)).collect();
+        names.join(", ")
+    };
+
+    let unclear =
+        names(&|result| !result.is_single_point && result.outcome.last_errors > WHOLE / 100);
+    if !unclear.is_empty() {
+        return TextStyle::Doubtful.text(&format!(
+            "The test cannot tell whether these parts survive a crash: {unclear}. Mend what their \
+             rows name, and test again."
+        ));
+    }
+
+    let single = names(&|result| result.is_single_point);
+    if single.is_empty() {
+        return if results.iter().any(|result| result.outcome.figures.lost > 0) {
+            TextStyle::Doubtful.text(
+                "No single point of failure was found, but a crash can lose confirmed writes.",
+            )
+        } else {
+            TextStyle::Plain.text("No single point of failure was found.")
+        };
+    }
+
+    let mut text = format!(
+        "Single points of failure: {single}. Each needs a redundant machine or a replica that gets \
+         the work, and has the headroom."
+    );
+    let parts = &world.run.written().parts;
+    let is_outside = |index: usize| parts.get(index).is_some_and(|part| part.kind == Kind::Outside);
+    if let Some(partner) =
+        results.iter().find(|result| result.is_single_point && is_outside(result.part))
+    {
+        let name = crashed_name(world, partner);
+        text += &format!(" You cannot add one to “{name}”: its work must wait until it is back.");
+    }
+    TextStyle::Strong.text(&text)
+}
+
+/// The latest traced request of a sort (see `REQUESTS`). Asking again steps back to the one before
+/// the followed one.
 fn request(world: &World, follow: Option<Subject>, sort: &str) -> Result<Subject, String> {
     let ending = |trace: &Trace| trace.spans.first().map(|span| span.ending);
     let fits = |trace: &Trace| match sort {

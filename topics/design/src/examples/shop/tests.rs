@@ -1,4 +1,5 @@
-//! The shop in the studio, and what the article says about its controls.
+//! Tests of the article's shop: it can be edited like any design, and its controls do what the
+//! article says.
 
 use explainer::Player;
 use explainer::form::Command;
@@ -29,6 +30,7 @@ fn the_article_s_settings_change_no_other_design() {
 
 #[test]
 fn the_controls_do_what_the_article_says() {
+    // Each line has a link's query, ` | `, and conditions on the readouts of its run.
     let claims =
         std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/claims.txt")).unwrap();
     let mut wrong = Vec::new();
@@ -36,10 +38,11 @@ fn the_controls_do_what_the_article_says() {
         let (query, conditions) = line.split_once(" | ").expect(line);
         let player = open(query);
         if !conditions.split(", ").all(|text| Condition::read(text).unwrap().is_met(&*player)) {
-            let named = player.readouts().into_iter().filter(|it| conditions.contains(it.key));
+            let named =
+                player.readouts().into_iter().filter(|readout| conditions.contains(readout.key));
             wrong.push(format!(
                 "{line}: {:?}",
-                named.map(|it| (it.key, it.text)).collect::<Vec<_>>()
+                named.map(|readout| (readout.key, readout.text)).collect::<Vec<_>>()
             ));
         }
     }
@@ -48,8 +51,9 @@ fn the_controls_do_what_the_article_says() {
 
 #[test]
 fn a_released_step_runs_the_design_that_it_was_released_with() {
-    let figures =
-        |player: &dyn Player| player.readouts().into_iter().map(|it| it.value).collect::<Vec<_>>();
+    let figures = |player: &dyn Player| {
+        player.readouts().into_iter().map(|readout| readout.value).collect::<Vec<_>>()
+    };
     for line in include_str!("../../../tests/released_steps.txt").lines() {
         let (name, query) = line.split_once(' ').expect(line);
         let step = testkit::steps::steps(&crate::REGISTRATION)
