@@ -29,6 +29,7 @@ impl Actions for Demo {
                 "the picture has no room for more requests; go back to an earlier moment".into()
             );
         }
+
         let settings = &self.settings;
         match (&mut self.case, action) {
             (Case::Tokens(case), Action::Steal) => {
@@ -71,6 +72,7 @@ impl Actions for Demo {
                 );
             }
         }
+
         let duration = script.len() as Micros * SECOND;
         self.play(script, duration, story);
         Ok(())

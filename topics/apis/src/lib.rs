@@ -22,7 +22,8 @@ impl Structure for Demo {
         slug: "apis",
         title: "APIs and tokens",
         question: "What may a client safely send twice, and how does a service know who is asking?",
-        claim: "A retry is safe if the request is idempotent. A signed token saves a lookup for each call, and is hard to revoke for the same reason.",
+        claim: "A retry is safe if the request is idempotent. A signed token saves a lookup for \
+                each call, and is hard to revoke for the same reason.",
         pace: SECOND,
         first: "stolen=3&revoked=6&t=2&play=1",
         opening: "stolen=3&revoked=6&t=6",
@@ -51,14 +52,23 @@ impl Structure for Demo {
             },
         ],
         simplified: &[
-            "Only the bodies of responses are counted, without requests, headers, framing or compression. The server takes no time.",
-            "Tokens are signed with HS256, so every service has the secret key and could sign, too. With RS256 or ES256, services hold only a public key. A real service also checks issuer and audience.",
-            "All clocks agree. Sessions and refresh tokens never expire, and the thief never gets the refresh token. The app refreshes only at expiry, not after a refusal.",
+            "Only the bodies of responses are counted, without requests, headers, framing or \
+             compression. The server takes no time.",
+            "Tokens are signed with HS256, so every service has the secret key and could sign, \
+             too. With RS256 or ES256, services hold only a public key. A real service also checks \
+             issuer and audience.",
+            "All clocks agree. Sessions and refresh tokens never expire, and the thief never gets \
+             the refresh token. The app refreshes only at expiry, not after a refusal.",
             "The three services share one copy of the deny list, and learn a new key at once.",
-            "There is one idempotency key. It never expires, and the server never crashes while it is reserved.",
-            "OAuth’s app has no client secret. Redirect addresses and the state parameter are left out. A real server should also revoke the token when its code is used twice, and may discard a code after a wrong secret.",
-            "Encryption is HMAC-SHA256 in counter mode. It stands in for TLS and for disk encryption, and detects no changes.",
-            "Methods, idempotency keys, versions, sessions, quotas and the order of OAuth’s messages were not compared with a real server.",
+            "There is one idempotency key. It never expires, and the server never crashes while it \
+             is reserved.",
+            "OAuth’s app has no client secret. Redirect addresses and the state parameter are left \
+             out. A real server should also revoke the token when its code is used twice, and may \
+             discard a code after a wrong secret.",
+            "Encryption is HMAC-SHA256 in counter mode. It stands in for TLS and for disk \
+             encryption, and detects no changes.",
+            "Methods, idempotency keys, versions, sessions, quotas and the order of OAuth’s \
+             messages were not compared with a real server.",
         ],
         agreement: include_str!("../agreement.txt"),
         corrections: &[],

@@ -8,43 +8,46 @@ use explainer::{Ranked, Readout};
 use sim::Micros;
 use steps::{Moment, Readouts};
 
-const REVOCATION: Claim = Claim::new(
-    "revocation",
-    "No call gets in after the login is revoked",
-    "A call got in after the login was revoked",
-);
-const ACCESS: Claim =
-    Claim::new("access", "Ada gets in until she logs out", "Ada was refused before she logged out");
-const GENUINE: Claim =
-    Claim::new("genuine", "A changed token is refused", "A changed token was accepted");
-const ONCE: Claim = Claim::new(
-    "once",
-    "A request takes effect at most once",
-    "A request took effect more than once",
-);
-const KEPT: Claim =
-    Claim::new("kept", "No confirmed update is lost", "A confirmed update was lost");
-const COMPATIBLE: Claim = Claim::new(
-    "compatible",
-    "Every app shows the right price",
-    "An app did not show the right price",
-);
-const PRIVILEGE: Claim = Claim::new(
-    "privilege",
-    "The report’s key is used only to read",
-    "The report’s key was used for more than reading",
-);
-const CODE: Claim =
-    Claim::new("code", "Only the app gets a token", "Somebody other than the app got a token");
-const PRIVATE: Claim = Claim::new(
-    "private",
-    "Neither network nor disk gives the address away",
-    "The network or the disk gave the address away",
-);
+explainer::checks! {
+    pub enum Invariant {
+        Revocation = (
+            "revocation",
+            "No call gets in after the login is revoked",
+            "A call got in after the login was revoked",
+        ),
+        Access = (
+            "access",
+            "Ada gets in until she logs out",
+            "Ada was refused before she logged out",
+        ),
+        Genuine = ("genuine", "A changed token is refused", "A changed token was accepted"),
+        Once = (
+            "once",
+            "A request takes effect at most once",
+            "A request took effect more than once",
+        ),
+        Kept = ("kept", "No confirmed update is lost", "A confirmed update was lost"),
+        Compatible = (
+            "compatible",
+            "Every app shows the right price",
+            "An app did not show the right price",
+        ),
+        Privilege = (
+            "privilege",
+            "The report’s key is used only to read",
+            "The report’s key was used for more than reading",
+        ),
+        Code = ("code", "Only the app gets a token", "Somebody other than the app got a token"),
+        Private = (
+            "private",
+            "Neither network nor disk gives the address away",
+            "The network or the disk gave the address away",
+        ),
+    }
+}
 
 impl Readouts for Demo {
-    const CHECKS: &'static [Claim] =
-        &[REVOCATION, ACCESS, GENUINE, ONCE, KEPT, COMPATIBLE, PRIVILEGE, CODE, PRIVATE];
+    const CHECKS: &'static [Claim] = Invariant::CLAIMS;
     const RANKING: &'static [Ranked] = &[
         Ranked::lower_is_better("late", "calls after revocation"),
         Ranked::lower_is_better("asked", "login server requests"),
@@ -143,22 +146,22 @@ impl Readouts for Demo {
 
     fn checks(&self) -> &'static [Claim] {
         match self.settings.show {
-            Show::Tokens => &[REVOCATION, ACCESS],
-            Show::Jwt => &[GENUINE],
+            Show::Tokens => const { &[Invariant::Revocation.claim(), Invariant::Access.claim()] },
+            Show::Jwt => const { &[Invariant::Genuine.claim()] },
             Show::Screen => &[],
-            Show::Retry => &[ONCE],
-            Show::Etag => &[KEPT],
-            Show::Versions => &[COMPATIBLE],
-            Show::Keys => &[PRIVILEGE],
-            Show::Oauth => &[CODE],
-            Show::Encryption => &[PRIVATE],
+            Show::Retry => const { &[Invariant::Once.claim()] },
+            Show::Etag => const { &[Invariant::Kept.claim()] },
+            Show::Versions => const { &[Invariant::Compatible.claim()] },
+            Show::Keys => const { &[Invariant::Privilege.claim()] },
+            Show::Oauth => const { &[Invariant::Code.claim()] },
+            Show::Encryption => const { &[Invariant::Private.claim()] },
         }
     }
 }
 
 impl Demo {
     /// The checks that this state breaks, each with the reason.
-    pub fn breaches(&self) -> Vec<(Claim, &'static str)> {
+    pub fn breaches(&self) -> Vec<(Invariant, &'static str)> {
         let when = |is_broken: bool, claim, why| {
             is_broken.then_some((claim, why)).into_iter().collect::<Vec<_>>()
         };
@@ -166,43 +169,53 @@ impl Demo {
             Case::Tokens(case) => [
                 when(
                     case.late_calls().count() > 0,
-                    REVOCATION,
+                    Invariant::Revocation,
                     "A service accepted the copy after Ada had logged out.",
                 ),
                 when(
                     case.refused_to_ada() > 0,
-                    ACCESS,
+                    Invariant::Access,
                     "A service refused Ada, who had not logged out.",
                 ),
             ]
             .concat(),
             Case::Jwt(case) => {
                 let is_fooled = case.user != forgery::SIGNED_USER && case.is_accepted == Some(true);
-                when(is_fooled, GENUINE, "The service believed a payload that nobody has signed.")
+                when(
+                    is_fooled,
+                    Invariant::Genuine,
+                    "The service believed a payload that nobody has signed.",
+                )
             }
             Case::Screen(_) => Vec::new(),
-            Case::Retry(case) => {
-                when(case.effects > 1, ONCE, "The retry changed the orders a second time.")
-            }
-            Case::Etag(case) => {
-                when(case.lost().is_some(), KEPT, "Ben overwrote an item that he had never seen.")
-            }
-            Case::Versions(case) => {
-                when(case.broken() > 0, COMPATIBLE, "An app misses or misreads its field.")
-            }
+            Case::Retry(case) => when(
+                case.effects > 1,
+                Invariant::Once,
+                "The retry changed the orders a second time.",
+            ),
+            Case::Etag(case) => when(
+                case.lost().is_some(),
+                Invariant::Kept,
+                "Ben overwrote an item that he had never seen.",
+            ),
+            Case::Versions(case) => when(
+                case.broken() > 0,
+                Invariant::Compatible,
+                "An app misses or misreads its field.",
+            ),
             Case::Keys(case) => when(
                 case.abuses() > 0,
-                PRIVILEGE,
+                Invariant::Privilege,
                 "The thief placed an order with the report’s key.",
             ),
             Case::Oauth(case) => when(
                 case.knows(oauth::THIEF, "token"),
-                CODE,
+                Invariant::Code,
                 "The thief swapped the code for a token.",
             ),
             Case::Encryption(case) => when(
                 case.is_readable(0) || case.is_readable(1),
-                PRIVATE,
+                Invariant::Private,
                 "A thief read the address without any token.",
             ),
         }

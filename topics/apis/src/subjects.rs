@@ -6,10 +6,19 @@ use draw::scene::Subject;
 use explainer::settings::Choice;
 use steps::{Moment, Readouts, SubjectInfo, Subjects};
 
-pub const CLIENT: Subject = Subject { kind: "client", id: 1 };
-pub const SERVER: Subject = Subject { kind: "server", id: 1 };
-pub const LOGIN: Subject = Subject { kind: "login", id: 1 };
-pub const TOKEN: Subject = Subject { kind: "token", id: 1 };
+explainer::subject_kinds! {
+    pub enum SubjectKind {
+        Client = "client",
+        Server = "server",
+        Login = "login",
+        Token = "token",
+    }
+}
+
+pub const CLIENT: Subject = SubjectKind::Client.subject(1);
+pub const SERVER: Subject = SubjectKind::Server.subject(1);
+pub const LOGIN: Subject = SubjectKind::Login.subject(1);
+pub const TOKEN: Subject = SubjectKind::Token.subject(1);
 
 impl Demo {
     fn things(&self) -> &'static [(Subject, &'static str)] {
@@ -27,7 +36,7 @@ impl Demo {
 }
 
 impl Subjects for Demo {
-    const KINDS: &'static [&'static str] = &[CLIENT.kind, SERVER.kind, LOGIN.kind, TOKEN.kind];
+    const KINDS: &'static [&'static str] = SubjectKind::KEYS;
 
     fn followable(&self) -> Vec<Subject> {
         self.things().iter().map(|(subject, _)| *subject).collect()

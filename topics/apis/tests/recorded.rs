@@ -20,6 +20,7 @@ fn tokens_have_the_recorded_bytes_and_verdicts() {
             leeway: case.i64("leeway"),
             audience: case["audience"].as_str(),
         };
+
         let expected = match case.text("verdict") {
             "accepted" => None,
             "DecodeError" | "InvalidIssuedAtError" | "InvalidSubjectError" | "InvalidJTIError" => {
@@ -34,6 +35,7 @@ fn tokens_have_the_recorded_bytes_and_verdicts() {
         };
         assert_eq!(verifier.verify(case.text("sent")).err(), expected, "{case}");
     }
+
     runs::agrees(
         "tokens: PyJWT 2.15, on every byte, and on the verdict for changed, early, expired and \
          misdirected ones; only HS256",
@@ -83,11 +85,13 @@ fn writes_have_the_recorded_verdicts() {
             if step.bool("reads") {
                 *seen = list.version;
             }
+
             let items: Vec<_> = step.text("items").split(' ').map(item).collect();
             let status = list.put(&items, step.bool("conditional").then_some(*seen));
             if status.is_success() {
                 *seen = list.version;
             }
+
             // HTTP allows both 200 and 204 for a PUT that replaces something.
             assert_eq!(
                 if status.is_success() { 204 } else { status.code() },
@@ -98,6 +102,7 @@ fn writes_have_the_recorded_verdicts() {
             writes += 1;
         }
     }
+
     runs::agrees(
         "writes with and without If-Match: WsgiDAV 4, on refusals and on what is stored; at least \
          a second apart",

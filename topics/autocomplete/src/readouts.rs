@@ -1,12 +1,13 @@
 //! The readouts and checks.
 
-use crate::service::{Day, EVEN, FRESH, IN_ORDER, QUICK, Service, Stage};
+use crate::service::Invariant;
+use crate::service::{Day, Service, Stage};
 use explainer::report::Claim;
 use explainer::{Ranked, Readout};
 use steps::{Moment, Readouts};
 
 impl Readouts for Service {
-    const CHECKS: &'static [Claim] = &[QUICK, FRESH, EVEN, IN_ORDER];
+    const CHECKS: &'static [Claim] = Invariant::CLAIMS;
     const RANKING: &'static [Ranked] = &[
         Ranked::lower_is_better("memory", "memory"),
         Ranked::neutral("nodes", "trie nodes"),
@@ -94,10 +95,10 @@ impl Readouts for Service {
 
     fn checks(&self) -> &'static [Claim] {
         match self.stage {
-            Stage::Trie => &[QUICK],
-            Stage::Log(_) => &[FRESH],
-            Stage::Shards(_) => &[EVEN],
-            Stage::Network(_) => &[IN_ORDER],
+            Stage::Trie => const { &[Invariant::Quick.claim()] },
+            Stage::Log(_) => const { &[Invariant::Fresh.claim()] },
+            Stage::Shards(_) => const { &[Invariant::Even.claim()] },
+            Stage::Network(_) => const { &[Invariant::InOrder.claim()] },
             Stage::Table => &[],
         }
     }

@@ -6,10 +6,18 @@ use draw::scene::Subject;
 use explainer::words::count;
 use steps::{Moment, SubjectInfo, Subjects};
 
-pub const SEARCH_BOX: Subject = Subject { kind: "box", id: 1 };
+explainer::subject_kinds! {
+    pub enum SubjectKind {
+        Box = "box",
+        Node = "node",
+        Shard = "shard",
+    }
+}
+
+pub const SEARCH_BOX: Subject = SubjectKind::Box.subject(1);
 
 impl Subjects for Service {
-    const KINDS: &'static [&'static str] = &["box", "node", "shard"];
+    const KINDS: &'static [&'static str] = SubjectKind::KEYS;
 
     fn followable(&self) -> Vec<Subject> {
         let mut all = vec![SEARCH_BOX];
@@ -24,11 +32,11 @@ impl Subjects for Service {
     fn subject_info(&self, subject: Subject) -> Option<SubjectInfo> {
         let trie = &self.trie;
         let id = subject.id;
-        let (name, state) = match (subject.kind, &self.stage) {
+        let (name, state) = match (SubjectKind::of(subject), &self.stage) {
             _ if subject == SEARCH_BOX => {
                 ("The search box".into(), format!("holds “{}”", self.text))
             }
-            ("node", Stage::Trie | Stage::Log(_)) => {
+            (Some(SubjectKind::Node), Stage::Trie | Stage::Log(_)) => {
                 let mut state = format!(
                     "queries with this prefix: {}",
                     trie.nodes().get(id as usize)?.queries.len()
@@ -42,6 +50,7 @@ impl Subjects for Service {
                         .collect::<Vec<_>>()
                         .join(", ");
                 }
+
                 (
                     if id == crate::model::ROOT {
                         "The root".into()
@@ -51,7 +60,7 @@ impl Subjects for Service {
                     state,
                 )
             }
-            ("shard", Stage::Shards(sharding)) => {
+            (Some(SubjectKind::Shard), Stage::Shards(sharding)) => {
                 let index = (id as usize).checked_sub(1)?;
                 let state = match &sharding.shards.contents {
                     Contents::Tries(tries) => {
@@ -108,9 +117,9 @@ impl Subjects for Service {
 }
 
 pub fn node(id: u32) -> Subject {
-    Subject { kind: "node", id }
+    SubjectKind::Node.subject(id)
 }
 
 pub fn shard(index: usize) -> Subject {
-    Subject { kind: "shard", id: index as u32 + 1 }
+    SubjectKind::Shard.subject(index as u32 + 1)
 }

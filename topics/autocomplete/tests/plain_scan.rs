@@ -45,6 +45,7 @@ fn scan(queries: &[Query], typed: &str, top: u32, allowed: Typos) -> Vec<Suggest
             found.push(Suggestion { text: text.into(), count, typos });
         }
     }
+
     found.sort_by_key(|it| (it.typos, std::cmp::Reverse(it.count)));
     found.truncate(top as usize);
     found
@@ -79,10 +80,12 @@ fn every_kind_of_trie_suggests_what_a_scan_finds() {
                     .all(|nodes| nodes.is_sorted_by(|a, b| a < b))
             );
         }
+
         cases += 1;
         with_typos += usize::from(expected.iter().any(|it| it.typos > 0));
         with_ties += usize::from(expected.windows(2).any(|pair| pair[0].count == pair[1].count));
     }
+
     assert!(with_typos > 500 && with_ties > 500, "{with_typos} with typos, {with_ties} with ties");
     runs::agrees(
         "typed texts: our own plain scan, on the suggestions of each kind of trie and their \
@@ -108,6 +111,7 @@ fn shards_suggest_what_a_scan_finds() {
         }
         cases += 1;
     }
+
     runs::agrees(
         "typed prefixes: our own plain scan, on the suggestions from each way to split into \
          shards; without typos",

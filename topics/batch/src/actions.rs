@@ -65,6 +65,7 @@ impl Actions for World {
                 });
             }
         }
+
         if self.can_salt() {
             offers.push(ActionButton::new("Salt the hot key", Action::Salt, 'h'));
         }
@@ -129,6 +130,7 @@ impl World {
             };
             return Err(format!("worker {} {why}", worker_name(worker, &run)));
         }
+
         let with = |faults: &[Fault]| Run::new(&run.settings, run.seed, run.file.clone(), faults);
         if self.is_done() {
             // A crash comes halfway through the worker's first task, so that there is something to

@@ -21,8 +21,10 @@ impl Explainer for World {
     const META: Meta = Meta {
         slug: "batch",
         title: "Batch jobs",
-        question: "How do a thousand machines work through one large file, although some are slow and some die?",
-        claim: "MapReduce cuts a job into tasks that can be retried. The job is only as fast as the slowest of them.",
+        question: "How do a thousand machines work through one large file, although some are slow \
+                   and some die?",
+        claim: "MapReduce cuts a job into tasks that can be retried. The job is only as fast as \
+                the slowest of them.",
         pace: 4 * SECOND,
         first: "hot=50&backups=on&t=13&play=1",
         opening: "hot=67&t=40",
@@ -49,14 +51,23 @@ impl Explainer for World {
             },
         ],
         simplified: &[
-            "Times are made up: 1 s to process a record, and 0.5 s to fetch it, also from the same worker’s map output. Scheduling, backups and crashes are not compared with a real cluster.",
-            "A worker runs one task at a time, which fetches all its input first. Memory and the network never fill up, and sorting is free.",
-            "Reducers start when all map tasks are done, as in Spark. Hadoop begins to fetch earlier.",
-            "Backups use the thresholds of Spark 3, without its test of how fast a task processes records.",
-            "A crash is noticed at once. The coordinator never fails, and the file and the reducers’ results stay readable however many workers crash.",
-            "Keys are hashed as Spark SQL hashes strings, without adaptive execution. Spark hashes numbers, dates and the keys of RDDs differently.",
-            "A join’s table needs no map tasks of its own, and has exactly one match for each key, even for NULL.",
-            "The time of one machine alone counts only the file’s records, not the loading of a join’s table.",
+            "Times are made up: 1 s to process a record, and 0.5 s to fetch it, also from the same \
+             worker’s map output. Scheduling, backups and crashes are not compared with a real \
+             cluster.",
+            "A worker runs one task at a time, which fetches all its input first. Memory and the \
+             network never fill up, and sorting is free.",
+            "Reducers start when all map tasks are done, as in Spark. Hadoop begins to fetch \
+             earlier.",
+            "Backups use the thresholds of Spark 3, without its test of how fast a task processes \
+             records.",
+            "A crash is noticed at once. The coordinator never fails, and the file and the \
+             reducers’ results stay readable however many workers crash.",
+            "Keys are hashed as Spark SQL hashes strings, without adaptive execution. Spark hashes \
+             numbers, dates and the keys of RDDs differently.",
+            "A join’s table needs no map tasks of its own, and has exactly one match for each key, \
+             even for NULL.",
+            "The time of one machine alone counts only the file’s records, not the loading of a \
+             join’s table.",
         ],
         agreement: include_str!("../agreement.txt"),
         corrections: &[],

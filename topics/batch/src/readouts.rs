@@ -3,26 +3,30 @@
 use crate::model::Stage;
 use crate::run::Reason;
 use crate::world::World;
-use explainer::report::{Claim, Violations};
+use explainer::report::Violations;
 use explainer::words::{duration, number};
 use explainer::{Check, Ranked, Readout, Readouts};
 use sim::{Micros, SECOND};
 
-const EXACT: Claim = Claim::new(
-    "exact",
-    "Every record is in the result exactly once",
-    "A record is missing from the result, or counted twice",
-);
-const BALANCED: Claim = Claim::new(
-    "balanced",
-    "No reducer gets more than twice the average",
-    "A reducer got more than twice the average",
-);
-const WORTHWHILE: Claim = Claim::new(
-    "worthwhile",
-    "The job is no slower than one machine alone",
-    "The job was slower than one machine alone",
-);
+explainer::checks! {
+    pub enum Invariant {
+        Exact = (
+            "exact",
+            "Every record is in the result exactly once",
+            "A record is missing from the result, or counted twice",
+        ),
+        Balanced = (
+            "balanced",
+            "No reducer gets more than twice the average",
+            "A reducer got more than twice the average",
+        ),
+        Worthwhile = (
+            "worthwhile",
+            "The job is no slower than one machine alone",
+            "The job was slower than one machine alone",
+        ),
+    }
+}
 
 fn seconds(key: &'static str, time: Micros, label: &str) -> Readout {
     Readout::number(
@@ -83,7 +87,7 @@ impl Readouts for World {
         let end = self.started + run.end;
         if self.is_done() && counted != records {
             violations.add(
-                EXACT,
+                Invariant::Exact,
                 end,
                 format!(
                     "The result has {} records, the file {}.",
@@ -92,14 +96,16 @@ impl Readouts for World {
                 ),
             );
         }
+
         if self.is_done() && run.end > run.time_alone() {
             let why = format!(
                 "The job took {}; one machine needs {}.",
                 duration(run.end),
                 duration(run.time_alone())
             );
-            violations.add(WORTHWHILE, end, why);
+            violations.add(Invariant::Worthwhile, end, why);
         }
+
         let first_reducer =
             run.begun(self.elapsed).iter().find(|attempt| attempt.task.stage == Stage::Reduce);
         if let Some(first) = first_reducer.filter(|_| run.plan.is_skewed()) {
@@ -107,8 +113,8 @@ impl Readouts for World {
                 [run.plan.partitions.len(), run.plan.largest_partition(), run.plan.shuffled()]
                     .map(number);
             let why = format!("One of {reducers} reducers gets {most} of {all} records.");
-            violations.add(BALANCED, self.started + first.assigned, why);
+            violations.add(Invariant::Balanced, self.started + first.assigned, why);
         }
-        violations.checks(&[EXACT, BALANCED, WORTHWHILE])
+        violations.checks(Invariant::CLAIMS)
     }
 }

@@ -8,12 +8,20 @@ use explainer::Subjects;
 use explainer::words::{count, number, shortened};
 use sim::Micros;
 
+explainer::subject_kinds! {
+    pub enum SubjectKind {
+        Worker = "worker",
+        Map = "map",
+        Reducer = "reducer",
+    }
+}
+
 pub const MOST_LISTED: usize = 12;
 const LETTERS: usize = 26;
 const LONGEST_KEY: usize = 10;
 
 impl Subjects for World {
-    const KINDS: &'static [&'static str] = &["worker", "map", "reducer"];
+    const KINDS: &'static [&'static str] = SubjectKind::KEYS;
 
     fn followable(&self) -> Vec<Subject> {
         let tasks = [Stage::Map, Stage::Reduce]
@@ -40,6 +48,7 @@ impl Subjects for World {
                 .map(|attempt| task_name(attempt.task).to_ascii_lowercase());
             return Some(task.map_or(idle.into(), |task| format!("runs {task}")));
         }
+
         Some(
             match run.leading(self.task(subject)?, at).map(|attempt| (attempt.state(at), attempt)) {
                 Some((State::Running, attempt)) => {
@@ -69,9 +78,9 @@ impl Subjects for World {
 
 impl World {
     fn worker(&self, subject: Subject) -> Option<usize> {
-        (subject.id as usize)
-            .checked_sub(1)
-            .filter(|index| subject.kind == "worker" && *index < self.run.settings.workers)
+        (subject.id as usize).checked_sub(1).filter(|index| {
+            SubjectKind::Worker.includes(subject) && *index < self.run.settings.workers
+        })
     }
 
     fn task(&self, subject: Subject) -> Option<Task> {
@@ -83,7 +92,7 @@ impl World {
 }
 
 pub fn worker_subject(worker: usize) -> Subject {
-    Subject { kind: "worker", id: worker as u32 + 1 }
+    SubjectKind::Worker.subject(worker as u32 + 1)
 }
 
 pub fn task_subject(task: Task) -> Subject {

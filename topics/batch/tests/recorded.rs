@@ -29,6 +29,7 @@ fn rows(plan: &Plan, file: &File) -> Vec<Value> {
                 ]));
             }
         }
+
         let at_hand = if plan.operation == Operation::BroadcastJoin { &plan.table } else { input };
         for row in at_hand.iter().filter(|it| it.origin == Origin::Table) {
             let matches = input.iter().filter(|it| it.origin != Origin::Table && is_same(it, row));
@@ -61,6 +62,7 @@ fn every_result_comes_from_the_recorded_tasks_of_spark() {
             "join" => Operation::ShuffleJoin,
             _ => Operation::BroadcastJoin,
         };
+
         let [splits, reducers, salts] =
             ["splits", "reducers", "salts"].map(|name| case.usize(name));
         let plan = Plan::new(&file, Query { operation, splits, reducers, salts, table_rows: 0 });
@@ -68,6 +70,7 @@ fn every_result_comes_from_the_recorded_tasks_of_spark() {
         assert_eq!(plan.shuffled(), case.usize("shuffled"), "{case}");
         compared += case.list("rows").len();
     }
+
     runs::agrees(
         "result rows: Spark 4.0 in local mode, for counts, combiners, salted keys and both joins, \
          with each row’s splits and partition and each shuffle’s size; no times or faults",

@@ -49,6 +49,7 @@ fn times_follow_theory() {
             jobs += 1;
         }
     }
+
     runs::agrees(
         "job times: serial plus parallel time for equal tasks, and Graham’s bounds for unequal \
          ones (theory)",
@@ -87,6 +88,7 @@ fn faults_change_neither_the_result_nor_the_past() {
             job: [Job::Count, Job::Join, Job::Broadcast][below(3)],
             ..Settings::new()
         };
+
         let mut faults = [Harm::Slow, Harm::Crash, Harm::Slow, Harm::Crash].map(|harm| Fault {
             at: below(60) as u64 * SECOND,
             worker: below(5),
@@ -107,6 +109,7 @@ fn faults_change_neither_the_result_nor_the_past() {
                 (other.task, other.worker, other.work_done(at))
             );
         }
+
         assert!(after.attempts.iter().all(|it| {
             after.crashes(it.end).all(|crash| crash.worker != it.worker || crash.at == it.end)
         }));

@@ -27,6 +27,7 @@ impl Actions for Rules {
             Action::Move(number, replica) => return clients::move_client(world, *number, *replica),
             _ => return Ok(()),
         };
+
         let client = clients::client_of(world, *number)?;
         let key = Key::ALL
             .into_iter()
@@ -37,6 +38,7 @@ impl Actions for Rules {
                 "a run has at most {MOST_REQUESTS} requests; go back in time, or start again"
             ));
         }
+
         let earlier = world.record.calls_of(client).count()
             + world.record.clients[usize::from(client)].planned.len();
         world.record.own_request = Some((client, earlier));
@@ -60,6 +62,7 @@ impl Actions for Rules {
                 offers.extend(clients::request_offers(world, replica));
             }
         }
+
         if world.network.is_whole() {
             let side = side_of(&[last], world.settings.replicas().into());
             offers.push(ActionButton::new(&format!("Cut {city} off"), Action::Cut(side), 'f'));

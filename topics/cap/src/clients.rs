@@ -94,6 +94,7 @@ fn send_next(world: &mut World, client: u16) {
     if is_waiting || sender.planned.is_empty() {
         return;
     }
+
     let (key, operation) = sender.planned.remove(0);
     let request = Request { id: record.calls.len() as u32, via: sender.replica, key, operation };
     let call = Call { client, request, begun: record.moment(world.now), outcome: Outcome::Waiting };

@@ -2,7 +2,8 @@
 
 use crate::model::{Design, Key, Operation, Version, trial};
 use crate::record::Call;
-use crate::verdicts::{AVAILABLE, Guarantee, is_broken, verdict};
+use crate::verdicts::Invariant;
+use crate::verdicts::{Guarantee, is_broken, verdict};
 use crate::{Rules, World};
 use cluster::{NodeId, Readouts};
 use explainer::{Check, Ranked, Readout};
@@ -60,7 +61,7 @@ impl Readouts for Rules {
 
     /// A check either holds or is broken, so an undecided guarantee is not among them.
     fn checks(world: &World) -> Vec<Check> {
-        let mut claims = vec![AVAILABLE];
+        let mut claims = vec![Invariant::Available.claim()];
         let decided = Guarantee::ALL
             .into_iter()
             .filter(|guarantee| verdict(world, *guarantee) != Verdict::Undecided);

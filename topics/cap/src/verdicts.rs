@@ -16,11 +16,15 @@ use std::rc::Rc;
 /// How many partial orders the search for a sequential order may try.
 const MOST_ORDERS: usize = 20_000;
 
-pub const AVAILABLE: Claim = Claim::new(
-    "available",
-    "Every request to a running replica is answered in time",
-    "A running replica did not answer a request in time",
-);
+explainer::checks! {
+    pub enum Invariant {
+        Available = (
+            "available",
+            "Every request to a running replica is answered in time",
+            "A running replica did not answer a request in time",
+        ),
+    }
+}
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Guarantee {
@@ -186,10 +190,11 @@ pub fn judge_within(world: &mut World, call: &Call, most_steps: u64, most_orders
                 "Replica {} is running, but did not answer client {number} in time.",
                 world.link(via)
             );
-            world.violate(AVAILABLE, why);
+            world.violate(Invariant::Available, why);
         }
         return;
     };
+
     let id = call.request.id;
     let client = call.client.into();
     let key = call.request.key as u32;
@@ -245,6 +250,7 @@ pub fn judge_within(world: &mut World, call: &Call, most_steps: u64, most_orders
             Verdict::Holds => {}
         }
     }
+
     for guarantee in broken {
         let content = call.content();
         let reason = guarantee.reason();

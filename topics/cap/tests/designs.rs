@@ -4,7 +4,7 @@ use super::runs;
 use DesignChoice::{Anywhere, Causal, Chain, Leader, Majority};
 use cap::model::Operation;
 use cap::settings::{Action, DesignChoice, Settings};
-use cap::verdicts::{AVAILABLE, Guarantee, is_broken, judge_within, verdict};
+use cap::verdicts::{Guarantee, Invariant, is_broken, judge_within, verdict};
 use cap::{Rules, World, readouts, replicas};
 use cluster::Readouts;
 use explainer::SettingsSchema;
@@ -33,6 +33,7 @@ fn stormy_run(design_choice: DesignChoice, seed: u64) -> World {
         let _ = world.act(&action);
         world.advance(world.now + Micros::from(random.below(120)) * MS);
     }
+
     let _ = world.act(&Action::Heal);
     world.advance(world.now + 30 * SECOND);
     world
@@ -49,7 +50,7 @@ fn each_design_keeps_what_it_promises_and_no_more() {
             assert_eq!(always, place >= strongest, "{design:?}: {}", claims[place].key);
         }
         assert_eq!(
-            worlds.iter().all(|world| world.violations.holds(AVAILABLE)),
+            worlds.iter().all(|world| world.violations.holds(Invariant::Available)),
             strongest > 0,
             "{design:?}"
         );

@@ -25,6 +25,7 @@ fn the_majority_answers_as_the_recorded_etcd() {
                 "heal" => Action::Heal,
                 other => panic!("no step is called {other}"),
             };
+
             let before = world.record.calls.len();
             world.act(&action).expect("a possible action");
             world.advance(world.now + SECOND);

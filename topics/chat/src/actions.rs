@@ -111,6 +111,7 @@ fn of_talk(talk: &Talk) -> Vec<ActionButton<Action>> {
         let own = own.into_iter().chain([read(device, 'e')]);
         offers.extend(own.map(|offer| Some(offer?.about(device_subject(device)))));
     }
+
     let others = (0..SERVERS).filter(|server| *server != B);
     offers
         .extend(others.map(|server| Some(power(talk, server, 'x')?.about(server_subject(server)))));

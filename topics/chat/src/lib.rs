@@ -11,6 +11,7 @@ mod subjects;
 pub mod world;
 
 use explainer::{Diagram, Explainer, Meta, Related, RelatedLink, Source};
+pub use readouts::Invariant;
 use sim::MS;
 use world::World;
 

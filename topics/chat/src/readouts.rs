@@ -3,11 +3,47 @@
 use crate::model::{Mark, MessageId};
 use crate::picture::plan::ESTIMATE;
 use crate::settings::Show;
-use crate::world::channel::{self, Channel};
-use crate::world::presence::{self, Presence};
-use crate::world::talk::{self, Client, Talk, USERS};
+use crate::world::channel::Channel;
+use crate::world::presence::Presence;
+use crate::world::talk::{Client, Talk, USERS};
 use crate::world::{Stage, World};
 use explainer::{Check, Ranked, Readout, Readouts};
+
+explainer::checks! {
+    pub enum Invariant {
+        Prompt = (
+            "prompt",
+            "Every reader has each comment within 2 s",
+            "A comment took more than 2 s to reach a reader",
+        ),
+        Steady = (
+            "steady",
+            "B is never shown as offline for a gap of less than 2 s",
+            "B was shown as offline for a gap of less than 2 s",
+        ),
+        Fresh = (
+            "fresh",
+            "B is not shown as online after 5 s without a signal",
+            "B was still shown as online after 5 s without a signal",
+        ),
+        Complete = (
+            "complete",
+            "No connected device is left without a sent message",
+            "A connected device was left without a sent message",
+        ),
+        Once = ("once", "No device shows a message twice", "A device showed a message twice"),
+        SameOrder = (
+            "order",
+            "All devices show messages in the same order",
+            "Two devices showed messages in different orders",
+        ),
+        Causal = (
+            "causal",
+            "No answer stands above the message that it answers",
+            "An answer stood above the message that it answers",
+        ),
+    }
+}
 
 impl Readouts for World {
     const RANKING: &'static [Ranked] = &[
@@ -40,10 +76,12 @@ impl Readouts for World {
     }
 
     fn checks(&self) -> Vec<Check> {
-        self.journal().violations.checks(match self.settings.show {
-            Show::Talk => &[talk::COMPLETE, talk::ONCE, talk::SAME_ORDER, talk::CAUSAL],
-            Show::Channel => &[channel::PROMPT],
-            Show::Presence => &[presence::STEADY, presence::FRESH],
+        self.journal().violations.check_each(match self.settings.show {
+            Show::Talk => {
+                &[Invariant::Complete, Invariant::Once, Invariant::SameOrder, Invariant::Causal]
+            }
+            Show::Channel => &[Invariant::Prompt],
+            Show::Presence => &[Invariant::Steady, Invariant::Fresh],
         })
     }
 }

@@ -9,8 +9,15 @@ use explainer::Subjects;
 use explainer::words::count;
 use sim::Micros;
 
+explainer::subject_kinds! {
+    pub enum SubjectKind {
+        Device = "device",
+        Server = "server",
+    }
+}
+
 impl Subjects for World {
-    const KINDS: &'static [&'static str] = &["device", "server"];
+    const KINDS: &'static [&'static str] = SubjectKind::KEYS;
 
     fn followable(&self) -> Vec<Subject> {
         things(self).into_iter().map(|thing| thing.0).collect()

@@ -35,6 +35,7 @@ fn the_log_answers_as_the_recorded_jetstream() {
             answers += 1;
         }
     }
+
     runs::agrees(
         "writes and reads of the log: NATS JetStream, on a message’s number, whether it is a \
          duplicate, and what follows a cursor; expiry of ids, phones, servers, channels and \

@@ -66,6 +66,7 @@ fn after_chaos(settings: &Settings, seed: u64) -> Talk {
         // An action that is impossible at the moment is refused, and changes nothing.
         _ = talk.act(at, &action);
     }
+
     (1..=4).for_each(|device| _ = talk.act(at, &Action::Online(device)));
     talk.advance(talk.settled());
     talk
@@ -86,6 +87,7 @@ fn after_any_faults_every_screen_equals_the_log() {
             assert_eq!(client.device.screen().len(), talk.messages.len(), "seed {seed}");
             assert!(client.device.outbox().is_empty(), "seed {seed}");
         }
+
         assert!(
             talk.journal
                 .events
@@ -97,16 +99,16 @@ fn after_any_faults_every_screen_equals_the_log() {
 
 #[test]
 fn the_same_faults_break_the_weaker_designs() {
-    use chat::world::talk::{CAUSAL, COMPLETE, ONCE, SAME_ORDER};
+    use chat::Invariant;
     let base = Settings { devices: 4, ..Settings::new() };
     for (settings, claim) in [
-        (Settings { has_ids: false, ..base.clone() }, ONCE),
-        (Settings { order: Order::Clock, ..base.clone() }, COMPLETE),
-        (Settings { order: Order::Clock, ..base.clone() }, CAUSAL),
-        (Settings { order: Order::Arrival, ..base.clone() }, SAME_ORDER),
+        (Settings { has_ids: false, ..base.clone() }, Invariant::Once),
+        (Settings { order: Order::Clock, ..base.clone() }, Invariant::Complete),
+        (Settings { order: Order::Clock, ..base.clone() }, Invariant::Causal),
+        (Settings { order: Order::Arrival, ..base.clone() }, Invariant::SameOrder),
     ] {
         assert!(
-            (0..20).any(|seed| !after_chaos(&settings, seed).journal.violations.holds(claim)),
+            (0..20).any(|seed| after_chaos(&settings, seed).journal.violations.contains(claim)),
             "{claim:?}"
         );
     }

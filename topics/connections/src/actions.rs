@@ -50,6 +50,7 @@ impl Actions for World {
                 key,
             ))
         };
+
         let again = if self.settings.has_segments() { "Again, without loss" } else { "Send again" };
         let each =
             self.single_segments().map(|subject| self.toggle_loss(subject.id).about(subject));

@@ -3,34 +3,37 @@
 use crate::settings::Show;
 use crate::transfer::Fate;
 use crate::world::{AT_STRANGER, State, World};
-use explainer::report::Claim;
 use explainer::{Check, Ranked, Readout, Readouts};
 
-pub const INDEPENDENT: Claim = Claim::new(
-    "independent",
-    "No file waits for another file’s lost segment",
-    "A file waited for another file’s lost segment",
-);
-pub const NO_OVERFLOW: Claim = Claim::new(
-    "no-overflow",
-    "The router’s queue never overflows",
-    "The router’s queue overflowed",
-);
-pub const PLAYED: Claim = Claim::new(
-    "played",
-    "Sound that arrives in time is played",
-    "Sound arrived in time, but was not played",
-);
-pub const PRIVATE: Claim = Claim::new(
-    "private",
-    "The attacker cannot read the message",
-    "The attacker could read the message",
-);
-pub const UNCHANGED: Claim = Claim::new(
-    "unchanged",
-    "The server accepts no changed message",
-    "The server accepted a changed message",
-);
+explainer::checks! {
+    pub enum Invariant {
+        Independent = (
+            "independent",
+            "No file waits for another file’s lost segment",
+            "A file waited for another file’s lost segment",
+        ),
+        NoOverflow = (
+            "no-overflow",
+            "The router’s queue never overflows",
+            "The router’s queue overflowed",
+        ),
+        Played = (
+            "played",
+            "Sound that arrives in time is played",
+            "Sound arrived in time, but was not played",
+        ),
+        Private = (
+            "private",
+            "The attacker cannot read the message",
+            "The attacker could read the message",
+        ),
+        Unchanged = (
+            "unchanged",
+            "The server accepts no changed message",
+            "The server accepted a changed message",
+        ),
+    }
+}
 
 impl Readouts for World {
     const RANKING: &'static [Ranked] = &[
@@ -104,11 +107,11 @@ impl Readouts for World {
     }
 
     fn checks(&self) -> Vec<Check> {
-        self.violations.checks(match self.settings.show {
-            Show::Page => &[INDEPENDENT, NO_OVERFLOW],
-            Show::Call => &[PLAYED],
+        self.violations.check_each(match self.settings.show {
+            Show::Page => &[Invariant::Independent, Invariant::NoOverflow],
+            Show::Call => &[Invariant::Played],
             Show::Pool => &[],
-            Show::Stranger => &[PRIVATE, UNCHANGED],
+            Show::Stranger => &[Invariant::Private, Invariant::Unchanged],
         })
     }
 }

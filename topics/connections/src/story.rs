@@ -1,12 +1,11 @@
 //! The events of a scene in words, and the checks that they break.
 
 use crate::pool::REQUESTS;
-use crate::readouts::{INDEPENDENT, NO_OVERFLOW, PLAYED, PRIVATE, UNCHANGED};
+use crate::readouts::Invariant;
 use crate::settings::{Handshake, Show};
 use crate::transfer::Fate;
 use crate::world::{AT_SERVER, AT_STRANGER, KEYS_AGREED, World};
 use derive_where::derive_where;
-use explainer::report::Claim;
 use explainer::words::{capitalised, milliseconds};
 use explainer::{Event, Tone};
 use sim::Micros;
@@ -20,7 +19,7 @@ pub struct Beat {
     pub event: Event,
     /// A claim is mostly words. The digest has the violation that it causes.
     #[derive_where(skip)]
-    pub breaks: Option<Claim>,
+    pub breaks: Option<Invariant>,
 }
 
 struct Story(Vec<Beat>);
@@ -49,7 +48,7 @@ pub fn of(world: &World) -> Vec<Beat> {
 }
 
 impl Story {
-    fn tell(&mut self, at: Micros, head: &str, text: &str, breaks: Option<Claim>) {
+    fn tell(&mut self, at: Micros, head: &str, text: &str, breaks: Option<Invariant>) {
         let tone = if breaks.is_some() { Tone::Bad } else { Tone::Plain };
         let event = Event { at, head: head.into(), text: text.into(), tone, subject: None };
         self.0.insert(self.0.partition_point(|beat| beat.event.at <= at), Beat { event, breaks });
@@ -68,6 +67,7 @@ impl Story {
             };
             self.tell(trip * world.settings.rtt.micros(), head, text, None);
         }
+
         for at in &world.transfer.requests {
             self.tell(
                 *at,
@@ -76,6 +76,7 @@ impl Story {
                 None,
             );
         }
+
         self.losses(world);
         let mut file_whole_at = vec![0; world.settings.files as usize];
         for (number, segment) in (1..).zip(&world.transfer.segments) {
@@ -87,7 +88,7 @@ impl Story {
                     *whole_at,
                     &head,
                     "TCP keeps one order for all files.",
-                    Some(INDEPENDENT),
+                    Some(Invariant::Independent),
                 );
             }
         }
@@ -109,9 +110,15 @@ impl Story {
                 format!("{} {} {what}", capitalised(world.settings.unit()), packet.segment + 1);
             self.tell(packet.leaves, &head, why, None);
         }
+
         if let Some(packet) = packets.iter().find(|it| it.fate == Fate::Dropped) {
             let text = format!("It drops segment {}.", packet.segment + 1);
-            self.tell(packet.leaves, "The router’s queue is full", &text, Some(NO_OVERFLOW));
+            self.tell(
+                packet.leaves,
+                "The router’s queue is full",
+                &text,
+                Some(Invariant::NoOverflow),
+            );
         }
     }
 
@@ -125,7 +132,7 @@ impl Story {
                     world.due(piece),
                     &head,
                     "It has arrived, but waits behind a gap.",
-                    Some(PLAYED),
+                    Some(Invariant::Played),
                 );
             }
         }
@@ -148,12 +155,13 @@ impl Story {
                 None,
             );
         }
+
         match exchange.is_read {
             true => self.tell(
                 AT_STRANGER,
                 "The attacker reads the message",
                 "Neither end notices.",
-                Some(PRIVATE),
+                Some(Invariant::Private),
             ),
             false => self.tell(
                 AT_STRANGER,
@@ -162,12 +170,13 @@ impl Story {
                 None,
             ),
         }
+
         if exchange.is_forged() {
             self.tell(
                 AT_SERVER,
                 "The server accepts a changed message",
                 "Nothing reveals the change.",
-                Some(UNCHANGED),
+                Some(Invariant::Unchanged),
             );
         } else if exchange.accepted.is_none() {
             self.tell(

@@ -7,10 +7,21 @@ use explainer::words::capitalised;
 use explainer::{Simulation, Subjects};
 use sim::Micros;
 
-pub const PHONE: Subject = Subject { kind: "phone", id: 1 };
-pub const SERVER: Subject = Subject { kind: "server", id: 1 };
-pub const STRANGER: Subject = Subject { kind: "stranger", id: 1 };
-pub const REQUESTS: Subject = Subject { kind: "requests", id: 1 };
+explainer::subject_kinds! {
+    pub enum SubjectKind {
+        Phone = "phone",
+        Server = "server",
+        Stranger = "stranger",
+        Requests = "requests",
+        Handshake = "handshake",
+        Segment = "segment",
+    }
+}
+
+pub const PHONE: Subject = SubjectKind::Phone.subject(1);
+pub const SERVER: Subject = SubjectKind::Server.subject(1);
+pub const STRANGER: Subject = SubjectKind::Stranger.subject(1);
+pub const REQUESTS: Subject = SubjectKind::Requests.subject(1);
 
 /// With more segments, neighbours in the same state are one bar.
 pub const MOST_CELLS: usize = 150;
@@ -20,13 +31,12 @@ impl World {
     pub fn single_segments(&self) -> impl Iterator<Item = Subject> {
         let count =
             Some(self.transfer.segments.len()).filter(|count| (2..=MOST_CELLS).contains(count));
-        (1..=count.unwrap_or(0) as u32).map(|id| Subject { kind: "segment", id })
+        (1..=count.unwrap_or(0) as u32).map(|id| SubjectKind::Segment.subject(id))
     }
 }
 
 impl Subjects for World {
-    const KINDS: &'static [&'static str] =
-        &["phone", "server", "stranger", "requests", "handshake", "segment"];
+    const KINDS: &'static [&'static str] = SubjectKind::KEYS;
 
     fn followable(&self) -> Vec<Subject> {
         match self.settings.show {
@@ -40,25 +50,27 @@ impl Subjects for World {
 
     fn name(&self, subject: Subject) -> Option<String> {
         self.state(subject)?;
-        Some(match subject.kind {
-            "segment" | "handshake" => format!("{} {}", capitalised(subject.kind), subject.id),
-            "stranger" => "The attacker".into(),
-            kind => format!("The {kind}"),
+        Some(match SubjectKind::of(subject) {
+            Some(SubjectKind::Segment | SubjectKind::Handshake) => {
+                format!("{} {}", capitalised(subject.kind), subject.id)
+            }
+            Some(SubjectKind::Stranger) => "The attacker".into(),
+            _ => format!("The {}", subject.kind),
         })
     }
 
     fn state(&self, subject: Subject) -> Option<String> {
         let index = (subject.id as usize).checked_sub(1)?;
         let progress = |is_done| if is_done { "done" } else { "not done yet" };
-        let state = match subject.kind {
-            "segment" => match self.state_of(self.transfer.segments.get(index)?) {
+        let state = match SubjectKind::of(subject) {
+            Some(SubjectKind::Segment) => match self.state_of(self.transfer.segments.get(index)?) {
                 State::Coming => "not there yet",
                 State::Missing => "lost",
                 State::Waiting => "has arrived, and waits",
                 State::Handed => "delivered",
                 State::Missed => "not played",
             },
-            "handshake"
+            Some(SubjectKind::Handshake)
                 if self.settings.show == Show::Page && index < self.settings.handshakes().len() =>
             {
                 progress(self.elapsed >= Micros::from(subject.id) * self.settings.rtt.micros())
@@ -71,7 +83,8 @@ impl Subjects for World {
 
     fn ink(&self, subject: Subject) -> Option<Token> {
         let handshake = self.settings.handshakes().get((subject.id as usize).checked_sub(1)?)?;
-        (subject.kind == "handshake" && *handshake != Handshake::Connect).then_some(Token::Green)
+        (SubjectKind::Handshake.includes(subject) && *handshake != Handshake::Connect)
+            .then_some(Token::Green)
     }
 
     fn describe(&self, _at: Micros) -> String {

@@ -85,6 +85,7 @@ impl Transfer {
             return Network::run(&call, lost, Sender::new(call.segments_per_file()), estimate)
                 .transfer;
         }
+
         let mut sender = Sender::new(settings.initial);
         if settings.connection == Connection::Kept {
             let earlier = Network::run(settings, &[], sender, estimate);
@@ -203,6 +204,7 @@ impl<'a> Network<'a> {
             let at_once = if settings.http == Http::One { 1 } else { settings.files };
             network.ask(settings.handshakes().len() as Micros * rtt, 0..at_once, 1);
         }
+
         while let Some((at, happening)) = network.agenda.pop(NEVER) {
             network.handle(at, happening);
         }
@@ -255,6 +257,7 @@ impl<'a> Network<'a> {
                     self.transfer.loss_deadlines.push(deadline);
                     self.agenda.schedule(deadline, Happening::Overdue { acks: self.acks + 1 });
                 }
+
                 (self.acks, self.acks_to_come) = (self.acks + 1, self.acks_to_come - 1);
                 self.flight = flight + 1;
                 self.last_activity = at;
@@ -277,6 +280,7 @@ impl<'a> Network<'a> {
             }
             Happening::Overdue { .. } | Happening::Silence { .. } => return,
         }
+
         for segment in self.sender.send(self.written.iter().sum(), self.limit()) {
             self.transmit(at, segment, silence_since);
         }
@@ -315,17 +319,20 @@ impl<'a> Network<'a> {
                 Fate::Arrives
             }
         };
+
         let leaves = self.link_free;
         let flight = self.flight;
         let acks_before = self.acks;
         if !is_repeat {
             self.fill(segment, leaves + self.one_way);
         }
+
         if fate == Fate::Arrives {
             self.acks_to_come += 1;
             self.agenda
                 .schedule(leaves + self.one_way, Happening::Arrives { segment, flight, sent: at });
         }
+
         (self.sent_at[segment as usize], self.last_activity) = (at, at);
         self.transfer.packets.push(Packet {
             segment,
@@ -382,6 +389,7 @@ impl<'a> Network<'a> {
                 self.ask(handed, file + 1..file + 2, flight + 1);
             }
         }
+
         if !settings.is_udp() {
             let room_until =
                 self.reads.partition_point(|read| *read <= at) as u32 + settings.buffer;

@@ -4,6 +4,7 @@ use crate::import::Timings;
 use crate::model::cipher::Cipher;
 use crate::model::tls::Exchange;
 use crate::pool::{self, Turn};
+use crate::readouts::Invariant;
 use crate::settings::{Action, Settings, Show};
 use crate::story::{self, Beat};
 use crate::transfer::{PIECE, Segment, Transfer};
@@ -28,7 +29,7 @@ pub struct World {
     pub transfer: Rc<Transfer>,
     pub turns: Vec<Turn>,
     pub exchange: Exchange,
-    pub violations: Violations,
+    pub violations: Violations<Invariant>,
     story: Rc<Vec<Beat>>,
     told: usize,
     events: Vec<Event>,
@@ -78,7 +79,8 @@ impl Simulation for World {
         {
             let at = self.began + beat.event.at;
             if let Some(claim) = beat.breaks {
-                self.violations.add(claim, at, format!("{}. {}", beat.event.head, beat.event.text));
+                self.violations
+                    .add_with(claim, at, || format!("{}. {}", beat.event.head, beat.event.text));
             }
             self.events.push(Event { at, ..beat.event.clone() });
             self.told += 1;

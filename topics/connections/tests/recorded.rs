@@ -42,11 +42,13 @@ fn segments_leave_as_recorded_from_linux() {
                 ("restart", case.bool("restart").into()),
             ])
         };
+
         let pause = idle.unwrap_or(0);
         let window_after = |pause| Transfer::new(&after_pause(pause), &[]).windows[0].congestion;
         if window_after(pause - PAUSE_SLACK_MS) != window_after(pause + PAUSE_SLACK_MS) {
             continue;
         }
+
         let settings = after_pause(pause);
         let transfer = Transfer::new(&settings, &case.list_of::<u32>("lost"));
         let ours: Vec<_> =
@@ -75,6 +77,7 @@ fn segments_leave_as_recorded_from_linux() {
                 .push(format!("{}: {difference:?}, {took} against {real_took} ms", plan.join(" ")));
         }
     }
+
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
     assert!(
         whole * 100 >= truth.list("cases").len() * 95,
@@ -102,6 +105,7 @@ fn tls_protects_as_recorded_from_openssl() {
             assert_eq!(trips(tls) - trips("none"), case.f64("trips"));
         }
     }
+
     let what = "sessions: OpenSSL’s round trips for TLS 1.2 and 1.3, and its verdict on a changed \
                 byte or a false certificate";
     runs::agrees(what, truth.list("cases").len());
@@ -125,6 +129,7 @@ fn streams_deliver_as_recorded_from_aioquic() {
             case.f64("trips") + 1.0
         );
     }
+
     let what = "connections: aioquic’s round trips to connect, and what its streams deliver while \
                 packets are missing";
     runs::agrees(what, truth.list("cases").len());
@@ -148,6 +153,7 @@ fn messages_are_sealed_as_recorded() {
         assert_eq!(cipher.seal(&bytes("message")), bytes("record"));
         assert_eq!(cipher.open(&bytes("record")), Some(bytes("message")));
     }
+
     runs::agrees(
         "messages: ChaCha20-Poly1305 of Python’s cryptography, byte for byte",
         truth.list("cases").len(),

@@ -22,6 +22,7 @@ fn every_segment_arrives_once_and_within_the_limits_of_link_and_buffer() {
             ("idle", 900),
             ("work", 300),
         ];
+
         let settings = settings(&ranges.map(|(key, most)| (key, random.below(most).into())));
         let count = settings.segments_per_file() * settings.files;
         let lost: Vec<_> = (0..random.below(12)).map(|_| 1 + random.below(count)).collect();

@@ -119,6 +119,7 @@ fn trouble(crawl: &Crawl) -> Option<(String, Page)> {
             link.page,
         ));
     }
+
     if let fetches @ 2.. = crawl.page(HOME).fetches {
         return Some((format!("The home page has been fetched {fetches} times."), HOME));
     }
@@ -131,6 +132,7 @@ fn trouble(crawl: &Crawl) -> Option<(String, Page)> {
             page,
         ));
     }
+
     if let Some(page) = crawl.with_fate(Fate::OverBudget).next() {
         return Some(("A useful page is over its host’s budget.".into(), page));
     }
@@ -141,6 +143,7 @@ fn trouble(crawl: &Crawl) -> Option<(String, Page)> {
             CALENDAR + 2,
         ));
     }
+
     match (crawl.settings.rules, crawl.page(CART)) {
         (Rules::Obeyed, cart) if cart.fate.is_some() => {
             Some(("robots.txt disallows the cart. It is skipped.".into(), CART))

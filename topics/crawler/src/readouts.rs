@@ -5,16 +5,16 @@ use crate::picture::plan::ESTIMATE;
 use crate::settings::{Memory, Rules};
 use crate::world::crawl::{Crawl, Fate};
 use crate::world::{Mechanism, World};
-use explainer::report::Claim;
 use explainer::{Check, Ranked, Readout, Readouts};
 
-pub const ONCE: Claim = Claim::new("once", "No page is fetched twice", "A page was fetched twice");
-pub const POLITE: Claim =
-    Claim::new("polite", "No host gets two requests at once", "A host got two requests at once");
-pub const COMPLETE: Claim =
-    Claim::new("complete", "No useful page is dropped", "A useful page was dropped");
-pub const OBEDIENT: Claim =
-    Claim::new("obedient", "No disallowed page is fetched", "A disallowed page was fetched");
+explainer::checks! {
+    pub enum Invariant {
+        Once = ("once", "No page is fetched twice", "A page was fetched twice"),
+        Polite = ("polite", "No host gets two requests at once", "A host got two requests at once"),
+        Complete = ("complete", "No useful page is dropped", "A useful page was dropped"),
+        Obedient = ("obedient", "No disallowed page is fetched", "A disallowed page was fetched"),
+    }
+}
 
 impl Readouts for World {
     /// An action prolongs an endless crawl, so counts that grow with its length are not ranked.
@@ -73,9 +73,9 @@ impl Readouts for World {
     }
 
     fn checks(&self) -> Vec<Check> {
-        let mut claims = vec![ONCE, POLITE, COMPLETE];
-        claims.extend((self.settings.rules != Rules::Absent).then_some(OBEDIENT));
-        self.crawl().map(|crawl| crawl.violations.checks(&claims)).unwrap_or_default()
+        let mut claims = vec![Invariant::Once, Invariant::Polite, Invariant::Complete];
+        claims.extend((self.settings.rules != Rules::Absent).then_some(Invariant::Obedient));
+        self.crawl().map(|crawl| crawl.violations.check_each(&claims)).unwrap_or_default()
     }
 }
 

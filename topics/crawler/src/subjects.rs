@@ -9,11 +9,21 @@ use explainer::Subjects;
 use explainer::words::count;
 use sim::Micros;
 
-pub const FRONTIER: Subject = Subject { kind: "frontier", id: 1 };
-pub const SEEN: Subject = Subject { kind: "seen", id: 1 };
+explainer::subject_kinds! {
+    pub enum SubjectKind {
+        Host = "host",
+    }
+    not_in_links {
+        Frontier = "frontier",
+        Seen = "seen",
+    }
+}
+
+pub const FRONTIER: Subject = SubjectKind::Frontier.subject(1);
+pub const SEEN: Subject = SubjectKind::Seen.subject(1);
 
 impl Subjects for World {
-    const KINDS: &'static [&'static str] = &["host", FRONTIER.kind, SEEN.kind];
+    const KINDS: &'static [&'static str] = SubjectKind::KEYS;
 
     fn followable(&self) -> Vec<Subject> {
         let hosts = self.settings.hosts().iter().copied().map(host_subject);
@@ -63,7 +73,7 @@ impl Subjects for World {
 }
 
 pub fn host_subject(host: Host) -> Subject {
-    Subject { kind: "host", id: host as u32 + 1 }
+    SubjectKind::Host.subject(host as u32 + 1)
 }
 
 fn host_of(subject: Subject) -> Option<Host> {

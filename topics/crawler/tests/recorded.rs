@@ -19,6 +19,7 @@ fn rulings_are_those_of_protego() {
             refused += usize::from(!allows);
         }
     }
+
     assert!(refused > compared / 10, "too few rules fit to show a fault");
     runs::agrees(
         "rulings: Protego 0.7, on whether a robots.txt allows a URL; Crawl-delay is left out",

@@ -129,6 +129,7 @@ impl Actions for World {
                 Author::B => [Some('b'), None, Some('o')],
                 _ => [None; 3],
             };
+
             let repeat = (format!("Repeat {who}’s latest message"), Action::Repeat(number));
             let forget = (format!("Drop {who}’s tombstones"), Action::Forget(number));
             let repeat = self.network.has_sent(site).then_some(repeat);
@@ -204,12 +205,14 @@ pub fn edit(
             name(site)
         ));
     }
+
     if deleted == 0 && inserted == 0 {
         return Err("the edit changes nothing; delete or insert at least one character".into());
     }
     if text.contains(['\n', '\r']) {
         return Err("the text has one line; remove the line break".into());
     }
+
     let left = MOST_CHARACTERS.saturating_sub(world.typed as usize);
     if inserted > left {
         let most = grouped(MOST_CHARACTERS as i64);
@@ -238,6 +241,7 @@ pub fn edit(
         }
         _ => return Ok(()),
     };
+
     let quoted = |text: &str| if text == " " { "a space".into() } else { quoted(text) };
     let head = match (gone.as_str(), text) {
         ("", text) => format!("{} types {}", name(site), quoted(text)),
@@ -265,6 +269,7 @@ pub fn change_state(
     };
     needs(world, data_type)?;
     let before = world.replica(site).clone();
+
     // A refusal is a result of the rule, so it is an event: the same actions run under every rule.
     if let Some((head, why)) = story::refusal(world, site, intent) {
         world.refused += 1;
@@ -295,6 +300,7 @@ pub fn change_state(
             _ => {}
         }
     }
+
     let note = story::own_change(world, site, intent, &state, timestamp);
     let content =
         Rc::new(Content::State { state: state.clone(), reference: Box::new(reference.clone()) });
@@ -354,6 +360,7 @@ fn set_delay(
             to.index() + 1
         ));
     }
+
     let delay = Micros::from(ms) * MS;
     world.network.set_delay(from, to, delay);
     let head = format!("Messages from {} take {}", object(from), explainer::words::duration(delay));

@@ -32,7 +32,8 @@ impl Explainer for World {
         opening: "start=cat&do=0:offline(3);200ms:edit(2,3,0,s);400ms:edit(3,0,1,);1s:edit(1,2,0,r);4s:online(3)&t=3.1",
         sources: &[
             Source {
-                what: "Shapiro, Preguiça, Baquero and Zawirski: A comprehensive study of CRDTs (2011)",
+                what: "Shapiro, Preguiça, Baquero and Zawirski: A comprehensive study of CRDTs \
+                       (2011)",
                 url: "https://haslab.uminho.pt/sites/default/files/cbm/files/techreport.pdf",
             },
             Source {
@@ -61,15 +62,23 @@ impl Explainer for World {
             },
         ],
         simplified: &[
-            "Every edit is sent straight to all other replicas, or to the server. Messages wait, but are never lost.",
-            "Counters, registers and sets send their whole state. Real systems often send only what has changed.",
-            "The OR-set keeps a tombstone for each removed tag. Riak’s keeps a version vector instead, and no tombstones.",
+            "Every edit is sent straight to all other replicas, or to the server. Messages wait, \
+             but are never lost.",
+            "Counters, registers and sets send their whole state. Real systems often send only \
+             what has changed.",
+            "The OR-set keeps a tombstone for each removed tag. Riak’s keeps a version vector \
+             instead, and no tombstones.",
             "Moving text is a delete and an insert. Some list CRDTs have a move of their own.",
-            "The text is one line without formatting. A run takes 2,000 characters, deleted ones included.",
-            "Each character is stored by itself. Yjs joins a run of characters into one item, and drops deleted content.",
-            "OT follows Jupiter: a client sends each edit at once, and does not wait for an acknowledgement.",
-            "OT without a server is the naive kind, which transforms between each pair of replicas. Correct kinds exist.",
-            "The shares of a counter are fixed. A real bounded counter lets replicas hand them over.",
+            "The text is one line without formatting. A run takes 2,000 characters, deleted ones \
+             included.",
+            "Each character is stored by itself. Yjs joins a run of characters into one item, and \
+             drops deleted content.",
+            "OT follows Jupiter: a client sends each edit at once, and does not wait for an \
+             acknowledgement.",
+            "OT without a server is the naive kind, which transforms between each pair of \
+             replicas. Correct kinds exist.",
+            "The shares of a counter are fixed. A real bounded counter lets replicas hand them \
+             over.",
         ],
         agreement: include_str!("../agreement.txt"),
         corrections: &[],

@@ -31,6 +31,7 @@ impl Readouts for World {
         for (key, site) in ["a", "b", "c"].into_iter().zip(self.replicas()) {
             all.push(value(key, self.replica(*site), &format!("is what {} reads", name(*site))));
         }
+
         let first = self.replica(Author::A);
         if self.settings.has_tombstones() {
             all.push(Readout::count(
@@ -39,6 +40,7 @@ impl Readouts for World {
                 "tombstones are stored on A",
             ));
         }
+
         if self.settings.data_type == DataType::Text {
             all.push(Readout::count(
                 "length",
@@ -57,6 +59,7 @@ impl Readouts for World {
                 "results are possible, over all orders of merging",
             ));
         }
+
         if self.settings.data_type == DataType::Set {
             all.push(Readout::count("items", first.size() as usize, "items are in A’s set"));
         }
@@ -69,6 +72,7 @@ impl Readouts for World {
                 "replicas have the latest write",
             ));
         }
+
         if matches!(first, Replica::Positions(_)) {
             let latest = self
                 .note
@@ -84,6 +88,7 @@ impl Readouts for World {
                 "is the position of the latest edit",
             ));
         }
+
         if let Some(mut total @ Replica::Counter(_)) = self.node(Author::A).reference.clone() {
             self.replicas()
                 .iter()
@@ -96,7 +101,7 @@ impl Readouts for World {
     }
 
     fn checks(&self) -> Vec<Check> {
-        self.violations.checks(self.claims())
+        self.violations.check_each(self.claims())
     }
 }
 

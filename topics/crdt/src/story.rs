@@ -235,6 +235,7 @@ fn set_merge(
     if let Some(item) = had.iter().chain(&sent).find(|item| has.binary_search(item).is_err()) {
         return Some(format!("The remove left a tombstone, which cancels this {}.", quoted(item)));
     }
+
     // The note is about the change in the first column.
     let column = |member: &&Member| {
         world.everything.members.iter().position(|first| first.is_same_add(member))
@@ -247,6 +248,7 @@ fn set_merge(
             quoted(missing)
         ));
     };
+
     let item = quoted(&changed.item);
     let same_item = || now.members.iter().filter(|member| member.item == changed.item);
     let survivor = same_item().find(|member| !member.is_tombstone).and_then(|member| member.tag);
@@ -277,6 +279,7 @@ fn sequence_merge(who: &str, before: &Sequence, now: &Sequence, items: &[Item]) 
             false => format!("{who} does not have {text}, so there is nothing to mark."),
         };
     }
+
     if !is_here(first.id) {
         return match [first.left, first.right]
             .into_iter()
@@ -289,6 +292,7 @@ fn sequence_merge(who: &str, before: &Sequence, now: &Sequence, items: &[Item]) 
             None => format!("{text} waits for an earlier edit by {}.", name(first.id.author)),
         };
     }
+
     let is_rival = |item: &&Item| {
         item.id.author != first.id.author && (item.left, item.right) == (first.left, first.right)
     };

@@ -9,8 +9,15 @@ use explainer::Subjects;
 use explainer::words::count;
 use sim::Micros;
 
+explainer::subject_kinds! {
+    pub enum SubjectKind {
+        Replica = "replica",
+        Server = "server",
+    }
+}
+
 impl Subjects for World {
-    const KINDS: &'static [&'static str] = &["replica", "server"];
+    const KINDS: &'static [&'static str] = SubjectKind::KEYS;
 
     fn followable(&self) -> Vec<Subject> {
         self.sites().into_iter().map(world::subject).collect()

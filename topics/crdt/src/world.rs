@@ -8,38 +8,42 @@ use crate::model::set::Member;
 use crate::network::{Content, Message, Network};
 use crate::replica::Replica;
 use crate::settings::{Action, DataType, Settings};
+use crate::subjects::SubjectKind;
 use crate::words::{self, name, reading, reading_at_change};
 use crate::{story, workload};
 use derive_where::derive_where;
 use draw::scene::Subject;
-use explainer::report::{Claim, Violations};
+use explainer::report::Violations;
 use explainer::{Event, Simulation, Tone};
 use sim::random::{Stream, stream};
 use sim::{MS, Micros, SECOND};
 use std::rc::Rc;
 
-pub const AGREE: Claim = Claim::new(
-    "agree",
-    "Once all edits have arrived, all replicas read the same",
-    "The replicas differ, although all edits have arrived",
-);
-pub const EXACT: Claim = Claim::new(
-    "exact",
-    "Every increment and decrement counts exactly once",
-    "An increment or decrement was lost, or counted twice",
-);
-pub const FLOOR: Claim =
-    Claim::new("floor", "The count is never below zero", "The count fell below zero");
-pub const KEPT: Claim = Claim::new(
-    "kept",
-    "A write is replaced only by a write that has seen it",
-    "A write was replaced by one that had not seen it",
-);
-pub const MEANT: Claim = Claim::new(
-    "meant",
-    "An item is in the set unless a remove has seen all its adds",
-    "The set does not match its adds and removes",
-);
+explainer::checks! {
+    pub enum Invariant {
+        Agree = (
+            "agree",
+            "Once all edits have arrived, all replicas read the same",
+            "The replicas differ, although all edits have arrived",
+        ),
+        Exact = (
+            "exact",
+            "Every increment and decrement counts exactly once",
+            "An increment or decrement was lost, or counted twice",
+        ),
+        Floor = ("floor", "The count is never below zero", "The count fell below zero"),
+        Kept = (
+            "kept",
+            "A write is replaced only by a write that has seen it",
+            "A write was replaced by one that had not seen it",
+        ),
+        Meant = (
+            "meant",
+            "An item is in the set unless a remove has seen all its adds",
+            "The set does not match its adds and removes",
+        ),
+    }
+}
 
 /// What a correct clock shows at the start. No skew is larger, so no clock is negative.
 const CLOCK_AT_START: Micros = 30 * SECOND;
@@ -99,13 +103,13 @@ pub struct World {
     pub random_edits: u32,
     pub random: Stream,
     pub events: Vec<Event>,
-    pub violations: Violations,
+    pub violations: Violations<Invariant>,
 }
 
 pub fn subject(site: Author) -> Subject {
     match site {
-        Author::Server => Subject { kind: "server", id: 1 },
-        replica => Subject { kind: "replica", id: replica.index() as u32 + 1 },
+        Author::Server => SubjectKind::Server.subject(1),
+        replica => SubjectKind::Replica.subject(replica.index() as u32 + 1),
     }
 }
 
@@ -137,6 +141,7 @@ impl Simulation for World {
             events: Vec::new(),
             violations: Violations::default(),
         };
+
         let text = format!(
             "Each reads {}, and accepts edits without asking the others.",
             reading(world.replica(Author::A))
@@ -214,12 +219,12 @@ impl World {
         (CLOCK_AT_START + at).saturating_sub(behind) / (100 * MS) * (100 * MS)
     }
 
-    pub fn claims(&self) -> &'static [Claim] {
+    pub fn claims(&self) -> &'static [Invariant] {
         match self.settings.data_type {
-            DataType::Text => &[AGREE],
-            DataType::Counter => &[AGREE, EXACT, FLOOR],
-            DataType::Register => &[AGREE, KEPT],
-            DataType::Set => &[AGREE, MEANT],
+            DataType::Text => &[Invariant::Agree],
+            DataType::Counter => &[Invariant::Agree, Invariant::Exact, Invariant::Floor],
+            DataType::Register => &[Invariant::Agree, Invariant::Kept],
+            DataType::Set => &[Invariant::Agree, Invariant::Meant],
         }
     }
 
@@ -269,6 +274,7 @@ impl World {
                 _ => {}
             }
         }
+
         if site == Author::Server {
             for entry in &applied {
                 self.broadcast(
@@ -280,6 +286,7 @@ impl World {
                 self.log.push(Rc::new(entry.clone()));
             }
         }
+
         let head = story::arrival(&message);
         let change = Change { before, message: Some(message), applied };
         let note = story::merge(self, site, &change);
@@ -319,15 +326,20 @@ impl World {
     fn check(&mut self, at: Micros, site: Author) -> Option<String> {
         let mut faults = Vec::new();
         if self.network.is_quiet() && self.different_values() > 1 {
-            faults.push((AGREE, "All edits have arrived, but the replicas differ.".to_string()));
+            faults.push((
+                Invariant::Agree,
+                "All edits have arrived, but the replicas differ.".to_string(),
+            ));
         }
+
         match self.missed_value() {
             Some(total @ Replica::Counter(_)) => {
-                faults.push((EXACT, format!("The true count is {}.", total.value())))
+                faults.push((Invariant::Exact, format!("The true count is {}.", total.value())))
             }
-            Some(Replica::Register(_)) => {
-                faults.push((KEPT, "A write is lost, though no later write had seen it.".into()))
-            }
+            Some(Replica::Register(_)) => faults.push((
+                Invariant::Kept,
+                "A write is lost, though no later write had seen it.".into(),
+            )),
             Some(Replica::Set(meant)) => {
                 let meant = meant.items();
                 let has_more = |site: &Author| match self.replica(*site) {
@@ -338,21 +350,22 @@ impl World {
                 };
                 let is_back = self.replicas().iter().any(has_more);
                 faults.push((
-                    MEANT,
+                    Invariant::Meant,
                     if is_back { "A removed item is back." } else { "An added item is missing." }
                         .into(),
                 ));
             }
             _ => {}
         }
+
         if self.replica(site).size() < 0 {
             faults.push((
-                FLOOR,
+                Invariant::Floor,
                 "Together, the replicas have subtracted more than there was.".into(),
             ));
         }
         let first = faults.first().map(|(_, why)| why.clone());
-        faults.into_iter().for_each(|(claim, why)| self.violations.add(claim, at, why));
+        faults.into_iter().for_each(|(claim, why)| self.violations.add_with(claim, at, || why));
         first
     }
 

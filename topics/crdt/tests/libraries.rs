@@ -40,6 +40,7 @@ fn the_sequence_has_the_recorded_text_of_yjs_after_every_step() {
         }
         assert!(replicas.iter().all(|replica| replica.items == replicas[0].items), "{session}");
     }
+
     runs::agrees(
         "editing sessions: Yjs 13.6, on the text after each edit and delivery, with reordered and \
          repeated updates; only plain text",
@@ -95,6 +96,7 @@ fn the_server_and_its_clients_have_the_recorded_texts() {
         }
         assert!(clients.iter().all(|client| client.text() == server.text()), "{session}");
     }
+
     runs::agrees(
         "editing sessions with a server: the npm package ot-text-unicode 4.0, on the text after \
          each step; the protocol is our recorder’s, because the package has none",
@@ -130,6 +132,7 @@ fn counter_register_and_set_have_the_recorded_values_of_automerge() {
                     set.merge(&other.2);
                 }
             }
+
             let mut values = register.values();
             values.sort_unstable();
             assert_eq!(
@@ -139,6 +142,7 @@ fn counter_register_and_set_have_the_recorded_values_of_automerge() {
             );
         }
     }
+
     runs::agrees(
         "sessions of edits and merges: Automerge 3.5, on the values of a PN-counter, a \
          multi-value register and an OR-set after each step; last write wins, the 2P-set and \

@@ -57,6 +57,7 @@ fn replicas_agree_after_random_edits_outages_delays_and_repeats() {
             player.seek(second * SECOND);
             let _ = player.act(&action.unwrap_or(format!("delay({site},{other},{delay})")));
         }
+
         (1..=4).for_each(|site| drop(player.act(&format!("online({site})"))));
         let link = link::write(&link::Link { at: None, ..player.link() });
         assert_eq!(runs::value_of(&link[2..], "values"), 1.0, "{link}");

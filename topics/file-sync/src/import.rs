@@ -136,6 +136,7 @@ fn read(text: &Text) -> Result<Reading, String> {
                     one byte."
             .into());
     }
+
     let chunk = chunk_size(versions.last().map_or(0, |new| new.len()));
     let set = vec![
         (Setting::Stage.key(), "large".into()),

@@ -10,21 +10,24 @@ use explainer::words::{bytes, count};
 use explainer::{Ranked, Readout};
 use steps::{Moment, Readouts};
 
-pub const KEPT: Claim =
-    Claim::new("kept", "No edit is overwritten unseen", "An edit was overwritten unseen");
-pub const COMPLETE: Claim = Claim::new(
-    "complete",
-    "A device can download each version that it learns of",
-    "A device learnt of a version that it could not download",
-);
-pub const PRIVATE: Claim = Claim::new(
-    "private",
-    "No account learns what another has stored",
-    "An account learnt what another had stored",
-);
+explainer::checks! {
+    pub enum Invariant {
+        Kept = ("kept", "No edit is overwritten unseen", "An edit was overwritten unseen"),
+        Complete = (
+            "complete",
+            "A device can download each version that it learns of",
+            "A device learnt of a version that it could not download",
+        ),
+        Private = (
+            "private",
+            "No account learns what another has stored",
+            "An account learnt what another had stored",
+        ),
+    }
+}
 
 impl Readouts for Run {
-    const CHECKS: &'static [Claim] = &[KEPT, COMPLETE, PRIVATE];
+    const CHECKS: &'static [Claim] = Invariant::CLAIMS;
     const RANKING: &'static [Ranked] = &[
         Ranked::lower_is_better("sent", "bytes in last upload"),
         Ranked::neutral("uploaded", "chunks uploaded"),
@@ -79,8 +82,8 @@ impl Readouts for Run {
 
     fn checks(&self) -> &'static [Claim] {
         match self.state {
-            State::Devices(_) => &[KEPT, COMPLETE],
-            State::Accounts(_) => &[PRIVATE],
+            State::Devices(_) => const { &[Invariant::Kept.claim(), Invariant::Complete.claim()] },
+            State::Accounts(_) => const { &[Invariant::Private.claim()] },
             State::Text(_) | State::Large(_) => &[],
         }
     }

@@ -7,14 +7,22 @@ use draw::scene::Subject;
 use explainer::words::{capitalised, count};
 use steps::{Moment, SubjectInfo, Subjects};
 
-pub const SERVER: Subject = Subject { kind: "server", id: 1 };
+explainer::subject_kinds! {
+    pub enum SubjectKind {
+        Device = "device",
+        Server = "server",
+        Method = "method",
+    }
+}
+
+pub const SERVER: Subject = SubjectKind::Server.subject(1);
 
 pub fn device(index: usize) -> Subject {
-    Subject { kind: "device", id: index as u32 + 1 }
+    SubjectKind::Device.subject(index as u32 + 1)
 }
 
 pub fn method(index: usize) -> Subject {
-    Subject { kind: "method", id: index as u32 + 1 }
+    SubjectKind::Method.subject(index as u32 + 1)
 }
 
 impl Run {
@@ -63,7 +71,7 @@ impl Run {
 }
 
 impl Subjects for Run {
-    const KINDS: &'static [&'static str] = &["device", "server", "method"];
+    const KINDS: &'static [&'static str] = SubjectKind::KEYS;
 
     fn followable(&self) -> Vec<Subject> {
         self.things().into_iter().map(|(subject, _)| subject).collect()

@@ -53,6 +53,7 @@ fn devices_end_with_the_same_whole_files_and_keep_unsaved_edits() {
                 _ => _ = service.exchange(index),
             }
         }
+
         let unsaved: Vec<_> = service
             .devices
             .iter()

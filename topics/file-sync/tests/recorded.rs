@@ -58,6 +58,7 @@ fn uploads_agree_with_the_recorded_ones() {
         );
         assert_eq!(delta.hash_bytes, case.usize("hashes"), "{case}");
     }
+
     runs::agrees(
         "edited files: rdiff 2.3, on which bytes the rsync algorithm sends, and the size of its \
          hashes",

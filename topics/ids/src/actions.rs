@@ -1,6 +1,7 @@
 //! What the reader does to the machines.
 
 use crate::settings::{Action, Scheme, Settings};
+use crate::subjects::SubjectKind;
 use crate::world::ledger::{Change, Incident};
 use crate::world::{self, MOST_ASKED, World, letter, subject};
 use explainer::words::{count, no_such, within};
@@ -37,6 +38,7 @@ impl Actions for World {
         if self.pasted.is_some() {
             return Vec::new();
         }
+
         let burst = match settings.scheme {
             Scheme::Snowflake if settings.sequence_bits >= 10 => 5_000,
             Scheme::Snowflake => (settings.layout().ids_per_ms() as u32 * 3 / 2).max(6),
@@ -59,6 +61,7 @@ impl Actions for World {
             let offer = ActionButton::new(&label, action, key);
             (settings.uses_clock() && self.can_step_clock(machine, step_ms)).then_some(offer)
         };
+
         let second = 1.min(self.machines.len() - 1);
         let mut offers: Vec<_> =
             ask(0, burst, 'a').into_iter().chain(clock(second, -CLOCK_STEP_MS, 'b')).collect();
@@ -92,6 +95,7 @@ impl Actions for World {
             }
             (None, _) => {}
         }
+
         for machine in 0..self.machines.len() {
             let restart = ActionButton::new(
                 &format!("Restart {}", letter(machine)),
@@ -106,7 +110,7 @@ impl Actions for World {
             ];
             for offer in own.into_iter().flatten() {
                 if offers.iter().all(|known| known.act != offer.act) {
-                    offers.push(offer.about(subject("machine", machine)));
+                    offers.push(offer.about(subject(SubjectKind::Machine, machine)));
                 }
             }
         }
@@ -148,6 +152,7 @@ impl World {
                 "a clock can be wrong by at most {MOST_CLOCK_ERROR_MS} ms; choose a smaller step"
             ));
         }
+
         self.machines[machine].clock_error_ms += step_ms;
         self.record(Some(machine), Change::Clock { step_ms });
         let direction = if step_ms < 0 { "back" } else { "ahead" };
@@ -209,7 +214,13 @@ impl World {
     }
 
     fn report_fault(&mut self, at: Micros, machine: usize, head: String, text: &str) {
-        self.report(at, Tone::Warn, head, text.into(), Some(subject("machine", machine)));
+        self.report(
+            at,
+            Tone::Warn,
+            head,
+            text.into(),
+            Some(subject(SubjectKind::Machine, machine)),
+        );
     }
 
     fn switch_server(&mut self, at: Micros, number: u32, is_running: bool) -> Result<(), String> {
@@ -223,6 +234,7 @@ impl World {
                 if is_running { "running" } else { "down" }
             ));
         }
+
         server.is_running = is_running;
         self.record(None, Change::Server { is_running });
         let (tone, verb, text) = match is_running {
@@ -234,7 +246,7 @@ impl World {
             tone,
             format!("Ticket server {number} {verb}"),
             text.into(),
-            Some(subject("server", index)),
+            Some(subject(SubjectKind::Server, index)),
         );
         Ok(())
     }

@@ -23,7 +23,8 @@ impl Explainer for World {
         slug: "ids",
         title: "Unique ids",
         question: "How do many machines make ids that never collide, and sort by time?",
-        claim: "Machines stay apart by asking one counter, by a machine id, or by enough random bits. With a timestamp in front, ids sort as well as the clocks agree.",
+        claim: "Machines stay apart by asking one counter, by a machine id, or by enough random \
+                bits. With a timestamp in front, ids sort as well as the clocks agree.",
         pace: 400,
         first: "t=3ms&play=1",
         opening: "t=6ms",
@@ -59,14 +60,23 @@ impl Explainer for World {
             },
         ],
         simplified: &[
-            "Every run begins at noon on 1 June 2026, and its requests end after 100 ms. Making an id takes no time, and neither does a restart.",
-            "Twitter divides the machine field into data centre and worker, and Discord into worker and process. Here it is one number. A number that is too large for the field loses its upper bits; Twitter’s generator refuses to start with it.",
-            "Twitter’s own generator was read, not run. No library was compared for a Snowflake generator that keeps the last id’s time.",
-            "UUIDv7 has the counter of the npm package uuid. RFC 9562 also allows other counters, and fractions of a millisecond.",
-            "A trip to a ticket server takes 0.3 ms, and each machine has one under way at most. A crashed server is noticed at once.",
-            "The databases do not replicate to each other. An offset above the step is reduced by whole steps; MySQL’s result is then hard to predict.",
-            "Ids are made, but no rows are stored. In a real database, failed inserts leave gaps, and rows can become visible in another order than that of their ids.",
-            "Random bits come from the run’s seed, so that a link repeats. Real ids need a secure source.",
+            "Every run begins at noon on 1 June 2026, and its requests end after 100 ms. Making an \
+             id takes no time, and neither does a restart.",
+            "Twitter divides the machine field into data centre and worker, and Discord into \
+             worker and process. Here it is one number. A number that is too large for the field \
+             loses its upper bits; Twitter’s generator refuses to start with it.",
+            "Twitter’s own generator was read, not run. No library was compared for a Snowflake \
+             generator that keeps the last id’s time.",
+            "UUIDv7 has the counter of the npm package uuid. RFC 9562 also allows other counters, \
+             and fractions of a millisecond.",
+            "A trip to a ticket server takes 0.3 ms, and each machine has one under way at most. A \
+             crashed server is noticed at once.",
+            "The databases do not replicate to each other. An offset above the step is reduced by \
+             whole steps; MySQL’s result is then hard to predict.",
+            "Ids are made, but no rows are stored. In a real database, failed inserts leave gaps, \
+             and rows can become visible in another order than that of their ids.",
+            "Random bits come from the run’s seed, so that a link repeats. Real ids need a secure \
+             source.",
         ],
         agreement: include_str!("../agreement.txt"),
         corrections: &[],

@@ -4,7 +4,7 @@ use crate::model::{Id, birthday, javascript};
 use crate::settings::Scheme;
 use crate::words::{YEAR_MS, amount, year, years};
 use crate::world::World;
-use crate::world::ledger::{ANSWERED, GROWING, ORDERED, UNIQUE};
+use crate::world::ledger::Invariant;
 use explainer::report::Violations;
 use explainer::{Check, Ranked, Readout, Readouts};
 use sim::MS;
@@ -41,6 +41,7 @@ impl Readouts for World {
             readouts.extend(capacities(self).into_iter().filter(|_| !pasted.is_counted));
             return readouts;
         }
+
         let mut readouts = vec![
             Readout::count("made", ledger.made(), "ids were made"),
             Readout::count("duplicates", ledger.duplicates, "ids are equal to an earlier one"),
@@ -67,12 +68,14 @@ impl Readouts for World {
                 "was the longest wait",
             ));
         }
+
         if settings.scheme == Scheme::Ticket {
             readouts.push(Readout::count("trips", self.trips, "round trips to a ticket server"));
         }
         if settings.scheme == Scheme::Snowflake {
             readouts.extend(capacities(self));
         }
+
         if let Some(values) = settings.only_random_bits().map(birthday::values) {
             let first_duplicate = ledger.answers.iter().position(|answer| answer.repeats.is_some());
             readouts.extend([
@@ -98,6 +101,7 @@ impl Readouts for World {
                 ),
             ]);
         }
+
         let latest = ledger.latest_id();
         readouts.push(Readout::word(
             "latest",
@@ -126,19 +130,20 @@ impl Readouts for World {
         if let Some(pasted) = &self.pasted {
             let mut violations = Violations::default();
             if let Some(index) = pasted.duplicates.first() {
-                violations.add(
-                    UNIQUE,
-                    0,
-                    format!("[Id {0}](id-{0}) equals an earlier one.", index + 1),
-                );
+                violations.add_with(Invariant::Unique, 0, || {
+                    format!("[Id {0}](id-{0}) equals an earlier one.", index + 1)
+                });
             }
-            return violations.checks(&[UNIQUE]);
+            return violations.check_each(&[Invariant::Unique]);
         }
+
         match self.settings.scheme {
-            Scheme::Snowflake | Scheme::Ticket => {
-                self.violations.checks(&[UNIQUE, ORDERED, GROWING, ANSWERED])
-            }
-            _ => self.violations.checks(&[UNIQUE, ORDERED, GROWING]),
+            Scheme::Snowflake | Scheme::Ticket => self.violations.check_each(Invariant::ALL),
+            _ => self.violations.check_each(&[
+                Invariant::Unique,
+                Invariant::Ordered,
+                Invariant::Growing,
+            ]),
         }
     }
 }

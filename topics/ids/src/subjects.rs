@@ -9,19 +9,30 @@ use explainer::Subjects;
 use explainer::words::count;
 use sim::Micros;
 
+explainer::subject_kinds! {
+    pub enum SubjectKind {
+        Machine = "machine",
+        Server = "server",
+        Id = "id",
+    }
+    not_in_links {
+        Bits = "bits",
+    }
+}
+
 /// The row of bits, or the line of numbers that takes its place.
-pub const TOP: Subject = Subject { kind: "bits", id: 1 };
+pub const TOP: Subject = SubjectKind::Bits.subject(1);
 
 impl Subjects for World {
-    const KINDS: &'static [&'static str] = &["machine", "server", "id", TOP.kind];
+    const KINDS: &'static [&'static str] = SubjectKind::KEYS;
 
     fn followable(&self) -> Vec<Subject> {
         let all =
-            |kind: &'static str, count: usize| (0..count).map(move |index| subject(kind, index));
+            |kind: SubjectKind, count: usize| (0..count).map(move |index| subject(kind, index));
         match &self.pasted {
-            Some(pasted) => all("id", pasted.ids.len().min(20)).collect(),
-            None => all("machine", self.machines.len())
-                .chain(all("server", self.servers.len()))
+            Some(pasted) => all(SubjectKind::Id, pasted.ids.len().min(20)).collect(),
+            None => all(SubjectKind::Machine, self.machines.len())
+                .chain(all(SubjectKind::Server, self.servers.len()))
                 .collect(),
         }
     }
@@ -41,6 +52,7 @@ impl Subjects for World {
                 pasted.summary(&self.settings)
             );
         }
+
         let made = self.ledger.made();
         let duplicates = self.ledger.duplicates;
         let [made, duplicates] = [(made, "id"), (duplicates, "duplicate")]
@@ -57,39 +69,40 @@ impl Subjects for World {
     }
 
     fn ink(&self, subject: Subject) -> Option<Token> {
-        (subject.kind == "machine").then(|| sketch::hue((subject.id as usize).saturating_sub(1)))
+        (SubjectKind::Machine.includes(subject))
+            .then(|| sketch::hue((subject.id as usize).saturating_sub(1)))
     }
 }
 
 /// The name and the state of a thing in the picture.
 pub fn thing(world: &World, subject: Subject) -> Option<(String, String)> {
     let index = (subject.id as usize).checked_sub(1)?;
-    match (subject.kind, &world.pasted) {
-        ("bits", _) if index > 0 => None,
-        ("bits", Some(pasted)) => {
+    match (SubjectKind::of(subject), &world.pasted) {
+        (Some(SubjectKind::Bits), _) if index > 0 => None,
+        (Some(SubjectKind::Bits), Some(pasted)) => {
             Some(("The bits".into(), count(pasted.ids.len(), "id") + " to choose from"))
         }
-        ("bits", None) => Some((
+        (Some(SubjectKind::Bits), None) => Some((
             "The latest id".into(),
             world.ledger.latest_id().map_or("none yet".into(), |it| it.text()),
         )),
-        ("id", Some(pasted)) => {
+        (Some(SubjectKind::Id), Some(pasted)) => {
             let id = *pasted.ids.get(index)?;
             let time = Pasted::unix_ms(id, &world.settings)
                 .map_or(String::new(), |ms| format!(", from {}", moment(ms)));
             Some((format!("Id {}", subject.id), format!("{} {}{time}", kind(id), id.text())))
         }
-        ("id", None) => {
+        (Some(SubjectKind::Id), None) => {
             let answer = world.ledger.answers.get(index)?;
             Some((
                 format!("Request {}", subject.id),
                 format!("got {} from {}", answer.text(), answer.letter()),
             ))
         }
-        ("machine", None) => {
+        (Some(SubjectKind::Machine), None) => {
             Some((format!("Machine {}", letter(index)), machine_lines(world, index)?.join(", ")))
         }
-        ("server", None) => {
+        (Some(SubjectKind::Server), None) => {
             let state = if world.servers.get(index)?.is_running { "running" } else { "crashed" };
             Some((format!("Ticket server {}", subject.id), state.into()))
         }

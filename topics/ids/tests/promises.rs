@@ -130,6 +130,7 @@ fn a_dragged_border_moves_bits_between_its_two_fields() {
         set(&[Setting::MachineBits.to(11)])
     );
     assert_eq!(drag("ids?t=2ms", 40.0, 2.0).0, Err(""));
+
     // Borders that have met can be parted in both directions.
     assert_eq!(drag("ids?machine-bits=0", 12.0, -2.0).0, set(&[Setting::MachineBits.to(2)]));
     assert_eq!(

@@ -77,6 +77,7 @@ fn an_unguarded_snowflake_gives_the_recorded_ids_and_duplicates() {
             cases += 1;
         }
     }
+
     runs::agrees(
         "bursts of Snowflake ids: the npm package @sapphire/snowflake 3.5, on the first and last \
          id and how many differ, as the sequence wraps and the clock goes back; the ids in \
@@ -97,6 +98,7 @@ fn a_guarded_snowflake_gives_the_recorded_ids_and_refusals() {
             cases += 1;
         }
     }
+
     runs::agrees(
         "bursts of requests for Snowflake ids: Python’s snowflake-id 1.0, on how many get an id, \
          and on the last id, as the sequence runs out and the clock goes back; waiting is not \
@@ -113,11 +115,13 @@ fn uuids_are_the_recorded_ones() {
     for case in version_4 {
         assert_eq!(uuid::text(uuid::v4(bits(case.text("random")))), case["answer"]);
     }
+
     for case in gregorian {
         for id in case.list_of::<&str>("answer") {
             assert_eq!(Id::parse(id).expect("a UUID").unix_ms(None), case["ms"].as_i64(), "{case}");
         }
     }
+
     for case in runs::vectors("uuid7") {
         let mut generator = UuidV7::new(order(&case));
         for (call, answer) in with_answers(&case, "calls") {
@@ -130,6 +134,7 @@ fn uuids_are_the_recorded_ones() {
             cases += 1;
         }
     }
+
     runs::agrees(
         "inputs for UUIDs: the npm package uuid 14, on the whole UUIDv4 or UUIDv7 from the same \
          time and random bits; of versions 1 and 6, only the time is read",
@@ -149,6 +154,7 @@ fn ulids_are_the_recorded_ones() {
             cases += 1;
         }
     }
+
     runs::agrees(
         "requests for a ULID: the npm package ulid 3.0, plain and monotonic, on the id or the \
          overflow from the same time and random bits",
@@ -195,6 +201,7 @@ fn counters_give_the_recorded_ids() {
         assert_eq!(json!(ids), case["answer"], "{case}");
         cases += ids.len();
     }
+
     runs::agrees(
         "ids from a counter: MariaDB 10.11, on each value of AUTO_INCREMENT with steps and \
          offsets, and as a ticket server; blocks, crashes and rollbacks are not compared",

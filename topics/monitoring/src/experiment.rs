@@ -104,6 +104,7 @@ impl Timed {
             Show::Hosts => (Some(requests::mean(&host_p99)), fixed),
             _ => (fixed.quantile(P99), fixed),
         };
+
         let is_tail = settings.sampling == Sampling::Tail;
         let is_kept = requests
             .iter()

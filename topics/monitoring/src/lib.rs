@@ -23,7 +23,8 @@ impl Explainer for World {
         slug: "monitoring",
         title: "Monitoring",
         question: "How do you know that it is broken before your users tell you?",
-        claim: "Measure what users feel, alert on how fast the error budget burns, and follow a trace to the cause.",
+        claim: "Measure what users feel, alert on how fast the error budget burns, and follow a \
+                trace to the cause.",
         pace: SECOND,
         first: "t=2&play=1",
         opening: "t=5",
@@ -62,13 +63,19 @@ impl Explainer for World {
             },
         ],
         simplified: &[
-            "The model is Prometheus 3.5. Version 2 also counts a sample on the left edge of a window.",
+            "The model is Prometheus 3.5. Version 2 also counts a sample on the left edge of a \
+             window.",
             "Histograms are classic ones. Native histograms and staleness markers are left out.",
             "The DDSketch takes only positive whole numbers, and never collapses buckets.",
-            "The shop, its incidents, traces and log lines are made up. Sampling and the count of series were not compared with a real system.",
-            "An incident counts as serious if it lasts 15 minutes, so that a person could help. A team may also want to hear of short, deep faults. One made-up day cannot rank the rules.",
-            "Traffic is steady, the budget begins full, and nothing fails between incidents. For the alerts, scrapes and rules run once a minute, and notifications take no time.",
-            "Every combination of label values occurs. A real system stores only those that it has seen.",
+            "The shop, its incidents, traces and log lines are made up. Sampling and the count of \
+             series were not compared with a real system.",
+            "An incident counts as serious if it lasts 15 minutes, so that a person could help. A \
+             team may also want to hear of short, deep faults. One made-up day cannot rank the \
+             rules.",
+            "Traffic is steady, the budget begins full, and nothing fails between incidents. For \
+             the alerts, scrapes and rules run once a minute, and notifications take no time.",
+            "Every combination of label values occurs. A real system stores only those that it has \
+             seen.",
         ],
         agreement: include_str!("../agreement.txt"),
         corrections: &[],

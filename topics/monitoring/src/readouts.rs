@@ -7,32 +7,35 @@ use crate::model::shop;
 use crate::settings::Show;
 use crate::words::figure;
 use crate::world::World;
-use explainer::report::Claim;
 use explainer::{Check, Ranked, Readout, Readouts, Simulation, Verdict};
 
-const ACCURATE: Claim = Claim::new(
-    "accurate",
-    "The reported p99 is within 10% of the true one",
-    "The reported p99 is off by more than 10%",
-);
+explainer::checks! {
+    pub enum Invariant {
+        Accurate = (
+            "accurate",
+            "The reported p99 is within 10% of the true one",
+            "The reported p99 is off by more than 10%",
+        ),
+        Noticed = (
+            "noticed",
+            "The last rule fires for every serious incident",
+            "The last rule missed a serious incident",
+        ),
+        Quiet = ("quiet", "The last rule gives no false alarm", "The last rule gave a false alarm"),
+        Answered = (
+            "answered",
+            "The window has enough samples for a rate",
+            "The window has too few samples for a rate",
+        ),
+        Traced = (
+            "traced",
+            "The trace of every slow request is kept",
+            "The trace of a slow request was dropped",
+        ),
+    }
+}
+
 const TOLERANCE: f64 = 0.1;
-const NOTICED: Claim = Claim::new(
-    "noticed",
-    "The last rule fires for every serious incident",
-    "The last rule missed a serious incident",
-);
-const QUIET: Claim =
-    Claim::new("quiet", "The last rule gives no false alarm", "The last rule gave a false alarm");
-const ANSWERED: Claim = Claim::new(
-    "answered",
-    "The window has enough samples for a rate",
-    "The window has too few samples for a rate",
-);
-const TRACED: Claim = Claim::new(
-    "traced",
-    "The trace of every slow request is kept",
-    "The trace of a slow request was dropped",
-);
 
 fn whole(key: &'static str, value: impl Into<f64>, unit: &'static str, label: &str) -> Readout {
     Readout::number(key, Some(value.into().round()), 0, unit, label)
@@ -70,7 +73,7 @@ impl Readouts for World {
 
     fn checks(&self) -> Vec<Check> {
         let settings = &self.settings;
-        let check = |claim: Claim, holds: bool| {
+        let check = |claim: Invariant, holds: bool| {
             let verdict = if holds || !self.is_done {
                 Verdict::Holds
             } else {
@@ -80,22 +83,22 @@ impl Readouts for World {
         };
         match (&*self.experiment, settings.show) {
             (Experiment::Requests(timed), Show::Buckets | Show::Sketch | Show::Hosts) => {
-                vec![check(ACCURATE, timed.error() <= TOLERANCE)]
+                vec![check(Invariant::Accurate, timed.error() <= TOLERANCE)]
             }
             (Experiment::Requests(timed), Show::Sampling) => {
-                vec![check(TRACED, timed.slow_kept() == settings.slow as usize)]
+                vec![check(Invariant::Traced, timed.slow_kept() == settings.slow as usize)]
             }
             (Experiment::Counter(_, series), _) => {
                 vec![check(
-                    ANSWERED,
+                    Invariant::Answered,
                     series.rate(settings.query_second, settings.window_seconds).is_some(),
                 )]
             }
             (Experiment::Alerts(watches), _) => {
                 let never = |outcome| watches[settings.rules as usize].count(outcome) == 0;
                 vec![
-                    check(NOTICED, never(Outcome::Missed)),
-                    check(QUIET, never(Outcome::FalseAlarm)),
+                    check(Invariant::Noticed, never(Outcome::Missed)),
+                    check(Invariant::Quiet, never(Outcome::FalseAlarm)),
                 ]
             }
             _ => Vec::new(),

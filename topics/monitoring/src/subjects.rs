@@ -7,34 +7,38 @@ use explainer::Subjects;
 use explainer::words::{capitalised, whole_percent};
 use sim::Micros;
 
+explainer::subject_kinds! {
+    pub enum SubjectKind {
+        Host = "host",
+        Counter = "counter",
+        Requests = "requests",
+        Buckets = "buckets",
+        Series = "series",
+        Incidents = "incidents",
+        Rule = "rule",
+        Budget = "budget",
+        Trace = "trace",
+        Metric = "metric",
+        Log = "log",
+    }
+}
+
 impl Subjects for World {
-    const KINDS: &'static [&'static str] = &[
-        "host",
-        "counter",
-        "requests",
-        "buckets",
-        "series",
-        "incidents",
-        "rule",
-        "budget",
-        "trace",
-        "metric",
-        "log",
-    ];
+    const KINDS: &'static [&'static str] = SubjectKind::KEYS;
 
     fn followable(&self) -> Vec<Subject> {
-        let kinds: &[&str] = match self.settings.show {
-            Show::Levels => &["host"],
-            Show::Counter => &["counter"],
-            Show::Times | Show::Hosts | Show::Sampling => &["requests"],
-            Show::Buckets | Show::Sketch => &["buckets"],
-            Show::Labels => &["series"],
-            Show::Alerts => &["incidents", "rule"],
-            Show::Budget => &["budget"],
-            Show::Trace => &["trace"],
-            Show::Signals => &["metric", "trace", "log"],
+        let kinds: &[SubjectKind] = match self.settings.show {
+            Show::Levels => &[SubjectKind::Host],
+            Show::Counter => &[SubjectKind::Counter],
+            Show::Times | Show::Hosts | Show::Sampling => &[SubjectKind::Requests],
+            Show::Buckets | Show::Sketch => &[SubjectKind::Buckets],
+            Show::Labels => &[SubjectKind::Series],
+            Show::Alerts => &[SubjectKind::Incidents, SubjectKind::Rule],
+            Show::Budget => &[SubjectKind::Budget],
+            Show::Trace => &[SubjectKind::Trace],
+            Show::Signals => &[SubjectKind::Metric, SubjectKind::Trace, SubjectKind::Log],
         };
-        kinds.iter().map(|kind| Subject { kind, id: 1 }).collect()
+        kinds.iter().map(|kind| kind.subject(1)).collect()
     }
 
     fn name(&self, subject: Subject) -> Option<String> {

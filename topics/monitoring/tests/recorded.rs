@@ -79,6 +79,7 @@ fn alerts_are_as_recorded() {
             count += 1;
         }
     }
+
     runs::agrees(
         "rules: threshold and burn-rate alerts of Prometheus 3.5, in each minute of eight hours",
         count,

@@ -4,7 +4,8 @@ use crate::communities::{self, PEOPLE};
 use crate::model::{Post, Start, User};
 use crate::people::{self, AUTHOR, LETTERED, READER, Role, START_MS, name, subject, time_of};
 use crate::settings::{Action, Paging, Query, Settings, Show};
-use crate::world::{LATEST, Latest, Loaded, ONCE, OWN, PAGE, PHONE, Task, World};
+use crate::world::Invariant;
+use crate::world::{LATEST, Latest, Loaded, PAGE, PHONE, Task, World};
 use explainer::words::{count, no_such};
 use explainer::{ActionButton, Actions, Tone};
 use sim::{MS, Micros};
@@ -53,6 +54,7 @@ impl Actions for World {
             Show::Tail | Show::Friends => return Vec::new(),
             Show::Feed | Show::Pages => {}
         }
+
         let mut offers = vec![
             ActionButton::new("Author posts", Action::Post(Role::Author), 'a'),
             ActionButton::new("Celebrity posts", Action::Post(Role::Celebrity), 'c'),
@@ -72,6 +74,7 @@ impl Actions for World {
                 'd',
             ));
         }
+
         let visit = |(number, user)| {
             ActionButton::new("Open the feed", Action::Visit(number), 'v')
                 .about(people::subject(user))
@@ -152,6 +155,7 @@ impl World {
                 name(account)
             ));
         }
+
         let head = format!("The reader follows {}", name(account));
         self.report(
             at,
@@ -172,6 +176,7 @@ impl World {
                 name(account)
             ));
         }
+
         let head = format!("The reader unfollows {}", name(account));
         self.report(
             at,
@@ -234,6 +239,7 @@ impl World {
             self.check_paging(at, &posts);
             "The reader loads the next page"
         };
+
         let stale: Vec<_> =
             posts.iter().copied().filter(|post| !self.service.belongs(READER, *post)).collect();
         let repeated = posts.iter().filter(|post| self.repeated.contains(post)).count();
@@ -266,11 +272,9 @@ impl World {
         let missing = plain.into_iter().find(|post| post.author == READER && is_passed_over(post));
         self.lacks_own_post = missing.is_some();
         if let Some(post) = missing {
-            self.violations.add(
-                OWN,
-                at,
-                format!("The reader’s own post of {} is not in their feed.", time_of(post)),
-            );
+            self.violations.add_with(Invariant::Own, at, || {
+                format!("The reader’s own post of {} is not in their feed.", time_of(post))
+            });
         }
     }
 
@@ -284,9 +288,12 @@ impl World {
                 following.iter().map(|(post, _)| *post).take_while(|post| post.id > first.id),
             );
         }
+
         for (posts, fate) in [(&self.repeated, "is shown twice"), (&self.skipped, "is skipped")] {
             if let Some(post) = posts.first() {
-                self.violations.add(ONCE, at, format!("The post of {} {fate}.", time_of(*post)));
+                self.violations.add_with(Invariant::Once, at, || {
+                    format!("The post of {} {fate}.", time_of(*post))
+                });
             }
         }
     }
@@ -320,6 +327,7 @@ impl World {
                 "the search ends after {MOST_HOPS} hops; go back in time to see it again"
             ));
         }
+
         self.hops = self.service.graph().hops(READER, self.hops.len() + 1);
         let (rows, reached) = self.hops.last().map_or((0, 0), |hop| (hop.rows, hop.reached.len()));
         let text =

@@ -66,6 +66,7 @@ pub fn graph(bridges: usize, seed: u64) -> Graph {
             }
         }
     }
+
     let mut member = |community: u32| community * MEMBERS + chance.below(MEMBERS);
     for (one, other) in BRIDGED.into_iter().cycle().take(bridges) {
         loop {

@@ -22,8 +22,10 @@ impl Explainer for World {
     const META: Meta = Meta {
         slug: "news-feed",
         title: "News feed",
-        question: "Is a post copied to every follower, or is the feed put together when it is read?",
-        claim: "Fan-out on write makes reads cheap, until a celebrity posts. So a hybrid copies most posts, and merges hers on read.",
+        question: "Is a post copied to every follower, or is the feed put together when it is \
+                   read?",
+        claim: "Fan-out on write makes reads cheap, until a celebrity posts. So a hybrid copies \
+                most posts, and merges hers on read.",
         pace: SECOND,
         first: "fanout=mixed&traffic=on&do=0s:post(celebrity);0s:read;1s:post(author)&t=1.7&play=1",
         opening: "fanout=mixed&do=0s:post(celebrity);1s:post(author);2s:read&t=3.3",
@@ -54,15 +56,24 @@ impl Explainer for World {
             },
         ],
         simplified: &[
-            "The network is small and the workers are slow: a copy takes half a second, so that you can watch it. No copy is left out or batched.",
-            "Reads take no time, and the database never slows down. Their cost is counted in lists.",
-            "Looking up the text of each post, and whether it still belongs in the feed, is not counted.",
-            "Each user follows the same number of accounts, chosen by popularity alone. Real friends cluster, so real hops overlap more.",
-            "Graph queries have a network of their own: 80 people in four equal communities, which are known in advance. Their lists, requests and index lookups are counted, not timed.",
-            "An account stays on the side of the threshold on which it began. A real one that crosses it needs its posts moved.",
-            "The cache drops the timeline that was read least recently. Mastodon goes by the days since the last visit.",
-            "Following, unfollowing and rebuilding change a timeline at once, not through the queue.",
-            "Feeds are in the order of time, without ranking. Posts show minutes and seconds, from 9:40 on.",
+            "The network is small and the workers are slow: a copy takes half a second, so that \
+             you can watch it. No copy is left out or batched.",
+            "Reads take no time, and the database never slows down. Their cost is counted in \
+             lists.",
+            "Looking up the text of each post, and whether it still belongs in the feed, is not \
+             counted.",
+            "Each user follows the same number of accounts, chosen by popularity alone. Real \
+             friends cluster, so real hops overlap more.",
+            "Graph queries have a network of their own: 80 people in four equal communities, which \
+             are known in advance. Their lists, requests and index lookups are counted, not timed.",
+            "An account stays on the side of the threshold on which it began. A real one that \
+             crosses it needs its posts moved.",
+            "The cache drops the timeline that was read least recently. Mastodon goes by the days \
+             since the last visit.",
+            "Following, unfollowing and rebuilding change a timeline at once, not through the \
+             queue.",
+            "Feeds are in the order of time, without ranking. Posts show minutes and seconds, from \
+             9:40 on.",
         ],
         agreement: include_str!("../agreement.txt"),
         corrections: &[],

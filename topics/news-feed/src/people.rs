@@ -3,6 +3,7 @@
 
 use crate::model::{Graph, Post, User};
 use crate::settings::Settings;
+use crate::subjects::SubjectKind;
 use draw::scene::{Subject, Token};
 use serde::{Deserialize, Serialize};
 use sim::random::stream;
@@ -87,7 +88,7 @@ pub fn colour(user: User) -> Token {
 }
 
 pub fn subject(user: User) -> Subject {
-    Subject { kind: "user", id: user + 1 }
+    SubjectKind::User.subject(user + 1)
 }
 
 pub fn clock_ms(post: Post) -> u64 {
@@ -120,6 +121,7 @@ pub fn graph(settings: &Settings, seed: u64) -> Graph {
             graph.follow(follower, account as User);
         }
     }
+
     // The users in the picture are spread over the celebrity's followers, so that they get their
     // copies one by one.
     let fans = settings.users * 9 / 10;
@@ -129,6 +131,7 @@ pub fn graph(settings: &Settings, seed: u64) -> Graph {
         let next_pictured = if place % (fans / 12) == fans / 24 { pictured.next() } else { None };
         graph.follow(next_pictured.or_else(|| crowd.next()).unwrap_or(READER), CELEBRITY);
     }
+
     let mut chance = stream(seed, "follows");
     let ranks = settings.users - LETTERED.end;
     let span = libm::log(1.0 + f64::from(ranks) / RANK_OFFSET);

@@ -36,6 +36,7 @@ impl Readouts for World {
                 .as_ref()
                 .map_or(Vec::new(), |network| of_search(&self.settings, network)),
         };
+
         let lines = [
             ("on-read", "fan_out_on_read"),
             ("on-write", "fan_out_on_write"),
@@ -46,7 +47,7 @@ impl Readouts for World {
     }
 
     fn checks(&self) -> Vec<Check> {
-        self.violations.checks(&self.claims())
+        self.violations.check_each(&self.claims())
     }
 }
 
@@ -129,6 +130,7 @@ fn of_search(settings: &Settings, network: &Network) -> Vec<Readout> {
         }
         Query::Circle => {}
     }
+
     match settings.store {
         Store::Memory => {}
         Store::Table | Store::Graph => {

@@ -11,8 +11,18 @@ use explainer::Subjects;
 use explainer::words::{capitalised, count};
 use sim::Micros;
 
+explainer::subject_kinds! {
+    pub enum SubjectKind {
+        User = "user",
+    }
+    not_in_links {
+        Queue = "queue",
+        Phone = "phone",
+    }
+}
+
 impl Subjects for World {
-    const KINDS: &'static [&'static str] = &["user", QUEUE.kind, PHONE.kind, PERSON];
+    const KINDS: &'static [&'static str] = SubjectKind::KEYS;
 
     fn followable(&self) -> Vec<Subject> {
         let [author, celebrity, reader] = [AUTHOR, CELEBRITY, READER].map(people::subject);
@@ -103,7 +113,10 @@ impl Subjects for World {
 
 /// The user that a thing in the picture stands for.
 fn user_of(subject: Subject) -> Option<User> {
-    subject.id.checked_sub(1).filter(|user| subject.kind == "user" && *user < LETTERED.end)
+    subject
+        .id
+        .checked_sub(1)
+        .filter(|user| SubjectKind::User.includes(subject) && *user < LETTERED.end)
 }
 
 pub fn user_state(world: &World, user: User) -> String {

@@ -87,6 +87,7 @@ fn every_feed_ends_up_equal_to_the_plain_query() {
             world.advance(second * sim::SECOND);
             world.act(second * sim::SECOND, action).unwrap();
         }
+
         world.advance(sim::time::MAX);
         assert_eq!(world.open_jobs, 0);
         assert_eq!((0..settings.users).find(|user| world.wrong_post(*user).is_some()), None);

@@ -21,6 +21,7 @@ fn replay(case: &Value, rules: Rules) -> (Service, usize, usize) {
     for user in 0..case.u32("users") {
         service.open(user);
     }
+
     let mut chance = stream(case.list("steps").len() as u64, "deliveries");
     let mut copies: Vec<(User, Post)> = Vec::new();
     let mut wrong = 0;
@@ -34,6 +35,7 @@ fn replay(case: &Value, rules: Rules) -> (Service, usize, usize) {
             let (user, post) = copies.swap_remove(chance.below(copies.len() as u32) as usize);
             service.copy(user, post);
         }
+
         let post = Post { id: first.into(), author: second };
         match kind {
             "post" => copies.extend(service.publish(post).into_iter().map(|user| (user, post))),
@@ -86,6 +88,7 @@ fn every_design_gives_the_recorded_pages() {
             "case {index}, on read"
         );
     }
+
     runs::agrees(
         "pages of a feed: one query in SQLite, on the posts and their order, by offset and by \
          cursor, with fan-out on write, on read and mixed; reads while copies are under way are \
@@ -116,6 +119,7 @@ fn hops_reach_the_recorded_users() {
             count += 1;
         }
     }
+
     runs::agrees(
         "hops through a graph of followers: a recursive query in SQLite, on the users reached and \
          the rows read",

@@ -10,6 +10,7 @@ fn compare_paths(graph: &Graph, recorded: &Value) {
     let both = search(Ends::Both);
     let path = recorded.list_of::<User>("path");
     assert_eq!(both.path, path, "{recorded}");
+
     // NetworkX stops in the middle of the last hop, which the model reads whole.
     let read: Vec<_> = lists_read(&both.levels).map(|(_, user)| user).collect();
     let expected = recorded.list_of::<User>("read");
@@ -49,6 +50,7 @@ fn compare_hops(graph: &Graph, placement: &Placement, recorded: &Value) {
             assert_eq!(asked, layer);
         }
     }
+
     let mut second = levels.get(1).map_or(Vec::new(), |level| level.found.clone());
     second.sort_by_key(|found| found.user);
     assert_eq!(
@@ -70,6 +72,7 @@ fn searches_give_the_recorded_answers() {
             count += 1;
         }
     }
+
     runs::agrees(
         "searches of a graph: NetworkX 3.6, on shortest paths from one end and from both, the \
          lists read, mutual friends, and edges across shards; NetworkX stops within the last hop, \

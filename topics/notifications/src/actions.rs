@@ -68,6 +68,7 @@ impl Actions for World {
                 );
             }
         }
+
         self.last_action = at;
         self.latest_action = Some(*action);
         self.wake_autoscaler(at);
@@ -84,6 +85,7 @@ impl Actions for World {
         if self.settings.uses(Channel::Push) {
             offers.push(ActionButton::new("Get 12 likes", Action::Likes(12), 'l'));
         }
+
         if self.settings.has_campaign() {
             offers.push(if self.has_opted_out {
                 ActionButton::new("Opt in", Action::OptIn, 'u')
@@ -91,6 +93,7 @@ impl Actions for World {
                 ActionButton::new("Opt out", Action::OptOut, 'u')
             });
         }
+
         // This button comes and goes, so it is the last.
         if self.can_start_campaign().is_ok() {
             offers.push(ActionButton::new("Start a campaign", Action::Campaign, 's'));
@@ -180,6 +183,7 @@ impl World {
             is_urgent,
             ..Job::default()
         };
+
         let job = self.lane_mut(channel).enqueue(code);
         let behind_in_queue =
             self.lane(channel).waiting().take_while(|id| *id != job).count() as u32;

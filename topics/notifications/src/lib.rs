@@ -92,6 +92,7 @@ impl Explainer for World {
             let text = format!("Rate limiting: the limit of the {} provider", channel.noun());
             links.push(RelatedLink::Link(text, picture::plan::limit_door(channel)));
         }
+
         if self.cap.is_some() {
             links.push(RelatedLink::Link(
                 "Rate limiting: the frequency cap".into(),

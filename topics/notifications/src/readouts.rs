@@ -1,9 +1,30 @@
 //! The readouts and checks.
 
 use crate::picture::plan::ESTIMATE;
-use crate::world::{Content, Flaw, KEPT, ONCE, PROMPT, WANTED, World};
+use crate::world::{Content, Flaw, World};
 use explainer::{Check, Ranked, Readout, Readouts};
 use sim::SECOND;
+
+explainer::checks! {
+    pub enum Invariant {
+        Prompt = (
+            "prompt",
+            "No login code takes longer than 30 s",
+            "A login code took longer than 30 s",
+        ),
+        Once = ("once", "Nobody sees a message twice", "Somebody saw a message twice"),
+        Wanted = (
+            "wanted",
+            "No offer is sent after an opt-out",
+            "An offer was sent after an opt-out",
+        ),
+        Kept = (
+            "kept",
+            "No message is given up before it is sent",
+            "A message was given up before it was sent",
+        ),
+    }
+}
 
 impl Readouts for World {
     const RANKING: &'static [Ranked] = &[
@@ -64,11 +85,11 @@ impl Readouts for World {
 
     fn checks(&self) -> Vec<Check> {
         let claims: &[_] = if self.settings.has_campaign() {
-            &[PROMPT, KEPT, ONCE, WANTED]
+            &[Invariant::Prompt, Invariant::Kept, Invariant::Once, Invariant::Wanted]
         } else {
-            &[PROMPT, KEPT, ONCE]
+            &[Invariant::Prompt, Invariant::Kept, Invariant::Once]
         };
-        self.violations.checks(claims)
+        self.violations.check_each(claims)
     }
 }
 

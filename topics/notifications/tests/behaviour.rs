@@ -39,6 +39,7 @@ fn every_message_comes_to_exactly_one_end() {
             prunes: true,
             ..Settings::new()
         };
+
         let mut world = World::new(&settings, seed, &Default::default());
         world.act(0, &Action::Campaign).unwrap();
         for at in (1..30).map(|step| step * 9 * SECOND) {
@@ -46,6 +47,7 @@ fn every_message_comes_to_exactly_one_end() {
             // Some actions are impossible at the moment, and are refused.
             world.act(at, &actions[random.below(actions.len() as u32) as usize]).ok();
         }
+
         world.advance(time::MAX);
         assert!(!world.is_sending_campaign() && world.agenda.count() == 0, "{settings:?}");
         for tally in world.lanes().map(|lane| lane.tally) {
@@ -72,6 +74,7 @@ fn priority_and_a_pacer_keep_a_code_prompt_at_every_moment() {
             pace: Percent(80),
             ..Settings::new()
         };
+
         let mut world = World::new(&settings, 1, &Default::default());
         world.act(0, &Action::Campaign).unwrap();
         for at in (0..30).map(|step| step * 6_100_000) {

@@ -43,6 +43,7 @@ fn a_campaign_drains_at_the_rate_of_its_narrowest_part() {
         let workers = 1 + random.below(16);
         let call = 1 + random.below(8);
         let pace = if random.below(2) == 0 { 0 } else { 20 + random.below(80) };
+
         // In batches a second. The workers' rate is Little's law.
         let of_workers = f64::from(workers) / f64::from(call);
         let of_pacer = f64::from(pace) / 100.0;
@@ -53,6 +54,7 @@ fn a_campaign_drains_at_the_rate_of_its_narrowest_part() {
             pace: Percent(pace.into()),
             ..campaign_on(channel, batches * channel.limit())
         };
+
         let took = seconds_taken(&finished(World::new(&settings, 1, &Default::default()), None));
         let expected = f64::from(batches) / rate;
         // The quota of the last minute can be used at once, and the provider's minutes begin with a
@@ -64,6 +66,7 @@ fn a_campaign_drains_at_the_rate_of_its_narrowest_part() {
             "{took} for {expected}: {settings:?}"
         );
     }
+
     runs::agrees(
         "campaigns with random settings: Little’s law and the limits, on how long each takes, \
          which may be one burst and a call shorter, or 10% and two calls longer; no real provider \
@@ -109,6 +112,7 @@ fn duplicates_and_losses_have_their_expected_shares() {
         }
         cases += 1;
     }
+
     runs::agrees(
         "campaigns with timeouts and retries: probability theory, on the shares of duplicated, \
          lost and abandoned messages, within four standard errors plus 0.1 percentage points; no \
@@ -128,6 +132,7 @@ fn batches_take_as_long_as_single_messages() {
             has_priority,
             ..campaign_on(Channel::Sms, 6_000)
         };
+
         // A worker that has a batch under way stands for one worker for each of its messages.
         let single = Settings { workers: workers * Channel::Sms.limit(), ..batched.clone() };
         let worlds =

@@ -15,6 +15,7 @@ impl Actions for Store {
                 "this action belongs to another picture; change the setting “Show” first".into()
             );
         }
+
         match *action {
             Action::Put => self.put(story),
             Action::Get => self.get(story),
@@ -112,6 +113,7 @@ impl Store {
                 ActionButton::new("Delete", Action::Delete, 'd')
             },
         ]);
+
         let running =
             (0..self.object.racks()).filter(|rack| !self.object.is_rack_dead[*rack as usize]);
         offers.extend(running.map(|rack| {

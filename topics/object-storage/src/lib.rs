@@ -21,7 +21,8 @@ impl Structure for Store {
         slug: "object-storage",
         title: "Object storage",
         question: "How do you keep a file for ever on disks that die every day?",
-        claim: "No disk has to last. A file survives while its lost shards are rebuilt faster than further ones die, and no single event reaches too many.",
+        claim: "No disk has to last. A file survives while its lost shards are rebuilt faster than \
+                further ones die, and no single event reaches too many.",
         pace: SECOND,
         first: "do=0s:crash(3);2.5s:rebuild&t=1.6&play=1",
         opening: "do=0s:crash(3);2.5s:rebuild&t=4.9",
@@ -84,13 +85,23 @@ impl Structure for Store {
             },
         ],
         simplified: &[
-            "The photo has 1,440 bytes, which stand for 60 MB. Every shard and download is drawn from its computed bytes.",
-            "A rack holds one shard, and the metadata never fails. A rebuild waits for your button, reads its sources anew for each shard, and takes the spare rack if that is in the same zone. Otherwise, the dead rack is replaced.",
-            "The nines assume that disks die independently, at a steady rate, and that no shard has rotted. They are not Amazon’s own calculation. Backblaze’s method counts only failures within the same fixed period, so with two parity shards it finds a third of our risk.",
+            "The photo has 1,440 bytes, which stand for 60 MB. Every shard and download is drawn \
+             from its computed bytes.",
+            "A rack holds one shard, and the metadata never fails. A rebuild waits for your \
+             button, reads its sources anew for each shard, and takes the spare rack if that is in \
+             the same zone. Otherwise, the dead rack is replaced.",
+            "The nines assume that disks die independently, at a steady rate, and that no shard \
+             has rotted. They are not Amazon’s own calculation. Backblaze’s method counts only \
+             failures within the same fixed period, so with two parity shards it finds a third of \
+             our risk.",
             "A download skips a damaged shard, but only a scrub repairs it.",
             "The failure rate of disks and the chance of a fire are assumptions.",
-            "Uploads and renames follow the manuals, and were not compared with a running S3 or HDFS. Real clients send parts in parallel, list the keys first, and can delete many in one request.",
-            "The prices are second-hand, and Deep Archive is read at its standard speed. The bill leaves out requests, network traffic, minimum sizes and durations, and the temporary copy of a restored archive.",
+            "Uploads and renames follow the manuals, and were not compared with a running S3 or \
+             HDFS. Real clients send parts in parallel, list the keys first, and can delete many \
+             in one request.",
+            "The prices are second-hand, and Deep Archive is read at its standard speed. The bill \
+             leaves out requests, network traffic, minimum sizes and durations, and the temporary \
+             copy of a restored archive.",
         ],
         agreement: include_str!("../agreement.txt"),
         corrections: &[],

@@ -8,12 +8,13 @@ use explainer::report::Claim;
 use explainer::{Ranked, Readout};
 use steps::{Moment, Readouts};
 
-pub const KEPT: Claim =
-    Claim::new("kept", "The photo can always be recovered", "The photo could not be recovered");
-pub const CORRECT: Claim =
-    Claim::new("correct", "No download has wrong bytes", "A download had wrong bytes");
-pub const TOGETHER: Claim =
-    Claim::new("together", "No folder is left half renamed", "A folder was left half renamed");
+explainer::checks! {
+    pub enum Invariant {
+        Kept = ("kept", "The photo can always be recovered", "The photo could not be recovered"),
+        Correct = ("correct", "No download has wrong bytes", "A download had wrong bytes"),
+        Together = ("together", "No folder is left half renamed", "A folder was left half renamed"),
+    }
+}
 
 fn megabytes(key: &'static str, value: u32, label: &str) -> Readout {
     Readout::number(key, Some(value.into()), 0, "MB", label)
@@ -40,7 +41,7 @@ impl Readouts for Store {
         Ranked::lower_is_better("archive", "Deep Archive a month"),
     ];
 
-    const CHECKS: &'static [Claim] = &[KEPT, CORRECT, TOGETHER];
+    const CHECKS: &'static [Claim] = Invariant::CLAIMS;
 
     fn readouts(moment: &Moment<Store>) -> Vec<Readout> {
         let store = moment.after;
@@ -132,9 +133,9 @@ impl Readouts for Store {
 
     fn checks(&self) -> &'static [Claim] {
         match self.settings.stage {
-            Stage::Racks => &[KEPT, CORRECT],
-            Stage::Race => &[KEPT],
-            Stage::Folder => &[TOGETHER],
+            Stage::Racks => const { &[Invariant::Kept.claim(), Invariant::Correct.claim()] },
+            Stage::Race => const { &[Invariant::Kept.claim()] },
+            Stage::Folder => const { &[Invariant::Together.claim()] },
             _ => &[],
         }
     }

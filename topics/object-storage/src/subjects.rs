@@ -5,28 +5,41 @@ use crate::store::Store;
 use draw::scene::Subject;
 use steps::{Moment, SubjectInfo, Subjects};
 
+explainer::subject_kinds! {
+    pub enum SubjectKind {
+        Rack = "rack",
+        Result = "result",
+        Parity = "parity",
+        Count = "count",
+        Durability = "durability",
+        Upload = "upload",
+        Link = "link",
+        Folder = "folder",
+        Class = "class",
+    }
+}
+
 pub fn rack(rack: u32) -> Subject {
-    Subject { kind: "rack", id: rack + 1 }
+    SubjectKind::Rack.subject(rack + 1)
 }
 
 /// The thing that a picture is about, and its name.
 pub fn main_thing(stage: Stage) -> (Subject, &'static str) {
     let (kind, name) = match stage {
-        Stage::Racks => ("result", "The download or rebuild"),
-        Stage::Sum => ("parity", "The parity"),
-        Stage::Race => ("count", "The count of what is left"),
-        Stage::Nines => ("durability", "The durability"),
-        Stage::Upload => ("upload", "The upload"),
-        Stage::Link => ("link", "The presigned URL"),
-        Stage::Folder => ("folder", "The folder"),
-        Stage::Prices => ("class", "The cheapest class"),
+        Stage::Racks => (SubjectKind::Result, "The download or rebuild"),
+        Stage::Sum => (SubjectKind::Parity, "The parity"),
+        Stage::Race => (SubjectKind::Count, "The count of what is left"),
+        Stage::Nines => (SubjectKind::Durability, "The durability"),
+        Stage::Upload => (SubjectKind::Upload, "The upload"),
+        Stage::Link => (SubjectKind::Link, "The presigned URL"),
+        Stage::Folder => (SubjectKind::Folder, "The folder"),
+        Stage::Prices => (SubjectKind::Class, "The cheapest class"),
     };
-    (Subject { kind, id: 1 }, name)
+    (kind.subject(1), name)
 }
 
 impl Subjects for Store {
-    const KINDS: &'static [&'static str] =
-        &["rack", "result", "parity", "count", "durability", "upload", "link", "folder", "class"];
+    const KINDS: &'static [&'static str] = SubjectKind::KEYS;
 
     fn followable(&self) -> Vec<Subject> {
         let racks = if self.settings.stage == Stage::Racks { self.object.racks() } else { 0 };
@@ -37,12 +50,13 @@ impl Subjects for Store {
         if !self.followable().contains(&subject) {
             return None;
         }
-        if subject.kind != "rack" {
+        if !SubjectKind::Rack.includes(subject) {
             return Some(SubjectInfo {
                 name: main_thing(self.settings.stage).1.into(),
                 state: self.note.clone(),
             });
         }
+
         let rack = subject.id - 1;
         let noun = self.settings.noun(1);
         let state = match self.object.shard_in(rack) {

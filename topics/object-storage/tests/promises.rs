@@ -49,6 +49,7 @@ fn the_odds_agree_with_a_markov_chain() {
             }
         }
     }
+
     runs::agrees(
         "probabilities: a Markov chain of failures and rebuilds, within 5%; this is theory and no \
          measurement",

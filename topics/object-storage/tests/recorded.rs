@@ -21,6 +21,7 @@ fn shards_agree_with_the_recorded_ones() {
         let known: Vec<_> = given.iter().map(|(number, share)| (*number, &share[..])).collect();
         assert_eq!(code.decode(&known), Some(bytes(case.text("decoded"))), "{code:?}");
     }
+
     runs::agrees(
         "files: zfec 1.6, on every byte of up to 256 shards, and of the file decoded after losses \
          and damage",
@@ -43,6 +44,7 @@ fn signatures_agree_with_the_recorded_ones() {
         };
         assert_eq!(grant.signature(case.text("secret")), case.text("signature"), "{case}");
     }
+
     runs::agrees(
         "links: botocore, Amazon’s library for Python, on the signature; no server was asked to \
          accept them",

@@ -33,6 +33,7 @@ impl Actions for Town {
             all.push(ActionButton::new("Make them drivers", Action::Drive(5), 'v'));
             all.push(radius("Shrink the circle", self.radius * 2 / 3, 'n'));
         }
+
         all.push(go("Go west", east.saturating_sub(STEP.0), north, 'a'));
         all.push(go("Go north", east, north + STEP.1, 'w'));
         all.push(go("Go south", east, north.saturating_sub(STEP.1), 'x'));

@@ -7,21 +7,25 @@ use explainer::report::Claim;
 use explainer::{Ranked, Readout};
 use steps::{Moment, Readouts};
 
-pub const COMPLETE: Claim = Claim::new(
-    "complete",
-    "A search finds every place that a scan finds",
-    "A search missed a place that a scan finds",
-);
-pub const SELECTIVE: Claim = Claim::new(
-    "selective",
-    "No search wastes reads on more than half of the places",
-    "A search wasted reads on more than half of the places",
-);
-pub const EVEN: Claim = Claim::new(
-    "even",
-    "No shard holds more than half of the places",
-    "A shard holds more than half of the places",
-);
+explainer::checks! {
+    pub enum Invariant {
+        Complete = (
+            "complete",
+            "A search finds every place that a scan finds",
+            "A search missed a place that a scan finds",
+        ),
+        Selective = (
+            "selective",
+            "No search wastes reads on more than half of the places",
+            "A search wasted reads on more than half of the places",
+        ),
+        Even = (
+            "even",
+            "No shard holds more than half of the places",
+            "A shard holds more than half of the places",
+        ),
+    }
+}
 
 impl Readouts for Town {
     const RANKING: &'static [Ranked] = &[
@@ -36,7 +40,7 @@ impl Readouts for Town {
         Ranked::neutral("crossings", "edges crossed"),
     ];
 
-    const CHECKS: &'static [Claim] = &[COMPLETE, SELECTIVE, EVEN];
+    const CHECKS: &'static [Claim] = Invariant::CLAIMS;
 
     fn readouts(moment: &Moment<Town>) -> Vec<Readout> {
         let town = moment.after;
@@ -50,6 +54,7 @@ impl Readouts for Town {
         if town.settings.show == Show::Zone {
             return vec![Readout::count("crossings", cost.compared as usize, "edges crossed")];
         }
+
         let mut all = Vec::new();
         if town.is_driving() {
             all.push(Readout::count("rewrites", cost.written as usize, "index entries rewritten"));
@@ -65,6 +70,7 @@ impl Readouts for Town {
             let nearest = answer.and_then(|search| Some(search.metres_to(index, search.nearest?)));
             all.push(Readout::number("nearest", nearest, 0, "m", "to the nearest place found"));
         }
+
         if index.method.has_cells() {
             all.push(Readout::count("scans", town.opened().len(), "range scans"));
             let apart =
@@ -78,6 +84,7 @@ impl Readouts for Town {
                 "range scans for nine cells, on average",
             ));
         }
+
         if let Some(fullest) = index.leaves().map(|leaf| leaf.slots.len()).max() {
             let label = if index.method.is_tree() {
                 "places in the fullest leaf"
@@ -86,6 +93,7 @@ impl Readouts for Town {
             };
             all.push(Readout::count("fullest", fullest, label));
         }
+
         if town.settings.sharding != Sharding::None {
             all.push(Readout::count(
                 "asked",
@@ -105,7 +113,9 @@ impl Readouts for Town {
     fn checks(&self) -> &'static [Claim] {
         match (self.settings.show, self.settings.sharding) {
             (Show::Zone, _) => &[],
-            (_, Sharding::None) => &[COMPLETE, SELECTIVE],
+            (_, Sharding::None) => {
+                const { &[Invariant::Complete.claim(), Invariant::Selective.claim()] }
+            }
             _ => Self::CHECKS,
         }
     }

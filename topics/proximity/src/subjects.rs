@@ -7,12 +7,20 @@ use draw::scene::Subject;
 use explainer::words::count;
 use steps::{Moment, SubjectInfo, Subjects};
 
-pub const YOU: Subject = Subject { kind: "you", id: 1 };
-pub const INDEX: Subject = Subject { kind: "index", id: 1 };
+explainer::subject_kinds! {
+    pub enum SubjectKind {
+        You = "you",
+        Index = "index",
+        Shard = "shard",
+    }
+}
+
+pub const YOU: Subject = SubjectKind::You.subject(1);
+pub const INDEX: Subject = SubjectKind::Index.subject(1);
 pub const SHARD_NAMES: [&str; SHARDS] = ["A", "B", "C", "D"];
 
 impl Subjects for Town {
-    const KINDS: &'static [&'static str] = &["you", "index", "shard"];
+    const KINDS: &'static [&'static str] = SubjectKind::KEYS;
 
     fn followable(&self) -> Vec<Subject> {
         match (self.settings.show, self.settings.sharding) {
@@ -24,12 +32,14 @@ impl Subjects for Town {
 
     fn subject_info(&self, subject: Subject) -> Option<SubjectInfo> {
         self.followable().contains(&subject).then_some(())?;
-        let (name, state) = match subject.kind {
-            "you" if self.settings.show == Show::Zone => {
+        let (name, state) = match SubjectKind::of(subject) {
+            Some(SubjectKind::You) if self.settings.show == Show::Zone => {
                 ("You".into(), "at the start of the ray".into())
             }
-            "you" => ("You".into(), format!("searching within {}", length(self.radius.into()))),
-            "index" => (
+            Some(SubjectKind::You) => {
+                ("You".into(), format!("searching within {}", length(self.radius.into())))
+            }
+            Some(SubjectKind::Index) => (
                 "The stored places".into(),
                 format!("{}, {}", count(self.index.places.len(), "place"), order(self)),
             ),
@@ -63,7 +73,7 @@ impl Subjects for Town {
 }
 
 pub fn shard(number: usize) -> Subject {
-    Subject { kind: "shard", id: number as u32 + 1 }
+    SubjectKind::Shard.subject(number as u32 + 1)
 }
 
 /// The order in which the places are stored.

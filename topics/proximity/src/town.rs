@@ -2,7 +2,7 @@
 
 use crate::import::OwnPlaces;
 use crate::model::{Circle, Grid, Index, Method, Position, zone};
-use crate::readouts::{COMPLETE, EVEN, SELECTIVE};
+use crate::readouts::Invariant;
 use crate::search::Search;
 use crate::settings::{Action, CellSize, Settings, Sharding, Show};
 use crate::{subjects, terrain};
@@ -292,22 +292,24 @@ impl Town {
         let places = self.index.places.len();
         if !search.missed.is_empty() {
             story.violate(
-                COMPLETE,
+                Invariant::Complete,
                 format!("The search missed {} in its circle.", count(search.missed.len(), "place")),
             );
         }
+
         let wasted =
             search.reads.iter().map(|read| read.slots.len()).sum::<usize>() - search.found.len();
         if 2 * wasted > places {
             story.violate(
-                SELECTIVE,
+                Invariant::Selective,
                 format!("It read {} outside its circle.", count(wasted, "place")),
             );
         }
+
         let fullest = self.shard_sizes().into_iter().max().unwrap_or(0);
         if self.settings.sharding != Sharding::None && 2 * fullest > places {
             story.violate(
-                EVEN,
+                Invariant::Even,
                 format!("One shard holds {} of {}.", number(fullest), count(places, "place")),
             );
         }
@@ -335,6 +337,7 @@ impl Town {
                 };
                 ends.into_iter().find(is_open).unwrap_or(*from)
             };
+
             let moved: Vec<Position> = self.index.places.iter().map(drive).collect();
             let rewritten = self.index.rewritten_by(&moved);
             self.stage = Stage::Driving;
@@ -377,6 +380,7 @@ impl Town {
                 Step::new(Touch::Compared, ()).lasting(READING / Micros::from(crossings)),
             );
         }
+
         self.stage = Stage::Answered;
         let head = if crossings % 2 == 1 { "Inside the zone" } else { "Outside the zone" };
         story.tell(

@@ -36,6 +36,7 @@ fn geohashes_their_areas_and_their_neighbours_are_those_of_the_libraries() {
             assert_eq!(names, *expected, "{case}");
         }
     }
+
     runs::agrees(
         "positions: pygeohash 3.5 and python-geohash 0.9, on the geohash, the middle of its cell \
          and, where recorded, its neighbours",
@@ -71,6 +72,7 @@ fn every_index_finds_what_was_recorded_from_geosearch() {
             searches += 1;
         }
     }
+
     runs::agrees(
         "searches: GEOSEARCH of Redis 7, on the places that each index finds, and their distances \
          to within 0.4 m; places that close to the circle’s edge may differ, and reads are not \

@@ -3,6 +3,30 @@
 use crate::world::World;
 use explainer::{Check, Ranked, Readout, Readouts};
 
+explainer::checks! {
+    pub enum Invariant {
+        Accepted = (
+            "accepted",
+            "The new server refuses no client",
+            "The new server refused a client",
+        ),
+        Complete = ("complete", "No event is missed", "An event was missed"),
+        Once = ("once", "No event arrives twice", "An event arrived twice"),
+        Open = ("open", "The proxy closes no connection", "The proxy closed a connection"),
+        Relayed = (
+            "relayed",
+            "Every message reaches the clients of both servers",
+            "A message did not reach the clients of both servers",
+        ),
+        Unstalled = (
+            "unstalled",
+            "No message waits for another connection’s slow call",
+            "A message waited for another connection’s slow call",
+        ),
+        Loads = ("loads", "No tab waits for a connection", "A tab waited for a connection"),
+    }
+}
+
 impl Readouts for World {
     const RANKING: &'static [Ranked] = &[
         Ranked::lower_is_better("poll-delay", "short polling latency"),

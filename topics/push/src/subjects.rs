@@ -6,8 +6,16 @@ use draw::scene::Subject;
 use explainer::Subjects;
 use sim::Micros;
 
+explainer::subject_kinds! {
+    pub enum SubjectKind {
+        Lane = "lane",
+        Tab = "tab",
+        Server = "server",
+    }
+}
+
 impl Subjects for World {
-    const KINDS: &'static [&'static str] = &["lane", "tab", "server"];
+    const KINDS: &'static [&'static str] = SubjectKind::KEYS;
 
     fn followable(&self) -> Vec<Subject> {
         self.stage.things(self.now()).iter().map(|thing| thing.subject).collect()

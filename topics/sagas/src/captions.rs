@@ -5,6 +5,7 @@ use crate::model::books::{Line, Outcome, PRICE, Repeat, Service};
 use crate::model::event_log::{self, Basis, EventLog};
 use crate::model::outbox::{self, Handling, Outbox};
 use crate::model::saga::{self, Flaw, Node, OnTimeout, Saga, Status};
+use crate::readouts::Invariant;
 use crate::words::{self, dollars};
 use explainer::Tone;
 
@@ -42,14 +43,14 @@ pub fn crash(name: &str) -> Caption {
 /// What has remained wrong at the end of a run.
 pub fn of_breach((claim, why): &Breach) -> Caption {
     let head = match *claim {
-        saga::ENDS => "A saga never ends",
-        saga::BOOKS => "The ledgers do not add up",
-        saga::ISOLATED => "A sale is lost",
-        outbox::KEPT => "An event is lost",
-        outbox::REAL => "A parcel has no order",
-        outbox::ONCE => "One parcel too many",
-        event_log::FRESH => "An answer was stale",
-        event_log::FAITHFUL => "The read model is wrong",
+        Invariant::Ends => "A saga never ends",
+        Invariant::Books => "The ledgers do not add up",
+        Invariant::Isolated => "A sale is lost",
+        Invariant::Kept => "An event is lost",
+        Invariant::Real => "A parcel has no order",
+        Invariant::Once => "One parcel too many",
+        Invariant::Fresh => "An answer was stale",
+        Invariant::Faithful => "The read model is wrong",
         _ => "Too much was withdrawn",
     };
     Caption { tone: Tone::Bad, ..Caption::plain(head, why) }

@@ -2,14 +2,13 @@
 //! works.
 
 use crate::model::books::Service;
-use crate::model::event_log::{COVERED, FAITHFUL, FRESH};
-use crate::model::outbox::{KEPT, ONCE, Publish, REAL};
-use crate::model::saga::{BOOKS, ENDS, ISOLATED, Lead, OnTimeout, Sequence};
+use crate::model::outbox::Publish;
+use crate::model::saga::{Lead, OnTimeout, Sequence};
+use crate::readouts::Invariant;
 use crate::settings::{Action, Pattern, Setting, Settings};
 use crate::subjects::{LOG, ORDERS, PROJECTOR, READ_MODEL, RELAY, subject};
 use draw::scene::Subject;
 use explainer::faults::{FaultKind, Guarantee, Move, Plan, Remedy, logged_sentence, settings_of};
-use explainer::report::Claim;
 use explainer::settings::Choice;
 use explainer::words::listed;
 use explainer::{Assignment, Event, LinkAction, Player};
@@ -32,6 +31,7 @@ fn saga(settings: &Settings) -> Plan {
         setup +=
             &format!(", {log}; after a timeout: {}", settings.on_timeout.label().to_lowercase());
     }
+
     let mut crashes = vec![crash(ORDERS)];
     crashes.extend([Service::Payment, Service::Stock, Service::Shipping].map(subject).map(crash));
     Plan {
@@ -39,9 +39,9 @@ fn saga(settings: &Settings) -> Plan {
         // Two orders compete only for the last item.
         workload_settings: vec![Setting::Orders.to(0), Setting::Stock.to(1)],
         guarantees: vec![
-            guarantee(BOOKS, "Money and stock add up", saga_remedies(settings)),
-            guarantee(ENDS, "No saga is left half done", saga_remedies(settings)),
-            guarantee(ISOLATED, "An undone order blocks no other", Vec::new()),
+            guarantee(Invariant::Books, "Money and stock add up", saga_remedies(settings)),
+            guarantee(Invariant::Ends, "No saga is left half done", saga_remedies(settings)),
+            guarantee(Invariant::Isolated, "An undone order blocks no other", Vec::new()),
         ],
         workload: vec![
             order(Action::Order, "An order"),
@@ -78,6 +78,7 @@ fn saga_remedies(settings: &Settings) -> Vec<Remedy> {
             remedy("shipping last", Setting::Sequence.to(Sequence::ShipLast)),
         ),
     ];
+
     let mut remedies: Vec<_> =
         safeguards.into_iter().filter(|(is_missing, _)| *is_missing).map(|(_, it)| it).collect();
     if remedies.len() > 1 {
@@ -98,10 +99,10 @@ fn outbox(settings: &Settings) -> Plan {
         setup: format!("{}, {}", settings.publish.label(), keys(settings)),
         workload_settings: vec![Setting::Orders.to(0)],
         guarantees: vec![
-            guarantee(KEPT, "No event is lost", vec![polling.clone()]),
-            guarantee(REAL, "Every event has an order", vec![polling]),
+            guarantee(Invariant::Kept, "No event is lost", vec![polling.clone()]),
+            guarantee(Invariant::Real, "Every event has an order", vec![polling]),
             guarantee(
-                ONCE,
+                Invariant::Once,
                 "No order is shipped twice",
                 vec![remedy("idempotency keys", Setting::Keys.to(true))],
             ),
@@ -136,17 +137,17 @@ fn event_sourcing(settings: &Settings) -> Plan {
         workload_settings: vec![Setting::Commands.to(0)],
         guarantees: vec![
             guarantee(
-                COVERED,
+                Invariant::Covered,
                 "The account is never overdrawn",
                 vec![remedy("an expected version", Setting::ExpectsVersion.to(true))],
             ),
             guarantee(
-                FRESH,
+                Invariant::Fresh,
                 "A query shows every earlier write",
                 vec![remedy("queries that wait", Setting::Wait.to(true))],
             ),
             guarantee(
-                FAITHFUL,
+                Invariant::Faithful,
                 "The read model matches its events",
                 vec![remedy("a correct projector", Setting::Bug.to(false))],
             ),
@@ -202,9 +203,9 @@ fn kind(name: &'static str, moves: impl IntoIterator<Item = Move>) -> FaultKind 
     }
 }
 
-fn guarantee(claim: Claim, title: &'static str, remedies: Vec<Remedy>) -> Guarantee {
+fn guarantee(claim: Invariant, title: &'static str, remedies: Vec<Remedy>) -> Guarantee {
     Guarantee {
-        check: claim.key,
+        check: claim.key(),
         title,
         parts: Vec::new(),
         shown_after: SECOND,

@@ -1,14 +1,35 @@
 //! The readouts and checks of each pattern.
 
 use crate::model::books::{PRICE, Service};
-use crate::model::event_log::{COVERED, FAITHFUL, FRESH};
-use crate::model::outbox::{Handling, KEPT, ONCE, REAL};
-use crate::model::saga::{BOOKS, ENDS, ISOLATED, Status};
+use crate::model::outbox::Handling;
+use crate::model::saga::Status;
 use crate::shop::Shop;
 use crate::words::dollars;
 use explainer::report::Claim;
 use explainer::{Ranked, Readout};
 use steps::{Moment, Readouts};
+
+explainer::checks! {
+    pub enum Invariant {
+        Fresh = ("fresh", "A query shows every earlier write", "A query missed an earlier write"),
+        Faithful = (
+            "faithful",
+            "The read model equals the events it has applied",
+            "The read model differs from the events it has applied",
+        ),
+        Covered = ("covered", "The account is never overdrawn", "The account was overdrawn"),
+        Kept = ("kept", "No event is lost", "An event was lost"),
+        Real = ("real", "Every event has a committed order", "An event has no committed order"),
+        Once = ("once", "No order is shipped twice", "An order was shipped twice"),
+        Ends = ("ends", "Every saga ends complete or undone", "A saga was left half done"),
+        Books = ("books", "Money and stock add up", "Money and stock do not add up"),
+        Isolated = (
+            "isolated",
+            "No order is refused because of one that is undone",
+            "An order was refused because of one that was undone",
+        ),
+    }
+}
 
 impl Readouts for Shop {
     const RANKING: &'static [Ranked] = &[
@@ -30,8 +51,19 @@ impl Readouts for Shop {
         Ranked::neutral("rejected", "withdrawals rejected"),
     ];
 
-    const CHECKS: &'static [Claim] =
-        &[ENDS, BOOKS, ISOLATED, KEPT, REAL, ONCE, FRESH, FAITHFUL, COVERED];
+    const CHECKS: &'static [Claim] = const {
+        &[
+            Invariant::Ends.claim(),
+            Invariant::Books.claim(),
+            Invariant::Isolated.claim(),
+            Invariant::Kept.claim(),
+            Invariant::Real.claim(),
+            Invariant::Once.claim(),
+            Invariant::Fresh.claim(),
+            Invariant::Faithful.claim(),
+            Invariant::Covered.claim(),
+        ]
+    };
 
     fn readouts(moment: &Moment<Shop>) -> Vec<Readout> {
         let shop = moment.after;
@@ -45,6 +77,7 @@ impl Readouts for Shop {
                     .iter()
                     .filter(|line| line.change() < 0)
                     .count();
+
                 let complete = orders(Status::Complete);
                 let undone = orders(Status::Undone);
                 let closed = saga.orders.iter().filter(|order| !order.status.is_open());
@@ -125,9 +158,27 @@ impl Readouts for Shop {
 
     fn checks(&self) -> &'static [Claim] {
         match self {
-            Shop::Saga(_) => &[ENDS, BOOKS, ISOLATED],
-            Shop::Outbox(_) => &[KEPT, REAL, ONCE],
-            Shop::EventLog(_) => &[FRESH, FAITHFUL, COVERED],
+            Shop::Saga(_) => {
+                const {
+                    &[
+                        Invariant::Ends.claim(),
+                        Invariant::Books.claim(),
+                        Invariant::Isolated.claim(),
+                    ]
+                }
+            }
+            Shop::Outbox(_) => {
+                const { &[Invariant::Kept.claim(), Invariant::Real.claim(), Invariant::Once.claim()] }
+            }
+            Shop::EventLog(_) => {
+                const {
+                    &[
+                        Invariant::Fresh.claim(),
+                        Invariant::Faithful.claim(),
+                        Invariant::Covered.claim(),
+                    ]
+                }
+            }
         }
     }
 }

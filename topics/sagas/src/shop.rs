@@ -145,6 +145,7 @@ impl Shop {
             Shop::Outbox(outbox) => outbox.breaches(),
             Shop::EventLog(log) => log.breaches(),
         };
+
         // The last caption of a run says what has remained wrong.
         let caption = match (caption, breaches.last()) {
             (Some(_), Some(breach)) if self.is_quiet() => Some(captions::of_breach(breach)),

@@ -7,28 +7,32 @@ use draw::scene::Subject;
 use explainer::words::count;
 use steps::{Moment, SubjectInfo, Subjects};
 
-pub const ORDERS: Subject = only("orders");
-pub const SHIPPING: Subject = only("shipping");
-pub const DATABASE: Subject = only("database");
-pub const RELAY: Subject = only("relay");
-pub const BROKER: Subject = only("broker");
-pub const LOG: Subject = only("log");
-pub const PROJECTOR: Subject = only("projector");
-pub const READ_MODEL: Subject = only("model");
+explainer::subject_kinds! {
+    pub enum SubjectKind {
+        Orders = "orders",
+        Payment = "payment",
+        Stock = "stock",
+        Shipping = "shipping",
+        Database = "database",
+        Relay = "relay",
+        Broker = "broker",
+        Log = "log",
+        Projector = "projector",
+        Model = "model",
+    }
+}
+
+pub const ORDERS: Subject = only(SubjectKind::Orders);
+pub const SHIPPING: Subject = only(SubjectKind::Shipping);
+pub const DATABASE: Subject = only(SubjectKind::Database);
+pub const RELAY: Subject = only(SubjectKind::Relay);
+pub const BROKER: Subject = only(SubjectKind::Broker);
+pub const LOG: Subject = only(SubjectKind::Log);
+pub const PROJECTOR: Subject = only(SubjectKind::Projector);
+pub const READ_MODEL: Subject = only(SubjectKind::Model);
 
 impl Subjects for Shop {
-    const KINDS: &'static [&'static str] = &[
-        "orders",
-        "payment",
-        "stock",
-        "shipping",
-        "database",
-        "relay",
-        "broker",
-        "log",
-        "projector",
-        "model",
-    ];
+    const KINDS: &'static [&'static str] = SubjectKind::KEYS;
 
     fn followable(&self) -> Vec<Subject> {
         things(self).into_iter().map(|(subject, _)| subject).collect()
@@ -47,14 +51,14 @@ impl Subjects for Shop {
     }
 }
 
-const fn only(kind: &'static str) -> Subject {
-    Subject { kind, id: 1 }
+const fn only(kind: SubjectKind) -> Subject {
+    kind.subject(1)
 }
 
 pub fn subject(service: Service) -> Subject {
     match service {
-        Service::Payment => only("payment"),
-        Service::Stock => only("stock"),
+        Service::Payment => only(SubjectKind::Payment),
+        Service::Stock => only(SubjectKind::Stock),
         Service::Shipping => SHIPPING,
     }
 }

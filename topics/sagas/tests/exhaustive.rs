@@ -91,7 +91,8 @@ fn breakable<M: Model>(start: M, faults: u32) -> Vec<&'static str> {
         if !seen.insert((sim::digest(&model), faults, beats)) {
             continue;
         }
-        broken.extend(model.broken().into_iter().map(|(claim, _)| claim.key));
+
+        broken.extend(model.broken().into_iter().map(|(claim, _)| claim.key()));
         for fault in (0..M::FAULTS).filter(|_| faults > 0) {
             let mut next = model.clone();
             if next.suffer(fault) {

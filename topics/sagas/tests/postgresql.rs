@@ -33,6 +33,7 @@ fn relays_find_the_rows_recorded_from_postgresql() {
             }
         }
     }
+
     assert!(skips > 0, "no poll by id has skipped a row");
     runs::agrees(
         "polls of an outbox: PostgreSQL 15, on the rows found as unsent, above the last id and by \

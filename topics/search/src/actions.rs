@@ -58,6 +58,7 @@ impl Actions for Engine {
             return shop::action_buttons(self.settings.show, lookup.as_ref());
         }
         let is_sample = self.text(1) == documents::SAMPLES.first().copied();
+
         // The reader's own documents are searched for two words of the first one.
         let words =
             self.text(1).map(|text| self.settings.tokenizer().tokens(text)).unwrap_or_default();
@@ -67,6 +68,7 @@ impl Actions for Engine {
             }
             _ => ["cat", "river"].map(String::from),
         };
+
         let search = |operator| Action::Search(format!("{one} {operator} {other}"));
         let mut offers = vec![
             ActionButton::new("Search with OR", search("OR"), 'o'),
@@ -80,6 +82,7 @@ impl Actions for Engine {
         if self.settings.refresh == Refresh::Manual {
             offers.push(ActionButton::new("Refresh", Action::Refresh, 'e'));
         }
+
         offers.push(ActionButton::new("Merge segments", Action::Merge, 'm'));
         let (label, act) = if self.is_cut {
             ("Heal the link", Action::Heal)

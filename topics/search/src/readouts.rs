@@ -1,6 +1,7 @@
 //! The readouts and checks.
 
-use crate::engine::{COMPLETE, Engine, Focus, NO_GHOSTS, SAME_ORDER};
+use crate::engine::Invariant;
+use crate::engine::{Engine, Focus};
 use crate::model::best;
 use crate::shop::Lookup;
 use crate::shop::catalogue::PRODUCTS;
@@ -20,7 +21,7 @@ impl Readouts for Engine {
         Ranked::neutral("results", "results returned"),
     ];
 
-    const CHECKS: &'static [Claim] = &[COMPLETE, NO_GHOSTS, SAME_ORDER];
+    const CHECKS: &'static [Claim] = Invariant::CLAIMS;
 
     fn readouts(moment: &Moment<Engine>) -> Vec<Readout> {
         let engine = moment.after;
@@ -28,6 +29,7 @@ impl Readouts for Engine {
         if let Focus::Shop(lookup) = &engine.focus {
             return of_shop(lookup.as_ref());
         }
+
         let shown = match &engine.focus {
             Focus::Search { search, reads, .. } => Some((search, reads_shown(moment, *reads))),
             _ => None,
@@ -70,7 +72,11 @@ impl Readouts for Engine {
         if self.is_shop() {
             return &[];
         }
-        if self.settings.shards > 1 { Self::CHECKS } else { &[COMPLETE, NO_GHOSTS] }
+        if self.settings.shards > 1 {
+            Self::CHECKS
+        } else {
+            const { &[Invariant::Complete.claim(), Invariant::NoGhosts.claim()] }
+        }
     }
 }
 

@@ -7,8 +7,15 @@ use draw::scene::Subject;
 use explainer::words::{count, shortened};
 use steps::{Moment, SubjectInfo, Subjects};
 
+explainer::subject_kinds! {
+    pub enum SubjectKind {
+        Document = "document",
+        Product = "product",
+    }
+}
+
 impl Subjects for Engine {
-    const KINDS: &'static [&'static str] = &["document", "product"];
+    const KINDS: &'static [&'static str] = SubjectKind::KEYS;
 
     fn followable(&self) -> Vec<Subject> {
         if self.is_shop() {
@@ -18,11 +25,12 @@ impl Subjects for Engine {
     }
 
     fn subject_info(&self, subject: Subject) -> Option<SubjectInfo> {
-        match (subject.kind, self.is_shop()) {
-            ("product", true) => return product_thing(subject.id.checked_sub(1)?),
-            ("document", false) => {}
+        match (SubjectKind::of(subject), self.is_shop()) {
+            (Some(SubjectKind::Product), true) => return product_thing(subject.id.checked_sub(1)?),
+            (Some(SubjectKind::Document), false) => {}
             _ => return None,
         }
+
         let document = subject.id;
         let is_deleted = self.deleted.contains(&document);
         let change = if is_deleted { Change::Delete(document) } else { Change::Add(document) };
@@ -32,6 +40,7 @@ impl Subjects for Engine {
             Some(Place::Outbox) => "; the change is in the outbox",
             Some(Place::Lost) => "; the index has missed the change",
         };
+
         let state = format!(
             "“{}”{}{delay}",
             shortened(self.text(document)?, 100),
@@ -88,9 +97,9 @@ fn product_thing(product: u32) -> Option<SubjectInfo> {
 }
 
 pub fn product_subject(product: u32) -> Subject {
-    Subject { kind: "product", id: product + 1 }
+    SubjectKind::Product.subject(product + 1)
 }
 
 pub fn document_subject(document: u32) -> Subject {
-    Subject { kind: "document", id: document }
+    SubjectKind::Document.subject(document)
 }

@@ -65,6 +65,7 @@ fn documents_have_the_recorded_terms() {
             documents += 1;
         }
     }
+
     runs::agrees(
         "documents: FTS5 of SQLite 3.40, on their terms with the tokenizers unicode61 and porter",
         documents,
@@ -88,6 +89,7 @@ fn queries_have_the_recorded_matches_scores_and_order() {
             {
                 continue;
             }
+
             matched += 1;
             assert_eq!(query.is_err(), asked[1].is_null(), "{asked}: {query:?}");
             let Ok(query) = query else { continue };
@@ -97,6 +99,7 @@ fn queries_have_the_recorded_matches_scores_and_order() {
                 &Options { skip: 3, ..Options::default() },
             )
             .hits;
+
             let rows = asked.list(1).iter().map(|row| (row.u32(0), row.f64(1)));
             let mut documents: Vec<_> = rows.clone().map(|(document, _)| document).collect();
             documents.sort_unstable();
@@ -116,6 +119,7 @@ fn queries_have_the_recorded_matches_scores_and_order() {
             {
                 continue;
             }
+
             for (hit, (document, score)) in best(&hits, hits.len()).into_iter().zip(rows) {
                 assert!(
                     hit.document == document && (hit.score / score - 1.0).abs() < 1e-8,
@@ -125,6 +129,7 @@ fn queries_have_the_recorded_matches_scores_and_order() {
             ranked += 1;
         }
     }
+
     runs::agrees(
         "queries: FTS5 of SQLite 3.40, on which documents match, or that the query is invalid; \
          without queries that are too long for this model, or have a phrase without letters",

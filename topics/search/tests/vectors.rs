@@ -40,12 +40,14 @@ fn neighbours_are_the_recorded_ones() {
             inexact += usize::from(asked["probed"] != asked["exact"]);
             count += 1;
         }
+
         for (ours, theirs) in
             index.recentred().centres.concat().iter().zip(case.list_of::<f64>("moved"))
         {
             assert!((ours - theirs).abs() < 0.002, "a centre has {ours} instead of {theirs}");
         }
     }
+
     assert!(inexact > count / 10, "too few of the recorded searches miss a neighbour");
     runs::agrees(
         "searches for neighbours: Faiss 1.16, in 2 to 24 dimensions, on exact results and on the \

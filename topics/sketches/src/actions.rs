@@ -87,6 +87,7 @@ impl Actions for Experiment {
                 ),
             ];
         }
+
         let absent = self.absent_items().next().unwrap_or_default();
         let present = self.truth.items().next().map(|(item, _)| String::from(item));
         let mut offers =
@@ -104,6 +105,7 @@ impl Actions for Experiment {
                 'w',
             ));
         }
+
         offers.push(ActionButton::new("Look up a new item", Action::Ask(absent), 'q'));
         if !self.servers.is_empty() {
             offers.push(ActionButton::new("Merge the sketches", Action::Merge, 'm'));

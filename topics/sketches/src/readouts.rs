@@ -1,8 +1,7 @@
 //! The readouts and checks.
 
-use crate::experiment::{
-    Experiment, NEVER_FORGETS, NEVER_INVENTS, Phase, Verb, WITHIN_BOUND, top_items_right,
-};
+use crate::experiment::Invariant;
+use crate::experiment::{Experiment, Phase, Verb, top_items_right};
 use crate::model::Summary;
 use crate::settings::Method;
 use explainer::report::Claim;
@@ -23,7 +22,7 @@ impl Readouts for Experiment {
         Ranked::neutral("items", "items at the end"),
     ];
 
-    const CHECKS: &'static [Claim] = &[NEVER_FORGETS, NEVER_INVENTS, WITHIN_BOUND];
+    const CHECKS: &'static [Claim] = Invariant::CLAIMS;
 
     fn readouts(moment: &Moment<Self>) -> Vec<Readout> {
         let experiment = moment.after;
@@ -59,6 +58,7 @@ impl Readouts for Experiment {
                 Readout::count("hashes", filter.shape().hashes() as usize, "hash functions"),
             ]);
         }
+
         if let Some(reading) = experiment.reading() {
             let unit = if experiment.settings.is_timed() { "ms" } else { "" };
             let number =
@@ -70,6 +70,7 @@ impl Readouts for Experiment {
                 percentage("relative-error", reading.relative_error(), "away from the true value"),
             ]);
         }
+
         match summary {
             Summary::CountMin(table, _) => all.extend([
                 Readout::count("bound", table.error_bound() as usize, "is the error bound"),
@@ -100,6 +101,7 @@ impl Readouts for Experiment {
             }
             _ => {}
         }
+
         all.extend([
             Readout::count("items", truth.total() as usize, "items so far"),
             memory("memory", experiment.used_bytes(), "for the sketch"),
@@ -116,9 +118,11 @@ impl Readouts for Experiment {
             Method::Bloom | Method::Counting if self.settings.wanted_error().is_some() => {
                 Self::CHECKS
             }
-            Method::Bloom | Method::Counting => &[NEVER_FORGETS, NEVER_INVENTS],
+            Method::Bloom | Method::Counting => {
+                const { &[Invariant::NeverForgets.claim(), Invariant::NeverInvents.claim()] }
+            }
             Method::CountMin | Method::HyperLogLog | Method::Lossy | Method::DdSketch => {
-                &[WITHIN_BOUND]
+                const { &[Invariant::WithinBound.claim()] }
             }
             Method::Frugal | Method::List => &[],
         }

@@ -6,9 +6,16 @@ use draw::scene::Subject;
 use explainer::settings::Choice;
 use steps::{Moment, SubjectInfo, Subjects};
 
+explainer::subject_kinds! {
+    pub enum SubjectKind {
+        Stream = "stream",
+        Sketch = "sketch",
+        Error = "error",
+    }
+}
+
 impl Subjects for Experiment {
-    const KINDS: &'static [&'static str] =
-        &[picture::STREAM.kind, picture::CELLS.kind, picture::GAUGE.kind];
+    const KINDS: &'static [&'static str] = SubjectKind::KEYS;
 
     fn followable(&self) -> Vec<Subject> {
         vec![picture::STREAM, picture::CELLS]

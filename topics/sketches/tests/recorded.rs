@@ -30,6 +30,7 @@ fn hyperloglog_gives_the_recorded_numbers_of_redis() {
                 );
                 cases += 1;
             }
+
             let sum: u64 = sketch.registers().iter().map(|rank| u64::from(*rank)).sum();
             assert_eq!(sum, key.u64("registers_sum"), "{case}");
             sketch
@@ -39,6 +40,7 @@ fn hyperloglog_gives_the_recorded_numbers_of_redis() {
         assert_eq!(merged.count(), case.u64("merged"), "{case}");
         cases += 1;
     }
+
     runs::agrees(
         "counts after adding or merging: Redis 7, on the exact answers of PFADD and PFCOUNT; only \
          at its own precision",
@@ -57,6 +59,7 @@ fn filters_have_the_recorded_bits_and_counters() {
             plain.insert(item.as_bytes());
             counting.insert(item.as_bytes());
         }
+
         assert!(
             case.list_of::<&str>("removed").iter().all(|item| counting.remove(item.as_bytes()))
         );
@@ -77,6 +80,7 @@ fn filters_have_the_recorded_bits_and_counters() {
             "{case}"
         );
     }
+
     runs::agrees(
         "pairs of a plain and a counting Bloom filter: pyprobables 0.7 with the same hashes, on \
          every bit and counter",
@@ -106,6 +110,7 @@ fn count_min_gives_the_recorded_estimates() {
             "{case}"
         );
     }
+
     runs::agrees(
         "streams: pyprobables 0.7 with the same hashes, on each count-min estimate before and \
          after a merge; without conservative update",
@@ -132,6 +137,7 @@ fn sizes_are_the_recorded_ones() {
         let (width, depth) = CountMin::size_for(error, case.f64("confidence"));
         assert_eq!([width, depth][..], case.list_of::<u32>("datasketches"), "{case}");
     }
+
     let what = "wanted errors: pyprobables 0.7 and pybloom_live 4.0 on the size of a Bloom \
                 filter, and DataSketches 5.2 on that of count-min; the first two round \
                 differently, which is allowed for";

@@ -29,6 +29,7 @@ fn long_streams_have_the_counts_of_redis() {
             cases += 1;
         }
     }
+
     runs::agrees(
         "counts along long streams: Redis 7.0, on the exact answer of PFCOUNT; only at its own \
          precision",
@@ -49,6 +50,7 @@ fn worked_examples_of_pyprobables_agree() {
             ["m_ceil", "k_round"].map(|it| formula.u64(it))
         );
     }
+
     for case in bloom.list("false_positive_rate") {
         let shape = Shape::new(case.u32("m"), case.u32("k"));
         assert!(
@@ -57,6 +59,7 @@ fn worked_examples_of_pyprobables_agree() {
         );
         cases += 1;
     }
+
     let mut filter = Bloom::new(Shape::for_rate(8, 0.1).hashed_by(Family::Fnv1a));
     for step in bloom["exact_tiny"].list("steps") {
         filter.insert(step.text("add").as_bytes());
@@ -66,6 +69,7 @@ fn worked_examples_of_pyprobables_agree() {
         );
         cases += 1;
     }
+
     for case in count_min.list("sizing") {
         let (width, depth) = CountMin::size_for(case.f64("epsilon"), case.f64("confidence"));
         assert_eq!(
@@ -74,6 +78,7 @@ fn worked_examples_of_pyprobables_agree() {
         );
         cases += 1;
     }
+
     let mut table = CountMin::new(8, 3, Family::Fnv1a, Update::All);
     for step in count_min["exact_tiny"].list("steps") {
         assert_eq!(
@@ -83,6 +88,7 @@ fn worked_examples_of_pyprobables_agree() {
         assert_eq!(u64::from(table.add(step.text("add").as_bytes())), step.u64("estimate_after"));
         cases += 1;
     }
+
     runs::agrees(
         "rates, sizes and single inserts: pyprobables 0.7 on expected false positives, bits and \
          estimates, and DataSketches 5.2 on sizes of count-min",

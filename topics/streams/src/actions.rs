@@ -5,6 +5,7 @@ use crate::model::storage::{Keep, Replay, STEPS, Storage};
 use crate::model::windows::Fate;
 use crate::model::{Ms, SECOND_MS};
 use crate::settings::{Action, Setting, Settings};
+use crate::subjects::SubjectKind;
 use crate::subjects::{JOB, nth};
 use crate::workload::{SPAN_MS, Times};
 use crate::world::captions::Caption;
@@ -45,6 +46,7 @@ impl Actions for World {
         if was_done && !self.job.is_done() {
             self.stepped = at;
         }
+
         self.events.push(caption.at(at));
         self.find_end();
         Ok(())
@@ -84,6 +86,7 @@ fn window_offers(run: &Windowing) -> Vec<ActionButton<Action>> {
     if run.now <= LAST_WRONG_CLOCK_MS {
         offers.push(ActionButton::new("Send a view from the future", Action::WrongClock, 'w'));
     }
+
     if run.settings.matters(Setting::Idle) && !run.is_done() {
         offers.push(if run.is_silent() {
             ActionButton::new("Resume partition 2", Action::Resume, 'i')
@@ -91,8 +94,10 @@ fn window_offers(run: &Windowing) -> Vec<ActionButton<Action>> {
             ActionButton::new("Silence partition 2", Action::Silence, 'i')
         });
     }
+
     let of_view = |view| {
-        ActionButton::new("Delay this view", hold_up(run, view), 'v').about(nth("view", view))
+        ActionButton::new("Delay this view", hold_up(run, view), 'v')
+            .about(nth(SubjectKind::View, view))
     };
     offers.extend((0..run.views.len()).map(of_view));
     offers
@@ -141,7 +146,7 @@ fn delay(run: &mut Windowing, number: u32, seconds: u32) -> Result<Caption, Stri
     *run = run.rerun(&run.settings, run.now);
     run.edited = Some(index);
     Ok(Caption::new(Tone::Warn, &head, "The picture shows the whole run with this delay.")
-        .about(nth("view", index)))
+        .about(nth(SubjectKind::View, index)))
 }
 
 fn wrong_clock(run: &mut Windowing) -> Result<Caption, String> {
@@ -226,5 +231,5 @@ fn crash(flow: &mut Dataflow, number: u32) -> Result<Caption, String> {
     flow.crash(worker);
     let text = "The whole job stops, and loses what was in memory.";
     Ok(Caption::new(Tone::Bad, &format!("Worker {number} crashes"), text)
-        .about(nth("worker", worker)))
+        .about(nth(SubjectKind::Worker, worker)))
 }

@@ -22,7 +22,8 @@ impl Explainer for World {
         slug: "streams",
         title: "Stream processing",
         question: "How do you count by the minute, when events arrive late and out of order?",
-        claim: "A stream job cannot know that a count is complete. It guesses with a watermark, and drops or corrects what comes later.",
+        claim: "A stream job cannot know that a count is complete. It guesses with a watermark, \
+                and drops or corrects what comes later.",
         pace: 3 * SECOND,
         first: "t=32s&play=1",
         opening: "t=43s",
@@ -32,7 +33,8 @@ impl Explainer for World {
                 url: "https://www.vldb.org/pvldb/vol8/p1792-Akidau.pdf",
             },
             Source {
-                what: "Carbone and others: Lightweight Asynchronous Snapshots for Distributed Dataflows (2015)",
+                what: "Carbone and others: Lightweight Asynchronous Snapshots for Distributed \
+                       Dataflows (2015)",
                 url: "https://arxiv.org/abs/1506.08603",
             },
             Source {
@@ -49,12 +51,19 @@ impl Explainer for World {
             },
         ],
         simplified: &[
-            "Views happen for 40 s. At second 48, the input ends and closes all windows; a real stream does not end.",
-            "The watermark moves after every view, and an idle timeout is exact. Flink looks at both periodically.",
-            "Windows follow Flink. Beam keeps sessions apart that only touch, and its Python runner accepts a view when the watermark is exactly at the limit.",
-            "Checkpoints follow the published algorithm with aligned barriers; Flink’s unaligned checkpoints are not simulated. Checkpoints and the replay are compared with a batch count, not with a running product.",
-            "The three pictures are separate runs: windows count one key, workers keep totals without windows, and stored views are never late.",
-            "Workers and channels are slow enough to watch. Saving a checkpoint takes no time, and a commit never fails.",
+            "Views happen for 40 s. At second 48, the input ends and closes all windows; a real \
+             stream does not end.",
+            "The watermark moves after every view, and an idle timeout is exact. Flink looks at \
+             both periodically.",
+            "Windows follow Flink. Beam keeps sessions apart that only touch, and its Python \
+             runner accepts a view when the watermark is exactly at the limit.",
+            "Checkpoints follow the published algorithm with aligned barriers; Flink’s unaligned \
+             checkpoints are not simulated. Checkpoints and the replay are compared with a batch \
+             count, not with a running product.",
+            "The three pictures are separate runs: windows count one key, workers keep totals \
+             without windows, and stored views are never late.",
+            "Workers and channels are slow enough to watch. Saving a checkpoint takes no time, and \
+             a commit never fails.",
         ],
         agreement: include_str!("../agreement.txt"),
         corrections: &[],

@@ -8,20 +8,23 @@ use crate::world::windowing::{Windowing, in_seconds, span};
 use crate::world::{Job, World};
 use draw::chart::{Axis, Chart, Series};
 use draw::scene::Token;
-use explainer::report::Claim;
 use explainer::{Check, Ranked, Readout, Readouts, Seconds, Verdict};
 use sim::{MS, Micros};
 
-const BATCH: Claim = Claim::new(
-    "batch",
-    "The final counts equal a batch job’s",
-    "The final counts differ from a batch job’s",
-);
-const ONCE: Claim = Claim::new(
-    "once",
-    "In the end, the workers have counted each view exactly once",
-    "The workers missed a view, or counted it twice",
-);
+explainer::checks! {
+    pub enum Invariant {
+        Batch = (
+            "batch",
+            "The final counts equal a batch job’s",
+            "The final counts differ from a batch job’s",
+        ),
+        Once = (
+            "once",
+            "In the end, the workers have counted each view exactly once",
+            "The workers missed a view, or counted it twice",
+        ),
+    }
+}
 
 fn total(key: &'static str, counts: impl IntoIterator<Item = u32>, label: &str) -> Readout {
     Readout::count(key, counts.into_iter().sum::<u32>() as usize, label)
@@ -75,13 +78,17 @@ impl Readouts for World {
             Verdict::Broken(self.stepped, why)
         };
         match &self.job {
-            Job::Windows(run) => vec![BATCH.judged(window_verdict(run))],
+            Job::Windows(run) => vec![Invariant::Batch.judged(window_verdict(run))],
             Job::Storage(it) => {
-                vec![BATCH.judged(at_end("on the page", &[it.shown_total()], &[it.true_total()]))]
+                vec![Invariant::Batch.judged(at_end(
+                    "on the page",
+                    &[it.shown_total()],
+                    &[it.true_total()],
+                ))]
             }
             Job::Workers(flow) => vec![
-                BATCH.judged(at_end("in the database", &flow.database, &flow.batch())),
-                ONCE.judged(at_end("of the workers", &flow.counts, &flow.batch())),
+                Invariant::Batch.judged(at_end("in the database", &flow.database, &flow.batch())),
+                Invariant::Once.judged(at_end("of the workers", &flow.counts, &flow.batch())),
             ],
         }
     }
@@ -138,6 +145,7 @@ fn window_verdict(run: &Windowing) -> Verdict {
         );
         return Verdict::Broken(times.arrived as Micros * MS, why);
     }
+
     let results = run.results();
     match run.batch().iter().find(|pane| run.is_done() && !results.contains(pane)) {
         Some(pane) => {

@@ -10,21 +10,37 @@ use explainer::Subjects;
 use explainer::words::{capitalised, count, listed};
 use sim::Micros;
 
-pub const WATERMARK: Subject = nth("watermark", 0);
-pub const LOG: Subject = nth("log", 0);
-pub const JOB: Subject = nth("job", 0);
-pub const PAGE: Subject = nth("page", 0);
-pub const DATABASE: Subject = nth("database", 0);
-pub const CHECKPOINT: Subject = nth("checkpoint", 0);
+explainer::subject_kinds! {
+    pub enum SubjectKind {
+        View = "view",
+        Watermark = "watermark",
+        Log = "log",
+        Job = "job",
+        Page = "page",
+        Partition = "partition",
+        Worker = "worker",
+        Database = "database",
+        Checkpoint = "checkpoint",
+    }
+}
 
-pub const fn nth(kind: &'static str, index: usize) -> Subject {
-    Subject { kind, id: index as u32 + 1 }
+pub const WATERMARK: Subject = nth(SubjectKind::Watermark, 0);
+pub const LOG: Subject = nth(SubjectKind::Log, 0);
+pub const JOB: Subject = nth(SubjectKind::Job, 0);
+pub const PAGE: Subject = nth(SubjectKind::Page, 0);
+pub const DATABASE: Subject = nth(SubjectKind::Database, 0);
+pub const CHECKPOINT: Subject = nth(SubjectKind::Checkpoint, 0);
+
+pub const fn nth(kind: SubjectKind, index: usize) -> Subject {
+    kind.subject(index as u32 + 1)
 }
 
 pub fn name(subject: Subject) -> String {
-    match subject.kind {
-        "view" | "worker" | "partition" => format!("{} {}", capitalised(subject.kind), subject.id),
-        kind => capitalised(kind),
+    match SubjectKind::of(subject) {
+        Some(SubjectKind::View | SubjectKind::Worker | SubjectKind::Partition) => {
+            format!("{} {}", capitalised(subject.kind), subject.id)
+        }
+        _ => capitalised(subject.kind),
     }
 }
 
@@ -38,26 +54,19 @@ fn by_video(counts: &Counts, videos: impl IntoIterator<Item = usize>) -> String 
 }
 
 impl Subjects for World {
-    const KINDS: &'static [&'static str] = &[
-        "view",
-        "watermark",
-        "log",
-        "job",
-        "page",
-        "partition",
-        "worker",
-        "database",
-        "checkpoint",
-    ];
+    const KINDS: &'static [&'static str] = SubjectKind::KEYS;
 
     fn followable(&self) -> Vec<Subject> {
         const VIEWS_OFFERED: usize = 12;
         let mut all = vec![WATERMARK, LOG, JOB, PAGE, DATABASE, CHECKPOINT];
-        all.extend((0..PARTITIONS).map(|index| nth("partition", index)));
-        all.extend((0..VIDEOS.len()).map(|index| nth("worker", index)));
+        all.extend((0..PARTITIONS).map(|index| nth(SubjectKind::Partition, index)));
+        all.extend((0..VIDEOS.len()).map(|index| nth(SubjectKind::Worker, index)));
         if let Job::Windows(run) = &self.job {
             all.extend(
-                run.fates.iter().take(VIEWS_OFFERED).map(|(view, _)| nth("view", *view as usize)),
+                run.fates
+                    .iter()
+                    .take(VIEWS_OFFERED)
+                    .map(|(view, _)| nth(SubjectKind::View, *view as usize)),
             );
         }
         all.retain(|subject| self.state(*subject).is_some());
@@ -70,8 +79,8 @@ impl Subjects for World {
 
     fn state(&self, subject: Subject) -> Option<String> {
         let index = (subject.id as usize).checked_sub(1)?;
-        Some(match (&self.job, subject.kind, index) {
-            (Job::Windows(run), "view", _) => {
+        Some(match (&self.job, SubjectKind::of(subject), index) {
+            (Job::Windows(run), Some(SubjectKind::View), _) => {
                 let fate = match run.fate(index) {
                     None => "not arrived yet",
                     Some(Fate::OnTime | Fate::Merges) => "counted",
@@ -80,34 +89,42 @@ impl Subjects for World {
                 };
                 format!("from second {}, {fate}", in_seconds(run.views.get(index)?.happened))
             }
-            (Job::Windows(run), "watermark", 0) if run.settings.has_watermark() => {
+            (Job::Windows(run), Some(SubjectKind::Watermark), 0)
+                if run.settings.has_watermark() =>
+            {
                 match run.is_done() {
                     true => "past all windows".into(),
                     false => format!("at second {}", in_seconds(run.watermarks.combined.max(0))),
                 }
             }
-            (Job::Storage(storage), "log", 0) => {
+            (Job::Storage(storage), Some(SubjectKind::Log), 0) => {
                 let kept = (0..WINDOWS)
                     .filter(|it| storage.is_in_log(*it))
                     .map(|it| storage.true_count(it));
                 format!("keeps {}", count(kept.sum::<u32>(), "view"))
             }
-            (Job::Storage(storage), "job", 0) if storage.keep != Keep::Raw => {
+            (Job::Storage(storage), Some(SubjectKind::Job), 0) if storage.keep != Keep::Raw => {
                 if storage.has_bug { "counts every view twice" } else { "counts every view once" }
                     .into()
             }
-            (Job::Storage(storage), "page", 0) => {
+            (Job::Storage(storage), Some(SubjectKind::Page), 0) => {
                 format!("shows {}", count(storage.shown_total(), "view"))
             }
-            (Job::Workers(flow), "partition", 0..PARTITIONS) => {
+            (Job::Workers(flow), Some(SubjectKind::Partition), 0..PARTITIONS) => {
                 format!("read up to view {}", flow.positions[index])
             }
-            (Job::Workers(flow), "worker", _) if index < flow.workers.len() => match flow.crashed {
-                Some(_) => "stopped".into(),
-                None => by_video(&flow.counts, flow.videos_of(index)),
-            },
-            (Job::Workers(flow), "database", 0) => by_video(&flow.database, 0..VIDEOS.len()),
-            (Job::Workers(flow), "checkpoint", 0) if flow.saves != Saves::Nothing => {
+            (Job::Workers(flow), Some(SubjectKind::Worker), _) if index < flow.workers.len() => {
+                match flow.crashed {
+                    Some(_) => "stopped".into(),
+                    None => by_video(&flow.counts, flow.videos_of(index)),
+                }
+            }
+            (Job::Workers(flow), Some(SubjectKind::Database), 0) => {
+                by_video(&flow.database, 0..VIDEOS.len())
+            }
+            (Job::Workers(flow), Some(SubjectKind::Checkpoint), 0)
+                if flow.saves != Saves::Nothing =>
+            {
                 format!("covers {}", count(flow.saved.positions.iter().sum::<u32>(), "view"))
             }
             _ => return None,
@@ -128,6 +145,7 @@ impl Subjects for World {
                 &[DATABASE, CHECKPOINT],
             ),
         };
+
         let mut sentences = vec![layout.to_string()];
         sentences.extend(things.iter().filter_map(|thing| self.about(*thing)));
         if let Job::Windows(run) = &self.job {

@@ -31,6 +31,7 @@ fn panes(case: &Value) -> Vec<Vec<Ms>> {
         counter.advance(watermarks.combined, &mut sent);
         sent_at.resize(sent.len(), watermarks.combined);
     }
+
     counter.advance(Ms::MAX, &mut sent);
     sent_at.resize(sent.len(), Ms::MAX);
     sent.iter()
@@ -84,6 +85,7 @@ fn partitions_combine_as_in_flink() {
             assert_eq!(as_in_flink(watermarks.combined), real, "step {index} of {case}");
         }
     }
+
     let what = "scripts: Apache Flink 2.3 makes the same watermark of active and idle partitions; \
                 the idle timer is not compared";
     runs::agrees(what, truth.list("partitioned").len());

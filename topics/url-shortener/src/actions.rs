@@ -60,6 +60,7 @@ impl Actions for Site {
         if self.settings.lifetime > 0 {
             offers.push(ActionButton::new("Clean up expired links", Action::Sweep, 'e'));
         }
+
         if self.stored_link().state == State::Stored {
             offers.push(ActionButton::new("Delete the link", Action::Delete, 'd'));
         }

@@ -3,7 +3,8 @@
 use crate::model::base62::keys_of_length;
 use crate::model::{Scheme, State};
 use crate::picture::plan::ESTIMATE;
-use crate::site::{AVAILABLE, COUNTED, Fate, GONE, Page, SAME_PAGE, Site, Stage, UNGUESSED, USERS};
+use crate::site::Invariant;
+use crate::site::{Fate, Page, Site, Stage, USERS};
 use explainer::report::Claim;
 use explainer::{Ranked, Readout};
 use steps::{Moment, Readouts};
@@ -23,7 +24,15 @@ impl Readouts for Site {
         Ranked::lower_is_better("lookups", "lookups before writes"),
     ];
 
-    const CHECKS: &'static [Claim] = &[SAME_PAGE, GONE, COUNTED, AVAILABLE, UNGUESSED];
+    const CHECKS: &'static [Claim] = const {
+        &[
+            Invariant::SamePage.claim(),
+            Invariant::Gone.claim(),
+            Invariant::Counted.claim(),
+            Invariant::Available.claim(),
+            Invariant::Unguessed.claim(),
+        ]
+    };
 
     fn readouts(moment: &Moment<Site>) -> Vec<Readout> {
         let site = moment.after;
@@ -114,6 +123,7 @@ impl Readouts for Site {
                 ),
             ]);
         }
+
         figures.extend([
             ESTIMATE.readout("needed", "characters", "characters are needed, by the estimate"),
             ESTIMATE.readout("total", "links", "in six years, by the estimate"),
@@ -125,10 +135,46 @@ impl Readouts for Site {
     /// Load and guessing are checked only once they have been tried.
     fn checks(&self) -> &'static [Claim] {
         match (self.has_had_crowd, self.has_had_guesser) {
-            (false, false) => &[SAME_PAGE, GONE, COUNTED],
-            (true, false) => &[SAME_PAGE, GONE, COUNTED, AVAILABLE],
-            (false, true) => &[SAME_PAGE, GONE, COUNTED, UNGUESSED],
-            (true, true) => &[SAME_PAGE, GONE, COUNTED, AVAILABLE, UNGUESSED],
+            (false, false) => {
+                const {
+                    &[
+                        Invariant::SamePage.claim(),
+                        Invariant::Gone.claim(),
+                        Invariant::Counted.claim(),
+                    ]
+                }
+            }
+            (true, false) => {
+                const {
+                    &[
+                        Invariant::SamePage.claim(),
+                        Invariant::Gone.claim(),
+                        Invariant::Counted.claim(),
+                        Invariant::Available.claim(),
+                    ]
+                }
+            }
+            (false, true) => {
+                const {
+                    &[
+                        Invariant::SamePage.claim(),
+                        Invariant::Gone.claim(),
+                        Invariant::Counted.claim(),
+                        Invariant::Unguessed.claim(),
+                    ]
+                }
+            }
+            (true, true) => {
+                const {
+                    &[
+                        Invariant::SamePage.claim(),
+                        Invariant::Gone.claim(),
+                        Invariant::Counted.claim(),
+                        Invariant::Available.claim(),
+                        Invariant::Unguessed.claim(),
+                    ]
+                }
+            }
         }
     }
 }

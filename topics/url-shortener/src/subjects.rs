@@ -6,10 +6,23 @@ use draw::scene::Subject;
 use explainer::words::count;
 use steps::{Moment, SubjectInfo, Subjects};
 
+explainer::subject_kinds! {
+    pub enum SubjectKind {
+        Database = "database",
+        Link = "link",
+        Server = "server",
+        Cache = "cache",
+        Source = "source",
+        Key = "key",
+        Filter = "filter",
+        Square = "square",
+        Crowd = "crowd",
+        User = "user",
+    }
+}
+
 impl Subjects for Site {
-    const KINDS: &'static [&'static str] = &[
-        "database", "link", "server", "cache", "source", "key", "filter", "square", "crowd", "user",
-    ];
+    const KINDS: &'static [&'static str] = SubjectKind::KEYS;
 
     fn followable(&self) -> Vec<Subject> {
         let mut things = vec![LINK, DATABASE];
@@ -49,7 +62,7 @@ impl Subjects for Site {
                 ("A square of keys", "3,844 keys that differ in their last two characters".into())
             }
             CROWD => ("The visitors of A’s link", count(self.clicks as usize, "click")),
-            Subject { kind: "user", id } => {
+            Subject { id, .. } if SubjectKind::User.includes(subject) => {
                 let index = (id as usize).checked_sub(1)?;
                 let state = match &self.tabs.get(index)?.page {
                     Page::Blank => "has opened no page".into(),
@@ -80,6 +93,7 @@ impl Subjects for Site {
             Stage::Space(_) => "A square of 62 by 62 keys shows which are taken.",
             Stage::Crowd(_) => "Streams of clicks run from a crowd through the server.",
         };
+
         let links = count(site.service.table().count(State::Stored), "link");
         format!(
             "{stage} The database holds {links}. A’s link is {}, made for {}.",
@@ -89,20 +103,20 @@ impl Subjects for Site {
     }
 }
 
-const fn only(kind: &'static str) -> Subject {
-    Subject { kind, id: 1 }
+const fn only(kind: SubjectKind) -> Subject {
+    kind.subject(1)
 }
 
-pub const DATABASE: Subject = only("database");
-pub const LINK: Subject = only("link");
-pub const SERVER: Subject = only("server");
-pub const CACHE: Subject = only("cache");
-pub const SOURCE: Subject = only("source");
-pub const WHEELS: Subject = only("key");
-pub const FILTER: Subject = only("filter");
-pub const SQUARE: Subject = only("square");
-pub const CROWD: Subject = only("crowd");
+pub const DATABASE: Subject = only(SubjectKind::Database);
+pub const LINK: Subject = only(SubjectKind::Link);
+pub const SERVER: Subject = only(SubjectKind::Server);
+pub const CACHE: Subject = only(SubjectKind::Cache);
+pub const SOURCE: Subject = only(SubjectKind::Source);
+pub const WHEELS: Subject = only(SubjectKind::Key);
+pub const FILTER: Subject = only(SubjectKind::Filter);
+pub const SQUARE: Subject = only(SubjectKind::Square);
+pub const CROWD: Subject = only(SubjectKind::Crowd);
 
 pub const fn user(index: usize) -> Subject {
-    Subject { kind: "user", id: index as u32 + 1 }
+    SubjectKind::User.subject(index as u32 + 1)
 }

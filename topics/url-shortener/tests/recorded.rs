@@ -40,6 +40,7 @@ fn hashed_keys_agree_with_the_recorded_ones() {
         let attempts = Shortener::new(design, 1).shorten(case.text("address"), 0).expect("a key");
         assert_eq!(attempts[0].candidate.key.text(), case.text("key"));
     }
+
     runs::agrees(
         "addresses: Python’s MD5 with pybase62, on the key that is cut from the hash; further \
          tries after a collision are left out",
@@ -79,6 +80,7 @@ fn the_browser_asks_the_server_when_the_recorded_one_does() {
             clicks += 1;
         }
     }
+
     runs::agrees(
         "clicks on a short link: Chromium, on whether it asks the server, and where it lands; \
          other browsers, reloads and a full browser cache are left out",

@@ -4,14 +4,18 @@ use crate::picture::plan::ESTIMATE;
 use crate::settings::Show;
 use crate::subjects::{megabits, seconds_number};
 use crate::world::World;
-use explainer::report::{Claim, Violations};
+use explainer::report::Violations;
 use explainer::words::number;
 use explainer::{Check, Ranked, Readout, Readouts};
 use sim::{Micros, SECOND};
 
-const SMOOTH: Claim = Claim::new("smooth", "The picture never stalls", "The picture stalled");
-const QUICK: Claim =
-    Claim::new("quick", "The video starts within 3 s", "The video took more than 3 s to start");
+explainer::checks! {
+    pub enum Invariant {
+        Smooth = ("smooth", "The picture never stalls", "The picture stalled"),
+        Quick = ("quick", "The video starts within 3 s", "The video took more than 3 s to start"),
+    }
+}
+
 const QUICK_START: Micros = 3 * SECOND;
 
 pub fn dollars(amount: u32) -> String {
@@ -75,19 +79,20 @@ impl Readouts for World {
         let mut violations = Violations::default();
         if let Some(stall) = self.playback.stalls.first() {
             violations.add(
-                SMOOTH,
+                Invariant::Smooth,
                 stall.from,
                 "[The buffer](buffer-1) ran empty before the next segment came.".into(),
             );
         }
+
         if self.playback.started.unwrap_or(self.playback.now) > QUICK_START {
             violations.add(
-                QUICK,
+                Invariant::Quick,
                 QUICK_START,
                 "[The player](player-1) still waited for its first download.".into(),
             );
         }
-        violations.checks(if self.settings.has_player() { &[SMOOTH, QUICK] } else { &[] })
+        violations.checks(if self.settings.has_player() { Invariant::CLAIMS } else { &[] })
     }
 }
 

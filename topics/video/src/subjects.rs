@@ -10,12 +10,22 @@ use explainer::words::count;
 use sim::decimal::trimmed;
 use sim::{Micros, SECOND};
 
-pub const PLAYER: Subject = Subject { kind: "player", id: 1 };
-pub const BUFFER: Subject = Subject { kind: "buffer", id: 1 };
-pub const BANDWIDTH: Subject = Subject { kind: "bandwidth", id: 1 };
-pub const CDN: Subject = Subject { kind: "cdn", id: 1 };
-pub const ORIGIN: Subject = Subject { kind: "origin", id: 1 };
-const WORKER: &str = "worker";
+explainer::subject_kinds! {
+    pub enum SubjectKind {
+        Player = "player",
+        Buffer = "buffer",
+        Bandwidth = "bandwidth",
+        Cdn = "cdn",
+        Origin = "origin",
+        Worker = "worker",
+    }
+}
+
+pub const PLAYER: Subject = SubjectKind::Player.subject(1);
+pub const BUFFER: Subject = SubjectKind::Buffer.subject(1);
+pub const BANDWIDTH: Subject = SubjectKind::Bandwidth.subject(1);
+pub const CDN: Subject = SubjectKind::Cdn.subject(1);
+pub const ORIGIN: Subject = SubjectKind::Origin.subject(1);
 const QUALITIES: [(&str, Token); 4] = [
     ("blurry", Token::Orange),
     ("fair", Token::Pink),
@@ -24,7 +34,7 @@ const QUALITIES: [(&str, Token); 4] = [
 ];
 
 pub fn worker(index: usize) -> Subject {
-    Subject { kind: WORKER, id: index as u32 + 1 }
+    SubjectKind::Worker.subject(index as u32 + 1)
 }
 
 /// “2 s”, “12.5 s”.
@@ -74,8 +84,7 @@ impl World {
 }
 
 impl Subjects for World {
-    const KINDS: &'static [&'static str] =
-        &[PLAYER.kind, BUFFER.kind, BANDWIDTH.kind, CDN.kind, ORIGIN.kind, WORKER];
+    const KINDS: &'static [&'static str] = SubjectKind::KEYS;
 
     fn followable(&self) -> Vec<Subject> {
         match self.settings.show {
@@ -88,7 +97,7 @@ impl Subjects for World {
     fn name(&self, subject: Subject) -> Option<String> {
         self.followable().contains(&subject).then(|| match subject {
             CDN => "The CDN".into(),
-            Subject { kind: WORKER, id } => format!("Worker {id}"),
+            Subject { id, .. } if SubjectKind::Worker.includes(subject) => format!("Worker {id}"),
             _ => format!("The {}", subject.kind),
         })
     }

@@ -69,6 +69,7 @@ fn the_two_results_of_section_3_hold() {
             playback.loaded.iter().map(|rung| playback.segment_bits(usize::from(*rung))).sum();
         assert!(used > offered * 98 / 100, "{used} of {offered} bits");
     }
+
     runs::agrees(
         "networks: the theory of choosing by buffer (Huang and others, 2014), by which a \
          bandwidth between the lowest and the best bitrate gives no stall and is fully used; with \

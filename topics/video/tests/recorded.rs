@@ -28,6 +28,7 @@ fn estimates_and_choices_are_the_recorded_ones() {
             count += 1;
         }
     }
+
     runs::agrees(
         "downloads: Shaka Player 4.16, on its estimate of the bandwidth and its choice of \
          rendition after each; its buffer, and when it gives up a download, are left out",

@@ -80,6 +80,7 @@ impl Writers {
             self.confirmed.push(item);
             self.lists[writer].version = current;
         }
+
         let note = match self.lost() {
             Some(lost) => format!("{name}’s list has replaced Ada’s. Her {lost} is gone."),
             None if status.is_success() => format!("The server stores {name}’s list."),

@@ -38,6 +38,7 @@ impl Forgery {
             computed: None,
             is_accepted: None,
         };
+
         let mut tell =
             |state: &Forgery, note: &str| script.push((Case::Jwt(state.clone()), note.into()));
         tell(
@@ -52,6 +53,7 @@ impl Forgery {
             self.is_accepted = Some(jwt::object(&payload).is_some());
             return tell(self, "The service only decodes, and believes what it reads.");
         }
+
         self.computed = Some(jwt::signature(header, &payload, &key));
         tell(self, "The service computes the signature with its key.");
         let verdict = Verifier { key: &key, now: unix_time(0), leeway: 0, audience: None }

@@ -43,6 +43,7 @@ impl Retry {
             );
             return self.send(settings, script);
         }
+
         let note = "The retry arrives while the first attempt is still at work.";
         if let Some(status) = self.request(settings, note, script) {
             self.answer(status, "The key is reserved, so the retry is turned away.", script);

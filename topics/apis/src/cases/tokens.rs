@@ -121,12 +121,14 @@ impl Tokens {
         if now > 0 && now == settings.revoked && !self.is_login_down {
             self.revoked.get_or_insert(now);
         }
+
         if settings.proof != Proof::Session {
             self.renew(settings);
         }
         if now > 0 && now == settings.stolen && self.stolen.is_none() {
             self.steal();
         }
+
         if self.revoked.is_none() {
             let outcome = self.check(&self.held.clone(), settings.proof);
             self.ada.push(Call { minute: now, outcome });
@@ -148,6 +150,7 @@ impl Tokens {
                 self.oldest_key = self.newest_key;
             }
         }
+
         if self.is_login_down {
             return;
         }
@@ -155,6 +158,7 @@ impl Tokens {
             self.asked += 1;
             self.is_listed = self.revoked.is_some();
         }
+
         if settings.refresh && now >= self.held.expires && self.revoked.is_none() {
             self.asked += 1;
             self.earlier.push((self.held.signed, self.held.expires, self.held.key));
@@ -171,6 +175,7 @@ impl Tokens {
                 None => Outcome::Accepted,
             };
         }
+
         let Some(key) =
             jwt::key_id(&ticket.jwt).filter(|id| *id >= self.oldest_key).map(signing_key)
         else {

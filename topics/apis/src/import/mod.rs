@@ -28,7 +28,9 @@ impl OwnData for NothingKept {
         key: "jwt",
         kind: "jwt",
         title: "JSON Web Token",
-        hint: "A JWT, alone or in a header, a cookie or JSON, or its decoded claims, with your error message, up to 64 kB. It is only decoded: not verified, not stored, and not put into a link. Never paste a signing key.",
+        hint: "A JWT, alone or in a header, a cookie or JSON, or its decoded claims, with your \
+               error message, up to 64 kB. It is only decoded: not verified, not stored, and not \
+               put into a link. Never paste a signing key.",
         example: "Authorization: Bearer eyJhbGciOiJIUzI1NiIsInR5cCI6IkpXVCJ9.eyJzdWIiOiJ1c2VyNyIsInNjb3BlIjoicmVhZCBvcmRlciIsImlhdCI6MTc2NzI1ODAwMCwiZXhwIjoxNzY3MjU4OTAwfQ.3O01P_AFSKGUU-wCTgAk4gXV4VlTSfoxBnj7kzyy_KQ\n",
         fit,
         fields: include_str!("fields.tsv"),
@@ -96,6 +98,7 @@ fn read(text: &Text) -> Result<Reading, String> {
         tokens.push(Token::decoded(text, &whole).ok_or_else(|| refusal(&whole))?);
         summary = "Decoded claims without a signature".into();
     }
+
     let mut findings = Vec::new();
     for (number, token) in (1..).zip(&tokens) {
         let prefix = if tokens.len() > 1 { format!("Token {number}: ") } else { String::new() };
@@ -105,6 +108,7 @@ fn read(text: &Text) -> Result<Reading, String> {
                 .map(|it| Finding { head: prefix.clone() + &it.head, ..it }),
         );
     }
+
     findings.extend(
         (found.len() > MOST_TOKENS)
             .then(|| Finding::note(format!("Only the first {MOST_TOKENS} were read."))),
@@ -115,6 +119,7 @@ fn read(text: &Text) -> Result<Reading, String> {
                 .on_field("Error message"),
         );
     }
+
     findings.push(Finding::limit(UNCHECKED));
     let of_claims = ["times in a wrong unit", "claims of a wrong type", "misnamed claims"];
     let imported = Imported::new(

@@ -131,6 +131,7 @@ fn verifiers_error(token: &Token) -> Option<Finding> {
     let ([names, cause, advice], at) = token.error?;
     let name =
         names.split('|').find(|name| token.claim(name).is_some()).or(names.split('|').next())?;
+
     // A malformed expiry has a finding of its own, and a new token would not help.
     if name == "exp"
         && token
@@ -139,6 +140,7 @@ fn verifiers_error(token: &Token) -> Option<Finding> {
     {
         return None;
     }
+
     let fact = token
         .header
         .get(name)
@@ -205,6 +207,7 @@ fn lifetime(token: &Token) -> Option<Finding> {
                 .lesson("apis/stolen.2"),
         );
     }
+
     let until = time(token, "exp")?;
     let finding = match time(token, "iat").or(time(token, "nbf")).map(|from| until - from) {
         length if length.unwrap_or(until - LONGEST_DURATION) <= 0 => Finding::fault(

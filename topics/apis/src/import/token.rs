@@ -45,6 +45,7 @@ impl Token {
             }),
             ..Token::default()
         };
+
         let fields = if token.header.contains_key("enc") {
             ["Encrypted part"; 2]
         } else {
@@ -80,6 +81,7 @@ impl Token {
                 ..Token::default()
             });
         };
+
         let header =
             objects(text.as_str()).find(|object| object.contains_key("alg")).unwrap_or_default();
         let mut token = Token { header, claims: Some(claims), ..Token::default() };
@@ -222,6 +224,7 @@ fn unwrapped(text: &str) -> String {
         if line.is_empty() || is_prose || token_in(last_word).is_some() {
             open = None;
         }
+
         if open.is_none() {
             joined.push('\n');
         }

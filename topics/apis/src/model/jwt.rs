@@ -82,6 +82,7 @@ impl Verifier<'_> {
         else {
             return Err(Refusal::Malformed);
         };
+
         // The service chooses the algorithm. Otherwise a forger would choose `none`.
         if fields.get("alg").and_then(Value::as_str) != Some("HS256") {
             return Err(Refusal::Algorithm);
@@ -89,6 +90,7 @@ impl Verifier<'_> {
         if carried != signature(header, payload, self.key) {
             return Err(Refusal::Signature);
         }
+
         let claims = object(payload).ok_or(Refusal::Malformed)?;
         let time = |name: &str| {
             claims.get(name).map(|claim| seconds(claim).ok_or(Refusal::Malformed)).transpose()
@@ -98,6 +100,7 @@ impl Verifier<'_> {
                 return Err(Refusal::TooEarly);
             }
         }
+
         if time("exp")?.is_some_and(|until| until <= self.now - self.leeway) {
             return Err(Refusal::Expired);
         }
@@ -107,6 +110,7 @@ impl Verifier<'_> {
             Some(Value::Array(all)) => &all[..],
             Some(one) => std::slice::from_ref(one),
         };
+
         let is_addressed =
             self.audience.map_or(audiences.is_empty(), |own| audiences.iter().any(|it| it == own));
         if !is_addressed || !audiences.iter().all(Value::is_string) {

@@ -20,6 +20,7 @@ pub fn draw(sketch: &mut Sketch, room: Area, case: &Journey, frame: &Frame) {
         sketch.lines(1),
         Track::share(2.0),
     ];
+
     let [names, way, _, thieves, deeds, loot] = room.rows(sketch.space.small, tracks);
     let [ada, network, service, disk] =
         room.columns(sketch.space.medium, [0.6, 1.0, 1.0, 1.0].map(Track::share));
@@ -50,6 +51,7 @@ pub fn draw(sketch: &mut Sketch, room: Area, case: &Journey, frame: &Frame) {
             ),
         }
     }
+
     let role = if transit || rest { "decrypts" } else { "reads" };
     for (column, name, detail) in [
         (ada, "Ada", ADDRESS),
@@ -62,6 +64,7 @@ pub fn draw(sketch: &mut Sketch, room: Area, case: &Journey, frame: &Frame) {
             Place::at(column.in_row(names).middle()),
         );
     }
+
     let thefts = [
         (network, pipe, "listens in"),
         (disk, drum, "takes the disk"),

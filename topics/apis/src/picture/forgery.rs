@@ -35,6 +35,7 @@ pub fn draw(sketch: &mut Sketch, room: Area, case: &Forgery, frame: &Frame) -> P
         let done = computed.get(..(share * computed.len() as f32) as usize).unwrap_or(computed);
         draw_bytes(sketch, bars, done, &case.carried());
     }
+
     if let Some(is_accepted) = case.is_accepted {
         let colour = if case.user == SIGNED_USER { Token::Green } else { Token::Red };
         sketch.label(
@@ -65,6 +66,7 @@ fn draw_token(sketch: &mut Sketch, area: Area, case: &Forgery, frame: &Frame) {
         signs::thief(sketch, face.middle(), 0.8 * face.shorter_side());
         user.ink(Token::Red).then(Text::new(&format!("was user{SIGNED_USER}")))
     };
+
     let [header, payload, _] = jwt::parts(&case.token).unwrap_or_default().map(|part| {
         Text::soft(&String::from_utf8(jwt::decode(part).unwrap_or_default()).unwrap_or_default())
     });

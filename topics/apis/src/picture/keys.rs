@@ -41,6 +41,7 @@ pub fn draw(sketch: &mut Sketch, room: Area, case: &Keys, frame: &Frame) {
         draw_calls(sketch, wires.in_row(cell), caller, places, colour);
         spent[caller.key].extend(std::iter::repeat_n(colour, caller.passed()));
     }
+
     let cards = accounts.grid(1, case.gate.0.len(), sketch.space.large);
     for (key, account) in case.gate.0.iter().enumerate() {
         let card = cards.cell(key).flattened_to(0.72 * room.h);
@@ -67,6 +68,7 @@ fn draw_calls(sketch: &mut Sketch, lane: Area, caller: &Caller, places: usize, c
         );
         signs::call(sketch, cell, status.is_success(), colour);
     }
+
     let mut first = 0;
     for run in caller.calls.chunk_by(|a, b| a.0 == b.0) {
         let wish = Text::new(&match run.len() {
@@ -76,6 +78,7 @@ fn draw_calls(sketch: &mut Sketch, lane: Area, caller: &Caller, places: usize, c
         sketch.label(wish, Place::at(span(first, run.len()).top_middle().up(sketch.em)));
         first += run.len();
     }
+
     let mut first = 0;
     for run in caller.calls.chunk_by(|a, b| a.1.code() == b.1.code()) {
         let beads = span(first, run.len());
@@ -119,6 +122,7 @@ fn draw_account(
         Track::rest().at_most(ICON * sketch.em),
         sketch.lines(1),
     ];
+
     let [head, scopes, quota, count] = inner.rows(0.04 * card.h, tracks);
     let (sign, name) = head.split_left(0.42 * head.w);
     sketch.key(sign.middle(), (0.7 * sign.w).min(1.8 * sign.h), key_colour(number));
@@ -133,6 +137,7 @@ fn draw_account(
         sketch
             .label(Text::new(&format!("scopes: {words}")).or(short).small(), Place::inside(scopes));
     }
+
     for (index, cell) in
         quota.padded(0.06 * quota.w, 0.0).grid(account.quota as usize, 1, 0.0).cells().enumerate()
     {

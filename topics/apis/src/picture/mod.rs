@@ -80,6 +80,7 @@ impl Drawing for Demo {
             Case::Keys(case) => keys::draw(&mut sketch, room, case, &frame),
             Case::Encryption(case) => encryption::draw(&mut sketch, room, case, &frame),
         }
+
         match lit {
             Some(target) => sketch.note(band, note, target),
             None => sketch.label(note, Place::inside(band)),

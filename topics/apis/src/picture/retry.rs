@@ -55,6 +55,7 @@ fn draw_message(sketch: &mut Sketch, port: Point, row: Area, message: &Message, 
     } else {
         sketch.arrow_along(&route, style);
     }
+
     if motion < 1.0 {
         sketch.dots([route.point_at(motion)], 2.0 * THICK, colour);
     }
@@ -97,6 +98,7 @@ fn draw_server(sketch: &mut Sketch, area: Area, case: &Retry, frame: &Frame) -> 
             sketch.product(cell.middle(), 0.8 * cell.shorter_side(), Product::Mug, colour);
         }
     }
+
     if shop.key != KeyState::Unknown {
         let sign = draw_item(
             sketch,

@@ -40,12 +40,14 @@ pub fn draw(
         let wait = milliseconds(arrived.trips.len() as u64 * frame.settings.trip.micros());
         sketch.label(Text::name(&wait), Place::below(phone).or(Place::above(phone)));
     }
+
     let all = order(frame.settings).fetch(frame.settings.style);
     let [comparison, wires] =
         wires.rows(0.0, [Track::share(0.7).only_if(compares && all.len() == 1), Track::rest()]);
     if !comparison.is_empty() && arrived.is_complete {
         draw_comparison(sketch, comparison, frame);
     }
+
     let per_byte = 0.9 * wires.w / all.iter().map(RoundTrip::bytes).fold(1, usize::max) as f32;
     let mut lit = None;
     for (index, trip) in case.trips.iter().enumerate() {
@@ -64,6 +66,7 @@ pub fn draw(
         if index + 1 == case.trips.len() && frame.motion <= 0.5 {
             return None;
         }
+
         let home = Path::at(server.in_row(back).left_middle()).line_to(back.left_middle());
         sketch.arrow_along(
             &home.sweep_to(end.right(sketch.em / 2.0)).line_to(end),
@@ -94,6 +97,7 @@ fn draw_phone(sketch: &mut Sketch, area: Area, case: &Screen, frame: &Frame) {
             sketch.label(large(sketch, Text::name(order.user)), Place::inside(screen.row(0, rows)))
         }
     }
+
     for (index, (_, price)) in order.products.iter().enumerate() {
         let row = screen.row(index + 1, rows);
         let product = Product::nth(index);
@@ -152,6 +156,7 @@ fn draw_answers(
             }
             _ => sketch.person(used.middle(), 0.7 * used.shorter_side(), Token::Green),
         }
+
         if answer.unused > 0 {
             sketch.label(
                 Text::soft("unused").or("extra").optional(),

@@ -42,6 +42,7 @@ fn draw_messages(
             Party::Server => sketch.server(sign.fitted(1.0), Look::Plain),
             Party::Thief => signs::thief(sketch, sign.middle(), sign.h),
         }
+
         sketch.label(Text::name(name), Place::at(title.middle()));
         sketch.line_behind_labels(
             lane.top_middle(),
@@ -50,6 +51,7 @@ fn draw_messages(
         );
         lanes.push(lane);
     }
+
     let fitting = lanes.first().map_or(0.0, |lane| lane.h / (PILL_HEIGHT * sketch.em)) as usize;
     let rows = rows.max(messages.len()).min(fitting).max(1);
     let shown = &messages[messages.len().saturating_sub(rows)..];
@@ -120,6 +122,7 @@ pub fn draw_writers(sketch: &mut Sketch, room: Area, case: &etag::Writers, frame
         if frame.settings.if_match {
             caption += &format!(", ETag v{}", list.version);
         }
+
         if !list.items.is_empty() {
             sketch.label(
                 large(sketch, Text::name(&list.items.join(", "))).over(Text::soft(&caption)),

@@ -34,6 +34,7 @@ fn markers(case: &Tokens, settings: &Settings) -> Vec<Marker> {
             setting: (planned > 0 && minute == planned).then_some(setting),
         })
     };
+
     let fixed = |minute, word| Marker { minute, word, setting: None };
     let all = [
         event(case.revoked, settings.revoked, "revoked", Setting::Revoked),
@@ -126,6 +127,7 @@ pub fn draw(
         sketch
             .label(Text::name(&words).ink(Token::Red), Place::at(shaded.in_row(headline).middle()));
     }
+
     let name = |sketch: &mut Sketch, row: Area, text: Text| {
         sketch.label(text.small(), Place::starting_at(row.left_middle()).within(plot.0.x - band.x));
     };
@@ -147,6 +149,7 @@ pub fn draw(
             );
         }
     }
+
     for (row, who, calls, colour) in
         [(ada, "Ada", &case.ada, Token::Blue), (thief, "thief", &case.thief, Token::Red)]
     {
@@ -186,6 +189,7 @@ pub fn draw(
                 Style::filled(Token::Card).outlined(Token::Ink, MEDIUM),
             );
         }
+
         let middle = Point::new(tick.x, times.middle().y);
         // These names make way for the revoking, and for the picture’s edge.
         let place = if word == "stolen" || minute == MINUTES {
@@ -195,6 +199,7 @@ pub fn draw(
         }
         .or(Place::ending_at(middle.right(sketch.em)))
         .or(Place::starting_at(middle.left(sketch.em)));
+
         let is_edge = sketch.size == Size::Phone && matches!(word, "login" | "end");
         let name = if is_edge { Text::soft(&clock(minute)) } else { Text::name(word).small() };
         let is_crowded = sketch.size == Size::Phone || (sketch.size == Size::Post && has_thief);

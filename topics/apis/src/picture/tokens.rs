@@ -57,6 +57,7 @@ pub fn draw(sketch: &mut Sketch, case: &Tokens, frame: &Frame, note: Text, drag:
             Place::at(start.along(end, 0.5)),
         );
     }
+
     let ada = case.ada.last().filter(|call| call.minute + 1 == case.minute);
     if ada.is_some() {
         draw_copy(sketch, ways.in_row(ticket), frame.motion, Token::Blue, seal(case.held.key));
@@ -72,6 +73,7 @@ pub fn draw(sketch: &mut Sketch, case: &Tokens, frame: &Frame, note: Text, drag:
         case,
         proof,
     );
+
     let mut band = lower.left_part(0.74 * lower.w);
     if let Some((_, copy)) = &case.stolen {
         let size = (THIEF_HEIGHT * sketch.em).min(0.55 * lower.h);
@@ -86,6 +88,7 @@ pub fn draw(sketch: &mut Sketch, case: &Tokens, frame: &Frame, note: Text, drag:
         draw_copy(sketch, ways.in_row(body), frame.motion, Token::Red, seal(copy.key));
         band.w = body.x - band.x - sketch.space.medium;
     }
+
     let is_about_login = proof == Proof::Session
         || (case.revoked.is_some() && case.outcome() != Some(Outcome::Expired));
     let target = if is_about_login { login.bottom_middle() } else { ticket.point(0.25, 1.0) };
@@ -99,6 +102,7 @@ fn draw_login(sketch: &mut Sketch, card: Area, case: &Tokens, frame: &Frame) {
     if case.can_revoke() {
         frame.handle(sketch, card, &Action::Revoke);
     }
+
     sketch.card(
         card,
         CARD_CORNER * sketch.em,
@@ -116,6 +120,7 @@ fn draw_login(sketch: &mut Sketch, card: Area, case: &Tokens, frame: &Frame) {
     } else {
         sketch.key(sign.middle(), (0.6 * sign.w).min(1.6 * sign.h), key_colour(case.newest_key));
     }
+
     let words = match case.revoked {
         _ if case.is_login_down => Text::name("down").ink(Token::Red),
         Some(_) => Text::name(if is_session { "revoked" } else { "token revoked" })
@@ -134,6 +139,7 @@ fn draw_ticket(sketch: &mut Sketch, card: Area, case: &Tokens, frame: &Frame) {
     if !case.is_over() {
         frame.handle(sketch, card, &Action::Steal);
     }
+
     signs::ticket(sketch, card, Token::Blue);
     let [title, face, foot] = card
         .padded(sketch.space.small, sketch.em / 2.0)
@@ -145,6 +151,7 @@ fn draw_ticket(sketch: &mut Sketch, card: Area, case: &Tokens, frame: &Frame) {
             Place::inside(face.union(foot)),
         );
     }
+
     let size = (0.85 * face.h).min(0.25 * face.w);
     sketch.label(Text::name("signed token"), Place::inside(title));
     sketch.person(face.point(0.2, 0.5), 0.8 * size, Token::Blue);
@@ -210,6 +217,7 @@ fn draw_services(
             Outcome::Expired => signs::clock_face(sketch, sign, 0.9 * radius),
             _ => sketch.magnifier(sign, 1.8 * radius),
         }
+
         if let Some(known) = outcome {
             let has_passed = known != failure && known != Outcome::LoginDown;
             signs::verdict(sketch, sign.right(1.9 * radius), 0.45 * radius, has_passed);

@@ -37,6 +37,7 @@ pub fn draw(sketch: &mut Sketch, room: Area, case: &Release, frame: &Frame) {
             Place::inside(slot),
         );
     }
+
     for &app in case.apps() {
         let (phone, name, unit, side) = if app == App::Old {
             (old, "old app", "dollars", 0.0)

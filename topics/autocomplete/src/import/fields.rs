@@ -129,6 +129,7 @@ pub fn query<'s>(sample: &'s Sample) -> Guess<Option<&'s Field>> {
             texts.iter().filter(|field| rank.is_some() && query_rank(&field.name) == rank).count();
         return Guess::asking_if(equals > 1, Some(best), QUESTION);
     }
+
     let is_worded = |field: &Field| {
         field.is_mostly(|value| !value.contains(|c: char| c.is_ascii_digit() || "/@_".contains(c)))
     };
@@ -164,6 +165,7 @@ pub fn count<'s>(sample: &'s Sample, query: &Field) -> Guess<Option<&'s Field>> 
             || (is_weak && !names::has_word(&best.name, "total score clicks"));
         return Guess::asking_if(is_doubtful, (!is_log).then_some(best), QUESTION);
     }
+
     let may_count = |field: &&Field| {
         field.is_mostly(|value| Notation::whole(value).is_some())
             && !names::has_word(&field.name, NO_COUNT_NAMES)

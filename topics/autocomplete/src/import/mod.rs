@@ -102,12 +102,14 @@ impl Tally {
         if text.is_empty() {
             return Err("the query is missing".into());
         }
+
         if text.contains(char::is_control) {
             return Err("the query contains a control character".into());
         }
         if text.chars().count() > LONGEST_TEXT {
             return Err(format!("a query may have at most {LONGEST_TEXT} characters"));
         }
+
         let known = self.counts.get(&text);
         let sum = known.map_or(count, |known| known.saturating_add(count));
         if sum > HIGHEST_COUNT {

@@ -169,6 +169,7 @@ pub fn read(text: &Text) -> Result<Reading, String> {
     if let Some(shape) = counted_list(lines) {
         return reading(shape);
     }
+
     let sample = fields::sample(lines);
     let format = &sample.layout.format;
     let has_columns = matches!(format, Format::Table(_))
@@ -178,6 +179,7 @@ pub fn read(text: &Text) -> Result<Reading, String> {
     if matches!(lines[..], [line] if is_header(line)) {
         return Err("This seems to be only the header of a table: paste its rows too.".into());
     }
+
     if fields::evident_query(&sample).is_none()
         && !has_columns
         && !format.is_json()
@@ -197,6 +199,7 @@ pub fn read(text: &Text) -> Result<Reading, String> {
         let has_title = lines.first().is_some_and(|line| is_title(line));
         return reading(if has_title { Shape::Titled } else { Shape::SearchPerLine });
     }
+
     if sample.is_empty() {
         return Err("This result is empty: paste one that has queries.".into());
     }
@@ -230,6 +233,7 @@ impl Fields {
             if count.is_some() && (row.is_total(None) || text.starts_with("Total: ")) {
                 return Err("this seems to be a row of sums, and is left out".into());
             }
+
             let searches = count
                 .as_ref()
                 .map_or(Some(1), |place| searches(row.find(place)?))
@@ -308,6 +312,7 @@ impl Rows for Searches {
                 "There are more than {most} different queries: keep the {most} most frequent ones."
             ));
         }
+
         let queries = self.tally.queries();
         let best = queries.iter().rev().max_by_key(|query| query.count);
         let best =
@@ -322,6 +327,7 @@ impl Rows for Searches {
         if let Shape::Fields(fields) = &self.shape {
             findings.extend(fields.records.shortfall());
         }
+
         if !text.rejected().lines.is_empty() {
             findings.push(Finding::note("These figures leave out what could not be read."));
         }

@@ -87,6 +87,7 @@ impl Walk<'_> {
             {
                 continue;
             }
+
             let mut distances = above.clone();
             let mut best = limit;
             let mut is_entered = false;
@@ -98,6 +99,7 @@ impl Walk<'_> {
                 is_entered = true;
                 best = best.min(distances.row[self.typed.len()]);
             }
+
             self.lookup.walked.extend(is_entered.then_some(child));
             self.lookup.matches.extend((best < limit).then_some((child, best)));
             if distances.may_stay_below(best) {
@@ -114,6 +116,7 @@ impl Trie {
         if typed.is_empty() {
             return Lookup::default();
         }
+
         let most = if typed.len() < SHORTEST_WITH_TYPO {
             0
         } else {
@@ -149,6 +152,7 @@ impl Trie {
             lookup.searched.extend(below.filter(|id| lookup.walked.binary_search(id).is_err()));
             searched_until = searched_until.max(node.subtree_end);
         }
+
         let suggestion = |(query, typos)| Suggestion {
             text: self.text(query).into(),
             count: self.count(query),

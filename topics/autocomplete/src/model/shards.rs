@@ -87,6 +87,7 @@ impl Shards {
             Split::Hash => None,
             Split::Prefix => return Shards::by_prefix(whole, shards as usize),
         };
+
         let mut parts = vec![Vec::new(); shards as usize];
         for query in whole.queries() {
             let owner = match &bounds {
@@ -139,6 +140,7 @@ impl Shards {
                 return list.iter().map(suggest).collect();
             }
         };
+
         let mut best = Vec::new();
         for trie in tries {
             best.extend(trie.lookup(prefix, Typos::default()).suggestions);

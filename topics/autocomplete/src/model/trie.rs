@@ -50,6 +50,7 @@ impl Trie {
             let count = counts.entry(query.text.clone()).or_default();
             *count = count.saturating_add(query.count);
         }
+
         let queries: Vec<_> =
             counts.into_iter().map(|(text, count)| Query { text, count }).collect();
         let all = 0..queries.len() as u32;
@@ -88,6 +89,7 @@ impl Trie {
             best.extend(self.add_subtree(first..end, label.end..label.end + bytes as u32));
             first = end;
         }
+
         best = if self.design.has_lists { self.ranked(best) } else { Vec::new() };
         best.truncate(self.design.top as usize);
         let list = self.entries.len() as u32..(self.entries.len() + best.len()) as u32;

@@ -68,6 +68,7 @@ fn draw_days(sketch: &mut Sketch, area: Area, log: &Log) {
         sketch
             .label(Text::soft(&number(log.peak)), Place::aligned_in(names.in_row(bars), 1.0, 0.0));
     }
+
     for (index, column) in bars.grid(LAST_DAY as usize, 1, 0.0).cells().enumerate() {
         let day = log.days.get(index);
         if day.is_some() || (index + 1).is_multiple_of(WEEK) {
@@ -76,6 +77,7 @@ fn draw_days(sketch: &mut Sketch, area: Area, log: &Log) {
                 Place::inside(column.in_row(numbers)),
             );
         }
+
         let Some(day) = day else { continue };
         let bar = column.bottom_part(
             (bars.h * day.searches as f32 / log.peak.max(1) as f32).max(LOWEST_BAR_PX),
@@ -92,6 +94,7 @@ fn draw_days(sketch: &mut Sketch, area: Area, log: &Log) {
             (false, true) => sketch.cross(mark, MARK_ARM * sketch.em),
             (false, false) => sketch.circle(mark, THIN, Style::filled(Token::Soft)),
         }
+
         if day.ends_with_rebuild && index + 1 < log.days.len() {
             draw_rebuild(sketch, column);
         }

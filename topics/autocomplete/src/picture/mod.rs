@@ -78,6 +78,7 @@ impl Drawing for Service {
                 1
             },
         );
+
         let [band, area] =
             if matches!(service.stage, Stage::Trie | Stage::Network(_)) && zoom != Zoom::Whole {
                 room.rows(sketch.space.medium, [note_row, Track::rest()])

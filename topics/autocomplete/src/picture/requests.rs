@@ -40,6 +40,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, service: &Service, network: &Networ
         sketch.label(name, Place::starting_at(Point::new(names.x, y)));
         sketch.line(Point::new(plot.x, y), Point::new(plot.right(), y), Style::line(WIRE, MEDIUM));
     }
+
     let sign = names.in_row(plot).padded(0.0, em).narrowed_to(names.w / 2.0);
     sketch.phone(sign.top_part((sign.h / 2.0).min(1.6 * sign.w)), Token::Soft);
     sketch.server(sign.bottom_part((sign.h / 3.0).min(1.3 * sign.w)), Look::Plain);
@@ -55,6 +56,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, service: &Service, network: &Networ
     {
         draw_trip(sketch, scale, request, network.now_ms);
     }
+
     let arrived = network
         .client
         .requests
@@ -108,6 +110,7 @@ fn draw_keys(sketch: &mut Sketch, scale: TimeScale, keys: Area, timers: Area, ne
             sketch
                 .label(Text::soft("unsent").on_patch().optional(), Place::at(way.point(0.35, 0.4)));
         }
+
         if !timer.is_empty() {
             let look =
                 if next >= fires { Look::Tinted(Token::Gold) } else { Look::Ghost(Token::Gold) };
@@ -127,6 +130,7 @@ fn draw_trip(sketch: &mut Sketch, scale: TimeScale, request: &Request, now_ms: u
     let is_dropped = request.arrival == Some(Arrival::Dropped);
     let [sent, turns, returns, now] =
         [request.sent, request.sent + WAY_THERE_MS, request.returns, now_ms].map(micros);
+
     // A depth of 0 is at the browser, and 1 at the server.
     let point =
         |at: Micros, depth: f32| Point::new(scale.x(at.min(now)), scale.plot.point(0.0, depth).y);
@@ -143,6 +147,7 @@ fn draw_trip(sketch: &mut Sketch, scale: TimeScale, request: &Request, now_ms: u
     } else {
         sketch.arrow(turn, end, answer);
     }
+
     let from = if now > turns { turn } else { start };
     let at = |share: f32| Place::at(from.along(end, share));
     let tag = sketch.clipped(Text::tag(&request.text, Look::Solid(colour)), WIDEST_TAG * sketch.em);

@@ -24,6 +24,7 @@ pub fn draw_upright(sketch: &mut Sketch, area: Area, service: &Service) {
     if rest.h >= rest.w / 2.0 {
         draw_keyboard(sketch, rest.bottom_part(rest.w / 2.0), &service.text);
     }
+
     let suggestions = suggestions_or_placeholder(sketch, list, service);
     let highest = suggestions.iter().map(|it| it.count).fold(1, Ord::max);
     let rows = list.grid(1, service.settings.top as usize, sketch.space.small);

@@ -71,6 +71,7 @@ pub fn draw(
             draw_requests(sketch, &flow, asked.clone(), moment);
         }
     }
+
     for (shard, area) in servers.cells().enumerate() {
         draw_shard(sketch, area, moment, sharding, shard, asked.contains(&shard));
     }
@@ -153,6 +154,7 @@ fn draw_shard(
     if shows_loads(moment.after, sharding) {
         return draw_load(sketch, tank, moment, sharding, shard);
     }
+
     match &sharding.shards.contents {
         Contents::Tries(tries) => draw_queries(sketch, tank, &tries[shard], moment.after),
         Contents::Lists { whole, nodes_by_shard } => {

@@ -36,6 +36,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, moment: &Moment<Service>) -> Note {
         if colour == SUGGESTED && lowest_match.is_none_or(|it| it.y < row.bottom()) {
             lowest_match = Some(row.bottom_middle());
         }
+
         if row.h < LOWEST_NAMED_ROW * sketch.em {
             sketch.rect(
                 row.padded(0.0, row.h / 7.0),
@@ -44,6 +45,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, moment: &Moment<Service>) -> Note {
             );
             continue;
         }
+
         let row = row.padded(0.0, sketch.space.tiny);
         let [name, bar] =
             row.padded(sketch.space.medium, 0.0).columns(0.0, [Track::rest(), Track::rest()]);
@@ -51,6 +53,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, moment: &Moment<Service>) -> Note {
         sketch.meter(bar.flattened_to(sketch.em), query.count as f32 / highest as f32, colour);
         sketch.label(sketch.clipped(Text::name(&query.text), name.w), Place::left_in(name));
     }
+
     let matching = queries.iter().filter(|query| query.text.starts_with(&prefix)).count();
     match moment.after.suggestions {
         Some(_) => (

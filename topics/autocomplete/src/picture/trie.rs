@@ -136,6 +136,7 @@ pub fn draw(sketch: &mut Sketch, body: Area, moment: &Moment<Service>, is_close:
         }
         draw_node(sketch, &lattice, node, service, &visits);
     }
+
     if service.prefix().is_empty() {
         let fork = placed.iter().find(|node| {
             node.id != ROOT && lattice.shows(node) && service.trie.children(node.id).count() > 1
@@ -144,6 +145,7 @@ pub fn draw(sketch: &mut Sketch, body: Area, moment: &Moment<Service>, is_close:
             return (note_on_fork(service, fork.id), Some(lattice.area(fork).top_middle()));
         }
     }
+
     let end = placed.iter().find(|node| {
         lattice.shows(node)
             && service.suggestions.is_some()
@@ -238,6 +240,7 @@ fn draw_query(
     } else if is_trend {
         sketch.rect(cell, CELL_CORNER * sketch.em, Style::line(colour, THIN).dashed());
     }
+
     let text = if is_lit { Text::name(words) } else { Text::new(words) };
     match score(service, query).as_str() {
         "" => sketch.label(sketch.clipped(text, cell.w), Place::at(cell.middle())),
@@ -272,6 +275,7 @@ fn draw_node(
     if is_root && matches!(service.stage, Stage::Trie) {
         label_root(sketch, area, look);
     }
+
     let letters = (node.first_column..=lattice.last).zip(service.trie.label(node.id).chars());
     for (column, letter) in letters.filter(|(column, _)| *column > lattice.skipped) {
         let letter = if letter == ' ' { '_' } else { letter }.to_string();

@@ -73,6 +73,7 @@ fn place_subtree(trie: &Trie, queries: &[u32], id: u32, placed: &mut Vec<Placed>
             hidden += below.len();
         }
     }
+
     let row =
         own_row.map_or(rows.map_or(0.0, |(first, last)| (first + last) / 2.0), |row| row as f32);
     let last_column = trie.prefix(id).chars().count();

@@ -41,6 +41,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, moment: &Moment<Service>) -> Note {
             depth(node).checked_sub(1).map_or(0.0, ring),
         )
     };
+
     let reached = visits.walked.last().copied();
     let below = trie.node(reached.unwrap_or(ROOT)).queries;
     let rim =
@@ -55,6 +56,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, moment: &Moment<Service>) -> Note {
             Style::filled(tint(if visits.searched.is_empty() { WALKED } else { SEARCHED })),
         );
     }
+
     draw_branches(sketch, service, &visits, &at);
     sketch.circle(at(ROOT), radius / 2.0, Style::filled(Token::Soft));
     sketch.label(
@@ -77,6 +79,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, moment: &Moment<Service>) -> Note {
             Some(rim(4)),
         );
     }
+
     let card = Area::around(at(node).moved(2.5 * radius, radius), 2.6 * radius, 3.4 * radius);
     sketch.rect(
         card,

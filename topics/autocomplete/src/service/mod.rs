@@ -12,33 +12,37 @@ pub use trend::{Day, LAST_DAY, Log};
 use crate::import;
 use crate::model::{Lookup, Suggestion, Trie, normalised};
 use crate::settings::{Action, Settings, Show};
-use explainer::report::Claim;
 use sim::{Micros, SECOND};
 use std::hash::{Hash, Hasher};
 use std::ops::Deref;
 use std::rc::Rc;
 use steps::{Simulation, Step, Story, Touch};
 
-pub const QUICK: Claim = Claim::new(
-    "quick",
-    "A keystroke visits at most 100 nodes",
-    "A keystroke visited more than 100 nodes",
-);
-pub const FRESH: Claim = Claim::new(
-    "fresh",
-    "A trend is suggested from its second day on",
-    "A trend was not suggested after its first day",
-);
-pub const EVEN: Claim = Claim::new(
-    "even",
-    "No shard gets more than 1.5 times an even share of the keystrokes",
-    "A shard got more than 1.5 times an even share of the keystrokes",
-);
-pub const IN_ORDER: Claim = Claim::new(
-    "in-order",
-    "A stale response never replaces a newer one",
-    "A stale response replaced a newer one",
-);
+explainer::checks! {
+    pub enum Invariant {
+        Quick = (
+            "quick",
+            "A keystroke visits at most 100 nodes",
+            "A keystroke visited more than 100 nodes",
+        ),
+        Fresh = (
+            "fresh",
+            "A trend is suggested from its second day on",
+            "A trend was not suggested after its first day",
+        ),
+        Even = (
+            "even",
+            "No shard gets more than 1.5 times an even share of the keystrokes",
+            "A shard got more than 1.5 times an even share of the keystrokes",
+        ),
+        InOrder = (
+            "in-order",
+            "A stale response never replaces a newer one",
+            "A stale response replaced a newer one",
+        ),
+    }
+}
+
 /// The most characters in a query and in the search box.
 pub const LONGEST_TEXT: usize = 60;
 

@@ -1,8 +1,9 @@
 //! Requests and responses on their way, in slow motion. The browser's clock stands still while
 //! nothing is under way.
 
-use super::{Detail, IN_ORDER, Service, Stage, free_step};
+use super::{Detail, Service, Stage, free_step};
 use crate::model::{Arrival, Client, Request, Typos};
+use crate::service::Invariant;
 use crate::settings::Settings;
 use explainer::Tone;
 use sim::{MS, Micros};
@@ -112,7 +113,8 @@ impl Service {
                 ("A newer response is on the screen, so the browser drops this one.", Tone::Plain)
             }
             Some(Arrival::Overwrote) => {
-                story.violate(IN_ORDER, format!("{head} last, and replaces a newer one."));
+                story
+                    .violate(Invariant::InOrder, format!("{head} last, and replaces a newer one."));
                 ("It replaces the response to a later request.", Tone::Bad)
             }
             _ => ("The browser shows it.", Tone::Plain),

@@ -1,7 +1,8 @@
 //! Keystrokes that go to shards.
 
-use super::{Built, Detail, EVEN, Service, Stage, free_step};
+use super::{Built, Detail, Service, Stage, free_step};
 use crate::model::{Contents, Shards, Trie};
+use crate::service::Invariant;
 use crate::settings::Settings;
 use explainer::words::{count, percent_number};
 use sim::SECOND;
@@ -40,6 +41,7 @@ impl Sharding {
                     .take_while(|query| query.text.starts_with(letter));
                 same.map(|query| query.count).sum()
             };
+
             let searches_by_shard = match &shards.contents {
                 Contents::Tries(tries) => tries.iter().map(searches).collect(),
                 Contents::Lists { .. } => {
@@ -50,6 +52,7 @@ impl Sharding {
             };
             Some(Initial { letter, searches_by_shard })
         };
+
         let initials = Built::new(whole.children(crate::model::ROOT).filter_map(initial).collect());
         Sharding {
             initials,
@@ -102,8 +105,9 @@ impl Service {
         story.tell(self, step.saying("All searches are typed again", "Each letter is a request."));
         let head = format!("{who} gets {}% of the keystrokes", percent_number(load));
         if load > TOLERATED_SKEW * even {
-            story.violate(EVEN, format!("{head}."));
+            story.violate(Invariant::Even, format!("{head}."));
         }
+
         story.tell(
             self,
             free_step(Detail::Answer)

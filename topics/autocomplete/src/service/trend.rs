@@ -1,8 +1,9 @@
 //! Days of searches, of which the trie learns only when it is rebuilt. One rare query becomes a
 //! trend.
 
-use super::{Built, Detail, FRESH, Service, Stage, free_step};
+use super::{Built, Detail, Service, Stage, free_step};
 use crate::model::{Query, Trie, Typos, next_score};
+use crate::service::Invariant;
 use crate::settings::Settings;
 use explainer::words::{count, within};
 use explainer::{Tone, grouped};
@@ -110,6 +111,7 @@ impl Service {
         let Some(days_to_pass) = log.days_to_pass.checked_sub(1) else { return };
         log.days_to_pass = days_to_pass;
         let number = log.days.len() as u32 + 1;
+
         // A rebuild happens at night, so it serves the day after.
         let is_rebuilt = log.days.last().is_some_and(|day| day.ends_with_rebuild);
         if is_rebuilt {
@@ -125,13 +127,14 @@ impl Service {
         let is_missed = is_trending && !is_suggested;
         if is_missed && number > *TREND_DAYS.start() {
             story.violate(
-                FRESH,
+                Invariant::Fresh,
                 format!(
                     "On day {number}, “{}” is the top search, and is not suggested.",
                     log.trend
                 ),
             );
         }
+
         let head = format!(
             "Day {number}: “{}” is {}suggested",
             log.trend,

@@ -1,7 +1,8 @@
 //! Keystrokes, and the lookup that each of them starts.
 
-use super::{Built, Detail, LONGEST_TEXT, QUICK, Service, Stage, free_step};
+use super::{Built, Detail, LONGEST_TEXT, Service, Stage, free_step};
 use crate::model::{Lookup, Suggestion};
+use crate::service::Invariant;
 use explainer::Tone;
 use explainer::words::{count, no_such};
 use sim::{MS, Micros};
@@ -48,6 +49,7 @@ impl Service {
                 count(length, "character")
             ));
         }
+
         let edited = self
             .text
             .chars()
@@ -95,6 +97,7 @@ impl Service {
                 step.lasting(MS).saying(head, "The list changes only when a response arrives."),
             );
         }
+
         self.suggestions = None;
         self.lookup = Built::new(match self.stage {
             Stage::Shards(_) | Stage::Table => Lookup::default(),
@@ -134,10 +137,11 @@ impl Service {
             && lookup.walked.len() + lookup.searched.len() > MOST_VISITS
         {
             story.violate(
-                QUICK,
+                Invariant::Quick,
                 format!("The lookup of “{prefix}” visits more than {MOST_VISITS} nodes."),
             );
         }
+
         let (how, tone) = match (lookup.suggestions.is_empty(), self.trie.design.has_lists) {
             (true, _) => ("No path in the trie matches the text.", Tone::Bad),
             (false, true) if lookup.matches.len() > 1 => {

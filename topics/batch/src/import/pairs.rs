@@ -53,6 +53,7 @@ impl Pairs {
         if body.is_empty() {
             return Ok(None);
         }
+
         let mut start = 0;
         for end in body.match_indices(',').map(|(comma, _)| comma).chain([body.len()]) {
             let closing = if end == body.len() { "" } else { self.brackets[1] };

@@ -91,6 +91,7 @@ fn shape(lines: &[&str], text: &Text) -> Result<Shape, String> {
     if let Some(pairs) = Pairs::recognise(&printed) {
         return Ok(Shape::Pairs(pairs));
     }
+
     if lines.iter().filter_map(|line| guess::sizes_in(line)).flatten().count() > 1 {
         return Ok(Shape::Sizes);
     }
@@ -99,6 +100,7 @@ fn shape(lines: &[&str], text: &Text) -> Result<Shape, String> {
             "These are tuples among other text: paste only the lines such as (tea,36).".into()
         );
     }
+
     let sample = Sample::of(lines);
     if find::totals(&sample).is_none() && guess::is_series_of_counts(lines) {
         return Ok(Shape::Series);
@@ -113,6 +115,7 @@ fn shape(lines: &[&str], text: &Text) -> Result<Shape, String> {
             "This is a Python list of rows: print them with show(1000, False) instead.".into()
         );
     }
+
     if !lines.is_empty()
         && lines
             .iter()
@@ -120,6 +123,7 @@ fn shape(lines: &[&str], text: &Text) -> Result<Shape, String> {
     {
         return Err("Every line is a comment: remove the # or // before each line.".into());
     }
+
     if fields.is_empty() {
         if guess::are_counted(lines) {
             return Ok(Shape::Counted);
@@ -153,6 +157,7 @@ fn table(sample: &Sample, mut fields: Vec<&Field>, text: &Text) -> Result<Table,
             "No key was found: paste keys with their counts, or choose the key’s field.".into()
         );
     }
+
     Ok(Table {
         records: Records::new(&sample.layout, picker.roles()),
         key,
@@ -188,6 +193,7 @@ impl Rows for KeyReader {
             line.skip("a message of the SQL client");
             return Ok(());
         }
+
         let mut add = |key: &str, count: &str| {
             let cells = [line.mark(key, "key"), line.mark(count, "count")];
             self.totals.add(key, if count.is_empty() { "1" } else { count }, || cells)
@@ -248,11 +254,13 @@ impl Rows for KeyReader {
                 "There are more than {most}: check the fields, or paste a sample."
             ));
         }
+
         if totals.sum == 0 {
             return Err(
                 "No records were found: paste keys with their counts, such as “tea,36”.".into()
             );
         }
+
         let (how, table) = match &self.shape {
             Shape::Table(table) => ("", Some(table)),
             Shape::Pairs(_) | Shape::Series => (", read as pairs of a key and its count", None),
@@ -296,6 +304,7 @@ impl Totals {
                 "a key may have at most {LONGEST_KEY} bytes, and no control characters"
             ));
         }
+
         self.sum = self.sum.saturating_add(records);
         if records == 0 {
             self.empty_rows += 1;

@@ -74,6 +74,7 @@ fn hottest_key(totals: &Totals) -> Option<Finding> {
         Finding::note(format!("The largest key, “{name}”, has {share} of what was read."))
             .check("If these are only the top keys or a sample, compare them with the whole table.")
     };
+
     let reason = format!(
         "Unless it is combined or split, one reducer gets its {}, however many reducers there are.",
         count(total.records, "record")
@@ -112,6 +113,7 @@ fn spark_partitions(totals: &Totals) -> Option<Finding> {
             "Spark hashes numbers and dates differently, so other keys may share a reducer there.";
         return Some(Finding::limit("The run hashes these keys as text.").because(reason));
     }
+
     let mut loads = [0; SPARK_REDUCERS];
     for (key, total) in &totals.by_key {
         loads[reducer_of(hashed_form(key), SPARK_REDUCERS)] += total.records;
@@ -144,6 +146,7 @@ fn uneven_partitions(totals: &Totals) -> Option<Finding> {
         }
         _ => (Rank::Note, "None of these partitions is twice as large as another."),
     };
+
     let reason = format!(
         "The largest has {}, or {} of all, and {rest}.",
         number(largest.records),

@@ -95,6 +95,7 @@ impl Plan {
                 partitions[reducer_of(&record.salted_key(file), query.reducers)].push(record);
             }
         }
+
         let salted = partitions.iter().flatten().copied().filter(|record| record.salt.is_some());
         let merges: Vec<_> = (salts > 1 && !joins)
             .then(|| combined(&salted.into_iter().collect::<Vec<_>>()))

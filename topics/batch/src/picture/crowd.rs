@@ -70,6 +70,7 @@ fn draw_stage(
         let known = &mut leading[attempt.task.index];
         *known = known.filter(|known| !known.has_failed(at)).or(Some(attempt));
     }
+
     let done = leading.iter().flatten().filter(|attempt| attempt.state(at) == State::Done).count();
     let tally = [number(done), number(leading.len())].join(" of ");
     let [head, body] = moment.titled(sketch, area);
@@ -98,6 +99,7 @@ fn draw_stage(
             pieces::slow_handle(sketch, cell(task.index), attempt, moment);
         }
     }
+
     fill(sketch, &mut (0..leading.len()).map(cell), tint(Token::Soft));
     for kind in Kind::ALL {
         let attempts = leading
@@ -108,6 +110,7 @@ fn draw_stage(
             attempts.map(|it| cell(it.task.index).bottom_part(cell(0).h * it.progress(at)));
         fill(sketch, &mut levels, kind.ink());
     }
+
     let noticed = cell(moment.noticed().filter(|it| it.task.stage == stage)?.task.index);
     // From the corner, the note's line runs between the cells.
     Some(moment.facing_note(noticed).right(noticed.w / 2.0 + THIN))

@@ -67,6 +67,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, moment: Moment) {
         sketch.label(Text::soft(&format!("disk of {name}")).or(&name), Place::inside(machine.name));
         pieces::harm_handle(sketch, machine.name, worker, Harm::Crash, moment);
     }
+
     let latest = |worker| {
         run.begun(at).iter().rfind(|it| it.worker == worker && it.task.stage == Stage::Map)
     };
@@ -97,6 +98,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, moment: Moment) {
             }
         }
     }
+
     for attempt in attempts {
         let area = machines[attempt.worker].task;
         let input = run.plan.input(attempt.task);
@@ -141,6 +143,7 @@ fn draw_route(
     if !reader.is_remote {
         return sketch.arrow(start, Point::new(start.x, to.task.bottom()), style);
     }
+
     let side = from.case.x - sketch.space.large / 2.0;
     let turn = (start.y + from.task.bottom()) / 2.0;
     let end = to.task.top_middle();
@@ -152,6 +155,7 @@ fn draw_route(
         (end.x, wire_y),
         (end.x, end.y),
     ];
+
     let route = Path::rounded(&corners.map(|(x, y)| Point::new(x, y)), sketch.space.small);
     sketch.arrow_along(&route, style);
     if moment.at < reader.fetch_end().min(reader.end) {

@@ -62,6 +62,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, moment: Moment) -> Option<Point> {
     if !shuffles {
         sketch.label(input, Place::left_in(files.in_row(head)));
     }
+
     let mut title = |column: Area, name: &str, more: &str| {
         let text = if more.is_empty() {
             Text::name(name)
@@ -77,6 +78,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, moment: Moment) -> Option<Point> {
         Job::Broadcast => title(maps, "Map", "+ join"),
         _ => title(maps, "Map", ""),
     }
+
     if job == Job::Broadcast {
         title(middle, "Copies", "");
         title(
@@ -87,6 +89,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, moment: Moment) -> Option<Point> {
     } else if !shuffles {
         title(results, "Result", "");
     }
+
     if shuffles {
         title(third, "Reduce", if job == Job::Join { "+ join" } else { "" });
         sketch.label(
@@ -125,6 +128,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, moment: Moment) -> Option<Point> {
             }
         }
     }
+
     for source in &sources {
         draw_split(sketch, files.in_row(source.area), source, moment);
         draw_source(sketch, source, moment);
@@ -161,6 +165,7 @@ fn sources<'a>(
             _ => rows.push((origin, run.leading(task, at))),
         }
     }
+
     let areas = column.rows_of(
         row_gap(sketch, column, rows.len()),
         vec![Track::rest().at_most(HIGHEST_ROW * sketch.em); rows.len()],
@@ -194,6 +199,7 @@ fn draw_split(sketch: &mut Sketch, area: Area, source: &Source, moment: Moment) 
     if let Some((word, ink)) = source.attempt.and_then(|attempt| remark(attempt, moment.at)) {
         return sketch.label(Text::name(word).small().ink(ink).optional(), Place::left_in(area));
     }
+
     let sheet =
         area.left_part(area.w / 2.0).flattened_to(SHEET_HEIGHT * sketch.em).fitted(SHEET_ASPECT);
     pieces::sheet(sketch, sheet, Look::Plain);
@@ -204,6 +210,7 @@ fn draw_split(sketch: &mut Sketch, area: Area, source: &Source, moment: Moment) 
             Style::line(Token::Soft, HAIRLINE),
         );
     }
+
     let gap = sketch.space.small;
     sketch.arrow(
         sheet.right_middle().right(gap),
@@ -243,6 +250,7 @@ fn draw_source(sketch: &mut Sketch, &Source { origin, attempt, area }: &Source, 
         let rows = &run.plan.table[if at == 0 { run.settings.salts - 1 } else { 0 }..];
         return pieces::records(sketch, room, rows, rows.len(), None, moment);
     };
+
     let task = Task { stage: Stage::Map, index };
     pieces::task_box(sketch, area, task, attempt, moment);
     let room = draw_worker(sketch, area, attempt, moment);
@@ -268,6 +276,7 @@ fn reducer_boxes(sketch: &Sketch, column: Area, Moment { run, at, .. }: Moment) 
             .map(|it| it.progress(at))
             .fold(0.0, f32::max)
     };
+
     let known = plan.tasks(Stage::Map).map(progress).sum::<f32>() / plan.splits.len() as f32;
     let size = |records: &Vec<Record>| {
         1.0 - known + known * records.len() as f32 / plan.largest_partition().max(1) as f32
@@ -332,6 +341,7 @@ fn draw_results(sketch: &mut Sketch, area: Area, task: Task, moment: Moment) {
     if moment.follows_one_key && task.stage == Stage::Map {
         results.retain(|result| result.key == HOTTEST);
     }
+
     if results.is_empty() {
         return;
     }
@@ -343,6 +353,7 @@ fn draw_results(sketch: &mut Sketch, area: Area, task: Task, moment: Moment) {
             Place::left_in(area),
         );
     }
+
     let line = LINE_HEIGHT * sketch.em;
     let lines = ((area.h / line) as usize).clamp(1, results.len());
     let block =
@@ -353,6 +364,7 @@ fn draw_results(sketch: &mut Sketch, area: Area, task: Task, moment: Moment) {
         let below = block.row(lines - 1, lines).moved(0.0, line);
         sketch.label(warning.small().optional(), Place::starting_at(below.left_middle()));
     }
+
     for (index, result) in results.iter().enumerate().take(lines) {
         let salt = result.salt.map_or(String::new(), |salt| format!("#{salt}"));
         let more = if index + 1 == lines && lines < results.len() { " …" } else { "" };

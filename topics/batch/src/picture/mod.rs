@@ -83,6 +83,7 @@ impl Drawing for World {
             scaling::draw(&mut sketch, stage, run);
             return sketch.finish();
         }
+
         let names_workers = shows(Extra::Timeline) || !run.faults.is_empty();
         let has_note_below = names_workers || run.settings.backups || run.settings.stragglers.0 > 0;
         let moment = Moment {
@@ -93,6 +94,7 @@ impl Drawing for World {
             names_workers,
             has_note_below,
         };
+
         let lanes = Track::fixed(timeline::height(&sketch, run)).only_if(shows(Extra::Timeline));
         let note = |is_there| sketch.note_row(1).only_if(is_there);
         let gap = if shows(Extra::Timeline) { sketch.space.small } else { NOTE_GAP * sketch.em };
@@ -129,6 +131,7 @@ fn draw_note(sketch: &mut Sketch, band: Area, target: Option<Point>, moment: Mom
         salts @ 2.. if is_calm_end => format!("“{}” is now {salts} keys.", key()),
         _ => format!("{}.", notice.head),
     };
+
     let text = Text::note(&format!("{head} {}", notice.detail)).or(&head);
     match target {
         Some(target) => sketch.note(band, text, target),

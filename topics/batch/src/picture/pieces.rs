@@ -96,6 +96,7 @@ pub fn records(
     if all.is_empty() {
         return;
     }
+
     if let Some(chips) = chips(sketch, area, all, run) {
         for (index, (chip, text)) in chips.into_iter().enumerate().take(shown) {
             let colour = moment.colour(all[index].key);
@@ -109,6 +110,7 @@ pub fn records(
         }
         return;
     }
+
     let grid = area.packed(all.len(), 1.0, 0.0);
     for (index, record) in all.iter().enumerate().take(shown) {
         let cell = grid.cell(index);
@@ -128,6 +130,7 @@ fn chips(sketch: &Sketch, area: Area, all: &[Record], run: &Run) -> Option<Vec<(
         (Input::Words, false) => Some(key_name(&run.file, record.key)),
         (Input::Orders, _) => has_subtotals.then(|| number(record.count)),
     };
+
     let texts: Vec<Text> =
         all.iter().map(|record| Some(Text::new(&text(record)?).small())).collect::<Option<_>>()?;
     let width =

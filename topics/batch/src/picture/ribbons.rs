@@ -74,6 +74,7 @@ pub fn shuffle(sketch: &mut Sketch, sources: &[Source], reducers: &[Area], momen
         if !has_output {
             continue;
         }
+
         let mut from = source.area.right_middle().up(strand * sent(source) as f32 / 2.0);
         for (task, area) in run.plan.tasks(Stage::Reduce).zip(reducers) {
             let input = run.plan.input(task);
@@ -151,10 +152,12 @@ pub fn broadcast(
                 }),
             );
         }
+
         pieces::plain_box(sketch, copy);
         let arrived = if fetches_table { attempt.fetched(moment.at) } else { rows.len() };
         pieces::records(sketch, copy.inset(gap), rows, arrived, None, moment);
     }
+
     pieces::plain_box(sketch, table);
     pieces::records(sketch, table.inset(sketch.space.small), rows, rows.len(), None, moment);
     draw_travellers(sketch, &travellers, moment);

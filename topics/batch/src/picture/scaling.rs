@@ -58,6 +58,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, run: &Run) {
         let seconds = quantity(timing.total as f64 / SECOND as f64);
         sketch.label(text(&seconds).optional_if(!is_chosen), Place::above(bar));
     }
+
     sketch.line(plot.bottom_left(), plot.bottom_right(), Style::line(WIRE, HAIRLINE));
     let level = plot.bottom_part(height(run.time_alone()));
     sketch.line_behind_labels(level.top_left(), level.top_right(), alone);

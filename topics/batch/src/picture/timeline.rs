@@ -64,6 +64,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, moment: Moment) -> Option<Point> {
             ..scale
         });
     }
+
     if shows_launches {
         sketch.label(coordinator, Place::at(names.in_row(launches).middle()));
         draw_launches(sketch, scale, launches, moment);
@@ -78,6 +79,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, moment: Moment) -> Option<Point> {
         }
         run.begun(at).iter().for_each(|attempt| draw_attempt(sketch, scale, attempt, moment));
     }
+
     for crash in run.crashes(at) {
         let arm = MARK_ARM * sketch.em;
         let point =
@@ -90,6 +92,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, moment: Moment) -> Option<Point> {
             );
         }
     }
+
     moment
         .noticed()
         .filter(|attempt| attempt.start < at)
@@ -191,6 +194,7 @@ fn draw_attempt(sketch: &mut Sketch, scale: TimeScale, attempt: &Attempt, moment
         (_, Stage::Map) => "map",
         (_, Stage::Reduce) => "reduce",
     };
+
     let style = match attempt.task.stage {
         _ if attempt.has_failed(at) => Look::Ghost(Token::Red).style(),
         _ if attempt.is_slow(at) => Look::Tinted(Token::Red).style(),
@@ -219,6 +223,7 @@ fn draw_attempt(sketch: &mut Sketch, scale: TimeScale, attempt: &Attempt, moment
             sketch.cross(room.middle(), MARK_ARM * sketch.em);
         }
     }
+
     if at < attempt.end && whole.w > sketch.em {
         pieces::slow_handle(sketch, whole, attempt, moment);
     }

@@ -77,6 +77,7 @@ pub fn schedule(
         stages,
         attempts: Vec::new(),
     };
+
     let mut coming = faults.to_vec();
     let mut applied = Vec::new();
     loop {
@@ -144,6 +145,7 @@ impl Coordinator<'_> {
                 holder.map(|worker| self.start(Task { stage, index }, worker)).is_none()
             });
         }
+
         let is_random = stage == Stage::Map && !self.settings.locality;
         for worker in 0..self.workers.len() {
             if waiting.is_empty() {
@@ -165,6 +167,7 @@ impl Coordinator<'_> {
         if tries.len() - unfinished < tries.len() * BACKUP_QUANTILE_PERCENT / 100 {
             return None;
         }
+
         let patience = durations.get(durations.len() / 2)? * BACKUP_AFTER_PERCENT / 100;
         let single =
             self.running().filter(|it| it.task.stage == stage && tries[it.task.index].running == 1);
@@ -184,6 +187,7 @@ impl Coordinator<'_> {
                 );
             }
         }
+
         for (_, task) in late {
             let near = holders(task.index, workers)
                 .into_iter()
@@ -201,6 +205,7 @@ impl Coordinator<'_> {
             Tries { running: 0, .. } => Reason::Repeat,
             _ => Reason::Backup,
         };
+
         // Each try has its own stream, so that the same tasks are slow with and without backups.
         let mut luck = stream(
             self.seed,
@@ -217,6 +222,7 @@ impl Coordinator<'_> {
         if self.plan.operation == Operation::BroadcastJoin && !self.workers[worker].has_table {
             fetches += self.plan.table.len();
         }
+
         let start = self.busy_until.max(self.now) + self.settings.launch.micros();
         self.busy_until = start;
         let attempt = Attempt {
@@ -313,6 +319,7 @@ impl Coordinator<'_> {
         if plan.writing_stage() == Stage::Map {
             return;
         }
+
         let maps = &mut self.stages[Stage::Map as usize];
         let mut lost = Vec::new();
         for attempt in &mut self.attempts {
@@ -326,6 +333,7 @@ impl Coordinator<'_> {
                 lost.push(Origin::Split(attempt.task.index));
             }
         }
+
         self.stop_all(State::FetchFailed, &|attempt| {
             let mut missing = plan.input(attempt.task).iter().skip(attempt.fetched(now));
             attempt.task.stage == Stage::Reduce

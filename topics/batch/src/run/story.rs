@@ -133,6 +133,7 @@ fn ending(run: &Run) -> Notice {
             format!("The result has {} too many", count(run.counted(end) - records, "record"));
         return Notice { tone: Tone::Bad, ..say(&head, None) };
     }
+
     if run.crashes(end).next().is_some() {
         return match [Stage::Map, Stage::Reduce].map(|stage| run.repeated(stage, end)) {
             [0, 0] => say("No map task or reducer ran again", None),
@@ -147,6 +148,7 @@ fn ending(run: &Run) -> Notice {
             }
         };
     }
+
     if let Some(winner) = find(&|it| it.reason == Reason::Backup && it.outcome == State::Done) {
         return say("A backup overtook the late task", Some(winner));
     }
@@ -155,6 +157,7 @@ fn ending(run: &Run) -> Notice {
     {
         return say("Everybody waited for a straggler", Some(slow));
     }
+
     if let Some(loser) = find(&|it| it.reason == Reason::Backup) {
         return say("The backup had the same work, and lost", Some(loser));
     }

@@ -234,6 +234,7 @@ impl Replica {
         if is_new && !self.held.contains(&update) {
             self.held.push(update);
         }
+
         while let Some(place) = self.held.iter().position(|held| self.is_ready(held)) {
             let next = self.held.remove(place);
             self.apply(next);
@@ -261,6 +262,7 @@ impl Replica {
         self.waiting.remove(place);
         self.store(request.key, theirs);
         let mut version = self.version(request.key);
+
         // Nothing stops another replica from finding the same version meanwhile, so two claims can
         // both succeed.
         match request.operation.value_over(version) {

@@ -64,6 +64,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, area: Area) {
             );
         }
     }
+
     for (index, (name, costs)) in names.into_iter().zip(costs.chunks(2 * world.count())).enumerate()
     {
         let row = body.row(index, DESIGNS.len());

@@ -2,7 +2,8 @@
 
 use crate::model::{Design, Operation};
 use crate::record::Call;
-use crate::verdicts::{AVAILABLE, Guarantee, verdict};
+use crate::verdicts::Invariant;
+use crate::verdicts::{Guarantee, verdict};
 use crate::{World, replicas};
 use draw::scene::Token;
 use histories::order::Verdict;
@@ -71,7 +72,7 @@ fn availability(world: &World) -> Verdict {
             .any(|one| answering.iter().any(|other| world.network.is_cut(*one, *other))),
         None => !answering.is_empty(),
     };
-    if !world.violations.holds(AVAILABLE) {
+    if !world.violations.holds(Invariant::Available) {
         Verdict::Broken
     } else if is_tested {
         Verdict::Holds
@@ -108,7 +109,9 @@ fn draw_sign(sketch: &mut Sketch, area: Area, verdict: Verdict) {
 pub fn draw_choice(sketch: &mut Sketch, world: &World, mut heading: Area, with_consistency: bool) {
     let consistency = with_consistency
         .then(|| (Guarantee::Linearizable.name(), judged(world, Guarantee::Linearizable).0));
-    for (name, verdict) in consistency.into_iter().chain([(AVAILABLE.key, availability(world))]) {
+    for (name, verdict) in
+        consistency.into_iter().chain([(Invariant::Available.key(), availability(world))])
+    {
         let text = Text::new(name).small();
         let badge =
             heading.right_part(ICON * sketch.em + sketch.width_of(&text) + sketch.space.small);

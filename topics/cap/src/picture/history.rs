@@ -57,6 +57,7 @@ fn time_scale(world: &World, plot: Area, em: f32) -> TimeScale {
         record.calls.iter().map(|call| call.ended().unwrap_or(world.now)).max().unwrap_or(0);
     let last_cut = record.cuts.last().map_or(0, |(begun, healed)| healed.unwrap_or(*begun));
     let end = world.now.min(last_call.max(last_cut) + AFTER_THE_LAST);
+
     // The words of the newest request need a margin to its right.
     let (ms_per_em, margin) =
         if world.settings.has_traffic { (42.0, Em(5.0)) } else { (52.0, Em(7.5)) };
@@ -95,6 +96,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, area: Area, noted: Option<&Call>
             sketch.rect(shade, 0.0, Style::filled(FAULT_SHADE));
         }
     }
+
     for client in 0..world.settings.replicas() {
         let bars = timeline.bars(client);
         let line = Area { y: bars.bottom() - sketch.em, h: sketch.em, ..bars };
@@ -102,6 +104,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, area: Area, noted: Option<&Call>
         sketch.person(people.in_row(line).middle(), sketch.em, subjects::hue(client));
         sketch.label(name(client), Place::left_in(names.in_row(line)));
     }
+
     if !world.settings.has_traffic {
         draw_sources(sketch, world, timeline);
     }
@@ -114,6 +117,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, area: Area, noted: Option<&Call>
             *next = bar.x;
         }
     }
+
     // For the other guarantees, the arrows of what was seen explain the breach.
     let is_stale = |call: &&Call| {
         matches!(
@@ -124,6 +128,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, area: Area, noted: Option<&Call>
     for read in world.record.calls.iter().rev().filter(is_stale) {
         draw_missed_write(sketch, world, read, timeline);
     }
+
     if !axis.is_empty() {
         draw_axis(sketch, world, timeline.scale, axis);
     }
@@ -135,6 +140,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, area: Area, noted: Option<&Call>
         .filter(is_shown)
         .map(|call| timeline.bar(call, world.now))
         .collect();
+
     let is_reached = |target: &Point| {
         let line =
             Area::between(Point { y: plot.y, ..*target }, *target).grown(sketch.space.medium);
@@ -161,6 +167,7 @@ fn draw_missed_write(
     if (to.y - from.y).abs() < PILL_HEIGHT * sketch.em + sketch.em {
         place = place.within(to.x - from.x - sketch.em);
     }
+
     // Without its word, the line could not be told from those of the writes that were seen.
     sketch.label_then(
         Text::tag("missed", Look::Tinted(Token::Red)).optional(),
@@ -213,6 +220,7 @@ fn draw_call(
             MARK_ARM * sketch.em,
         );
     }
+
     let text = wording(world, call).small();
     let text = if is_wrong { text.bold().ink(Token::Red) } else { text };
     let above = bar.moved(0.0, -(sketch.em / 2.0 + sketch.space.tiny));

@@ -73,6 +73,7 @@ impl Layout {
                     Track::rest().at_least(LOWEST_TABLE * em).only_if(has(Extra::Designs)),
                 ],
             );
+
         let mut map = Map::new(world, map, sketch);
         if !route.is_empty() {
             map.order_by_distance(world);
@@ -107,6 +108,7 @@ impl Drawing for Rules {
         for (id, replica) in world.nodes() {
             regions::draw_replica(&mut sketch, world, map, id, replica);
         }
+
         if view.parts.has(Extra::Doubt) {
             regions::draw_doubt(&mut sketch, world, map);
         }
@@ -129,6 +131,7 @@ impl Drawing for Rules {
         if !layout.people.is_empty() {
             target = draw_clients(&mut sketch, world, &layout, noted);
         }
+
         if !layout.route.is_empty() {
             target = route::draw(&mut sketch, world, map, layout.route);
         }
@@ -168,6 +171,7 @@ fn draw_clients(
         );
         guarantees::draw_choice(sketch, world, layout.heading, layout.guarantees.is_empty());
     }
+
     if !layout.guarantees.is_empty() {
         guarantees::draw(sketch, world, layout.guarantees);
     }
@@ -182,6 +186,7 @@ fn draw_clients(
         );
         target = target.or(last.filter(|_| noted.is_some_and(|call| call.client == client)));
     }
+
     if layout.history.is_empty() {
         target
     } else {

@@ -54,11 +54,13 @@ pub fn draw_links(sketch: &mut Sketch, world: &World, map: &Map) {
             true => sketch.curved_arrow(&link, 1.0, style),
             false => sketch.path(&link.path(1.0), style),
         }
+
         if is_cut && !is_parted(world, west, east) {
             let cut = link_cut(sketch, map, west, east);
             sketch.zigzag(cut.top_middle(), cut.bottom_middle());
         }
     }
+
     let last = world.settings.replicas() - 1;
     for west in (0..last).filter(|west| is_parted(world, *west, west + 1)) {
         let border = map.border(west);
@@ -105,6 +107,7 @@ pub fn label_cuts(sketch: &mut Sketch, world: &World, map: &Map) {
             }
         });
     }
+
     for (west, east) in
         pairs(world).filter(|(a, b)| world.network.is_cut(*a, *b) && !is_parted(world, *a, *b))
     {
@@ -132,6 +135,7 @@ pub fn label_round_trips(sketch: &mut Sketch, world: &World, map: &Map) {
             .or(Place::above(lane))
             .or(Place::above(middle))
             .or(Place::below(middle));
+
         // A message comes first.
         let is_busy = flights.iter().any(|it| {
             it.arrives > world.now && [[west, east], [east, west]].contains(&[it.from, it.to])
@@ -168,6 +172,7 @@ fn place<'a>(sketch: &Sketch, world: &World, map: &Map, flight: &'a Flight) -> P
             words.clear();
         }
     }
+
     // A message trails its front, so it passes no cut and covers no replica.
     let half = (width_of(&words) / 2.0 / link.length()).min(0.5);
     let nose = half + NOSE * sketch.em / link.length();
@@ -208,6 +213,7 @@ pub fn draw_messages(sketch: &mut Sketch, world: &World, map: &Map) {
             placed.push(place(sketch, world, map, flight));
         }
     }
+
     for it in placed.iter().filter(|it| it.flight.lost.is_none()) {
         sketch.curved_arrow(&it.link, it.front, Style::line(it.flight.label.hue, MEDIUM));
     }
@@ -240,6 +246,7 @@ fn draw_message(
             sketch.hit_area(pill, subject, &name)
         });
     }
+
     let end = sketch.disc_inside(link.at(*front), BADGE_RADIUS * sketch.em);
     sketch.failure_badge(end, BADGE_RADIUS * sketch.em);
     sketch.label_then(

@@ -50,6 +50,7 @@ pub fn draw_replica(sketch: &mut Sketch, world: &World, map: &Map, id: NodeId, r
     for (key, cell) in keys.iter().zip(body.grid(1, keys.len(), sketch.space.tiny).cells()) {
         draw_value(sketch, world, cell.flattened_to(HIGHEST_VALUE * sketch.em), *key, replica);
     }
+
     let letter = world.name(id);
     let city =
         if map.has_moved && id == 0 { "moved closer" } else { world.settings.city(id).name() };
@@ -150,6 +151,7 @@ pub fn draw_client(
         .iter()
         .filter(|call| call.client == client && !speech.is_empty())
         .collect();
+
     let calls = calls.rchunks(MOST_BUBBLES).next()?;
     let room = room.top_part(room.h.min(HIGHEST_BUBBLE * sketch.em * calls.len() as f32));
     if calls.len() > 1 && calls.iter().all(|call| call.has_timed_out()) {
@@ -194,6 +196,7 @@ fn draw_person(sketch: &mut Sketch, world: &World, area: Area, client: u16) {
             &Action::Write(number, "x".into()),
         );
     }
+
     sketch.keep_clear(area.inset(sketch.space.small));
     let Some(call) = world.record.last_call_of(client).filter(|call| call.ended().is_none()) else {
         return sketch.person(area.middle(), area.h, subjects::hue(client));

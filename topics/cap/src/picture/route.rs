@@ -61,6 +61,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, map: &Map, area: Area) -> Option
             sketch.arrow(from, to, Style::line(hue, THIN));
         }
     }
+
     let aside = if call.request.via == 0 { -sketch.em } else { sketch.em };
     let bar =
         Area::between(point(call.request.via, begun), point(call.request.via, ended).right(aside));

@@ -85,6 +85,7 @@ pub fn draw(sketch: &mut Sketch, channel: &Channel, at: Micros, note: Area, stag
             Place::inside(caption),
         );
     }
+
     draw_new_comments(sketch, channel, at, &inlet, &ways);
     let dot = format!("A dot is {}", count(per_dot as usize, "reader"));
     let ending = |end: &str| [&dot, end].concat();
@@ -188,6 +189,7 @@ fn draw_store(sketch: &mut Sketch, channel: &Channel, at: Micros, area: Area) {
     if channel.settings.fanout == Fanout::Inbox {
         return draw_inboxes(sketch, channel, at, title, body);
     }
+
     let stored = channel.stored(at);
     let slots = ((body.w / (COMMENT_WIDTH * sketch.em)) as usize).max(1);
     for slot in 0..slots {
@@ -215,6 +217,7 @@ fn draw_inboxes(sketch: &mut Sketch, channel: &Channel, at: Micros, title: Area,
     if readers >= 2 * rows * columns {
         sketch.label(Text::soft("a square is many inboxes").optional(), Place::right_in(title));
     }
+
     let grid = area.grid(columns as usize, rows as usize, 0.0);
     let written = (server.progress(at) * (rows * columns) as f32) as u32;
     for inbox in 0..rows * columns {
@@ -248,6 +251,7 @@ fn draw_server(
             .jump_to(rack.bottom_middle())
             .sweep_upright_to(crowd.column(ray, RAYS).top_middle());
     }
+
     let round = backlog.round();
     sketch.path(
         &fan,
@@ -320,6 +324,7 @@ fn draw_last_reader(sketch: &mut Sketch, channel: &Channel, area: Area) {
         let pill = list.row(row, rows as usize).padded(0.0, sketch.space.tiny);
         sketch.pill(pill, Look::Tinted(hue(comment as usize - 1)), words);
     }
+
     let behind = channel.posted.len() - channel.delivered as usize;
     if behind > 0 {
         sketch.pill(foot, Look::Ghost(Token::Soft), Text::new(&(number(behind) + " to come")));

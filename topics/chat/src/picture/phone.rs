@@ -36,6 +36,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, name: Text, colour: Token, has_sign
         let ink = if has_signal { Token::Ink } else { Token::Line };
         sketch.rect(bar.padded(HAIRLINE / 2.0, 0.0), HAIRLINE, Style::filled(ink));
     }
+
     if !has_signal {
         sketch.cross(signal.middle(), MARK_ARM * em);
     }
@@ -54,6 +55,7 @@ pub fn mark(sketch: &mut Sketch, at: Point, mark: Mark) {
             Style::filled(Token::Blue),
         );
     }
+
     let style =
         Style::line(if mark == Mark::Read { Token::Blue.text_on() } else { Token::Ink }, THIN);
     match mark {

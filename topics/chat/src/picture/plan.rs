@@ -83,6 +83,7 @@ fn map_of_talk(talk: &Talk) -> Map {
         &count(running, "server"),
         CONNECTIONS_DOOR,
     ));
+
     let ring = map.add(with_door(
         Sign::Ring,
         "Hash ring",
@@ -95,6 +96,7 @@ fn map_of_talk(talk: &Talk) -> Map {
         let ids = map.add(with_door(Sign::Keys, "Ids by clock", "Snowflake", IDS_DOOR));
         map.join(servers, ids, rate);
     }
+
     if talk.settings.has_log() {
         let log = map.add(with_door(
             Sign::Database,
@@ -111,6 +113,7 @@ fn map_of_talk(talk: &Talk) -> Map {
         )));
         map.join(log, waking, 0.0);
     }
+
     let presence =
         map.add(standing_by(with_door(Sign::Cache, "Presence", "who is online", PRESENCE_DOOR)));
     map.join(servers, presence, 0.0);
@@ -133,6 +136,7 @@ fn map_of_channel(channel: &Channel) -> Map {
         &count(channel::SERVERS, "server"),
         CONNECTIONS_DOOR,
     );
+
     let (store, servers) = match settings.fanout {
         Fanout::Inbox => (
             Block { load, ..with_door(Sign::Queue, "Inboxes", "one per reader", QUEUE_DOOR) },
@@ -142,6 +146,7 @@ fn map_of_channel(channel: &Channel) -> Map {
             (with_door(Sign::Database, "Log", "one for all", STORE_DOOR), Block { load, ..servers })
         }
     };
+
     let store = map.add(store);
     let servers = map.add(servers);
     let crowd = map.add(Block::new(
@@ -175,6 +180,7 @@ fn map_of_presence(presence: &Presence) -> Map {
         if is_online { "B is online" } else { "B is offline" },
         PRESENCE_DOOR,
     );
+
     let status = map.add(Block {
         look: if is_online { Look::Tinted(Token::Green) } else { Look::Plain },
         ..status

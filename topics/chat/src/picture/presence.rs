@@ -103,6 +103,7 @@ fn draw_connection(
         sketch.line(phone, server, Style::line(WIRE, THIN).dashed());
         sketch.failure_badge(phone.along(server, 0.5), radius);
     }
+
     if let Some(sent) =
         presence.beats.last().filter(|sent| at < **sent + OUTER_DELAY && presence.has_heartbeats())
     {
@@ -155,6 +156,7 @@ fn draw_friends(sketch: &mut Sketch, presence: &Presence, at: Micros, area: Area
     let [title, crowd, foot] =
         area.rows(sketch.space.medium, [sketch.lines(1), Track::rest(), sketch.lines(1)]);
     let rows = ((friends as f32 * crowd.h / crowd.w.max(1.0)).sqrt().ceil() as usize).max(1);
+
     // Columns of ten or twenty can be counted, and a round number of friends fills them.
     let rows = if rows >= 8 { (rows + 5) / 10 * 10 } else { rows };
     let grid = crowd.grid(friends.div_ceil(rows), rows, 0.0);
@@ -173,6 +175,7 @@ fn draw_friends(sketch: &mut Sketch, presence: &Presence, at: Micros, area: Area
     if !is_seen_online {
         sketch.dots((0..told).map(place), HOLE_SHARE * radius, Token::Card);
     }
+
     if let Some(change) = presence.status_changes.get(known) {
         let share = between(at, *change, change + OUTER_DELAY);
         sketch.dots(
@@ -181,6 +184,7 @@ fn draw_friends(sketch: &mut Sketch, presence: &Presence, at: Micros, area: Area
             ink_after(known + 1),
         );
     }
+
     sketch.label(Text::name(&count(friends, "friend")).small(), Place::inside(title));
     let who = if told == friends { "all".into() } else { number(told) };
     let seen = who + if is_seen_online { " see B online" } else { " see B offline" };
@@ -219,6 +223,7 @@ fn draw_history(sketch: &mut Sketch, presence: &Presence, at: Micros, area: Area
     for beat in presence.beats.iter().filter(|beat| **beat >= from && presence.has_heartbeats()) {
         sketch.heart(scale.point(*beat, beats), MARK_ARM * em);
     }
+
     let looks = [(Look::Solid(Token::Green), "online"), (Look::Plain, "offline")];
     draw_states(sketch, scale, status, &presence.status_changes, at, looks);
     if let Some((start, end)) = misleading_stretch(presence, at).filter(|(_, end)| *end > from) {

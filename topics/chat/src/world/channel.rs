@@ -3,17 +3,12 @@
 
 use super::{END, INNER_DELAY, Journal, belongs_elsewhere};
 use crate::model::{Backlog, Fanout, spread_readers};
+use crate::readouts::Invariant;
 use crate::settings::{Action, Settings};
 use explainer::Tone;
-use explainer::report::Claim;
 use explainer::words::{count, seconds, within};
 use sim::{Micros, Queue, SECOND};
 
-pub const PROMPT: Claim = Claim::new(
-    "prompt",
-    "Every reader has each comment within 2 s",
-    "A comment took more than 2 s to reach a reader",
-);
 pub const DEADLINE: Micros = 2 * SECOND;
 pub const SERVERS: usize = 4;
 /// The assumed number of inboxes that the store writes to in a second.
@@ -77,6 +72,7 @@ impl Channel {
             };
             Server { readers, backlog: Backlog::default(), round_began: 0, round_time }
         };
+
         let mut journal = Journal::default();
         let text = format!("{SERVERS} servers hold their connections.");
         journal.tell(
@@ -86,6 +82,7 @@ impl Channel {
             &(count(settings.readers as usize, "reader") + " are connected"),
             &text,
         );
+
         let mut agenda = Queue::default();
         if settings.rate > 0 {
             agenda.schedule(SECOND / u64::from(settings.rate), Due::Regular(1));
@@ -211,14 +208,14 @@ impl Channel {
     }
 
     fn judge(&mut self, comment: u32) {
-        if comment >= self.delivered && self.journal.violations.holds(PROMPT) {
+        if comment >= self.delivered && !self.journal.violations.contains(Invariant::Prompt) {
             let why = format!(
                 "After {}, some readers still lack comment #{}.",
                 seconds(DEADLINE),
                 comment + 1
             );
             self.journal.tell(self.now, Tone::Bad, None, "A comment is late", &why);
-            self.journal.violations.add(PROMPT, self.now, why);
+            self.journal.violations.add_with(Invariant::Prompt, self.now, || why);
         }
     }
 }

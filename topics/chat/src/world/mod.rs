@@ -4,7 +4,9 @@ pub mod channel;
 pub mod presence;
 pub mod talk;
 
+use crate::readouts::Invariant;
 use crate::settings::{Action, Settings, Show};
+use crate::subjects::SubjectKind;
 use channel::Channel;
 use draw::scene::Subject;
 use explainer::report::Violations;
@@ -39,7 +41,7 @@ pub struct World {
 #[derive(Clone, Default, Hash)]
 pub struct Journal {
     pub events: Vec<Event>,
-    pub violations: Violations,
+    pub violations: Violations<Invariant>,
 }
 
 impl Journal {
@@ -56,11 +58,11 @@ impl Journal {
 }
 
 pub fn device_subject(device: usize) -> Subject {
-    Subject { kind: "device", id: device as u32 + 1 }
+    SubjectKind::Device.subject(device as u32 + 1)
 }
 
 pub fn server_subject(server: usize) -> Subject {
-    Subject { kind: "server", id: server as u32 + 1 }
+    SubjectKind::Server.subject(server as u32 + 1)
 }
 
 pub fn server_name(server: usize) -> String {

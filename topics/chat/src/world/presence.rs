@@ -2,22 +2,12 @@
 
 use super::{END, Journal, OUTER_DELAY, belongs_elsewhere, device_subject};
 use crate::model::{Detection, Status, Tracker};
+use crate::readouts::Invariant;
 use crate::settings::{Action, Audience, Settings};
 use explainer::Tone;
-use explainer::report::Claim;
 use explainer::words::{count, seconds, within};
 use sim::{MS, Micros, Queue, SECOND};
 
-pub const STEADY: Claim = Claim::new(
-    "steady",
-    "B is never shown as offline for a gap of less than 2 s",
-    "B was shown as offline for a gap of less than 2 s",
-);
-pub const FRESH: Claim = Claim::new(
-    "fresh",
-    "B is not shown as online after 5 s without a signal",
-    "B was still shown as online after 5 s without a signal",
-);
 const SHORT_GAP: Micros = 2 * SECOND;
 const LONG_GAP: Micros = 5 * SECOND;
 /// B's phone, as in a conversation.
@@ -79,6 +69,7 @@ impl Presence {
             agenda: Queue::default(),
             now: 0,
         };
+
         let text = format!("B has {}.", count(settings.friends as usize, "friend"));
         presence.journal.tell(0, Tone::Plain, None, "B is online", &text);
         if presence.has_heartbeats() {
@@ -142,6 +133,7 @@ impl Presence {
                     self.flaps_until += u64::from(FLAP_MS.0 + random.below(FLAP_MS.1)) * MS;
                     self.agenda.schedule(self.flaps_until, Due::Signal(change % 2 == 1));
                 }
+
                 match self.has_signal() {
                     true => self.set_signal(false),
                     false => self.tell(
@@ -167,7 +159,7 @@ impl Presence {
                     if changes == changes_so_far && before == Status::Online =>
                 {
                     self.violate(
-                        FRESH,
+                        Invariant::Fresh,
                         &format!(
                             "B has been gone for {}, and is shown as online.",
                             seconds(LONG_GAP)
@@ -185,6 +177,7 @@ impl Presence {
                 Due::Expiry => self.tracker.expire(at),
                 Due::Signal(has_signal) => self.set_signal(has_signal),
             }
+
             if self.tracker.status() != before {
                 self.announce();
             }
@@ -218,7 +211,7 @@ impl Presence {
             self.beat();
             if lasted < SHORT_GAP && self.tracker.status() == Status::Offline {
                 self.violate(
-                    STEADY,
+                    Invariant::Steady,
                     &format!("A gap of {} has shown B as offline.", seconds(lasted)),
                 );
             }
@@ -245,14 +238,17 @@ impl Presence {
         if !is_online && !self.has_signal() {
             self.noticed_after = since.map(|since| self.now - since);
         } else if !is_online && since.is_none_or(|since| since + OUTER_DELAY < self.now) {
-            self.violate(STEADY, "B is shown as offline, although the phone has a signal.");
+            self.violate(
+                Invariant::Steady,
+                "B is shown as offline, although the phone has a signal.",
+            );
         }
     }
 
-    fn violate(&mut self, claim: Claim, why: &str) {
-        if self.journal.violations.holds(claim) {
+    fn violate(&mut self, claim: Invariant, why: &str) {
+        if !self.journal.violations.contains(claim) {
             self.tell(Tone::Bad, "The status misleads", why);
-            self.journal.violations.add(claim, self.now, why.into());
+            self.journal.violations.add_with(claim, self.now, || why.into());
         }
     }
 

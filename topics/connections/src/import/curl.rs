@@ -255,6 +255,7 @@ fn request(row: &Row, has_body: bool) -> Result<Request, Box<Finding>> {
         "time_starttransfer",
         "time_total",
     ];
+
     let [_, dns, connect, tls, first_byte, total] = fields.map(|field| row.get(field));
     let has_body = has_body || row.get("size_upload") > Some(0.0);
     let awaits_continue = has_body && row.wait().is_some_and(|wait| CONTINUE_MS.contains(&wait));
@@ -277,6 +278,7 @@ fn request(row: &Row, has_body: bool) -> Result<Request, Box<Finding>> {
         );
         return Err(finding.because(reason).check("Measure the final address, without -L.").into());
     }
+
     if ![resolved, connected, tls.filter(|it| *it > 0.0).unwrap_or(ready), first, total].is_sorted()
     {
         return Err(Finding::risk(
@@ -286,6 +288,7 @@ fn request(row: &Row, has_body: bool) -> Result<Request, Box<Finding>> {
         .check(ALL_TIMES)
         .into());
     }
+
     // With a body to send, many versions of curl stop this clock when the upload begins, or at “100
     // Continue”.
     let is_instant = row.get("time_pretransfer").is_some_and(|asked| first - asked < INSTANT_MS);
@@ -325,6 +328,7 @@ pub fn read(text: &Text) -> Result<Requests, String> {
             "This is no HAR file, and curl’s times are read only up to 1 MB. {ADVICE}"
         ));
     }
+
     let mut rows = rows(text);
     let times = || rows.iter().flat_map(Row::times);
     let are_whole = times().all(|(_, at)| text.at(at).parse::<u32>().is_ok());
@@ -333,6 +337,7 @@ pub fn read(text: &Text) -> Result<Requests, String> {
         let cells = rows.iter_mut().flat_map(|row| &mut row.0).filter(|(field, _)| is_time(field));
         cells.for_each(|(_, (time, _))| *time /= 1e6);
     }
+
     if rows.is_empty() {
         return Err(format!("No time with a name such as time_connect was found. {ADVICE}"));
     } else if rows
@@ -345,6 +350,7 @@ pub fn read(text: &Text) -> Result<Requests, String> {
     } else if rows.iter().flat_map(Row::times).any(|(time, _)| !(0.0..HOUR_MS).contains(&time)) {
         return Err("A time is negative or longer than an hour. Times must be in seconds.".into());
     }
+
     let has_body = commands(text).any(|line| line.contains("curl") && sends_body(line));
     let mut all = Requests { count: rows.len(), is_in_microseconds, ..Requests::default() };
     for (number, row) in (1..).zip(&rows) {
@@ -358,6 +364,7 @@ pub fn read(text: &Text) -> Result<Requests, String> {
                 .map(|it| (number, it as u32, row.at("http_code"))),
         );
     }
+
     let logged = text
         .lines()
         .filter_map(|line| Some((status_line(line.text.trim_start_matches("< "))?, line)))
@@ -365,6 +372,7 @@ pub fn read(text: &Text) -> Result<Requests, String> {
     if let Some((status, line)) = logged.filter(|_| rows.len() == 1 && all.statuses.is_empty()) {
         all.statuses.push((1, status.into(), line.mark(line.text, "http_code")));
     }
+
     let error = text.lines().find(|it| {
         it.text.contains("curl: (") || it.text.replace(' ', "").contains("\"errormsg\":\"")
     });

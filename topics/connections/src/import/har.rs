@@ -90,6 +90,7 @@ impl Entry {
             .map(|time| time.unwrap_or(0.0).max(0.0));
         let [queued, dns, connect, tls, send, wait, download] = times;
         let sum: f64 = times.iter().sum();
+
         // By the specification, `connect` includes `ssl`. Some writers keep them apart, which their
         // total reveals.
         let is_apart = tls > connect
@@ -127,6 +128,7 @@ pub fn read(json: &str, text: &Text) -> Result<Requests, String> {
                 ),
             }
         })?;
+
     let Log { creator, entries } = file.log;
     // Playwright's total counts TLS twice.
     let total_is_sound = creator.and_then(|it| it.name).is_none_or(|name| name != "Playwright");
@@ -142,6 +144,7 @@ pub fn read(json: &str, text: &Text) -> Result<Requests, String> {
         let at = cells.into_iter().max().unwrap_or_default();
         all.statuses.extend(entry.response.status.map(|status| (number, status as u32, at)));
     }
+
     let slowest = *slowest(&all.answered).ok_or(
         "No request in this HAR file has both an answer and timings. Record it again without the \
          cache; in Playwright, use the mode “full”.",

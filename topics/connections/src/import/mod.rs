@@ -185,6 +185,7 @@ impl Request {
             }
             Some(_) => "1.3",
         };
+
         let mut sentences = vec![format!(
             "The run takes {} as the round trip and the rest of the wait as the server’s work; it \
              leaves out DNS, and assumes 100 Mbit/s without loss",
@@ -195,6 +196,7 @@ impl Request {
                 "No handshake is shown, so the shortest wait stands in for the round trip".into(),
             );
         }
+
         if tls == "1.2" {
             sentences.push(
                 "TLS took about two round trips or more, so it is drawn as TLS 1.2; a repeated \
@@ -202,6 +204,7 @@ impl Request {
                     .into(),
             );
         }
+
         if self.bytes.is_none() {
             sentences.push("No size is given, so the run sends 1 kB".into());
         }
@@ -221,6 +224,7 @@ impl Request {
             (Setting::Reading, "0"),
             (Setting::Span, "0"),
         ];
+
         let mut set = Vec::from(fixed.map(|(setting, value)| (setting.key(), value.to_string())));
         for (setting, value, least, most, unit) in [
             (Setting::Rtt, rtt, 1, LONGEST_TRIP_MS, "ms for a round trip"),

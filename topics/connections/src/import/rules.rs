@@ -65,6 +65,7 @@ fn bad_status(all: &Requests) -> Option<Finding> {
         }
         (number, status, _) => format!("Request {number} got an error, HTTP {status}."),
     };
+
     let finding = Finding::risk(head).on(bad.iter().map(|(.., at)| *at));
     Some(if bad.len() > 1 {
         finding.because(format!("In all, {} requests failed.", bad.len()))
@@ -196,6 +197,7 @@ fn breakdown(all: &Requests) -> Option<Finding> {
         ),
         None => "The time of TLS is not given, so it counts towards another part.".into(),
     };
+
     let bytes = request.bytes.filter(|_| request.download >= SLOW_MS);
     let speed = bytes
         .map_or(String::new(), |bytes| format!(", at {} kB/s", quantity(bytes / request.download)));

@@ -50,6 +50,7 @@ impl Cipher {
                 }
             }
         }
+
         words
             .iter()
             .zip(start)
@@ -78,6 +79,7 @@ impl Cipher {
                 sum[i] &= LIMB_MASK;
             }
         }
+
         let reaches_modulus = sum[1..] == [LIMB_MASK; 4] && sum[0] + 5 > LIMB_MASK;
         let value =
             sum.iter().rev().fold(0, |value: u128, limb| value << LIMB_BITS | u128::from(*limb));

@@ -91,6 +91,7 @@ impl Sender {
             }
             _ => false,
         };
+
         let mut leaving = Vec::new();
         while self.in_flight() < self.window {
             let repeat = if is_testing { None } else { self.lost.pop_first() };
@@ -98,6 +99,7 @@ impl Sender {
             self.travelling.push_back(segment);
             leaving.push(segment);
         }
+
         if let Phase::Recovery { sent, .. } = &mut self.phase {
             *sent += leaving.len() as u32;
         }
@@ -129,6 +131,7 @@ impl Sender {
         while self.acked_behind_hole.remove(&self.first_unacked) {
             self.first_unacked += 1;
         }
+
         match self.phase {
             Phase::Recovery { until, .. } if self.first_unacked >= until => {
                 (self.phase, self.window) = (Phase::Open, self.threshold);
@@ -138,6 +141,7 @@ impl Sender {
             }
             _ => {}
         }
+
         let is_proven = !self.is_open() || self.acked_behind_hole.len() as u32 >= PROOF_OF_LOSS;
         let finds_loss = self.declare_lost(|overtaken| is_proven || is_overdue(overtaken));
         if matches!(self.phase, Phase::Recovery { .. }) {

@@ -41,6 +41,7 @@ impl Exchange {
         if is_encrypted && stranger == Stranger::Poses && checks_certificate {
             return Exchange::default();
         }
+
         let open =
             |record: &[u8]| if is_encrypted { cipher.open(record) } else { Some(record.to_vec()) };
         let mut record = if is_encrypted { cipher.seal(MESSAGE) } else { MESSAGE.to_vec() };
@@ -54,6 +55,7 @@ impl Exchange {
                 accepted: Some(message),
             };
         }
+
         let is_read = record.starts_with(MESSAGE);
         if stranger == Stranger::Changes {
             record[CHANGED_BYTE] ^= b'1' ^ b'9';

@@ -2,10 +2,11 @@
 
 use super::{FILES, Lower, Picture, signs};
 use crate::settings::Handshake;
+use crate::subjects::SubjectKind;
 use crate::subjects::{PHONE, SERVER};
 use crate::transfer::{Fate, Packet};
 use draw::motion::between;
-use draw::scene::{Subject, Token};
+use draw::scene::Token;
 use explainer::words::{count, number};
 use sim::Micros;
 use sketch::sizes::{BADGE_RADIUS, CELL_CORNER, DOT_RADIUS, LINE_HEIGHT, MEDIUM, THICK, THIN};
@@ -36,6 +37,7 @@ impl Picture<'_> {
                 self.draw_flights(sketch);
             }
         }
+
         self.draw_ends(sketch);
         if !settings.is_call() {
             self.draw_round_trip(sketch);
@@ -100,6 +102,7 @@ impl Picture<'_> {
                 Style::line(Token::Ink, MEDIUM),
             );
         }
+
         sketch.hit_area(server, SERVER, "The server");
         sketch.server(server, Look::Plain);
         sketch.label(Text::name("server"), Place::below(server).or(Place::above(server)));
@@ -154,7 +157,7 @@ impl Picture<'_> {
                 [2, 1, 0].map(|before| (2 * Micros::from(id) - before) * self.one_way);
             let area = self.scale.during(begins, ends, self.scale.plot);
             let colour = signs::colour(handshake);
-            sketch.hit_area(area, Subject { kind: "handshake", id }, "A handshake");
+            sketch.hit_area(area, SubjectKind::Handshake.subject(id), "A handshake");
             if self.now >= ends {
                 let tent =
                     Path::through([self.phone(begins), self.server(turns), self.phone(ends)])
@@ -163,6 +166,7 @@ impl Picture<'_> {
                 let size = (LARGEST_SIGN * sketch.em).min(area.shorter_side() / 2.5);
                 signs::handshake(sketch, Area::around(area.point(0.5, 0.7), size, size), handshake);
             }
+
             self.draw_upward(sketch, begins, Style::line(colour, MEDIUM), None);
             if self.now > turns {
                 sketch.arrow(
@@ -171,6 +175,7 @@ impl Picture<'_> {
                     Style::line(colour, MEDIUM),
                 );
             }
+
             let text = match handshake {
                 Handshake::Connect => Text::name("TCP: connect").or("connect").or("TCP"),
                 Handshake::Keys => Text::name("TLS: agree on keys").or("TLS: keys").or("TLS"),
@@ -192,6 +197,7 @@ impl Picture<'_> {
                 Some((Text::new("request").small(), 0.5)),
             );
         }
+
         if let Some(begins) = requests.first().map(|at| at + self.one_way) {
             let text = if self.world.settings.files > 1 {
                 "works on the data"
@@ -253,12 +259,14 @@ impl Picture<'_> {
                 Style::line(Token::Blue, THICK),
             );
         }
+
         for colour in FILES.map(|file| file.1).into_iter().chain([Token::Orange, Token::Red]) {
             let own: Vec<_> =
                 sent.iter().filter(|packet| self.colour_of(packet) == colour).collect();
             if own.is_empty() {
                 continue;
             }
+
             let width =
                 if colour == Token::Red && self.has_room_for_words(sketch) { THICK } else { width };
             let lines = own.iter().fold(Path::default(), |path, it| {
@@ -273,6 +281,7 @@ impl Picture<'_> {
                 own.into_iter().filter(|packet| self.progress(packet.leaves) < reach(packet));
             sketch.dots(travelling.map(tip), THICK, colour);
         }
+
         if packets.iter().any(|packet| packet.fate == Fate::Dropped) {
             self.draw_router(sketch);
         }
@@ -308,6 +317,7 @@ impl Picture<'_> {
         if is_narrow {
             self.name_all_flights(sketch);
         }
+
         for flight in transfer.packets.chunk_by(|one, next| one.flight == next.flight) {
             let first = &flight[0];
             let last = &flight[flight.len() - 1];
@@ -323,6 +333,7 @@ impl Picture<'_> {
                     words,
                 );
             }
+
             earlier = flight.iter().find(|packet| packet.fate == Fate::Arrives);
             let sent = flight.iter().filter(|packet| packet.leaves < self.now).count();
             if !is_narrow && sent > 0 && flight.iter().any(|packet| !packet.is_repeat) {
@@ -374,6 +385,7 @@ impl Picture<'_> {
                 ))),
             );
         }
+
         let last_acked = packets
             .iter()
             .filter(|it| it.fate == Fate::Arrives)
@@ -382,6 +394,7 @@ impl Picture<'_> {
         if let Some(since) = repeat.silence_since {
             self.draw_wait(sketch, since, repeat.leaves, Text::soft("a timer runs").or("timer"));
         }
+
         if let Some(acked) =
             last_acked.filter(|it| self.progress(it.leaves + self.one_way) > LOST_AT)
         {

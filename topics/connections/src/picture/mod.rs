@@ -48,6 +48,7 @@ impl Drawing for World {
                     Lower::Segments => picture.draw_strip(&mut sketch),
                     Lower::Windows => picture.draw_windows(&mut sketch),
                 }
+
                 picture.draw_ladder(&mut sketch);
                 picture.draw_note(&mut sketch);
                 if let Some(drag) = view.drag {
@@ -120,6 +121,7 @@ impl<'a> Picture<'a> {
             Track::fixed(if has_lower { sketch.space.medium } else { sketch.em }),
             sketch.note_row(2),
         ];
+
         let [axis, heads, ladder, funnels, strip, counts, _rule, note] =
             sketch.stage().rows(sketch.space.small, tracks);
         let (names, plot) = ladder.split_left(NAMES_WIDTH * sketch.em);

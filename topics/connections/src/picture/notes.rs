@@ -68,12 +68,14 @@ impl Picture<'_> {
                 milliseconds(settings.delay.micros())
             );
         }
+
         if world.is_done() {
             return self.result();
         }
         if let Some(number) = self.awaited_loss() {
             return format!("The page loads again, and will lose segment {number}.");
         }
+
         let is_asking = world.transfer.packets.first().is_some_and(|first| self.now < first.leaves);
         match settings.handshakes().get((self.now / settings.rtt.micros()) as usize) {
             Some(Handshake::Connect) => "The phone opens a new connection.".into(),
@@ -128,6 +130,7 @@ impl Picture<'_> {
         } else {
             format!(", in {trips}")
         };
+
         let size = if self.lower == Lower::Windows {
             count(world.transfer.segments.len(), "segment")
         } else {

@@ -49,6 +49,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, view: &View) {
         );
         sketch.line(lane.bottom_left(), lane.bottom_right(), Style::line(WIRE, HAIRLINE));
     }
+
     for (index, turn) in world.turns.iter().enumerate() {
         draw_turn(
             sketch,
@@ -58,6 +59,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, view: &View) {
             Text::new(&number(index + 1)).small().optional(),
         );
     }
+
     let ready = world.settings.handshakes().len() as Micros * world.settings.rtt.micros();
     sketch.label(
         Text::name("handshakes").small().ink(Token::Green).optional(),
@@ -94,6 +96,7 @@ fn draw_turn(sketch: &mut Sketch, world: &World, scale: TimeScale, turn: &Turn, 
         if share < 1.0 {
             return sketch.path(&way, Style::line(colour, MEDIUM));
         }
+
         sketch.path(&way, Style::filled(tint(colour)).outlined(colour, MEDIUM));
         let middle = area.point(0.5, 0.8);
         let size = (area.w / 2.2).min(area.h / 3.0);

@@ -2,6 +2,7 @@
 
 use super::signs;
 use crate::model::tls::{CHANGED_BYTE, MESSAGE, Stranger, Tls};
+use crate::subjects::SubjectKind;
 use crate::subjects::{PHONE, SERVER, STRANGER};
 use crate::world::{AT_SERVER, AT_STRANGER, KEYS_AGREED, World};
 use draw::motion::between;
@@ -37,9 +38,9 @@ pub fn draw(sketch: &mut Sketch, world: &World) {
             .split_bottom(LINE_HEIGHT * sketch.em);
         let icon = icon.fitted(1.0).scaled(0.85);
         sketch.hit_area(icon, subject, title);
-        match subject.kind {
-            "server" => sketch.server(icon, Look::Plain),
-            "stranger" => sketch.person(icon.middle(), icon.h, Token::Orange),
+        match SubjectKind::of(subject) {
+            Some(SubjectKind::Server) => sketch.server(icon, Look::Plain),
+            Some(SubjectKind::Stranger) => sketch.person(icon.middle(), icon.h, Token::Orange),
             _ => _ = sketch.phone(icon.fitted(signs::PHONE_ASPECT), Token::Soft),
         }
         sketch.label(Text::name(title), Place::inside(name));
@@ -73,6 +74,7 @@ pub fn draw(sketch: &mut Sketch, world: &World) {
                 Place::left_of(start.along(end, 0.5).left(sketch.space.medium)),
             );
         }
+
         if now < time.end {
             sketch.card(to, CARD_CORNER * sketch.em, Look::Ghost(Token::Soft));
             continue;
@@ -84,6 +86,7 @@ pub fn draw(sketch: &mut Sketch, world: &World) {
                 Place::below(to.column(CHANGED_BYTE, MESSAGE.len())),
             );
         }
+
         if content.len() > MESSAGE.len() {
             let seal = bytes.in_row(to).split_left(width).1.padded(sketch.space.tiny, 0.0);
             let (words, colour) =
@@ -95,6 +98,7 @@ pub fn draw(sketch: &mut Sketch, world: &World) {
             );
         }
     }
+
     if is_encrypted {
         draw_papers(sketch, world, papers);
     }
@@ -136,6 +140,7 @@ fn draw_papers(sketch: &mut Sketch, world: &World, column: Area) {
             Place::inside(papers(row).0),
         );
     };
+
     let is_agreed = world.elapsed >= KEYS_AGREED;
     if poses {
         certificate(sketch, server, "trusted", Token::Green);
@@ -148,6 +153,7 @@ fn draw_papers(sketch: &mut Sketch, world: &World, column: Area) {
                 Token::Red,
             );
         }
+
         if !is_agreed || !world.exchange.is_sent() {
             let start = papers(stranger).0.bottom_middle();
             let end = papers(phone).0.top_middle();
@@ -160,6 +166,7 @@ fn draw_papers(sketch: &mut Sketch, world: &World, column: Area) {
     } else {
         sketch.label(Text::soft("no key"), Place::inside(stranger));
     }
+
     if is_agreed && world.exchange.is_sent() {
         for place in if poses { [papers(stranger).1, papers(phone).1] } else { [server, phone] } {
             let length = KEY_LENGTH * sketch.em;

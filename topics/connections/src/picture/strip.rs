@@ -2,9 +2,10 @@
 
 use super::{FILES, Picture};
 use crate::subjects::MOST_CELLS;
+use crate::subjects::SubjectKind;
 use crate::transfer::{PIECE, Segment};
 use crate::world::State;
-use draw::scene::{Subject, Token};
+use draw::scene::Token;
 use explainer::words::{milliseconds, number};
 use sketch::sizes::{CELL_CORNER, HAIRLINE, MEDIUM};
 use sketch::{Area, Em, Look, Path, Place, Sketch, Style, Text, faded, tint};
@@ -41,6 +42,7 @@ impl Picture<'_> {
         } else {
             self.draw_files(sketch);
         }
+
         if segments.len() <= MOST_CELLS {
             (1..).zip(segments).for_each(|(id, segment)| self.draw_cell(sketch, id, segment));
         } else {
@@ -73,7 +75,7 @@ impl Picture<'_> {
     fn draw_cell(&self, sketch: &mut Sketch, id: u32, segment: &Segment) {
         let cell = self.cell(sketch, segment);
         let name = format!("{} {id}", self.world.settings.unit());
-        sketch.hit_area(cell, Subject { kind: "segment", id }, &name);
+        sketch.hit_area(cell, SubjectKind::Segment.subject(id), &name);
         sketch.rect(cell, (CELL_CORNER * sketch.em).min(cell.w / 4.0), self.style_of(segment));
         let offer = self.world.toggle_loss(id);
         sketch.handle(cell, &offer.label, &offer.act);
@@ -87,6 +89,7 @@ impl Picture<'_> {
             sketch.rect(cell, CELL_CORNER * sketch.em, Style::line(Token::Ink, MEDIUM));
             sketch.label(Text::name("its turn").optional(), Place::above(cell));
         }
+
         if self.world.settings.is_call() {
             self.draw_sound(sketch, cell, segment);
         } else if order_matters && is_few && cell.w >= NARROWEST_NUMBERED * sketch.em {
@@ -164,6 +167,7 @@ impl Picture<'_> {
             );
             return;
         }
+
         for (state, words, colour, side) in [
             (State::Handed, "delivered", Token::Blue, 0.0),
             (State::Waiting, "waiting", Token::Orange, 1.0),

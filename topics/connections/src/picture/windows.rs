@@ -28,6 +28,7 @@ impl Picture<'_> {
                 plot.bottom() - plot.h * value.min(top) as f32 / top as f32,
             )
         };
+
         let past = &all[..all.partition_point(|windows| windows.at <= self.now)];
         let stairs = |value: fn(&Windows) -> u32| {
             let levels = past.chunk_by(|one, next| value(one) == value(next)).map(|run| &run[0]);
@@ -59,6 +60,7 @@ impl Picture<'_> {
                     }
                 }
             }
+
             let outline =
                 stairs(|it| it.in_flight).line_to(point(self.now, 0)).line_to(point(first.at, 0));
             sketch.path(&outline.close(), in_flight);
@@ -67,6 +69,7 @@ impl Picture<'_> {
                 sketch.path(&stairs(|it| it.receive), receive);
             }
         }
+
         sketch.path(
             &Path::through([plot.top_left(), plot.bottom_left(), plot.bottom_right()]),
             Style::line(WIRE, HAIRLINE),
@@ -77,6 +80,7 @@ impl Picture<'_> {
                 Place::left_of(point(0, settings.buffer)),
             );
         }
+
         for value in [0, top] {
             sketch.label(Text::soft(&number(value)).optional(), Place::left_of(point(0, value)));
         }
@@ -94,6 +98,7 @@ impl Picture<'_> {
                 Place::at(point(self.scale.to * 2 / 3, value).up(rise)).or(Place::ending_at(end)),
             );
         }
+
         let mut keys = vec![
             Key::square(Text::soft("segments in flight").or("in flight"), in_flight),
             Key::line(Text::soft("congestion window").or("congestion"), congestion),

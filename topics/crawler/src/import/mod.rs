@@ -35,8 +35,14 @@ impl OwnData for Pasted {
         key: KEY,
         kind: KEY,
         title: "robots.txt and URLs",
-        hint: "The text of a robots.txt, then URLs or paths, one on each line. URLs alone are normalised. Nothing is fetched. Up to 512 kB and 100 URLs.",
-        example: "User-agent: *\nDisallow: /admin\nAllow: /admin/logo.png\nDisallow: /*?sort=\n\nhttps://example.com/admin/logo.png\nhttps://example.com/shoes?sort=price\n",
+        hint: "The text of a robots.txt, then URLs or paths, one on each line. URLs alone are \
+               normalised. Nothing is fetched. Up to 512 kB and 100 URLs.",
+        example: "User-agent: *\n\
+                  Disallow: /admin\n\
+                  Allow: /admin/logo.png\n\
+                  Disallow: /*?sort=\n\
+                  \nhttps://example.com/admin/logo.png\n\
+                  https://example.com/shoes?sort=price\n",
         fit,
         fields: include_str!("fields.tsv"),
         input_mode: InputMode::Whole,
@@ -76,6 +82,7 @@ fn fit(text: &str) -> Fit {
     {
         return Fit::Certain;
     }
+
     Fit::Possible.only_if(
         !text.trim().is_empty()
             && text.split_whitespace().all(|word| Address::parse(word).is_some()),
@@ -86,6 +93,7 @@ fn parse(text: &str) -> Result<(Pasted, LineErrors), String> {
     if text.len() > MOST_BYTES {
         return Err("the text has more than 512 kB; paste only the groups that matter".into());
     }
+
     // `rules` and `kept` have every line, perhaps empty, so that line numbers stay. Headers may
     // hold cookies.
     let mut rules = String::new();
@@ -122,10 +130,12 @@ fn parse(text: &str) -> Result<(Pasted, LineErrors), String> {
             Ok(Content::Nothing) => {}
             Err(why) => faults.push((number, why)),
         }
+
         lacks_value = line.ends_with(':');
         rules.push('\n');
         kept.push('\n');
     }
+
     let robots = Robots::parse(&rules);
     let has_groups = robots.agents().next().is_some();
     if let Some(status @ 300..) = status {
@@ -198,6 +208,7 @@ fn read(text: &Text) -> Result<Reading, String> {
             _ => {}
         }
     }
+
     let links = count(pasted.addresses.len(), "link");
     let (imported, set) = match &pasted.robots {
         Some(robots) => {

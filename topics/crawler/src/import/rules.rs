@@ -109,12 +109,14 @@ fn named_crawlers(Site { robots, general, tried, .. }: &Site) -> Option<Finding>
         if differing.is_some() {
             rank = Rank::Risk;
         }
+
         sentences.push(format!(
             "{name}: {}",
             Outcome::of(robots, &groups, differing.or(tried.first())?).sentence
         ));
         examined.push(name);
     }
+
     let named = robots.agents().filter(|line| general.binary_search(&line.group).is_err());
     let is_left = |name: &&str| !examined.iter().any(|known| known.eq_ignore_ascii_case(name));
     let others = listed(named.map(|line| line.value.as_str()).filter(is_left));
@@ -207,6 +209,7 @@ pub fn about_spellings(addresses: &[String]) -> Vec<Finding> {
             ))
         })
         .collect();
+
     let head = format!(
         "A crawler that normalises them sends {}.",
         count(keys.len() - repeats.len(), "request")
@@ -222,6 +225,7 @@ pub fn about_spellings(addresses: &[String]) -> Vec<Finding> {
             "Like Scrapy, it keeps a default port such as :443, although the page is the same.",
         ));
     }
+
     if whole.len() < addresses.len() {
         findings.push(Finding::limit("A path without a host counts as a page of shop.test."));
     }

@@ -81,6 +81,7 @@ fn normal_path(path: &str) -> String {
             kept.push("");
         }
     }
+
     let (last, parameters) = cut(kept.pop().unwrap_or_default(), ';');
     kept.push(last);
     let path = encode(&decode(&kept.join("/"), SEPARATORS), PATH_SIGNS);

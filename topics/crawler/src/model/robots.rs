@@ -142,6 +142,7 @@ impl Robots {
                 best = name;
             }
         }
+
         self.agents()
             .filter(|line| !best.is_empty() && line.names().contains(&best))
             .map(|line| line.group)
@@ -155,6 +156,7 @@ impl Robots {
         if file == "/robots.txt" && !parameters.contains('/') {
             return Ruling::default();
         }
+
         let path = format!("/{}", uniform(target.strip_prefix('/').unwrap_or(target), b"/%"));
         let obeyed = self
             .lines

@@ -50,6 +50,7 @@ pub fn draw(sketch: &mut Sketch, stage: Area, copies: &Copies, method: Fingerpri
             sketch.line(gap.top_middle(), gap.bottom_middle(), Style::line(Token::Red, MEDIUM));
         }
     }
+
     for (page, row, strip, progress) in
         [(&copies.original, upper, upper_bits, 1.0), (&copies.copy, lower, lower_bits, progress)]
     {
@@ -76,6 +77,7 @@ pub fn draw(sketch: &mut Sketch, stage: Area, copies: &Copies, method: Fingerpri
                 );
             }
         }
+
         sketch.label(Text::name("fingerprint").small(), Place::left_in(margin.in_row(strip)));
         draw_bits(
             sketch,

@@ -45,11 +45,13 @@ pub fn draw(sketch: &mut Sketch, crawl: &Crawl, focus: Focus, at: Micros) {
             note.only_if(is_note_below),
         ],
     );
+
     let layout = Layout::new(sketch, web, crawl, focus);
     layout.draw(sketch, crawl);
     if has_set {
         draw_memory(sketch, set, crawl, &layout);
     }
+
     let lanes =
         if is_about_timers && Host::ALL.iter().all(|host| crawl.host(*host).budget.is_some()) {
             frontier::draw_budgets(sketch, queues, crawl, &layout)
@@ -72,6 +74,7 @@ pub fn draw(sketch: &mut Sketch, crawl: &Crawl, focus: Focus, at: Micros) {
             layout.sign(page)
         }
     };
+
     let flooded = layout.hosts().find(|(host, _)| crawl.at_once(*host) > 1);
     let (words, target) = match focus {
         Focus::Seen if settings.memory == Memory::Exact => (
@@ -94,6 +97,7 @@ pub fn draw(sketch: &mut Sketch, crawl: &Crawl, focus: Focus, at: Micros) {
         _ if page.is_none() && settings.queues == Queues::Hosts => (with_fetchers, None),
         _ => (words, flooded.map(|it| it.1).or(page.map(subject)).map(|area| area.top_middle())),
     };
+
     let (words, target) = match notes::of_submission(crawl) {
         Some((words, page)) if focus == Focus::All => {
             (words.into(), Some(subject(page).top_middle()))
@@ -135,6 +139,7 @@ fn draw_memory(sketch: &mut Sketch, set: Area, crawl: &Crawl, layout: &Layout) {
             Place::inside(title),
         );
     }
+
     for (host, site) in layout.hosts() {
         let entries = crawl.host(host).accepted as usize;
         for (at, radius) in frontier::slots(sketch, site.in_row(inner), entries) {
@@ -155,6 +160,7 @@ fn draw_bits(sketch: &mut Sketch, area: Area, filter: &Bloom, crawl: &Crawl) {
                 .outlined(Token::Line, HAIRLINE),
         );
     }
+
     let lost = crawl.with_fate(Fate::Lost).next().map(|page| (page, Token::Red));
     let home = (notes::of_crawl(crawl).1 == Some(HOME)).then_some((HOME, colour(Host::News)));
     if let Some((page, ink)) = lost.or(home) {

@@ -39,6 +39,7 @@ pub fn draw(
         draw_shared(sketch, body, captions, crawl, layout, at);
         return lanes;
     }
+
     for (host, site) in layout.hosts() {
         let room = site.in_row(body);
         let gap = sketch.space.medium;
@@ -55,6 +56,7 @@ pub fn draw(
         for fetch in crawl.fetching.iter().filter(|fetch| fetch.0.host() == host) {
             draw_fetch(sketch, timer.top_middle(), fetch, layout, at);
         }
+
         for (area, offer) in [(timer, slow(host, ' ')), (lane.column(3, 4), limit(host, ' '))] {
             sketch.handle(area, &offer.label, &offer.act);
         }
@@ -90,6 +92,7 @@ fn draw_shared(
         [Track::share(if fetchers > 1 { 0.9 } else { 0.3 }), Track::rest().only_if(has_queue)];
     let [gears, lane] = body.columns(sketch.space.huge, tracks);
     sketch.label(Text::name(&count(fetchers, "fetcher")), Place::inside(gears.in_row(captions)));
+
     // Fetches are matched to the gears from left to right, so that their lines do not cross.
     let mut from_left: Vec<&(Link, Micros)> = Vec::new();
     for fetch in &crawl.fetching {
@@ -98,6 +101,7 @@ fn draw_shared(
             fetch,
         );
     }
+
     for index in 0..fetchers {
         let gear = gears.column(index, fetchers).fitted(1.0).scaled(0.9);
         let fetch = from_left.get(index).copied();
@@ -107,6 +111,7 @@ fn draw_shared(
         if let Some(fetch) = fetch {
             draw_fetch(sketch, gear.top_middle(), fetch, layout, at);
         }
+
         if has_queue && index + 1 == fetchers {
             sketch.arrow(
                 lane.left_middle(),
@@ -115,6 +120,7 @@ fn draw_shared(
             );
         }
     }
+
     if has_queue {
         sketch.card(lane, CARD_CORNER * sketch.em, Look::Plain);
         draw_waiting(sketch, lane, waiting, crawl);
@@ -171,6 +177,7 @@ fn draw_host_queue(sketch: &mut Sketch, lane: Area, crawl: &Crawl, host: Host) -
         draw_waiting(sketch, lane, &waiting, crawl);
         return Text::soft(&format!("{} waiting", waiting.len())).or(&waiting.len().to_string());
     };
+
     let fetched = state.fetches as usize;
     for (index, (at, radius)) in slots(sketch, lane, budget as usize).into_iter().enumerate() {
         let style = match index.checked_sub(fetched) {

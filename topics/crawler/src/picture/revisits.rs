@@ -47,12 +47,14 @@ pub fn draw(sketch: &mut Sketch, stage: Area, pages: &Revisits, elapsed: Micros)
                 Place::right_in(title),
             );
         }
+
         let x = |at: Micros| share(at, 0, MONTH);
         sketch.rect(bar.left_part(bar.w * x(now)), 0.0, Style::filled(Token::Line));
         for span in page.fresh_spans(now) {
             let fresh = Area::between(bar.point(x(span.start), 0.0), bar.point(x(span.end), 1.0));
             sketch.rect(fresh, 0.0, Style::filled(colour(host)));
         }
+
         sketch.rect(bar, 0.0, Style::line(WIRE, HAIRLINE));
         let radius = (DOT_RADIUS * sketch.em).min(changes.h / 4.0);
         sketch.dots(page.changes.iter().map(|at| changes.point(x(*at), 0.6)), radius, Token::Ink);

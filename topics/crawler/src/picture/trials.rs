@@ -154,6 +154,7 @@ pub fn draw_rules(
                 sketch.rect(row, 0.0, Style::filled(tint(Token::Blue)));
             }
         }
+
         let fitting = latest.iter().find(|rule| rule.line == index);
         if let Some(rule) = fitting {
             sketch.rect(
@@ -162,6 +163,7 @@ pub fn draw_rules(
                 Style::filled(tint(verdict_colour(rule.allows))),
             );
         }
+
         let length = fitting
             .filter(|_| latest.len() > 1)
             .map(|rule| format!("matches, length {}", rule.length));
@@ -173,6 +175,7 @@ pub fn draw_rules(
             &length.unwrap_or_default(),
         );
     }
+
     for (index, trial) in trials.shown.iter().enumerate() {
         let card = card_area(sketch, paths, trials, index);
         let progress = trials.progress_of(index, progress);
@@ -198,6 +201,7 @@ pub fn draw_rules(
             let draw_mark = if allows { Sketch::tick } else { Sketch::cross };
             draw_mark(sketch, mark.point(0.3, 0.5), MARK_ARM * sketch.em);
         }
+
         if let Some(row) = trial.ruling.winner().and_then(|rule| row_of(rule.line)) {
             draw_way(sketch, card.right_middle(), row.left_middle(), progress, style);
         }

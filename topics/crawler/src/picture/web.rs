@@ -54,6 +54,7 @@ impl Layout {
                 crawl.settings.hosts().contains(&host)
             }
         };
+
         let sites = area.columns(
             sketch.space.large,
             Host::ALL.map(|host| Track::share(WIDTHS[host as usize]).only_if(is_shown(host))),
@@ -87,6 +88,7 @@ impl Layout {
                 scale * self.radius,
             );
         }
+
         let mut index = page - CALENDAR;
         let mut width = 1;
         let mut level = 0;
@@ -118,6 +120,7 @@ impl Layout {
                 Place::left_in(site.in_row(self.names).padded(sketch.space.medium, 0.0)),
             );
         }
+
         let pages = (HOME..DRAWN_PAGES).filter(|page| self.shows(*page));
         pages.clone().for_each(|page| self.draw_links(sketch, crawl, page));
         pages.for_each(|page| self.draw_page(sketch, crawl, page));
@@ -183,6 +186,7 @@ impl Layout {
         if crawl.fetching.iter().any(|(link, _)| link.page == page) {
             sketch.circle(at, 1.7 * radius, Style::filled(tint(colour(host))));
         }
+
         if state.fetches > 1 {
             sketch.circle(at, 1.4 * radius, Style::filled(Token::Card).outlined(Token::Red, THICK));
         }
@@ -205,6 +209,7 @@ impl Layout {
                 sketch.cross(at, 0.7 * radius);
             }
         }
+
         if page < CALENDAR {
             let offer = submit(page);
             sketch.handle(Area::of_disc(at, 1.5 * radius), &offer.label, &offer.act);

@@ -31,6 +31,7 @@ pub fn draw(sketch: &mut Sketch, stage: Area, workers: &Workers, split: Split, p
     if workers.pages.iter().any(Placed::has_moved) {
         keys.push(Key::dot(Text::soft("moved"), Style::line(Token::Ink, THIN)));
     }
+
     sketch.legend(legend, keys);
     let centre = ring.middle();
     let room = ring.shorter_side() / 2.0;
@@ -105,6 +106,7 @@ fn draw_worker(
             Place::right_in(title),
         );
     }
+
     let pages = workers.pages.iter().filter(|page| page.worker == worker).count();
     let columns = 3 * PAGES_OF_HOST;
     tray.inset(sketch.space.small).grid(columns, pages.div_ceil(columns).max(2), 0.0)

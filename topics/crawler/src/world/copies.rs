@@ -40,6 +40,7 @@ impl Copies {
                         })
                 })
                 .collect();
+
             let hashes: Vec<_> = words.iter().map(|word| hash(word)).collect();
             let fingerprint = match settings.fingerprint {
                 Fingerprint::Hash => hash(&words.join(" ")),

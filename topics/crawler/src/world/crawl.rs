@@ -4,7 +4,7 @@ use crate::model::address::normalise;
 use crate::model::frontier::{Frontier, Seen};
 use crate::model::robots::Robots;
 use crate::model::web::{self, CALENDAR, HOME, Host, Link, Page, SHOP_ROBOTS, STORY};
-use crate::readouts::{COMPLETE, OBEDIENT, ONCE, POLITE};
+use crate::readouts::Invariant;
 use crate::settings::{Agent, Memory, Order, Queues, Rules, Settings};
 use explainer::report::Violations;
 use hashes::bloom::{Bloom, Shape};
@@ -85,7 +85,7 @@ pub struct Crawl {
     pub last_answer: Micros,
     /// When a page outside the calendar last arrived for the first time.
     pub last_useful_answer: Micros,
-    pub violations: Violations,
+    pub violations: Violations<Invariant>,
     shop_rules: Rc<Robots>,
 }
 
@@ -170,11 +170,13 @@ impl Crawl {
             }
             news = Some("Links are queued or dropped");
         }
+
         for (_, link) in take(&mut self.found) {
             let fate = self.sift(link);
             self.sifted.push((link, fate));
             news = Some("Links are examined");
         }
+
         if let Some(Submission { fate: fate @ None, .. }) = &mut self.submission {
             // No link is found between a submission and the next tick.
             *fate = self.sifted.last().map(|(_, fate)| *fate);
@@ -184,6 +186,7 @@ impl Crawl {
             self.receive(link);
             news = Some("A page has arrived");
         }
+
         while let Some(link) = self.take_next() {
             self.request(link);
             news = Some("A fetch begins");
@@ -202,19 +205,18 @@ impl Crawl {
         self.fetching.push((link, self.now));
         let at_once = self.at_once(link.host());
         self.most_at_once = self.most_at_once.max(at_once);
-        if at_once > 1 && self.violations.holds(POLITE) {
+        if at_once > 1 && !self.violations.contains(Invariant::Polite) {
             let why = format!(
                 "The host {} gets a request before it has answered the last.",
                 link.host().name()
             );
-            self.violations.add(POLITE, self.now, why);
+            self.violations.add_with(Invariant::Polite, self.now, || why);
         }
+
         if self.is_disallowed(link) {
-            self.violations.add(
-                OBEDIENT,
-                self.now,
-                format!("{} is disallowed, but fetched.", link.address()),
-            );
+            self.violations.add_with(Invariant::Obedient, self.now, || {
+                format!("{} is disallowed, but fetched.", link.address())
+            });
         }
     }
 
@@ -224,6 +226,7 @@ impl Crawl {
         if self.settings.queues == Queues::Hosts {
             self.pause(link.host(), self.settings.pause.micros());
         }
+
         if link.page == STORY {
             self.story_turn.get_or_insert(self.hosts[link.host() as usize].fetches);
         }
@@ -233,13 +236,12 @@ impl Crawl {
                 self.last_useful_answer = self.now;
             }
             if page.fetches == 2 {
-                self.violations.add(
-                    ONCE,
-                    self.now,
-                    format!("The page at {} is fetched again.", link.address()),
-                );
+                self.violations.add_with(Invariant::Once, self.now, || {
+                    format!("The page at {} is fetched again.", link.address())
+                });
             }
         }
+
         let links = web::links(link.page)
             .into_iter()
             .filter(|to| self.settings.hosts().contains(&to.host()));
@@ -311,11 +313,9 @@ impl Crawl {
         };
         page.fate = Some(fate);
         if link.page < CALENDAR && matches!(fate, Fate::Lost | Fate::OverBudget) {
-            self.violations.add(
-                COMPLETE,
-                self.now,
-                format!("{} is dropped, and was never fetched.", link.address()),
-            );
+            self.violations.add_with(Invariant::Complete, self.now, || {
+                format!("{} is dropped, and was never fetched.", link.address())
+            });
         }
     }
 

@@ -45,6 +45,7 @@ impl Trials {
             recent: 0,
             normalises: settings.normalises,
         };
+
         let own: Vec<_> = pasted.addresses.iter().take(MOST_SHOWN).map(String::as_str).collect();
         let first = match settings.show {
             _ if !own.is_empty() => &own[..],

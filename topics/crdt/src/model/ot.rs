@@ -65,6 +65,7 @@ impl Operation {
                     }
                     None => return result.trimmed(),
                 };
+
                 let shared = own_length.min(length);
                 if is_kept {
                     result.push(kind(shared));

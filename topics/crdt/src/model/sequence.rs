@@ -64,6 +64,7 @@ impl Sequence {
             item.is_tombstone = true;
             update.deleted.push(*item);
         }
+
         // New characters go after any tombstones at the position.
         let mut visible = self.items.iter().enumerate().filter(|(_, item)| !item.is_tombstone);
         let place = visible.nth(position).map_or(self.items.len(), |(place, _)| place);
@@ -146,6 +147,7 @@ impl Sequence {
             self.wait_for(previous);
             return None;
         }
+
         for neighbour @ Id { author, .. } in [item.left, item.right].into_iter().flatten() {
             while !self.seen.has(neighbour) {
                 if queues[author.index()].is_empty() {
@@ -181,6 +183,7 @@ impl Sequence {
                 }
                 continue;
             }
+
             // A character stays on the same side of the new one as its left neighbour, which keeps
             // words together.
             match self.items[start..scanned].iter().rposition(|item| Some(item.id) == other.left) {

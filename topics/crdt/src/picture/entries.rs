@@ -113,10 +113,12 @@ fn counter_entries(world: &World, counter: &Counter) -> Vec<Entry> {
         add(["total".into(), String::new()], counter.base, None);
         return entries;
     }
+
     if counter.base > 0 {
         add(["at the start".into(), "start ".into()], counter.base, None);
     }
     let halves = [("added", "+", counter.added), ("subtracted", "−", counter.subtracted)];
+
     // A stock that has only been sold from needs no columns of zeros for what was added.
     let has_added = |site: &Author| matches!(world.replica(*site), Replica::Counter(it) if it.added[site.index()] > 0);
     let shown = match counter.rule {
@@ -168,6 +170,7 @@ pub fn focus(world: &World, site: Author, now: &[Entry], note: &str) -> Option<u
         let position = change.applied.last()?.edit.operation.position()? as usize;
         return Some(position.min(now.len().checked_sub(1)?));
     }
+
     let before = entries(world, &change.before);
     let mut known = before.iter().peekable();
     let first_changed = now

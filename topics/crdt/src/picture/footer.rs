@@ -36,6 +36,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, at: Micros, view: &View) -> Area
     if !log.is_empty() {
         draw_log(sketch, world, log);
     }
+
     if !orders.is_empty() {
         draw_orders(sketch, world, orders);
     }
@@ -51,6 +52,7 @@ fn draw_log(sketch: &mut Sketch, world: &World, line: Area) {
     if world.log.is_empty() {
         return sketch.label(title.then(Text::soft("is empty")), Place::left_in(line));
     }
+
     let pitch = NARROWEST_EDIT * sketch.em;
     let name = sketch.column_for(std::slice::from_ref(&title));
     let [name, edits] =

@@ -56,6 +56,7 @@ pub fn grocery(sketch: &mut Sketch, square: Area, item: &str, is_removed: bool) 
         }
         _ => return false,
     }
+
     if is_removed {
         sketch.line(at(0.05, 0.85), at(0.95, 0.2), Style::line(Token::Red, THICK));
     }

@@ -24,6 +24,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, row: Area, note: Area) -> Vec<Tr
     if is_shared {
         sites = vec![world.note.as_ref().map_or(Author::A, |(site, _)| *site)];
     }
+
     let mut trays = Vec::new();
     for (site, column) in
         sites.iter().copied().zip(row.grid(sites.len(), 1, sketch.space.large).cells())

@@ -77,6 +77,7 @@ impl Tray {
                 Style::filled(tint(hue)).outlined(hue, THIN),
             );
         }
+
         if self.tiles.is_empty() && is_phone {
             sketch.label(Text::soft("empty").optional(), Place::inside(self.frame));
         }
@@ -113,6 +114,7 @@ impl Tray {
                     }
                 }
             }
+
             sketch.label(
                 caption.ink(entry.author.map_or(Token::Soft, colour)).optional(),
                 Place::inside(foot),
@@ -143,6 +145,7 @@ fn draw_word(sketch: &mut Sketch, area: Area, entry: &Entry) {
             }),
         );
     }
+
     sketch.card(area, CELL_CORNER * sketch.em, look(entry));
     if is_dead {
         sketch.line(area.bottom_left(), area.top_right(), Style::line(STRIKE, MEDIUM));
@@ -165,6 +168,7 @@ fn draw_item(sketch: &mut Sketch, body: Area, foot: Area, entry: &Entry) {
             Place::inside(foot),
         );
     }
+
     if !tag.is_empty() && !foot.is_empty() {
         sketch.price_tag(
             foot.narrowed_to(sketch.price_tag_at(foot.middle(), tag).w),

@@ -57,6 +57,7 @@ pub fn draw_flows(sketch: &mut Sketch, world: &World, phones: &[Tray], slip: &Tr
             sketch.circle(from, DOT_RADIUS * sketch.em, Style::filled(hue));
             needs_arrow = false;
         }
+
         if needs_arrow && !phone.tiles.is_empty() {
             let from = phone.frame.bottom_middle();
             let to = Point::new(
@@ -151,6 +152,7 @@ pub fn draw_messages(
         let share = lerp(DEPARTURE, ARRIVAL, between(at, message.left, message.arrives));
         (message, share, Look::Solid(colour(author(message))))
     });
+
     // Sets show what they will merge into instead.
     let shows_held = !matches!(world.replica(Author::A), Replica::Set(_));
     let held = world

@@ -52,6 +52,7 @@ pub fn delta(size: usize, old: &[u8], new: &[u8]) -> Delta {
         let bytes = &old[chunk.clone()];
         signature.entry((Checksum::of(bytes), bytes)).or_insert(index);
     }
+
     let mut is_used = vec![false; SLOTS as usize];
     for (checksum, _) in signature.keys() {
         is_used[checksum.slot()] = true;
@@ -70,6 +71,7 @@ pub fn delta(size: usize, old: &[u8], new: &[u8]) -> Delta {
             checksum = Checksum::of(window(end));
             continue;
         }
+
         match pieces.last_mut() {
             Some(Piece { bytes, source: Source::Upload }) => bytes.end += 1,
             _ => pieces.push(Piece { bytes: at..at + 1, source: Source::Upload }),

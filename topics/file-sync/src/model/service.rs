@@ -119,6 +119,7 @@ impl Service {
                 missing: device.file.iter().filter(is_missing).count(),
             });
         }
+
         let next = device
             .file
             .iter()
@@ -129,6 +130,7 @@ impl Service {
             device.owed.extend(device.file.iter().filter(is_missing));
             return Some(self.record(index));
         }
+
         if let Some(chunk) = next {
             return Some(Exchange::Uploaded(self.store.put(chunk)));
         }
@@ -147,6 +149,7 @@ impl Service {
         if device.file == hashes {
             return self.tell(index);
         }
+
         let is_stale = device.base != newest;
         if is_stale && self.rules.checks_base {
             self.metadata.push(Row { version: None, hashes: device.file });

@@ -26,6 +26,7 @@ pub fn draw(sketch: &mut Sketch, room: Area, accounts: &Accounts) {
         row(),
         line(),
     ];
+
     let [you, yours, _, server, _, answers, theirs, other] = room.rows(0.0, tracks);
     user(sketch, you, "your file");
     user(
@@ -45,6 +46,7 @@ pub fn draw(sketch: &mut Sketch, room: Area, accounts: &Accounts) {
             Style::line(old_colour(at), MEDIUM),
         );
     }
+
     let offered = accounts.offered();
     let last = shelves.len() - 1;
     let theirs =

@@ -40,6 +40,7 @@ pub fn draw(sketch: &mut Sketch, room: Area, all: &Devices, motion: f32, view: &
     if is_server_alone {
         return picture.close_up(sketch, room);
     }
+
     let tracks = [
         Track::rest().at_least(LOWEST_DEVICE * sketch.em),
         Track::share(0.36),
@@ -51,6 +52,7 @@ pub fn draw(sketch: &mut Sketch, room: Area, all: &Devices, motion: f32, view: &
         picture.wire(sketch, wires.column(index, NAMES.len()), index);
         picture.device(sketch, top.column(index, NAMES.len()), index);
     }
+
     if let Some((index, exchange)) = picture.travelling {
         sketch.begin_overlay();
         let is_upwards = matches!(exchange, Exchange::Downloaded(_) | Exchange::Told(_));
@@ -73,6 +75,7 @@ pub fn draw(sketch: &mut Sketch, room: Area, all: &Devices, motion: f32, view: &
             _ => {}
         }
     }
+
     remark.filter(|_| {
         matches!(all.exchange, None | Some((_, Exchange::Recorded(_))))
             && all.service.devices.iter().all(|it| it.progress == Progress::Saved)
@@ -144,6 +147,7 @@ impl Picture<'_> {
         if let Some(copy) = copy {
             self.file(sketch, beside, copy, &it.store, false);
         }
+
         for slot in 0..CHUNKS {
             let offer = change(index, slot);
             sketch.handle(file.row(slot, CHUNKS), &offer.label, &offer.act);
@@ -163,12 +167,14 @@ impl Picture<'_> {
             return sketch
                 .label(Text::name("offline").small().ink(Token::Red), Place::right_of(handle));
         }
+
         sketch.line(top, bottom, Style::line(WIRE, THIN));
         for (chunks, from, to) in [(uploaded, top, bottom), (downloaded, bottom, top)] {
             if chunks > 0 {
                 sketch.arrow(from, to, Style::line(NEW, THICK));
             }
         }
+
         if self.has_store && uploaded + downloaded > 0 {
             sketch.label(
                 Text::name(&count(uploaded + downloaded, "chunk")).small().ink(NEW),
@@ -223,6 +229,7 @@ impl Picture<'_> {
                     &offer.act,
                 );
             }
+
             if self.has_store {
                 self.hashes(
                     sketch,
@@ -232,6 +239,7 @@ impl Picture<'_> {
                 );
                 continue;
             }
+
             let sheet = column.narrowed_to(WIDEST_FILE * sketch.em);
             let (outline, words) = match row.version {
                 None => (Token::Ink, Some("A conflicted copy keeps the second edit.")),
@@ -265,6 +273,7 @@ impl Picture<'_> {
                 );
             }
         }
+
         let is_one_new = service.store.chunks.len() == CHUNKS + 1
             && service.newest.1.iter().all(|it| service.store.has(*it));
         is_one_new.then(|| {

@@ -53,6 +53,7 @@ pub fn draw(
         );
         sketch.circle(*point, THICK, Style::filled(Token::Soft));
     }
+
     for (_, point) in hashes.iter().filter(|(hash, _)| *hash < held) {
         sketch.line_behind_labels(
             *point,
@@ -61,6 +62,7 @@ pub fn draw(
         );
         sketch.circle(*point, MARK_ARM * sketch.em, Style::filled(Token::Blue));
     }
+
     let name = format!("threshold: {held}");
     let cut = hashes
         .iter()
@@ -74,6 +76,7 @@ pub fn draw(
         sketch.label(Text::soft("cut"), Place::starting_at(low.top_left().up(sketch.space.large)));
         return cut;
     }
+
     let grip =
         Area::around(low.top_left().right(sketch.em), GRIP_WIDTH * sketch.em, sketch.space.medium);
     sketch.rect(grip, grip.h / 2.0, Style::filled(Token::Card).outlined(Token::Ink, MEDIUM));

@@ -39,6 +39,7 @@ pub fn draw_waiting(sketch: &mut Sketch, room: Area, large: &Large) {
             Look::Ghost(Token::Soft),
         ),
     ];
+
     let rows = room.grid(1, steps.len(), sketch.space.large);
     for (index, (name, state, look)) in steps.into_iter().enumerate() {
         let [head, area] =
@@ -71,6 +72,7 @@ pub fn draw_uploads(sketch: &mut Sketch, room: Area, large: &Large, progress: f3
         );
         keys.push(Key::dot(Text::soft("edit"), Style::filled(Token::Ink)));
     }
+
     sketch.legend(legend, keys);
     let rows = rows.grid(1, large.outcomes.len(), sketch.space.small);
     for (index, outcome) in large.outcomes.iter().enumerate() {
@@ -89,6 +91,7 @@ pub fn draw_uploads(sketch: &mut Sketch, room: Area, large: &Large, progress: f3
                 large.length,
                 if index + 1 == large.shown { progress } else { 1.0 },
             );
+
             let [total, hashes] =
                 [delta.total_bytes(), delta.hash_bytes].map(|size| bytes(size as u64));
             let text = Text::name(&total).then(
@@ -116,6 +119,7 @@ fn strip(sketch: &mut Sketch, area: Area, delta: &Delta, length: usize, progress
             _ => runs.push(next),
         }
     }
+
     runs.into_iter().for_each(|run| sketch.rect(run, 0.0, Style::filled(NEW)));
     if delta.pieces.len() as f32 * NARROWEST_CHUNK_PX <= area.w {
         for piece in delta.pieces.iter().skip(1).map(|piece| span(area, &piece.bytes, length)) {
@@ -144,6 +148,7 @@ pub fn draw_sizes(sketch: &mut Sketch, room: Area, large: &Large, aim: usize) {
         if index >= large.shown {
             continue;
         }
+
         let (smallest, largest) = outcome.extremes();
         let range = format!("chunks of {} to {}", number(smallest), count(largest, "byte"));
         sketch.label(Text::new(&range), Place::right_in(head));
@@ -160,6 +165,7 @@ pub fn draw_sizes(sketch: &mut Sketch, room: Area, large: &Large, aim: usize) {
                 Style::filled(if is_extreme { Token::Ink.into() } else { faded(Token::Blue) }),
             );
         }
+
         let aimed = plot.bottom_part(plot.h * aim as f32 / highest as f32);
         sketch.line(
             aimed.top_left(),

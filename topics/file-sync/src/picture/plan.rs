@@ -49,6 +49,7 @@ pub fn plan(run: &Run) -> Plan {
         ),
         _ => ("versions".into(), "by hash".into(), [1.0; 2]),
     };
+
     let with_door = |sign, name, detail: &str, link: &str| Block {
         door: Some(link.into()),
         ..Block::new(sign, name, detail)

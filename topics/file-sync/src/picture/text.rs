@@ -116,6 +116,7 @@ pub fn draw(sketch: &mut Sketch, editor: &Editor, moment: &Moment<Run>, view: &V
         picture.ribbons(sketch);
         picture.old_version(sketch);
     }
+
     picture.new_version(sketch);
     let length = editor.new.len();
     let window = match (&editor.phase, settings.method) {
@@ -132,6 +133,7 @@ pub fn draw(sketch: &mut Sketch, editor: &Editor, moment: &Moment<Run>, view: &V
             .map(|it| it.bytes.clone()),
         (_, Method::Fixed) => None,
     };
+
     let mut cut = None;
     if let Some(window) = window {
         if settings.method == Method::Content && !picture.layout.plot.is_empty() {
@@ -147,6 +149,7 @@ pub fn draw(sketch: &mut Sketch, editor: &Editor, moment: &Moment<Run>, view: &V
             picture.window(sketch, window);
         }
     }
+
     if editor.has_uploaded() && has_server {
         picture
             .uploads(sketch, if editor.phase == Phase::Uploading { moment.motion() } else { 1.0 });
@@ -189,6 +192,7 @@ impl Picture<'_> {
             return sketch
                 .label(Text::name("the file").optional(), Place::inside(gutter.in_row(new)));
         }
+
         sketch.hit_area(old, SERVER, "Server");
         if gutter.is_empty() {
             let side = if self.edit().is_some_and(|edit| edit.x < new.point(0.2, 0.0).x) {
@@ -202,6 +206,7 @@ impl Picture<'_> {
                 Place::aligned_in(footing.moved(0.0, sketch.space.small), side, 0.5),
             );
         }
+
         let name = |sketch: &mut Sketch, row: Area, name: &str, version: &str| {
             let words = gutter
                 .in_row(row)
@@ -279,6 +284,7 @@ impl Picture<'_> {
                 Source::Old(index) => Look::Tinted(old_colour(index)),
                 Source::Upload | Source::Earlier(_) => Look::Tinted(NEW),
             };
+
             // Only fixed cuts are known before the window has passed.
             let is_uncut = !is_decided && self.method != Method::Fixed;
             let bytes =
@@ -293,6 +299,7 @@ impl Picture<'_> {
                 break;
             }
         }
+
         for (word, offer) in insertions(editor) {
             sketch.handle(layout.span(layout.new, &word), &offer.label, &offer.act);
         }
@@ -340,6 +347,7 @@ impl Picture<'_> {
         {
             return format!("sum {sum}");
         }
+
         let named = |byte: u8| {
             if byte == b' ' {
                 format!("{byte} (space)")
@@ -394,6 +402,7 @@ impl Picture<'_> {
         if let Some(title) = title {
             sketch.label(title, Place::inside(head));
         }
+
         let colour = if look.colour() == NEW { Token::Soft } else { look.colour() };
         for (index, byte) in content.bytes.iter().enumerate() {
             let is_typed = content.is_typed.get(index) == Some(&true);
@@ -413,6 +422,7 @@ impl Picture<'_> {
                 );
             }
         }
+
         if !self.has_letters && words.w >= LETTER_WIDTH_PX {
             phrases(sketch, words.padded(HAIRLINE, 0.0), content.bytes);
         }

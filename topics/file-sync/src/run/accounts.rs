@@ -2,7 +2,7 @@
 
 use super::{State, Teller};
 use crate::model::store::{ChunkHash, Store};
-use crate::readouts::PRIVATE;
+use crate::readouts::Invariant;
 use crate::settings::Scope;
 use explainer::words::count;
 use sim::{MS, Micros};
@@ -58,7 +58,7 @@ impl Accounts {
             );
         };
         let note = format!("The other user now knows that somebody has stored {}.", GUESSES[found]);
-        teller.fail(State::Accounts(self), PRIVATE, "The answer leaks", &note);
+        teller.fail(State::Accounts(self), Invariant::Private, "The answer leaks", &note);
     }
 
     fn ask_for_each(&mut self, note: &str, teller: &mut Teller) {

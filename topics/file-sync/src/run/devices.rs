@@ -2,7 +2,7 @@
 
 use super::{State, Teller};
 use crate::model::service::{CHUNKS, Exchange, Progress, Row, Rules, Service};
-use crate::readouts::{COMPLETE, KEPT};
+use crate::readouts::Invariant;
 use crate::settings::{Conflict, First, Settings};
 use explainer::words::{count, no_such, within};
 use steps::STEP;
@@ -71,6 +71,7 @@ impl Devices {
         for slot in 0..CHUNKS {
             self.write_next(LAPTOP, slot);
         }
+
         self.begin("You change every word on the laptop.", teller);
         while self.traffic[LAPTOP].uploaded < chunks && self.play_exchange(LAPTOP, teller) {}
         self.service.devices[LAPTOP].disconnect();
@@ -144,17 +145,18 @@ impl Devices {
         for index in [first, 1 - first] {
             while self.play_exchange(index, teller) {}
         }
+
         self.exchange = None;
         let devices = &self.service.devices;
         if let Some(index) =
             devices.iter().position(|device| device.is_online && device.holes().next().is_some())
         {
             let note = format!("The {} needs a chunk that has never arrived.", NAMES[index]);
-            teller.fail(self.state(), COMPLETE, "A version cannot be read", &note);
+            teller.fail(self.state(), Invariant::Complete, "A version cannot be read", &note);
         } else if let Some(version) = self.overwritten.filter(|_| self.overwritten != overwritten) {
             let note =
                 format!("Version {version} was overwritten by a device that had never seen it.");
-            teller.fail(self.state(), KEPT, "An edit is overwritten", &note);
+            teller.fail(self.state(), Invariant::Kept, "An edit is overwritten", &note);
         } else if devices.iter().all(|device| device.is_online) {
             let copy =
                 if devices[first].conflicted_copies.is_empty() { "" } else { " and the copy" };

@@ -113,6 +113,7 @@ fn made_up(change: Change, seed: u64) -> ([Rc<[u8]>; 2], Vec<Range<usize>>) {
         new = [&old[..at], LINE, &old[at..]].concat();
         edits.push(at..at + LINE.len());
     }
+
     if change == Change::Encrypt {
         for (file, nonce) in [(&mut old, "old key stream"), (&mut new, "new key stream")] {
             let key_stream = noise(seed, nonce, file.len());
@@ -135,6 +136,7 @@ impl Large {
             Change::Scatter => format!("{SCATTERED_BYTES} bytes replaced"),
             Change::Encrypt => "one line inserted, then encrypted".into(),
         };
+
         let chunk = settings.large_chunk;
         let outcomes =
             if is_about_sizes { compare_sizes(chunk, &new) } else { compare(chunk, &old, &new) };
@@ -158,6 +160,7 @@ impl Large {
                 )
             }
         };
+
         let title = match data.pair() {
             Some(_) => {
                 format!("Your file: {}, now {}", count(old.len(), "byte"), number(new.len()))
@@ -184,6 +187,7 @@ impl Large {
                 &self.conclusion,
             );
         }
+
         // The first outcome is the one to beat, so it is there from the start.
         self.shown = 1;
         let note = format!(

@@ -7,12 +7,12 @@ pub mod large;
 pub mod text;
 
 use crate::import::Versions;
+use crate::readouts::Invariant;
 use crate::settings::{Action, Settings, Stage};
 use accounts::Accounts;
 use derive_where::derive_where;
 use devices::Devices;
 use explainer::Tone;
-use explainer::report::Claim;
 use large::Large;
 use sim::Micros;
 use steps::{Simulation, Step, Story, Touch};
@@ -90,7 +90,7 @@ impl Teller<'_> {
     }
 
     /// Tells a step that breaks a check.
-    fn fail(&mut self, state: State, claim: Claim, head: &str, note: &str) {
+    fn fail(&mut self, state: State, claim: Invariant, head: &str, note: &str) {
         self.story.violate(claim, note.into());
         self.tell(state, Step::new(Touch::Moved, ()).saying(head, note).in_tone(Tone::Bad));
     }

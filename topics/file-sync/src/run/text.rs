@@ -79,6 +79,7 @@ impl Editor {
                 "the picture has room for {MOST_BYTES} bytes; delete some, or use “Your data”"
             ));
         }
+
         let is_typed =
             [&self.is_typed[..start], &vec![true; inserted.len()], &self.is_typed[end..]].concat();
         Ok(Editor::of(settings, &text, &is_typed))
@@ -132,6 +133,7 @@ impl Editor {
                 _ => look(start..end, end, COMPARISON),
             }
         }
+
         self.phase = Phase::Uploading;
         self.decided = length;
         self.conclude(teller, STEP);

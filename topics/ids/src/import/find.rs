@@ -100,6 +100,7 @@ pub fn likeliest<'a>(sample: &'a Sample) -> Guess<Option<&'a Field>> {
             is_unique(field),
         )
     };
+
     let candidates: Vec<_> =
         sample.fields.iter().filter(|field| has_ids(field) || is_own(field)).collect();
     let best = candidates.iter().copied().rev().max_by_key(rank);
@@ -127,6 +128,7 @@ pub fn fit(sample: &Sample, lines: &[&str]) -> Fit {
     {
         return Fit::Likely;
     }
+
     match likeliest(sample).value.filter(|field| has_ids(field)) {
         Some(field)
             if has_long_ids(field) && (own_rank(field).is_some() || sample.fields.len() <= 2) =>

@@ -84,6 +84,7 @@ pub fn order(facts: &Ids) -> Option<Finding> {
             "The order of the ids is not judged, because they are of different kinds.",
         ));
     }
+
     if let Some(times) = sequential_guid_times(ids) {
         const ORIGIN: &str = "The ids seem to come from SQL Server’s NEWSEQUENTIALID()";
         if times.is_sorted() {
@@ -96,6 +97,7 @@ pub fn order(facts: &Ids) -> Option<Finding> {
                 .on(facts.cells.clone()),
         );
     }
+
     let (order, wrong) = if is_descending(&steps) {
         ("descending", Ordering::Greater)
     } else {
@@ -111,6 +113,7 @@ pub fn order(facts: &Ids) -> Option<Finding> {
         let reason = "Their sorted order need not be the one in which they were made.";
         return Some(Finding::note("The ids are not in order.").because(reason));
     }
+
     let subject = if is_version_1(first) { "the ids’ times" } else { "the ids" };
     let Some(worst) = breaks.iter().rev().max_by_key(|step| step.elapsed_ms.map(i64::abs)) else {
         let condition =

@@ -82,6 +82,7 @@ pub fn read(text: &Text) -> Result<Reading, String> {
     if sample.layout.format == Format::Log && lines.first().is_some_and(|line| is_header(line)) {
         sample = Sample::with_header(lines).unwrap_or(sample);
     }
+
     let format = &sample.layout.format;
     let mut picker = Picker::new(&sample, text);
     let whole_lines = lines.iter().filter(|line| is_id(line)).count();
@@ -119,6 +120,7 @@ pub fn read(text: &Text) -> Result<Reading, String> {
         let roles = vec![(common_field(chosen, text), chosen.place.clone())];
         Source::Field(Box::new(Records::new(&sample.layout, roles)), chosen.place.clone())
     };
+
     let is_other =
         |field: &Field| matches!(&source, Source::Field(_, place) if *place != field.place);
     let time_field = sample.best(&names::TIME, is_other).map(|field| field.label.clone());
@@ -185,6 +187,7 @@ impl Rows for IdReader {
             self.stop = is_copy.then_some(Stop::SortedCopy);
             return Ok(());
         }
+
         let mut push = |value: &str, at: Span| {
             if std::mem::take(&mut self.is_at_start) && is_header(value) {
                 line.paste.mark_heading(at, "id");
@@ -196,6 +199,7 @@ impl Rows for IdReader {
             }
             Ok(())
         };
+
         let mut push_slice = |value: &str| push(value, line.span(value.trim()));
         match &mut self.source {
             Source::Anywhere => {
@@ -239,6 +243,7 @@ impl Rows for IdReader {
         if self.stop == Some(Stop::SortedCopy) {
             findings.push(Finding::note("The second, sorted list was not read."));
         }
+
         if let Source::Field(records, _) = &self.source {
             findings.extend(records.shortfall().filter(|_| !records.is_cut_off()));
         }

@@ -47,6 +47,7 @@ fn duplicates(Ids { pasted, cells, gap, .. }: &Ids) -> Option<Finding> {
              generator."
         }
     };
+
     let check = "The records with this id, at their source, show whether they differ or one is \
                  listed twice.";
     let head = format!(
@@ -125,6 +126,7 @@ fn counter(Ids { pasted, cells, .. }: &Ids) -> Option<Finding> {
     if !(LIMIT / 4 * 3..=LIMIT).contains(&largest) {
         return Some(from_caption(Rank::Note, words));
     }
+
     let head =
         format!("A signed 32-bit column has room for only {}.", count(LIMIT - largest, "more id"));
     let finding = Finding::risk(head)

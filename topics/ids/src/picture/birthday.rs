@@ -52,6 +52,7 @@ impl Picture<'_> {
             self.sketch.line(ring.middle(), at, line);
             self.sketch.pill(Area::around(at, 2.0 * radius, 2.0 * small), look, text);
         }
+
         let verdict = if newest.repeats.is_some() { "It hits one." } else { "It misses." };
         let words =
             format!("The newest id must miss {}. {verdict}", count(answers.len() - 1, "other"));
@@ -90,6 +91,7 @@ impl Picture<'_> {
         let [first, second, third] =
             SCALE_NAME_SHARES.map(|share| Place::aligned_in(axis, share, 0.5));
         sketch.label(Text::soft("log scale"), first.or(second).or(third));
+
         // The curve would answer a question that is asked before the first id.
         if self.world.ledger.made() > 0 || self.is_dragging {
             self.draw_curve(plot, axis, bits);
@@ -123,6 +125,7 @@ impl Picture<'_> {
                 Point { y: plot.bottom(), ..even },
             );
         }
+
         let text = Text::name(&format!("50% with {} ids", amount(ids)))
             .or(&format!("50%: {}", amount(ids)));
         let over_curve = Area::between(plot.top_left().right(THIN), even.left(sketch.space.large));

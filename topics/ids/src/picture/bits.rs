@@ -91,6 +91,7 @@ impl Picture<'_> {
             Some((_, id)) => self.write_title(rows.title, &format!("id {}", id.text())),
             None => self.sketch.label(Text::soft("no id yet"), Place::inside(rows.title)),
         }
+
         let dissection = Dissection {
             id,
             fields: self.fields(),
@@ -104,6 +105,7 @@ impl Picture<'_> {
             Some(bits) => self.draw_birthday(rows.below, bits),
             None => self.draw_boxes(&rows, &dissection),
         }
+
         if let (true, Some(Id::Number(id))) = (self.settings.is_rounded(), id) {
             self.draw_rounding(&rows, id);
         }
@@ -182,6 +184,7 @@ impl Picture<'_> {
                     None => pale = with_area(pale, cell),
                 }
             }
+
             let colour = dissection.colour(role);
             let is_unused = role == Role::Unused;
             sketch.path(&full, Style::filled(colour));
@@ -303,6 +306,7 @@ impl Picture<'_> {
             Role::Version => "version",
             Role::Unused | Role::Opaque => "no fields",
         };
+
         let bits = dissection.bits_of(role);
         let term = match role {
             Role::Time => "timestamp",
@@ -317,6 +321,7 @@ impl Picture<'_> {
         let has_limits = is_number
             && (self.bands.has_limits || self.is_dragging)
             && !matches!(role, Role::Random | Role::Opaque);
+
         // Limits would answer a question that is asked before the first request.
         let has_capacity = has_limits
             && (dissection.id.is_some() || self.is_dragging || self.world.ledger.refused > 0);
@@ -326,11 +331,13 @@ impl Picture<'_> {
         let mut lines =
             vec![if area.w < NARROWEST_BOLD_BOX * em { heading } else { heading.bold() }];
         let has_three_lines = self.bands.panel != Panel::Top && area.h >= 3.0 * (LINE_HEIGHT * em);
+
         // The cards show a made id's fields, but nothing else shows those of a pasted id.
         let prefers_contents = !has_limits || (self.world.pasted.is_some() && !self.is_dragging);
         if has_three_lines || prefers_contents {
             lines.push(worded(&contents(role, dissection)));
         }
+
         if has_limits && (has_three_lines || !prefers_contents) {
             lines.push(worded(&capacities));
         }

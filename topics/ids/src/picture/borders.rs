@@ -62,6 +62,7 @@ pub fn dragged(world: &World, view: &View, Drag { from, to }: Drag) -> Option<Se
     let distance = |bits: u32| (x_of(row, bits) - from.x).abs();
     let mut near = borders(world, &settings);
     near.retain(|(_, bits)| is_on_row && has_grips && distance(*bits) <= REACH);
+
     // Of two borders in one place, the one that has room in this direction moves.
     if to.x > from.x {
         near.reverse();

@@ -5,6 +5,7 @@ use super::lanes::Seat;
 use super::layout::Panel;
 use crate::model::Id;
 use crate::settings::{Scheme, Settings};
+use crate::subjects::SubjectKind;
 use crate::world::ledger::Answer;
 use crate::world::subject;
 use draw::scene::{Ink, Token};
@@ -85,6 +86,7 @@ impl Picture<'_> {
                 Style::line(Token::Line, THIN).dashed(),
             );
         }
+
         let ids: Vec<_> = seats.iter().filter(|seat| answers[seat.index].result.is_ok()).collect();
         let is_gliding = seats.iter().any(|seat| seat.progress < 1.0);
         for seat in &ids {
@@ -108,6 +110,7 @@ impl Picture<'_> {
                 Place::left_in(self.bands.gutter.in_row(self.bands.cards)),
             );
         }
+
         let over_cards =
             self.beside_wires(self.bands.threads.bottom_part(LINE_HEIGHT * self.sketch.em));
         self.sketch.label(heading.small(), Place::left_in(over_cards));
@@ -168,6 +171,7 @@ impl Picture<'_> {
                 .sweep_upright_to(seat.made_column(self.bands.lanes).top_middle());
             self.sketch.path(&trip.line_to(self.made_point(seat)), style.dashed());
         }
+
         let thread = Path::at(self.made_point(seat))
             .line_to(seat.made_column(self.bands.threads).top_middle());
         self.sketch.path(&thread.sweep_upright_to(self.card(seat).top_middle()), style);
@@ -184,12 +188,17 @@ impl Picture<'_> {
             && self.shown_id().is_some_and(|shown| std::ptr::eq(shown, answer));
         let colour = hue(answer.machine.into());
         let sketch = &mut self.sketch;
-        sketch.hit_area(card, subject("id", seat.index), &format!("Request {}", seat.index + 1));
+        sketch.hit_area(
+            card,
+            subject(SubjectKind::Id, seat.index),
+            &format!("Request {}", seat.index + 1),
+        );
         let look = if has_twin { Look::Solid(Token::Red) } else { Look::Tinted(colour) };
         sketch.card(card, CORNER * sketch.em, look);
         if is_shown_above {
             sketch.rect(card, CORNER * sketch.em, Style::line(colour, BOLD_PX));
         }
+
         let rows = card.padded(0.0, THIN).grid(1, labels.len(), 0.0);
         for (label, row) in labels.iter().zip(rows.cells()) {
             let scale = ((DIGITS_TO_ROW * row.h).min(DIGITS_TO_CARD * row.w) / sketch.em)

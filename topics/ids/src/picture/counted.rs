@@ -2,6 +2,7 @@
 
 use super::Picture;
 use super::layout::Panel;
+use crate::subjects::SubjectKind;
 use crate::subjects::TOP;
 use crate::world::machine::Generator;
 use crate::world::{ROUND_TRIP, letter, subject};
@@ -156,6 +157,7 @@ impl Picture<'_> {
                     );
                 }
             }
+
             if let Some(latest) = self.shown_id().filter(|it| usize::from(it.machine) == index) {
                 self.sketch.note(
                     self.bands.note,
@@ -230,7 +232,7 @@ impl Picture<'_> {
             ]));
             sketch.hit_area(
                 disk,
-                subject("server", index),
+                subject(SubjectKind::Server, index),
                 &format!("Ticket server {}", index + 1),
             );
             sketch.database(disk, if server.is_running { Look::Plain } else { Look::Down }, "");
@@ -244,12 +246,14 @@ impl Picture<'_> {
                     Place::inside(series),
                 );
             }
+
             if let Some(block) = server.tickets.upcoming().filter(|_| server.is_running) {
                 let text =
                     Text::name(&format!("next: {}", block.start)).or(&block.start.to_string());
                 sketch.label(text.small(), Place::inside(next));
             }
         }
+
         if self.bands.panel == Panel::Both {
             (0..self.world.machines.len()).for_each(|index| self.draw_trip(junction, index));
         }

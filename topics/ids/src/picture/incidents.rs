@@ -45,6 +45,7 @@ impl Picture<'_> {
                 .map(|incident| words(incident.change))
                 .collect::<Vec<_>>()
                 .join(", ");
+
             let label = if group.len() > 2 { label + ", …" } else { label };
             let text = Text::name(&label).small().ink(colour).on_patch();
             // The words keep clear of the dots. Across all lanes, they stand between two.

@@ -69,6 +69,7 @@ fn seats(answers: &[Answer], plot: Area, most_columns: usize) -> Vec<Seat> {
     let shown = shown(answers, most_columns);
     let columns = shown.len().max(FEWEST_COLUMNS.min(most_columns));
     let x = |column: usize| plot.column(column, columns).middle().x;
+
     // The cards use the columns of the ids, so that threads are straight where nothing is out of
     // order.
     let with_id: Vec<_> = shown
@@ -117,6 +118,7 @@ impl Picture<'_> {
             );
             self.draw_machine(machine);
         }
+
         self.draw_cards(&seats);
         for seat in &seats {
             self.draw_answer(seat);
@@ -265,6 +267,7 @@ impl Picture<'_> {
             let under_cross = self.made_point(seat).down(self.dot_radius(seat) + MEDIUM);
             (world.remark(answer), if answer.result.is_ok() { under_card } else { under_cross })
         };
+
         let is_crossed = |seat: &&Seat| {
             let answer = &answers[seat.index];
             answer

@@ -107,11 +107,13 @@ impl Bands {
             Track::fixed(if panel == Panel::Both { sketch.space.large } else { sketch.space.huge }),
             sketch.note_row(if page.w < LONGEST_NOTE * em { 2 } else { 1 }),
         ];
+
         let [mut top, _, heading, mut lanes, threads, cards, _, note] = page.rows(0.0, tracks);
         if panel == Panel::Top {
             top = top.union(cards);
             lanes = top;
         }
+
         if let Some(pasted) = &world.pasted {
             let list = AROUND_LIST * em + HIGHEST_LIST_ROW * em * pasted.ids.len() as f32;
             top.h = (page.h - list).min(MOST_GROWTH * top.h).max(top.h);

@@ -4,6 +4,7 @@
 use super::Picture;
 use super::layout::Panel;
 use crate::settings::Scheme;
+use crate::subjects::SubjectKind;
 use crate::subjects::machine_lines;
 use crate::world::{letter, subject};
 use draw::scene::Token;
@@ -51,7 +52,7 @@ impl Picture<'_> {
         let look = Look::Solid(hue(index));
         sketch.hit_area(
             area.inset(sketch.space.small),
-            subject("machine", index),
+            subject(SubjectKind::Machine, index),
             &format!("Machine {}", letter(index)),
         );
         if self.world.settings.scheme == Scheme::Increment && rack.h > LOWEST_DATABASE * sketch.em {
@@ -64,6 +65,7 @@ impl Picture<'_> {
             sketch
                 .label(Text::name(letter(index)).ink(look.text()).shrinking(), Place::inside(rack));
         }
+
         let beside = area.right_part(area.right() - rack.right() - sketch.space.small);
         if self.bands.panel == Panel::Both {
             self.write_state(beside, index);
@@ -90,6 +92,7 @@ impl Picture<'_> {
             let only = shown.find(|line| is_wrong(*line)).unwrap_or(0);
             shown = only..only + 1;
         }
+
         let rows = area.flattened_to(line_height * shown.len() as f32).grid(1, shown.len(), 0.0);
         for (line, row) in shown.zip(rows.cells()) {
             let Some(words) = lines.get(line) else { continue };
@@ -102,6 +105,7 @@ impl Picture<'_> {
                     .replace(" ids", "")
                     .replace(" id", "")
             };
+
             let text = Text::soft(words).or(&short).ink(if is_wrong(line) {
                 Token::Red
             } else {

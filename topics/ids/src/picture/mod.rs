@@ -84,6 +84,7 @@ impl Drawing for World {
         if has_recipe {
             bands.lanes = bands.lanes.union(bands.cards);
         }
+
         let is_dragging = dragged.is_some();
         let settings = dragged.unwrap_or_else(|| self.settings.clone());
         let mut picture =
@@ -106,6 +107,7 @@ impl Drawing for World {
                     Scheme::Increment | Scheme::Ticket => picture.draw_counted(),
                     _ => picture.draw_made_id(),
                 }
+
                 if has_recipe {
                     picture.draw_recipe();
                 } else if !is_empty

@@ -28,6 +28,7 @@ impl Picture<'_> {
                 sketch.label(text, Place::inside(cell));
             }
         }
+
         let settings = &self.world.settings;
         let words = if settings.is_rounded() {
             format!("JavaScript will keep {} bits, from the first 1 on.", f64::MANTISSA_DIGITS)

@@ -16,6 +16,7 @@ impl Picture<'_> {
         for answer in self.world.ledger.answers.iter().filter(|answer| answer.result.is_ok()) {
             *stretches.entry(answer.value).or_default() += 1;
         }
+
         if stretches.len() > MOST_STRETCHES {
             return self.draw_stream();
         }

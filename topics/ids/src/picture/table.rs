@@ -5,6 +5,7 @@ use super::layout::{HIGHEST_LIST_ROW, Rows};
 use super::{Picture, worded};
 use crate::model::{Id, Role};
 use crate::pasted::{Pasted, kind, possible_dates};
+use crate::subjects::SubjectKind;
 use crate::subjects::TOP;
 use crate::words::{date, time_of_day};
 use crate::world::subject;
@@ -20,7 +21,9 @@ const TWO_LINE_ROW: Em = Em(2.7);
 
 /// The index of the id whose bits are shown: the lit one, or else the first with borders to drag.
 fn shown_index(pasted: &Pasted, lit: Option<Subject>) -> usize {
-    let lit = lit.filter(|lit| lit.kind == "id").and_then(|lit| (lit.id as usize).checked_sub(1));
+    let lit = lit
+        .filter(|lit| SubjectKind::Id.includes(*lit))
+        .and_then(|lit| (lit.id as usize).checked_sub(1));
     let first_snowflake = || pasted.ids.iter().position(|id| Pasted::is_snowflake(*id));
     lit.filter(|index| *index < pasted.ids.len()).or_else(first_snowflake).unwrap_or(0)
 }
@@ -89,7 +92,7 @@ impl Picture<'_> {
             let ground = Style::filled(if is_duplicate { FAULT_SHADE } else { Token::Wash.into() });
             sketch.hit_area(
                 row.inset(sketch.space.small),
-                subject("id", index),
+                subject(SubjectKind::Id, index),
                 &format!("Id {}", index + 1),
             );
             sketch.rect(
@@ -103,6 +106,7 @@ impl Picture<'_> {
             sketch.label(Text::name(&id.text()).small(), Place::left_in(first));
             sketch.label(facts, Place::right_in(last));
         }
+
         if pasted.ids.len() > fitting {
             let end = (start + fitting).min(pasted.ids.len());
             let words = format!(

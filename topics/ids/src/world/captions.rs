@@ -1,13 +1,14 @@
 //! What happens, in words: for captions, for the note in the picture, and for checks.
 
-use super::ledger::{Answer, Failure, GROWING, ORDERED};
+use super::ledger::{Answer, Failure};
 use super::machine::{Generator, START_MS};
 use super::{World, letter, subject};
 use crate::model::{Id, Parts, Refusal, javascript};
 use crate::settings::Scheme;
+use crate::subjects::SubjectKind;
 use crate::words::date;
+use crate::world::ledger::Invariant;
 use explainer::Tone;
-use explainer::report::Claim;
 use explainer::settings::Choice;
 use explainer::words::count;
 use sim::{MS, Micros};
@@ -38,6 +39,7 @@ impl World {
                 "An id begins with the time, and ends with random bits."
             }
         };
+
         let link = if self.servers.is_empty() { "on" } else { "for" };
         (
             format!(
@@ -87,7 +89,7 @@ impl World {
         let why_waiting = self.why_waiting(machine).filter(|_| tone != Tone::Bad);
         let text =
             why_waiting.or_else(|| telling.map(|answer| self.remark(answer))).unwrap_or_default();
-        self.report(at, tone, head, text, Some(subject("machine", machine)));
+        self.report(at, tone, head, text, Some(subject(SubjectKind::Machine, machine)));
     }
 
     /// Whether an id equals an earlier one only after JavaScript has read both.
@@ -219,6 +221,7 @@ impl World {
                 if is_intact { "unchanged" } else { "with other last digits" }
             );
         }
+
         match (settings.scheme, self.parts(answer)) {
             _ if self.is_held(answer) => {
                 format!(
@@ -286,11 +289,11 @@ impl World {
     }
 
     /// How the last answer breaks a claim.
-    pub(super) fn counterexample(&self, claim: Claim) -> String {
+    pub(super) fn counterexample(&self, claim: Invariant) -> String {
         let Some(answer) = self.ledger.answers.last() else { return String::new() };
         let link = format!("[Request {0}](id-{0})", self.ledger.answers.len());
         let remark = match answer.sorts_before.and_then(|larger| self.ledger.get(larger)) {
-            Some(larger) if claim == ORDERED || claim == GROWING => {
+            Some(larger) if claim == Invariant::Ordered || claim == Invariant::Growing => {
                 self.why_smaller(answer, larger)
             }
             _ => self.remark(answer),

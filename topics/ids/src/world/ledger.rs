@@ -1,23 +1,25 @@
 //! Every answer that the machines have given, and what is wrong with it.
 
 use crate::model::{Id, Refusal};
-use explainer::report::Claim;
 use sim::{MS, Micros};
 use std::collections::BTreeMap;
 
-pub const UNIQUE: Claim = Claim::new("unique", "No two ids are equal", "Two ids are equal");
-pub const ORDERED: Claim = Claim::new(
-    "ordered",
-    "An id is never smaller than one from an earlier millisecond",
-    "An id is smaller than one from an earlier millisecond",
-);
-pub const GROWING: Claim = Claim::new(
-    "growing",
-    "An id is never smaller than the same machine’s last one",
-    "An id is smaller than the same machine’s last one",
-);
-pub const ANSWERED: Claim =
-    Claim::new("answered", "No request is refused", "A request was refused");
+explainer::checks! {
+    pub enum Invariant {
+        Unique = ("unique", "No two ids are equal", "Two ids are equal"),
+        Ordered = (
+            "ordered",
+            "An id is never smaller than one from an earlier millisecond",
+            "An id is smaller than one from an earlier millisecond",
+        ),
+        Growing = (
+            "growing",
+            "An id is never smaller than the same machine’s last one",
+            "An id is smaller than the same machine’s last one",
+        ),
+        Answered = ("answered", "No request is refused", "A request was refused"),
+    }
+}
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Failure {
@@ -95,24 +97,27 @@ impl Ledger {
     }
 
     /// Compares a new answer with the earlier ones, and returns the claims that it breaks.
-    pub fn add(&mut self, mut answer: Answer) -> Vec<Claim> {
+    pub fn add(&mut self, mut answer: Answer) -> Vec<Invariant> {
         let Answer { at, machine, result, value, .. } = answer;
         let index = self.answers.len() as u32;
         let largest = self.first.last_key_value().map(|(value, index)| (*value, *index));
         if self.answers.last().is_some_and(|last| last.at / MS < at / MS) {
             self.largest_before = largest.map_or(0, |(value, _)| value);
         }
+
         if result.is_err() {
             self.refused += 1;
             self.answers.push(answer);
-            return vec![ANSWERED];
+            return vec![Invariant::Answered];
         }
+
         let first = *self.first.entry(value).or_insert(index);
         if let Some(original) = self.answers.get_mut(first as usize) {
             original.is_repeated = true;
             answer.repeats = Some(first);
             self.duplicates += 1;
         }
+
         answer.sorts_before =
             largest.filter(|(largest, _)| *largest > value).map(|(_, index)| index);
         self.out_of_order += usize::from(answer.sorts_before.is_some());
@@ -122,9 +127,9 @@ impl Ledger {
             .get_mut(usize::from(machine))
             .map_or(0, |last| std::mem::replace(last, value));
         let verdicts = [
-            (UNIQUE, first != index),
-            (ORDERED, value < self.largest_before),
-            (GROWING, value < last_value),
+            (Invariant::Unique, first != index),
+            (Invariant::Ordered, value < self.largest_before),
+            (Invariant::Growing, value < last_value),
         ];
         verdicts.into_iter().filter(|(_, is_broken)| *is_broken).map(|(claim, _)| claim).collect()
     }

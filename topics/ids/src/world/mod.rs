@@ -9,6 +9,8 @@ use crate::model::{Id, Refusal, TicketServer, javascript};
 use crate::pasted::Pasted;
 use crate::picture;
 use crate::settings::{Action, Scheme, Settings, Traffic};
+use crate::subjects::SubjectKind;
+use crate::world::ledger::Invariant;
 use draw::scene::Subject;
 use explainer::report::Violations;
 use explainer::{Event, Simulation, Tone};
@@ -49,7 +51,7 @@ pub struct World {
     pub longest_wait: Micros,
     pub asked: u32,
     pub events: Rc<Vec<Event>>,
-    pub violations: Violations,
+    pub violations: Violations<Invariant>,
     arrivals: Stream,
     arrived: usize,
     next_arrival: Option<Micros>,
@@ -60,8 +62,8 @@ pub fn letter(machine: usize) -> &'static str {
 }
 
 /// The thing in the picture with this kind and index, such as `machine-1` for the first machine.
-pub fn subject(kind: &'static str, index: usize) -> Subject {
-    Subject { kind, id: index as u32 + 1 }
+pub fn subject(kind: SubjectKind, index: usize) -> Subject {
+    kind.subject(index as u32 + 1)
 }
 
 impl Simulation for World {
@@ -98,6 +100,7 @@ impl Simulation for World {
         if world.pasted.is_none() {
             world.plan_arrival();
         }
+
         let (head, text) = world.introduction();
         world.report(0, Tone::Plain, head, text, None);
         world
@@ -174,6 +177,7 @@ impl World {
                     + (machine.waiting.len() as u64).saturating_sub(1) / batch * interval,
             )
         };
+
         let latest = self.events.last().map_or(0, |event| event.at);
         self.machines
             .iter()
@@ -284,8 +288,9 @@ impl World {
             sorts_before: None,
         };
         for claim in Rc::make_mut(&mut self.ledger).add(answer) {
-            if self.violations.holds(claim) {
-                self.violations.add(claim, at, self.counterexample(claim));
+            if !self.violations.contains(claim) {
+                let why = self.counterexample(claim);
+                self.violations.add_with(claim, at, || why);
             }
         }
     }

@@ -72,6 +72,7 @@ pub fn sum<'a>(parts: impl Iterator<Item = &'a Histogram> + Clone) -> Result<His
             .zip(part.cumulative.iter().rev())
             .for_each(|(total, count)| *total += count);
     }
+
     let sum = Histogram::from_counts(bounds.clone(), counts);
     match sum.total() {
         0.0 => Err("all buckets are empty; scrape again after some requests".into()),

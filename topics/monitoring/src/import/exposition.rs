@@ -39,6 +39,7 @@ impl Sample<'_> {
             }
             text = rest;
         }
+
         other_labels.sort_unstable();
         Some(Sample {
             name,

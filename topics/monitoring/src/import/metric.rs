@@ -108,6 +108,7 @@ impl Metric {
             {
                 line.mark(line.text, keyword);
             }
+
             let Some(sample) = Sample::read(line.text).filter(|sample| !is_mention(sample)) else {
                 continue;
             };
@@ -125,6 +126,7 @@ impl Metric {
             read_sample(line, &sample, series, sets.entry(labels.join(", ")).or_default())
                 .map_err(|why| format!("in line {}, {why}", line.number))?;
         }
+
         sets.retain(|_, set| !set.buckets.is_empty());
         if sets.is_empty() {
             for [bound, count] in pairs::read(text.as_str()).unwrap_or_default() {
@@ -133,6 +135,7 @@ impl Metric {
                 sets.entry(String::new()).or_default().add(bucket, text.mark(count, SUFFIX))?;
             }
         }
+
         let sets = sets.into_iter().map(|(labels, set)| Set { labels, ..set });
         let (sets, incomplete): (Vec<_>, _) =
             sets.partition(|set| set.place(f64::INFINITY).is_some());
@@ -176,6 +179,7 @@ fn read_sample(line: Line, sample: &Sample, series: &str, set: &mut Set) -> Resu
     line.mark(line.text.trim().strip_suffix(rest).unwrap_or_default(), "labels");
     line.mark(sample.bound.unwrap_or_default(), "le");
     let mut words = sample.words();
+
     // A table that is copied from a web page has the value in the next line.
     let value = words
         .next()
@@ -189,6 +193,7 @@ fn read_sample(line: Line, sample: &Sample, series: &str, set: &mut Set) -> Resu
         Some(word) if is_value(word) => _ = line.mark(word, "timestamp"),
         _ => {}
     }
+
     line.mark(rest.find("# {").map_or("", |start| &rest[start..]), "exemplar");
     let number = number(value.trim_end_matches(',')).map(|value| Located { value, at });
     match (series, sample.bound) {

@@ -142,6 +142,7 @@ fn choose_histogram(text: &Text) -> Result<&str, &'static str> {
         first_used = first_used
             .or((sample.words().next().and_then(decimal::parse) > Some(0.0)).then_some(index));
     }
+
     let choice = text.choices.iter().find(|choice| choice.role == "histogram");
     let chosen = choice
         .and_then(|it| names.iter().position(|name| *name == it.option))

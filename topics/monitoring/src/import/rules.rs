@@ -168,6 +168,7 @@ fn bounds_too_high(metric: &Metric) -> Option<Finding> {
     } else {
         Finding::risk("The buckets are too large for these values.")
     };
+
     let bound = figure(*bound);
     let p99 = reported(histogram, P99);
     let reason = format!(
@@ -293,6 +294,7 @@ fn fullest_bucket(metric: &Metric) -> Option<Finding> {
         *histogram.upper_bounds.get(bucket)?,
     ]
     .map(figure);
+
     let share = if inside != total {
         format!("{inside} of the {total} values lie")
     } else if total == "1" {

@@ -101,6 +101,7 @@ impl Watch {
                 failures += incidents.iter().map(|it| it.failures_in(minute)).sum::<u32>();
             }
         }
+
         let states = rule.states(&failed, &all, HISTORY..HISTORY + MINUTES + 1);
         let judge = |incident: &Incident| {
             let fired = (incident.begins..=incident.deadline())

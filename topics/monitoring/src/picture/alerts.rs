@@ -3,6 +3,7 @@
 use super::{Handle, Picture, slice};
 use crate::model::incidents::{DAY, Incident, MINUTES, Outcome, Watch, day_with_blip};
 use crate::settings::Setting;
+use crate::subjects::SubjectKind;
 use draw::scene::Token;
 use sketch::sizes::{HAIRLINE, MEDIUM, THIN};
 use sketch::{Area, Em, Place, Size, Style, Text, Track};
@@ -36,12 +37,13 @@ impl Picture<'_> {
         let (names, right) = body.split_left(NAME_WIDTH * em);
         let [_, plot, lanes] =
             right.rows(self.sketch.space.tiny, [self.sketch.lines(1), Track::rest(), lanes]);
-        self.thing(plot, "incidents");
-        self.thing(lanes.row(count - 1, count), "rule");
+        self.thing(plot, SubjectKind::Incidents);
+        self.thing(lanes.row(count - 1, count), SubjectKind::Rule);
         let highest = HIGHEST.max(self.settings.blip) as f32;
         for incident in &day_with_blip(self.settings.blip) {
             self.draw_incident(plot, highest, incident);
         }
+
         self.baseline(plot);
         let value = self.settings.threshold;
         let area = plot.bottom_part(plot.h * value as f32 / highest).top_part(0.0);
@@ -74,6 +76,7 @@ impl Picture<'_> {
                 watch,
             );
         }
+
         if !self.is_done {
             let top = plot.point(self.progress, 0.0);
             self.sketch.line_behind_labels(
@@ -96,6 +99,7 @@ impl Picture<'_> {
                 Style::filled(colour),
             );
         }
+
         let whole = during(bars, incident.begins, incident.ends());
         let limit = plot.bottom() - plot.h * self.settings.threshold as f32 / highest;
         let top = if limit > whole.y - self.line_height() { limit.min(whole.y) } else { whole.y };
@@ -129,6 +133,7 @@ impl Picture<'_> {
                 Outcome::Missed => ("missed".into(), "goes unnoticed".into(), Token::Red, MINUTES),
                 Outcome::Ignored => continue,
             };
+
             let at = if outcome == Outcome::Missed {
                 since_start.middle()
             } else {
@@ -140,6 +145,7 @@ impl Picture<'_> {
                 self.sketch.line(since_start.left_middle(), at, Style::line(colour, MEDIUM));
                 self.bell(at, track.h, colour);
             }
+
             if let Some(row) = words {
                 self.label_in_row(Text::soft(&text).ink(colour).optional(), row, at.x);
             }

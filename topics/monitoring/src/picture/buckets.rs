@@ -6,6 +6,7 @@ use crate::experiment::{P99, Timed};
 use crate::model::histogram::Histogram;
 use crate::model::requests::COUNT;
 use crate::settings::{BOUND_SETTINGS, Show};
+use crate::subjects::SubjectKind;
 use crate::words::figure;
 use draw::scene::Token;
 use explainer::words::{abbreviated, number};
@@ -94,7 +95,7 @@ impl Picture<'_> {
                 && *it < tray.histogram.upper_bounds.len()
                 && tray.histogram.count_in(*it) <= MOST_SPREAD
         });
-        self.thing(area, "buckets");
+        self.thing(area, SubjectKind::Buckets);
         self.draw_walls(&tray, axis, lit);
         self.baseline(exact);
         self.slow_handle(exact, tray.end);
@@ -106,6 +107,7 @@ impl Picture<'_> {
                 .sketch
                 .label(Text::soft("exact times, soon forgotten"), Place::left_in(marks));
         }
+
         let room =
             spread.map_or(area.w, |it| tray.bucket(it).w / tray.histogram.count_in(it) as f32);
         let radius = (GUESS_RADIUS * self.sketch.em).min(room / 2.0).max(THICK);
@@ -138,6 +140,7 @@ impl Picture<'_> {
                 );
             }
         }
+
         let x = tray.x(timed.reported_p99);
         guess(timed.true_p99, x, Style::line(Token::Red, THICK), Style::filled(Token::Red));
         self.mark(marks, exact, "true p99", timed.true_p99 as f32, tray.end, Token::Red);
@@ -157,6 +160,7 @@ impl Picture<'_> {
                 );
             }
         }
+
         if !is_fixed {
             return self.draw_time_axis(axis, tray.end);
         }
@@ -212,6 +216,7 @@ impl Picture<'_> {
                 );
             }
         }
+
         for (bucket, count) in seated.into_iter().enumerate().filter(|(_, count)| *count > 0) {
             let top = tray.seat(bucket, count - 1, pitch).y - pitch - self.line_height();
             let room =
@@ -233,7 +238,8 @@ impl Picture<'_> {
         let buckets = histogram.cumulative.len();
         let lit = histogram.bucket_at(P99);
         let fullest = (0..buckets).map(|bucket| histogram.count_in(bucket)).fold(0.0, f64::max);
-        self.thing(tray, "buckets");
+        self.thing(tray, SubjectKind::Buckets);
+
         // The bounds of the p99 get the room for their labels first.
         for bucket in (0..buckets).map(|nth| (nth + lit.saturating_sub(1)) % buckets) {
             let area = tray.column(bucket, buckets);
@@ -251,6 +257,7 @@ impl Picture<'_> {
                 self.label_in_row(Text::soft(&figure(*bound)).optional(), axis, area.right());
             }
         }
+
         if let Some(p99) = histogram.quantile(P99) {
             let lower = histogram.lower_bound(lit);
             let share = histogram

@@ -2,6 +2,7 @@
 
 use super::{Extra, Picture};
 use crate::model::incidents::{BUDGET, Incident, Watch};
+use crate::subjects::SubjectKind;
 use draw::scene::Token;
 use explainer::words::whole_percent;
 use sketch::sizes::{HAIRLINE, MEDIUM};
@@ -24,10 +25,11 @@ impl Picture<'_> {
             |minutes: u32| (1.0 - (minutes * fault.per_thousand) as f32 / BUDGET as f32).max(0.0);
         let stacks = plot.grid(STACKS, 1, self.sketch.space.large);
         let now = self.so_far(STACKS as u32 - 1);
-        self.thing(plot, "budget");
+        self.thing(plot, SubjectKind::Budget);
         for (nth, stack) in (0..=now).zip(stacks.cells()) {
             self.draw_coins(stack, left_after(nth * MINUTES_PER_STACK));
         }
+
         for (nth, words) in [(0, "fault begins"), (STACKS / 2, "12 hours later")] {
             self.label_in_row(Text::soft(words), axis, stacks.cell(nth).middle().x);
         }
@@ -40,6 +42,7 @@ impl Picture<'_> {
         if !self.has(Extra::Alert) {
             return;
         }
+
         if let Some(delay) = watch.longest_delay().filter(|delay| *delay <= now * MINUTES_PER_STACK)
         {
             let stack = stacks.cell((delay / MINUTES_PER_STACK) as usize);

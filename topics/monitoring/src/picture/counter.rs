@@ -3,6 +3,7 @@
 use super::{Extra, Handle, Picture, slice};
 use crate::model::counter::{Counter, Series};
 use crate::settings::{COUNTER_SECONDS, Setting};
+use crate::subjects::SubjectKind;
 use draw::scene::Token;
 use explainer::words::number;
 use sim::decimal;
@@ -25,6 +26,7 @@ impl Picture<'_> {
         if !scrape.is_empty() {
             self.draw_scrape(scrape, counter);
         }
+
         let body = self.heading(body, "Counter", "requests so far; each dot is a sample");
         let line = self.sketch.lines(1);
         let [top, plot, rises, axis] = body.rows(
@@ -37,7 +39,7 @@ impl Picture<'_> {
         let end = self.settings.query_second;
         let window = self.settings.window_seconds;
         let now = self.so_far(end);
-        self.thing(plot, "counter");
+        self.thing(plot, SubjectKind::Counter);
         if self.has(Extra::Window) {
             self.draw_window(plot, top, series);
             self.sketch
@@ -60,6 +62,7 @@ impl Picture<'_> {
                 );
             }
         }
+
         self.baseline(plot);
         for second in (0..=COUNTER_SECONDS).step_by(30) {
             self.label_in_row(Text::soft(&format!("{second} s")), axis, at(second, 0).x);
@@ -80,6 +83,7 @@ impl Picture<'_> {
             );
             self.sketch.label(Text::soft("restart").ink(Token::Red).optional(), Place::above(top));
         }
+
         for sample in series.samples.iter().filter(|sample| sample.second <= now) {
             let dot =
                 Area::of_disc(at(sample.second, sample.value), SAMPLE_RADIUS * self.sketch.em);
@@ -89,6 +93,7 @@ impl Picture<'_> {
                 Place::above(dot).or(Place::around(dot)),
             );
         }
+
         for &restart in counter.restart_seconds.iter().filter(|second| (1..=now).contains(*second))
         {
             let unseen = counter.unseen_before(restart, self.settings.scrape_seconds);

@@ -1,6 +1,7 @@
 //! The series of one metric, by page and host.
 
 use super::Picture;
+use crate::subjects::SubjectKind;
 use sketch::sizes::{MEDIUM, THICK};
 use sketch::{Area, Em, Path, Place, Style, Text, hue, tint};
 
@@ -23,19 +24,21 @@ impl Picture<'_> {
         let (names, table) = rest.split_left(NAME_WIDTH * self.sketch.em);
         let table = table.top_part(table.w / 2.0 * hosts as f32);
         let grid = table.grid(pages, hosts, self.sketch.space.medium);
-        self.thing(table, "series");
+        self.thing(table, SubjectKind::Series);
         for (page, name) in PAGES.iter().enumerate().take(pages) {
             self.sketch.label(
                 Text::soft(&format!("page={name}")).or(name),
                 Place::inside(grid.at(page, 0).in_row(head)),
             );
         }
+
         for host in 0..hosts {
             self.sketch.label(
                 Text::soft(&format!("host={}", host + 1)),
                 Place::left_in(names.in_row(grid.at(0, host))),
             );
         }
+
         let born = self.so_far(self.settings.series() as u32) as usize;
         for (nth, cell) in grid.cells().enumerate() {
             let colour = hue(nth % pages);

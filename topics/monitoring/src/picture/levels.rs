@@ -3,6 +3,7 @@
 use super::{Extra, Picture, slice};
 use crate::model::shop::{self, HOSTS, MINUTES, Minute, THRESHOLDS, TROUBLE_BEGINS};
 use crate::settings::Trouble;
+use crate::subjects::SubjectKind;
 use draw::scene::Token;
 use sketch::sizes::{THICK, THIN};
 use sketch::{Area, Em, Look, Path, Place, Size, Style, Text, Track, tint};
@@ -26,6 +27,7 @@ impl Picture<'_> {
         if self.sketch.size == Size::Phone && shown == [true; 3] {
             shown[usize::from(self.settings.trouble == Trouble::Backup)] = false;
         }
+
         if self.has(Extra::Business) && self.settings.trouble == Trouble::Backup {
             self.remark = Some("Customers order as usual: the alert is needless.".into());
         }
@@ -36,12 +38,13 @@ impl Picture<'_> {
             body.columns(self.sketch.space.large, [side(), Track::rest(), side()]);
         self.sketch.rect(troubled(bars.in_row(rows)), THICK, Style::filled(Token::Wash));
         let rows = rows.rows(self.sketch.space.medium, tracks);
-        self.thing(rows[usize::from(!shown[0])], "host");
+        self.thing(rows[usize::from(!shown[0])], SubjectKind::Host);
         for (level, row) in rows.into_iter().enumerate().filter(|(_, row)| !row.is_empty()) {
             let row = self.heading(row, LEVELS[level].0, LEVELS[level].1);
             self.draw_measured(icons.in_row(row), level, seen.len() > TROUBLE_BEGINS);
             self.draw_metric(bars.in_row(row), value.in_row(row), level, seen);
         }
+
         let trouble =
             ["a backup runs", "host 3 fails", "no Buy button"][self.settings.trouble as usize];
         self.label_in_row(Text::name(trouble), axis, troubled(bars).middle().x);
@@ -53,6 +56,7 @@ impl Picture<'_> {
             let colour = if trouble == Some(Trouble::Button) { Token::Red } else { Token::Blue };
             return self.sketch.person(area.middle(), area.shorter_side(), colour);
         }
+
         let count = if level == 0 { 1 } else { HOSTS as usize };
         for (nth, rack) in area
             .flattened_to(area.w / RACK_ASPECT)
@@ -90,6 +94,7 @@ impl Picture<'_> {
                 Style::filled(tint(colour)),
             );
         }
+
         let limit = plot.point(0.0, depth(THRESHOLDS));
         self.sketch.line(limit, limit.right(plot.w), Style::line(Token::Ink, THIN).dashed());
         let side_of_limit = if level == 2 { "under" } else { "over" };

@@ -12,8 +12,9 @@ mod traces;
 
 use crate::experiment::Experiment;
 use crate::settings::{Settings, Show};
+use crate::subjects::SubjectKind;
 use crate::world::World;
-use draw::scene::{Scene, Subject, Token};
+use draw::scene::{Scene, Token};
 use explainer::words::capitalised;
 use explainer::{Drawing, Part, View};
 use handles::Handle;
@@ -91,6 +92,7 @@ impl<'a> Picture<'a> {
                 _ => picture.draw_buckets(body, timed),
             },
         }
+
         let shows_result = match settings.show {
             Show::Counter => picture.has(Extra::Window),
             Show::Buckets | Show::Sketch => picture.has(Extra::P99),
@@ -129,8 +131,8 @@ impl<'a> Picture<'a> {
         rest
     }
 
-    fn thing(&mut self, area: Area, kind: &'static str) {
-        self.sketch.hit_area(area, Subject { kind, id: 1 }, &capitalised(kind));
+    fn thing(&mut self, area: Area, kind: SubjectKind) {
+        self.sketch.hit_area(area, kind.subject(1), &capitalised(kind.key()));
     }
 
     fn baseline(&mut self, area: Area) {

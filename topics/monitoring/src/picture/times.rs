@@ -4,6 +4,7 @@ use super::{Extra, Handle, Picture, slice};
 use crate::experiment::{Timed, times_of_host};
 use crate::model::requests::{COUNT, SLOW_MS, mean};
 use crate::settings::Setting;
+use crate::subjects::SubjectKind;
 use crate::words::ms;
 use draw::scene::Token;
 use explainer::words::number;
@@ -49,7 +50,7 @@ impl Picture<'_> {
         let line = self.sketch.lines(1);
         let end = axis_end(timed);
         let [marks, plot, axis] = body.rows(self.sketch.space.small, [line, Track::rest(), line]);
-        self.thing(plot, "requests");
+        self.thing(plot, SubjectKind::Requests);
         self.draw_time_axis(axis, end);
         if self.is_done {
             self.mark(marks, plot, "mean", mean(&timed.times) as f32, end, Token::Ink);
@@ -62,6 +63,7 @@ impl Picture<'_> {
                     end,
                     Token::Red,
                 );
+
                 let gap = slice(plot, mean(&timed.times) as f32 / end, timed.true_p99 as f32 / end)
                     .top_part(plot.h / 6.0)
                     .padded(THICK, 0.0);
@@ -78,6 +80,7 @@ impl Picture<'_> {
                     );
                 }
             }
+
             let first_slow = timed.times.iter().filter(|time| **time > SLOW_MS).min();
             self.target = first_slow.map(|time| plot.point(*time as f32 / end, 1.0).down(THICK));
             let fast = Text::name(&format!("{} fast", COUNT - self.settings.slow as usize))
@@ -94,7 +97,7 @@ impl Picture<'_> {
     pub(super) fn draw_hosts(&mut self, body: Area, timed: &Timed) {
         let (rows, axis) = body.split_bottom(self.line_height());
         let end = axis_end(timed);
-        self.thing(rows, "requests");
+        self.thing(rows, SubjectKind::Requests);
         self.draw_time_axis(axis, end);
         for (host, row) in rows.grid(1, 3, self.sketch.space.small).cells().enumerate() {
             let p99 = timed.host_p99.get(host);

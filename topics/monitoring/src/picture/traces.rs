@@ -5,6 +5,7 @@ use super::{Handle, Picture, slice};
 use crate::experiment::Timed;
 use crate::model::requests::{COUNT, SERVICES};
 use crate::settings::{Setting, Show};
+use crate::subjects::SubjectKind;
 use crate::words::ms;
 use draw::scene::Token;
 use explainer::words::count;
@@ -32,7 +33,7 @@ impl Picture<'_> {
         let request = timed.requests[timed.traced()];
         let culprit = self.settings.culprit as usize;
         let em = self.sketch.em;
-        self.thing(body, "trace");
+        self.thing(body, SubjectKind::Trace);
         let body = self.heading(
             body,
             &format!("Trace {}", request.trace_id),
@@ -51,6 +52,7 @@ impl Picture<'_> {
             if nth == culprit && request.is_slow() {
                 self.sketch.rect(row.padded(0.0, THIN), THICK, Style::filled(Token::Wash));
             }
+
             let depth =
                 std::iter::successors(service.caller, |caller| SERVICES[*caller].caller).count();
             let indented = names
@@ -69,6 +71,7 @@ impl Picture<'_> {
             if span.start_ms >= now {
                 continue;
             }
+
             let colour = if nth == culprit { colour_of(request.ms) } else { Token::Blue };
             let until = |time: u32| slice(lane(nth), share(span.start_ms), share(time));
             let bar = until(span.end_ms);
@@ -83,12 +86,14 @@ impl Picture<'_> {
                     .target
                     .or((nth == culprit && request.is_slow()).then(|| own.bottom_middle()));
             }
+
             if let Some(caller) = service.caller {
                 // The arrow keeps clear of the ends of earlier spans.
                 let start = bar.left_part(bar.w.min(self.sketch.em));
                 let from = start.in_row(lane(caller)).bottom_middle();
                 self.sketch.arrow(from, start.top_middle(), Style::line(Token::Soft, HAIRLINE));
             }
+
             if span.end_ms <= now {
                 let text = Text::name(&ms(span.end_ms - span.start_ms)).ink(colour);
                 self.sketch.label(
@@ -107,8 +112,8 @@ impl Picture<'_> {
             self.sketch.space.medium,
             [Track::rest(), trace, Track::fixed(self.line_height() * LOG_LINES)],
         );
-        self.thing(metric, "metric");
-        self.thing(log, "log");
+        self.thing(metric, SubjectKind::Metric);
+        self.thing(log, SubjectKind::Log);
         let plot = self.heading(metric, "Metric", "the slowest request of each minute");
         let slowest = |times: &[u32]| times.iter().copied().fold(1, u32::max);
         let minutes = COUNT / REQUESTS_PER_MINUTE;
@@ -121,6 +126,7 @@ impl Picture<'_> {
                 Style::filled(colour_of(time)),
             );
         }
+
         self.baseline(plot);
         let signals_shown = 1 + self.so_far(3);
         if signals_shown >= 2 {
@@ -137,8 +143,9 @@ impl Picture<'_> {
                     .label(text, Place::left_of(Area::around(dot.down(THICK), traced.w, 0.0)));
             }
         } else {
-            self.thing(trace, "trace");
+            self.thing(trace, SubjectKind::Trace);
         }
+
         if signals_shown >= 3 {
             let request = timed.requests[timed.traced()];
             let culprit = self.settings.culprit as usize;
@@ -153,7 +160,7 @@ impl Picture<'_> {
     }
 
     pub(super) fn draw_sampling(&mut self, body: Area, timed: &Timed) {
-        self.thing(body, "requests");
+        self.thing(body, SubjectKind::Requests);
         let [dropped, kept] = body.columns(self.sketch.space.large, [Track::rest(), Track::rest()]);
         self.draw_bin(kept, timed, true);
         self.draw_bin(dropped, timed, false);
@@ -185,6 +192,7 @@ impl Picture<'_> {
                 let span = slice(card.scaled(SIGN_OF_CARD).row(row, SPANS_OF_SIGN.len()), from, to);
                 self.sketch.rect(span.flattened_to(span.h / 2.0), THIN, Style::filled(Token::Card));
             }
+
             if nth == 0 && slow > 0 {
                 self.target = Some(card.bottom_middle());
                 self.remark = Some(format!(

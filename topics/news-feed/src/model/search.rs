@@ -113,6 +113,7 @@ impl Search {
             search.levels.push(wave.hop(graph));
             meeting = wave.frontier.iter().copied().find(|user| other.before(*user).is_some());
         }
+
         if let Some(meeting) = meeting {
             search.path.extend(forward.way_back(meeting));
             search.path.reverse();

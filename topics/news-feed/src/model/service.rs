@@ -195,12 +195,14 @@ impl Service {
         {
             return 0;
         }
+
         let mut timeline = Timeline::default();
         let mut lists = 0;
         for source in self.sources(user).filter(|source| self.is_copied(*source)) {
             timeline.merge(self.posts(source).iter().rev(), self.rules.length);
             lists += 1;
         }
+
         *self.timelines.entry(user as usize) = Some(timeline);
         let mut evicted = Vec::new();
         self.cache.insert(user, 1, &mut evicted);
@@ -228,6 +230,7 @@ impl Service {
             );
             lists += 1;
         }
+
         for source in self.sources(user).filter(|source| !self.is_copied(*source)) {
             merged.merge(self.older(source, before), wanted);
             lists += 1;
@@ -240,6 +243,7 @@ impl Service {
                 lists += 1;
             }
         }
+
         let with_source = |post: &Post| match self.is_copied(post.author) && post.id > floor {
             true => (*post, Source::Timeline),
             false => (*post, Source::Author),

@@ -35,6 +35,7 @@ impl Picture<'_> {
             let title = Text::name(title).small().then(Text::soft("(log scale)"));
             self.sketch.label(title, Place::left_in(column.row(0, ROWS)));
         }
+
         for (row, account) in [(1, AUTHOR), (2, CELEBRITY)] {
             let bar = Bar {
                 value: world.last_post(account).map(|batch| batch.jobs),
@@ -44,6 +45,7 @@ impl Picture<'_> {
             };
             self.draw_bar(writes.row(row, ROWS), &label(account), bar);
         }
+
         let most = world.service.sources(READER).count();
         let value = world.pages.last().map(|loaded| loaded.page.lists);
         self.draw_bar(

@@ -44,6 +44,7 @@ impl Picture<'_> {
                 Track::share(1.25).only_if(!others.is_empty()),
             ],
         );
+
         // A note’s line to the first timeline passes left of the queue.
         let queue = queue.split_left(space.huge + space.large).1;
         let timelines = self.draw_timelines(cache);
@@ -52,6 +53,7 @@ impl Picture<'_> {
         let [left, right, own_posts] = accounts
             .columns(space.small, [Track::rest(), Track::rest().only_if(has_celebrity), own_posts]);
         let own_posts = own_posts.split_top(2.0 * (LINE_HEIGHT * em)).1;
+
         // An author who goes first stands at the head of the queue.
         let places = match world.settings.has_priority && has_queue && !is_merged {
             true => [(AUTHOR, right, 0.95), (CELEBRITY, left, 0.1)],
@@ -74,6 +76,7 @@ impl Picture<'_> {
                 self.draw_fan(account, halo.bottom_middle(), &timelines);
             }
         }
+
         if has_queue {
             self.draw_queue(queue);
             self.draw_workers(workers, queue, &timelines);
@@ -98,6 +101,7 @@ impl Picture<'_> {
                 }
             });
         }
+
         let (words, target) = self.feed_note();
         let target = match target {
             Target::Queue => has_queue.then(|| queue.top_left().moved(space.large, space.small)),
@@ -126,6 +130,7 @@ impl Picture<'_> {
         }
         .fitted(1.0)
         .inset(self.sketch.space.tiny);
+
         let followers = Text::soft(&count(self.world.followers(account), "follower"));
         self.sketch.label(
             Text::name(&label(account)).ink(colour(account)).over(followers),

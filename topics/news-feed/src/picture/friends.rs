@@ -60,6 +60,7 @@ impl Picture<'_> {
         let world = self.world;
         let is_phone = self.sketch.size == Size::Phone;
         let note = self.sketch.note_row(if is_phone { 2 } else { 1 });
+
         // All hops are worded alike.
         let unit = if is_phone { "" } else { " new" };
         let [note, body] = self.sketch.stage().rows(self.sketch.space.tiny, [note, Track::rest()]);
@@ -78,6 +79,7 @@ impl Picture<'_> {
                 &(count(hop.rows, "row") + " read"),
             );
         }
+
         self.draw_entry(
             entries.cell(world.hops.len()),
             Token::Soft,
@@ -123,6 +125,7 @@ impl Picture<'_> {
                 }
                 None => (ring, moved),
             };
+
             let before = rings.last().map_or(std::slice::from_ref(&centre), Vec::as_slice);
             let mut lines = Path::default();
             let mut places = Vec::new();
@@ -137,6 +140,7 @@ impl Picture<'_> {
                 }
                 places.push(at);
             }
+
             let alpha =
                 if index == 0 { FIRST_LINES_ALPHA } else { SECOND_LINES_ALPHA / index as f32 }
                     * progress;
@@ -157,6 +161,7 @@ impl Picture<'_> {
             };
             self.sketch.dots(places, size, hue(index));
         }
+
         let reader = READER_RADIUS * radius;
         self.sketch.hit_area(Area::of_disc(centre, reader), subject(READER), "The reader");
         self.sketch.circle(centre, reader, Style::filled(Token::Ink));

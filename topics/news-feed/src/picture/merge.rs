@@ -60,6 +60,7 @@ impl Picture<'_> {
             self.sketch.label(name, Place::left_in(names.in_row(row)));
             self.draw_row(posts.in_row(row), *account, merge.left_middle());
         }
+
         let more = Text::soft(&count(crowd.len(), "more account")).wrapping();
         self.sketch.label(more, Place::left_in(names.in_row(lower)));
         for (index, account) in crowd.iter().enumerate() {
@@ -69,6 +70,7 @@ impl Picture<'_> {
                 merge.left_middle(),
             );
         }
+
         self.draw_phone(phone, &|_, _| Some(merge.right_middle()));
         let look = if world.pages.is_empty() { Look::Plain } else { Look::Solid(Token::Ink) };
         self.sketch.pill(merge, look, Text::new("merge"));
@@ -89,6 +91,7 @@ impl Picture<'_> {
         if gap.h < 2.0 * height {
             return None;
         }
+
         let merge = Area::around(
             gap.point(0.56, 0.45),
             MERGE_WIDTH * self.em + self.sketch.space.large,
@@ -129,6 +132,7 @@ impl Picture<'_> {
                 shade,
             );
         }
+
         let Some(loaded) = world.pages.last() else { return };
         let wire = Path::at(row.right_middle()).sweep_to(merge);
         self.sketch.path(&wire, Style::line(faded(colour(account)), THIN));

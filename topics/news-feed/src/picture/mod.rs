@@ -144,6 +144,7 @@ impl Drawing for World {
         } else {
             Focus::All
         };
+
         let mut picture = Picture { em: sketch.em, focus, sketch, world: self, at };
         let shows_costs = has(Extra::Costs);
         match self.settings.show {

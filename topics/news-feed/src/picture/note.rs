@@ -41,12 +41,14 @@ impl Picture<'_> {
         if loaded.is_some_and(|loaded| !loaded.stale.is_empty()) {
             return ("The feed shows a stale copy.".into(), Target::Phone);
         }
+
         if loaded.is_some() && world.lacks_own_post {
             return (
                 "The reader’s own post is missing: its copy is still in the queue.".into(),
                 Target::Queue,
             );
         }
+
         let is_new_own_post = |post: Post| post.author == READER && world.is_of_this_run(post);
         if loaded.is_some() && world.shown().next().is_some_and(is_new_own_post) {
             return ("The reader’s own post is at the top.".into(), Target::Phone);
@@ -54,6 +56,7 @@ impl Picture<'_> {
         if let Some(words) = self.blocked_post() {
             return (words, Target::Queue);
         }
+
         match (world.latest, loaded, world.batches.last()) {
             (_, Some(loaded), _) => self.read_note(loaded.page.lists),
             (Latest::Visit { user, lists, was_rebuilt }, ..) => {

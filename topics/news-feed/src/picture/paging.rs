@@ -22,6 +22,7 @@ impl Picture<'_> {
         let em = self.em;
         let world = self.world;
         let space = self.sketch.space;
+
         // The start of the page that was loaded last, or on the first page that of the second.
         let start = world
             .pages
@@ -68,6 +69,7 @@ impl Picture<'_> {
             }
             cells.push((*post, cell.right_middle()));
         }
+
         // A deleted post stands beside the list, at the gap that it has left.
         let deleted = world.shown().find(|post| !world.service.exists(*post));
         if let Some(post) = deleted {
@@ -84,6 +86,7 @@ impl Picture<'_> {
                 self.sketch.label(words, Place::left_of(end));
             }
         }
+
         self.draw_phone(phone, &|post, _| {
             cells.iter().find(|(other, _)| *other == post).map(|(_, point)| *point)
         });

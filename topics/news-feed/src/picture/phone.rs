@@ -47,6 +47,7 @@ impl Picture<'_> {
                 is_latest.then_some(origin),
             );
         }
+
         if has_two {
             let across = area.in_row(screen);
             self.sketch.line(
@@ -75,6 +76,7 @@ impl Picture<'_> {
                 ),
                 _ => {}
             }
+
             let Some((loaded, (post, source))) = shown else { continue };
             if let Some(from) = origin.and_then(|origin| origin(post, source)) {
                 self.draw_wire(from, card.left_middle(), post, progress);

@@ -95,6 +95,7 @@ pub fn plan(world: &World) -> Plan {
     ));
     let workers =
         Block::new(Sign::Workers, "Workers", &format!("{busy} of {} busy", world.workers.len()));
+
     // The workers are overloaded if their jobs take longer than we have promised.
     let backlog = world.open_jobs.div_ceil(world.workers.len()) as Micros * JOB_TIME;
     let workers =

@@ -94,6 +94,7 @@ impl Picture<'_> {
             };
             Path::through((0..corners).map(corner)).close()
         };
+
         let path = match people::role(user) {
             Some(Role::Author) => return self.sketch.circle(at, radius, Style::filled(ink)),
             Some(Role::Reader) => return self.sketch.person(at, 2.4 * radius, ink),
@@ -133,6 +134,7 @@ impl Picture<'_> {
         {
             return self.draw_sign(area.middle(), radius, post.author, sign);
         }
+
         let (left, right) = area.narrowed_to(width).split_left(SIGN_WIDTH * em);
         self.draw_sign(left.middle().left(HAIRLINE), radius, post.author, sign);
         self.sketch.label(time, Place::left_in(right));
@@ -198,6 +200,7 @@ impl Picture<'_> {
                     .sqrt();
             centre.on_circle(radius * out, (dot as f32 * halo.turn).fract())
         };
+
         let copies = self.world.last_post(account).map_or(0, |batch| batch.done);
         let served = (dots * copies / self.world.followers(account).max(1)).min(dots);
         self.sketch.dots(
@@ -212,6 +215,7 @@ impl Picture<'_> {
             people::AUTHOR => self.sketch.person(centre, core, hue.text_on()),
             _ => self.draw_sign(centre, core / 2.0, account, hue.text_on()),
         }
+
         if let Some(role) = people::role(account) {
             self.sketch.handle(
                 Area::around(centre, core, core),

@@ -71,6 +71,7 @@ impl Picture<'_> {
                 _ => runs.push((job.tag, 1)),
             }
         }
+
         let weight = |jobs: usize| (jobs as f32).sqrt() + LEAST_WEIGHT;
         let unit = room.w / runs.iter().map(|(_, jobs)| weight(*jobs)).sum::<f32>();
         let mut rest = room;

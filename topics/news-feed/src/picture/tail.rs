@@ -112,11 +112,13 @@ impl Picture<'_> {
         if shows_costs {
             self.draw_promise(fan_out, scale);
         }
+
         if shows_wait {
             self.draw_lane(fan_out, scale, threshold, ("Longest fan-out", COPIED), &wait);
         } else {
             self.point_at_tail(piles, scale, threshold);
         }
+
         // Without timelines, there is none to read.
         let is_on_read = !world.settings.has_timelines() && dragged.is_none();
         let read = |cost: &Cost| match is_on_read {
@@ -126,6 +128,7 @@ impl Picture<'_> {
         if shows_costs {
             self.draw_lane(lists, scale, threshold, ("Lists per feed", MERGED), &read);
         }
+
         if dragged.is_some() || world.settings.design == Design::Mixed {
             let top = Point { x: scale.x(threshold.into()), ..head.middle() };
             let style = Style::line(Token::Ink, MEDIUM);
@@ -206,6 +209,7 @@ impl Picture<'_> {
             |followers: u64| edge + width * (((scale.x(followers) - edge) / width).ceil() - 1.0);
         let piles = || world.tail.0.chunk_by(|a, b| a == b || left_of(*a) == left_of(*b));
         let highest = piles().map(<[u64]>::len).max().unwrap_or(1);
+
         // Alone in its column, the celebrity has only its star.
         for pile in piles().filter(|pile| **pile != [world.followers(CELEBRITY) as u64]) {
             let Some(&followers) = pile.last() else { continue };
@@ -234,6 +238,7 @@ impl Picture<'_> {
                 .small()
                 .ink(hue)
         };
+
         let key = key(world.tail.0.len() - merged, " copied", COPIED).over(key(
             merged,
             " merged on read",

@@ -53,6 +53,7 @@ impl Picture<'_> {
         let [lettered, others, stack] =
             stacks.columns(0.0, [Track::share(LETTERED_WEIGHT), others, reader]);
         let reader = Drawn { stack, cells: Vec::new() };
+
         // Letters matter only where single followers differ.
         let has_letters = matches!(world.latest, Latest::Visit { .. })
             || world.service.timelines() < world.settings.users as usize;
@@ -76,6 +77,7 @@ impl Picture<'_> {
                 self.sketch.label(Text::soft(&people::label(user)), Place::at(name));
             }
         }
+
         if !has_letters {
             self.sketch.label(
                 Text::soft("followers’ timelines"),
@@ -103,6 +105,7 @@ impl Picture<'_> {
         };
         self.draw_cup(stack);
         let rows = self.rows_in(stack).clamp(2, PAGE);
+
         // A copy that is still to come keeps its place free.
         let coming = world.next_copy_for(user).filter(|post| !timeline.posts().contains(post));
         let gap = coming
@@ -110,6 +113,7 @@ impl Picture<'_> {
         if let Some(post) = coming.filter(|_| gap < rows) {
             self.draw_post(cell(stack, gap, rows), post, Shade::Dashed);
         }
+
         let places = (0..rows).filter(|row| *row != gap).map(|row| cell(stack, row, rows));
         let cells: Vec<_> = timeline.posts().iter().copied().zip(places).collect();
         for (post, cell) in &cells {

@@ -1,9 +1,10 @@
 //! The fan-out: one job in the queue for each timeline, and the workers that take them.
 
-use super::{FRESH, FRESH_WITHIN, JOB_TIME, Latest, QUEUE, TRAVEL, Timer, World};
+use super::{FRESH_WITHIN, JOB_TIME, Latest, QUEUE, TRAVEL, Timer, World};
 use crate::model::{Post, User};
 use crate::people::{START_MS, clock_ms, name, time_of};
 use crate::settings::Show;
+use crate::world::Invariant;
 use explainer::Tone;
 use explainer::words::{count, duration};
 use flow::Request;
@@ -91,6 +92,7 @@ impl World {
         if !users.is_empty() {
             self.timers.schedule(at + TRAVEL, Timer::Arrive(index as u32, users.into()));
         }
+
         self.latest = Latest::Batch;
         // A new post that is merged on read changes no timeline, so it cannot make a feed wrong.
         if task == Task::Remove || self.service.is_copied(post.author) {
@@ -142,11 +144,15 @@ impl World {
         self.take_job(at, worker);
 
         let post = || format!("{}’s post of {}", name(batch.post.author), time_of(batch.post));
-        if batch.task == Task::Copy && age > FRESH_WITHIN && self.violations.holds(FRESH) {
+        if batch.task == Task::Copy
+            && age > FRESH_WITHIN
+            && !self.violations.contains(Invariant::Fresh)
+        {
             let why = format!("A copy of {} has taken {}.", post(), duration(age));
-            self.violations.add(FRESH, at, why.clone());
+            self.violations.add_with(Invariant::Fresh, at, || why.clone());
             self.report(at, Tone::Bad, "Copies are late", why, Some(QUEUE));
         }
+
         if batch.took.is_some() {
             let verb = if batch.task == Task::Copy { "is copied" } else { "is removed" };
             let text = format!(

@@ -10,9 +10,10 @@ pub use network::{Network, SHARDS};
 use crate::model::{FanOut, Hop, Page, Post, Service, Start, User};
 use crate::people::{self, CELEBRITY, READER, Role};
 use crate::settings::{Action, Design, Settings, Show};
+use crate::subjects::SubjectKind;
 use crate::tail::Tail;
 use draw::scene::Subject;
-use explainer::report::{Claim, Violations};
+use explainer::report::Violations;
 use explainer::words::{capitalised, count};
 use explainer::{Event, Simulation, Tone};
 use unique_ids::Snowflake;
@@ -20,23 +21,26 @@ use unique_ids::Snowflake;
 use sim::{CowVec, MS, Micros, SECOND};
 use std::rc::Rc;
 
-pub const EQUAL: Claim = Claim::new(
-    "equal",
-    "Whenever the queue is empty, every feed equals the plain query",
-    "A feed differed from the plain query, with an empty queue",
-);
-pub const FRESH: Claim =
-    Claim::new("fresh", "No copy takes longer than 5 s", "A copy took longer than 5 s");
-pub const OWN: Claim = Claim::new(
-    "own",
-    "The reader sees their own post at once",
-    "The reader did not see their own post at once",
-);
-pub const ONCE: Claim = Claim::new(
-    "once",
-    "Pagination repeats no post, and skips none",
-    "Pagination repeated or skipped a post",
-);
+explainer::checks! {
+    pub enum Invariant {
+        Equal = (
+            "equal",
+            "Whenever the queue is empty, every feed equals the plain query",
+            "A feed differed from the plain query, with an empty queue",
+        ),
+        Fresh = ("fresh", "No copy takes longer than 5 s", "A copy took longer than 5 s"),
+        Own = (
+            "own",
+            "The reader sees their own post at once",
+            "The reader did not see their own post at once",
+        ),
+        Once = (
+            "once",
+            "Pagination repeats no post, and skips none",
+            "Pagination repeated or skipped a post",
+        ),
+    }
+}
 
 /// The posts on a page of the feed.
 pub const PAGE: usize = 4;
@@ -53,8 +57,8 @@ pub const LATEST: Micros = 3_600 * SECOND;
 pub const FRESH_WITHIN: Micros = 5 * SECOND;
 const TRAFFIC_EVERY: Micros = 3 * SECOND;
 
-pub const QUEUE: Subject = Subject { kind: "queue", id: 1 };
-pub const PHONE: Subject = Subject { kind: "phone", id: 1 };
+pub const QUEUE: Subject = SubjectKind::Queue.subject(1);
+pub const PHONE: Subject = SubjectKind::Phone.subject(1);
 
 /// How long a run plays on after an action, if it would otherwise play for minutes.
 const PLAYED_AFTER_ACTION: Micros = 8 * SECOND;
@@ -117,7 +121,7 @@ pub struct World {
     /// The most lists that one page of a feed has read.
     pub most_lists: usize,
     pub events: Vec<Event>,
-    pub violations: Violations,
+    pub violations: Violations<Invariant>,
     /// The accounts whose followers' feeds have changed since they were compared with the plain
     /// query.
     unchecked: Vec<User>,
@@ -141,6 +145,7 @@ impl Simulation for World {
         for user in visitors.iter().skip(visitors.len().saturating_sub(rules.timelines as usize)) {
             service.open(*user);
         }
+
         let mut world = World {
             settings: settings.clone(),
             service,
@@ -168,6 +173,7 @@ impl Simulation for World {
         if settings.is_busy() {
             world.timers.schedule(TRAFFIC_EVERY, Timer::Traffic);
         }
+
         let (head, text) = world.introduction();
         world.report(0, Tone::Plain, head, text, None);
         world
@@ -211,6 +217,7 @@ impl World {
                 format!("{users} stand for ten million, and each follows {follows}."),
             );
         }
+
         let text = match self.settings.design {
             Design::Mixed => "The curves show what a threshold at each place would cost.",
             _ if self.settings.has_timelines() => {
@@ -235,10 +242,12 @@ impl World {
         done.max(self.last_action + SHOWN_FOR).max(if self.settings.is_busy() { END } else { 0 })
     }
 
-    pub fn claims(&self) -> Vec<Claim> {
+    pub fn claims(&self) -> Vec<Invariant> {
         match (self.settings.has_posts(), self.settings.has_timelines()) {
-            (true, true) => vec![EQUAL, FRESH, OWN, ONCE],
-            (true, false) => vec![ONCE],
+            (true, true) => {
+                vec![Invariant::Equal, Invariant::Fresh, Invariant::Own, Invariant::Once]
+            }
+            (true, false) => vec![Invariant::Once],
             (false, _) => Vec::new(),
         }
     }
@@ -269,6 +278,7 @@ impl World {
             self.load(at, Start::Offset(0), Tone::Minor);
         }
         let authors = [Role::Author, Role::Friend, Role::Colleague, Role::Celebrity];
+
         // A celebrity whose posts are copied would block the queue for minutes. That is left to the
         // reader.
         let choices = authors.len() as u64 - u64::from(self.service.is_copied(CELEBRITY));
@@ -284,7 +294,7 @@ impl World {
 
     /// Compares the first page of each changed feed with the plain query, if no job is open.
     fn check_feeds(&mut self, at: Micros) {
-        if self.open_jobs > 0 || !self.violations.holds(EQUAL) {
+        if self.open_jobs > 0 || self.violations.contains(Invariant::Equal) {
             return;
         }
         for account in std::mem::take(&mut self.unchecked) {
@@ -300,7 +310,7 @@ impl World {
                 let why = format!(
                     "The feed of {user} and the plain query differ in {author}’s post of {time}."
                 );
-                self.violations.add(EQUAL, at, why);
+                self.violations.add_with(Invariant::Equal, at, || why);
             }
         }
     }

@@ -41,6 +41,7 @@ impl Autoscaler {
             .pop_front_if(|(at, _)| now.saturating_sub(*at) >= STABILISATION)
             .is_some()
         {}
+
         self.recommendations.push_back((now, recommended));
         let next = if recommended > workers {
             recommended.min(workers.saturating_add(workers.max(STEP)))

@@ -72,6 +72,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, lane: &Lane, at: Micros, places:
             );
         }
     }
+
     // What is for user A is drawn first, so that it keeps its label.
     for is_for_a in [true, false] {
         for (index, call) in calls() {

@@ -68,6 +68,7 @@ fn draw_backlog(sketch: &mut Sketch, world: &World, at: Micros, area: Area) {
             values,
         })
         .collect();
+
     let bands: Vec<_> = world
         .outages
         .iter()
@@ -100,6 +101,7 @@ pub fn draw_funnel(sketch: &mut Sketch, world: &World, area: Area) {
         ("delivered", funnel.delivered, 180),
         ("opened", funnel.opened, 255),
     ];
+
     let tracks = [
         Track::fixed(NAMES_WIDTH * sketch.em),
         Track::rest(),

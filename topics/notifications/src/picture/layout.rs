@@ -87,6 +87,7 @@ impl Layout {
             }
             _ => Focus::All,
         };
+
         let has_campaign = world.settings.has_campaign();
         let strip = |part| {
             Track::share(0.36)
@@ -139,6 +140,7 @@ impl Places {
         } else {
             0.27
         });
+
         let calls = Track::share(0.8).only_if(layout.focus == Focus::All);
         let [queues, calls, side] =
             body.columns(0.0, [Track::rest(), calls, side.at_least(NARROWEST_PROVIDER * em)]);
@@ -164,6 +166,7 @@ impl Places {
                 .only_if(has_cap),
             sketch.lines(1),
         ];
+
         let [priority, pacer, queue, cap, foot] =
             queues.split_top(space.large).1.rows(space.tiny, tracks);
         let foot = Area { w: side.x - foot.x - space.small, ..foot };
@@ -205,6 +208,7 @@ impl Places {
         let cell = grid(columns).cell(index);
         let track = cell.row(index % columns, columns);
         let from = self.workers.in_row(track).right_middle();
+
         // A wire ends clear of the provider's round corners.
         let side = self.provider.padded(0.0, (self.provider.h / 6.0).min(em));
         Seat {

@@ -55,6 +55,7 @@ impl Drawing for World {
                 tries::draw_backoff(&mut sketch, self, lane, places, layout.note);
                 return sketch.finish();
             }
+
             front.get_or_insert(match layout.focus {
                 Focus::Tries => tries::draw(&mut sketch, self, lane, at, places),
                 _ => queue::draw(&mut sketch, self, lane, at, places),
@@ -66,6 +67,7 @@ impl Drawing for World {
             provider::draw(&mut sketch, self, lane, at, places);
             phone::draw_last_mile(&mut sketch, self, lane, at, places, layout.phone);
         }
+
         phone::draw(&mut sketch, self, at, layout.phone);
         if !layout.backlog.is_empty() {
             charts::draw_over_time(&mut sketch, self, at, &layout);

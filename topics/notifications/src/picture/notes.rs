@@ -40,6 +40,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, at: Micros, layout: &Layout, fro
     else {
         return;
     };
+
     // A line is drawn only where it crosses nothing.
     let target = match (about, layout.lanes.as_slice()) {
         (About::Provider, [places]) => Some(places.provider.top_middle()),

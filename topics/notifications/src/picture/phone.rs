@@ -58,6 +58,7 @@ pub fn draw_last_mile(
             sketch.circle(place, MARK_ARM * sketch.em, Style::filled(colour(lane.job(id).content)));
         }
     }
+
     if !places.crowd.is_empty() {
         let end = places.crowd.top_middle().up(sketch.space.small);
         sketch.arrow(places.provider.bottom_middle(), end, Style::line(Token::Blue, MEDIUM));
@@ -87,6 +88,7 @@ fn banner(card: &Card) -> Banner {
         Some(Flaw::Unwanted) => ("unwanted".into(), Look::Tinted(Token::Red)),
         Some(Flaw::Hidden) => ("not shown".into(), Look::Ghost(Token::Soft)),
     };
+
     let title = match card.content {
         Content::Code => Text::name("481 516"),
         Content::Offer => Text::name("20% off"),
@@ -111,6 +113,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, at: Micros, phone: Area) {
     if phone.is_empty() {
         return;
     }
+
     let Sketch { em, space, .. } = *sketch;
     let corner = phone.w / 7.0;
     let screen = phone.inset(phone.w / 32.0);
@@ -167,6 +170,7 @@ fn draw_banner(sketch: &mut Sketch, area: Area, banner: Banner) {
             .path(&with_tag(Path::default(), sign.middle(), sign.right_middle()), look.style()),
         Content::Likes(_) => sketch.heart(sign.middle(), sign.h / 2.0),
     }
+
     let title = banner.title.scaled(LARGEST_TITLE).ink(banner.look.text());
     sketch.label(
         title.over(Text::new(&banner.detail).small().optional()).shrinking(),
@@ -196,6 +200,7 @@ fn draw_crowd(sketch: &mut Sketch, world: &World, area: Area) {
             sketch.rect(phone.row(1, 4).scaled(0.75), HAIRLINE, Style::filled(hue));
         }
     }
+
     let text = if doubled == 0 {
         Text::soft("other phones").or("others")
     } else {

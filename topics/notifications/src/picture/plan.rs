@@ -98,6 +98,7 @@ fn add_lane(map: &mut Map, world: &World, lane: &Lane, at: Micros, source: usize
             &(short(lane.messages_in(lane.waiting())) + " wait"),
         )
     });
+
     let workers = map.add(Block {
         door: Some(retries_door(settings)),
         subject: Some(Thing::Workers(channel).subject()),

@@ -36,6 +36,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, lane: &Lane, at: Micros, places:
     if !mast.is_empty() {
         draw_mast(sketch, mast.inset(THIN).fitted(1.0));
     }
+
     let title = if world.lanes().count() > 1 { lane.channel.noun() } else { "Provider" };
     sketch.label(Text::name(title).small(), Place::inside(name));
     if lane.channel == world.settings.codes {
@@ -45,6 +46,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, lane: &Lane, at: Micros, places:
             &Action::Outage(60),
         );
     }
+
     if has_store {
         let words = draw_store(
             sketch,
@@ -78,6 +80,7 @@ fn draw_store(sketch: &mut Sketch, world: &World, lane: &Lane, at: Micros, area:
         sketch.cross(area.middle(), area.shorter_side() / 3.0);
         return Text::name("is down");
     }
+
     if lane.channel == Channel::Sms {
         let trail = world.late_code(lane.channel).map_or(0, |code| code.behind_at_provider);
         Line { jobs: lane.at_provider.iter().copied().collect(), trail }
@@ -87,6 +90,7 @@ fn draw_store(sketch: &mut Sketch, world: &World, lane: &Lane, at: Micros, area:
             .bold()
             .ink(Token::Blue);
     }
+
     draw_quota(sketch, lane, at, area);
     match lane.provider.room(at) {
         0 => Text::new("no quota left").or("no quota").ink(Token::Red),

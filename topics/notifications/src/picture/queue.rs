@@ -49,6 +49,7 @@ impl Line {
         let tags = if has_trail { self.trail as usize } else { offers }
             .div_ceil(in_tag)
             .min(snake.capacity());
+
         // The pacer stands on the first place.
         let first = usize::from(lane.pacer.is_some());
         let path = (first..first + tags)
@@ -59,6 +60,7 @@ impl Line {
         if has_trail {
             draw_code(sketch, snake.middle_at(first + tags), height, Look::Ghost(Token::Orange));
         }
+
         let jobs = self.jobs.iter().map(|id| lane.job(*id)).enumerate().rev();
         for (index, job) in jobs.filter(|(_, job)| job.is_for_a).take(MOST_SINGLES) {
             let place = snake.middle_at(first + index.div_ceil(in_tag));
@@ -84,12 +86,14 @@ pub fn draw(sketch: &mut Sketch, world: &World, lane: &Lane, at: Micros, places:
         let top = if places.priority.is_empty() { exit } else { places.priority.right_middle() };
         sketch.wire(&Path::through([top, exit, places.fork]));
     }
+
     if !places.cap.is_empty() {
         sketch.wire(&Path::at(snake.tail()).line_to(Point { y: places.cap.y, ..snake.tail() }));
     }
     if !places.priority.is_empty() {
         draw_priority_lane(sketch, world, lane, at, places.priority);
     }
+
     if lane.pacer.is_some() {
         draw_pacer(
             sketch,
@@ -101,6 +105,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, lane: &Lane, at: Micros, places:
             places.pacer,
         );
     }
+
     let words = match lane
         .messages_in(lane.waiting().filter(|id| lane.job(*id).content != Content::Code))
     {
@@ -128,6 +133,7 @@ fn draw_priority_lane(sketch: &mut Sketch, world: &World, lane: &Lane, at: Micro
     for side in [0.0, 1.0] {
         sketch.line(area.point(0.0, side), area.point(1.0, side), Style::line(Token::Orange, THIN));
     }
+
     let mut name = area.padded(sketch.space.medium, 0.0);
     if let Some(code) = code_in_lane(world, at, area) {
         let is_waiting = lane.waiting().any(|id| lane.job(id).is_urgent);

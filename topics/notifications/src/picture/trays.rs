@@ -50,6 +50,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, lane: &Lane, at: Micros, places:
     if places.trays.is_empty() {
         return;
     }
+
     let for_tokens = Track::rest().only_if(has_dead_tokens(world, lane));
     let retrying: Vec<_> = world
         .agenda
@@ -59,6 +60,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, lane: &Lane, at: Micros, places:
             _ => None,
         })
         .collect();
+
     let lost: Vec<_> = lane.dead_letters.iter().copied().collect();
     let is_over = !lost.is_empty() && retrying.is_empty() && lane.calls.iter().all(Option::is_none);
     let [for_retries, for_lost] =
@@ -73,6 +75,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, lane: &Lane, at: Micros, places:
             draw_jobs(sketch, lane, area, &jobs, name, ink);
         }
     }
+
     if checks_opt_outs(world, lane) {
         draw_dropped_offer(sketch, lane, dropped, places);
     }
@@ -121,6 +124,7 @@ fn draw_dropped_offer(sketch: &mut Sketch, lane: &Lane, area: Area, places: &Pla
     if lane.tally.withdrawn == 0 {
         return;
     }
+
     let from = places.workers.bottom_middle().down(places.foot.h);
     let mut offer = tray.middle();
     let middle_third = tray.column(1, 3);
@@ -160,6 +164,7 @@ fn draw_cap(sketch: &mut Sketch, world: &World, cap: &Cap, at: Micros, area: Are
     if tray.is_empty() {
         return;
     }
+
     let (likes, fates, ink) = match world.settings.has_digest {
         true => (cap.held() as usize, [" held for a digest", " held"], Token::Pink),
         false => (cap.dropped() as usize, [" dropped", " dropped"], Token::Soft),

@@ -86,6 +86,7 @@ pub fn draw_backoff(sketch: &mut Sketch, world: &World, lane: &Lane, places: &Pl
         sketch.rect(part.in_row(ground), 0.0, Style::filled(tint(colour)));
         sketch.label(Text::name(&words).or("down").small(), Place::inside(part.in_row(ground)));
     }
+
     for retry in 0..last {
         let [from, to] = [retry, retry + 1].map(|it| point(start(it)));
         let height = 0.85 * sky.h * (retry + 1) as f32 / last as f32;
@@ -106,6 +107,7 @@ pub fn draw_backoff(sketch: &mut Sketch, world: &World, lane: &Lane, places: &Pl
             );
         }
     }
+
     let radius = (BADGE_RADIUS * sketch.em).min((point(start(1)).x - road.x) / 2.0);
     (0..=last)
         .map(start)
@@ -116,6 +118,7 @@ pub fn draw_backoff(sketch: &mut Sketch, world: &World, lane: &Lane, places: &Pl
     if is_in_time {
         sketch.circle(end, radius, Style::filled(Token::Green));
     }
+
     let words = if is_in_time {
         "This attempt will get through."
     } else {

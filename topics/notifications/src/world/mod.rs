@@ -5,10 +5,11 @@ mod phone;
 mod sending;
 
 pub use lane::{Answer, Call, Content, Job, JobId, Lane, Tally};
-pub use phone::{CODE_DEADLINE, Card, Code, Flaw, ONCE, PROMPT, WANTED};
-pub use sending::{BACKOFF, KEPT, LAST_MILE, TIMEOUT};
+pub use phone::{CODE_DEADLINE, Card, Code, Flaw};
+pub use sending::{BACKOFF, LAST_MILE, TIMEOUT};
 
 use crate::model::{Autoscaler, Cap, Channel};
+use crate::readouts::Invariant;
 use crate::settings::{Action, Settings};
 use draw::scene::Subject;
 use explainer::report::Violations;
@@ -125,7 +126,7 @@ pub struct World {
     /// Each lane over time.
     pub samples: CowVec<(Micros, [Sample; 3])>,
     pub events: Vec<Event>,
-    pub violations: Violations,
+    pub violations: Violations<Invariant>,
     pub last_action: Micros,
     network: Stream,
     jitter: Stream,
@@ -213,6 +214,7 @@ impl World {
             network: stream(seed, "network"),
             jitter: stream(seed, "jitter"),
         };
+
         let text = "Workers take messages from a queue and hand them to a provider.";
         world.report(
             0,
@@ -306,6 +308,7 @@ impl World {
                 self.dispatch(at, channel);
             }
         }
+
         self.record_sample(at);
         if self.lanes.iter().any(|lane| lane.workers > self.settings.workers || lane.backlog() > 0)
         {

@@ -2,20 +2,10 @@
 
 use super::{Answer, Content, Due, Job, JobId, Thing, World};
 use crate::model::{Channel, Release};
+use crate::readouts::Invariant;
 use explainer::Tone;
-use explainer::report::Claim;
 use explainer::words::count;
 use sim::{Micros, SECOND};
-
-pub const PROMPT: Claim = Claim::new(
-    "prompt",
-    "No login code takes longer than 30 s",
-    "A login code took longer than 30 s",
-);
-pub const ONCE: Claim =
-    Claim::new("once", "Nobody sees a message twice", "Somebody saw a message twice");
-pub const WANTED: Claim =
-    Claim::new("wanted", "No offer is sent after an opt-out", "An offer was sent after an opt-out");
 
 pub const CODE_DEADLINE: Micros = 30 * SECOND;
 
@@ -88,10 +78,10 @@ impl World {
     }
 
     pub(super) fn notice_duplicate(&mut self, at: Micros, channel: Channel) {
-        if !self.hides_duplicates(channel) && self.violations.holds(ONCE) {
+        if !self.hides_duplicates(channel) && !self.violations.contains(Invariant::Once) {
             let why = "A worker has retried a call that the provider had accepted, because the \
                        response was lost.";
-            self.violations.add(ONCE, at, why.into());
+            self.violations.add_with(Invariant::Once, at, || why.into());
             let text = "To the provider, a retry is a new message.";
             self.report(
                 at,
@@ -108,6 +98,7 @@ impl World {
         if !job.is_for_a {
             return;
         }
+
         self.lane_mut(channel).job_mut(id).has_arrived = true;
         let took = at - job.born;
         let flaw = match job {
@@ -124,13 +115,13 @@ impl World {
                 code.arrived.get_or_insert(at);
             }
         }
+
         if job.is_unwanted {
-            self.violations.add(
-                WANTED,
-                at,
-                "A had opted out before a worker took the offer from the queue.".into(),
-            );
+            self.violations.add_with(Invariant::Wanted, at, || {
+                "A had opted out before a worker took the offer from the queue.".into()
+            });
         }
+
         let (tone, head, text) = match (flaw, job.content) {
             (Some(Flaw::Hidden), _) => {
                 (Tone::Plain, "The app drops a duplicate", "It has seen this id before.")
@@ -171,7 +162,7 @@ impl World {
         } else {
             "The provider did not accept it in time."
         };
-        self.violations.add(PROMPT, at, format!("A login code is late. {why}"));
+        self.violations.add_with(Invariant::Prompt, at, || format!("A login code is late. {why}"));
         self.report(at, Tone::Bad, "The login code is overdue".into(), why, Thing::Phone);
     }
 

@@ -2,16 +2,10 @@
 
 use super::{Answer, Call, Content, Due, JobId, Thing, World};
 use crate::model::{Admission, Channel};
+use crate::readouts::Invariant;
 use crate::settings::Consent;
 use explainer::Tone;
-use explainer::report::Claim;
 use sim::{Micros, SECOND};
-
-pub const KEPT: Claim = Claim::new(
-    "kept",
-    "No message is given up before it is sent",
-    "A message was given up before it was sent",
-);
 
 /// How long a worker waits for an answer that does not come.
 pub const TIMEOUT: Micros = 10 * SECOND;
@@ -35,6 +29,7 @@ impl World {
                 }
                 return;
             }
+
             lane.remove_head();
             let id = self.check_consent(at, channel, id);
             let lane = self.lane_mut(channel);
@@ -55,17 +50,20 @@ impl World {
         if !(job.is_for_a && job.content == Content::Offer && self.has_opted_out) {
             return id;
         }
+
         if self.settings.consent == Consent::Queued {
             self.lane_mut(channel).job_mut(id).is_unwanted = true;
             return id;
         }
         let lane = self.lane_mut(channel);
         let rest = lane.without_a(id);
+
         // If the provider has a copy already, only the retry is left out.
         if !job.is_accepted {
             lane.tally.withdrawn += 1;
             lane.close(job, 1);
         }
+
         let text = "It has looked up A’s preferences just before sending.";
         self.report(
             at,
@@ -98,6 +96,7 @@ impl World {
                 Thing::Workers(channel),
             );
         }
+
         if is_chosen || (timeouts..2 * timeouts).contains(&draw) {
             answer = Answer::ReplyLost;
         }
@@ -112,6 +111,7 @@ impl World {
         if lane.is_down(at) {
             return Answer::Unavailable;
         }
+
         // The last of a minute's quota goes to a part of the batch, so that no scrap of it is left
         // for a login code.
         let messages = lane.job(id).messages;
@@ -132,6 +132,7 @@ impl World {
         {
             code.behind_at_provider = ahead;
         }
+
         if let Some((part, Admission::Throttled(wait))) = refusal {
             self.await_quota(at, channel, part, at + wait);
         }
@@ -214,18 +215,20 @@ impl World {
             lane.retrying += 1;
             return self.agenda.schedule(at + wait, Due::Retry(channel, id));
         }
+
         let lane = self.lane_mut(channel);
         lane.dead_letters.push(id);
         lane.tally.given_up += u64::from(job.messages);
         if job.is_accepted {
             return;
         }
+
         lane.tally.lost += u64::from(job.messages);
         lane.close(job, job.messages);
-        if self.violations.holds(KEPT) {
+        if !self.violations.contains(Invariant::Kept) {
             let why = "A worker has used up its retries, and the provider has never accepted the \
                        messages.";
-            self.violations.add(KEPT, at, why.into());
+            self.violations.add_with(Invariant::Kept, at, || why.into());
             self.report(
                 at,
                 Tone::Bad,

@@ -45,6 +45,7 @@ pub fn draw(sketch: &mut Sketch, room: Area, racks: &[Area], moment: &Moment<Sto
                     inputs.column(position, sources.len()).fitted(pixels::shard_aspect(store));
                 pixels::draw_shard(sketch, cell, store, *shard as usize);
             }
+
             draw_reads(
                 sketch,
                 area,
@@ -151,12 +152,14 @@ fn draw_download(
     for strip in &computed {
         sketch.rect(area.column(*strip, strips), pixels::CORNER_PX, Style::line(PARITY, THICK));
     }
+
     if !computed.is_empty() {
         let words = format!("{} computed", store.settings.counted(computed.len() as u32));
         verdict = verdict.over(
             Text::soft(&words).or(&format!("{} computed", computed.len())).ink(PARITY).optional(),
         );
     }
+
     sketch.label(
         verdict,
         Place::left_in(Area::between(

@@ -57,6 +57,7 @@ fn draw_keys(sketch: &mut Sketch, room: Area, moment: &Moment<Store>, keys: &BTr
                 Place::left_of(old),
             );
         }
+
         pixels::draw_empty(sketch, new);
         if keys.contains(&new_key) {
             let route = Path::through([old.right_middle(), new.left_middle()]);

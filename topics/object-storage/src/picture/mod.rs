@@ -51,6 +51,7 @@ impl Drawing for Store {
             Stage::Folder => folder::draw(&mut sketch, room, moment),
             Stage::Prices => prices::draw(&mut sketch, room, store),
         }
+
         let is_lookup = view.parts != Parts::ALL
             && [Extra::Reading, Extra::Metadata].into_iter().all(|part| view.parts.has(part));
         match target {

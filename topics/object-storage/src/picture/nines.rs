@@ -48,6 +48,7 @@ pub fn draw(sketch: &mut Sketch, room: Area, store: &Store) {
                 pixels::draw_shard(sketch, cell, store, shard);
             }
         }
+
         let mut text = Text::name(&one_in(*chance)).wrapping();
         let adds_a_disk = (1..=code.parity).contains(&index);
         if adds_a_disk {
@@ -56,6 +57,7 @@ pub fn draw(sketch: &mut Sketch, room: Area, store: &Store) {
         }
         sketch.label(text, Place::right_in(odds.in_row(row)));
     }
+
     mark_main_thing(sketch, result, store);
     let loss = store.yearly_loss();
     let percent = match nines(loss) as usize {

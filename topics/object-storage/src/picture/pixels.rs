@@ -54,6 +54,7 @@ pub fn draw_compared(
         MOUNTAIN => Some(DARK),
         mixed => [None, Some(LIGHT), Some(DARK)][usize::from(mixed % 3)],
     };
+
     let pixels: Vec<_> = bytes.iter().zip(original).map(ink_of).collect();
     let rows = ROWS as usize;
     let mut paths: [Option<Path>; 4] = Default::default();
@@ -74,6 +75,7 @@ pub fn draw_compared(
             }
         }
     }
+
     sketch.card(area, CORNER_PX, Look::Tinted(colour));
     for (path, (token, alpha)) in paths.iter().zip(inks) {
         if let Some(path) = path {

@@ -31,6 +31,7 @@ pub fn draw(sketch: &mut Sketch, room: Area, store: &Store) {
             mark_main_thing(sketch, row, store);
             price = price.then(Text::name("cheapest").ink(Token::Green));
         }
+
         let [kept, all] = [class.monthly_bill(0), dollars]
             .map(|it| bar.left_part(bar.w * (it / FULL_SCALE_DOLLARS) as f32));
         sketch.rect(kept, 0.0, keeping);
@@ -38,6 +39,7 @@ pub fn draw(sketch: &mut Sketch, room: Area, store: &Store) {
         sketch.label(Text::name(class.name).then(Text::soft(class.remark)), Place::left_in(name));
         sketch.label(price, Place::right_of(all));
     }
+
     sketch.label(
         Text::soft("A month of S3, US East. Prices: Cost Nimbus, March 2026")
             .or("S3, US East (Cost Nimbus, March 2026)"),

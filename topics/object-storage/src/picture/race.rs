@@ -30,6 +30,7 @@ pub fn draw(sketch: &mut Sketch, room: Area, moment: &Moment<Store>) -> Option<P
     for hour in FAILURE_HOURS {
         sketch.label(Text::soft(&hour.to_string()), Place::at(span(axis, hour, hour).middle()));
     }
+
     let lost_at = race.lost_at().filter(|hour| *hour <= now);
     if let Some(hour) = lost_at {
         sketch.rect(span(lanes, hour, now), 0.0, Style::filled(tint(Token::Red)));
@@ -50,6 +51,7 @@ pub fn draw(sketch: &mut Sketch, room: Area, moment: &Moment<Store>) -> Option<P
         {
             sketch.rect(span(bar, from, to), pixels::CORNER_PX, Style::filled(colour));
         }
+
         sketch.rect(span(bar, now, RACE_HOURS), 0.0, Style::filled(Token::Wash));
         let rebuilding_until = gap.start.saturating_add(race.rebuild_hours).min(now);
         let badge = BADGE_RADIUS * sketch.em;
@@ -71,10 +73,12 @@ pub fn draw(sketch: &mut Sketch, room: Area, moment: &Moment<Store>) -> Option<P
                 Place::inside(area.split_left(badge).1.padded(MEDIUM, 0.0)),
             );
         }
+
         if gap.start <= RACE_HOURS {
             sketch.failure_badge(span(bar, gap.start, gap.start).middle(), badge);
         }
     }
+
     mark_main_thing(sketch, counts, store);
     sketch.label(
         Text::soft(store.settings.noun(2)).over(Text::soft("left")),

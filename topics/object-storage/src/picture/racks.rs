@@ -71,6 +71,7 @@ pub fn draw(sketch: &mut Sketch, room: Area, moment: &Moment<Store>, view: &View
             Track::share(if has_top { 2.0 } else { 2.5 }).only_if(has_result),
         ],
     );
+
     let legend = [Text::soft("saved"), Text::soft("now")];
     let heading =
         [Text::name(if sketch.size == Size::Phone { "check" } else { "checksum" }).small()];
@@ -98,6 +99,7 @@ pub fn draw(sketch: &mut Sketch, room: Area, moment: &Moment<Store>, view: &View
             sketch.label(text, Place::right_in(line));
         }
     }
+
     if has_zones {
         draw_zones(sketch, zones, &racks, moment);
     }
@@ -122,10 +124,12 @@ pub fn draw(sketch: &mut Sketch, room: Area, moment: &Moment<Store>, view: &View
             let wire = Path::at(origin.bottom_middle()).sweep_upright_to(end.top_middle());
             sketch.path(&wire, Style::line(faded(pixels::colour(store, shard)), THIN));
         }
+
         if has(Extra::Metadata) {
             draw_metadata(sketch, metadata, store);
         }
     }
+
     draw_shards(sketch, &origins, &slots, moment);
     if !has_result {
         return None;
@@ -148,6 +152,7 @@ fn draw_original(sketch: &mut Sketch, room: Area, store: &Store) -> Vec<Area> {
         );
         return vec![photo; code.total() as usize];
     }
+
     let gap = sketch.space.large;
     let strip = row.padded(gap, 0.0).fitted(pixels::shard_aspect(store) * code.total() as f32);
     let cells = (0..).zip(strip.grid(code.total() as usize, 1, sketch.space.tiny).cells());
@@ -157,6 +162,7 @@ fn draw_original(sketch: &mut Sketch, room: Area, store: &Store) -> Vec<Area> {
     for (shard, cell) in cells.iter().enumerate() {
         pixels::draw_shard(sketch, *cell, store, shard);
     }
+
     let (data, parity) = cells.split_at(code.data as usize);
     for (group, name, ink) in [(data, "data", DATA), (parity, "parity", PARITY)] {
         let Some(area) = group.iter().copied().reduce(Area::union) else { continue };
@@ -183,6 +189,7 @@ fn draw_metadata(sketch: &mut Sketch, area: Area, store: &Store) {
         return sketch
             .label(Text::name("deleted").ink(Token::Red), Place::inside(icons.union(numbers)));
     }
+
     if matches!(store.flow, Flow::Cut | Flow::Spread) {
         return;
     }
@@ -191,6 +198,7 @@ fn draw_metadata(sketch: &mut Sketch, area: Area, store: &Store) {
             Text::name("alps.jpg").ink(DATA).over(Text::new(&store.holding_racks()).small());
         return sketch.label(entry.shrinking(), Place::at(icons.union(numbers).middle()));
     }
+
     for (index, shard) in store.object.shards.iter().enumerate() {
         let column = icons.column(index, store.written.len());
         let icon = column
@@ -206,6 +214,7 @@ fn draw_metadata(sketch: &mut Sketch, area: Area, store: &Store) {
             let badge = column.in_row(numbers).fitted(1.0);
             sketch.card(badge, badge.h / 2.0, Look::Tinted(ink));
         }
+
         sketch.label(
             Text::name(&(shard.rack + 1).to_string()).small().ink(ink),
             Place::at(column.in_row(numbers).middle()),
@@ -261,6 +270,7 @@ fn draw_rack(
     if !is_dead {
         sketch.handle(area, "Destroy this rack", &Action::Crash(number));
     }
+
     draw_cabinet(sketch, area, is_dead);
     let inner = area.inset(sketch.space.small);
     let unit = Track::fixed(UNIT_HEIGHT * sketch.em).optional();
@@ -276,6 +286,7 @@ fn draw_rack(
     if !unit.is_empty() && !is_dead {
         sketch.server(unit, Look::Plain);
     }
+
     let slot = slot.inset(sketch.space.tiny).fitted(pixels::shard_aspect(store));
     match store.object.shard_in(rack).map(|shard| &store.object.shards[shard]) {
         None if is_dead => {
@@ -316,6 +327,7 @@ fn draw_shards(sketch: &mut Sketch, origins: &[Area], slots: &[Area], moment: &M
             pixels::draw_empty(sketch, area);
             continue;
         }
+
         if let (Flow::Spread, Some(origin)) = (&store.flow, origins.get(index)) {
             area = origin.blended(area, moment.motion());
         }
@@ -326,6 +338,7 @@ fn draw_shards(sketch: &mut Sketch, origins: &[Area], slots: &[Area], moment: &M
             &store.written[index],
             pixels::colour(store, index),
         );
+
         let is_repaired =
             matches!(&store.flow, Flow::Scrub { repaired } if repaired.contains(&(index as u32)));
         if is_new || is_repaired {

@@ -89,17 +89,20 @@ fn draw_actors(sketch: &mut Sketch, room: Area, moment: &Moment<Store>) {
     for (name, actor) in [("Your server", server), ("Visitor", visitor), ("The store", disks)] {
         sketch.label(Text::name(name), Place::at(actor.in_row(names).middle()));
     }
+
     for holder in [server, disks] {
         let at = holder.in_row(secrets).middle().left(sketch.space.medium);
         let length = ICON * sketch.em;
         sketch.key(at.left(length / 2.0 + sketch.space.small), length, Token::Gold);
         sketch.label(Text::soft("secret"), Place::starting_at(at));
     }
+
     for (from, to) in [(server, visitor), (visitor, disks)] {
         let route = Path::through([from.point(1.1, 0.2), to.point(-0.1, 0.2)]);
         sketch.arrow_along(&route, Style::line(WIRE, MEDIUM));
         sketch.label(Text::tag("URL", Look::Tinted(Token::Blue)), Place::along(&route));
     }
+
     let Some(answer) = store.link.answer() else { return };
     let back = Path::through([disks.point(-0.1, 0.85), visitor.point(1.1, 0.85)]);
     if answer == Answer::Photo {

@@ -49,6 +49,7 @@ pub fn draw(sketch: &mut Sketch, room: Area, moment: &Moment<Store>) -> Option<P
         for level in (0..value).filter(|_| !is_lost) {
             sketch.rect(block(rack, level), CORNER_PX, Look::Solid(colour).style());
         }
+
         if !is_parity {
             let sign = if index as usize + 1 == NUMBERS.len() { "=" } else { "+" };
             sketch.label(
@@ -58,6 +59,7 @@ pub fn draw(sketch: &mut Sketch, room: Area, moment: &Moment<Store>) -> Option<P
             sketch.handle(rack, "Destroy this rack", &Action::Lose(index + 1));
         }
     }
+
     let (lost, recovered) = sum.lost.zip(sum.recovered)?;
     let from = parity.in_row(block(parity, total - 1)).left_middle();
     let to = block(racks.cell(lost as usize), recovered.max(1) - 1).top_middle().up(names.h);

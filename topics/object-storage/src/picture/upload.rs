@@ -35,6 +35,7 @@ pub fn draw(sketch: &mut Sketch, room: Area, store: &Store) {
         if store.is_disconnected && first == upload.held_mb {
             sketch.failure_badge(wire.middle(), BADGE_RADIUS * sketch.em);
         }
+
         let slot = cell.in_row(target);
         pixels::draw_empty(sketch, slot);
         if arrived > 0 && !upload.is_complete() {
@@ -42,6 +43,7 @@ pub fn draw(sketch: &mut Sketch, room: Area, store: &Store) {
             pixels::draw(sketch, filled, pixels::columns(store, first, arrived));
         }
     }
+
     if upload.is_complete() {
         pixels::draw(sketch, target, &store.photo);
     }

@@ -5,7 +5,7 @@ use crate::model::folder::{NEW, OLD};
 use crate::model::photo::MEGABYTES;
 use crate::model::prices::{CLASSES, cheapest};
 use crate::model::{signing::Grant, upload::Upload};
-use crate::readouts::TOGETHER;
+use crate::readouts::Invariant;
 use explainer::Tone;
 use explainer::words::{count, number};
 use steps::Story;
@@ -110,6 +110,7 @@ impl Store {
                 "The store holds no unfinished upload.".into(),
             );
         }
+
         self.is_disconnected = false;
         self.upload.abort();
         self.say(
@@ -149,9 +150,10 @@ impl Store {
                 let new = self.folder.files_in(NEW);
                 let note =
                     format!("The program crashes, and leaves {old} in {OLD} and {new} in {NEW}.");
-                story.violate(TOGETHER, note.clone());
+                story.violate(Invariant::Together, note.clone());
                 return self.say(story, Tone::Bad, "Half renamed", note);
             }
+
             self.folder.request();
             let note = format!(
                 "{}, {} MB copied.",

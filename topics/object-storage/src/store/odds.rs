@@ -2,7 +2,7 @@
 
 use super::Store;
 use crate::model::durability::RACE_HOURS;
-use crate::readouts::KEPT;
+use crate::readouts::Invariant;
 use explainer::Tone;
 use explainer::words::{count, no_such, quantity};
 use steps::Story;
@@ -51,6 +51,7 @@ impl Store {
             rest -= known;
             working += &format!(" − {known}");
         }
+
         self.sum.recovered = Some(rest);
         self.say(
             story,
@@ -76,10 +77,11 @@ impl Store {
                     "At hour {lost}: {left} left, {} needed. The photo is lost.",
                     race.code.data
                 );
-                story.violate(KEPT, self.note.clone());
+                story.violate(Invariant::Kept, self.note.clone());
             }
             self.tick(story);
         }
+
         if race.lost_at().is_some() {
             return self.say(story, Tone::Bad, "The failures win", self.note.clone());
         }

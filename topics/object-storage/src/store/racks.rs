@@ -2,7 +2,7 @@
 
 use super::Store;
 use crate::model::photo;
-use crate::readouts::{CORRECT, KEPT};
+use crate::readouts::Invariant;
 use explainer::Tone;
 use explainer::words::{listed, no_such};
 use std::rc::Rc;
@@ -78,7 +78,7 @@ impl Store {
 
     fn report_damage(&mut self, story: &mut Story<Store>, head: &str, note: String) {
         if self.object.intact() < self.object.code.data {
-            story.violate(KEPT, format!("{head}: {}.", self.shards_left()));
+            story.violate(Invariant::Kept, format!("{head}: {}.", self.shards_left()));
         }
         self.flow = Flow::Idle;
         self.say(story, Tone::Bad, head, note);
@@ -139,7 +139,7 @@ impl Store {
             }
             Some(_) => {
                 story.violate(
-                    CORRECT,
+                    Invariant::Correct,
                     "Damaged bytes were used without a look at their checksum.".into(),
                 );
                 (Tone::Bad, "The download is damaged, and the store reports no error.".into())
@@ -164,12 +164,14 @@ impl Store {
         if !(1..=zones).contains(&number) {
             return Err(no_such("zone", number, zones as usize));
         }
+
         let racks: Vec<_> = (0..self.object.racks())
             .filter(|rack| self.object.zone_of(*rack, zones) + 1 == number)
             .collect();
         if racks.is_empty() {
             return Err(format!("zone {number} has no racks; choose another one"));
         }
+
         for rack in racks {
             self.object.destroy(rack);
         }

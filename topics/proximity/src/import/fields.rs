@@ -97,6 +97,7 @@ pub fn fit(sample: &Sample, lines: &[&str]) -> Fit {
     {
         return Fit::Likely;
     }
+
     Fit::Possible.only_if(
         has_places(sample)
             || has_axes(sample, ["y", "x"])
@@ -167,6 +168,7 @@ fn settle_axes(sample: &Sample, picker: &mut Picker) -> Result<Source, &'static 
         );
         picker.field(role, sample, guess).map(|field| field.place.clone())
     };
+
     let latitude = pick("latitude", if is_plane { "y" } else { LATITUDE });
     let longitude = pick("longitude", if is_plane { "x" } else { LONGITUDE });
     let chosen: [Place; 2] = latitude.zip(longitude).ok_or(UNNAMED)?.into();
@@ -193,6 +195,7 @@ pub fn settle(
         let points: Vec<_> = lines.iter().filter_map(|line| point::read(line).ok()).collect();
         return Ok(Source::Lines(settle_order(&points, None, Order::LatitudeFirst, picker)));
     }
+
     let guess = |first: &&'_ Field| {
         let guess = Guess::asking_if(
             fields.len() > 1,

@@ -42,6 +42,7 @@ impl GeoJson {
             };
             self.read(&document.map_err(broken)?)?;
         }
+
         if self.places.is_empty() {
             return Err("The GeoJSON has no Point or MultiPoint. Lines and polygons are not \
                         read: export their centres as points."
@@ -57,6 +58,7 @@ impl GeoJson {
                         (EPSG:4326)."
                 .into());
         }
+
         match value["type"].as_str() {
             Some("FeatureCollection") => {
                 list(&value["features"]).iter().try_for_each(|it| self.read(it))
@@ -96,6 +98,7 @@ impl GeoJson {
                 "Point {number} is not in degrees: export the file as WGS 84 (EPSG:4326)."
             ));
         }
+
         let place = coordinates(latitude, longitude);
         self.places.push(place.map_err(|why| {
             format!("GeoJSON puts the longitude first. Point {number} needs {why}")

@@ -60,6 +60,7 @@ fn imported(
             count(MOST_PLACES, "place")
         ));
     }
+
     let (latitude, longitude) =
         *places.first().ok_or("No places were found: no record has a usable point.")?;
     let degrees = |value: i32, sides: [char; 2]| {
@@ -69,6 +70,7 @@ fn imported(
             sides[usize::from(value < 0)]
         )
     };
+
     let north = degrees(latitude, ['N', 'S']);
     let east = degrees(longitude, ['E', 'W']);
     let summary = format!("{}, the first at {north}, {east}", count(places.len(), "place"));

@@ -39,6 +39,7 @@ pub fn open(sample: &Sample, lines: &[&str], text: &Text) -> Result<Reading, Str
     if !fields::has_places(sample) && lines.iter().any(|line| reports_abort(line)) {
         return Err(format!("{ABORTED} {ASK_AGAIN}"));
     }
+
     if sample.is_empty() {
         return Err("This result is empty: paste one that has places.".into());
     }
@@ -57,6 +58,7 @@ pub fn open(sample: &Sample, lines: &[&str], text: &Text) -> Result<Reading, Str
                         .flat_map(|pair| ["latitude", "longitude"].into_iter().zip(pair.clone())),
                 );
             }
+
             let records = Records::new(&sample.layout, roles);
             Ok(Reading::Rows(Box::new(Table {
                 records,

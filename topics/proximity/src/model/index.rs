@@ -216,6 +216,7 @@ impl Index {
             }
             number += 1;
         }
+
         if !path.is_empty() {
             reads.push(Read { nodes: path, slots: 0..0 });
         }

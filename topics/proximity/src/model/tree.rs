@@ -17,6 +17,7 @@ impl Index {
         if is_leaf {
             return self.order.extend(ids);
         }
+
         let children = if self.method == Method::Quadtree {
             self.quarters(&ids, area)
         } else {

@@ -75,6 +75,7 @@ impl Picture<'_> {
             self.sketch.path(&outlines(false), Style::line(BRANCH_LINE, HAIRLINE));
             self.sketch.path(&outlines(true), Style::filled(LEAF_SHADE));
         }
+
         let line = if index.method.is_tree() && index.method != Method::RTree {
             faded(Token::Soft)
         } else {
@@ -90,6 +91,7 @@ impl Picture<'_> {
                 .fold(Path::default(), |path, area| with_outline(path, area.inset(THIN / 2.0)));
             self.sketch.path(&shape, Style::filled(tint(colour)).outlined(colour, THIN));
         }
+
         if town.settings.sharding == Sharding::Region {
             for shard in 0..SHARDS {
                 let region = layout.map.column(shard / 2, 2).row(1 - shard % 2, 2);
@@ -150,6 +152,7 @@ impl Picture<'_> {
         if has_circle {
             self.draw_circle();
         }
+
         let has_spokes = self.is_short_scan();
         let centre = layout.point(town.circle().centre);
         let sketch = &mut self.sketch;
@@ -165,6 +168,7 @@ impl Picture<'_> {
         for (place, _) in places.iter().filter(|(_, mark)| has_spokes && *mark != Mark::Unread) {
             sketch.line(centre, *place, Style::line(faded(Token::Blue), THIN).dashed());
         }
+
         draw_marks(
             sketch,
             &places,
@@ -183,6 +187,7 @@ impl Picture<'_> {
                 (STAR_RADIUS * layout.map.h).max(SMALLEST_STAR * sketch.em),
             );
         }
+
         self.draw_you(centre);
         if has_circle {
             self.draw_grip();
@@ -228,6 +233,7 @@ impl Picture<'_> {
         if !self.layout.is_whole() {
             return;
         }
+
         let is_on_top = grip.middle().y < self.layout.point(circle.centre).y;
         // The note's line comes down to a missed place.
         let outside = if is_on_top && self.marks.contains(&Mark::Missed) {
@@ -280,6 +286,7 @@ impl Picture<'_> {
                     Some(colour) => Text::name(&name).small().ink(colour).on_patch(),
                     None => Text::soft(&name).on_patch().optional(),
                 };
+
                 // Near the search, a name stands in the corner that is farthest from the reader.
                 let is_near = colour.is_some() || search.contains(room.top_left());
                 let right = area.middle().x > you.x;

@@ -42,6 +42,7 @@ pub fn marks(town: &Town) -> Vec<Mark> {
             marks[*id as usize] = if is_found { Mark::Found(colour) } else { Mark::Read(colour) };
         }
     }
+
     town.answer()
         .iter()
         .flat_map(|search| &search.missed)

@@ -116,6 +116,7 @@ fn note_with(town: &Town, reach: &str) -> String {
             _ => "Are you in the zone?".into(),
         };
     }
+
     if town.is_driving() {
         let round = town.rounds;
         return match town.stage {
@@ -127,6 +128,7 @@ fn note_with(town: &Town, reach: &str) -> String {
             ),
         };
     }
+
     let Some(search) = town.answer() else {
         return format!("Which places are within {}?", length(town.radius.into()));
     };

@@ -33,6 +33,7 @@ impl Picture<'_> {
                 sketch.path(&Path::through([from, exit, entry, to]), line.dashed());
             }
         }
+
         let you = layout.point(town.circle().centre);
         let own = cells
             .iter()
@@ -52,6 +53,7 @@ impl Picture<'_> {
             };
             sketch.label(text.optional(), Place::at(area.middle()));
         }
+
         let radius = YOUR_RADIUS * sketch.em;
         sketch.hit_area(
             sketch.inside(Area::of_disc(you, ICON * sketch.em / 2.0)),

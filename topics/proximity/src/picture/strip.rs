@@ -95,6 +95,7 @@ impl Picture<'_> {
             let edge = |pile: u32| index.order.len() as u32 * pile / count;
             piles = (0..count).map(|pile| edge(pile)..edge(pile + 1)).collect();
         }
+
         let name_width = if index.method == Method::Geohash { LETTER_WIDTH } else { RANK_WIDTH };
         let has_names = self.names_cells()
             && index.method.has_cells()
@@ -127,6 +128,7 @@ impl Picture<'_> {
                 self.sketch.path(&thread, Style::line(Token::Blue, MEDIUM));
             }
         }
+
         if self.layout.is_whole() {
             draw_marks(&mut self.sketch, &dots, packing.radius());
         } else {
@@ -166,6 +168,7 @@ impl Picture<'_> {
                 }
             }
         }
+
         let count = index.leaves().count();
         let leaves =
             index.nodes.iter().zip(self.node_colours()).filter(|(node, _)| node.below == 0);
@@ -205,6 +208,7 @@ impl Picture<'_> {
         for end in [you, nearest] {
             sketch.line(end, Point { y: keys.y, ..end }, Style::line(WIRE, HAIRLINE).dashed());
         }
+
         sketch.line(you, nearest, Style::line(Token::Ink, HAIRLINE));
         let star = BADGE_RADIUS * sketch.em;
         draw_ring(sketch, you, DOT_RADIUS * sketch.em);

@@ -49,6 +49,7 @@ impl Picture<'_> {
         if tip.x > you.x + sketch.em {
             sketch.arrow(you, tip, Style::line(Token::Ink, MEDIUM));
         }
+
         for (number, crossing) in (1_u32..).zip(crossings.iter().take(passed)) {
             sketch.circle(*crossing, CROSSING_RADIUS * sketch.em, Style::filled(Token::Orange));
             sketch.label(

@@ -68,11 +68,13 @@ impl<'a> Body<'a> {
         if line.text.is_empty() {
             return self.end_block();
         }
+
         // The model would copy a long id into every later event.
         if field == "id" && !value.contains('\0') {
             self.open.repeats_field |= self.open.id.replace(located(field)).is_some();
             return;
         }
+
         match (self.source.line(line.text), field) {
             (event_source::Line::Ignored, _) => self.ignore(line),
             (_, "data") => self.open.data.push(located(field)),

@@ -94,6 +94,7 @@ impl Head {
         {
             self.place = Place::Response;
         }
+
         let headers = match self.place {
             Place::Outside => return false,
             Place::Request => &mut self.request,

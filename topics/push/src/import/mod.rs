@@ -66,6 +66,7 @@ fn fit(text: &str) -> Fit {
             .filter_map(|line| Printed::of(line).text())
             .filter(|line| !line.trim().is_empty())
     };
+
     // YAML has `data:` too, but without a value or among other keys. Keys such as `data:17` have no
     // blank lines.
     let has_data = |start| {
@@ -94,6 +95,7 @@ fn read(text: &Text) -> Result<Reading, String> {
                     Paste what “curl -iN” prints; if they remain, the server chunks twice."
             .into());
     }
+
     if !stream.has_begun()
         && head.method.is_none()
         && stream.curls_error.is_none()
@@ -101,6 +103,7 @@ fn read(text: &Text) -> Result<Reading, String> {
     {
         return Err(refusal(&rules::cause_of_silence(&stream)));
     }
+
     let mut imported = Imported::new("Your event stream", "No event", judge(&stream, rules::RULES));
     if body.has_data() {
         let size = count(body.mean_bytes(), "byte");
@@ -229,6 +232,7 @@ impl<'a> Stream<'a> {
                 return;
             }
         }
+
         let may_be_head = begins_head || self.head.is_open() || !self.body.has_data();
         if (may_be_head && self.head.takes(line)) || (!self.has_begun() && is_prose(line.text)) {
             return;

@@ -81,10 +81,12 @@ fn wrong_origin(Stream { head, .. }: &Stream) -> Option<Finding> {
         Finding::fault(format!("A page from {} gets no event (CORS).", quoted(origin)))
             .on_field("Origin")
     };
+
     let finding = finding.on_field("Access-Control-Allow-Origin").lesson("push/ways.4");
     Some(finding.check("The browser’s console names the origin that was refused.").decision(
         "Whether to name that origin in Access-Control-Allow-Origin.",
-        "Its pages can then read your users’ streams. Echoing every Origin would open them to all sites.",
+        "Its pages can then read your users’ streams. Echoing every Origin would open them to all \
+         sites.",
         "https://developer.mozilla.org/en-US/docs/Web/Security/Practical_implementation_guides/CORS",
     ))
 }
@@ -132,6 +134,7 @@ fn joined_events(Stream { body, .. }: &Stream) -> Option<Finding> {
             || payload.lines().all(is_whole_message)
             || payload.contains("\n}\n{")
     };
+
     let joined: Vec<_> = body
         .events
         .iter()
@@ -146,6 +149,7 @@ fn joined_events(Stream { body, .. }: &Stream) -> Option<Finding> {
             Finding::note("A browser joins all data lines to one event.").on(only.cells()),
         );
     }
+
     let finding = Finding::fault(format!(
         "{} have no empty line between them.",
         count(joined.len(), "data line")
@@ -179,6 +183,7 @@ fn unusable_data(Stream { body, .. }: &Stream) -> Option<Finding> {
             finding.because("The data itself begins with “data:” or “event:”.").on([line.at]),
         );
     }
+
     if let Some(line) = beginning(&["{'", "[{'", "b'"]) {
         return Some(
             Finding::fault("JSON.parse fails on data with single quotes.")
@@ -186,6 +191,7 @@ fn unusable_data(Stream { body, .. }: &Stream) -> Option<Finding> {
                 .on([line.at]),
         );
     }
+
     let is_empty = body
         .data()
         .all(|line| ["", "[DONE]", "[object Object]", "undefined"].contains(&line.value));
@@ -207,6 +213,7 @@ fn ignored_lines(Stream { head, body, .. }: &Stream) -> Option<Finding> {
              content."
         }
     };
+
     let head =
         format!("A browser ignores {}, whose content is lost.", count(body.ignored.len(), "line"));
     Some(
@@ -246,6 +253,7 @@ fn held_back(Stream { head, body, .. }: &Stream) -> Option<Finding> {
         }
         _ => return None,
     };
+
     let finding = Finding::risk("The events may arrive late, and all at once.")
         .because(format!("{field} {reason}."));
     Some(

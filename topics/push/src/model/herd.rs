@@ -51,6 +51,7 @@ impl Herd {
             clients.push(Client { dropped, refusals: Vec::new(), accepted: 0 });
             due.push(Reverse((dropped + wait(0), index)));
         }
+
         let mut second = 0;
         let mut accepted = 0;
         while let Some(Reverse((at, index))) = due.pop() {

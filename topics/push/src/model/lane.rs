@@ -278,6 +278,7 @@ impl Run<'_> {
             if let Some(ending) = self.ending_in_silence(last_write, at) {
                 return ending;
             }
+
             if at > self.script.end {
                 break;
             } else if at == event_at {
@@ -314,6 +315,7 @@ impl Run<'_> {
                 self.lane.outcomes.push(Outcome { event, at, fate });
                 fate = Fate::DeliveredAgain;
             }
+
             if let Some(done) =
                 arrived.and_then(|at| self.send(Cargo::Acknowledgement, at, wire::webhook_answer()))
             {
@@ -322,6 +324,7 @@ impl Run<'_> {
                     .connections
                     .push(Connection { open: at..done, ending: Ending::Answered });
             }
+
             self.lane
                 .connections
                 .push(Connection { open: at..self.breaks, ending: Ending::Broken });

@@ -66,6 +66,7 @@ pub fn threads(messages: &[Message]) -> Schedule {
     for (index, message) in messages.iter().enumerate() {
         inboxes[usize::from(message.connection)].push_back(index);
     }
+
     let mut handled = vec![Handled::default(); messages.len()];
     let mut thread_free = vec![0; inboxes.len()];
     let mut core_free = 0;
@@ -106,6 +107,7 @@ pub fn event_loop(messages: &[Message], readiness: Readiness, awaits: bool) -> S
                 ready.push(connection);
             }
         }
+
         // Level-triggered epoll drops a connection from its list only now, so one that is ready
         // again keeps its place.
         ready.retain(|connection| !inboxes[*connection].is_empty());
@@ -115,6 +117,7 @@ pub fn event_loop(messages: &[Message], readiness: Readiness, awaits: bool) -> S
                 ready.iter().filter_map(|connection| inboxes[*connection].pop_front()).collect()
             }
         };
+
         let ended: Vec<_> = calls.extract_if(.., |(ends, _)| *ends <= now).collect();
         if batch.is_empty() && ended.is_empty() {
             let next_message = upcoming.peek().map(|(_, message)| message.at);
@@ -124,6 +127,7 @@ pub fn event_loop(messages: &[Message], readiness: Readiness, awaits: bool) -> S
             now = next;
             continue;
         }
+
         schedule
             .wakeups
             .push(Wakeup { at: now, batch: batch.iter().map(|index| *index as u32).collect() });
@@ -138,6 +142,7 @@ pub fn event_loop(messages: &[Message], readiness: Readiness, awaits: bool) -> S
             }
             schedule.handled[index] = Handled { began, answered: now };
         }
+
         for (_, index) in ended {
             schedule.handled[index].answered = now;
         }

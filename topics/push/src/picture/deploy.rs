@@ -126,6 +126,7 @@ fn draw_clients(sketch: &mut Sketch, deploy: &Deploy, since: Option<Ms>, seats: 
             on_new.push(moved(seats.door, seats.new.cell(index).middle(), client.accepted));
             continue;
         }
+
         let seat = seats.waiting.cell(index).middle();
         let next_try =
             client.refusals.iter().copied().find(|at| *at > since).unwrap_or(client.accepted);
@@ -139,6 +140,7 @@ fn draw_clients(sketch: &mut Sketch, deploy: &Deploy, since: Option<Ms>, seats: 
             None => moved(old_seat, seat, client.dropped),
         });
     }
+
     let radius = (DOT_SHARE * seats.old.cell(0).shorter_side()).max(SMALLEST_DOT_PX);
     for (crowd, colour) in [
         (on_old, Token::Blue),
@@ -193,6 +195,7 @@ fn draw_tries(sketch: &mut Sketch, deploy: &Deploy, since: Option<Ms>, area: Are
             );
         }
     }
+
     let allowed = plot.bottom_part(height(capacity));
     sketch.line(plot.bottom_left(), plot.bottom_right(), Style::line(WIRE, HAIRLINE));
     sketch.line(

@@ -61,6 +61,7 @@ pub fn draw(sketch: &mut Sketch, room: &Room, now: Ms) {
             );
         }
     }
+
     draw_server(sketch, first, 1, Place::below(first));
     draw_server(sketch, second, 2, Place::left_of(second));
     draw_chat(sketch, ann, "Ann", &journeys, &|_| Some(Look::Tinted(Token::Blue)));
@@ -97,6 +98,7 @@ fn draw_traffic(
     {
         signs::pipes(sketch, &[(route, PIPE * sketch.em)], colour);
     }
+
     for (number, journey) in (1..).zip(journeys) {
         let passed_on = Some(journey.sent + HOP);
         let departures = [
@@ -119,6 +121,7 @@ fn draw_traffic(
             }
         }
     }
+
     if room.is_cut(now) && room.broker.is_some() {
         sketch.failure_badge(routes[4].point_at(0.8), PIPE * sketch.em);
     }
@@ -144,6 +147,7 @@ fn draw_broker(sketch: &mut Sketch, area: Area, kind: Broker, published: usize) 
         }
         return;
     }
+
     sketch.circle(body.middle(), body.h / 8.0, Style::filled(Token::Orange));
     for (share, turn) in [(0.35, 0.15), (0.6, 0.15), (0.35, 0.65), (0.6, 0.65)] {
         let wave =

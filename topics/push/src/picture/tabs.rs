@@ -65,6 +65,7 @@ fn draw_pipes(sketch: &mut Sketch, browser: &Browser, area: Area, rows: usize) -
         sketch.rect(bundle, corner, Look::Plain.style());
         return bundle.padded(0.0, sketch.space.small).grid(1, rows, 0.0);
     }
+
     let slots = area.grid(1, rows, sketch.space.small);
     for slot in browser
         .tabs
@@ -75,6 +76,7 @@ fn draw_pipes(sketch: &mut Sketch, browser: &Browser, area: Area, rows: usize) -
         let pipe = slot.flattened_to((PIPE_SHARE * slot.h).min(THICKEST_PIPE * sketch.em));
         sketch.rect(pipe, corner, Look::Plain.style());
     }
+
     if !browser.pool.waiting.is_empty() {
         let beyond = slots.cell(HTTP1_CONNECTIONS);
         sketch.line(beyond.top_left(), beyond.top_right(), Style::line(Token::Red, MEDIUM));
@@ -102,6 +104,7 @@ fn draw_streams(
             sketch.pause_badge(stop, BADGE_RADIUS * sketch.em);
             continue;
         }
+
         let route = match browser.pool.slot_of(tab).map(|index| slots.cell(index)) {
             Some(slot) => Path::at(port).sweep_to(slot.left_middle()).line_to(slot.right_middle()),
             None => {
@@ -117,6 +120,7 @@ fn draw_streams(
             Style::filled(colour_of(tab)),
         );
     }
+
     if browser.link == TabLink::Shared && browser.tabs.len() > 1 {
         let beside = slots.cell(browser.tabs.len() / 2).left_middle();
         sketch.label(Text::soft("BroadcastChannel"), Place::starting_at(beside));

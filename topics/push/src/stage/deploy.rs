@@ -3,9 +3,11 @@
 use super::{Acted, Stage, Thing, caption, duration, in_other_scene, micros, millis, seconds};
 use crate::model::Ms;
 use crate::model::herd::{Herd, Rules};
+use crate::readouts::Invariant;
 use crate::settings::{Action, Backoff, Settings};
+use crate::subjects::SubjectKind;
 use draw::scene::Subject;
-use explainer::report::{Claim, Violations};
+use explainer::report::Violations;
 use explainer::words::number;
 use explainer::{ActionButton, Check, Event, Readout, Tone, View};
 use sketch::Sketch;
@@ -13,9 +15,7 @@ use std::rc::Rc;
 
 /// The time of the deploy with which every run begins.
 pub const FIRST: Ms = 1_000;
-pub const SERVER: Subject = Subject { kind: "server", id: 1 };
-const ACCEPTED: Claim =
-    Claim::new("accepted", "The new server refuses no client", "The new server refused a client");
+pub const SERVER: Subject = SubjectKind::Server.subject(1);
 
 pub struct Deploy {
     settings: Settings,
@@ -93,6 +93,7 @@ impl Stage for Deploy {
             let text = "The server has room, but the refused clients wait for their next attempt.";
             captions.push(caption(self.began + calm, Tone::Plain, "The spike is over", text));
         }
+
         captions.push(caption(
             self.began + took,
             Tone::Plain,
@@ -125,9 +126,9 @@ impl Stage for Deploy {
                 "More than {} clients come within one second.",
                 number(self.rules.capacity as usize)
             );
-            violations.add(ACCEPTED, micros(at), why);
+            violations.add_with(Invariant::Accepted, micros(at), || why);
         }
-        violations.checks(&[ACCEPTED])
+        violations.check_each(&[Invariant::Accepted])
     }
 
     fn readouts(&self, now: Ms) -> Vec<Readout> {

@@ -6,18 +6,15 @@ use super::{
 };
 use crate::model::Ms;
 use crate::model::lane::{Cargo, Fate, Lane, Outcome, Rules, Script, Way};
+use crate::readouts::Invariant;
 use crate::settings::{Action, Settings};
+use crate::subjects::SubjectKind;
 use draw::scene::Subject;
-use explainer::report::{Claim, Violations};
+use explainer::report::Violations;
 use explainer::words::{bytes, count, listed, within};
 use explainer::{ActionButton, Check, Event, Readout, Tone, View};
 use sketch::Sketch;
 use std::rc::Rc;
-
-const COMPLETE: Claim = Claim::new("complete", "No event is missed", "An event was missed");
-const ONCE: Claim = Claim::new("once", "No event arrives twice", "An event arrived twice");
-const OPEN: Claim =
-    Claim::new("open", "The proxy closes no connection", "The proxy closed a connection");
 
 pub struct Lanes {
     pub settings: Settings,
@@ -37,7 +34,7 @@ pub fn name(way: Way) -> &'static str {
 }
 
 pub fn subject(way: Way) -> Subject {
-    Subject { kind: "lane", id: way as u32 + 1 }
+    SubjectKind::Lane.subject(way as u32 + 1)
 }
 
 /// The keys of a lane's figures, and its name in their labels.
@@ -114,6 +111,7 @@ impl Lanes {
                 ways[outcome.event as usize].push(readout_names(lane.way).1);
             }
         }
+
         for ((ways, at), number) in ways.iter().zip(&self.script.events).zip(1u32..) {
             if ways.is_empty() {
                 continue;
@@ -140,6 +138,7 @@ impl Lanes {
             };
             captions.push(about(caption(outcome.at, tone, head, self.tell(lane.way, outcome))));
         }
+
         if let Some(flight) = lane.flights.iter().find(|flight| flight.cargo == Cargo::Heartbeat) {
             let text = format!(
                 "It sends one after every {} of silence.",
@@ -152,6 +151,7 @@ impl Lanes {
                 text,
             )));
         }
+
         let is_empty = |cargo: &Cargo| matches!(cargo, Cargo::Events(events) if events.is_empty());
         if let Some(flight) =
             lane.flights.iter().find(|it| lane.way == Way::LongPoll && is_empty(&it.cargo))
@@ -160,6 +160,7 @@ impl Lanes {
                 format!("The server holds a long poll for at most {}.", duration(self.rules.hold));
             captions.push(about(caption(flight.sent, Tone::Plain, "An empty response", text)));
         }
+
         for at in lane.idle_timeouts(END) {
             captions.push(about(caption(
                 at,
@@ -247,22 +248,28 @@ impl Stage for Lanes {
 
     fn checks(&self, now: Ms) -> Vec<Check> {
         let mut violations = Violations::default();
-        for (claim, fate) in [(COMPLETE, Fate::Missed), (ONCE, Fate::DeliveredAgain)] {
+        for (claim, fate) in
+            [(Invariant::Complete, Fate::Missed), (Invariant::Once, Fate::DeliveredAgain)]
+        {
             let found = self
                 .lanes
                 .iter()
                 .flat_map(|lane| lane.outcomes_until(now, fate).map(|it| (lane.way, it)));
             if let Some((way, outcome)) = found.min_by_key(|(_, outcome)| outcome.at) {
-                violations.add(claim, micros(outcome.at), self.tell(way, outcome));
+                violations.add_with(claim, micros(outcome.at), || self.tell(way, outcome));
             }
         }
+
         if let Some(at) = self.lanes.iter().flat_map(|lane| lane.idle_timeouts(now)).min() {
-            violations.add(OPEN, micros(at), self.tell_timeout());
+            violations.add_with(Invariant::Open, micros(at), || self.tell_timeout());
         }
         let has_webhook = self.lanes.iter().any(|lane| lane.way == Way::Webhook);
-        let applicable =
-            [Some(COMPLETE), has_webhook.then_some(ONCE), self.rules.idle_timeout.map(|_| OPEN)];
-        violations.checks(&applicable.into_iter().flatten().collect::<Vec<_>>())
+        let applicable = [
+            Some(Invariant::Complete),
+            has_webhook.then_some(Invariant::Once),
+            self.rules.idle_timeout.map(|_| Invariant::Open),
+        ];
+        violations.check_each(&applicable.into_iter().flatten().collect::<Vec<_>>())
     }
 
     fn readouts(&self, now: Ms) -> Vec<Readout> {
@@ -281,6 +288,7 @@ impl Stage for Lanes {
             ));
             all.push(super::size_readout(bytes, lane.bytes(now), &label(format!("sent by {way}"))));
         }
+
         all.push(Readout::count("missed", self.total(now, Fate::Missed), "events were missed"));
         let arrivals = self.total(now, Fate::Delivered) + self.total(now, Fate::DeliveredAgain);
         all.push(Readout::count("arrivals", arrivals, &label("times an event has arrived".into())));

@@ -3,20 +3,17 @@
 use super::{Acted, Stage, Thing, caption, duration, in_other_scene, micros};
 use crate::model::Ms;
 use crate::model::relay::{Broker, HOP, Journey};
+use crate::readouts::Invariant;
 use crate::settings::{Action, Relay, Settings};
+use crate::subjects::SubjectKind;
 use draw::scene::Subject;
-use explainer::report::{Claim, Violations};
+use explainer::report::Violations;
 use explainer::words::within;
 use explainer::{ActionButton, Check, Event, Readout, Tone, View};
 use sketch::Sketch;
 use std::ops::Range;
 use std::rc::Rc;
 
-const RELAYED: Claim = Claim::new(
-    "relayed",
-    "Every message reaches the clients of both servers",
-    "A message did not reach the clients of both servers",
-);
 const FIRST_MESSAGE: Ms = 500;
 const OFFERED_OUTAGE: Ms = 5_000;
 const LONGEST_OUTAGE: Ms = 60_000;
@@ -29,7 +26,7 @@ pub struct Room {
 }
 
 pub fn subject(server: u32) -> Subject {
-    Subject { kind: "server", id: server }
+    SubjectKind::Server.subject(server)
 }
 
 fn sending(at: Ms, number: usize) -> Event {
@@ -120,6 +117,7 @@ impl Stage for Room {
                 ),
             }
         }));
+
         let back = |outage: &Range<Ms>| {
             caption(outage.end, Tone::Plain, "Server 2 is back", "It reads from the broker again.")
         };
@@ -150,13 +148,11 @@ impl Stage for Room {
         let mut violations = Violations::default();
         if let Some(journey) = self.journeys(now).into_iter().find(|journey| journey.is_missed(now))
         {
-            violations.add(
-                RELAYED,
-                micros(journey.published()),
-                self.reason_for_miss().to_string(),
-            );
+            violations.add_with(Invariant::Relayed, micros(journey.published()), || {
+                self.reason_for_miss().to_string()
+            });
         }
-        violations.checks(&[RELAYED])
+        violations.check_each(&[Invariant::Relayed])
     }
 
     fn readouts(&self, now: Ms) -> Vec<Readout> {

@@ -5,9 +5,11 @@ use super::{
 };
 use crate::model::Ms;
 use crate::model::server::{self, Handled, Message, Readiness, Schedule};
+use crate::readouts::Invariant;
 use crate::settings::{Action, Design, Settings, Syscall};
+use crate::subjects::SubjectKind;
 use draw::scene::Subject;
-use explainer::report::{Claim, Violations};
+use explainer::report::Violations;
 use explainer::words::{bytes, count, no_such};
 use explainer::{ActionButton, Check, Event, Readout, Tone, View};
 use sketch::Sketch;
@@ -18,11 +20,6 @@ pub const BUSY: u8 = 8;
 pub const SLOW_CALL: Ms = 4_000;
 const WORK: Ms = 200;
 const MEAN_GAP: Ms = 700;
-const UNSTALLED: Claim = Claim::new(
-    "unstalled",
-    "No message waits for another connection’s slow call",
-    "A message waited for another connection’s slow call",
-);
 
 #[derive(Clone, Copy, PartialEq)]
 pub enum Kind {
@@ -36,7 +33,7 @@ impl Kind {
     }
 
     pub fn subject(self) -> Subject {
-        Subject { kind: "server", id: self as u32 + 1 }
+        SubjectKind::Server.subject(self as u32 + 1)
     }
 }
 
@@ -199,9 +196,9 @@ impl Stage for Server {
                 letter(waiting),
                 letter(slow)
             );
-            violations.add(UNSTALLED, micros(at), why);
+            violations.add_with(Invariant::Unstalled, micros(at), || why);
         }
-        violations.checks(&[UNSTALLED])
+        violations.check_each(&[Invariant::Unstalled])
     }
 
     fn readouts(&self, now: Ms) -> Vec<Readout> {

@@ -3,15 +3,15 @@
 use super::{Acted, Stage, Thing, caption, in_other_scene, micros};
 use crate::model::Ms;
 use crate::model::pool::{HTTP1_CONNECTIONS, Pool, Transport};
+use crate::readouts::Invariant;
 use crate::settings::{Action, MOST_TABS, Settings, TabLink};
+use crate::subjects::SubjectKind;
 use draw::scene::Subject;
-use explainer::report::{Claim, Violations};
+use explainer::report::Violations;
 use explainer::{ActionButton, Check, Event, Readout, Tone, View};
 use sketch::Sketch;
 use std::rc::Rc;
 
-const LOADS: Claim =
-    Claim::new("loads", "No tab waits for a connection", "A tab waited for a connection");
 const TAB_GAP: Ms = 1_000;
 
 #[derive(Clone, Copy)]
@@ -53,6 +53,7 @@ impl Browser {
                 (tab, "closes", heir)
             }
         };
+
         let text = match (served, change) {
             (None, _) => "No other tab is affected.".into(),
             (Some(_), Change::Open) => format!("It {}.", self.state(tab)),
@@ -81,7 +82,7 @@ pub struct Tabs {
 }
 
 pub fn subject(tab: u32) -> Subject {
-    Subject { kind: "tab", id: tab }
+    SubjectKind::Tab.subject(tab)
 }
 
 impl Tabs {
@@ -157,10 +158,10 @@ impl Stage for Tabs {
                     "Tab {tab} hangs: other tabs hold all {HTTP1_CONNECTIONS} connections to the \
                      host."
                 );
-                violations.add(LOADS, micros(at), why);
+                violations.add_with(Invariant::Loads, micros(at), || why);
             }
         }
-        violations.checks(&[LOADS])
+        violations.check_each(&[Invariant::Loads])
     }
 
     fn readouts(&self, now: Ms) -> Vec<Readout> {

@@ -1,17 +1,7 @@
 //! An account as a log of events, and a read model that a projector builds from it.
 
 use super::{Breach, Downtime};
-use explainer::report::Claim;
-
-pub const FRESH: Claim =
-    Claim::new("fresh", "A query shows every earlier write", "A query missed an earlier write");
-pub const FAITHFUL: Claim = Claim::new(
-    "faithful",
-    "The read model equals the events it has applied",
-    "The read model differs from the events it has applied",
-);
-pub const COVERED: Claim =
-    Claim::new("covered", "The account is never overdrawn", "The account was overdrawn");
+use crate::readouts::Invariant;
 
 /// The commands that arrive by themselves, in dollars.
 const COMMANDS: [i32; 10] = [50, 30, -20, 40, -60, 20, 50, -30, 10, -40];
@@ -268,20 +258,25 @@ impl EventLog {
             && position < version
         {
             breaches.push((
-                FRESH,
+                Invariant::Fresh,
                 format!("A query after event {version} got the balance after event {position}."),
             ));
         }
+
         let shown = self.shown;
         let applied = self.balance_at(self.position);
         if shown != applied {
             breaches.push((
-                FAITHFUL,
+                Invariant::Faithful,
                 format!("The read model says ${shown}, but its events add up to ${applied}."),
             ));
         }
+
         if self.balance() < 0 {
-            breaches.push((COVERED, format!("The account is overdrawn by ${}.", -self.balance())));
+            breaches.push((
+                Invariant::Covered,
+                format!("The account is overdrawn by ${}.", -self.balance()),
+            ));
         }
         breaches
     }

@@ -7,7 +7,7 @@ pub mod outbox;
 pub mod saga;
 pub mod tables;
 
-use explainer::report::Claim;
+use crate::readouts::Invariant;
 
 /// A crashed part runs again after this many beats.
 pub const RESTART_BEATS: u8 = 5;
@@ -16,7 +16,7 @@ pub const ORDER_GAP: u8 = 3;
 pub const MOST_ORDERS: u32 = 12;
 
 /// A check that does not hold, and why.
-pub type Breach = (Claim, String);
+pub type Breach = (Invariant, String);
 
 /// Whether a part runs.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]

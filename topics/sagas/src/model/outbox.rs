@@ -3,13 +3,7 @@
 
 use super::tables::{Reader, State, Tables};
 use super::{Arrivals, Breach, Downtime};
-use explainer::report::Claim;
-
-pub const KEPT: Claim = Claim::new("kept", "No event is lost", "An event was lost");
-pub const REAL: Claim =
-    Claim::new("real", "Every event has a committed order", "An event has no committed order");
-pub const ONCE: Claim =
-    Claim::new("once", "No order is shipped twice", "An order was shipped twice");
+use crate::readouts::Invariant;
 
 /// The beats for which a slow transaction stays open.
 const SLOW_BEATS: u8 = 8;
@@ -239,18 +233,20 @@ impl Outbox {
     }
 
     pub fn breaches(&self) -> Vec<Breach> {
-        let lost = self
-            .lost()
-            .into_iter()
-            .map(|id| (KEPT, format!("The event of committed order {id} is never published.")));
+        let lost = self.lost().into_iter().map(|id| {
+            (Invariant::Kept, format!("The event of committed order {id} is never published."))
+        });
         let phantoms = self
             .phantoms()
             .into_iter()
-            .map(|id| (REAL, format!("Event {id} is out, but has no order.")));
+            .map(|id| (Invariant::Real, format!("Event {id} is out, but has no order.")));
         let again = self.handled.iter().filter(|(_, handling)| *handling == Handling::ShippedAgain);
         lost.chain(phantoms)
             .chain(again.map(|(id, _)| {
-                (ONCE, format!("Event {id} was published again, so its order was shipped twice."))
+                (
+                    Invariant::Once,
+                    format!("Event {id} was published again, so its order was shipped twice."),
+                )
             }))
             .collect()
     }

@@ -2,17 +2,7 @@
 
 use super::books::{Book, Line, Outcome, PRICE, Repeat, Service};
 use super::{Arrivals, Breach, Downtime};
-use explainer::report::Claim;
-
-pub const ENDS: Claim =
-    Claim::new("ends", "Every saga ends complete or undone", "A saga was left half done");
-pub const BOOKS: Claim =
-    Claim::new("books", "Money and stock add up", "Money and stock do not add up");
-pub const ISOLATED: Claim = Claim::new(
-    "isolated",
-    "No order is refused because of one that is undone",
-    "An order was refused because of one that was undone",
-);
+use crate::readouts::Invariant;
 
 /// The beats after which the orchestrator stops waiting, or the broker delivers again.
 pub const TIMEOUT: u8 = 4;
@@ -288,6 +278,7 @@ impl Saga {
                 happenings.push(Happening::Restarted(Node::Step(step)));
             }
         }
+
         let restarts = self.order_service.beat();
         if !self.order_service.is_down() {
             self.orders.iter_mut().for_each(|order| order.timer = order.timer.saturating_sub(1));
@@ -311,6 +302,7 @@ impl Saga {
                 }
             }
         }
+
         if !self.order_service.is_down() {
             happenings.extend(restarts.then_some(Happening::Restarted(Node::Orders)));
             self.chase(restarts, &mut happenings);
@@ -379,6 +371,7 @@ impl Saga {
             (Service::Stock, _) if self.on_shelf() <= 0 => Outcome::Refused,
             _ => Outcome::Done,
         };
+
         let line = self.books[service as usize].commit(order, outcome, self.rules);
         self.latest = Some(service);
         let listener = match line.outcome {
@@ -387,6 +380,7 @@ impl Saga {
             Outcome::Refused | Outcome::Undone if step > 0 => Node::Step(step - 1),
             _ => Node::Orders,
         };
+
         // An event was committed with the first request, so only an orchestrator needs the answer
         // again.
         if self.is_orchestrated() || line.repeat != Repeat::Recognised {
@@ -423,6 +417,7 @@ impl Saga {
             order.status = status;
             order.timer = TIMEOUT;
         }
+
         match status {
             Status::Doing(step) => self.send(number, Node::Orders, Node::Step(step), Content::Do),
             Status::Undoing(step) => {
@@ -470,22 +465,25 @@ impl Saga {
             self.books.iter().flat_map(|book| &book.lines).find(|line| line.repeat == Repeat::Twice)
         {
             breaches.push((
-                BOOKS,
+                Invariant::Books,
                 format!("A request for order {} came twice, and took effect twice.", line.order),
             ));
         }
+
         if let Some((refused, holder)) = self.book(Service::Stock).needless_refusal() {
             let why =
                 format!("Order {refused} was refused for an item that order {holder} gave back.");
-            breaches.push((ISOLATED, why));
+            breaches.push((Invariant::Isolated, why));
         }
+
         for &Order { number, status, .. } in self.orders.iter().filter(|_| self.is_quiet()) {
             if !matches!(status, Status::Complete | Status::Undone) {
                 breaches.push((
-                    ENDS,
+                    Invariant::Ends,
                     format!("Order {number} is unfinished, and nothing works on it."),
                 ));
             }
+
             let [paid, taken, shipped] = self.books.each_ref().map(|book| book.total_of(number));
             if !self.adds_up(number, status) {
                 let paid = paid * PRICE;
@@ -493,7 +491,7 @@ impl Saga {
                 let why = format!(
                     "Order {number} has paid ${paid} for {parcels}, with {taken} taken from stock."
                 );
-                breaches.push((BOOKS, why));
+                breaches.push((Invariant::Books, why));
             }
         }
         breaches

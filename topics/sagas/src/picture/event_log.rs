@@ -151,6 +151,7 @@ fn draw_balances(sketch: &mut Sketch, area: Area, cells: Cells, log: &EventLog, 
         sketch
             .label(text, Place::above(if is_under_line { Area { y: level, ..end } } else { bar }));
     }
+
     if log.position > 0 {
         let colour = read_model_colour(log);
         let start = Point::new(cells.x_after(position), level);
@@ -236,6 +237,7 @@ fn draw_commands(sketch: &mut Sketch, area: Area, below: Area, log: &EventLog) {
     let [_, rejected, basis] = area
         .in_row(below)
         .rows(0.0, [sketch.lines(1), sketch.lines(1).only_if(log.rejected > 0), Track::rest()]);
+
     // The card of a concurrent server already tells of its own rejection.
     let on_cards = log
         .writers
@@ -247,6 +249,7 @@ fn draw_commands(sketch: &mut Sketch, area: Area, below: Area, log: &EventLog) {
             Place::right_in(rejected),
         );
     }
+
     if log.rules.basis == Basis::ReadModel {
         let remark = Text::soft("checked against the read model").wrapping().optional();
         sketch.label(remark, Place::aligned_in(basis, 1.0, 0.0));

@@ -94,6 +94,7 @@ fn draw_van(sketch: &mut Sketch, room: Area, look: Look, number: &str) {
         (1.0, 0.53),
         (1.0, 0.8),
     ];
+
     let van = room.fitted(VAN_ASPECT);
     sketch.path(&Path::in_area(van, &OUTLINE).close(), look.style());
     for axle in [van.point(0.22, 0.83), van.point(0.78, 0.83)] {

@@ -105,12 +105,14 @@ pub fn draw(sketch: &mut Sketch, area: Area, saga: &Saga, travelled: f32) {
         };
         sketch.arrow_along(&network.route(Wire::of(*message)), style);
     }
+
     for message in saga.messages.iter().filter(|message| message.held == 0) {
         sketch.arrow_along(
             &network.route(Wire::of(*message)),
             Style::line(colour(message.order), THICK),
         );
     }
+
     for message in &saga.messages {
         draw_message(sketch, network, saga, *message, travelled);
     }
@@ -190,6 +192,7 @@ fn label_trail(sketch: &mut Sketch, network: Network, saga: &Saga, trail: &[Trac
         if is_busy || trail.iter().take(index).any(|trace| is_on_wire(&trace)) {
             continue;
         }
+
         let route = network.route(wire);
         let sent = trail.iter().filter(is_on_wire).count();
         let lost = trail.iter().filter(is_on_wire).filter(|trace| trace.is_lost).count();
@@ -199,6 +202,7 @@ fn label_trail(sketch: &mut Sketch, network: Network, saga: &Saga, trail: &[Trac
             } else {
                 message.content != Content::Report(Outcome::Done)
             };
+
         let word = if lost > 0 || is_plain { "" } else { words::content(saga, *message) };
         let times = if sent - lost > 1 { format!("{}×", sent - lost) } else { String::new() };
         let name = Text::new([&times, word].join(" ").trim()).or(&times);

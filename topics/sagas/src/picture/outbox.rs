@@ -53,6 +53,7 @@ pub fn draw(sketch: &mut Sketch, outbox: &Outbox, travelled: f32) {
         sketch.arrow(way[0], way[1], Style::line(Token::Red, THIN).dashed());
         sketch.failure_badge(way[0].along(way[1], DEPARTURE), sketch.em);
     }
+
     let height = TRAVELLING_HEIGHT * sketch.em;
     let envelope_at =
         |share| Area::around(way[0].along(way[1], share), ENVELOPE_ASPECT * height, height);
@@ -63,6 +64,7 @@ pub fn draw(sketch: &mut Sketch, outbox: &Outbox, travelled: f32) {
             &id.to_string(),
         );
     }
+
     if has_relay {
         draw_service(sketch, service, outbox);
         sketch.arrow(service.right_middle(), database.left_middle(), wire());
@@ -139,6 +141,7 @@ fn draw_relay(sketch: &mut Sketch, gear: Area, database: Area, outbox: &Outbox) 
         [if reads_log { "CDC relay" } else { "Relay" }, "Relay"],
         outbox.relay_downtime,
     );
+
     let source = if reads_log { database.point(1.0, LOG) } else { database.right_middle() };
     sketch.arrow(source, gear.middle().towards(source, gear.w / 2.0), wire());
     if let Relay::Publishing(id) | Relay::Acknowledged(id) = outbox.relay {
@@ -214,6 +217,7 @@ fn draw_shipping(sketch: &mut Sketch, area: Area, outbox: &Outbox) {
     if shown.is_empty() {
         return draw_van(sketch, yard.inset(sketch.em), Look::Ghost(Token::Soft), "");
     }
+
     let columns = shown.len().div_ceil(2).clamp(2, 3).min(shown.len());
     let places = yard.grid(columns, shown.len().div_ceil(columns), sketch.space.tiny);
     for ((id, handling), place) in shown.iter().zip(places.cells()) {
@@ -244,6 +248,7 @@ fn note(outbox: &Outbox, database: Point, newest: Option<Point>) -> Option<(Stri
             newest?,
         ));
     }
+
     if let Some(id) = outbox.phantoms().first() {
         return Some((format!("Order {id} was rolled back, but its event is out."), database));
     }
@@ -252,6 +257,7 @@ fn note(outbox: &Outbox, database: Point, newest: Option<Point>) -> Option<(Stri
     {
         return Some((format!("The relay has published event {id} again."), newest?));
     }
+
     let open = outbox.tables.rows.iter().find(|row| row.state == State::Open);
     let words = match (open, outbox.publish.reader()) {
         (Some(row), Some(_)) => {

@@ -75,6 +75,7 @@ pub fn draw_stock(sketch: &mut Sketch, saga: &Saga) {
         );
         newest = services::draw_entry(sketch, cell, Service::Stock, *line, true);
     }
+
     let words = match note(saga) {
         Some((Service::Stock, words)) => words,
         _ => "Every order sees the same stock.".into(),
@@ -107,6 +108,7 @@ fn note(saga: &Saga) -> Option<(Service, String)> {
             format!("Payment keeps ${kept}, but order {} is {status}.", order.number),
         ));
     }
+
     if let [.., refusal, release] = saga.book(Service::Stock).lines[..]
         && (refusal.outcome, release.outcome) == (Outcome::Refused, Outcome::Undone)
     {
@@ -115,6 +117,7 @@ fn note(saga: &Saga) -> Option<(Service, String)> {
             format!("The item is back, too late for order {}.", refusal.order),
         ));
     }
+
     if let ([order], [_, refund]) = (&saga.orders[..], &payment.lines[..])
         && order.status == Status::Undone
         && (refund.outcome, refund.repeat) == (Outcome::Undone, Repeat::First)

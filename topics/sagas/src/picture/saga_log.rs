@@ -24,6 +24,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, saga: &Saga) {
     if is_down {
         sketch.failure_badge(area.top_right(), CRASH_BADGE_RADIUS * sketch.em);
     }
+
     let [head, body] =
         area.padded(0.0, sketch.space.small).rows(0.0, [sketch.lines(1), Track::rest()]);
     let shown =
@@ -52,6 +53,7 @@ fn write_head(sketch: &mut Sketch, head: Area, saga: &Saga, shown: usize) {
         let status = Text::soft(&format!("order {}", words::status(order.status)));
         sketch.label(status.optional(), Place::right_in(head));
     }
+
     let remark = match (saga.is_orchestrated(), saga.rules.has_log) {
         (true, true) => Text::soft(if saga.downtime(Node::Orders).has_crashed {
             "saga log on disk"
@@ -100,6 +102,7 @@ fn draw_order(sketch: &mut Sketch, row: Area, saga: &Saga, order: Order) {
         };
         return sketch.pill(row.padded(number.w, 0.0), look, status);
     }
+
     for (step, cell) in (0..STEPS).zip([first, second, third]) {
         let (look, word) = step_as_known(saga, order, step);
         sketch.pill(cell, look, Text::new(word));
@@ -123,6 +126,7 @@ fn draw_way(sketch: &mut Sketch, area: Area, saga: &Saga, order: Order, step: u8
         way = if awaited == 0 { way.right_part(way.w - size) } else { way.left_part(way.w - size) };
         draw_timer(sketch, timer.flattened_to(size).inset(MEDIUM), order);
     }
+
     if step_as_known(saga, order, step).0 == Look::Down {
         return;
     }

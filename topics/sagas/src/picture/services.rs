@@ -63,6 +63,7 @@ pub fn draw(sketch: &mut Sketch, column: Area, saga: &Saga, step: u8) -> Option<
             Some(Text::soft("nothing yet")),
         );
     }
+
     let aspect = if is_phone && shown.len() <= 3 { 2.0 } else { 1.0 };
     let mut newest = None;
     for (cell, line) in
@@ -117,6 +118,7 @@ pub fn draw_entry(
         (_, Outcome::Refused) => (refused, Text::new(words::of(service).refusal).or(word)),
         (_, Outcome::Irreversible) => (refused, Text::new("irreversible").or(word)),
     };
+
     let sign = draw_sign(sketch, cell, service, look, is_named.then(|| text.small()));
     let face = Area::of_disc(
         sign.point(if service == Service::Shipping { 0.35 } else { 0.5 }, 0.5),
@@ -165,6 +167,7 @@ fn draw_sign(
     if let Some(word) = word.filter(|_| !caption.is_empty()) {
         sketch.label(word, Place::inside(caption));
     }
+
     match service {
         Service::Payment => draw_coin(sketch, sign, look),
         Service::Stock => draw_crate(sketch, sign, look),

@@ -48,6 +48,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, outbox: &Outbox) {
         );
         draw_row(sketch, cells, outbox, *row);
     }
+
     if !log.is_empty() {
         draw_log(sketch, log, outbox);
     }
@@ -178,6 +179,7 @@ fn draw_log(sketch: &mut Sketch, area: Area, outbox: &Outbox) {
         let cell = log.column(place, room).padded(sketch.space.tiny, 0.0);
         sketch.log_cell(cell, Some(Entry { head: &id.to_string(), content: "", look }));
     }
+
     let position = log.column(passed, room);
     sketch.line(position.top_left(), position.bottom_left(), Style::line(Token::Ink, THICK));
     let free = log.split_left(log.column(shown.len(), room).x - log.x + sketch.space.small).1;

@@ -13,26 +13,29 @@ use crate::import::OwnDocuments;
 use crate::model::Segment;
 use crate::settings::{Action, Settings, Show};
 use crate::shop::{self, Lookup};
-use explainer::report::Claim;
 use sim::Micros;
 use std::rc::Rc;
 use steps::{STEP, Simulation, Story};
 
-pub const COMPLETE: Claim = Claim::new(
-    "complete",
-    "A search finds every matching document of the database",
-    "A search missed a matching document of the database",
-);
-pub const NO_GHOSTS: Claim = Claim::new(
-    "no-ghosts",
-    "A search finds no deleted document",
-    "A search found a deleted document",
-);
-pub const SAME_ORDER: Claim = Claim::new(
-    "same-order",
-    "Shards rank the results as one index would",
-    "Shards ranked the results differently from one index",
-);
+explainer::checks! {
+    pub enum Invariant {
+        Complete = (
+            "complete",
+            "A search finds every matching document of the database",
+            "A search missed a matching document of the database",
+        ),
+        NoGhosts = (
+            "no-ghosts",
+            "A search finds no deleted document",
+            "A search found a deleted document",
+        ),
+        SameOrder = (
+            "same-order",
+            "Shards rank the results as one index would",
+            "Shards ranked the results differently from one index",
+        ),
+    }
+}
 
 /// A change of the database, with the number of its document.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -164,6 +167,7 @@ impl Simulation for Engine {
             (Focus::Search { search, .. }, _) => search.lists.iter().map(Vec::len).sum(),
             _ => 0,
         };
+
         let texts = if Rc::ptr_eq(&self.texts, &earlier.texts) { 0 } else { self.texts.len() };
         let handles = texts + self.segments.len() + self.unseen.len() + self.deleted.len();
         new.map(|segment| entries(segment) * PER_POSTING).sum::<usize>()

@@ -63,6 +63,7 @@ impl Engine {
             self.focus = Focus::Scan(scan.clone());
             story.tell(self, step(Touch::Visited).times(batch.len() as u32));
         }
+
         story.tell(
             self,
             step(Touch::Compared).saying("The scan has reached the end", scan.progress()),

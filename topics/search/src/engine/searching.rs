@@ -1,6 +1,7 @@
 //! A search, told as the entries that it reads.
 
-use super::{COMPLETE, Engine, Focus, NO_GHOSTS, SAME_ORDER};
+use super::{Engine, Focus};
+use crate::engine::Invariant;
 use crate::model::{Hit, Options, Outcome, Query, Segment, Word, best, search};
 use crate::settings::Counting;
 use explainer::Tone;
@@ -51,6 +52,7 @@ impl Engine {
             counts_per_shard: settings.shards > 1 && settings.counting == Counting::Local,
             deleted: &self.tombstones,
         };
+
         let outcome = search(&query, &segments, &options);
         let best_overall = options.counts_per_shard.then(|| {
             let overall =
@@ -67,6 +69,7 @@ impl Engine {
             .map(|hit| hit.document)
             .filter(|it| self.deleted.contains(it))
             .collect();
+
         let lists = query.words.iter().map(|word| self.documents_with(word)).collect();
         Ok(Search {
             text: text.replace(char::is_control, " "),
@@ -108,6 +111,7 @@ impl Engine {
                 Step::new(Touch::Visited, ()).times(batch.len() as u32).lasting(duration),
             );
         }
+
         self.focus = focus(read, true);
         self.postings_read += read;
         self.matches_missed += search.missed.len();
@@ -120,14 +124,19 @@ impl Engine {
         let best = best(hits, self.settings.top as usize);
         let mut faults = Vec::new();
         if let Some(document) = search.missed.first() {
-            faults.push((COMPLETE, format!("Document {document} matches, but is in no segment.")));
+            faults.push((
+                Invariant::Complete,
+                format!("Document {document} matches, but is in no segment."),
+            ));
         }
+
         if let Some(document) = search.ghosts.first() {
             faults.push((
-                NO_GHOSTS,
+                Invariant::NoGhosts,
                 format!("Document {document} is found, but the database has deleted it."),
             ));
         }
+
         let mut pairs = best.iter().zip(search.best_overall.iter().flatten());
         if let Some((here, overall)) =
             pairs.find(|(here, overall)| here.document != overall.document)
@@ -135,13 +144,18 @@ impl Engine {
             let here = here.document;
             let overall = overall.document;
             faults.push((
-                SAME_ORDER,
+                Invariant::SameOrder,
                 format!("Document {here} stands where one index would put document {overall}."),
             ));
         }
+
         let (head, text, tone) = match faults.first() {
-            Some((SAME_ORDER, why)) => ("The order is wrong".into(), why.clone(), Tone::Bad),
-            Some((COMPLETE, why)) => ("A result is missing".into(), why.clone(), Tone::Bad),
+            Some((Invariant::SameOrder, why)) => {
+                ("The order is wrong".into(), why.clone(), Tone::Bad)
+            }
+            Some((Invariant::Complete, why)) => {
+                ("A result is missing".into(), why.clone(), Tone::Bad)
+            }
             Some((_, why)) => ("A result is out of date".into(), why.clone(), Tone::Bad),
             None => (
                 format!("The search has scored {}", count(hits.len(), "document")),
@@ -152,6 +166,7 @@ impl Engine {
         for (claim, why) in faults {
             story.violate(claim, why);
         }
+
         let step = Step::new(Touch::Compared, ())
             .times(hits.len() as u32)
             .lasting(CONCLUSION)

@@ -20,6 +20,7 @@ impl Engine {
                 "a typed document may have at most {MOST_CHARACTERS} characters; paste longer ones"
             ));
         }
+
         let words = self.settings.tokenizer().tokens(text).len();
         if words == 0 {
             return Err("the document has no letters or digits; write a few words".into());
@@ -107,6 +108,7 @@ impl Engine {
         if !matches!(self.focus, Focus::Document(..)) {
             self.focus = Focus::Index;
         }
+
         let text = match changes.len() {
             0 => "The buffer is empty, so nothing changes.".into(),
             changes => {
@@ -136,6 +138,7 @@ impl Engine {
                 [] => {}
             }
         }
+
         self.segments = merged;
         self.tombstones = Vec::new();
         self.focus = Focus::Index;

@@ -61,6 +61,7 @@ pub fn records<'a>(lines: &'a [&'a str]) -> Option<Sample<'a>> {
     if format.is_json() || format.is_printed() || has_usual_name(format.header()) || is_table {
         return Some(sample);
     }
+
     let is_header = |line: &&str| {
         may_be_header(line) && cells(line).into_iter().all(|name| has_usual_name(&[name]))
     };
@@ -68,6 +69,7 @@ pub fn records<'a>(lines: &'a [&'a str]) -> Option<Sample<'a>> {
     if let Some(table) = below_titles.and_then(|at| Sample::with_header(&lines[at..])) {
         return Some(table);
     }
+
     let with_header = Sample::with_header(lines).filter(|_| may_be_header(first))?;
     // Without usual names, a header differs from its rows by having single words above longer
     // texts.
@@ -138,6 +140,7 @@ pub fn fit(lines: &[&str]) -> Fit {
         return Fit::Possible.only_if(sentences >= FEWEST_DOCUMENTS && 2 * sentences > lines.len());
     };
     let Some(field) = text(&sample).value else { return Fit::No };
+
     // The messages of a log are rarely what its owner asks about.
     match (
         is_named(field) && !names::has_word(&field.name, "message"),

@@ -128,6 +128,7 @@ fn read(text: &Text) -> Result<Reading, String> {
     if fields::is_only_a_header(lines) {
         return Err("This is the header of a table, without rows: paste its rows too.".into());
     }
+
     let Some(mut sample) = fields::records(lines) else {
         let is_at_title = matches!(lines[..], [first, _, ..] if fields::is_title(first));
         return Ok(Reading::Rows(Box::new(Documents { is_at_title, ..Documents::default() })));
@@ -136,6 +137,7 @@ fn read(text: &Text) -> Result<Reading, String> {
     if sample.is_empty() {
         return Err("This result is empty: paste one that has documents.".into());
     }
+
     sample.fields.retain(fields::is_whole);
     let Some(field) = picker.field("text", &sample, fields::text(&sample)) else {
         return Err("No field with text was found: choose one, or export the documents with \
@@ -181,6 +183,7 @@ impl Rows for Documents {
         } else if collection.texts.is_empty() {
             return Err("No word was found: paste one document in each line.".into());
         }
+
         let summary = count(collection.texts.len(), "document")
             + if table.is_none() { ", one in each line" } else { "" };
         let mut findings = judge(&collection, rules::RULES);

@@ -46,6 +46,7 @@ pub fn stem(word: String) -> String {
     }) {
         replace(&mut word, ENDINGS, |stem| measure(stem) > 1);
     }
+
     replace(&mut word, &[("e", "")], |stem| {
         measure(stem) > 1 || (measure(stem) == 1 && !ends_short(stem))
     });

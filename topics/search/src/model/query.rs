@@ -196,12 +196,14 @@ impl Parser {
                 return Err("the query ends too early; add a word after the last operator".into());
             }
         };
+
         let tokens = self.tokenizer.tokens(&text);
         if tokens.is_empty() {
             return Err(format!(
                 "“{text}” has no letters or digits, so no index holds it; remove it"
             ));
         }
+
         self.words.extend(tokens.into_iter().map(|it| Word { term: it.term, is_prefix: false }));
         let is_prefix = self.takes(Symbol::Sign('*'));
         if let Some(last) = self.words.last_mut() {

@@ -163,6 +163,7 @@ fn search_segment(
                 .min(),
             None => walk.next(&query.expression, from),
         };
+
         let Some(document) = next else { break };
         target = document.checked_add(1);
         let mut found = Vec::new();
@@ -171,6 +172,7 @@ fn search_segment(
         {
             continue;
         }
+
         let length = segment.lengths.get(&document).copied().unwrap_or(0);
         let part = |phrase| match found.contains(&phrase) {
             true => counts.score(phrase, walk.occurrences(phrase, document), length, options),

@@ -125,6 +125,7 @@ impl Board {
             if !has_titles && engine.settings.shards <= 1 {
                 continue;
             }
+
             let title = if engine.settings.shards > 1 {
                 format!("shard {}", segment.shard + 1)
             } else {
@@ -197,6 +198,7 @@ impl Board {
             );
             sketch.label(Text::new(&all).on_patch(), Place::inside(self.sheets));
         }
+
         for &document in &self.documents {
             let is_lit = sketch.is_lit(document_subject(document));
             if self.has_numbers() || is_lit || engine.deleted.contains(&document) {
@@ -248,6 +250,7 @@ impl Board {
             };
             return sketch.path(&strokes, Style::line(ink, self.column(1).w.max(1.0)));
         }
+
         for document in documents {
             let look =
                 if engine.tombstones.contains(document) { Look::Ghost(Token::Red) } else { look };

@@ -78,6 +78,7 @@ pub fn draw_document(
             terms.push(&token.term);
         }
     }
+
     if shown.segments {
         return draw_delivery(sketch, engine, document, stage, &terms, shown);
     }
@@ -95,6 +96,7 @@ pub fn draw_document(
     if more > 0 {
         sketch.label(Text::soft(&count(more, "more word")), Place::below(page));
     }
+
     for (line, token) in tokens.iter().enumerate() {
         let word = page.inset(sketch.space.medium).row(line, tokens.len());
         let row = terms.iter().position(|term| *term == token.term).unwrap_or(0);
@@ -109,6 +111,7 @@ pub fn draw_document(
             );
         }
     }
+
     let motion = if matches!(moment.before.focus, Focus::Document(_, Stage::Terms)) {
         moment.motion()
     } else {

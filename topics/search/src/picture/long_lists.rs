@@ -47,6 +47,7 @@ pub fn draw(
                     Style::line(hue(row), MEDIUM),
                 );
             }
+
             sketch.dots(reads().map(|read| at(read.document)), radius, hue(row));
             let share =
                 Text::new(&format!("{} of {} read", number(reads().count()), number(list.len())));
@@ -56,6 +57,7 @@ pub fn draw(
             );
         }
     }
+
     let hits = search.hits(done.len());
     let first_jump = done.iter().find_map(|read| Some((at(read.skipped_from?), at(read.document))));
     let lit = if has_scores { best(hits, 1).first().copied() } else { hits.first() };

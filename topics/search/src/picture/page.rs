@@ -77,6 +77,7 @@ pub fn write(sketch: &mut Sketch, page: Area, head: Text, text: &str, marker: Ma
             break;
         }
     }
+
     for (word, text, area) in placed {
         let Some(text) = text else {
             sketch.rect(

@@ -37,6 +37,7 @@ pub fn draw_page(
     if let Some(hit) = hit.filter(|_| has_score) {
         head = head.then(Text::soft(&decimal::fixed(hit.score, 2)).optional());
     }
+
     if hit.is_none() {
         head = head.then(Text::soft("not found").or("missed").optional());
     }
@@ -71,6 +72,7 @@ pub fn draw_ranking(sketch: &mut Sketch, engine: &Engine, search: &Search, hits:
             repeats(engine, search, hit),
         );
     }
+
     let Some(first) = best.first() else {
         return sketch.label(Text::note("No match so far."), Place::inside(body));
     };
@@ -124,6 +126,7 @@ fn draw_tower(sketch: &mut Sketch, room: Area, search: &Search, hit: &Hit, repea
         }
         free = rest;
     }
+
     let score = decimal::fixed(hit.score, 2);
     sketch.label(
         if hit.score < full {

@@ -22,9 +22,10 @@ pub fn draw(sketch: &mut Sketch, engine: &Engine, scan: &Scan) {
     let page_at = |index: usize| {
         let row = index / columns;
         let along = index % columns;
-        let column = if row % 2 == 0 { along } else { columns - 1 - along };
+        let column = if row.is_multiple_of(2) { along } else { columns - 1 - along };
         desk.row(row, stored.div_ceil(columns)).column(column, columns).scaled(PAGE_SHARE)
     };
+
     let read = engine.stored().filter(|(document, _)| *document <= scan.reached).count();
     let trail = (0..read)
         .fold(Path::at(page_at(0).middle()), |path, index| path.line_to(page_at(index).middle()));
@@ -52,6 +53,7 @@ pub fn draw(sketch: &mut Sketch, engine: &Engine, scan: &Scan) {
             write(sketch, page, Text::name(&document.to_string()), text, &marker);
         }
     }
+
     if read < stored {
         return sketch.label(Text::note(&scan.progress()), Place::left_in(note));
     }

@@ -54,6 +54,7 @@ pub fn draw(
     for row in 0..board.rows {
         draw_list(sketch, &board, engine, search, row, done);
     }
+
     if !is_done {
         draw_cursors(
             sketch,
@@ -92,6 +93,7 @@ fn draw_matches(
         Some(word) => draw_other_terms(sketch, above, engine, word),
         None => {}
     }
+
     let all = &search.outcome.hits;
     let missed = engine.documents_to_follow().find(|it| {
         sketch.is_lit(document_subject(*it)) && all.iter().all(|hit| hit.document != *it)
@@ -124,12 +126,14 @@ fn draw_matches(
             draw_page(sketch, page, engine, search, hit.document, false);
         }
     }
+
     if !is_done {
         return board;
     }
     if let Some(document) = missed {
         draw_page(sketch, page_at(sketch, pages, found, places), engine, search, document, false);
     }
+
     if hits.is_empty() {
         sketch.label(Text::note("Nothing matches."), Place::inside(note));
     } else {
@@ -170,6 +174,7 @@ fn draw_stems(
             .row(0, 2)
             .padded(sketch.em / 2.0, sketch.space.small)
             .narrowed_to(WIDEST_WORD * sketch.em);
+
         let [kept, cut] = room.columns(
             sketch.space.small,
             [Track::share(2.6), Track::rest().only_if(!ending.is_empty())],
@@ -183,6 +188,7 @@ fn draw_stems(
                 sketch.label(Text::name(letters).scaled(1.3).shrinking(), Place::inside(part));
             }
         }
+
         sketch.arrow(
             room.bottom_middle(),
             board.cell(0, hit.document).top_middle(),
@@ -235,6 +241,7 @@ fn draw_storage(
     if shown.scores {
         draw_weights(sketch, &board, engine, search);
     }
+
     let places = (engine.settings.top as usize).min(MOST_PAGES);
     for (index, hit) in best(hits, places).iter().enumerate() {
         draw_page(
@@ -246,6 +253,7 @@ fn draw_storage(
             shown.scores,
         );
     }
+
     let lit = |document| {
         if shown.scores || board.rows > 1 {
             board.column(document)

@@ -1,6 +1,7 @@
 //! How wrong a sketch is, and how wrong it may be.
 
-use super::{Experiment, Union, WITHIN_BOUND};
+use super::{Experiment, Union};
+use crate::experiment::Invariant;
 use crate::model::{Bloom, Summary};
 use explainer::words::{number, percent};
 use std::hash::{Hash, Hasher};
@@ -121,6 +122,7 @@ impl Experiment {
                 Some(filter.shape().expected_rate(self.truth.distinct() as u64)),
             )
         };
+
         let (error, promised) = match &*self.summary {
             Summary::Bloom(filter) => of_filter(filter),
             Summary::Counting(counting) => of_filter(counting.filter()),
@@ -184,7 +186,7 @@ impl Experiment {
                 number(distinct),
                 percent(measured)
             );
-            story.violate(WITHIN_BOUND, why);
+            story.violate(Invariant::WithinBound, why);
         }
     }
 }

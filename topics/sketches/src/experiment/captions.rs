@@ -64,6 +64,7 @@ impl Experiment {
         if self.union == Union::Intersected {
             return self.union_in_words().1;
         }
+
         if let (Some(filter), Some((rate, _))) =
             (self.summary.filter(), self.false_positive_rates())
         {
@@ -74,11 +75,13 @@ impl Experiment {
                 percent(rate)
             );
         }
+
         if let Summary::Lossy(table) = &*self.summary {
             let kept = number(table.entries().len());
             let distinct = count(self.truth.distinct(), "distinct item");
             return format!("The table holds {kept} of {distinct}.");
         }
+
         let (estimate, truth) = self.estimate_and_truth();
         match self.settings.method {
             Method::HyperLogLog => {
@@ -128,6 +131,7 @@ impl Experiment {
             Verb::Ask => format!("Looking up {name}."),
             Verb::Remove => format!("Removing {name}."),
         };
+
         let text = match &*self.summary {
             Summary::Bloom(_) | Summary::Counting(_) => {
                 let places: Vec<_> =
@@ -163,6 +167,7 @@ impl Experiment {
                 changed.push(place);
             }
         }
+
         let text = match (old, new) {
             (_, Summary::DdSketch(_)) => {
                 return (
@@ -242,18 +247,21 @@ impl Experiment {
                 text,
             );
         }
+
         if self.settings.method == Method::List {
             return (
                 format!("Is {name} there? {}.", if is_there { "Yes" } else { "No" }),
                 self.state_in_words(),
             );
         }
+
         if self.settings.method == Method::HyperLogLog {
             return (
                 format!("HyperLogLog keeps no list to find {name} in."),
                 self.state_in_words(),
             );
         }
+
         let (estimate, truth) = self.estimate_and_truth();
         let reason = match self.settings.method {
             _ if estimate == truth => String::new(),

@@ -14,25 +14,31 @@ use crate::stream::{Stream, server_of};
 use crate::truth::Truth;
 use accuracy::Probes;
 use explainer::Tone;
-use explainer::report::Claim;
 use explainer::settings::Choice;
 use explainer::words::number;
 use sim::{MS, Micros};
 use std::rc::Rc;
 use steps::{STEP, Simulation, Step, Story, Touch};
 
-pub const NEVER_FORGETS: Claim = Claim::new(
-    "no-false-negative",
-    "A Bloom filter never says “no” to an item that it holds",
-    "A Bloom filter said “no” to an item that it holds",
-);
-pub const NEVER_INVENTS: Claim = Claim::new(
-    "no-false-positive",
-    "Each “maybe” that you got from a Bloom filter was right",
-    "A Bloom filter’s “maybe” was wrong",
-);
-pub const WITHIN_BOUND: Claim =
-    Claim::new("within-bound", "The error is within its bound", "The error exceeds its bound");
+explainer::checks! {
+    pub enum Invariant {
+        NeverForgets = (
+            "no-false-negative",
+            "A Bloom filter never says “no” to an item that it holds",
+            "A Bloom filter said “no” to an item that it holds",
+        ),
+        NeverInvents = (
+            "no-false-positive",
+            "Each “maybe” that you got from a Bloom filter was right",
+            "A Bloom filter’s “maybe” was wrong",
+        ),
+        WithinBound = (
+            "within-bound",
+            "The error is within its bound",
+            "The error exceeds its bound",
+        ),
+    }
+}
 
 /// The first items of a run are told step by step, unless the sketch already has many.
 const TOLD_ITEMS: u32 = 3;
@@ -172,6 +178,7 @@ impl Simulation for Experiment {
         if fed >= length {
             return;
         }
+
         if self.is_told(fed) {
             return self.add(self.arrival(fed), story, |truth| truth.fed += 1);
         }

@@ -1,6 +1,7 @@
 //! What the reader can do with a sketch, step by step.
 
-use super::{Experiment, Focus, NEVER_FORGETS, NEVER_INVENTS, Phase, Union, Verb, WITHIN_BOUND};
+use super::{Experiment, Focus, Phase, Union, Verb};
+use crate::experiment::Invariant;
 use crate::model::Summary;
 use crate::settings::Method;
 use crate::stream::generated_name;
@@ -32,6 +33,7 @@ impl Experiment {
             Summary::Lossy(table) => table.note(&focus.item),
             _ => self.insert(&focus.item, focus.time, focus.server),
         }
+
         record(&mut self.truth);
         self.measure();
         self.check_planned_rate(story);
@@ -66,13 +68,14 @@ impl Experiment {
                 focus.others = self.setters(item);
                 tone = Tone::Warn;
                 story.violate(
-                    NEVER_INVENTS,
+                    Invariant::NeverInvents,
                     format!("The filter said “maybe” to {name}, which it does not hold."),
                 );
             }
             Some(false) if is_there => tone = Tone::Bad,
             _ => {}
         }
+
         if self.settings.method == Method::CountMin {
             focus.others = self.heaviest_sharer(item).into_iter().collect();
         }
@@ -84,8 +87,9 @@ impl Experiment {
                 "The estimate was {estimate}, and the truth {truth}. The bound is likely, not \
                  certain."
             );
-            story.violate(WITHIN_BOUND, why);
+            story.violate(Invariant::WithinBound, why);
         }
+
         let (head, text) = self.answer_in_words(&focus);
         story.tell(
             self,
@@ -170,6 +174,7 @@ impl Experiment {
                         settings"
                 .into());
         }
+
         let mut focus = Focus::new(Verb::Remove, item);
         self.find(&focus, story);
         let before = self.clone();
@@ -183,6 +188,7 @@ impl Experiment {
             }
             _ => {}
         }
+
         // A plain filter is a set. The counting kind holds an item as often as it was added.
         let count = self.truth.count(item);
         let removed = if self.settings.method == Method::Counting { count.min(1) } else { count };
@@ -200,11 +206,13 @@ impl Experiment {
                 focus.others.push((place, other.into()));
             }
         }
+
         if let Some((_, victim)) = focus.others.first() {
             let why =
                 format!("Removing {} has cleared a bit that {} needs.", brief(item), brief(victim));
-            story.violate(NEVER_FORGETS, why);
+            story.violate(Invariant::NeverForgets, why);
         }
+
         let (head, text) = self.removal_in_words(&focus, is_accepted);
         let tone = if focus.others.is_empty() { Tone::Plain } else { Tone::Bad };
         story.tell(

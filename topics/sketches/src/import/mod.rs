@@ -94,6 +94,7 @@ fn from_link(text: &str) -> Result<Stream, String> {
             number(LONGEST_IN_LINK)
         ));
     }
+
     let mut list = List::default();
     let has_times = text.contains('\t');
     for line in text.split('\n') {

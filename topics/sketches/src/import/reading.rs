@@ -110,6 +110,7 @@ fn fields_of_items(all: &Sample, mut picker: Picker) -> Result<Fields, String> {
         "Is this the field to count?",
     );
     let item = picker.field("item", &sample, guess).ok_or(NO_FIELD)?.place.clone();
+
     // Only one sketch needs times, so a doubtful field is left alone.
     let is_other_number = |field: &Field| {
         let is_named = names::DELAY.fits(&field.name) || names::unit(&field.name).is_some();
@@ -275,6 +276,7 @@ impl Rows for ItemReader {
                  period."
             ));
         }
+
         self.collected.spread_totals();
         let Collected { mut list, cells, sum, .. } = self.collected;
         if list.ids.is_empty() {
@@ -282,12 +284,14 @@ impl Rows for ItemReader {
                         as “kiwi,12”."
                 .into());
         }
+
         let List { has_more, untimed, capped, .. } = list;
         let is_list = matches!(self.shape, Shape::List { .. });
         // The lines of a list are times only if all of them are numbers.
         if is_list && untimed > 0 {
             list.times.clear();
         }
+
         let items = Items {
             stream: list.into_stream(),
             cells,
@@ -300,6 +304,7 @@ impl Rows for ItemReader {
         if let Shape::Fields(fields) = &self.shape {
             findings.extend(fields.records.shortfall());
         }
+
         let summary =
             count(items.stream.length(), "item") + if is_list { ", each a whole line" } else { "" };
         Ok(Imported::new("Your items", summary, findings).playing(items.stream, Vec::new()))

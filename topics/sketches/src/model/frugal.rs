@@ -54,11 +54,13 @@ impl Frugal {
         if direction == 0 || !self.follows(direction) {
             return;
         }
+
         if self.stride == Stride::One {
             self.estimate += direction;
             return;
         }
         self.step += direction * self.direction;
+
         // A move never passes the value.
         let overshoot = (self.step - distance.saturating_abs()).max(0);
         self.step -= overshoot;

@@ -46,6 +46,7 @@ impl Cells {
                 thinned,
             };
         }
+
         let drawn = thinned.drawn as usize;
         let height = |columns: usize| drawn.div_ceil(columns) as f32 * room.w / columns as f32;
         let columns = BYTES_IN_ROW
@@ -99,6 +100,7 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage) -> Note {
             &cells.thinned.remark().unwrap_or(set),
         );
     }
+
     draw_cells(sketch, stage, &cells, lit);
     draw_items(
         sketch,
@@ -142,6 +144,7 @@ pub fn draw_strangers(sketch: &mut Sketch, stage: &Stage) -> Note {
             if is_wrong { Token::Red.into() } else { QUIET },
         );
     }
+
     let words = match wrong {
         _ if expected < 1.0 => "Under 1 in 100 is a false positive.".into(),
         1 => "About 1 in 100 is a false positive.".into(),
@@ -173,6 +176,7 @@ fn shown_items(sketch: &Sketch, stage: &Stage, row: Area) -> Vec<Shown> {
             ));
         }
     }
+
     let own = stage.done().filter(|focus| shown.len() < room && truth.count(&focus.item) > 0);
     if shown.is_empty() && truth.distinct() <= MOST_ITEMS_WITH_LINES {
         shown.extend(
@@ -183,6 +187,7 @@ fn shown_items(sketch: &Sketch, stage: &Stage, row: Area) -> Vec<Shown> {
     } else {
         shown.extend(own.map(|focus| new(&focus.item, Some(OWN))));
     }
+
     let columns = row.grid(shown.len(), 1, sketch.space.small).cells();
     shown
         .iter_mut()
@@ -214,6 +219,7 @@ fn draw_items(
             .into_iter()
             .for_each(|place| sketch.path(&way(*area, place, 1.0), style));
     }
+
     for Shown { item, colour, area } in shown {
         for (place, _) in others(stage).iter().filter(|(_, other)| **other == **item) {
             sketch
@@ -221,6 +227,7 @@ fn draw_items(
         }
         item_chip(sketch, *area, *colour, item);
     }
+
     if let Some(first) = shown.first() {
         let name =
             if shown.len() == stage.now.truth.distinct() { "added items" } else { "some items" };
@@ -297,6 +304,7 @@ fn draw_hashes(sketch: &mut Sketch, stage: &Stage, row: Area, cells: &Cells, pla
     let order = sim::order::sorted_indices(
         &places.iter().map(|place| cells.at(*place).x as u64).collect::<Vec<_>>(),
     );
+
     // The first half of the way leads to the boxes, and the second half to the cells.
     let reach = 2.0 * stage.reach();
     let name = |place: u32| format!("{} {}", stage.now.cell_noun(), number(place));
@@ -338,10 +346,12 @@ fn note(stage: &Stage, cells: &Cells, places: &[u32], shown: &[Shown]) -> Note {
             cells.grid.area.bottom_middle(),
         ));
     };
+
     let name = shortened(&focus.item, 10);
     let first = cells.at(*places.first()?);
     let clear =
         places.iter().find(|place| now.summary.cell(**place) == 0).map(|place| cells.at(*place));
+
     // A line to a cell would pass the items, and look like one of theirs.
     let own = shown.iter().find(|it| it.colour == Some(OWN)).map(|it| it.area);
     let other = shown.iter().find(|it| it.colour.is_some_and(|colour| colour != OWN));

@@ -37,6 +37,7 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage, registers: &HyperLogLog) -> Note
             is_followed.then_some(OWN),
             item,
         );
+
         let rank = registers.split(item.as_bytes()).rank;
         draw_tosses(sketch, coins, rank, highest.max(FEWEST_COINS));
         let ink = if rank == highest { RANK } else { Token::Soft };

@@ -78,6 +78,7 @@ fn draw_rows(sketch: &mut Sketch, stage: &Stage, area: Area, table: &CountMin) {
         (0..table.depth()).flat_map(|row| cells.places().map(move |column| row * width + column))
     };
     let highest = drawn().map(|place| table.counter(place)).fold(LEAST_FULL, u32::max);
+
     // In a wide table, the few counters of frequent items would flatten all others.
     let full = highest.min(LEAST_FULL + TALLEST * stage.now.truth.total() / width) as f32;
     let own = stage.focus.map_or(0, |focus| stage.now.truth.count(&focus.item));
@@ -99,6 +100,7 @@ fn draw_rows(sketch: &mut Sketch, stage: &Stage, area: Area, table: &CountMin) {
         if cells.column(lane, 0).w < NARROWEST_BOX {
             sketch.rect(lane, CELL_CORNER * sketch.em, Style::filled(Token::Wash));
         }
+
         for column in cells.places().filter(|column| Some(first + column) != lit) {
             draw_counter(
                 sketch,
@@ -108,6 +110,7 @@ fn draw_rows(sketch: &mut Sketch, stage: &Stage, area: Area, table: &CountMin) {
                 None,
             );
         }
+
         let Some(place) = places.get(row) else { continue };
         let cell = cells.column(lane, place % width);
         thread(sketch, from, cell.top_middle(), reached);
@@ -127,6 +130,7 @@ fn draw_counter(sketch: &mut Sketch, cell: Area, value: u32, full: f32, own: Opt
     if cell.w >= NARROWEST_BOX {
         sketch.rect(cell, corner, Style::filled(Token::Wash));
     }
+
     let mut fill = |from: u32, to: u32, token: Token| {
         if to > from {
             let part = storeys(cell, cell.h / full, from as f32..to as f32);
@@ -178,6 +182,7 @@ fn draw_shares(
             }
         }
     }
+
     let frame = lane(sketch, area, winner, values.len()).padded(0.0, -THIN);
     sketch.rect(frame, CARD_CORNER * sketch.em, Style::line(Token::Ink, THIN));
     Some(frame.bottom_right().left(sketch.space.small))

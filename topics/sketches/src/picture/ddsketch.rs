@@ -53,6 +53,7 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage, buckets: &DdSketch) -> Note {
             stage.reach(),
         );
     }
+
     buckets.buckets().next()?;
     let [lower, upper] = buckets.limits(chosen).map(|ms| number(libm::round(ms) as u32));
     let name = stage.now.percentile_name();

@@ -86,6 +86,7 @@ fn gauge(experiment: &Experiment) -> Option<Gauge> {
             promised: experiment.settings.wanted_error().map(wanted),
         });
     }
+
     let reading = experiment.reading()?;
     let (title, unit) = match (experiment.settings.method, experiment.union) {
         (Method::HyperLogLog, Union::Intersected) => ("Items on both servers".into(), ""),
@@ -98,6 +99,7 @@ fn gauge(experiment: &Experiment) -> Option<Gauge> {
         }
         _ => (format!("Count of {}", shortened(&experiment.watched, 12)), ""),
     };
+
     let promise = |(low, high): (i64, i64)| {
         let name = promise_name(experiment);
         let range = format!("{} to {}", number(low), number(high));
@@ -171,6 +173,7 @@ fn draw_gauge(sketch: &mut Sketch, stage: &Stage, area: Area) {
         );
         keys.push(Key::square(name, band));
     }
+
     let dot = Style::filled(colour).outlined(Token::Card, THIN);
     sketch.circle(up_to(gauge.estimate).right_middle(), ESTIMATE_RADIUS * sketch.em, dot);
     draw_mark(
@@ -197,6 +200,7 @@ fn draw_history(sketch: &mut Sketch, stage: &Stage, area: Area) {
         Method::Lossy => ("Largest error so far", rounded),
         Method::Frugal | Method::DdSketch => ("Error so far, in ms", rounded),
     };
+
     let [plot, foot] = heading(sketch, area, title, &words(last.error), OWN);
     let plot = plot.inset(sketch.space.tiny);
     let end = history.iter().map(|sample| sample.items).fold(experiment.length().max(1), u32::max);

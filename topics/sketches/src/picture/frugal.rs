@@ -38,6 +38,7 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage, frugal: &Frugal) -> Note {
     if stage.reach() >= 1.0 {
         sketch.circle(landing, MARK_ARM * sketch.em, Style::filled(OWN));
     }
+
     stage.done()?;
     let time = number(focus.time);
     let words = match frugal.estimate() - old {

@@ -71,6 +71,7 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage, registers: &HyperLogLog) -> Note
         };
         return Some((Text::note(&words), frame.bottom_middle()));
     }
+
     let (focus, split) = stage.focus.zip(split)?;
     let exit = draw_hash(sketch, stage, hash, split, registers.precision());
     let column = cells.column(plot, split.register);
@@ -178,6 +179,7 @@ fn draw_hash(
         sketch.rect(slim(cell(bit)), CELL_CORNER * sketch.em, style);
         sketch.label(text, Place::inside(cell(bit)));
     }
+
     let border = cell(precision).in_row(names).right_middle();
     let register = Text::name(&format!("register {}", number(split.register))).small().ink(OWN);
     let exit = Point::new(border.x + sketch.width_of(&register) / 2.0, names.bottom());

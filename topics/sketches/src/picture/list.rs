@@ -39,6 +39,7 @@ fn draw_letters(sketch: &mut Sketch, stage: &Stage) -> Option<Area> {
             end
         }
     };
+
     let squares = truth.items().fold(0, |end, (item, _)| start_of(end, item.len()) + item.len());
     let grid = stage.area.split_top(sketch.em).1.grid(
         LETTERS_IN_ROW,

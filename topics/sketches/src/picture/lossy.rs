@@ -54,6 +54,7 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage, after: &Lossy) -> Note {
     let tracks =
         [Track::fixed(WINDOW_HEIGHT * em), Track::rest(), text_line, Track::share(12.0), text_line];
     let [window, _, counts, plot, names] = stage.area.rows(0.0, tracks);
+
     // A picture without a margin shows few entries, so that they keep their names.
     let narrowest = if stage.margin.is_empty() { NAMED_SLOT * em } else { NARROWEST_SLOT_PX };
     let entries = shown_entries(stage, table, (plot.w / narrowest) as usize);
@@ -71,6 +72,7 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage, after: &Lossy) -> Note {
     if let Some(slot) = followed.filter(|_| !is_pruning) {
         draw_thread(sketch, stage, &piles, slot, entries[slot].1);
     }
+
     for (slot, (item, entry)) in entries.iter().enumerate() {
         let is_followed = followed == Some(slot);
         draw_entry(sketch, stage, &piles, slot, *entry, is_followed, is_dropped(entry));
@@ -141,6 +143,7 @@ fn draw_entry(
         let base = storeys(column, piles.unit, 0.0..entry.missed as f32);
         sketch.rect(base, BAR_CORNER, Style::line(QUIET, HAIRLINE).dashed());
     }
+
     bricks(sketch, column, piles.unit, entry.missed as f32..entry.at_most() as f32, ink);
     if is_dropped {
         sketch.cross(counted.middle(), stage.motion * (MARK_ARM * sketch.em).min(column.w / 2.0));
@@ -233,6 +236,7 @@ fn draw_window(sketch: &mut Sketch, stage: &Stage, row: Area, table: &Lossy) {
     if row.w / (size as f32) < NARROWEST_BOX {
         return sketch.meter(row, filled as f32 / size as f32, LINE);
     }
+
     for seat in 0..size {
         let style = if seat < filled { Style::filled(LINE) } else { Style::line(QUIET, HAIRLINE) };
         sketch.rect(slim(row.column(seat as usize, size as usize)), CELL_CORNER * sketch.em, style);

@@ -68,6 +68,7 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage) -> Note {
             &says(stage, summary, now.truth.distinct_on(server)),
         );
     }
+
     if now.is_whole() {
         merged.draw(
             sketch,
@@ -77,11 +78,13 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage) -> Note {
             &says(stage, &now.summary, now.truth.distinct()),
         );
     }
+
     let unit = lanes[0].plot.h
         / cells.places().map(|place| now.summary.cell(place)).fold(1, u32::max) as f32;
     for place in cells.places() {
         draw_cell(sketch, stage, lanes, unit, place, [a.cell(place), b.cell(place)]);
     }
+
     if let Some(focus) = stage.focus.filter(|it| it.verb == Verb::Add || now.is_whole()) {
         let lane = lanes.get(focus.server).filter(|_| focus.verb == Verb::Add).unwrap_or(&merged);
         for column in stage.places().into_iter().map(|place| lane.column(place)) {
@@ -89,6 +92,7 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage) -> Note {
             sketch.rect(column, BAR_CORNER, Style::line(OWN, THIN));
         }
     }
+
     let words = match now.union {
         Union::Apart => {
             let sum = distinct(a)? + distinct(b)?;

@@ -17,6 +17,7 @@ mod times;
 use crate::experiment::{Experiment, Focus, Phase, Verb, items};
 use crate::model::Summary;
 use crate::settings::Method;
+use crate::subjects::SubjectKind;
 use draw::motion::ease;
 use draw::scene::{Scene, Subject, Token};
 use explainer::words::{number, shortened};
@@ -26,9 +27,9 @@ use sim::{MS, Micros};
 use sketch::{Area, Em, Look, Place, Point, Size, Sketch, Text, Track};
 use steps::{Drawing, Moment};
 
-pub const STREAM: Subject = Subject { kind: "stream", id: 1 };
-pub const CELLS: Subject = Subject { kind: "sketch", id: 1 };
-pub const GAUGE: Subject = Subject { kind: "error", id: 1 };
+pub const STREAM: Subject = SubjectKind::Stream.subject(1);
+pub const CELLS: Subject = SubjectKind::Sketch.subject(1);
+pub const GAUGE: Subject = SubjectKind::Error.subject(1);
 
 /// The colour of the item that is followed, and of its share in a counter.
 const OWN: Token = Token::Blue;

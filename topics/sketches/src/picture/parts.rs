@@ -97,6 +97,7 @@ pub fn bricks(sketch: &mut Sketch, column: Area, unit: f32, levels: Range<f32>, 
     if levels.is_empty() {
         return;
     }
+
     if unit < LOWEST_BRICK_PX || column.w < NARROWEST_BOX {
         return sketch.rect(storeys(column, unit, levels), BAR_CORNER, Style::filled(ink));
     }

@@ -47,6 +47,7 @@ pub fn draw_times(sketch: &mut Sketch, stage: &Stage, pile: Area, axis: &Axis) {
     for (time, count) in stage.now.truth.times().iter().enumerate() {
         bins[(time * BINS / axis.end as usize).min(BINS - 1)] += count;
     }
+
     let unit =
         (pile.h - sketch.space.large).max(1.0) / bins.into_iter().fold(LEAST_TOP, u32::max) as f32;
     for (bin, count) in bins.into_iter().enumerate().filter(|(_, count)| *count > 0) {
@@ -56,6 +57,7 @@ pub fn draw_times(sketch: &mut Sketch, stage: &Stage, pile: Area, axis: &Axis) {
             Style::filled(QUIET),
         );
     }
+
     sketch.line(pile.bottom_left(), pile.bottom_right(), Style::line(WIRE, THIN));
     sketch.label(
         Text::soft(&(number(axis.end) + " ms +")).optional(),

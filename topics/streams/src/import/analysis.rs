@@ -81,18 +81,21 @@ impl Log {
             return Err("The two times are more than a year apart: choose other fields, or write \
                         both with their dates.");
         }
+
         let (events, cells) = in_order_of_arrival(kept);
         // Two units of one time can be rounded to neighbouring milliseconds.
         if events.iter().all(|it| it.delay().abs() <= 1) {
             return Err("Both fields have the same times, so no delay can be seen: choose a \
                         field that the receiver writes.");
         }
+
         let delays = delays(&events);
         let behind = disorder(&events);
         if percentile(&delays, 50) < 0 {
             return Err("Most events seem to arrive before they happen: swap the two fields, or \
                         check their clocks and time zones.");
         }
+
         Ok(Log {
             events,
             cells,
@@ -139,6 +142,7 @@ impl Log {
                 length(second_ms)
             ));
         }
+
         if views.iter().any(|it| it.arrived == LAST_ARRIVAL_MS) {
             sentences.push("Arrivals after its end are moved to its last second".into());
         }

@@ -107,6 +107,7 @@ fn pick_times<'s>(
     {
         std::mem::swap(&mut event, &mut arrival);
     }
+
     let is_doubtful = fields.len() > 2 || (arrival.is_some() && !is_named);
     let event = picker.field(
         "happened",
@@ -135,11 +136,13 @@ pub fn read(text: &Text) -> Result<Reading, String> {
             "The two times seem to have different units: write both in the same one.".into()
         );
     }
+
     if find::has_rounded_times(event) || find::has_rounded_times(arrival) {
         return Err(
             "A spreadsheet has rounded these times: export them with all their digits.".into()
         );
     }
+
     if find::date(&sample, event).is_some_and(|dates| dates.distinct() > 1) {
         return Err("Dates and times of day stand in separate fields: join each time with its \
                     date."
@@ -224,12 +227,14 @@ impl Rows for EventReader {
                 "The times have no seconds, so disorder within a minute cannot be seen.",
             ));
         }
+
         if self.has_more {
             findings.push(Finding::note(format!(
                 "Only the first {} events were read.",
                 number(MOST_EVENTS)
             )));
         }
+
         let (excerpt, remark) = log.excerpt();
         findings.push(Finding::limit(remark));
         let settings = [
@@ -239,6 +244,7 @@ impl Rows for EventReader {
             (Setting::Size, "10"),
             (Setting::Partitions, "1"),
         ];
+
         let imported = Imported::new(
             "Your events",
             format!("{} events with two times", number(log.events.len())),

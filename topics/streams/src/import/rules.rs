@@ -67,6 +67,7 @@ fn needed_lag(log: &Log) -> Option<Finding> {
                 .on_field("happened"),
         );
     }
+
     let [nearly_all, most] = [99, 100].map(|percent| percentile(&log.behind, percent));
     let shorter = if nearly_all < most {
         format!(" A lag of {} keeps at least 99%.", length(nearly_all))

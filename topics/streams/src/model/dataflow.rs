@@ -144,6 +144,7 @@ impl Dataflow {
         if let Some((_, restart)) = self.crashed {
             return (self.step >= restart).then(|| self.restore());
         }
+
         (0..self.workers.len()).for_each(|worker| self.work(worker));
         if self.step.is_multiple_of(READ_EVERY) {
             (0..PARTITIONS).for_each(|partition| self.read(partition));
@@ -151,6 +152,7 @@ impl Dataflow {
         if let Some(complete) = self.saving.take_if(|it| it.counts.iter().all(Option::is_some)) {
             return Some(self.complete(complete));
         }
+
         if self.saving.is_some() {
             return None;
         }
@@ -188,6 +190,7 @@ impl Dataflow {
             worker.busy_until = self.step + COUNTING_TAKES;
             return self.count(video.into());
         }
+
         channel.has_barrier = true;
         if worker.channels.iter().all(|it| it.has_barrier) {
             worker.channels.iter_mut().for_each(|it| it.has_barrier = false);
@@ -215,6 +218,7 @@ impl Dataflow {
             let prepared = std::mem::take(&mut self.open_transaction);
             return self.complete(Checkpoint { prepared, ..begun });
         }
+
         for (channel, transit) in
             self.workers.iter_mut().flat_map(|it| it.channels.iter_mut().zip(TRANSIT))
         {

@@ -81,6 +81,7 @@ impl Storage {
                 if self.replay == Replay::CaughtUp { Origin::Recount } else { Origin::Stream },
             );
         }
+
         self.step += 1;
         if let Replay::At(from) = self.replay {
             let to = (from + REPLAY_SPEED).min(self.head());
@@ -88,6 +89,7 @@ impl Storage {
             self.replay = if to == self.head() { Replay::CaughtUp } else { Replay::At(to) };
             return self.replay == Replay::CaughtUp;
         }
+
         let ends_batch = self.keep == Keep::Lambda
             && self.step > BATCH_EVERY
             && self.step % BATCH_EVERY == BATCH_TAKES;

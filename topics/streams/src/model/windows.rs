@@ -101,6 +101,7 @@ impl Counter {
             pane.window.end = pane.window.end.max(other.window.end);
             pane.count += other.count;
         }
+
         if self.has_forgotten(pane.window) {
             return Fate::Dropped;
         }

@@ -115,6 +115,7 @@ impl Plot {
                 }
             }
         }
+
         let unit = if second_ms == SECOND_MS {
             "in seconds".into()
         } else {

@@ -52,6 +52,7 @@ pub fn draw(sketch: &mut Sketch, storage: &Storage) {
         Track::share(0.6),
         Track::fixed((PAGE_HEIGHT * em).min(body.h / 6.0)),
     ];
+
     let [log, _, stream, recount, reads, page] = body.rows(sketch.space.medium, tracks);
     let page = page.narrowed_to(PAGE_WIDTH * em);
     let mut picture = Picture { sketch, storage, names, log, stream, recount, reads, page };
@@ -107,6 +108,7 @@ impl Picture<'_> {
                 );
                 continue;
             }
+
             self.draw_funnel(log, first, tint(colour));
             self.sketch.rect(first.union(served), 0.0, Style::filled(tint(colour)));
             let line = Path::at(served.middle()).line_to(served.in_row(self.reads).top_middle());
@@ -169,6 +171,7 @@ impl Picture<'_> {
         if storage.keep == Keep::Raw {
             return;
         }
+
         let [stream, recount] = [self.stream, self.recount].map(|row| self.names.in_row(row));
         add_thing(self.sketch, stream.union(self.stream), JOB);
         add_handle(self.sketch, stream, deploy_offer(storage));
@@ -177,6 +180,7 @@ impl Picture<'_> {
             Replay::CaughtUp => self.draw_job(Origin::Stream, "Old", None),
             _ => self.draw_job(Origin::Stream, "Stream", Some(storage.head())),
         }
+
         match (storage.keep, storage.replay) {
             (Keep::Lambda, _) => self.draw_job(Origin::Recount, "Batch", None),
             (Keep::Kappa, Replay::NotStarted) => self.draw_job(Origin::Recount, "New", None),
@@ -210,6 +214,7 @@ impl Picture<'_> {
             );
             title = title.moved(2.0 * (GEAR_RADIUS * em) + self.sketch.space.small, 0.0);
         }
+
         self.sketch.label(
             Text::name(name).ink(ink).over(Text::soft("job").optional()),
             Place::left_in(title),

@@ -100,6 +100,7 @@ impl Pointer {
             .filter(|area| (SHORTEST_LINE * em..LONGEST_LINE * em).contains(&line(area)))
             .filter(|area| !self.stairs.iter().any(|piece| piece.overlaps(*area)))
             .collect();
+
         // Bands end above the stairs, so the plane is emptiest below and to the right.
         areas.sort_by_key(|area| {
             (line(area) + 2.0 * area.top_left().distance_to(self.target)) as u32

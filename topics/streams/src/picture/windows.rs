@@ -6,6 +6,7 @@ use super::{Extra, add_thing, dragging, draw_batch_count, draw_mark, hollow, win
 use crate::model::Ms;
 use crate::model::windows::{Assigner, Fate, Pane, Window};
 use crate::settings::{Shape, ms};
+use crate::subjects::SubjectKind;
 use crate::subjects::{WATERMARK, nth};
 use crate::workload::{END_MS, SPAN_MS};
 use crate::world::World;
@@ -71,6 +72,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, run: &Windowing, at: Micros, vie
     } else {
         picture.draw_arrival_windows();
     }
+
     picture.draw_guides();
     picture.draw_views();
     if run.settings.has_watermark() {
@@ -116,6 +118,7 @@ impl Picture<'_> {
                 let kept = self.plot.band(window, closed, forgotten).padded(0.0, 1.0);
                 self.sketch.rect(kept, 0.0, Style::filled(Ink::with_alpha(colour, BAND_ALPHA / 2)));
             }
+
             match run.settings.assigner() {
                 Assigner::Sliding { size, slide } if slide < size => {
                     let lane = (window.start / slide).rem_euclid((size + slide - 1) / slide);
@@ -187,6 +190,7 @@ impl Picture<'_> {
             Look::Ghost(_) => format!("{count} so far"),
             _ => format!("count {count}"),
         };
+
         let is_crowded = self.panes.len() > FEW_WINDOWS || self.run.views.len() > FEW_VIEWS;
         Text::tag(&words, look)
             .or(if matches!(look, Look::Ghost(_)) { "open" } else { "" })
@@ -201,6 +205,7 @@ impl Picture<'_> {
         for pane in run.counter.open().filter(|_| !note_needs_room) {
             self.draw_count(pane, self.now, Look::Ghost(self.colour(pane.window)));
         }
+
         for sent in run.sent.iter().rev() {
             let colour = self.colour(sent.pane.window);
             let edge = self.plot.band(sent.pane.window, sent.at, sent.at).padded(0.0, 1.0);
@@ -228,6 +233,7 @@ impl Picture<'_> {
             Place::left_in(row.moved_into(self.plot.room))
         };
         let is_open = matches!(look, Look::Ghost(_));
+
         // The name of the stairs and the note need the rest of the band.
         let height = if (is_open && self.plot.limits.arrived == END_MS) || self.run.is_silent() {
             0.17
@@ -293,7 +299,7 @@ impl Picture<'_> {
             let Some(at) = self.plot.of_view(*view, self.now) else { continue };
             let identity = self.identity(view.happened);
             let fate = self.run.fate(index);
-            let subject = nth("view", index);
+            let subject = nth(SubjectKind::View, index);
             let colour = hue(identity);
             let area = Area::of_disc(at, self.radius);
             add_thing(self.sketch, area, subject);
@@ -306,6 +312,7 @@ impl Picture<'_> {
                 self.sketch.circle(at, self.radius, Style::filled(Token::Red));
                 continue;
             }
+
             let fill = if self.run.views.len() > FEW_VIEWS { VIEW_IN_CROWD } else { colour.into() };
             if fate.is_none() || self.sketch.is_lit(subject) || !self.run.settings.has_watermark() {
                 self.sketch.line(
@@ -314,6 +321,7 @@ impl Picture<'_> {
                     Style::line(faded(colour), THIN),
                 );
             }
+
             if let Some(fate) = fate.filter(|fate| matches!(fate, Fate::Corrects | Fate::Dropped)) {
                 let ring = ring(if fate == Fate::Dropped { Token::Red } else { colour });
                 self.sketch.circle(at, RING * self.radius, Style::filled(Token::Card));
@@ -329,6 +337,7 @@ impl Picture<'_> {
         if !run.is_silent() {
             self.name_stairs(&run.stairs, "watermark", Token::Ink);
         }
+
         if run.settings.partitions > 1 {
             let names = ["partition 1", "partition 2"].into_iter().take(if run.is_silent() {
                 1
@@ -356,6 +365,7 @@ impl Picture<'_> {
             .rev()
             .skip(if self.run.is_silent() { corners.len() / 5 } else { 1 })
             .filter(|foot| foot.y < floor && self.run.views.len() <= FEW_VIEWS);
+
         let places = feet.map(|foot| Place::starting_at(foot.right(gap / 2.0).down(gap / 2.0)));
         let has_room =
             |end: &&Point| end.x + gap + self.sketch.width_of(&text) < self.plot.room.right();

@@ -6,6 +6,7 @@ use crate::actions::crash_offer;
 use crate::model::dataflow::{
     CHANNEL_ROOM, Checkpoint, Dataflow, Item, LOG_LENGTH, PARTITIONS, Saves, Sink, TRANSIT, VIDEOS,
 };
+use crate::subjects::SubjectKind;
 use crate::subjects::{CHECKPOINT, DATABASE, name, nth};
 use crate::world::{DATAFLOW_STEP, World};
 use draw::scene::Token;
@@ -54,6 +55,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, flow: &Dataflow, at: Micros, vie
         Track::share(1.3).at_least(LEAST_DATABASE_WIDTH * em),
         batch_column(sketch, view),
     ];
+
     let [logs, channels, workers, _, database, batch] = body.columns(0.0, tracks);
     for (column, title) in [
         (logs, Text::name("Log")),
@@ -66,6 +68,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, flow: &Dataflow, at: Micros, vie
             sketch.label(title.small(), Place::inside(column.in_row(heading)));
         }
     }
+
     let radius = if is_phone { PHONE_MARK_RADIUS } else { MARK_RADIUS } * em;
     let mut picture = Picture {
         sketch,
@@ -158,7 +161,7 @@ impl Picture<'_> {
         let area = self.partition(partition);
         let flow = self.flow;
         let em = self.sketch.em;
-        let subject = nth("partition", partition);
+        let subject = nth(SubjectKind::Partition, partition);
         let position = flow.positions[partition];
         add_thing(self.sketch, area, subject);
         self.sketch.card(area, CARD_CORNER * em, Look::Plain);
@@ -169,6 +172,7 @@ impl Picture<'_> {
         if !title.is_empty() {
             self.sketch.label(Text::soft(&name(subject)), Place::inside(title));
         }
+
         self.sketch.label(Text::name(&format!("read {position}")).small(), Place::inside(footer));
         let cells = views.grid(LOG_COLUMNS, LOG_LENGTH as usize / LOG_COLUMNS, 0.0).cells();
         for ((index, video), cell) in (0..).zip(flow.appended(partition)).zip(cells) {
@@ -190,7 +194,7 @@ impl Picture<'_> {
         let area = self.worker(worker);
         let flow = self.flow;
         let em = self.sketch.em;
-        add_thing(self.sketch, area, nth("worker", worker));
+        add_thing(self.sketch, area, nth(SubjectKind::Worker, worker));
         add_handle(self.sketch, area, crash_offer(flow, worker));
         self.sketch.card(
             area,
@@ -200,6 +204,7 @@ impl Picture<'_> {
         if flow.crashed.is_some_and(|(crashed, _)| crashed == worker) {
             self.sketch.failure_badge(area.top_right(), BADGE_RADIUS * em);
         }
+
         for video in flow.videos_of(worker) {
             let row = self.video_row(video).padded(self.sketch.space.medium, 0.0);
             let (sign, words) = row.split_left(PITCH * self.radius);
@@ -224,6 +229,7 @@ impl Picture<'_> {
         let flow = self.flow;
         let area = self.database;
         add_thing(self.sketch, area, DATABASE);
+
         // A flatter lid than that of `Sketch::database` leaves room for the first row.
         let lid = area.top_part(area.h / 18.0);
         let body =
@@ -241,6 +247,7 @@ impl Picture<'_> {
             if video == 0 {
                 self.sketch.label(write, Place::above(from.along(to, 0.5)).within(to.x - from.x));
             }
+
             let is_wrong = stored > wanted || (flow.is_done && stored != wanted);
             let mut text =
                 Text::name(&stored.to_string()).ink(if is_wrong { Token::Red } else { Token::Ink });
@@ -265,6 +272,7 @@ impl Picture<'_> {
             self.sketch.card(rows.cell(0), CARD_CORNER * self.sketch.em, Look::Ghost(Token::Line));
             self.sketch.label(Text::soft("no checkpoint yet"), Place::inside(rows.cell(0)));
         }
+
         for ((checkpoint, look), row) in saved.into_iter().chain(saving).zip(rows.cells()) {
             self.draw_checkpoint(row, checkpoint, look);
         }
@@ -302,6 +310,7 @@ impl Picture<'_> {
         if self.flow.saves == Saves::Positions {
             return self.sketch.label(Text::soft("no counts"), Place::inside(videos));
         }
+
         for (video, count) in counts.into_iter().enumerate() {
             let (sign, words) =
                 videos.column(video, VIDEOS.len()).split_left((PITCH + 1.0) * self.radius);

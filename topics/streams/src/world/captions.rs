@@ -5,6 +5,7 @@ use super::windowing::{Sent, Windowing, in_seconds, span};
 use crate::model::dataflow::{Dataflow, Progress, Saves};
 use crate::model::storage::{Keep, Storage, WINDOW_STEPS};
 use crate::model::windows::{Assigner, Fate};
+use crate::subjects::SubjectKind;
 use crate::subjects::{CHECKPOINT, DATABASE, PAGE, nth};
 use crate::workload::END_MS;
 use draw::scene::Subject;
@@ -57,7 +58,7 @@ pub fn arrival(run: &Windowing, view: u32, fate: Fate) -> Caption {
         Fate::Dropped if overlaps => (Tone::Bad, " is late", "Windows that have closed miss it."),
         Fate::Dropped => (Tone::Bad, " is late", "Its window has closed, so it is dropped."),
     };
-    Caption::new(tone, &(name + verb), text).about(nth("view", view as usize))
+    Caption::new(tone, &(name + verb), text).about(nth(SubjectKind::View, view as usize))
 }
 
 pub fn closing(run: &Windowing, sent: &Sent) -> Caption {
@@ -85,6 +86,7 @@ pub fn storage_step(storage: &Storage, has_recounted: bool) -> Option<Caption> {
         }
         _ => return None,
     };
+
     let text = format!(
         "The page shows {} views, and there were {}.",
         storage.shown_total(),
@@ -105,6 +107,7 @@ pub fn progress(flow: &Dataflow, progress: Progress) -> Caption {
             )
         }
     };
+
     let (head, text) = match progress {
         Progress::BarriersSent => (
             format!("Checkpoint {} begins", number + 1),

@@ -104,6 +104,7 @@ impl Simulation for World {
                 )
             }
         };
+
         let events = vec![captions::start(&job).at(0)];
         let mut world = World {
             job,

@@ -90,6 +90,7 @@ impl Windowing {
         {
             self.receive(view);
         }
+
         for partition in 0..self.settings.partitions {
             if !self.settings.idle.is_zero()
                 && self.now - self.last_heard[partition] >= ms(self.settings.idle)
@@ -97,6 +98,7 @@ impl Windowing {
                 self.watermarks.mark_idle(partition);
             }
         }
+
         self.close_up_to(match self.settings.clock {
             _ if self.is_done() => Ms::MAX,
             Clock::Event => self.watermarks.combined,

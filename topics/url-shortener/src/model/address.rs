@@ -10,6 +10,7 @@ pub fn read_address(typed: &str) -> Result<String, String> {
     if typed.chars().count() > LONGEST {
         return Err("this URL has more than 2,000 characters; use a shorter one".into());
     }
+
     if typed.contains(|it: char| it.is_whitespace() || it.is_control()) {
         return Err("a URL has no spaces or line breaks; write a space as %20".into());
     }
@@ -32,6 +33,7 @@ pub fn read_address(typed: &str) -> Result<String, String> {
             "this is not the URL of a web page; write one such as https://example.com/page".into(),
         );
     }
+
     if host.eq_ignore_ascii_case(DOMAIN) {
         return Err("this is already a short link, and links to links can form a loop; use the \
                     long URL"

@@ -45,6 +45,7 @@ pub fn draw(sketch: &mut Sketch, context: &Context, crowd: &Crowd) {
         };
         sketch.label(Text::name(&format!("{rate}/s")).small().ink(colour), place);
     }
+
     backend.draw(sketch, context);
     if !has_cache && failed > 0 {
         draw_failures(sketch, backend.cache, crowd);

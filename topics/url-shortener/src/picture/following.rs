@@ -40,6 +40,7 @@ pub fn draw(sketch: &mut Sketch, context: &Context, trip: &Following) {
     for user in first..USERS.len() {
         draw_browser(sketch, context.site, window(user), user);
     }
+
     backend.draw(sketch, context);
     let cache = context.shows_cache.then_some(Leg::Cache);
     for leg in (first..USERS.len()).map(Leg::Browser).chain(cache).chain([Leg::Database]) {
@@ -62,6 +63,7 @@ pub fn draw(sketch: &mut Sketch, context: &Context, trip: &Following) {
         let progress = if age == 0 && trip.is_moving { context.moment.motion() } else { 1.0 };
         draw_hop(sketch, hop, wire_of(hop.leg), progress, colour);
     }
+
     // A line to the lower browser would cross the upper one.
     let target = trip.user.filter(|user| *user == first).map(|_| browsers.top_middle());
     context.note(sketch, trip.note, target);
@@ -101,6 +103,7 @@ fn draw_hop(sketch: &mut Sketch, hop: &Hop, wire: Wire, progress: f32, colour: T
         (false, false) => Place::above(way).within(way.w),
         (false, true) => Place::below(way).within(way.w),
     };
+
     let shorter = match hop.leg {
         Leg::Browser(_) => hop.words.split(' ').next().unwrap_or_default(),
         _ if hop.words.ends_with('?') => "key?",

@@ -23,6 +23,7 @@ pub fn draw(sketch: &mut Sketch, context: &Context, space: &Space) {
             draw_ticket(sketch, cell.scaled(0.8), Look::Down, "");
         }
     }
+
     let [stranger, tickets] =
         foot.columns(sketch.space.medium, [Track::fixed(foot.h), Track::rest()]);
     sketch.person(stranger.middle(), stranger.h, Token::Ink);
@@ -40,6 +41,7 @@ pub fn draw(sketch: &mut Sketch, context: &Context, space: &Space) {
             &guess,
         );
     }
+
     let words = format!(
         "{} guessed keys open {} of other people.",
         space.guesses.len(),

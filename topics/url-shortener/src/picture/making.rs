@@ -66,11 +66,13 @@ pub fn draw(sketch: &mut Sketch, context: &Context, making: &Making, own: Option
         Scheme::Hash => sources::draw_hashes(sketch, context, source, making, &wheels),
         Scheme::Stock => sources::draw_stock(sketch, source, making),
     }
+
     draw_verdict(sketch, context, making, &wheels, own);
     if !has_filter {
         let target = own.filter(|_| making.phase == Phase::Judged).map(Area::bottom_middle);
         return context.note(sketch, about_key(settings.scheme, making), target);
     }
+
     draw_filter(sketch, foot.left_part(source.w - VERDICT_WIDTH * em), making);
     if making.phase >= Phase::Filtered {
         let words = match making.attempt.was_looked_up {
@@ -151,6 +153,7 @@ fn draw_wheels(sketch: &mut Sketch, context: &Context, making: &Making, wheels: 
         if has_neighbours {
             sketch.rect(wheel, corner, Look::Plain.style());
         }
+
         sketch.card(window, if has_neighbours { 0.0 } else { corner }, look);
         if place < known {
             let to_turn = if place >= was_known {
@@ -202,6 +205,7 @@ fn draw_verdict(
         Verdict::Taken => ("taken", Token::Red),
         Verdict::Overwrote => ("overwrites", Token::Red),
     };
+
     let way = match own.filter(|card| colour == OWN && card.x > from.x) {
         Some(card) => {
             let bends = Area::between(from, Point { y: to.y, ..card.middle() });

@@ -43,6 +43,7 @@ pub fn draw(sketch: &mut Sketch, context: &Context, naming: &Naming) {
     let signs = Track::fixed(SIGN_HEIGHT * em).only_if(context.stage.h >= HEIGHT_WITH_SIGNS * em);
     let tracks = [signs, Track::fixed(ICON * em), Track::rest(), Track::fixed(PILL_HEIGHT * em)];
     let [signs, names, body, outcomes] = context.stage.rows(sketch.space.small, tracks);
+
     // The row stands between two users, and far from a single one.
     let across = match (naming.users.start, naming.users.len()) {
         (0, 1) => 0.8,
@@ -57,6 +58,7 @@ pub fn draw(sketch: &mut Sketch, context: &Context, naming: &Naming) {
     if !signs.is_empty() {
         sketch.database(column.in_row(signs).fitted(SIGN_ASPECT), Look::Plain, "");
     }
+
     let owner = draw_exchanges(sketch, &chart, naming, motion);
     for asker in naming.users.clone() {
         draw_user(sketch, &chart, asker);
@@ -74,6 +76,7 @@ pub fn draw(sketch: &mut Sketch, context: &Context, naming: &Naming) {
             );
         }
     }
+
     let Some(latest) = naming.exchanges.last().filter(|_| motion > 0.5) else { return };
     let words = match latest.verdict {
         None => "A lookup does not reserve the alias.",
@@ -139,6 +142,7 @@ fn draw_exchanges(
         if progress <= 1.0 {
             continue;
         }
+
         let end = home.bottom_middle();
         sketch.arrow(turn, turn.along(end, progress - 1.0), Style::line(colour, THIN));
         let (words, colour) = match exchange.verdict {

@@ -113,6 +113,7 @@ impl Backend {
             Track::share(if has_side { 1.0 } else { 0.15 }),
             cache,
         ];
+
         let [_, room, _, cache] = area.columns(0.0, tracks);
         let server =
             room.flattened_to(0.44 * room.h).fitted(SERVER_ASPECT).moved(0.0, -0.1 * room.h);

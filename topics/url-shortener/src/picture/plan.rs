@@ -102,6 +102,7 @@ pub fn plan(site: &Site) -> Plan {
             map.add(block(Sign::Limiter, "Bloom filter", "taken keys", FILTER, FILTER_DOOR));
         map.join(server, filter, 0.0);
     }
+
     if settings.cache > 0 {
         let detail = rate_or(cached, "hits", count(service.cached().len(), "link"));
         let cache = map.add(Block {
@@ -110,6 +111,7 @@ pub fn plan(site: &Site) -> Plan {
         });
         map.join(server, cache, cached.into());
     }
+
     let detail = rate_or(asked, "reads", count(service.table().count(State::Stored), "link"));
     let load = Some(asked as f32 / settings.database as f32);
     let database = map

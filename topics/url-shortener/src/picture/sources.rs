@@ -169,6 +169,7 @@ pub fn draw_stock(sketch: &mut Sketch, area: Area, making: &Making) {
             Place::left_in(words),
         );
     }
+
     sketch.hit_area(tray, SOURCE, "The key pool");
     sketch.rect(tray, CARD_CORNER * sketch.em, Look::Plain.style());
     let rows = ((tray.h / (LOWEST_ROW * sketch.em)) as usize).clamp(1, MOST_ROWS);

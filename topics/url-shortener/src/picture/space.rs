@@ -40,6 +40,7 @@ impl Square {
         for number in numbers.filter(|number| number / KEYS == self.index) {
             is_marked[(number % KEYS) as usize] = true;
         }
+
         let has_gaps = self.cell(0).h >= LOWEST_SINGLE_CELL_PX;
         let joins = !has_gaps || is_marked.iter().filter(|it| **it).count() > MOST_SINGLE_CELLS;
         let mut path = Path::default();

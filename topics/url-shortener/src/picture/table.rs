@@ -21,6 +21,7 @@ pub fn draw(sketch: &mut Sketch, context: &Context) -> Option<Area> {
         sketch.hit_area(context.stage, DATABASE, "The database");
         return None;
     }
+
     // A request for a name reaches the database in the middle of its step.
     let is_on_its_way = matches!(&context.site.stage, Stage::Naming(it) if !it.exchanges.is_empty())
         && context.moment.motion() <= 0.5;
@@ -127,6 +128,7 @@ fn draw_link(sketch: &mut Sketch, site: &Site, link: &Link, coat: Area) {
     if !photo.is_empty() {
         draw_photo(sketch, photo, look.colour());
     }
+
     sketch.label(remark, Place::at(words.middle()));
     draw_ticket(
         sketch,

@@ -1,8 +1,9 @@
 //! A's link goes viral, on top of the ordinary clicks on all other links. Every click runs through
 //! the model.
 
-use super::{AVAILABLE, COUNTED, Site, Stage, say};
+use super::{Site, Stage, say};
 use crate::model::{Answerer, Browser, Key, Link};
+use crate::site::Invariant;
 use explainer::Tone;
 use explainer::words::count;
 use sim::zipf::LogUniform;
@@ -83,6 +84,7 @@ impl Site {
             .filter(is_other)
             .map(|link| link.key)
             .collect();
+
         let ordinary_rate = if others.is_empty() { 0 } else { ORDINARY_CLICKS * TICKS_A_SECOND };
         let mut crowd = Crowd { visitors: vec![None; visitors], ticks: Vec::new(), ordinary_rate };
         let mut visitor = 0;
@@ -107,17 +109,19 @@ impl Site {
                 };
                 tick.0[fate as usize] += 1;
             }
+
             crowd.ticks.push(tick);
             if tick.of(Fate::Failed) > 0 {
                 let asked = tick.rate(&[Fate::Read, Fate::Failed]);
                 story.violate(
-                    AVAILABLE,
+                    Invariant::Available,
                     format!(
                         "The database is asked {asked} times a second, and can answer {}.",
                         self.settings.database
                     ),
                 );
             }
+
             let caption = match number {
                 0 => say(
                     Tone::Plain,
@@ -157,11 +161,12 @@ impl Site {
         self.clicks += 1;
         if browser.recall(key, self.now).is_some() {
             story.violate(
-                COUNTED,
+                Invariant::Counted,
                 "A visitor’s browser follows a redirect that it has cached.".into(),
             );
             return Fate::Remembered;
         }
+
         let (fate, address) = self.serve(key, can_read);
         if let Some(address) = address {
             self.judge(key, &address, story);

@@ -1,8 +1,9 @@
 //! A browser follows a link, and links are deleted or expire.
 
-use super::{COUNTED, Caption, GONE, SAME_PAGE, Site, Stage, USERS, brief, say};
+use super::{Caption, Site, Stage, USERS, brief, say};
 use crate::model::{Answerer, Browser, Key, State};
 use crate::settings::DAY;
+use crate::site::Invariant;
 use derive_where::derive_where;
 use explainer::Tone;
 use explainer::words::{count, no_such, within};
@@ -92,10 +93,11 @@ impl Site {
         };
         if remembered.is_some() {
             story.violate(
-                COUNTED,
+                Invariant::Counted,
                 format!("{name}’s browser follows a redirect that it has cached."),
             );
         }
+
         let address = remembered.or_else(|| self.ask_server(user, &mut trip, story));
         let fault = address.as_ref().and_then(|address| self.judge(key, address, story));
         let (page, caption) = match (address, fault) {
@@ -129,11 +131,12 @@ impl Site {
     ) -> Option<&'static str> {
         if key == self.link.key && *address != *self.link.address {
             story.violate(
-                SAME_PAGE,
+                Invariant::SamePage,
                 format!("A’s link {} leads to {}.", key.text(), brief(address)),
             );
             return Some("A’s link now leads to somebody else’s page.");
         }
+
         let is_current = self
             .service
             .table()
@@ -141,7 +144,7 @@ impl Site {
             .is_some_and(|row| row.is_live(self.now) && *row.address == *address);
         (!is_current).then(|| {
             story.violate(
-                GONE,
+                Invariant::Gone,
                 format!("The link {} is gone, but a stored copy still redirects.", key.text()),
             );
             "The link is gone, but a copy of it still redirects."
@@ -165,18 +168,21 @@ impl Site {
             Some(_) => "deleted",
             None => "no row",
         };
+
         let mut hops = vec![(Leg::Browser(user), false, format!("GET /{}", key.text()))];
         let question = format!("{}?", key.text());
         if self.settings.cache > 0 {
             let answer = if answerer == Answerer::Cache { "hit" } else { "miss" };
             hops.extend([(Leg::Cache, false, question.clone()), (Leg::Cache, true, answer.into())]);
         }
+
         if answerer == Answerer::Database {
             hops.extend([(Leg::Database, false, question), (Leg::Database, true, row.into())]);
         }
         for (leg, is_answer, words) in hops {
             self.tell_hop(trip, Hop { leg, is_answer, words }, None, story);
         }
+
         self.service = after;
         let words =
             if address.is_some() { format!("{} + URL", redirect.status) } else { "404".into() };
@@ -213,6 +219,7 @@ impl Site {
         if self.settings.cache > 0 && self.settings.invalidates {
             self.tell_hop(&mut trip, hop(Leg::Cache), None, story);
         }
+
         self.service.delete(trip.key);
         trip.note = match self.service.answerer(trip.key, self.now) {
             Answerer::Cache => "Nobody has told the cache.",
@@ -249,6 +256,7 @@ impl Site {
             caption,
             story,
         );
+
         let expired = self.service.expired(self.now);
         expired.iter().for_each(|key| self.service.delete(*key));
         trip.note =

@@ -1,7 +1,8 @@
 //! A shortens an address.
 
-use super::{SAME_PAGE, Site, Stage, brief, say};
+use super::{Site, Stage, brief, say};
 use crate::model::{Attempt, Candidate, Guard, Key, Scheme, Verdict};
+use crate::site::Invariant;
 use explainer::Tone;
 use hashes::bloom::Bloom;
 use sim::decimal::grouped;
@@ -128,6 +129,7 @@ impl Site {
                 self.tell(story, stage(Phase::Spelling(length)), STEP, None)
             }
         }
+
         if self.settings.guard == Guard::Filter {
             let caption = match making.attempt.was_looked_up {
                 true => say(
@@ -167,7 +169,7 @@ impl Site {
             ),
             Verdict::Overwrote => {
                 let why = format!("Somebody else’s link {key} now leads to {address}.");
-                story.violate(SAME_PAGE, why.clone());
+                story.violate(Invariant::SamePage, why.clone());
                 say(Tone::Bad, "A link is overwritten", why)
             }
         };

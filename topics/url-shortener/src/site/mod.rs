@@ -15,27 +15,31 @@ pub use space::Space;
 use crate::model::{DOMAIN, Key, Link, Shortener, State, Tally};
 use crate::settings::{Action, DAY, Settings};
 use explainer::Tone;
-use explainer::report::Claim;
 use sim::Micros;
 use sim::random::{Stream, stream};
 use steps::{Simulation, Step, Story, Touch};
 
-pub const SAME_PAGE: Claim =
-    Claim::new("same-page", "No link leads to the wrong page", "A link led to the wrong page");
-pub const AVAILABLE: Claim =
-    Claim::new("available", "No click fails because of load", "A click failed because of load");
-pub const GONE: Claim = Claim::new(
-    "gone",
-    "A deleted or expired link leads nowhere",
-    "A deleted or expired link still led to its page",
-);
-pub const COUNTED: Claim =
-    Claim::new("counted", "The server sees every click", "The server missed a click");
-pub const UNGUESSED: Claim = Claim::new(
-    "unguessed",
-    "No guess has found somebody else’s link",
-    "A guess found somebody else’s link",
-);
+explainer::checks! {
+    pub enum Invariant {
+        SamePage = ("same-page", "No link leads to the wrong page", "A link led to the wrong page"),
+        Available = (
+            "available",
+            "No click fails because of load",
+            "A click failed because of load",
+        ),
+        Gone = (
+            "gone",
+            "A deleted or expired link leads nowhere",
+            "A deleted or expired link still led to its page",
+        ),
+        Counted = ("counted", "The server sees every click", "The server missed a click"),
+        Unguessed = (
+            "unguessed",
+            "No guess has found somebody else’s link",
+            "A guess found somebody else’s link",
+        ),
+    }
+}
 
 pub const USERS: [&str; 2] = ["A", "B"];
 const EXAMPLES: [&str; 4] = [
@@ -96,6 +100,7 @@ impl Simulation for Site {
             expires: None,
             state: State::Removed,
         };
+
         let mut site = Site {
             settings: settings.clone(),
             service: Shortener::new(settings.design(), seed),
@@ -111,6 +116,7 @@ impl Simulation for Site {
             next_page: 1_000 + random.below(5_000),
             random,
         };
+
         // The settings allow fewer links than the table holds, so none of these is refused.
         for made in 1..=u64::from(settings.links) {
             let address = site.others_address();

@@ -1,7 +1,8 @@
 //! Users choose a name for their link, alone or at the same moment.
 
-use super::{SAME_PAGE, Site, Stage, USERS, read_key, say};
+use super::{Site, Stage, USERS, read_key, say};
 use crate::model::{Guard, Key, Link, Verdict};
+use crate::site::Invariant;
 use explainer::Tone;
 use sim::{MS, Micros};
 use std::ops::Range;
@@ -69,6 +70,7 @@ impl Site {
             users: users.clone(),
             exchanges: Vec::new(),
         };
+
         let caption = say(
             Tone::Plain,
             format!("The alias “{}” is wanted", name.text()),
@@ -95,12 +97,14 @@ impl Site {
                 self.tell(story, Stage::Naming(naming.clone()), EXCHANGE, caption);
             }
         }
+
         for user in writers {
             let address = if user == 0 { self.link.address.clone() } else { RIVAL_ADDRESS.into() };
             let verdict = self.service.write(name, None, &address, self.now)?;
             if user == 0 && verdict != Verdict::Taken {
                 self.adopt(name);
             }
+
             naming.exchanges.push(Exchange { user, is_write: true, verdict: Some(verdict) });
             let user = USERS[user];
             let name = name.text();
@@ -116,7 +120,7 @@ impl Site {
                 Verdict::Overwrote => {
                     let why =
                         format!("“{name}” was given out twice, and now leads to {user}’s page.");
-                    story.violate(SAME_PAGE, why.clone());
+                    story.violate(Invariant::SamePage, why.clone());
                     say(Tone::Bad, format!("{user} overwrites a link"), why)
                 }
             };

@@ -1,7 +1,8 @@
 //! Many links fill the space of all keys, and a stranger guesses in it.
 
-use super::{SAME_PAGE, Site, Stage, UNGUESSED, say};
+use super::{Site, Stage, say};
 use crate::model::{Candidate, Verdict};
+use crate::site::Invariant;
 use explainer::Tone;
 use explainer::words::{count, within};
 use sim::{MS, Micros};
@@ -53,7 +54,7 @@ impl Site {
                     }
                     if attempt.verdict == Verdict::Overwrote {
                         story.violate(
-                            SAME_PAGE,
+                            Invariant::SamePage,
                             format!(
                                 "A new link overwrites the link {}.",
                                 attempt.candidate.key.text()
@@ -63,6 +64,7 @@ impl Site {
                 }
                 space.added += 1;
             }
+
             let text = format!("They met {}.", count(space.collisions.len(), "collision"));
             let caption =
                 say(Tone::Plain, format!("{} made", count(space.added, "new link")), text);
@@ -86,6 +88,7 @@ impl Site {
             BATCH,
             say(Tone::Plain, head, "The stranger counts down from it, and tries each key."),
         );
+
         let mut numbers = (0..space.centre.number).rev();
         for batch in 1..=BATCHES {
             for number in numbers.by_ref().take((GUESSES / u64::from(BATCHES)) as usize) {
@@ -94,7 +97,7 @@ impl Site {
                     self.service.table().get(key).is_some_and(|link| link.is_live(self.now));
                 if is_found {
                     story.violate(
-                        UNGUESSED,
+                        Invariant::Unguessed,
                         format!(
                             "Counting down from {} finds the link {}.",
                             space.centre.key.text(),
@@ -104,6 +107,7 @@ impl Site {
                 }
                 space.guesses.push((number, is_found));
             }
+
             let tone = if space.found() > 0 { Tone::Bad } else { Tone::Plain };
             let text = format!("The stranger has tried {}.", count(space.guesses.len(), "key"));
             let caption =

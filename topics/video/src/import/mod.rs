@@ -86,12 +86,14 @@ fn read(text: &Text) -> Result<Reading, String> {
             "The run uses BANDWIDTH, which is the peak; most real segments are smaller.".into(),
         );
     }
+
     if ladder.len() > MOST_RUNGS {
         limits.push(format!("It shows {MOST_RUNGS} of the renditions, evenly spread."));
         ladder = (0..MOST_RUNGS)
             .map(|rung| ladder[rung * (ladder.len() - 1) / (MOST_RUNGS - 1)])
             .collect();
     }
+
     if let Some(usual) = playlist.usual_duration() {
         let length = (usual.round() as i64).clamp(1, LONGEST_SEGMENT_SECONDS);
         limits.push(format!(
@@ -107,6 +109,7 @@ fn read(text: &Text) -> Result<Reading, String> {
             set.push((Setting::Behind.key(), behind.to_string()));
         }
     }
+
     let show = if playlist.is_live() { "live" } else { "film" };
     set.extend([(Setting::Show.key(), show.into()), (Setting::IsWhole.key(), "off".into())]);
     let mut findings = judge(&playlist, rules::RULES);
@@ -118,6 +121,7 @@ fn read(text: &Text) -> Result<Reading, String> {
         .map(|(many, what)| count(many, what))
         .collect::<Vec<_>>()
         .join(" and ");
+
     let imported = Imported::new("Your playlist", summary, findings)
         .checked_for(["unreadable numbers", "missing quotation marks"])
         .checked_for(

@@ -159,6 +159,7 @@ impl Playlist {
             self.refusal =
                 Some("This is a DASH manifest. Paste an HLS playlist, which begins with #EXTM3U.");
         }
+
         // A log or a JSON string can have a whole playlist in one line.
         let mut tags = line.text.split("#EXT");
         let before_tags = tags.next().unwrap_or_default().trim_start();
@@ -167,6 +168,7 @@ impl Playlist {
                 "The tags have a space after #, which makes them comments. Remove those spaces.",
             );
         }
+
         if before_tags.starts_with('#') {
             return line.skip("a comment");
         }
@@ -176,6 +178,7 @@ impl Playlist {
                 "A tag continues on the next line, which HLS forbids. Put each tag on one line.",
             );
         }
+
         if !before_tags.contains(' ') && before_tags.contains(['.', '/']) {
             line.mark(before_tags, "address");
         }
@@ -194,6 +197,7 @@ impl Playlist {
             playlist.read_line(line);
             playlist.refusal.map_or(Ok(()), Err)?;
         }
+
         if !playlist.variants.is_empty() || !playlist.durations.is_empty() {
             Ok(playlist)
         } else if playlist.has_bad_tags {

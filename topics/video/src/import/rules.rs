@@ -161,6 +161,7 @@ fn left_out(playlist: &Playlist) -> Option<Finding> {
         playlist.has_more_playlists.then(|| "all but the first playlist of each kind".into()),
         playlist.skips_segments.then(|| "the older segments, which this update skips".into()),
     ];
+
     let parts: Vec<_> = parts.into_iter().flatten().collect();
     (!parts.is_empty()).then(|| {
         Finding::note("Not everything is counted.")

@@ -39,6 +39,7 @@ pub fn bills(skew_percent: u32, mean_kbps: u32) -> Vec<Bill> {
         views += popularity(film, skew_percent);
         views_of_kept.push(views);
     }
+
     let gigabytes = HOURS_WATCHED * 3_600.0 * f64::from(mean_kbps) / 8e6;
     let delivery = gigabytes * DOLLARS_PER_GB;
     let per_film = DOLLARS_PER_FILM * f64::from(mean_kbps) / USUAL_KBPS;

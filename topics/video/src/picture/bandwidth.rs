@@ -61,6 +61,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, rooms: &Rooms) -> f32 {
             draw_tunnel(sketch, scale.during(from, to, plot), names, to - from);
         }
     }
+
     let past = line_until(world.now);
     let ground = past.clone().line_to(point(world.now, 0)).line_to(point(0, 0)).close();
     let whole = line_until(RIDE).line_to(point(RIDE, 0)).line_to(point(0, 0)).close();
@@ -79,6 +80,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, rooms: &Rooms) -> f32 {
         sketch.rect(band, 0.0, Style::filled(tint(Token::Red)));
         sketch.rect(band.top_part(STALL_HEIGHT * sketch.em), 0.0, Style::filled(Token::Red));
     }
+
     let length = (TRAIN_LENGTH * sketch.em).min(plot.w / 6.0);
     let train = Area::around(
         point(world.now, world.bandwidth_kbps()).up(length / 5.0 + THIN),

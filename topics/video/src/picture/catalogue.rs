@@ -66,6 +66,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, view: &View) {
         "from the most to the least watched; a bar shows the views",
         "from most to least watched",
     );
+
     let (hits, tail) = films.split_left(rooms.line_x(kept) - films.x);
     let served = rooms.shares.w * world.bill().hit_ratio as f32;
     let (near, far) = rooms.shares.split_left(lerp(hits.w, served, between(world.now, 0, MONTH)));
@@ -79,12 +80,14 @@ pub fn draw(sketch: &mut Sketch, world: &World, view: &View) {
             Style::filled(tint(colour)),
         );
     }
+
     for film in 0..FILMS {
         let slot = films.column(film as usize, FILMS as usize);
         let bar = slot.bottom_part(slot.h * popularity(film, world.settings.skew_percent) as f32);
         let colour = if film < kept { Token::Blue } else { Token::Orange };
         sketch.rect(bar.padded(slot.w / 10.0, 0.0), 0.0, Style::filled(colour));
     }
+
     if world.is_over() && rooms.bill.is_empty() && (1..FILMS / 2).contains(&kept) {
         let words =
             format!("These few videos get {} of all views.", whole_percent(world.bill().hit_ratio));
@@ -95,6 +98,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, view: &View) {
             films.in_row(room).column(0, FILMS as usize).right_middle(),
         );
     }
+
     let above_bars =
         tail.top_part(tail.h * (1.0 - popularity(kept, world.settings.skew_percent) as f32));
     let above_bars = above_bars.inset(sketch.space.medium);
@@ -131,6 +135,7 @@ fn draw_sources(sketch: &mut Sketch, world: &World, rooms: &Rooms) {
     for edge in edges.grid(EDGE_SERVERS, 1, sketch.space.small).cells() {
         sketch.server(edge, Look::Tinted(Token::Blue));
     }
+
     sketch.label(words("CDN", &count(kept, "video"), hit_ratio, Token::Blue), Place::left_in(name));
     sketch.hit_area(origin, ORIGIN, "The origin");
     let [name, store] =
@@ -183,6 +188,7 @@ fn draw_bill(sketch: &mut Sketch, world: &World, rooms: &Rooms) {
             Style::filled(ink),
         ));
     }
+
     sketch.legend(rooms.legend, keys);
     let top = point(world.settings.kept, bill.total());
     sketch.line(

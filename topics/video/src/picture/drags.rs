@@ -52,6 +52,7 @@ fn change_of_ride(
             seconds: seconds.clamp(LEAST_ROOM_SECONDS, MOST_ROOM_SECONDS),
         });
     }
+
     let plot = bandwidth::range(sketch, rooms.plot);
     let peak = bandwidth::peak_kbps(world);
     let second = |point: Point| {

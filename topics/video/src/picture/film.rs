@@ -56,6 +56,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, rooms: &Rooms, has_ladder: bool)
             .collect(),
         false => rung_rows(sketch, world, plot, lowest),
     };
+
     let scale = match is_live {
         true => {
             let window = LIVE_WINDOW.max(playback.delay() * 3 / 2);
@@ -72,6 +73,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, rooms: &Rooms, has_ladder: bool)
         }
         false => TimeScale { plot, from: 0, to: RIDE.next_multiple_of(length) },
     };
+
     let row_of = |rung: usize| rows.get(rung.saturating_sub(lowest)).copied().unwrap_or(plot);
     for (rung, name) in (lowest..).zip(names) {
         if has_ladder {
@@ -84,6 +86,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, rooms: &Rooms, has_ladder: bool)
             }
         }
     }
+
     if has_ladder && !is_close {
         let middles = (0..).map(|segment| segment * length + length / 2).zip(&playback.loaded);
         let seen = middles.filter(|(at, _)| scale.shows(*at));
@@ -97,12 +100,14 @@ pub fn draw(sketch: &mut Sketch, world: &World, rooms: &Rooms, has_ladder: bool)
             Token::Ink,
         );
     }
+
     if world.settings.is_one_file() && !has_ladder {
         draw_frames(sketch, row_of(lowest), world.grade(lowest), 1.0);
         let missing = playback.download.map_or(0.0, |it| 1.0 - it.received as f32 / it.bits as f32);
         let strip = row_of(lowest).inset(sketch.space.small);
         sketch.rect(strip.right_part(strip.w * missing), 0.0, Style::filled(VEIL));
     }
+
     if is_live {
         draw_delay(sketch, world, scale, live);
     }
@@ -179,6 +184,7 @@ fn draw_segment(
     if recorded_until <= begins {
         return;
     }
+
     let slot = scale.during(begins, recorded_until, row);
     let cell = slot.padded((slot.w / 14.0).min(sketch.space.tiny), 0.0);
     let colour = world.colour(rung);

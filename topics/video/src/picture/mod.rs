@@ -80,6 +80,7 @@ impl Rooms {
                 if has_ladder(world, view) { 1.4 } else { 0.6 },
             );
         }
+
         if has(Extra::Ride) && !(is_roomy && has_ladder(world, view)) {
             return Rooms::close_up(sketch, Focus::Bandwidth, has_tank, 1.1);
         }
@@ -103,6 +104,7 @@ impl Rooms {
                 line.only_if(!has(Extra::Ride)),
             ],
         );
+
         let tank = Track::rest().at_least(NARROWEST_TANK * em);
         let [chart, tank, right] =
             lower.columns(space.large, [Track::share(2.9), tank, Track::share(1.7)]);
@@ -145,6 +147,7 @@ impl Rooms {
                 Track::share(if has_tank { 2.2 } else { 3.2 }),
             ],
         );
+
         let screen = right.bottom_part(right.h.min(right.w / NARROWEST_SCREEN));
         let (bandwidth_title, chart) = film.split_top(LINE_HEIGHT * sketch.em);
         let plot = chart.split_left(sketch.width_of(&Text::soft("30")) + sketch.space.medium).1;
@@ -223,6 +226,7 @@ fn draw_pipe(sketch: &mut Sketch, world: &World, rooms: &Rooms, source_x: f32) {
         Point::new(spout.x, level),
         spout,
     ];
+
     let route = Path::rounded(&corners, band.h / 2.0);
     let width = (PIPE_WIDTH * sketch.em).min(band.h / 2.0);
     sketch.pipe(&route, width);
@@ -254,6 +258,7 @@ fn draw_score(sketch: &mut Sketch, world: &World, rooms: &Rooms, is_full: bool) 
             Token::Ink,
         ));
     }
+
     let mut tracks: Vec<_> = figures.chunks(1).map(|figure| sketch.column_for(figure)).collect();
     tracks.push(Track::rest());
     for (figure, column) in

@@ -45,6 +45,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, rooms: &Rooms, surface: Option<P
     if !rooms.is_roomy {
         return sketch.label(text, Place::aligned_in(rooms.note, 0.0, 0.0));
     }
+
     let is_left = rooms.focus != Focus::All;
     let target = surface.unwrap_or(rooms.screen.left_middle());
     let level = ((target.y - rooms.note.y) / rooms.note.h.max(1.0)).min(1.0);

@@ -27,6 +27,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, rooms: &Rooms) {
         Some(rung) => draw_landscape(sketch, screen, world.grade(rung), playback.position),
         None => sketch.rect(screen, 0.0, Style::filled(Token::Wash)),
     }
+
     let frame = if playback.state == State::Stalled { Token::Red } else { Token::Ink };
     sketch.rect(screen, CELL_CORNER * sketch.em, Style::line(frame, THICK));
     let flow = playback
@@ -41,6 +42,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, rooms: &Rooms) {
             playback.state,
         );
     }
+
     let outlet = rooms.tank.bottom_right().moved(THICK, -sketch.space.medium);
     if rooms.has_tank {
         sketch.arrow(

@@ -35,6 +35,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, rooms: &Rooms) -> Point {
         let slab = slab.padded(0.0, (slab.h / 10.0).min(1.0));
         sketch.rect(slab, CELL_CORNER * sketch.em, Style::filled(world.colour(usize::from(*rung))));
     }
+
     let outline = [walls.top_left(), walls.bottom_left(), walls.bottom_right(), walls.top_right()];
     sketch.path(&Path::rounded(&outline, CARD_CORNER * sketch.em), Style::line(Token::Ink, THICK));
     if world.settings.rule == Rule::Buffer {
@@ -53,6 +54,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, rooms: &Rooms) -> Point {
             }
         }
     }
+
     if !world.settings.is_one_file() {
         for grip in [walls.top_left(), walls.top_right()] {
             sketch.circle(
@@ -61,6 +63,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, rooms: &Rooms) -> Point {
                 Style::filled(Token::Card).outlined(Token::Ink, MEDIUM),
             );
         }
+
         let room = span(world.settings.room());
         let text = Text::soft(&format!("room for {room}")).or(&format!("room {room}"));
         let place =
@@ -73,6 +76,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, rooms: &Rooms) -> Point {
             false => sketch.label(text, Place::right_of(place.down(sketch.space.small))),
         }
     }
+
     let level = Text::new(&span((playback.buffer() + SECOND / 2) / SECOND * SECOND));
     sketch.label(Text::name("Buffer").then(level), Place::at(walls.in_row(rooms.names).middle()));
     let filled = walls.in_row(filled_to(playback.buffer()));

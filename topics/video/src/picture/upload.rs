@@ -54,6 +54,7 @@ pub fn draw(sketch: &mut Sketch, world: &World) {
     for index in 0..world.settings.workers {
         draw_worker(sketch, world, index, names.row(index, world.settings.workers), scale);
     }
+
     sketch.time_axis(scale);
     sketch.moment_line(scale, world.now, Style::line(Token::Ink, MEDIUM));
     if world.is_over() {
@@ -114,6 +115,7 @@ fn draw_worker(sketch: &mut Sketch, world: &World, index: usize, name: Area, sca
         draw_job(sketch, world, job, lane, scale);
         running = (world.now < job.ends).then(|| Look::Tinted(world.colour(job.rung)));
     }
+
     let (gear, words) = name.split_left(GEAR_WIDTH * sketch.em);
     let turns = running.map_or(0.0, |_| world.now as f32 / GEAR_TURN as f32);
     sketch.gear(gear.middle(), gear.shorter_side() * 0.38, turns, running.unwrap_or(Look::Plain));

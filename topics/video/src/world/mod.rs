@@ -51,6 +51,7 @@ impl Simulation for World {
             is_slow,
             events: Vec::new(),
         };
+
         let (head, text) = match settings.show {
             Show::Film | Show::Live => ("The viewer presses play", "The first download begins."),
             Show::Upload => ("A video is uploaded", "Workers make each rendition from it."),
@@ -69,6 +70,7 @@ impl Simulation for World {
             self.playback.tick(&self.line);
             self.report_changes(state, rung);
         }
+
         if self.now < end && to == end {
             let head = match self.settings.show {
                 Show::Film | Show::Live => "The ride is over",

@@ -117,6 +117,7 @@ impl Playback {
         if missing > 0 && (took < MEASURE_EVERY || bytes < LEAST_SAMPLE_BYTES) {
             return;
         }
+
         (download.measured_at, download.measured_bits) = (self.now, download.received);
         self.throughput.downloaded(&self.ladder, self.now / MS, took / MS, bytes);
         // At the speed just measured, the missing bits would take longer than half the buffer

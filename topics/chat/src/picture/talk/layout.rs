@@ -60,6 +60,7 @@ impl Layout {
         if talk.clients.len() == 2 && is_third_idle && !has_ring {
             return Layout::pair(sketch, talk, stage);
         }
+
         let store = match (has_ring, talk.settings.has_log()) {
             (true, _) => Track::rest().at_least(LOWEST_RING * em),
             (false, true) => Track::rest().at_least(LOWEST_LOG * em),
@@ -85,6 +86,7 @@ impl Layout {
                 .unwrap_or(0);
             phones.column(place, devices).padded(space.tiny + HAIRLINE, 0.0).narrowed_to(widest)
         };
+
         let column_width = servers.w / SERVERS as f32;
         let racks = servers.flattened_to((RACK_HEIGHT_SHARE * servers.h).max(ICON * em));
         let rack_width = (RACK_ASPECT * racks.h).min(RACK_WIDTH_SHARE * column_width);

@@ -27,6 +27,7 @@ pub fn draw(sketch: &mut Sketch, talk: &Talk, at: Micros, note: Area, stage: Are
     for (client, phone) in layout.phones.iter().enumerate() {
         targets.push(screens::draw(sketch, talk, client, *phone, shows_ids));
     }
+
     draw_servers(sketch, talk, at, &layout);
     if !layout.ring.is_empty() {
         store::draw_ring(sketch, talk, layout.ring, layout.ring_caption);
@@ -81,6 +82,7 @@ fn draw_servers(sketch: &mut Sketch, talk: &Talk, at: Micros, layout: &Layout) {
                 );
             }
         }
+
         let place = match layout.arrangement {
             Arrangement::Pair => Place::below(rack),
             Arrangement::Rows => Place::right_of(rack).within(layout.room_for_names),
@@ -144,6 +146,7 @@ fn fault(talk: &Talk) -> Option<(usize, String)> {
                 |entry| matches!(it.device.cursor(), Cursor::Stamp(cursor) if entry.stamp < cursor),
             )
         };
+
         let why = if it.missing.iter().all(is_skipped) {
             ", sorted in before the cursor."
         } else {
@@ -183,6 +186,7 @@ fn activity(talk: &Talk) -> Option<(usize, String)> {
     {
         return Some((index, format!("{} {words}", client.name)));
     }
+
     first_remark(talk, &offline)
         .or_else(|| first_remark(talk, &detached))
         .or_else(|| first_remark(talk, &waiting))
@@ -227,6 +231,7 @@ fn latest_message(talk: &Talk) -> Option<(usize, String)> {
             ),
         ));
     }
+
     let message = talk.messages.len().checked_sub(1)? as MessageId;
     let index = talk.clients.iter().position(|client| client.user == talk.message(message).user)?;
     let client = &talk.clients[index];

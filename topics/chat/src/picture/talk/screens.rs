@@ -69,6 +69,7 @@ pub fn draw(sketch: &mut Sketch, talk: &Talk, index: usize, area: Area, shows_id
         let row = Area { y: screen.y + pitch * row as f32, h: BUBBLE_SHARE * pitch, ..screen };
         draw_bubble(sketch, talk, client, *bubble, row, shows_ids);
     }
+
     if bubbles.len() < FEWEST_ROWS && screen.h > screen.w {
         for key in screen.row(2, 3).inset(sketch.space.small).grid(KEYS_IN_A_ROW, 3, THICK).cells()
         {
@@ -125,6 +126,7 @@ fn draw_bubble(
         }
         _ => String::new(),
     };
+
     let lines = if area.h > TWO_LINE_BUBBLE * em && !detail.is_empty() { 2 } else { 1 };
     let inside = inside.flattened_to((BUBBLE_SHARE * inside.h).max(LINE_HEIGHT * em));
     let (last, sign) = inside.row(lines - 1, lines).split_right(if is_own || is_missing {
@@ -137,6 +139,7 @@ fn draw_bubble(
     if lines > 1 {
         sketch.label(Text::soft(&detail).optional(), Place::left_in(last));
     }
+
     if is_missing {
         sketch.cross(sign.middle(), DOT_RADIUS * em);
     } else if is_own {

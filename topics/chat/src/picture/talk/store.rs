@@ -55,6 +55,7 @@ pub fn draw_ring(sketch: &mut Sketch, talk: &Talk, square: Area, caption: Area) 
         let arc = Path::default().arc(ring, start, start + turn(point.wrapping_sub(*position)));
         sketch.path(&arc, Style::line(hue(user), DOT_RADIUS * em));
     }
+
     for (position, server) in &directory.points {
         let outline = if talk.servers[*server].crashed.is_some() { Token::Red } else { Token::Ink };
         let style = Style::filled(Token::Card).outlined(outline, THIN);
@@ -67,6 +68,7 @@ pub fn draw_ring(sketch: &mut Sketch, talk: &Talk, square: Area, caption: Area) 
             Token::Ink,
         );
     }
+
     for (user, (position, _)) in directory.users.iter().enumerate() {
         draw_sign(
             sketch,
@@ -77,6 +79,7 @@ pub fn draw_ring(sketch: &mut Sketch, talk: &Talk, square: Area, caption: Area) 
             hue(user).text_on(),
         );
     }
+
     if caption.is_empty() {
         return sketch.label(Text::soft("ring"), Place::at(ring.middle()));
     }
@@ -146,6 +149,7 @@ pub fn draw_log(
             );
         }
     }
+
     if !shows_cursors {
         return target;
     }

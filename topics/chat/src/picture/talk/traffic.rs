@@ -31,6 +31,7 @@ pub fn draw_wires(sketch: &mut Sketch, talk: &Talk, layout: &Layout) {
             Style::line(Ink::with_alpha(colour, TRAIL_ALPHA), TRAIL_WIDTH * sketch.em),
         );
     }
+
     for lost in &talk.losses {
         sketch.path(&layout.way(lost.from, lost.to).0, Style::line(WIRE, THIN).dashed());
     }
@@ -46,6 +47,7 @@ pub fn draw_wires(sketch: &mut Sketch, talk: &Talk, layout: &Layout) {
             sketch.wire(&layout.way(Place::Server(server), Place::Log).0);
         }
     }
+
     for (index, client) in talk.clients.iter().enumerate() {
         let style = if client.is_connected() {
             Style::line(hue(client.user), THICK)
@@ -65,6 +67,7 @@ pub fn draw_wires(sketch: &mut Sketch, talk: &Talk, layout: &Layout) {
             );
         }
     }
+
     for flight in talk.flights.iter() {
         if let (_, Look::Solid(colour)) = content(talk, &flight.cargo.packet, false) {
             sketch.path(&layout.way(flight.from, flight.to).0, Style::line(colour, MEDIUM));
@@ -91,6 +94,7 @@ pub fn draw_packets(
             );
         }
     }
+
     for lost in &talk.losses {
         let (words, _) = content(talk, &lost.cargo.packet, shows_ids);
         let tag = Text::tag(&words, Look::Ghost(Token::Red));
@@ -100,6 +104,7 @@ pub fn draw_packets(
             sketch.failure_badge(pill.left_middle().left(radius + 2.0 * THICK), radius);
         });
     }
+
     for flight in talk.flights.iter() {
         let (words, look) = content(talk, &flight.cargo.packet, shows_ids);
         let tag =

@@ -32,6 +32,7 @@ impl Talk {
                 "a conversation ends after {MOST_TRIES} sends and retries here; start again"
             ));
         }
+
         let devices = self.clients.len();
         let device = |number: &u32| index_of("device", *number, devices);
         let server = |number: &u32| index_of("server", *number, SERVERS);
@@ -85,21 +86,25 @@ impl Talk {
         if length == 0 {
             return Err("the message is empty; type a few words".into());
         }
+
         if length > LONGEST_TEXT {
             return Err(format!(
                 "the message has {length} characters; shorten it to {LONGEST_TEXT}"
             ));
         }
+
         if text.contains(char::is_control) {
             return Err(
                 "the message has a line break or another control character; remove it".into()
             );
         }
+
         if self.is_full() {
             return Err(format!(
                 "a conversation has at most {MOST_MESSAGES} messages here; start again"
             ));
         }
+
         let client = &self.clients[index];
         let message = self.messages.len() as MessageId;
         let user = client.user;
@@ -110,6 +115,7 @@ impl Talk {
             .map(|it| it.message)
             .filter(|it| self.message(*it).user != user)
             .last();
+
         let text = text.into();
         let written = self.now;
         self.messages.push(Message {
@@ -168,6 +174,7 @@ impl Talk {
                 self.clients[client].name
             ));
         }
+
         self.clients[client].has_signal = has_signal;
         if has_signal {
             self.losses.retain(|lost| lost.to != Place::Client(client));
@@ -188,6 +195,7 @@ impl Talk {
             };
             return Err(format!("server {} {why}; restart a server first", server + 1));
         }
+
         self.servers[server].crashed = Some(self.now);
         for client in self.clients.iter_mut().filter(|client| client.server == server) {
             client.is_attached = false;

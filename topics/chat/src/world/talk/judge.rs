@@ -2,26 +2,8 @@
 
 use super::{Client, Talk};
 use crate::model::MessageId;
+use crate::readouts::Invariant;
 use explainer::Tone;
-use explainer::report::Claim;
-
-pub const COMPLETE: Claim = Claim::new(
-    "complete",
-    "No connected device is left without a sent message",
-    "A connected device was left without a sent message",
-);
-pub const ONCE: Claim =
-    Claim::new("once", "No device shows a message twice", "A device showed a message twice");
-pub const SAME_ORDER: Claim = Claim::new(
-    "order",
-    "All devices show messages in the same order",
-    "Two devices showed messages in different orders",
-);
-pub const CAUSAL: Claim = Claim::new(
-    "causal",
-    "No answer stands above the message that it answers",
-    "An answer stood above the message that it answers",
-);
 
 /// The accepted messages on a screen from top to bottom. One that stands there twice has no clear
 /// place, and is left out.
@@ -80,11 +62,11 @@ impl Talk {
             .disagreement(client)
             .map(|(upper, lower, name)| above(upper, lower) + ", unlike " + name);
         for (claim, fault, text) in [
-            (ONCE, twice, "Nothing tells the retry from a new message."),
-            (CAUSAL, early, "The answer stands before its question."),
-            (SAME_ORDER, other, "Each device keeps the order of arrival."),
+            (Invariant::Once, twice, "Nothing tells the retry from a new message."),
+            (Invariant::Causal, early, "The answer stands before its question."),
+            (Invariant::SameOrder, other, "Each device keeps the order of arrival."),
         ] {
-            if let Some(fault) = fault.filter(|_| self.journal.violations.holds(claim)) {
+            if let Some(fault) = fault.filter(|_| !self.journal.violations.contains(claim)) {
                 self.violate(claim, index, &fault, text);
             }
         }
@@ -106,7 +88,7 @@ impl Talk {
                     self.clients[index].missing.push(message);
                     let fault = format!("lacks {}", self.quoted(message));
                     self.violate(
-                        COMPLETE,
+                        Invariant::Complete,
                         index,
                         &fault,
                         "The message counts as sent, but nothing will bring it.",
@@ -116,12 +98,10 @@ impl Talk {
         }
     }
 
-    fn violate(&mut self, claim: Claim, client: usize, fault: &str, text: &str) {
-        self.journal.violations.add(
-            claim,
-            self.now,
-            format!("{} {fault}.", self.clients[client].name),
-        );
+    fn violate(&mut self, claim: Invariant, client: usize, fault: &str, text: &str) {
+        self.journal
+            .violations
+            .add_with(claim, self.now, || format!("{} {fault}.", self.clients[client].name));
         self.tell_of(client, Tone::Bad, fault, text);
     }
 }

@@ -5,7 +5,6 @@ mod judge;
 mod network;
 mod protocol;
 
-pub use judge::{CAUSAL, COMPLETE, ONCE, SAME_ORDER};
 pub use network::{Cargo, Flight, Packet, Place};
 
 use super::Journal;
@@ -147,6 +146,7 @@ impl Talk {
             receipts: Vec::new(),
             missing: Vec::new(),
         };
+
         let server =
             |index: usize| Server { crashed: None, ids: Snowflake::new(ID_LAYOUT, index as u64) };
         let mut journal = Journal::default();

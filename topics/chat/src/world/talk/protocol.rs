@@ -88,6 +88,7 @@ impl Talk {
         if before.points == self.directory.points {
             return;
         }
+
         self.moved_users =
             before.users.iter().zip(&self.directory.users).filter(|(old, new)| old != new).count();
         let text = format!("That changes the server of {}.", count(self.moved_users, "user"));
@@ -196,6 +197,7 @@ impl Talk {
                         format!("number {}", appended.entry.number.unwrap_or(0))
                     }
                 };
+
                 let (head, text) = match appended.is_duplicate {
                     true => (
                         format!("The log knows {quoted}"),
@@ -306,6 +308,7 @@ impl Talk {
                 });
             }
         }
+
         if !receipts.is_empty() {
             self.send_up(index, Packet::Receipts(receipts));
         }

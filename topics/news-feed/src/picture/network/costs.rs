@@ -64,6 +64,7 @@ impl NetworkPicture<'_> {
                     .line_to(card.point(LIST_LINE_ENDS.1, y));
             }
         }
+
         if !inks.is_empty() {
             self.sketch.path(&lines, Style::line(Token::Card, HAIRLINE));
         }
@@ -79,6 +80,7 @@ impl NetworkPicture<'_> {
                 .column(leaf * INDEX_PAGES[level] / leaves, INDEX_PAGES[level]);
             room.narrowed_to(area.w / leaves as f32).scaled(PAGE_SIZE)
         };
+
         // The people are sorted from left to right, so that few lookups cross each other.
         let across: Vec<_> = (0..PEOPLE).map(|person| home(person).0).collect();
         let leaf_of =
@@ -92,6 +94,7 @@ impl NetworkPicture<'_> {
             self.sketch.circle(end, THICK, Style::filled(INDEX_COLOUR));
             used.push(leaf);
         }
+
         let all = (0..leaves).map(|leaf| (leaf, Token::Line));
         for (leaf, colour) in all.chain(used.into_iter().map(|leaf| (leaf, INDEX_COLOUR))) {
             let pages = (0..depth).map(|level| page(level, leaf));
@@ -101,6 +104,7 @@ impl NetworkPicture<'_> {
             );
             pages.for_each(|page| self.sketch.rect(page, THIN, Style::filled(colour)));
         }
+
         self.sketch.label(
             Text::name("index").small().ink(INDEX_COLOUR),
             Place::aligned_in(area, 0.0, 1.0),

@@ -65,6 +65,7 @@ pub fn draw(sketch: &mut Sketch, settings: &Settings, network: &Network, at: Mic
     if settings.has_shards() {
         picture.draw_shards(people, costs);
     }
+
     picture.draw_people();
     match settings.store {
         Store::Memory => picture.draw_lists(costs),
@@ -136,6 +137,7 @@ impl NetworkPicture<'_> {
                 sketch.person(sign.middle(), radius, Token::Card);
             },
         )];
+
         let found =
             |words| Key::dot(Text::soft(words), Style::filled(tint(colour)).outlined(colour, THIN));
         let answer = |words| Key::line(Text::soft(words), Style::line(Token::Ink, THICK));

@@ -112,6 +112,7 @@ impl NetworkPicture<'_> {
                 }
             }
         }
+
         self.sketch.path(
             &quiet,
             Style::line(if stands_out { Token::Soft.into() } else { QUIET_LINE }, HAIRLINE),
@@ -155,6 +156,7 @@ impl NetworkPicture<'_> {
                 .or(found_in.map(|level| level.side))
                 .map(colour_of),
         };
+
         let suggestion = network
             .friends_of_friends()
             .iter()
@@ -167,6 +169,7 @@ impl NetworkPicture<'_> {
             }
             _ => (self.radius, None),
         };
+
         let (style, figure) = match colour {
             Some(colour) if read_by.is_some() => (Style::filled(colour), Token::Card.into()),
             Some(colour) => {
@@ -188,6 +191,7 @@ impl NetworkPicture<'_> {
                 );
             }
         }
+
         self.sketch.circle(centre, radius, Style::filled(Token::Card));
         self.sketch.circle(centre, radius, style);
         let ink = if read_by.is_some() { Token::Card } else { Token::Ink };

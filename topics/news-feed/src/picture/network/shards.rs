@@ -31,6 +31,7 @@ impl NetworkPicture<'_> {
             // The map makes room for the names of the shards.
             *place = place.down(LINE_HEIGHT * em * (area.bottom() - place.y) / area.h.max(1.0));
         }
+
         for (shard, column) in
             (0..).zip(area.grid(SHARDS as usize, 1, self.sketch.space.medium).cells())
         {
@@ -52,6 +53,7 @@ impl NetworkPicture<'_> {
             }
             self.draw_requests(shard, column.in_row(below), app.top_middle());
         }
+
         self.sketch.pill(app, Look::Solid(Token::Ink), Text::new("app"));
         let sent = count(network.requests(self.settings.batching).len(), "request");
         self.sketch.label(Text::name(&sent), Place::right_of(app));
@@ -69,6 +71,7 @@ impl NetworkPicture<'_> {
                     .map(|request| (hop, request)),
             );
         }
+
         let slots: f32 =
             requests.iter().map(|(_, request)| request.users.len() as f32 + REQUEST_GAP).sum();
         let slot = (tray.w / slots.max(1.0)).min(WIDEST_SLOT * self.sketch.em);
@@ -82,6 +85,7 @@ impl NetworkPicture<'_> {
             if travelled <= 0.0 {
                 break;
             }
+
             let wire = Path::at(app).sweep_upright_to(room.bottom_middle());
             self.sketch.path(&wire, Style::line(faded(Token::Ink), HAIRLINE));
             let body = Area::around(

@@ -77,6 +77,7 @@ impl Canvas<'_> {
                             Token::Soft,
                         );
                     }
+
                     for event in events.clone() {
                         queue = (
                             flight.sent,
@@ -86,6 +87,7 @@ impl Canvas<'_> {
                                 0.0
                             },
                         );
+
                         let ball = tip.towards(start, queue.1.min(tip.distance_to(start)));
                         if !matches!(self.lane.way, Way::Poll | Way::LongPoll) {
                             self.sketch.arrow(
@@ -117,6 +119,7 @@ impl Canvas<'_> {
                 }
                 Cargo::Request(_) | Cargo::Accept => continue,
             }
+
             if flight.lost.is_some_and(|lost| lost <= self.now) {
                 self.sketch.failure_badge(tip, radius);
             }

@@ -79,6 +79,7 @@ impl Canvas<'_> {
                 Style::line(WIRE, THIN),
             );
         }
+
         self.draw_outages();
         self.draw_silences();
         self.draw_connections();

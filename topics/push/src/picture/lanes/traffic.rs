@@ -64,6 +64,7 @@ impl Canvas<'_> {
             );
             return self.sketch.cross(self.point(open.start, 0.8), plan.radius / 3.0);
         }
+
         let mut colour = if self.lane.way == Way::Poll { Token::Soft } else { Token::Green };
         let arrives = open.start + latency;
         let mut inlet = match self.lane.way {
@@ -73,6 +74,7 @@ impl Canvas<'_> {
             }
             _ => self.inlet_after_cut(arrives),
         };
+
         let top = width / 2.0;
         let mut outlets: Option<Path> = None;
         let mut answer = None;
@@ -91,6 +93,7 @@ impl Canvas<'_> {
                 answer = Some(ends);
             }
         }
+
         let risen = progress(self.now.min(open.end), open.start, arrives);
         let bend = plan.point(inlet, top + (1.0 - risen) * (plan.depth - top));
         let foot = if arrives < self.from { bend } else { plan.point(inlet, plan.depth) };
@@ -105,6 +108,7 @@ impl Canvas<'_> {
             self.draw_chevrons([foot, bend], 0.0, colour);
             answer.into_iter().for_each(|leg| self.draw_chevrons(leg, 0.5, colour));
         }
+
         match ending {
             Ending::Broken if open.end <= self.now => self.sketch.failure_badge(end, plan.radius),
             Ending::IdleTimeout if open.end <= self.now => self.draw_cut(open.end),
@@ -223,6 +227,7 @@ impl Canvas<'_> {
                 Place::at(limit(-plan.lead).towards(limit(-plan.length), plan.lead * 0.7)),
             );
         }
+
         self.remark(plan.length / 6.0, Text::name("idle timer").small().ink(Token::Orange));
         let mut flights = lane.flights.iter().peekable();
         while let Some(flight) = flights.next() {

@@ -38,6 +38,7 @@ impl Canvas<'_> {
             }
             return;
         }
+
         self.sketch.server(server, Look::Plain);
         let is_webhook = self.lane.way == Way::Webhook;
         if is_webhook {
@@ -53,6 +54,7 @@ impl Canvas<'_> {
             let page = signs::browser(self.sketch, client);
             self.sketch.label(text.ink(ink), Place::inside(page));
         }
+
         let [of_server, of_client] = match self.plan.flow {
             Flow::Right => [Place::below(server), Place::below(client)],
             Flow::Down if self.plan.is_alone => [Place::above(server), Place::left_of(client)],
@@ -111,6 +113,7 @@ impl Canvas<'_> {
             let tear = self.plan.point(self.along(cut.open.end), 0.0);
             return Some(("Idle timeout: the proxy disconnects.".into(), tear));
         }
+
         if let Some((words, at)) = self.about_goals() {
             return Some((words, self.plan.point(self.along(at), -self.plan.radius)));
         }

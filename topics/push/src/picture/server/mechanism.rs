@@ -76,6 +76,7 @@ impl Design<'_> {
                 Track::share(LOOP_WEIGHT).at_most(HIGHEST_LOOP * sketch.em),
             ]
         };
+
         let [sockets, inboxes, middle, bottom] =
             busy.rows(0.0, [square, Track::share(INBOX_WEIGHT), middle, bottom]);
         let [crowd, caption] =
@@ -90,6 +91,7 @@ impl Design<'_> {
             self.mark_checked(sketch, sockets, crowd);
             sketch.wire(&to_loop(caption.bottom_middle()));
         }
+
         self.draw_idle(sketch, crowd, Token::Soft);
         let total = number(self.idle_count());
         sketch.label(
@@ -113,6 +115,7 @@ impl Design<'_> {
             } else {
                 sketch.wire(&to_loop(end));
             }
+
             sketch.circle(socket.middle(), radius_in(socket), Style::filled(Token::Card));
             sketch.node(
                 socket.middle(),
@@ -127,6 +130,7 @@ impl Design<'_> {
                 connection,
             );
         }
+
         if !has_threads {
             self.draw_loop(sketch, bottom.fitted(1.0));
         }
@@ -161,6 +165,7 @@ impl Design<'_> {
                 mark(sockets.column(connection.into(), BUSY.into()).fitted(1.0));
             }
         }
+
         if scans {
             mark(crowd);
         }
@@ -222,6 +227,7 @@ impl Design<'_> {
                 Token::Red,
             );
         }
+
         sketch.label(
             Text::name(&letter(message.connection)).scaled(scale).ink(look.text()),
             Place::at(centre),
@@ -254,6 +260,7 @@ impl Design<'_> {
             sketch.label(Text::name(&letter(message.connection)).small(), Place::at(centre));
             last = Some(Area::of_disc(centre, radius));
         }
+
         if let Some(ring) = last {
             sketch.label(Text::soft("awaited"), Place::right_of(ring));
         }

@@ -46,6 +46,7 @@ impl ShopPicture<'_> {
         } else {
             self.draw_axes();
         }
+
         if let Some(lookup) = self.lookup {
             self.draw_distances(lookup, &centres, motion);
         }
@@ -54,6 +55,7 @@ impl ShopPicture<'_> {
             draw_centre(self.sketch, area);
             self.sketch.keep_clear(area);
         }
+
         products().for_each(|product| self.draw_product(product));
         if let Some(lookup) = self.lookup {
             self.draw_query(lookup);
@@ -99,6 +101,7 @@ impl ShopPicture<'_> {
                 );
             }
         }
+
         for cell in self.lookup.map(Lookup::open_cells).unwrap_or_default() {
             self.sketch.path(&outline(centres[*cell as usize]), Style::filled(Token::Card));
             let style = Style::filled(tint(COMPARED)).outlined(COMPARED, MEDIUM);
@@ -111,6 +114,7 @@ impl ShopPicture<'_> {
         for centre in centres.iter().filter(|_| lookup.progress == Progress::Centres) {
             self.sketch.line(query, query.along(*centre, motion), Style::line(CENTRE, THIN));
         }
+
         let earlier_cells =
             lookup.open_cells().split_last().map_or(&[][..], |(_, earlier)| earlier);
         let measured = INDEX.members(earlier_cells).count();
@@ -124,6 +128,7 @@ impl ShopPicture<'_> {
                 Style::line(ink, THIN),
             );
         }
+
         for product in lookup.results() {
             self.sketch.line(query, self.point_of(*product), Style::line(RESULT, THICK));
         }
@@ -174,11 +179,13 @@ impl ShopPicture<'_> {
             let at = self.point_of(*product);
             self.sketch.keep_clear(self.emphasised(at));
         }
+
         let title = Text::tag(&lookup.title(), Look::Solid(Token::Ink)).important();
         let mut named: Vec<_> = lookup.missed().chain(lookup.results().iter().copied()).collect();
         if self.settings.show == Show::Cells && lookup.progress != Progress::Done {
             named.extend(lookup.exact.first());
         }
+
         let beside = Place::left_of(area).or(Place::right_of(area));
         let place =
             self.spots(query, query.right(1.0), &title, &NAME_DISTANCES).fold(beside, Place::or);

@@ -49,6 +49,7 @@ pub fn draw(
     if settings.show == Show::Names {
         return names::draw(sketch, &layout, lookup);
     }
+
     let compared = lookup.map_or(Vec::new(), Lookup::products_compared);
     let mut picture = ShopPicture { sketch, settings, layout, lookup, compared };
     picture.draw_map(motion);

@@ -26,6 +26,7 @@ pub fn draw(sketch: &mut Sketch, layout: &Layout, lookup: Option<&Lookup>) {
             words.insert(index, word);
         }
     }
+
     let query = words.iter().position(|word| Some(*word) == wanted);
     let rows = words.len().div_ceil(COLUMNS);
     let em = sketch.em;
@@ -54,6 +55,7 @@ pub fn draw(sketch: &mut Sketch, layout: &Layout, lookup: Option<&Lookup>) {
             sketch.rect(bar, THIN, Style::filled(Token::Line));
         }
     }
+
     let keys =
         [("no entry", gap), ("result", marked(RESULT)), ("similar, but missed", marked(MISSED))];
     sketch.legend(

@@ -62,6 +62,7 @@ impl ShopPicture<'_> {
             ))
             .small();
         };
+
         let total = count(lookup.comparisons(), "comparison");
         let products = self.compared.len();
         match lookup.centres_compared() {
@@ -83,6 +84,7 @@ impl ShopPicture<'_> {
                 draw_centre(sketch, at.fitted(1.0))
             }));
         }
+
         if let Some(lookup) = self.lookup {
             keys.extend(lookup.results().first().map(|_| dot("result", RESULT)));
             keys.extend(lookup.missed().next().map(|_| dot("missed", MISSED)));
