@@ -9,8 +9,11 @@ use explainer::{ActionButton, Actions, Event, Tone};
 use sim::Micros;
 use std::rc::Rc;
 
+/// How long a message that a button adds is on its way, if there is room.
 const MESSAGE_DELAY: Ms = 14;
+/// How far the buttons "earlier" and "later" move a mark.
 const NUDGE: Ms = 8;
+/// How far a button sets a clock back.
 const JUMP_MS: u32 = 20;
 
 impl Actions for World {
@@ -21,6 +24,8 @@ impl Actions for World {
             self.log.push(captions::start(at, self.settings.scheme()));
             return Ok(());
         }
+
+        // Edit a copy, so that a refused action changes nothing. Then compute the whole run anew.
         let mut plan = self.plan.clone();
         let id = self.edit(&mut plan, action)?;
         let old_name = captions::mark_name(self, id);
@@ -30,6 +35,7 @@ impl Actions for World {
         if self.spotlight.is_none_or(|id| self.run.event(id).is_none()) {
             self.spotlight = examples::spotlight(self.settings.example, &self.plan);
         }
+
         let (name, verb) = match action {
             Action::Remove(_) => (old_name, "removed"),
             Action::Move(..) => (captions::mark_name(self, id), "moved"),
@@ -38,9 +44,10 @@ impl Actions for World {
         if matches!(action, Action::Event(..)) {
             self.spotlight = Some(id);
         }
-        let new_message =
-            self.run.event(id).filter(|_| matches!(action, Action::Send(..) | Action::Message(..)));
-        let head = match new_message.and_then(|event| Some((self.run.sender(event)?, event))) {
+
+        let adds_message = matches!(action, Action::Send(..) | Action::Message(..));
+        let receive = if adds_message { self.run.event(id) } else { None };
+        let head = match receive.and_then(|event| Some((self.run.sender(event)?, event))) {
             Some((sender, event)) => {
                 format!("{} is added, with a message from {}", event.name(), sender.name())
             }
@@ -63,23 +70,22 @@ impl Actions for World {
             self.plan.marks().iter().filter(|mark| mark.machine == machine).count()
         };
         let emptiest = machines().min_by_key(|machine| marks_on(*machine)).unwrap_or(0);
+
+        // Prefers the machine with the fewest marks, and otherwise takes any that has room.
         let anywhere = |act: fn(&World, Machine) -> Option<Action>| {
             act(self, emptiest).or_else(|| machines().find_map(|machine| act(self, machine)))
         };
-        let mut offers = Vec::new();
-        offers.extend(anywhere(event).map(|act| ActionButton::new("Add an event", act, 'e')));
-        offers.extend(anywhere(message).map(|act| ActionButton::new("Send a message", act, 'm')));
-        offers.extend(anywhere(write).map(|act| ActionButton::new("Write x", act, 'w')));
-        offers.push(ActionButton::new("Replay with edits", Action::Replay, 'a'));
+        let mut buttons = Vec::new();
+        buttons.extend(button("Add an event", anywhere(event), 'e'));
+        buttons.extend(button("Send a message", anywhere(message), 'm'));
+        buttons.extend(button("Write x", anywhere(write), 'w'));
+        buttons.push(ActionButton::new("Replay with edits", Action::Replay, 'a'));
         let is_physical = self.run.rules.scheme.reads_wall_clock();
         if is_physical {
-            offers.extend(
-                anywhere(set_back).map(|act| ActionButton::new("Set a clock back", act, 'b')),
-            );
-            offers.extend(
-                anywhere(ask_time).map(|act| ActionButton::new("Ask a time server", act, 't')),
-            );
+            buttons.extend(button("Set a clock back", anywhere(set_back), 'b'));
+            buttons.extend(button("Ask a time server", anywhere(ask_time), 't'));
         }
+
         for machine in machines() {
             let mut acts = vec![
                 ("Add an event here", event(self, machine), 'i'),
@@ -90,48 +96,53 @@ impl Actions for World {
                 acts.push(("Correct this clock by NTP", ask_time(self, machine), 'o'));
             }
             for (label, act, key) in acts {
-                offers.extend(
-                    act.map(|act| {
-                        ActionButton::new(label, act, key).about(machine_subject(machine))
-                    }),
-                );
+                if let Some(button) = button(label, act, key) {
+                    buttons.push(button.about(machine_subject(machine)));
+                }
             }
         }
+
         for mark in self.plan.marks() {
-            offers.extend(
-                for_mark(self, mark).into_iter().map(|offer| offer.about(mark_subject(mark.id))),
+            buttons.extend(
+                for_mark(self, mark).into_iter().map(|button| button.about(mark_subject(mark.id))),
             );
         }
-        offers
+        buttons
     }
 }
 
+/// A button for an action, unless the diagram has no room for the action.
+fn button(label: &str, action: Option<Action>, key: char) -> Option<ActionButton<Action>> {
+    Some(ActionButton::new(label, action?, key))
+}
+
+/// The buttons that appear when the reader selects a mark.
 fn for_mark(world: &World, mark: &Mark) -> Vec<ActionButton<Action>> {
-    let mut offers = Vec::new();
-    offers.extend(nudge(world, mark, -1).map(|act| ActionButton::new("Move it earlier", act, 'i')));
-    offers.extend(nudge(world, mark, 1).map(|act| ActionButton::new("Move it later", act, 'o')));
+    let mut buttons = Vec::new();
+    buttons.extend(button("Move it earlier", nudge(world, mark, -1), 'i'));
+    buttons.extend(button("Move it later", nudge(world, mark, 1), 'o'));
     for (receiver, key) in (0..world.plan.machines()).zip(['1', '2', '3', '4']) {
         let is_new = world.plan.effects(mark.id).all(|effect| effect.machine != receiver);
         if mark.kind.is_event() && receiver != mark.machine && is_new {
             let act = arrival(world, receiver, mark.at)
                 .map(|at| Action::Send(mark.id, number(receiver), at as u32));
-            offers.extend(act.map(|act| {
-                ActionButton::new(&format!("Send to {}", machine_name(receiver)), act, key)
-            }));
+            buttons.extend(button(&format!("Send to {}", machine_name(receiver)), act, key));
         }
     }
-    offers.push(ActionButton::new("Remove it", Action::Remove(mark.id), 'x'));
-    offers
+    buttons.push(ActionButton::new("Remove it", Action::Remove(mark.id), 'x'));
+    buttons
 }
 
-/// All times, beginning a little after the present and then going back. Near the right edge they
-/// begin in the widest gap of the line instead, so that new marks do not crowd there.
+/// The times at which a new mark could go, best first: from just after the present to the right
+/// edge, and then backwards. Near the right edge, they begin in the widest gap of the machine's
+/// line instead, so that new marks do not crowd there.
 fn times(world: &World, machine: Machine) -> impl Iterator<Item = Ms> {
     let soon = world.now() + 4;
     let first = if soon + MESSAGE_DELAY <= LATEST { soon } else { roomiest_time(world, machine) };
     (first..=LATEST - 3).chain((4..first).rev())
 }
 
+/// The time that is farthest from every mark of a machine and from both edges.
 fn roomiest_time(world: &World, machine: Machine) -> Ms {
     let taken =
         || world.plan.marks().iter().filter(|mark| mark.machine == machine).map(|mark| mark.at);
@@ -139,13 +150,14 @@ fn roomiest_time(world: &World, machine: Machine) -> Ms {
     (4..LATEST - MESSAGE_DELAY).max_by_key(room).unwrap_or(4)
 }
 
-/// A time on a machine's line. It has room for a timestamp on both sides, if any has.
+/// A free time on a machine's line, preferably with room for a timestamp on both sides.
 fn free_time(world: &World, machine: Machine) -> Option<Ms> {
     let is_free = |at: Ms| world.plan.has_room(Lane::Machine(machine), at);
     let is_roomy = |at: &Ms| [-3, 0, 3].into_iter().all(|shift| is_free(at + shift));
     times(world, machine).find(is_roomy).or_else(|| times(world, machine).find(|at| is_free(*at)))
 }
 
+/// A free time on the receiver's line for a message to arrive: preferably after the usual delay.
 fn arrival(world: &World, receiver: Machine, sent: Ms) -> Option<Ms> {
     let mut times = (sent + MESSAGE_DELAY..=LATEST).chain((sent + 4..sent + MESSAGE_DELAY).rev());
     times.find(|at| world.plan.has_room(Lane::Machine(receiver), *at))
@@ -169,8 +181,10 @@ fn set_back(world: &World, machine: Machine) -> Option<Action> {
 }
 
 fn message(world: &World, machine: Machine) -> Option<Action> {
-    let receiver =
-        Some((machine + 1) % world.plan.machines()).filter(|receiver| *receiver != machine)?;
+    let receiver = (machine + 1) % world.plan.machines();
+    if receiver == machine {
+        return None;
+    }
     let mut free =
         times(world, machine).filter(|at| world.plan.has_room(Lane::Machine(machine), *at));
     let (at, arrives) = free.find_map(|at| Some((at, arrival(world, receiver, at)?)))?;

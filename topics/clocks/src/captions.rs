@@ -1,6 +1,7 @@
-//! The log of a run, and the names and states of the things in it.
+//! The sentences of the event log, and the tooltips of machines and marks. A *mark* is a point on a
+//! machine's line in the diagram: an event, a jump of the clock or a part of an NTP exchange.
 
-use crate::examples::message_words;
+use crate::examples::message_label;
 use crate::model::{self, Id, Kind, Machine, Ms, Scheme, machine_name};
 use crate::words;
 use crate::world::{World, mark_subject};
@@ -31,20 +32,15 @@ pub fn start(at: Micros, scheme: Scheme) -> Event {
     }
 }
 
-/// What happens in one millisecond of the diagram.
+/// The log entries for what happens in one millisecond of the diagram.
 pub fn at(world: &World, now: Ms) -> Vec<Event> {
     let run = &*world.run;
-    let mut told = Vec::new();
-    let mut tell = |id: Id, tone: Tone, head: String, text: String| {
-        told.push(Event {
-            at: world.moment(now),
-            head,
-            text,
-            tone,
-            subject: Some(mark_subject(id)),
-        });
+    let mut entries = Vec::new();
+    let mut log = |id: Id, tone: Tone, head: String, text: String| {
+        let subject = Some(mark_subject(id));
+        entries.push(Event { at: world.moment(now), head, text, tone, subject });
     };
-    let clock_is = |machine| format!("The clock is now {}.", clock_error(world, machine, now));
+
     for exchange in &run.exchanges {
         let [ask, serve, adjust] = exchange.ids;
         let name = machine_name(exchange.machine);
@@ -53,15 +49,16 @@ pub fn at(world: &World, now: Ms) -> Vec<Event> {
                 "It notes T1, the time on its own clock: {}.",
                 words::number(exchange.sample.t1)
             );
-            tell(ask, Tone::Plain, format!("{name} asks the time server"), text);
+            log(ask, Tone::Plain, format!("{name} asks the time server"), text);
         } else if exchange.served == now {
             let text = "It notes T2 when the request arrives, and T3 when the reply leaves.".into();
-            tell(serve, Tone::Plain, "The time server replies".into(), text);
+            log(serve, Tone::Plain, "The time server replies".into(), text);
         } else if exchange.answered == now {
             let text = format!("The offset is {}.", words::millis(exchange.sample.offset_micros()));
-            tell(adjust, Tone::Plain, format!("{name} corrects its clock"), text);
+            log(adjust, Tone::Plain, format!("{name} corrects its clock"), text);
         }
     }
+
     for jump in run.jumps.iter().filter(|jump| jump.at == now) {
         let direction = if jump.by < 0 { "back" } else { "forward" };
         let head = format!(
@@ -69,22 +66,29 @@ pub fn at(world: &World, now: Ms) -> Vec<Event> {
             machine_name(jump.machine),
             jump.by.abs()
         );
-        tell(jump.id, Tone::Warn, head, clock_is(jump.machine));
+        let text = format!("The clock is now {}.", clock_error(world, jump.machine, now));
+        log(jump.id, Tone::Warn, head, text);
     }
+
     for event in &run.events {
         let name = machine_name(event.machine);
         if event.at == now {
             let (tone, text) = outcome(world, event);
-            tell(event.id, tone, format!("{}: {name} {}", event.name(), deed(world, event)), text);
+            log(
+                event.id,
+                tone,
+                format!("{}: {name} {}", event.name(), what_happens(world, event)),
+                text,
+            );
         } else if event.arrived == now {
             let text =
                 "Its header counts an earlier message that has not been delivered yet.".into();
-            tell(event.id, Tone::Warn, format!("{name} holds a message back"), text);
+            log(event.id, Tone::Warn, format!("{name} holds a message back"), text);
         } else if event.done == now {
             let text = "Its timestamp is now in the past on every clock that is within the \
                         uncertainty."
                 .into();
-            tell(
+            log(
                 event.id,
                 Tone::Plain,
                 format!("{name} acknowledges x={}", event.value.unwrap_or(0)),
@@ -92,22 +96,24 @@ pub fn at(world: &World, now: Ms) -> Vec<Event> {
             );
         }
     }
+
     for lost in run.lost_writes(now).into_iter().filter(|lost| lost.at == now) {
         let head = format!("{} drops the later write", machine_name(lost.machine));
-        tell(
+        log(
             lost.loser,
             Tone::Bad,
             head,
             "The higher timestamp wins, and nobody gets an error.".into(),
         );
     }
-    told
+    entries
 }
 
-pub fn deed(world: &World, event: &model::Event) -> String {
+/// The predicate of a sentence about an event, such as "writes x=2".
+pub fn what_happens(world: &World, event: &model::Event) -> String {
     let message = |receive| {
-        message_words(world.settings.example, receive)
-            .map_or("a message".into(), |it| format!("the {it}"))
+        message_label(world.settings.example, receive)
+            .map_or("a message".into(), |label| format!("the {label}"))
     };
     match (event.value, world.run.sender(event), world.plan.effects(event.id).next()) {
         (Some(value), ..) => format!("writes x={value}"),
@@ -123,29 +129,25 @@ fn outcome(world: &World, event: &model::Event) -> (Tone, String) {
     let now = event.at;
     let stamp = words::stamp(run, event);
     if run.overtakings(now).iter().any(|overtaking| overtaking.early.id == event.id) {
-        (Tone::Bad, "A message that happened before this one is still on its way.".into())
-    } else if let Some(inversion) =
-        run.inversions(now).iter().find(|inversion| inversion.effect.id == event.id)
-    {
-        (
-            Tone::Bad,
-            format!(
-                "Its timestamp is {stamp}, which is not above that of {}.",
-                inversion.cause.name()
-            ),
-        )
-    } else if stamp.is_empty() {
-        (
-            Tone::Plain,
-            replica(world, event.machine, now).unwrap_or("Only writes get a timestamp.".into()),
-        )
-    } else {
-        let holds =
-            replica(world, event.machine, now).map(|holds| format!(" {holds}")).unwrap_or_default();
-        (Tone::Plain, format!("Its timestamp is {stamp}.{holds}"))
+        return (Tone::Bad, "A message that happened before this one is still on its way.".into());
     }
+
+    let inversions = run.inversions(now);
+    if let Some(inversion) = inversions.iter().find(|inversion| inversion.effect.id == event.id) {
+        let cause = inversion.cause.name();
+        let text = format!("Its timestamp is {stamp}, which is not above that of {cause}.");
+        return (Tone::Bad, text);
+    }
+
+    let holds = replica(world, event.machine, now);
+    if stamp.is_empty() {
+        return (Tone::Plain, holds.unwrap_or("Only writes get a timestamp.".into()));
+    }
+    let holds = holds.map(|holds| format!(" {holds}")).unwrap_or_default();
+    (Tone::Plain, format!("Its timestamp is {stamp}.{holds}"))
 }
 
+/// A sentence on the values of `x` that a machine holds, if it holds any.
 fn replica(world: &World, machine: Machine, now: Ms) -> Option<String> {
     let kept = world.run.kept(machine, now);
     let values = words::values(&world.run, kept, " and x=");
@@ -202,9 +204,6 @@ pub fn machine_state(world: &World, machine: Machine) -> String {
     let events =
         world.run.events_until(world.now()).filter(|event| event.machine == machine).count();
     let values = words::values(&world.run, world.run.kept(machine, world.now()), " and x=");
-    format!(
-        "{}{}{values}",
-        count(events, "event"),
-        if values.is_empty() { "" } else { ", holds x=" }
-    )
+    let events = count(events, "event");
+    if values.is_empty() { events } else { format!("{events}, holds x={values}") }
 }

@@ -8,7 +8,8 @@ const A: Machine = 0;
 const B: Machine = 1;
 const C: Machine = 2;
 
-/// The marks are numbered from 1, in this order.
+/// The machine, true time and kind of each mark. Marks are numbered from 1 in this order, so
+/// `Receive(1)` is the arrival of a message that the first mark sends.
 type Marks = &'static [(Machine, Ms, Kind)];
 
 const THREE: Marks = &[
@@ -51,6 +52,7 @@ pub fn plan(settings: &Settings, seed: u64) -> Plan {
         Example::Random => return random(settings.machines, seed),
         Example::Empty => return Plan::new(settings.machines),
     };
+
     let mut plan = Plan::new(machines);
     for &(machine, at, kind) in marks {
         let added = plan.add(machine, at, kind);
@@ -68,8 +70,8 @@ pub fn spotlight(example: Example, plan: &Plan) -> Option<Id> {
     }
 }
 
-/// What the message says that this mark receives.
-pub fn message_words(example: Example, receive: Id) -> Option<&'static str> {
+/// The label of the message that arrives at this mark.
+pub fn message_label(example: Example, receive: Id) -> Option<&'static str> {
     match (example, receive) {
         (Example::Reply, 2) => Some("request"),
         (Example::Reply, 4) => Some("reply"),

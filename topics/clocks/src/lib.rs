@@ -25,7 +25,8 @@ impl Explainer for World {
         slug: "clocks",
         title: "Clocks and order",
         question: "Which of two events came first, if every machine has its own clock?",
-        claim: "Clock skew can put timestamps in the wrong order. Logical clocks order events by causality instead, and vector clocks also detect conflicts.",
+        claim: "Clock skew can put timestamps in the wrong order. Logical clocks order events by \
+                causality instead, and vector clocks also detect conflicts.",
         pace: 14 * MS,
         first: "stamps=lamport&t=62ms&play=1",
         opening: "stamps=vector&t=100ms",
@@ -56,14 +57,22 @@ impl Explainer for World {
             },
         ],
         simplified: &[
-            "Clocks tick in whole milliseconds. Their drift is thousands of times that of a real clock, so that it shows.",
-            "NTP is one exchange with a server whose clock is right. Real clients filter many samples from several servers, and also correct their drift. A real server’s own error adds to the client’s.",
-            "There are no leap seconds. A read is only a message: it gets no answer, and does not restart as in CockroachDB.",
-            "Vector clocks count every event. A database’s version vectors count only the writes to one value.",
-            "An edit is a moment on the play bar, so going back before it shows the diagram without it. “Replay with edits” plays the edited diagram from its start.",
+            "Clocks tick in whole milliseconds. Their drift is thousands of times that of a real \
+             clock, so that it shows.",
+            "NTP is one exchange with a server whose clock is right. Real clients filter many \
+             samples from several servers, and also correct their drift. A real server’s own error \
+             adds to the client’s.",
+            "There are no leap seconds. A read is only a message: it gets no answer, and does not \
+             restart as in CockroachDB.",
+            "Vector clocks count every event. A database’s version vectors count only the writes \
+             to one value.",
+            "An edit is a moment on the play bar, so going back before it shows the diagram \
+             without it. “Replay with edits” plays the edited diagram from its start.",
             "Every message carries its sender’s replica of x, and no message is lost.",
-            "Commit wait has a fixed uncertainty, and no locks or replication. In Spanner, the uncertainty grows between two synchronisations.",
-            "Causal delivery counts messages for each pair of machines. A message that was held back is delivered 8 ms after the one before it, so that both can be seen.",
+            "Commit wait has a fixed uncertainty, and no locks or replication. In Spanner, the \
+             uncertainty grows between two synchronisations.",
+            "Causal delivery counts messages for each pair of machines. A message that was held \
+             back is delivered 8 ms after the one before it, so that both can be seen.",
         ],
         agreement: include_str!("../agreement.txt"),
         corrections: &[],

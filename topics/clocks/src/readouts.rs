@@ -1,26 +1,30 @@
-//! The readouts and checks.
+//! The numbers beside the picture (*readouts*), and the invariants that a diagram can violate.
 
 use crate::model::{Event, Kind, Ms, Relation, Scheme, machine_name};
 use crate::words;
 use crate::world::World;
-use explainer::report::{Claim, Violations};
+use explainer::report::Violations;
 use explainer::{Check, KeyResult, Ranked, Readout, Readouts};
 
-const ORDER: Claim = Claim::new(
-    "order",
-    "Timestamps agree with “happened before”",
-    "Timestamps contradict “happened before”",
-);
-const KEPT: Claim = Claim::new(
-    "kept",
-    "No write loses to one that was done before it began",
-    "A write lost to one that was done before it began",
-);
-const CAUSAL: Claim = Claim::new(
-    "causal",
-    "Messages are delivered in causal order",
-    "A message was delivered before its cause",
-);
+explainer::checks! {
+    pub enum Invariant {
+        Order = (
+            "order",
+            "Timestamps agree with “happened before”",
+            "Timestamps contradict “happened before”",
+        ),
+        Kept = (
+            "kept",
+            "No write loses to one that was done before it began",
+            "A write lost to one that was done before it began",
+        ),
+        Causal = (
+            "causal",
+            "Messages are delivered in causal order",
+            "A message was delivered before its cause",
+        ),
+    }
+}
 
 impl Readouts for World {
     const RANKING: &'static [Ranked] = &[
@@ -54,28 +58,27 @@ impl Readouts for World {
         let now = self.now();
         let mut violations = Violations::default();
         if let Some(&inversion) = run.inversions(now).first() {
-            violations.add(
-                ORDER,
-                self.moment(inversion.effect.at),
-                words::inversion(run, inversion),
-            );
+            violations.add_with(Invariant::Order, self.moment(inversion.effect.at), || {
+                words::inversion(run, inversion)
+            });
         }
+
         if let Some(&lost) = run.lost_writes(now).first() {
-            violations.add(KEPT, self.moment(lost.at), words::lost_write(run, lost));
+            violations
+                .add_with(Invariant::Kept, self.moment(lost.at), || words::lost_write(run, lost));
         }
         if let Some(&overtaking) = run.overtakings(now).first() {
-            violations.add(
-                CAUSAL,
-                self.moment(overtaking.early.at),
-                words::overtaking(run, overtaking),
-            );
+            violations.add_with(Invariant::Causal, self.moment(overtaking.early.at), || {
+                words::overtaking(run, overtaking)
+            });
         }
+
         let applicable = [
-            (run.rules.scheme != Scheme::CommitWait).then_some(ORDER),
-            self.plan.has(Kind::is_write).then_some(KEPT),
-            self.plan.has(|kind| matches!(kind, Kind::Receive(_))).then_some(CAUSAL),
+            (run.rules.scheme != Scheme::CommitWait).then_some(Invariant::Order),
+            self.plan.has(Kind::is_write).then_some(Invariant::Kept),
+            self.plan.has(|kind| matches!(kind, Kind::Receive(_))).then_some(Invariant::Causal),
         ];
-        violations.checks(&applicable.into_iter().flatten().collect::<Vec<_>>())
+        violations.check_each(&applicable.into_iter().flatten().collect::<Vec<_>>())
     }
 }
 
@@ -90,7 +93,8 @@ fn millis(key: &'static str, micros: Option<i64>, label: &str) -> Readout {
     Readout { text: readout.text.replace('-', "−"), ..readout }
 }
 
-/// The number by which a lesson recognises a timestamp among its answers.
+/// A timestamp as one number, which a lesson compares with its answers. Its parts become decimal
+/// digits: the vector [2,0,1] is 201.
 fn stamp_number(world: &World, event: &Event) -> Ms {
     match world.run.rules.scheme {
         Scheme::Wall => event.wall,
@@ -117,6 +121,7 @@ fn order_readouts(world: &World) -> Vec<Readout> {
         (None, Some(name)) => Readout::word(key, None, &[words, name].concat()),
         _ => Readout::word(key, None, ""),
     };
+
     let held = run.events_until(now).map(|event| (event.at - event.arrived) * 1_000).max();
     let stamps_all = run.rules.scheme != Scheme::CommitWait;
     vec![
@@ -142,7 +147,8 @@ fn write_readouts(world: &World) -> Vec<Readout> {
     let now = world.now();
     let has_writes = world.plan.has(Kind::is_write);
     let kept = run.kept(0, now);
-    // The sum tells two values that are kept together from each of them.
+
+    // Lessons compare numbers. With the sum, "1 and 2" differs from both "1" and "2".
     let sum: u32 = kept.iter().filter_map(|id| run.event(*id)?.value).sum();
     let value = (!kept.is_empty()).then(|| (f64::from(sum), words::values(run, kept, " and ")));
     let waited = run.events.iter().rfind(|event| event.value.is_some() && event.done <= now);
@@ -177,6 +183,7 @@ fn clock_readouts(world: &World) -> Vec<Readout> {
     let has_ntp = is_physical && !run.exchanges.is_empty();
 
     let last = run.events_until(now).next_back();
+    // The last event and its direct cause, between which a duration is measured.
     let step = last.and_then(|event| Some((run.sender(event).or(run.previous(event))?, event)));
     let measured =
         step.map(|(from, to)| format!("from {} to {}, by the wall clock", from.name(), to.name()));
@@ -198,7 +205,7 @@ fn clock_readouts(world: &World) -> Vec<Readout> {
         ),
         millis(
             "bound",
-            sample.map(|it| it.error_bound_micros()),
+            sample.map(|sample| sample.error_bound_micros()),
             label_if(has_ntp, "is the most that NTP can be off"),
         ),
         millis(

@@ -95,6 +95,7 @@ impl Settings {
     pub fn rules(&self) -> Rules {
         let skew = self.skew.0 as Ms;
         let drift_ppm = self.drift.0 as i64 * 10_000;
+        // The errors of the machines A to D, in halves of the settings.
         Rules {
             scheme: self.scheme(),
             clocks: [2, -2, 0, 1]

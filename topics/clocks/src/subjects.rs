@@ -8,8 +8,15 @@ use explainer::Subjects;
 use explainer::words::count;
 use sim::Micros;
 
+explainer::subject_kinds! {
+    pub enum SubjectKind {
+        Machine = "machine",
+        Event = "event",
+    }
+}
+
 impl Subjects for World {
-    const KINDS: &'static [&'static str] = &["machine", "event"];
+    const KINDS: &'static [&'static str] = SubjectKind::KEYS;
 
     fn followable(&self) -> Vec<Subject> {
         let machines = (0..self.plan.machines()).map(machine_subject);
@@ -17,8 +24,8 @@ impl Subjects for World {
     }
 
     fn name(&self, subject: Subject) -> Option<String> {
-        match subject.kind {
-            "machine" => {
+        match SubjectKind::of(subject) {
+            Some(SubjectKind::Machine) => {
                 Some(format!("Machine {}", model::machine_name(self.machine(subject.id).ok()?)))
             }
             _ => captions::mark_name(self, subject.id),
@@ -26,8 +33,10 @@ impl Subjects for World {
     }
 
     fn state(&self, subject: Subject) -> Option<String> {
-        match subject.kind {
-            "machine" => Some(captions::machine_state(self, self.machine(subject.id).ok()?)),
+        match SubjectKind::of(subject) {
+            Some(SubjectKind::Machine) => {
+                Some(captions::machine_state(self, self.machine(subject.id).ok()?))
+            }
             _ => captions::mark_state(self, subject.id),
         }
     }
@@ -40,24 +49,25 @@ impl Subjects for World {
             "A space-time diagram with {machines}. Each has a line on which true time runs to the \
              right."
         );
-        for machine in (0..self.plan.machines()).filter(|_| run.rules.scheme.reads_wall_clock()) {
-            text += &format!(
-                " {}’s clock is {}.",
-                machine_name(machine),
-                captions::clock_error(self, machine, now)
-            );
+        if run.rules.scheme.reads_wall_clock() {
+            for machine in 0..self.plan.machines() {
+                let error = captions::clock_error(self, machine, now);
+                text += &format!(" {}’s clock is {error}.", machine_name(machine));
+            }
         }
+
         for event in run.events_until(now) {
             let stamp = words::stamp(run, event);
             let with = if stamp.is_empty() { "" } else { ", with timestamp " };
-            text += &format!(" {} {}{with}{stamp}.", event.name(), captions::deed(self, event));
+            text +=
+                &format!(" {} {}{with}{stamp}.", event.name(), captions::what_happens(self, event));
         }
         text
     }
 
     fn ink(&self, subject: Subject) -> Option<Token> {
-        let machine = match subject.kind {
-            "machine" => self.machine(subject.id),
+        let machine = match SubjectKind::of(subject) {
+            Some(SubjectKind::Machine) => self.machine(subject.id),
             _ => self.plan.mark(subject.id).map(|mark| mark.machine),
         };
         machine.ok().map(picture::colour)

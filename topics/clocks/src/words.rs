@@ -34,13 +34,9 @@ pub fn stamp_of(run: &Run, event: &Event, scheme: Scheme) -> String {
         Scheme::Lamport => event.lamport.counter.to_string(),
         Scheme::Vector => {
             let machines = 0..run.rules.clocks.len() as u8;
-            format!(
-                "[{}]",
-                machines
-                    .map(|machine| event.vector.get(machine).to_string())
-                    .collect::<Vec<_>>()
-                    .join(",")
-            )
+            let counts: Vec<_> =
+                machines.map(|machine| event.vector.get(machine).to_string()).collect();
+            format!("[{}]", counts.join(","))
         }
         Scheme::Hybrid => format!("({},{})", number(event.hybrid.time), event.hybrid.counter),
         Scheme::CommitWait if event.value.is_some() => number(run.commit_timestamp(event)),

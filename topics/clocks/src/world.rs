@@ -1,7 +1,11 @@
-//! The diagram while it plays, and the reader's edits.
+//! The state of the explainer: the diagram that the reader edits, and how far it has been played.
+//!
+//! There are two times. *True time* (`Ms`) runs along the diagram. The play bar's time (`Micros`)
+//! keeps running when the diagram is replayed from its left edge.
 
 use crate::model::{self, Id, Kind, Machine, Ms, Plan, Run};
 use crate::settings::{Action, Settings};
+use crate::subjects::SubjectKind;
 use crate::{captions, examples, import};
 use draw::scene::Subject;
 use explainer::words::no_such;
@@ -29,11 +33,11 @@ pub struct World {
 }
 
 pub fn mark_subject(id: Id) -> Subject {
-    Subject { kind: "event", id }
+    SubjectKind::Event.subject(id)
 }
 
 pub fn machine_subject(machine: Machine) -> Subject {
-    Subject { kind: "machine", id: u32::from(machine) + 1 }
+    SubjectKind::Machine.subject(u32::from(machine) + 1)
 }
 
 impl Simulation for World {
@@ -58,8 +62,8 @@ impl Simulation for World {
     fn advance(&mut self, to: Micros) {
         let until = (to.saturating_sub(self.origin) / MS) as Ms;
         for true_time in self.played + 1..=until.min(self.run.end) {
-            let mut told = captions::at(self, true_time);
-            self.log.append(&mut told);
+            let mut entries = captions::at(self, true_time);
+            self.log.append(&mut entries);
         }
         self.played = self.played.max(until);
     }

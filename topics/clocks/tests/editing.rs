@@ -6,6 +6,7 @@ use explainer::{Drag, Drawn, Gesture, Player, View};
 
 const THREE_MACHINES: &str = "clocks?stamps=lamport&t=0.1";
 
+/// Each text of the picture, with a point in its middle.
 fn texts(player: &mut dyn Player, view: &View) -> Vec<(String, (f32, f32))> {
     let text = |shape: &Shape| match shape {
         Shape::Text { x, y, text, .. } => Some((text.to_string(), (*x, *y - 4.0))),
@@ -24,6 +25,8 @@ fn clicks_add_events_and_drags_move_them_or_send_messages() {
         let a2 = place("A2");
         let b1 = place("B1");
         let b3 = place("B3");
+
+        // A1 is at 8 ms and A2 at 35 ms, which gives the x of any time.
         let x = |time: f32| a1.0 + (a2.0 - a1.0) * (time - 8.0) / 27.0;
         let on_arrow = (0.5 * (a1.0 + b1.0), 0.5 * (a1.1 + b1.1));
         for (from, to, gesture, act) in [
@@ -36,6 +39,7 @@ fn clicks_add_events_and_drags_move_them_or_send_messages() {
             assert_eq!(player.gesture(&view, from), Some(gesture), "{act}");
             assert_eq!(player.stroke(&view, from, to), Ok(Drawn::Act(act.into())));
         }
+
         assert!(
             player
                 .stroke(&view, a2, (x(10.0), b1.1))
@@ -48,6 +52,7 @@ fn clicks_add_events_and_drags_move_them_or_send_messages() {
         );
         assert_eq!(player.gesture(&view, (5.0, 5.0)), None);
 
+        // During a drag, the picture already shows the event that it would add.
         let dragging = View { drag: Some(Drag { from: a2, to: (x(75.0), b3.1) }), ..view };
         assert!(self::texts(&mut *player, &dragging).iter().any(|(text, _)| text == "B4"));
     }
@@ -67,7 +72,7 @@ fn every_button_works_until_the_diagram_is_full() {
         let offers = player.action_buttons();
         let adding: Vec<_> = offers
             .iter()
-            .filter(|it| !it.act.starts_with("re") && !it.act.starts_with("move"))
+            .filter(|button| !button.act.starts_with("re") && !button.act.starts_with("move"))
             .collect();
         let Some(offer) = adding.get(round * 7 % adding.len().max(1)) else { break };
         player.act(&offer.act).unwrap_or_else(|why| panic!("{}: {why}", offer.act));

@@ -49,9 +49,11 @@ fn diagrams_get_the_recorded_timestamps() {
                 }
             });
             assert_eq!(signs.into_iter().collect::<String>(), case["relations"][index], "{case}");
-            (events, pairs) = (events + 1, pairs + index);
+            events += 1;
+            pairs += index;
         }
     }
+
     runs::agrees(
         "events in random diagrams: the npm packages @actual-app/crdt 3.1 and vectorclock, on the \
          hybrid and the vector timestamp; Lamport clocks and commit wait are not compared",
@@ -71,7 +73,7 @@ fn a_hybrid_clock_refuses_what_was_recorded_as_refused() {
         let mut clock = Hybrid::START;
         for (step, answer) in case.list("steps").iter().zip(case.list("answers")) {
             let received =
-                step.get("received").map(|it| Hybrid { time: it.i64(0), counter: it.u16(1) });
+                step.get("received").map(|pair| Hybrid { time: pair.i64(0), counter: pair.u16(1) });
             let next = clock.next(step.i64("wall"), received);
             let ours = match next {
                 Ok(Hybrid { time, counter }) => json!([time, counter]),
@@ -83,6 +85,7 @@ fn a_hybrid_clock_refuses_what_was_recorded_as_refused() {
             steps += 1;
         }
     }
+
     runs::agrees(
         "steps of a hybrid clock near its limits: the npm package @actual-app/crdt 3.1, on the \
          next timestamp, or the error if the time is too far ahead or the counter is full",
@@ -107,6 +110,7 @@ fn ntp_measures_the_recorded_offset_and_delay() {
             "{case}"
         );
     }
+
     runs::agrees(
         "exchanges with a time server: Python’s ntplib 0.4, on offset and delay, to within 3 µs; \
          correcting the clock is not compared",

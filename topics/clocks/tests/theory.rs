@@ -19,6 +19,7 @@ fn random_run(seed: u64, scheme: Scheme, delivers_causally: bool) -> (Plan, Run)
         };
         let _ = plan.add(random.below(4) as u8, random.below(100).into(), kind);
     }
+
     let mut error = || Ms::from(random.below(2 * LARGEST_ERROR as u32 + 1)) - LARGEST_ERROR;
     let clocks = (0..4).map(|_| WallClock::new(error(), 0)).collect();
     let rules =
@@ -27,7 +28,7 @@ fn random_run(seed: u64, scheme: Scheme, delivers_causally: bool) -> (Plan, Run)
     (plan, run)
 }
 
-/// For each event, whether a chain leads to it from each other one.
+/// `reachable(run)[later][earlier]` says whether lines and arrows lead from one event to the other.
 fn reachable(run: &Run) -> Vec<Vec<bool>> {
     let mut rows: Vec<Vec<bool>> = Vec::new();
     for event in &run.events {
@@ -97,7 +98,7 @@ fn with_commit_wait_a_timestamp_lies_between_the_begin_and_the_end_of_its_write(
 }
 
 #[test]
-fn after_ntp_the_error_is_half_the_difference_between_the_ways() {
+fn after_ntp_the_error_is_half_the_difference_between_request_and_reply_delay() {
     for (there, back) in (2..40).flat_map(|there| (2..40).map(move |back| (there, back))) {
         let mut plan = Plan::new(1);
         plan.add_exchange(0, 5, 5 + there, 9 + there + back).unwrap();

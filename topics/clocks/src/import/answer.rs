@@ -1,4 +1,7 @@
-//! What chrony and ntpd have in common: findings on several clocks, and the bound on their error.
+//! Builds the answer to a pasted report of chrony or ntpd: applies the rules to each clock, and
+//! states how wrong the worst clock can be.
+//!
+//! A server's *stratum* is its distance, in servers, from a reference clock.
 
 use super::ClockReports;
 use crate::settings::{Example, LARGEST_ERROR, Setting, Stamps};
@@ -44,6 +47,7 @@ pub fn distance(ahead: f64) -> String {
     format!("{} {}", span(ahead), if ahead < 0.0 { "behind" } else { "ahead of" })
 }
 
+/// Warns if the stratum of the clock's source is suspiciously high.
 pub fn high_stratum(of_source: Located<f64>) -> Option<Finding> {
     let finding = Finding::risk(format!("The source has stratum {}.", quantity(of_source.value)))
         .because("That usually means that a server hands out its own clock.");
@@ -61,6 +65,7 @@ pub fn judge_each<Report>(reports: &[Report], rules: &[Rule<Report>]) -> Vec<Fin
             by_rule.entry((finding.rank, finding.rule)).or_default().push(finding);
         }
     }
+
     for ((rank, _), findings) in &mut by_rule {
         let most = if *rank == Rank::Limit { 1 } else { MOST_EXPLAINED_CLOCKS };
         if findings.len() > most && *rank != Rank::Limit {
@@ -73,7 +78,8 @@ pub fn judge_each<Report>(reports: &[Report], rules: &[Rule<Report>]) -> Vec<Fin
     by_rule.into_values().flatten().collect()
 }
 
-/// Adds the bound of the least certain clock, which holds only if no finding warns.
+/// Completes the answer with the error bound of the least certain clock, and with settings for a
+/// diagram whose clocks are that wrong. The bound is trusted only if no finding is a warning.
 pub fn conclude(reports: usize, mut findings: Vec<Finding>, estimates: &[Estimate]) -> Reading {
     let mut settings = Vec::new();
     if let Some(Estimate { ahead, bound }) =
@@ -106,6 +112,7 @@ pub fn conclude(reports: usize, mut findings: Vec<Finding>, estimates: &[Estimat
             [Setting::Skew, Setting::Uncertainty].map(|setting| (setting.key(), error.to_string())),
         );
     }
+
     let imported = Imported::new("Your clock", count(reports, "report"), findings).checked_for([
         "a clock without a source",
         "a large offset",

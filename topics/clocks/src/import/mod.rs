@@ -21,8 +21,15 @@ impl OwnData for ClockReports {
             key: "chrony",
             kind: "chrony",
             title: "chronyc tracking",
-            hint: "The output of “chronyc tracking” or “chronyc -c tracking”, from one machine or from several one after another, up to 1 MB. “chronyc sources” works, too.",
-            example: "Reference ID    : C0000205 (192.0.2.5)\nStratum         : 3\nSystem time     : 0.001840000 seconds fast of NTP time\nFrequency       : 11.402 ppm slow\nRoot delay      : 0.024310000 seconds\nRoot dispersion : 0.002150000 seconds\nLeap status     : Normal",
+            hint: "The output of “chronyc tracking” or “chronyc -c tracking”, from one machine or \
+                   from several one after another, up to 1 MB. “chronyc sources” works, too.",
+            example: "Reference ID    : C0000205 (192.0.2.5)\n\
+                      Stratum         : 3\n\
+                      System time     : 0.001840000 seconds fast of NTP time\n\
+                      Frequency       : 11.402 ppm slow\n\
+                      Root delay      : 0.024310000 seconds\n\
+                      Root dispersion : 0.002150000 seconds\n\
+                      Leap status     : Normal",
             fit: chrony::fit,
             fields: include_str!("chrony/fields.tsv"),
             input_mode: InputMode::Whole,
@@ -33,8 +40,12 @@ impl OwnData for ClockReports {
             key: "ntpq",
             kind: "ntpq",
             title: "ntpq -p",
-            hint: "The output of “ntpq -p”, from one machine or from several one after another, up to 1 MB.",
-            example: "     remote           refid      st t when poll reach   delay   offset  jitter\n==============================================================================\n*192.0.2.5       .GPS.            1 u   41   64  377   21.480   -3.112   0.644\n+192.0.2.9       198.51.100.7     2 u   12   64  377   34.907    1.530   1.209",
+            hint: "The output of “ntpq -p”, from one machine or from several one after another, up \
+                   to 1 MB.",
+            example: "     remote           refid      st t when poll reach   delay   offset  jitter\n\
+                      ==============================================================================\n\
+                      *192.0.2.5       .GPS.            1 u   41   64  377   21.480   -3.112   0.644\n\
+                      +192.0.2.9       198.51.100.7     2 u   12   64  377   34.907    1.530   1.209",
             fit: ntpq::fit,
             fields: include_str!("ntpq/fields.tsv"),
             input_mode: InputMode::Whole,

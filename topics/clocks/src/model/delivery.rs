@@ -36,15 +36,19 @@ impl CausalOrder {
 
     /// Whether every other message to this machine that the header counts has been delivered.
     pub fn can_deliver(&self, sender: Machine, header: &Header) -> bool {
-        let with_this_one = |from: usize| self.delivered[from] + u32::from(from == index(sender));
-        (0..MAX_MACHINES).all(|from| header.0[self.me][from] <= with_this_one(from))
+        // The header counts this message, too.
+        let mut delivered = self.delivered;
+        delivered[index(sender)] += 1;
+
+        let sent_to_me = &header.0[self.me];
+        (0..MAX_MACHINES).all(|from| sent_to_me[from] <= delivered[from])
     }
 
     pub fn deliver(&mut self, sender: Machine, header: &Header) {
         self.delivered[index(sender)] += 1;
-        for (known, told) in self.known.0.as_flattened_mut().iter_mut().zip(header.0.as_flattened())
-        {
-            *known = (*known).max(*told);
+        let known_counts = self.known.0.as_flattened_mut();
+        for (known, in_header) in known_counts.iter_mut().zip(header.0.as_flattened()) {
+            *known = (*known).max(*in_header);
         }
     }
 }

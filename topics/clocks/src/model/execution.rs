@@ -1,4 +1,6 @@
-//! Carries a plan out, in the order of true time.
+//! Turns a `Plan` (the marks that the reader has placed on the machines' lines) into a `Run`. It
+//! takes the marks in the order of true time, stamps each event with every kind of clock, delivers
+//! messages, and merges the writes to the variable `x`.
 
 use super::plan::LEAST_DELAY;
 use super::{
@@ -20,9 +22,9 @@ struct Message {
 enum Step {
     Begin(Mark),
     Arrive(Message),
-    /// A machine looks whether it can deliver a message that it has held back.
+    /// A machine checks whether it can deliver a message that it has held back.
     Release(Machine),
-    /// A write looks whether its timestamp has certainly passed.
+    /// A write checks whether its timestamp has certainly passed.
     TryCommit(Id),
 }
 
@@ -30,8 +32,11 @@ struct Execution<'a> {
     plan: &'a Plan,
     run: Run,
     now: Ms,
+    /// The steps that are still to be taken, with their times.
     agenda: Vec<(Ms, Step)>,
+    /// Each machine's state for causal delivery.
     orders: Vec<CausalOrder>,
+    /// Messages that have arrived before one that causally precedes them.
     held: Vec<Message>,
 }
 
@@ -47,6 +52,8 @@ impl Run {
             discards: Vec::new(),
             end: 0,
         };
+
+        // A mark that an event causes, such as a receive, is scheduled when that event happens.
         let waits_for_event = |mark: &&Mark| mark.kind.is_event() && mark.kind.cause().is_some();
         let agenda = plan
             .marks()
@@ -121,12 +128,15 @@ impl Execution<'_> {
             lamport.observe(known.lamport);
             vector = vector.join(&known.vector);
         }
+
         let lamport = lamport.tick();
         let vector = vector.ticked(machine);
         let before = previous.map_or(Hybrid::START, |event| event.hybrid);
         // A refused timestamp leaves the clock as it was. The explainer's clocks are never wrong
         // enough for that.
         let hybrid = before.next(wall, sender.map(|event| event.hybrid)).unwrap_or(before);
+
+        // The first write stores 1, the second 2, and so on.
         let value = kind
             .is_write()
             .then(|| run.events.iter().filter(|event| event.value.is_some()).count() as u32 + 1);
@@ -145,22 +155,22 @@ impl Execution<'_> {
         });
     }
 
+    /// Commit wait: a write takes effect only when its timestamp is in the past on every clock.
     fn try_commit(&mut self, id: Id) {
         let (Some(write), Ok(mark)) = (self.run.event(id), self.plan.mark(id)) else { return };
         let earliest = self.run.read_clock(write.machine, self.now) - self.run.rules.uncertainty;
         if earliest > self.run.commit_timestamp(write) {
-            self.run
-                .events
-                .iter_mut()
-                .filter(|event| event.id == id)
-                .for_each(|event| event.done = self.now);
+            for event in self.run.events.iter_mut().filter(|event| event.id == id) {
+                event.done = self.now;
+            }
             self.finish(mark);
         } else {
             self.agenda.push((self.now + 1, Step::TryCommit(id)));
         }
     }
 
-    /// Lets an event take effect: stores its write, sends its messages and begins its phone calls.
+    /// Lets an event take effect: stores its write, sends its messages, and schedules the writes that
+    /// people make after they have heard of it by phone (outside the system).
     fn finish(&mut self, mark: Mark) {
         if mark.kind.is_write() {
             self.store(mark.machine, mark.id);
@@ -169,22 +179,15 @@ impl Execution<'_> {
         let header =
             self.orders[usize::from(mark.machine)].send(receives.map(|receive| receive.machine));
         for &effect in self.plan.effects(mark.id) {
-            self.agenda.push(if effect.kind.is_write() {
-                (self.now + effect.at - mark.at, Step::Begin(effect))
-            } else {
-                let arrived = effect.at.max(self.now + LEAST_DELAY);
-                let writes = self.run.kept(mark.machine, self.now).to_vec();
-                (
-                    arrived,
-                    Step::Arrive(Message {
-                        receive: effect,
-                        sender: mark.machine,
-                        arrived,
-                        header,
-                        writes,
-                    }),
-                )
-            });
+            if effect.kind.is_write() {
+                self.agenda.push((self.now + effect.at - mark.at, Step::Begin(effect)));
+                continue;
+            }
+            let arrived = effect.at.max(self.now + LEAST_DELAY);
+            let writes = self.run.kept(mark.machine, self.now).to_vec();
+            let message =
+                Message { receive: effect, sender: mark.machine, arrived, header, writes };
+            self.agenda.push((arrived, Step::Arrive(message)));
         }
     }
 
@@ -205,7 +208,7 @@ impl Execution<'_> {
         }
     }
 
-    /// Merges a write into a machine's replica. Every write stays that no other one beats.
+    /// Merges a write into a machine's replica. It keeps each write that no other one supersedes.
     fn store(&mut self, machine: Machine, write: Id) {
         let run = &self.run;
         let at = self.now;
@@ -213,6 +216,7 @@ impl Execution<'_> {
         if candidates.contains(&write) {
             return;
         }
+
         candidates.push(write);
         let beats = |id: Id, other: Id| {
             run.event(id).zip(run.event(other)).is_some_and(|(a, b)| run.beats(a, b))

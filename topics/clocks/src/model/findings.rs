@@ -1,4 +1,5 @@
-//! What is wrong in a run, up to a moment.
+//! Finds the anomalies that have occurred in a run so far: timestamps that contradict causality,
+//! lost writes, and messages that were delivered out of causal order.
 
 use super::{Discard, Event, Ms, Relation, Run, Scheme};
 
@@ -21,7 +22,11 @@ impl Run {
     /// with it if they rise with each such step.
     pub fn inversions(&self, now: Ms) -> Vec<Inversion<'_>> {
         let mut found = Vec::new();
-        for effect in self.events_until(now).filter(|_| self.rules.scheme != Scheme::CommitWait) {
+        if self.rules.scheme == Scheme::CommitWait {
+            // Only writes have timestamps then.
+            return found;
+        }
+        for effect in self.events_until(now) {
             let causes = [self.sender(effect), self.previous(effect)].into_iter().flatten();
             let inverted = causes.filter(|cause| self.compare(cause, effect) != Relation::Before);
             found.extend(inverted.map(|cause| Inversion { cause, effect }));
@@ -29,7 +34,8 @@ impl Run {
         found
     }
 
-    /// The first discard of each write that has lost to one which was done before it began.
+    /// The writes that were discarded in favour of an older write, which had finished before they
+    /// began. Each is listed once, although several machines may discard it.
     pub fn lost_writes(&self, now: Ms) -> Vec<Discard> {
         let mut lost: Vec<Discard> = Vec::new();
         for discard in self.discards.iter().filter(|discard| discard.at <= now) {
@@ -60,13 +66,17 @@ impl Run {
     /// messages of a write leave only after its commit wait, so the order of the two events does
     /// not settle that.
     fn has_sent_before(&self, first: &Event, second: &Event) -> bool {
-        let leaves_later = |it: &Event| it.machine == first.machine && it.done > first.done;
-        let tells_of_first = |receive: &Event| {
-            self.sender(receive).is_some_and(|it| it == first || leaves_later(it))
+        let sends_after_first =
+            |event: &Event| event.machine == first.machine && event.done > first.done;
+        // Whether this is the arrival of `first`'s message, or of a later one from that machine.
+        let follows_first_send = |receive: &Event| {
+            self.sender(receive).is_some_and(|sender| sender == first || sends_after_first(sender))
         };
-        let mut known =
+        let mut past_of_second =
             self.events.iter().filter(|event| *event == second || event.happened_before(second));
-        first.happened_before(second) && (leaves_later(second) || known.any(tells_of_first))
+
+        first.happened_before(second)
+            && (sends_after_first(second) || past_of_second.any(follows_first_send))
     }
 
     /// How many other events so far have this relation to an event, by “happened before”.

@@ -1,5 +1,14 @@
 //! Physical and logical clocks, and the space-time diagram that they stamp.
 //!
+//! Machines cannot order their events by wall clocks, because no two clocks agree. Logical clocks
+//! need no agreement: each message carries its sender's timestamp, and the receiver moves its own
+//! clock past it. So a cause always has a lower timestamp than its effect. Vector clocks also give
+//! the converse, and so detect concurrent writes. Commit wait keeps wall clocks, and waits until
+//! their uncertainty has passed.
+//!
+//! Unlike real systems, clocks tick in whole milliseconds, NTP is a single exchange with a perfect
+//! server, and no message is lost.
+//!
 //! A [`Plan`] says what happens on which machine, and when. [`Run::of`] carries it out under some
 //! [`Rules`], and gives each event its wall-clock, Lamport, vector and hybrid timestamp.
 

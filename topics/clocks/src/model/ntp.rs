@@ -18,7 +18,7 @@ pub struct Sample {
 impl Sample {
     /// How far the server is ahead of the client, if request and reply took equally long.
     pub fn offset_micros(&self) -> i64 {
-        ((self.t2 - self.t1) + (self.t3 - self.t4)) * 500
+        ((self.t2 - self.t1) + (self.t3 - self.t4)) * 1_000 / 2
     }
 
     /// The time that request and reply spent in the network together.
@@ -28,6 +28,6 @@ impl Sample {
 
     /// The most by which the offset can be wrong: half the delay.
     pub fn error_bound_micros(&self) -> i64 {
-        self.delay().max(0) * 500
+        self.delay().max(0) * 1_000 / 2
     }
 }

@@ -1,4 +1,6 @@
-//! The diagram as the reader draws it: marks on the lines of machines, without any timestamp.
+//! The space-time diagram as the reader draws it, without any timestamp. Each machine has a line
+//! along which true time runs. A *mark* is a point on a line: an event, a jump of the clock, or a
+//! step of an NTP exchange.
 
 use super::{MAX_MACHINES, Machine, Ms, machine_name};
 
@@ -85,7 +87,7 @@ impl Mark {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Plan {
     machines: Machine,
-    /// A cause stands before its effects.
+    /// A cause comes before its effects.
     marks: Vec<Mark>,
     last_id: Id,
 }
@@ -151,10 +153,12 @@ impl Plan {
         }
         let mut removed = vec![id];
         self.marks.retain(|mark| {
-            let goes =
-                mark.id == id || mark.kind.cause().is_some_and(|cause| removed.contains(&cause));
-            removed.extend(goes.then_some(mark.id));
-            !goes
+            let cause_is_removed = mark.kind.cause().is_some_and(|cause| removed.contains(&cause));
+            if mark.id == id || cause_is_removed {
+                removed.push(mark.id);
+                return false;
+            }
+            true
         });
         Ok(())
     }
@@ -179,12 +183,14 @@ impl Plan {
                 self.machines
             ));
         }
+
         if !(EARLIEST..=LATEST).contains(&mark.at) {
             return Err(format!(
                 "{} ms is outside the diagram; choose {EARLIEST} to {LATEST} ms",
                 mark.at
             ));
         }
+
         let name = machine_name(mark.machine);
         let on_line =
             || self.marks.iter().filter(|other| other.id != mark.id && other.lane() == mark.lane());
@@ -193,12 +199,14 @@ impl Plan {
                 "{name} already has {MOST_MARKS_ON_A_LINE} events; remove one first"
             ));
         }
+
         if let Some(near) = on_line().find(|other| (other.at - mark.at).abs() < GAP) {
             return Err(format!(
                 "this line has an event at {} ms; stay at least {GAP} ms away from it",
                 near.at
             ));
         }
+
         let has_twin = on_line().any(|other| other.kind == mark.kind);
         match mark.kind {
             Kind::Ask if has_twin => {

@@ -1,4 +1,5 @@
-//! What has become of a plan: stamped events, corrected clocks, and the replicas of `x`.
+//! The result of executing a `Plan`: events with their timestamps, corrected clocks, and each
+//! machine's replica of the one variable, `x`.
 
 use super::{
     Correction, Hybrid, Id, Kind, Lamport, Machine, Ms, Relation, Sample, Vector, WallClock,
@@ -22,7 +23,7 @@ impl Scheme {
         !matches!(self, Scheme::Lamport | Scheme::Vector)
     }
 
-    /// Whether the timestamps put all events in one row.
+    /// Whether the timestamps give a total order of all events.
     pub fn sorts_events(self) -> bool {
         !matches!(self, Scheme::Vector | Scheme::CommitWait)
     }

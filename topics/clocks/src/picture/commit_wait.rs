@@ -1,4 +1,4 @@
-//! Commit wait. A machine's interval of possible times slides along the axis of true time, and a
+//! Draws commit wait. A machine's interval of possible times slides along the axis of true time, and a
 //! write waits until all of it has passed the write's timestamp.
 
 use super::{Picture, colour};
@@ -21,22 +21,23 @@ impl Picture<'_> {
         let writes: Vec<_> =
             self.run.events_until(self.now).filter(|event| event.value.is_some()).collect();
         for machine in 0..self.world.plan.machines() {
-            // The interval stays where a wait has ended, as its proof.
+            // After a wait, the interval stops there, to show that it has passed the timestamp.
             let latest = writes.iter().rfind(|write| write.machine == machine);
             let at = latest.map_or(self.exact_now, |write| self.exact_now.min(write.done as f32));
             let interval = self.draw_interval(machine, at);
-            // During the wait, the write's timestamp may stand in the interval.
+            // During the wait, the write's timestamp may be drawn on top of the interval.
             if latest.is_some_and(|write| write.done <= self.now) {
                 self.sketch.keep_clear(interval.inset(MEDIUM));
             }
         }
+
         for write in writes {
             self.draw_commit_wait(write);
             self.draw_flag(write);
         }
     }
 
-    /// A true time, at the height at which a machine's interval stands.
+    /// The point for a true time, at the height of a machine's interval.
     fn on_interval(&self, machine: Machine, true_time: f32) -> Point {
         let on_line = Point::new(self.layout.x(true_time), self.layout.y(machine));
         self.layout
@@ -44,6 +45,7 @@ impl Picture<'_> {
             .away_from(on_line, self.layout.radius + TO_INTERVAL * self.sketch.em)
     }
 
+    /// Draws, in brackets, the times that the machine considers possible at the true time `at`.
     fn draw_interval(&mut self, machine: Machine, at: f32) -> Area {
         let uncertainty = self.run.rules.uncertainty as f32;
         let shows =
@@ -59,6 +61,7 @@ impl Picture<'_> {
             let bracket = Path::through([top.right(inward), top, bottom, bottom.right(inward)]);
             self.sketch.path(&bracket, Style::line(Token::Ink, THIN));
         }
+
         let name = Text::soft("possible times").or("possible").optional();
         self.sketch.label(name, Place::inside(area.padded(serif / 2.0, 0.0)));
         area
@@ -68,7 +71,8 @@ impl Picture<'_> {
     fn draw_commit_wait(&mut self, write: &Event) {
         let bar = self.draw_wait(write.machine, write.at..write.done, colour(write.machine));
         let radius = OK_RADIUS * self.sketch.em;
-        let free = bar.split_left(self.layout.radius).1.split_right(radius).0;
+        let (_, after_event) = bar.split_left(self.layout.radius);
+        let (free, _) = after_event.split_right(radius);
         self.sketch
             .label(Text::new("commit wait").or("wait").small().optional(), Place::inside(free));
         if write.done <= self.now {
@@ -81,8 +85,8 @@ impl Picture<'_> {
         }
     }
 
-    /// A write's timestamp, on a pole that stands at that true time. It flies beyond the interval
-    /// if there is room.
+    /// Draws a write's timestamp as a flag whose pole is at that true time. The pole reaches beyond
+    /// the machine's interval if there is room.
     fn draw_flag(&mut self, write: &Event) {
         let is_lost = self.run.lost_writes(self.now).iter().any(|lost| lost.loser == write.id);
         let ink = if is_lost { Token::Red } else { colour(write.machine) };

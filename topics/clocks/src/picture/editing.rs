@@ -10,9 +10,9 @@ use explainer::{Actions, Drag, Drawn, Gesture, Strokes, View};
 use sim::Micros;
 use sketch::{Area, Point};
 
-/// How far from a line or an arrow it can be taken, in pixels.
+/// How far from a line or an arrow the pointer still grabs it, in pixels.
 const REACH: f32 = 10.0;
-/// How far outside its disc a mark can be taken, in pixels.
+/// How far outside its disc the pointer still grabs a mark, in pixels.
 const MARK_REACH: f32 = 4.0;
 /// An edit at a time that is taken goes to the first of these times around it that is free.
 const SHIFTS: [Ms; 15] = [0, 1, -1, 2, -2, 3, -3, 4, -4, 5, -5, 6, -6, 7, -7];
@@ -41,13 +41,19 @@ fn grip(world: &World, layout: &Layout, point: Point) -> Option<Grip> {
             .and_then(|event| route(layout, &world.run, event, world.now()));
         ends.is_some_and(|ends| crosses(ends, Area::around(point, REACH, REACH)))
     };
+
     let is_on_line = (layout.plot.x..=layout.plot.right()).contains(&point.x)
         && (layout.y(layout.machine_nearest(point.y)) - point.y).abs() <= REACH;
-    let mark = marks().find(is_under).map(Grip::Mark);
-    mark.or(is_on_line.then_some(Grip::Line))
-        .or_else(|| marks().find(has_arrow_under).map(Grip::Arrow))
+    if let Some(mark) = marks().find(is_under) {
+        Some(Grip::Mark(mark))
+    } else if is_on_line {
+        Some(Grip::Line)
+    } else {
+        marks().find(has_arrow_under).map(Grip::Arrow)
+    }
 }
 
+/// The action that a click or a drag means, or why it is impossible.
 fn intended(
     world: &World,
     layout: &Layout,
@@ -65,11 +71,10 @@ fn intended(
     match grip(world, layout, from).ok_or("")? {
         Grip::Line => first_possible(time, &|at| Action::Event(number, at)).ok_or(NO_ROOM),
         Grip::Mark(mark) if mark.kind.is_event() && mark.machine != machine => {
-            let refusal = if world
-                .plan
-                .effects(mark.id)
-                .any(|it| it.machine == machine && !it.kind.is_write())
-            {
+            let mut effects = world.plan.effects(mark.id);
+            let already_sends =
+                effects.any(|effect| effect.machine == machine && !effect.kind.is_write());
+            let refusal = if already_sends {
                 "this event already sends a message to that machine"
             } else if time <= mark.at {
                 "a message must arrive later than it is sent, so let go further to the right"
@@ -79,10 +84,10 @@ fn intended(
             first_possible(time, &|at| Action::Send(mark.id, number, at)).ok_or(refusal)
         }
         Grip::Mark(mark) | Grip::Arrow(mark) => {
-            first_possible(mark.at + time - layout.time_at(from.x), &|at| Action::Move(mark.id, at))
-                .ok_or(
-                    "an event needs a free place, and a message must arrive later than it is sent",
-                )
+            let moved_to = mark.at + time - layout.time_at(from.x);
+            let refusal =
+                "an event needs a free place, and a message must arrive later than it is sent";
+            first_possible(moved_to, &|at| Action::Move(mark.id, at)).ok_or(refusal)
         }
     }
 }

@@ -1,4 +1,5 @@
-//! The events on the lines, and their timestamps.
+//! Draws the events on the machines' lines, with their timestamps and written values. The
+//! *spotlight* is the selected event.
 
 use super::layout::Detail;
 use super::note::Decorate;
@@ -20,8 +21,8 @@ const STAMP: f32 = 0.9;
 const LARGEST_STAMP: f32 = 1.25;
 
 impl Picture<'_> {
-    /// A write after a phone call is not drawn before the call, because its place would tell how
-    /// long a wait takes.
+    /// Future events are drawn as outlines, except for a write that waits for a phone call about an
+    /// unfinished write: its position would give away how long the commit wait takes.
     pub(super) fn is_shown(&self, event: &Event) -> bool {
         let Some(cause) = event.kind.cause().and_then(|cause| self.run.event(cause)) else {
             return true;
@@ -37,6 +38,7 @@ impl Picture<'_> {
             if !self.is_shown(event) || is_held {
                 continue;
             }
+
             let disc = Area::of_disc(
                 self.layout.event_point(event, self.exact_now),
                 self.layout.radius_of(event),
@@ -46,6 +48,7 @@ impl Picture<'_> {
                 let ring = Style::filled(Token::Card).outlined(Token::Ink, MEDIUM);
                 self.sketch.rect(disc.grown(RING), corner(event, disc) + RING, ring);
             }
+
             let name = self.draw_event(event, disc);
             self.sketch.label(name, Place::inside(disc.grown(RING)));
             self.sketch.keep_clear(disc.inset(MEDIUM));
@@ -60,9 +63,9 @@ impl Picture<'_> {
     /// spotlight. Returns the name to write on it.
     pub(super) fn draw_event(&mut self, event: &Event, disc: Area) -> Text {
         let colour = colour(event.machine);
-        let is_concurrent = self
-            .spotlight
-            .is_some_and(|lit| lit.vector.relation(&event.vector) == Relation::Concurrent);
+        let is_concurrent = self.spotlight.is_some_and(|selected| {
+            selected.vector.relation(&event.vector) == Relation::Concurrent
+        });
         let (style, ink) = match (event.at <= self.now, is_concurrent) {
             (false, _) => (Look::Ghost(colour).style(), Token::Soft),
             (true, true) => (Style::filled(Token::Card).outlined(colour, MEDIUM), Token::Ink),
@@ -70,12 +73,12 @@ impl Picture<'_> {
         };
         self.sketch.rect(disc, corner(event, disc), style);
         if self.layout.detail == Detail::Writes {
-            return Text::name(&event.value.map(|value| format!("x={value}")).unwrap_or_default())
-                .small()
-                .ink(ink);
+            let value = event.value.map(|value| format!("x={value}")).unwrap_or_default();
+            return Text::name(&value).small().ink(ink);
         }
-        // The name of a delivery that is still to come would tell whether its message is held back,
-        // and a name would skip a number after an event that is not shown.
+
+        // Names count a machine's events (B1, B2). So a future event has none if it would give away
+        // that a message is held back, or that an earlier event is hidden.
         let mut earlier = self
             .run
             .events
@@ -83,9 +86,8 @@ impl Picture<'_> {
             .filter(|other| other.machine == event.machine && other.at < event.at);
         let hides_none = earlier.all(|other| self.is_shown(other));
         let is_named = event.at <= self.now || (hides_none && !self.run.rules.delivers_causally);
-        Text::name(&if is_named { event.name() } else { String::new() })
-            .scaled(NAME * disc.w / 2.0 / self.sketch.em)
-            .ink(ink)
+        let name = if is_named { event.name() } else { String::new() };
+        Text::name(&name).scaled(NAME * disc.w / 2.0 / self.sketch.em).ink(ink)
     }
 
     pub(super) fn label_events(&mut self) {
@@ -94,8 +96,8 @@ impl Picture<'_> {
         let lost = run.lost_writes(self.now);
         let mut values = Vec::new();
         for event in run.events_until(self.now) {
-            let is_wrong = inversions.iter().any(|it| it.effect.id == event.id)
-                || lost.iter().any(|it| it.loser == event.id);
+            let is_wrong = inversions.iter().any(|inversion| inversion.effect.id == event.id)
+                || lost.iter().any(|discard| discard.loser == event.id);
             let is_bare = self.layout.detail == Detail::Order || self.layout.is_dot(event);
             let words = if run.rules.scheme == Scheme::CommitWait || is_bare {
                 String::new()
@@ -121,14 +123,15 @@ impl Picture<'_> {
                 self.around_event(event, disc, width),
                 underline,
             );
-            values.extend(
-                event
-                    .value
-                    .filter(|_| self.layout.detail != Detail::Writes)
-                    .map(|value| (event, disc, width, value)),
-            );
+            if let Some(value) = event.value
+                && self.layout.detail != Detail::Writes
+            {
+                values.push((event, disc, width, value));
+            }
         }
-        // A value stands beside the first place of its timestamp, or else across the line.
+
+        // Values are placed after all timestamps, which matter more. A value goes beside the
+        // preferred place of its timestamp, or else across the line.
         for (write, disc, stamp_width, value) in values {
             let text = Text::name(&format!("x={value}")).scaled(self.stamp_scale());
             let outer = self.layout.outer_side(write.machine);
@@ -181,13 +184,14 @@ impl Picture<'_> {
 fn underline_entries(sketch: &mut Sketch, area: Area, stamp: &str, scale: f32) {
     let width = |sketch: &Sketch, words: &str| sketch.width_of(&Text::name(words).scaled(scale));
     let left = Point::new(area.middle().x - width(sketch, stamp) / 2.0, area.bottom() - THIN);
-    for (machine, (index, digit)) in (0..).zip(stamp.match_indices(|it: char| it.is_ascii_digit()))
-    {
+    let digits = stamp.match_indices(|character: char| character.is_ascii_digit());
+    for (machine, (index, digit)) in (0..).zip(digits) {
         let start = left.right(width(sketch, stamp.get(..index).unwrap_or_default()));
         sketch.line(start, start.right(width(sketch, digit)), Style::line(colour(machine), THICK));
     }
 }
 
+/// The corner radius that makes a write a rounded square, and any other event a disc.
 fn corner(event: &Event, disc: Area) -> f32 {
     if event.value.is_some() { disc.w / 8.0 } else { disc.w / 2.0 }
 }

@@ -1,4 +1,5 @@
-//! The machines with their clocks and replicas, their lines, and the axis of true time.
+//! Draws the frame of the space-time diagram: a horizontal line for each machine, with its clock at
+//! the left and its replica of `x` at the right, and the axis of true time below.
 
 use super::layout::{Detail, Layout};
 use super::{Picture, colour};
@@ -44,10 +45,11 @@ impl Picture<'_> {
             let words = if self.spotlight.is_none() { "time" } else { "" };
             return self.sketch.label(Text::soft(words).optional(), Place::ending_at(end));
         }
+
         let rule = Style::line(WIRE, HAIRLINE);
         let arm = MARK_ARM * self.sketch.em;
         self.sketch.line(axis.top_left(), axis.top_right(), rule);
-        let numbers = axis.split_top(arm / 2.0).1;
+        let (_, numbers) = axis.split_top(arm / 2.0);
         let title = Area { w: headers.w + self.sketch.em, ..headers.in_row(numbers) };
         self.sketch.label(Text::soft("true time, ms").or("true ms"), Place::left_in(title));
         for time in (0..=span).step_by(if span > 200 { 100 } else { 20 }).skip(1) {
@@ -58,6 +60,8 @@ impl Picture<'_> {
                 Place::at(Point { y: numbers.middle().y, ..tick }),
             );
         }
+
+        // The present: a vertical line, with a triangle on the axis.
         if self.now < span {
             let tip = Point::new(self.layout.x(self.exact_now), axis.y);
             let base = tip.up(1.5 * arm);
@@ -73,6 +77,7 @@ impl Picture<'_> {
         }
     }
 
+    /// Draws a machine's line: strong up to the present, and pale from there on.
     fn draw_line(&mut self, lane: Lane, colour: Token) {
         const TO_COME_ALPHA: u8 = 80;
         let row = self.layout.row(lane);
@@ -118,11 +123,13 @@ impl Picture<'_> {
         if !self.run.rules.scheme.reads_wall_clock() || self.layout.detail == Detail::Order {
             return self.sketch.server(square.fitted(RACK_ASPECT), Look::Tinted(colour(machine)));
         }
+
         let error = self.run.clock_error_micros(machine, (self.exact_now * 1_000.0) as i64);
         self.draw_dial(square, self.exact_now + error as f32 / 1_000.0, colour(machine));
-        let (long, sign) = match error {
-            _ if error.abs() < LEAST_ERROR_MICROS => ("no error".into(), "±"),
-            _ => (words::clock_error(error), if error > 0 { "+" } else { "" }),
+        let (long, sign) = if error.abs() < LEAST_ERROR_MICROS {
+            ("no error".into(), "±")
+        } else {
+            (words::clock_error(error), if error > 0 { "+" } else { "" })
         };
         let signed = [sign, &words::millis(error)].concat();
         let text = Text::soft(&long).or(&signed).or(signed.trim_end_matches(" ms"));
@@ -152,6 +159,7 @@ impl Picture<'_> {
             );
             self.sketch.path(&wedge.close(), Style::filled(ERROR_WEDGE));
         }
+
         self.sketch.dots(
             (0..HOURS).map(|hour| on_face(f32::from(hour) / f32::from(HOURS))),
             dial.w / 40.0,
@@ -171,7 +179,9 @@ impl Picture<'_> {
         } else {
             Text::name(&format!("x={values}")).or(&values)
         };
-        let writer = kept.first().filter(|_| kept.len() == 1).and_then(|id| self.run.event(*id));
+
+        // The cylinder has the colour of the machine whose write it holds, unless it holds several.
+        let writer = if let [only] = kept { self.run.event(*only) } else { None };
         let look = writer.map_or(Look::Plain, |write| Look::Tinted(colour(write.machine)));
         let room = self.layout.replicas.in_row(self.layout.row(Lane::Machine(machine)));
         let room =

@@ -1,4 +1,8 @@
-//! Where the lines, the marks and the strips are. Drawing and dragging share this.
+//! The geometry of the space-time diagram, which drawing and dragging share.
+//!
+//! From the top: a note, a horizontal line (*lane*) for each machine, the axis of true time, and
+//! two optional *strips*: the graph of the clocks' errors, and the events sorted by timestamp.
+//! A *sparse* diagram is one that leaves details out (see `Detail`), and so has larger events.
 
 use super::Extra;
 use crate::model::{Event, Kind, Lane, Machine, Mark, Ms};
@@ -21,7 +25,7 @@ const LARGEST_EVENT_RADIUS: Em = Em(1.45);
 const RADIUS_SHARE: f32 = 0.15;
 const RADIUS_MS: f32 = 3.0;
 const SPARSE_RADIUS_MS: f32 = 6.5;
-/// Its share of the time to the nearest event on its line.
+/// In a sparse diagram, an event's radius is this share of the time to the nearest event on its line.
 const RADIUS_OF_GAP: f32 = 0.35;
 /// The room that a timestamp needs beyond its event.
 const STAMP_ROOM: Em = Em(1.8);
@@ -56,13 +60,15 @@ pub enum Detail {
 
 impl Detail {
     fn of(view: &View) -> Detail {
-        match [Extra::OnlyOrder, Extra::OnlyStamps, Extra::OnlyWrites, Extra::OnlyClocks]
-            .map(|part| view.parts.has(part))
-        {
-            [true, false, false, false] => Detail::Order,
-            [false, true, false, false] => Detail::Stamps,
-            [false, false, true, false] => Detail::Writes,
-            [false, false, false, true] => Detail::Clocks,
+        let choices = [
+            (Extra::OnlyOrder, Detail::Order),
+            (Extra::OnlyStamps, Detail::Stamps),
+            (Extra::OnlyWrites, Detail::Writes),
+            (Extra::OnlyClocks, Detail::Clocks),
+        ];
+        let mut chosen = choices.into_iter().filter(|(part, _)| view.parts.has(*part));
+        match (chosen.next(), chosen.next()) {
+            (Some((_, only)), None) => only,
             _ => Detail::Full,
         }
     }
@@ -119,11 +125,24 @@ pub struct Layout {
 fn closest_gap(world: &World) -> Ms {
     let events = &world.run.events;
     let gap_after = |event: &Event| {
-        Some(
-            events.iter().find(|it| it.machine == event.machine && it.at > event.at)?.at - event.at,
-        )
+        let next =
+            events.iter().find(|next| next.machine == event.machine && next.at > event.at)?;
+        Some(next.at - event.at)
     };
     events.iter().filter_map(gap_after).fold(world.span(), Ms::min)
+}
+
+/// The radius of an event: as large as the lanes' height and the time between events allow.
+fn event_radius(world: &World, detail: Detail, plot: Area, lane_height: f32, em: f32) -> f32 {
+    let widest_ms = if detail == Detail::Full {
+        RADIUS_MS
+    } else if world.plan.machines() <= 2 {
+        SPARSE_RADIUS_MS
+    } else {
+        (RADIUS_OF_GAP * closest_gap(world) as f32).max(RADIUS_MS)
+    };
+    let radius = (RADIUS_SHARE * lane_height).min(widest_ms * plot.w / world.span() as f32);
+    radius.min(LARGEST_EVENT_RADIUS * em).max(SMALLEST_EVENT_RADIUS * em)
 }
 
 impl Layout {
@@ -132,7 +151,8 @@ impl Layout {
         let em = sketch.em;
         let scheme = world.run.rules.scheme;
         let machines = usize::from(world.plan.machines());
-        let lanes = machines + usize::from(!world.run.exchanges.is_empty());
+        let has_time_server = !world.run.exchanges.is_empty();
+        let lanes = if has_time_server { machines + 1 } else { machines };
         let detail = Detail::of(view);
         let margins = match sketch.size {
             Size::Phone if !matches!(detail, Detail::Full | Detail::Order) => SPARSE_PHONE,
@@ -156,38 +176,33 @@ impl Layout {
                 strip(Extra::Sorted, 2.0, LOWEST_SORTED).only_if(scheme.sorts_events()),
             ],
         );
-        let lines = Track::rest().at_least(
-            if is_full { LOWEST_LANE_OVER_NOTE } else { LOWEST_LANE } * em * lanes as f32,
-        );
+
+        // A second place for the note goes under the lines, if they stay high enough.
+        let lowest_lane = if is_full { LOWEST_LANE_OVER_NOTE } else { LOWEST_LANE };
+        let lines = Track::rest().at_least(lowest_lane * em * lanes as f32);
         let has_room = if is_full {
             sketch.size != Size::Phone
         } else {
             detail != Detail::Clocks && !view.parts.has(Extra::Cones)
         };
-        let has_note_below = lanes > 1 && lanes == machines && has_room;
+        let has_note_below = lanes > 1 && !has_time_server && has_room;
         let [lines, note_below] =
             diagram.rows(sketch.space.small, [lines, note_row.optional().only_if(has_note_below)]);
-        let right = match detail {
-            Detail::Clocks => margins.left * em + em + sketch.space.medium,
-            _ if world.plan.has(Kind::is_write) => margins.replicas * em,
-            _ => em,
+        let right = if detail == Detail::Clocks {
+            margins.left * em + em + sketch.space.medium
+        } else if world.plan.has(Kind::is_write) {
+            margins.replicas * em
+        } else {
+            em
         };
         let [headers, plot, replicas] = lines
             .columns(0.0, [Track::fixed(margins.left * em), Track::rest(), Track::fixed(right)]);
 
         let span = world.span();
         let lane = plot.h / lanes as f32;
-        let widest_ms = match machines {
-            _ if is_full => RADIUS_MS,
-            ..=2 => SPARSE_RADIUS_MS,
-            _ => (RADIUS_OF_GAP * closest_gap(world) as f32).max(RADIUS_MS),
-        };
-        let radius = (RADIUS_SHARE * lane).min(widest_ms * plot.w / span as f32);
-        let radius = radius.min(LARGEST_EVENT_RADIUS * em).max(SMALLEST_EVENT_RADIUS * em);
-        let margin =
-            (lane / 2.0).min(margins.ends * em).max(radius + STAMP_ROOM * em).min(plot.h / 2.0);
+        let radius = event_radius(world, detail, plot, lane, em);
         let margin = if detail == Detail::Order || is_full {
-            margin
+            (lane / 2.0).min(margins.ends * em).max(radius + STAMP_ROOM * em).min(plot.h / 2.0)
         } else {
             (radius + SPARSE_STAMP_ROOM * em).min(plot.h / 2.0)
         };
@@ -217,8 +232,8 @@ impl Layout {
     }
 
     pub fn time_at(&self, x: f32) -> Ms {
-        (((x - self.plot.x) / self.plot.w.max(1.0)).clamp(0.0, 1.0) * self.span as f32).round()
-            as Ms
+        let share = ((x - self.plot.x) / self.plot.w.max(1.0)).clamp(0.0, 1.0);
+        (share * self.span as f32).round() as Ms
     }
 
     pub fn row(&self, lane: Lane) -> Area {
@@ -260,8 +275,8 @@ impl Layout {
         }
     }
 
-    /// Where an event is drawn. Until it happens, it stands where its message arrives, which does
-    /// not tell how long the message will be held back.
+    /// Where an event is drawn. Until it happens, it is drawn where its message arrives, so as
+    /// not to give away how long the message will be held back.
     pub fn event_point(&self, event: &Event, now: f32) -> Point {
         self.point(event.machine, if now >= event.at as f32 { event.at } else { event.arrived })
     }

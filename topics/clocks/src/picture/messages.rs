@@ -1,8 +1,9 @@
-//! Messages and phone calls, as arrows from line to line.
+//! Draws messages as arrows from one machine's line to another's. A *phone call* is drawn likewise:
+//! one user tells another of a write, outside the system, so that no timestamp travels with it.
 
 use super::Picture;
 use super::layout::Layout;
-use crate::examples::message_words;
+use crate::examples::message_label;
 use crate::model::{Event, Kind, Ms, Run, Scheme};
 use crate::words;
 use crate::world::mark_subject;
@@ -22,8 +23,9 @@ pub type Ends = [Point; 2];
 /// The ends of the message or the call that leads to an event.
 pub fn route(layout: &Layout, run: &Run, event: &Event, now: Ms) -> Option<Ends> {
     let cause = run.event(event.kind.cause()?)?;
-    let from = layout
-        .point(cause.machine, if now < cause.at { cause.arrived } else { cause.done.min(now) });
+    // During a commit wait, the start of the arrow moves along with the present.
+    let leaves = if now < cause.at { cause.arrived } else { cause.done.min(now) };
+    let from = layout.point(cause.machine, leaves);
     Some([from, layout.point(event.machine, event.arrived)])
 }
 
@@ -35,7 +37,10 @@ impl<'a> Picture<'a> {
     /// The events that a message or a call leads to, each with its cause and its route.
     fn routes(&self) -> Vec<(&'a Event, &'a Event, Ends)> {
         let with_route = |event: &'a Event| {
-            let cause = self.run.event(event.kind.cause()?).filter(|_| self.is_shown(event))?;
+            let cause = self.run.event(event.kind.cause()?)?;
+            if !self.is_shown(event) {
+                return None;
+            }
             Some((cause, event, route(&self.layout, self.run, event, self.now)?))
         };
         self.run.events.iter().filter_map(with_route).collect()
@@ -46,17 +51,22 @@ impl<'a> Picture<'a> {
         for held in self.run.events.iter().filter(|event| event.was_held_by(now)) {
             self.draw_held(held);
         }
+
         let inversions = self.run.inversions(now);
         let overtakings = self.run.overtakings(now);
         for (cause, event, [from, to]) in self.routes() {
-            let is_wrong =
-                inversions.iter().any(|it| it.effect.id == event.id && it.cause.id == cause.id)
-                    || overtakings.iter().any(|it| it.early.id == event.id);
-            let colour = match event.kind {
-                Kind::WriteAfterCall(_) => Token::Gold,
-                _ if is_wrong && !self.layout.is_dot(event) => Token::Red,
-                _ => Token::Ink,
+            let is_inverted = inversions
+                .iter()
+                .any(|inversion| inversion.effect.id == event.id && inversion.cause.id == cause.id);
+            let overtakes = overtakings.iter().any(|overtaking| overtaking.early.id == event.id);
+            let colour = if matches!(event.kind, Kind::WriteAfterCall(_)) {
+                Token::Gold
+            } else if (is_inverted || overtakes) && !self.layout.is_dot(event) {
+                Token::Red
+            } else {
+                Token::Ink
             };
+
             let gap = if event.was_held_by(now) {
                 2.0 * MEDIUM
             } else {
@@ -110,16 +120,13 @@ impl<'a> Picture<'a> {
     /// A message's name, and the logical timestamp that it carries. Among more than two machines,
     /// only a message without a name has room for that, and only while it is on its way.
     fn message_label(&self, cause: &Event, event: &Event) -> Option<String> {
-        let name = message_words(self.world.settings.example, event.id);
+        let name = message_label(self.world.settings.example, event.id);
         let is_logical = !matches!(self.run.rules.scheme, Scheme::Wall | Scheme::CommitWait);
         let has_room =
             self.world.plan.machines() == 2 || (name.is_none() && self.now < event.arrived);
         if is_logical && has_room && cause.done <= self.now {
-            Some(format!(
-                "{} {}",
-                name.map_or("carries".into(), |name| format!("{name}:")),
-                words::stamp(self.run, cause)
-            ))
+            let prefix = name.map_or("carries".into(), |name| format!("{name}:"));
+            Some(format!("{prefix} {}", words::stamp(self.run, cause)))
         } else {
             name.map(String::from)
         }
@@ -129,28 +136,28 @@ impl<'a> Picture<'a> {
         let routes = self.routes();
         let arrows: Vec<_> = routes.iter().map(|(.., ends)| *ends).collect();
         for (cause, event, ends) in routes {
-            let carried = self.run.kept(cause.machine, cause.done);
-            let tag = match event.kind {
-                Kind::WriteAfterCall(_) => Text::tag("phone call", Look::Tinted(Token::Gold)),
-                _ if cause.done <= self.now && !carried.is_empty() => {
-                    let still = if cause.value.is_some() && !carried.contains(&cause.id) {
-                        "still "
-                    } else {
-                        ""
-                    };
-                    Text::tag(
-                        &format!("{still}x={}", words::values(self.run, carried, ",")),
-                        Look::Plain,
-                    )
-                }
-                _ => {
-                    let is_named = message_words(self.world.settings.example, event.id).is_some();
-                    Text::tag(&self.message_label(cause, event).unwrap_or_default(), Look::Plain)
-                        .optional_if(!is_named)
-                }
-            };
+            let tag = self.message_tag(cause, event);
             self.label_arrow(tag, ends, &arrows);
         }
+    }
+
+    /// The text on an arrow: the values of `x` that the message carries, or else its label.
+    fn message_tag(&self, cause: &Event, event: &Event) -> Text {
+        if matches!(event.kind, Kind::WriteAfterCall(_)) {
+            return Text::tag("phone call", Look::Tinted(Token::Gold));
+        }
+
+        let carried = self.run.kept(cause.machine, cause.done);
+        if cause.done <= self.now && !carried.is_empty() {
+            let own_write_has_lost = cause.value.is_some() && !carried.contains(&cause.id);
+            let still = if own_write_has_lost { "still " } else { "" };
+            let values = words::values(self.run, carried, ",");
+            return Text::tag(&format!("{still}x={values}"), Look::Plain);
+        }
+
+        let is_named = message_label(self.world.settings.example, event.id).is_some();
+        let label = self.message_label(cause, event).unwrap_or_default();
+        Text::tag(&label, Look::Plain).optional_if(!is_named)
     }
 
     /// Puts a tag on one of the arrows, if possible where it hides neither another arrow nor a
@@ -160,14 +167,13 @@ impl<'a> Picture<'a> {
         let hides_nothing = |point: &&Point| {
             let pill = self.sketch.area_of(&tag, **point);
             let is_on_line = (0..self.world.plan.machines())
-                .any(|it| (self.layout.y(it) - point.y).abs() < pill.h);
-            !is_on_line
-                && arrows
-                    .iter()
-                    .filter(|arrow| crosses(**arrow, pill.padded(-self.sketch.em, 0.0)))
-                    .count()
-                    <= 1
+                .any(|machine| (self.layout.y(machine) - point.y).abs() < pill.h);
+            let with_margin = pill.padded(-self.sketch.em, 0.0);
+            let crossed = arrows.iter().filter(|arrow| crosses(**arrow, with_margin));
+            // The tag always crosses its own arrow.
+            !is_on_line && crossed.count() <= 1
         };
+
         let on_arrow =
             points.iter().filter(hides_nothing).chain(&points).map(|point| Place::at(*point));
         let middle = from.along(to, 0.5);

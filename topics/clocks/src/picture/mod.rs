@@ -14,6 +14,7 @@ mod strips;
 pub use editing::Editing;
 
 use crate::model::{Event, Machine, Ms, Run};
+use crate::subjects::SubjectKind;
 use crate::world::World;
 use draw::scene::{Scene, Token};
 use explainer::{Drawing, Part, View};
@@ -47,10 +48,13 @@ impl Drawing for World {
         let micros = shown.true_micros(at);
         let now = micros / 1_000;
 
-        let chosen =
-            view.lit().filter(|lit| lit.kind == "event").and_then(|lit| shown.run.event(lit.id));
+        let chosen = view
+            .lit()
+            .filter(|lit| SubjectKind::Event.includes(*lit))
+            .and_then(|lit| shown.run.event(lit.id));
         let chosen = chosen.filter(|event| event.at <= now);
-        let spotlight = chosen.or(shown.spotlight_event()).filter(|_| view.parts.has(Extra::Cones));
+        let spotlight =
+            if view.parts.has(Extra::Cones) { chosen.or(shown.spotlight_event()) } else { None };
         let mut picture = Picture {
             sketch: Sketch::new(view),
             world: shown,
@@ -74,13 +78,18 @@ impl Drawing for World {
         picture.draw_waits();
         picture.draw_events();
         picture.draw_jumps();
-        // Labels that have several places choose in this order.
+
+        // A label that is placed earlier gets the better of its possible places.
         picture.label_events();
         picture.label_exchanges();
         picture.label_messages();
         picture.label_cones();
         picture.draw_strips();
-        if let Some(drag) = view.drag.filter(|_| edited.is_none()) {
+
+        // A drag that would change nothing is shown as a dashed line.
+        if let Some(drag) = view.drag
+            && edited.is_none()
+        {
             let [from, to] =
                 [drag.from, drag.to].map(|end| picture.sketch.disc_inside(end.into(), THIN));
             picture.sketch.begin_overlay();
@@ -90,7 +99,7 @@ impl Drawing for World {
     }
 }
 
-/// Sky and orange are left for the past and the future.
+/// The colour of a machine. Sky and orange are reserved for the past and the future.
 pub fn colour(machine: Machine) -> Token {
     *[Token::Blue, Token::Green, Token::Pink].get(usize::from(machine)).unwrap_or(&Token::Gold)
 }
@@ -105,6 +114,7 @@ struct Picture<'a> {
     exact_now: f32,
     /// The event whose past and future are shaded.
     spotlight: Option<&'a Event>,
-    /// It is written when the label of its mark has found its place.
+    /// The note that is still to be drawn. It points at a mark, so it waits until that mark's label
+    /// has been placed.
     note: Option<Note>,
 }

@@ -1,12 +1,14 @@
-//! The one sentence above the diagram.
+//! Chooses the *note*: the one sentence above or below the diagram, with a line to the mark that it
+//! is about.
 
 use super::Picture;
 use super::layout::Side;
-use crate::examples::message_words;
+use crate::examples::message_label;
 use crate::model::{Discard, Event, Id, Kind, Ms, Overtaking, Scheme, machine_name};
 use crate::words;
 use sketch::{Area, Place, Sketch, Text};
 
+/// Draws something on a label, once the label's area is known.
 pub type Decorate = Box<dyn FnOnce(&mut Sketch, Area)>;
 
 pub struct Note {
@@ -27,26 +29,27 @@ impl Picture<'_> {
             Some(_) => (event.id, words::cones(self.run, event, self.now)),
             None => (event.id, words::derivation(self.run, event, self.now)),
         };
-        let note =
-            chosen.map(about).or_else(|| self.latest_fault()).or_else(|| self.spotlight.map(about));
-        let Some((id, words)) =
-            note.or_else(|| self.misleading_order()).or_else(|| self.latest_happening())
-        else {
-            return;
-        };
+        let note = chosen
+            .map(about)
+            .or_else(|| self.latest_fault())
+            .or_else(|| self.spotlight.map(about))
+            .or_else(|| self.misleading_order())
+            .or_else(|| self.latest_happening());
+        let Some((id, words)) = note else { return };
+
         let is_lowest = self
             .world
             .plan
             .mark(id)
             .is_ok_and(|mark| self.layout.outer_side(mark.machine) == Side::Below);
         let text = Text::note(&words);
-        let band = match is_lowest {
-            true if !self.layout.note_below.is_empty() => self.layout.note_below,
-            // Between two machines, the arrows and their tags leave no way for the note's line.
-            true if self.world.plan.machines() == 2 => {
-                return self.sketch.label(text, Place::inside(self.layout.note));
-            }
-            _ => self.layout.note,
+        let band = if is_lowest && !self.layout.note_below.is_empty() {
+            self.layout.note_below
+        } else if is_lowest && self.world.plan.machines() == 2 {
+            // Between two machines, the arrows and their tags leave no room for the note's line.
+            return self.sketch.label(text, Place::inside(self.layout.note));
+        } else {
+            self.layout.note
         };
         self.note = Some(Note { about: id, text, band });
     }
@@ -90,8 +93,8 @@ impl Picture<'_> {
         }
     }
 
-    /// In the finished row of Lamport timestamps, the first event that stands before an earlier
-    /// one.
+    /// At the end of a run with Lamport timestamps, the first event that has a lower timestamp than
+    /// one that took place before it.
     fn misleading_order(&self) -> Option<(Id, String)> {
         let run = self.run;
         if self.layout.sorted.is_empty()
@@ -100,10 +103,11 @@ impl Picture<'_> {
         {
             return None;
         }
+
         run.events.iter().find_map(|later| {
             let earlier = run
                 .events_until(later.at - 1)
-                .find(|it| it.lamport.counter > later.lamport.counter)?;
+                .find(|other| other.lamport.counter > later.lamport.counter)?;
             let [name, other] = [later, earlier].map(Event::name);
             Some((
                 later.id,
@@ -114,24 +118,26 @@ impl Picture<'_> {
 
     fn latest_fault(&self) -> Option<(Id, String)> {
         let Picture { run, now, .. } = *self;
-        let lost =
-            run.lost_writes(now).pop().map(|lost| (lost.loser, words::lost_write(run, lost)));
+        if let Some(lost) = run.lost_writes(now).pop() {
+            return Some((lost.loser, words::lost_write(run, lost)));
+        }
+        if let Some(overtaking) = run.overtakings(now).pop() {
+            return Some((overtaking.early.id, self.about_overtaking(overtaking)));
+        }
+
         // Once a write has replaced another, that matters more than an earlier timestamp that is
         // out of order.
         let replaced =
             run.discards.iter().rfind(|discard| discard.at <= now).map_or(0, |discard| discard.at);
         let inversion = run.inversions(now).pop().filter(|inversion| {
             inversion.effect.at > replaced && !self.layout.is_dot(inversion.effect)
-        });
-        lost.or_else(|| {
-            run.overtakings(now).pop().map(|it| (it.early.id, self.about_overtaking(it)))
-        })
-        .or_else(|| inversion.map(|it| (it.effect.id, words::inversion(run, it))))
+        })?;
+        Some((inversion.effect.id, words::inversion(run, inversion)))
     }
 
     fn about_overtaking(&self, overtaking: Overtaking) -> String {
         match [overtaking.early, overtaking.late]
-            .map(|event| message_words(self.world.settings.example, event.id))
+            .map(|event| message_label(self.world.settings.example, event.id))
         {
             [Some(early), Some(late)] => {
                 format!(
@@ -148,6 +154,8 @@ impl Picture<'_> {
         if let Some(held) = run.events.iter().rfind(|event| event.was_held_by(now)) {
             return Some((held.id, words::held_back(held, now)));
         }
+
+        // The latest event, NTP exchange and jump, each with its time, its mark and its sentence.
         let is_stamped =
             |event: &&Event| run.rules.scheme != Scheme::CommitWait || event.value.is_some();
         let event = run
@@ -166,6 +174,7 @@ impl Picture<'_> {
                 format!("{}’s clock jumps from {from} to {to}.", machine_name(jump.machine)),
             )
         });
+
         let happenings: [Option<(Ms, Id, String)>; 3] = [exchange, jump, event];
         happenings
             .into_iter()

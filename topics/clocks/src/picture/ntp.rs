@@ -1,4 +1,5 @@
-//! An NTP exchange: two arrows, and the four timestamps at their ends.
+//! Draws an NTP exchange: the arrows of request and reply, and the timestamps T1 to T4 at their
+//! ends.
 
 use super::{Picture, colour};
 use crate::captions::mark_name;
@@ -29,6 +30,7 @@ impl Picture<'_> {
                 let name = mark_name(self.world, id).unwrap_or_default();
                 self.sketch.hit_area(self.layout.disc(centre), mark_subject(id), &name);
             }
+
             self.draw_flight(
                 [t1, t2.towards(t1, dot)],
                 exchange.asked..exchange.served,
@@ -40,16 +42,19 @@ impl Picture<'_> {
                 Token::Ink,
             );
             let client = colour(exchange.machine);
-            let dots = [
+            let mut dots = vec![
                 (t1, exchange.asked, client),
                 (t2, exchange.served, Token::Soft),
                 (t3, replied, Token::Soft),
             ];
             let has_stepped =
                 exchange.answered <= self.now && self.run.rules.correction == Correction::Step;
-            for (centre, at, colour) in
-                dots.into_iter().chain((!has_stepped).then_some((t4, exchange.answered, client)))
-            {
+
+            // A clock that has jumped gets a lightning bolt in place of the last dot.
+            if !has_stepped {
+                dots.push((t4, exchange.answered, client));
+            }
+            for (centre, at, colour) in dots {
                 let style = if at <= self.now {
                     Style::filled(colour)
                 } else {
@@ -57,6 +62,7 @@ impl Picture<'_> {
                 };
                 self.sketch.circle(centre, dot, style);
             }
+
             if has_stepped {
                 self.draw_bolt(self.layout.disc(t4), true);
             }
@@ -75,7 +81,9 @@ impl Picture<'_> {
                     .or(Place::above(disc.moved(disc.w / 2.0, 0.0)))
                     .or(Place::below(disc))
             };
+
             let under = |corner: Point| corner.down(LINE_HEIGHT * self.sketch.em);
+            // For T1 to T4: the true time, the timestamp, and where its label goes.
             let stamps = [
                 (asked, sample.t1, on_client(t1.left(self.sketch.space.medium))),
                 (served, sample.t2, Place::ending_at(under(t2)).or(Place::left_of(under(t2)))),
@@ -90,6 +98,7 @@ impl Picture<'_> {
                     _ => self.sketch.label(text, place),
                 }
             }
+
             let arrows = [[t1, t2], [t3, t4]];
             for (ends, takes) in arrows.into_iter().zip([served - asked, answered - replied]) {
                 self.label_arrow(Text::tag(&format!("{takes} ms"), Look::Plain), ends, &[]);

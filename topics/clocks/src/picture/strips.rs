@@ -26,7 +26,7 @@ impl Picture<'_> {
         }
     }
 
-    /// The errors fill the plot, and the clocks stand at its end.
+    /// Draws only the graph of the errors, as large as the diagram, with the clocks at its right.
     pub(super) fn draw_clocks_alone(&mut self) {
         let plot = self.layout.plot.padded(0.0, self.sketch.em);
         let end = self.draw_errors(plot);
@@ -42,7 +42,7 @@ impl Picture<'_> {
         (0..self.world.plan.machines()).for_each(|machine| self.draw_machine(machine));
     }
 
-    /// Draws the ground of a strip, and its title on the left. Returns the room of the title.
+    /// Draws the background of a strip, and its title on the left. Returns the room of the title.
     fn draw_strip(&mut self, strip: Area, title: Text) -> Area {
         let left = self.layout.headers.in_row(strip);
         self.sketch.rect(strip, CELL_CORNER * self.sketch.em, Style::filled(Token::Wash));
@@ -50,6 +50,7 @@ impl Picture<'_> {
         left.split_right(LINE_END_RADIUS * self.sketch.em).0
     }
 
+    /// Draws each clock's error over time as a line that ends in a disc with the machine's name.
     /// Returns the top of the first machine's disc.
     fn draw_errors(&mut self, area: Area) -> Point {
         let run = self.run;
@@ -57,10 +58,12 @@ impl Picture<'_> {
         let error = |machine: Machine, micros: i64| run.clock_error_micros(machine, micros);
         let bound =
             if run.rules.scheme == Scheme::CommitWait { run.rules.uncertainty * 1_000 } else { 0 };
-        let all = machines
+
+        // The scale holds all errors of the whole run, so that it does not change while playing.
+        let all_errors = machines
             .clone()
             .flat_map(|machine| (0..=self.layout.span).map(move |at| error(machine, at * 1_000)));
-        let largest = all.map(i64::abs).fold(bound.max(2 * ERROR_STEP_MICROS), i64::max);
+        let largest = all_errors.map(i64::abs).fold(bound.max(2 * ERROR_STEP_MICROS), i64::max);
         let largest = (largest + ERROR_STEP_MICROS - 1) / ERROR_STEP_MICROS * ERROR_STEP_MICROS;
         let radius = LINE_END_RADIUS * self.sketch.em;
         let y = |micros: i64| {
@@ -75,12 +78,14 @@ impl Picture<'_> {
                 Place::aligned_in(left, 1.0, end),
             );
         }
+
         let rule = Style::line(WIRE, HAIRLINE);
         if bound > 0 {
             let band = Area { y: y(bound), h: y(-bound) - y(bound), ..area };
             self.sketch.rect(band, 0.0, Style { fill: Some(tint(Token::Gold)), ..rule.dashed() });
             self.sketch.label(Text::soft("uncertainty").on_patch(), Place::at(band.middle()));
         }
+
         self.sketch.line(area.left_middle(), area.right_middle(), rule);
         for machine in machines {
             // Each millisecond has a point just before it as well, so that a step is upright.
@@ -96,6 +101,7 @@ impl Picture<'_> {
             self.sketch.path(&wedge.close(), Style::filled(tint(colour(machine))));
             self.sketch.path(&line, Style::line(colour(machine), THICK));
         }
+
         // The discs of clocks that agree lie on each other, and the topmost shows its name.
         let mut names: Vec<(Point, Text)> = Vec::new();
         for machine in 0..self.world.plan.machines() {
@@ -109,12 +115,15 @@ impl Picture<'_> {
                 Text::name(machine_name(machine)).small().ink(colour(machine).text_on()),
             ));
         }
+
         for (end, name) in names {
             self.sketch.label(name, Place::at(end));
         }
         Point::new(self.layout.x(self.now as f32), y(error(0, self.now * 1_000))).up(radius)
     }
 
+    /// Draws the events in a row, ordered by timestamp. A red arrow leads from a cause to an effect
+    /// that is sorted before it.
     fn draw_sorted(&mut self, area: Area) {
         let sorted = self.run.sorted(self.now);
         self.draw_strip(area, Text::soft("sorted by timestamp").or("sorted"));
@@ -139,6 +148,7 @@ impl Picture<'_> {
                 Style::line(Token::Red, MEDIUM),
             );
         }
+
         for (place, event) in sorted.iter().enumerate() {
             self.sketch.hit_area(
                 disc(place),

@@ -17,31 +17,38 @@ const DAEMON_IS_SILENT: &str = "chronyd does not answer, so perhaps nothing sets
                                 start of chronyd can make the clock jump.";
 const CHECK_DAEMON: &str = "`ps -e` shows whether chronyd or another time service runs.";
 
+/// The values of a line of `chronyc -c tracking`. All but the first two and the last are numbers.
 fn csv_values(line: &str) -> Option<Vec<&str>> {
     let mut rows =
         Separator::SIGNS.iter().map(|sign| sign.split(line.trim_end_matches([',', ';', '\t'])));
     rows.find(|row| {
-        row.len() == CSV_COLUMNS && row[2..CSV_COLUMNS - 1].iter().all(|it| number(it).is_some())
+        row.len() == CSV_COLUMNS
+            && row[2..CSV_COLUMNS - 1].iter().all(|cell| number(cell).is_some())
     })
 }
 
+/// Whether a text is chrony's output.
 pub fn fit(text: &str) -> Fit {
-    let is_own = |line: &str| {
-        (line.starts_with("system time") && line.ends_with("of ntp time"))
-            || [NO_DAEMON, sources::HEADER, "ref time (utc)", "leap status "]
-                .iter()
-                .any(|start| line.starts_with(start))
-            || (["normal", " second", "synchronised"].iter().any(|leap| line.contains(leap))
-                && csv_values(line).is_some())
-            || (line.starts_with('^') && line.contains("] +/- "))
-    };
-    Fit::Certain.only_if(text.to_ascii_lowercase().lines().map(str::trim).any(is_own))
+    Fit::Certain.only_if(text.to_ascii_lowercase().lines().map(str::trim).any(is_chrony_line))
+}
+
+fn is_chrony_line(line: &str) -> bool {
+    let known_starts = [NO_DAEMON, sources::HEADER, "ref time (utc)", "leap status "];
+    let leap_statuses = ["normal", " second", "synchronised"];
+
+    let has_known_start = known_starts.iter().any(|start| line.starts_with(start));
+    let is_system_time = line.starts_with("system time") && line.ends_with("of ntp time");
+    let is_csv = leap_statuses.iter().any(|leap| line.contains(leap)) && csv_values(line).is_some();
+    let is_source_row = line.starts_with('^') && line.contains("] +/- ");
+    has_known_start || is_system_time || is_csv || is_source_row
 }
 
 /// A row for each report of `chronyc tracking`.
 fn reports(text: &Text) -> Vec<Row> {
-    let columns: Vec<_> =
-        Meaning::all_in(include_str!("fields.tsv")).take(CSV_COLUMNS).map(|it| it.name()).collect();
+    let columns: Vec<_> = Meaning::all_in(include_str!("fields.tsv"))
+        .take(CSV_COLUMNS)
+        .map(|field| field.name())
+        .collect();
     let mut table = Table::default();
     for line in text.lines() {
         if let Some(values) = csv_values(line.text) {
@@ -62,17 +69,16 @@ pub fn read(text: &Text) -> Result<Reading, String> {
     if reports.is_empty() && lists.is_empty() {
         return Err(if failure.is_some() { DAEMON_IS_SILENT } else { NO_REPORT }.into());
     }
+
     let synchronised = reports.iter().filter(|report| tracking::is_synchronised(report));
     let estimates: Vec<_> = synchronised.map(tracking::estimate).collect::<Result<_, _>>()?;
     let mut findings =
         [judge_each(&lists, sources::RULES), judge_each(&reports, tracking::RULES)].concat();
-    findings.extend(
-        failure.map(|line| Finding::fault(DAEMON_IS_SILENT).check(CHECK_DAEMON).on([line.whole()])),
-    );
-    findings.extend(
-        reports
-            .is_empty()
-            .then(|| Finding::limit("Add “chronyc tracking” to see the clock’s error.")),
-    );
+    if let Some(line) = failure {
+        findings.push(Finding::fault(DAEMON_IS_SILENT).check(CHECK_DAEMON).on([line.whole()]));
+    }
+    if reports.is_empty() {
+        findings.push(Finding::limit("Add “chronyc tracking” to see the clock’s error."));
+    }
     Ok(conclude(reports.len().max(lists.len()), findings, &estimates))
 }

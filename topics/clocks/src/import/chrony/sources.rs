@@ -1,4 +1,9 @@
-//! The rows of `chronyc sources`, and their rules.
+//! Reads the rows of `chronyc sources`, and diagnoses a machine's choice of time servers.
+//!
+//! ```text
+//! MS Name/IP address    Stratum Poll Reach LastRx Last sample
+//! ^* 192.0.2.5                2    6   377     23   -92us[ -97us] +/-   43ms
+//! ```
 
 use super::tracking::LONG_INTERVAL_SECONDS;
 use crate::import::answer::span;
@@ -6,7 +11,8 @@ use crate::import::{micros, seconds};
 use explainer::own_data::{Finding, Line, Rank, Rule, Text};
 use parsers::named_rows::Row;
 
-pub const RULES: &[Rule<Vec<Source>>] = &[|it| outvoted(it), |it| selection(it), |it| unusable(it)];
+pub const RULES: &[Rule<Vec<Source>>] =
+    &[|list| outvoted(list), |list| selection(list), |list| unusable(list)];
 
 pub const HEADER: &str = "ms name/ip address";
 const COLUMNS: [&str; 9] = [
@@ -27,6 +33,8 @@ const MOST_DISTANCE: f64 = 3e6;
 const LARGE_ERROR: f64 = 0.5e6;
 
 pub struct Source {
+    /// The second character of the row: `*` selected, `+` and `-` usable, `x` contradicts the
+    /// majority, `~` too variable.
     state: u8,
     answers: bool,
     is_usable: bool,
@@ -47,6 +55,7 @@ fn source(line: Line) -> Option<Source> {
     Some(Source { state, answers, is_usable, row: Row::marked(line, &COLUMNS, &values) })
 }
 
+/// The sources of each machine. A header line begins the next machine.
 pub fn lists(text: &Text) -> Vec<Vec<Source>> {
     let mut all = Vec::new();
     let mut list = Vec::new();
@@ -64,6 +73,7 @@ fn selected(sources: &[Source]) -> Option<&Row> {
     sources.iter().find(|source| source.state == b'*' && source.is_usable).map(|source| &source.row)
 }
 
+/// Says which source chrony follows, or why it follows none.
 fn selection(sources: &[Source]) -> Option<Finding> {
     if let Some(row) = selected(sources) {
         let name = row.cell("Name/IP address").brief();
@@ -75,24 +85,26 @@ fn selection(sources: &[Source]) -> Option<Finding> {
         let head = format!("chrony follows {name}, and was last {off} off, give or take {margin}.");
         return Some(Finding::new(rank, head).on([offset.at, error.at]));
     }
-    let any =
+
+    let any_answering =
         |holds: fn(&Source) -> bool| sources.iter().any(|source| source.answers && holds(source));
-    let cause = if !any(|_| true) {
+    let cause = if !sources.iter().any(|source| source.answers) {
         "None of its sources answers. UDP port 123 may be blocked, or the servers are not \
          synchronised or deny this client."
-    } else if any(|it| it.state == b'x') {
+    } else if any_answering(|source| source.state == b'x') {
         "Its sources disagree, and none has a majority. It takes three or more to outvote a wrong \
          one."
-    } else if any(|it| micros(&it.row.cell("+/-").text) > Some(MOST_DISTANCE)) {
+    } else if any_answering(|source| micros(&source.row.cell("+/-").text) > Some(MOST_DISTANCE)) {
         "A server admits an error above 3 s, as Windows servers often do. By default, chrony \
          rejects it (maxdistance)."
-    } else if any(|it| it.state == b'~') {
+    } else if any_answering(|source| source.state == b'~') {
         "The measurements scatter too much. A hypervisor or another program may be setting the \
          clock."
     } else {
         "A source answers, but has given too few good samples. That is normal only just after a \
          start."
     };
+
     let cells =
         sources.iter().flat_map(|source| [source.row.cell("MS").at, source.row.cell("Reach").at]);
     let check = "`chronyc ntpdata`, as root, shows each server’s replies (Total RX) and failed \
@@ -106,23 +118,29 @@ fn selection(sources: &[Source]) -> Option<Finding> {
     )
 }
 
-/// Two sources contradict each other if their intervals of error do not overlap.
+/// Warns if most sources contradict the selected one in the same direction. Two sources contradict
+/// each other if their intervals of error do not overlap.
 fn outvoted(sources: &[Source]) -> Option<Finding> {
     let sample = |row: &Row| row.read("Last sample", micros).zip(row.read("+/-", micros));
-    let (own, own_error) = sample(selected(sources)?)?;
-    let answering: Vec<_> =
-        sources.iter().filter(|it| it.answers).filter_map(|it| sample(&it.row)).collect();
-    [1.0, -1.0].into_iter().find_map(|side| {
-        let gaps = answering
-            .iter()
-            .map(|(offset, error)| (side * (offset.value - own.value), error.value));
-        let gaps: Vec<_> =
-            gaps.filter(|(gap, error)| *error > 0.0 && *gap > error + own_error.value).collect();
-        let least = gaps
-            .iter()
-            .map(|(gap, _)| *gap)
-            .reduce(f64::min)
-            .filter(|_| 2 * gaps.len() > answering.len())?;
+    let (selected_offset, selected_error) = sample(selected(sources)?)?;
+    let answering = sources.iter().filter(|source| source.answers);
+    let samples: Vec<_> = answering.filter_map(|source| sample(&source.row)).collect();
+
+    [1.0, -1.0].into_iter().find_map(|direction| {
+        let mut gaps = Vec::new();
+        for (offset, error) in &samples {
+            let gap = direction * (offset.value - selected_offset.value);
+            if error.value > 0.0 && gap > error.value + selected_error.value {
+                gaps.push(gap);
+            }
+        }
+
+        let is_majority = 2 * gaps.len() > samples.len();
+        if !is_majority {
+            return None;
+        }
+
+        let least = gaps.iter().copied().reduce(f64::min)?;
         let head = format!(
             "{} reachable sources agree that the selected one is off by {} or more.",
             gaps.len(),
@@ -134,9 +152,13 @@ fn outvoted(sources: &[Source]) -> Option<Finding> {
     })
 }
 
+/// Counts the sources that chrony cannot use. That is a risk only if too few others remain.
 fn unusable(sources: &[Source]) -> Option<Finding> {
-    let bad: Vec<_> =
-        sources.iter().filter(|source| !source.is_usable).map(|it| it.row.cell("MS").at).collect();
+    let bad: Vec<_> = sources
+        .iter()
+        .filter(|source| !source.is_usable)
+        .map(|source| source.row.cell("MS").at)
+        .collect();
     let rank = if sources.len() - bad.len() >= bad.len().min(ENOUGH_SOURCES) {
         Rank::Note
     } else {

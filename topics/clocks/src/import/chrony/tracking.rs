@@ -1,4 +1,5 @@
-//! The rules for one report of `chronyc tracking`.
+//! Diagnoses one report of `chronyc tracking`, which has lines such as
+//! `System time : 0.00184 seconds fast of NTP time`. Each rule returns at most one finding.
 
 use crate::import::answer::{CHECK_RIVALS, Estimate, NO_STRATUM, STEP_RISK, high_stratum, span};
 use crate::import::number;
@@ -38,9 +39,13 @@ fn value(report: &Row, field: &'static str) -> Option<Located<f64>> {
     report.read(field, |text| number(text.split_whitespace().next()?))
 }
 
-/// A value without its sign, if it reaches a limit. Without a source, chrony prints placeholders.
+/// The absolute value of a field, if it reaches a limit. A machine without a source has no such
+/// values, since chrony then prints placeholders.
 fn reaching(report: &Row, field: &'static str, limit: f64) -> Option<Located<f64>> {
-    let Located { value, at } = value(report, field).filter(|_| is_synchronised(report))?;
+    let Located { value, at } = value(report, field)?;
+    if !is_synchronised(report) {
+        return None;
+    }
     (value.abs() >= limit).then_some(Located { value: value.abs(), at })
 }
 
@@ -59,8 +64,10 @@ pub fn is_synchronised(report: &Row) -> bool {
 pub fn estimate(report: &Row) -> Result<Estimate, String> {
     let is_csv = report.has("Reference name");
     let required = |field| {
-        let seconds = value(report, field)
-            .filter(|_| is_csv || report.cell(field).text.to_ascii_lowercase().contains("seconds"));
+        let seconds = value(report, field);
+        let is_in_seconds =
+            is_csv || report.cell(field).text.to_ascii_lowercase().contains("seconds");
+        let seconds = if is_in_seconds { seconds } else { None };
         seconds.ok_or_else(|| {
             format!(
                 "A report has no readable line “{field}”. Paste the whole output of “chronyc \
@@ -68,6 +75,7 @@ pub fn estimate(report: &Row) -> Result<Estimate, String> {
             )
         })
     };
+
     let offset = required("System time")?;
     let delay = required("Root delay")?;
     let dispersion = required("Root dispersion")?;

@@ -1,4 +1,5 @@
-//! The table of `ntpq -p`, whose times are in milliseconds.
+//! Reads the table of `ntpq -p`, which has a row for each *peer* (time server). Its times are in
+//! milliseconds.
 
 mod peer;
 mod rules;
@@ -29,6 +30,7 @@ pub fn fit(text: &str) -> Fit {
     Fit::Certain.only_if(text.lines().any(|line| is_header(line) || is_failure(line)))
 }
 
+/// The peers of each machine. A header line begins the next machine.
 fn machines(text: &Text) -> Result<Vec<Machine>, String> {
     let mut all = Vec::new();
     for line in text.lines() {
@@ -43,6 +45,7 @@ fn machines(text: &Text) -> Result<Vec<Machine>, String> {
         } else if !all.is_empty()
             && words.get(2).is_some_and(|stratum| stratum.parse::<u8>().is_ok())
         {
+            // The line has a stratum, so it is a peer's row that could not be read.
             if words[0].starts_with('*') {
                 return Err(NO_SOURCE.into());
             }
@@ -62,9 +65,6 @@ pub fn read(text: &Text) -> Result<Reading, String> {
     findings.extend(failure.map(|line| {
         Finding::fault(NO_DAEMON).check(CHECK_DAEMON).on([line.mark(line.text, "no daemon")])
     }));
-    Ok(conclude(
-        machines.len(),
-        findings,
-        &machines.iter().filter_map(Machine::estimate).collect::<Vec<_>>(),
-    ))
+    let estimates: Vec<_> = machines.iter().filter_map(Machine::estimate).collect();
+    Ok(conclude(machines.len(), findings, &estimates))
 }

@@ -1,4 +1,9 @@
-//! The facts in the rows of `ntpq -p`.
+//! One row of `ntpq -p`, which describes a *peer* (a time server), and the peers of one machine.
+//!
+//! ```text
+//!  remote      refid  st t when poll reach   delay   offset  jitter
+//! *192.0.2.5   .GPS.   1 u   41   64   377  21.480   -3.112   0.644
+//! ```
 
 use crate::import::answer::{Estimate, NO_STRATUM};
 use crate::import::{micros, number, seconds};
@@ -13,7 +18,7 @@ const REMEMBERED_POLLS: f64 = 8.0;
 
 /// A row of the table. Times are in microseconds.
 pub struct Peer {
-    /// The name, which may begin with a tally code.
+    /// The name, which may begin with a *tally code*: `*` if the peer is the selected one.
     pub remote: String,
     pub refid: String,
     pub stratum: f64,
@@ -29,11 +34,13 @@ pub struct Peer {
 impl Peer {
     pub fn read(line: Line, words: &[&str]) -> Option<Peer> {
         // The column `t` is the only one with a single letter.
-        let is_kind =
-            |word: &&str| word.len() == 1 && !word.starts_with(|it: char| it.is_ascii_digit());
+        let is_kind = |word: &&str| {
+            word.len() == 1 && !word.starts_with(|first: char| first.is_ascii_digit())
+        };
         let (name, columns) = words.split_at(words.iter().skip(2).position(is_kind)?);
         let [refid, stratum, _, when, poll, reach, delay, offset, jitter] =
             columns.first_chunk()?;
+
         // With `-w`, a long name stands alone in the line before.
         let remote = name
             .first()

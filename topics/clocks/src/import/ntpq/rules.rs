@@ -1,5 +1,5 @@
-//! People paste `ntpq -p` because no peer is selected, or because the clock is wrong although one
-//! is.
+//! The rules that diagnose one machine's `ntpq -p`. People paste it because ntpd has selected no
+//! *peer* (time server), or because the clock is wrong although it has.
 
 use super::peer::{Machine, Peer};
 use crate::import::answer::{
@@ -46,6 +46,7 @@ fn unsynchronised(machine: &Machine) -> Option<Finding> {
         }
         Some(_) => return None,
     };
+
     let cells = machine
         .peers
         .iter()
@@ -57,6 +58,7 @@ fn unsynchronised(machine: &Machine) -> Option<Finding> {
     if !machine.peers.iter().any(|peer| peer.gives_time() && peer.ahead.abs() > PANIC_THRESHOLD) {
         return Some(finding);
     }
+
     let choice = "Whether to let ntpd step the clock (its option -g), once you know that the \
                   server is right.";
     Some(finding.decision(
@@ -66,7 +68,7 @@ fn unsynchronised(machine: &Machine) -> Option<Finding> {
     ))
 }
 
-/// What the servers say about a clock that follows none of them.
+/// The likely reason why ntpd follows none of its servers.
 fn evidence(peers: &[Peer]) -> String {
     let offsets: Vec<_> =
         peers.iter().filter(|peer| peer.gives_time()).map(|peer| peer.ahead).collect();
@@ -75,15 +77,15 @@ fn evidence(peers: &[Peer]) -> String {
         let kiss = KISS_CODES
             .iter()
             .find(|(codes, _)| peers.iter().any(|peer| codes.contains(&&*peer.refid)));
-        let otherwise = match peers.iter().any(Peer::is_server) {
-            true => {
-                "No server gives it the time: UDP port 123 may be blocked, or the servers are not \
-                 synchronised"
-            }
-            false => "No server is listed: ntp.conf has none, or DNS fails",
+        let otherwise = if peers.iter().any(Peer::is_server) {
+            "No server gives it the time: UDP port 123 may be blocked, or the servers are not \
+             synchronised"
+        } else {
+            "No server is listed: ntp.conf has none, or DNS fails"
         };
         return kiss.map_or(otherwise, |(_, cause)| cause).into();
     };
+
     let nearest = least.abs().min(most.abs());
     if most - least > STEP_THRESHOLD.max(nearest / 2.0) {
         return format!("Its servers disagree by {}", span(most - least));
@@ -164,8 +166,8 @@ fn silent_servers(machine: &Machine) -> Option<Finding> {
     let silent: Vec<_> = machine
         .peers
         .iter()
-        .filter(|it| it.is_server() && !it.gives_time())
-        .map(|it| it.at("reach"))
+        .filter(|peer| peer.is_server() && !peer.gives_time())
+        .map(|peer| peer.at("reach"))
         .collect();
     let finding =
         Finding::note(format!("No time comes from {}.", count(silent.len(), "listed server")));
