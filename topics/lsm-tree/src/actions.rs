@@ -1,4 +1,5 @@
-//! What the reader does.
+//! The reader's actions on the LSM tree, and their buttons. Each action changes the tree and adds
+//! the steps of its animation to a `Story`.
 
 use crate::settings::Action;
 use crate::store::{Detail, Pace, Replica, Store};
@@ -43,15 +44,11 @@ impl Actions for Store {
         match *action {
             Action::Put(key) | Action::Delete(key) => {
                 self.need_room(1)?;
-                self.tell_write(
-                    self.key(key)?,
-                    matches!(action, Action::Delete(_)),
-                    story,
-                    Pace::Slow,
-                );
+                let is_delete = matches!(action, Action::Delete(_));
+                self.animate_write(self.key(key)?, is_delete, story, Pace::Slow);
             }
-            Action::Get(key) => self.tell_get(self.key(key)?, story, Pace::Slow),
-            Action::Scan(key) => self.tell_scan(self.key(key)?, story),
+            Action::Get(key) => self.animate_get(self.key(key)?, story, Pace::Slow),
+            Action::Scan(key) => self.animate_scan(self.key(key)?, story),
             Action::Consume(keys) => self.consume(keys, story)?,
             Action::Flush if self.lsm.memtable().is_empty() => {
                 return Err("the memtable is empty; put a key first".into());
@@ -69,7 +66,7 @@ impl Actions for Store {
             Action::Wait(days) => {
                 self.lsm.pass_days(within(days, 1..=MOST_DAYS, "the number of days")? as u16);
                 let head = format!("It is {} later.", count(days as usize, "day"));
-                self.tell(
+                self.add_step(
                     story,
                     slow(Touch::Visited, Detail::Other).saying(head, "Time alone changes no file."),
                 );
@@ -78,6 +75,7 @@ impl Actions for Store {
             Action::Repair => self.repair(story)?,
             Action::Resend(key) => self.resend(self.key(key)?, story)?,
         }
+
         if self.lsm.is_memtable_full() {
             self.flush(&mut Some((story, Pace::Slow)));
         }
@@ -90,25 +88,25 @@ impl Actions for Store {
         let has_room = self.need_room(1).is_ok();
         let is_missing_a_delete = self.replica.is_some_and(|replica| !replica.is_repaired);
         let can_miss =
-            has_room && !is_missing_a_delete && self.promises.value(key.into(), lsm).is_some();
-        let buttons = [
+            has_room && !is_missing_a_delete && self.latest_writes.value(key.into(), lsm).is_some();
+        let tables_in_compaction = lsm.compaction().map_or(0, |running| running.inputs.len());
+        let can_compact = lsm.tables().len() > tables_in_compaction;
+
+        // Whether the action is possible, and the button's label, action and shortcut.
+        let candidates = [
             (true, "Get a key", Action::Get(key), 'g'),
             (has_room, "Delete a key", Action::Delete(key), 'd'),
             (true, "Cut the power", Action::Crash, 'c'),
             (has_room && !lsm.memtable().is_empty(), "Flush", Action::Flush, 'u'),
-            (
-                lsm.tables().len() > lsm.compaction().map_or(0, |it| it.inputs.len()),
-                "Compact all",
-                Action::CompactAll,
-                'a',
-            ),
+            (can_compact, "Compact all", Action::CompactAll, 'a'),
             (true, "Read the first key", Action::Scan(0), 'r'),
             (true, "Wait 10 days", Action::Wait(10), 'w'),
             (can_miss, "Let a replica miss a delete", Action::MissDelete(key), 'm'),
             (has_room && is_missing_a_delete, "Repair", Action::Repair, 'm'),
         ];
-        let possible = buttons.into_iter().filter(|(is_possible, ..)| *is_possible);
-        let mut offers: Vec<_> =
+
+        let possible = candidates.into_iter().filter(|(is_possible, ..)| *is_possible);
+        let mut buttons: Vec<_> =
             possible.map(|(_, label, act, key)| ActionButton::new(label, act, key)).collect();
         if self.key_range() <= MOST_TOUCHABLE_KEYS {
             let get = |key: u64| ActionButton {
@@ -116,9 +114,9 @@ impl Actions for Store {
                 ..ActionButton::new("Get this key", Action::Get(key as u32), ' ')
                     .about(subjects::key_subject(key))
             };
-            offers.extend((0..self.key_range()).map(get));
+            buttons.extend((0..self.key_range()).map(get));
         }
-        offers
+        buttons
     }
 }
 
@@ -127,39 +125,44 @@ impl Store {
         within(key, 0..=(self.key_range() - 1) as u32, "the key").map(u64::from)
     }
 
+    /// Refuses an action if this many writes would not fit on the disk.
     pub fn need_room(&self, writes: u32) -> Result<(), String> {
         if self.lsm.tables().len() >= MOST_TABLES {
             return Err(format!(
                 "there can be at most {MOST_TABLES} SSTables here; compact them first"
             ));
         }
-        match self.room_for_writes() >= u64::from(writes) {
-            true => Ok(()),
-            false => Err("the disk is full; choose a larger one in the settings".into()),
+        if self.room_for_writes() < u64::from(writes) {
+            return Err("the disk is full; choose a larger one in the settings".into());
         }
+        Ok(())
     }
 
     fn need_value(&self, key: u64) -> Result<Entry, String> {
-        self.promises
+        self.latest_writes
             .value(key, &self.lsm)
             .ok_or_else(|| format!("key {key} has no value; choose one that has"))
     }
 
+    /// Deletes the lowest keys, as the consumer of a queue does. That leaves a run of tombstones.
     fn consume(&mut self, keys: u32, story: &mut Story<Store>) -> Result<(), String> {
         let most = MOST_CONSUMED_MEMTABLES * self.lsm.config().memtable_entries;
         self.need_room(within(keys, 1..=most, "the number of keys")?)?;
-        let lowest: Vec<_> = self.promises.values_from(0, &self.lsm).take(keys as usize).collect();
+        let lowest: Vec<_> =
+            self.latest_writes.values_from(0, &self.lsm).take(keys as usize).collect();
         if lowest.is_empty() {
             return Err("no key has a value; put one first".into());
         }
+
         for entry in &lowest {
             self.write(entry.key, true);
             if self.lsm.is_memtable_full() {
                 self.flush(&mut None);
             }
         }
+
         let head = format!("A consumer deletes the lowest {}.", count(lowest.len(), "key"));
-        self.tell(
+        self.add_step(
             story,
             slow(Touch::Written, Detail::Other).saying(head, "Each delete adds a tombstone."),
         );
@@ -168,19 +171,20 @@ impl Store {
 
     /// Completes the running compaction, or else runs the planned one.
     fn compact(&mut self, plan: Option<Plan>, story: &mut Story<Store>) -> Result<(), String> {
-        let audience = &mut Some((story, Pace::Slow));
+        let animation = &mut Some((story, Pace::Slow));
         if self.lsm.compaction().is_none() {
             let plan = plan.ok_or("there is nothing to compact; flush more SSTables first")?;
             self.room_needed = None;
-            if !self.begin_compaction(&plan, audience) {
+            if !self.begin_compaction(&plan, animation) {
                 return Ok(());
             }
         }
-        self.tell_merging(true, audience);
-        self.complete_compaction(audience);
+        self.animate_merging(true, animation);
+        self.complete_compaction(animation);
         Ok(())
     }
 
+    /// Cuts the power, and restarts. Writes that the log has not synced to the disk are lost.
     fn crash(&mut self, story: &mut Story<Store>) {
         let lost: Rc<[Entry]> = match self.lsm.config().sync_every {
             Some(_) => self.lsm.log().iter().skip(self.lsm.synced()).copied().collect(),
@@ -193,7 +197,7 @@ impl Store {
             slow(Touch::Moved, Detail::Crash(lost.clone())).about(MEMTABLE).in_tone(Tone::Warn);
         let text = "The memtable is gone. The SSTables are safe, because they are complete files \
                     on the disk.";
-        self.tell(story, step.saying("The power fails.", text).lasting(2 * Pace::Slow.step()));
+        self.add_step(story, step.saying("The power fails.", text).lasting(2 * Pace::Slow.step()));
 
         self.lsm.replay_log();
         let head =
@@ -206,21 +210,23 @@ impl Store {
             ),
         };
         let step = slow(Touch::Written, Detail::Replay(lost)).about(LOG).in_tone(tone);
-        self.tell(story, step.saying(head, text).lasting(2 * Pace::Slow.step()));
+        self.add_step(story, step.saying(head, text).lasting(2 * Pace::Slow.step()));
     }
 
+    /// Deletes a key while a second replica is down, which therefore keeps the old value.
     fn miss_delete(&mut self, key: u64, story: &mut Story<Store>) -> Result<(), String> {
         self.need_room(1)?;
         if self.replica.is_some_and(|replica| !replica.is_repaired) {
             return Err("replica B has already missed a delete; repair it first".into());
         }
+
         let kept = self.need_value(key)?;
         self.replica = Some(Replica { kept, is_repaired: false });
         let step = slow(Touch::Written, Detail::Write(self.write(key, true)))
             .about(REPLICA)
             .in_tone(Tone::Warn);
         let head = format!("Key {key} is deleted while replica B is down.");
-        self.tell(
+        self.add_step(
             story,
             step.saying(head, "This replica writes a tombstone, and replica B keeps the value."),
         );
@@ -234,7 +240,7 @@ impl Store {
         let head = format!("A repair delivers key {key} again.");
         let text =
             "The entry keeps its old timestamp, but will share an SSTable with today’s writes.";
-        self.tell(
+        self.add_step(
             story,
             slow(Touch::Written, Detail::Repair(entry)).about(MEMTABLE).saying(head, text),
         );
@@ -250,7 +256,7 @@ impl Store {
         self.lsm.receive(kept);
         let head = format!("A repair copies key {} from replica B.", kept.key);
         let text = "The value keeps its old timestamp, so any newer entry hides it.";
-        self.tell(
+        self.add_step(
             story,
             slow(Touch::Written, Detail::Repair(kept)).about(REPLICA).saying(head, text),
         );

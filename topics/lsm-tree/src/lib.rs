@@ -19,8 +19,10 @@ impl Structure for Store {
     const META: Meta = Meta {
         slug: "lsm-tree",
         title: "LSM trees",
-        question: "Why do Cassandra and RocksDB never change a file, and what does that cost later?",
-        claim: "Writes are cheap because they only add files. The compaction strategy then sets the trade-off between read, write and space amplification.",
+        question: "Why do Cassandra and RocksDB never change a file, and what does that cost \
+                   later?",
+        claim: "Writes are cheap because they only add files. The compaction strategy then sets \
+                the trade-off between read, write and space amplification.",
         pace: SECOND,
         first: "strategy=size-tiered&keys=24&preload=30&speed=3&reads=0&deletes=0&days=0&play=1",
         opening: "preload=154&speed=4&do=0ms:get(46)&t=4.5",
@@ -39,16 +41,31 @@ impl Structure for Store {
             },
         ],
         simplified: &[
-            "No running Cassandra was compared. The size-tiered choices come from its functions, run alone. The leveled ones come from its targets and a transcription of its selection loop. Time windows, TTL and the grace period follow its source and manual.",
-            "RocksDB confirms reads, the replay of the log, and the entries that flushes and compactions keep, except for a few tombstones that hide nothing. It chooses its compactions by other rules: in 30 workloads, the leveled strategy here wrote 7% to 33% more. Read amplification and the costs of the other strategies were not compared.",
-            "All entries have the same size, and nothing is compressed or cached. A real memtable and a real SSTable hold many megabytes.",
-            "Keys are sorted by their value, as in RocksDB or within one partition of Cassandra. Cassandra sorts its partitions by a hash of their key.",
-            "One compaction runs at a time, and a flush takes no time. Writes are never slowed down, as they are in RocksDB.",
-            "A compaction waits if the disk has no room for its whole input. Cassandra first tries to leave out the largest SSTables.",
-            "An SSTable with many tombstones is rewritten alone only if it overlaps no other; Cassandra estimates how much overlaps. Only the time-window strategy deletes expired SSTables unread here. Cassandra 5’s unified strategy (UCS) is not modelled.",
-            "Bloom filters hold whole keys. RocksDB builds none by default, and can also filter by a prefix, which helps a range scan within that prefix.",
-            "A get stops once no other SSTable can have a newer entry. Cassandra may have to go on, to collect the other columns of a row.",
-            "A periodic log is synced twice for each memtable here, and not by the clock. A repair copies one value, in one direction, and through the memtable, as Cassandra’s read repair does. There are no hints.",
+            "No running Cassandra was compared. The size-tiered choices come from its functions, \
+             run alone. The leveled ones come from its targets and a transcription of its \
+             selection loop. Time windows, TTL and the grace period follow its source and manual.",
+            "RocksDB confirms reads, the replay of the log, and the entries that flushes and \
+             compactions keep, except for a few tombstones that hide nothing. It chooses its \
+             compactions by other rules: in 30 workloads, the leveled strategy here wrote 7% to \
+             33% more. Read amplification and the costs of the other strategies were not compared.",
+            "All entries have the same size, and nothing is compressed or cached. A real memtable \
+             and a real SSTable hold many megabytes.",
+            "Keys are sorted by their value, as in RocksDB or within one partition of Cassandra. \
+             Cassandra sorts its partitions by a hash of their key.",
+            "One compaction runs at a time, and a flush takes no time. Writes are never slowed \
+             down, as they are in RocksDB.",
+            "A compaction waits if the disk has no room for its whole input. Cassandra first tries \
+             to leave out the largest SSTables.",
+            "An SSTable with many tombstones is rewritten alone only if it overlaps no other; \
+             Cassandra estimates how much overlaps. Only the time-window strategy deletes expired \
+             SSTables unread here. Cassandra 5’s unified strategy (UCS) is not modelled.",
+            "Bloom filters hold whole keys. RocksDB builds none by default, and can also filter by \
+             a prefix, which helps a range scan within that prefix.",
+            "A get stops once no other SSTable can have a newer entry. Cassandra may have to go \
+             on, to collect the other columns of a row.",
+            "A periodic log is synced twice for each memtable here, and not by the clock. A repair \
+             copies one value, in one direction, and through the memtable, as Cassandra’s read \
+             repair does. There are no hints.",
         ],
         agreement: include_str!("../agreement.txt"),
         corrections: &[],

@@ -1,13 +1,14 @@
-//! The measured costs.
+//! The numbers beside the picture: above all, the read, write and space amplification so far.
 
-use crate::store::{FEW_TABLES, LATEST, ROOM, Store};
+use crate::store::Invariant;
+use crate::store::Store;
 use explainer::report::Claim;
 use explainer::{Ranked, Readout};
 use steps::{Moment, Readouts};
 use storage::lsm::Answer;
 
 impl Readouts for Store {
-    const CHECKS: &'static [Claim] = &[LATEST, ROOM, FEW_TABLES];
+    const CHECKS: &'static [Claim] = Invariant::CLAIMS;
     const RANKING: &'static [Ranked] = &[
         Ranked::lower_is_better("write-amp", "write amplification"),
         Ranked::lower_is_better("read-amp", "SSTables per get"),
@@ -29,6 +30,7 @@ impl Readouts for Store {
                 .iter()
                 .flat_map(|get| get.lookup.probes.iter().take(get.tables_asked as usize))
         };
+
         let blocks = probes().filter(|probe| probe.answer != Answer::Filtered).count();
         let has_value = store
             .last_get
@@ -36,6 +38,7 @@ impl Readouts for Store {
             .is_some_and(|get| get.is_answered && get.lookup.value.is_some());
         let tombstones = store.last_scan.map_or(0, |scan| scan.tombstones);
         let peak = ratio(counters.peak_disk_entries, store.key_range());
+
         // Only lessons name the readouts that have no label.
         let unlisted = |key, count: u64| Readout::count(key, count as usize, "");
         vec![

@@ -140,9 +140,12 @@ impl SettingRules for Settings {
 
     fn caveats(&self) -> Vec<(Setting, String)> {
         let memtable = self.memtable_for(self.operations);
+        if memtable <= self.memtable {
+            return Vec::new();
+        }
         let raised =
             format!("A workload of this size needs a larger memtable: it holds {memtable} writes.");
-        (memtable > self.memtable).then_some((Setting::Memtable, raised)).into_iter().collect()
+        vec![(Setting::Memtable, raised)]
     }
 
     fn real_defaults(&self) -> RealDefaults {

@@ -5,17 +5,27 @@ use draw::scene::Subject;
 use explainer::words::{count, entries};
 use steps::{Moment, SubjectInfo, Subjects};
 
-pub const LOG: Subject = Subject { kind: "log", id: 1 };
-pub const MEMTABLE: Subject = Subject { kind: "memtable", id: 1 };
-pub const COMPACTION: Subject = Subject { kind: "compaction", id: 1 };
-pub const REPLICA: Subject = Subject { kind: "replica", id: 2 };
+explainer::subject_kinds! {
+    pub enum SubjectKind {
+        Log = "log",
+        Memtable = "memtable",
+        Table = "table",
+        Compaction = "compaction",
+        Replica = "replica",
+        Key = "key",
+    }
+}
+
+pub const LOG: Subject = SubjectKind::Log.subject(1);
+pub const MEMTABLE: Subject = SubjectKind::Memtable.subject(1);
+pub const COMPACTION: Subject = SubjectKind::Compaction.subject(1);
+pub const REPLICA: Subject = SubjectKind::Replica.subject(2);
 /// Up to this many keys, each can be touched on the axis.
 pub const MOST_TOUCHABLE_KEYS: u64 = 64;
 const FOLLOWABLE_OF_A_KIND: usize = 6;
 
 impl Subjects for Store {
-    const KINDS: &'static [&'static str] =
-        &["log", "memtable", "table", "compaction", "replica", "key"];
+    const KINDS: &'static [&'static str] = SubjectKind::KEYS;
 
     fn followable(&self) -> Vec<Subject> {
         let tables = self
@@ -36,6 +46,7 @@ impl Subjects for Store {
 
     fn subject_info(&self, subject: Subject) -> Option<SubjectInfo> {
         let lsm = &self.lsm;
+        let id = subject.id;
         let (name, state) = match subject {
             LOG => (
                 "The log".into(),
@@ -54,7 +65,7 @@ impl Subjects for Store {
                     if replica.is_repaired { "has sent" } else { "has missed the delete of" };
                 ("Replica B".into(), format!("{state} key {}", replica.kept.key))
             }
-            Subject { kind: "table", id } => {
+            table if SubjectKind::Table.includes(table) => {
                 let table = lsm.tables().iter().find(|table| table.id == id)?;
                 let state = format!(
                     "{}, keys {} to {}",
@@ -64,8 +75,8 @@ impl Subjects for Store {
                 );
                 (format!("SSTable {id}"), state)
             }
-            Subject { kind: "key", id } if u64::from(id) < self.key_range() => {
-                let state = match self.promises.latest(id.into()) {
+            key if SubjectKind::Key.includes(key) && u64::from(id) < self.key_range() => {
+                let state = match self.latest_writes.latest(id.into()) {
                     None => "never written".into(),
                     Some(entry) if entry.is_tombstone => {
                         format!("deleted by write {}", entry.version)
@@ -90,9 +101,9 @@ impl Subjects for Store {
 }
 
 pub fn table_subject(id: u32) -> Subject {
-    Subject { kind: "table", id }
+    SubjectKind::Table.subject(id)
 }
 
 pub fn key_subject(key: u64) -> Subject {
-    Subject { kind: "key", id: key as u32 }
+    SubjectKind::Key.subject(key as u32)
 }

@@ -28,6 +28,7 @@ fn size_tiered_buckets_and_choices_are_cassandras() {
         let next = size_tiered::next(&tables, &options).map(|plan| plan.inputs);
         assert_eq!(next.unwrap_or_default(), case.list_of::<usize>("next"), "{case}");
     }
+
     runs::agrees(
         "sets of tables: Cassandra’s size-tiered functions, run alone, on the buckets and the \
          next compaction; no Cassandra server ran",
@@ -69,6 +70,7 @@ fn leveled_targets_scores_and_choices_are_cassandras() {
                 "{case}"
             );
         }
+
         let recorded = case.text("next");
         let agrees = match leveled::next(&tables, &options, &[]).map(|plan| plan.reason) {
             Some(Reason::Level(level)) => recorded == format!("L{level} into L{}", level + 1),
@@ -84,6 +86,7 @@ fn leveled_targets_scores_and_choices_are_cassandras() {
         };
         assert!(agrees, "{case}");
     }
+
     runs::agrees(
         "sets of tables: Cassandra’s function for the sizes of levels, and a transcription of its \
          selection loop, on targets, scores and the level that is compacted next; no Cassandra \

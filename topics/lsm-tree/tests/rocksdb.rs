@@ -5,6 +5,7 @@ use serde_json::{Value, json};
 use storage::lsm::{Config, Lsm, Purge, Strategy, Table};
 use testkit::Json;
 
+/// A table as the recorder writes it: pairs of key and version, with `null` for a tombstone.
 fn entries(table: &Table) -> Value {
     table
         .entries()
@@ -59,6 +60,7 @@ fn tables_and_reads_are_as_recorded_from_rocksdb() {
             rounds += 1;
         }
     }
+
     runs::agrees(
         "rounds of writes: RocksDB 7.8 without automatic compaction, on every table, every get \
          and one range read, after a replay of the log or a major compaction",

@@ -10,6 +10,7 @@ use testkit::Json;
 
 /// RocksDB has no grace period.
 const PURGE: Purge = Purge::AfterDays(0);
+/// The share of tombstones that only one of the two engines may keep.
 const DISPUTED_PERCENT: usize = 3;
 /// The engine's entries as a multiple of RocksDB's.
 const WRITTEN_RATIO: RangeInclusive<f64> = 0.9..=1.5;
@@ -63,7 +64,7 @@ fn gets_under_every_strategy_are_as_recorded() {
     let mut gets = 0;
     for case in small_trees() {
         let mut engines = [Strategy::SizeTiered, Strategy::Leveled, Strategy::TimeWindow]
-            .map(|it| engine(&case, it));
+            .map(|strategy| engine(&case, strategy));
         for (memtable, recorded) in
             writes(&case).chunks(case.usize("memtable")).zip(case.list("gets"))
         {
@@ -76,6 +77,7 @@ fn gets_under_every_strategy_are_as_recorded() {
         }
         assert!(engines.iter().all(|lsm| lsm.counters().compactions > 0));
     }
+
     runs::agrees(
         "gets: RocksDB 7.8 with automatic compaction, on the value of every key after every \
          flush, while the model compacts by each of its strategies; the cost of a get is left out",
@@ -126,7 +128,10 @@ fn compactions_keep_the_recorded_entries() {
             let ours = merge(&inputs, &others);
             let theirs = outputs.concat();
             let needed = |kept: &[Entry]| {
-                kept.iter().filter(|it| !is_needless(it, &others)).copied().collect::<Vec<_>>()
+                kept.iter()
+                    .filter(|entry| !is_needless(entry, &others))
+                    .copied()
+                    .collect::<Vec<_>>()
             };
             assert_eq!(needed(&ours), needed(&theirs), "seed {}, {compaction}", case["seed"]);
             for entry in inputs.iter().flatten().filter(|entry| entry.is_tombstone) {
@@ -136,6 +141,7 @@ fn compactions_keep_the_recorded_entries() {
             compactions += 1;
         }
     }
+
     assert!(
         100 * disputed < DISPUTED_PERCENT * tombstones,
         "{disputed} of {tombstones} tombstones differ"
@@ -162,6 +168,7 @@ fn leveled_compaction_costs_about_as_much_as_recorded() {
             assert!(allowed.contains(&ratio), "{key}: {ours} in {case}");
         }
     }
+
     runs::agrees(
         "workloads of random puts: RocksDB 7.8 with automatic leveled compaction and the model’s \
          sizes, on the entries left on disk, within 20%, and on the entries written, where the \

@@ -1,4 +1,5 @@
-//! Whole runs: the checks, the costs, and the reader's own operations.
+//! Tests of whole runs, each given as the query of a link: settings, actions (`do=`) and the time
+//! to stop at (`t=`). In `own-ops=1.2.d1.g2`, a number puts a key, `d` deletes it and `g` gets it.
 
 use super::runs;
 
@@ -27,7 +28,7 @@ fn each_strategy_has_its_own_cost_on_the_same_writes() {
 }
 
 #[test]
-fn a_workload_costs_the_same_told_singly_and_in_a_batch() {
+fn a_workload_costs_the_same_animated_singly_and_in_a_batch() {
     for key in ["stored", "rewritten", "read-amp", "tables"] {
         assert_eq!(
             value_of("ops=200&speed=50&t=900", key),
@@ -80,9 +81,9 @@ fn own_operations_are_performed_in_their_order() {
 #[test]
 fn the_filters_answer_as_the_lesson_on_reads_says() {
     let blocks = |step: u32| {
-        let step =
-            &(lsm_tree::ENTRY.lessons)().iter().find(|lesson| lesson.slug == "read").unwrap().steps
-                [step as usize - 1];
+        let lessons = (lsm_tree::ENTRY.lessons)();
+        let lesson = lessons.iter().find(|lesson| lesson.slug == "read").unwrap();
+        let step = &lesson.steps[step as usize - 1];
         let readouts = explainer::handout::run(&lsm_tree::ENTRY, step).readouts();
         readouts.iter().find(|readout| readout.key == "blocks").unwrap().value.unwrap()
     };
@@ -91,7 +92,7 @@ fn the_filters_answer_as_the_lesson_on_reads_says() {
 }
 
 #[test]
-fn a_resent_entry_keeps_the_expired_windows_from_its_own_on() {
+fn a_resent_old_entry_blocks_the_deletion_of_its_window_and_later_ones() {
     let tables_after_resending = |key: u32| {
         let series =
             "order=sequence&keys=24&ops=16&preload=16&days=10&reads=0&deletes=0&overwrites=0";

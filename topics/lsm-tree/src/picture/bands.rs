@@ -1,4 +1,5 @@
-//! The bands of the picture. Drawing and dragging share them.
+//! Divides the picture into horizontal bands: the log, the memtable, the tables on disk, the key
+//! axis and the charts. Drawing and dragging share this layout.
 
 use super::Extra;
 use super::layout::KeyScale;
@@ -19,11 +20,11 @@ const AXIS_HEIGHT: Em = Em(1.75);
 const LOWEST_CHART: Em = Em(5.2);
 const HIGHEST_CHART: Em = Em(8.2);
 
-/// What a step looks at.
+/// The part of the tree that a lesson's step shows.
 #[derive(Clone, Copy, PartialEq)]
 pub enum Focus {
     Everything,
-    /// The note stands below the tables, and the key axis above them.
+    /// The note is below the tables, and the key axis above them.
     Bottom,
     /// Only the log and the memtable, entry by entry.
     Memory,
@@ -44,8 +45,8 @@ impl Focus {
     }
 }
 
-/// From the top. Those of the tree begin to the right of their names. A band that is not shown is
-/// empty.
+/// The bands, from the top. Those of the tree begin right of the column `names`. A band that is not
+/// shown is empty.
 #[derive(Clone, Copy)]
 pub struct Bands {
     pub focus: Focus,
@@ -69,10 +70,12 @@ impl Bands {
         let has_chart = has(Extra::Disk) || has(Extra::Tables);
         let has_replica = store.replica.is_some();
         let has_log = has(Extra::Log) && !has_replica;
+
         // This part hides the memtable, unless a write needs it.
         let has_memtable =
             !has(Extra::Files) || has_log || has_replica || !store.lsm.memtable().is_empty();
-        // A run with few tables is about the way of a write, so its wires get room.
+        // A run with few tables is about the path of a write, so the wires from the log to the
+        // memtable get room.
         let is_short = store.operations() <= 3 * store.lsm.config().memtable_entries
             && !has(Extra::Costs)
             && !has_chart;
@@ -85,8 +88,10 @@ impl Bands {
             Track::share(if is_short && has_log { 2.4 } else { 0.7 }).at_most(LONGEST_WIRES * em);
         let row = if focus == Focus::Memory { Track::rest() } else { row };
         let wires = if focus == Focus::Memory { Track::share(2.0) } else { wires };
-        let is_low = focus != Focus::Everything;
-        let note = sketch.note_row(if is_phone && !has_chart && !is_low { 2 } else { 1 });
+
+        // In a close-up, the note moves to the bottom and the key axis to the top.
+        let is_close_up = focus != Focus::Everything;
+        let note = sketch.note_row(if is_phone && !has_chart && !is_close_up { 2 } else { 1 });
         let axis = Track::fixed(AXIS_HEIGHT * em);
         let [
             high_axis,
@@ -109,26 +114,27 @@ impl Bands {
                 row.only_if(has_log || has_replica),
                 wires.only_if(has_log || has_replica),
                 row.only_if(has_memtable && focus != Focus::Sizes),
-                Track::share(0.3).only_if(!is_low),
-                note.only_if(!is_low),
+                Track::share(0.3).only_if(!is_close_up),
+                note.only_if(!is_close_up),
                 Track::share(11.0)
                     .at_least(if has_chart { DISK_OVER_LEGEND * em } else { 0.0 })
                     .only_if(focus != Focus::Memory),
                 Track::fixed(if focus == Focus::Memory { AXIS_HEIGHT * em + em } else { em / 2.0 })
-                    .only_if(is_low),
-                note.only_if(is_low),
-                axis.only_if(!is_low),
-                sketch.lines(1).optional().only_if(!is_phone && !is_low),
+                    .only_if(is_close_up),
+                note.only_if(is_close_up),
+                axis.only_if(!is_close_up),
+                sketch.lines(1).optional().only_if(!is_phone && !is_close_up),
                 Track::share(4.0)
                     .at_least(LOWEST_CHART * em)
                     .at_most(HIGHEST_CHART * em)
                     .only_if(has_chart),
                 sketch
-                    .lines(if is_low || sketch.size == Size::Desk { 4 } else { 3 })
+                    .lines(if is_close_up || sketch.size == Size::Desk { 4 } else { 3 })
                     .only_if(has(Extra::Costs)),
             ],
         );
-        let [note, axis] = if is_low { [low_note, high_axis] } else { [high_note, low_axis] };
+
+        let [note, axis] = if is_close_up { [low_note, high_axis] } else { [high_note, low_axis] };
         let names = if is_phone { NAMES_WIDTH_ON_PHONE } else { NAMES_WIDTH } * em;
         let (names, tree) =
             sketch.stage().split_left(if focus == Focus::Memory { 0.0 } else { names });

@@ -1,4 +1,5 @@
-//! The three amplifications, and the disk over time.
+//! Draws the costs under the tree: read, write and space amplification as bars, and charts of the
+//! disk's use and the number of tables over time.
 
 use super::{Extra, Picture};
 use crate::settings::Strategy;
@@ -39,8 +40,8 @@ impl Picture<'_> {
             ("writes per put", self.store.write_amplification(), Token::Orange),
             ("entries per key", self.store.space_amplification(), Token::Soft),
         ];
-        let most =
-            factors.iter().filter_map(|it| it.1).fold(FEWEST_BLOCKS, f64::max).ceil() as usize;
+        let known_factors = factors.iter().filter_map(|(_, factor, _)| *factor);
+        let most = known_factors.fold(FEWEST_BLOCKS, f64::max).ceil() as usize;
         let tracks = [
             Track::fixed(FACTOR_WIDTH * sketch.em),
             sketch.column_for(&[Text::new(factors[0].0)]),
@@ -49,7 +50,7 @@ impl Picture<'_> {
         for (index, (name, factor, colour)) in factors.into_iter().enumerate() {
             let row = area.split_top(sketch.space.medium).1.row(index, factors.len());
             let [number, words, bar] = row.columns(sketch.space.medium, tracks);
-            let value = factor.map_or("–".into(), |it| decimal::fixed(it, 1));
+            let value = factor.map_or("–".into(), |factor| decimal::fixed(factor, 1));
             sketch.label(
                 Text::name(&value).small().ink(colour),
                 Place::ending_at(number.right_middle()),
@@ -72,10 +73,9 @@ impl Picture<'_> {
         let history = &self.store.history;
         let stride = history.len().div_ceil(MOST_POINTS).max(1);
         let highest = |first: usize| {
-            Some((
-                history.get(first)?.at,
-                history.from(first).take(stride).map(figure).max()? as f64,
-            ))
+            let at = history.get(first)?.at;
+            let peak = history.from(first).take(stride).map(figure).max()?;
+            Some((at, peak as f64))
         };
         let now = history.last().map(|last| (self.moment.now, figure(last) as f64));
         (0..history.len()).step_by(stride).filter_map(highest).chain(now).collect()

@@ -1,4 +1,5 @@
-//! The reader drags a get along the keys: from its own line, or from the key axis.
+//! Lets the reader choose the key of a get by dragging: either along the key axis, or by the
+//! vertical line of the get that is on the screen.
 
 use super::Picture;
 use super::bands::{Bands, Focus};
@@ -13,7 +14,7 @@ use sketch::sizes::THICK;
 use sketch::{Place, Point, Sketch, Style};
 use steps::World;
 
-/// How far from the line of a get it can be taken, in pixels.
+/// How far from the line of a get the pointer still grabs it, in pixels.
 const REACH: f32 = 14.0;
 
 pub struct DraggedGet;
@@ -34,13 +35,13 @@ impl Strokes<steps::World<Store>> for DraggedGet {
     ) -> Option<Gesture> {
         let (bands, scale) = layout(world, view);
         let is_getting = world.moment().step().is_some_and(|step| step.detail == Detail::Get);
-        let get = world.shown().last_get.as_ref().filter(|_| is_getting);
-        let is_on_get = get.is_some_and(|get| (x - scale.x(get.lookup.key)).abs() <= REACH);
+        let last_get = world.shown().last_get.as_ref();
+        let is_on_get =
+            is_getting && last_get.is_some_and(|get| (x - scale.x(get.lookup.key)).abs() <= REACH);
         let grip =
             if is_on_get { bands.axis.union(bands.memtable).union(bands.disk) } else { bands.axis };
-        (matches!(bands.focus, Focus::Everything | Focus::Bottom)
-            && grip.contains(Point::new(x, y)))
-        .then_some(Gesture::Drag)
+        let shows_axis = matches!(bands.focus, Focus::Everything | Focus::Bottom);
+        (shows_axis && grip.contains(Point::new(x, y))).then_some(Gesture::Drag)
     }
 
     fn stroke(
@@ -51,7 +52,8 @@ impl Strokes<steps::World<Store>> for DraggedGet {
         _: (f32, f32),
         (x, _): (f32, f32),
     ) -> Result<Drawn<Action>, &'static str> {
-        Ok(Drawn::Act(Action::Get(layout(world, view).1.key_at(x) as u32)))
+        let (_, scale) = layout(world, view);
+        Ok(Drawn::Act(Action::Get(scale.key_at(x) as u32)))
     }
 
     fn hint(&self, _settings: &Settings) -> &'static str {

@@ -1,5 +1,5 @@
-//! Where everything stands: keys run from left to right, and each row of tables lies below the
-//! newer ones.
+//! Places the SSTables. Keys run from left to right, so a table is a bar over its range of keys.
+//! Older rows of tables lie below newer ones, grouped as the compaction strategy groups them.
 
 use crate::settings::Strategy;
 use crate::store::Store;
@@ -13,7 +13,7 @@ use storage::lsm::strategy::{Reason, size_tiered, time_window};
 /// The name of a group of tables of similar size.
 pub const BUCKET: &str = "bucket";
 
-/// Turns keys into places.
+/// Converts between keys and x coordinates.
 #[derive(Clone, Copy)]
 pub struct KeyScale {
     pub left: f32,
@@ -69,12 +69,15 @@ fn size_of(tables: &[&Table]) -> u64 {
 
 /// “950”, “12k”, “1.5M”.
 pub fn short(number: u64) -> String {
-    match number {
-        0..10_000 if number == 0 || !number.is_multiple_of(1000) => grouped(number as i64),
-        _ => abbreviated(number as f64),
+    let is_whole_thousands = number > 0 && number.is_multiple_of(1000);
+    if number < 10_000 && !is_whole_thousands {
+        grouped(number as i64)
+    } else {
+        abbreviated(number as f64)
     }
 }
 
+/// The groups of leveled compaction. Only level 0 needs a row for each table, since they overlap.
 fn levels<'a>(store: &Store, tables: &[&'a Table]) -> Vec<Group<'a>> {
     let levels = tables
         .iter()
@@ -96,6 +99,7 @@ fn levels<'a>(store: &Store, tables: &[&'a Table]) -> Vec<Group<'a>> {
     (0..=levels.max().unwrap_or(0).max(1)).map(level).collect()
 }
 
+/// The groups of size-tiered compaction.
 fn buckets<'a>(store: &Store, tables: &[&'a Table]) -> Vec<Group<'a>> {
     let min_table_size = store.lsm.size_tiered_options().min_table_size;
     let bucket = |mut positions: Vec<usize>| {
@@ -112,6 +116,7 @@ fn buckets<'a>(store: &Store, tables: &[&'a Table]) -> Vec<Group<'a>> {
     size_tiered::buckets(&store.lsm.summaries(), min_table_size).into_iter().map(bucket).collect()
 }
 
+/// The groups of time-window compaction.
 fn windows<'a>(store: &Store, tables: &[&'a Table]) -> Vec<Group<'a>> {
     let days = store.lsm.config().window_days;
     let window_of = |table: &Table| time_window::window_of(table.newest_day, days);
@@ -149,6 +154,8 @@ fn groups(store: &Store) -> Vec<Group<'_>> {
         Strategy::SizeTiered => buckets(store, &tables),
         Strategy::TimeWindow => windows(store, &tables),
     };
+
+    // The output of a running compaction gets a row at its level, or else below its inputs.
     if let Some(running) =
         store.lsm.compaction().filter(|running| running.reason != Reason::Expired)
     {
@@ -171,7 +178,8 @@ pub struct Shelves<'a> {
     pub fullest_row: u64,
 }
 
-/// Where rows of this height have room, the gap takes the answer of the table's Bloom filter.
+/// The gap above a table in a row of this height. If the row is high enough, the gap has room for
+/// the answer of the table's Bloom filter.
 fn gap_above_table(row: f32, em: f32) -> f32 {
     const LOWEST_ROW_WITH_ANSWER: Em = Em(2.25);
     const ANSWER: Em = Em(1.15);
@@ -183,7 +191,7 @@ fn gap_above_table(row: f32, em: f32) -> f32 {
     }
 }
 
-/// A row with more entries is higher.
+/// Places all tables in the area `disk`. A row's height grows with the fourth root of its entries.
 pub fn shelves<'a>(store: &'a Store, disk: Area, scale: KeyScale, em: f32) -> Shelves<'a> {
     /// Rows up to this size all have the same height.
     const PLAIN_ROW_ENTRIES: u64 = 64;
@@ -194,12 +202,14 @@ pub fn shelves<'a>(store: &'a Store, disk: Area, scale: KeyScale, em: f32) -> Sh
     let weight = |row: &Vec<&Table>| (size_of(row) as f32 / base as f32).max(1.0).sqrt().sqrt();
     let rows = || groups.iter().flat_map(|group| &group.rows);
     let fullest_row = rows().map(|row| size_of(row)).max().unwrap_or(0);
+
     // However many rows there are, a group with few of them keeps room for its name.
     let least_weight = rows().map(weight).sum::<f32>()
         * (ROOM_FOR_NAME * em / disk.h.max(1.0)).min(0.7 / groups.len() as f32);
     let weight_of = |group: &Group| group.rows.iter().map(weight).sum::<f32>();
     let total: f32 = groups.iter().map(|group| weight_of(group).max(least_weight)).sum();
     let unit = (disk.h / total).min(HIGHEST_ROW * em);
+
     // Spare room stays at the top, so that new tables pile up on the old ones.
     let mut rest = disk.bottom_part(unit * total);
     let mut tables = Layout::new();

@@ -1,4 +1,4 @@
-//! Entries as marks on the key axis. A large tree shows a sample, in which each mark stands for the
+//! Draws entries as small *marks* at the x of their keys, coloured by status. A large tree shows a sample, in which each mark stands for the
 //! same number of entries.
 
 use super::layout::KeyScale;
@@ -112,12 +112,12 @@ impl<'a> Marks<'a> {
     }
 
     pub fn width(&self, em: f32) -> f32 {
-        match (self.is_wide(em), self.is_detailed) {
-            (true, _) => (WIDE_MARK * em).min(self.scale.pitch() - HAIRLINE),
-            (false, true) => (WIDTH_SHARE * self.scale.pitch())
-                .min(WIDEST_PLAIN_MARK * em)
-                .max(NARROWEST_MARK_PX),
-            (false, false) => NARROWEST_MARK_PX,
+        if self.is_wide(em) {
+            (WIDE_MARK * em).min(self.scale.pitch() - HAIRLINE)
+        } else if self.is_detailed {
+            (WIDTH_SHARE * self.scale.pitch()).min(WIDEST_PLAIN_MARK * em).max(NARROWEST_MARK_PX)
+        } else {
+            NARROWEST_MARK_PX
         }
     }
 
@@ -125,15 +125,19 @@ impl<'a> Marks<'a> {
         let lsm = &self.store.lsm;
         let is_outdated = self
             .store
-            .promises
+            .latest_writes
             .latest(entry.key)
             .is_some_and(|latest| latest.version > entry.version);
-        match (entry.is_tombstone, is_outdated) {
-            (true, _) => Status::Tombstone,
-            (false, _) if !lsm.is_value(entry) => Status::Expired,
-            (false, true) if self.is_detailed && !self.is_hidden(entry) => Status::Wrong,
-            (false, true) => Status::Shadowed,
-            (false, false) => Status::Live,
+        if entry.is_tombstone {
+            Status::Tombstone
+        } else if !lsm.is_value(entry) {
+            Status::Expired
+        } else if !is_outdated {
+            Status::Live
+        } else if self.is_detailed && !self.is_hidden(entry) {
+            Status::Wrong
+        } else {
+            Status::Shadowed
         }
     }
 
@@ -145,12 +149,9 @@ impl<'a> Marks<'a> {
             lsm.tables().iter().flat_map(|table| table.within(entry.key..entry.key + 1));
         // During a power failure, the log still has the writes of the memtable.
         let in_log = lsm.log().iter().filter(|other| other.key == entry.key);
-        in_tables
-            .chain(in_log)
-            .chain(lsm.memtable().get(&entry.key))
-            .map(|other| other.version)
-            .max()
-            != Some(entry.version)
+        let same_key = in_tables.chain(in_log).chain(lsm.memtable().get(&entry.key));
+        let newest_version = same_key.map(|other| other.version).max();
+        newest_version != Some(entry.version)
     }
 
     /// Draws entries, or a sample of them, in a bar. Live ones have the colour `live`.
@@ -167,6 +168,8 @@ impl<'a> Marks<'a> {
             0.0
         };
         let height = (MARK_SHARE * bar.h).max(least).max(1.0);
+
+        // A sample is drawn as one path of vertical strokes for each status, which is faster.
         let mut strokes = Status::ALL.map(|_| Path::default());
         // Each table begins its sample at another place, so that small tables get their share of
         // marks.
@@ -188,6 +191,7 @@ impl<'a> Marks<'a> {
                     std::mem::take(path).jump_to(area.top_middle()).line_to(area.bottom_middle());
             }
         }
+
         for (path, status) in strokes.iter().zip(Status::ALL) {
             sketch.path(path, Style::line(status.ink(live), self.width(sketch.em)));
         }
@@ -213,6 +217,7 @@ impl<'a> Marks<'a> {
         }
     }
 
+    /// Draws the symbol of a status: a cross, a hollow box or a filled one. The legend uses it too.
     pub fn sign(&self, sketch: &mut Sketch, status: Status, area: Area, live: Token) {
         let is_hollow = area.w >= NARROWEST_HOLLOW;
         let style = match status {

@@ -1,4 +1,6 @@
-//! The way of a write: the log, the memtable, and another replica.
+//! Draws the rows above the disk, through which a write passes: the write-ahead log, the memtable,
+//! and *wires* that join each write in the log to its sorted place in the memtable. A second
+//! replica, if there is one, takes the log's row.
 
 use super::bands::Focus;
 use super::layout::short;
@@ -20,6 +22,7 @@ impl Picture<'_> {
         if band.is_empty() {
             return;
         }
+
         let lsm = &self.store.lsm;
         let is_large = self.bands.focus == Focus::Memory;
         let band = if is_large {
@@ -42,6 +45,7 @@ impl Picture<'_> {
                 Place::inside(self.bands.memtable),
             );
         }
+
         let is_wired = !self.bands.log.is_empty();
         if is_wired {
             self.draw_log(self.bands.log);
@@ -49,6 +53,8 @@ impl Picture<'_> {
         if let Some(replica) = self.store.replica {
             self.draw_replica(replica, self.bands.replica);
         }
+
+        // An entry appears in the memtable only when its dot has reached the end of the wire.
         let has_arrived = self.moment.motion() >= ARRIVED;
         let detail = self.detail;
         let is_on_its_way = |entry: &Entry| match detail {
@@ -57,11 +63,13 @@ impl Picture<'_> {
             Detail::Replay(_) => true,
             _ => false,
         };
+
         let mut present =
             lsm.memtable().values().filter(|entry| has_arrived || !is_on_its_way(entry));
         if !is_large {
             return self.marks.draw(&mut self.sketch, &mut present, band, Token::Ink);
         }
+
         for entry in present {
             self.draw_cell(
                 self.memtable_slot(entry).inset(self.sketch.space.small),
@@ -77,7 +85,7 @@ impl Picture<'_> {
     }
 
     pub(super) fn memtable_slot(&self, entry: &Entry) -> Area {
-        let smaller = self.store.lsm.memtable().values().filter(|it| it.key < entry.key);
+        let smaller = self.store.lsm.memtable().values().filter(|other| other.key < entry.key);
         match self.bands.focus {
             Focus::Memory => self.cell(self.bands.memtable, smaller.count()),
             _ => self.at(entry.key, self.bands.memtable),
@@ -114,6 +122,7 @@ impl Picture<'_> {
         if !has_log {
             return self.sketch.label(Text::soft("switched off"), Place::left_in(band));
         }
+
         let cells = lsm.config().memtable_entries as usize;
         let corner = CELL_CORNER * self.sketch.em;
         let empty = Style::line(Token::Line, HAIRLINE);
@@ -126,21 +135,23 @@ impl Picture<'_> {
                 format!("{} of {} writes", short(lsm.log().len() as u64), short(cells as u64));
             return self.sketch.label(Text::soft(&words).on_patch(), Place::inside(band));
         }
+
         let lost: &[Entry] = match self.detail {
             Detail::Crash(lost) | Detail::Replay(lost) => lost,
             _ => &[],
         };
         for index in 0..cells {
             let Some(cell) = self.log_cell(index) else { continue };
-            match (
-                lsm.log().get(index),
-                index.checked_sub(lsm.log().len()).and_then(|past| lost.get(past)),
-            ) {
+            // Writes that a crash has lost are drawn in the cells after the log's end.
+            let lost_here = index.checked_sub(lsm.log().len()).and_then(|past| lost.get(past));
+            match (lsm.log().get(index), lost_here) {
                 (Some(entry), _) => {
-                    let look = match (index < lsm.synced(), entry.is_tombstone) {
-                        (false, _) => Look::Ghost(Token::Soft),
-                        (true, true) => Look::Tinted(Token::Red),
-                        (true, false) => Look::Plain,
+                    let look = if index >= lsm.synced() {
+                        Look::Ghost(Token::Soft)
+                    } else if entry.is_tombstone {
+                        Look::Tinted(Token::Red)
+                    } else {
+                        Look::Plain
                     };
                     self.draw_cell(cell, entry, look);
                     self.draw_wire(cell.bottom_middle(), entry);
@@ -201,6 +212,7 @@ impl Picture<'_> {
             column.flattened_to(MARK_SHARE * band.h),
             Token::Green,
         );
+
         let place = if column.x < band.middle().x {
             Place::right_of(column)
         } else {

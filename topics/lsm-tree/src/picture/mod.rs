@@ -15,6 +15,7 @@ mod tables;
 
 use crate::settings::Action;
 use crate::store::{Detail, Store};
+use crate::subjects::SubjectKind;
 use crate::subjects::{MOST_TOUCHABLE_KEYS, key_subject};
 use bands::{Bands, Focus};
 pub use dragging::DraggedGet;
@@ -74,8 +75,10 @@ impl Picture<'_> {
         )
     }
 
+    /// Highlights the column of the key that the reader follows.
     fn draw_lit_key(&mut self, view: &View) {
-        let Some(key) = view.lit().filter(|lit| lit.kind == "key").map(|lit| u64::from(lit.id))
+        let Some(key) =
+            view.lit().filter(|lit| SubjectKind::Key.includes(*lit)).map(|lit| u64::from(lit.id))
         else {
             return;
         };
@@ -100,18 +103,23 @@ impl Picture<'_> {
         let (ticks, numbers) = axis.split_bottom(LINE_HEIGHT * em);
         let (numbers, ticks) = if is_on_top { axis.split_top(numbers.h) } else { (numbers, ticks) };
         let place = |key: u64| Place::at(Point::new(scale.x(key), numbers.middle().y));
+
+        // Number every 1st, 2nd, 5th, 10th… key: the first stride that leaves enough room.
         let mut strides = std::iter::successors(Some(1), |decade| Some(decade * 10))
             .take(7)
-            .flat_map(|it| [it, 2 * it, 5 * it]);
+            .flat_map(|decade| [decade, 2 * decade, 5 * decade]);
         let stride = strides
-            .find(|it| *it as f32 * scale.pitch() >= LEAST_NUMBER_PITCH * em)
+            .find(|stride| *stride as f32 * scale.pitch() >= LEAST_NUMBER_PITCH * em)
             .unwrap_or(scale.keys);
         let is_touchable = scale.keys <= MOST_TOUCHABLE_KEYS;
 
         self.sketch.label(Text::soft("key"), Place::left_in(self.bands.names.in_row(numbers)));
-        if let Some(key) = self.key_of_get().filter(|_| !is_on_top) {
+        if let Some(key) = self.key_of_get()
+            && !is_on_top
+        {
             self.sketch.label(Text::name(&key.to_string()).small().ink(Token::Blue), place(key));
         }
+
         let on_ruler = |key: u64| Point::new(scale.x(key), ticks.y);
         let mut ruler = Path::at(on_ruler(0)).line_to(on_ruler(scale.keys - 1));
         for key in (0..scale.keys).step_by(if is_touchable { 1 } else { stride as usize }) {
@@ -133,19 +141,15 @@ impl Picture<'_> {
         self.sketch.path(&ruler, Style::line(WIRE, HAIRLINE));
     }
 
-    /// The signs that the picture has, and the day.
+    /// Explains the kinds of marks that have been drawn, and shows the current day.
     fn draw_legend(&mut self) {
         const SIGN_WIDTH: Em = Em(0.6);
         if self.bands.legend.is_empty() {
             return;
         }
         let lsm = &self.store.lsm;
-        let today = Text::name(&if lsm.today() > 0 {
-            format!("day {}", lsm.today())
-        } else {
-            String::new()
-        })
-        .small();
+        let day = if lsm.today() > 0 { format!("day {}", lsm.today()) } else { String::new() };
+        let today = Text::name(&day).small();
         let (row, corner) =
             self.bands.legend.split_right(self.sketch.width_of(&today) + self.sketch.space.small);
         self.sketch.label(today, Place::right_in(corner));
@@ -162,6 +166,7 @@ impl Picture<'_> {
                 )
             }));
         }
+
         if marks.stride > 1 {
             let entries = short(marks.stride as u64);
             let text = Text::soft(&format!("(one mark for {entries} entries)"))
@@ -200,6 +205,8 @@ impl Drawing for Store {
         let Shelves { groups, fullest_row, .. } = shelves(store, bands.disk, scale, em);
         let detail = moment.step().map_or(&Detail::Other, |step| &step.detail);
         let mut places = moment.glide(|state| shelves(state, bands.disk, scale, em).tables);
+
+        // A flushed table slides down from the memtable.
         if let Detail::Flush(table) = *detail
             && !bands.memtable.is_empty()
             && let Some(place) = places.area(&table)
@@ -215,11 +222,13 @@ impl Drawing for Store {
             picture.draw_plan();
             return picture.sketch.finish();
         }
+
         match bands.focus {
             Focus::Sizes => picture.draw_sizes(&groups),
             Focus::Memory => picture.draw_memory(),
             Focus::Everything | Focus::Bottom => picture.draw_tree(&groups, view),
         }
+
         picture.draw_costs(view);
         if bands.focus != Focus::Sizes {
             picture.draw_note();
@@ -231,7 +240,7 @@ impl Drawing for Store {
     }
 }
 
-/// A ground that is paler than `tint`.
+/// A background that is paler than `tint`.
 const fn haze(colour: Token) -> Ink {
     Ink::with_alpha(colour, 24)
 }

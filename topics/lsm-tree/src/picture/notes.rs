@@ -1,4 +1,4 @@
-//! The one sentence that says what happens now.
+//! Chooses and draws the *note*: one sentence on what the tree is doing, with a line to the place.
 
 use super::Picture;
 use super::bands::Focus;
@@ -14,6 +14,7 @@ use storage::lsm::{Answer, Entry};
 /// With this many tables in level 0, they matter more than the running compaction.
 const LEAST_BACKLOG: usize = 8;
 
+/// The sentence, and the point that its line leads to.
 type Note = (String, Point);
 
 impl Picture<'_> {
@@ -21,15 +22,19 @@ impl Picture<'_> {
         let Some((words, target)) = self.note() else { return };
         let band = self.bands.note;
         let text = Text::note(&words);
-        if let Some(key) = self.key_of_get().filter(|_| self.bands.focus == Focus::Everything) {
+        if let Some(key) = self.key_of_get()
+            && self.bands.focus == Focus::Everything
+        {
             // The note stands beside the get's tag, whose arrow does the pointing.
             let tag = self.tag_area(key).grown(self.sketch.space.small);
-            let place = match tag.middle().x > band.middle().x {
-                true => Place::aligned_in(band.left_part(tag.x - band.x), 1.0, 0.0),
-                false => Place::aligned_in(band.right_part(band.right() - tag.right()), 0.0, 0.0),
+            let place = if tag.middle().x > band.middle().x {
+                Place::aligned_in(band.left_part(tag.x - band.x), 1.0, 0.0)
+            } else {
+                Place::aligned_in(band.right_part(band.right() - tag.right()), 0.0, 0.0)
             };
             return self.sketch.label(text, place);
         }
+
         // A note that fits on one line keeps to one.
         let height = self.sketch.height_of(&text, band.w);
         self.sketch.note(band.top_part(height), text, target);
@@ -63,13 +68,8 @@ impl Picture<'_> {
             Detail::Scan => {
                 let scan = store.last_scan?;
                 let result = if scan.found.is_some() { "the first value" } else { "the end" };
-                (
-                    format!(
-                        "The read passes {} before {result}.",
-                        store.dead_entries(scan.tombstones.into())
-                    ),
-                    self.scan_end(scan),
-                )
+                let passed = store.dead_entries(scan.tombstones.into());
+                (format!("The read passes {passed} before {result}."), self.scan_end(scan))
             }
             Detail::Merged => return self.note_on_merged(),
             Detail::Crash(_) => {
@@ -79,9 +79,8 @@ impl Picture<'_> {
                 ("The log rebuilds the memtable.".into(), memtable.bottom_middle())
             }
             Detail::Replay(lost) => {
-                let cell = self
-                    .log_cell(store.lsm.log().len())
-                    .filter(|_| store.lsm.config().sync_every.is_some());
+                let has_log = store.lsm.config().sync_every.is_some();
+                let cell = if has_log { self.log_cell(store.lsm.log().len()) } else { None };
                 (
                     format!("Not on the disk, and lost: {}.", entries(lost.len() as u64)),
                     cell.unwrap_or(memtable).bottom_middle(),
@@ -96,20 +95,22 @@ impl Picture<'_> {
     }
 
     fn note_on_get(&self, get: &Get) -> Option<Note> {
-        let misses = get
-            .lookup
-            .probes
-            .iter()
-            .filter(|probe| matches!(probe.answer, Answer::Missing { .. }))
-            .count();
-        let words = match get.lookup.newest.filter(|_| get.is_answered) {
-            _ if !get.is_answered
-                && self.moment.operation().is_some()
-                && self.bands.focus == Focus::Everything =>
-            {
-                "The newest data is searched first."
-            }
-            _ if !get.is_answered => return None,
+        let words = if get.is_answered {
+            self.outcome_of(get)
+        } else if self.moment.operation().is_some() && self.bands.focus == Focus::Everything {
+            "The newest data is searched first.".into()
+        } else {
+            return None;
+        };
+        let place = self.find_place(get).unwrap_or(self.bands.disk);
+        Some((words, self.at(get.lookup.key, place).bottom_middle()))
+    }
+
+    /// What is most worth saying about a get that has been answered.
+    fn outcome_of(&self, get: &Get) -> String {
+        let probes = get.lookup.probes.iter();
+        let misses = probes.filter(|probe| matches!(probe.answer, Answer::Missing { .. })).count();
+        let words = match get.lookup.newest {
             Some(_) if get.is_wrong && get.lookup.value.is_some() => "An old value has come back.",
             _ if get.is_wrong => "The write is lost.",
             Some(entry) if entry.is_tombstone => "The tombstone says: deleted.",
@@ -128,8 +129,7 @@ impl Picture<'_> {
             Some(_) => "The newest entry wins.",
             None => "No SSTable has this key.",
         };
-        let place = self.find_place(get).unwrap_or(self.bands.disk);
-        Some((words.into(), self.at(get.lookup.key, place).bottom_middle()))
+        words.into()
     }
 
     fn note_on_flush(&self, id: u32) -> Option<Note> {
@@ -168,6 +168,7 @@ impl Picture<'_> {
             let mut tables = self.store.lsm.tables().iter().map(|table| table.id);
             return Some((words, self.around(&mut tables)?.top_middle()));
         }
+
         if self.store.expired_tables > 0 && *self.detail == Detail::Other {
             let oldest = self.places.area(&self.store.lsm.tables().last()?.id)?;
             let words = format!(
@@ -179,6 +180,7 @@ impl Picture<'_> {
                 Point::new((oldest.x - self.sketch.em).max(self.bands.disk.x), oldest.middle().y),
             ));
         }
+
         let waiting = self.store.level_zero_tables();
         if self.store.settings.strategy == Strategy::Leveled && waiting >= LEAST_BACKLOG {
             let newest = self.places.area(&self.store.lsm.tables().first()?.id)?;
@@ -187,6 +189,7 @@ impl Picture<'_> {
                 newest.top_middle(),
             ));
         }
+
         let running = self.store.lsm.compaction()?;
         let words = match running.reason {
             Reason::Expired => "Everything in here has expired.".into(),

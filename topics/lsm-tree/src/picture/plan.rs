@@ -1,4 +1,5 @@
 //! Before the first write, the disk is empty. A diagram shows how the settings will arrange it.
+//! Each `plan_…` method for a strategy draws its diagram, and returns the caption.
 
 use super::{Picture, TABLE_CORNER};
 use crate::settings::Strategy;
@@ -17,16 +18,20 @@ impl Picture<'_> {
     pub(super) fn draw_plan(&mut self) {
         let settings = &self.store.settings;
         let stage = self.sketch.stage();
-        let below = stage.split_top(self.bands.note.y.min(self.bands.disk.y) - stage.y).1;
+        let (_, below) = stage.split_top(self.bands.note.y.min(self.bands.disk.y) - stage.y);
         let [note, body] =
             below.rows(self.sketch.space.small, [self.sketch.note_row(2), Track::rest()]);
         let area = self.bands.disk.in_row(body);
-        let words = match settings.strategy {
-            _ if settings.speed == 0 => self.plan_pile(area),
-            _ if settings.ttl_days > 0 => self.plan_expiry(area),
-            Strategy::TimeWindow => self.plan_windows(area),
-            Strategy::SizeTiered => self.plan_tiers(area),
-            Strategy::Leveled => self.plan_levels(area),
+        let words = if settings.speed == 0 {
+            self.plan_pile(area)
+        } else if settings.ttl_days > 0 {
+            self.plan_expiry(area)
+        } else {
+            match settings.strategy {
+                Strategy::TimeWindow => self.plan_windows(area),
+                Strategy::SizeTiered => self.plan_tiers(area),
+                Strategy::Leveled => self.plan_levels(area),
+            }
         };
         self.sketch.label(Text::note(&format!("The plan: {words}")), Place::left_in(note));
     }
@@ -54,6 +59,7 @@ impl Picture<'_> {
         place(FOLLOWED_KEY)
     }
 
+    /// Without compaction.
     fn plan_pile(&mut self, area: Area) -> &'static str {
         const NAMES: [&str; 6] = ["newest", "", "", "", "", "oldest"];
         const HOLDER: usize = 3;
@@ -109,6 +115,7 @@ impl Picture<'_> {
             ("level 1", fanout, 1),
             ("level 2", fanout * fanout, fanout),
         ];
+
         let mut sinking: Option<Area> = None;
         for (index, (name, tables, merged)) in rows.into_iter().enumerate() {
             let row = self.plan_row(area, index, rows.len(), name);

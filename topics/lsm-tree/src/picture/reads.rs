@@ -1,4 +1,5 @@
-//! A get falls through the tables at its key, and a range scan sweeps across them.
+//! Draws reads. A get is an arrow that falls through the tables at the x of its key, and each table
+//! that it asks (a *probe*) shows its Bloom filter's answer. A range scan sweeps to the right.
 
 use super::{ARRIVED, Picture, TABLE_CORNER, haze};
 use crate::store::{Detail, Get};
@@ -22,7 +23,7 @@ pub fn get_tag(key: u64, colour: Token) -> Text {
 
 impl<'a> Picture<'a> {
     pub(super) fn get(&self) -> Option<&'a Get> {
-        self.store.last_get.as_ref().filter(|_| *self.detail == Detail::Get)
+        if *self.detail == Detail::Get { self.store.last_get.as_ref() } else { None }
     }
 
     pub(super) fn key_of_get(&self) -> Option<u64> {
@@ -33,10 +34,9 @@ impl<'a> Picture<'a> {
     pub(super) fn probes(&self) -> &'a [Probe] {
         let Some(get) = self.get() else { return &[] };
         let is_falling = !get.is_answered && self.moment.motion() < ARRIVED;
-        get.lookup
-            .probes
-            .get(..(get.tables_asked as usize).saturating_sub(is_falling.into()))
-            .unwrap_or_default()
+        let reached =
+            if is_falling { get.tables_asked.saturating_sub(1) } else { get.tables_asked };
+        get.lookup.probes.get(..reached as usize).unwrap_or_default()
     }
 
     /// Lights the block that the get has read in a table.
@@ -67,7 +67,9 @@ impl<'a> Picture<'a> {
     pub(super) fn draw_read(&mut self) {
         if let Some(get) = self.get() {
             self.draw_get(get);
-        } else if let Some(scan) = self.store.last_scan.filter(|_| *self.detail == Detail::Scan) {
+        } else if let Some(scan) = self.store.last_scan
+            && *self.detail == Detail::Scan
+        {
             self.draw_scan(scan);
         }
     }
@@ -83,10 +85,8 @@ impl<'a> Picture<'a> {
         let newest = get.lookup.newest?;
         let has_it =
             |probe: &Probe| matches!(probe.answer, Answer::Found { entry, .. } if entry == newest);
-        Some(self.stop(
-            get,
-            get.lookup.probes.iter().position(has_it).map_or(0, |index| index as u32 + 1),
-        ))
+        let nth = get.lookup.probes.iter().position(has_it).map_or(0, |index| index as u32 + 1);
+        Some(self.stop(get, nth))
     }
 
     fn draw_get(&mut self, get: &Get) {
@@ -95,6 +95,8 @@ impl<'a> Picture<'a> {
         let start = self.at(key, self.bands.memtable);
         let colour = if get.is_wrong { Token::Red } else { Token::Blue };
         let motion = if get.is_answered { 1.0 } else { self.moment.motion() };
+
+        // The arrow's tip moves from the lowest table that it has passed to the next one.
         let passed = (0..get.tables_asked).map(|nth| self.stop(get, nth).y).fold(start.y, f32::max);
         let tip = lerp(passed, self.stop(get, get.tables_asked).y.max(passed), motion);
         if tip > start.bottom() {
@@ -109,6 +111,7 @@ impl<'a> Picture<'a> {
                 Style::line(colour, MEDIUM),
             );
         }
+
         self.sketch.label(get_tag(key, colour), Place::at(self.tag_area(key).middle()));
         if get.lookup.in_memtable.is_none() {
             self.sketch.circle(
@@ -117,11 +120,14 @@ impl<'a> Picture<'a> {
                 Style::filled(Token::Card).outlined(colour, MEDIUM),
             );
         }
-        if let Some(place) = self.find_place(get).filter(|_| get.is_answered) {
+
+        if let Some(place) = self.find_place(get)
+            && get.is_answered
+        {
             let ring = self.at(key, place).padded(-HAIRLINE, -THICK);
             self.sketch.rect(ring, CELL_CORNER * em, Style::line(colour, MEDIUM));
         }
-        // The latest answer matters most.
+        // The latest answer comes first, so that its label gets the best place.
         for probe in self.probes().iter().rev() {
             self.draw_answer(probe, key);
         }
@@ -131,9 +137,8 @@ impl<'a> Picture<'a> {
     fn strip_above(&self, table: Area, key: u64) -> Area {
         let others = self.store.lsm.tables().iter().filter_map(|other| self.places.area(&other.id));
         let above = others.filter(|other| other.y < table.y - 1.0).map(Area::bottom);
-        let h = (table.y - above.fold(self.tag_area(key).bottom(), f32::max))
-            .min(LINE_HEIGHT * self.sketch.em)
-            .max(0.0);
+        let ceiling = above.fold(self.tag_area(key).bottom(), f32::max);
+        let h = (table.y - ceiling).min(LINE_HEIGHT * self.sketch.em).max(0.0);
         Area { y: table.y - h, h, ..self.bands.disk }
     }
 
@@ -157,7 +162,8 @@ impl<'a> Picture<'a> {
             (false, Answer::Found { .. }) => ["read: found", "found"],
             (false, Answer::Missing { .. }) => ["read: not here", "not here"],
         };
-        // Bits and words stand on the wider side of the get.
+
+        // Bits and words go on the wider side of the get.
         let is_rightwards = stop.x < strip.middle().x;
         let step = if is_rightwards { BIT_PITCH * em } else { -(BIT_PITCH * em) };
         let mut next = stop.right(2.0 * step);
@@ -167,6 +173,7 @@ impl<'a> Picture<'a> {
             self.sketch.rect(Area::around(next, BIT_WIDTH * em, BIT_HEIGHT * em), HAIRLINE, style);
             next = next.right(step);
         }
+
         let (left, right) = strip.split_left(next.x - strip.x);
         let text = Text::name(words).or(shorter).small().ink(Token::Blue).optional_if(is_crowded);
         self.sketch

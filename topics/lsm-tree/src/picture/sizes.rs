@@ -19,9 +19,15 @@ impl Picture<'_> {
     pub(super) fn draw_sizes(&mut self, groups: &[(Group, Area)]) {
         let size =
             |group: &Group| group.rows.iter().flatten().map(|table| table.size()).sum::<u64>();
-        let shown =
-            || groups.iter().map(|(group, _)| group).filter(|it| !it.is_output && size(it) > 0);
+        let shown = || {
+            groups
+                .iter()
+                .map(|(group, _)| group)
+                .filter(|group| !group.is_output && size(group) > 0)
+        };
+
         let unit = self.bands.disk.w / shown().map(size).max().unwrap_or(1) as f32;
+        // The note points at the largest block of dead entries in the last row.
         let mut largest_waste = Area::default();
         for (index, group) in shown().enumerate() {
             let row = self.bands.disk.row(index, shown().count());
@@ -44,17 +50,21 @@ impl Picture<'_> {
                     largest_waste = waste;
                 }
             }
+
             let missing = (self.store.settings.threshold as usize).saturating_sub(group.rows.len());
-            let remark = match group.name == BUCKET {
-                true if missing > 0 => format!("a merge needs {missing} more"),
-                true => continue,
-                false => tables,
+            let remark = if group.name != BUCKET {
+                tables
+            } else if missing > 0 {
+                format!("a merge needs {missing} more")
+            } else {
+                continue;
             };
             self.sketch.label(
                 Text::soft(&remark).optional(),
                 Place::left_in(rest.split_left(self.sketch.space.medium).1),
             );
         }
+
         let words = if self.store.settings.ttl_days > 0 {
             "Pink entries have expired, but take room."
         } else if self.store.settings.strategy == Strategy::Leveled {
@@ -71,7 +81,8 @@ impl Picture<'_> {
         }
     }
 
-    /// Returns the lowest part that is not live.
+    /// Draws a table as a stack with a layer for each status of its entries. Returns the lowest
+    /// layer that is not live.
     fn draw_filled(&mut self, table: &Table, area: Area) -> Area {
         let mut waste = Area::default();
         let sample = table.entries().iter().step_by(table.entries().len() / SAMPLE + 1);

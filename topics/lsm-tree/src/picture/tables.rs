@@ -1,4 +1,4 @@
-//! The tables on the disk, and the compaction that merges some of them.
+//! Draws the SSTables on the disk as bars over their keys, and the compaction that merges some of them.
 
 use super::bands::Focus;
 use super::layout::Group;
@@ -29,6 +29,7 @@ impl Picture<'_> {
             let distances = neighbours.map(|(_, other)| (other.middle().y - area.middle().y).abs());
             let room = distances.fold(area.h + self.sketch.em, f32::min) - self.sketch.space.tiny;
             let shorter = group.name.strip_prefix("days ").unwrap_or_default();
+
             // Of many low groups, only some are named, like the ticks of an axis.
             let name = Text::name(&group.name).or(shorter).optional_if(room < self.sketch.em);
             self.name_band(*area, room, name, &group.remark);
@@ -60,6 +61,7 @@ impl Picture<'_> {
         tables.filter_map(|id| self.places.area(&id)).reduce(Area::union)
     }
 
+    /// Tints the background behind the tables of the running compaction.
     pub(super) fn draw_compaction_ground(&mut self, groups: &[(Group, Area)]) {
         let Some(area) = self.compaction_area() else { return };
         let output = groups
@@ -74,6 +76,8 @@ impl Picture<'_> {
     pub(super) fn draw_tables(&mut self) {
         let lsm = &self.store.lsm;
         let corner = TABLE_CORNER * self.sketch.em;
+
+        // Tables that a compaction has just deleted fade out.
         for table in self.moment.before.lsm.tables() {
             let is_gone = lsm.tables().iter().all(|other| other.id != table.id);
             if let Some(going) =
@@ -84,13 +88,13 @@ impl Picture<'_> {
                 self.sketch.rect(going.area, corner, outline);
             }
         }
+
         for table in lsm.tables() {
             let Some(area) = self.places.area(&table.id) else { continue };
             let is_merged = *self.detail == Detail::Merged
-                && self.store.last_merge.is_some_and(|it| it.has_made(table.id));
-            let style = if lsm.compaction().is_some_and(|running| running.has_input(table.id))
-                || is_merged
-            {
+                && self.store.last_merge.is_some_and(|merge| merge.has_made(table.id));
+            let is_input = lsm.compaction().is_some_and(|running| running.has_input(table.id));
+            let style = if is_input || is_merged {
                 Style::filled(Token::Card).outlined(Token::Orange, THIN)
             } else if *self.detail == Detail::Flush(table.id) {
                 Style::filled(haze(Token::Blue)).outlined(Token::Blue, MEDIUM)
@@ -108,20 +112,25 @@ impl Picture<'_> {
                 if *self.detail == Detail::Flush(table.id) { Token::Blue } else { Token::Soft },
             );
         }
+
         self.draw_flush();
         if let Some(running) = lsm.compaction() {
             self.draw_output(running);
         }
     }
 
-    /// The way that the entries of a new table have come, and the old entry that a single one
-    /// shadows.
-    fn draw_flush(&mut self) -> Option<()> {
-        let table =
-            self.store.lsm.tables().first().filter(|it| *self.detail == Detail::Flush(it.id))?;
-        let area = self.places.area(&table.id).filter(|_| self.bands.focus == Focus::Bottom)?;
+    /// In the close-up of a flush: arrows from the memtable to the new table and, if that has a
+    /// single entry, a line to the old entry that it shadows.
+    fn draw_flush(&mut self) {
+        let Some(table) = self.store.lsm.tables().first() else { return };
+        if *self.detail != Detail::Flush(table.id) || self.bands.focus != Focus::Bottom {
+            return;
+        }
+        let Some(area) = self.places.area(&table.id) else { return };
+
         let trail = Look::Ghost(Token::Blue).style();
-        for entry in table.entries().iter().filter(|_| !self.bands.memtable.is_empty()) {
+        let flushed = if self.bands.memtable.is_empty() { &[] } else { table.entries() };
+        for entry in flushed {
             let from = self.at(entry.key, self.bands.memtable).padded(0.0, self.sketch.space.small);
             self.sketch.rect(from, MEDIUM, trail);
             self.sketch.arrow(
@@ -130,13 +139,13 @@ impl Picture<'_> {
                 Style::line(Token::Blue, THIN),
             );
         }
-        let old = self.shadowed_by(table.id)?;
+
+        let Some(old) = self.shadowed_by(table.id) else { return };
         self.sketch.line(area.bottom_middle(), old.top_middle(), trail);
         self.sketch.label(
             Text::name("new value").ink(Token::Blue),
             Place::right_of(area).or(Place::left_of(area)),
         );
-        Some(())
     }
 
     /// The place of the oldest entry that a table of one entry shadows.
@@ -149,7 +158,7 @@ impl Picture<'_> {
         Some(self.at(only.key, self.places.area(&old.id)?).scaled(MARK_SHARE))
     }
 
-    /// The first key that the compaction has not reached yet.
+    /// The first key that the compaction has not reached yet. It moves smoothly during a step.
     fn frontier(&self, running: &Compaction) -> u64 {
         let first_input = |compaction: &Compaction| compaction.inputs.first().map(|table| table.id);
         let earlier = self
@@ -195,11 +204,13 @@ impl Picture<'_> {
                 );
             }
         }
+
         let output_row = running.outputs.first().and_then(|table| self.places.area(&table.id));
-        if let Some(row) =
-            output_row.filter(|_| self.marks.is_detailed() && running.to_read <= MOST_ARROWS)
-        {
-            running.inputs.iter().for_each(|input| self.draw_arrows(running, input, frontier, row));
+        let has_few_entries = self.marks.is_detailed() && running.to_read <= MOST_ARROWS;
+        if has_few_entries && let Some(row) = output_row {
+            for input in &running.inputs {
+                self.draw_arrows(running, input, frontier, row);
+            }
         }
     }
 
@@ -209,11 +220,8 @@ impl Picture<'_> {
         let [from, to] =
             if area.y < row.y { [area.bottom(), row.y] } else { [area.y, row.bottom()] };
         for entry in input.within(0..frontier) {
-            if running
-                .outputs
-                .iter()
-                .any(|table| table.within(entry.key..entry.key + 1).contains(entry))
-            {
+            let is_kept_by = |table: &Table| table.within(entry.key..entry.key + 1).contains(entry);
+            if running.outputs.iter().any(|table| is_kept_by(table)) {
                 let x = self.scale.x(entry.key);
                 self.sketch.arrow(
                     Point::new(x, from),

@@ -1,14 +1,17 @@
-//! The engine with its workload, its disk and the checks, told as steps.
+//! The state of the explainer: the LSM engine (`storage::lsm`) with a workload and a limited disk.
+//!
+//! The engine does each operation at once. The methods named `animate_…` also record it as `Step`s
+//! in a `Story`, each with a copy of the store, which the page then plays one after another. Every
+//! read is checked against `LatestWrites`, a record that the engine never sees.
 
-mod promises;
+mod latest_writes;
 mod reads;
 mod upkeep;
 mod work;
 
 use crate::settings::{Action, Settings};
-use explainer::report::Claim;
 use explainer::words::count;
-use promises::Promises;
+use latest_writes::LatestWrites;
 use sim::{CowVec, MS, Micros};
 use std::rc::Rc;
 use steps::{Simulation, Step, Story};
@@ -17,28 +20,36 @@ use storage::lsm::{Compaction, Entry, Lookup, Lsm, Scan};
 use storage::workload::{OwnOperations, Workload};
 use work::BATCH;
 
-pub const LATEST: Claim =
-    Claim::new("latest", "Every read returns the latest write", "A read missed the latest write");
-pub const ROOM: Claim = Claim::new(
-    "room",
-    "The disk has room for every write and compaction",
-    "The disk ran out of room",
-);
-pub const FEW_TABLES: Claim = Claim::new(
-    "few-tables",
-    "A get checks at most 20 SSTables",
-    "A get checked more than 20 SSTables",
-);
+explainer::checks! {
+    pub enum Invariant {
+        Latest = (
+            "latest",
+            "Every read returns the latest write",
+            "A read missed the latest write",
+        ),
+        Room = (
+            "room",
+            "The disk has room for every write and compaction",
+            "The disk ran out of room",
+        ),
+        FewTables = (
+            "few-tables",
+            "A get checks at most 20 SSTables",
+            "A get checked more than 20 SSTables",
+        ),
+    }
+}
+
 const MOST_TABLES_ASKED: usize = 20;
 
 #[derive(Clone)]
 pub struct Store {
     pub settings: Rc<Settings>,
     pub lsm: Lsm,
-    pub promises: Promises,
+    pub latest_writes: LatestWrites,
     workload: Workload,
     /// Whether the workload is shown one operation at a time, and not in batches.
-    is_told_singly: bool,
+    is_animated_singly: bool,
     /// The days that the workload has let pass.
     workload_days: u16,
     pub last_get: Option<Get>,
@@ -57,7 +68,7 @@ pub struct Store {
     recent_peak: u64,
     pub history: CowVec<Sample>,
     /// The first violation of each check, kept here because the work before the start has no story.
-    violations: Vec<(Claim, Rc<str>)>,
+    violations: Vec<(Invariant, Rc<str>)>,
 }
 
 impl std::hash::Hash for Store {
@@ -87,7 +98,7 @@ pub enum Detail {
     Other,
 }
 
-/// A get, as far as it has been told.
+/// A get, as far as its animation has come.
 #[derive(Clone, Hash)]
 pub struct Get {
     pub lookup: Rc<Lookup>,
@@ -173,9 +184,9 @@ impl Simulation for Store {
         let mut store = Store {
             settings: Rc::new(settings.clone()),
             lsm: Lsm::new(config),
-            promises: Promises::default(),
-            is_told_singly: workload.left().saturating_sub(settings.preload)
-                <= work::MOST_TOLD_SINGLY,
+            latest_writes: LatestWrites::default(),
+            is_animated_singly: workload.left().saturating_sub(settings.preload)
+                <= work::MOST_ANIMATED_SINGLY,
             workload,
             workload_days: 0,
             last_get: None,
@@ -211,31 +222,45 @@ impl Simulation for Store {
     }
 
     fn work(&mut self, story: &mut Story<Store>) {
-        match (self.workload.left() > 0, self.is_told_singly) {
-            (true, true) => self.tell_operation(story),
-            (true, false) => self.tell_batch(story),
-            (false, _) if self.settings.speed == 0 => {}
-            (false, true) => {
-                let audience = &mut Some((story, Pace::Brisk));
-                self.keep_up(0, audience);
-                self.complete_compaction(audience);
+        if self.workload.left() > 0 {
+            if self.is_animated_singly {
+                self.animate_operation(story);
+            } else {
+                self.animate_batch(story);
             }
-            (false, false) => self.catch_up(story),
+            return;
+        }
+
+        // The workload is over, but compactions may still be due.
+        if self.settings.speed == 0 {
+            return;
+        }
+        if self.is_animated_singly {
+            let animation = &mut Some((story, Pace::Brisk));
+            self.flush_and_compact(0, animation);
+            self.complete_compaction(animation);
+        } else {
+            self.catch_up(story);
         }
     }
 
     /// About how long the rest of the workload takes, and the compaction that is running or due.
     fn work_left(&self) -> Micros {
         let is_due = self.room_needed.is_none() && self.lsm.next_compaction().is_some();
-        let to_read = self
-            .lsm
-            .compaction()
-            .map_or(u64::from(is_due), |running| running.to_read - running.read + 1);
+        // The entries that compaction still has to read. One that has not begun counts as 1.
+        let to_read = match self.lsm.compaction() {
+            Some(running) => running.to_read - running.read + 1,
+            None if is_due => 1,
+            None => 0,
+        };
         let to_read = if self.settings.speed == 0 { 0 } else { to_read };
-        if self.is_told_singly {
+        if self.is_animated_singly {
             // Flushes and compactions take about as long as the operations.
-            return (2 * u64::from(self.workload.left()) + 6 * to_read.min(1)) * Pace::Brisk.step();
+            let last_compaction_steps = if to_read > 0 { 6 } else { 0 };
+            return (2 * u64::from(self.workload.left()) + last_compaction_steps)
+                * Pace::Brisk.step();
         }
+
         let read_in_a_batch = u64::from(self.batch_size()) * u64::from(self.settings.speed.max(1));
         u64::from(self.workload.left().div_ceil(self.batch_size()))
             .max(to_read.div_ceil(read_in_a_batch))
@@ -246,7 +271,7 @@ impl Simulation for Store {
         let writes = self.lsm.counters().writes.abs_diff(earlier.lsm.counters().writes);
         size_of::<Store>()
             + self.lsm.unshared_bytes(&earlier.lsm)
-            + self.promises.unshared_bytes(writes)
+            + self.latest_writes.unshared_bytes(writes)
     }
 }
 
@@ -257,7 +282,7 @@ impl Store {
     }
 
     pub fn live(&self) -> u64 {
-        self.promises.live(&self.lsm)
+        self.latest_writes.live(&self.lsm)
     }
 
     /// How many entries fit on the disk.
@@ -281,16 +306,17 @@ impl Store {
 
     pub fn write(&mut self, key: u64, is_delete: bool) -> Entry {
         let entry = if is_delete { self.lsm.delete(key) } else { self.lsm.put(key) };
-        self.promises.record(entry);
+        self.latest_writes.record(entry);
         entry
     }
 
-    fn violate(&mut self, claim: Claim, why: impl FnOnce() -> String) {
+    fn violate(&mut self, claim: Invariant, why: impl FnOnce() -> String) {
         if self.violations.iter().all(|(known, _)| *known != claim) {
             self.violations.push((claim, why().into()));
         }
     }
 
+    /// Adds a point to the charts, after one for any peak since the last step.
     fn sample(&mut self, at: Micros) {
         let now = Sample {
             at,
@@ -305,7 +331,8 @@ impl Store {
         self.history.push(now);
     }
 
-    pub fn tell(&mut self, story: &mut Story<Store>, step: Step<Detail>) {
+    /// Adds a step to the story, with the violations so far.
+    pub fn add_step(&mut self, story: &mut Story<Store>, step: Step<Detail>) {
         self.sample(story.now());
         self.violations.iter().for_each(|(claim, why)| story.violate(*claim, why.to_string()));
         story.tell(self, step);

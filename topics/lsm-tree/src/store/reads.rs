@@ -1,6 +1,7 @@
 //! Gets and range scans, each checked against the latest write.
 
-use super::{Detail, FEW_TABLES, Get, LATEST, MOST_TABLES_ASKED, Pace, Store};
+use super::{Detail, Get, MOST_TABLES_ASKED, Pace, Store};
+use crate::store::Invariant;
 use crate::subjects::{MEMTABLE, key_subject, table_subject};
 use explainer::Tone;
 use explainer::words::count;
@@ -8,16 +9,16 @@ use std::rc::Rc;
 use steps::{Step, Story, Touch};
 use storage::lsm::{Answer, Entry, Lookup, Probe};
 
-/// A get that asks more tables than this is told faster.
+/// A get that asks more tables than this is animated faster.
 const TABLES_AT_FULL_LENGTH: u64 = 6;
 
 impl Store {
-    /// Returns the way of the get, and whether its result is wrong.
+    /// Returns what the get has looked at, and whether its result is wrong.
     pub(super) fn get(&mut self, key: u64) -> (Lookup, bool) {
         let lookup = self.lsm.get(key);
         let asked = lookup.probes.len();
         if asked > MOST_TABLES_ASKED {
-            self.violate(FEW_TABLES, || {
+            self.violate(Invariant::FewTables, || {
                 format!("A get of key {key} has to check {asked} SSTables.")
             });
         }
@@ -26,17 +27,18 @@ impl Store {
     }
 
     fn check_read(&mut self, key: u64, returned: Option<u32>) -> bool {
-        let is_wrong = returned != self.promises.value(key, &self.lsm).map(|entry| entry.version);
+        let is_wrong =
+            returned != self.latest_writes.value(key, &self.lsm).map(|entry| entry.version);
         if is_wrong {
             self.wrong_reads = self.wrong_reads.saturating_add(1);
             let why = self.mistake(key, returned);
-            self.violate(LATEST, || why);
+            self.violate(Invariant::Latest, || why);
         }
         is_wrong
     }
 
     fn mistake(&self, key: u64, returned: Option<u32>) -> String {
-        let what = match (returned, self.promises.latest(key)) {
+        let what = match (returned, self.latest_writes.latest(key)) {
             (None, _) => "no value, although its put was acknowledged",
             (Some(_), Some(latest)) if latest.is_tombstone => "a value that was deleted",
             (Some(_), _) => "a value that was overwritten",
@@ -44,13 +46,15 @@ impl Store {
         format!("A read of key {key} returns {what}.")
     }
 
-    pub fn tell_get(&mut self, key: u64, story: &mut Story<Store>, pace: Pace) {
+    pub fn animate_get(&mut self, key: u64, story: &mut Story<Store>, pace: Pace) {
         let (lookup, is_wrong) = self.get(key);
         let lookup = Rc::new(lookup);
         let asked = lookup.probes.len() as u64;
         let full_length = if pace == Pace::Slow { pace.step() } else { pace.step() / 2 };
         let duration = full_length * TABLES_AT_FULL_LENGTH / asked.max(TABLES_AT_FULL_LENGTH);
-        // The checks break with the last step, which shows the result.
+
+        // One step for the memtable, and one for each table. Violations are held back until the
+        // last step, which shows the result.
         let violations = std::mem::take(&mut self.violations);
         for tables_asked in 0..=lookup.probes.len() {
             let mut step = Step::new(Touch::Visited, Detail::Get).lasting(duration);
@@ -63,6 +67,7 @@ impl Store {
             } else if tables_asked == 0 {
                 step = self.caption_memtable(step, &lookup).in_tone(Tone::Minor);
             }
+
             let tables_asked = tables_asked as u32;
             self.last_get = Some(Get {
                 lookup: lookup.clone(),
@@ -70,8 +75,9 @@ impl Store {
                 is_answered: false,
                 is_wrong: false,
             });
-            self.tell(story, step);
+            self.add_step(story, step);
         }
+
         self.violations = violations;
         self.last_get = Some(Get {
             lookup: lookup.clone(),
@@ -85,18 +91,18 @@ impl Store {
             count(lookup.blocks_read(), "block")
         );
         let result = if lookup.value.is_some() { "the latest value" } else { "no value" };
-        let (head, tone) = match (is_wrong, pace) {
-            (true, _) => (self.mistake(key, lookup.value), Tone::Bad),
-            (false, Pace::Slow) => (format!("The get of key {key} returns {result}."), Tone::Plain),
-            (false, Pace::Brisk) => {
-                (format!("The get of key {key} returns {result}."), Tone::Minor)
-            }
+        let (head, tone) = if is_wrong {
+            (self.mistake(key, lookup.value), Tone::Bad)
+        } else {
+            let tone = if pace == Pace::Slow { Tone::Plain } else { Tone::Minor };
+            (format!("The get of key {key} returns {result}."), tone)
         };
+
         let step = Step::new(Touch::Compared, Detail::Get)
             .saying(head, cost)
             .in_tone(tone)
             .about(key_subject(key));
-        self.tell(story, step.lasting(2 * pace.step()));
+        self.add_step(story, step.lasting(2 * pace.step()));
     }
 
     /// Counts entries that have no value. Only a store with a TTL has expired ones among them.
@@ -138,9 +144,9 @@ impl Store {
         step.saying("The get checks the next SSTable.", text).about(table_subject(probe.table))
     }
 
-    pub fn tell_scan(&mut self, from: u64, story: &mut Story<Store>) {
+    pub fn animate_scan(&mut self, from: u64, story: &mut Story<Store>) {
         let scan = self.lsm.scan(from);
-        let promised = self.promises.values_from(from, &self.lsm).next();
+        let promised = self.latest_writes.values_from(from, &self.lsm).next();
         // The first key at which the two differ shows the mistake.
         if let Some(key) = scan.found.into_iter().chain(promised).map(|entry| entry.key).min() {
             self.check_read(
@@ -148,6 +154,7 @@ impl Store {
                 scan.found.filter(|entry| entry.key == key).map(|entry| entry.version),
             );
         }
+
         self.last_scan = Some(scan);
         let result = scan.found.map_or("no value".into(), |entry| format!("key {}", entry.key));
         let head = format!("A range scan from key {from} finds {result}.");
@@ -155,7 +162,7 @@ impl Store {
             0 => "No tombstone is in its way.".into(),
             passed => format!("It has to pass {} first.", self.dead_entries(passed.into())),
         };
-        self.tell(
+        self.add_step(
             story,
             Step::new(Touch::Visited, Detail::Scan)
                 .saying(head, text)

@@ -1,6 +1,7 @@
-//! Flushes and compactions.
+//! The background work of the store, flushes and compactions, with the steps that animate it.
 
-use super::{Detail, Merged, Pace, ROOM, Store};
+use super::{Detail, Merged, Pace, Store};
+use crate::store::Invariant;
 use crate::subjects::{COMPACTION, table_subject};
 use explainer::Tone;
 use explainer::words::{count, entries};
@@ -8,26 +9,26 @@ use steps::{Step, Story, Touch};
 use storage::lsm::Compaction;
 use storage::lsm::strategy::{Plan, Reason};
 
-/// Where steps are told, and how fast. Work in batches has no audience.
-pub(super) type Audience<'a, 'b> = &'a mut Option<(&'b mut Story<Store>, Pace)>;
+/// The story that gets the steps, and their pace. `None` for work in batches, which is not animated.
+pub(super) type Animation<'a, 'b> = &'a mut Option<(&'b mut Story<Store>, Pace)>;
 
 impl Store {
-    fn tell_if_heard(
+    fn add_step_if_animated(
         &mut self,
-        audience: Audience,
+        animation: Animation,
         step: impl FnOnce(&Store, Pace) -> Step<Detail>,
     ) {
         self.recent_peak = self.recent_peak.max(self.lsm.disk_entries());
-        if let Some((story, pace)) = audience {
+        if let Some((story, pace)) = animation {
             let step = step(self, *pace);
             self.recent_peak = 0;
-            self.tell(story, step);
+            self.add_step(story, step);
         }
     }
 
-    pub fn flush(&mut self, audience: Audience) {
+    pub fn flush(&mut self, animation: Animation) {
         let Some(table) = self.lsm.flush() else { return };
-        self.tell_if_heard(audience, |_, pace| {
+        self.add_step_if_animated(animation, |_, pace| {
             let head = "The memtable is flushed to a new SSTable.";
             let text = format!(
                 "The new file has {} in key order, and will never change.",
@@ -39,9 +40,9 @@ impl Store {
     }
 
     /// Flushes a full memtable, and lets compactions read up to `budget` entries.
-    pub(super) fn keep_up(&mut self, mut budget: u64, audience: Audience) {
+    pub(super) fn flush_and_compact(&mut self, mut budget: u64, animation: Animation) {
         if self.lsm.is_memtable_full() {
-            self.flush(audience);
+            self.flush(animation);
         }
         while self.settings.speed > 0 {
             let is_new = self.lsm.compaction().is_none();
@@ -50,25 +51,26 @@ impl Store {
                     self.room_needed = None;
                     return;
                 };
-                if !self.begin_compaction(&plan, audience) {
+                if !self.begin_compaction(&plan, animation) {
                     return;
                 }
             }
+
             let read = self.lsm.continue_compaction(budget);
             budget -= read;
             if is_new || read > 0 {
-                self.tell_merging(is_new, audience);
+                self.animate_merging(is_new, animation);
             }
             if !self.lsm.compaction().is_some_and(Compaction::is_complete) {
                 return;
             }
-            self.finish_compaction(audience);
+            self.finish_compaction(animation);
         }
     }
 
     /// Returns whether the disk has room. Like Cassandra, it expects the output to be as large as
     /// the input.
-    pub fn begin_compaction(&mut self, plan: &Plan, audience: Audience) -> bool {
+    pub fn begin_compaction(&mut self, plan: &Plan, animation: Animation) -> bool {
         let inputs = plan.inputs.iter().filter_map(|index| self.lsm.tables().get(*index));
         let needed =
             if plan.reason == Reason::Expired { 0 } else { inputs.map(|table| table.size()).sum() };
@@ -78,14 +80,16 @@ impl Store {
             self.lsm.begin_compaction(plan);
             return true;
         }
-        if self.room_needed.replace(needed).is_none() {
+
+        let was_blocked_before = self.room_needed.replace(needed).is_some();
+        if !was_blocked_before {
             let why = format!(
                 "A compaction needs room for {}, but only {} fit.",
                 entries(needed),
                 entries(free)
             );
-            self.violate(ROOM, || why.clone());
-            self.tell_if_heard(audience, |_, _| {
+            self.violate(Invariant::Room, || why.clone());
+            self.add_step_if_animated(animation, |_, _| {
                 Step::new(Touch::Compared, Detail::Other)
                     .saying("The disk is too full.", why)
                     .in_tone(Tone::Bad)
@@ -95,33 +99,33 @@ impl Store {
     }
 
     /// Runs the compaction that has begun to its end.
-    pub fn complete_compaction(&mut self, audience: Audience) {
+    pub fn complete_compaction(&mut self, animation: Animation) {
         if self.lsm.continue_compaction(u64::MAX) > 0 {
-            self.tell_if_heard(audience, |_, pace| {
+            self.add_step_if_animated(animation, |_, pace| {
                 Step::new(Touch::Moved, Detail::Merging).lasting(3 * pace.step())
             });
         }
-        self.finish_compaction(audience);
+        self.finish_compaction(animation);
     }
 
-    pub fn tell_merging(&mut self, is_new: bool, audience: Audience) {
-        self.tell_if_heard(audience, |store, pace| {
+    pub fn animate_merging(&mut self, is_new: bool, animation: Animation) {
+        self.add_step_if_animated(animation, |store, pace| {
             let step =
                 Step::new(Touch::Moved, Detail::Merging).lasting(pace.step()).about(COMPACTION);
-            match store.lsm.compaction().filter(|_| is_new) {
-                Some(compaction) => {
+            match store.lsm.compaction() {
+                Some(compaction) if is_new => {
                     let head = format!(
                         "A compaction takes {}.",
                         count(compaction.inputs.len(), "SSTable")
                     );
                     step.saying(head, why(compaction.reason))
                 }
-                None => step,
+                _ => step,
             }
         });
     }
 
-    fn finish_compaction(&mut self, audience: Audience) {
+    fn finish_compaction(&mut self, animation: Animation) {
         self.recent_peak = self.recent_peak.max(self.lsm.disk_entries());
         let Some(compaction) = self.lsm.finish_compaction() else { return };
         let merged = Merged::of(&compaction);
@@ -129,7 +133,8 @@ impl Store {
         if merged.reason == Reason::Expired {
             self.expired_tables += merged.inputs as u32;
         }
-        self.tell_if_heard(audience, |_, pace| {
+
+        self.add_step_if_animated(animation, |_, pace| {
             let head = format!(
                 "The compaction has replaced {} with {}.",
                 count(merged.inputs, "SSTable"),

@@ -1,6 +1,7 @@
-//! The workload: a small one is told operation by operation, and a large one in batches.
+//! Runs the workload. A small one is animated operation by operation, and a large one in batches.
 
-use super::{Detail, Pace, ROOM, Store};
+use super::{Detail, Pace, Store};
+use crate::store::Invariant;
 use crate::subjects::key_subject;
 use explainer::Tone;
 use explainer::words::{count, entries};
@@ -8,7 +9,7 @@ use sim::{MS, Micros};
 use steps::{Step, Story, Touch};
 use storage::workload::Operation;
 
-pub const MOST_TOLD_SINGLY: u32 = 600;
+pub const MOST_ANIMATED_SINGLY: u32 = 600;
 const BATCHES: u32 = 200;
 pub const BATCH: Micros = 100 * MS;
 /// In a batch, compactions get their turn this many times while a memtable fills.
@@ -26,18 +27,21 @@ impl Store {
     }
 
     fn next_operation(&mut self) -> Option<Operation> {
+        // The workload's days pass evenly over its operations.
         let elapsed = u64::from(self.workload.done()) * u64::from(self.settings.days);
         let operation = self.workload.next()?;
         let days = (elapsed / u64::from(self.operations())) as u16;
-        self.lsm.pass_days(days - std::mem::replace(&mut self.workload_days, days));
+        self.lsm.pass_days(days - self.workload_days);
+        self.workload_days = days;
         Some(operation)
     }
 
     fn refuse_write(&mut self) {
         self.refused_writes += 1;
-        self.violate(ROOM, || "The disk is full, and a write is refused.".into());
+        self.violate(Invariant::Room, || "The disk is full, and a write is refused.".into());
     }
 
+    /// Runs operations without animating them, in turns that alternate with flushes and compaction.
     pub(super) fn run_batch(&mut self, operations: u32) {
         let turn = (self.lsm.config().memtable_entries / TURNS_PER_FLUSH).max(1);
         let mut left = operations.min(self.workload.left());
@@ -57,35 +61,42 @@ impl Store {
                 }
             }
             left -= done;
-            self.keep_up(u64::from(done) * u64::from(self.settings.speed), &mut None);
+            self.flush_and_compact(u64::from(done) * u64::from(self.settings.speed), &mut None);
         }
     }
 
-    pub fn tell_operation(&mut self, story: &mut Story<Store>) {
+    pub fn animate_operation(&mut self, story: &mut Story<Store>) {
         let Some(operation) = self.next_operation() else { return };
         let speed = u64::from(self.settings.speed);
         let budget = speed - self.lsm.continue_compaction(speed);
         match operation {
-            Operation::Get(key) => self.tell_get(key, story, Pace::Brisk),
+            Operation::Get(key) => self.animate_get(key, story, Pace::Brisk),
             _ if self.room_for_writes() == 0 => {
                 self.refuse_write();
                 let step = Step::new(Touch::Compared, Detail::Other).lasting(Pace::Brisk.step());
-                self.tell(
+                self.add_step(
                     story,
                     step.saying("A write is refused.", "The disk is full.").in_tone(Tone::Bad),
                 );
             }
-            Operation::Put(key) => self.tell_write(key, false, story, Pace::Brisk),
-            Operation::Delete(key) => self.tell_write(key, true, story, Pace::Brisk),
+            Operation::Put(key) => self.animate_write(key, false, story, Pace::Brisk),
+            Operation::Delete(key) => self.animate_write(key, true, story, Pace::Brisk),
         }
-        self.keep_up(budget, &mut Some((story, Pace::Brisk)));
+        self.flush_and_compact(budget, &mut Some((story, Pace::Brisk)));
     }
 
-    pub fn tell_write(&mut self, key: u64, is_delete: bool, story: &mut Story<Store>, pace: Pace) {
+    pub fn animate_write(
+        &mut self,
+        key: u64,
+        is_delete: bool,
+        story: &mut Story<Store>,
+        pace: Pace,
+    ) {
         let entry = self.write(key, is_delete);
-        let (head, what) = match is_delete {
-            true => (format!("Key {key} is deleted."), "A tombstone"),
-            false => (format!("Key {key} is written."), "The entry"),
+        let (head, what) = if is_delete {
+            (format!("Key {key} is deleted."), "A tombstone")
+        } else {
+            (format!("Key {key} is written."), "The entry")
         };
         let places = if self.lsm.log().is_empty() { "" } else { "to the end of the log, and " };
         let text = format!("{what} goes {places}into the memtable. No SSTable is touched.");
@@ -93,17 +104,17 @@ impl Store {
             .saying(head, text)
             .about(key_subject(key));
         let tone = if pace == Pace::Slow { Tone::Plain } else { Tone::Minor };
-        self.tell(story, step.in_tone(tone).lasting(pace.step()));
+        self.add_step(story, step.in_tone(tone).lasting(pace.step()));
     }
 
-    pub fn tell_batch(&mut self, story: &mut Story<Store>) {
+    pub fn animate_batch(&mut self, story: &mut Story<Store>) {
         let tenths = |store: &Store| store.workload.done() * CAPTIONS / store.operations();
         let tenths_before = tenths(self);
         self.run_batch(self.batch_size());
         let mut step = Step::new(Touch::Written, Detail::Other).lasting(BATCH);
         if tenths(self) > tenths_before {
             let done = count(self.workload.done() as usize, "operation");
-            // A caption stays while the picture moves on, so it counts only what has come to rest.
+            // A caption stays on screen during later steps, so it names only numbers that are final.
             step = match (self.workload.left() > 0, self.lsm.compaction().is_some()) {
                 (true, _) => {
                     step.saying(format!("The workload has passed {done}."), self.progress())
@@ -114,12 +125,16 @@ impl Store {
                 (false, false) => step.saying(format!("All {done} are done."), self.summary()),
             };
         }
-        self.tell(story, step);
+        self.add_step(story, step);
     }
 
+    /// After the workload, lets compaction work for the length of one batch.
     pub fn catch_up(&mut self, story: &mut Story<Store>) {
         let before = *self.lsm.counters();
-        self.keep_up(u64::from(self.batch_size()) * u64::from(self.settings.speed), &mut None);
+        self.flush_and_compact(
+            u64::from(self.batch_size()) * u64::from(self.settings.speed),
+            &mut None,
+        );
         if *self.lsm.counters() != before {
             let mut step = Step::new(Touch::Moved, Detail::Other).lasting(BATCH);
             if self.room_needed.is_some() {
@@ -129,7 +144,7 @@ impl Store {
             } else if self.lsm.compaction().is_none() {
                 step = step.saying("The last compaction has ended.", self.summary());
             }
-            self.tell(story, step);
+            self.add_step(story, step);
         }
     }
 

@@ -7,7 +7,7 @@ use storage::lsm::{Entry, Lsm};
 const TOMBSTONE: u32 = 1 << 31;
 
 #[derive(Clone, Default, Hash)]
-pub struct Promises {
+pub struct LatestWrites {
     /// Only the version of each key is kept, to save memory. 0: the key was never written.
     by_key: CowVec<u32>,
     /// The days with writes, in order.
@@ -22,13 +22,15 @@ struct Day {
     values: u32,
 }
 
-impl Promises {
+impl LatestWrites {
     pub fn record(&mut self, entry: Entry) {
         if self.days.last().is_none_or(|last| last.number != entry.day) {
             self.days.push(Day { number: entry.day, first_version: entry.version, values: 0 });
         }
         let marked = if entry.is_tombstone { entry.version | TOMBSTONE } else { entry.version };
         let earlier = std::mem::replace(self.by_key.entry(entry.key as usize), marked);
+
+        // The new write counts for today, and the one that it replaces no longer for its day.
         for (version, change) in [(marked, 1), (earlier, -1)] {
             let is_value = (1..TOMBSTONE).contains(&version);
             if is_value && let Some(day) = self.days.get_mut(self.day_index(version)) {
