@@ -20,17 +20,20 @@ impl Actions for Rules {
 
     fn action_buttons(world: &World) -> Vec<ActionButton<Action>> {
         let again_at = |point: Point| Action::Again(point.word().into());
-        let mut offers =
+        let mut buttons =
             vec![ActionButton::new("Run without a crash", again_at(Point::Never), 'a')];
         if world.settings.variant != Variant::OnePhase {
-            offers.push(ActionButton::new("Crash A after the votes", again_at(Point::Voted), 'v'));
+            buttons.push(ActionButton::new("Crash A after the votes", again_at(Point::Voted), 'v'));
         }
-        offers.push(match world.settings.variant {
+
+        buttons.push(match world.settings.variant {
             Variant::Percolator => {
                 ActionButton::new("Crash A after the primary", again_at(Point::Decided), 't')
             }
             _ => ActionButton::new("Crash A and B together", again_at(Point::Together), 't'),
         });
+
+        // Each crash point also has a button on the node that would crash.
         for (point, _, label) in
             world.settings.points().filter(|(point, ..)| *point != Point::Never)
         {
@@ -40,29 +43,31 @@ impl Actions for Rules {
                 COORDINATOR
             };
             let label = format!("Crash {}", label.replace("Last participant", &world.name(id)));
-            offers.push(ActionButton {
+            buttons.push(ActionButton {
                 label,
                 act: again_at(point),
                 subject: Some(cluster::node(id)),
                 key: None,
             });
         }
+
+        // In these labels, `@` is replaced by the node's name.
         for id in record::blocked(world) {
             let number = u32::from(id) + 1;
-            offers.push(world.node_offer(
+            buttons.push(world.node_offer(
                 id,
                 "Commit on @ by hand",
                 Action::CommitPrepared(number),
                 'y',
             ));
-            offers.push(world.node_offer(
+            buttons.push(world.node_offer(
                 id,
                 "Roll back on @ by hand",
                 Action::RollbackPrepared(number),
                 'u',
             ));
         }
-        offers
+        buttons
     }
 
     fn replaces(action: &Action, setting: Setting) -> bool {
@@ -78,6 +83,7 @@ impl Actions for Rules {
     }
 }
 
+/// Begins a new transaction, with a crash at the point that a link calls `word`.
 fn again(world: &mut World, word: &str) -> Result<(), String> {
     let Some((point, ..)) = world.settings.points().find(|(_, known, _)| *known == word) else {
         let words: Vec<_> = world.settings.points().map(|(_, word, _)| word).collect();
@@ -90,6 +96,7 @@ fn again(world: &mut World, word: &str) -> Result<(), String> {
     Ok(())
 }
 
+/// An operator ends a prepared transaction by hand.
 fn resolve(world: &mut World, number: u32, outcome: Outcome) -> Result<(), String> {
     let id = world.running_id(number)?;
     if !record::blocked(world).contains(&id) {
@@ -98,6 +105,7 @@ fn resolve(world: &mut World, number: u32, outcome: Outcome) -> Result<(), Strin
             world.name(id)
         ));
     }
+
     let verb = if outcome == Outcome::Commit { "commits" } else { "rolls back" };
     let head = format!("An operator {verb} the transaction on {}.", world.name(id));
     world.log_event(

@@ -1,4 +1,4 @@
-//! What happens, in words.
+//! The sentences of the event log, and the words for states and log entries.
 
 use crate::model::{Entry, FIRST_PARTICIPANT, Outcome, State, Variant};
 use crate::{World, record};
@@ -67,21 +67,23 @@ pub fn logged(world: &mut World, id: NodeId, entry: Entry) {
     };
     let is_split = [Outcome::Commit, Outcome::Abort]
         .iter()
-        .all(|it| !record::ended_with(world, *it).is_empty());
-    tell(world, if is_split { Tone::Bad } else { Tone::Plain }, id, does, text);
+        .all(|outcome| !record::ended_with(world, *outcome).is_empty());
+    log_action(world, if is_split { Tone::Bad } else { Tone::Plain }, id, does, text);
 }
 
-/// Calls a node by its role, as the lessons do.
-fn tell(world: &mut World, tone: Tone, id: NodeId, does: &str, text: &str) {
-    let role = match world.settings.variant {
-        _ if !world.settings.setup().participants().contains(&id) => "Coordinator",
-        Variant::Percolator => "Row",
-        _ => "Database",
+/// Logs what a node does, and names it by its role, as the lessons do.
+fn log_action(world: &mut World, tone: Tone, id: NodeId, does: &str, text: &str) {
+    let role = if !world.settings.setup().participants().contains(&id) {
+        "Coordinator"
+    } else if world.settings.variant == Variant::Percolator {
+        "Row"
+    } else {
+        "Database"
     };
     world.log_event(tone, Some(id), &format!("{role} {} {does}.", world.name(id)), text);
 }
 
-/// Tells only a participant's first timeout in doubt, because the later ones repeat it.
+/// Logs only a participant's first timeout in doubt, because the later ones repeat it.
 pub fn timed_out(world: &mut World, id: NodeId) {
     let is_first = record::time_in_doubt(world, id) < 2 * world.settings.timeout.micros();
     if is_first && record::blocked(world).contains(&id) {
@@ -91,7 +93,7 @@ pub fn timed_out(world: &mut World, id: NodeId) {
             }
             _ => "It has voted yes, and its timeout has passed.",
         };
-        tell(world, Tone::Warn, id, "has heard no outcome", text);
+        log_action(world, Tone::Warn, id, "has heard no outcome", text);
     }
 }
 

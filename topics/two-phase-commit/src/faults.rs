@@ -1,15 +1,18 @@
-//! The guarantees and faults for the failure search. The workload is the transaction with which
-//! every run begins.
+//! The plan for the failure search, which tries sequences of faults until a guarantee breaks. It
+//! lists the guarantees, the faults to draw from, and the settings that would prevent a failure.
+//! The workload is the transaction with which every run begins.
 
 use crate::model::{COORDINATOR, Doubt, Point, Variant};
-use crate::record::{ATOMIC, TIMEOUTS_IN_DOUBT, UNBLOCKED};
+use crate::record::Invariant;
+use crate::record::TIMEOUTS_IN_DOUBT;
 use crate::settings::{Action, Setting, Settings};
 use cluster::{CommonFaults, letter, node, step_sentence};
 use explainer::faults::{FaultKind, Guarantee, Move, Plan, Remedy, settings_of};
 use explainer::settings::Choice;
 use explainer::{Event, LinkAction, Player};
 
-/// A crash at a random time never falls between two messages of one broadcast.
+/// A crash at a random time never falls between two messages of one broadcast, so the search plans
+/// these crashes explicitly.
 const WITHIN_BROADCASTS: [(Point, &str); 3] = [
     (Point::AskedOne, "A is set to crash after it has asked only B."),
     (Point::PrecommittedOne, "A is set to crash after its pre-commit to only B."),
@@ -24,12 +27,15 @@ pub fn plan(run: &dyn Player) -> Result<Plan, String> {
         CommonFaults::<Action>::new(setup.nodes(), COORDINATOR, 0..2 * TIMEOUTS_IN_DOUBT * timeout);
     // A pause outlasts a timeout, but is too short to count as blocking by itself.
     let brief = CommonFaults::<Action>::new(setup.nodes(), COORDINATOR, 0..3 * timeout);
+
+    // The plain outage is listed as often as there are planned crashes, so that it is drawn as often.
     let mut coordinator_crashes = vec![common.outage(&[COORDINATOR]); WITHIN_BROADCASTS.len()];
     for (point, _) in WITHIN_BROADCASTS.into_iter().filter(|(point, _)| point.is_in(setup.variant))
     {
         let crash = Move::fault(crash_at(point), "A will crash").about(node(COORDINATOR));
         coordinator_crashes.push(vec![crash, common.restart(COORDINATOR)]);
     }
+
     let guesses = setup.participants().flat_map(|id| {
         [
             (Action::CommitPrepared(node(id).id), "Commit"),
@@ -39,6 +45,8 @@ pub fn plan(run: &dyn Player) -> Result<Plan, String> {
             vec![Move::fault(action, format!("{noun} on {}", letter(id))).about(node(id))]
         })
     });
+
+    // How many messages in a row the protocol needs. Faults begin within that time.
     let hops = match setup.variant {
         Variant::OnePhase => 1,
         Variant::TwoPhase => 3,
@@ -105,6 +113,7 @@ fn guarantees(settings: &Settings) -> Vec<Guarantee> {
         ],
         recipe: None,
     };
+
     let paxos = Remedy {
         name: if settings.variant == Variant::Paxos { "more coordinators" } else { "Paxos commit" }
             .into(),
@@ -114,6 +123,7 @@ fn guarantees(settings: &Settings) -> Vec<Guarantee> {
         ],
         recipe: None,
     };
+
     let guarantee = |check, title, remedy| Guarantee {
         check,
         title,
@@ -123,7 +133,7 @@ fn guarantees(settings: &Settings) -> Vec<Guarantee> {
         ..Guarantee::default()
     };
     vec![
-        guarantee(ATOMIC.key, "All commit, or none does", waiting),
-        guarantee(UNBLOCKED.key, "No participant stays blocked", paxos),
+        guarantee(Invariant::Atomic.key(), "All commit, or none does", waiting),
+        guarantee(Invariant::Unblocked.key(), "No participant stays blocked", paxos),
     ]
 }

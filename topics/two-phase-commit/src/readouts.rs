@@ -1,6 +1,7 @@
 //! The readouts and checks of the current transaction.
 
 use crate::model::{BALANCE, Outcome, State};
+use crate::record::Invariant;
 use crate::{Rules, World, record};
 use cluster::Readouts;
 use explainer::{Check, Ranked, Readout};
@@ -52,6 +53,6 @@ impl Readouts for Rules {
     }
 
     fn checks(world: &World) -> Vec<Check> {
-        world.violations.checks(&[record::ATOMIC, record::UNBLOCKED])
+        world.violations.checks(Invariant::CLAIMS)
     }
 }

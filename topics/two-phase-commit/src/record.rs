@@ -1,26 +1,30 @@
-//! What has happened to the current transaction: its costs, the locks that it holds, and the
-//! planned crash.
+//! Observes the current transaction from outside the nodes. It counts the costs, times the locks,
+//! checks the invariants, and crashes a node when that reaches the planned point of the protocol.
 
 use crate::model::{
-    COORDINATOR, Doubt, Entry, FIRST_PARTICIPANT, Input, Outcome, Point, State, Variant,
+    COORDINATOR, Doubt, Entry, FIRST_PARTICIPANT, Input, Outcome, Point, Setup, State, Variant,
 };
 use crate::server::{self, Node, Report};
 use crate::settings::Action;
 use crate::{Rules, World, captions};
 use cluster::{Fault, NodeId, Simulation};
-use explainer::report::Claim;
 use sim::{Micros, SECOND};
 
-pub const ATOMIC: Claim = Claim::new(
-    "atomic",
-    "No participant commits while another aborts",
-    "One participant committed while another aborted",
-);
-pub const UNBLOCKED: Claim = Claim::new(
-    "unblocked",
-    "No running participant stays in doubt for four timeouts",
-    "A running participant stayed in doubt for four timeouts",
-);
+explainer::checks! {
+    pub enum Invariant {
+        Atomic = (
+            "atomic",
+            "No participant commits while another aborts",
+            "One participant committed while another aborted",
+        ),
+        Unblocked = (
+            "unblocked",
+            "No running participant stays in doubt for four timeouts",
+            "A running participant stayed in doubt for four timeouts",
+        ),
+    }
+}
+
 pub const TIMEOUTS_IN_DOUBT: Micros = 4;
 
 #[derive(Clone, Default, Hash)]
@@ -65,7 +69,7 @@ pub enum Incident {
 
 impl Record {
     pub fn has_passed(&self, point: Point) -> bool {
-        self.passed >> point as u32 & 1 == 1
+        self.passed & (1 << point as u32) != 0
     }
 
     pub fn note_incident(&mut self, id: NodeId, incident: Incident) {
@@ -103,28 +107,9 @@ impl Simulation for Rules {
             }
             Report::Passes(point) => pass(world, id, point),
             Report::TimedOut => {
-                let limit = TIMEOUTS_IN_DOUBT * world.settings.timeout.micros();
-                let since = world.record.row(id).queue_since.max(world.record.row(id).prepared_at);
-                if blocked(world).contains(&id)
-                    && since.is_some_and(|since| world.now - since >= limit)
-                {
-                    world.violate(
-                        UNBLOCKED,
-                        format!("{} still holds its lock, and knows no outcome.", world.link(id)),
-                    );
-                }
-                match (world.settings.variant, world.settings.doubt) {
-                    _ if world.record.row(id).prepared_at.is_none() => {
-                        world.record.note_incident(id, Incident::GaveUp)
-                    }
-                    _ if !blocked(world).contains(&id) => {}
-                    (Variant::TwoPhase, Doubt::Abort | Doubt::Commit) => {
-                        world.record.note_incident(id, Incident::EndedOnItsOwn)
-                    }
-                    (Variant::Percolator, _) => {
-                        world.record.note_incident(id, Incident::LockExpired)
-                    }
-                    _ => {}
+                check_blocking(world, id);
+                if let Some(incident) = incident_at_timeout(world, id) {
+                    world.record.note_incident(id, incident);
                 }
                 captions::timed_out(world, id);
             }
@@ -139,6 +124,7 @@ impl Simulation for Rules {
         if world.record.is_resetting {
             return;
         }
+
         update_row(world, id);
         if world.is_up(id) {
             if state(world, id).is_in_doubt() {
@@ -199,20 +185,14 @@ pub fn begin(world: &mut World, crash: Point) {
         // It is refused for the nodes that are running.
         _ = world.act(&Action::Restart(u32::from(id) + 1));
     }
+
     let round = world.record.round + 1;
     world.record = Record {
         round,
         began: world.now,
         earlier_messages: world.network.sent,
         crash: Some(crash),
-        planned_crashes: match crash {
-            _ if !crash.is_in(setup.variant) => Vec::new(),
-            Point::Together => {
-                vec![(COORDINATOR, Point::ToldOne), (FIRST_PARTICIPANT, Point::Ended)]
-            }
-            _ if crash.is_of_participant() => vec![(setup.participants, crash)],
-            _ => vec![(COORDINATOR, crash)],
-        },
+        planned_crashes: planned_crashes(&setup, crash),
         rows: vec![Row::default(); setup.participants.into()],
         ..Record::default()
     };
@@ -224,10 +204,24 @@ pub fn begin(world: &mut World, crash: Point) {
     }
 }
 
+/// Which nodes are to crash, and at which points of the protocol.
+fn planned_crashes(setup: &Setup, crash: Point) -> Vec<(NodeId, Point)> {
+    if !crash.is_in(setup.variant) {
+        Vec::new()
+    } else if crash == Point::Together {
+        vec![(COORDINATOR, Point::ToldOne), (FIRST_PARTICIPANT, Point::Ended)]
+    } else if crash.is_of_participant() {
+        vec![(setup.participants, crash)]
+    } else {
+        vec![(COORDINATOR, crash)]
+    }
+}
+
+/// A node has reached a point of the protocol. It crashes if that is planned, and otherwise goes on.
 fn pass(world: &mut World, id: NodeId, point: Point) {
-    if id
-        == if point.is_of_participant() { world.settings.setup().participants } else { COORDINATOR }
-    {
+    let last_participant = world.settings.setup().participants;
+    let owner_of_point = if point.is_of_participant() { last_participant } else { COORDINATOR };
+    if id == owner_of_point {
         world.record.passed |= 1 << point as u32;
     }
     match world.record.planned_crashes.iter().position(|planned| *planned == (id, point)) {
@@ -253,9 +247,33 @@ fn update_row(world: &mut World, id: NodeId) {
         State::Working => {}
         State::Prepared | State::Precommitted => row.prepared_at = row.prepared_at.or(Some(now)),
         State::Ended(_) if row.ended_at.is_none() => {
-            (row.ended_at, row.released) = (Some(now), waiting)
+            row.ended_at = Some(now);
+            row.released = waiting;
         }
         State::Ended(_) => {}
+    }
+}
+
+fn incident_at_timeout(world: &World, id: NodeId) -> Option<Incident> {
+    if world.record.row(id).prepared_at.is_none() {
+        return Some(Incident::GaveUp);
+    }
+    if !blocked(world).contains(&id) {
+        return None;
+    }
+    match (world.settings.variant, world.settings.doubt) {
+        (Variant::TwoPhase, Doubt::Abort | Doubt::Commit) => Some(Incident::EndedOnItsOwn),
+        (Variant::Percolator, _) => Some(Incident::LockExpired),
+        _ => None,
+    }
+}
+
+fn check_blocking(world: &mut World, id: NodeId) {
+    let limit = TIMEOUTS_IN_DOUBT * world.settings.timeout.micros();
+    let since = world.record.row(id).queue_since.max(world.record.row(id).prepared_at);
+    if blocked(world).contains(&id) && since.is_some_and(|since| world.now - since >= limit) {
+        let why = format!("{} still holds its lock, and knows no outcome.", world.link(id));
+        world.violate(Invariant::Unblocked, why);
     }
 }
 
@@ -264,7 +282,7 @@ fn check_atomicity(world: &mut World) {
     let aborted = ended_with(world, Outcome::Abort);
     if let (Some(committed), Some(aborted)) = (committed.first(), aborted.first()) {
         world.violate(
-            ATOMIC,
+            Invariant::Atomic,
             format!(
                 "{} has committed, but {} has aborted.",
                 world.link(*committed),

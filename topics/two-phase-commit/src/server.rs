@@ -19,6 +19,7 @@ pub struct Node {
     /// The participants whose vote has arrived since the last restart, even after the decision.
     pub yes_votes: NodeSet,
     pub no_votes: NodeSet,
+    /// The effects that wait for the forced write to finish.
     pending: Vec<Effect>,
 }
 
@@ -33,6 +34,7 @@ pub struct Packet {
 #[derive(Clone, Copy, PartialEq, Hash)]
 pub enum Timer {
     Disk,
+    /// The timeout of the protocol.
     Patience,
 }
 
@@ -137,6 +139,7 @@ fn step(context: &mut Context, input: Input) {
     context.node.pending.extend(effects);
 }
 
+/// Carries out pending effects, until one has to wait for the disk or passes a crash point.
 pub fn proceed(context: &mut Context) {
     while context.node.writing.is_none() && !context.node.pending.is_empty() {
         match context.node.pending.remove(0) {

@@ -62,9 +62,10 @@ impl SettingRules for Settings {
     }
 
     fn caveats(&self) -> Vec<(Setting, String)> {
-        let caveat =
-            (Setting::Crash, "This protocol has no such point, so nothing crashes.".into());
-        (!self.crash.is_in(self.variant)).then_some(caveat).into_iter().collect()
+        if self.crash.is_in(self.variant) {
+            return Vec::new();
+        }
+        vec![(Setting::Crash, "This protocol has no such point, so nothing crashes.".into())]
     }
 }
 

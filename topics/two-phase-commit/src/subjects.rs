@@ -15,8 +15,8 @@ impl Subjects for Rules {
     const NODE: &'static str = "node";
 
     fn heading(world: &World) -> String {
-        let [committed, aborted] =
-            [Outcome::Commit, Outcome::Abort].map(|it| record::ended_with(world, it).len());
+        let [committed, aborted] = [Outcome::Commit, Outcome::Abort]
+            .map(|outcome| record::ended_with(world, outcome).len());
         format!(
             "Of {} participants, {committed} committed and {aborted} aborted",
             world.settings.participants
@@ -36,14 +36,14 @@ impl Subjects for Rules {
     }
 
     fn facts(world: &World, id: NodeId, node: &Node) -> Vec<String> {
-        let mut facts: Vec<_> = node
-            .log
-            .last()
-            .map(|entry| format!("its log ends with {}", entry_words(*entry)))
-            .into_iter()
-            .collect();
+        let mut facts = Vec::new();
+        if let Some(entry) = node.log.last() {
+            facts.push(format!("its log ends with {}", entry_words(*entry)));
+        }
         let waiting = record::waiting(world, id) as usize;
-        facts.extend((waiting > 0).then(|| format!("{} waiting", count(waiting, "transaction"))));
+        if waiting > 0 {
+            facts.push(format!("{} waiting", count(waiting, "transaction")));
+        }
         facts
     }
 
@@ -55,9 +55,10 @@ impl Subjects for Rules {
             Message::No => Label::reply("no", outcome_colour(Outcome::Abort)),
             Message::Precommit => Label::request("pre-commit", PRECOMMIT),
             Message::Precommitted => Label::reply("ack", PRECOMMIT),
-            Message::Decision(it @ Outcome::Commit) => Label::request("commit", outcome_colour(it)),
-            Message::Decision(it @ Outcome::Abort) => {
-                Label::request(word("abort", "rollback"), outcome_colour(it))
+            Message::Decision(outcome) => {
+                let is_commit = outcome == Outcome::Commit;
+                let text = if is_commit { "commit" } else { word("abort", "rollback") };
+                Label::request(text, outcome_colour(outcome))
             }
             Message::Done => Label::reply("ack", Token::Blue),
             Message::Ask => Label::request("outcome?", Token::Gold),

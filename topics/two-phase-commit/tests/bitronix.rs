@@ -56,6 +56,7 @@ fn transfers_block_and_end_as_recorded_from_bitronix() {
     for (_, word, _) in Settings::new().points() {
         assert!(cases.iter().any(|case| case["crash"] == word), "no transfer crashes at “{word}”");
     }
+
     for (seed, case) in (0..).zip(&cases) {
         let mut world = World::build(&settings(case), seed);
         assert_settles_as(&mut world, &case["seen"], case);
@@ -67,12 +68,14 @@ fn transfers_block_and_end_as_recorded_from_bitronix() {
         if let Some(messages) = case["messages"].as_u64() {
             assert_eq!(u64::from(record::messages(&world)), messages, "{case}");
         }
+
         for step in case.list("steps") {
             let action = if step["do"] == "crash" { Action::Crash } else { Action::Restart };
             world.act(&action(step.u32("node"))).expect("a possible step");
             assert_settles_as(&mut world, &step["seen"], case);
         }
     }
+
     runs::agrees(
         "transfers between several databases: PostgreSQL 15 under the transaction manager \
          Bitronix 2.1, with votes of no and a crash at each point of two-phase commit, on the \

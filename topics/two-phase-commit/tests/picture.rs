@@ -13,7 +13,7 @@ fn percolator_has_timestamps_only_on_request() {
         assert_eq!(
             scene
                 .shapes()
-                .filter(|it| matches!(it, Shape::Text { text, .. } if text == record))
+                .filter(|shape| matches!(shape, Shape::Text { text, .. } if text == record))
                 .count(),
             3
         );
@@ -32,7 +32,7 @@ fn what_follows_a_crash_leaves_a_trace() {
                 "two-phase-commit?spread=constant&timeout=400&protocol={protocol}{more}&t=900ms"
             ));
             let scene = player.scene(&View { parts: Parts::ALL, ..View::sized(1_000.0, 700.0) });
-            scene.shapes().any(|it| matches!(it, Shape::Text { text, .. } if text == trace))
+            scene.shapes().any(|shape| matches!(shape, Shape::Text { text, .. } if text == trace))
         };
         assert!(has_trace(&format!("&crash={crash}")) && !has_trace(""), "{trace}");
     }

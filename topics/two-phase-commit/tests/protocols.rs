@@ -21,12 +21,13 @@ fn restart_all(world: &mut World) {
 }
 
 fn is_settled(world: &World) -> bool {
-    world.violations.holds(record::ATOMIC)
+    world.violations.holds(record::Invariant::Atomic)
         && record::participants_that(world, State::is_in_doubt).is_empty()
 }
 
 #[test]
 fn costs_follow_the_formulas() {
+    // With n participants, and f coordinators that may fail: [messages, forced log writes].
     for n in 2..=4 {
         let costs = |protocol: &str| {
             ["messages", "forced"]
@@ -63,7 +64,7 @@ fn every_crash_point_crashes_a_node_and_only_two_phase_commit_blocks() {
             let blocks =
                 variant == Variant::TwoPhase && (Point::AskedOne..Point::Told).contains(&crash);
             assert_eq!(!record::blocked(&world).is_empty(), blocks, "{place}");
-            assert_eq!(world.violations.holds(record::UNBLOCKED), !blocks, "{place}");
+            assert_eq!(world.violations.holds(record::Invariant::Unblocked), !blocks, "{place}");
             restart_all(&mut world);
             world.advance(6 * SECOND);
             assert!(is_settled(&world), "{place}");
@@ -94,6 +95,7 @@ fn random_faults_never_split_the_outcome_and_a_repair_ends_all_doubt() {
             ];
             _ = world.act(&faults[random.below(5) as usize]);
         }
+
         _ = world.act(&Action::Heal);
         restart_all(&mut world);
         world.advance(world.now + 10 * SECOND);

@@ -36,6 +36,7 @@ fn a_participant_answers_as_recorded_from_postgresql() {
                 "probe" => None,
                 other => panic!("no step is called {other}"),
             };
+
             let effects = input.map_or(Vec::new(), |input| machine.step(&setup, input));
             let was_durable = durable;
             for effect in &effects {
@@ -44,6 +45,7 @@ fn a_participant_answers_as_recorded_from_postgresql() {
                     durable = if matches!(effect, Effect::Force(_)) { log.len() } else { durable };
                 }
             }
+
             let answer = match word {
                 "prepare" if effects.contains(&Effect::Send(COORDINATOR, Message::Yes)) => {
                     Some("PREPARE TRANSACTION")
@@ -54,6 +56,7 @@ fn a_participant_answers_as_recorded_from_postgresql() {
                 }
                 _ => None,
             };
+
             let state = State::of(&log);
             let balance = if state == State::Ended(Outcome::Commit) {
                 setup.new_balance(DATABASE)
@@ -66,6 +69,7 @@ fn a_participant_answers_as_recorded_from_postgresql() {
             assert_eq!(step["balance"], balance, "{step} in {case}");
         }
     }
+
     runs::agrees(
         "transactions in one database: PostgreSQL 15, on the answer, the lock, the balance and \
          the prepared transactions after each random step, error or crash; no coordinator takes \

@@ -37,9 +37,11 @@ fn fit(text: &str) -> Fit {
         text.lines().take(EXAMINED_LINES).flat_map(|line| line.split(['|', '│', ',', ';', '\t']));
     let cells: Vec<_> = cells.map(|cell| cell.trim().trim_matches('"')).collect();
     let has = |name: &str| cells.iter().any(|cell| cell.eq_ignore_ascii_case(name));
-    Fit::Certain
-        .only_if(has("gid") && has("prepared"))
-        .max(Fit::Likely.only_if(text.contains("pg_prepared_xacts")))
+    if has("gid") && has("prepared") {
+        Fit::Certain
+    } else {
+        Fit::Likely.only_if(text.contains("pg_prepared_xacts"))
+    }
 }
 
 fn read(text: &Text) -> Result<Reading, String> {

@@ -1,4 +1,5 @@
-//! People paste this view because something waits for a lock that no session holds.
+//! The rules that diagnose a paste of `pg_prepared_xacts`. People paste it because something waits
+//! for a lock that no session holds: that of an *orphan*, a prepared transaction that nobody ends.
 
 use super::view::View;
 use explainer::own_data::{Finding, Rule};
@@ -13,8 +14,10 @@ const ORPHAN_MS: u64 = 10 * MINUTE_MS;
 fn holds_locks(view: &View) -> Option<Finding> {
     let oldest = view.transactions.first()?;
     let newest = view.transactions.last()?;
+    // The paste does not say what time it is, so ages are measured against the newest transaction.
+    let transactions = view.transactions.iter();
     let orphans: Vec<_> =
-        view.transactions.iter().filter(|it| newest.time_ms - it.time_ms >= ORPHAN_MS).collect();
+        transactions.filter(|older| newest.time_ms - older.time_ms >= ORPHAN_MS).collect();
     let finding = if orphans.is_empty() {
         Finding::risk(format!(
             "“{}” has held its locks since {}.",
@@ -37,6 +40,7 @@ fn holds_locks(view: &View) -> Option<Finding> {
             oldest.gid.brief()
         ))
     };
+
     let finding = finding
         .check(
             "`SELECT gid, database, now() - prepared FROM pg_prepared_xacts` shows each one’s \
@@ -52,7 +56,7 @@ fn holds_locks(view: &View) -> Option<Finding> {
     Some(
         finding
             .lesson("two-phase-commit/orphan.6")
-            .on(orphans.into_iter().chain([oldest]).map(|it| it.prepared.at)),
+            .on(orphans.into_iter().chain([oldest]).map(|transaction| transaction.prepared.at)),
     )
 }
 

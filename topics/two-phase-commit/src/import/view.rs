@@ -1,4 +1,5 @@
-//! The facts in a paste of `pg_prepared_xacts`.
+//! Reads the rows of `pg_prepared_xacts`, from one or several pasted query results. A *gid* is the
+//! name that the coordinator has given a prepared transaction.
 
 use explainer::own_data::{Span, Text};
 use parsers::named_rows::{self, Cell, Table};
@@ -47,15 +48,15 @@ impl View {
                 None => gaps.push(Span::whole_line(row.line())),
             }
         }
-        transactions.sort_by_key(|it| (it.time_ms, it.gid.text.clone(), it.identity.clone()));
-        transactions.dedup_by(|one, other| {
-            let agree = one
-                .identity
-                .iter()
-                .zip(&other.identity)
-                .all(|(a, b)| a == b || a.is_empty() || b.is_empty());
-            agree && one.time_ms == other.time_ms && one.gid.text == other.gid.text
+
+        // Several results may list the same transaction.
+        transactions.sort_by_key(|row| (row.time_ms, row.gid.text.clone(), row.identity.clone()));
+        transactions.dedup_by(|later, earlier| {
+            let mut columns = later.identity.iter().zip(&earlier.identity);
+            let agree = columns.all(|(a, b)| a == b || a.is_empty() || b.is_empty());
+            agree && later.time_ms == earlier.time_ms && later.gid.text == earlier.gid.text
         });
+
         match transactions[..] {
             [] if results.is_empty() || !gaps.is_empty() => Err(NOT_THE_VIEW.into()),
             [] if has_condition(text) => Err(FILTERED.into()),
@@ -70,6 +71,7 @@ fn implied_header(values: &[&str]) -> Option<Vec<&'static str>> {
     (transaction.parse::<u32>().is_ok() && prepared.contains(':')).then(|| COLUMNS.into())
 }
 
+/// Whether the pasted query has a `WHERE`.
 fn has_condition(text: &Text) -> bool {
     let parts = text.commands.iter().map(|(_, command)| command.as_str()).chain([text.as_str()]);
     parts

@@ -20,10 +20,12 @@ pub struct Acceptor {
     promised: Ballot,
     accepted: Option<(Ballot, Outcome)>,
     attempt: Option<Attempt>,
+    /// The participants that have acknowledged the outcome.
     done: NodeSet,
 }
 
 impl Acceptor {
+    /// Recovers the acceptor's promise and accepted outcome from its log.
     pub fn new(log: &[Entry]) -> Acceptor {
         let mut acceptor = Acceptor::default();
         for entry in log {
@@ -39,7 +41,7 @@ impl Acceptor {
         acceptor
     }
 
-    /// Only a leader learns the outcome.
+    /// Whether this node leads a ballot, or has led one to its end: only a leader learns the outcome.
     pub fn leads(&self) -> bool {
         self.attempt.is_some() || self.votes.decision.is_some()
     }
@@ -54,7 +56,7 @@ impl Acceptor {
                 turn.send_to_participants(self.done, Message::Decision(outcome));
                 turn.push(Effect::StartTimer);
             }
-            // It tries again only when it is asked, so that two leaders do not outbid each other
+            // After a later ballot has timed out, it tries again only when it is asked, so that two leaders do not outbid each other
             // for ever.
             (Input::Timeout, None) => {
                 let lacked_votes = self.attempt.take().is_some_and(|attempt| attempt.ballot == 0);

@@ -9,7 +9,9 @@ pub struct Coordinator {
     votes: Votes,
     has_precommitted: bool,
     has_restarted: bool,
+    /// The participants that have acknowledged the pre-commit.
     precommitted: NodeSet,
+    /// The participants that have acknowledged the outcome.
     done: NodeSet,
 }
 
@@ -23,13 +25,17 @@ impl Coordinator {
 
     pub fn step(&mut self, turn: &mut Turn, input: Input) {
         self.has_restarted |= input == Input::Restart;
-        match input {
-            Input::Begin if turn.setup.variant == Variant::OnePhase => {
+        if turn.setup.variant == Variant::OnePhase {
+            // It tells everybody to commit, and never looks at the answers.
+            if input == Input::Begin {
                 turn.push(Effect::Pass(Point::Start));
                 turn.broadcast(Message::Decision(Outcome::Commit), Point::ToldOne);
                 turn.push(Effect::Pass(Point::Told));
             }
-            _ if turn.setup.variant == Variant::OnePhase => {}
+            return;
+        }
+
+        match input {
             Input::Begin => turn.ask_for_votes(),
             Input::Restart | Input::Timeout => self.stop_waiting(turn),
             Input::Message(from, message) => self.receive(turn, from, message),
@@ -81,6 +87,7 @@ impl Coordinator {
         turn.push(Effect::StartTimer);
     }
 
+    /// After a timeout or a restart: repeats the decision, or makes one with what is known.
     fn stop_waiting(&mut self, turn: &mut Turn) {
         match self.votes.decision {
             Some(outcome) => turn.send_to_participants(self.done, Message::Decision(outcome)),

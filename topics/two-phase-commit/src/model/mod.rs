@@ -1,4 +1,14 @@
-//! The commit protocols for one transaction, as state machines without time. A `Machine` takes an
+//! Atomic commit: several databases must all commit one transaction, or all abort it.
+//!
+//! In two-phase commit, each *participant* first makes its change durable and votes yes, which
+//! gives up its right to abort. The *coordinator* commits only if all have voted yes, and logs that
+//! before it tells anybody. So no two participants can end differently. The price is that a
+//! participant *in doubt* (it has voted yes, and knows no outcome) keeps its locks while the
+//! coordinator is down. The other protocols shorten that wait: three-phase commit (Skeen, 1981,
+//! without quorums) lets the participants finish alone, Paxos commit replicates the coordinator, and
+//! Percolator stores the outcome in one of the rows. Only one transaction runs at a time here.
+//!
+//! The protocols are state machines without time. A `Machine` takes an
 //! `Input` and returns `Effect`s, which must be carried out in order: nothing after a forced log
 //! write may happen before it is on disk.
 
@@ -203,11 +213,14 @@ pub struct Machine {
 impl Machine {
     /// A node that knows only its log. Its first input is `Begin` or `Restart`.
     pub fn new(setup: &Setup, id: NodeId, log: &[Entry]) -> Machine {
-        let role = match setup.variant {
-            _ if setup.participants().contains(&id) => Role::Participant(Participant::new(log)),
-            Variant::Paxos => Role::Acceptor(Acceptor::new(log)),
-            Variant::Percolator => Role::Client(Client::default()),
-            _ => Role::Coordinator(Coordinator::new(log)),
+        let role = if setup.participants().contains(&id) {
+            Role::Participant(Participant::new(log))
+        } else {
+            match setup.variant {
+                Variant::Paxos => Role::Acceptor(Acceptor::new(log)),
+                Variant::Percolator => Role::Client(Client::default()),
+                _ => Role::Coordinator(Coordinator::new(log)),
+            }
         };
         Machine { id, role }
     }

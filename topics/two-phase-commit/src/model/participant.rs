@@ -12,7 +12,7 @@ use cluster::NodeId;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 enum Termination {
     Idle,
-    /// It collects the others' states. The first participant that answers is the new coordinator.
+    /// It collects the others' states. `leads` holds until one with a lower number answers.
     Polling {
         leads: bool,
         saw_precommit: bool,
@@ -70,15 +70,14 @@ impl Participant {
             }
             Message::Decision(outcome) => {
                 self.obey(turn, outcome);
+                // Acknowledge, unless the outcome came from another participant. Percolator's primary
+                // row answers with the outcome that really holds.
+                let is_from_peer = turn.setup.participants().contains(&from);
                 let is_primary =
                     turn.setup.variant == Variant::Percolator && turn.id == FIRST_PARTICIPANT;
-                if let Some(ended) =
-                    self.state.outcome().filter(|_| !turn.setup.participants().contains(&from))
-                {
-                    turn.send(
-                        from,
-                        if is_primary { Message::Decision(ended) } else { Message::Done },
-                    );
+                if !is_from_peer && let Some(ended) = self.state.outcome() {
+                    let answer = if is_primary { Message::Decision(ended) } else { Message::Done };
+                    turn.send(from, answer);
                 }
             }
             Message::Ask => {
@@ -93,6 +92,7 @@ impl Participant {
             }
             Message::Undecided(state) => {
                 if let Termination::Polling { leads, saw_precommit } = &mut self.termination {
+                    // The running participant with the lowest number becomes the coordinator.
                     *leads &= turn.id < from;
                     *saw_precommit |= state == State::Precommitted;
                 }
@@ -118,6 +118,7 @@ impl Participant {
         turn.push(Effect::StartTimer);
     }
 
+    /// One-phase commit: commits without a vote, if it still can.
     fn commit_unprepared(&mut self, turn: &mut Turn) {
         turn.push(Effect::Pass(Point::Unprepared));
         if turn.setup.refuser == Some(turn.id) {
@@ -142,6 +143,7 @@ impl Participant {
         }
     }
 
+    /// Aborts, unless it has already voted yes.
     fn give_up(&mut self, turn: &mut Turn) {
         if self.state.give_up().is_some() {
             self.obey(turn, Outcome::Abort);
@@ -173,6 +175,7 @@ impl Participant {
         }
     }
 
+    /// Asks whoever may know the outcome.
     fn ask(&mut self, turn: &mut Turn) {
         match turn.setup.variant {
             Variant::Percolator if turn.id == FIRST_PARTICIPANT => {}

@@ -12,7 +12,11 @@ pub struct Client {
 
 impl Client {
     pub fn step(&mut self, turn: &mut Turn, input: Input) {
+        if !self.is_running && input != Input::Begin {
+            return;
+        }
         match input {
+            // The primary row is locked first, and the others only when that has succeeded.
             Input::Begin => {
                 self.is_running = true;
                 turn.push(Effect::Pass(Point::Start));
@@ -20,7 +24,6 @@ impl Client {
                 turn.push(Effect::Pass(Point::AskedOne));
                 turn.push(Effect::StartTimer);
             }
-            _ if !self.is_running => {}
             Input::Message(from, Message::Yes) if self.votes.decision.is_none() => {
                 if self.votes.count_yes(from, turn.setup.all_participants()) {
                     turn.push(Effect::Pass(Point::Voted));

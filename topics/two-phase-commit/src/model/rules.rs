@@ -46,11 +46,14 @@ impl State {
         (self == State::Working).then_some(State::Ended(Outcome::Abort))
     }
 
+    /// Applies an outcome. A database that has not prepared can only abort.
     pub fn obey(self, outcome: Outcome) -> Option<State> {
         if self.is_in_doubt() {
             Some(State::Ended(outcome))
+        } else if outcome == Outcome::Abort {
+            self.give_up()
         } else {
-            self.give_up().filter(|_| outcome == Outcome::Abort)
+            None
         }
     }
 }

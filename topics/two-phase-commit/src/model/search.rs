@@ -26,6 +26,7 @@ impl Situation {
         for outcome in [Outcome::Commit, Outcome::Abort] {
             add(&|next| _ = next.coordinator.decide(outcome, all));
         }
+
         for (id, state) in (0..).zip(&self.participants) {
             if has(self.sent_yes, id) {
                 add(&|next| _ = next.coordinator.count_yes(id, all));
@@ -34,7 +35,9 @@ impl Situation {
             for changed in [state.prepare(), state.give_up(), obeyed].into_iter().flatten() {
                 add(&|next| {
                     next.participants[usize::from(id)] = changed;
-                    next.sent_yes |= NodeSet::from(changed == State::Prepared) << id;
+                    if changed == State::Prepared {
+                        next.sent_yes |= 1 << id;
+                    }
                 });
             }
         }

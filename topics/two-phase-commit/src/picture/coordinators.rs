@@ -1,4 +1,4 @@
-//! A coordinator, with its log.
+//! Draws a coordinator's card: its title, a server, and the last entry of its log.
 
 use super::{Stage, parts};
 use crate::model::COORDINATOR;
@@ -12,11 +12,14 @@ const NARROWEST_ENTRY: Em = Em(7.5);
 pub fn draw(sketch: &mut Sketch, stage: &Stage, id: NodeId, node: &Node) {
     let inner = parts::card(sketch, stage, id, Some(Token::Blue));
     let [head, body] = inner.rows(sketch.space.tiny, [sketch.lines(1), Track::rest()]);
-    let role = match successor(stage) {
-        Some(new) if new == id => "new leader",
-        _ if stage.setup.tolerated > 0 && node.machine.leads() => "leader",
-        _ => "coordinator",
+    let role = if successor(stage) == Some(id) {
+        "new leader"
+    } else if stage.setup.tolerated > 0 && node.machine.leads() {
+        "leader"
+    } else {
+        "coordinator"
     };
+
     let name = stage.world.name(id);
     let title = match stage.world.fault_label(id) {
         Some(fault) => Text::name(&format!("{role} {name}: {fault}"))
@@ -28,6 +31,7 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage, id: NodeId, node: &Node) {
         }
         None => Text::name(&format!("{role} {name}")).small(),
     };
+
     let is_narrow = head.w < NARROWEST_ENTRY * sketch.em;
     sketch.label(if is_narrow { Text::name(&name) } else { title }, Place::inside(head));
     let tracks = [
@@ -46,9 +50,12 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage, id: NodeId, node: &Node) {
 
 /// The coordinator that has reached an outcome in place of the first one, which is down.
 pub fn successor(stage: &Stage) -> Option<NodeId> {
+    if stage.world.is_up(COORDINATOR) {
+        return None;
+    }
     let mut leaders = stage
         .world
         .running()
         .filter(|(id, node)| !stage.is_participant(*id) && node.state().outcome().is_some());
-    leaders.next().map(|(id, _)| id).filter(|_| !stage.world.is_up(COORDINATOR))
+    leaders.next().map(|(id, _)| id)
 }

@@ -1,5 +1,6 @@
-//! A participant as a bank: its state, its account as a stack of coins under a padlock, its log and
-//! its queue.
+//! Draws a participant as a classical bank building. From the top: its name in the roof, its state
+//! on the lintel, its account as a stack of coins in the hall, the balance on the base, and its log.
+//! Transactions that wait for its lock queue beside it.
 
 use super::{Stage, money, parts};
 use crate::captions::state_word;
@@ -26,6 +27,7 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage, id: NodeId, node: &Node) {
         sketch.size != Size::Phone && !is_busy && bank.h > 2.0 * (LOWEST_HALL * sketch.em);
     let [roof, lintel, hall, base, log] =
         bank.rows(0.0, [roof, beam, Track::share(3.4), beam, beam.only_if(has_log)]);
+
     let is_up = stage.world.is_up(id);
     let stone = Style::filled(Token::Wash).outlined(Token::Soft, THIN);
     let stone = if is_up { stone } else { stone.outlined(Token::Red, THIN).dashed() };
@@ -35,6 +37,7 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage, id: NodeId, node: &Node) {
         sketch.rect(block, THIN, stone);
     }
     sketch.path(&Path::in_area(roof, &[(0.0, 1.0), (0.5, 0.0), (1.0, 1.0)]).close(), stone);
+
     let name = stage.world.name(id);
     let title = Text::name(&format!("Bank {name}")).or(&name);
     sketch.label(
@@ -62,6 +65,7 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage, id: NodeId, node: &Node) {
             parts::patience(stage, id),
         );
     }
+
     if has_log {
         parts::log(sketch, stage, id, node, log.moved(0.0, sketch.space.tiny));
     }
@@ -73,6 +77,7 @@ fn status(stage: &Stage, id: NodeId, state: State) -> (Text, Token) {
         let short = if matches!(fault, Condition::Slow { .. }) { "slow" } else { "" };
         return (Text::name(&fault.label()).or(short), Token::Red);
     }
+
     let has_given_up = stage.world.record.row(id).incident == Some(Incident::GaveUp);
     let word = Text::name(state_word(stage.setup.variant, state));
     let text = match state {

@@ -1,4 +1,5 @@
-//! Where everything stands.
+//! The layout: a card for each node, with the coordinators above the databases (or Percolator's
+//! client left of its rows), the note, and the optional *strips* above and below the nodes.
 
 use super::Extra;
 use crate::model::{FIRST_PARTICIPANT, Setup, Variant};
@@ -31,7 +32,7 @@ const CLIENT_WORDS: Em = Em(2.0 * LINE_HEIGHT.0);
 /// The room between Percolator's client and its rows, which the longest message needs.
 const NARROWEST_WIRES: Em = Em(5.4);
 
-/// How the two halves of a strip stand.
+/// How the two halves of a strip are arranged.
 #[derive(Clone, Copy, PartialEq)]
 pub enum Halves {
     Stacked,
@@ -75,6 +76,7 @@ impl Layout {
             sketch.space.small,
             [Track::rest().at_least(run.h.min(LOWEST_ABOVE_TIMELINE * sketch.em)), timeline],
         );
+
         let note = sketch.note_row(note_lines);
         let is_above = has(Extra::Decision);
         let [above, body, below] = run.rows(
@@ -87,6 +89,7 @@ impl Layout {
             sketch.space.medium,
             [strip(Extra::Points, PILL_HEIGHT), strip(Extra::Costs, LINE_HEIGHT), nodes],
         );
+
         let padding = (PADDING_SHARE * nodes.h).min(sketch.space.medium);
         let (wires, cards, queues) = match setup.variant {
             Variant::Percolator => table(sketch, nodes, setup, padding),
@@ -115,12 +118,14 @@ fn tiers(
     let top = Track::rest().at_least(LOWEST_COORDINATOR * sketch.em);
     let [mut top, wires, bottom] = area
         .rows(0.0, [top, Track::share(0.8).at_least(LOWEST_WIRES * sketch.em), Track::share(3.7)]);
-    // The first coordinator stands in the middle.
+
+    // The first coordinator goes in the middle.
     let mut coordinators = setup.coordinators();
     coordinators[..=usize::from(setup.tolerated)].rotate_left(1);
     if coordinators.len() == 1 {
         top = top.narrowed_to((WIDEST_COORDINATOR * sketch.em).min(COORDINATOR_SHARE * top.w));
     }
+
     let bank = |id| bank_and_queue(sketch, bottom, setup, id, has_queues);
     let card = |id: NodeId| match coordinators.iter().position(|other| *other == id) {
         Some(place) => top.grid(coordinators.len(), 1, gap).cell(place),
@@ -133,7 +138,8 @@ fn tiers(
     )
 }
 
-/// The payer stands left of the gap for the coin. A queue is on the side away from that gap, or
+/// The areas of a bank and of its queue. The first bank pays, and a gap for the coin separates it
+/// from the others. A queue is on the side away from that gap, or
 /// else below its bank.
 fn bank_and_queue(
     sketch: &Sketch,
@@ -150,6 +156,7 @@ fn bank_and_queue(
     if !has_queues {
         return (plot.narrowed_to(WIDEST_BANK * sketch.em), Area::default());
     }
+
     if plot.w < NARROWEST_BANK_WITH_QUEUE * sketch.em {
         let (bank, queue) = plot.split_bottom(QUEUE_BELOW * sketch.em);
         return (

@@ -82,6 +82,7 @@ impl Drawing for Rules {
                 (false, false) => coordinators::draw(&mut sketch, stage, id, node),
             }
         }
+
         if stage.is_table() {
             table::draw_pointers(&mut sketch, stage);
         } else {

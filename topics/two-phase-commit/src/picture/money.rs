@@ -32,16 +32,22 @@ pub fn draw_stack(sketch: &mut Sketch, vault: Area, balance: u32, pending: Optio
             .bottom_part(3.0 * thickness)
             .moved(THICK * (coin % 2) as f32, -thickness * coin as f32);
         let face = foot.moved(0.0, -thickness);
-        let style = match coin * COIN_VALUE {
-            below if below >= balance.min(other) => Style::line(Token::Orange, HAIRLINE).dashed(),
-            BALANCE.. => Style::filled(faded(Token::Green)).outlined(Token::Green, THIN),
-            _ => Style::filled(faded(Token::Orange)).outlined(Token::Orange, THIN),
+        let value_below = coin * COIN_VALUE;
+        let style = if value_below >= balance.min(other) {
+            Style::line(Token::Orange, HAIRLINE).dashed()
+        } else if value_below >= BALANCE {
+            Style::filled(faded(Token::Green)).outlined(Token::Green, THIN)
+        } else {
+            Style::filled(faded(Token::Orange)).outlined(Token::Orange, THIN)
         };
+
+        // A coin is a flat cylinder between two ellipses. The angles are in turns.
         let outline = Path::default().arc(face, -0.25, 0.25).arc(foot, 0.25, 0.75).close();
         sketch.path(&outline, Style::filled(Token::Card));
         sketch.path(&outline, style);
         sketch.path(&Path::default().arc(face, 0.25, 0.75), Style { fill: None, ..style });
     }
+
     let radius = stack.w / 3.8;
     let lock = Area::of_disc(vault.point(0.5, 0.55).down(0.7 * radius), radius);
     if pending.is_some() {
@@ -62,7 +68,8 @@ pub fn draw_stack(sketch: &mut Sketch, vault: Area, balance: u32, pending: Optio
     }
 }
 
-/// The coin, under the sum of all balances.
+/// Draws the payment as a coin between the banks, under the sum of all balances. If the banks have
+/// ended differently, the coin shows the money that was lost or created.
 pub fn draw_payment(sketch: &mut Sketch, stage: &Stage) {
     let [payer, payee] = [FIRST_PARTICIPANT, FIRST_PARTICIPANT + 1].map(|id| stage.layout.card(id));
     let gap = Area::between(payer.top_right(), payee.bottom_left());
@@ -72,17 +79,22 @@ pub fn draw_payment(sketch: &mut Sketch, stage: &Stage) {
         State::Working => stage.world.is_up(id),
         state => state.is_in_doubt(),
     });
-    let (look, fate) = match balance(stage, FIRST_PARTICIPANT) {
-        _ if is_open => (Look::Solid(Token::Orange), ""),
-        _ if total != due => (Look::Ghost(Token::Red), if total < due { "lost" } else { "extra" }),
-        BALANCE => (Look::Ghost(Token::Soft), "stays"),
-        _ => (Look::Solid(Token::Green), "paid"),
+    let (look, fate) = if is_open {
+        (Look::Solid(Token::Orange), "")
+    } else if total != due {
+        (Look::Ghost(Token::Red), if total < due { "lost" } else { "extra" })
+    } else if balance(stage, FIRST_PARTICIPANT) == BALANCE {
+        (Look::Ghost(Token::Soft), "stays")
+    } else {
+        (Look::Solid(Token::Green), "paid")
     };
+
     let amount = if total == due {
         BALANCE - stage.setup.new_balance(FIRST_PARTICIPANT)
     } else {
         total.abs_diff(due)
     };
+
     let side = (0.68 * gap.w).min(LARGEST_COIN * sketch.em);
     let coin = Area::around(gap.point(0.5, 0.58), side, side);
     let way = gap.grown(sketch.space.tiny).in_row(coin);
@@ -92,6 +104,7 @@ pub fn draw_payment(sketch: &mut Sketch, stage: &Stage) {
         sketch.arrow(coin.right_middle(), way.right_middle(), Style::line(colour, MEDIUM));
         sketch.circle(coin.middle(), side / 2.0 - THICK, Style::line(Token::Card, HAIRLINE));
     }
+
     sketch.label(
         Text::name(&amount.to_string()).scaled(side / sketch.em / 2.7).ink(look.text()),
         Place::at(coin.middle()),
@@ -99,11 +112,9 @@ pub fn draw_payment(sketch: &mut Sketch, stage: &Stage) {
     if !is_open {
         sketch.label(Text::name(fate).small().ink(look.colour()).optional(), Place::below(coin));
     }
-    let sum = Text::name(&total.to_string()).scaled(1.25).ink(if total == due {
-        Token::Ink
-    } else {
-        Token::Red
-    });
+
+    let sum_colour = if total == due { Token::Ink } else { Token::Red };
+    let sum = Text::name(&total.to_string()).scaled(1.25).ink(sum_colour);
     sketch.label(
         sum.over(Text::soft("in all")).optional(),
         Place::aligned_in(gap.top_part(coin.y - gap.y), 0.5, 0.5),

@@ -1,4 +1,5 @@
-//! The one sentence: under the databases, or above the coordinators.
+//! Chooses and draws the *note*: one sentence under the databases or above the coordinators, with
+//! a line to the node that it is about. In the sentences here, `@` stands for that node's name.
 
 use super::Stage;
 use super::coordinators::successor;
@@ -12,15 +13,19 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage) {
     let (id, words) = if is_above { about_decision(stage) } else { note(stage) };
     let words = about_action(stage).unwrap_or_else(|| words.replace('@', &stage.world.name(id)));
     let card = stage.layout.card(id);
+
     // In Percolator's table, a line to an upper row would cross the rows below it.
-    let target = match stage.is_table() && id != stage.setup.participants {
-        _ if is_above => card.top_middle(),
-        true => card.right_middle().right(sketch.space.medium),
-        false if stage.layout.queue(id).y > card.bottom() => {
-            card.bottom_left().right(sketch.space.tiny)
-        }
-        false if stage.is_table() => card.bottom_middle(),
-        false => card.point(0.08, 1.0),
+    let is_upper_row = stage.is_table() && id != stage.setup.participants;
+    let target = if is_above {
+        card.top_middle()
+    } else if is_upper_row {
+        card.right_middle().right(sketch.space.medium)
+    } else if stage.layout.queue(id).y > card.bottom() {
+        card.bottom_left().right(sketch.space.tiny)
+    } else if stage.is_table() {
+        card.bottom_middle()
+    } else {
+        card.point(0.08, 1.0)
     };
     sketch.note(stage.layout.note, Text::note(&words), target);
 }
@@ -57,81 +62,96 @@ fn about_decision(stage: &Stage) -> (NodeId, &'static str) {
     (COORDINATOR, words)
 }
 
-/// The database that the note is about, and its words, in which `@` stands for that database.
+/// The database whose situation matters most, and a sentence on it.
 fn note(stage: &Stage) -> (NodeId, &'static str) {
     let world = stage.world;
-    let committed = record::ended_with(world, Outcome::Commit);
-    let aborted = record::ended_with(world, Outcome::Abort);
-    let last = stage.setup.participants;
-    let doubting = record::blocked(world).last().copied();
-    let crashed = record::participants_that(world, State::is_in_doubt)
-        .into_iter()
-        .find(|id| !world.is_up(*id));
-    if let Some(id) = aborted.last().filter(|_| !committed.is_empty()) {
+    let has_committed = !record::ended_with(world, Outcome::Commit).is_empty();
+    if has_committed && let Some(id) = record::ended_with(world, Outcome::Abort).last() {
         return (*id, "@ has aborted what another bank has committed.");
     }
-    if let Some(note) = cause(stage).filter(|_| crashed.is_none()) {
+
+    let in_doubt = record::participants_that(world, State::is_in_doubt);
+    if let Some(crashed) = in_doubt.into_iter().find(|id| !world.is_up(*id)) {
+        return (crashed, "@ is down, with its promise on its disk.");
+    }
+    if let Some(note) = cause(stage) {
         return note;
     }
+    match record::blocked(world).last() {
+        Some(&id) => about_doubt(stage, id),
+        None => without_doubt(stage),
+    }
+}
+
+/// The note on a running database that is in doubt.
+fn about_doubt(stage: &Stage, id: NodeId) -> (NodeId, &'static str) {
+    let world = stage.world;
+    if stage.is_table() {
+        return match record::state(world, FIRST_PARTICIPANT) {
+            State::Ended(_) => (id, "The primary lock is gone, but @ is still locked."),
+            _ => (FIRST_PARTICIPANT, "The primary lock on @ stands for the whole transaction."),
+        };
+    }
+
     let running = stage.setup.coordinators().into_iter().filter(|id| world.is_up(*id)).count();
     let lacks_majority = stage.setup.tolerated > 0 && running <= usize::from(stage.setup.tolerated);
     let is_fixed = world.is_up(COORDINATOR)
         && record::state(world, COORDINATOR) == State::Ended(Outcome::Commit);
-    match (crashed, doubting) {
-        (Some(id), _) => (id, "@ is down, with its promise on its disk."),
-        (_, Some(id)) if stage.is_table() => match record::state(world, FIRST_PARTICIPANT) {
-            State::Ended(_) => (id, "The primary lock is gone, but @ is still locked."),
-            _ => (FIRST_PARTICIPANT, "The primary lock on @ stands for the whole transaction."),
-        },
-        (_, Some(id)) if lacks_majority => (id, "@ waits, and most coordinators are down."),
-        (_, Some(id)) if is_fixed => (id, "The outcome is fixed, but @ has not heard it."),
-        (_, Some(id)) if record::time_in_doubt(world, id) > world.settings.timeout.micros() => {
-            (id, "@ has voted yes, and still holds its lock.")
-        }
-        (_, Some(id)) if record::state(world, id) == State::Precommitted => {
-            (id, "@ knows that all have voted yes.")
-        }
-        (_, Some(id)) if !world.is_up(COORDINATOR) => {
-            (id, "@ has voted yes, and may not decide alone.")
-        }
-        (_, Some(id)) => (id, "@ has voted yes, and does not know the outcome yet."),
-        _ if committed.len() == usize::from(last) && successor(stage).is_some() => {
-            (last, "The new leader found the yes votes, and all have committed.")
-        }
-        _ if committed.len() == usize::from(last) => {
-            (last, "All have committed, and the locks are free.")
-        }
-        _ if aborted.len() == usize::from(last) && stage.has_voted_no(last) => {
-            (last, "@ voted no, so no balance has changed.")
-        }
-        _ if aborted.len() == usize::from(last) => {
-            (last, "All have aborted, and no balance has changed.")
-        }
-        _ => {
-            let id = record::participants_that(world, |state| state == State::Working)
-                .last()
-                .copied()
-                .unwrap_or(last);
-            match stage.setup.variant {
-                Variant::OnePhase if !world.is_up(id) => {
-                    (id, "@ has crashed, and forgotten the payment.")
-                }
-                _ if !world.is_up(id) => (id, "@ is down, and had promised nothing."),
-                Variant::Percolator => {
-                    (id, "A reader follows the newest write record to the data.")
-                }
-                _ => (id, "@ has locked its row, and has the change only in memory."),
-            }
-        }
+    let words = if lacks_majority {
+        "@ waits, and most coordinators are down."
+    } else if is_fixed {
+        "The outcome is fixed, but @ has not heard it."
+    } else if record::time_in_doubt(world, id) > world.settings.timeout.micros() {
+        "@ has voted yes, and still holds its lock."
+    } else if record::state(world, id) == State::Precommitted {
+        "@ knows that all have voted yes."
+    } else if !world.is_up(COORDINATOR) {
+        "@ has voted yes, and may not decide alone."
+    } else {
+        "@ has voted yes, and does not know the outcome yet."
+    };
+    (id, words)
+}
+
+/// The note while no database is in doubt: all have ended, or some have not voted yet.
+fn without_doubt(stage: &Stage) -> (NodeId, &'static str) {
+    let world = stage.world;
+    let last = stage.setup.participants;
+    let all_ended_with = |outcome| record::ended_with(world, outcome).len() == usize::from(last);
+    if all_ended_with(Outcome::Commit) {
+        return match successor(stage) {
+            Some(_) => (last, "The new leader found the yes votes, and all have committed."),
+            None => (last, "All have committed, and the locks are free."),
+        };
     }
+
+    if all_ended_with(Outcome::Abort) {
+        if stage.has_voted_no(last) {
+            return (last, "@ voted no, so no balance has changed.");
+        }
+        return (last, "All have aborted, and no balance has changed.");
+    }
+
+    let working = record::participants_that(world, |state| state == State::Working);
+    let id = working.last().copied().unwrap_or(last);
+    let words = match (stage.setup.variant, world.is_up(id)) {
+        (Variant::OnePhase, false) => "@ has crashed, and forgotten the payment.",
+        (_, false) => "@ is down, and had promised nothing.",
+        (Variant::Percolator, true) => "A reader follows the newest write record to the data.",
+        (_, true) => "@ has locked its row, and has the change only in memory.",
+    };
+    (id, words)
 }
 
 /// How a database has come to its state, if not in the usual way.
 fn cause(stage: &Stage) -> Option<(NodeId, &'static str)> {
     stage.setup.participants().filter(|id| stage.world.is_up(*id)).find_map(|id| {
         let node = stage.world.node(id)?;
+        if node.machine.leads() {
+            return Some((id, "@ has taken over from the coordinator."));
+        }
+
         let words = match (stage.world.record.row(id).incident, node.state().outcome()) {
-            _ if node.machine.leads() => "@ has taken over from the coordinator.",
             (Some(Incident::Restarted), None) => "@ has restarted, and holds its lock again.",
             (Some(Incident::Restarted), Some(_)) => "@ has restarted, and then learnt the outcome.",
             (Some(Incident::EndedByOperator), Some(_)) => {

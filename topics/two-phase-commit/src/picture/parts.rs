@@ -1,4 +1,5 @@
-//! What coordinators, databases and Percolator's rows have in common.
+//! Pieces of the picture that coordinators, databases and Percolator's rows share: cards, cells,
+//! logs, timers and queues.
 
 use super::Stage;
 use crate::captions::entry_words;
@@ -12,18 +13,18 @@ use draw::scene::{Ink, Token};
 use sketch::sizes::{BADGE_RADIUS, CARD_CORNER, ICON, THIN};
 use sketch::{Area, Em, Look, Place, Sketch, Style, Text, WIRE, faded};
 
-/// The sign of a crashed node. Its `crash_badge` stands apart, because a small sign has no room for
-/// it beside its name.
+/// The look of a crashed node. Its `crash_badge` is drawn separately, because a small icon has no
+/// room for it beside its name.
 pub const CRASHED: Look = Look::Ghost(Token::Soft);
 
-/// Returns the room inside the card.
+/// Draws a node's card, and returns the room inside it.
 pub fn card(sketch: &mut Sketch, stage: &Stage, id: NodeId, colour: Option<Token>) -> Area {
-    let style = match colour {
-        _ if !stage.world.is_up(id) => {
-            Style::filled(Token::Wash).outlined(Token::Red, THIN).dashed()
-        }
-        Some(colour) => Style::filled(Ink::with_alpha(colour, 12)).outlined(faded(colour), THIN),
-        None => Style::line(WIRE, THIN),
+    let style = if !stage.world.is_up(id) {
+        Style::filled(Token::Wash).outlined(Token::Red, THIN).dashed()
+    } else if let Some(colour) = colour {
+        Style::filled(Ink::with_alpha(colour, 12)).outlined(faded(colour), THIN)
+    } else {
+        Style::line(WIRE, THIN)
     };
     let card = stage.layout.card(id);
     sketch.rect(card, CARD_CORNER * sketch.em, style);
@@ -55,7 +56,9 @@ pub fn patience(stage: &Stage, id: NodeId) -> Option<f32> {
 }
 
 pub fn timeout_ring(sketch: &mut Sketch, area: Area, patience: Option<f32>) {
-    if let Some(left) = patience.filter(|_| !area.is_empty()) {
+    if let Some(left) = patience
+        && !area.is_empty()
+    {
         sketch.timer_ring(area.middle(), area.shorter_side() / 2.0, left, Token::Soft);
     }
 }
@@ -81,29 +84,17 @@ pub fn cell(sketch: &mut Sketch, area: Area, look: Look, text: Text) {
 /// The latest entry of a log: solid on disk, pale in memory, and dashed on the way to the disk.
 pub fn log(sketch: &mut Sketch, stage: &Stage, id: NodeId, node: &Node, area: Area) {
     let is_up = stage.world.is_up(id);
+    if is_up && let Some(entry) = node.writing {
+        let text = Text::soft("log: writing").or("writing");
+        return cell(sketch, area, Look::Ghost(entry_colour(entry)), text);
+    }
     let kept = if is_up { &node.log } else { node.disk() };
-    let (entry, look) = match (node.writing.filter(|_| is_up), kept.last()) {
-        (Some(entry), _) => {
-            return cell(
-                sketch,
-                area,
-                Look::Ghost(entry_colour(entry)),
-                Text::soft("log: writing").or("writing"),
-            );
-        }
-        (_, Some(&entry)) if kept.len() <= node.durable => {
-            (entry, Look::Solid(entry_colour(entry)))
-        }
-        (_, Some(&entry)) => (entry, Look::Tinted(entry_colour(entry))),
-        _ => {
-            return cell(
-                sketch,
-                area,
-                Look::Ghost(Token::Soft),
-                Text::soft("log: empty").or("empty"),
-            );
-        }
+    let Some(&entry) = kept.last() else {
+        return cell(sketch, area, Look::Ghost(Token::Soft), Text::soft("log: empty").or("empty"));
     };
+
+    let colour = entry_colour(entry);
+    let look = if kept.len() <= node.durable { Look::Solid(colour) } else { Look::Tinted(colour) };
     let words = entry_words(entry);
     cell(sketch, area, look, Text::name(&format!("log: {words}")).or(&words));
 }
@@ -125,12 +116,14 @@ pub fn queue(sketch: &mut Sketch, stage: &Stage, id: NodeId, area: Area) {
     if !stage.shows_queues || count + released == 0 || area.is_empty() {
         return;
     }
+
     if count == 0 {
         return sketch.label(
             Text::soft(&format!("{released} went on")).wrapping().optional(),
             Place::aligned_in(area, 0.5, 1.0),
         );
     }
+
     let text = Text::soft(&format!("{count} {}", if count == 1 { "waits" } else { "wait" }))
         .ink(Token::Blue)
         .optional();
@@ -145,7 +138,8 @@ pub fn queue(sketch: &mut Sketch, stage: &Stage, id: NodeId, area: Area) {
     }
 }
 
-/// A person for each, from the ground up. A larger crowd has smaller people, and at last dots.
+/// Draws a person for each waiting transaction, from the bottom up. A larger crowd has smaller
+/// people, and finally dots.
 /// Returns its area.
 fn draw_crowd(sketch: &mut Sketch, area: Area, count: u32) -> Area {
     const MOST_DRAWN: usize = 120;

@@ -4,6 +4,7 @@ use super::{Stage, parts};
 use draw::scene::Token;
 use sketch::sizes::{CARD_CORNER, THIN};
 use sketch::{Look, Place, Sketch, Style, Text, Track, WIRE};
+use std::cmp::Ordering;
 
 const COPIES: usize = 3;
 
@@ -23,13 +24,15 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage) {
         let [copies, caption] =
             group.inset(space.small).rows(0.0, [Track::rest(), sketch.lines(1)]);
         let name = |copy: usize| format!("{}{}", stage.world.name(id), copy + 1);
+
+        // While the database is down, its first copy is drawn as crashed and the second leads.
         let (leader, does) = if stage.world.is_up(id) { (0, "leads") } else { (1, "carries on") };
         for (copy, cell) in copies.grid(COPIES, 1, space.tiny).cells().enumerate() {
             let sign = cell.fitted(1.0);
-            let look = match copy {
-                _ if copy < leader => parts::CRASHED,
-                _ if copy == leader => Look::Solid(Token::Blue),
-                _ => Look::Tinted(Token::Blue),
+            let look = match copy.cmp(&leader) {
+                Ordering::Less => parts::CRASHED,
+                Ordering::Equal => Look::Solid(Token::Blue),
+                Ordering::Greater => Look::Tinted(Token::Blue),
             };
             sketch.database(sign, look, "");
             if copy < leader {
@@ -39,6 +42,7 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage) {
                 sketch.label(text, Place::inside(sign.split_top(sign.h / 4.0).1));
             }
         }
+
         sketch.label(
             Text::new(&format!("{} {does}", name(leader))).small().optional(),
             Place::inside(caption),

@@ -11,11 +11,10 @@ use draw::scene::Token;
 use sketch::sizes::THIN;
 use sketch::{Area, Look, Place, Sketch, Style, Text, Track, WIRE};
 
-/// How many times as wide as their title the points are at least, unless the title is at its
-/// shortest.
+/// The width of a line of crash points, as a multiple of its title's share of the width.
 const POINTS_TO_TITLE: f32 = 6.0;
 
-/// The longer wording first.
+/// A long and a short label for a crash point.
 fn wordings(point: Point) -> [&'static str; 2] {
     match point {
         Point::Never => ["never", "never"],
@@ -51,6 +50,7 @@ pub fn draw_points(sketch: &mut Sketch, stage: &Stage) {
     if stage.layout.points.is_empty() {
         return;
     }
+
     // The half with the chosen point needs room for its words.
     let ratio =
         if stage.world.record.crash.is_some_and(Point::is_of_participant) { 1.1 } else { 3.4 };
@@ -72,7 +72,7 @@ pub fn draw_points(sketch: &mut Sketch, stage: &Stage) {
     }
 }
 
-/// Each point is a handle, and is coloured once it is passed.
+/// Draws a node's crash points as pills that can be clicked. Those that it has passed are coloured.
 fn draw_points_of(sketch: &mut Sketch, stage: &Stage, id: NodeId, line: Area) {
     let record = &stage.world.record;
     let is_own = |point: Point| {
@@ -88,15 +88,18 @@ fn draw_points_of(sketch: &mut Sketch, stage: &Stage, id: NodeId, line: Area) {
             _ => Track::share(long).at_least(short),
         }
     };
+
     let pills = line
         .columns_of(sketch.space.tiny, points.iter().map(|(point, ..)| track(*point)).collect());
     sketch.line(line.left_middle(), line.right_middle(), Style::line(WIRE, THIN));
     for ((point, word, label), pill) in points.into_iter().zip(pills) {
         let is_chosen = record.crash == Some(point);
-        let look = match point {
-            _ if is_chosen => Look::Solid(Token::Red),
-            _ if record.has_passed(point) => Look::Tinted(Token::Blue),
-            _ => Look::Down,
+        let look = if is_chosen {
+            Look::Solid(Token::Red)
+        } else if record.has_passed(point) {
+            Look::Tinted(Token::Blue)
+        } else {
+            Look::Down
         };
         let [long, short] = wordings(point);
         sketch.handle(pill, &format!("Crash: {label}"), &Action::Again(word.to_string()));
@@ -111,6 +114,7 @@ pub fn draw_costs(sketch: &mut Sketch, stage: &Stage) {
     if stage.layout.costs.is_empty() {
         return;
     }
+
     let costs = [
         ("messages", record::messages(stage.world), Token::Blue),
         ("forced log writes", stage.world.record.forced_writes, Token::Orange),

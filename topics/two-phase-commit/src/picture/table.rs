@@ -14,6 +14,7 @@ use sketch::{Area, Em, Look, Path, Place, Point, Shackle, Sketch, Style, Text, T
 
 /// The room that the words of a lock keep, before it gets a padlock and a timeout.
 const LOCK_WORDS: Em = Em(6.0);
+/// The direction of an arrowhead, in turns from the top.
 const RIGHTWARDS: f32 = 0.25;
 
 /// Each column has its newer and its older version.
@@ -63,6 +64,7 @@ pub fn draw_row(sketch: &mut Sketch, stage: &Stage, id: NodeId, node: &Node) {
             sketch.label(Text::name(heading), Place::above(cell.in_row(stage.layout.card(id))));
         }
     }
+
     parts::database(
         sketch,
         stage,
@@ -73,12 +75,13 @@ pub fn draw_row(sketch: &mut Sketch, stage: &Stage, id: NodeId, node: &Node) {
     for cell in [data, lock, write] {
         parts::empty_cell(sketch, cell);
     }
-    let ([old, new], [old_record, new_record]) = match stage.shows_timestamps {
-        true => (
-            ["5", "7"],
-            [Text::name("6: data at 5").or("6: at 5"), Text::name("8: data at 7").or("8: at 7")],
-        ),
-        false => (["old", "new"], [Text::new("use old").or("old"), Text::new("use new").or("new")]),
+
+    // The old value was written at timestamp 5 and committed at 6, the new one at 7 and 8.
+    let (old, new) = if stage.shows_timestamps { ("5", "7") } else { ("old", "new") };
+    let (old_record, new_record) = if stage.shows_timestamps {
+        (Text::name("6: data at 5").or("6: at 5"), Text::name("8: data at 7").or("8: at 7"))
+    } else {
+        (Text::new("use old").or("old"), Text::new("use new").or("new"))
     };
     let balance = |version: &str, amount: String| {
         Text::new(&format!("{version}: {amount}")).or(&format!("{version} {amount}")).or(&amount)
@@ -132,8 +135,11 @@ fn draw_lock(sketch: &mut Sketch, stage: &Stage, id: NodeId, area: Area) {
     if !padlock.is_empty() {
         sketch.padlock(padlock, look.text(), Shackle::Closed);
     }
+
     // A lock’s time limit matters only to the readers that wait for it.
-    parts::timeout_ring(sketch, ring, parts::patience(stage, id).filter(|_| stage.shows_queues));
+    if stage.shows_queues {
+        parts::timeout_ring(sketch, ring, parts::patience(stage, id));
+    }
 }
 
 /// An arrow from each secondary lock to the place of the primary lock.

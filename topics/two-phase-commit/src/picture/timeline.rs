@@ -14,6 +14,7 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage) {
     if area.is_empty() {
         return;
     }
+
     let caption = Text::name("time in doubt").small().ink(IN_DOUBT);
     let tracks = [
         Track::fixed(sketch.em),
@@ -41,11 +42,9 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage) {
         }
     }
     sketch.label(caption.optional(), Place::right_in(end));
-    for flight in world
-        .recent_flights(world.now - world.record.began)
-        .iter()
-        .filter(|it| it.arrives <= world.now)
-    {
+
+    let flights = world.recent_flights(world.now - world.record.began);
+    for flight in flights.iter().filter(|flight| flight.arrives <= world.now) {
         let to = point(flight.to, flight.arrives);
         sketch.arrow(point(flight.from, flight.sent), to, Style::line(flight.label.hue, THIN));
         if flight.lost.is_some() {

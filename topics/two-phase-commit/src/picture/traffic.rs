@@ -1,4 +1,5 @@
-//! The wires, the messages on them, and the cuts. Each database's last message stays on its wire.
+//! Draws the network: the wires between nodes, the messages on them (*flights*), and the cuts of a
+//! partition. Each database's last message stays on its wire for a while, as a *trail*.
 
 use super::Stage;
 use crate::model::COORDINATOR;
@@ -18,7 +19,7 @@ const ARC_RISE: f32 = 0.8;
 const LOST_BADGE: Em = Em(0.45);
 const CUT_LENGTH: Em = Em(1.9);
 
-/// Where the wires of a node end.
+/// Where the wire to `other` leaves a node's card.
 fn port(stage: &Stage, id: NodeId, other: NodeId) -> Point {
     let card = stage.layout.card(id);
     match (stage.is_table(), stage.is_participant(id)) {
@@ -58,7 +59,7 @@ fn route(stage: &Stage, from: NodeId, to: NodeId) -> Path {
     }
 }
 
-/// Where a message stands after a share of its wire. It stays clear of the cards.
+/// Where a message is after a share of its wire. It stays clear of the cards.
 fn position(sketch: &Sketch, stage: &Stage, flight: &Flight, share: f32) -> Point {
     let pill = Text::tag(&flight.label.text(stage.world.count()), Look::Plain);
     let on_wire = route(stage, flight.from, flight.to).point_at(share);
@@ -87,11 +88,15 @@ pub fn draw_messages(sketch: &mut Sketch, stage: &Stage) {
     for flight in flights.iter().filter(is_moving) {
         draw_moving(sketch, stage, flight);
     }
+
     let mut trails = Vec::new();
     for id in stage.setup.participants() {
         let own = || flights.iter().filter(|flight| flight.from == id || flight.to == id);
-        let last = own().next_back().filter(|_| !own().any(|flight| is_moving(&flight)));
-        if let Some(last) = last.filter(|last| !trails.contains(&last.number)) {
+        if own().any(|flight| is_moving(&flight)) {
+            continue;
+        }
+        // A message between two databases can be the last of both.
+        if let Some(last) = own().next_back().filter(|last| !trails.contains(&last.number)) {
             trails.push(last.number);
             draw_trail(sketch, stage, last);
         }
@@ -126,6 +131,7 @@ fn draw_trail(sketch: &mut Sketch, stage: &Stage, flight: &Flight) {
     } else {
         sketch.path(&wire, Style::line(faded(hue), MEDIUM));
     }
+
     // Several coordinators leave no room for the words.
     if stage.setup.tolerated > 0 {
         return;
@@ -138,6 +144,7 @@ fn draw_trail(sketch: &mut Sketch, stage: &Stage, flight: &Flight) {
             if stage.is_participant(flight.from) { share } else { 1.0 - share },
         ))
     });
+
     let subject = flight.subject();
     let name = flight.name(stage.world.count());
     let is_lost = flight.lost.is_some();
@@ -172,12 +179,14 @@ pub fn draw_cuts(sketch: &mut Sketch, stage: &Stage) {
             );
             sketch.zigzag(cut.top_left(), cut.bottom_right());
         }
+
         if stage.is_participant(id + 1) && is_cut(id, id + 1) {
             let both = stage.layout.card(id).union(stage.layout.card(id + 1));
             let wall = stage.layout.card(id + 1).moved(-sketch.space.small, 0.0);
-            match stage.is_table() {
-                true => sketch.zigzag(both.left_middle(), both.right_middle()),
-                false => sketch.zigzag(wall.top_left().up(length / 2.0), wall.bottom_left()),
+            if stage.is_table() {
+                sketch.zigzag(both.left_middle(), both.right_middle());
+            } else {
+                sketch.zigzag(wall.top_left().up(length / 2.0), wall.bottom_left());
             }
         }
     }
