@@ -49,7 +49,7 @@ impl Actions for Database {
                 ));
             }
             Action::Range(from, to) => {
-                store.tell_range(from.into(), to.into(), story);
+                store.animate_range(from.into(), to.into(), story);
                 return Ok(());
             }
             _ => {
@@ -58,7 +58,7 @@ impl Actions for Database {
                     .into());
             }
         };
-        store.tell_operation(operation, operation, story);
+        store.animate_operation(operation, operation, story);
         Ok(())
     }
 
@@ -91,48 +91,43 @@ impl Store {
         let leaves = self.main.tree.leaves();
         let keys_in =
             |leaf: PageId| tree.page(leaf).keys.iter().filter_map(|key| u32::try_from(*key).ok());
-        let offer = |verb: &str, action: fn(u32) -> Action, key: u32, shortcut| ActionButton {
+        let button = |verb: &str, action: fn(u32) -> Action, key: u32, shortcut| ActionButton {
             label: format!("{verb} {}", written(key.into())),
             act: action(key),
             subject: None,
             key: shortcut,
         };
-        // Each operation suggests another place for the next one.
+
+        // The suggested keys start at a leaf that changes with each operation, so that pressing a
+        // button again shows another part of the tree.
         let turn = sim::digest(&self.main.recent);
-        let from_turn = || {
-            leaves
-                .iter()
-                .cycle()
-                .skip((turn % leaves.len().max(1) as u64) as usize)
-                .take(leaves.len())
-        };
+        let first_leaf = (turn % leaves.len().max(1) as u64) as usize;
+        let from_turn = || leaves.iter().cycle().skip(first_leaf).take(leaves.len());
         let some_key = from_turn().next().and_then(|leaf| keys_in(*leaf).next());
         let new_key =
             from_turn().take(3).chain(leaves.last()).find_map(|leaf| self.free_key(*leaf));
 
-        let mut offers = vec![offer("Insert", Action::Insert, new_key.unwrap_or(1), Some('i'))];
+        let mut buttons = vec![button("Insert", Action::Insert, new_key.unwrap_or(1), Some('i'))];
         if let Some(key) = some_key {
             let last = key.saturating_add(3 * tree.format.leaf.most);
-            offers.push(offer("Find", Action::Find, key, Some('g')));
-            offers.push(offer("Delete", Action::Delete, key, Some('d')));
-            offers.push(ActionButton::new("Scan a range", Action::Range(key, last), 'r'));
+            buttons.push(button("Find", Action::Find, key, Some('g')));
+            buttons.push(button("Delete", Action::Delete, key, Some('d')));
+            buttons.push(ActionButton::new("Scan a range", Action::Range(key, last), 'r'));
         }
+
         if !self.has_buttons_for_keys() {
-            return offers;
+            return buttons;
         }
         for leaf in &leaves {
-            let keys = keys_in(*leaf).map(|key| offer("Find", Action::Find, key, None));
-            let insert = self.free_key(*leaf).map(|key| offer("Insert", Action::Insert, key, None));
+            let keys = keys_in(*leaf).map(|key| button("Find", Action::Find, key, None));
+            let insert =
+                self.free_key(*leaf).map(|key| button("Insert", Action::Insert, key, None));
             let delete =
-                keys_in(*leaf).next_back().map(|key| offer("Delete", Action::Delete, key, None));
-            offers.extend(
-                insert
-                    .into_iter()
-                    .chain(delete)
-                    .chain(keys)
-                    .map(|offer| offer.about(subjects::page(*leaf))),
-            );
+                keys_in(*leaf).next_back().map(|key| button("Delete", Action::Delete, key, None));
+            for button in insert.into_iter().chain(delete).chain(keys) {
+                buttons.push(button.about(subjects::page(*leaf)));
+            }
         }
-        offers
+        buttons
     }
 }

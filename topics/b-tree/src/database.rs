@@ -1,4 +1,5 @@
-//! The structure that the steps kit plays: one tree, or a table with its indexes.
+//! The state of the explainer, which the crate `steps` animates. It is one of two things: a single
+//! tree (`Store`), or a shop's table of orders with its indexes (`Shop`).
 
 use crate::settings::{Action, Settings, Show};
 use crate::shop::Shop;

@@ -9,26 +9,30 @@ use steps::{Moment, Readouts};
 /// The number of keys for which a tree is computed, but not built.
 pub const HUGE: u64 = 100_000_000;
 
-pub const HALF_FULL: Claim = Claim::new(
-    "half-full",
-    "Splits and deletes leave every leaf but the last at least half full",
-    "A leaf was left less than half full",
-);
-pub const IN_MEMORY: Claim = Claim::new(
-    "in-memory",
-    "At most a tenth of the workload waits for the disk",
-    "More than a tenth of the workload waited for the disk",
-);
-pub const NO_WORSE: Claim = Claim::new(
-    "no-worse",
-    "No query reads more pages than a full scan",
-    "A query read more pages than a full scan",
-);
-pub const NO_REPEATS: Claim = Claim::new(
-    "no-repeats",
-    "The next page of a list repeats no row",
-    "The next page of a list repeated a row",
-);
+explainer::checks! {
+    pub enum Invariant {
+        HalfFull = (
+            "half-full",
+            "Splits and deletes leave every leaf but the last at least half full",
+            "A leaf was left less than half full",
+        ),
+        InMemory = (
+            "in-memory",
+            "At most a tenth of the workload waits for the disk",
+            "More than a tenth of the workload waited for the disk",
+        ),
+        NoWorse = (
+            "no-worse",
+            "No query reads more pages than a full scan",
+            "A query read more pages than a full scan",
+        ),
+        NoRepeats = (
+            "no-repeats",
+            "The next page of a list repeats no row",
+            "The next page of a list repeated a row",
+        ),
+    }
+}
 
 impl Store {
     /// The pages on each level of a tree of `HUGE` keys that is as full as this one.
@@ -73,6 +77,7 @@ impl Store {
                 "disk writes beside it",
             ));
         }
+
         match &self.rival {
             Some(Rival::Tree(other)) => readouts.push(percent("other-fill", other.tree.fill(), "")),
             Some(Rival::Lsm(other)) => {
@@ -84,8 +89,9 @@ impl Store {
         readouts
     }
 }
+
 impl Readouts for Database {
-    const CHECKS: &'static [Claim] = &[HALF_FULL, IN_MEMORY, NO_WORSE, NO_REPEATS];
+    const CHECKS: &'static [Claim] = Invariant::CLAIMS;
     const RANKING: &'static [Ranked] = &[
         Ranked::lower_is_better("depth", "final tree levels"),
         Ranked::lower_is_better("disk-reads", "total disk reads"),
@@ -109,8 +115,12 @@ impl Readouts for Database {
 
     fn checks(&self) -> &'static [Claim] {
         match self {
-            Database::Tree(_) => &[HALF_FULL, IN_MEMORY],
-            Database::Indexes(_) => &[NO_WORSE, NO_REPEATS],
+            Database::Tree(_) => {
+                const { &[Invariant::HalfFull.claim(), Invariant::InMemory.claim()] }
+            }
+            Database::Indexes(_) => {
+                const { &[Invariant::NoWorse.claim(), Invariant::NoRepeats.claim()] }
+            }
         }
     }
 }

@@ -9,7 +9,7 @@ use storage::workload::KeyOrder;
 /// time or memory.
 pub const MOST_ON_SMALL_PAGES: u32 = 2_000;
 pub const MOST_WITH_A_RIVAL: u32 = 200_000;
-pub const MOST_TOLD_OPERATIONS: u32 = 200;
+pub const MOST_ANIMATED_OPERATIONS: u32 = 200;
 pub const MOST_ORDERS: u32 = 480;
 
 explainer::choice! {
@@ -162,7 +162,9 @@ impl SettingRules for Settings {
         let size = self.keys + self.operations;
         let mut caveats = Vec::new();
         let mut warn = |key, applies: bool, words: &str| {
-            caveats.extend((applies && self.show == Show::Tree).then(|| (key, words.to_string())));
+            if applies && self.show == Show::Tree {
+                caveats.push((key, words.to_string()));
+            }
         };
         warn(
             Setting::PageSize,
@@ -177,7 +179,7 @@ impl SettingRules for Settings {
         );
         warn(
             Setting::Pace,
-            self.pace == Pace::Steps && self.operations > MOST_TOLD_OPERATIONS,
+            self.pace == Pace::Steps && self.operations > MOST_ANIMATED_OPERATIONS,
             "Up to 200 operations run step by step. This workload runs quickly.",
         );
         caveats

@@ -9,15 +9,26 @@ use draw::scene::Subject;
 use explainer::words::{count, number};
 use steps::{Moment, SubjectInfo, Subjects};
 
+explainer::subject_kinds! {
+    pub enum SubjectKind {
+        Page = "page",
+        Root = "root",
+        Leaves = "leaves",
+        Beside = "beside",
+        Table = "table",
+        Index = "index",
+    }
+}
+
 const MOST_DESCRIBED_LEAVES: usize = 8;
 
-pub const ROOT: Subject = Subject { kind: "root", id: 1 };
-pub const LEAVES: Subject = Subject { kind: "leaves", id: 1 };
-pub const RIVAL: Subject = Subject { kind: "beside", id: 1 };
-pub const TABLE: Subject = Subject { kind: "table", id: 1 };
+pub const ROOT: Subject = SubjectKind::Root.subject(1);
+pub const LEAVES: Subject = SubjectKind::Leaves.subject(1);
+pub const RIVAL: Subject = SubjectKind::Beside.subject(1);
+pub const TABLE: Subject = SubjectKind::Table.subject(1);
 
 impl Subjects for Database {
-    const KINDS: &'static [&'static str] = &["page", "root", "leaves", "beside", "table", "index"];
+    const KINDS: &'static [&'static str] = SubjectKind::KEYS;
 
     fn followable(&self) -> Vec<Subject> {
         match self {
@@ -53,11 +64,11 @@ impl Subjects for Database {
 }
 
 pub fn page(id: PageId) -> Subject {
-    Subject { kind: "page", id: id + 1 }
+    SubjectKind::Page.subject(id + 1)
 }
 
 pub fn index(number: usize) -> Subject {
-    Subject { kind: "index", id: number as u32 + 1 }
+    SubjectKind::Index.subject(number as u32 + 1)
 }
 
 pub fn of_tree(store: &Store, subject: Subject) -> Option<SubjectInfo> {
@@ -73,7 +84,7 @@ pub fn of_tree(store: &Store, subject: Subject) -> Option<SubjectInfo> {
             store.names().1.into(),
             count(store.rival.as_ref()?.traffic().writes as usize, "disk write"),
         ),
-        Subject { kind: "page", id } => {
+        Subject { id, .. } if SubjectKind::Page.includes(subject) => {
             let page = id
                 .checked_sub(1)
                 .filter(|page| *page == tree.root() || !tree.page(*page).keys.is_empty())?;
@@ -87,7 +98,7 @@ pub fn of_tree(store: &Store, subject: Subject) -> Option<SubjectInfo> {
 pub fn of_shop(shop: &Shop, subject: Subject) -> Option<SubjectInfo> {
     let (name, pages) = match subject {
         TABLE => ("The table".into(), shop.orders.table.leaf_count()),
-        Subject { kind: "index", id } => {
+        Subject { id, .. } if SubjectKind::Index.includes(subject) => {
             let index = shop.orders.indexes.get((id as usize).checked_sub(1)?)?;
             (crate::shop::index_name(index), index.pages().len())
         }
@@ -105,14 +116,15 @@ impl Store {
             "A leaf holds up to {rows} rows, and an internal page up to {signposts} separator \
              keys."
         );
-        match self.settings.beside {
-            _ if self.rival.is_some() => {}
-            Beside::Nothing => {}
-            Beside::Order if self.has_own_keys() => {
-                text += " Your keys have only one order, so nothing runs beside it."
-            }
-            _ => text += " The run is too large for a second structure.",
+        let lacks_rival = self.rival.is_none() && self.settings.beside != Beside::Nothing;
+        if lacks_rival {
+            text += if self.settings.beside == Beside::Order && self.has_own_keys() {
+                " Your keys have only one order, so nothing runs beside it."
+            } else {
+                " The run is too large for a second structure."
+            };
         }
+
         match self.keys_to_load() {
             0 if self.has_own_keys() => ("Your operations begin on an empty tree.".into(), text),
             0 => (format!("A B-tree holds {}.", count(tree.key_count(), "row")), text),
@@ -127,11 +139,14 @@ impl Store {
     pub fn operation_noun(&self) -> &'static str {
         let reads = self.settings.reads.fraction();
         let deletes = self.settings.deletes.fraction();
-        match () {
-            _ if self.has_own_keys() => "operation",
-            _ if reads >= 1.0 => "lookup",
-            _ if reads + deletes == 0.0 => "insert",
-            _ => "operation",
+        if self.has_own_keys() {
+            "operation"
+        } else if reads >= 1.0 {
+            "lookup"
+        } else if reads + deletes == 0.0 {
+            "insert"
+        } else {
+            "operation"
         }
     }
 
@@ -182,6 +197,7 @@ impl Store {
             let ranges: Vec<_> = tree.leaves().into_iter().filter_map(range).collect();
             words += &format!(" Its leaves have the keys {}.", ranges.join(", "));
         }
+
         if let Some(task) = self.activity.task {
             let reads = count(self.activity.reads as usize, "page");
             let writes = self.activity.written.len();
@@ -193,6 +209,7 @@ impl Store {
                 self.cost_in_words()
             );
         }
+
         if let Some(rival) = &self.rival {
             let reads = rival.traffic().reads as usize;
             let writes = rival.traffic().writes as usize;

@@ -39,10 +39,12 @@ fn a_tree_is_a_sorted_set() {
         for step in 0..3_000 {
             let key = u64::from(random.below(400));
             let inserts_percent = if step % 3_000 < 1_000 { 80 } else { 2 };
-            match random.below(100) < inserts_percent {
-                true => assert_eq!(tree.insert(key), set.insert(key)),
-                false => assert_eq!(tree.delete(key), set.remove(&key)),
+            if random.below(100) < inserts_percent {
+                assert_eq!(tree.insert(key), set.insert(key));
+            } else {
+                assert_eq!(tree.delete(key), set.remove(&key));
             }
+
             let last = key + u64::from(random.below(60));
             let limit = random.below(40) as usize;
             assert_eq!(
@@ -99,6 +101,7 @@ fn the_cache_evicts_the_least_recently_used_page() {
     for capacity in [1, 2, 7] {
         let mut cache = Cache::new(capacity);
         let mut random = stream(1, "pages");
+        // The reference: cached pages, the newest first, each with whether it is dirty.
         let mut held = Vec::<(u32, bool)>::new();
         let mut writes = 0;
         for _ in 0..2_000 {
@@ -120,8 +123,11 @@ fn the_cache_evicts_the_least_recently_used_page() {
 }
 
 fn orders(index: Index, rows: u32) -> Orders {
-    let (mut orders, mut random) = (Orders::new(vec![index], 8), stream(rows.into(), "orders"));
-    (0..rows).for_each(|_| _ = orders.add(Row::random(&mut random)));
+    let mut orders = Orders::new(vec![index], 8);
+    let mut random = stream(rows.into(), "orders");
+    for _ in 0..rows {
+        orders.add(Row::random(&mut random));
+    }
     orders
 }
 
@@ -158,18 +164,16 @@ fn every_index_gives_the_answer_of_a_full_scan() {
                 let table_pages = |reads: &[Read]| {
                     reads
                         .iter()
-                        .filter(|it| it.address.index.is_none())
-                        .map(|it| it.address.page)
+                        .filter(|read| read.address.index.is_none())
+                        .map(|read| read.address.page)
                         .collect::<Vec<_>>()
                 };
-                assert_eq!(
-                    table_pages(&bitmap),
-                    table_pages(&reads)
-                        .into_iter()
-                        .collect::<BTreeSet<_>>()
-                        .into_iter()
-                        .collect::<Vec<_>>()
-                );
+
+                // A bitmap scan reads the same pages as an index scan, but each once and in order.
+                let mut distinct_pages = table_pages(&reads);
+                distinct_pages.sort_unstable();
+                distinct_pages.dedup();
+                assert_eq!(table_pages(&bitmap), distinct_pages);
                 used += 1;
             }
         }

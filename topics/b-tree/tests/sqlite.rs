@@ -61,6 +61,7 @@ fn depth_fill_and_page_counts_are_those_of_dbstat() {
                 f64::from(pages * header + cells * cell) / f64::from(pages * case.u32("page_size"));
             assert!((fill - recorded.f64("fill")).abs() < 1e-4, "{fill}: {case}");
         }
+
         let leaves = levels.last().expect("leaves");
         if let Some(recorded) = case.get("leaf_cells") {
             assert_eq!(*leaves, recorded.to::<Vec<u32>>(), "{case}");
@@ -71,6 +72,7 @@ fn depth_fill_and_page_counts_are_those_of_dbstat() {
             }
         }
     }
+
     runs::agrees(
         "trees after inserts: SQLite 3.40, on the depth of a table or an index, and the pages, \
          cells and fill of each level; all rows of a tree have one size",
@@ -85,6 +87,7 @@ fn every_page_has_as_many_cells_as_recorded_after_inserts_and_deletes() {
         for (name, splits) in [("table", Splits::SqliteTable), ("index", Splits::SqliteIndex)] {
             let mut tree = empty_tree(splits, case);
             for key in case.list_of::<i64>("operations") {
+                // A negative number deletes that key.
                 assert!(if key > 0 {
                     tree.insert(key.unsigned_abs())
                 } else {
@@ -95,6 +98,7 @@ fn every_page_has_as_many_cells_as_recorded_after_inserts_and_deletes() {
             assert_eq!(cells(&tree), recorded, "the {name} of case {number_of_case}");
         }
     }
+
     runs::agrees(
         "trees after inserts and deletes: SQLite 3.40, on the number of cells in every page of a \
          table or its index; the textbook’s splits, the cache and the queries are not compared",

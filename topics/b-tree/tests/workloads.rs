@@ -1,4 +1,4 @@
-//! Whole runs.
+//! Tests of whole runs, most of them given as links: settings, actions (`do=`) and a time (`t=`).
 
 use super::runs;
 use b_tree::database::Database;

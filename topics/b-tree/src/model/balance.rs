@@ -1,5 +1,6 @@
 //! What happens to a page that is too full or too empty. Every rule chooses a few neighbouring
-//! pages, and says how many keys each of their successors gets.
+//! pages, and says how many keys each of the pages that replace them gets. A *signpost* is a
+//! separator key in an inner page.
 
 use super::tree::{Pending, Place};
 use super::{Cursor, Key, Page, PageId, Splits, Tree};
@@ -68,18 +69,21 @@ impl Tree {
         let keys = page.keys.len();
         let most = bounds.most as usize;
         let [.., parent, _] = path[..] else {
-            return match page.children[..] {
-                _ if keys > most => Some(self.deepen(path)),
-                [child] => Some(self.flatten(child, path)),
-                _ => None,
-            };
+            // The root has no lower bound, but gives way to an only child.
+            if keys > most {
+                return Some(self.deepen(path));
+            }
+            let [only_child] = page.children[..] else { return None };
+            return Some(self.flatten(only_child, path));
         };
         if (bounds.least as usize..=most).contains(&keys) {
             return None;
         }
+
         let siblings = &self.page(parent.page).children;
         let slot = parent.slot as usize;
-        let dividers = usize::from(self.pulls_signposts_down(page));
+        // How many of the parent's keys count between two siblings when these are packed anew.
+        let dividers = if self.pulls_signposts_down(page) { 1 } else { 0 };
         let size = |child: usize| self.page(siblings[child]).keys.len();
         let is_newest_row = dividers == 0
             && keys > most
@@ -97,10 +101,12 @@ impl Tree {
             Splits::Textbook => {
                 borrow_or_merge(slot, siblings.len(), bounds.least as usize, dividers, &size)
             }
-            _ if is_newest_row => {
+            Splits::SqliteTable | Splits::SqliteIndex if is_newest_row => {
                 Plan { children: slot..slot + 1, counts: vec![most, 1], is_append: true }
             }
-            _ => pack_with_neighbours(slot, siblings.len(), most, dividers, &size),
+            Splits::SqliteTable | Splits::SqliteIndex => {
+                pack_with_neighbours(slot, siblings.len(), most, dividers, &size)
+            }
         };
         path.pop();
         Some(self.repack(parent.page, plan, self.depth() - path.len() - 1))
@@ -148,6 +154,8 @@ impl Tree {
     ) -> Change {
         let before = self.page(parent).children[children.clone()].to_vec();
         let has_dividers = self.pulls_signposts_down(self.page(before[0]));
+
+        // Pour the keys and children of the old pages into one long page.
         let mut pool = Page::default();
         for (slot, id) in children.clone().zip(&before) {
             pool.keys.extend_from_slice(&self.page(*id).keys);
@@ -157,6 +165,7 @@ impl Tree {
             }
         }
 
+        // Cut it up again, and reuse the old pages' numbers.
         let mut after = Vec::new();
         let mut signposts = Vec::new();
         let mut start = 0;
@@ -169,9 +178,10 @@ impl Tree {
             after.push(id);
             if index + 1 < counts.len() {
                 let is_last_on_left = self.format.splits == Splits::SqliteTable && !has_dividers;
-                signposts.push(pool.keys[end - usize::from(is_last_on_left)]);
+                signposts.push(pool.keys[if is_last_on_left { end - 1 } else { end }]);
             }
-            start = end + usize::from(has_dividers);
+            // A divider has moved up into the parent, and so belongs to neither page.
+            start = if has_dividers { end + 1 } else { end };
         }
         before.iter().skip(after.len()).for_each(|id| self.release(*id));
         self.widths[height] = self.widths[height] + after.len() as u32 - before.len() as u32;
@@ -180,7 +190,7 @@ impl Tree {
         page.keys.splice(children.start..children.end - 1, signposts.iter().copied());
         page.children.splice(children, after.iter().copied());
         let kind = match after.len().cmp(&before.len()) {
-            _ if is_append => ChangeKind::Appended,
+            std::cmp::Ordering::Greater if is_append => ChangeKind::Appended,
             std::cmp::Ordering::Greater => ChangeKind::Split,
             std::cmp::Ordering::Equal => ChangeKind::Shared,
             std::cmp::Ordering::Less => ChangeKind::Merged,
@@ -226,6 +236,7 @@ fn pack_with_neighbours(
         counts.push(most);
         keys -= most + dividers;
     }
+
     counts.push(keys);
     for right in (1..counts.len()).rev() {
         let moved = counts[right - 1].saturating_sub(counts[right]) / 2;

@@ -3,8 +3,9 @@
 use super::{Change, PageId};
 use sim::CowVec;
 
-/// A page in the ring of cached pages. Page `id` has the slot `id + 1`, and slot 0 joins the newest
-/// to the oldest.
+/// A node of the doubly linked ring that orders the cached pages by their last use. Page `id` has
+/// the slot `id + 1`. Slot 0 is the sentinel: its `older` is the newest page, and its `newer` the
+/// oldest.
 #[derive(Clone, Copy, Debug, Default, Hash)]
 struct Slot {
     newer: u32,
@@ -78,9 +79,15 @@ impl Cache {
 
     /// Reads and writes the pages that rebalancing has touched.
     pub fn apply(&mut self, change: &Change) {
-        change.before.iter().for_each(|page| _ = self.read(*page));
-        change.before.iter().skip(change.after.len()).for_each(|page| self.remove(page + 1));
-        change.after.iter().chain([&change.parent]).for_each(|page| self.write(*page));
+        for page in &change.before {
+            self.read(*page);
+        }
+        for freed in change.before.iter().skip(change.after.len()) {
+            self.remove(freed + 1);
+        }
+        for page in change.after.iter().chain([&change.parent]) {
+            self.write(*page);
+        }
     }
 
     /// Writes all dirty pages out, and begins to count from 0.
@@ -93,6 +100,7 @@ impl Cache {
         self.slots.entry(index as usize)
     }
 
+    /// Makes a page the newest in the cache, and evicts the oldest if there is no room.
     fn use_page(&mut self, page: PageId) {
         let index = page + 1;
         let changed_in = self.slot(index).changed_in;

@@ -65,7 +65,8 @@ impl Entry {
     pub const LARGEST_VALUE: u32 = 0xffff;
 
     pub fn key(self) -> Key {
-        Key::from(self.first) << 48 | Key::from(self.second) << 32 | Key::from(self.order)
+        // 16 bits for each column and 32 for the order, so that keys compare like entries.
+        (Key::from(self.first) << 48) | (Key::from(self.second) << 32) | Key::from(self.order)
     }
 
     pub fn of(key: Key) -> Entry {
@@ -162,8 +163,10 @@ struct Touched {
 
 fn insert(tree: &mut Tree, key: Key) -> Touched {
     let mut cursor = tree.descend(key);
-    let on_disk = cursor.path.iter().map(|place| place.page).filter(|_| tree.key_count() > 0);
-    let mut touched = Touched { read: on_disk.collect(), written: vec![cursor.end().page] };
+    // An empty tree has no page on the disk yet.
+    let path = cursor.path.iter().map(|place| place.page);
+    let read = if tree.key_count() > 0 { path.collect() } else { Vec::new() };
+    let mut touched = Touched { read, written: vec![cursor.end().page] };
     tree.put(&mut cursor, key);
     while let Some(change) = tree.rebalance(&mut cursor) {
         touched.read.extend_from_slice(&change.before);
@@ -269,6 +272,7 @@ impl Orders {
         self.charge(Some(number as u8), touched)
     }
 
+    /// Passes an insert's pages through the cache, which counts the disk's traffic.
     fn charge(&mut self, index: Option<u8>, Touched { read, written }: Touched) -> Vec<Address> {
         let written: Vec<_> = written.into_iter().map(|page| Address { index, page }).collect();
         read.into_iter().for_each(|page| _ = self.cache.read(Address { index, page }.cached_as()));

@@ -94,14 +94,18 @@ impl Orders {
                 .map(|entry| entry.order)
                 .collect();
             reads.push(Read { address: Address { index: Some(0), page }, orders: orders.clone() });
-            for order in orders.into_iter().filter(|_| !query.is_covered_by(index)) {
-                let mut read = table_read(self.page_of(order), Vec::new());
-                if let Some(same_page) =
-                    reads.pop_if(|last: &mut Read| last.address == read.address)
-                {
-                    read = same_page;
+            if query.is_covered_by(index) {
+                continue;
+            }
+
+            for order in orders {
+                // Rows that follow each other on one page of the table share one read.
+                let new_read = table_read(self.page_of(order), Vec::new());
+                let same_page = reads.pop_if(|last: &mut Read| last.address == new_read.address);
+                let mut read = same_page.unwrap_or(new_read);
+                if query.matches(&self.row(order)) {
+                    read.orders.push(order);
                 }
-                read.orders.extend(query.matches(&self.row(order)).then_some(order));
                 reads.push(read);
             }
         }
@@ -131,7 +135,9 @@ impl Orders {
             let mut read = reads
                 .pop_if(|last| last.address.page == page)
                 .unwrap_or(table_read(page, Vec::new()));
-            read.orders.extend((passed >= skipped).then_some(order));
+            if passed >= skipped {
+                read.orders.push(order);
+            }
             reads.push(read);
         }
         reads
@@ -150,17 +156,20 @@ fn search(index: &Index, query: &Query) -> Result<Vec<Visit>, Unusable> {
         Storage::Hashed(buckets) => {
             let page = bucket_of(least);
             let bucket: &[Key] = &buckets[page as usize];
-            let chain =
-                bucket.chunks(ENTRIES_PER_PAGE as usize).chain(bucket.is_empty().then_some(bucket));
+            // Even an empty bucket costs a read.
+            if bucket.is_empty() {
+                return Ok(vec![Visit { page, keys: Vec::new() }]);
+            }
+            let chain = bucket.chunks(ENTRIES_PER_PAGE as usize);
             Ok(chain.map(|keys| Visit { page, keys: keys.to_vec() }).collect())
         }
         Storage::Sorted(tree) => {
-            let second = index
+            let (least_second, most_second) = index
                 .second
                 .and_then(|column| query.wanted(column))
                 .unwrap_or((0, Entry::LARGEST_VALUE));
-            let from = Entry { first: least, second: second.0, order: 0 };
-            let to = Entry { first: most, second: second.1, order: u32::MAX };
+            let from = Entry { first: least, second: least_second, order: 0 };
+            let to = Entry { first: most, second: most_second, order: u32::MAX };
             Ok(tree.scan(from.key()..=to.key(), tree.key_count()))
         }
     }

@@ -1,4 +1,4 @@
-//! Range scans.
+//! Range scans: an in-order walk of the tree that records which pages it reads.
 
 use super::tree::Place;
 use super::{Key, PageId, Splits, Tree};
@@ -23,15 +23,20 @@ impl Tree {
         let mut visits: Vec<_> =
             path.iter().map(|place| Visit { page: place.page, keys: Vec::new() }).collect();
         let mut taken = 0;
-        // Returns whether the scan goes on.
+
+        // Adds a key to the latest visit if it is wanted, and returns whether the scan goes on.
         let mut take = |visits: &mut Vec<Visit>, key: Key| {
-            if let Some(visit) = visits.last_mut().filter(|_| key <= *range.end() && taken < limit)
+            if let Some(visit) = visits.last_mut()
+                && key <= *range.end()
+                && taken < limit
             {
                 visit.keys.push(key);
                 taken += 1;
             }
             key < *range.end() && taken < limit
         };
+
+        // `path` is the stack of the walk. Popping an inner page means that its child `slot` is done.
         while let Some(Place { page: id, slot }) = path.pop() {
             let page = self.page(id);
             if page.is_leaf() {
@@ -42,6 +47,7 @@ impl Tree {
                 if self.format.has_inner_entries() && !take(&mut visits, signpost) {
                     break;
                 }
+                // Descend to the first leaf of the next child.
                 let mut next = Place { page: id, slot: slot + 1 };
                 path.push(next);
                 while let Some(&child) = self.page(next.page).children.get(next.slot as usize) {

@@ -145,7 +145,8 @@ impl Tree {
             }
             // The textbook's signpost is the first key on its right, and SQLite's is the last key
             // on its left.
-            let slot = slot + usize::from(is_equal && self.format.splits == Splits::Textbook);
+            let goes_right = is_equal && self.format.splits == Splits::Textbook;
+            let slot = if goes_right { slot + 1 } else { slot };
             path.push(Place { page: id, slot: slot as u32 });
             id = page.children[slot];
         }
@@ -192,11 +193,15 @@ impl Tree {
         let leaf = &self.page(last).keys;
         let Some(mut largest) = leaf.last().copied() else { return 0 };
         let room = (self.format.leaf.most as usize).saturating_sub(leaf.len());
-        let count = keys
-            .iter()
-            .take(room)
-            .take_while(|key| std::mem::replace(&mut largest, **key) < **key)
-            .count();
+        let mut count = 0;
+        for &key in keys.iter().take(room) {
+            if key <= largest {
+                break;
+            }
+            largest = key;
+            count += 1;
+        }
+
         if count > 0 {
             self.page_mut(last).keys.extend_from_slice(&keys[..count]);
             self.keys += count as u32;

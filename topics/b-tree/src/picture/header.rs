@@ -1,4 +1,5 @@
-//! Above a tree: the operation, what it has cost, and what is in the cache.
+//! Draws the line above a tree: the legend of the page cache on the left, the current operation in
+//! the middle, and its cost in pages on the right.
 
 use super::{CACHED, CHANGED, QUIET, READ, headline, pages};
 use crate::model::cache::Traffic;
@@ -37,6 +38,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, store: &Store, shows_cache: bool) {
         }
         None => Text::new(""),
     };
+
     // On a phone the operation stands on the left, and the cache is explained only while no cost is
     // shown.
     let is_centred = sketch.size != Size::Phone;
@@ -55,6 +57,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, store: &Store, shows_cache: bool) {
         let last: Vec<_> = keys.pop().into_iter().collect();
         sketch.legend(right.right_part(sketch.width_of_legend(&last)), last);
     }
+
     if is_centred {
         sketch.legend(left, keys);
     }
@@ -77,13 +80,15 @@ fn cost(store: &Store, shows_cache: bool) -> Text {
 
 fn cache_keys(store: &Store, has_details: bool) -> Vec<Key<'static>> {
     const CACHED_NAME: &str = "in the cache";
-    let [cached_style, disk_style] = match store.has_buttons_for_keys() {
-        true => [pages::cached_style(), pages::disk_style()],
-        false => [Style::filled(CACHED), Style::filled(QUIET)],
+    let (cached_style, disk_style) = if store.has_buttons_for_keys() {
+        (pages::cached_style(), pages::disk_style())
+    } else {
+        (Style::filled(CACHED), Style::filled(QUIET))
     };
     if !has_details {
         return vec![Key::square(Text::soft(CACHED_NAME), cached_style)];
     }
+
     let all = count(store.main.tree.page_count(), "page");
     let cached =
         Text::soft(&format!("{CACHED_NAME}: {} of {all}", number(store.main.cache.page_count())));
@@ -112,7 +117,7 @@ pub fn draw_title(
     }
 }
 
-/// The bars are on the same scale as the rival's.
+/// Draws disk reads and writes as two bars, on a scale that both compared trees share.
 fn draw_traffic(sketch: &mut Sketch, area: Area, store: &Store, traffic: Traffic) {
     let own = store.main.cache.traffic;
     let other = store.rival.as_ref().map(Rival::traffic).unwrap_or_default();

@@ -1,5 +1,6 @@
-//! A table under its indexes. Each entry is a bar as high as its value, so that an index is a
-//! staircase.
+//! Draws a table under its indexes, each as a row of pages. An index entry is a bar as high as its
+//! value, so that a sorted index looks like a staircase. Lines lead from the entries that a query has
+//! found to their rows. At the bottom, *tallies* compare the pages read with another way's cost.
 
 use super::{CHANGED, QUIET, READ, add_box, bar_in, headline};
 use crate::model::orders::{
@@ -78,6 +79,7 @@ pub fn draw(sketch: &mut Sketch, shop: &Shop, motion: f32) {
     let text = Text::note(activity.note.as_ref().map_or("", |(words, _)| words));
     let is_long = sketch.width_of(&text.clone().small()) > stage.w;
     let [all_indexes, table] = WEIGHTS[indexes.len().min(WEIGHTS.len() - 1)].map(Track::share);
+
     // Queries use an index that stands alone, and need room for their pointers.
     let gap = Track::share(if indexes.len() == 1 { 2.0 } else { 0.6 }).only_if(!indexes.is_empty());
     let note = sketch.note_row(if is_long { 2 } else { 1 });
@@ -110,13 +112,15 @@ pub fn draw(sketch: &mut Sketch, shop: &Shop, motion: f32) {
             &mut places,
         );
     }
+
     sketch.hit_area(table, subjects::TABLE, "The table");
     draw_table(sketch, table_pages, shop, &mut places);
     draw_pointers(sketch, shop, &places, motion);
     let noted = activity.note.as_ref().and_then(|(_, page)| places.page(*page));
+
     // Of pages in several rows, a line reaches only the lowest.
     let noted = if indexes.is_empty() && !activity.is_list {
-        noted.and(places.pages.last().map(|it| it.1))
+        noted.and(places.pages.last().map(|(_, area)| *area))
     } else {
         noted
     };
@@ -150,13 +154,14 @@ fn draw_page(
     address: Address,
     places: &mut Places,
 ) {
-    let style = match activity.reads().iter().filter(|read| read.address == address).count() {
-        _ if activity.written.contains(&address) => {
-            Style::filled(tint(CHANGED)).outlined(CHANGED, MEDIUM)
-        }
-        0 if area.w < sketch.em && address.index.is_none() => Style::filled(tint(Token::Soft)),
-        0 => Style::filled(Token::Card).outlined(WIRE, HAIRLINE),
-        _ => Style::filled(tint(READ)).outlined(READ, THIN),
+    let style = if activity.written.contains(&address) {
+        Style::filled(tint(CHANGED)).outlined(CHANGED, MEDIUM)
+    } else if activity.reads().iter().any(|read| read.address == address) {
+        Style::filled(tint(READ)).outlined(READ, THIN)
+    } else if area.w < sketch.em && address.index.is_none() {
+        Style::filled(tint(Token::Soft))
+    } else {
+        Style::filled(Token::Card).outlined(WIRE, HAIRLINE)
     };
     sketch.rect(area, (CELL_CORNER * sketch.em).min(area.w / 5.0), style);
     places.pages.push((address, area));
@@ -181,6 +186,7 @@ fn draw_index(
     let name = index_name(index);
     let title = Text::name(&name).small();
     let root = root_area(sketch, top, sketch.width_of(&title));
+
     // The lines from the root need the lower part.
     let beside_root =
         top.left_part(root.x - top.x).top_part((top.h - sketch.space.medium).max(sketch.em));
@@ -201,7 +207,7 @@ fn draw_index(
     sketch.label(Text::soft(root_name).optional(), Place::inside(root));
 
     let mut bars = Bars::default();
-    let is_read = |slot: usize| pages.get(slot).is_some_and(|it| activity.needs(address(it.0)));
+    let is_read = |slot: usize| pages.get(slot).is_some_and(|(id, _)| activity.needs(address(*id)));
     for ((id, keys), page) in pages.iter().zip(shelf(sketch, strip, slots, &is_read)) {
         let reads = || activity.reads().iter().filter(|read| read.address == address(*id));
         if !root_name.is_empty() {
@@ -212,16 +218,20 @@ fn draw_index(
             };
             sketch.path(&Path::at(root.bottom_middle()).sweep_upright_to(page.top_middle()), style);
         }
+
         draw_page(sketch, page, activity, address(*id), places);
         let inside = page.inset(sketch.space.small.min(page.shorter_side() / 12.0));
         for (slot, entry) in keys.iter().map(|key| Entry::of(*key)).enumerate() {
             let column = inside.column(slot, keys.len().max(ENTRIES_PER_PAGE as usize));
-            let role = match () {
-                _ if reads().any(|read| read.orders.contains(&entry.order)) => Role::Found,
-                _ if is_new(activity, entry.order, address(*id)) => Role::Marked,
-                _ if number == 0 && activity.out_of_reach.contains(&entry.order) => Role::Marked,
-                _ => Role::Plain,
+            let is_out_of_reach = number == 0 && activity.out_of_reach.contains(&entry.order);
+            let role = if reads().any(|read| read.orders.contains(&entry.order)) {
+                Role::Found
+            } else if is_new(activity, entry.order, address(*id)) || is_out_of_reach {
+                Role::Marked
+            } else {
+                Role::Plain
             };
+
             let w = if role == Role::Marked {
                 column.w.max(NARROWEST_MARKED_PX)
             } else if reads().next().is_some() && column.w > NARROWEST_BLOCK_PX {
@@ -237,27 +247,26 @@ fn draw_index(
                 places.entries.push((entry.order, column.in_row(page).bottom_middle()));
             }
         }
+
         if let (Storage::Sorted(_), [first, .., last]) = (&index.storage, keys)
             && reads().next().is_some()
             && page.h >= PAGE_WITH_RANGE * sketch.em
         {
-            let [first, last] = [first, last].map(|key| Entry::of(*key).first);
-            let range = if first < last { format!("{first}–{last}") } else { first.to_string() };
-            let head =
-                page.top_part(LINE_HEIGHT * sketch.em + sketch.space.tiny).padded(HAIRLINE, 0.0);
-            sketch.label(
-                Text::name(&format!("{}s {range}", index.first.name()))
-                    .or(&range)
-                    .small()
-                    .optional(),
-                Place::inside(head),
-            );
+            label_range(sketch, page, index.first, Entry::of(*first).first, Entry::of(*last).first);
         }
     }
     bars.draw(sketch);
 }
 
-/// The root stands in the middle, or as far to the right as the index's name needs.
+/// Writes, at the top of an index page, which values of a column it holds.
+fn label_range(sketch: &mut Sketch, page: Area, column: Column, first: u32, last: u32) {
+    let range = if first < last { format!("{first}–{last}") } else { first.to_string() };
+    let head = page.top_part(LINE_HEIGHT * sketch.em + sketch.space.tiny).padded(HAIRLINE, 0.0);
+    let text = Text::name(&format!("{}s {range}", column.name())).or(&range);
+    sketch.label(text.small().optional(), Place::inside(head));
+}
+
+/// The root goes in the middle, or as far to the right as the index's name needs.
 fn root_area(sketch: &Sketch, top: Area, name_width: f32) -> Area {
     const HEIGHT_SHARE: f32 = 0.55;
     let height = (HEIGHT_SHARE * top.h).max(sketch.em).min(PILL_HEIGHT * sketch.em);
@@ -296,9 +305,10 @@ fn draw_table(sketch: &mut Sketch, strip: Area, shop: &Shop, places: &mut Places
     let is_read = |slot: usize| {
         leaves.get(slot).is_some_and(|&page| activity.needs(Address { index: None, page }))
     };
-    let pages = match shop.orders.indexes.is_empty() && !activity.is_list {
-        true => strip.packed(slots, PAGE_ASPECT, sketch.space.large).cells().collect(),
-        false => shelf(sketch, strip, slots, &is_read),
+    let pages = if shop.orders.indexes.is_empty() && !activity.is_list {
+        strip.packed(slots, PAGE_ASPECT, sketch.space.large).cells().collect()
+    } else {
+        shelf(sketch, strip, slots, &is_read)
     };
     for (&id, page) in leaves.iter().zip(pages) {
         let address = Address { index: None, page: id };
@@ -308,6 +318,7 @@ fn draw_table(sketch: &mut Sketch, strip: Area, shop: &Shop, places: &mut Places
         let shows_values = !reads.is_empty()
             && page.w > VALUE_WIDTH * em
             && page.h > VALUE_HEIGHT * em * ROWS_PER_PAGE as f32;
+
         // A list shows the ids on the pages that hold its rows, if the longest one fits.
         let last_id = table.page(id).keys.last().copied().unwrap_or(0).to_string();
         let shows_ids = activity.is_list
@@ -317,22 +328,29 @@ fn draw_table(sketch: &mut Sketch, strip: Area, shop: &Shop, places: &mut Places
         for (slot, order) in table.page(id).keys.iter().map(|key| *key as u32).enumerate() {
             let is_skipped =
                 activity.skipped.is_some_and(|(first, last)| (first..=last).contains(&order));
-            let role = match () {
-                _ if activity.repeated.contains(&order) => Role::Repeated,
-                _ if reads.iter().any(|read| read.orders.contains(&order)) => Role::Found,
-                _ if is_skipped && !reads.is_empty() => Role::Skipped,
-                _ if is_new(activity, order, address) => Role::Marked,
-                _ => Role::Plain,
+            let role = if activity.repeated.contains(&order) {
+                Role::Repeated
+            } else if reads.iter().any(|read| read.orders.contains(&order)) {
+                Role::Found
+            } else if is_skipped && !reads.is_empty() {
+                Role::Skipped
+            } else if is_new(activity, order, address) {
+                Role::Marked
+            } else {
+                Role::Plain
             };
+
             let row =
                 page.inset((CELL_CORNER * em).min(page.w / 8.0)).row(slot, ROWS_PER_PAGE as usize);
             let line =
                 row.flattened_to((row.h / 3.0).min(ROW_LINE * em)).narrowed_to(BAR_SHARE * row.w);
-            let value = activity
-                .column
-                .filter(|_| shows_values && role == Role::Found)
-                .map(|column| shop.orders.row(order).value(column));
-            match value.or(shows_ids.then_some(order)) {
+            let value = match activity.column {
+                Some(column) if shows_values && role == Role::Found => {
+                    Some(shop.orders.row(order).value(column))
+                }
+                _ => shows_ids.then_some(order),
+            };
+            match value {
                 Some(value) => draw_value(sketch, page.padded(THIN, 0.0).in_row(row), value, role),
                 None if role != Role::Plain => bars.add(role, row.flattened_to(BAR_SHARE * row.h)),
                 None if page.w > em => bars.add(role, line),
@@ -379,6 +397,7 @@ fn draw_pointers(sketch: &mut Sketch, shop: &Shop, places: &Places, motion: f32)
             }
         }
     }
+
     let is_crowded = places.entries.len() > MOST_STRONG_LINES;
     sketch.path(
         &lines,
@@ -399,6 +418,7 @@ fn draw_tallies(sketch: &mut Sketch, area: Area, shop: &Shop) {
             sketch.label(text, Place::aligned_in(area, place as f32, 0.5));
             continue;
         }
+
         let (name, lane) = area.row(place, 2).split_left(TALLY_NAME_WIDTH * sketch.em);
         sketch.label(text, Place::left_in(name));
         let lane = lane.flattened_to(BAR_SHARE * lane.h);

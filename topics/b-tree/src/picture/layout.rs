@@ -1,4 +1,5 @@
-//! Where the pages and keys of a small tree stand.
+//! Places the pages and keys of a small tree. Leaves are columns of rows along the bottom. Inner
+//! pages are wide boxes of pointers and separator keys (*signposts*), centred above their children.
 
 use crate::model::{Key, PageId};
 use crate::store::Store;
@@ -118,14 +119,10 @@ pub fn layout(store: &Store, stage: Area, em: f32, key_width: f32) -> Layout<Spo
             activity.written.contains(id) || activity.seen.iter().any(|seen| seen.page == *id)
         };
         let in_focus: Vec<_> = level.iter().map(is_in_focus).collect();
-        let widths = match is_leaf {
-            true => widths(&in_focus, stage.w, readable_leaf, WIDEST_LEAF * em),
-            false => widths(
-                &in_focus,
-                stage.w,
-                readable_inner,
-                readable_inner.max(WIDEST_INNER_PAGE * em),
-            ),
+        let widths = if is_leaf {
+            widths(&in_focus, stage.w, readable_leaf, WIDEST_LEAF * em)
+        } else {
+            widths(&in_focus, stage.w, readable_inner, readable_inner.max(WIDEST_INNER_PAGE * em))
         };
         let h = if is_leaf { leaf_height } else { inner_height(pitch, em) };
         let mut rest: f32 = widths.iter().sum();
@@ -135,6 +132,8 @@ pub fn layout(store: &Store, stage: Area, em: f32, key_width: f32) -> Layout<Spo
             let middle = |child: Option<&PageId>| {
                 spots.get(&Spot::Page(*child?)).map(|area: &Area| area.middle().x)
             };
+
+            // Above the middle of its children, but clear of its neighbours on both sides.
             let children = middle(page.children.first()).zip(middle(page.children.last()));
             let x = children
                 .map_or(left, |(first, last)| (first + last - w) / 2.0)
@@ -146,13 +145,12 @@ pub fn layout(store: &Store, stage: Area, em: f32, key_width: f32) -> Layout<Spo
             let area = Area { x, y: top + pitch * depth as f32, w, h }.narrowed_to(w - gap);
             spots.insert(Spot::Page(*id), area);
             for (slot, key) in page.keys.iter().enumerate() {
-                match is_leaf {
-                    true => spots.insert(Spot::Row(*key), row(area, slot, leaf_slots)),
-                    false => spots.insert(
-                        Spot::inner(store, *key),
-                        cell(area, slot, inner_slots.max(page.keys.len())),
-                    ),
-                };
+                if is_leaf {
+                    spots.insert(Spot::Row(*key), row(area, slot, leaf_slots));
+                } else {
+                    let slots = inner_slots.max(page.keys.len());
+                    spots.insert(Spot::inner(store, *key), cell(area, slot, slots));
+                }
             }
         }
     }

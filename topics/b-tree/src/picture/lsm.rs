@@ -13,7 +13,7 @@ use storage::lsm::{Answer, Lsm, Table};
 
 /// Level 0 has a row for each table, because its tables overlap.
 const LEVEL_0_ROWS: usize = 4;
-/// The answer of a wider table stands on it.
+/// The answer of a wider table is written on it.
 const WIDEST_WITH_TAG_BESIDE: Em = Em(8.0);
 
 pub fn draw(sketch: &mut Sketch, area: Area, store: &Store, rival: &LsmTree) {
@@ -37,9 +37,9 @@ pub fn draw(sketch: &mut Sketch, area: Area, store: &Store, rival: &LsmTree) {
 
     let largest = lsm.tables().iter().map(|table| table.last_key).max().unwrap_or(0).max(1);
     let x = |key: Key| lanes.area.point((key as f32 / largest as f32).min(1.0), 0.0).x;
-    let newest =
-        lsm.tables().iter().map(|table| table.id).max().filter(|_| rival.traffic().writes > 0);
-    let lookup = rival.lookup.as_ref().filter(|_| store.activity.task.is_some());
+    let has_written = rival.traffic().writes > 0;
+    let newest = if has_written { lsm.tables().iter().map(|table| table.id).max() } else { None };
+    let lookup = if store.activity.task.is_some() { rival.lookup.as_ref() } else { None };
     let mut answers = Vec::new();
     for level in 0..=deepest {
         let lane = lanes.cell(level + 1);
@@ -73,6 +73,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, store: &Store, rival: &LsmTree) {
             answers.extend(probe.map(|probe| (bar, probe.answer)));
         }
     }
+
     if let Some(lookup) = lookup {
         draw_lookup(
             sketch,

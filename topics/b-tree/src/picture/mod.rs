@@ -65,15 +65,16 @@ fn draw_trees(sketch: &mut Sketch, store: &Store, moment: &Moment<Database>, vie
     let shows_cache = view.parts.has(Extra::Cache);
     let shows_huge = view.parts.has(Extra::Huge);
     let shows_keys = store.has_buttons_for_keys();
-    let rival = store.rival.as_ref().filter(|_| !shows_huge && !view.parts.has(Extra::HideRival));
+    let hides_rival = shows_huge || view.parts.has(Extra::HideRival);
+    let rival = if hides_rival { None } else { store.rival.as_ref() };
     let shows_heap = view.parts.has(Extra::Heap) && rival.is_none() && !shows_huge && !shows_keys;
-    let second = match rival {
-        _ if shows_heap => Track::fixed(heap::HEIGHT * sketch.em),
-        Some(Rival::Tree(_)) if shows_keys => Track::share(0.25)
-            .at_least(LOWEST_SUMMARY * sketch.em)
-            .at_most(HIGHEST_SUMMARY * sketch.em),
-        _ => Track::share(if shows_keys { UNDER_KEYS } else { UNDER_SHAPE })
-            .only_if(rival.is_some() || shows_huge),
+    let second = if shows_heap {
+        Track::fixed(heap::HEIGHT * sketch.em)
+    } else if shows_keys && matches!(rival, Some(Rival::Tree(_))) {
+        Track::share(0.25).at_least(LOWEST_SUMMARY * sketch.em).at_most(HIGHEST_SUMMARY * sketch.em)
+    } else {
+        let share = if shows_keys { UNDER_KEYS } else { UNDER_SHAPE };
+        Track::share(share).only_if(rival.is_some() || shows_huge)
     };
     let tracks = [header::track(sketch, store, shows_cache), Track::rest(), second];
     let [header, first, second] = sketch.stage().rows(sketch.space.small, tracks);
@@ -84,12 +85,14 @@ fn draw_trees(sketch: &mut Sketch, store: &Store, moment: &Moment<Database>, vie
     } else {
         shape::draw(sketch, first, store, moment.motion(), shows_cache);
     }
+
     if second.is_empty() {
         return;
     }
     if shows_heap {
         return heap::draw(sketch, second);
     }
+
     sketch.line(second.top_left(), second.top_right(), Style::line(Token::Line, HAIRLINE));
     let (_, second) = second.split_top(sketch.space.small);
     let (name, other_name) = store.names();

@@ -1,4 +1,6 @@
-//! A small tree, with every page and every key.
+//! Draws a small tree with every page and every key. Pages that the current operation has read are
+//! blue, and those that it has changed are orange. During a split or merge, keys *glide* from their
+//! old places to their new ones. A *handle* is a row that the reader can click.
 
 use super::layout::{self, Spot};
 use super::{BAR_CORNER, CHANGED, Extra, QUIET, READ};
@@ -37,7 +39,7 @@ struct Picture<'a> {
     hides_unread_keys: bool,
     /// Whether the playing step reads a page.
     is_reading: bool,
-    /// Whether the buttons belong to the tree that is shown.
+    /// Rows can be clicked only when the animation has caught up with the tree.
     has_handles: bool,
 }
 
@@ -81,6 +83,7 @@ pub fn draw(
     levels.iter().flatten().for_each(|id| picture.draw_pointers(sketch, *id));
     levels.iter().flatten().for_each(|id| picture.draw_page(sketch, *id));
     picture.draw_traveller(sketch);
+
     // The keys that move get their room first.
     for is_changed in [true, false] {
         let pages =
@@ -144,9 +147,12 @@ impl Picture<'_> {
     fn draw_links(&self, sketch: &mut Sketch, leaves: &[PageId]) {
         const SHORTEST_PX: f32 = 5.0;
         const HEIGHT_SHARE: f32 = 0.9;
-        for pair in
-            leaves.windows(2).filter(|_| self.store.main.tree.format.splits == Splits::Textbook)
-        {
+        // Only the textbook's leaves are linked.
+        if self.store.main.tree.format.splits != Splits::Textbook {
+            return;
+        }
+
+        for pair in leaves.windows(2) {
             let (Some(left), Some(right)) = (self.page(pair.first()), self.page(pair.last()))
             else {
                 continue;
@@ -167,7 +173,7 @@ impl Picture<'_> {
         (tree.format.inner.most as usize).max(tree.page(id).keys.len())
     }
 
-    /// The pointer of a page, and the way from there to its child.
+    /// The area of a pointer in a page, and the top of the child that it leads to.
     fn way(&self, id: PageId, slot: usize) -> Option<(Area, Point)> {
         let page = self.store.main.tree.page(id);
         let pointer = layout::pointer(self.page(Some(&id))?, slot, self.slots(id));
@@ -184,8 +190,9 @@ impl Picture<'_> {
         let is_linked = tree.format.splits == Splits::Textbook && tree.page(child).is_leaf();
         let first_leaf =
             activity.seen.iter().find(|seen| tree.page(seen.page).is_leaf()).map(|seen| seen.page);
-        (self.is_seen(id) && self.is_seen(child) && (!is_linked || first_leaf == Some(child)))
-            .then_some(READ)
+        // A scan reaches later leaves by their links, and not through this pointer.
+        let came_by_link = is_linked && first_leaf != Some(child);
+        (self.is_seen(id) && self.is_seen(child) && !came_by_link).then_some(READ)
     }
 
     fn draw_pointers(&self, sketch: &mut Sketch, id: PageId) {
@@ -209,14 +216,18 @@ impl Picture<'_> {
         if id == tree.root() {
             sketch.hit_area(area, subjects::ROOT, "The root");
         }
+
         if id != tree.root() || page.is_leaf() {
             sketch.hit_area(area, subjects::page(id), &format!("Page {}", id + 1));
         }
-        let style = match cached_style() {
-            card if activity.written.contains(&id) => card.outlined(CHANGED, THICK),
-            card if self.is_seen(id) => card.outlined(READ, THICK),
-            _ if self.is_on_disk(id) => disk_style(),
-            card => card,
+        let style = if activity.written.contains(&id) {
+            cached_style().outlined(CHANGED, THICK)
+        } else if self.is_seen(id) {
+            cached_style().outlined(READ, THICK)
+        } else if self.is_on_disk(id) {
+            disk_style()
+        } else {
+            cached_style()
         };
         sketch.rect(area, (PAGE_CORNER * sketch.em).min(area.w / 5.0), style);
         if !page.is_leaf() {
@@ -274,10 +285,12 @@ impl Picture<'_> {
             activity.task == Some(Task::One(Operation::Put(key))) && !activity.written.is_empty();
         let has_moved = activity.change.as_ref().is_some_and(|change| change.after.contains(&id))
             && !self.before.main.tree.page(id).keys.contains(&key);
-        match () {
-            _ if is_found || is_inserted => Some(Look::Solid(READ)),
-            _ if has_moved => Some(Look::Tinted(CHANGED)),
-            _ => None,
+        if is_found || is_inserted {
+            Some(Look::Solid(READ))
+        } else if has_moved {
+            Some(Look::Tinted(CHANGED))
+        } else {
+            None
         }
     }
 
@@ -295,10 +308,9 @@ impl Picture<'_> {
                 .change
                 .iter()
                 .any(|change| change.parent == id && change.signposts.contains(key));
-            let look = self
-                .row_look(*key, id)
-                .filter(|_| is_entry)
-                .or(has_risen.then_some(Look::Tinted(CHANGED)));
+
+            let row_look = if is_entry { self.row_look(*key, id) } else { None };
+            let look = row_look.or(has_risen.then_some(Look::Tinted(CHANGED)));
             let ink =
                 look.map_or(if self.is_on_disk(id) { Token::Soft } else { Token::Ink }, Look::text);
             let is_hidden =
@@ -307,7 +319,8 @@ impl Picture<'_> {
                 .keys
                 .last()
                 .is_some_and(|last| self.key_text(sketch, area, *last, id).is_some());
-            let text = self.key_text(sketch, area, *key, id).filter(|_| all_fit && !is_hidden);
+            let is_readable = all_fit && !is_hidden;
+            let text = if is_readable { self.key_text(sketch, area, *key, id) } else { None };
             let bar =
                 if page.is_leaf() { area } else { area.flattened_to(SIGNPOST_SHARE * area.h) };
             let corner = CELL_CORNER * sketch.em;
@@ -324,6 +337,7 @@ impl Picture<'_> {
                     Style::filled(if self.is_seen(id) { tint(READ) } else { GROUND }),
                 ),
             }
+
             if page.is_leaf()
                 && self.has_handles
                 && let Ok(key) = u32::try_from(*key)
@@ -367,22 +381,13 @@ impl Picture<'_> {
     fn draw_traveller(&self, sketch: &mut Sketch) {
         let activity = &self.store.activity;
         let (Some(task), [.., from, to]) = (activity.task, &activity.seen[..]) else { return };
-        let slot = self
-            .store
-            .main
-            .tree
-            .page(from.page)
-            .children
-            .iter()
-            .position(|child| *child == to.page);
-        if let Some((pointer, end)) =
-            slot.and_then(|slot| self.way(from.page, slot)).filter(|_| self.is_reading)
+        let children = &self.store.main.tree.page(from.page).children;
+        let Some(slot) = children.iter().position(|child| *child == to.page) else { return };
+        if self.is_reading
+            && let Some((pointer, end)) = self.way(from.page, slot)
         {
-            let at = Path::at(pointer.bottom_middle()).sweep_upright_to(end).point_at(lerp(
-                0.15,
-                0.75,
-                self.motion,
-            ));
+            let wire = Path::at(pointer.bottom_middle()).sweep_upright_to(end);
+            let at = wire.point_at(lerp(0.15, 0.75, self.motion));
             sketch.message(at, &task.key().to_string(), Look::Solid(READ));
         }
     }
@@ -405,7 +410,10 @@ impl Picture<'_> {
             };
             sketch.label(Text::soft(name).or("root"), beside(sketch, root));
         }
-        if let Some(last) = self.page(Some(&tree.last_leaf())).filter(|_| tree.depth() == 2) {
+
+        if let Some(last) = self.page(Some(&tree.last_leaf()))
+            && tree.depth() == 2
+        {
             sketch.label(
                 Text::soft("leaves, with rows").or("leaves").optional(),
                 beside(sketch, last),
@@ -422,8 +430,11 @@ impl Picture<'_> {
     fn draw_choices(&self, sketch: &mut Sketch) {
         let activity = &self.store.activity;
         let root_id = self.store.main.tree.root();
-        let task = activity.task.filter(|_| activity.change.is_none());
-        let Some((task, root)) = task.zip(self.page(Some(&root_id))) else { return };
+        if activity.change.is_some() {
+            return;
+        }
+
+        let Some((task, root)) = activity.task.zip(self.page(Some(&root_id))) else { return };
         for seen in &activity.seen {
             let choice = self.store.choice(seen.page, task.key());
             let Some((choice, page)) = choice.zip(self.page(Some(&seen.page))) else { continue };
@@ -449,28 +460,29 @@ impl Picture<'_> {
         const LOWEST_TREE: Em = Em(22.0);
         let tree = &self.store.main.tree;
         let is_full = |id: &PageId| tree.page(*id).keys.len() == tree.format.leaf.most as usize;
+        let is_idle = self.store.activity.task.is_none() && self.store.operations == 0;
+        let last_leaf = tree.last_leaf();
         let idle =
-            Some(tree.last_leaf()).filter(|id| is_full(id) && self.store.activity.task.is_none());
-        let idle =
-            idle.filter(|_| self.store.operations == 0).map(|id| ("This leaf is full.".into(), id));
+            (is_idle && is_full(&last_leaf)).then(|| ("This leaf is full.".into(), last_leaf));
         let Some((words, id)) = self.store.activity.note.as_ref().or(idle.as_ref()) else { return };
         let Some((page, root)) = self.page(Some(id)).zip(self.page(Some(&tree.root()))) else {
             return;
         };
         let text = Text::note(words);
+
         // A long note comes after a split, when no row hangs under a leaf.
         let lines = sketch.height_of(&text.clone().small(), row.w) + sketch.space.tiny;
         let row = overflow.union(row).bottom_part(row.h.max(lines));
         if tree.page(*id).is_leaf() {
             return sketch.note(row, text, page.point(1.0 - INDENT, 1.0));
         }
+
         let [top, _] = Area { y: area.y.max(root.y - sketch.em), ..area }
             .rows(0.0, [sketch.note_row(2), Track::rest()]);
-        let (corner, indent) = match page.middle().x > root.right() {
-            true => {
-                (top.right_part(top.right() - root.right() - ROOT_NAME * sketch.em), 1.0 - INDENT)
-            }
-            false => (top.left_part(root.x - sketch.em - top.x), INDENT),
+        let (corner, indent) = if page.middle().x > root.right() {
+            (top.right_part(top.right() - root.right() - ROOT_NAME * sketch.em), 1.0 - INDENT)
+        } else {
+            (top.left_part(root.x - sketch.em - top.x), INDENT)
         };
         let has_room =
             corner.w >= NARROWEST_CORNER * sketch.em && area.h >= LOWEST_TREE * sketch.em;

@@ -1,5 +1,5 @@
-//! The shape of a large tree: a band of pages for each level, and the way of an operation through
-//! them.
+//! Draws a tree that is too large to show its keys: a *band* of small pages for each level, joined
+//! by pale cones, and the path of the current operation through them.
 
 use super::header::draw_title;
 use super::{BAR_CORNER, CHANGED, QUIET, READ, add_box, bar_in, strip};
@@ -45,11 +45,12 @@ impl Bands {
             let spread = (tree.w - ROOT_WIDTH * em) * pages.max(&1).ilog2() as f32
                 / leaves.max(2).ilog2() as f32;
             let row = upper.row(depth, widths.len() - 1);
-            let band = match depth + 1 < widths.len() {
-                true => row
-                    .top_part((row.h / 2.0).min(HIGHEST_INNER_BAND * em))
-                    .narrowed_to(ROOT_WIDTH * em + INNER_SHARE * spread),
-                false => leaf_row.narrowed_to(ROOT_WIDTH * em + spread),
+            let is_inner = depth + 1 < widths.len();
+            let band = if is_inner {
+                row.top_part((row.h / 2.0).min(HIGHEST_INNER_BAND * em))
+                    .narrowed_to(ROOT_WIDTH * em + INNER_SHARE * spread)
+            } else {
+                leaf_row.narrowed_to(ROOT_WIDTH * em + spread)
             };
             band.narrowed_to(WIDEST_PAGE * em * *pages as f32)
         };
@@ -62,12 +63,8 @@ impl Bands {
 
     fn page(&self, em: f32, levels: &[Vec<PageId>], id: PageId) -> Option<Area> {
         self.levels.iter().zip(levels).find_map(|(band, pages)| {
-            Some(strip::column_of(
-                em,
-                *band,
-                pages.iter().position(|page| *page == id)?,
-                pages.len(),
-            ))
+            let place = pages.iter().position(|page| *page == id)?;
+            Some(strip::column_of(em, *band, place, pages.len()))
         })
     }
 
@@ -97,6 +94,7 @@ impl Bands {
             let place = Place::right_of(*band).within(frame.right() - band.right() - sketch.em);
             return sketch.label(text.optional_if(self.is_crowded), place);
         }
+
         let above = self.levels.iter().rfind(|band| band.y < page.y);
         let is_lifted =
             above.is_some_and(|band| page.y - band.bottom() > 2.0 * (PILL_HEIGHT * sketch.em));
@@ -119,7 +117,8 @@ fn cone(sketch: &mut Sketch, from: Area, to: Area, ink: Ink) {
     sketch.path(&Path::through(corners).close(), Style::filled(ink));
 }
 
-/// Returns the foot of a leaf on the disk, and of one in the cache.
+/// Draws all levels, and the paths of the workload's latest operations. Returns two points for a
+/// note to aim at: the bottom of a leaf that is only on the disk, and of one in the cache.
 fn draw_tree(
     sketch: &mut Sketch,
     bands: &Bands,
@@ -135,7 +134,9 @@ fn draw_tree(
             if has_workload { (band.h / (strip::TILE_HEIGHT * sketch.em)) as usize } else { 1 };
         feet = strip::level(sketch, *band, tree, pages, rows, shows_cache);
     }
-    for key in tree.recent.iter().filter(|_| has_workload) {
+
+    let recent_keys = if has_workload { &tree.recent[..] } else { &[] };
+    for key in recent_keys {
         for pair in tree.tree.descend(*key).path.windows(2) {
             let [from, to] = pair else { continue };
             let [Some(from), Some(to)] =
@@ -149,6 +150,7 @@ fn draw_tree(
             strip::mark(sketch, to.top_middle());
         }
     }
+
     let leaves = tree.tree.leaf_count();
     let size = format!(
         "{} {}, {}",
@@ -182,6 +184,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, store: &Store, motion: f32, shows_c
             shows_traffic.then_some(store.main.cache.traffic),
         );
     }
+
     if let Some((root, leaves)) = bands.levels.first().zip(bands.levels.last()) {
         sketch.hit_area(*root, subjects::ROOT, "The root");
         sketch.hit_area(*leaves, subjects::LEAVES, "The leaves");
@@ -213,11 +216,15 @@ fn draw_cache_note(
     [on_disk, cached]: [Option<Point>; 2],
 ) {
     let done = store.operations_done();
-    let (fate, leaf) = match store.main.cache.traffic.reads > done / 10 {
-        true => ("keep fetching leaves from the disk", on_disk),
-        false => ("find their leaves in the cache", cached),
+    let (fate, leaf) = if store.main.cache.traffic.reads > done / 10 {
+        ("keep fetching leaves from the disk", on_disk)
+    } else {
+        ("find their leaves in the cache", cached)
     };
-    if let Some(leaf) = leaf.filter(|_| done > 0 && !row.is_empty()) {
+    if let Some(leaf) = leaf
+        && done > 0
+        && !row.is_empty()
+    {
         sketch.note(
             row,
             Text::note(&format!("The {}s {fate}.", store.operation_noun())).optional(),
@@ -244,6 +251,7 @@ fn draw_way(
     {
         sketch.rect(found, BAR_CORNER, Style::filled(faded(READ)));
     }
+
     let path = tree.descend(task.key()).path;
     let mut previous: Option<Point> = None;
     for (depth, step) in path.iter().enumerate().take(activity.seen.len()) {
@@ -254,6 +262,7 @@ fn draw_way(
         {
             cone(sketch, area, below, tint(READ));
         }
+
         if let Some(from) = previous.replace(area.bottom_middle()) {
             let share = if depth + 1 == activity.seen.len() && activity.note.is_none() {
                 motion
@@ -262,11 +271,13 @@ fn draw_way(
             };
             sketch.arrow(from, from.along(area.top_middle(), share), Style::line(READ, MEDIUM));
         }
+
         sketch.rect(area, BAR_CORNER, Style::filled(READ));
         let read = nth_read(depth);
         let text = Text::tag(&format!("{read}: {}", choices(tree, step.page)), Look::Tinted(READ));
         bands.tag_read(sketch, area, text.or(&read));
     }
+
     for area in activity.written.iter().filter_map(|id| place(*id)) {
         sketch.rect(area, BAR_CORNER, Style::filled(CHANGED));
     }

@@ -1,4 +1,4 @@
-//! The leaves of a tree side by side, each as high as it is full.
+//! Draws the pages of one level side by side as small *tiles*, each filled as high as it is full.
 
 use super::{CACHED, QUIET, READ, add_box, bar_in};
 use crate::model::PageId;
@@ -40,6 +40,8 @@ pub fn level(
     const JOINT_PX: f32 = 3.0;
     let columns = columns(sketch.em, area, pages.len());
     let rows = rows.min(pages.len() / columns).max(1);
+
+    // Both arrays have an element for the pages on disk, and then one for the cached ones.
     let mut paths: [[Path; 2]; 2] = Default::default();
     let mut feet = [None; 2];
     for tile in 0..columns * rows {
@@ -51,7 +53,7 @@ pub fn level(
         let page = tree.tree.page(*id);
         let bounds = if page.is_leaf() { tree.tree.format.leaf } else { tree.tree.format.inner };
         let slot = bar_in(area, tile / rows, columns).grid(1, rows, JOINT_PX).cell(tile % rows);
-        let kind = usize::from(shows_cache && tree.cache.holds(*id));
+        let kind = if shows_cache && tree.cache.holds(*id) { 1 } else { 0 };
         let [grounds, fillings] = &mut paths[kind];
         add_box(grounds, slot);
         add_box(
@@ -64,6 +66,7 @@ pub fn level(
             feet[kind] = Some(slot.bottom_middle());
         }
     }
+
     for ([grounds, fillings], ink) in paths.iter().zip([QUIET, CACHED.into()]) {
         sketch.path(grounds, Style::filled(Ink { alpha: ink.alpha / 3, ..ink }));
         sketch.path(fillings, Style::filled(ink));
@@ -126,6 +129,7 @@ pub fn summary(sketch: &mut Sketch, area: Area, tree: &CachedTree, name: &str, s
             add_box(bars, row.flattened_to(ROW_SHARE * row.h));
         }
     }
+
     sketch.path(&rows, Style::filled(QUIET));
     sketch.path(&recent_rows, Style::filled(READ));
     let latest = format!(

@@ -24,7 +24,7 @@ pub struct Tally {
     pub pages: u32,
 }
 
-/// What the statement that is told has done so far.
+/// What the SQL statement that is being animated has done so far.
 #[derive(Clone, Default)]
 #[derive_where(Hash)]
 pub struct Activity {
@@ -104,14 +104,18 @@ impl Shop {
             }
             IndexKind::Hash => Some(Index::hashed(Column::Customer)),
         };
+
         let more = [Column::Price, Column::City, Column::Coupon]
             .into_iter()
             .take(settings.more_indexes as usize);
         let indexes =
             first.into_iter().chain(more.map(|column| Index::sorted(column, None))).collect();
-        let (mut orders, mut random) =
-            (Orders::new(indexes, settings.cache_pages), stream(seed, "orders"));
-        (0..settings.orders).for_each(|_| _ = orders.add(Row::random(&mut random)));
+        let mut orders = Orders::new(indexes, settings.cache_pages);
+        let mut random = stream(seed, "orders");
+        for _ in 0..settings.orders {
+            orders.add(Row::random(&mut random));
+        }
+
         let planned_rows = settings.orders;
         let activity = Activity::default();
         Shop { settings: settings.clone(), orders, planned_rows, activity, listed: None, random }
@@ -126,15 +130,15 @@ impl Shop {
             selects_product: false,
         };
         match *action {
-            Action::Customer(number) => self.tell_query(of(customer(number)?, number), story),
+            Action::Customer(number) => self.animate_query(of(customer(number)?, number), story),
             Action::Customers(first, last) => {
-                self.tell_query(
+                self.animate_query(
                     of(customer(first)?, within(last, first..=CUSTOMERS, "the last customer")?),
                     story,
                 );
             }
             Action::Product(number) => {
-                self.tell_query(
+                self.animate_query(
                     Query {
                         customers: None,
                         product: Some(product(number)?),
@@ -144,36 +148,36 @@ impl Shop {
                 );
             }
             Action::Bought(buyer, number) => {
-                self.tell_query(
+                self.animate_query(
                     Query { product: Some(product(number)?), ..of(customer(buyer)?, buyer) },
                     story,
                 );
             }
             Action::ProductsOf(buyer) => {
-                self.tell_query(
+                self.animate_query(
                     Query { selects_product: true, ..of(customer(buyer)?, buyer) },
                     story,
                 );
             }
             Action::Offset(rows) => {
-                self.tell_list(Start::Offset(within(rows, 0..=MOST_ORDERS, "an offset")?), story)
+                self.animate_list(Start::Offset(within(rows, 0..=MOST_ORDERS, "an offset")?), story)
             }
             Action::Before(order) => {
-                self.tell_list(
+                self.animate_list(
                     Start::Before(within(order, 1..=MOST_ORDERS, "an order’s number")?),
                     story,
                 );
             }
-            Action::Add(orders)
-                if within(orders, 1..=LIMIT, "the number of new orders")? > self.room() =>
-            {
-                return Err(format!(
-                    "the table can have at most {MOST_ORDERS} orders here; add fewer"
-                ));
+            Action::Add(orders) => {
+                if within(orders, 1..=LIMIT, "the number of new orders")? > self.room() {
+                    return Err(format!(
+                        "the table can have at most {MOST_ORDERS} orders here; add fewer"
+                    ));
+                }
+                self.animate_adding(orders, story);
             }
-            Action::Add(orders) => self.tell_adding(orders, story),
-            Action::Load => self.tell_loading(writing::Indexing::WithEachRow, story),
-            Action::LoadThenIndex => self.tell_loading(writing::Indexing::Afterwards, story),
+            Action::Load => self.animate_loading(writing::Indexing::WithEachRow, story),
+            Action::LoadThenIndex => self.animate_loading(writing::Indexing::Afterwards, story),
             Action::Find(_) | Action::Insert(_) | Action::Delete(_) | Action::Range(..) => {
                 return Err("this action needs a single tree; set “Picture” to “One B-tree”".into());
             }
@@ -185,7 +189,7 @@ impl Shop {
         MOST_ORDERS.saturating_sub(self.orders.count())
     }
 
-    fn tell(&self, story: &mut Story<Database>, step: Step<()>) {
+    fn add_step(&self, story: &mut Story<Database>, step: Step<()>) {
         story.tell(&Database::Indexes(self.clone().into()), step);
     }
 
@@ -245,7 +249,7 @@ impl Shop {
             key: None,
             ..ActionButton::new(label, act, ' ').about(crate::subjects::TABLE)
         };
-        let mut offers = vec![
+        let mut buttons = vec![
             ActionButton::new("One customer", Action::Customer(customer), 'c'),
             ActionButton::new(
                 "Ten customers",
@@ -261,8 +265,8 @@ impl Shop {
             about_table("Load, then index", Action::LoadThenIndex),
         ];
         if self.room() > 0 {
-            offers.push(ActionButton::new("Add an order", Action::Add(1), 'i'));
+            buttons.push(ActionButton::new("Add an order", Action::Add(1), 'i'));
         }
-        offers
+        buttons
     }
 }

@@ -1,10 +1,11 @@
-//! Tells a query page by page.
+//! Plans and runs a query on the table of orders, and adds a step to the `Story` for each page that
+//! it reads, with captions that say why it used the index or a full scan.
 
 use super::{Activity, Shop, Tally};
 use crate::database::Database;
 use crate::model::orders::{Address, Column};
 use crate::model::query::{Query, Read, Start, Unusable, answer};
-use crate::readouts::{NO_REPEATS, NO_WORSE};
+use crate::readouts::Invariant;
 use crate::settings::{IndexKind, Plan};
 use explainer::Tone;
 use explainer::words::count;
@@ -20,9 +21,12 @@ const SLOWEST_READ: Micros = 500 * MS;
 const MOST_STEPS: usize = 60;
 
 fn statement(query: &Query) -> String {
-    let customers = query.customers.map(|(first, last)| match first == last {
-        true => format!("customer = {first}"),
-        false => format!("customer BETWEEN {first} AND {last}"),
+    let customers = query.customers.map(|(first, last)| {
+        if first == last {
+            format!("customer = {first}")
+        } else {
+            format!("customer BETWEEN {first} AND {last}")
+        }
     });
     let product = query.product.map(|product| format!("product = {product}"));
     let conditions = customers.into_iter().chain(product).collect::<Vec<_>>().join(" AND ");
@@ -33,16 +37,20 @@ fn statement(query: &Query) -> String {
 }
 
 impl Shop {
-    pub(super) fn tell_query(&mut self, query: Query, story: &mut Story<Database>) {
+    pub(super) fn animate_query(&mut self, query: Query, story: &mut Story<Database>) {
         let scan = self.orders.full_scan(&query);
         let scan_cost = scan.len() as u32;
-        let by_index = match self.settings.index {
-            IndexKind::None => Err(Unusable::NoIndex),
-            _ if self.settings.plan == Plan::Bitmap => self.orders.bitmap_scan(&query),
-            _ => self.orders.index_scan(&query),
+        let by_index = if self.settings.index == IndexKind::None {
+            Err(Unusable::NoIndex)
+        } else if self.settings.plan == Plan::Bitmap {
+            self.orders.bitmap_scan(&query)
+        } else {
+            self.orders.index_scan(&query)
         };
         let is_out_of_reach = matches!(by_index, Err(Unusable::NoPrefix | Unusable::NoRanges));
         let out_of_reach = if is_out_of_reach { answer(&scan, false) } else { Vec::new() };
+
+        // Choose the plan. `why_scan` is the reason for a full scan, if that is chosen.
         let mut rival = Tally { label: "a full scan", pages: scan_cost };
         let (reads, why_scan) = match by_index {
             Ok(reads) if self.settings.plan != Plan::Cheapest || reads.len() <= scan.len() => {
@@ -62,6 +70,7 @@ impl Shop {
                 (scan, Some("A hash index has no order, so it cannot find a range."))
             }
         };
+
         let is_covered = why_scan.is_none()
             && self.orders.indexes.iter().take(1).any(|index| query.is_covered_by(index));
         let (head, text) = match why_scan {
@@ -73,6 +82,7 @@ impl Shop {
                 ("The query uses the index.", "Each matching entry points to a row in the table.")
             }
         };
+
         let cost = reads.len() as u32;
         let column = Some(if query.product.is_some() { Column::Product } else { Column::Customer });
         self.activity = Activity {
@@ -82,8 +92,9 @@ impl Shop {
             out_of_reach,
             ..Activity::default()
         };
-        self.tell_reads(reads, Step::new(Touch::Visited, ()).saying(head, text), story);
+        self.animate_reads(reads, Step::new(Touch::Visited, ()).saying(head, text), story);
 
+        // The last step sums up, with a note on the page of the first match.
         let reads = self.activity.reads();
         let rows = count(self.activity.found().len(), "row");
         let first_match =
@@ -104,6 +115,7 @@ impl Shop {
         if why_scan.is_none() || rival.pages != scan_cost {
             self.activity.tallies.push(rival);
         }
+
         let pages = count(cost as usize, "page");
         let text = if why_scan.is_some() {
             "A full scan reads every page, however few rows match."
@@ -114,7 +126,7 @@ impl Shop {
             .saying(format!("The query has read {pages} for {rows}."), text);
         if cost > scan_cost {
             story.violate(
-                NO_WORSE,
+                Invariant::NoWorse,
                 format!(
                     "The query reads {pages} by [the index](index-1). A full scan reads \
                      {scan_cost}."
@@ -122,11 +134,11 @@ impl Shop {
             );
             end = end.in_tone(Tone::Warn);
         }
-        self.tell(story, end);
+        self.add_step(story, end);
     }
 
-    /// Tells the query for a page of the list of orders, which has the newest first.
-    pub(super) fn tell_list(&mut self, start: Start, story: &mut Story<Database>) {
+    /// Animates the query for a page of the list of orders, which has the newest first.
+    pub(super) fn animate_list(&mut self, start: Start, story: &mut Story<Database>) {
         let newest = self.orders.count();
         let (statement, head, text) = match start {
             Start::Offset(0) => (
@@ -145,12 +157,13 @@ impl Shop {
                 "The table is a tree sorted by id, so it finds that place at once.",
             ),
         };
+
         let skipped = match start {
             Start::Offset(rows) if rows > 0 => Some((newest.saturating_sub(rows) + 1, newest)),
             _ => None,
         };
         self.activity = Activity { statement, skipped, is_list: true, ..Activity::default() };
-        self.tell_reads(
+        self.animate_reads(
             self.orders.newest(start, LIMIT),
             Step::new(Touch::Visited, ()).saying(head, text),
             story,
@@ -166,6 +179,7 @@ impl Shop {
                 .repeated
                 .extend(found.iter().filter(|order| is_next_page && shown.contains(order)));
         }
+
         let pages = count(self.activity.reads().len(), "page");
         let rows = count(found.len(), "row");
         let mut end = Step::new(Touch::Compared, ())
@@ -177,16 +191,22 @@ impl Shop {
         if !self.activity.repeated.is_empty() {
             note = format!("The list repeats {}.", count(self.activity.repeated.len(), "order"));
             let why = "New orders have pushed older ones past the offset.";
-            story.violate(NO_REPEATS, format!("{note} {why}"));
+            story.violate(Invariant::NoRepeats, format!("{note} {why}"));
             end = end.saying(note.clone(), why).in_tone(Tone::Bad);
         }
+
         self.activity.note = found
             .first()
             .map(|order| (note, Address { index: None, page: self.orders.page_of(*order) }));
-        self.tell(story, end);
+        self.add_step(story, end);
     }
 
-    fn tell_reads(&mut self, reads: Vec<Read>, first_step: Step<()>, story: &mut Story<Database>) {
+    fn animate_reads(
+        &mut self,
+        reads: Vec<Read>,
+        first_step: Step<()>,
+        story: &mut Story<Database>,
+    ) {
         let all = reads.len();
         let at_once = reads.len().div_ceil(MOST_STEPS).max(1);
         let steps = all.div_ceil(at_once).max(1);
@@ -197,7 +217,7 @@ impl Shop {
             let done = (step * at_once).min(all) as u32;
             self.activity.reads_done = done;
             self.activity.tallies = vec![Tally { label: "pages read", pages: done }];
-            self.tell(
+            self.add_step(
                 story,
                 first_step.take().unwrap_or(Step::new(Touch::Visited, ())).lasting(duration),
             );

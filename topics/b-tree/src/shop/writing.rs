@@ -1,4 +1,5 @@
-//! Tells how orders are added and loaded.
+//! Animates writes to the table of orders: adding a few rows, and loading the whole table with its
+//! indexes built during or after the load.
 
 use super::{Activity, Shop, Tally};
 use crate::database::Database;
@@ -35,7 +36,12 @@ fn load(
         let written = batch.iter().flat_map(add).collect();
         show(&orders, written);
     }
-    for index in (0..from.indexes.len()).rev().filter(|_| indexing == Indexing::Afterwards) {
+
+    if indexing == Indexing::WithEachRow {
+        return orders;
+    }
+
+    for index in (0..from.indexes.len()).rev() {
         for batch in orders.sorted_entries(index).chunks(AT_ONCE * from.indexes.len()) {
             let written = batch.iter().flat_map(|key| orders.add_entry(index, *key)).collect();
             show(&orders, written);
@@ -49,7 +55,7 @@ fn disk_accesses(orders: &Orders) -> u32 {
 }
 
 impl Shop {
-    pub(super) fn tell_adding(&mut self, orders: u32, story: &mut Story<Database>) {
+    pub(super) fn animate_adding(&mut self, orders: u32, story: &mut Story<Database>) {
         let new = count(orders as usize, "order");
         let first_new = Some(self.orders.count() + 1);
         self.activity =
@@ -57,11 +63,14 @@ impl Shop {
         let mut changed: Vec<Address> = Vec::new();
         for _ in 0..orders {
             for address in self.orders.add(Row::random(&mut self.random)) {
-                changed.extend((!changed.contains(&address)).then_some(address));
+                if !changed.contains(&address) {
+                    changed.push(address);
+                }
             }
         }
         self.planned_rows = self.orders.count();
 
+        // One step for the table (`None`), and one for each index.
         let files = [None].into_iter().chain((0..self.orders.indexes.len() as u8).rev().map(Some));
         for index in files {
             let pages: Vec<_> =
@@ -79,11 +88,11 @@ impl Shop {
             };
             self.activity.note = pages.first().map(|page| (note.into(), *page));
             let text = format!("Adding {new} has now changed {}.", count(pages_so_far, "page"));
-            self.tell(story, Step::new(Touch::Written, ()).saying(head, text));
+            self.add_step(story, Step::new(Touch::Written, ()).saying(head, text));
         }
     }
 
-    pub(super) fn tell_loading(&mut self, indexing: Indexing, story: &mut Story<Database>) {
+    pub(super) fn animate_loading(&mut self, indexing: Indexing, story: &mut Story<Database>) {
         let full = self.orders.clone();
         let cache_pages = self.settings.cache_pages;
         let (statement, text, note) = match indexing {
@@ -98,6 +107,7 @@ impl Shop {
                 "Sorted entries fill the index from the left.",
             ),
         };
+
         let with_indexes =
             disk_accesses(&load(&full, cache_pages, Indexing::WithEachRow, &mut |_, _| {}));
         self.activity =
@@ -112,7 +122,7 @@ impl Shop {
             self.activity.written = written;
             self.activity.tallies =
                 vec![Tally { label: "disk accesses", pages: disk_accesses(orders) }];
-            self.tell(
+            self.add_step(
                 story,
                 first_step.take().unwrap_or(Step::new(Touch::Written, ())).lasting(LOADING_STEP),
             );
@@ -135,6 +145,6 @@ impl Shop {
             count(traffic.reads as usize, "page"),
             number(traffic.writes as usize)
         );
-        self.tell(story, Step::new(Touch::Written, ()).saying(head, text));
+        self.add_step(story, Step::new(Touch::Written, ()).saying(head, text));
     }
 }

@@ -67,8 +67,10 @@ impl CachedTree {
                     self.tree.insert(*key);
                 }
                 descents = descents.saturating_sub(1);
-                let has_appended = others.first().is_some_and(|next| next > key);
-                rest = &others[if has_appended { self.tree.append(others) } else { 0 }..];
+                // Keys that go on ascending can be appended without a descent.
+                let is_ascending = others.first().is_some_and(|next| next > key);
+                let appended = if is_ascending { self.tree.append(others) } else { 0 };
+                rest = &others[appended..];
             }
             self.recent = batch[batch.len().saturating_sub(RECENT)..].to_vec();
         }
@@ -83,10 +85,10 @@ impl CachedTree {
         let mut cursor = self.tree.descend(operation.key());
         cursor.path.iter().for_each(|place| _ = self.cache.read(place.page));
         let has_changed = self.change(&mut cursor, operation);
-        let mut leaves: Vec<_> = (has_changed && matches!(operation, Operation::Delete(_)))
-            .then(|| cursor.end().page)
-            .into_iter()
-            .collect();
+        let mut leaves = Vec::new();
+        if has_changed && matches!(operation, Operation::Delete(_)) {
+            leaves.push(cursor.end().page);
+        }
         while let Some(change) = self.rebalance(&mut cursor) {
             leaves.extend(change.after);
         }

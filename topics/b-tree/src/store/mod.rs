@@ -1,16 +1,18 @@
-//! The first half of the explainer: one tree, its workload, and perhaps a rival beside it.
+//! The first half of the explainer: one tree with its workload, and perhaps a *rival*: a second
+//! B-tree or an LSM tree that gets the same operations, for comparison. Operations are recorded as
+//! `Step`s in a `Story`, which the page then plays.
 
+mod animation;
 mod engines;
-mod telling;
 
+pub use animation::written;
 pub use engines::{CachedTree, LsmTree};
-pub use telling::written;
 
 use crate::database::Database;
 use crate::model::cache::Traffic;
 use crate::model::{Change, Key, PageId, Splits};
-use crate::readouts::{HALF_FULL, IN_MEMORY};
-use crate::settings::{Beside, MOST_TOLD_OPERATIONS, MOST_WITH_A_RIVAL, Pace, Settings};
+use crate::readouts::Invariant;
+use crate::settings::{Beside, MOST_ANIMATED_OPERATIONS, MOST_WITH_A_RIVAL, Pace, Settings};
 use derive_where::derive_where;
 use engines::Feed;
 use explainer::words::{count, number};
@@ -53,7 +55,7 @@ pub struct Seen {
     pub is_from_disk: bool,
 }
 
-/// What the operation that is told has done so far.
+/// What the operation that is being animated has done so far.
 #[derive(Clone, Default)]
 #[derive_where(Hash)]
 pub struct Activity {
@@ -114,6 +116,7 @@ impl Store {
                 Some(Rival::Lsm(LsmTree::new(main.tree.format, settings.cache_pages, size)))
             }
         };
+
         let mut store = Store {
             settings: settings.clone(),
             main,
@@ -143,8 +146,8 @@ impl Store {
         self.main.feed.workload.done().saturating_sub(self.preload)
     }
 
-    fn is_told_in_steps(&self) -> bool {
-        self.settings.pace == Pace::Steps && self.operations <= MOST_TOLD_OPERATIONS
+    fn is_animated_in_steps(&self) -> bool {
+        self.settings.pace == Pace::Steps && self.operations <= MOST_ANIMATED_OPERATIONS
     }
 
     fn batch_size(&self) -> u32 {
@@ -164,6 +167,7 @@ impl Store {
             }
             None => {}
         }
+
         if self.keys_to_load() == 0 {
             let percent = |share: explainer::Percent| (share.fraction() * 100.0).round() as u32;
             let reads = percent(self.settings.reads);
@@ -184,14 +188,15 @@ impl Store {
             self.load(DESCENTS_PER_STEP);
             let (head, text) = self.introduction();
             let step = Step::new(Touch::Written, ()).lasting(BATCH);
-            return self.tell(
+            return self.add_step(
                 story,
                 if self.keys_to_load() == 0 { step.saying(head, text) } else { step },
             );
         }
-        if self.is_told_in_steps() {
+
+        if self.is_animated_in_steps() {
             if let Some((operation, for_rival)) = self.next_operations() {
-                self.tell_operation(operation, for_rival, story);
+                self.animate_operation(operation, for_rival, story);
             }
             return self.check_waits(story);
         }
@@ -203,6 +208,7 @@ impl Store {
             self.check_fill(emptiest, story);
             self.run_on_rival(for_rival);
         }
+
         self.check_waits(story);
         let step = Step::new(Touch::Written, ()).lasting(BATCH);
         let all = count(self.operations as usize, self.operation_noun());
@@ -214,7 +220,7 @@ impl Store {
             ),
             _ => step,
         };
-        self.tell(story, step);
+        self.add_step(story, step);
     }
 
     /// The next operation of the workload, for the tree and for its rival.
@@ -237,11 +243,10 @@ impl Store {
     pub fn work_left(&self) -> Micros {
         let operations = self.operations - self.operations_done();
         let loading = Micros::from(self.keys_to_load().div_ceil(DESCENTS_PER_STEP)) * BATCH;
-        match self.is_told_in_steps() {
-            true => {
-                loading + Micros::from(operations) * (self.main.tree.depth() as Micros + 2) * STEP
-            }
-            false => loading + Micros::from(operations.div_ceil(self.batch_size())) * BATCH,
+        if self.is_animated_in_steps() {
+            loading + Micros::from(operations) * (self.main.tree.depth() as Micros + 2) * STEP
+        } else {
+            loading + Micros::from(operations.div_ceil(self.batch_size())) * BATCH
         }
     }
 
@@ -249,7 +254,7 @@ impl Store {
         let most = self.main.tree.format.leaf.most as usize;
         if let Some(keys) = emptiest_leaf.filter(|keys| *keys < most / 2) {
             story.violate(
-                HALF_FULL,
+                Invariant::HalfFull,
                 format!("A leaf with room for {most} rows is left with {keys}."),
             );
         }
@@ -263,11 +268,11 @@ impl Store {
             let why = format!(
                 "{waits} operations have waited for the disk. The cache holds {cached} of {pages}."
             );
-            story.violate(IN_MEMORY, why);
+            story.violate(Invariant::InMemory, why);
         }
     }
 
-    fn tell(&self, story: &mut Story<Database>, step: Step<()>) {
+    fn add_step(&self, story: &mut Story<Database>, step: Step<()>) {
         story.tell(&Database::Tree(self.clone().into()), step);
     }
 

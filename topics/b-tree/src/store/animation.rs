@@ -1,4 +1,5 @@
-//! Tells a lookup, an insert, a delete or a range scan step by step.
+//! Runs a lookup, an insert, a delete or a range scan, and adds a captioned `Step` to the `Story`
+//! for each page that it reads or changes.
 
 use super::{Activity, Seen, Store, Task};
 use crate::database::Database;
@@ -10,9 +11,10 @@ use steps::{STEP, Step, Story, Touch};
 use storage::workload::Operation;
 
 /// A range scan shows this many pages one by one, and the rest at once.
-const MOST_TOLD_VISITS: usize = 12;
+const MOST_ANIMATED_VISITS: usize = 12;
 const REBALANCING: Micros = 1_800 * MS;
 
+/// A key as text, with its digits grouped.
 pub fn written(key: Key) -> String {
     decimal::grouped(key as i64)
 }
@@ -37,7 +39,7 @@ impl Task {
 }
 
 impl Store {
-    pub fn tell_operation(
+    pub fn animate_operation(
         &mut self,
         operation: Operation,
         for_rival: Operation,
@@ -49,10 +51,11 @@ impl Store {
         if let Some(super::Rival::Lsm(other)) = &mut self.rival {
             other.lookup = None;
         }
+
         let mut cursor = self.main.tree.descend(key);
         for place in &cursor.path {
             let step = self.visit(place.page, key);
-            self.tell(story, step);
+            self.add_step(story, step);
         }
 
         let was_there = cursor.is_found;
@@ -61,21 +64,24 @@ impl Store {
         let mut shrunk = Vec::new();
         if has_changed {
             self.note_written(&[first, cursor.end().page]);
-            shrunk.extend(matches!(operation, Operation::Delete(_)).then_some(cursor.end().page));
+            if matches!(operation, Operation::Delete(_)) {
+                shrunk.push(cursor.end().page);
+            }
         }
+
         if was_there && operation == Operation::Get(key) {
             self.activity.found = 1;
             self.activity.last_found = Some(key);
         }
         self.run_on_rival(for_rival);
         let step = self.outcome(operation, was_there, cursor.end().page);
-        self.tell(story, step);
+        self.add_step(story, step);
 
         while let Some(change) = self.main.rebalance(&mut cursor) {
             shrunk.extend_from_slice(&change.after);
             let step = self.rebalanced(change);
             self.activity.disk_reads = self.main.cache.traffic.reads - reads_before;
-            self.tell(story, step);
+            self.add_step(story, step);
         }
         self.activity.disk_reads = self.main.cache.traffic.reads - reads_before;
         self.activity.reads = self.activity.reads.max(self.activity.disk_reads);
@@ -83,7 +89,7 @@ impl Store {
         self.check_fill(self.main.emptiest_leaf(&shrunk), story);
     }
 
-    pub fn tell_range(&mut self, from: Key, to: Key, story: &mut Story<Database>) {
+    pub fn animate_range(&mut self, from: Key, to: Key, story: &mut Story<Database>) {
         self.activity = Activity { task: Some(Task::Range(from, to)), ..Activity::default() };
         let tree = &self.main.tree;
         let visits = tree.scan(from..=to, tree.key_count());
@@ -93,11 +99,12 @@ impl Store {
             self.activity.last_found = visit.keys.last().copied().or(self.activity.last_found);
             if number < descent {
                 let step = self.visit(visit.page, from);
-                self.tell(story, step);
+                self.add_step(story, step);
                 continue;
             }
+
             self.read(visit.page);
-            if number < MOST_TOLD_VISITS {
+            if number < MOST_ANIMATED_VISITS {
                 let text = match self.main.tree.format.splits {
                     Splits::Textbook => "Each leaf has a link to the next one.",
                     _ => {
@@ -107,7 +114,7 @@ impl Store {
                 };
                 self.activity.note =
                     Some(("The next keys are on the next leaf.".into(), visit.page));
-                self.tell(
+                self.add_step(
                     story,
                     Step::new(Touch::Visited, ()).saying("The scan goes on to the right.", text),
                 );
@@ -115,12 +122,13 @@ impl Store {
                 self.activity.seen.pop();
             }
         }
+
         let rows = count(self.activity.found as usize, "row");
         let pages = count(visits.len(), "page");
         let last = visits.last().map_or(0, |visit| visit.page);
         self.activity.note = Some((format!("The range of {rows} ends on this page."), last));
         let text = "It has descended the tree only once.";
-        self.tell(
+        self.add_step(
             story,
             Step::new(Touch::Compared, ())
                 .saying(format!("The scan has read {rows} from {pages}."), text),
@@ -139,11 +147,14 @@ impl Store {
     fn visit(&mut self, id: PageId, key: Key) -> Step<()> {
         let source = if self.read(id) { "is read from the disk" } else { "is in the cache" };
         let page = self.main.tree.page(id);
-        let name = match page.is_leaf() {
-            _ if id == self.main.tree.root() => "The root",
-            true => "The leaf",
-            false => "The next page",
+        let name = if id == self.main.tree.root() {
+            "The root"
+        } else if page.is_leaf() {
+            "The leaf"
+        } else {
+            "The next page"
         };
+
         let text = match self.choice(id, key) {
             Some(choice) => {
                 format!("Its separator keys choose one of {} pages: {choice}.", page.children.len())
@@ -178,7 +189,7 @@ impl Store {
             .get(slot.wrapping_sub(1))
             .map(|left| format!("{} {left_sign} ", written(*left)));
         let right = page.keys.get(slot).map(|right| format!(" {right_sign} {}", written(*right)));
-        Some([left.unwrap_or_default(), written(key), right.unwrap_or_default()].concat())
+        Some(left.unwrap_or_default() + &written(key) + &right.unwrap_or_default())
     }
 
     fn note_written(&mut self, pages: &[PageId]) {
@@ -189,6 +200,7 @@ impl Store {
         }
     }
 
+    /// The step in which an operation reaches its leaf. It also sets the picture's note.
     fn outcome(&mut self, operation: Operation, was_there: bool, page: PageId) -> Step<()> {
         let key = written(operation.key());
         let tree = &self.main.tree;
@@ -241,6 +253,7 @@ impl Store {
             .lasting(3 * STEP / 2)
     }
 
+    /// The step for a split or merge. It also records the pages that this has read and written.
     fn rebalanced(&mut self, change: Change) -> Step<()> {
         let tree = &self.main.tree;
         let page = change.after.last().copied().unwrap_or(change.parent);
@@ -305,15 +318,17 @@ impl Store {
             let is_known = activity.seen.iter().any(|seen| seen.page == *neighbour);
             activity.reads += u32::from(!is_known && !activity.written.contains(neighbour));
         }
+
         self.activity
             .written
             .retain(|page| !change.before.iter().skip(after).any(|freed| freed == page));
         self.note_written(&change.after);
         self.note_written(&[change.parent]);
         self.activity.new_pages.extend(change.after.iter().skip(before));
-        self.activity
-            .new_pages
-            .extend((change.kind == ChangeKind::Deepened).then_some(change.parent));
+        if change.kind == ChangeKind::Deepened {
+            self.activity.new_pages.push(change.parent);
+        }
+
         self.activity.note = Some((note, page));
         self.activity.change = Some(change);
         Step::new(Touch::Moved, ())
