@@ -2,7 +2,7 @@
 
 use crate::model::table::{Cell, Column, Kind, Query};
 use crate::settings::Action;
-use crate::subjects::{COLUMN, subject};
+use crate::subjects::{SubjectKind, subject};
 use crate::words::brief;
 use crate::world::World;
 use explainer::words::{listed, no_such, number};
@@ -59,16 +59,17 @@ impl Actions for World {
     fn action_buttons(&self) -> Vec<ActionButton<Action>> {
         let show = self.settings.show;
         if !show.has_query() {
-            let price =
-                (show.has_record() && self.own_record.is_none()).then(|| self.price_offer());
-            return price
-                .into_iter()
-                .chain([ActionButton::new("Encode it again", Action::Again, 'a')])
-                .collect();
+            let mut buttons = Vec::new();
+            if show.has_record() && self.own_record.is_none() {
+                buttons.push(self.price_button());
+            }
+            buttons.push(ActionButton::new("Encode it again", Action::Again, 'a'));
+            return buttons;
         }
-        let mut offers = vec![self.next_offer()];
+
+        let mut buttons = vec![self.next_button()];
         if !self.has_own_table {
-            offers.push(match self.filter {
+            buttons.push(match self.filter {
                 crate::model::sales::CITY => {
                     ActionButton::new("Ask for day 5", Action::Ask("day".into(), "5".into()), 'c')
                 }
@@ -78,32 +79,31 @@ impl Actions for World {
                     'c',
                 ),
             });
-            offers.push(ActionButton::new("Add up all prices", Action::Total, 'a'));
+            buttons.push(ActionButton::new("Add up all prices", Action::Total, 'a'));
         }
-        offers.push(ActionButton::new(
+
+        buttons.push(ActionButton::new(
             "Fetch one row",
             Action::Fetch(self.store.table.rows() as u32 / 2 + 1),
             'o',
         ));
         if !show.is_layout() {
-            return offers;
+            return buttons;
         }
+
         for (index, column) in self.store.table.columns.iter().enumerate() {
-            for offer in column
-                .values
-                .iter()
-                .map(|value| value_offer(column, value).about(subject(COLUMN, index)))
-            {
-                if offers.iter().all(|known| known.act != offer.act) {
-                    offers.push(offer);
+            for value in column.values.iter() {
+                let button = value_button(column, value).about(subject(SubjectKind::Column, index));
+                if buttons.iter().all(|known| known.act != button.act) {
+                    buttons.push(button);
                 }
             }
         }
-        offers
+        buttons
     }
 }
 
-pub fn value_offer(column: &Column, value: &Cell) -> ActionButton<Action> {
+pub fn value_button(column: &Column, value: &Cell) -> ActionButton<Action> {
     let name = &column.name;
     let value = column.written(value);
     ActionButton {
@@ -115,7 +115,7 @@ pub fn value_offer(column: &Column, value: &Cell) -> ActionButton<Action> {
 }
 
 impl World {
-    pub fn next_offer(&self) -> ActionButton<Action> {
+    pub fn next_button(&self) -> ActionButton<Action> {
         ActionButton::new(
             &format!("Ask for another {}", brief(&self.store.table.columns[self.filter].name)),
             Action::Next,
@@ -123,7 +123,7 @@ impl World {
         )
     }
 
-    pub fn price_offer(&self) -> ActionButton<Action> {
+    pub fn price_button(&self) -> ActionButton<Action> {
         let next = PRICES
             .iter()
             .position(|price| *price == self.sale.price)
@@ -152,6 +152,7 @@ impl World {
                 .first()
                 .ok_or_else(|| format!("“{name}” is empty; ask about another column"))?,
         );
+
         let why = || match column.kind {
             Kind::Integer => format!("“{name}” holds numbers; write one such as {example}"),
             _ => format!("write a value of “{name}” as it stands in your table, such as {example}"),
@@ -165,7 +166,7 @@ impl World {
         let values = &self.store.table.columns[self.filter].values;
         let next = match &self.query {
             Query::Where(_, value) => {
-                values.partition_point(|it| it < value) + values.len().div_ceil(STEPS_ACROSS)
+                values.partition_point(|other| other < value) + values.len().div_ceil(STEPS_ACROSS)
             }
             _ => 0,
         };

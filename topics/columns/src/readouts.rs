@@ -8,35 +8,39 @@ use crate::model::table::Query;
 use crate::model::versions::Meaning;
 use crate::settings::Show;
 use crate::world::World;
-use explainer::report::Claim;
 use explainer::words::{bytes_and_unit, percent_number};
 use explainer::{Check, Ranked, Readout, Readouts};
 
-const SKIPS: Claim = Claim::new(
-    "skips",
-    "A query for one value skips at least one row group",
-    "A query for one value skipped no row group",
-);
-const FOOTERS: Claim = Claim::new(
-    "footers",
-    "Footers are at most 5% of the stored bytes",
-    "Footers are more than 5% of the stored bytes",
-);
-const NO_GROWTH: Claim = Claim::new(
-    "no-growth",
-    "The encoding does not make the column larger",
-    "The encoding makes the column larger",
-);
-const READABLE: Claim = Claim::new(
-    "readable",
-    "The reader can decode the record",
-    "The reader cannot decode the record",
-);
-const FAITHFUL: Claim = Claim::new(
-    "faithful",
-    "No value is silently lost or put into the wrong field",
-    "A value was silently lost or put into the wrong field",
-);
+explainer::checks! {
+    pub enum Invariant {
+        Skips = (
+            "skips",
+            "A query for one value skips at least one row group",
+            "A query for one value skipped no row group",
+        ),
+        Footers = (
+            "footers",
+            "Footers are at most 5% of the stored bytes",
+            "Footers are more than 5% of the stored bytes",
+        ),
+        NoGrowth = (
+            "no-growth",
+            "The encoding does not make the column larger",
+            "The encoding makes the column larger",
+        ),
+        Readable = (
+            "readable",
+            "The reader can decode the record",
+            "The reader cannot decode the record",
+        ),
+        Faithful = (
+            "faithful",
+            "No value is silently lost or put into the wrong field",
+            "A value was silently lost or put into the wrong field",
+        ),
+    }
+}
+
 const MOST_FOOTER_PERCENT: u64 = 5;
 
 fn size(key: &'static str, bytes: u64, label: &str) -> Readout {
@@ -82,50 +86,56 @@ impl Readouts for World {
         if self.settings.show.has_query() {
             readouts.push(Readout::number(
                 "answer",
-                self.answer.map(|it| it as f64),
+                self.answer.map(|answer| answer as f64),
                 0,
                 "",
                 "is the query’s answer",
             ));
         }
-        for readout in readouts.iter_mut().filter(|_| !self.has_ended) {
-            readout.value = None;
-            readout.text = "–".into();
+
+        // The numbers appear only when the animation has ended.
+        if !self.has_ended {
+            for readout in &mut readouts {
+                readout.value = None;
+                readout.text = "–".into();
+            }
         }
         readouts
     }
 
     fn checks(&self) -> Vec<Check> {
         self.violations
-            .checks(&self.claims().into_iter().map(|(claim, _)| claim).collect::<Vec<_>>())
+            .check_each(&self.claims().into_iter().map(|(claim, _)| claim).collect::<Vec<_>>())
     }
 }
 
 impl World {
     /// The claims that apply to this picture, and whether the current pass keeps each.
-    pub fn claims(&self) -> Vec<(Claim, bool)> {
+    pub fn claims(&self) -> Vec<(Invariant, bool)> {
         let show = self.settings.show;
         let groups = self.store.groups().count();
         let cost = self.store.cost(&self.query);
         let mut claims = Vec::new();
         if groups > 1 {
-            claims.push((SKIPS, cost.groups < groups || self.query == Query::Total));
+            claims.push((Invariant::Skips, cost.groups < groups || self.query == Query::Total));
         }
+
         if show.is_parquet() {
             claims.push((
-                FOOTERS,
+                Invariant::Footers,
                 100 * cost.footer_bytes <= MOST_FOOTER_PERCENT * self.store.bytes(),
             ));
         }
+
         if show == Show::Column {
             let (column, shrunk) = self.shrunk();
-            claims.push((NO_GROWTH, shrunk.bytes(column) <= plain_bytes(column)));
+            claims.push((Invariant::NoGrowth, shrunk.bytes(column) <= plain_bytes(column)));
         }
         if show == Show::Versions {
             let exchange = self.exchange();
             claims.extend([
-                (READABLE, exchange.result.is_ok()),
-                (FAITHFUL, exchange.wrong_fields() == 0),
+                (Invariant::Readable, exchange.result.is_ok()),
+                (Invariant::Faithful, exchange.wrong_fields() == 0),
             ]);
         }
         claims
@@ -186,10 +196,11 @@ impl World {
             readouts.push(size("bytes", length(self.settings.format), "in the record"));
             readouts.push(size("price-bytes", price.len() as u64, "for the price field"));
         }
+
         let keys = ["json", "protobuf", "thrift", "avro"];
-        readouts.extend(
-            Format::ALL.map(|it| size(keys[it as usize], length(it), &format!("as {}", it.name()))),
-        );
+        for (key, format) in keys.into_iter().zip(Format::ALL) {
+            readouts.push(size(key, length(format), &format!("as {}", format.name())));
+        }
         readouts.push(size(
             "names",
             self.message(Format::Json).bytes_for(Role::Name) as u64,

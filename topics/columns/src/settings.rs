@@ -173,13 +173,14 @@ impl SettingRules for Settings {
 
     fn caveats(&self) -> Vec<(Setting, String)> {
         let is_capped = self.show == Show::Layouts && self.groups > MOST_SMALL_GROUPS;
-        let why = || {
-            format!(
-                "Twelve rows get at most {MOST_SMALL_GROUPS} row groups. Choose the Parquet file \
-                 for more."
-            )
-        };
-        is_capped.then(|| (Setting::Groups, why())).into_iter().collect()
+        if !is_capped {
+            return Vec::new();
+        }
+        let why = format!(
+            "Twelve rows get at most {MOST_SMALL_GROUPS} row groups. Choose the Parquet file for \
+             more."
+        );
+        vec![(Setting::Groups, why)]
     }
 }
 

@@ -72,6 +72,7 @@ impl Store {
                 Packing::Smallest => Encoding::smallest(column, files * groups_per_file),
             })
             .collect();
+
         let mut writer = Writer::new(&table, &encodings);
         let files = split(0..table.rows(), files)
             .map(|rows| writer.file(rows, groups_per_file).0)
@@ -115,8 +116,8 @@ impl Store {
             Query::Where(..) => {
                 let rows = self
                     .groups()
-                    .filter(|it| table.needs_group(query, it))
-                    .flat_map(|it| it.rows.clone());
+                    .filter(|group| table.needs_group(query, group))
+                    .flat_map(|group| group.rows.clone());
                 Some(rows.filter(|row| table.needs_row(query, *row)).map(amount).sum())
             }
             Query::Row(_) => None,

@@ -9,14 +9,19 @@ use explainer::Subjects;
 use explainer::words::{bytes, count};
 use sim::Micros;
 
-pub const COLUMN: &str = "column";
-pub const GROUP: &str = "group";
-pub const FOOTER: &str = "footer";
-pub const FIELD: &str = "field";
+explainer::subject_kinds! {
+    pub enum SubjectKind {
+        Column = "column",
+        Group = "group",
+        Footer = "footer",
+        Field = "field",
+    }
+}
+
 const MOST_LISTED: usize = 5;
 
-pub fn subject(kind: &'static str, index: usize) -> Subject {
-    Subject { kind, id: index as u32 + 1 }
+pub fn subject(kind: SubjectKind, index: usize) -> Subject {
+    kind.subject(index as u32 + 1)
 }
 
 /// A field of the sale has the colour of its column in the table.
@@ -30,23 +35,27 @@ pub fn colour_of(meaning: Meaning) -> Token {
 }
 
 impl Subjects for World {
-    const KINDS: &'static [&'static str] = &[COLUMN, GROUP, FOOTER, FIELD];
+    const KINDS: &'static [&'static str] = SubjectKind::KEYS;
 
     fn followable(&self) -> Vec<Subject> {
-        let first = |kind: &&'static str| {
-            (0..self.count_of(kind).min(MOST_LISTED))
-                .map(|it| subject(kind, it))
-                .collect::<Vec<_>>()
-        };
-        Self::KINDS.iter().flat_map(first).collect()
+        let mut subjects = Vec::new();
+        for kind in
+            [SubjectKind::Column, SubjectKind::Group, SubjectKind::Footer, SubjectKind::Field]
+        {
+            let listed = self.count_of(kind).min(MOST_LISTED);
+            subjects.extend((0..listed).map(|index| subject(kind, index)));
+        }
+        subjects
     }
 
     fn name(&self, subject: Subject) -> Option<String> {
         let index = self.index_of(subject)?;
-        Some(match subject.kind {
-            COLUMN => format!("Column “{}”", brief(&self.store.table.columns[index].name)),
-            GROUP => format!("Row group {}", subject.id),
-            FOOTER => "Footer".into(),
+        Some(match SubjectKind::of(subject) {
+            Some(SubjectKind::Column) => {
+                format!("Column “{}”", brief(&self.store.table.columns[index].name))
+            }
+            Some(SubjectKind::Group) => format!("Row group {}", subject.id),
+            Some(SubjectKind::Footer) => "Footer".into(),
             _ if self.settings.show == Show::Versions => {
                 format!("Field “{}”", self.exchange().writer.fields[index].name)
             }
@@ -56,10 +65,10 @@ impl Subjects for World {
 
     fn state(&self, subject: Subject) -> Option<String> {
         let index = self.index_of(subject)?;
-        Some(match subject.kind {
-            COLUMN => bytes(self.store.column_bytes(index)),
-            FOOTER => bytes(self.store.cost(&self.query).footer_bytes),
-            GROUP => {
+        Some(match SubjectKind::of(subject) {
+            Some(SubjectKind::Column) => bytes(self.store.column_bytes(index)),
+            Some(SubjectKind::Footer) => bytes(self.store.cost(&self.query).footer_bytes),
+            Some(SubjectKind::Group) => {
                 let group = self.store.groups().nth(index)?;
                 let column = &self.store.table.columns[self.filter];
                 let bounds = &group.chunks[self.filter].bounds;
@@ -70,8 +79,9 @@ impl Subjects for World {
                         brief(&column.name)
                     ));
                 }
+
                 let [least, most] = [bounds.start(), bounds.end()]
-                    .map(|it| brief(&column.written(column.value(*it))));
+                    .map(|rank| brief(&column.written(column.value(*rank))));
                 format!(
                     "{}, {} from {least} to {most}",
                     count(group.rows.len(), "row"),
@@ -96,9 +106,9 @@ impl Subjects for World {
 
     fn ink(&self, subject: Subject) -> Option<Token> {
         let index = self.index_of(subject)?;
-        match subject.kind {
-            COLUMN => Some(sketch::hue(index)),
-            FIELD => self.field_colours().get(index).copied(),
+        match SubjectKind::of(subject) {
+            Some(SubjectKind::Column) => Some(sketch::hue(index)),
+            Some(SubjectKind::Field) => self.field_colours().get(index).copied(),
             _ => None,
         }
     }
@@ -127,17 +137,18 @@ impl World {
         version.meanings.into_iter().map(colour_of).collect()
     }
 
-    fn count_of(&self, kind: &str) -> usize {
+    fn count_of(&self, kind: SubjectKind) -> usize {
         match (kind, self.settings.show) {
-            (COLUMN, show) if !show.has_record() => self.store.table.columns.len(),
-            (GROUP, Show::Layouts | Show::File) => self.store.groups().count(),
-            (FOOTER, Show::File) => 1,
-            (FIELD, show) if show.has_record() => self.field_colours().len(),
+            (SubjectKind::Column, show) if !show.has_record() => self.store.table.columns.len(),
+            (SubjectKind::Group, Show::Layouts | Show::File) => self.store.groups().count(),
+            (SubjectKind::Footer, Show::File) => 1,
+            (SubjectKind::Field, show) if show.has_record() => self.field_colours().len(),
             _ => 0,
         }
     }
 
     pub fn index_of(&self, subject: Subject) -> Option<usize> {
-        (subject.id as usize).checked_sub(1).filter(|index| *index < self.count_of(subject.kind))
+        let count = self.count_of(SubjectKind::of(subject)?);
+        (subject.id as usize).checked_sub(1).filter(|index| *index < count)
     }
 }

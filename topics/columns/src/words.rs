@@ -1,4 +1,5 @@
-//! What a pass sets out to do and how it ends, for captions and notes.
+//! The captions and notes of a *pass* (one query, or one encoding of a record): what it sets out to
+//! do, and how it has ended.
 
 use crate::model::layout::{bytes_read, places_read};
 use crate::model::record::read::Failure;
@@ -97,7 +98,9 @@ impl World {
     fn layout_outcome(&self) -> String {
         let table = &self.store.table;
         let columns = count(
-            (0..table.columns.len()).filter(|it| table.needs_column(&self.query, *it)).count(),
+            (0..table.columns.len())
+                .filter(|column| table.needs_column(&self.query, *column))
+                .count(),
             "column",
         );
         let read = self.store.cost(&self.query).groups;
@@ -187,6 +190,7 @@ fn exchange_outcome(exchange: &Exchange) -> String {
         }
         Ok(ref slots) => slots,
     };
+
     let Some((field, fate)) = worst_field(exchange) else {
         return match (0..sent.len()).find(|field| exchange.skips(*field)) {
             Some(field) => {

@@ -9,6 +9,7 @@ use crate::model::sales;
 use crate::model::shrink::Shrunk;
 use crate::model::table::{Cell, Column, Query};
 use crate::model::versions::{Exchange, Sale};
+use crate::readouts::Invariant;
 use crate::settings::{Age, Method, Settings, Show};
 use crate::store::Store;
 use explainer::report::Violations;
@@ -37,7 +38,7 @@ pub struct World {
     pub pass_start: Micros,
     pub has_ended: bool,
     pub events: Vec<Event>,
-    pub violations: Violations,
+    pub violations: Violations<Invariant>,
 }
 
 impl Simulation for World {
@@ -46,7 +47,7 @@ impl Simulation for World {
     type Data = Data;
 
     fn new(settings: &Settings, seed: u64, data: &Data) -> World {
-        let own = data.table.as_deref().filter(|_| settings.show.is_parquet());
+        let own = if settings.show.is_parquet() { data.table.as_deref() } else { None };
         let (filter, value) = match own {
             Some(own) => {
                 let column = &own.table.columns[own.filter];
@@ -55,6 +56,7 @@ impl Simulation for World {
             }
             None => (sales::DAY, Cell::Number(FIRST_DAY)),
         };
+
         let mut world = World {
             settings: settings.clone(),
             store: Rc::new(Store::new(settings, seed, own)),
@@ -62,7 +64,7 @@ impl Simulation for World {
             filter,
             answer: None,
             sale: Sale { city: "Oslo".into(), price: FIRST_PRICE },
-            own_record: data.record.clone().filter(|_| settings.show == Show::Formats),
+            own_record: if settings.show == Show::Formats { data.record.clone() } else { None },
             has_own_table: own.is_some(),
             pass_start: 0,
             has_ended: false,
@@ -83,7 +85,7 @@ impl Simulation for World {
         let (head, text) = self.outcome();
         let mut tone = Tone::Plain;
         for (claim, _) in self.claims().into_iter().filter(|(_, holds)| !holds) {
-            self.violations.add(claim, end, text.clone());
+            self.violations.add_with(claim, end, || text.clone());
             tone = Tone::Bad;
         }
         self.events.push(Event { at: end, head, text, tone, subject: None });

@@ -4,7 +4,7 @@ use super::runs::{broken, value_of};
 use columns::import::Data;
 use columns::picture::Headings;
 use columns::settings::{Action, Order, Setting, Settings, Show};
-use columns::subjects::{COLUMN, subject};
+use columns::subjects::{SubjectKind, subject};
 use columns::world::World;
 use explainer::{Actions, Drawing, Drawn, OwnData, SettingsSchema, Simulation, Strokes, View};
 use parsers::paste::Paste;
@@ -82,12 +82,11 @@ fn a_click_on_a_heading_sorts_the_rows() {
     let view = View::sized(760.0, 460.0);
     let scene = world.scene(0, &view, &mut ());
     let (heading, _) =
-        scene.hits().find(|(_, hit)| hit.subject == Some(subject(COLUMN, 1))).unwrap();
+        scene.hits().find(|(_, hit)| hit.subject == Some(subject(SubjectKind::Column, 1))).unwrap();
     let (left, top, right, bottom) = heading.bounds();
     let point = ((left + right) / 2.0, (top + bottom) / 2.0);
-    assert!(
-        matches!(Headings.stroke(&world, 0, &view, point, point), Ok(Drawn::Set(set)) if set == [Setting::Order.to(Order::City)])
-    );
+    let stroke = Headings.stroke(&world, 0, &view, point, point);
+    assert!(matches!(stroke, Ok(Drawn::Set(set)) if set == [Setting::Order.to(Order::City)]));
 }
 
 #[test]
@@ -128,6 +127,7 @@ fn own_data_reaches_the_run_and_a_record_survives_its_link() {
             (groups_read, Some(2))
         );
     }
+
     let mut opened = Data::default();
     assert_eq!(opened.read_link("record", &record.to_link().0[0].1), Some(Ok(())));
     assert_eq!(opened.record, record.record);

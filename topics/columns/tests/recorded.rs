@@ -24,7 +24,9 @@ fn column(recipe: &testkit::Value, rows: i64) -> Column {
         "timestamp" => Kind::Timestamp,
         _ => Kind::Text,
     };
+
     let cell = |row| {
+        // The recorder's random generator, a linear congruential one.
         state = state.wrapping_mul(6364136223846793005).wrapping_add(1442695040888963407);
         if (state >> 40).is_multiple_of(run) {
             number = start + step * row + ((state >> 7) % spread) as i64;
@@ -56,12 +58,13 @@ fn recorded_parquet_files_have_the_same_bytes_and_skip_the_same_row_groups() {
     for case in &cases {
         let recipes = case.list("columns");
         let mut table = Table {
-            columns: recipes.iter().map(|it| column(it, case.i64("rows"))).collect(),
+            columns: recipes.iter().map(|recipe| column(recipe, case.i64("rows"))).collect(),
             summed: None,
         };
         if let Some(sort) = case["sort"].as_u64() {
             table = table.sorted_by(sort as usize);
         }
+
         let encodings: Vec<_> = recipes
             .iter()
             .map(|recipe| match recipe.text("encoding") {
@@ -88,6 +91,7 @@ fn recorded_parquet_files_have_the_same_bytes_and_skip_the_same_row_groups() {
             assert_eq!(kept.into_iter().collect::<Vec<_>>(), filter.list_of::<usize>(2), "{case}");
         }
     }
+
     let what = "files: Parquet of pyarrow 27 without compression, in size, in the checksum of all \
                 bytes, and in the row groups that filters skip";
     runs::agrees(what, cases.len());
@@ -116,6 +120,7 @@ fn recorded_records_have_the_same_bytes() {
             );
         }
     }
+
     let what =
         "messages: protobuf 7.37, thriftpy2 0.7, fastavro 1.14 and Python’s json, byte for byte";
     runs::agrees(what, cases.len() * Format::ALL.len());
@@ -129,16 +134,17 @@ fn value(recorded: &testkit::Value) -> Option<Value> {
 fn recorded_readers_with_other_schemas_get_the_same_values() {
     let mut readings = 0;
     for case in runs::vectors("versions") {
-        let field = |it: &testkit::Value| Field {
-            number: it.u32(0),
-            name: it.text(1).into(),
-            value: value(&it[2]).unwrap(),
+        let field = |recorded: &testkit::Value| Field {
+            number: recorded.u32(0),
+            name: recorded.text(1).into(),
+            value: value(&recorded[2]).unwrap(),
         };
         let [writer, schema] =
             ["writer", "reader"].map(|side| case.list(side).iter().map(field).collect::<Vec<_>>());
         for format in [Format::Protobuf, Format::Thrift] {
             assert_eq!(hex(&writer, format), case["bytes"].text(format.name()), "{case}");
         }
+
         let usual = || Reader { schema: &schema, writer_schema: Some(&writer), has_defaults: true };
         for (key, format, reader) in [
             ("json", Format::Json, usual()),
@@ -159,6 +165,7 @@ fn recorded_readers_with_other_schemas_get_the_same_values() {
             readings += 1;
         }
     }
+
     let what = "readings: protobuf, thriftpy2, fastavro and Python’s json with another schema \
                 than the writer’s, in values and failures";
     runs::agrees(what, readings);

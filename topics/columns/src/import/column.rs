@@ -25,15 +25,16 @@ pub struct RawColumn {
     timeline: Option<Timeline>,
 }
 
+/// Adds midnight to a date that has no time of day.
 fn with_clock(text: &str) -> String {
-    [text, if text.contains(':') { "" } else { " 00:00:00" }].concat()
+    if text.contains(':') { text.into() } else { format!("{text} 00:00:00") }
 }
 
 fn is_date(text: &str) -> bool {
     let is_time_of_day =
         text.trim_start_matches(|letter: char| letter.is_ascii_digit()).starts_with(':');
     let has_moment =
-        Part::Time(0).find(&with_clock(text)).is_some_and(|it| it.len() > "00:00:00".len());
+        Part::Time(0).find(&with_clock(text)).is_some_and(|found| found.len() > "00:00:00".len());
     has_moment && !is_time_of_day && parsers::duration::number(text).is_none()
 }
 
@@ -42,7 +43,7 @@ impl RawColumn {
         RawColumn {
             place: field.place.clone(),
             texts: Vec::new(),
-            is_numeric: field.share(|it| parsers::duration::number(it).is_some()) > 0.8,
+            is_numeric: field.share(|text| parsers::duration::number(text).is_some()) > 0.8,
             name: if field.name.is_empty() { &field.label } else { &field.name }.clone(),
             notation: Notation::settle(sample, field, picker),
             timeline: field.is_mostly(is_date).then(|| Timeline::new(sample, field, picker)),
@@ -72,6 +73,7 @@ impl RawColumn {
         Some(Column::new(&self.name, &cells.collect::<Option<Vec<_>>>()?))
     }
 
+    /// Keeps the pasted text of each value, so that it is shown as the reader wrote it.
     fn with_spellings(&self, column: Column, kind: Kind) -> Column {
         let mut spellings = vec![String::new(); column.values.len()];
         for (text, rank) in self.texts.iter().zip(&column.ranks) {
@@ -82,7 +84,8 @@ impl RawColumn {
         Column { kind, spellings: spellings.into(), ..column }
     }
 
-    /// A leading zero, as in a postal code, makes a text. So does a whole number beyond 64 bits.
+    /// Reads the column as exact decimals, or else as whole numbers, or else as doubles. A leading
+    /// zero, as in a postal code, makes a text. So does a whole number beyond 64 bits.
     fn numbers(&self) -> Option<Column> {
         let is_code = |text: &String| {
             let is_too_long =
@@ -92,20 +95,27 @@ impl RawColumn {
         if self.filled().next().is_none() || self.filled().any(is_code) {
             return None;
         }
+
         let decimals = self.filled().filter_map(|text| Some(text.split_once('.')?.1.len())).max();
         let decimals = decimals.unwrap_or(0).min(MOST_DECIMALS) as u32;
         let exact = self.read_with(|text| scaled(text, decimals).map(Cell::Number));
-        if let Some(column) = exact.filter(|_| self.notation == Notation::DecimalPoint) {
+        if let Some(column) = exact
+            && self.notation == Notation::DecimalPoint
+        {
             return Some(Column { decimals, ..column });
         }
+
         let whole = |text: &str| {
-            self.notation.number(text).filter(|it| it.fract() == 0.0 && it.abs() < LARGEST_EXACT)
+            self.notation
+                .number(text)
+                .filter(|value| value.fract() == 0.0 && value.abs() < LARGEST_EXACT)
         };
         if decimals == 0
             && let Some(column) = self.read_with(|text| Some(Cell::Number(whole(text)? as i64)))
         {
             return Some(column);
         }
+
         let doubles = self.read_with(|text| {
             self.notation.number(text.trim_matches(CURRENCIES).trim()).map(Cell::double)
         })?;

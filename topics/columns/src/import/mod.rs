@@ -76,8 +76,10 @@ impl OwnData for Data {
     }
 
     fn read_link(&mut self, key: &str, value: &str) -> Option<Result<(), String>> {
-        (key == "record")
-            .then(|| record::parse(value).map(|parsed| self.record = Some(parsed.fields.into())))
+        if key != "record" {
+            return None;
+        }
+        Some(record::parse(value).map(|parsed| self.record = Some(parsed.fields.into())))
     }
 
     fn replaces(&self, setting: &SettingSpec) -> bool {

@@ -35,6 +35,7 @@ pub fn fit(text: &str) -> Fit {
 }
 
 pub fn read(text: &Text) -> Result<Reading, String> {
+    // Skip any lines of prose before the object.
     let is_prose = |line: &&str| !line.contains(['{', '[', '"']);
     let start: usize = text.as_str().split_inclusive('\n').take_while(is_prose).map(str::len).sum();
     let json = text
@@ -63,6 +64,8 @@ fn mark(text: &Text, json: &str) -> Vec<Span> {
     let mut is_quoted = false;
     let mut is_escaped = false;
     let mut negative = Vec::new();
+
+    // Split after each punctuation mark that is outside a string.
     let pieces = json.split_inclusive(|sign| {
         is_quoted ^= sign == '"' && !is_escaped;
         is_escaped = sign == '\\' && !is_escaped;
@@ -70,24 +73,30 @@ fn mark(text: &Text, json: &str) -> Vec<Span> {
     });
     for piece in pieces {
         let token = piece.trim_end_matches(PUNCTUATION).trim();
-        let field = match token {
-            _ if piece.ends_with(':') => "name",
-            _ if token.starts_with('"') => "text",
-            _ if token.parse::<i64>().is_ok() => "whole number",
-            "true" | "false" | "null" => token,
-            _ => "fraction",
+        let field = if piece.ends_with(':') {
+            "name"
+        } else if token.starts_with('"') {
+            "text"
+        } else if token.parse::<i64>().is_ok() {
+            "whole number"
+        } else if matches!(token, "true" | "false" | "null") {
+            token
+        } else {
+            "fraction"
         };
         let at = text.mark(token, field);
-        negative.extend(token.parse().is_ok_and(i64::is_negative).then_some(at));
+        if token.parse().is_ok_and(i64::is_negative) {
+            negative.push(at);
+        }
     }
     negative
 }
 
 fn sizes(record: &Record) -> Option<Finding> {
     let messages = Format::ALL.map(|format| Message::of(&record.parsed.fields, format));
-    let sizes = messages
-        .each_ref()
-        .map(|it| format!("{} as {}", count(it.bytes.len(), "byte"), it.format.name()));
+    let sizes = messages.each_ref().map(|message| {
+        format!("{} as {}", count(message.bytes.len(), "byte"), message.format.name())
+    });
     let [json, ..] = &messages;
     let names = whole_percent(json.bytes_for(Role::Name) as f64 / json.bytes.len() as f64);
     let reason = format!("That is without spacing or compression. Names are {names} of the JSON.");

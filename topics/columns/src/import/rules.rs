@@ -78,7 +78,7 @@ fn largest_columns(File { store, .. }: &File) -> Option<Finding> {
 fn skipping(File { store, filter, groups, .. }: &File) -> Option<Finding> {
     let column = &store.table.columns[*filter];
     let [now, sorted] = [column, &store.table.sorted_by(*filter).columns[*filter]]
-        .map(|it| mean_groups_read(it, *groups));
+        .map(|column| mean_groups_read(column, *groups));
     let head = format!(
         "On average, a query for one value of {} reads {now} of the row groups.",
         quoted(column)
@@ -104,7 +104,9 @@ fn types(file: &File) -> Option<Finding> {
     let mut name_columns = |what: &str, applies: &dyn Fn(&Column) -> bool| {
         let names: Vec<_> =
             table.columns.iter().filter(|column| applies(column)).map(quoted).collect();
-        sentences.extend((!names.is_empty()).then(|| format!("{what}: {}.", listed(&names))));
+        if !names.is_empty() {
+            sentences.push(format!("{what}: {}.", listed(&names)));
+        }
     };
     name_columns("Stored as dates", &|column| column.kind == Kind::Date);
     name_columns("Stored as timestamps in milliseconds", &|column| column.kind == Kind::Timestamp);
@@ -112,9 +114,11 @@ fn types(file: &File) -> Option<Finding> {
     name_columns("Stored as floating-point numbers", &|column| column.kind == Kind::Double);
     name_columns("Stored as text", &Column::is_text);
     let nulls: usize = table.columns.iter().map(|column| column.nulls_in(0..table.rows())).sum();
-    sentences.extend((nulls > 0).then(|| {
-        format!("Minimums and maximums ignore {}, stored as null.", count(nulls, "missing value"))
-    }));
+    if nulls > 0 {
+        let missing = count(nulls, "missing value");
+        sentences.push(format!("Minimums and maximums ignore {missing}, stored as null."));
+    }
+
     sentences.push(
         "With the usual settings, a table of this size would be compressed, and have one row \
          group."

@@ -1,4 +1,6 @@
-//! Reads a pasted table.
+//! Reads a pasted table (CSV, JSON or a database's output) in two passes. `read` examines a sample
+//! to find the columns and choose the *filter*, the column that queries select by. `Cells` then gets
+//! every line, and finally types the columns and writes them as Parquet.
 
 use super::column::{RawColumn, is_gap};
 use super::{Data, OwnTable, rules};
@@ -24,8 +26,9 @@ const NO_TABLE: &str =
 
 struct Cells {
     records: Records,
+    /// Collects questions for the reader, such as how an ambiguous date is meant.
     picker: Picker,
-    /// Takes the doubts about other columns than the filter, whose order does not matter.
+    /// Swallows such questions about all columns but the filter, since their order does not matter.
     silent_picker: Picker,
     columns: Vec<RawColumn>,
     filter: usize,
@@ -45,14 +48,18 @@ fn is_column(field: &Field) -> bool {
 }
 
 pub fn fit(sample: &Sample, _lines: &[&str]) -> Fit {
-    Fit::Possible.only_if(
-        sample.len() >= FEWEST_ROWS && sample.fields.iter().filter(|it| is_column(it)).count() > 1,
-    )
+    let columns = sample.fields.iter().filter(|field| is_column(field)).count();
+    Fit::Possible.only_if(sample.len() >= FEWEST_ROWS && columns > 1)
 }
 
+/// The answer to a paste of a Parquet file's metadata, which has the bounds of each row group.
 fn about_metadata(sample: &Sample) -> String {
-    let bounds =
-        |name| sample.fields.iter().find(|it| it.name.starts_with(name) && it.filled().count() > 1);
+    let bounds = |name| {
+        sample
+            .fields
+            .iter()
+            .find(|field| field.name.starts_with(name) && field.filled().count() > 1)
+    };
     let is_below = |low: &str, high: &str| match [low, high].map(parsers::duration::number) {
         [Some(low), Some(high)] => low < high,
         _ => low < high,
@@ -83,21 +90,24 @@ pub fn read(text: &Text) -> Result<Reading, String> {
     if sample.layout.format == records::Format::Log && lines.first().is_some_and(may_be_header) {
         sample = Sample::with_header(lines).unwrap_or(sample);
     }
-    if sample
-        .fields
-        .iter()
-        .any(|field| METADATA_PREFIXES.iter().any(|start| field.name.starts_with(start)))
-    {
+
+    let is_metadata =
+        |field: &Field| METADATA_PREFIXES.iter().any(|start| field.name.starts_with(start));
+    if sample.fields.iter().any(is_metadata) {
         return Err(about_metadata(&sample));
     }
     let mut picker = Picker::new(&sample, text);
-    sample.fields.retain(|it| {
-        is_column(it) || (matches!(it.place, Place::Column(_)) && !it.name.is_empty())
+    sample.fields.retain(|field| {
+        is_column(field) || (matches!(field.place, Place::Column(_)) && !field.name.is_empty())
     });
     let has_more_columns = sample.fields.len() > MOST_COLUMNS;
     sample.fields.truncate(MOST_COLUMNS);
+
+    // The filter is a column of times, or else the first, unless the reader chooses another.
     let fields = &sample.fields;
-    let Some(first) = fields.iter().find(|it| is_column(it)) else { return Err(NO_TABLE.into()) };
+    let Some(first) = fields.iter().find(|field| is_column(field)) else {
+        return Err(NO_TABLE.into());
+    };
     let time = fields.iter().find(|field| {
         is_column(field)
             && names::has_word(&field.name, "date day time timestamp datetime created ts")
@@ -108,12 +118,13 @@ pub fn read(text: &Text) -> Result<Reading, String> {
     else {
         return Err("No column is chosen: choose the one that your queries filter by.".into());
     };
-    sample
-        .fields
-        .iter_mut()
-        .flat_map(|field| &mut field.values)
-        .filter(|it| is_gap(it))
-        .for_each(String::clear);
+
+    for value in sample.fields.iter_mut().flat_map(|field| &mut field.values) {
+        if is_gap(value) {
+            value.clear();
+        }
+    }
+
     let fields = &sample.fields;
     let mut silent_picker = Picker::new(&sample, &Text::default());
     let raw = |(index, field)| {
@@ -123,6 +134,7 @@ pub fn read(text: &Text) -> Result<Reading, String> {
             if index == filter { &mut picker } else { &mut silent_picker },
         )
     };
+
     let columns = fields.iter().enumerate().map(raw).collect();
     let is_needed =
         |field: &&Field| matches!(field.place, Place::Column(_)) && field.share(|_| true) > 0.8;
@@ -154,19 +166,19 @@ impl Rows for Cells {
             {
                 return Err("this seems to be a heading or a row of sums, and is left out".into());
             }
+
             if self.last_needed.as_ref().is_some_and(|place| row.find(place).is_none()) {
                 return Err("this row has fewer columns than the others, and is left out".into());
             }
-            if self
-                .columns
-                .iter()
-                .any(|column| row.get(Some(&column.place)).len() > LONGEST_CELL_BYTES)
-            {
+            let is_too_long =
+                |column: &RawColumn| row.get(Some(&column.place)).len() > LONGEST_CELL_BYTES;
+            if self.columns.iter().any(is_too_long) {
                 return Err(format!(
                     "a value has more than {} bytes, so this row is left out",
                     number(LONGEST_CELL_BYTES)
                 ));
             }
+
             if self.rows == MOST_ROWS {
                 self.has_more_rows = true;
                 return Ok(());
@@ -192,6 +204,7 @@ impl Rows for Cells {
                  a record."
             ));
         }
+
         let csv_bytes = self.columns.iter().map(RawColumn::csv_bytes).sum();
         let typed = |(index, column): (usize, RawColumn)| {
             column.typed(if index == self.filter {
@@ -212,6 +225,7 @@ impl Rows for Cells {
                 brief(&empty.name)
             ));
         }
+
         let groups = rules::groups_for(self.rows);
         let filter = self.filter;
         let store = Store::parquet(table.clone(), 1, groups, Packing::Dictionary);

@@ -6,7 +6,10 @@ use super::table::{Cell, Chunk, Column, Group, Query, Table, split};
 pub const NUMBER_BYTES: u64 = 4;
 
 pub fn bytes_of(cell: &Cell) -> u64 {
-    NUMBER_BYTES + if let Cell::Text(text) = cell { text.len() as u64 } else { 0 }
+    match cell {
+        Cell::Text(text) => NUMBER_BYTES + text.len() as u64,
+        _ => NUMBER_BYTES,
+    }
 }
 
 /// A cell at its place in the file.

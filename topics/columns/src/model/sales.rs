@@ -54,6 +54,7 @@ pub fn month(rows: usize, seed: u64) -> Table {
         ),
         Column::ranked("price", up_to(HIGHEST_PRICE.into()), drawn(HIGHEST_PRICE)),
     ];
+
     let mut table = with_ids(Table { columns, summed: Some(PRICE) });
     // The codes are made in ascending order and then dealt to the rows, which saves sorting texts.
     let step = u32::MAX / rows as u32;

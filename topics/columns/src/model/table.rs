@@ -108,7 +108,8 @@ impl Column {
         let mut least = u32::MAX;
         let mut most = 0;
         for &rank in self.ranks[rows].iter().filter(|rank| **rank != NULL_RANK) {
-            (least, most) = (least.min(rank), most.max(rank));
+            least = least.min(rank);
+            most = most.max(rank);
         }
         least..=most
     }
@@ -126,6 +127,7 @@ impl Column {
         {
             return spelling.clone();
         }
+
         match cell {
             Cell::Null => "null".into(),
             Cell::Text(text) => text.clone(),
@@ -152,7 +154,7 @@ impl Column {
             _ => self
                 .spellings
                 .iter()
-                .position(|it| it == text)
+                .position(|spelling| spelling == text)
                 .map(|rank| self.values[rank].clone()),
         }
     }
@@ -161,9 +163,10 @@ impl Column {
 /// A decimal number as a whole one: “12.5” with 2 decimals is 1250.
 pub fn scaled(text: &str, decimals: u32) -> Option<i64> {
     let (whole, fraction) = text.split_once('.').unwrap_or((text, ""));
-    let zeros = decimals
-        .checked_sub(fraction.len() as u32)
-        .filter(|_| !fraction.starts_with(['+', '-']))?;
+    if fraction.starts_with(['+', '-']) {
+        return None;
+    }
+    let zeros = decimals.checked_sub(fraction.len() as u32)?;
     [whole, fraction].concat().parse::<i64>().ok()?.checked_mul(10i64.checked_pow(zeros)?)
 }
 

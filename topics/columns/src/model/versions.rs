@@ -49,6 +49,7 @@ impl Sale {
             Some(Change::Swap) => vec![Price, City, Id],
             Some(Change::Reuse) => vec![Id, City, Tip],
         };
+
         let field = |(meaning, number): (&Meaning, u32)| {
             let (name, value) = match meaning {
                 Id => ("id", Value::Number(FIRST_ID)),
@@ -90,18 +91,15 @@ impl Exchange {
     }
 
     pub fn fates(&self) -> Vec<Fate> {
-        let fate = |(slot, meaning): (&Slot, &Meaning)| match self
-            .writer
-            .meanings
-            .iter()
-            .position(|it| it == meaning)
-        {
-            sent if slot.source.is_some() && slot.source != sent => Fate::Mixed,
-            None => Fate::NotSent,
-            Some(sent) if slot.value.as_ref() == Some(&self.writer.fields[sent].value) => {
-                Fate::Right
+        let fate = |(slot, meaning): (&Slot, &Meaning)| {
+            // The writer's field that this slot should have got its value from.
+            let sent = self.writer.meanings.iter().position(|written| written == meaning);
+            if slot.source.is_some() && slot.source != sent {
+                return Fate::Mixed;
             }
-            Some(_) => Fate::Lost,
+            let Some(sent) = sent else { return Fate::NotSent };
+            let has_arrived = slot.value.as_ref() == Some(&self.writer.fields[sent].value);
+            if has_arrived { Fate::Right } else { Fate::Lost }
         };
         self.slots().iter().zip(&self.reader.meanings).map(fate).collect()
     }

@@ -2,7 +2,7 @@
 //! pale.
 
 use crate::model::record::{Format, Message, Piece, Role};
-use crate::subjects::{FIELD, subject};
+use crate::subjects::{SubjectKind, subject};
 use draw::scene::Token;
 use sketch::sizes::{CELL_CORNER, HAIRLINE, THICK};
 use sketch::{Area, Em, Place, Sketch, Style, Text, tint};
@@ -13,15 +13,15 @@ const READABLE_LETTER: Em = Em(0.95);
 
 /// Fills an area as a piece’s bytes are filled. Returns the colour for text on it.
 pub fn draw_ground(sketch: &mut Sketch, area: Area, piece: &Piece, colours: &[Token]) -> Token {
-    let colour = piece
-        .field
-        .filter(|_| piece.role != Role::Mark)
-        .map_or(Token::Soft, |field| colours[field]);
+    let colour = match piece.field {
+        Some(field) if piece.role != Role::Mark => colours[field],
+        _ => Token::Soft,
+    };
     let (style, ink) = match piece.role {
         Role::Name | Role::Tag => (Style::filled(colour), colour.text_on()),
         _ => (Style::filled(tint(colour)), Token::Ink),
     };
-    let is_lit = piece.field.is_some_and(|field| sketch.is_lit(subject(FIELD, field)));
+    let is_lit = piece.field.is_some_and(|field| sketch.is_lit(subject(SubjectKind::Field, field)));
     sketch.rect(
         area,
         CELL_CORNER * sketch.em,

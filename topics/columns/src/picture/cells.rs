@@ -2,7 +2,7 @@
 
 use crate::model::sales::{CITY, DAY, PRICE};
 use crate::model::table::Table;
-use crate::subjects::{COLUMN, subject};
+use crate::subjects::{SubjectKind, subject};
 use draw::scene::Ink;
 use sketch::sizes::{CELL_CORNER, THICK, THIN};
 use sketch::{Area, Path, Place, Sketch, Style, Text, hue, tint};
@@ -17,6 +17,7 @@ const BAR_WIDTH: f32 = 0.3;
 const BAR_HEIGHT: f32 = 0.72;
 const PIP_PAIRS: [[(f32, f32); 2]; 2] = [[(0.0, 1.0), (1.0, 0.0)], [(0.0, 0.0), (1.0, 1.0)]];
 
+/// What the query has done with a cell. It is `Resting` until the scan has reached it.
 #[derive(Clone, Copy, PartialEq)]
 pub enum Light {
     Resting,
@@ -44,7 +45,8 @@ pub fn draw_cell(
 ) {
     let colour = hue(column);
     let (ground, ink) = match light {
-        _ if sketch.is_lit(subject(COLUMN, column)) => {
+        // A column that the reader points at is outlined, whatever the query does.
+        _ if sketch.is_lit(subject(SubjectKind::Column, column)) => {
             (Style::filled(tint(colour)).outlined(colour, THICK), colour.into())
         }
         Light::Resting => (Style::filled(tint(colour)), colour.into()),

@@ -1,10 +1,10 @@
 //! One column above its encoded form, and the bytes of both.
 
 use super::cells::{Light, draw_cell};
-use super::{Detail, above_note, draw_note, mark_thing, reached};
+use super::{Detail, above_note, draw_note, mark_subject, reached};
 use crate::model::sales::CITY;
 use crate::model::shrink::{Shrunk, plain_bytes};
-use crate::subjects::COLUMN;
+use crate::subjects::SubjectKind;
 use crate::world::World;
 use draw::scene::Token;
 use explainer::words::{bytes, number};
@@ -51,7 +51,9 @@ pub fn draw(sketch: &mut Sketch, world: &World, progress: f32, detail: Detail) {
 
     match detail {
         Detail::Full => draw_tabs(sketch, world, tabs),
-        Detail::Focused => mark_thing(sketch, world, cells, COLUMN, world.settings.column as usize),
+        Detail::Focused => {
+            mark_subject(sketch, world, cells, SubjectKind::Column, world.settings.column as usize)
+        }
     }
     let strip = Strip {
         world,
@@ -62,6 +64,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, progress: f32, detail: Detail) {
     for (row, rank) in column.ranks.iter().enumerate() {
         strip.draw_value(sketch, strip.cells.cell(row), *rank, Light::Resting);
     }
+
     let target = match &shrunk {
         Shrunk::Dictionary { entries, codes } => {
             Some(strip.draw_dictionary(sketch, entries, codes))
@@ -98,7 +101,7 @@ fn draw_tabs(sketch: &mut Sketch, world: &World, row: Area) {
         } else {
             Look::Down
         };
-        mark_thing(sketch, world, tab, COLUMN, index);
+        mark_subject(sketch, world, tab, SubjectKind::Column, index);
         sketch.rect(tab, tab.h / 2.0, look.style());
         sketch.label(Text::name(&column.name).ink(look.text()), Place::inside(tab));
     }
@@ -150,6 +153,7 @@ impl Strip<'_> {
             sketch.path(&wire, Style::line(faded(hue(self.index())), THIN));
             draw_extra(sketch, area, &code.to_string());
         }
+
         let known = codes[..self.done].iter().max().map_or(0, |last| *last as usize + 1);
         for (code, rank) in entries.iter().enumerate().take(known) {
             self.draw_value(sketch, entry(code), *rank, Light::Read);
@@ -169,6 +173,7 @@ impl Strip<'_> {
         runs: &[Range<usize>],
         ranks: &[u32],
     ) -> Option<Point> {
+        // The note points at the first run of more than one row.
         let mut foot = None;
         let [values, counts] = self.bands(sketch);
         for run in runs.iter().filter(|run| run.start < self.done) {

@@ -2,11 +2,11 @@
 //! side.
 
 use super::cells::Light;
-use super::{Detail, above_note, draw_query, mark_thing, phase, query_row, reached, write_note};
+use super::{Detail, above_note, draw_query, mark_subject, phase, query_row, reached, write_note};
 use crate::model::parquet::Encoding;
 use crate::model::table::{Group, Query};
 use crate::settings::{Packing, Show};
-use crate::subjects::{COLUMN, FOOTER, GROUP, subject};
+use crate::subjects::{SubjectKind, subject};
 use crate::words::brief;
 use crate::world::World;
 use draw::scene::Token;
@@ -93,8 +93,10 @@ fn draw_names(sketch: &mut Sketch, world: &World, row: Area, strips: Option<Area
     let by_weight = sim::order::sorted_indices(&(0..columns.len()).map(weight).collect::<Vec<_>>());
     let named = &by_weight[columns.len().saturating_sub(MOST_NAMED_COLUMNS)..];
     let areas = row.grid(named.len(), 1, 0.0).cells();
-    for (index, area) in (0..columns.len()).filter(|it| named.contains(&(*it as u32))).zip(areas) {
-        mark_thing(sketch, world, area, COLUMN, index);
+    for (index, area) in
+        (0..columns.len()).filter(|column| named.contains(&(*column as u32))).zip(areas)
+    {
+        mark_subject(sketch, world, area, SubjectKind::Column, index);
         let mut text =
             sketch.clipped(Text::soft(&brief(&columns[index].name)).ink(hue(index)), area.w);
         if detail == Detail::Full {
@@ -103,6 +105,7 @@ fn draw_names(sketch: &mut Sketch, world: &World, row: Area, strips: Option<Area
             }
             text = text.over(Text::soft(&bytes(store.column_bytes(index))).optional());
         }
+
         sketch.label(text, Place::aligned_in(area, 0.5, 0.0));
         if let Some((strips, first)) = strips.zip(store.groups().next()) {
             let leader = Path::at(area.bottom_middle())
@@ -129,11 +132,13 @@ fn draw_groups(sketch: &mut Sketch, world: &World, area: Area, progress: f32) ->
     let mut target = None;
     let size = Text::soft(&bytes(store.bytes()));
     sketch.label(Text::name(&count(groups, "row group")).then(size), Place::inside(caption));
+
     // Strips that are too thin to tell apart become one block.
     let is_dense = body.h / (groups as f32) < sketch.em / 2.0;
     if is_dense {
         draw_chunks(sketch, world, body, store.groups().next()?, Light::Skipped);
     }
+
     for (index, group) in store.groups().enumerate() {
         let row = body.row(index, groups);
         let strip = if is_dense { row } else { row.padded(0.0, THIN) };
@@ -141,10 +146,11 @@ fn draw_groups(sketch: &mut Sketch, world: &World, area: Area, progress: f32) ->
             index < reached(groups, progress),
             store.table.needs_group(&world.query, group),
         );
-        mark_thing(sketch, world, strip, GROUP, index);
+        mark_subject(sketch, world, strip, SubjectKind::Group, index);
         if light == Light::Read || !is_dense {
             draw_chunks(sketch, world, strip, group, light);
         }
+
         if light == Light::Read {
             let start = row.left_middle().left(GUTTER * sketch.em);
             sketch.line(start, row.left_middle(), Style::line(Token::Ink, MEDIUM));
@@ -159,21 +165,15 @@ fn draw_groups(sketch: &mut Sketch, world: &World, area: Area, progress: f32) ->
 
 fn chunk_areas(strip: Area, group: &Group) -> Vec<Area> {
     let all_bytes = group.bytes() as f32;
-    strip.columns_of(
-        0.0,
-        group
-            .chunks
-            .iter()
-            .map(|it| Track::share((it.bytes as f32 / all_bytes).max(THINNEST_CHUNK)))
-            .collect::<Vec<_>>(),
-    )
+    let track = |bytes: u64| Track::share((bytes as f32 / all_bytes).max(THINNEST_CHUNK));
+    strip.columns_of(0.0, group.chunks.iter().map(|chunk| track(chunk.bytes)).collect())
 }
 
 fn draw_chunks(sketch: &mut Sketch, world: &World, strip: Area, group: &Group, light: Light) {
     for (column, chunk) in chunk_areas(strip, group).into_iter().enumerate() {
         let ink = if light == Light::Read && world.store.table.needs_column(&world.query, column) {
             hue(column).into()
-        } else if sketch.is_lit(subject(COLUMN, column)) {
+        } else if sketch.is_lit(subject(SubjectKind::Column, column)) {
             faded(hue(column))
         } else {
             tint(hue(column))
@@ -193,9 +193,9 @@ fn draw_footer(sketch: &mut Sketch, world: &World, area: Area, progress: f32) {
             .then(Text::soft(&bytes(store.cost(&world.query).footer_bytes)).optional()),
         Place::left_in(title),
     );
-    mark_thing(sketch, world, area, FOOTER, 0);
-    let offer = world.next_offer();
-    sketch.handle(card, &offer.label, &offer.act);
+    mark_subject(sketch, world, area, SubjectKind::Footer, 0);
+    let button = world.next_button();
+    sketch.handle(card, &button.label, &button.act);
     sketch.rect(
         card,
         CELL_CORNER * sketch.em,
@@ -211,6 +211,7 @@ fn draw_footer(sketch: &mut Sketch, world: &World, area: Area, progress: f32) {
         if bounds.is_empty() {
             continue;
         }
+
         let middle = slot(*bounds.start()).union(slot(*bounds.end())).in_row(row);
         let bar = Area::around(
             middle.middle(),
@@ -230,12 +231,14 @@ fn draw_footer(sketch: &mut Sketch, world: &World, area: Area, progress: f32) {
                 Style::line(Token::Ink, MEDIUM),
             );
         }
+
         sketch.rect(
             bar,
             CELL_CORNER * sketch.em,
             Style::filled(ink).outlined(hue(world.filter), HAIRLINE),
         );
     }
+
     let written = |sketch: &Sketch, value| {
         sketch.clipped(Text::soft(&brief(&column.written(value))), ends.w / 2.0)
     };
@@ -257,6 +260,7 @@ fn draw_footer(sketch: &mut Sketch, world: &World, area: Area, progress: f32) {
             Area::around(Point::new(x, ends.y), sketch.width_of(&text), ends.h).moved_into(ends);
         sketch.label(text, Place::at(place.middle()));
     }
+
     sketch.label(
         written(sketch, column.value(column.values.len() as u32 - 1)).optional(),
         Place::right_in(ends),
@@ -292,6 +296,7 @@ fn draw_files(sketch: &mut Sketch, world: &World, area: Area, progress: f32) -> 
         needed += usize::from(is_needed);
         foot = Some(tile.bottom_middle());
     }
+
     sketch.label(Text::name(&count(files.len(), "file")), Place::left_in(title));
     if needed > 0 {
         sketch.label(

@@ -24,8 +24,9 @@ pub fn draw(sketch: &mut Sketch, world: &World, progress: f32) {
     let room = stage.h + gap - messages.len() as f32 * (gap + heading);
     let lines_of =
         |message: &Message, per_line: usize| message.bytes.len().div_ceil(per_line).max(1);
-    let line_height =
-        |per_line| room / messages.iter().map(|it| lines_of(it, per_line)).sum::<usize>() as f32;
+    let line_height = |per_line| {
+        room / messages.iter().map(|message| lines_of(message, per_line)).sum::<usize>() as f32
+    };
     let readable = ((stage.w / (READABLE_BYTE * sketch.em)) as usize).clamp(1, longest);
     let wraps = [readable.min(ROOMY_LINE_BYTES), readable];
     let per_line =
@@ -33,7 +34,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, progress: f32) {
     let height = line_height(per_line).max(0.0).min(HIGHEST_BYTE * sketch.em);
     let tracks = messages
         .each_ref()
-        .map(|it| Track::fixed(heading + height * lines_of(it, per_line) as f32));
+        .map(|message| Track::fixed(heading + height * lines_of(message, per_line) as f32));
 
     for (message, lane) in messages.iter().zip(stage.rows(gap, tracks)) {
         let (title, body) = lane.split_top(heading);
@@ -57,6 +58,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, progress: f32) {
                 );
                 continue;
             }
+
             for offset in piece.bytes.clone().filter(|offset| *offset < written) {
                 let cell = lines.cell(offset / per_line).column(offset % per_line, per_line);
                 draw_byte(sketch, cell, message, piece, offset, &colours);

@@ -1,16 +1,17 @@
-//! Twelve sales: the table, its file by rows, and its file by columns. A query lights what it
-//! reads.
+//! Draws twelve sales three times: as a table on the left, and on the right as a file stored by rows
+//! and one stored by columns. At the start, the cells fly from the table into the files. A query
+//! then scans each file, and highlights what it reads.
 
 use super::cells::{Light, draw_cell, draw_city, draw_price_digit};
 use super::{
-    Detail, above_note, draw_note, draw_query, mark_thing, query_row, reached, write_note,
+    Detail, above_note, draw_note, draw_query, mark_subject, query_row, reached, write_note,
 };
-use crate::actions::value_offer;
+use crate::actions::value_button;
 use crate::model::layout::{Stored, bytes_read, places_read};
 use crate::model::sales::{CITY, PRICE};
 use crate::model::table::{Group, Query};
 use crate::settings::Show;
-use crate::subjects::{COLUMN, GROUP};
+use crate::subjects::SubjectKind;
 use crate::world::{STORING, World};
 use draw::motion::{between, ease};
 use draw::scene::Token;
@@ -64,6 +65,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, at: Micros, detail: Detail) {
         lines: if groups > 1 { groups } else { LINES_WITHOUT_GROUPS },
         bounds_width,
     };
+
     let mut target = None;
     if has_rows {
         target = frame.draw_file(
@@ -74,6 +76,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, at: Micros, detail: Detail) {
             1,
         );
     }
+
     if has_columns {
         let title = Text::name("Stored by columns").or("By columns");
         target = frame.draw_file(sketch, by_columns, title, &world.by_columns(), groups);
@@ -92,7 +95,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, at: Micros, detail: Detail) {
 }
 
 fn draw_name(sketch: &mut Sketch, world: &World, area: Area, column: usize) {
-    mark_thing(sketch, world, area, COLUMN, column);
+    mark_subject(sketch, world, area, SubjectKind::Column, column);
     sketch.label(
         Text::name(&world.store.table.columns[column].name).ink(hue(column)),
         Place::at(area.middle()),
@@ -134,6 +137,7 @@ fn draw_table(sketch: &mut Sketch, world: &World, area: Area) -> Vec<Vec<Area>> 
             }
             homes.push(areas);
         }
+
         let rows: Vec<_> = group.rows.clone().collect();
         for wanted in rows.split(|row| !table.needs_row(&world.query, *row)) {
             if let Some(frame) =
@@ -156,13 +160,14 @@ fn draw_asking_cell(
     light: Light,
 ) {
     let column = &world.store.table.columns[index];
-    let offer = value_offer(column, column.cell(row));
-    sketch.handle(area.inset(sketch.space.small), &offer.label, &offer.act);
+    let button = value_button(column, column.cell(row));
+    sketch.handle(area.inset(sketch.space.small), &button.label, &button.act);
     draw_cell(sketch, area, &world.store.table, index, column.ranks[row], light);
 }
 
 impl Frame<'_> {
-    /// Draws a file as `boxes` boxes under a title. Returns the foot of what its last line reads.
+    /// Draws a file as `boxes` boxes under a title. Returns a point for the note: under the last cell
+    /// that was read needlessly, or else read at all, if that is in the file's last line.
     fn draw_file(
         &self,
         sketch: &mut Sketch,
@@ -196,29 +201,31 @@ impl Frame<'_> {
         sketch.label(title, Place::left_in(heading));
 
         let places = self.draw_boxes(sketch, body, cells, boxes, scanned);
-        for column in (0..=PRICE).filter(|_| has_names) {
-            let from_first = cells.iter().zip(&places).skip_while(|it| it.0.column != column);
-            let span = from_first
-                .take_while(|it| it.0.column == column)
-                .map(|it| *it.1)
-                .reduce(Area::union)
-                .unwrap_or(body);
+        // Without the table, each column is named at its first stretch of cells.
+        let named_columns = if has_names { PRICE + 1 } else { 0 };
+        for column in 0..named_columns {
+            let placed = cells.iter().zip(&places);
+            let from_first = placed.skip_while(|(cell, _)| cell.column != column);
+            let stretch = from_first.take_while(|(cell, _)| cell.column == column);
+            let span = stretch.map(|(_, place)| *place).reduce(Area::union).unwrap_or(body);
             let area = if has_names_beside { beside.in_row(span) } else { span.in_row(above) };
             if column == CITY && world.filter == CITY && boxes > 1 {
-                mark_thing(sketch, world, area, COLUMN, column);
+                mark_subject(sketch, world, area, SubjectKind::Column, column);
                 draw_key(sketch, world, area.narrowed_to(TABLE_WIDTH * sketch.em));
             } else {
                 draw_name(sketch, world, area, column);
             }
         }
+
         self.draw_cells(sketch, cells, &places, scanned);
         let is_wasted = |cell: &Stored| {
             cell.is_read && !world.store.table.needs_column(&world.query, cell.column)
         };
-        let lit = places
-            [cells.iter().rposition(is_wasted).or(cells.iter().rposition(|cell| cell.is_read))?];
-        (lit.bottom() > places.last()?.y)
-            .then(|| if boxes > 1 { lit.in_row(body) } else { lit }.bottom_middle())
+        let last_wasted = cells.iter().rposition(is_wasted);
+        let noted = places[last_wasted.or(cells.iter().rposition(|cell| cell.is_read))?];
+        let is_in_last_line = noted.bottom() > places.last()?.y;
+        let noted = if boxes > 1 { noted.in_row(body) } else { noted };
+        is_in_last_line.then(|| noted.bottom_middle())
     }
 
     /// Returns the place of each cell.
@@ -250,7 +257,7 @@ impl Frame<'_> {
                 world.store.table.needs_group(&world.query, group),
             );
             if boxes > 1 {
-                mark_thing(sketch, world, frame, GROUP, index);
+                mark_subject(sketch, world, frame, SubjectKind::Group, index);
                 draw_bounds(sketch, world, side.padded(0.0, -sketch.space.small), group, light);
             } else if self.bounds_width > 0.0 {
                 sketch.label(
@@ -258,6 +265,7 @@ impl Frame<'_> {
                     Place::inside(side.padded(sketch.space.small, 0.0)),
                 );
             }
+
             let outline = if light == Light::Read {
                 Style::line(Token::Ink, MEDIUM)
             } else {
@@ -321,8 +329,12 @@ fn draw_bounds(sketch: &mut Sketch, world: &World, area: Area, group: &Group, li
     let (mark, words) = area.split_left(ICON * sketch.em);
     let range = if least == most { format!("{least} only") } else { format!("{least} to {most}") };
     let range = if column.is_text() { range } else { format!("{} {range}", column.name) };
-    let verdict = ["", ": read", ": skipped"][light as usize];
-    let text = Text::soft(&[&range, verdict].concat());
+    let verdict = match light {
+        Light::Resting => "",
+        Light::Read => ": read",
+        Light::Skipped => ": skipped",
+    };
+    let text = Text::soft(&format!("{range}{verdict}"));
     let text = if area.w > 2.0 * (BOUNDS_WIDTH * sketch.em) { text } else { Text::soft(&range) };
     sketch.label(
         if light == Light::Read { text.ink(Token::Ink) } else { text },

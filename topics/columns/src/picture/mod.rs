@@ -11,7 +11,7 @@ mod versions;
 
 use crate::model::sales;
 use crate::settings::{Action, Order, SalesColumn, Setting, Settings, Show};
-use crate::subjects::{COLUMN, subject};
+use crate::subjects::{SubjectKind, subject};
 use crate::world::World;
 use draw::scene::{Scene, Token};
 use explainer::settings::Choice;
@@ -64,7 +64,7 @@ impl Drawing for World {
     }
 }
 
-/// How many of some things have had their turn.
+/// How many of `count` items an animation has reached at this progress, from 0 to 1.
 fn reached(count: usize, progress: f32) -> usize {
     (count as f32 * progress).ceil() as usize
 }
@@ -74,7 +74,7 @@ fn phase(progress: f32, index: usize, phases: usize) -> f32 {
     (progress * phases as f32 - index as f32).clamp(0.0, 1.0)
 }
 
-fn mark_thing(sketch: &mut Sketch, world: &World, area: Area, kind: &'static str, index: usize) {
+fn mark_subject(sketch: &mut Sketch, world: &World, area: Area, kind: SubjectKind, index: usize) {
     let subject = subject(kind, index);
     sketch.hit_area(area, subject, &world.name(subject).unwrap_or_default());
 }
@@ -109,8 +109,8 @@ fn query_row(sketch: &Sketch) -> Track {
 fn draw_query(sketch: &mut Sketch, world: &World, row: Area) {
     let text = sketch.clipped(Text::name(&world.question()).ink(Token::Card), row.w - row.h);
     let (pill, rest) = row.split_left(sketch.width_of(&text) + row.h);
-    let offer = world.next_offer();
-    sketch.handle(pill, &offer.label, &offer.act);
+    let button = world.next_button();
+    sketch.handle(pill, &button.label, &button.act);
     sketch.rect(pill, pill.h / 2.0, Style::filled(Token::Ink));
     sketch.label(text, Place::inside(pill));
     if let Some(answer) = world.answer.map(number) {
@@ -123,8 +123,10 @@ fn draw_query(sketch: &mut Sketch, world: &World, row: Area) {
 pub struct Headings;
 
 fn setting_at(world: &World, at: Micros, view: &View, (x, y): (f32, f32)) -> Option<Assignment> {
-    let subject =
-        world.scene(at, view, &mut ()).hit(x, y, 0.0)?.subject.filter(|it| it.kind == COLUMN)?;
+    let subject = world.scene(at, view, &mut ()).hit(x, y, 0.0)?.subject?;
+    if !SubjectKind::Column.includes(subject) {
+        return None;
+    }
     let column = world.index_of(subject)?;
     if world.settings.show == Show::Column {
         Some(Setting::Column.to(SalesColumn::all().nth(column)?))

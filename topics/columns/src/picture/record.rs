@@ -1,11 +1,11 @@
 //! One sale in one format: each field beside its bytes, and below them the bits of the price.
 
 use super::bytes::draw_piece;
-use super::{mark_thing, reached};
+use super::{mark_subject, reached};
 use crate::model::record::{Field, Format, Message, Piece, Role, Value};
 use crate::model::varint::{Cursor, MORE};
 use crate::model::versions::Meaning;
-use crate::subjects::{FIELD, colour_of};
+use crate::subjects::{SubjectKind, colour_of};
 use crate::words::shown;
 use crate::world::World;
 use draw::scene::Token;
@@ -67,15 +67,18 @@ pub fn draw(sketch: &mut Sketch, world: &World, progress: f32) {
                 Place::left_in(lane),
             );
         }
+
         for piece in pieces_in(index) {
             let (area, rest) = lane.split_left(byte_width * piece.bytes.len() as f32);
             draw_piece(sketch, area, &message, piece, written, &colours);
-            if let Some(text) = caption(piece, field, format).filter(|_| piece.bytes.end <= written)
+            if let Some(text) = caption(piece, field, format)
+                && piece.bytes.end <= written
             {
                 sketch.label(text.optional(), Place::inside(area.in_row(captions)));
             }
             lane = rest;
         }
+
         if format.has_field_numbers()
             && message.span_of(index).is_some_and(|span| span.end <= written)
         {
@@ -90,6 +93,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, progress: f32) {
             sketch.label(text, Place::left_in(lane.padded(sketch.space.large, 0.0)));
         }
     }
+
     if world.has_ended {
         draw_bits(sketch, bits, &message, world.sale.price);
     }
@@ -104,10 +108,10 @@ pub fn draw_written_field(
     index: usize,
 ) {
     let colour = world.field_colours()[index];
-    mark_thing(sketch, world, card, FIELD, index);
+    mark_subject(sketch, world, card, SubjectKind::Field, index);
     if colour == colour_of(Meaning::Price) {
-        let offer = world.price_offer();
-        sketch.handle(card, &offer.label, &offer.act);
+        let button = world.price_button();
+        sketch.handle(card, &button.label, &button.act);
     }
     draw_field(
         sketch,
@@ -152,8 +156,10 @@ fn caption(piece: &Piece, field: &Field, format: Format) -> Option<Text> {
 
 /// The price’s bytes as bits, and how they add up.
 fn draw_bits(sketch: &mut Sketch, area: Area, message: &Message, price: i64) {
-    let Some(piece) =
-        message.pieces.iter().find(|it| it.field == Some(PRICE) && it.role == Role::Number)
+    let Some(piece) = message
+        .pieces
+        .iter()
+        .find(|piece| piece.field == Some(PRICE) && piece.role == Role::Number)
     else {
         return;
     };
@@ -168,7 +174,7 @@ fn draw_bits(sketch: &mut Sketch, area: Area, message: &Message, price: i64) {
         .left_part(WIDEST_BITS * sketch.em * bytes.len() as f32);
     for (byte, cell) in bytes.iter().zip(row.grid(bytes.len(), 1, sketch.space.medium).cells()) {
         for (place, bit) in cell.grid(u8::BITS as usize, 1, HAIRLINE).cells().enumerate() {
-            let is_set = byte << place & MORE != 0;
+            let is_set = (byte << place) & MORE != 0;
             let colour = if place == 0 { Token::Soft } else { colour_of(Meaning::Price) };
             sketch.rect(
                 bit,
@@ -183,6 +189,7 @@ fn draw_bits(sketch: &mut Sketch, area: Area, message: &Message, price: i64) {
             }
         }
     }
+
     sketch.label(
         Text::new(&sum_in_words(bytes, price, message.format)).shrinking(),
         Place::left_in(sum),
@@ -199,9 +206,10 @@ fn sum_in_words(bytes: &[u8], price: i64, format: Format) -> String {
             0 => number(byte & !MORE),
             _ => format!("{} × {}", byte & !MORE, number(1 << (7 * place))),
         };
-        words =
-            [bytes.iter().enumerate().map(term).collect::<Vec<_>>().join(" + "), words].join(" = ");
+        let terms: Vec<_> = bytes.iter().enumerate().map(term).collect();
+        words = format!("{} = {words}", terms.join(" + "));
     }
+
     if format == Format::Protobuf {
         words
     } else {

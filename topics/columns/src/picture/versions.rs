@@ -61,6 +61,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, progress: f32) {
             }
         }
     }
+
     let written = reached(message.bytes.len(), phase(progress, 1, 3));
     for piece in &message.pieces {
         draw_piece(
@@ -98,6 +99,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, progress: f32) {
             );
         }
     }
+
     draw_read_fields(sketch, world, &exchange, &cards);
     if world.has_ended && exchange.result.is_err() {
         let between = row.bottom_middle().along(reader.top_middle(), 0.5);
@@ -106,6 +108,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, progress: f32) {
             Place::at(between),
         );
     }
+
     draw_note(
         sketch,
         world,
@@ -138,7 +141,7 @@ fn draw_read_fields(sketch: &mut Sketch, world: &World, exchange: &Exchange, car
     for (index, field) in exchange.reader.fields.iter().enumerate() {
         let card = cards.cell(index);
         let colour = colour_of(exchange.reader.meanings[index]);
-        let slot = exchange.slots().get(index).filter(|_| world.has_ended);
+        let slot = if world.has_ended { exchange.slots().get(index) } else { None };
         let is_sent = exchange.writer.fields.iter().any(|sent| sent.name == field.name);
         let (value, look) = match slot.map(|slot| (&slot.value, slot.source)) {
             None if lacks_defaults && !is_sent => ("no default".into(), Look::Ghost(colour)),
@@ -147,6 +150,7 @@ fn draw_read_fields(sketch: &mut Sketch, world: &World, exchange: &Exchange, car
             Some((Some(value), None)) => (format!("default {}", shown(value)), Look::Ghost(colour)),
             Some((Some(value), Some(_))) => (shown(value), Look::Tinted(colour)),
         };
+
         let is_wrong = slot.is_some() && fates[index] >= Fate::Lost;
         draw_field(
             sketch,

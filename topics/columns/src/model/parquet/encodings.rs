@@ -1,4 +1,4 @@
-//! The values within a page. Where the format leaves a choice, this makes the one that Arrow’s C++
+//! Parquet's encodings of the values within a page. Where the format leaves a choice, this makes the one that Arrow’s C++
 //! writer makes.
 
 use crate::model::table::{Cell, Kind, NULL_RANK, flip_if_negative};
@@ -37,7 +37,8 @@ fn pack(numbers: &[u64], slots: usize, width: u32, out: &mut Vec<u8>) {
         bits += width;
         while bits >= 8 {
             out.push(held as u8);
-            (held, bits) = (held >> 8, bits - 8);
+            held >>= 8;
+            bits -= 8;
         }
     }
     out.push(held as u8);
@@ -54,7 +55,8 @@ pub fn levels(ranks: &[u32]) -> Vec<u8> {
     runs_and_packs(&ranks.iter().map(|rank| u64::from(*rank != NULL_RANK)).collect::<Vec<_>>(), 1)
 }
 
-/// Runs of equal codes, and packed bits between them.
+/// The hybrid of run-length encoding and bit packing. Each stretch begins with a header whose lowest
+/// bit is 0 for a run of equal codes, and 1 for packs of eight codes. The other bits are its length.
 fn runs_and_packs(mut rest: &[u64], width: u32) -> Vec<u8> {
     let run_length = |codes: &[u64]| codes.iter().take_while(|code| **code == codes[0]).count();
     let mut out = Vec::new();
@@ -70,7 +72,7 @@ fn runs_and_packs(mut rest: &[u64], width: u32) -> Vec<u8> {
                 .take_while(|eight| run_length(eight) < PACK)
                 .count();
             taken = rest.len().min(packs * PACK);
-            out.push((packs as u8) << 1 | 1);
+            out.push(((packs as u8) << 1) | 1);
             pack(&rest[..taken], packs * PACK, width, &mut out);
         }
         rest = &rest[taken..];
@@ -82,9 +84,8 @@ fn runs_and_packs(mut rest: &[u64], width: u32) -> Vec<u8> {
 /// much each exceeds it.
 pub fn deltas(numbers: &[i64], kind: Kind) -> Vec<u8> {
     let per_miniblock = if kind == Kind::Date { 32 } else { 64 };
-    let mut out = [per_miniblock * MINIBLOCKS, MINIBLOCKS, numbers.len()]
-        .map(|it| varint::unsigned(it as u64))
-        .concat();
+    let header = [per_miniblock * MINIBLOCKS, MINIBLOCKS, numbers.len()];
+    let mut out = header.map(|field| varint::unsigned(field as u64)).concat();
     out.extend(varint::zigzag(numbers.first().copied().unwrap_or(0)));
     let deltas: Vec<_> = numbers.windows(2).map(|pair| pair[1].wrapping_sub(pair[0])).collect();
     for block in deltas.chunks(per_miniblock * MINIBLOCKS) {

@@ -1,5 +1,6 @@
-//! Page headers and the footer. Each function names its struct in `parquet.thrift`, which defines
-//! the field numbers.
+//! Writes Parquet's page headers and footer, which are Thrift structs. Each function's comment names
+//! its struct in the format's `parquet.thrift`. In a call such as `.i32(2, bytes)`, the first argument
+//! is the field's number there.
 
 use super::pages::Pages;
 use super::{Encoding, encodings};
@@ -56,6 +57,7 @@ fn statistics(column: &Column, bounds: &RangeInclusive<u32>, nulls: usize) -> St
             bytes
         }
     });
+
     // A minimum of 0.0 is written as −0.0, so that both zeros lie within the bounds.
     let is_zero = column.kind == Kind::Double && least == 0f64.to_le_bytes();
     let least = if is_zero { (-0f64).to_le_bytes().to_vec() } else { least };
@@ -112,7 +114,10 @@ pub fn chunk(
 ) -> Vec<u8> {
     let bytes = pages.dictionary.len() + pages.data.len();
     let has_dictionary = !pages.dictionary.is_empty();
-    let mut used: Vec<_> = has_dictionary.then_some(Encoding::Plain as usize).into_iter().collect();
+    let mut used = Vec::new();
+    if has_dictionary {
+        used.push(Encoding::Plain as usize);
+    }
     used.push(LEVEL_ENCODING);
     used.extend(pages.encodings.first().map(|encoding| *encoding as usize));
     let mut about = Struct::default()
@@ -131,6 +136,7 @@ pub fn chunk(
     if has_dictionary {
         about = about.i64(11, offset);
     }
+
     let nulls = column.nulls_in(rows.clone());
     about =
         about.nested(12, statistics(column, bounds, nulls)).list(13, STRUCT, &page_counts(pages));
@@ -172,13 +178,16 @@ fn schema_element(column: &Column) -> Struct {
 
 /// A `PageEncodingStats` for each kind of page.
 fn page_counts(pages: &Pages) -> Vec<Vec<u8>> {
-    let mut counts =
-        vec![(DICTIONARY_PAGE, Encoding::Plain, usize::from(!pages.dictionary.is_empty()))];
-    counts.extend(
-        Encoding::ALL
-            .map(|it| (DATA_PAGE, it, pages.encodings.iter().filter(|used| **used == it).count())),
-    );
-    counts.retain(|(_, _, count)| *count > 0);
+    let mut counts = Vec::new();
+    if !pages.dictionary.is_empty() {
+        counts.push((DICTIONARY_PAGE, Encoding::Plain, 1));
+    }
+    for encoding in Encoding::ALL {
+        let count = pages.encodings.iter().filter(|used| **used == encoding).count();
+        if count > 0 {
+            counts.push((DATA_PAGE, encoding, count));
+        }
+    }
     let written = |(page, encoding, count)| {
         Struct::default().i32(1, page).i32(2, encoding as usize).i32(3, count)
     };

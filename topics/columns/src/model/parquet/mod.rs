@@ -50,8 +50,11 @@ pub struct Writer<'a> {
 impl<'a> Writer<'a> {
     /// Takes an encoding for each column.
     pub fn new(table: &'a Table, encodings: &[Encoding]) -> Writer<'a> {
-        let columns =
-            table.columns.iter().zip(encodings).map(|(column, it)| ColumnWriter::new(column, *it));
+        let columns = table
+            .columns
+            .iter()
+            .zip(encodings)
+            .map(|(column, encoding)| ColumnWriter::new(column, *encoding));
         Writer { table, columns: columns.collect() }
     }
 
@@ -82,6 +85,7 @@ impl<'a> Writer<'a> {
             group_entries.push(metadata::group(&chunk_entries, rows.len(), start..out.len()));
             groups.push(Group { rows, chunks });
         }
+
         let footer = metadata::footer(self.table, rows.len(), &group_entries);
         let footer = [&footer[..], &(footer.len() as u32).to_le_bytes(), MAGIC].concat();
         out.extend_from_slice(&footer);

@@ -1,4 +1,5 @@
-//! Cuts one column of a row group into pages, with pyarrow’s default limits.
+//! Cuts one column of a row group into pages, with pyarrow’s default limits. Rows hold *ranks*,
+//! which are indexes into the column's sorted values. A *code* is an index into a chunk's dictionary.
 
 use super::{Encoding, encodings, metadata};
 use crate::model::shrink::code_bits;
@@ -47,6 +48,7 @@ impl<'a> ColumnWriter<'a> {
         if self.encoding == Encoding::Dictionary {
             self.write_coded(&mut rows, &mut pages);
         }
+
         while !rows.is_empty() {
             let ranks = next_page(self.column, &rows);
             if self.encoding == Encoding::Delta {
@@ -61,6 +63,7 @@ impl<'a> ColumnWriter<'a> {
                 );
                 continue;
             }
+
             let mut body = Vec::new();
             let mut taken = 0;
             for batch in ranks.chunks(BATCH_ROWS) {
@@ -99,21 +102,25 @@ impl<'a> ColumnWriter<'a> {
                     }
                     codes.push(u64::from(*code));
                 }
+
                 if dictionary.len() >= PAGE_BYTES {
                     break;
                 }
             }
+
             let body = encodings::codes(
                 &codes,
                 if entries.is_empty() { 0 } else { code_bits(entries.len()) },
             );
             self.add_page(pages, rows, taken, Encoding::Dictionary, &body);
         }
+
         entries.iter().for_each(|rank| self.code_of[*rank as usize] = NO_CODE);
         pages.dictionary =
             [metadata::dictionary_header(entries.len(), dictionary.len()), dictionary].concat();
     }
 
+    /// Appends a data page with the first `taken` of `rows`, and removes these from `rows`.
     fn add_page(
         &self,
         pages: &mut Pages,

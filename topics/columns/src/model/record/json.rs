@@ -102,6 +102,7 @@ impl<'a> Parser<'a> {
             items.extend(self.value(name, depth + 1)?);
             self.comma_or(Token::CloseArray)?;
         }
+
         if !unify(items.iter_mut().collect()) {
             return Err(format!(
                 "the items of “{name}” differ in their types or in most fields; keep items of one \
@@ -125,6 +126,7 @@ impl<'a> Parser<'a> {
         }
     }
 
+    /// Reads a number, `true` or `false`. Returns `None` for `null`.
     fn word(&mut self) -> Result<Option<Value>, String> {
         let end = self
             .rest
@@ -180,6 +182,7 @@ fn unify(mut values: Vec<&mut Value>) -> bool {
             }
         }
     }
+
     if values.windows(2).any(|pair| discriminant(&*pair[0]) != discriminant(&*pair[1])) {
         return false;
     }
@@ -202,8 +205,10 @@ fn unify_records(mut records: Vec<&mut Vec<Field>>) -> bool {
     let filled = records
         .iter()
         .flat_map(|fields| fields.iter())
-        .filter(|it| it.value != Value::Optional(None));
+        .filter(|field| field.value != Value::Optional(None));
     let most_columns = SPARSEST * filled.count() / count.max(1);
+
+    // Turn the records into columns: for each name, the value that each record has.
     let mut columns: Vec<(String, Vec<Option<Value>>)> = Vec::new();
     for (row, fields) in records.iter_mut().enumerate() {
         for Field { name, value, .. } in fields.drain(..) {
@@ -216,12 +221,14 @@ fn unify_records(mut records: Vec<&mut Vec<Field>>) -> bool {
                 columns.push((name, vec![None; count]));
             }
             columns[column].1[row] = if let Value::Optional(present) = value {
-                present.map(|it| *it)
+                present.map(|boxed| *boxed)
             } else {
                 Some(value)
             };
         }
     }
+
+    // Give each column one type, and deal it back to the records.
     for ((name, mut values), number) in columns.into_iter().zip(1..) {
         if !unify(values.iter_mut().flatten().collect()) {
             return false;

@@ -38,9 +38,12 @@ impl Reader<'_> {
         let slot = |(index, wanted): (usize, &Field)| {
             let has_type =
                 |field: &Field| discriminant(&field.value) == discriminant(&wanted.value);
-            let is_meant = |field: &Field| match format.has_field_numbers() {
-                true => field.number == wanted.number && has_type(field),
-                false => field.name == wanted.name,
+            let is_meant = |field: &Field| {
+                if format.has_field_numbers() {
+                    field.number == wanted.number && has_type(field)
+                } else {
+                    field.name == wanted.name
+                }
             };
             let default =
                 if is_text(wanted) { Value::Text(String::new()) } else { Value::Number(0) };
@@ -96,6 +99,8 @@ fn is_text(field: &Field) -> bool {
 }
 
 fn protobuf_field(cursor: &mut Cursor) -> Option<Field> {
+    // The tag has the wire type in its lowest three bits, and the field's number above them. A number
+    // or a text's length follows.
     let tag = cursor.unsigned()?;
     let first = cursor.unsigned()?;
     let value = if tag & 7 == WIRE_VARINT {
@@ -107,6 +112,8 @@ fn protobuf_field(cursor: &mut Cursor) -> Option<Field> {
 }
 
 fn thrift_field(cursor: &mut Cursor, previous: u32) -> Option<Field> {
+    // The upper half of the header is the step from the previous field's number, or 0 if the number
+    // follows. The lower half is the type.
     let header = cursor.byte()?;
     let number = match header >> 4 {
         0 => cursor.zigzag()? as u32,

@@ -33,14 +33,15 @@ impl Message {
         if self.format == Format::Json {
             self.put(Role::Mark, b"{");
         }
+
         let mut previous = 0;
         for index in order.into_iter().map(|index| index as usize) {
             let Field { number, name, value } = &fields[index];
             let first_piece = self.pieces.len();
+            // Only Avro writes anything for an absent value.
             let value = match value {
-                _ if self.format == Format::Avro => value,
-                Value::Optional(None) => continue,
-                Value::Optional(Some(present)) => present,
+                Value::Optional(None) if self.format != Format::Avro => continue,
+                Value::Optional(Some(present)) if self.format != Format::Avro => present,
                 _ => value,
             };
             match self.format {
@@ -69,6 +70,7 @@ impl Message {
             previous = *number;
             self.pieces[first_piece..].iter_mut().for_each(|piece| piece.field = Some(index));
         }
+
         match self.format {
             Format::Json => self.put(Role::Mark, b"}"),
             Format::Thrift => self.put(Role::Mark, &[thrift::STOP]),
@@ -116,9 +118,10 @@ impl Message {
                 return present.iter().for_each(|value| self.protobuf_field(number, value));
             }
         };
+
         let mut body = Message::empty(self.format);
         body.protobuf(value);
-        self.put(Role::Tag, &varint::unsigned(u64::from(number) << 3 | wire));
+        self.put(Role::Tag, &varint::unsigned((u64::from(number) << 3) | wire));
         if wire == WIRE_WITH_LENGTH {
             self.put(Role::Length, &varint::unsigned(body.bytes.len() as u64));
         }
