@@ -1,4 +1,7 @@
-//! The past of each partition and consumer.
+//! The history of each partition and consumer, from which timelines are drawn and pauses measured.
+//!
+//! A partition's `Holder` says which consumer owns it, and whether that consumer really reads it. A
+//! pause is a period in which nobody reads it.
 
 use crate::system::consumer::Exception;
 use crate::types::{ConsumerId, FetchedRecord, Holder, Phase, RecordId};
@@ -9,7 +12,7 @@ use std::rc::Rc;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct PartitionHistory {
-    /// Its holders since it exists, or since time 0. The last one is the present holder.
+    /// Each change of its holder since its creation, or since time 0. The last is the present one.
     pub holds: CowVec<OwnershipEntry>,
     /// Periods in which no leader served the partition. A period that is not over yet ends at
     /// `Micros::MAX`.
@@ -18,7 +21,7 @@ pub struct PartitionHistory {
     pub(super) erased: Vec<Rc<[RecordId]>>,
 }
 
-/// A partition's holder, and since when it is that.
+/// A partition has had `holder` from the time `from` on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct OwnershipEntry {
     pub from: Micros,
@@ -34,7 +37,7 @@ pub struct ConsumerHistory {
     pub has_processed: bool,
     /// Since when it has had to join or to apply an assignment, but has been too busy to poll.
     pub late_since: Option<Micros>,
-    /// The last poison record that has blocked it.
+    /// The last record that has blocked it by failing again and again.
     pub blocked_by: Option<FetchedRecord>,
     /// When it last processed a record for a second time.
     pub(super) last_repeat: Option<Micros>,
@@ -42,7 +45,7 @@ pub struct ConsumerHistory {
     pub(super) last_exception: Option<Exception>,
 }
 
-/// A time in which a consumer had news from the group, but could not poll.
+/// A period in which a consumer had to rejoin or to apply an assignment, but was too busy to poll.
 #[derive(Clone, Copy, Debug, Hash)]
 pub struct LatePoll {
     pub who: ConsumerId,
@@ -60,6 +63,7 @@ pub struct Pauses {
 }
 
 impl Pauses {
+    /// These totals with one more pause.
     pub fn with(self, pause: Range<Micros>) -> Pauses {
         let length = pause.end - pause.start;
         Pauses { total: self.total + length, longest: self.longest.max(length) }
@@ -87,16 +91,19 @@ impl PartitionHistory {
         self.leaderless.last().is_some_and(|(_, until)| *until == Micros::MAX)
     }
 
+    /// Ends the present period without a leader, or begins one.
     pub(super) fn toggle_leaderless(&mut self, at: Micros) {
         if self.is_leaderless() {
-            self.leaderless.entry(self.leaderless.len() - 1).1 = at;
+            let (_, until) = self.leaderless.entry(self.leaderless.len() - 1);
+            *until = at;
         } else {
             self.leaderless.push((at, Micros::MAX));
         }
     }
 
-    /// Each unbroken time between two moments in which nobody reads the partition.
+    /// Each unbroken period within `from..to` in which nobody reads the partition.
     pub fn each_pause(&self, from: Micros, to: Micros) -> impl Iterator<Item = Range<Micros>> {
+        // Begin with the entry that is in effect at `from`.
         let first = self.holds.partition_point(|hold| hold.from <= from).saturating_sub(1);
         let mut holds = self.holds.from(first);
         let pauses = std::iter::from_fn(move || {

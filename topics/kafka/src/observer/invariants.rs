@@ -1,4 +1,7 @@
-//! The checks of a run.
+//! Checks the invariants of a run, such as “no acknowledged record is lost”.
+//!
+//! The `check_…` methods decide whether an invariant is broken. The `flag_…` methods are called
+//! when that is known already. Both record the violation with a sentence that explains it.
 
 use super::{Observation, entry};
 use crate::group::types::Config;
@@ -12,7 +15,7 @@ use explainer::words::count;
 use sim::{Micros, SECOND};
 use std::ops::Range;
 
-/// More than the messages and retries of two rounds take on the slowest network.
+/// More time than the messages and retries of two rebalance rounds take on the slowest network.
 const MESSAGE_TIME: Micros = 15 * SECOND;
 
 explainer::checks! {
@@ -22,10 +25,18 @@ explainer::checks! {
             "No partition has two owners in one generation or epoch",
             "A partition had two owners in one generation or epoch",
         ),
-        Processed = ("processed", "Every record is processed at least once", "A record was never processed"),
+        Processed = (
+            "processed",
+            "Every record is processed at least once",
+            "A record was never processed",
+        ),
         Acked = ("acked", "No acknowledged record is lost", "An acknowledged record was lost"),
         StoredOnce = ("stored-once", "No record is stored twice", "A record was stored twice"),
-        ProcessedOnce = ("processed-once", "No record is processed twice", "A record was processed twice"),
+        ProcessedOnce = (
+            "processed-once",
+            "No record is processed twice",
+            "A record was processed twice",
+        ),
         Order = (
             "order",
             "Records with the same key are processed and retried in order",
@@ -60,6 +71,7 @@ pub enum LossCause {
 }
 
 impl LossCause {
+    /// The cause as a clause, to be put into a sentence.
     pub fn words(self) -> String {
         match self {
             LossCause::NeverArrived => {
@@ -87,39 +99,41 @@ pub struct InvariantChecker {
     last_fault: Micros,
     /// For each partition, the offset up to which records are processed or known to be skipped.
     passed: Vec<u64>,
-    /// For each topic, producer and key, the record that was processed last.
+    /// For each topic, producer and key, the newest record that has been processed. See
+    /// `key_index`.
     latest: Vec<Option<RecordId>>,
 }
 
 impl Observation<'_> {
     fn violate(&mut self, invariant: Invariant, why: impl FnOnce() -> String) {
-        self.seen.invariants.broken.add_with(invariant, self.at, why);
+        self.observer.invariants.broken.add_with(invariant, self.at, why);
     }
 
     /// Restarts a partition's checks at `fork`, the offset where its new log diverges.
     pub(super) fn recheck_from(&mut self, partition: PartitionId, fork: u64) {
-        let passed = entry(&mut self.seen.invariants.passed, partition.index());
+        let passed = entry(&mut self.observer.invariants.passed, partition.index());
         *passed = fork.min(*passed);
     }
 
     /// When a consumer begins to read a partition at the offset `start`, checks that all records
     /// before this offset have been processed.
-    pub(super) fn watch_start(&mut self, who: ConsumerId, id: PartitionId, start: u64) {
-        self.watch_owner(who, id);
+    pub(super) fn check_start(&mut self, who: ConsumerId, id: PartitionId, start: u64) {
+        self.check_owner(who, id);
         let partition = self.system.cluster.partition(id);
-        let passed = entry(&mut self.seen.invariants.passed, id.index());
+        let passed = entry(&mut self.observer.invariants.passed, id.index());
         let from = partition.base.max(*passed);
         *passed = start.max(*passed);
 
-        let is_undone = |offset: &u64| {
-            let fate = partition
+        let is_unprocessed = |offset: &u64| {
+            let status = partition
                 .record(*offset)
-                .and_then(|record| self.seen.fates.get(record.id as usize));
-            fate.is_some_and(|fate| fate.processed == 0 && !fate.set_aside && !fate.poison)
+                .and_then(|record| self.observer.fates.get(record.id as usize));
+            status
+                .is_some_and(|status| status.processed == 0 && !status.set_aside && !status.poison)
         };
         // A record that a running consumer has fetched may still be processed.
         let mut skipped = (from..start)
-            .filter(is_undone)
+            .filter(is_unprocessed)
             .filter(|offset| !self.is_fetched_unprocessed(id, *offset));
         if let Some(first) = skipped.next() {
             let records = 1 + skipped.count();
@@ -136,11 +150,12 @@ impl Observation<'_> {
     ) {
         let Range { start: first, end: start } = offsets;
         let name = self.naming().partition_name(partition);
-        let some = if records == 1 {
+        let skipped = if records == 1 {
             format!("the record at offset {first}")
         } else {
             format!("{records} records from offset {first} on")
         };
+
         let (origin, cause) = if self.has_no_commit(partition) {
             ("the latest offset", "")
         } else {
@@ -151,37 +166,46 @@ impl Observation<'_> {
         };
         self.violate(Invariant::Processed, || {
             format!(
-                "C{} begins at {origin} {start} of {name}, but nobody has processed {some}{cause}",
+                "C{} begins at {origin} {start} of {name}, but nobody has processed {skipped}{cause}",
                 who.number()
             )
         });
-        self.seen.stats.skipped += records as u64;
+
+        self.observer.stats.skipped += records as u64;
         self.caption_skipped(who, partition, first, records);
     }
 
     fn is_fetched_unprocessed(&self, partition: PartitionId, offset: u64) -> bool {
-        let it = |hand: &FetchedRecord| (hand.partition, hand.offset) == (partition, offset);
-        self.system
-            .consumers
-            .iter()
-            .any(|consumer| consumer.is_running() && consumer.unprocessed.iter().any(it))
+        let is_this_record =
+            |record: &FetchedRecord| record.partition == partition && record.offset == offset;
+        let mut running = self.system.consumers.iter().filter(|consumer| consumer.is_running());
+        running.any(|consumer| consumer.unprocessed.iter().any(is_this_record))
+    }
+
+    /// The index of a topic, producer and key in `InvariantChecker::latest`.
+    fn key_index(&self, topic: TopicId, producer: ProducerId, key: KeyId) -> usize {
+        let source = usize::from(topic) * self.system.settings.producers + producer.index();
+        let keys_per_source = self.system.settings.keys as usize + 1;
+        source * keys_per_source + key as usize
     }
 
     /// Checks that records with the same key are processed in order.
-    pub(super) fn watch_order(&mut self, who: ConsumerId, Work { fetched, failed, .. }: Work) {
+    pub(super) fn check_order(&mut self, who: ConsumerId, Work { fetched, failed, .. }: Work) {
         // Records without a key have no order, and those from before the run have no key.
-        let Some(fate) = self.seen.fates.get(fetched.record as usize).filter(|_| fetched.key > 0)
-        else {
+        if fetched.key == 0 {
             return;
-        };
-        let producer = fate.producer;
-        let source = usize::from(fate.topic) * self.system.settings.producers + producer.index();
-        let keys = self.system.settings.keys as usize + 1;
-        let latest = entry(&mut self.seen.invariants.latest, source * keys + fetched.key as usize);
+        }
+        let Some(status) = self.observer.fates.get(fetched.record as usize) else { return };
+        let producer = status.producer;
+        let index = self.key_index(status.topic, producer, fetched.key);
+
+        // Records are numbered in the order of their creation.
+        let latest = entry(&mut self.observer.invariants.latest, index);
         let Some(later) = latest.filter(|latest| *latest > fetched.record) else {
             *latest = Some(fetched.record);
             return;
         };
+
         let name = self.naming().partition_name(fetched.partition);
         self.violate(Invariant::Order, || {
             let does = if failed > 0 { "tries again to process" } else { "processes" };
@@ -198,21 +222,27 @@ impl Observation<'_> {
         });
     }
 
-    fn watch_owner(&mut self, who: ConsumerId, partition: PartitionId) {
-        let me = &self.system.consumers[who.index()];
-        let modern = self.system.settings.uses_kip_848();
-        if modern && !self.is_member(me) {
+    /// Checks that no other consumer owns the partition that `who` begins to read.
+    fn check_owner(&mut self, who: ConsumerId, partition: PartitionId) {
+        let new_owner = &self.system.consumers[who.index()];
+        let uses_kip_848 = self.system.settings.uses_kip_848();
+        if uses_kip_848 && !self.is_member(new_owner) {
             // A member that was removed while it hung still applies its old assignment. This breaks
             // no invariant, because the coordinator no longer accepts the member's epoch.
             return;
         }
-        let other = self.system.consumers.iter().find(|it| {
-            it.id != who
-                && it.is_running()
-                && it.claim(partition).is_some_and(|claim| claim.ready)
-                && (if modern { self.is_member(it) } else { it.epoch == me.epoch })
+
+        let is_up_to_date = |other: &Consumer| {
+            if uses_kip_848 { self.is_member(other) } else { other.epoch == new_owner.epoch }
+        };
+        let second_owner = self.system.consumers.iter().find(|other| {
+            other.id != who
+                && other.is_running()
+                && other.claim(partition).is_some_and(|claim| claim.ready)
+                && is_up_to_date(other)
         });
-        if let Some(other) = other.map(|it| it.id.number()) {
+        if let Some(second_owner) = second_owner {
+            let other = second_owner.id.number();
             let name = self.naming().partition_name(partition);
             self.violate(Invariant::OneOwner, || {
                 format!("C{other} and C{} own {name} at the same time", who.number())
@@ -220,12 +250,15 @@ impl Observation<'_> {
         }
     }
 
+    /// Whether the coordinator knows the consumer, and agrees with it on its epoch.
     fn is_member(&self, consumer: &Consumer) -> bool {
-        let view = self.system.group_view();
-        view.members.iter().any(|it| it.who == Some(consumer.id) && it.epoch == consumer.epoch)
+        let members = self.system.group_view().members;
+        members
+            .iter()
+            .any(|member| member.who == Some(consumer.id) && member.epoch == consumer.epoch)
     }
 
-    pub(super) fn watch_commit(
+    pub(super) fn flag_backward_commit(
         &mut self,
         who: ConsumerId,
         partition: PartitionId,
@@ -239,7 +272,7 @@ impl Observation<'_> {
     }
 
     /// Marks the check “no acknowledged record is lost” as broken.
-    pub(super) fn watch_lost(&mut self, partitions: &[PartitionId], lost: u64, cause: LossCause) {
+    pub(super) fn flag_lost(&mut self, partitions: &[PartitionId], lost: u64, cause: LossCause) {
         let names = self.naming().partitions_named(partitions);
         let promise = match self.system.settings.acks {
             Acks::None => "With acks=0, a producer waits for no broker at all",
@@ -259,7 +292,7 @@ impl Observation<'_> {
         });
     }
 
-    pub(super) fn watch_duplicate(&mut self, partition: PartitionId) {
+    pub(super) fn flag_duplicate(&mut self, partition: PartitionId) {
         let name = self.naming().partition_name(partition);
         self.violate(Invariant::StoredOnce, || {
             format!(
@@ -268,14 +301,15 @@ impl Observation<'_> {
         });
     }
 
-    pub(super) fn watch_repeat(&mut self, who: ConsumerId, partition: PartitionId, why: &str) {
+    pub(super) fn flag_repeat(&mut self, who: ConsumerId, partition: PartitionId, why: &str) {
         let name = self.naming().partition_name(partition);
         self.violate(Invariant::ProcessedOnce, || {
             format!("C{} processes records of {name} again: {why}", who.number())
         });
     }
 
-    pub(super) fn watch_moves(&mut self, moved: u32, least: u32) {
+    /// Checks that a sticky assignor has moved no more than the `least` possible partitions.
+    pub(super) fn check_moves(&mut self, moved: u32, least: u32) {
         if self.system.settings.is_sticky() && moved > least {
             self.violate(Invariant::LeastMoves, || {
                 format!("{moved} partitions moved, though {least} would have been enough")
@@ -284,30 +318,15 @@ impl Observation<'_> {
     }
 
     /// Checks that every partition is read again after the faults have ended.
-    pub(super) fn watch_recovery(&mut self, is_deploying: bool) {
-        let system = self.system;
-        let is_wanted =
-            |topic| system.consumers.iter().any(|it| it.is_running() && it.topics.contains(&topic));
-        let orphans = system.cluster.consumed_partitions().filter_map(|id| {
-            let hold = self.seen.partitions.get(id.index())?.holds.last()?;
-            let is_orphan =
-                hold.holder.reader().is_none() && is_wanted(system.cluster.partition(id).tp.topic);
-            if is_orphan { Some((hold.from, id)) } else { None }
-        });
-        // Otherwise, all are read.
-        let Some((unread_since, id)) = orphans.min() else { return };
+    pub(super) fn check_recovery(&mut self, is_deploying: bool) {
+        let Some((unread_since, id)) = self.longest_unread_partition() else { return };
         if is_deploying || self.is_fault_pending() {
-            self.seen.invariants.last_fault = self.at;
+            self.observer.invariants.last_fault = self.at;
         }
-        let heartbeat = system
-            .settings
-            .heartbeat_interval
-            .micros()
-            .max(Config::default().consumer_heartbeat_interval);
-        let allowed =
-            2 * (heartbeat + system.settings.initial_rebalance_delay.micros()) + MESSAGE_TIME;
-        let since = unread_since.max(self.seen.invariants.last_fault).max(self.seen.last_action);
-        if self.at > since + allowed {
+
+        let since =
+            unread_since.max(self.observer.invariants.last_fault).max(self.observer.last_action);
+        if self.at > since + self.allowed_recovery_time() {
             let why = format!(
                 "nobody has read {} for {}, although no fault is left",
                 self.naming().partition_name(id),
@@ -317,17 +336,39 @@ impl Observation<'_> {
         }
     }
 
+    /// Of the partitions that a running consumer subscribes to, the one that has been without a
+    /// reader for the longest time, and since when.
+    fn longest_unread_partition(&self) -> Option<(Micros, PartitionId)> {
+        let cluster = &self.system.cluster;
+        let is_subscribed = |topic| {
+            let mut consumers = self.system.consumers.iter();
+            consumers.any(|consumer| consumer.is_running() && consumer.topics.contains(&topic))
+        };
+        let unread = cluster.consumed_partitions().filter_map(|id| {
+            let hold = self.observer.partitions.get(id.index())?.holds.last()?;
+            let lacks_reader =
+                hold.holder.reader().is_none() && is_subscribed(cluster.partition(id).tp.topic);
+            if lacks_reader { Some((hold.from, id)) } else { None }
+        });
+        unread.min()
+    }
+
+    /// Enough time for two rounds of a rebalance, under either protocol.
+    fn allowed_recovery_time(&self) -> Micros {
+        let settings = &self.system.settings;
+        let kip_848_heartbeat = Config::default().consumer_heartbeat_interval;
+        let heartbeat = settings.heartbeat_interval.micros().max(kip_848_heartbeat);
+        2 * (heartbeat + settings.initial_rebalance_delay.micros()) + MESSAGE_TIME
+    }
+
     /// Whether the group still has to wait: for a coordinator, a timer, a busy consumer or a silent
     /// member's session.
     fn is_fault_pending(&self) -> bool {
+        let mut processes = self.system.consumers.iter().map(|consumer| &consumer.process);
         self.system.cluster.coordinator.is_none()
-            || self.at <= self.seen.last_timer
-            || self
-                .system
-                .consumers
-                .iter()
-                .any(|it| it.process.revoking || it.process.lost_membership)
-            || self.seen.consumers.iter().any(|it| it.late_since.is_some())
+            || self.at <= self.observer.last_timer
+            || processes.any(|process| process.revoking || process.lost_membership)
+            || self.observer.consumers.iter().any(|history| history.late_since.is_some())
             || self.system.has_absent_member()
     }
 }

@@ -16,11 +16,13 @@ pub struct Attempt {
     pub at: Micros,
 }
 
-/// The records of one poll: the offset of the first, and the offset after the last.
+/// The records that one poll has returned.
 #[derive(Clone, Copy)]
 pub struct Batch {
     pub who: ConsumerId,
+    /// The offset of the first record.
     pub start: u64,
+    /// The offset after the last record.
     pub end: u64,
     pub records: usize,
     first_record: RecordId,
@@ -40,7 +42,7 @@ pub struct Journal {
 }
 
 impl Journal {
-    /// Whether nothing has been left out.
+    /// Whether `attempts` has every attempt of the run.
     pub fn is_complete(&self) -> bool {
         self.attempts.len() < MAX_ATTEMPTS
     }
@@ -52,7 +54,7 @@ impl Journal {
     pub(super) fn add_attempt(&mut self, who: ConsumerId, fetched: FetchedRecord, at: Micros) {
         if self.has_all_batches()
             && let Some(batch) =
-                Rc::make_mut(&mut self.batches).iter_mut().rfind(|it| it.who == who)
+                Rc::make_mut(&mut self.batches).iter_mut().rfind(|batch| batch.who == who)
         {
             batch.last_attempt = at;
         }
@@ -73,7 +75,7 @@ impl Journal {
             let is_repeat = self
                 .batches
                 .iter()
-                .any(|it| it.first_record == first.record && it.records == records);
+                .any(|earlier| earlier.first_record == first.record && earlier.records == records);
             Rc::make_mut(&mut self.batches).push(Batch {
                 who,
                 start: first.offset,

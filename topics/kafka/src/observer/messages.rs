@@ -1,4 +1,5 @@
-//! The messages that the picture shows on their way.
+//! Keeps a log of recent network messages, with their times of departure and arrival, so that the
+//! picture can animate them. Nothing in the simulation depends on this log.
 
 use super::Observation;
 use crate::group::types::{Error, Request, Response};
@@ -12,6 +13,7 @@ const MAX_MESSAGES: usize = 240;
 /// Records and fetches are not drawn above this many records per second.
 const MAX_SHOWN_RATE: u32 = 100;
 
+/// The sender or the receiver of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Place {
     Producer(ProducerId),
@@ -70,14 +72,16 @@ impl SentMessage {
     pub fn in_flight(&self, at: Micros) -> bool {
         self.sent <= at && at < self.lost.unwrap_or(self.arrives)
     }
+
     /// Whether the message is between a member and the coordinator.
-    pub fn of_group(&self) -> bool {
+    pub fn is_group_message(&self) -> bool {
         use MessageKind as Kind;
         !matches!(self.kind, Kind::Produce | Kind::ProduceAck | Kind::Fetch | Kind::Fetched(_))
     }
 }
 
 impl Observation<'_> {
+    /// A message that is sent now, without any details.
     fn message(&self, kind: MessageKind, from: Place, to: Place) -> SentMessage {
         let arrives = self.at + self.system.net.latency();
         SentMessage {
@@ -94,27 +98,29 @@ impl Observation<'_> {
         }
     }
 
-    /// Evicts the oldest delivered message if the buffer is full.
-    fn draw(&mut self, message: SentMessage) {
-        let messages = &mut self.seen.messages;
+    /// Appends a message, and evicts the oldest delivered ones if the log is full.
+    fn log_message(&mut self, message: SentMessage) {
+        let messages = &mut self.observer.messages;
         while messages.len() >= MAX_MESSAGES
             && messages.front().is_some_and(|old| !old.in_flight(self.at))
         {
             messages.pop_front();
         }
-        self.seen.stats.group_messages += u64::from(message.of_group());
+        if message.is_group_message() {
+            self.observer.stats.group_messages += 1;
+        }
         messages.push_back(Rc::new(message));
     }
 
-    pub(super) fn draw_search_for_coordinator(&mut self, who: ConsumerId, broker: BrokerId) {
-        self.draw(self.message(
+    pub(super) fn log_search_for_coordinator(&mut self, who: ConsumerId, broker: BrokerId) {
+        self.log_message(self.message(
             MessageKind::FindCoordinator,
             Place::Consumer(who),
             Place::Broker(broker),
         ));
     }
 
-    pub(super) fn draw_request(
+    pub(super) fn log_request(
         &mut self,
         who: ConsumerId,
         request: &CoordinatorRequest,
@@ -133,24 +139,30 @@ impl Observation<'_> {
             }
             CoordinatorRequest::Offsets(_) => MessageKind::OffsetFetch,
         };
+
         let mut message = self.message(kind, Place::Consumer(who), Place::Coordinator);
-        message.epoch = Some(epoch).filter(|epoch| *epoch > 0);
-        if !self.system.cluster.is_coordinator_up() {
-            message.lost = Some((message.sent + message.arrives) / 2);
+        if epoch > 0 {
+            message.epoch = Some(epoch);
         }
-        self.seen.stats.commits += u64::from(kind == MessageKind::OffsetCommit);
-        self.draw(message);
+        if !self.system.cluster.is_coordinator_up() {
+            let halfway = (message.sent + message.arrives) / 2;
+            message.lost = Some(halfway);
+        }
+        if kind == MessageKind::OffsetCommit {
+            self.observer.stats.commits += 1;
+        }
+        self.log_message(message);
     }
 
-    pub(super) fn draw_reply(&mut self, who: ConsumerId, reply: &CoordinatorReply) {
+    pub(super) fn log_reply(&mut self, who: ConsumerId, reply: &CoordinatorReply) {
         let (kind, error, epoch) = match reply {
-            CoordinatorReply::Group(Response::JoinGroup(it)) => (
+            CoordinatorReply::Group(Response::JoinGroup(response)) => (
                 MessageKind::JoinAnswer,
-                it.error,
-                Some(it.generation).filter(|generation| *generation >= 0),
+                response.error,
+                Some(response.generation).filter(|generation| *generation >= 0),
             ),
-            CoordinatorReply::Group(Response::SyncGroup(it)) => {
-                (MessageKind::SyncAnswer, it.error, None)
+            CoordinatorReply::Group(Response::SyncGroup(response)) => {
+                (MessageKind::SyncAnswer, response.error, None)
             }
             CoordinatorReply::Group(Response::Heartbeat(error)) => {
                 (MessageKind::HeartbeatAnswer, *error, None)
@@ -158,48 +170,49 @@ impl Observation<'_> {
             CoordinatorReply::Group(Response::LeaveGroup(error, _)) => {
                 (MessageKind::LeaveAnswer, *error, None)
             }
-            CoordinatorReply::Group(Response::ConsumerGroupHeartbeat(it)) => {
-                (MessageKind::GroupHeartbeatAnswer, it.error, Some(it.epoch))
+            CoordinatorReply::Group(Response::ConsumerGroupHeartbeat(response)) => {
+                (MessageKind::GroupHeartbeatAnswer, response.error, Some(response.epoch))
             }
             CoordinatorReply::Group(Response::OffsetCommit(error))
             | CoordinatorReply::Commit(error) => (MessageKind::CommitAnswer, *error, None),
             CoordinatorReply::Offsets(_) => (MessageKind::Offsets, Error::None, None),
         };
+
         let error = if error == Error::None { "" } else { error.name() };
-        self.draw(SentMessage {
+        self.log_message(SentMessage {
             error,
             epoch,
             ..self.message(kind, Place::Coordinator, Place::Consumer(who))
         });
     }
 
-    /// Draws a fetch or its response, if the picture has room for each.
-    pub(super) fn draw_fetch(&mut self, kind: MessageKind, from: Place, to: Place) {
+    /// Logs a fetch or its response, unless there are too many for the picture.
+    pub(super) fn log_fetch(&mut self, kind: MessageKind, from: Place, to: Place) {
         if self.system.settings.rate <= MAX_SHOWN_RATE && self.is_group_small() {
-            self.draw(self.message(kind, from, to));
+            self.log_message(self.message(kind, from, to));
         }
     }
 
-    fn drawn_leader(&self, partition: PartitionId) -> Option<BrokerId> {
-        self.system
-            .cluster
-            .partition(partition)
-            .leader
-            .filter(|_| self.system.producers.rate <= MAX_SHOWN_RATE)
+    /// The partition's leader. `None` also if there are too many records to show each.
+    fn shown_leader(&self, partition: PartitionId) -> Option<BrokerId> {
+        if self.system.producers.rate > MAX_SHOWN_RATE {
+            return None;
+        }
+        self.system.cluster.partition(partition).leader
     }
 
-    pub(super) fn draw_produce_request(
+    pub(super) fn log_produce_request(
         &mut self,
         id: ProducerId,
         partition: PartitionId,
         record: RecordId,
     ) {
-        if let Some(leader) = self.drawn_leader(partition) {
+        if let Some(leader) = self.shown_leader(partition) {
             let message =
                 self.message(MessageKind::Produce, Place::Producer(id), Place::Broker(leader));
             let lost =
                 if self.system.cluster.serves(leader) { None } else { Some(message.arrives) };
-            self.draw(SentMessage {
+            self.log_message(SentMessage {
                 lost,
                 partition: Some(partition),
                 record: Some(record),
@@ -208,17 +221,17 @@ impl Observation<'_> {
         }
     }
 
-    pub(super) fn draw_produce_response(
+    pub(super) fn log_produce_response(
         &mut self,
         id: ProducerId,
         partition: PartitionId,
         record: RecordId,
         error: &'static str,
     ) {
-        if let Some(leader) = self.drawn_leader(partition) {
+        if let Some(leader) = self.shown_leader(partition) {
             let message =
                 self.message(MessageKind::ProduceAck, Place::Broker(leader), Place::Producer(id));
-            self.draw(SentMessage {
+            self.log_message(SentMessage {
                 error,
                 partition: Some(partition),
                 record: Some(record),
@@ -227,8 +240,9 @@ impl Observation<'_> {
         }
     }
 
+    /// Marks the messages that are on their way to a broker that has crashed as lost.
     pub(super) fn lose_messages_to(&mut self, broker: BrokerId) {
-        for message in &mut self.seen.messages {
+        for message in &mut self.observer.messages {
             if message.to == Place::Broker(broker) && message.in_flight(self.at) {
                 Rc::make_mut(message).lost = Some(message.arrives);
             }

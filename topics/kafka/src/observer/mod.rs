@@ -1,5 +1,9 @@
-//! All that only the picture, the notes and the readouts need. The observer gets the system's
-//! reports and may read the system, which cannot read the observer.
+//! Collects what the picture, the captions and the readouts need to know about a run: histories,
+//! totals, violated invariants and the list of events.
+//!
+//! The simulated Kafka (`System`) sends a `Report` for each thing that happens, and
+//! `Observation::record` passes it to the submodule that is concerned. The observer may read the
+//! system, but the system cannot read the observer, so observing never changes a run.
 
 mod captions;
 pub mod history;
@@ -35,7 +39,7 @@ use std::rc::Rc;
 /// With more partitions than this, only the total lag is sampled, and not the lag of each
 /// partition.
 const MAX_LAG_CURVES: usize = 60;
-/// In a larger group, what each consumer does is left out.
+/// In a larger group, the routine events and the fetches of single consumers are not recorded.
 const MAX_SMALL_GROUP: usize = 12;
 
 #[derive(Clone, Default)]
@@ -45,7 +49,7 @@ pub struct Observer {
     pub partitions: Vec<Rc<PartitionHistory>>,
     pub consumers: Vec<Rc<ConsumerHistory>>,
     pub producers: Vec<ProducerHistory>,
-    /// By `RecordId`.
+    /// What has become of each record, indexed by `RecordId`.
     pub fates: CowVec<RecordStatus>,
     pub stats: Stats,
     pub invariants: InvariantChecker,
@@ -58,8 +62,9 @@ pub struct Observer {
     pub captions: Rc<Vec<Event>>,
 
     pub rebalances: CowVec<Rebalance>,
+    /// The group as it was when it was last stable, to measure the next rebalance against.
     baseline: Baseline,
-    /// In the order of their ends.
+    /// The polls that a rebalance has had to wait for, ordered by the time at which they came.
     pub late_polls: CowVec<LatePoll>,
     /// How often a consumer has exceeded `max.poll.interval.ms`.
     pub poll_timeouts: u32,
@@ -70,6 +75,7 @@ pub struct Observer {
     #[derive_where(skip)]
     pub journal: Journal,
 
+    /// The effects of a broker's failure or return that are not summed up in an event yet.
     #[derive_where(skip)]
     outage: Outage,
     /// The brokers that are registered again, but not yet in sync with all leaders.
@@ -87,15 +93,15 @@ pub struct Observer {
     pub last_timer: Micros,
 }
 
-/// The observer at work, at one moment.
+/// The observer together with the system that it reads, while it handles a report at the time `at`.
 pub struct Observation<'a> {
     at: Micros,
     setup: &'a Setup,
     system: &'a System,
-    seen: &'a mut Observer,
+    observer: &'a mut Observer,
 }
 
-/// An element of a list, which grows if it is too short.
+/// The element at `index`. A list that is too short is first filled up with defaults.
 fn entry<T: Clone + Default>(list: &mut Vec<T>, index: usize) -> &mut T {
     if list.len() <= index {
         list.resize(index + 1, T::default());
@@ -105,7 +111,7 @@ fn entry<T: Clone + Default>(list: &mut Vec<T>, index: usize) -> &mut T {
 
 impl Observer {
     pub fn of<'a>(&'a mut self, system: &'a System, setup: &'a Setup) -> Observation<'a> {
-        Observation { at: system.net.now(), setup, system, seen: self }
+        Observation { at: system.net.now(), setup, system, observer: self }
     }
 
     /// Lets the histories begin now, at time 0, and forgets how the group has formed.
@@ -118,15 +124,18 @@ impl Observer {
         self.captions = Rc::default();
         self.baseline.cause = None;
         self.baseline.since = 0;
+
         for partition in self.partitions.iter_mut().map(Rc::make_mut) {
             let holder = partition.holder();
             partition.holds = CowVec::default();
             partition.set_holder(0, holder);
         }
         for consumer in self.consumers.iter_mut().map(Rc::make_mut) {
-            let present = consumer.phases.last().map(|(_, phase)| (0, *phase));
+            let present_phase = consumer.phases.last().copied();
             consumer.phases = CowVec::default();
-            present.into_iter().for_each(|it| _ = consumer.phases.push(it));
+            if let Some((_, phase)) = present_phase {
+                consumer.phases.push((0, phase));
+            }
         }
     }
 }
@@ -139,7 +148,7 @@ impl<'a> Observation<'a> {
             Report::Consumer(who, report) => self.on_consumer(who, report),
             Report::Producer(id, report) => self.on_producer(id, report),
             Report::ConnectionsClosed(broker) => {
-                let records = std::mem::take(&mut self.seen.never_arrived);
+                let records = std::mem::take(&mut self.observer.never_arrived);
                 if records > 0 {
                     self.caption_never_arrived(broker, records);
                 }
@@ -149,15 +158,17 @@ impl<'a> Observation<'a> {
                 let at = self.at;
                 self.partition(partition).set_holder(at, holder);
             }
-            Report::AwaitedTimer(due) => self.seen.last_timer = self.seen.last_timer.max(due),
+            Report::AwaitedTimer(due) => {
+                self.observer.last_timer = self.observer.last_timer.max(due)
+            }
             Report::Alarm(_) => impossible!("the world takes its alarms"),
         }
     }
 
     /// Notes an action, after its immediate effects.
     pub fn record_action(&mut self, action: &Action) {
-        self.seen.last_action = self.at;
-        self.seen.latest_action = Some(match action {
+        self.observer.last_action = self.at;
+        self.observer.latest_action = Some(match action {
             Action::Join => Action::Start(self.system.consumers.len() as u32),
             _ => action.clone(),
         });
@@ -166,11 +177,13 @@ impl<'a> Observation<'a> {
     }
 
     pub fn record_resumed_traffic(&mut self) {
-        self.seen.journal.producers_resumed = self.at;
+        self.observer.journal.producers_resumed = self.at;
     }
 
+    /// Adds a sample to the lag charts. This periodic call also checks that the group recovers.
     pub fn sample_lag(&mut self, is_deploying: bool) {
-        self.watch_recovery(is_deploying);
+        self.check_recovery(is_deploying);
+
         let cluster = &self.system.cluster;
         let capped = |lag: u64| lag.min(u64::from(u32::MAX)) as u32;
         let lag_of = |id| {
@@ -178,21 +191,21 @@ impl<'a> Observation<'a> {
         };
         let curve_count =
             if cluster.partitions.len() <= MAX_LAG_CURVES { cluster.partitions.len() } else { 0 };
-        self.seen.stats.lag.push((self.at, capped(self.system.lag())));
-        self.seen.stats.lags.push(PartitionId::all(curve_count).map(lag_of).collect());
+        self.observer.stats.lag.push((self.at, capped(self.system.lag())));
+        self.observer.stats.lags.push(PartitionId::all(curve_count).map(lag_of).collect());
     }
 
     /// Begins the histories of the partitions that have none.
     pub fn add_partitions(&mut self) {
         let mut new = PartitionHistory::default();
         new.set_holder(self.at, Holder::Nobody);
-        self.seen.partitions.resize(self.system.cluster.partitions.len(), Rc::new(new));
+        self.observer.partitions.resize(self.system.cluster.partitions.len(), Rc::new(new));
     }
 
-    /// The same for the clients.
+    /// Begins the histories of the producers and consumers that have none.
     pub fn add_clients(&mut self) {
-        self.seen.producers.resize(self.system.settings.producers, ProducerHistory::default());
-        self.seen.consumers.resize(self.system.consumers.len(), Rc::default());
+        self.observer.producers.resize(self.system.settings.producers, ProducerHistory::default());
+        self.observer.consumers.resize(self.system.consumers.len(), Rc::default());
     }
 
     fn naming(&self) -> Naming<'a> {
@@ -200,11 +213,11 @@ impl<'a> Observation<'a> {
     }
 
     fn partition(&mut self, id: PartitionId) -> &mut PartitionHistory {
-        Rc::make_mut(&mut self.seen.partitions[id.index()])
+        Rc::make_mut(&mut self.observer.partitions[id.index()])
     }
 
     fn consumer(&mut self, who: ConsumerId) -> &mut ConsumerHistory {
-        Rc::make_mut(&mut self.seen.consumers[who.index()])
+        Rc::make_mut(&mut self.observer.consumers[who.index()])
     }
 
     fn is_group_small(&self) -> bool {
@@ -231,10 +244,10 @@ impl<'a> Observation<'a> {
                 history.last_exception = None;
             }
             ConsumerReport::FindsCoordinator(broker) => {
-                self.draw_search_for_coordinator(who, broker)
+                self.log_search_for_coordinator(who, broker)
             }
-            ConsumerReport::Request { request, epoch } => self.draw_request(who, &request, epoch),
-            ConsumerReport::Reply(reply) => self.draw_reply(who, &reply),
+            ConsumerReport::Request { request, epoch } => self.log_request(who, &request, epoch),
+            ConsumerReport::Reply(reply) => self.log_reply(who, &reply),
             ConsumerReport::HeardOfRebalance => self.caption_rebalance_notice(who),
             ConsumerReport::SawNewPartitions => {
                 self.set_cause(format!("C{} sees that topics have changed", who.number()))
@@ -244,61 +257,61 @@ impl<'a> Observation<'a> {
             }
             ConsumerReport::Revoked(partitions) => self.caption_revoked(who, &partitions),
             ConsumerReport::Began(begun) => {
-                begun
-                    .iter()
-                    .for_each(|(partition, start)| self.watch_start(who, *partition, *start));
+                for (partition, start) in &begun {
+                    self.check_start(who, *partition, *start);
+                }
                 self.caption_reading(who, &begun);
             }
             ConsumerReport::PollTimeout => {
-                self.seen.poll_timeouts += 1;
+                self.observer.poll_timeouts += 1;
                 self.caption_poll_timeout(who);
             }
             ConsumerReport::Rejected(error) => self.caption_membership_error(who, error),
             ConsumerReport::Fenced(error) => {
-                let is_unreleased = error == Error::UnreleasedInstanceId;
-                self.note_exception(if is_unreleased {
-                    Exception::UnreleasedInstanceId
-                } else {
-                    Exception::FencedInstanceId
-                });
+                let exception = match error {
+                    Error::UnreleasedInstanceId => Exception::UnreleasedInstanceId,
+                    _ => Exception::FencedInstanceId,
+                };
+                self.note_exception(exception);
                 self.caption_fenced(who, error);
             }
             // The assignor never learns which partitions it had, so the next rebalance may move any
             // number.
-            ConsumerReport::LostPartitions => self.seen.baseline.exits = None,
+            ConsumerReport::LostPartitions => self.observer.baseline.exits = None,
             ConsumerReport::Fetch(broker) => {
-                self.draw_fetch(MessageKind::Fetch, Place::Consumer(who), Place::Broker(broker))
+                self.log_fetch(MessageKind::Fetch, Place::Consumer(who), Place::Broker(broker))
             }
             ConsumerReport::Fetched { broker, records } => {
                 let kind = MessageKind::Fetched(u16::try_from(records).unwrap_or(u16::MAX));
-                self.draw_fetch(kind, Place::Broker(broker), Place::Consumer(who));
+                self.log_fetch(kind, Place::Broker(broker), Place::Consumer(who));
             }
             ConsumerReport::Late => _ = self.consumer(who).late_since.get_or_insert(at),
             ConsumerReport::Polled => {
                 if let Some(from) = self.consumer(who).late_since.take() {
-                    self.seen.late_polls.push(LatePoll { who, from, until: at });
+                    self.observer.late_polls.push(LatePoll { who, from, until: at });
                 }
             }
             ConsumerReport::Batch { first, end, records } => {
-                self.seen.journal.add_batch(at, who, first, end, records)
+                self.observer.journal.add_batch(at, who, first, end, records)
             }
-            ConsumerReport::SlowRecordDone(slow) => self.seen.last_slow_record = Some(slow),
+            ConsumerReport::SlowRecordDone(slow) => self.observer.last_slow_record = Some(slow),
             ConsumerReport::Attempted(work, outcome) => self.on_attempt(who, work, outcome),
             ConsumerReport::ResultCommitted(work) => self.count_processed(who, work),
             ConsumerReport::Rewound(partition) => {
-                if self.seen.outage.rewound.last() != Some(&partition) {
-                    self.seen.outage.rewound.push(partition);
+                if self.observer.outage.rewound.last() != Some(&partition) {
+                    self.observer.outage.rewound.push(partition);
                 }
             }
             ConsumerReport::CommitRefused(error) => {
-                self.seen.stats.commits_refused += 1;
+                self.observer.stats.commits_refused += 1;
                 self.caption_commit_refused(who, error);
             }
             ConsumerReport::CommitAccepted => self.consumer(who).last_exception = None,
             ConsumerReport::CommitThrew(exception) => {
                 self.note_exception(exception);
                 // Commits that fail in a row for one reason share an event.
-                if self.consumer(who).last_exception.replace(exception) != Some(exception) {
+                let previous = self.consumer(who).last_exception.replace(exception);
+                if previous != Some(exception) {
                     self.caption_exception(who, exception);
                 }
             }
@@ -306,8 +319,8 @@ impl<'a> Observation<'a> {
     }
 
     fn note_exception(&mut self, exception: Exception) {
-        if !self.seen.exceptions.contains(&exception) {
-            self.seen.exceptions.push(exception);
+        if !self.observer.exceptions.contains(&exception) {
+            self.observer.exceptions.push(exception);
         }
     }
 }

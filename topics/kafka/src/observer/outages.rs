@@ -1,4 +1,8 @@
-//! Collects what a broker's failure or return does to single partitions, and sums it up.
+//! Handles the reports of the brokers and the controller.
+//!
+//! When a broker fails or returns, the cluster sends a report for each affected partition, and then
+//! a closing report such as `Fenced`. The single reports are collected in an `Outage`, and the
+//! closing one sums them up in a few events.
 
 use super::invariants::LossCause;
 use super::{Observation, entry};
@@ -8,12 +12,21 @@ use crate::types::{BrokerId, PartitionId};
 use explainer::Tone;
 use std::rc::Rc;
 
-/// What has happened since the last summary.
+/// A partition has got a new leader.
+#[derive(Clone, Copy)]
+pub(super) struct Election {
+    pub partition: PartitionId,
+    pub leader: BrokerId,
+    /// Whether the new leader was in sync, or eligible.
+    pub is_clean: bool,
+}
+
+/// What has happened to partitions since the last closing report.
 #[derive(Clone, Default)]
 pub(super) struct Outage {
-    /// For each partition that got a new leader: the leader, and whether the election was clean.
-    pub led: Vec<(PartitionId, BrokerId, bool)>,
+    pub elections: Vec<Election>,
     pub offline: Vec<PartitionId>,
+    /// Partitions that now have fewer replicas in sync than `min.insync.replicas`.
     pub below_min_isr: Vec<PartitionId>,
     /// The number of acknowledged records that were lost, by partition.
     pub lost: Vec<(PartitionId, u64)>,
@@ -26,10 +39,11 @@ pub(super) struct Outage {
 }
 
 impl Outage {
+    /// Why the elections have lost records.
     fn election_cause(&self) -> LossCause {
-        let has_lost =
-            |partition: PartitionId| self.lost.iter().any(|(lossy, _)| *lossy == partition);
-        if self.led.iter().any(|(partition, _, is_clean)| !is_clean && has_lost(*partition)) {
+        let has_lost = |id: PartitionId| self.lost.iter().any(|(partition, _)| *partition == id);
+        let mut unclean = self.elections.iter().filter(|election| !election.is_clean);
+        if unclean.any(|election| has_lost(election.partition)) {
             LossCause::UncleanElection
         } else {
             LossCause::NotReplicated
@@ -41,17 +55,13 @@ impl Observation<'_> {
     pub(super) fn on_cluster(&mut self, report: ClusterReport) {
         match report {
             ClusterReport::Crashed { broker, was_serving, was_coordinator } => {
-                self.seen.returning.retain(|it| *it != broker);
+                self.observer.returning.retain(|id| *id != broker);
                 if was_serving {
                     self.lose_messages_to(broker);
                     self.caption_failed_broker(broker, was_coordinator);
                 } else {
-                    self.caption_broker(
-                        broker,
-                        "fails again",
-                        "It was starting, and had not come back yet.",
-                        Tone::Bad,
-                    );
+                    let text = "It was starting, and had not come back yet.";
+                    self.caption_broker(broker, "fails again", text, Tone::Bad);
                 }
             }
             ClusterReport::Started(broker) => self.caption_broker_start(broker),
@@ -70,25 +80,26 @@ impl Observation<'_> {
                 *entry(&mut self.partition(partition).erased, replica) = records
             }
             ClusterReport::Elected { partition, leader, is_clean } => {
-                self.seen.outage.led.push((partition, leader, is_clean))
+                self.observer.outage.elections.push(Election { partition, leader, is_clean })
             }
-            ClusterReport::Offline(partition) => self.seen.outage.offline.push(partition),
+            ClusterReport::Offline(partition) => self.observer.outage.offline.push(partition),
             ClusterReport::LogReplaced { partition, gone, gained } => {
                 if !gone.is_empty() {
-                    self.recheck_from(
-                        partition,
-                        self.system.cluster.partition(partition).end() - gained.len() as u64,
-                    );
+                    let log_end = self.system.cluster.partition(partition).end();
+                    let fork = log_end - gained.len() as u64;
+                    self.recheck_from(partition, fork);
                 }
                 self.count_lost(partition, &gone, &gained);
             }
-            ClusterReport::CutOff(records) => self.seen.outage.cut_off += records,
-            ClusterReport::BelowMinIsr(partition) => self.seen.outage.below_min_isr.push(partition),
+            ClusterReport::CutOff(records) => self.observer.outage.cut_off += records,
+            ClusterReport::BelowMinIsr(partition) => {
+                self.observer.outage.below_min_isr.push(partition)
+            }
             ClusterReport::JoinedIsr(broker) => {
-                if self.seen.returning.contains(&broker)
-                    && self.partitions_behind(broker).next().is_none()
-                {
-                    self.seen.returning.retain(|it| *it != broker);
+                let has_caught_up = self.observer.returning.contains(&broker)
+                    && self.partitions_behind(broker).next().is_none();
+                if has_caught_up {
+                    self.observer.returning.retain(|id| *id != broker);
                     self.caption_in_sync(broker);
                 }
             }
@@ -98,18 +109,18 @@ impl Observation<'_> {
                 self.on_registered(broker, was_empty, coordinator)
             }
             ClusterReport::FollowerChecked => {
-                let outage = std::mem::take(&mut self.seen.outage);
+                let outage = std::mem::take(&mut self.observer.outage);
                 self.caption_held_up(&outage.below_min_isr);
             }
             ClusterReport::ErasedDropped(broker) => {
-                let outage = std::mem::take(&mut self.seen.outage);
+                let outage = std::mem::take(&mut self.observer.outage);
                 self.on_losses(&outage, LossCause::LostDisk(broker));
             }
         }
     }
 
     fn on_fenced(&mut self, broker: BrokerId, coordinator: Option<BrokerId>) {
-        let outage = std::mem::take(&mut self.seen.outage);
+        let outage = std::mem::take(&mut self.observer.outage);
         self.track_leaderless_time();
         self.caption_fenced_broker(broker, &outage, coordinator);
         self.caption_held_up(&outage.below_min_isr);
@@ -118,17 +129,20 @@ impl Observation<'_> {
     }
 
     fn on_registered(&mut self, broker: BrokerId, was_empty: bool, coordinator: Option<BrokerId>) {
-        let outage = std::mem::take(&mut self.seen.outage);
+        let outage = std::mem::take(&mut self.observer.outage);
         self.track_leaderless_time();
         if self.partitions_behind(broker).next().is_some() {
-            self.seen.returning.push(broker);
+            self.observer.returning.push(broker);
         }
         self.caption_registered_broker(broker, &outage, coordinator);
-        let leads_empty = was_empty && outage.led.iter().any(|(_, leader, _)| *leader == broker);
-        self.on_losses(
-            &outage,
-            if leads_empty { LossCause::EmptyLeader(broker) } else { outage.election_cause() },
-        );
+
+        let is_elected = outage.elections.iter().any(|election| election.leader == broker);
+        let cause = if was_empty && is_elected {
+            LossCause::EmptyLeader(broker)
+        } else {
+            outage.election_cause()
+        };
+        self.on_losses(&outage, cause);
         self.caption_rewound(&outage.rewound);
     }
 
@@ -136,7 +150,7 @@ impl Observation<'_> {
         let partitions: Vec<_> = outage.lost.iter().map(|(partition, _)| *partition).collect();
         let lost = outage.lost.iter().map(|(_, records)| records).sum();
         if let Some(first) = partitions.first() {
-            self.watch_lost(&partitions, lost, cause);
+            self.flag_lost(&partitions, lost, cause);
             self.caption_lost_records(*first, &partitions, lost, cause);
         }
     }
@@ -144,19 +158,19 @@ impl Observation<'_> {
     /// The online partitions whose replica on a broker is out of sync.
     pub(super) fn partitions_behind(&self, id: BrokerId) -> impl Iterator<Item = &Rc<Partition>> {
         let cluster = &self.system.cluster;
-        cluster.partitions.iter().filter(move |it| {
-            it.replicas.contains(&id)
-                && !it.isr.contains(&id)
-                && it.leader.is_some_and(|leader| cluster.serves(leader))
+        cluster.partitions.iter().filter(move |partition| {
+            partition.replicas.contains(&id)
+                && !partition.isr.contains(&id)
+                && partition.leader.is_some_and(|leader| cluster.serves(leader))
         })
     }
 
     /// Records the periods in which partitions have no leader that answers.
     pub(super) fn track_leaderless_time(&mut self) {
-        for (id, history) in
-            PartitionId::all(self.seen.partitions.len()).zip(&mut self.seen.partitions)
-        {
-            if history.is_leaderless() != self.system.cluster.leader(id).is_none() {
+        let ids = PartitionId::all(self.observer.partitions.len());
+        for (id, history) in ids.zip(&mut self.observer.partitions) {
+            let is_leaderless = self.system.cluster.leader(id).is_none();
+            if history.is_leaderless() != is_leaderless {
                 Rc::make_mut(history).toggle_leaderless(self.at);
             }
         }

@@ -1,4 +1,10 @@
 //! Finds the beginning, the cause and the end of each rebalance, and measures its cost.
+//!
+//! A rebalance redistributes the partitions among the members of the group. Whenever the group is
+//! stable, its owners are saved as a `Baseline`. The next rebalance is measured against that: how
+//! many partitions have moved, how few would have been enough, and how long they went unread.
+//!
+//! “Epoch” also stands for the classic protocol's generation. KIP-848 is the newer protocol.
 
 use super::history::Pauses;
 use super::{Observation, Observer};
@@ -11,6 +17,10 @@ use crate::types::{ConsumerId, Holder, PartitionId};
 use derive_where::derive_where;
 use sim::Micros;
 use std::rc::Rc;
+
+/// The epochs with which a KIP-848 heartbeat asks to join or to leave the group.
+const JOIN_EPOCH: i32 = 0;
+const LEAVE_EPOCH: i32 = -1;
 
 /// A rebalance, from its cause until every member has applied its assignment.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -45,9 +55,10 @@ impl Rebalance {
         std::iter::once(self.began).chain(self.follow_ups.iter().copied())
     }
 
-    /// How many of these are over.
+    /// How many of the rebalances in `starts` are over.
     pub fn finished(&self) -> u32 {
-        self.follow_ups.len() as u32 + u32::from(self.ended.is_some())
+        let follow_ups = self.follow_ups.len() as u32;
+        if self.ended.is_some() { follow_ups + 1 } else { follow_ups }
     }
 }
 
@@ -60,9 +71,9 @@ pub(super) struct Baseline {
     epoch: i32,
     /// By `PartitionId`.
     owners: Rc<Vec<Option<ConsumerId>>>,
-    /// The total number of consumer exits. Only if it stays the same are the next rebalance's moves
-    /// checked, since a new member's old partitions may go to anyone. `None` skips that check
-    /// anyway.
+    /// How often consumers had exited until then. A restarted consumer has forgotten its
+    /// partitions, so they may go to anyone. The next rebalance is therefore checked for needless
+    /// moves only if this number has stayed the same. `None` turns that check off.
     pub exits: Option<u64>,
     /// A digest of the assignor's last input.
     assignor_input: u64,
@@ -97,12 +108,16 @@ impl Observer {
     }
 
     pub fn is_rebalancing(&self) -> bool {
-        self.rebalances.last().is_some_and(|it| it.ended.is_none())
+        self.rebalances.last().is_some_and(|rebalance| rebalance.ended.is_none())
     }
 
     /// The number of rebalances that have begun since a moment, and are over.
     pub fn rebalances_since(&self, from: Micros) -> u32 {
-        self.rebalances.iter().filter(|it| it.began >= from).map(Rebalance::finished).sum()
+        self.rebalances
+            .iter()
+            .filter(|rebalance| rebalance.began >= from)
+            .map(Rebalance::finished)
+            .sum()
     }
 
     /// Takes the present owners as those that the next rebalance is compared with.
@@ -111,10 +126,10 @@ impl Observer {
             Rc::new(self.partitions.iter().map(|partition| partition.holder().owner()).collect());
     }
 
+    /// The rebalance that is under way.
     fn open_rebalance(&mut self) -> Option<&mut Rebalance> {
-        self.rebalances
-            .get_mut(self.rebalances.len().checked_sub(1)?)
-            .filter(|it| it.ended.is_none())
+        let last = self.rebalances.len().checked_sub(1)?;
+        self.rebalances.get_mut(last).filter(|rebalance| rebalance.ended.is_none())
     }
 }
 
@@ -122,8 +137,8 @@ impl Observation<'_> {
     pub(super) fn on_group(&mut self, report: GroupReport) {
         match report {
             GroupReport::Handled { who, request, before } => {
-                if let Some(does) = self.as_cause(who, &request, before) {
-                    self.set_cause(format!("C{} {does}", who.number()));
+                if let Some(verb) = self.as_cause(who, &request, before) {
+                    self.set_cause(format!("C{} {verb}", who.number()));
                 }
                 self.on_group_change(before);
             }
@@ -136,41 +151,41 @@ impl Observation<'_> {
                 self.on_group_change(before);
             }
             GroupReport::CommitWentBack { who, partition, from, to } => {
-                self.watch_commit(who, partition, from, to)
+                self.flag_backward_commit(who, partition, from, to)
             }
             GroupReport::Progress => self.update_rebalance(),
         }
     }
 
-    /// What a consumer does with a request, if that can cause a rebalance.
+    /// Describes a request as a verb, such as “joins”, if it can cause a rebalance.
     fn as_cause(
         &self,
         who: ConsumerId,
         request: &CoordinatorRequest,
         before: GroupStatus,
     ) -> Option<&'static str> {
-        let member_ids = || self.system.owners.members.values().filter(|it| **it == who).count();
         let CoordinatorRequest::Group(request) = request else { return None };
+        let member_id_count =
+            || self.system.owners.members.values().filter(|owner| **owner == who).count();
+
         Some(match request {
-            Request::JoinGroup(it)
-                if it.member.is_empty() && (it.instance.is_none() || member_ids() == 0) =>
-            {
-                "joins"
+            Request::JoinGroup(join) if join.member.is_empty() => {
+                let is_known_static_member = join.instance.is_some() && member_id_count() > 0;
+                if is_known_static_member { "comes back" } else { "joins" }
             }
-            Request::JoinGroup(it) if it.member.is_empty() => "comes back",
             Request::JoinGroup(_) if before.state.is_settled() => {
                 // A new member sends JoinGroup twice: the first request only obtains a member id.
-                if member_ids() > 1 || self.system.consumer(who)?.epoch > 0 {
-                    "joins again"
-                } else {
-                    "joins"
+                let was_member = member_id_count() > 1 || self.system.consumer(who)?.epoch > 0;
+                if was_member { "joins again" } else { "joins" }
+            }
+            Request::ConsumerGroupHeartbeat(heartbeat) => match heartbeat.epoch {
+                JOIN_EPOCH => "joins",
+                LEAVE_EPOCH => "leaves",
+                _ => {
+                    heartbeat.subscribed.as_ref()?;
+                    "changes its subscription"
                 }
-            }
-            Request::ConsumerGroupHeartbeat(it) if it.epoch == 0 => "joins",
-            Request::ConsumerGroupHeartbeat(it) if it.epoch == -1 => "leaves",
-            Request::ConsumerGroupHeartbeat(it) if it.subscribed.is_some() => {
-                "changes its subscription"
-            }
+            },
             Request::LeaveGroup(_) => "leaves",
             _ => return None,
         })
@@ -179,15 +194,15 @@ impl Observation<'_> {
     /// In a classic group, the first change is the cause. With KIP-848 each change has its own
     /// epoch, and the latest change is the cause.
     pub(super) fn set_cause(&mut self, why: String) {
-        if self.seen.baseline.cause.is_none() || self.system.settings.uses_kip_848() {
-            self.seen.baseline.cause = Some(why.into());
+        if self.observer.baseline.cause.is_none() || self.system.settings.uses_kip_848() {
+            self.observer.baseline.cause = Some(why.into());
         }
     }
 
     fn on_evictions(&mut self, timer: &Timer, removed: &[Id]) {
         let gone: Vec<_> =
             removed.iter().filter_map(|member| self.system.owners.consumer_of(member)).collect();
-        self.seen.stats.evictions += gone.len() as u32;
+        self.observer.stats.evictions += gone.len() as u32;
         for who in &gone {
             self.set_cause(format!("C{} has been silent for too long", who.number()));
         }
@@ -209,18 +224,20 @@ impl Observation<'_> {
         }
     }
 
-    fn on_new_epoch(&mut self, former: i32) {
-        let is_modern = self.system.settings.uses_kip_848();
+    fn on_new_epoch(&mut self, former_epoch: i32) {
+        let uses_kip_848 = self.system.settings.uses_kip_848();
         let input = self.assignor_input();
-        if former != self.seen.baseline.epoch && input != self.seen.baseline.assignor_input {
+        let was_rebalancing = former_epoch != self.observer.baseline.epoch;
+        if was_rebalancing && input != self.observer.baseline.assignor_input {
             // The least number of moves applies only to a single assignment.
-            self.seen.baseline.exits = None;
-            if is_modern {
+            self.observer.baseline.exits = None;
+            if uses_kip_848 {
                 self.count_follow_up();
             }
         }
-        self.seen.baseline.assignor_input = input;
-        if is_modern && self.seen.baseline.cause.is_none() {
+        self.observer.baseline.assignor_input = input;
+
+        if uses_kip_848 && self.observer.baseline.cause.is_none() {
             // Nothing else raises the epoch without a cause.
             self.set_cause("Topics have changed".into());
         }
@@ -230,32 +247,35 @@ impl Observation<'_> {
     fn assignor_input(&self) -> u64 {
         let view = self.system.group_view();
         let members = view.members.iter().filter_map(|member| self.system.consumer(member.who?));
-        let members: Vec<_> =
-            members.map(|it| (it.id, &it.topics, &it.process.known_partitions)).collect();
+        let members: Vec<_> = members
+            .map(|member| (member.id, &member.topics, &member.process.known_partitions))
+            .collect();
         sim::digest(&(members, self.system.cluster.partition_counts()))
     }
 
     /// Counts another rebalance, if the group has changed before all members had finished the last
     /// one.
     fn count_follow_up(&mut self) {
-        if let Some(open) = self.seen.open_rebalance() {
+        if let Some(open) = self.observer.open_rebalance() {
             open.follow_ups.push(self.at);
         }
     }
 
+    /// Opens or closes the entry in `rebalances`, if the group has begun or finished a rebalance.
     fn update_rebalance(&mut self) {
         let status = self.system.coordinator.group.status();
-        let is_open = self.seen.is_rebalancing();
+        let is_open = self.observer.is_rebalancing();
         // A returning static member gets its partitions back without a new generation, which is no
         // rebalance.
-        let has_changed = status.epoch != self.seen.baseline.epoch || !status.state.is_settled();
+        let has_changed =
+            status.epoch != self.observer.baseline.epoch || !status.state.is_settled();
         if !is_open && !has_changed {
-            self.seen.baseline.cause = None;
+            self.observer.baseline.cause = None;
         } else if !self.system.is_rebalancing() {
             self.finish_rebalance(status);
         } else if !is_open {
-            let baseline = &self.seen.baseline;
-            self.seen.rebalances.push(Rebalance {
+            let baseline = &self.observer.baseline;
+            self.observer.rebalances.push(Rebalance {
                 began: self.at,
                 cause: baseline.cause.clone().unwrap_or_else(|| "a member joins again".into()),
                 from: baseline.epoch,
@@ -274,17 +294,18 @@ impl Observation<'_> {
             self.least_moves()
         };
         cost.least = least;
-        self.seen.baseline.cause = None;
-        self.seen.baseline.epoch = status.epoch;
-        self.seen.baseline.since = self.at;
-        self.seen.remember_owners();
+        self.observer.baseline.cause = None;
+        self.observer.baseline.epoch = status.epoch;
+        self.observer.baseline.since = self.at;
+        self.observer.remember_owners();
 
         // If the last member has simply left, there was no rebalance.
-        let Some(open) = self.seen.open_rebalance() else { return };
+        let Some(open) = self.observer.open_rebalance() else { return };
         let moved = cost.moved;
-        if status.epoch == open.from && moved == 0 {
-            // Only a static member has returned.
-            return self.seen.rebalances.truncate(self.seen.rebalances.len() - 1);
+        let has_only_static_member_returned = status.epoch == open.from && moved == 0;
+        if has_only_static_member_returned {
+            self.observer.rebalances.truncate(self.observer.rebalances.len() - 1);
+            return;
         }
         let Rebalance { began, follow_ups, cause, from, .. } = std::mem::take(open);
         *open = Rebalance {
@@ -297,38 +318,46 @@ impl Observation<'_> {
             ..cost
         };
 
-        let exits = Some(self.system.consumers.iter().map(|it| u64::from(it.incarnation)).sum());
-        if self.seen.baseline.exits == exits && certainty == moves::Certainty::Balanced {
-            self.watch_moves(moved, least);
+        let exits: u64 =
+            self.system.consumers.iter().map(|consumer| u64::from(consumer.incarnation)).sum();
+        if self.observer.baseline.exits == Some(exits) && certainty == moves::Certainty::Balanced {
+            self.check_moves(moved, least);
         }
-        // A dead member that still holds partitions will not remember them when it restarts.
-        let has_forgotten = |who| self.system.consumer(who).is_none_or(|it| it.claims.is_empty());
-        let mut holders = self.seen.partitions.iter().map(|partition| partition.holder());
-        let is_any_forgotten =
-            holders.any(|holder| matches!(holder, Holder::Silent(who) if has_forgotten(who)));
-        self.seen.baseline.exits = if is_any_forgotten { None } else { exits };
+        self.observer.baseline.exits = if self.has_dead_owner() { None } else { Some(exits) };
         self.caption_rebalanced();
     }
 
-    /// The moves and pauses since the group was last stable.
+    /// Whether a dead member still owns a partition. It will not remember that when it restarts.
+    fn has_dead_owner(&self) -> bool {
+        let has_forgotten =
+            |who| self.system.consumer(who).is_none_or(|consumer| consumer.claims.is_empty());
+        let mut holders = self.observer.partitions.iter().map(|partition| partition.holder());
+        holders.any(|holder| matches!(holder, Holder::Silent(who) if has_forgotten(who)))
+    }
+
+    /// The moves and pauses since the group was last stable. The other fields are left empty.
     fn cost(&self) -> Rebalance {
         let cluster = &self.system.cluster;
         let mut cost = Rebalance::default();
-        for (id, history) in PartitionId::all(self.seen.partitions.len()).zip(&self.seen.partitions)
-        {
-            let mut pauses = Pauses::default();
-            if cluster.is_read(cluster.partition(id)) {
-                pauses = history.pauses(self.seen.baseline.since, self.at);
-            }
+        let ids = PartitionId::all(self.observer.partitions.len());
+        for (id, history) in ids.zip(&self.observer.partitions) {
+            let pauses = if cluster.is_read(cluster.partition(id)) {
+                history.pauses(self.observer.baseline.since, self.at)
+            } else {
+                Pauses::default()
+            };
             cost.unread += pauses.total;
+
             // A partition that nobody had read before is new, so it does not count as moved or
             // stopped.
-            if let Some(former) = self.seen.baseline.owner(id) {
-                cost.moved +=
-                    u32::from(history.holder().owner().is_some_and(|owner| owner != former));
-                cost.longest = cost.longest.max(pauses.longest);
-                cost.stopped += u32::from(pauses.total > 0);
+            let Some(former_owner) = self.observer.baseline.owner(id) else { continue };
+            if history.holder().owner().is_some_and(|owner| owner != former_owner) {
+                cost.moved += 1;
             }
+            if pauses.total > 0 {
+                cost.stopped += 1;
+            }
+            cost.longest = cost.longest.max(pauses.longest);
         }
         cost
     }
@@ -337,17 +366,18 @@ impl Observation<'_> {
     /// the current members.
     fn least_moves(&self) -> (u32, moves::Certainty) {
         let cluster = &self.system.cluster;
-        let baseline = &self.seen.baseline;
+        let baseline = &self.observer.baseline;
         let mut topics = cluster.topics_to_assign();
-        for (topic, known) in topics.iter_mut().zip(cluster.topics.iter()) {
+        for (topic, real_topic) in topics.iter_mut().zip(cluster.topics.iter()) {
             // A partition without an owner before and after the rebalance is new, and the group
             // does not know it yet.
             let is_known = |id: &PartitionId| {
                 baseline.owner(*id).or(self.system.owners.holder(*id).owner()).is_some()
             };
             topic.partitions =
-                known.partitions.iter().rposition(is_known).map_or(0, |last| last as u32 + 1);
+                real_topic.partitions.iter().rposition(is_known).map_or(0, |last| last as u32 + 1);
         }
+
         let view = self.system.group_view();
         let is_member = |who: ConsumerId| view.members.iter().any(|member| member.who == Some(who));
         let as_member = |consumer: &Rc<Consumer>| {
@@ -361,8 +391,15 @@ impl Observation<'_> {
                 generation: -1,
             }
         };
-        let members: Vec<_> =
-            self.system.consumers.iter().filter(|it| is_member(it.id)).map(as_member).collect();
+        let members: Vec<_> = self
+            .system
+            .consumers
+            .iter()
+            .filter(|consumer| is_member(consumer.id))
+            .map(as_member)
+            .collect();
+
+        // The partitions of members that have left must move in any case.
         let freed = baseline.owners.iter().flatten().filter(|who| !is_member(**who)).count();
         let (least, certainty) = moves::min_partition_moves(&topics, &members);
         (least + freed as u32, certainty)

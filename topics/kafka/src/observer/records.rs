@@ -1,4 +1,5 @@
-//! What becomes of each record, from its producer to its processing.
+//! Tracks what becomes of each record (acknowledged, lost, processed, repeated or set aside), and
+//! keeps the totals of the run.
 
 use super::Observation;
 use super::invariants::LossCause;
@@ -39,10 +40,11 @@ pub struct Stats {
     pub acked: u64,
     /// The times from a record's creation to its acknowledgement, added up.
     pub ack_wait: Micros,
-    /// Three counters: producer retries, duplicates written by those retries, and acknowledged
-    /// records that were lost.
+    /// How often a producer has sent a record again.
     pub retries: u64,
+    /// The number of duplicates that those retries have written.
     pub copies: u64,
+    /// The number of acknowledged records that were lost.
     pub lost: u64,
     /// The number of records processed. `again` counts how many of them were repeats.
     pub processed: u64,
@@ -68,9 +70,12 @@ pub struct Stats {
 
 #[derive(Clone, Copy, Debug, Default, Hash)]
 pub struct ProducerHistory {
+    /// The number of records that it has made.
     pub made: u32,
-    /// Whether these have been reported since the producer's latest acknowledgement.
+    /// Whether a refusal has got an event since the producer's latest acknowledgement. Further ones
+    /// get none.
     pub(super) is_refused: bool,
+    /// The same for a record that the producer has given up.
     pub(super) gives_up: bool,
 }
 
@@ -78,7 +83,7 @@ impl Observation<'_> {
     pub(super) fn on_producer(&mut self, id: ProducerId, report: ProducerReport) {
         match report {
             ProducerReport::Made { record: Record { key, poison, at, .. }, topic } => {
-                self.seen.fates.push(RecordStatus {
+                self.observer.fates.push(RecordStatus {
                     producer: id,
                     topic,
                     key,
@@ -86,18 +91,20 @@ impl Observation<'_> {
                     poison,
                     ..Default::default()
                 });
-                self.seen.stats.produced += 1;
+                self.observer.stats.produced += 1;
                 self.producer(id).made += 1;
             }
             ProducerReport::Request { partition, record } => {
-                self.draw_produce_request(id, partition, record)
+                self.log_produce_request(id, partition, record)
             }
             ProducerReport::Response { partition, record, error } => {
-                self.draw_produce_response(id, partition, record, error)
+                self.log_produce_response(id, partition, record, error)
             }
-            ProducerReport::SentUnconfirmed(record) => self.count_written(record, false),
+            ProducerReport::SentUnconfirmed(record) => _ = self.count_written(record),
             ProducerReport::Acknowledged(record) => {
-                self.count_written(record, true);
+                if let Some(made) = self.count_written(record) {
+                    self.observer.stats.ack_wait += self.at - made;
+                }
                 let producer = self.producer(id);
                 producer.is_refused = false;
                 producer.gives_up = false;
@@ -106,21 +113,25 @@ impl Observation<'_> {
                 self.count_never_arrived(partition, &records)
             }
             ProducerReport::TooFewInSync(partition) => {
-                if !std::mem::replace(&mut self.producer(id).is_refused, true) {
+                if !self.producer(id).is_refused {
+                    self.producer(id).is_refused = true;
                     self.caption_too_few_in_sync(id, partition);
                 }
             }
-            ProducerReport::Retried => self.seen.stats.retries += 1,
+            ProducerReport::Retried => self.observer.stats.retries += 1,
             ProducerReport::RetriesArrived { partition, copies, recognised } => {
-                self.seen.stats.copies += copies;
+                self.observer.stats.copies += copies;
                 if copies > 0 {
-                    self.watch_duplicate(partition);
+                    self.flag_duplicate(partition);
                 }
                 self.caption_retried(id, partition, copies, recognised);
             }
             ProducerReport::GaveUp { partition, record } => {
-                self.fate(record).into_iter().for_each(|fate| fate.given_up = true);
-                if !std::mem::replace(&mut self.producer(id).gives_up, true) {
+                if let Some(status) = self.status_of(record) {
+                    status.given_up = true;
+                }
+                if !self.producer(id).gives_up {
+                    self.producer(id).gives_up = true;
                     self.caption_given_up(id, partition);
                 }
             }
@@ -128,39 +139,40 @@ impl Observation<'_> {
     }
 
     fn producer(&mut self, id: ProducerId) -> &mut ProducerHistory {
-        &mut self.seen.producers[id.index()]
+        &mut self.observer.producers[id.index()]
     }
 
     /// `None` for a record from before the run.
-    fn fate(&mut self, record: RecordId) -> Option<&mut RecordStatus> {
-        self.seen.fates.get_mut(record as usize)
+    fn status_of(&mut self, record: RecordId) -> Option<&mut RecordStatus> {
+        self.observer.fates.get_mut(record as usize)
     }
 
-    fn count_written(&mut self, record: RecordId, has_waited: bool) {
-        let at = self.at;
-        if let Some(fate) = self.fate(record).filter(|fate| !fate.acked) {
-            fate.acked = true;
-            let waited = if has_waited { at - fate.made } else { 0 };
-            self.seen.stats.acked += 1;
-            self.seen.stats.ack_wait += waited;
-        }
+    /// Notes that the producer considers a record written. Returns when the record was made, or
+    /// `None` if it has been counted before.
+    fn count_written(&mut self, record: RecordId) -> Option<Micros> {
+        let status = self.status_of(record).filter(|status| !status.acked)?;
+        status.acked = true;
+        let made = status.made;
+        self.observer.stats.acked += 1;
+        Some(made)
     }
 
-    /// Returns whether the record counted as written until now.
+    /// Marks a record as lost if it has counted as written until now. Returns whether it has.
     fn lose(&mut self, record: RecordId) -> bool {
-        let Some(fate) = self.fate(record).filter(|fate| fate.acked && !fate.lost) else {
+        let Some(status) = self.status_of(record).filter(|status| status.acked && !status.lost)
+        else {
             return false;
         };
-        fate.lost = true;
-        self.seen.stats.lost += 1;
+        status.lost = true;
+        self.observer.stats.lost += 1;
         true
     }
 
     fn count_never_arrived(&mut self, partition: PartitionId, records: &[RecordId]) {
         let lost = records.iter().filter(|record| self.lose(**record)).count();
-        self.seen.never_arrived += lost as u32;
+        self.observer.never_arrived += lost as u32;
         if lost > 0 {
-            self.watch_lost(&[partition], lost as u64, LossCause::NeverArrived);
+            self.flag_lost(&[partition], lost as u64, LossCause::NeverArrived);
         }
     }
 
@@ -171,32 +183,44 @@ impl Observation<'_> {
         if !self.system.cluster.is_source(partition) {
             return;
         }
+
         for record in gained {
-            if let Some(fate) = self.fate(record.id).filter(|fate| fate.lost) {
-                fate.lost = false;
-                self.seen.stats.lost -= 1;
-                self.seen.outage.records_back += 1;
+            if let Some(status) = self.status_of(record.id).filter(|status| status.lost) {
+                status.lost = false;
+                self.observer.stats.lost -= 1;
+                self.observer.outage.records_back += 1;
             }
         }
+
+        // A record that was cut off is not lost if the new log has another copy of it. The ids are
+        // paired with 0 because `order::sort`, which the download has anyway, sorts pairs.
+        let may_have_copies = self.observer.stats.copies > 0 || !gained.is_empty();
         let mut kept = Vec::new();
-        if !gone.is_empty() && (self.seen.stats.copies > 0 || !gained.is_empty()) {
+        if !gone.is_empty() && may_have_copies {
             kept.extend(partition.log.iter().map(|record| (u64::from(record.id), 0)));
             order::sort(&mut kept);
         }
-        let is_kept = |record: &Record| kept.binary_search(&(u64::from(record.id), 0)).is_ok();
-        let lost = gone.iter().filter(|record| !is_kept(record) && self.lose(record.id)).count();
+
+        let mut lost = 0;
+        for record in gone {
+            let is_kept = kept.binary_search(&(u64::from(record.id), 0)).is_ok();
+            if !is_kept && self.lose(record.id) {
+                lost += 1;
+            }
+        }
         if lost > 0 {
-            self.seen.outage.lost.push((id, lost as u64));
+            self.observer.outage.lost.push((id, lost));
         }
     }
 
     pub(super) fn on_attempt(&mut self, who: ConsumerId, work: Work, outcome: Outcome) {
-        self.seen.journal.add_attempt(who, work.fetched, self.at);
+        self.observer.journal.add_attempt(who, work.fetched, self.at);
         match outcome {
             Outcome::Processed => self.count_processed(who, work),
             Outcome::Uncommitted => {}
             Outcome::Blocked => {
-                if self.consumer(who).blocked_by.replace(work.fetched) != Some(work.fetched) {
+                let previous = self.consumer(who).blocked_by.replace(work.fetched);
+                if previous != Some(work.fetched) {
                     self.caption_blocked(who, work.fetched);
                 }
             }
@@ -204,65 +228,72 @@ impl Observation<'_> {
         }
     }
 
+    /// `to` is the partition of the retry or dead-letter topic. Without one, the record is skipped.
     fn count_failed(&mut self, who: ConsumerId, work: Work, to: Option<PartitionId>) {
         if work.failed > 0 {
-            self.watch_order(who, work);
+            self.check_order(who, work);
         }
         let failed = work.failed.saturating_add(1);
         if to.is_none() || failed >= MAX_ATTEMPTS {
-            self.fate(work.fetched.record).into_iter().for_each(|fate| fate.set_aside = true);
-            self.seen.stats.set_aside += 1;
+            if let Some(status) = self.status_of(work.fetched.record) {
+                status.set_aside = true;
+            }
+            self.observer.stats.set_aside += 1;
         }
         self.caption_failed(who, work.fetched, failed, to);
     }
 
     pub(super) fn count_processed(&mut self, who: ConsumerId, work: Work) {
         let mut before = RecordStatus::default();
-        if let Some(fate) = self.fate(work.fetched.record) {
-            before = *fate;
-            fate.processed = fate.processed.saturating_add(1);
+        if let Some(status) = self.status_of(work.fetched.record) {
+            before = *status;
+            status.processed = status.processed.saturating_add(1);
         }
         self.consumer(who).has_processed = true;
-        self.seen.stats.processed += 1;
+        self.observer.stats.processed += 1;
         if before.processed > 0 {
-            self.seen.stats.again += 1;
+            self.observer.stats.again += 1;
             return self.on_repeat(who, work.fetched);
         }
+
         // A pasted backlog can have millions of records, whose delays would fill the memory.
-        if work.fetched.record != RecordId::MAX || self.seen.stats.delays.len() < MAX_RECORDS {
+        let is_from_backlog = work.fetched.record == Record::BEFORE_THE_RUN.id;
+        if !is_from_backlog || self.observer.stats.delays.len() < MAX_RECORDS {
             let delay = self.at.saturating_sub(work.appended.unwrap_or(before.made));
-            self.seen.stats.delays.push((delay / MS).min(u64::from(u32::MAX)) as u32);
+            self.observer.stats.delays.push((delay / MS).min(u64::from(u32::MAX)) as u32);
         }
-        self.watch_order(who, work);
+        self.check_order(who, work);
     }
 
     /// Repeats are merged into one event until the consumer goes a second without any.
     fn on_repeat(&mut self, who: ConsumerId, fetched: FetchedRecord) {
         let at = self.at;
         let interval = SECOND + 2 * self.system.settings.processing_time.micros();
-        if self.consumer(who).last_repeat.replace(at).is_some_and(|last| at < last + interval) {
+        let previous_repeat = self.consumer(who).last_repeat.replace(at);
+        if previous_repeat.is_some_and(|previous| at < previous + interval) {
             return;
         }
+
         let why = if self.is_copy(fetched) {
             "a producer’s retry has left duplicates in the log"
-        } else if self.seen.stats.lost > 0 && self.system.settings.unclean_election {
+        } else if self.observer.stats.lost > 0 && self.system.settings.unclean_election {
             "their commit is missing, or an unclean election has undone it"
         } else {
             "these records had been processed, but not committed"
         };
-        self.watch_repeat(who, fetched.partition, why);
+        self.flag_repeat(who, fetched.partition, why);
         self.caption_repeat(who, fetched, why);
     }
 
     /// Whether a fetched record is a duplicate: its partition's log has the same record at an
     /// earlier offset.
     fn is_copy(&self, fetched: FetchedRecord) -> bool {
+        if self.observer.stats.copies == 0 {
+            return false;
+        }
         let partition = self.system.cluster.partition(fetched.partition);
-        let earlier =
-            || partition.log.iter().take(fetched.offset.saturating_sub(partition.base) as usize);
-        self.seen.stats.copies > 0
-            && partition
-                .record(fetched.offset)
-                .is_some_and(|now| earlier().any(|it| it.id == now.id))
+        let Some(record) = partition.record(fetched.offset) else { return false };
+        let position = fetched.offset.saturating_sub(partition.base) as usize;
+        partition.log.iter().take(position).any(|earlier| earlier.id == record.id)
     }
 }

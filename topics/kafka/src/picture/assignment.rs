@@ -1,8 +1,12 @@
-//! What an assignor has decided: the cards that it deals to a new group, or the hands before and
-//! after a rebalance.
+//! Shows an assignor's result as a card game. Each partition is a card, and each consumer has a
+//! column in which its cards (its “hand”) lie.
+//!
+//! For a new group, the cards fly from a pack for each topic, on the left, into the hands. After a
+//! later rebalance there are two rows of hands, “before” and “after”, with an arrow for each card
+//! that has changed its owner.
 
 use super::Picture;
-use super::cards::{HIGHEST_HAND, card_in, draw_ground, members_track};
+use super::cards::{HIGHEST_HAND, card_in, draw_hand_background, members_track};
 use super::notes::note_text;
 use crate::names::colour_of;
 use crate::observer::rebalances::Rebalance;
@@ -15,23 +19,29 @@ use sim::{MS, Micros};
 use sketch::sizes::{CARD_CORNER, LINE_HEIGHT, MEDIUM};
 use sketch::{Area, Em, Look, Place, Sketch, Style, Text, Track};
 
-/// The time from the first card's start to the last one's, and the time for which each is under
-/// way.
+/// The time from the first card's start to the last one's.
 const DEALING: Micros = 1_100 * MS;
+/// The time for which each card flies.
 const FLIGHT: Micros = 500 * MS;
 const HIGHEST_TOPIC: Em = Em(7.5);
 const HIGHEST_ARROWS: Em = Em(7.0);
 
-/// A card's hand: its consumer, and its row of the table.
-type Hand = Option<(ConsumerId, usize)>;
-
-/// The most cards in one hand.
-fn largest(hands: &[Hand]) -> usize {
-    hands.iter().flatten().map(|hand| cards_in(hands, Some(*hand))).max().unwrap_or(0)
+/// A cell of the table, in which cards lie: a consumer's column and a row.
+#[derive(Clone, Copy, PartialEq)]
+struct Hand {
+    who: ConsumerId,
+    row: usize,
 }
 
-fn cards_in(hands: &[Hand], hand: Hand) -> usize {
-    hands.iter().filter(|it| **it == hand).count()
+/// For each partition in `Picture::rows`, the hand in which its card lies, if it lies in one.
+type Hands = [Option<Hand>];
+
+fn most_cards_in_a_hand(hands: &Hands) -> usize {
+    hands.iter().flatten().map(|hand| cards_in(hands, *hand)).max().unwrap_or(0)
+}
+
+fn cards_in(hands: &Hands, hand: Hand) -> usize {
+    hands.iter().filter(|other| **other == Some(hand)).count()
 }
 
 impl Picture<'_> {
@@ -56,33 +66,38 @@ impl Picture<'_> {
         let [packs, table] = body.columns(sketch.space.large, [Track::rest(), Track::share(3.0)]);
         let rows: Vec<Area> =
             table.padded(0.0, sketch.space.small).grid(1, topics.len(), 0.0).cells().collect();
+
+        // The packs, under the names of their topics.
         let in_pack = |sketch: &Sketch, topic: usize, index: usize| {
-            let size = topics.get(topic).map_or(1, |it| it.partitions.len());
-            card_in(sketch, packs.row(topic, topics.len()).split_top(line).1, index, size, size)
+            let size = topics.get(topic).map_or(1, |topic| topic.partitions.len());
+            let (_title, pack) = packs.row(topic, topics.len()).split_top(line);
+            card_in(sketch, pack, index, size, size)
         };
         for index in 0..topics.len() {
             let pack = packs.in_row(in_pack(sketch, index, 0));
             sketch
                 .label(self.topic_label(sketch, index as u16, pack.w).small(), Place::above(pack));
         }
+
+        // The consumers' columns.
         for who in self.world.consumers() {
             let hand = self.column_of(sketch, table, who.id);
-            draw_ground(sketch, hand);
+            draw_hand_background(sketch, hand);
             self.draw_member(sketch, table.in_row(members), who, Text::soft(""));
             if self.is_dealt() && who.claims.is_empty() {
                 sketch.label(Text::name("idle").optional(), Place::inside(hand));
             }
         }
+
+        // The cards. One that has left its pack leaves an outline there.
         let hands = self.hands(&|partition| {
-            Some((self.owner_after(partition)?, usize::from(partition.tp.topic)))
+            Some(Hand { who: self.owner_after(partition)?, row: usize::from(partition.tp.topic) })
         });
+        let capacity = most_cards_in_a_hand(&hands);
         for (index, &(id, partition)) in self.rows.iter().enumerate() {
             let from =
                 in_pack(sketch, usize::from(partition.tp.topic), partition.tp.index as usize);
-            match self
-                .place_card(sketch, &rows, &hands, index, largest(&hands))
-                .filter(|_| self.flown(index) > 0.0)
-            {
+            match self.place_dealt_card(sketch, &rows, &hands, index, capacity) {
                 Some((who, to)) => {
                     self.draw_card(sketch, from, id, Look::Ghost(colour_of(who)));
                     self.draw_flight(sketch, [from, to], index, id, Look::Tinted(colour_of(who)));
@@ -101,6 +116,7 @@ impl Picture<'_> {
             sketch.space.medium,
             [members_track(sketch), hand(), arrows, hand(), sketch.note_row(2)],
         );
+
         let names = [Text::soft("before"), Text::soft("after")];
         let [margin, table] = upper
             .union(lower)
@@ -109,29 +125,34 @@ impl Picture<'_> {
         for (name, row) in names.into_iter().zip(rows) {
             sketch.label(name, Place::right_in(margin.in_row(row)));
         }
+
         for who in self.world.consumers() {
             self.draw_member(sketch, table.in_row(members), who, Text::soft(""));
             let [old_hand, new_hand] = rows.map(|row| self.column_of(sketch, row, who.id));
-            draw_ground(sketch, old_hand);
+            draw_hand_background(sketch, old_hand);
             if who.is_running() {
-                draw_ground(sketch, new_hand);
+                draw_hand_background(sketch, new_hand);
             } else {
                 sketch.card(new_hand, CARD_CORNER * sketch.em, Look::Ghost(Token::Line));
                 sketch.label(Text::soft("gone").optional(), Place::inside(new_hand));
             }
         }
-        let before = self.hands(&|partition| Some((self.owner_before(partition)?, 0)));
-        let after = self.hands(&|partition| Some((self.owner_after(partition)?, 1)));
-        let capacity = largest(&before).max(largest(&after));
+
+        let before =
+            self.hands(&|partition| Some(Hand { who: self.owner_before(partition)?, row: 0 }));
+        let after =
+            self.hands(&|partition| Some(Hand { who: self.owner_after(partition)?, row: 1 }));
+        let capacity = most_cards_in_a_hand(&before).max(most_cards_in_a_hand(&after));
         for (index, &(id, _)) in self.rows.iter().enumerate() {
             let old = self.place_card(sketch, &rows, &before, index, capacity);
-            let new = self
-                .place_card(sketch, &rows, &after, index, capacity)
-                .filter(|_| self.flown(index) > 0.0);
+            let new = self.place_dealt_card(sketch, &rows, &after, index, capacity);
+
+            // A new partition has no old place, so its card just appears in the new one.
             let Some((giver, from)) = old.or(new) else { continue };
             let colour = colour_of(giver);
             self.draw_card(sketch, from, id, Look::Tinted(colour));
-            let Some((taker, to)) = old.and(new) else { continue };
+
+            let (Some(_), Some((taker, to))) = (old, new) else { continue };
             if taker != giver && self.flown(index) >= 1.0 {
                 sketch.arrow(
                     from.in_row(upper).bottom_middle(),
@@ -146,14 +167,14 @@ impl Picture<'_> {
     }
 
     fn finished_rebalance(&self) -> Option<&Rebalance> {
-        self.world.observer.rebalances.last().filter(|it| it.ended.is_some())
+        self.world.observer.rebalances.last().filter(|rebalance| rebalance.ended.is_some())
     }
 
     fn owner_after(&self, partition: PartitionView) -> Option<ConsumerId> {
         self.finished_rebalance().and(partition.holder().owner())
     }
 
-    fn hands(&self, hand_of: &dyn Fn(PartitionView) -> Hand) -> Vec<Hand> {
+    fn hands(&self, hand_of: &dyn Fn(PartitionView) -> Option<Hand>) -> Vec<Option<Hand>> {
         self.rows.iter().map(|(_, partition)| hand_of(*partition)).collect()
     }
 
@@ -162,33 +183,42 @@ impl Picture<'_> {
         &self,
         sketch: &Sketch,
         rows: &[Area],
-        hands: &[Hand],
+        hands: &Hands,
         index: usize,
         capacity: usize,
     ) -> Option<(ConsumerId, Area)> {
-        let hand = *hands.get(index)?;
-        let (who, row) = hand?;
-        let area = self.column_of(sketch, *rows.get(row)?, who);
-        Some((
-            who,
-            card_in(
-                sketch,
-                area,
-                cards_in(hands.get(..index)?, hand),
-                cards_in(hands, hand),
-                capacity,
-            ),
-        ))
+        let hand = (*hands.get(index)?)?;
+        let area = self.column_of(sketch, *rows.get(hand.row)?, hand.who);
+        let position = cards_in(hands.get(..index)?, hand);
+        Some((hand.who, card_in(sketch, area, position, cards_in(hands, hand), capacity)))
     }
 
-    /// The share of its way that a card has flown. The cards set out in turn when the rebalance has
-    /// ended.
+    /// Like `place_card`, but `None` until the card has begun to fly there.
+    fn place_dealt_card(
+        &self,
+        sketch: &Sketch,
+        rows: &[Area],
+        hands: &Hands,
+        index: usize,
+        capacity: usize,
+    ) -> Option<(ConsumerId, Area)> {
+        if self.flown(index) > 0.0 {
+            self.place_card(sketch, rows, hands, index, capacity)
+        } else {
+            None
+        }
+    }
+
+    /// How far a card has flown, from 0 to 1. The cards start in turn when the rebalance has ended.
     fn flown(&self, index: usize) -> f32 {
-        let Some(ended) = self.finished_rebalance().and_then(|it| it.ended) else { return 0.0 };
+        let Some(ended) = self.finished_rebalance().and_then(|rebalance| rebalance.ended) else {
+            return 0.0;
+        };
         let start = ended + DEALING * index as Micros / self.rows.len().max(1) as Micros;
         ease(between(self.at, start, start + FLIGHT))
     }
 
+    /// Whether all cards have landed.
     fn is_dealt(&self) -> bool {
         self.flown(self.rows.len()) >= 1.0
     }
@@ -203,12 +233,8 @@ impl Picture<'_> {
     ) {
         let share = self.flown(index);
         let top_left = from.point(0.0, 0.0).along(to.point(0.0, 0.0), share);
-        self.draw_card(
-            sketch,
-            Area::between(top_left, from.bottom_right().along(to.bottom_right(), share)),
-            id,
-            look,
-        );
+        let bottom_right = from.bottom_right().along(to.bottom_right(), share);
+        self.draw_card(sketch, Area::between(top_left, bottom_right), id, look);
     }
 
     fn first_deal_note(&self) -> Text {
@@ -219,22 +245,25 @@ impl Picture<'_> {
             );
         }
         let consumers = self.world.consumers();
-        let most = consumers.iter().map(|it| it.claims.len()).max().unwrap_or(0);
-        let fewest = consumers.iter().map(|it| it.claims.len()).min().unwrap_or(0);
-        let share = |cards: usize| {
-            let holders = consumers.iter().filter(|it| it.claims.len() == cards);
-            let names: Vec<String> = holders.map(|it| self.consumer_name(it.id)).collect();
+        let most = consumers.iter().map(|consumer| consumer.claims.len()).max().unwrap_or(0);
+        let fewest = consumers.iter().map(|consumer| consumer.claims.len()).min().unwrap_or(0);
+        let who_gets = |cards: usize| {
+            let holders = consumers.iter().filter(|consumer| consumer.claims.len() == cards);
+            let names: Vec<String> =
+                holders.map(|consumer| self.consumer_name(consumer.id)).collect();
             let (verb, each) = if names.len() == 1 { ("gets", "") } else { ("get", " each") };
             let amount =
                 if cards == 0 { "nothing".into() } else { count(cards, "partition") + each };
             format!("{} {verb} {amount}.", listed(&names))
         };
-        match fewest {
-            _ if fewest == most => {
-                note_text(&format!("Each consumer gets {}.", count(most, "partition")), "")
-            }
-            0 => note_text(&share(fewest), &share(most)),
-            _ => note_text(&share(most), &share(fewest)),
+
+        if fewest == most {
+            note_text(&format!("Each consumer gets {}.", count(most, "partition")), "")
+        } else if fewest == 0 {
+            // Idle consumers are the surprise, so they come first.
+            note_text(&who_gets(fewest), &who_gets(most))
+        } else {
+            note_text(&who_gets(most), &who_gets(fewest))
         }
     }
 

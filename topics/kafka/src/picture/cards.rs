@@ -1,4 +1,6 @@
-//! Partitions as playing cards, on a table with a column for each consumer.
+//! The shapes that `assignment.rs` and `reconciliation.rs` share. Both draw partitions as playing
+//! cards on a table. Each consumer has a column, with a gear and its name at the top. A “hand” is a
+//! cell of that column, in which cards lie side by side.
 
 use super::Picture;
 use crate::names::colour_of;
@@ -22,7 +24,8 @@ const GROUND_ALPHA: u8 = 90;
 const MOST_CONSUMERS: usize = 6;
 const MOST_CARDS: usize = 12;
 
-/// Where a card lies among `count` cards in the middle of a hand, which has room for `capacity`.
+/// The area of card `index` of `count` cards. They are centred in the hand, and sized so that
+/// `capacity` cards would fit.
 pub fn card_in(sketch: &Sketch, hand: Area, index: usize, count: usize, capacity: usize) -> Area {
     let hand = hand.inset(sketch.space.small);
     let pitch =
@@ -31,7 +34,8 @@ pub fn card_in(sketch: &Sketch, hand: Area, index: usize, count: usize, capacity
     slot.padded(sketch.space.small / 2.0, 0.0).fitted(CARD_ASPECT)
 }
 
-pub fn draw_ground(sketch: &mut Sketch, area: Area) {
+/// Draws the pale background of a hand.
+pub fn draw_hand_background(sketch: &mut Sketch, area: Area) {
     let style =
         Style::filled(Ink::with_alpha(Token::Wash, GROUND_ALPHA)).outlined(Token::Line, HAIRLINE);
     sketch.rect(area, CARD_CORNER * sketch.em, style);
@@ -54,14 +58,10 @@ impl Picture<'_> {
 
     /// The consumer that owned a partition before the latest rebalance.
     pub(super) fn owner_before(&self, partition: PartitionView) -> Option<ConsumerId> {
-        let began = self.world.observer.rebalances.last().map_or(self.at, |it| it.began);
-        partition
-            .history
-            .holds
-            .iter()
-            .rev()
-            .filter(|hold| hold.from <= began)
-            .find_map(|hold| hold.holder.owner())
+        let began =
+            self.world.observer.rebalances.last().map_or(self.at, |rebalance| rebalance.began);
+        let latest_first = partition.history.holds.iter().rev();
+        latest_first.filter(|hold| hold.from <= began).find_map(|hold| hold.holder.owner())
     }
 
     pub(super) fn draw_card(&self, sketch: &mut Sketch, area: Area, id: PartitionId, look: Look) {
@@ -81,6 +81,7 @@ impl Picture<'_> {
         let (gear, caption) = seat.split_bottom(LINE_HEIGHT * sketch.em);
         let radius = gear.inset(sketch.space.tiny).shorter_side() / 2.0;
         sketch.hit_area(seat, subjects::consumer(who.id), &name);
+
         if who.is_running() {
             sketch.gear(gear.middle(), radius, 0.0, Look::Tinted(colour));
             sketch.circle(gear.middle(), radius / 2.0, Style::filled(Token::Card));
@@ -109,12 +110,12 @@ mod tests {
                 let world =
                     world(&[("assignor", assignor), ("consumers", "4")], &[(2.0, action)], 15.0);
                 let picture = Picture::new(&world, world.now, &view);
-                let moved = world
-                    .partitions()
-                    .filter(|it| picture.owner_before(*it) != it.holder().owner());
+                let moved = world.partitions().filter(|partition| {
+                    picture.owner_before(*partition) != partition.holder().owner()
+                });
                 assert_eq!(
                     Some(moved.count() as u32),
-                    world.observer.rebalances.last().map(|it| it.moved),
+                    world.observer.rebalances.last().map(|rebalance| rebalance.moved),
                     "{assignor}"
                 );
             }

@@ -1,5 +1,8 @@
-//! Why partitions pause: what the coordinator and each consumer do, above the partitions' lanes, on
-//! one time axis.
+//! A timeline that explains why partitions go unread.
+//!
+//! Time runs from left to right. The top lane shows what the coordinator does: it keeps a silent
+//! member's place, waits for more members, or rebalances. Then comes a lane for each consumer, with
+//! bars for whatever keeps it from reading. The lanes at the bottom show who reads each partition.
 
 use super::notes::note_text;
 use super::{Extra, Picture};
@@ -22,11 +25,12 @@ const HIGHEST_LANE: Em = Em(3.0);
 const MOST_CONSUMERS: usize = 6;
 /// The partitions share the height of at most this many lanes.
 const MOST_PARTITION_LANES: usize = 4;
-/// Shorter batches hold nobody up, and are left out.
+/// Shorter batches delay no rebalance noticeably, and are left out.
 const LONG_BATCH: Micros = SECOND;
 
 impl Picture<'_> {
     pub(super) fn draw_causes(&self, sketch: &mut Sketch) {
+        // The lanes: the coordinator and the consumers, then a heading, then the partitions.
         let actors = 1 + self.world.consumers().len().min(MOST_CONSUMERS);
         let lanes = actors + 1 + self.rows.len().min(MOST_PARTITION_LANES);
         let tracks = [
@@ -45,6 +49,7 @@ impl Picture<'_> {
         for (index, who) in (1..actors).zip(self.world.consumers()) {
             self.draw_consumers_lane(sketch, lane(index), who);
         }
+
         let heading = plot.row(actors, lanes);
         sketch.label(
             Text::name("Who reads each partition").small().optional(),
@@ -52,30 +57,31 @@ impl Picture<'_> {
         );
         let readers = self.time_scale(plot.bottom_part(plot.bottom() - heading.bottom()));
         self.draw_lanes(sketch, readers, Some(names));
+
         self.draw_now(sketch, self.time_scale(plot.top_part(heading.y - plot.y)));
         self.draw_now(sketch, readers);
         sketch.time_axis(readers);
         sketch.label(self.causes_note(), Place::inside(note));
     }
 
-    /// The times that a consumer has spent in a phase.
+    /// The periods that a consumer has spent in a phase.
     fn times_in(&self, who: &Consumer, wanted: Phase) -> Vec<Range<Micros>> {
-        let all = &self.world.history_of(who).phases;
-        let ends = all.iter().skip(1).map(|(from, _)| *from).chain([self.at]);
-        let phases =
-            all.iter().zip(ends).filter(|((from, phase), until)| *phase == wanted && from < until);
-        phases.map(|((from, _), until)| *from..until).collect()
+        let phases = &self.world.history_of(who).phases;
+        let ends = phases.iter().skip(1).map(|(from, _)| *from).chain([self.at]);
+        let mut times = Vec::new();
+        for (&(from, phase), until) in phases.iter().zip(ends) {
+            if phase == wanted && from < until {
+                times.push(from..until);
+            }
+        }
+        times
     }
 
-    /// The times in which a consumer was down, after its first start.
+    /// The periods in which a consumer was down, after its first start.
     fn absences(&self, who: &Consumer) -> Vec<Range<Micros>> {
-        let started = self
-            .world
-            .history_of(who)
-            .phases
-            .iter()
-            .find(|(_, phase)| *phase != Phase::Down)
-            .map_or(self.at, |(from, _)| *from);
+        let mut phases = self.world.history_of(who).phases.iter();
+        let first_start = phases.find(|(_, phase)| *phase != Phase::Down);
+        let started = first_start.map_or(self.at, |(from, _)| *from);
         let mut times = self.times_in(who, Phase::Down);
         times.retain(|time| time.start > started);
         times
@@ -83,28 +89,27 @@ impl Picture<'_> {
 
     /// Until when the coordinator has kept the place of a member that was silent.
     fn kept_until(&self, who: &Consumer, silence: &Range<Micros>) -> Micros {
+        // A rebalance's cause begins with the consumer's id, as in “C2 leaves”.
         let id = format!("C{} ", who.id.number());
-        let removal = self
-            .world
-            .observer
-            .rebalances
-            .iter()
-            .find(|it| silence.contains(&it.began) && it.cause.starts_with(&id));
-        removal
-            .map_or(silence.end, |it| it.began)
-            .min(silence.start + self.world.settings().session_timeout.micros())
+        let mut rebalances = self.world.observer.rebalances.iter();
+        let removal = rebalances.find(|rebalance| {
+            silence.contains(&rebalance.began) && rebalance.cause.starts_with(&id)
+        });
+        let session_end = silence.start + self.world.settings().session_timeout.micros();
+        removal.map_or(silence.end, |rebalance| rebalance.began).min(session_end)
     }
 
-    /// The waits of a new group for more members.
+    /// The periods in which a new group waits for more members (`group.initial.rebalance.delay.ms`).
     fn initial_delays(&self) -> Vec<Range<Micros>> {
         let settings = self.world.settings();
         let delay = settings.initial_rebalance_delay.micros();
         let is_delayed =
             settings.initial_group == InitialGroup::Empty && delay > 0 && !settings.uses_kip_848();
-        let Some(first) = self.world.observer.rebalances.iter().next().filter(|_| is_delayed)
-        else {
+        if !is_delayed {
             return Vec::new();
-        };
+        }
+        let Some(first) = self.world.observer.rebalances.iter().next() else { return Vec::new() };
+
         let waits = match first.ended {
             Some(ended) => ended.saturating_sub(first.began) / delay,
             None => self.at.saturating_sub(first.began).div_ceil(delay),
@@ -119,32 +124,37 @@ impl Picture<'_> {
         sketch.hit_area(lane.plot, subjects::COORDINATOR, "the group coordinator");
         sketch.label(Text::name("Coordinator").small().optional(), Place::left_of(lane.plot));
         draw_line(sketch, lane, &(0..self.at), Style::line(Token::Soft, HAIRLINE));
+
+        // A frozen member, or a static one that is down, stays in the group for a while.
         for who in self.world.consumers() {
             let mut silences = self.times_in(who, Phase::Hung);
             if who.instance.is_some() {
                 silences.extend(self.absences(who));
             }
             for silence in silences {
-                let words = format!("keeps {}’s place", self.consumer_name(who.id));
-                let words = Text::new(&words).or("place kept").or("kept");
+                let label = format!("keeps {}’s place", self.consumer_name(who.id));
+                let label = Text::new(&label).or("place kept").or("kept");
                 let kept = silence.start..self.kept_until(who, &silence);
-                draw_bar(sketch, lane, &kept, Look::Tinted(colour_of(who.id)), words);
+                draw_bar(sketch, lane, &kept, Look::Tinted(colour_of(who.id)), label);
             }
         }
+
         let delays = self.initial_delays();
         for (index, time) in delays.iter().enumerate() {
-            let words =
+            let label =
                 if index == 0 { "waits for more members" } else { "more came: waits again" };
-            draw_bar(sketch, lane, time, Look::Tinted(Token::Ink), Text::new(words).or("waits"));
+            draw_bar(sketch, lane, time, Look::Tinted(Token::Ink), Text::new(label).or("waits"));
         }
-        for rebalance in self.world.observer.rebalances.iter().skip(usize::from(!delays.is_empty()))
-        {
+
+        // The initial delays already show the first rebalance.
+        let already_drawn = if delays.is_empty() { 0 } else { 1 };
+        for rebalance in self.world.observer.rebalances.iter().skip(already_drawn) {
             let ends = rebalance.starts().skip(1).chain([rebalance.ended.unwrap_or(self.at)]);
             for (from, until) in rebalance.starts().zip(ends) {
-                let words =
+                let label =
                     Text::new(&format!("rebalance, {}", length(until.saturating_sub(from))))
                         .or("rebalance");
-                draw_bar(sketch, lane, &(from..until), Look::Tinted(Token::Ink), words);
+                draw_bar(sketch, lane, &(from..until), Look::Tinted(Token::Ink), label);
                 let bar = lane.during(from, until, lane.plot);
                 let name = Text::soft("rebalance").optional();
                 if bar.w < sketch.width_of(&name) {
@@ -158,37 +168,19 @@ impl Picture<'_> {
         let name = self.world.naming().consumer_name(who.id);
         let colour = colour_of(who.id);
         sketch.hit_area(lane.plot, subjects::consumer(who.id), &name);
-        let mut title = self
-            .consumer_label(sketch, who.id, lane.plot.x - sketch.stage().x - sketch.space.small)
-            .small()
-            .ink(colour)
-            .optional();
+        let title_width = lane.plot.x - sketch.stage().x - sketch.space.small;
+        let mut title =
+            self.consumer_label(sketch, who.id, title_width).small().ink(colour).optional();
         if who.instance.is_some() {
             title = title.then(Text::soft("static").optional());
         }
         sketch.label(title, Place::left_of(lane.plot));
+
         for time in self.times_in(who, Phase::Steady) {
             draw_line(sketch, lane, &time, Style::line(colour, THICK));
         }
         for (batch, time) in self.long_batches(who) {
-            let settings = self.world.settings();
-            let limit = time.start + settings.max_poll_interval.micros();
-            let deadline =
-                if settings.client.has_poll_limit() { time.end.min(limit) } else { time.end };
-            let size = number(batch.records);
-            let words = if batch.is_repeat {
-                Text::new(&format!("the same {size} again")).or(&format!("same {size}"))
-            } else {
-                Text::new(&format!("batch of {size}"))
-            };
-            draw_bar(sketch, lane, &(time.start..deadline), Look::Tinted(colour), words.or(&size));
-            draw_bar(
-                sketch,
-                lane,
-                &(deadline..time.end),
-                Look::Solid(Token::Red),
-                Text::new("too late").or("late"),
-            );
+            self.draw_long_batch(sketch, lane, &batch, time);
         }
         for (phase, look, long, short) in [
             (Phase::Joining, Look::Plain, "asks to join, and waits", "waits"),
@@ -200,9 +192,34 @@ impl Picture<'_> {
             }
         }
         for time in self.absences(who) {
-            let words = if time.end < self.at { "restarts" } else { "down" };
-            draw_bar(sketch, lane, &time, Look::Solid(colour), Text::new(words));
+            let label = if time.end < self.at { "restarts" } else { "down" };
+            draw_bar(sketch, lane, &time, Look::Solid(colour), Text::new(label));
         }
+    }
+
+    /// A bar that turns red where the batch has outlasted `max.poll.interval.ms`.
+    fn draw_long_batch(
+        &self,
+        sketch: &mut Sketch,
+        lane: TimeScale,
+        batch: &Batch,
+        time: Range<Micros>,
+    ) {
+        let settings = self.world.settings();
+        let limit = time.start + settings.max_poll_interval.micros();
+        let deadline =
+            if settings.client.has_poll_limit() { time.end.min(limit) } else { time.end };
+
+        let size = number(batch.records);
+        let label = if batch.is_repeat {
+            Text::new(&format!("the same {size} again")).or(&format!("same {size}"))
+        } else {
+            Text::new(&format!("batch of {size}"))
+        };
+        let in_time = Look::Tinted(colour_of(batch.who));
+        draw_bar(sketch, lane, &(time.start..deadline), in_time, label.or(&size));
+        let too_late = Text::new("too late").or("late");
+        draw_bar(sketch, lane, &(deadline..time.end), Look::Solid(Token::Red), too_late);
     }
 
     /// The batches that kept a consumer from polling, each with its time.
@@ -215,8 +232,11 @@ impl Picture<'_> {
         {
             return long;
         }
-        for (age, batch) in journal.batches.iter().rev().filter(|it| it.who == who.id).enumerate() {
-            let until = if age == 0 && who.busy.is_some() { self.at } else { batch.last_attempt };
+
+        let latest_first = journal.batches.iter().rev().filter(|batch| batch.who == who.id);
+        for (age, batch) in latest_first.enumerate() {
+            let is_in_progress = age == 0 && who.busy.is_some();
+            let until = if is_in_progress { self.at } else { batch.last_attempt };
             if until >= batch.polled + LONG_BATCH {
                 long.push((*batch, batch.polled..until));
             }
@@ -224,12 +244,12 @@ impl Picture<'_> {
         long
     }
 
+    /// The sentence under the timeline, which names the main cause of the pauses.
     fn causes_note(&self) -> Text {
         let world = self.world;
-        let settings = world.settings();
         let pauses = world.pauses(0, self.at);
         let rebalances = count(world.observer.rebalances_since(0), "rebalance");
-        if let Some(note) = self.on_slow_batches() {
+        if let Some(note) = self.note_on_slow_batches() {
             return note.text;
         }
         if world.deploy.size > 0 {
@@ -244,6 +264,7 @@ impl Picture<'_> {
         if pauses.longest == 0 {
             return note_text("Every partition has a consumer.", "");
         }
+
         let cost = format!("{rebalances}; longest pause {}.", length(pauses.longest));
         for who in world.consumers() {
             let name = self.consumer_name(who.id);
@@ -253,7 +274,8 @@ impl Picture<'_> {
                     &format!("That has caused {rebalances}."),
                 );
             }
-            if let Some(absence) = self.absences(who).last().filter(|_| who.instance.is_some()) {
+            let is_static = who.instance.is_some();
+            if is_static && let Some(absence) = self.absences(who).last() {
                 let is_kept = self.kept_until(who, absence) == absence.end;
                 let head = if is_kept {
                     "’s place is kept."
@@ -263,26 +285,33 @@ impl Picture<'_> {
                 return note_text(&(name + head), &cost);
             }
         }
-        let batches = world.consumers().iter().flat_map(|who| self.long_batches(who));
-        let last = world
-            .observer
-            .rebalances
-            .last()
-            .map_or(0..0, |it| it.began..it.ended.unwrap_or(self.at) + 1);
-        let awaited = batches.filter(|(_, time)| last.contains(&time.end) && time.end < self.at);
-        let head = match awaited.max_by_key(|(_, time)| time.end) {
-            _ if self.is_rebalancing() => "The group is in a rebalance.".into(),
-            Some((batch, _)) => {
-                format!("All waited for {}’s batch.", self.consumer_name(batch.who))
-            }
-            None if !self.initial_delays().is_empty() => {
-                let delay = duration(settings.initial_rebalance_delay.micros());
-                format!("The coordinator waited {} × {delay}.", self.initial_delays().len())
-            }
-            None if settings.revoke_time.micros() > 0 => "Nobody reads during cleanup.".into(),
-            None => "No rebalance is under way.".into(),
-        };
-        note_text(&head, &cost)
+        note_text(&self.cause_of_last_pause(), &cost)
+    }
+
+    fn cause_of_last_pause(&self) -> String {
+        let settings = self.world.settings();
+        let initial_delays = self.initial_delays().len();
+        if self.is_rebalancing() {
+            "The group is in a rebalance.".into()
+        } else if let Some(batch) = self.awaited_batch() {
+            format!("All waited for {}’s batch.", self.consumer_name(batch.who))
+        } else if initial_delays > 0 {
+            let delay = duration(settings.initial_rebalance_delay.micros());
+            format!("The coordinator waited {initial_delays} × {delay}.")
+        } else if settings.revoke_time.micros() > 0 {
+            "Nobody reads during cleanup.".into()
+        } else {
+            "No rebalance is under way.".into()
+        }
+    }
+
+    /// The last long batch that ended during the latest rebalance, which had to wait for it.
+    fn awaited_batch(&self) -> Option<Batch> {
+        let rebalance = self.world.observer.rebalances.last()?;
+        let during = rebalance.began..=rebalance.ended.unwrap_or(self.at);
+        let batches = self.world.consumers().iter().flat_map(|who| self.long_batches(who));
+        let awaited = batches.filter(|(_, time)| during.contains(&time.end) && time.end < self.at);
+        awaited.max_by_key(|(_, time)| time.end).map(|(batch, _)| batch)
     }
 }
 
@@ -292,11 +321,11 @@ fn draw_line(sketch: &mut Sketch, lane: TimeScale, time: &Range<Micros>, style: 
 }
 
 /// A bar that covers the lane's line.
-fn draw_bar(sketch: &mut Sketch, lane: TimeScale, time: &Range<Micros>, look: Look, words: Text) {
+fn draw_bar(sketch: &mut Sketch, lane: TimeScale, time: &Range<Micros>, look: Look, label: Text) {
     let bar = lane.during(time.start, time.end, lane.plot);
     if bar.w > THICK {
         sketch.rect(bar, THIN, Style::filled(Token::Card));
-        sketch.labelled_bar(bar, look, words.optional());
+        sketch.labelled_bar(bar, look, label.optional());
     }
 }
 
@@ -315,8 +344,10 @@ mod tests {
                 ("poll", "6"),
                 ("batch", batch),
             ];
-            world(&settings, &[], 40.0).observer.journal.batches.iter().any(|it| it.is_repeat)
+            let world = world(&settings, &[], 40.0);
+            world.observer.journal.batches.iter().any(|batch| batch.is_repeat)
         };
+        // At 1.5 s a record, five records take longer than the 6 s between polls, and three do not.
         assert!(has_repeats("5"));
         assert!(!has_repeats("3"));
     }

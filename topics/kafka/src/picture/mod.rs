@@ -1,5 +1,11 @@
-//! The picture: producers append records to logs, consumers read them, and the coordinator passes
-//! partitions between the consumers.
+//! Draws a run at one moment.
+//!
+//! The usual picture (`Form::Cluster`) has these columns, from left to right: the group
+//! coordinator, the consumers, the partitions' logs, the brokers and the producers. Records enter
+//! the logs on the right, and wires lead from each log to the consumer that reads it. Below is a
+//! *note*: one or two sentences on the most important thing that is going on.
+//!
+//! `Extra` lists the optional layers. Some of them replace this picture with another `Form`.
 
 mod assignment;
 mod broker_notes;
@@ -9,6 +15,8 @@ mod causes;
 mod consumers;
 mod coordinator;
 mod crowd;
+mod lanes;
+mod log_layout;
 mod logs;
 mod names;
 mod note_priority;
@@ -17,6 +25,7 @@ mod one_log;
 mod outcome;
 mod producers;
 mod progress;
+mod reading_notes;
 mod reconciliation;
 mod records;
 mod second_group;
@@ -37,21 +46,21 @@ use crate::types::{ConsumerId, Holder, PartitionId};
 use crate::world::World;
 use draw::scene::{Scene, Token};
 use explainer::{Drawing, Part, View};
-use names::OwnNames;
+use names::CustomNames;
 use sim::{Micros, SECOND};
 use single_records::Story;
 use sketch::sizes::{CELL_CORNER, LINE_HEIGHT};
 use sketch::{Area, Em, Place, Size, Sketch, Style, Text, Track, tint};
 
-/// The widths of the columns, on a desk and on a phone.
-const COORDINATOR_WIDTH: [Em; 2] = [Em(7.6), Em(1.3)];
-const CONSUMERS_WIDTH: [Em; 2] = [Em(8.0), Em(5.9)];
-const PRODUCERS_WIDTH: [Em; 2] = [Em(8.0), Em(4.6)];
-const BROKER_WIDTH: [Em; 2] = [Em(2.8), Em(1.7)];
-/// The share of the width that the consumers' own names may take.
+const COORDINATOR_WIDTH: Length = Length { wide: Em(7.6), phone: Em(1.3) };
+const CONSUMERS_WIDTH: Length = Length { wide: Em(8.0), phone: Em(5.9) };
+const PRODUCERS_WIDTH: Length = Length { wide: Em(8.0), phone: Em(4.6) };
+const BROKER_WIDTH: Length = Length { wide: Em(2.8), phone: Em(1.7) };
+/// The share of the width that consumer names which the user has chosen may take.
 const MAX_NAMES_SHARE: f32 = 0.22;
 const MAX_BROKERS_SHARE: f32 = 0.4;
 const HEADING_HEIGHT: Em = Em(1.6);
+/// The least height of the mechanism, which is all that is above the note.
 const LOWEST_MECHANISM: Em = Em(11.0);
 /// The most height that the mechanism takes for each log or consumer.
 const HIGHEST_ROW: Em = Em(11.0);
@@ -61,12 +70,26 @@ const KEYLESS_FROM: Micros = SECOND;
 /// The partition that a close-up shows, or the last one if there are fewer.
 const CLOSE_UP_ROW: usize = 1;
 
+/// A length that is smaller on a phone.
+#[derive(Clone, Copy)]
+struct Length {
+    wide: Em,
+    phone: Em,
+}
+
+impl Length {
+    fn px(self, sketch: &Sketch) -> f32 {
+        let length = if sketch.size == Size::Phone { self.phone } else { self.wide };
+        length * sketch.em
+    }
+}
+
 explainer::parts! {
     pub enum Extra {
         Producers = Part::button("producers", "Producers").shown_first(),
         Brokers = Part::button("brokers", "Brokers and leaders"),
         Keys = Part::button("keys", "Keys of records"),
-        Bookmarks = Part::button("offsets", "Committed offsets").shown_first(),
+        CommittedOffsets = Part::button("offsets", "Committed offsets").shown_first(),
         Lag = Part::button("lag", "Lag").shown_first(),
         Fetched = Part::button("work", "Records fetched by consumers"),
         Coordinator = Part::button("coordinator", "Group coordinator").shown_first(),
@@ -113,7 +136,7 @@ enum Form {
 }
 
 impl Form {
-    /// The parts with which a step chooses a form.
+    /// The layers with which a step of a lesson chooses a form. The first that is on counts.
     const CHOSEN_BY: &[(Extra, Form)] = &[
         (Extra::Replicas, Form::SingleRecords(Story::Replicas)),
         (Extra::Results, Form::SingleRecords(Story::Commits)),
@@ -160,44 +183,32 @@ struct Picture<'a> {
     at: Micros,
     view: &'a View,
     group: GroupView,
-    own: OwnNames,
+    custom_names: CustomNames,
     /// The partitions from top to bottom.
     rows: Vec<(PartitionId, PartitionView<'a>)>,
     /// The partition with the record that the reader points at.
     lit_log: Option<PartitionId>,
-    /// The consumer for which the others give up partitions, if that is certain.
-    heir: Option<ConsumerId>,
+    /// The one new consumer for which the others give up partitions, if that is certain.
+    next_owner: Option<ConsumerId>,
 }
 
 impl<'a> Picture<'a> {
     fn new(world: &'a World, at: Micros, view: &'a View) -> Picture<'a> {
-        let only = world
-            .cluster()
-            .partitions_by_topic()
-            .take(CLOSE_UP_ROW + 1)
-            .last()
-            .filter(|_| view.parts.has(Extra::CloseUp));
-        let shown =
-            world.cluster().partitions_by_topic().filter(|id| only.is_none_or(|only| only == *id));
+        let ids = || world.cluster().partitions_by_topic();
+        let close_up =
+            if view.parts.has(Extra::CloseUp) { ids().take(CLOSE_UP_ROW + 1).last() } else { None };
+        let shown = ids().filter(|id| close_up.is_none_or(|only| only == *id));
         let rows = shown.filter_map(|id| Some((id, world.partition(id)?))).collect();
-        let record = view.lit().filter(|it| SubjectKind::Record.includes(*it));
-        let lit_log = record.and_then(|it| Some(place_of(world, it.id.checked_sub(1)?)?.0));
-        let mut newcomers = world
-            .consumers()
-            .iter()
-            .filter(|it| it.is_running() && !it.claims.iter().any(|claim| claim.ready));
-        let moves_few = world.settings().is_sticky() && !world.settings().is_eager();
-        let heir =
-            newcomers.next().filter(|_| moves_few && newcomers.next().is_none()).map(|it| it.id);
+
         Picture {
             world,
             at,
             view,
             group: world.system.group_view(),
-            own: OwnNames::of(world),
+            custom_names: CustomNames::of(world),
             rows,
-            lit_log,
-            heir,
+            lit_log: partition_of_lit_record(world, view),
+            next_owner: sole_newcomer(world),
         }
     }
 
@@ -209,6 +220,7 @@ impl<'a> Picture<'a> {
         if self.is_one_log() {
             return self.draw_one_log(sketch);
         }
+
         let rows = self.rows.len().max(self.world.consumers().len()).max(2);
         let [mechanism, note, strip, legend] = sketch.stage().rows(
             sketch.space.medium,
@@ -221,84 +233,74 @@ impl<'a> Picture<'a> {
                 sketch.lines(2).optional().only_if(self.shows(Extra::Legend)),
             ],
         );
+
         self.draw_mechanism(sketch, mechanism, note);
         if !strip.is_empty() {
             self.draw_strip(sketch, strip);
         }
         if !legend.is_empty() {
-            let words = "Frame: position. Ribbon: committed offset. Pale: processed. Red outline: \
+            let key = "Frame: position. Ribbon: committed offset. Pale: processed. Red outline: \
                          nobody reads.";
-            sketch.label(Text::soft(words).wrapping().optional(), Place::inside(legend));
+            sketch.label(Text::soft(key).wrapping().optional(), Place::inside(legend));
         }
     }
 
-    fn draw_mechanism(&self, sketch: &mut Sketch, area: Area, note: Area) {
-        let is_phone = sketch.size == Size::Phone;
-        let width = |widths: [Em; 2]| widths[usize::from(is_phone)] * sketch.em;
-        let brokers_width = (width(BROKER_WIDTH) * self.world.cluster().brokers.len() as f32)
-            .min(MAX_BROKERS_SHARE * area.w);
+    /// Splits the area of the mechanism into its columns. Those that are hidden are empty.
+    fn columns(&self, sketch: &Sketch, area: Area) -> [Area; 5] {
+        let broker_count = self.world.cluster().brokers.len() as f32;
+        let brokers_width =
+            (BROKER_WIDTH.px(sketch) * broker_count).min(MAX_BROKERS_SHARE * area.w);
         let names_width = self.seats_width(sketch, MAX_NAMES_SHARE * area.w, area.h);
-        let [coordinator, consumers, _, partitions, brokers, producers] = area.columns(
-            0.0,
-            [
-                Track::fixed(width(COORDINATOR_WIDTH)).only_if(self.shows(Extra::Coordinator)),
-                Track::fixed(width(CONSUMERS_WIDTH).max(names_width)),
-                Track::fixed(sketch.space.huge),
-                Track::rest().at_least(area.w / 4.0),
-                Track::fixed(brokers_width).only_if(self.has_brokers(sketch.size)),
-                Track::fixed(width(PRODUCERS_WIDTH))
-                    .optional()
-                    .only_if(self.shows(Extra::Producers)),
-            ],
-        );
-        // On a desk, the note leaves the room below the consumers to them.
-        let (consumers, note) = match sketch.size {
-            Size::Desk if sketch.has_note_room() => {
-                (consumers.in_row(area.union(note)), note.right_part(area.right() - partitions.x))
-            }
-            _ => (consumers, note),
-        };
-        let billing_height = (second_group::PANEL_HEIGHT * sketch.em).min(consumers.h / 3.0);
-        let (consumers, billing) = match self.has_second_group() {
-            true => (
-                consumers.top_part(consumers.h - billing_height - sketch.space.medium),
-                consumers.bottom_part(billing_height),
-            ),
-            false => (consumers, Area::default()),
-        };
+        let tracks = [
+            Track::fixed(COORDINATOR_WIDTH.px(sketch)).only_if(self.shows(Extra::Coordinator)),
+            Track::fixed(CONSUMERS_WIDTH.px(sketch).max(names_width)),
+            Track::fixed(sketch.space.huge),
+            Track::rest().at_least(area.w / 4.0),
+            Track::fixed(brokers_width).only_if(self.has_brokers(sketch.size)),
+            Track::fixed(PRODUCERS_WIDTH.px(sketch))
+                .optional()
+                .only_if(self.shows(Extra::Producers)),
+        ];
+        let [coordinator, consumers, _wires, partitions, brokers, producers] =
+            area.columns(0.0, tracks);
+        [coordinator, consumers, partitions, brokers, producers]
+    }
+
+    fn draw_mechanism(&self, sketch: &mut Sketch, area: Area, mut note: Area) {
+        let is_phone = sketch.size == Size::Phone;
+        let [coordinator, mut consumers, partitions, brokers, producers] =
+            self.columns(sketch, area);
+
+        // On a large screen, the consumers' column reaches down beside the note.
+        if sketch.size == Size::Desk && sketch.has_note_room() {
+            consumers = consumers.in_row(area.union(note));
+            note = note.right_part(area.right() - partitions.x);
+        }
+        let mut second_group = Area::default();
+        if self.has_second_group() {
+            let height = (second_group::PANEL_HEIGHT * sketch.em).min(consumers.h / 3.0);
+            second_group = consumers.bottom_part(height);
+            consumers = consumers.top_part(consumers.h - height - sketch.space.medium);
+        }
+
+        // On a phone, the coordinator takes the place of the consumers' heading.
         let is_coordinator_on_top = is_phone && !coordinator.is_empty();
         let top = if is_coordinator_on_top { coordinator::HEIGHT_ON_TOP } else { HEADING_HEIGHT };
         let (heading, panel) = consumers.split_top(top * sketch.em);
         if !is_coordinator_on_top {
-            sketch.label(
-                self.consumers_heading(sketch, heading.w),
-                Place::at(heading.top_part(LINE_HEIGHT * sketch.em).middle()),
-            );
+            let middle = heading.top_part(LINE_HEIGHT * sketch.em).middle();
+            sketch.label(self.consumers_heading(sketch, heading.w), Place::at(middle));
         }
         let panel = self.draw_panel(sketch, panel);
         let seats = self.seats(sketch, panel);
 
-        let topic = self.world.naming().topic_heading();
-        let above_logs = if !brokers.is_empty() {
-            brokers::HEAD_HEIGHT * sketch.em
-        } else if topic.is_some() || (is_phone && !producers.is_empty()) {
-            HEADING_HEIGHT * sketch.em
-        } else {
-            0.0
-        };
-        if let Some(topic) = topic {
-            let title = partitions.top_part(LINE_HEIGHT * sketch.em);
-            sketch.label(sketch.clipped(Text::name(&topic), title.w), Place::left_in(title));
-        }
-        let (_, partitions) = partitions.split_top(above_logs);
-        // The lowest wire keeps clear of the note's rule.
-        let (partitions, _) =
-            partitions.split_bottom(if is_phone { sketch.space.medium } else { 0.0 });
+        let partitions = self.draw_topic_heading(sketch, partitions, brokers, producers);
         let logs = self.logs(sketch, partitions);
         if self.has_second_group() {
-            self.draw_second_group(sketch, billing, &logs);
+            self.draw_second_group(sketch, second_group, &logs);
         }
         self.draw_partitions(sketch, partitions, &logs, &seats);
+
         if !producers.is_empty() {
             self.draw_producers(sketch, producers, &logs);
         }
@@ -317,24 +319,52 @@ impl<'a> Picture<'a> {
         self.draw_note(sketch, note, &logs, &[]);
     }
 
-    fn consumers_heading(&self, sketch: &Sketch, width: f32) -> Text {
-        let name = match self.world.consumers().len() {
-            _ if self.has_second_group() => {
-                return self.group_label(sketch, FIRST_GROUP, width).shrinking();
-            }
-            1 => "Consumer",
-            _ => "Consumers",
+    /// Writes the topic's name over the partitions' column, if it has a heading. Returns the room
+    /// for the logs, which begins below the headings of the `brokers` and `producers` too.
+    fn draw_topic_heading(
+        &self,
+        sketch: &mut Sketch,
+        column: Area,
+        brokers: Area,
+        producers: Area,
+    ) -> Area {
+        let is_phone = sketch.size == Size::Phone;
+        let topic = self.world.naming().topic_heading();
+        let headings_height = if !brokers.is_empty() {
+            brokers::HEAD_HEIGHT * sketch.em
+        } else if topic.is_some() || (is_phone && !producers.is_empty()) {
+            HEADING_HEIGHT * sketch.em
+        } else {
+            0.0
         };
+        if let Some(topic) = topic {
+            let title = column.top_part(LINE_HEIGHT * sketch.em);
+            sketch.label(sketch.clipped(Text::name(&topic), title.w), Place::left_in(title));
+        }
+
+        // The lowest wire keeps clear of the line above the note.
+        let bottom_margin = if is_phone { sketch.space.medium } else { 0.0 };
+        let (_, below_headings) = column.split_top(headings_height);
+        let (logs, _) = below_headings.split_bottom(bottom_margin);
+        logs
+    }
+
+    fn consumers_heading(&self, sketch: &Sketch, width: f32) -> Text {
+        if self.has_second_group() {
+            return self.group_label(sketch, FIRST_GROUP, width).shrinking();
+        }
+        let name = if self.world.consumers().len() == 1 { "Consumer" } else { "Consumers" };
         Text::name(name).shrinking()
     }
 
+    /// The partitions to mark as getting no key.
     fn keyless(&self) -> Vec<PartitionId> {
         if self.at < KEYLESS_FROM { Vec::new() } else { self.world.keyless() }
     }
 
-    /// Makes an area a partition that can be pointed at. It also glows while something that belongs
-    /// to it is lit.
-    fn partition_thing(
+    /// Lets the user point at a partition in this area. The area also glows while the user points at
+    /// the partition's owner, leader or topic, or at one of its keys or records.
+    fn partition_hit_area(
         &self,
         sketch: &mut Sketch,
         area: Area,
@@ -360,11 +390,11 @@ impl<'a> Picture<'a> {
         sketch.hit_area(area, subjects::partition(id), &self.world.naming().partition_name(id));
     }
 
+    /// The partition of the first topic to which records with this key go.
     fn first_topic_partition_of(&self, key: u32) -> Option<PartitionId> {
         let partitions = &self.world.cluster().topics.first()?.partitions;
-        partitions
-            .get(self.world.settings().partition_for(key, partitions.len().max(1) as u32) as usize)
-            .copied()
+        let number = self.world.settings().partition_for(key, partitions.len().max(1) as u32);
+        partitions.get(number as usize).copied()
     }
 
     /// Whether the group should read a partition, but nobody does.
@@ -377,13 +407,35 @@ impl<'a> Picture<'a> {
     }
 
     /// The consumer that has given up a partition which nobody owns now.
-    fn giver(&self, partition: PartitionView) -> Option<&'a Consumer> {
-        self.world
-            .consumer(previous_owner(partition)?)
-            .filter(|_| partition.holder() == Holder::Nobody)
+    fn released_by(&self, partition: PartitionView) -> Option<&'a Consumer> {
+        if partition.holder() != Holder::Nobody {
+            return None;
+        }
+        self.world.consumer(previous_owner(partition)?)
     }
 }
 
+fn partition_of_lit_record(world: &World, view: &View) -> Option<PartitionId> {
+    let subject = view.lit().filter(|subject| SubjectKind::Record.includes(*subject))?;
+    // Subjects number records from 1.
+    let (partition, _offset) = place_of(world, subject.id.checked_sub(1)?)?;
+    Some(partition)
+}
+
+/// The only running consumer that reads nothing yet. `None` also if the assignor or the protocol
+/// may move partitions between the other consumers.
+fn sole_newcomer(world: &World) -> Option<ConsumerId> {
+    if !world.settings().is_sticky() || world.settings().is_eager() {
+        return None;
+    }
+    let mut newcomers = world.consumers().iter().filter(|consumer| {
+        consumer.is_running() && !consumer.claims.iter().any(|claim| claim.ready)
+    });
+    let first = newcomers.next()?;
+    if newcomers.next().is_none() { Some(first.id) } else { None }
+}
+
+/// The last consumer that owned the partition before its present holder.
 fn previous_owner(partition: PartitionView) -> Option<ConsumerId> {
     partition.history.holds.iter().rev().skip(1).find_map(|hold| hold.holder.owner())
 }

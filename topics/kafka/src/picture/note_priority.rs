@@ -1,5 +1,8 @@
-//! Which note the picture shows. A note says only whether it is true; when it is wanted is decided
-//! here alone.
+//! Chooses the note: the sentence under the picture, on the most important thing that is going on.
+//!
+//! Each `note_on_…` method, defined in the other files, returns its note whenever that is true. The
+//! tables here rank them, and add a condition for each rank. The *actor* is the consumer that the
+//! user's latest action has started, stopped or frozen.
 
 use super::logs::MOVE_IS_NEWS;
 use super::notes::Note;
@@ -8,20 +11,21 @@ use crate::observer::invariants::Invariant;
 use explainer::Verdict;
 use sim::{Micros, SECOND};
 
+/// For how long an action, or a broken invariant, counts as new.
 const ACTION_IS_NEWS: Micros = 2 * SECOND;
 const VIOLATION_IS_NEWS: Micros = 3 * SECOND;
-/// These parts have their own notes on the result of an action.
+/// These layers have their own notes on the result of an action.
 const WITH_OWN_RESULT: [Extra; 4] =
     [Extra::Readers, Extra::WholeLogs, Extra::ShareNote, Extra::Numbers];
 
-/// When a note has a certain rank.
+/// The condition under which a row of the tables applies.
 #[derive(Clone, Copy)]
 enum When {
     Always,
     ActionIsNew,
     /// The brokers have just lost a record, or stored one twice.
     LossIsNew,
-    /// Only a consumer has just skipped or repeated one.
+    /// A consumer has just skipped or repeated a record, and `LossIsNew` does not hold.
     SkipOrRepeatIsNew,
     PartitionHasNoLeader,
     /// The latest action waits for a session to end, or for partitions to move to other consumers.
@@ -35,48 +39,49 @@ enum When {
 type Rule<'a> = (When, fn(&Picture<'a>) -> Option<Note>);
 
 impl<'a> Picture<'a> {
-    /// The first note that is wanted and true is shown. A note can have several ranks.
+    /// The first note whose condition holds, and which is true, is shown. A note can have several
+    /// rows.
     const NOTES_BY_PRIORITY: [Rule<'a>; 26] = [
         // What has just happened.
-        (When::ActionIsNew, Self::on_action),
-        (When::LossIsNew, Self::on_damage),
-        (When::SkipOrRepeatIsNew, Self::on_records),
+        (When::ActionIsNew, Self::note_on_action),
+        (When::LossIsNew, Self::note_on_damage),
+        (When::SkipOrRepeatIsNew, Self::note_on_records),
         // What holds the system up.
-        (When::PartitionHasNoLeader, Self::on_damage),
-        (When::Always, Self::on_brokers),
-        (When::Always, Self::on_slow_batches),
-        (When::ActionIsHeldUp, Self::on_actor),
-        (When::Always, Self::on_deploy_step),
-        (When::Always, Self::on_unread),
-        (When::Always, Self::on_newcomer),
-        (When::Always, Self::on_members),
+        (When::PartitionHasNoLeader, Self::note_on_damage),
+        (When::Always, Self::note_on_brokers),
+        (When::Always, Self::note_on_slow_batches),
+        (When::ActionIsHeldUp, Self::note_on_actor),
+        (When::Always, Self::note_on_deploy_step),
+        (When::Always, Self::note_on_unread),
+        (When::Always, Self::note_on_newcomer),
+        (When::Always, Self::note_on_members),
         // What is going on.
-        (When::ActionIsUnderWay, Self::on_actor),
-        (When::ActionEndedPlainly, Self::on_actor),
-        (When::Always, Self::on_rebalance),
+        (When::ActionIsUnderWay, Self::note_on_actor),
+        (When::ActionEndedPlainly, Self::note_on_actor),
+        (When::Always, Self::note_on_rebalance),
         // What the run has shown.
-        (When::Always, Self::on_damage),
-        (When::Always, Self::on_records),
-        (When::Always, Self::on_back_pressure),
-        (When::Always, Self::on_second_group),
-        (When::Always, Self::on_poll_timeouts),
-        (When::Always, Self::on_stopped_producers),
-        (When::Always, Self::on_deploy),
-        (When::ConsumersAreIdle, Self::on_hot_key),
-        (When::Always, Self::on_idle),
-        (When::Always, Self::on_outcome),
-        (When::Always, Self::on_shares),
+        (When::Always, Self::note_on_damage),
+        (When::Always, Self::note_on_records),
+        (When::Always, Self::note_on_back_pressure),
+        (When::Always, Self::note_on_second_group),
+        (When::Always, Self::note_on_poll_timeouts),
+        (When::Always, Self::note_on_stopped_producers),
+        (When::Always, Self::note_on_deploy),
+        (When::ConsumersAreIdle, Self::note_on_hot_key),
+        (When::Always, Self::note_on_idle),
+        (When::Always, Self::note_on_outcome),
+        (When::Always, Self::note_on_shares),
         // How to read the picture.
-        (When::Always, Self::on_reading),
+        (When::Always, Self::note_on_reading),
     ];
 
-    /// Those that a picture with a story of its own shows, too.
+    /// The notes that can also interrupt the pictures of single records, which have their own.
     const NOTES_ON_ACTIONS: [Rule<'a>; 5] = [
-        (When::ActionIsNew, Self::on_action),
-        (When::ActionIsHeldUp, Self::on_actor),
-        (When::Always, Self::on_deploy_step),
-        (When::ActionIsUnderWay, Self::on_actor),
-        (When::ActionEndedPlainly, Self::on_actor),
+        (When::ActionIsNew, Self::note_on_action),
+        (When::ActionIsHeldUp, Self::note_on_actor),
+        (When::Always, Self::note_on_deploy_step),
+        (When::ActionIsUnderWay, Self::note_on_actor),
+        (When::ActionEndedPlainly, Self::note_on_actor),
     ];
 
     pub(super) fn most_urgent_note(&self) -> Option<Note> {
@@ -88,14 +93,15 @@ impl<'a> Picture<'a> {
     }
 
     pub(super) fn note_on_new_action(&self) -> Option<Note> {
-        self.first_note(&[(When::ActionIsNew, Self::on_action)])
+        self.first_note(&[(When::ActionIsNew, Self::note_on_action)])
     }
 
     fn first_note(&self, rules: &[Rule<'a>]) -> Option<Note> {
-        rules.iter().filter(|(when, _)| self.is_time(*when)).find_map(|(_, note)| note(self))
+        let mut applicable = rules.iter().filter(|(when, _)| self.holds(*when));
+        applicable.find_map(|(_, note)| note(self))
     }
 
-    fn is_time(&self, when: When) -> bool {
+    fn holds(&self, when: When) -> bool {
         let world = self.world;
         match when {
             When::Always => true,
@@ -106,7 +112,7 @@ impl<'a> Picture<'a> {
             When::SkipOrRepeatIsNew => {
                 let is_new =
                     self.is_news(Invariant::Processed) || self.is_news(Invariant::ProcessedOnce);
-                is_new && !self.is_time(When::LossIsNew)
+                is_new && !self.holds(When::LossIsNew)
             }
             When::PartitionHasNoLeader => {
                 self.rows.iter().any(|(id, _)| world.cluster().leader(*id).is_none())
@@ -120,6 +126,7 @@ impl<'a> Picture<'a> {
         }
     }
 
+    /// Whether an invariant has just been broken.
     fn is_news(&self, check: Invariant) -> bool {
         let verdict = self.world.observer.invariants.broken.verdict(check);
         matches!(verdict, Verdict::Broken(at, _) if self.at < at + VIOLATION_IS_NEWS)
@@ -131,11 +138,12 @@ impl<'a> Picture<'a> {
         if silent.is_some_and(|member| member.who == Some(who.id)) {
             return true;
         }
+
         let waits_for_session = who.is_running() && who.claims.is_empty() && silent.is_some();
-        // An eager stop, and a hand-over to this consumer, are told from the side of the unread
-        // partitions.
-        let is_about_partitions =
-            who.is_running() && (self.world.settings().is_eager() || self.heir == Some(who.id));
+        // If the whole group stops, or partitions are handed over to the actor, the note on unread
+        // partitions explains it better.
+        let is_about_partitions = who.is_running()
+            && (self.world.settings().is_eager() || self.next_owner == Some(who.id));
         let is_any_unread = self.rows.iter().any(|(_, partition)| self.is_unread(*partition));
         let waits_for_moves = !is_about_partitions && self.is_actions_rebalance() && is_any_unread;
         (waits_for_session || waits_for_moves) && !self.world.deploy.is_under_way()
@@ -148,7 +156,7 @@ impl<'a> Picture<'a> {
             || self.world.system.start_time(who.id).is_some()
     }
 
-    /// Poll timeouts cause rebalances, too.
+    /// Whether a rebalance is under way that the action has caused, and not a poll timeout.
     fn is_actions_rebalance(&self) -> bool {
         self.is_rebalancing() && self.world.observer.poll_timeouts == 0
     }
@@ -164,7 +172,7 @@ impl<'a> Picture<'a> {
         })
     }
 
-    /// Whether the run has more to tell than that an action has ended.
+    /// Whether there is something more important to say than that an action has ended.
     fn has_finding(&self) -> bool {
         let world = self.world;
         let have_producers_stopped =

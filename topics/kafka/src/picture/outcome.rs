@@ -1,5 +1,5 @@
-//! Notes on what a run has come to, so that its last frame still shows the consequence of a setting
-//! or an action.
+//! The notes (the sentences under the picture) that sum up a run, so that its last frame still shows
+//! the consequence of a setting or an action. Each is `None` if it does not apply.
 
 use super::notes::{Note, note_text};
 use super::{Extra, Picture};
@@ -8,25 +8,30 @@ use explainer::words::{count, duration, number};
 
 impl Picture<'_> {
     /// Batches outlast `max.poll.interval.ms`, or would have if the backlog had gone on growing.
-    pub(super) fn on_slow_batches(&self) -> Option<Note> {
+    pub(super) fn note_on_slow_batches(&self) -> Option<Note> {
         let world = self.world;
         let settings = world.settings();
-        let head = match world.observer.poll_timeouts {
-            _ if !settings.is_full_batch_too_slow() => return None,
-            0 if world.producers_stopped().and(world.overload()).is_none() => return None,
-            0 => "A backlog will cause poll timeouts.".into(),
-            timeouts => format!("Slow batches: {}.", count(timeouts, "poll timeout")),
+        if !settings.is_full_batch_too_slow() {
+            return None;
+        }
+        let timeouts = world.observer.poll_timeouts;
+        let head = if timeouts > 0 {
+            format!("Slow batches: {}.", count(timeouts, "poll timeout"))
+        } else if world.producers_stopped().is_some() && world.overload().is_some() {
+            "A backlog will cause poll timeouts.".into()
+        } else {
+            return None;
         };
+
         let batch = duration(settings.full_batch_time());
         let limit = duration(settings.max_poll_interval.micros());
         let long = format!("A full batch takes {batch}; max.poll.interval.ms allows {limit}.");
-        Some(Note::plain(
-            note_text(&head, &long)
-                .or(&format!("A full batch takes {batch}; the limit is {limit}.")),
-        ))
+        let short = format!("A full batch takes {batch}; the limit is {limit}.");
+        Some(Note::plain(note_text(&head, &long).or(&short)))
     }
 
-    pub(super) fn on_poll_timeouts(&self) -> Option<Note> {
+    /// Counts the poll timeouts, once the producers have stopped.
+    pub(super) fn note_on_poll_timeouts(&self) -> Option<Note> {
         self.world.producers_stopped()?;
         match self.world.observer.poll_timeouts {
             0 => None,
@@ -38,7 +43,7 @@ impl Picture<'_> {
     }
 
     /// Sums up a run in which something has stopped a partition.
-    pub(super) fn on_outcome(&self) -> Option<Note> {
+    pub(super) fn note_on_outcome(&self) -> Option<Note> {
         let world = self.world;
         if world.producers_stopped().is_none() && self.at < world.system.producers.until {
             return None;
@@ -55,6 +60,7 @@ impl Picture<'_> {
         Some(self.with_costs(&head))
     }
 
+    /// A note whose detail counts the rebalances and the repeated records.
     fn with_costs(&self, head: &str) -> Note {
         let rebalances = count(self.world.observer.rebalances_since(0), "rebalance");
         let repeats = count(self.world.observer.stats.again, "record");

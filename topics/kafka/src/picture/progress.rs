@@ -1,4 +1,5 @@
-//! Notes that follow the latest action to its result, and say what the group waits for meanwhile.
+//! The notes (the sentences under the picture) that follow the user's latest action to its result,
+//! and say what the group waits for meanwhile. Each is `None` if it does not apply.
 
 use super::Picture;
 use super::notes::{Note, note};
@@ -10,40 +11,45 @@ use crate::types::{ConsumerId, Phase};
 use explainer::words::{count, number};
 use sim::{Micros, SECOND};
 
+/// Actions number consumers from 1.
+fn consumer_numbered(number: u32) -> ConsumerId {
+    ConsumerId((number - 1) as u16)
+}
+
 impl Picture<'_> {
-    pub(super) fn on_action(&self) -> Option<Note> {
+    /// Says what the latest action has done.
+    pub(super) fn note_on_action(&self) -> Option<Note> {
         let world = self.world;
         let head = match world.observer.latest_action.as_ref()? {
-            Action::Deploy => return self.on_deploy_step(),
+            Action::Deploy => return self.note_on_deploy_step(),
             Action::Rate(rate) if world.producers_stopped().is_none() => {
                 format!("Producers send {} a second.", count(*rate, "record"))
             }
             Action::Grow(_, more) => format!("The topic gets {}.", count(*more, "more partition")),
-            Action::Fail(broker) => return self.on_broker_action(*broker, "has failed"),
-            Action::Repair(broker) => return self.on_broker_action(*broker, "starts again"),
-            Action::Wipe(broker) => return self.on_broker_action(*broker, "has lost its disk"),
+            Action::Fail(broker) => return self.note_on_broker_action(*broker, "has failed"),
+            Action::Repair(broker) => return self.note_on_broker_action(*broker, "starts again"),
+            Action::Wipe(broker) => {
+                return self.note_on_broker_action(*broker, "has lost its disk");
+            }
             Action::Replace(broker) => {
-                return self.on_broker_action(*broker, "starts with an empty disk");
+                return self.note_on_broker_action(*broker, "starts with an empty disk");
             }
             Action::Subscribe(who, _) | Action::Unsubscribe(who, _) => {
-                format!(
-                    "{}’s subscription changes.",
-                    self.consumer_name(ConsumerId((who - 1) as u16))
-                )
+                format!("{}’s subscription changes.", self.consumer_name(consumer_numbered(*who)))
             }
             Action::Slow(..) if world.producers_stopped().is_some() && world.unprocessed() == 0 => {
                 "No record is left to be slow.".into()
             }
             Action::Slow(who, _) => {
-                format!("{} gets a slow record.", self.consumer_name(ConsumerId((who - 1) as u16)))
+                format!("{} gets a slow record.", self.consumer_name(consumer_numbered(*who)))
             }
-            _ => return self.on_actor(),
+            _ => return self.note_on_actor(),
         };
         note(&head, "", None)
     }
 
     /// How far the latest action has come with the consumer that it concerns.
-    pub(super) fn on_actor(&self) -> Option<Note> {
+    pub(super) fn note_on_actor(&self) -> Option<Note> {
         self.on_progress_of(self.actor()?)
     }
 
@@ -55,15 +61,16 @@ impl Picture<'_> {
         else {
             return None;
         };
-        self.world.consumer(ConsumerId((who - 1) as u16))
+        self.world.consumer(consumer_numbered(*who))
     }
 
     fn on_progress_of(&self, who: &Consumer) -> Option<Note> {
         let world = self.world;
-        let is_member = self.group.members.iter().any(|it| it.who == Some(who.id));
+        let is_member = self.group.members.iter().any(|member| member.who == Some(who.id));
         let has_closed = world.has_closed(who.id);
-        let share = world.partitions().filter(|partition| partition.is_of(who.id)).count();
+        let share = world.partitions().filter(|partition| partition.is_read_by(who.id)).count();
         let reads = format!("now reads {}", count(share, "partition"));
+
         let state = match who.phase {
             Phase::Down if has_closed && is_member && who.instance.is_some() => {
                 "is gone, but the place is kept"
@@ -73,25 +80,36 @@ impl Picture<'_> {
             Phase::Down if is_member => "is down, but still a member",
             Phase::Down => "is down, and out of the group",
             Phase::Hung => "is frozen",
-            _ if who.process.closing => "is shutting down",
-            _ if share > 0 => &reads,
-            _ if world.system.is_rebalancing() => "joins, and has no partition yet",
-            _ if self.silent_member().is_some() => "has no partition yet",
-            _ => return self.on_idle(),
+            Phase::Finding | Phase::Joining | Phase::Syncing | Phase::Steady | Phase::Revoking => {
+                if who.process.closing {
+                    "is shutting down"
+                } else if share > 0 {
+                    &reads
+                } else if world.system.is_rebalancing() {
+                    "joins, and has no partition yet"
+                } else if self.silent_member().is_some() {
+                    "has no partition yet"
+                } else {
+                    return self.note_on_idle();
+                }
+            }
         };
-        let rebalance = world.observer.rebalances.last().filter(|it| {
-            it.ended > Some(world.observer.last_action) && !world.system.is_rebalancing()
-        });
-        let result = rebalance
-            .map(|it| format!("The rebalance has moved {}.", count(it.moved, "partition")));
-        note(
-            &format!("{} {state}.", self.consumer_name(who.id)),
-            &self.wait(who).or(result).unwrap_or_default(),
-            None,
-        )
+
+        let detail = self.wait(who).or_else(|| self.rebalance_result()).unwrap_or_default();
+        note(&format!("{} {state}.", self.consumer_name(who.id)), &detail, None)
     }
 
-    pub(super) fn on_deploy_step(&self) -> Option<Note> {
+    /// A sentence on the rebalance that has ended since the latest action, if the group is stable.
+    fn rebalance_result(&self) -> Option<String> {
+        let rebalance = self.world.observer.rebalances.last()?;
+        if rebalance.ended? <= self.world.observer.last_action || self.world.system.is_rebalancing()
+        {
+            return None;
+        }
+        Some(format!("The rebalance has moved {}.", count(rebalance.moved, "partition")))
+    }
+
+    pub(super) fn note_on_deploy_step(&self) -> Option<Note> {
         let world = self.world;
         let progress = world.deploy.progress()?;
         let (who, doing) = match world.deploy.current {
@@ -104,6 +122,7 @@ impl Picture<'_> {
             Some((_, Stage::Joining(new))) => (new, "adds"),
             Some((old, Stage::Booting(_) | Stage::Leaving)) => (old, "replaces"),
         };
+
         let name = self.consumer_name(who);
         if world.deploy_blocker().is_some() {
             return note(
@@ -122,22 +141,29 @@ impl Picture<'_> {
         if let Some(start) = world.system.start_time(who.id) {
             return Some(format!("The new process starts in {} s.", self.seconds_until(start)));
         }
-        let words = match self.session_wait() {
-            _ if who.process.closing => "The work in hand is finished first.",
-            Some(wait) => return Some(wait),
-            None if world.shares().is_empty() => "No consumer is left to read.",
-            None if !self.is_rebalancing() => return None,
-            None if world.consumers().iter().any(|it| {
-                world.history_of(it).late_since.is_some() && it.slow_record().is_some()
-            }) =>
-            {
-                "The rebalance waits for a slow record."
-            }
-            None => "Heartbeats carry news of the rebalance.",
+        if who.process.closing {
+            return Some("The work in hand is finished first.".into());
+        }
+        if let Some(wait) = self.session_wait() {
+            return Some(wait);
+        }
+
+        let delays_rebalance = |member: &Consumer| {
+            world.history_of(member).late_since.is_some() && member.slow_record().is_some()
         };
-        Some(words.into())
+        let sentence = if world.shares().is_empty() {
+            "No consumer is left to read."
+        } else if !self.is_rebalancing() {
+            return None;
+        } else if world.consumers().iter().any(|member| delays_rebalance(member)) {
+            "The rebalance waits for a slow record."
+        } else {
+            "Heartbeats carry news of the rebalance."
+        };
+        Some(sentence.into())
     }
 
+    /// A sentence on the wait for a coordinator, or for the end of a silent member's session.
     fn session_wait(&self) -> Option<String> {
         if self.world.cluster().coordinator.is_none() {
             return Some("The group’s coordinator is down.".into());
@@ -151,18 +177,20 @@ impl Picture<'_> {
         ))
     }
 
-    /// A member that sends no heartbeats, and has not asked to leave: that of the latest action, if
-    /// there is a choice.
+    /// A member that sends no heartbeats, and has not asked to leave. Of several, it prefers the one
+    /// that the latest action concerns.
     pub(super) fn silent_member(&self) -> Option<&MemberView> {
         let is_silent = |who: &Consumer| {
-            who.phase == Phase::Hung
-                || (!who.is_running() && (who.instance.is_some() || !self.world.has_closed(who.id)))
+            // A static member stays in the group even when it closes properly.
+            let has_left = who.instance.is_none() && self.world.has_closed(who.id);
+            who.phase == Phase::Hung || (!who.is_running() && !has_left)
         };
-        let members = self.group.members.iter();
-        let silent = members.filter(|it| {
-            it.is_replaced || it.who.and_then(|who| self.world.consumer(who)).is_some_and(is_silent)
+        let silent = self.group.members.iter().filter(|member| {
+            let consumer = member.who.and_then(|who| self.world.consumer(who));
+            member.is_replaced || consumer.is_some_and(is_silent)
         });
-        silent.max_by_key(|it| it.who == self.actor().map(|who| who.id))
+        let actor = self.actor().map(|who| who.id);
+        silent.max_by_key(|member| member.who == actor)
     }
 
     pub(super) fn seconds_until(&self, moment: Micros) -> String {

@@ -1,8 +1,10 @@
-//! Billing, the second group: its gear, and under each log a lane with what it has skipped and
-//! read.
+//! Draws the second consumer group, which reads the same topic with its own offsets. It has a gear
+//! in a panel below the first group, and a thin lane under each log: hatched in red where it has
+//! skipped records, and filled where it has read them.
 
 use super::Picture;
-use super::logs::{Log, draw_ribbon};
+use super::log_layout::Log;
+use super::logs::draw_ribbon;
 use crate::names::SECOND_GROUP;
 use draw::scene::Token;
 use explainer::words::number;
@@ -26,20 +28,17 @@ impl Picture<'_> {
             self.group_label(sketch, SECOND_GROUP, name.w).ink(COLOUR).shrinking(),
             Place::inside(name),
         );
+
         let outline = Style::line(Token::Line, THIN);
-        sketch.rect(
-            panel,
-            CARD_CORNER * sketch.em,
-            if has_started { outline } else { outline.dashed() },
-        );
+        let outline = if has_started { outline } else { outline.dashed() };
+        sketch.rect(panel, CARD_CORNER * sketch.em, outline);
         let look = if has_started { Look::Tinted(COLOUR) } else { Look::Ghost(COLOUR) };
-        sketch.gear(
-            panel.middle(),
-            panel.inset(sketch.space.small).shorter_side() / 2.0,
-            0.0,
-            look,
-        );
-        logs.iter().for_each(|log| self.draw_second_lane(sketch, log));
+        let radius = panel.inset(sketch.space.small).shorter_side() / 2.0;
+        sketch.gear(panel.middle(), radius, 0.0, look);
+
+        for log in logs {
+            self.draw_second_lane(sketch, log);
+        }
     }
 
     fn draw_second_lane(&self, sketch: &mut Sketch, log: &Log) {
@@ -48,20 +47,21 @@ impl Picture<'_> {
         let lane = log.second_lane.bottom_part(0.8 * log.second_lane.h);
         let skipped = log.cells(log.partition.base, bookmark.began).in_row(lane);
         let read = log.cells(bookmark.began, bookmark.committed).in_row(lane);
+
         if !skipped.is_empty() {
             sketch.rect(skipped, THIN, Style::line(Token::Red, HAIRLINE));
             sketch.hatch(skipped, HATCH_STEP_PX, Style::line(faded(Token::Red), HAIRLINE));
             let records = number(bookmark.began.saturating_sub(log.partition.base));
-            let words =
+            let label =
                 Text::name(&format!("{name} skipped {records}")).or(&format!("skipped {records}"));
             sketch
-                .label(words.small().ink(Token::Red).on_patch().optional(), Place::inside(skipped));
+                .label(label.small().ink(Token::Red).on_patch().optional(), Place::inside(skipped));
         }
         sketch.rect(read, THIN, Style::filled(tint(COLOUR)).outlined(COLOUR, HAIRLINE));
         let records = number(bookmark.committed - bookmark.began);
-        let words = Text::new(&format!("{name} read {records}")).or(&format!("read {records}"));
+        let label = Text::new(&format!("{name} read {records}")).or(&format!("read {records}"));
         sketch
-            .label(words.small().optional(), Place::left_in(read.padded(sketch.space.small, 0.0)));
+            .label(label.small().optional(), Place::left_in(read.padded(sketch.space.small, 0.0)));
         draw_ribbon(sketch, Point::new(read.right(), lane.y), lane.h, COLOUR);
     }
 }

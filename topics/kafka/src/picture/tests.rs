@@ -14,15 +14,15 @@ use std::rc::Rc;
 
 /// Simulates a world for `until` seconds. `actions` holds (time in seconds, action) pairs.
 pub fn world(settings: &[(&str, &str)], actions: &[(f64, Action)], until: f64) -> World {
-    let mut all = <Settings as SettingsSchema>::new();
+    let mut chosen = <Settings as SettingsSchema>::new();
     for (key, value) in settings {
-        let i = Settings::SCHEMA.iter().position(|knob| knob.key == *key).expect("a setting");
-        all.set(
-            i,
-            Settings::SCHEMA[i].read(value).unwrap_or_else(|_| panic!("{key} takes {value}")),
-        );
+        let index = Settings::SCHEMA.iter().position(|spec| spec.key == *key).expect("a setting");
+        let value =
+            Settings::SCHEMA[index].read(value).unwrap_or_else(|_| panic!("{key} takes {value}"));
+        chosen.set(index, value);
     }
-    let mut world = World::new(&all, 7, &Data::default());
+
+    let mut world = World::new(&chosen, 7, &Data::default());
     for (at, action) in actions {
         let at = (at * 1e6) as Micros;
         world.advance(at);
@@ -32,49 +32,64 @@ pub fn world(settings: &[(&str, &str)], actions: &[(f64, Action)], until: f64) -
     world
 }
 
+/// Opens the link with this query, which must be valid.
 pub fn open(query: &str) -> Box<dyn Player> {
     let (player, complaints) = (crate::ENTRY.open)(&link::parse(&format!("#/kafka?{query}")).0);
     assert!(complaints.is_empty(), "{complaints:?}");
     player
 }
 
+/// All texts in the picture that a link shows at first.
 fn texts(query: &str) -> Vec<String> {
     let mut player = open(query);
     let scene = player.scene(&View { parts: player.first_parts(), ..View::sized(880.0, 600.0) });
-    scene
-        .shapes()
-        .filter_map(
-            |shape| if let Shape::Text { text, .. } = shape { Some(text.clone()) } else { None },
-        )
-        .collect()
-}
-
-/// The middle of each thing of a kind.
-fn middles(scene: &Scene, kind: &str) -> Vec<(Subject, (f32, f32))> {
-    let middle = |(x0, y0, x1, y1): (f32, f32, f32, f32)| ((x0 + x1) / 2.0, (y0 + y1) / 2.0);
-    scene
-        .hits()
-        .filter_map(|(shape, hit)| {
-            Some((hit.subject.filter(|it| it.kind == kind)?, middle(shape.bounds())))
-        })
-        .collect()
-}
-
-pub fn inside(scene: &Scene, what: &str) {
-    type Bounds = (f32, f32, f32, f32);
-    let mut texts: Vec<(&str, Bounds)> = Vec::new();
+    let mut texts = Vec::new();
     for shape in scene.shapes() {
-        let (x0, y0, x1, y1) = shape.bounds();
-        let fits = x0 >= -0.5 && y0 >= -0.5 && x1 <= scene.width + 0.5 && y1 <= scene.height + 0.5;
+        if let Shape::Text { text, .. } = shape {
+            texts.push(text.clone());
+        }
+    }
+    texts
+}
+
+/// Each subject of a kind that can be pointed at, with the middle of its area.
+fn middles(scene: &Scene, kind: SubjectKind) -> Vec<(Subject, (f32, f32))> {
+    let mut middles = Vec::new();
+    for (shape, hit) in scene.hits() {
+        if let Some(subject) = hit.subject
+            && kind.includes(subject)
+        {
+            let (left, top, right, bottom) = shape.bounds();
+            middles.push((subject, ((left + right) / 2.0, (top + bottom) / 2.0)));
+        }
+    }
+    middles
+}
+
+/// Every layer that has a button.
+fn all_layers() -> Parts {
+    Parts::ALL.with_buttons(<crate::Registered as explainer::Drawing>::PARTS)
+}
+
+/// Asserts that all shapes are inside the frame, and that texts are legible and do not overlap.
+pub fn assert_tidy(scene: &Scene, what: &str) {
+    let mut earlier_texts = Vec::new();
+    for shape in scene.shapes() {
+        let (left, top, right, bottom) = shape.bounds();
+        let fits = left >= -0.5
+            && top >= -0.5
+            && right <= scene.width + 0.5
+            && bottom <= scene.height + 0.5;
         assert!(fits, "{what}: {shape:?} leaves the {} × {} frame", scene.width, scene.height);
+
         let Shape::Text { text, size, .. } = shape else { continue };
         assert!(*size >= 13.0, "{what}: “{text}” is too small");
-        for (other, b) in &texts {
-            let across = x1.min(b.2) - x0.max(b.0);
-            let down = y1.min(b.3) - y0.max(b.1);
-            assert!(across < 1.5 || down < 3.0, "{what}: “{text}” lies on “{other}”");
+        for &(other, (other_left, other_top, other_right, other_bottom)) in &earlier_texts {
+            let overlap_x = right.min(other_right) - left.max(other_left);
+            let overlap_y = bottom.min(other_bottom) - top.max(other_top);
+            assert!(overlap_x < 1.5 || overlap_y < 3.0, "{what}: “{text}” lies on “{other}”");
         }
-        texts.push((text, shape.bounds()));
+        earlier_texts.push((text, shape.bounds()));
     }
 }
 
@@ -88,8 +103,24 @@ pub const SIZES: [(f32, f32); 7] = [
     (1_600.0, 420.0),
 ];
 
+/// Checks a world's picture at all sizes, with a consumer or a partition in focus, and with neither.
+fn assert_tidy_in_all_views(world: &World, what: &str) {
+    for (width, height) in SIZES {
+        for (focus, parts) in [
+            (None, Parts::NONE),
+            (Some(consumer(ConsumerId(0))), all_layers()),
+            (Some(partition(PartitionId(0))), Parts::NONE),
+        ] {
+            let view = View { focus, parts, ..View::sized(width, height) };
+            let scene = world.scene(world.now, &view, &mut ());
+            assert_eq!((scene.width, scene.height), (width, height));
+            assert_tidy(&scene, &format!("{what} at {width} × {height}"));
+        }
+    }
+}
+
 #[test]
-fn everything_is_in_its_frame_and_apart() {
+fn groups_of_any_size_fit_the_frame_without_overlapping_texts() {
     for (consumers, partitions, topics) in
         [(1, 1, 1), (3, 6, 1), (8, 24, 1), (8, 5, 3), (20, 80, 1), (100, 500, 1), (100, 200, 3)]
     {
@@ -102,65 +133,47 @@ fn everything_is_in_its_frame_and_apart() {
             ];
             let settings: Vec<(&str, &str)> =
                 settings.iter().map(|(key, value)| (*key, value.as_str())).collect();
-            for until in [4.0, 5.1] {
-                let world =
-                    world(&settings, &[(5.0, Action::Crash(1))][..usize::from(until > 5.0)], until);
-                for (width, height) in SIZES {
-                    for (focus, parts) in [
-                        (None, Parts::NONE),
-                        (
-                            Some(consumer(ConsumerId(0))),
-                            Parts::ALL
-                                .with_buttons(<crate::Registered as explainer::Drawing>::PARTS),
-                        ),
-                        (Some(partition(PartitionId(0))), Parts::NONE),
-                    ] {
-                        let view = View { focus, parts, ..View::sized(width, height) };
-                        let scene = world.scene(world.now, &view, &mut ());
-                        assert_eq!((scene.width, scene.height), (width, height));
-                        inside(
-                            &scene,
-                            &format!(
-                                "{consumers} × {partitions} × {topics} {assignor} at {width} × \
-                                 {height}"
-                            ),
-                        );
-                    }
-                }
-            }
+            let what = format!("{consumers} × {partitions} × {topics} {assignor}");
+
+            assert_tidy_in_all_views(&world(&settings, &[], 4.0), &what);
+            assert_tidy_in_all_views(&world(&settings, &[(5.0, Action::Crash(1))], 5.1), &what);
         }
     }
 }
 
 #[test]
-fn what_is_pointed_at_is_what_is_there() {
+fn every_consumer_partition_and_record_can_be_pointed_at() {
     let world = world(&[], &[], 5.0);
     for (width, height) in SIZES {
-        let view = View::sized(width, height);
-        let scene = world.scene(world.now, &view, &mut ());
-        let at = |(x, y): (f32, f32)| scene.hit(x, y, 0.0).and_then(|hit| hit.subject);
-        let grid = (0..width as u16)
-            .step_by(7)
-            .flat_map(|x| (0..height as u16).step_by(7).map(move |y| (x, y)));
-        let reached: Vec<Subject> = grid.filter_map(|(x, y)| at((x.into(), y.into()))).collect();
-        for subject in ConsumerId::all(3)
-            .map(consumer)
-            .chain(world.cluster().partitions_by_topic().map(partition))
-        {
+        let scene = world.scene(world.now, &View::sized(width, height), &mut ());
+        let subject_at = |x, y| scene.hit(x, y, 0.0).and_then(|hit| hit.subject);
+
+        // Point at every seventh pixel.
+        let mut reached = Vec::new();
+        for x in (0..width as u16).step_by(7) {
+            for y in (0..height as u16).step_by(7) {
+                reached.extend(subject_at(x.into(), y.into()));
+            }
+        }
+        let partitions = world.cluster().partitions_by_topic().map(partition);
+        for subject in ConsumerId::all(3).map(consumer).chain(partitions) {
             assert!(reached.contains(&subject), "{subject:?} at {width} × {height}");
         }
-        let records = middles(&scene, "record");
+
+        let records = middles(&scene, SubjectKind::Record);
         assert!(records.len() > 20, "{} records are seen", records.len());
-        records.into_iter().for_each(|(record, middle)| assert_eq!(at(middle), Some(record)));
+        for (record, (x, y)) in records {
+            assert_eq!(subject_at(x, y), Some(record));
+        }
     }
 }
 
 #[test]
-fn the_poster_shows_a_partition_between_two_readers() {
+fn the_opening_picture_shows_a_partition_between_two_readers() {
     let all = texts(World::META.opening);
     assert!(all.contains(&"Ben has let go, Cleo has not begun.".into()), "{all:?}");
     assert_eq!(
-        all.iter().filter(|it| *it == "partition 3").count(),
+        all.iter().filter(|text| *text == "partition 3").count(),
         2,
         "at its log and at the coordinator: {all:?}"
     );
@@ -168,7 +181,7 @@ fn the_poster_shows_a_partition_between_two_readers() {
 
 #[test]
 fn the_first_view_has_no_epoch() {
-    assert!(!texts(World::META.opening).iter().any(|it| it.starts_with("epoch")));
+    assert!(!texts(World::META.opening).iter().any(|text| text.starts_with("epoch")));
 }
 
 #[test]
@@ -183,17 +196,21 @@ fn leaving_does_not_look_like_a_crash() {
 
 #[test]
 fn timers_appear_when_they_run_down() {
-    let left = |query: &str, timer: &str| -> Option<u32> {
-        texts(query).iter().find_map(|it| it.strip_prefix(timer)?.strip_suffix(" s")?.parse().ok())
+    let seconds_left = |query: &str, timer: &str| -> Option<u32> {
+        texts(query)
+            .iter()
+            .find_map(|text| text.strip_prefix(timer)?.strip_suffix(" s")?.parse().ok())
     };
     for (run, timer) in [("do=5s:crash(2)", "session "), ("poll=20&do=5s:slow(2,30)", "poll ")] {
-        let [before, early, late] = [4, 17, 21].map(|at| left(&format!("{run}&t={at}"), timer));
-        assert_eq!((before, early), (None, Some(late.expect("a timer") + 4)), "{timer}");
+        let left_at = |seconds: u32| seconds_left(&format!("{run}&t={seconds}"), timer);
+
+        assert_eq!(left_at(4), None, "{timer}");
+        assert_eq!(left_at(17), Some(left_at(21).expect("a timer") + 4), "{timer}");
     }
 }
 
 #[test]
-fn a_gear_crashes_its_consumer_and_starts_it_again() {
+fn a_click_on_a_gear_crashes_its_consumer_or_starts_it_again() {
     for (query, wanted) in [("t=2", "crash(2)"), ("do=1s:crash(2)&t=2", "start(2)")] {
         let scene = open(query).scene(&View::sized(760.0, 460.0));
         assert!(
@@ -204,51 +221,60 @@ fn a_gear_crashes_its_consumer_and_starts_it_again() {
     }
 }
 
-/// Builds a run with random settings and random actions.
-fn wander(knobs: &[(u8, u16)], acts: &[(u8, u16)]) -> Box<dyn Player> {
+/// Builds a run from random numbers. Each of `settings` picks a setting and its value. Each of
+/// `actions` picks a wait, and the button that is pressed after it.
+fn random_run(settings: &[(u8, u16)], actions: &[(u8, u16)]) -> Box<dyn Player> {
     let (link, _) = link::parse("#/kafka");
-    let mut player = (crate::ENTRY.open)(&link).0;
-    for (which, value) in knobs {
+    let (mut player, _) = (crate::ENTRY.open)(&link);
+    for (which, value) in settings {
         let schema = player.schema();
         let which = usize::from(*which) % schema.len();
         let (min, max) = schema[which].range();
+        // Small values keep the run quick.
         let max = max.min(min + 60);
         player.set_setting(which, min + i64::from(*value) % (max - min + 1));
     }
-    for (wait, pick) in acts {
-        let offers = player.action_buttons();
-        if offers.is_empty() {
+
+    for (wait, pick) in actions {
+        let buttons = player.action_buttons();
+        if buttons.is_empty() {
             break;
         }
-        let act = offers[usize::from(*pick) % offers.len()].act.clone();
+        let action = buttons[usize::from(*pick) % buttons.len()].act.clone();
         player.seek(player.now() + Micros::from(*wait) * 40 * MS);
-        let _ = player.act(&act);
+        let _ = player.act(&action);
     }
     player
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 12, max_shrink_iters: 40, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig {
+        cases: 12,
+        max_shrink_iters: 40,
+        ..ProptestConfig::default()
+    })]
 
     #[test]
-    fn pictures_keep_their_frame_and_their_words_apart(
-        knobs in prop::collection::vec((any::<u8>(), any::<u16>()), 0..8),
-        acts in prop::collection::vec((any::<u8>(), any::<u16>()), 0..8),
-        then in 0u64..6_000,
+    fn random_runs_fit_the_frame_without_overlapping_texts(
+        settings in prop::collection::vec((any::<u8>(), any::<u16>()), 0..8),
+        actions in prop::collection::vec((any::<u8>(), any::<u16>()), 0..8),
+        last_wait_ms in 0u64..6_000,
         pick in any::<u16>(),
     ) {
-        let mut player = wander(&knobs, &acts);
-        player.seek(player.now() + then * MS);
-        let all = player.followable();
+        let mut player = random_run(&settings, &actions);
+        player.seek(player.now() + last_wait_ms * MS);
+        let subjects = player.followable();
+        let picked = subjects.get(usize::from(pick) % subjects.len().max(1)).copied();
+
         for (width, height) in [(360.0, 420.0), (815.0, 560.0), (1_240.0, 800.0)] {
-            for focus in [None, all.get(usize::from(pick) % all.len().max(1)).copied()] {
+            for focus in [None, picked] {
                 let view = View { focus, ..View::sized(width, height) };
                 let scene = player.scene(&view);
                 prop_assert!(scene.width == width && scene.height == height);
-                inside(&scene, "the stage");
+                assert_tidy(&scene, "the stage");
                 if let Some(diagram) = player.diagram(&view) {
                     prop_assert!(diagram.height <= height);
-                    inside(&diagram, "the lanes");
+                    assert_tidy(&diagram, "the lanes");
                 }
             }
         }
@@ -260,10 +286,21 @@ fn each_partition_of_a_crowd_has_its_own_tile() {
     let world = world(&[("partitions", "130"), ("topics", "3"), ("consumers", "20")], &[], 1.0);
     for (width, height) in [(815.0, 380.0), (1_160.0, 620.0), (360.0, 640.0)] {
         let scene = world.scene(world.now, &View::sized(width, height), &mut ());
-        let tiles = middles(&scene, "partition");
+        let tiles = middles(&scene, SubjectKind::Partition);
         assert_eq!(tiles.len(), 390);
         for (tile, (x, y)) in tiles {
             assert_eq!(scene.hit(x, y, 0.0).and_then(|hit| hit.subject), Some(tile));
+        }
+    }
+}
+
+/// Checks the picture and the timeline, both on its own and under the play bar.
+fn assert_tidy_with_timeline(run: &World, at: Micros, view: View, what: &str) {
+    assert_tidy(&run.scene(at, &view, &mut ()), what);
+    let gutters = Some(Gutters { left: 122.0, right: 78.0 });
+    for view in [View { gutters, ..view.clone() }, view] {
+        if let Some(scene) = timeline::Timeline.draw(run, at, &view) {
+            assert_tidy(&scene, what);
         }
     }
 }
@@ -294,24 +331,14 @@ fn an_empty_group_has_a_picture_at_any_size() {
             7,
             &Data { group: Some(Rc::new(group)) },
         );
+
         for at in [0, 5 * SECOND] {
             run.advance(at);
-            for (width, height) in
-                SIZES.into_iter().chain((3..16).map(|i| (i as f32 * 100.0 + 15.0, 384.0)))
-            {
-                for parts in [
-                    Parts::NONE,
-                    Parts::ALL.with_buttons(<crate::Registered as explainer::Drawing>::PARTS),
-                ] {
+            let more_sizes = (3..16).map(|hundreds| (hundreds as f32 * 100.0 + 15.0, 384.0));
+            for (width, height) in SIZES.into_iter().chain(more_sizes) {
+                for parts in [Parts::NONE, all_layers()] {
                     let view = View { parts, ..View::sized(width, height) };
-                    inside(&run.scene(at, &view, &mut ()), &what);
-                    let gutters = Some(Gutters { left: 122.0, right: 78.0 });
-                    for view in [View { gutters, ..view.clone() }, view] {
-                        timeline::Timeline
-                            .draw(&run, at, &view)
-                            .iter()
-                            .for_each(|scene| inside(scene, &what));
-                    }
+                    assert_tidy_with_timeline(&run, at, view, &what);
                 }
             }
         }
@@ -348,7 +375,7 @@ fn a_backlog_from_before_the_run_is_seen() {
 fn the_tiles_of_many_partitions_are_labelled() {
     let texts = texts("partitions=40&t=5");
     assert!(
-        texts.iter().any(|it| it.ends_with("39")) && texts.iter().any(|it| it == "no key"),
+        texts.iter().any(|text| text.ends_with("39")) && texts.iter().any(|text| text == "no key"),
         "{texts:?}"
     );
 }

@@ -1,4 +1,7 @@
-//! The buttons that offer actions. `actions.rs` carries them out.
+//! The buttons with which the user acts on a run. `actions.rs` carries their actions out.
+//!
+//! The general buttons are always in sight. Each of the others belongs to a subject, such as one
+//! consumer.
 
 use crate::settings::Action;
 use crate::subjects::{broker, consumer, partition, producer};
@@ -7,155 +10,163 @@ use crate::system::consumer::Consumer;
 use crate::system::{MAX_CONSUMERS, MAX_PARTITIONS};
 use crate::types::*;
 use crate::world::World;
+use draw::scene::Subject;
 use explainer::ActionButton;
 use explainer::words::count;
 
 /// The highest rate that a button doubles, in records a second.
 const MAX_DOUBLED_RATE: u32 = 100;
 pub const FASTER: &str = "Producers send twice as fast";
+/// Only this many topics get buttons.
+const MAX_TOPICS: usize = 3;
+/// By how many seconds a hang or a slow record exceeds its timeout.
+const OVERDUE: u32 = 5;
+
+/// Collects buttons.
+struct ButtonList<'a> {
+    world: &'a World,
+    /// What the buttons that are added next belong to.
+    subject: Option<Subject>,
+    buttons: Vec<ActionButton<Action>>,
+}
+
+impl ButtonList<'_> {
+    /// `label` calls consumers by their ids, such as C1. `key` is the keyboard shortcut.
+    fn add(&mut self, label: &str, act: Action, key: Option<char>) {
+        let label = self.world.naming().with_names(label);
+        self.buttons.push(ActionButton { label, act, subject: self.subject, key });
+    }
+
+    /// Adds a button such as “C2 crashes”.
+    fn add_for_consumer(
+        &mut self,
+        who: ConsumerId,
+        verb: &str,
+        act: fn(u32) -> Action,
+        key: Option<char>,
+    ) {
+        self.add(&format!("C{} {verb}", who.number()), act(who.number()), key);
+    }
+}
 
 impl World {
     pub fn buttons(&self) -> Vec<ActionButton<Action>> {
-        let offer = |label: String, act, subject, key| ActionButton {
-            label: self.naming().with_names(&label),
-            act,
-            subject,
-            key,
-        };
-        let mut out = Vec::new();
+        let mut list = ButtonList { world: self, subject: None, buttons: Vec::new() };
+        self.add_general_buttons(&mut list);
+        for who in self.consumers() {
+            self.add_consumer_buttons(&mut list, who);
+        }
+        for id in self.cluster().broker_ids() {
+            self.add_broker_buttons(&mut list, id);
+        }
+        self.add_topic_buttons(&mut list);
+        if let Some(action) = self.faster_rate() {
+            list.subject = Some(producer(ProducerId(0)));
+            list.add(FASTER, action, None);
+        }
+        list.buttons
+    }
+
+    fn add_general_buttons(&self, list: &mut ButtonList) {
         if self.consumers().len() < MAX_CONSUMERS {
-            out.push(offer("A consumer joins".into(), Action::Join, None, Some('j')));
+            list.add("A consumer joins", Action::Join, Some('j'));
         }
-        let last = self.consumer_to_stop().map(|who| who.number());
-        let mut leave = last.map(|number| {
-            offer(format!("C{number} leaves"), Action::Leave(number), None, Some('l'))
-        });
-        // A start takes the place of the leave, so that it is in sight, and no other button moves.
-        match self.consumer_to_start().map(|who| who.number()) {
-            Some(number) => {
-                out.push(offer(format!("C{number} starts"), Action::Start(number), None, None))
-            }
-            None => out.extend(leave.take()),
+
+        // If a consumer can start, that button takes the place of “leaves”, which moves to the end.
+        // So it is in sight, and no other button moves.
+        let to_start = self.consumer_to_start();
+        if let Some(who) = to_start {
+            list.add_for_consumer(who, "starts", Action::Start, None);
         }
-        if let Some(number) = last {
-            out.push(offer(format!("C{number} crashes"), Action::Crash(number), None, Some('c')));
+        let Some(to_stop) = self.consumer_to_stop() else { return };
+        if to_start.is_none() {
+            list.add_for_consumer(to_stop, "leaves", Action::Leave, Some('l'));
         }
-        if self.deploy_obstacle().is_none() && last.is_some() {
-            out.push(offer(self.deploy_name().into(), Action::Deploy, None, Some('d')));
+        list.add_for_consumer(to_stop, "crashes", Action::Crash, Some('c'));
+        if self.deploy_obstacle().is_none() {
+            list.add(self.deploy_name(), Action::Deploy, Some('d'));
         }
-        out.extend(leave);
-        for (it, number) in self.consumers().iter().zip(1u32..) {
-            let subject = Some(consumer(it.id));
-            if !it.is_running() {
-                out.push(offer(
-                    format!("C{number} starts"),
-                    Action::Start(number),
-                    subject,
-                    Some('s'),
-                ));
+        if to_start.is_some() {
+            list.add_for_consumer(to_stop, "leaves", Action::Leave, Some('l'));
+        }
+    }
+
+    fn add_consumer_buttons(&self, list: &mut ButtonList, who: &Consumer) {
+        list.subject = Some(consumer(who.id));
+        if !who.is_running() {
+            return list.add_for_consumer(who.id, "starts", Action::Start, Some('s'));
+        }
+        list.add_for_consumer(who.id, "leaves", Action::Leave, Some('l'));
+        list.add_for_consumer(who.id, "crashes", Action::Crash, Some('c'));
+        list.add_for_consumer(who.id, "restarts", Action::Restart, Some('s'));
+
+        let number = who.id.number();
+        if who.hangs.is_none() {
+            let seconds = self.settings().session_timeout.0 as u32 + OVERDUE;
+            let label = format!("C{number} hangs for {seconds} s");
+            list.add(&label, Action::Hang(number, seconds), Some('g'));
+        }
+        let seconds = self.settings().longest_record().0 as u32 + OVERDUE;
+        let label = format!("C{number} works on one record for {seconds} s");
+        list.add(&label, Action::Slow(number, seconds), Some('w'));
+
+        for (id, topic) in self.topics_with_buttons() {
+            let name = topic.name.to_string();
+            let (action, verb) = if !who.topics.contains(&id) {
+                (Action::Subscribe(number, name), "subscribes to")
+            } else if who.topics.len() > 1 {
+                (Action::Unsubscribe(number, name), "no longer subscribes to")
+            } else {
+                continue;
+            };
+            list.add(&format!("C{number} {verb} {}", self.naming().topic_label(id)), action, None);
+        }
+    }
+
+    fn add_broker_buttons(&self, list: &mut ButtonList, id: BrokerId) {
+        list.subject = Some(broker(id));
+        let state = self.cluster().broker(id);
+        let (label, action) = self.broker_toggle(id);
+        list.add(&label, action, Some(if state.up { 'f' } else { 'b' }));
+        if state.disk != Disk::Lost {
+            list.add(&format!("B{} loses its disk", id.number()), Action::Wipe(id.number()), None);
+        }
+    }
+
+    /// Adds a button for each topic that doubles its partitions.
+    fn add_topic_buttons(&self, list: &mut ButtonList) {
+        let cluster = self.cluster();
+        if !cluster.brokers.iter().any(|broker| broker.serving) {
+            return;
+        }
+        for (id, topic) in self.topics_with_buttons() {
+            let added = topic.partitions.len();
+            if cluster.partitions.len() + added > MAX_PARTITIONS {
                 continue;
             }
-            out.push(offer(format!("C{number} leaves"), Action::Leave(number), subject, Some('l')));
-            out.push(offer(
-                format!("C{number} crashes"),
-                Action::Crash(number),
-                subject,
-                Some('c'),
-            ));
-            out.push(offer(
-                format!("C{number} restarts"),
-                Action::Restart(number),
-                subject,
-                Some('s'),
-            ));
-            let hang = self.settings().session_timeout.0 as u32 + 5;
-            if it.hangs.is_none() {
-                let label = format!("C{number} hangs for {hang} s");
-                let act = Action::Hang(number, hang);
-                out.push(offer(label, act, subject, Some('g')));
-            }
-            let slow = self.settings().longest_record().0 as u32 + 5;
-            out.push(offer(
-                format!("C{number} works on one record for {slow} s"),
-                Action::Slow(number, slow),
-                subject,
-                Some('w'),
-            ));
-            for (topic, i) in self
-                .cluster()
-                .topics
-                .iter()
-                .zip(0u16..)
-                .filter(|(topic, _)| topic.role == Role::Source)
-                .take(3)
-            {
-                let name = &topic.name;
-                let (act, verb) = if !it.topics.contains(&i) {
-                    (Action::Subscribe(number, name.to_string()), "subscribes to")
-                } else if it.topics.len() > 1 {
-                    (Action::Unsubscribe(number, name.to_string()), "no longer subscribes to")
-                } else {
-                    continue;
-                };
-                out.push(offer(
-                    format!("C{number} {verb} {}", self.naming().topic_label(i)),
-                    act,
-                    subject,
-                    None,
-                ));
-            }
+            list.subject = topic.partitions.first().map(|first| partition(*first));
+            let name = self.naming().topic_label(id);
+            let label = format!("{name} gets {}", count(added, "more partition"));
+            list.add(&label, Action::Grow(topic.name.to_string(), added as u32), Some('p'));
         }
-        for (it, id) in self.cluster().brokers.iter().zip(self.cluster().broker_ids()) {
-            let number = id.number();
-            let (label, act) = self.broker_toggle(id);
-            out.push(offer(label, act, Some(broker(id)), Some(if it.up { 'f' } else { 'b' })));
-            if it.disk != Disk::Lost {
-                out.push(offer(
-                    format!("B{number} loses its disk"),
-                    Action::Wipe(number),
-                    Some(broker(id)),
-                    None,
-                ));
-            }
-        }
-        for (topic, i) in self
-            .cluster()
-            .topics
-            .iter()
-            .zip(0u16..)
-            .filter(|(topic, _)| topic.role == Role::Source)
-            .take(3)
-        {
-            if self.cluster().partitions.len() + topic.partitions.len() > MAX_PARTITIONS
-                || !self.cluster().brokers.iter().any(|it| it.serving)
-            {
-                continue;
-            }
-            let n = topic.partitions.len() as u32;
-            let first = topic.partitions.first().map(|id| partition(*id));
-            out.push(offer(
-                format!("{} gets {}", self.naming().topic_label(i), count(n, "more partition")),
-                Action::Grow(topic.name.to_string(), n),
-                first,
-                Some('p'),
-            ));
-        }
-        out.extend(
-            self.faster_rate()
-                .map(|act| offer(FASTER.into(), act, Some(producer(ProducerId(0))), None)),
-        );
-        out
+    }
+
+    fn topics_with_buttons(&self) -> impl Iterator<Item = (TopicId, &Topic)> {
+        let topics = (0..).zip(self.cluster().topics.iter());
+        topics.filter(|(_, topic)| topic.role == Role::Source).take(MAX_TOPICS)
     }
 
     /// The action that crashes a broker or brings it back, with its label.
     pub fn broker_toggle(&self, id: BrokerId) -> (String, Action) {
         let number = id.number();
-        let (does, action) = match self.cluster().brokers.get(id.index()) {
-            Some(it) if it.up => ("fails", Action::Fail(number)),
-            Some(it) if it.disk == Disk::Lost => ("comes back empty", Action::Replace(number)),
+        let (verb, action) = match self.cluster().brokers.get(id.index()) {
+            Some(broker) if broker.up => ("fails", Action::Fail(number)),
+            Some(broker) if broker.disk == Disk::Lost => {
+                ("comes back empty", Action::Replace(number))
+            }
             _ => ("comes back", Action::Repair(number)),
         };
-        (format!("B{number} {does}"), action)
+        (format!("B{number} {verb}"), action)
     }
 
     /// The action that doubles the producers' rate, unless they pause, have stopped or are fast
@@ -171,12 +182,12 @@ impl World {
     fn consumer_to_start(&self) -> Option<ConsumerId> {
         let is_replaced =
             |who| self.settings().surge && self.deploy.size > 0 && self.has_closed(who);
-        let stopped = self.consumers().iter().filter(|it| {
-            !it.is_running() && !is_replaced(it.id) && self.system.start_time(it.id).is_none()
+        let stopped = self.consumers().iter().filter(|who| {
+            !who.is_running() && !is_replaced(who.id) && self.system.start_time(who.id).is_none()
         });
-        self.deploy_blocker().or(stopped
-            .max_by_key(|it| self.history_of(it).phases.last().map(|(since, _)| *since))
-            .map(|it| it.id))
+        let stopped_last =
+            stopped.max_by_key(|who| self.history_of(who).phases.last().map(|(since, _)| *since));
+        self.deploy_blocker().or(stopped_last.map(|who| who.id))
     }
 
     /// The last consumer that runs and is not closing, preferably one that gets records. Each
@@ -191,8 +202,13 @@ impl World {
         let owners = with_records.filter_map(|partition| {
             partition.history.holds.iter().rev().find_map(|hold| hold.holder.owner())
         });
-        let stays = |it: &Consumer| it.is_running() && !it.process.closing;
+        let stays = |candidate: &Consumer| candidate.is_running() && !candidate.process.closing;
         let last_busy = owners.filter(|who| self.consumer(*who).is_some_and(stays)).max();
-        last_busy.or_else(|| self.consumers().iter().rfind(|it| stays(it)).map(|it| it.id))
+        last_busy.or_else(|| {
+            self.consumers()
+                .iter()
+                .rfind(|candidate| stays(candidate))
+                .map(|candidate| candidate.id)
+        })
     }
 }

@@ -1,9 +1,10 @@
-//! Why a consumer has no partition.
+//! Finds out why a running consumer has no partition, for the note and the readout that say so.
 
 use crate::system::consumer::Consumer;
 use crate::types::{PartitionId, Topic};
 use crate::world::World;
 use explainer::words::count;
+use std::rc::Rc;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum IdleCause {
@@ -20,6 +21,7 @@ pub enum IdleCause {
     },
     /// The group has not noticed a new partition, or that a member is gone.
     NotReassigned,
+    /// The group still has the assignment that the user has pasted.
     Pasted,
     UnequalSubscriptions,
 }
@@ -27,16 +29,16 @@ pub enum IdleCause {
 impl IdleCause {
     /// A clause in two wordings, the longer first.
     pub fn wordings(self) -> [String; 2] {
-        let only = |words: &str| [words.into(), words.into()];
+        let same_twice = |clause: &str| [clause.into(), clause.into()];
         match self {
-            IdleCause::Rebalance => only("a rebalance is under way"),
-            IdleCause::NoSubscription => only("no topic is subscribed to"),
+            IdleCause::Rebalance => same_twice("a rebalance is under way"),
+            IdleCause::NoSubscription => same_twice("no topic is subscribed to"),
             IdleCause::RangePerTopic { partitions } => {
                 let cause = "range assigns each topic separately";
                 [format!("{cause}, to the same {}", count(partitions, "consumer")), cause.into()]
             }
             IdleCause::TooFewPartitions { partitions: 1, .. } => {
-                only("each log has only one consumer")
+                same_twice("each log has only one consumer")
             }
             IdleCause::TooFewPartitions { consumers, partitions } => {
                 let cause = format!(
@@ -46,16 +48,16 @@ impl IdleCause {
                 );
                 [format!("{cause}, each with one owner"), cause]
             }
-            IdleCause::NotReassigned => only("a partition waits for the next rebalance"),
-            IdleCause::Pasted => only("the pasted assignment is uneven"),
-            IdleCause::UnequalSubscriptions => only("the members’ subscriptions differ"),
+            IdleCause::NotReassigned => same_twice("a partition waits for the next rebalance"),
+            IdleCause::Pasted => same_twice("the pasted assignment is uneven"),
+            IdleCause::UnequalSubscriptions => same_twice("the members’ subscriptions differ"),
         }
     }
 }
 
 impl World {
     pub fn idle_consumers(&self) -> impl Iterator<Item = &Consumer> {
-        self.consumers().iter().map(|it| &**it).filter(|it| it.is_idle())
+        self.consumers().iter().map(Rc::as_ref).filter(|consumer| consumer.is_idle())
     }
 
     pub fn idle_cause(&self, idle: &Consumer) -> IdleCause {
@@ -68,16 +70,19 @@ impl World {
             return IdleCause::NoSubscription;
         };
         let partitions: usize = topics.iter().map(|topic| topic.partitions.len()).sum();
+
+        // The running consumers that share a topic with the idle one, including itself.
         let competitors = || {
-            self.consumers()
-                .iter()
-                .filter(|it| it.is_running() && it.topics.iter().any(|id| idle.topics.contains(id)))
+            self.consumers().iter().filter(|other| {
+                other.is_running() && other.topics.iter().any(|id| idle.topics.contains(id))
+            })
         };
         let consumers = competitors().count();
-        let readers = competitors().filter(|it| !it.claims.is_empty()).count();
+        let readers = competitors().filter(|other| !other.claims.is_empty()).count();
         let is_unread = |id: &PartitionId| {
             self.partition(*id).is_some_and(|partition| partition.holder().reader().is_none())
         };
+
         if self.system.is_rebalancing() {
             IdleCause::Rebalance
         } else if topics.iter().flat_map(|topic| &topic.partitions).any(is_unread) {
@@ -101,19 +106,13 @@ impl World {
 
     /// How many consumers can have a partition at once.
     pub fn most_readers(&self) -> usize {
-        if self.favours_first_consumers() {
-            let readers = self
-                .consumers()
-                .iter()
-                .filter(|it| !it.claims.is_empty() && !it.works_without_membership())
-                .count();
-            self.cluster()
-                .topics
-                .iter()
-                .map(|topic| topic.partitions.len())
-                .fold(readers, usize::max)
-        } else {
-            self.cluster().source_partition_count()
+        if !self.favours_first_consumers() {
+            return self.cluster().source_partition_count();
         }
+        let is_reader =
+            |who: &&Rc<Consumer>| !who.claims.is_empty() && !who.works_without_membership();
+        let present_readers = self.consumers().iter().filter(is_reader).count();
+        let topic_sizes = self.cluster().topics.iter().map(|topic| topic.partitions.len());
+        topic_sizes.fold(present_readers, usize::max)
     }
 }

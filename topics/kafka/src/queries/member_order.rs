@@ -11,10 +11,12 @@ use sim::Micros;
 /// What decides the order of the member ids.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum MemberOrder {
+    /// Each member has its own `client.id`, with which its member id begins.
     ByClientId,
     /// The run orders the members of a KIP-848 group by client id, although their real ids do not
     /// contain it.
     Simplified,
+    /// Members share a `client.id`, so the random rest of the id decides.
     Random,
 }
 
@@ -74,31 +76,27 @@ impl World {
     /// `None` unless member ids decide the assignment, and the same consumers run as before the
     /// latest restart.
     pub fn restart_outcome(&self) -> Option<RestartOutcome> {
-        let running = || self.consumers().iter().filter(|it| it.is_running());
-        let dynamic = || running().filter(|it| it.instance.is_none());
-        if self.settings().is_sticky()
-            || dynamic().count() < 2
-            || self.deploy.is_under_way()
-            || self.system.is_rebalancing()
-        {
+        let dynamic_members =
+            || self.consumers().iter().filter(|who| who.is_running() && who.instance.is_none());
+        let is_decided_by_ids = !self.settings().is_sticky() && dynamic_members().count() >= 2;
+        if !is_decided_by_ids || self.deploy.is_under_way() || self.system.is_rebalancing() {
             return None;
         }
-        let stopped = dynamic().filter_map(|it| self.last_stop(it)).max()?;
-        let is_of_deploy =
+
+        // Compare with the moment just before the restart, or before the deploy that it is part of.
+        let stopped = dynamic_members().filter_map(|who| self.last_stop(who)).max()?;
+        let is_part_of_deploy =
             self.deploy.ended.is_some_and(|ended| (self.deploy.began..=ended).contains(&stopped));
-        let before = if is_of_deploy { self.deploy.began } else { stopped }.saturating_sub(1);
-        if self.consumers().iter().any(|it| self.was_up_at(it, before) != it.is_running()) {
+        let began = if is_part_of_deploy { self.deploy.began } else { stopped };
+        let before = began.saturating_sub(1);
+        if self.consumers().iter().any(|who| self.was_up_at(who, before) != who.is_running()) {
             return None;
         }
-        let mut swapped = 0;
-        for partition in self.cluster().consumed_partitions().filter_map(|id| self.partition(id)) {
-            let old =
-                partition.history.holds.iter().take_while(|hold| hold.from <= before).last()?;
-            swapped += u64::from(old.holder.owner()? != partition.holder().owner()?);
-        }
-        let order = if dynamic()
-            .any(|one| dynamic().any(|other| one.id != other.id && one.name == other.name))
-        {
+        let swapped = self.owner_changes_since(before)?;
+
+        let share_client_id = dynamic_members()
+            .any(|who| dynamic_members().any(|other| who.id != other.id && who.name == other.name));
+        let order = if share_client_id {
             MemberOrder::Random
         } else if swapped > 0 {
             // The order is the same, so something else has moved them, such as a new subscription.
@@ -111,21 +109,31 @@ impl World {
         Some(RestartOutcome { swapped, order })
     }
 
+    /// How many partitions have another owner now than `then`. `None` if one lacks an owner at
+    /// either time.
+    fn owner_changes_since(&self, then: Micros) -> Option<u64> {
+        let mut changes = 0;
+        for partition in self.cluster().consumed_partitions().filter_map(|id| self.partition(id)) {
+            let old = partition.history.holds.iter().take_while(|hold| hold.from <= then).last()?;
+            if old.holder.owner()? != partition.holder().owner()? {
+                changes += 1;
+            }
+        }
+        Some(changes)
+    }
+
     fn last_stop(&self, consumer: &Consumer) -> Option<Micros> {
-        self.history_of(consumer)
-            .phases
-            .iter()
-            .filter(|(_, phase)| consumer.incarnation > 0 && *phase == Phase::Down)
-            .map(|(at, _)| *at)
-            .max()
+        let has_ever_exited = consumer.incarnation > 0;
+        if !has_ever_exited {
+            return None;
+        }
+        let phases = self.history_of(consumer).phases.iter();
+        phases.filter(|(_, phase)| *phase == Phase::Down).map(|(at, _)| *at).max()
     }
 
     fn was_up_at(&self, consumer: &Consumer, at: Micros) -> bool {
-        self.history_of(consumer)
-            .phases
-            .iter()
-            .take_while(|(from, _)| *from <= at)
-            .last()
-            .is_some_and(|(_, phase)| *phase != Phase::Down)
+        let phases = self.history_of(consumer).phases.iter();
+        let phase_then = phases.take_while(|(from, _)| *from <= at).last();
+        phase_then.is_some_and(|(_, phase)| *phase != Phase::Down)
     }
 }

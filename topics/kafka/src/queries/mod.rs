@@ -15,7 +15,7 @@ use crate::system::cluster::{Cluster, Partition};
 use crate::system::consumer::Consumer;
 use crate::system::coordinator::GroupOffset;
 use crate::system::second_group::Progress;
-use crate::types::{ConsumerId, Holder, PartitionId, Role};
+use crate::types::{ConsumerId, Holder, PartitionId, Role, Topic};
 use crate::world::World;
 use sim::Micros;
 use std::ops::Deref;
@@ -43,7 +43,7 @@ impl PartitionView<'_> {
     }
 
     /// Whether the consumer `who` reads the partition.
-    pub fn is_of(self, who: ConsumerId) -> bool {
+    pub fn is_read_by(self, who: ConsumerId) -> bool {
         self.holder() == Holder::Reads(who)
     }
 
@@ -85,7 +85,7 @@ impl World {
 
     /// Whether a consumer is down because it has closed properly.
     pub fn has_closed(&self, who: ConsumerId) -> bool {
-        self.observer.consumers.get(who.index()).is_some_and(|it| it.has_closed)
+        self.observer.consumers.get(who.index()).is_some_and(|history| history.has_closed)
     }
 
     pub fn partition(&self, id: PartitionId) -> Option<PartitionView<'_>> {
@@ -128,7 +128,11 @@ impl World {
     pub fn read_head(&self, id: PartitionId) -> u64 {
         let Some(partition) = self.partition(id) else { return 0 };
         let claim = partition.holder().owner().and_then(|who| self.consumer(who)?.claim(id));
-        claim.filter(|it| it.ready).map_or(partition.done_to(), |it| it.done).min(partition.end())
+        let offset = match claim {
+            Some(claim) if claim.ready => claim.done,
+            _ => partition.done_to(),
+        };
+        offset.min(partition.end())
     }
 
     /// The number of records from a partition's read head to its end.
@@ -139,36 +143,33 @@ impl World {
     /// The empty partitions to which no key goes. A pasted group has none, because its keys are
     /// unknown.
     pub fn keyless(&self) -> Vec<PartitionId> {
-        if self.setup.is_pasted {
+        if self.setup.is_pasted || self.settings().keys == 0 {
             return Vec::new();
         }
+        let mut keyless = Vec::new();
+        for topic in self.cluster().topics.iter().filter(|topic| topic.role == Role::Source) {
+            keyless.extend(self.keyless_in(topic));
+        }
+        keyless
+    }
+
+    /// Begins with the topic's empty partitions, and strikes out each to which a key goes.
+    fn keyless_in(&self, topic: &Topic) -> Vec<PartitionId> {
         let is_empty = |id: &PartitionId| {
             self.partition(*id).is_some_and(|partition| partition.log.is_empty())
         };
-        let mut keyless = Vec::new();
-        for topic in self
-            .cluster()
-            .topics
-            .iter()
-            .filter(|topic| topic.role == Role::Source && self.settings().keys > 0)
-        {
-            let mut empty: Vec<PartitionId> =
-                topic.partitions.iter().copied().filter(is_empty).collect();
-            for key in 1..=self.settings().keys {
-                if empty.is_empty() {
-                    break;
-                }
-                let home =
-                    topic
-                        .partitions
-                        .get(self.settings().partition_for(key, topic.partitions.len() as u32)
-                            as usize);
-                if let Some(place) = home.and_then(|home| empty.binary_search(home).ok()) {
-                    empty.remove(place);
-                }
+        let mut candidates: Vec<_> = topic.partitions.iter().copied().filter(is_empty).collect();
+        for key in 1..=self.settings().keys {
+            if candidates.is_empty() {
+                break;
             }
-            keyless.extend(empty);
+            let number = self.settings().partition_for(key, topic.partitions.len() as u32);
+            if let Some(id) = topic.partitions.get(number as usize)
+                && let Ok(index) = candidates.binary_search(id)
+            {
+                candidates.remove(index);
+            }
         }
-        keyless
+        candidates
     }
 }

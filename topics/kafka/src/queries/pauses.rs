@@ -1,4 +1,5 @@
-//! The pauses of all partitions. Readouts, captions and pictures all count here.
+//! Adds up the pauses of all partitions: the periods in which one had no consumer. The readouts and
+//! the pictures all get their totals from here.
 
 use crate::observer::history::Pauses;
 use crate::world::World;

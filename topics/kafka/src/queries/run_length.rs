@@ -3,7 +3,7 @@
 
 use crate::settings::{OnFailure, Settings};
 use crate::system::cluster::ClusterMessage;
-use crate::system::consumer::{ConsumerMessage, Step};
+use crate::system::consumer::{Consumer, ConsumerMessage, Step};
 use crate::system::network::{Alarm, Message};
 use crate::system::producer::{DELIVERY_TIMEOUT, ProducerMessage, SendState};
 use crate::types::Phase;
@@ -19,6 +19,15 @@ const MAX_DRAIN: Micros = 60 * SECOND;
 const MAX_ROLLOUT: Micros = 600 * SECOND;
 /// The maximum extra run time for slow batches.
 const MAX_BATCH_WAIT: Micros = 3 * 3_600 * SECOND;
+
+/// The times at which a run stops waiting. They are needed because some groups never become stable,
+/// for example if members are removed again and again.
+struct Deadlines {
+    /// For rebalances to end, and for the group to catch up.
+    for_group: Micros,
+    /// For everything else: brokers, a deploy and the second group.
+    last: Micros,
+}
 
 impl Settings {
     /// The extra time that a run needs to show whether its batches end within
@@ -39,63 +48,82 @@ impl Settings {
 }
 
 impl World {
+    /// Estimates when the run will be over, as seen at the time `now`. The periodic sampling of the
+    /// lag does not count as activity.
     pub fn settled_without_sampling(&self, now: Micros) -> Micros {
-        let made = self.settings().production_duration();
-        // The run waits only for a limited time, because some groups never become stable, for
-        // example if members are removed again and again.
-        let last_input = made.max(self.observer.last_action);
-        let patience =
-            last_input.max(self.observer.last_timer) + self.settings().batch_wait() + MAX_DRAIN;
-        let limit = patience.max(last_input + MAX_DRAIN + MAX_ROLLOUT);
+        let production_end = self.settings().production_duration();
+        let deadlines = self.deadlines();
+
         // If no broker can store dead letters, consumers try to append them without end, so the run
         // needs a limit.
-        let mut end = if now < limit { made.max(self.cluster_settled()) } else { made };
+        let mut end = production_end;
+        if now < deadlines.last {
+            end = end.max(self.cluster_settled());
+            end = end.max(self.end_of_silent_sessions(now, deadlines.last));
+        }
         for (at, message) in self.system.net.queue.iter() {
-            let counts = match message {
-                Message::Consumer(_, ConsumerMessage::Step { step, .. }) => match step {
-                    Step::Heartbeat(_)
-                    | Step::CheckPollInterval
-                    | Step::Poll
-                    | Step::PollToCommit => false,
-                    Step::Start | Step::HangEnds | Step::RefreshMetadata => true,
-                    _ => at < patience,
-                },
-                Message::Coordinator(_) => at < patience,
-                Message::Alarm(Alarm::ContinueDeploy) => self.deploy.is_under_way() && at < limit,
-                Message::SecondGroup(_) => at < limit,
-                _ => false,
-            };
-            if counts {
+            if self.is_worth_waiting_for(message, at, &deadlines) {
                 end = end.max(at);
             }
         }
-        // The group will remove silent members when their sessions end, and then rebalance.
-        let silent = self.consumers().iter().any(|it| !it.is_running() || it.hangs.is_some());
-        if silent && now < limit {
-            let missed = self.system.group_view().members.into_iter().filter(|it| {
-                let who = it.who.and_then(|who| self.consumer(who));
-                who.is_none_or(|it| !it.is_running() || it.hangs.is_some())
-            });
-            // A member that is still joining has a five-minute session. Cap the wait at the
-            // configured session timeout.
-            let session_end = limit.min(now + self.settings().session_timeout.micros());
-            end = missed
-                .filter_map(|it| it.session_ends)
-                .map(|ends| ends.min(session_end))
-                .fold(end, Micros::max);
-        }
-        if now < patience && self.system.is_rebalancing() {
-            end = end
-                .max(self.system.next_group_timer().unwrap_or(0).min(now + 10 * SECOND))
-                .max(now + SECOND);
-        }
-        if now < patience
-            && self.system.lag() > 0
-            && self.consumers().iter().any(|it| it.phase == Phase::Steady)
-        {
-            end = end.max(now + SECOND);
+
+        if now < deadlines.for_group {
+            if self.system.is_rebalancing() {
+                let next_timer = self.system.next_group_timer().unwrap_or(0);
+                end = end.max(next_timer.min(now + 10 * SECOND)).max(now + SECOND);
+            }
+            let is_catching_up = self.system.lag() > 0
+                && self.consumers().iter().any(|consumer| consumer.phase == Phase::Steady);
+            if is_catching_up {
+                end = end.max(now + SECOND);
+            }
         }
         end
+    }
+
+    fn deadlines(&self) -> Deadlines {
+        let last_input = self.settings().production_duration().max(self.observer.last_action);
+        let for_group =
+            last_input.max(self.observer.last_timer) + self.settings().batch_wait() + MAX_DRAIN;
+        Deadlines { for_group, last: for_group.max(last_input + MAX_DRAIN + MAX_ROLLOUT) }
+    }
+
+    /// Whether the run has to last until a message that is due `at` a time.
+    fn is_worth_waiting_for(&self, message: &Message, at: Micros, deadlines: &Deadlines) -> bool {
+        match message {
+            Message::Consumer(_, ConsumerMessage::Step { step, .. }) => match step {
+                // These repeat for ever.
+                Step::Heartbeat(_) | Step::CheckPollInterval | Step::Poll | Step::PollToCommit => {
+                    false
+                }
+                Step::Start | Step::HangEnds | Step::RefreshMetadata => true,
+                _ => at < deadlines.for_group,
+            },
+            Message::Coordinator(_) => at < deadlines.for_group,
+            Message::Alarm(Alarm::ContinueDeploy) => {
+                self.deploy.is_under_way() && at < deadlines.last
+            }
+            Message::SecondGroup(_) => at < deadlines.last,
+            _ => false,
+        }
+    }
+
+    /// When the group will remove the last of its silent members, and then rebalance, but at the
+    /// `latest` then. It is 0 if there are none.
+    fn end_of_silent_sessions(&self, now: Micros, latest: Micros) -> Micros {
+        let is_silent = |consumer: &Consumer| !consumer.is_running() || consumer.hangs.is_some();
+        if !self.consumers().iter().any(|consumer| is_silent(consumer)) {
+            return 0;
+        }
+        let silent_members =
+            self.system.group_view().members.into_iter().filter(|member| {
+                member.who.and_then(|who| self.consumer(who)).is_none_or(is_silent)
+            });
+        let last_end = silent_members.filter_map(|member| member.session_ends).fold(0, Micros::max);
+
+        // A member that is still joining has a five-minute session. Cap the wait at the configured
+        // session timeout.
+        last_end.min(latest).min(now + self.settings().session_timeout.micros())
     }
 
     /// The estimated time at which brokers and producers will have finished all pending work.
@@ -116,10 +144,13 @@ impl World {
             Message::Producers(_) | Message::Cluster(_) => at,
             _ => 0,
         };
-        let pending = producers.all.iter().flat_map(|it| &it.queues).flat_map(|it| &it.records);
-        let given_up = pending
-            .filter(|it| it.state == SendState::Queued)
-            .map(|it| it.record.at + DELIVERY_TIMEOUT);
+
+        // A record that cannot be sent is given up in the end.
+        let queues = producers.all.iter().flat_map(|producer| &producer.queues);
+        let given_up = queues
+            .flat_map(|queue| &queue.records)
+            .filter(|pending| pending.state == SendState::Queued)
+            .map(|pending| pending.record.at + DELIVERY_TIMEOUT);
         self.system.net.queue.iter().map(done_at).chain(given_up).fold(0, Micros::max)
     }
 }

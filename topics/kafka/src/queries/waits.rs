@@ -1,8 +1,11 @@
-//! What a pause consists of. At each moment, it waits for one consumer: the silent owner, the one
-//! that gives the partition up, the last to join a round of the classic protocol, or else the next
-//! reader.
+//! Breaks a pause (a period in which nobody reads a partition) down into what it has waited for, so
+//! that the picture can say which setting would shorten it.
+//!
+//! At each moment, a pause waits for one consumer: the silent owner, the one that gives the
+//! partition up, the last to join a round of the classic protocol, or else the next reader. That
+//! consumer's phase at the time says what kind of `Wait` it is.
 
-use crate::observer::history::{ConsumerHistory, PartitionHistory};
+use crate::observer::history::{ConsumerHistory, LatePoll, PartitionHistory};
 use crate::settings::Settings;
 use crate::system::consumer::Consumer;
 use crate::types::{ConsumerId, Holder, Phase};
@@ -92,6 +95,7 @@ impl Waits {
                 format!("Restart outlasts session.timeout. {remedy}"),
             ];
         }
+
         let shortest =
             if remedy.is_empty() { format!("It waits for {main}.") } else { remedy.clone() };
         [
@@ -99,7 +103,7 @@ impl Waits {
             format!("It waits for {main}. {remedy}"),
             shortest,
         ]
-        .map(|words| words.trim_end().into())
+        .map(|sentence| sentence.trim_end().into())
     }
 
     /// Such as “1.9 s for the next heartbeat, 0.4 s for a batch to end”. Leaves out waits below a
@@ -107,10 +111,9 @@ impl Waits {
     pub fn listed(&self) -> String {
         let whole: Micros = self.0.iter().map(|(_, time)| time).sum();
         let notable = self.0.iter().filter(|(_, time)| 20 * time >= whole);
-        notable
-            .map(|(wait, time)| format!("{} for {}", length(*time), wait.name()))
-            .collect::<Vec<_>>()
-            .join(", ")
+        let parts: Vec<_> =
+            notable.map(|(wait, time)| format!("{} for {}", length(*time), wait.name())).collect();
+        parts.join(", ")
     }
 }
 
@@ -123,13 +126,13 @@ impl ConsumerHistory {
         (phase, self.phases.get(next).map(|(from, _)| *from))
     }
 
-    /// The moments in a time at which the consumer entered a phase.
+    /// The moments within a period at which the consumer entered a phase.
     fn entries(&self, phase: Phase, during: Range<Micros>) -> impl Iterator<Item = Micros> {
         let later =
             self.phases.from(self.phases.partition_point(|(from, _)| *from <= during.start));
         later
             .take_while(move |(from, _)| *from < during.end)
-            .filter(move |it| it.1 == phase)
+            .filter(move |(_, entered)| *entered == phase)
             .map(|(from, _)| *from)
     }
 }
@@ -144,14 +147,16 @@ impl World {
             partition.history.each_pause(from, to).map(move |pause| (partition.history, pause))
         });
         let (partition, pause) = pauses.max_by_key(|(_, pause)| pause.end - pause.start)?;
-        let next_reader = self.consumer(holder_at(partition, pause.end).0.reader()?)?;
+        let (next_holder, _) = holder_at(partition, pause.end);
+        let next_reader = self.consumer(next_holder.reader()?)?;
+
         // A new reader ends the pause with a request for the committed offsets.
         let assigned = pause.end.saturating_sub(2 * self.settings().latency()).max(pause.start);
         let mut waits = vec![(Wait::Coordinator, pause.end - assigned)];
         let mut at = pause.start;
         while at < assigned {
             let (wait, until) = self.wait_at(partition, next_reader, at..assigned);
-            match waits.iter_mut().find(|(known, _)| *known == wait) {
+            match waits.iter_mut().find(|(kind, _)| *kind == wait) {
                 Some((_, time)) => *time += until - at,
                 None => waits.push((wait, until - at)),
             }
@@ -161,87 +166,105 @@ impl World {
         Some(Waits(waits))
     }
 
-    /// What the rest of a pause waits for first, and until when.
+    /// What the `rest` of a pause waits for first, and until when.
     fn wait_at(
         &self,
         partition: &PartitionHistory,
         next_reader: &Consumer,
         rest: Range<Micros>,
     ) -> (Wait, Micros) {
-        let at = rest.start;
-        let (holder, hold_end) = holder_at(partition, at);
-        let earliest =
-            |ends: &[Option<Micros>]| ends.iter().flatten().copied().fold(rest.end, Micros::min);
-        if let Some(owner) = last_owner(partition, at).and_then(|who| self.consumer(who)) {
-            let (phase, phase_end) = self.history_of(owner).phase_at(at);
-            // With KIP-848, the old owner confirms its revocation only after the batch that it
-            // began right then.
-            let mut polls = self
-                .observer
-                .late_polls
-                .from(self.observer.late_polls.partition_point(|poll| poll.until <= at));
-            if self.settings().uses_kip_848()
-                && let Some(poll) = polls.find(|poll| poll.who == owner.id && poll.from == at)
-            {
-                return (Wait::Batch, earliest(&[Some(poll.until)]));
-            }
-            let wait = match phase {
-                Phase::Revoking => Some(Wait::Revoke),
-                _ if holder == Holder::Nobody => None,
-                Phase::Down
-                    if owner.instance.is_some()
-                        && (phase_end.is_some() || self.system.start_time(owner.id).is_some()) =>
-                {
-                    let is_back_in_time =
-                        phase_end.is_some_and(|back| hold_end.is_none_or(|end| back <= end));
-                    Some(if is_back_in_time { Wait::Restart } else { Wait::Expiry })
-                }
-                Phase::Finding | Phase::Joining | Phase::Syncing if owner.instance.is_some() => {
-                    Some(Wait::Coordinator)
-                }
-                _ => Some(Wait::Session),
-            };
-            if let Some(wait) = wait {
-                return (wait, earliest(&[phase_end, hold_end]));
-            }
+        if let Some(wait) = self.wait_for_old_owner(partition, &rest) {
+            return wait;
         }
+
+        let at = rest.start;
         let round = self.last_to_join(rest.clone());
         let awaited = round.map_or(next_reader, |(last, _)| last);
         let (phase, phase_end) = self.history_of(awaited).phase_at(at);
-        let mut later_polls = self
-            .observer
-            .late_polls
-            .from(self.observer.late_polls.partition_point(|poll| poll.until <= at));
-        let late_poll = later_polls.find(|poll| poll.who == awaited.id);
+        let late_poll = self.late_polls_after(at).find(|poll| poll.who == awaited.id);
         let is_late = late_poll.is_some_and(|poll| poll.from <= at);
         let wait = match phase {
             Phase::Revoking => Wait::Revoke,
             Phase::Down => Wait::Restart,
             Phase::Hung => Wait::Session,
-            _ if is_late => Wait::Batch,
+            Phase::Steady | Phase::Finding | Phase::Joining | Phase::Syncing if is_late => {
+                Wait::Batch
+            }
             Phase::Steady => Wait::Heartbeat,
             Phase::Finding | Phase::Joining | Phase::Syncing => Wait::Coordinator,
         };
+
+        // The answer holds until any of the things that it rests on changes.
+        let (_, hold_end) = holder_at(partition, at);
         let poll_change = late_poll.map(|poll| if is_late { poll.until } else { poll.from });
-        (wait, earliest(&[phase_end, hold_end, poll_change, round.map(|(_, end)| end)]))
+        let round_end = round.map(|(_, end)| end);
+        (wait, earliest(rest.end, &[phase_end, hold_end, poll_change, round_end]))
     }
 
-    /// Of the first round of joining that ends in a time: the member that joins last, and the
-    /// round's end.
-    fn last_to_join(&self, during: Range<Micros>) -> Option<(&Consumer, Micros)> {
-        let end = self
-            .consumers()
-            .iter()
-            .filter_map(|it| self.history_of(it).entries(Phase::Syncing, during.clone()).next())
-            .min()?;
-        let joined =
-            |it: &Consumer| self.history_of(it).entries(Phase::Joining, during.start..end).last();
-        let members = self
-            .consumers()
-            .iter()
-            .filter(|it| self.history_of(it).phase_at(end).0 == Phase::Syncing);
-        Some((members.max_by_key(|it| joined(it))?, end))
+    /// Like `wait_at`, if the partition still waits for the consumer that owned it last.
+    fn wait_for_old_owner(
+        &self,
+        partition: &PartitionHistory,
+        rest: &Range<Micros>,
+    ) -> Option<(Wait, Micros)> {
+        let at = rest.start;
+        let owner = self.consumer(last_owner(partition, at)?)?;
+
+        // With KIP-848, the old owner confirms its revocation only after the batch that it began
+        // right then.
+        if self.settings().uses_kip_848()
+            && let Some(poll) =
+                self.late_polls_after(at).find(|poll| poll.who == owner.id && poll.from == at)
+        {
+            return Some((Wait::Batch, poll.until.min(rest.end)));
+        }
+
+        let (holder, hold_end) = holder_at(partition, at);
+        let (phase, phase_end) = self.history_of(owner).phase_at(at);
+        if holder == Holder::Nobody && phase != Phase::Revoking {
+            return None;
+        }
+        let is_static = owner.instance.is_some();
+        let starts_again = || phase_end.is_some() || self.system.start_time(owner.id).is_some();
+        let wait = match phase {
+            Phase::Revoking => Wait::Revoke,
+            Phase::Down if is_static && starts_again() => {
+                let is_back_in_time =
+                    phase_end.is_some_and(|back| hold_end.is_none_or(|end| back <= end));
+                if is_back_in_time { Wait::Restart } else { Wait::Expiry }
+            }
+            Phase::Finding | Phase::Joining | Phase::Syncing if is_static => Wait::Coordinator,
+            _ => Wait::Session,
+        };
+        Some((wait, earliest(rest.end, &[phase_end, hold_end])))
     }
+
+    /// The late polls that come after a moment, in their order.
+    fn late_polls_after(&self, at: Micros) -> impl Iterator<Item = &LatePoll> {
+        let polls = &self.observer.late_polls;
+        polls.from(polls.partition_point(|poll| poll.until <= at))
+    }
+
+    /// Finds the first round of joining that ends within a period. Returns the member that joins
+    /// last, and the round's end, which is when the members begin to sync.
+    fn last_to_join(&self, during: Range<Micros>) -> Option<(&Consumer, Micros)> {
+        let first_sync =
+            |who: &Consumer| self.history_of(who).entries(Phase::Syncing, during.clone()).next();
+        let end = self.consumers().iter().filter_map(|who| first_sync(who)).min()?;
+
+        let members = self.consumers().iter().filter(|who| {
+            let (phase, _) = self.history_of(who).phase_at(end);
+            phase == Phase::Syncing
+        });
+        let last_join =
+            |who: &Consumer| self.history_of(who).entries(Phase::Joining, during.start..end).last();
+        Some((members.max_by_key(|who| last_join(who))?, end))
+    }
+}
+
+/// The earliest of the times that are known, but no later than `limit`.
+fn earliest(limit: Micros, times: &[Option<Micros>]) -> Micros {
+    times.iter().flatten().copied().fold(limit, Micros::min)
 }
 
 /// A partition's holder at a moment, and the end of that hold if it is over.

@@ -1,5 +1,6 @@
 //! Charts of a run: the lag, and the cost of rebalances.
 
+use super::necessary_moves;
 use crate::observer::rebalances::Rebalance;
 use crate::types::*;
 use crate::world::World;
@@ -28,39 +29,19 @@ fn secs(at: Micros) -> f64 {
 /// lag most.
 pub fn lag(world: &World) -> Chart {
     let stats = &world.observer.stats;
-    let every = stats.lag.len().div_ceil(MAX_POINTS).max(1);
+    let step = stats.lag.len().div_ceil(MAX_POINTS).max(1);
     let points =
-        stats.lag.iter().step_by(every).map(|(at, lag)| (secs(*at), f64::from(*lag))).collect();
-    let whole = Series { name: "all".into(), ink: Token::Ink, dashed: false, points };
-    let mut series = vec![whole];
-    // Plot the partitions with the largest lag summed over time. Consumer colours are not used,
-    // since one consumer may read several partitions.
-    let partitions: Vec<PartitionId> = world.cluster().consumed_partitions().collect();
-    let area = |partition: &PartitionId| -> u64 {
-        let of = |sample: &std::rc::Rc<[u32]>| {
-            u64::from(sample.get(partition.index()).copied().unwrap_or(0))
-        };
-        u64::MAX - stats.lags.iter().map(of).sum::<u64>()
-    };
-    let few = partitions.len() > 1 && stats.lags.last().is_some_and(|last| !last.is_empty());
-    let worst = if few { MAX_CURVES } else { 0 };
-    let order = order::sorted_indices(&partitions.iter().map(area).collect::<Vec<_>>());
-    let mut chosen: Vec<PartitionId> =
-        order.into_iter().take(worst).filter_map(|i| partitions.get(i as usize).copied()).collect();
-    chosen.sort_unstable();
-    for (partition, ink) in chosen.into_iter().zip(Token::HUES) {
-        let value = |sample: &std::rc::Rc<[u32]>| {
-            f64::from(sample.get(partition.index()).copied().unwrap_or(0))
-        };
-        let both = stats.lag.iter().zip(stats.lags.iter()).step_by(every);
-        let points: Vec<(f64, f64)> =
-            both.map(|((at, _), sample)| (secs(*at), value(sample))).collect();
-        series.push(Series {
-            name: world.naming().partition_name(partition),
-            ink,
-            dashed: false,
-            points,
-        });
+        stats.lag.iter().step_by(step).map(|(at, lag)| (secs(*at), f64::from(*lag))).collect();
+    let mut series = vec![Series { name: "all".into(), ink: Token::Ink, dashed: false, points }];
+
+    // Consumer colours are not used, since one consumer may read several partitions.
+    for (partition, ink) in most_lagging_partitions(world).into_iter().zip(Token::HUES) {
+        let samples = stats.lag.iter().zip(stats.lags.iter()).step_by(step);
+        let points = samples
+            .map(|((at, _), lags)| (secs(*at), f64::from(lag_in(lags, partition))))
+            .collect();
+        let name = world.naming().partition_name(partition);
+        series.push(Series { name, ink, dashed: false, points });
     }
     Chart {
         key: "lag",
@@ -70,13 +51,39 @@ pub fn lag(world: &World) -> Chart {
     }
 }
 
-/// The latest rebalances, each with the generation or epoch that it led to.
+/// A partition's lag in a sample. It is 0 if the partition did not exist yet.
+fn lag_in(sample: &[u32], partition: PartitionId) -> u32 {
+    sample.get(partition.index()).copied().unwrap_or(0)
+}
+
+/// The partitions with the largest lag summed over time, in the order of their ids.
+fn most_lagging_partitions(world: &World) -> Vec<PartitionId> {
+    let samples = &world.observer.stats.lags;
+    let partitions: Vec<PartitionId> = world.cluster().consumed_partitions().collect();
+    let are_sampled = samples.last().is_some_and(|sample| !sample.is_empty());
+    if partitions.len() <= 1 || !are_sampled {
+        return Vec::new();
+    }
+
+    let total_lag = |id| samples.iter().map(|sample| u64::from(lag_in(sample, id))).sum::<u64>();
+    let descending_keys: Vec<_> = partitions.iter().map(|id| u64::MAX - total_lag(*id)).collect();
+    let worst = order::sorted_indices(&descending_keys).into_iter().take(MAX_CURVES);
+    let mut chosen: Vec<_> =
+        worst.filter_map(|index| partitions.get(index as usize).copied()).collect();
+    chosen.sort_unstable();
+    chosen
+}
+
+/// The latest rebalances, each labelled with the generation or epoch that it led to.
 fn latest(world: &World) -> impl Iterator<Item = (String, &Rebalance)> {
     let first = world.observer.rebalances.len().saturating_sub(MAX_BARS);
-    world.observer.rebalances.from(first).map(|it| {
-        let label =
-            if it.ended.is_some() { it.to.to_string() } else { format!("{}…", it.from + 1) };
-        (label, it)
+    world.observer.rebalances.from(first).map(|rebalance| {
+        let label = if rebalance.ended.is_some() {
+            rebalance.to.to_string()
+        } else {
+            format!("{}…", rebalance.from + 1)
+        };
+        (label, rebalance)
     })
 }
 
@@ -86,10 +93,14 @@ fn epoch_name(world: &World) -> &'static str {
 
 /// How long partitions had no reader in each rebalance, in partition-seconds.
 pub fn unread(world: &World) -> Chart {
-    let bars = latest(world).map(|(label, it)| Bar {
-        name: format!("{}: {} had no consumer", it.cause, count(it.stopped as usize, "partition")),
+    let bars = latest(world).map(|(label, rebalance)| Bar {
+        name: format!(
+            "{}: {} had no consumer",
+            rebalance.cause,
+            count(rebalance.stopped as usize, "partition")
+        ),
         label,
-        value: secs(it.unread),
+        value: secs(rebalance.unread),
         ink: Token::Orange,
         subject: None,
     });
@@ -106,26 +117,26 @@ pub fn unread(world: &World) -> Chart {
 /// Charts how many partitions each rebalance reassigned. A bar is orange if more moved than
 /// necessary.
 pub fn moved(world: &World) -> Chart {
-    let bars = latest(world).map(|(label, it)| Bar {
+    let bars = latest(world).map(|(label, rebalance)| Bar {
         name: format!(
             "{}: {} moved, {}",
-            it.cause,
-            it.moved,
-            super::necessary_moves(it.moved, it.least)
+            rebalance.cause,
+            rebalance.moved,
+            necessary_moves(rebalance.moved, rebalance.least)
         ),
         label,
-        value: f64::from(it.moved),
-        ink: if it.moved > it.least { Token::Orange } else { Token::Blue },
+        value: f64::from(rebalance.moved),
+        ink: if rebalance.moved > rebalance.least { Token::Orange } else { Token::Blue },
         subject: None,
     });
-    let least: u32 = latest(world).map(|(_, it)| it.least).sum();
-    let all: u32 = latest(world).map(|(_, it)| it.moved).sum();
+    let least: u32 = latest(world).map(|(_, rebalance)| rebalance.least).sum();
+    let all: u32 = latest(world).map(|(_, rebalance)| rebalance.moved).sum();
     Chart {
         key: "moved",
         title: format!("Partitions moved, by {}", epoch_name(world)),
         note: format!(
             "{all} moved, and {}; orange: more moved than necessary",
-            super::necessary_moves(all, least)
+            necessary_moves(all, least)
         ),
         plot: Plot::Bars { bars: bars.collect(), mean: None, limit: None, unit: "" },
     }
@@ -142,13 +153,15 @@ mod tests {
     use explainer::{Readouts, Simulation};
 
     #[test]
-    fn each_chart_says_what_the_run_was() {
+    fn the_charts_agree_with_the_history_of_the_run() {
         let run = world(&[("rate", "40")], &[(5.0, Action::Join), (12.0, Action::Leave(1))], 20.0);
         let charts = run.charts();
-        assert_eq!(charts.iter().map(|it| it.key).collect::<Vec<_>>(), ["lag", "unread", "moved"]);
+        let keys: Vec<_> = charts.iter().map(|chart| chart.key).collect();
+        assert_eq!(keys, ["lag", "unread", "moved"]);
+
         let Plot::Lines { series, .. } = &charts[0].plot else { panic!("lag is curves") };
         // At any time, the total lag is the sum of the lags of all partitions.
-        let totals: Vec<f64> = series[0].points.iter().map(|point| point.1).collect();
+        let totals: Vec<f64> = series[0].points.iter().map(|(_, lag)| *lag).collect();
         let sums: Vec<f64> = run
             .observer
             .stats
@@ -158,9 +171,11 @@ mod tests {
             .collect();
         assert_eq!(totals, sums);
         assert_eq!(series.len(), 1 + 6);
+
         let Plot::Bars { bars, .. } = &charts[1].plot else { panic!("unread time is bars") };
         assert_eq!(bars.len(), run.observer.rebalances.len());
         assert!(bars.iter().all(|bar| bar.value > 0.0), "eager: everything stops");
+
         for chart in &charts {
             for (width, height) in [(320.0, 190.0), (560.0, 190.0)] {
                 assert!(!chart::draw(chart, width, height, None).base.items.is_empty());

@@ -6,28 +6,13 @@ use crate::types::PartitionId;
 use crate::world::World;
 use explainer::words::count;
 
+/// Why it is too early to say that an invariant holds. `None` if it is not too early.
 pub fn reason(world: &World, check: Invariant) -> Option<String> {
+    let cluster = world.cluster();
     match check {
-        Invariant::Processed
-            if world.cluster().partitions_by_topic().any(|id| world.refuses_writes(id))
-                && world.unacknowledged() > 0 =>
-        {
-            Some(format!(
-                "Writes are refused below min.insync.replicas: producers have no acknowledgement \
-                 for {}.",
-                count(world.unacknowledged(), "record")
-            ))
-        }
-        Invariant::Processed => match world.unprocessed() {
-            0 if world.producers_stopped().is_some() => None,
-            0 => Some("More records will come.".into()),
-            records => Some(format!("The group has yet to process {}.", count(records, "record"))),
-        },
+        Invariant::Processed => why_records_are_pending(world),
         Invariant::Acked
-            if world
-                .cluster()
-                .partitions_by_topic()
-                .any(|id| world.cluster().leader(id).is_none()) =>
+            if cluster.partitions_by_topic().any(|id| cluster.leader(id).is_none()) =>
         {
             Some("A partition has no leader, and its next one may lack records.".into())
         }
@@ -36,13 +21,12 @@ pub fn reason(world: &World, check: Invariant) -> Option<String> {
         ),
         Invariant::Recovers => {
             let is_read = |id: PartitionId| {
-                world
-                    .cluster()
-                    .leader(id)
-                    .and(world.partition(id))
-                    .is_some_and(|it| it.holder().reader().is_some())
+                cluster.leader(id).is_some()
+                    && world
+                        .partition(id)
+                        .is_some_and(|partition| partition.holder().reader().is_some())
             };
-            let unread = world.cluster().consumed_partitions().find(|id| !is_read(*id))?;
+            let unread = cluster.consumed_partitions().find(|id| !is_read(*id))?;
             Some(format!("Nobody reads {} at the moment.", world.naming().partition_name(unread)))
         }
         Invariant::LeastMoves if world.system.is_rebalancing() => {
@@ -52,28 +36,44 @@ pub fn reason(world: &World, check: Invariant) -> Option<String> {
     }
 }
 
+fn why_records_are_pending(world: &World) -> Option<String> {
+    let are_writes_refused =
+        world.cluster().partitions_by_topic().any(|id| world.refuses_writes(id));
+    if are_writes_refused && world.unacknowledged() > 0 {
+        return Some(format!(
+            "Writes are refused below min.insync.replicas: producers have no acknowledgement for \
+             {}.",
+            count(world.unacknowledged(), "record")
+        ));
+    }
+    match world.unprocessed() {
+        0 if world.producers_stopped().is_some() => None,
+        0 => Some("More records will come.".into()),
+        records => Some(format!("The group has yet to process {}.", count(records, "record"))),
+    }
+}
+
 impl World {
     /// The number of records that still wait for their first processing, including a pasted
     /// backlog.
     pub fn unprocessed(&self) -> u64 {
-        let waits = |fate: &&RecordStatus| {
-            fate.processed == 0 && !fate.set_aside && !fate.lost && !fate.given_up
+        let waits = |status: &&RecordStatus| {
+            status.processed == 0 && !status.set_aside && !status.lost && !status.given_up
         };
         let backlog = |id: PartitionId| {
             self.partition(id)
                 .map_or(0, |partition| partition.base.saturating_sub(self.read_head(id)))
         };
-        self.cluster()
-            .consumed_partitions()
-            .map(backlog)
-            .fold(self.observer.fates.iter().filter(waits).count() as u64, u64::saturating_add)
+        let made_in_run = self.observer.fates.iter().filter(waits).count() as u64;
+        self.cluster().consumed_partitions().map(backlog).fold(made_in_run, u64::saturating_add)
     }
 
     /// The number of records that producers still try to write.
     fn unacknowledged(&self) -> usize {
-        self.observer.fates.iter().filter(|fate| !fate.acked && !fate.given_up).count()
+        self.observer.fates.iter().filter(|status| !status.acked && !status.given_up).count()
     }
 
+    /// Whether partitions have been added during the run, and all of these are still empty.
     fn are_new_partitions_unused(&self) -> bool {
         let sources =
             self.partitions().filter(|partition| self.cluster().is_source(partition.partition));

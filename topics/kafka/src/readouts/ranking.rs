@@ -1,4 +1,5 @@
-//! The results by which a whole run is judged.
+//! The readouts by which two runs are compared, the most important first. Each entry has a readout's
+//! key, and a short name for it.
 
 use explainer::{Ranked, Readout};
 
@@ -38,8 +39,9 @@ pub const SIDE_BY_SIDE: &[Ranked] = &[
 /// Damaged data matters more than pauses, but only in a run that has any.
 pub fn damage_first(ranking: &[Ranked], readouts: &[Readout]) -> Vec<Ranked> {
     const DAMAGE: [&str; 3] = ["lost", "skipped", "copies"];
-    let has_happened = |key| readouts.iter().any(|it| it.key == key && it.value > Some(0.0));
+    let has_happened =
+        |key| readouts.iter().any(|readout| readout.key == key && readout.value > Some(0.0));
     let (damage, rest): (Vec<Ranked>, Vec<Ranked>) =
-        ranking.iter().partition(|it| DAMAGE.contains(&it.key) && has_happened(it.key));
+        ranking.iter().partition(|result| DAMAGE.contains(&result.key) && has_happened(result.key));
     [damage, rest].concat()
 }

@@ -1,4 +1,8 @@
-//! What consumers do.
+//! Captions for what single consumers do: start, crash, hang, close, give up or get partitions, and
+//! fail to commit. In a large group, the routine ones are left out.
+//!
+//! A static member has a `group.instance.id`, by which it keeps its partitions over a restart.
+//! KIP-848 is the newer rebalance protocol, in which the coordinator computes the assignment.
 
 use crate::group::types::Error;
 use crate::model::Assignor;
@@ -14,10 +18,16 @@ use explainer::Tone;
 use explainer::words::count;
 use sim::Micros;
 
+/// The status of a group that waits for its first members.
 const NEW_GROUP: GroupStatus = GroupStatus { state: GroupState::PreparingRebalance, epoch: 0 };
 
 impl Observation<'_> {
-    fn holding_of(&self, who: ConsumerId) -> Vec<PartitionId> {
+    /// Adds an event whose headline is the consumer's id followed by `verb`, such as “C1 starts”.
+    fn caption_consumer(&mut self, who: ConsumerId, verb: &str, text: String, tone: Tone) {
+        self.add_event(format!("C{} {verb}", who.number()), text, tone, Some(consumer(who)));
+    }
+
+    fn partitions_owned_by(&self, who: ConsumerId) -> Vec<PartitionId> {
         self.system
             .cluster
             .partitions_by_topic()
@@ -33,8 +43,8 @@ impl Observation<'_> {
         if self.at == 0 && !self.is_group_small() {
             return;
         }
-        let known = self.system.consumer(who).and_then(|it| it.instance.clone());
-        let text = match known {
+        let instance = self.system.consumer(who).and_then(|consumer| consumer.instance.clone());
+        let text = match instance {
             Some(instance) => {
                 format!("The group knows this static member by its group.instance.id, {instance}.")
             }
@@ -45,14 +55,14 @@ impl Observation<'_> {
                 "It looks for the group’s coordinator, and will ask to join the group.".to_string()
             }
         };
-        self.add_event(format!("C{} starts", who.number()), text, Tone::Plain, Some(consumer(who)));
+        self.caption_consumer(who, "starts", text, Tone::Plain);
     }
 
     pub fn caption_crash(&mut self, who: ConsumerId) {
-        let partitions = self.holding_of(who);
+        let partitions = self.partitions_owned_by(who);
         let session = self.system.settings.session_timeout.0;
-        let eager = self.system.settings.is_eager();
-        let text = if partitions.is_empty() && eager {
+        let is_eager = self.system.settings.is_eager();
+        let text = if partitions.is_empty() && is_eager {
             format!(
                 "It read no partition, so nothing stops until its session ends, {session} s after \
                  its last heartbeat. Then the whole group stops for a rebalance."
@@ -67,40 +77,34 @@ impl Observation<'_> {
                 who.number()
             )
         };
-        self.add_event(format!("C{} crashes", who.number()), text, Tone::Bad, Some(consumer(who)));
+        self.caption_consumer(who, "crashes", text, Tone::Bad);
     }
 
     pub fn caption_hang(&mut self, who: ConsumerId, until: Micros) {
-        let partitions = self.holding_of(who);
-        let stops = match partitions.is_empty() {
-            true => "It read no partition".into(),
-            false => {
-                format!("Meanwhile, nobody reads {}", self.naming().partitions_named(&partitions))
-            }
+        let partitions = self.partitions_owned_by(who);
+        let effect = if partitions.is_empty() {
+            "It read no partition".into()
+        } else {
+            format!("Meanwhile, nobody reads {}", self.naming().partitions_named(&partitions))
         };
         let text = format!(
-            "None of its threads runs until {}, so it sends no heartbeats. {stops}.",
+            "None of its threads runs until {}, so it sends no heartbeats. {effect}.",
             secs(until)
         );
-        self.add_event(format!("C{} hangs", who.number()), text, Tone::Warn, Some(consumer(who)));
+        self.caption_consumer(who, "hangs", text, Tone::Warn);
     }
 
     pub(in crate::observer) fn caption_wake(&mut self, who: ConsumerId) {
-        let fine = self.system.consumer(who).is_some_and(|it| {
-            self.system.owners.is_still_member(it, &self.system.coordinator.group)
+        let is_still_member = self.system.consumer(who).is_some_and(|consumer| {
+            self.system.owners.is_still_member(consumer, &self.system.coordinator.group)
         });
-        let text = if fine {
+        let text = if is_still_member {
             "It is still a member of the group, and goes on reading where it stopped."
         } else {
             "It does not know yet that the group has removed it and given its partitions to others."
         };
-        let tone = if fine { Tone::Plain } else { Tone::Warn };
-        self.add_event(
-            format!("C{} wakes up", who.number()),
-            text.into(),
-            tone,
-            Some(consumer(who)),
-        );
+        let tone = if is_still_member { Tone::Plain } else { Tone::Warn };
+        self.caption_consumer(who, "wakes up", text.into(), tone);
     }
 
     /// Reports that a closing consumer is running `onPartitionsRevoked`, which can delay its exit.
@@ -115,96 +119,79 @@ impl Observation<'_> {
             length(self.system.settings.revoke_time.micros()),
             self.naming().partitions_named(partitions)
         );
-        self.add_event(
-            format!("C{} begins to close", who.number()),
-            text,
-            Tone::Warn,
-            Some(consumer(who)),
-        );
+        self.caption_consumer(who, "begins to close", text, Tone::Warn);
     }
 
     pub(in crate::observer) fn caption_closed(&mut self, who: ConsumerId) {
-        let it = &self.system.consumers[who.index()];
-        let text = match (it.instance.is_some(), it.epoch < 0) {
-            (true, _) if self.system.settings.uses_kip_848() => {
-                "Its last heartbeat, with epoch −2, says that it will be back: its partitions wait \
-                 for it until its session ends."
-            }
-            (true, _) => {
-                "As a static member, it does not leave the group: its partitions wait for it until \
-                 its session ends."
-            }
-            (_, true) => {
-                "It is not in the group any more, so it cannot commit the records that it has \
-                 processed."
-            }
-            _ => {
-                "It commits its offsets and leaves the group, so nobody has to wait for its \
-                 session to end."
-            }
+        let consumer = &self.system.consumers[who.index()];
+        let is_static = consumer.instance.is_some();
+        let has_lost_membership = consumer.epoch < 0;
+        let text = if is_static && self.system.settings.uses_kip_848() {
+            "Its last heartbeat, with epoch −2, says that it will be back: its partitions wait for \
+             it until its session ends."
+        } else if is_static {
+            "As a static member, it does not leave the group: its partitions wait for it until its \
+             session ends."
+        } else if has_lost_membership {
+            "It is not in the group any more, so it cannot commit the records that it has \
+             processed."
+        } else {
+            "It commits its offsets and leaves the group, so nobody has to wait for its session to \
+             end."
         };
-        self.add_event(
-            format!("C{} closes", who.number()),
-            text.into(),
-            Tone::Plain,
-            Some(consumer(who)),
-        );
+        self.caption_consumer(who, "closes", text.into(), Tone::Plain);
     }
 
     pub(in crate::observer) fn caption_poll_timeout(&mut self, who: ConsumerId) {
-        let poll = self.system.settings.max_poll_interval.0;
-        let fixed = self.system.consumer(who).is_some_and(|it| it.instance.is_some());
-        let (head, what) = match (fixed, self.system.settings.uses_kip_848()) {
-            (false, _) => ("has to leave", "so its heartbeat thread leaves the group"),
-            (true, false) => (
-                "sends no more heartbeats",
-                "so its heartbeats end. A static member sends no LeaveGroup: its partitions wait \
-                 until its session ends",
-            ),
-            (true, true) => (
+        let consumer = self.system.consumer(who);
+        let is_static = consumer.is_some_and(|consumer| consumer.instance.is_some());
+        let (verb, effect) = if !is_static {
+            ("has to leave", "so its heartbeat thread leaves the group")
+        } else if self.system.settings.uses_kip_848() {
+            (
                 "leaves for a while",
                 "so its last heartbeat, with epoch −2, says that it will be back. Its partitions \
                  wait until its session ends",
-            ),
+            )
+        } else {
+            (
+                "sends no more heartbeats",
+                "so its heartbeats end. A static member sends no LeaveGroup: its partitions wait \
+                 until its session ends",
+            )
         };
-        let cause =
-            if self.system.consumer(who).is_some_and(|it| it.process.batch_polled > it.last_poll) {
-                "Only every second poll has restarted its timer, and two batches took over"
-            } else {
-                "It has not polled for"
-            };
-        let text =
-            format!("{cause} {poll} s (max.poll.interval): the poll timeout has expired, {what}.");
-        self.add_event(format!("C{} {head}", who.number()), text, Tone::Bad, Some(consumer(who)));
+
+        let has_polled_without_timer_reset =
+            consumer.is_some_and(|consumer| consumer.process.batch_polled > consumer.last_poll);
+        let cause = if has_polled_without_timer_reset {
+            "Only every second poll has restarted its timer, and two batches took over"
+        } else {
+            "It has not polled for"
+        };
+        let limit = self.system.settings.max_poll_interval.0;
+        let text = format!(
+            "{cause} {limit} s (max.poll.interval): the poll timeout has expired, {effect}."
+        );
+        self.caption_consumer(who, verb, text, Tone::Bad);
     }
 
     pub(in crate::observer) fn caption_rebalance_notice(&mut self, who: ConsumerId) {
         if !self.is_group_small() {
             return;
         }
-        let busy = self.system.settings.processes_in_poll_loop()
-            && self.system.consumer(who).is_some_and(|it| it.busy.is_some());
-        let eager = !self.system.settings.is_cooperative();
-        let text = match (busy, eager) {
-            (true, _) => {
-                "Its heartbeat is answered with REBALANCE_IN_PROGRESS. It finishes its batch, then \
-                 it joins again."
-            }
-            (false, true) => {
-                "Its heartbeat is answered with REBALANCE_IN_PROGRESS. It gives up its partitions \
-                 and joins again."
-            }
-            (false, false) => {
-                "Its heartbeat is answered with REBALANCE_IN_PROGRESS. It joins again, and reads \
-                 on meanwhile."
-            }
+        let is_busy = self.system.settings.processes_in_poll_loop()
+            && self.system.consumer(who).is_some_and(|consumer| consumer.busy.is_some());
+        let text = if is_busy {
+            "Its heartbeat is answered with REBALANCE_IN_PROGRESS. It finishes its batch, then it \
+             joins again."
+        } else if self.system.settings.is_cooperative() {
+            "Its heartbeat is answered with REBALANCE_IN_PROGRESS. It joins again, and reads on \
+             meanwhile."
+        } else {
+            "Its heartbeat is answered with REBALANCE_IN_PROGRESS. It gives up its partitions and \
+             joins again."
         };
-        self.add_event(
-            format!("C{} learns of the rebalance", who.number()),
-            text.into(),
-            Tone::Plain,
-            Some(consumer(who)),
-        );
+        self.caption_consumer(who, "learns of the rebalance", text.into(), Tone::Plain);
     }
 
     pub(in crate::observer) fn caption_revoked(
@@ -215,15 +202,16 @@ impl Observation<'_> {
         if !self.is_group_small() {
             return;
         }
-        let others = |id: &PartitionId| {
+        let is_read_by_another = |id: &PartitionId| {
             self.system.owners.holder(*id).reader().is_some_and(|reader| reader != who)
         };
         let (taken, free): (Vec<PartitionId>, Vec<PartitionId>) =
-            partitions.iter().partition(|id| others(id));
-        let mut text = Vec::new();
+            partitions.iter().partition(|id| is_read_by_another(id));
+
+        let mut sentences = Vec::new();
         if !free.is_empty() {
             let them = if free.len() == 1 { "it" } else { "them" };
-            text.push(format!(
+            sentences.push(format!(
                 "Nobody reads {} until the group has assigned {them} again.",
                 self.naming().partitions_named(&free)
             ));
@@ -231,15 +219,16 @@ impl Observation<'_> {
         if !taken.is_empty() {
             let partitions = self.naming().partitions_named(&taken);
             let number = who.number();
-            text.push(format!(
+            sentences.push(format!(
                 "Other members read {partitions} already, since the group had removed C{number}."
             ));
         }
-        let text = text.join(" ");
+        let text = sentences.join(" ");
         let head = format!("C{} gives up {}", who.number(), count(partitions.len(), "partition"));
         self.add_event(head, text, Tone::Warn, Some(consumer(who)));
     }
 
+    /// `begun` has the partitions that the consumer starts to read, each with its first offset.
     pub(in crate::observer) fn caption_reading(
         &mut self,
         who: ConsumerId,
@@ -261,19 +250,23 @@ impl Observation<'_> {
             String::new()
         };
         let list = list.join(", ");
-        let text =
-            match begun.iter().filter(|(partition, _)| self.has_no_commit(*partition)).count() {
-                0 => format!("It begins at the committed offsets: {list}{more}."),
-                new => format!(
-                    "It has no committed offset for {}. {} It reads {list}{more}.",
-                    count(new, "partition"),
-                    self.system.settings.reset.effect()
-                ),
-            };
+
+        let uncommitted =
+            begun.iter().filter(|(partition, _)| self.has_no_commit(*partition)).count();
+        let text = if uncommitted == 0 {
+            format!("It begins at the committed offsets: {list}{more}.")
+        } else {
+            format!(
+                "It has no committed offset for {}. {} It reads {list}{more}.",
+                count(uncommitted, "partition"),
+                self.system.settings.reset.effect()
+            )
+        };
         let head = format!("C{} starts reading {}", who.number(), count(begun.len(), "partition"));
         self.add_event(head, text, Tone::Plain, Some(consumer(who)));
     }
 
+    /// Reports that `who`, the group's leader, has given each member `least` to `most` partitions.
     pub(in crate::observer) fn caption_assignment(
         &mut self,
         who: ConsumerId,
@@ -282,10 +275,10 @@ impl Observation<'_> {
         least: usize,
         most: usize,
     ) {
-        let word = Assignor::from(self.system.settings.assignor).word();
+        let assignor = Assignor::from(self.system.settings.assignor).word();
         let each = if least == most { format!("{most}") } else { format!("{least} to {most}") };
         let text = format!(
-            "All members have joined. C{}, the group’s leader, runs the {word} assignor for {}: \
+            "All members have joined. C{}, the group’s leader, runs the {assignor} assignor for {}: \
              {each} partitions each.",
             who.number(),
             count(members, "member")
@@ -315,7 +308,7 @@ impl Observation<'_> {
     }
 
     pub(in crate::observer) fn caption_fenced(&mut self, who: ConsumerId, error: Error) {
-        let (head, text) = match error {
+        let (verb, text) = match error {
             Error::UnreleasedInstanceId => (
                 "may not join: UNRELEASED_INSTANCE_ID",
                 "The group still has a member with its group.instance.id, until that member’s \
@@ -327,12 +320,7 @@ impl Observation<'_> {
                  with an error.",
             ),
         };
-        self.add_event(
-            format!("C{} {head}", who.number()),
-            text.into(),
-            Tone::Bad,
-            Some(consumer(who)),
-        );
+        self.caption_consumer(who, verb, text.into(), Tone::Bad);
     }
 
     pub(in crate::observer) fn caption_commit_refused(&mut self, who: ConsumerId, error: Error) {
@@ -363,6 +351,7 @@ impl Observation<'_> {
         self.add_event(head, format!("{cause} {effect}"), Tone::Warn, Some(consumer(who)));
     }
 
+    /// Reports that the second group begins to read the partitions `added`.
     pub(in crate::observer) fn caption_second_group(&mut self, added: &[PartitionId]) {
         let name = self.naming().group_title(SECOND_GROUP);
         let head = if self.system.second_group.bookmarks.len() == added.len() {
@@ -370,17 +359,18 @@ impl Observation<'_> {
         } else {
             format!("{name} finds {}", count(added.len(), "new partition"))
         };
+
         let reset = self.system.settings.second_reset;
         let partitions = || added.iter().map(|partition| self.system.cluster.partition(*partition));
-        let older: u64 = partitions()
+        let older_records: u64 = partitions()
             .map(|partition| partition.high_watermark.saturating_sub(partition.base))
             .sum();
         let skips = partitions().any(|partition| partition.reset_offset(reset) > partition.base);
-        let (does, tone) = if skips { ("skips", Tone::Warn) } else { ("reads", Tone::Plain) };
+        let (verb, tone) = if skips { ("skips", Tone::Warn) } else { ("reads", Tone::Plain) };
         let text = format!(
-            "It has no committed offsets there. {} It {does} {}.",
+            "It has no committed offsets there. {} It {verb} {}.",
             reset.effect(),
-            count(older, "older record")
+            count(older_records, "older record")
         );
         self.add_event(head, text, tone, None);
     }

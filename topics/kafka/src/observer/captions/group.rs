@@ -1,7 +1,9 @@
-//! What happens to the group as a whole.
+//! Captions for the group as a whole: the start of the run, members that the coordinator removes,
+//! and the beginning and the end of each rebalance.
 
 use crate::group::types::Timer;
 use crate::observer::Observation;
+use crate::observer::rebalances::Rebalance;
 use crate::settings::InitialGroup;
 use crate::subjects::consumer;
 use crate::system::coordinator::{GroupState, GroupStatus};
@@ -11,6 +13,7 @@ use explainer::words::count;
 use explainer::{Tone, impossible};
 
 impl Observation<'_> {
+    /// The first event of every run.
     pub fn caption_opening(&mut self) {
         let consumers = self.system.consumers.len();
         let head = format!(
@@ -19,7 +22,7 @@ impl Observation<'_> {
             count(consumers, "consumer")
         );
         let rate = self.system.settings.rate;
-        let now = match self.system.settings.initial_group {
+        let text = match self.system.settings.initial_group {
             InitialGroup::Running if consumers == 0 => {
                 format!("Producers append {rate} records a second, and nobody reads them.")
             }
@@ -30,9 +33,10 @@ impl Observation<'_> {
                 "The consumers start at the same time, and nobody is in the group yet.".to_string()
             }
         };
-        self.add_event(head, now, Tone::Plain, None);
+        self.add_event(head, text, Tone::Plain, None);
     }
 
+    /// Reports the members that the coordinator has removed because `timer` has fired.
     pub(in crate::observer) fn caption_removed(&mut self, gone: &[ConsumerId], timer: &Timer) {
         // A timer may also end a wait without removing anybody.
         let Some(first) = gone.first() else { return };
@@ -41,17 +45,18 @@ impl Observation<'_> {
         } else {
             format!("{} are removed", count(gone.len(), "member"))
         };
-        let waits = self.system.consumer(*first).is_some_and(|it| it.phase == Phase::Joining);
-        let is_busy =
-            self.system.consumer(*first).is_some_and(|it| it.process.unread_join.is_some());
+
+        let member = self.system.consumer(*first);
+        let is_joining = member.is_some_and(|member| member.phase == Phase::Joining);
+        let is_busy = member.is_some_and(|member| member.process.unread_join.is_some());
         let text = match timer {
-            Timer::Heartbeat(_) if is_busy => "Its session has ended: after a JoinGroup, \
-                                               heartbeats resume only at a poll, and it is still \
-                                               busy."
-                .into(),
-            Timer::Heartbeat(_) if waits => "It has waited for five minutes to join, the longest \
-                                             time for a new member."
-                .to_string(),
+            Timer::Heartbeat(_) if is_busy => String::from(
+                "Its session has ended: after a JoinGroup, heartbeats resume only at a poll, and \
+                 it is still busy.",
+            ),
+            Timer::Heartbeat(_) if is_joining => String::from(
+                "It has waited for five minutes to join, the longest time for a new member.",
+            ),
             Timer::Heartbeat(_) | Timer::Session(_) => {
                 format!(
                     "The coordinator has had no heartbeat for {} s, so the session has ended \
@@ -68,15 +73,17 @@ impl Observation<'_> {
         self.add_event(head, text, Tone::Bad, Some(consumer(*first)));
     }
 
+    /// Reports a change of the group's state, if it begins a rebalance or leaves the group empty.
     pub(in crate::observer) fn caption_state(&mut self, before: GroupStatus, now: GroupStatus) {
         let cause =
-            self.seen.baseline.cause.clone().unwrap_or_else(|| "The group has changed".into());
-        let open = self.seen.is_rebalancing();
+            self.observer.baseline.cause.clone().unwrap_or_else(|| "The group has changed".into());
+        let was_rebalancing = self.observer.is_rebalancing();
+
         let (head, text) = match (before.state, now.state) {
             // The first round of a cooperative rebalance has freed partitions, and the second round
             // assigns them.
             (GroupState::Stable, GroupState::PreparingRebalance)
-                if open && self.system.is_second_round() =>
+                if was_rebalancing && self.system.is_second_round() =>
             {
                 (
                     "A second round begins".to_string(),
@@ -85,7 +92,7 @@ impl Observation<'_> {
                         .to_string(),
                 )
             }
-            (GroupState::Stable, GroupState::PreparingRebalance) if open => (
+            (GroupState::Stable, GroupState::PreparingRebalance) if was_rebalancing => (
                 "Another rebalance follows".to_string(),
                 format!(
                     "The group has changed meanwhile, so generation {} ends, too: all members \
@@ -130,58 +137,65 @@ impl Observation<'_> {
         self.add_event(head, text, Tone::Plain, None);
     }
 
+    /// Sums up the rebalance that has just ended.
     pub(in crate::observer) fn caption_rebalanced(&mut self) {
-        let Some(it) = self.seen.rebalances.last() else {
+        let Some(rebalance) = self.observer.rebalances.last() else {
             return impossible!("a rebalance has ended");
         };
-        if it.unread == 0 && it.moved == 0 && it.from == it.to {
+        let had_no_effect =
+            rebalance.unread == 0 && rebalance.moved == 0 && rebalance.from == rebalance.to;
+        if had_no_effect || self.system.coordinator.group.status().state == GroupState::Empty {
             return;
         }
-        if self.system.coordinator.group.status().state == GroupState::Empty {
-            return;
-        }
-        let all = self.system.cluster.consumed_partitions().count();
-        // `moved` can be less than the minimum for a balanced assignment (`least`): a partition
-        // does not count as moved if its new consumer dies during the rebalance.
-        let moved = match (it.moved, it.least) {
-            (0, _) => "No partition moved to another consumer".to_string(),
-            (moved, 0) => format!("{moved} of {all} partitions moved, though none had to"),
-            (moved, least) if least >= moved => {
-                format!("{moved} of {all} partitions moved to another consumer")
-            }
-            (moved, least) => {
-                format!("{moved} of {all} partitions moved, though {least} would have been enough")
-            }
-        };
-        let stopped = match it.stopped {
-            0 => "It stopped no partition".to_string(),
-            n => format!(
-                "{n} had no consumer for a while; the longest pause was {}",
-                length(it.longest)
-            ),
-        };
-        let took = length(self.at.saturating_sub(it.began));
-        let head = match it.finished() {
+
+        let took = length(self.at.saturating_sub(rebalance.began));
+        let head = match rebalance.finished() {
             1 => format!("The rebalance took {took}"),
             several => format!("{several} rebalances in a row took {took}"),
         };
-        let text = if it.from > 0 {
-            format!("{moved}. {stopped}.")
+        let partitions = self.system.cluster.consumed_partitions().count();
+        let had_assignment = rebalance.from > 0;
+        let text = if had_assignment {
+            describe_cost(rebalance, partitions)
         } else {
-            let has = |who: &ConsumerId| {
-                self.system
-                    .cluster
-                    .partitions_by_topic()
-                    .any(|partition| self.system.owners.holder(partition).reader() == Some(*who))
-            };
-            let members = self.system.consumers.len();
-            let readers = ConsumerId::all(members).filter(has).count();
-            format!(
-                "{readers} of {} read the group’s {}.",
-                count(members, "consumer"),
-                count(all, "partition")
-            )
+            self.describe_first_assignment(partitions)
         };
         self.add_event(head, text, Tone::Plain, None);
     }
+
+    fn describe_first_assignment(&self, partitions: usize) -> String {
+        let reads_any = |who: &ConsumerId| {
+            let mut ids = self.system.cluster.partitions_by_topic();
+            ids.any(|id| self.system.owners.holder(id).reader() == Some(*who))
+        };
+        let consumers = self.system.consumers.len();
+        let readers = ConsumerId::all(consumers).filter(reads_any).count();
+        format!(
+            "{readers} of {} read the group’s {}.",
+            count(consumers, "consumer"),
+            count(partitions, "partition")
+        )
+    }
+}
+
+/// Says how many of the group's `total` partitions a rebalance has moved, and how many it paused.
+fn describe_cost(rebalance: &Rebalance, total: usize) -> String {
+    let Rebalance { moved, least, stopped, longest, .. } = *rebalance;
+    let moves = if moved == 0 {
+        "No partition moved to another consumer".to_string()
+    } else if least == 0 {
+        format!("{moved} of {total} partitions moved, though none had to")
+    } else if moved <= least {
+        // `moved` can be below the minimum for a balanced assignment: a partition does not count
+        // as moved if its new consumer dies during the rebalance.
+        format!("{moved} of {total} partitions moved to another consumer")
+    } else {
+        format!("{moved} of {total} partitions moved, though {least} would have been enough")
+    };
+    let pauses = if stopped == 0 {
+        "It stopped no partition".to_string()
+    } else {
+        format!("{stopped} had no consumer for a while; the longest pause was {}", length(longest))
+    };
+    format!("{moves}. {pauses}.")
 }

@@ -1,4 +1,5 @@
-//! The events of a run, in words.
+//! Writes the list of events that the user reads beside the picture. Each `caption_…` method adds
+//! one event: a headline, a text that explains it, and the subject that it is about.
 
 mod brokers;
 mod consumers;
@@ -14,17 +15,26 @@ use std::rc::Rc;
 const MAX_EVENTS: usize = 2_000;
 
 impl Observation<'_> {
-    /// The texts have the model's ids, such as C1.
-    pub fn add_event(&mut self, head: String, text: String, tone: Tone, subject: Option<Subject>) {
-        let (head, text) = match self.seen.events.len() {
-            MAX_EVENTS.. => return,
-            n if n + 1 == MAX_EVENTS => {
-                let text = "This run has too many events to list the rest. The picture, the \
-                            figures and the checks go on.";
-                ("More events are left out".to_string(), text.to_string())
-            }
-            _ => (head, text),
-        };
+    /// Adds an event at the present time. Its texts call consumers by their ids, such as C1. A
+    /// second copy is stored with the names that the user has chosen.
+    pub fn add_event(
+        &mut self,
+        mut head: String,
+        mut text: String,
+        tone: Tone,
+        subject: Option<Subject>,
+    ) {
+        if self.observer.events.len() >= MAX_EVENTS {
+            return;
+        }
+        let is_last = self.observer.events.len() + 1 == MAX_EVENTS;
+        if is_last {
+            head = "More events are left out".into();
+            text = "This run has too many events to list the rest. The picture, the figures and \
+                    the checks go on."
+                .into();
+        }
+
         let naming = self.naming();
         let caption = Event {
             at: self.at,
@@ -33,7 +43,13 @@ impl Observation<'_> {
             tone,
             subject,
         };
-        Rc::make_mut(&mut self.seen.captions).push(caption);
-        Rc::make_mut(&mut self.seen.events).push(Event { at: self.at, head, text, tone, subject });
+        Rc::make_mut(&mut self.observer.captions).push(caption);
+        Rc::make_mut(&mut self.observer.events).push(Event {
+            at: self.at,
+            head,
+            text,
+            tone,
+            subject,
+        });
     }
 }

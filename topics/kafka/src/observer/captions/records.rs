@@ -1,4 +1,5 @@
-//! What goes wrong with records, at producers and at consumers.
+//! Captions for what goes wrong with records: consumers repeat them, skip them or fail to process
+//! them, and producers have to retry them or give them up.
 
 use crate::observer::Observation;
 use crate::subjects;
@@ -6,6 +7,9 @@ use crate::system::consumer::MAX_ATTEMPTS;
 use crate::types::{ConsumerId, FetchedRecord, PartitionId, ProducerId};
 use explainer::words::count;
 use explainer::{Percent, Tone};
+
+/// With a larger share of records that cannot be processed, their failures get no events.
+const MAX_REPORTED_POISON_SHARE: Percent = Percent(10);
 
 impl Observation<'_> {
     pub(in crate::observer) fn caption_repeat(
@@ -23,16 +27,18 @@ impl Observation<'_> {
         self.add_event(head, text, Tone::Warn, Some(subjects::partition(first.partition)));
     }
 
+    /// Reports that `who` begins behind `records` unprocessed records, from the offset `first` on.
     pub(in crate::observer) fn caption_skipped(
         &mut self,
         who: ConsumerId,
         partition: PartitionId,
         first: u64,
-        n: usize,
+        records: usize,
     ) {
-        let why = match self.has_no_commit(partition) {
-            true => "The group has no committed offset there, auto.offset.reset is latest",
-            false => "They were committed before they were processed",
+        let why = if self.has_no_commit(partition) {
+            "The group has no committed offset there, auto.offset.reset is latest"
+        } else {
+            "They were committed before they were processed"
         };
         let text = format!(
             "They are in {}, from offset {first} on. {why}, and C{} begins after them.",
@@ -40,36 +46,40 @@ impl Observation<'_> {
             who.number()
         );
         self.add_event(
-            format!("{} will never be processed", count(n, "record")),
+            format!("{} will never be processed", count(records, "record")),
             text,
             Tone::Bad,
             Some(subjects::partition(partition)),
         );
     }
 
-    pub(in crate::observer) fn caption_blocked(&mut self, who: ConsumerId, next: FetchedRecord) {
+    /// Reports that a consumer is stuck at a record that fails every time.
+    pub(in crate::observer) fn caption_blocked(&mut self, who: ConsumerId, record: FetchedRecord) {
         let text = format!(
             "It tries this record again every second, and processes no other record of {} or of \
              its other partitions.",
-            self.naming().partition_name(next.partition)
+            self.naming().partition_name(record.partition)
         );
         let head = format!(
             "C{} cannot process offset {} of {}",
             who.number(),
-            next.offset,
-            self.naming().partition_name(next.partition)
+            record.offset,
+            self.naming().partition_name(record.partition)
         );
-        self.add_event(head, text, Tone::Bad, Some(subjects::partition(next.partition)));
+        self.add_event(head, text, Tone::Bad, Some(subjects::partition(record.partition)));
     }
 
+    /// Reports that a record has failed for the `failed`th time, and goes `to` a partition of the
+    /// retry or dead-letter topic. Without one, it is skipped.
     pub(in crate::observer) fn caption_failed(
         &mut self,
         who: ConsumerId,
-        next: FetchedRecord,
+        record: FetchedRecord,
         failed: u8,
         to: Option<PartitionId>,
     ) {
-        if !self.is_group_small() || self.system.settings.poison_share > Percent(10) {
+        let are_failures_common = self.system.settings.poison_share > MAX_REPORTED_POISON_SHARE;
+        if !self.is_group_small() || are_failures_common {
             return;
         }
         let number = who.number();
@@ -92,10 +102,10 @@ impl Observation<'_> {
         };
         let head = format!(
             "C{number} cannot process offset {} of {}",
-            next.offset,
-            self.naming().partition_name(next.partition)
+            record.offset,
+            self.naming().partition_name(record.partition)
         );
-        self.add_event(head, text, Tone::Warn, Some(subjects::partition(next.partition)));
+        self.add_event(head, text, Tone::Warn, Some(subjects::partition(record.partition)));
     }
 
     /// Reports that a partition has too few in-sync replicas.
@@ -104,13 +114,13 @@ impl Observation<'_> {
         id: ProducerId,
         partition: PartitionId,
     ) {
-        let it = self.system.cluster.partition(partition);
+        let state = self.system.cluster.partition(partition);
         let text = format!(
             "{} has {} in sync, and min.insync.replicas is {}: NOT_ENOUGH_REPLICAS. The producer \
              tries again for 120 s.",
             self.naming().partition_name(partition),
-            count(it.isr.len(), "replica"),
-            it.min_isr,
+            count(state.isr.len(), "replica"),
+            state.min_isr,
         );
         self.add_event(
             format!("P{}’s records are refused", id.number()),
@@ -120,39 +130,45 @@ impl Observation<'_> {
         );
     }
 
-    /// Reports that a producer resent records that were already in the log.
+    /// Reports that a producer resent records that were already in the log. The leader has appended
+    /// `copies` of them again, and has `recognised` the others as duplicates.
     pub(in crate::observer) fn caption_retried(
         &mut self,
         id: ProducerId,
         partition: PartitionId,
         copies: u64,
-        known: usize,
+        recognised: usize,
     ) {
         let name = self.naming().partition_name(partition);
         let number = id.number();
-        let (head, text, tone) = match copies {
-            0 => (
+        let subject = Some(subjects::partition(partition));
+
+        if copies == 0 {
+            let text = format!(
+                "{} had reached {name}, and only the answer was lost. The leader recognises a \
+                 retry by its sequence number.",
+                count(recognised, "record")
+            );
+            self.add_event(
                 format!("P{number}’s retries are recognised"),
-                format!(
-                    "{} had reached {name}, and only the answer was lost. The leader recognises a \
-                     retry by its sequence number.",
-                    count(known, "record")
-                ),
+                text,
                 Tone::Plain,
-            ),
-            n => (
-                format!(
-                    "P{number}’s retries leave {}",
-                    if n == 1 { "a duplicate".into() } else { format!("{n} duplicates") }
-                ),
-                format!(
-                    "The records had reached {name}, and only the answer was lost. The leader \
-                     appends them again."
-                ),
+                subject,
+            );
+        } else {
+            let duplicates =
+                if copies == 1 { "a duplicate".into() } else { format!("{copies} duplicates") };
+            let text = format!(
+                "The records had reached {name}, and only the answer was lost. The leader appends \
+                 them again."
+            );
+            self.add_event(
+                format!("P{number}’s retries leave {duplicates}"),
+                text,
                 Tone::Bad,
-            ),
-        };
-        self.add_event(head, text, tone, Some(subjects::partition(partition)));
+                subject,
+            );
+        }
     }
 
     pub(in crate::observer) fn caption_given_up(&mut self, id: ProducerId, partition: PartitionId) {

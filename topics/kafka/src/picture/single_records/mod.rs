@@ -1,5 +1,9 @@
 //! Pictures of runs that are small enough to follow each record, and the pieces that they share.
+//!
+//! A step of a lesson asks for one of them: a `Story`. Each has its own file. If the run does not
+//! suit the story, the usual picture of the whole cluster is drawn instead.
 
+mod ack_modes;
 mod commits;
 mod hot_key;
 mod key_order;
@@ -11,7 +15,7 @@ mod tests;
 
 use super::consumers::Seat;
 use super::records::PROCESSED_ALPHA;
-use super::{MAX_NAMES_SHARE, Picture};
+use super::{Length, MAX_NAMES_SHARE, Picture};
 use crate::names::{TOPICS, colour_of};
 use crate::observer::records::RecordStatus;
 use crate::queries::PartitionView;
@@ -24,8 +28,8 @@ use sketch::{Area, Em, Path, Place, Size, Sketch, Style, Text, WIRE, faded, tint
 /// The most records of a run in which each has a cell.
 const MOST_RECORDS: usize = 12;
 const LARGEST_GEAR: Em = Em(4.6);
-/// The width of the column with the rows' names, on a desk and on a phone.
-const NAMES_WIDTH: [Em; 2] = [Em(7.0), Em(4.2)];
+/// The width of the column with the rows' names.
+const NAMES_WIDTH: Length = Length { wide: Em(7.0), phone: Em(4.2) };
 /// A cell's height, at most, as a multiple of its width.
 const TALLEST_CELL: f32 = 1.2;
 
@@ -38,10 +42,14 @@ pub enum Story {
     HotKey,
 }
 
+/// How a record is drawn.
 #[derive(Clone, Copy, PartialEq)]
 enum Shade {
+    /// In full colour.
     Fresh,
+    /// Pale, because it is processed or no longer matters.
     Done,
+    /// In red.
     Faulty,
     /// The record should be here, but is not.
     Missing,
@@ -68,13 +76,8 @@ impl Cells {
     }
 }
 
-/// One of two lengths, the second on a phone.
-fn sized(sketch: &Sketch, lengths: [Em; 2]) -> f32 {
-    lengths[usize::from(sketch.size == Size::Phone)] * sketch.em
-}
-
-fn warning(words: &str) -> Text {
-    Text::name(words).small().ink(Token::Red)
+fn warning(text: &str) -> Text {
+    Text::name(text).small().ink(Token::Red)
 }
 
 /// The place of the next record.
@@ -90,9 +93,11 @@ impl Picture<'_> {
     /// Draws the whole cluster instead if the run is too large for the story.
     pub(super) fn draw_story(&self, sketch: &mut Sketch, story: Story) {
         let world = self.world;
-        let Some(&(id, partition)) = self.rows.first().filter(|_| !world.setup.is_pasted) else {
+        if world.setup.is_pasted {
             return self.draw(sketch);
-        };
+        }
+        let Some(&(id, partition)) = self.rows.first() else { return self.draw(sketch) };
+
         let is_short =
             world.observer.fates.len() <= MOST_RECORDS && world.observer.journal.is_complete();
         let is_one_log = is_short && world.cluster().source_partition_count() == 1;
@@ -110,32 +115,29 @@ impl Picture<'_> {
         }
     }
 
-    /// The column before a log, which grows for an author's names.
+    /// The width of the column before a log. It grows for names that the user has chosen.
     fn names_width(&self, sketch: &Sketch) -> f32 {
         let most = MAX_NAMES_SHARE * sketch.stage().w;
-        let topic = self
-            .world
-            .setup
-            .names
-            .get(TOPICS, 0)
-            .map_or(0.0, |name| sketch.width_of(&Text::name(&name)));
-        let own = self.own_names_width(sketch, most).max(topic.min(most));
-        sized(sketch, NAMES_WIDTH).max(own + sketch.space.medium)
+        let topic = self.world.setup.names.get(TOPICS, 0);
+        let topic_width = topic.map_or(0.0, |name| sketch.width_of(&Text::name(&name)));
+        let widest = self.custom_names_width(sketch, most).max(topic_width.min(most));
+        NAMES_WIDTH.px(sketch).max(widest + sketch.space.medium)
     }
 
-    fn fate(&self, record: RecordId) -> RecordStatus {
+    fn status_of(&self, record: RecordId) -> RecordStatus {
         self.world.observer.fates.get(record as usize).copied().unwrap_or_default()
     }
 
     fn product_name(&self, record: RecordId) -> &'static str {
         self.world
             .naming()
-            .product_of(self.fate(record).key)
+            .product_of(self.status_of(record).key)
             .map_or("record", |product| product.name())
     }
 
-    fn draw_sign(&self, sketch: &mut Sketch, area: Area, record: RecordId, shade: Shade) {
-        let key = self.fate(record).key;
+    /// A record without its cell: the icon of its key, or its number.
+    fn draw_icon(&self, sketch: &mut Sketch, area: Area, record: RecordId, shade: Shade) {
+        let key = self.status_of(record).key;
         let ink: Ink = match shade {
             Shade::Fresh => self.record_colour(key).into(),
             Shade::Done => Ink::with_alpha(self.record_colour(key), PROCESSED_ALPHA),
@@ -164,7 +166,7 @@ impl Picture<'_> {
         };
         sketch.hit_area(cell, subjects::record(record), self.product_name(record));
         sketch.rect(cell, 0.0, style);
-        self.draw_sign(sketch, cell, record, shade);
+        self.draw_icon(sketch, cell, record, shade);
     }
 
     /// The result of processing a record: a shipping label with its product and a bar code.
@@ -186,14 +188,15 @@ impl Picture<'_> {
             Style::filled(Token::Card).outlined(ink, MEDIUM),
         );
         if self.world.naming().is_plain() {
-            return self.draw_sign(sketch, paper, record, shade);
+            return self.draw_icon(sketch, paper, record, shade);
         }
-        self.draw_sign(sketch, paper.top_part(0.72 * paper.h), record, shade);
+        self.draw_icon(sketch, paper.top_part(0.72 * paper.h), record, shade);
         for x in BARS {
             sketch.line(paper.point(x, 0.73), paper.point(x, 0.9), Style::line(ink, THIN));
         }
     }
 
+    /// Draws a frame around the record that the partition's consumer reads next.
     /// Returns the frame of the read head, if somebody reads the partition.
     fn draw_head(
         &self,
@@ -208,6 +211,7 @@ impl Picture<'_> {
         Some(frame)
     }
 
+    /// Draws a consumer in an area, above its name.
     fn draw_seated(&self, sketch: &mut Sketch, area: Area, who: ConsumerId) -> Seat {
         let seat = Seat::over_name(sketch, area, LARGEST_GEAR);
         if let Some(consumer) = self.world.consumer(who) {

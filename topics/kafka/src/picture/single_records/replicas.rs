@@ -1,38 +1,38 @@
-//! One partition on its brokers: the replicas' logs, the high watermark, and the acknowledgements
-//! for the producer.
+//! Shows how one partition is replicated, and when the producer gets its acknowledgements (acks).
+//!
+//! Each broker with a replica has a row with its copy of the log. Rows that are in sync (the ISR)
+//! have a grey background, and a vertical line marks the high watermark. Blue arrows lead from the
+//! leader to its followers. The producer is on the right, level with the leader. Above each of the
+//! leader's records, a tick shows that its ack has left. `ack_modes.rs` has the texts below.
 
-use super::{Cells, Shade, draw_slot, sized, warning};
+use super::ack_modes::draw_ack_modes;
+use super::{Cells, Shade, draw_slot, warning};
 use crate::observer::messages::MessageKind;
-use crate::picture::Picture;
-use crate::picture::notes::note_text;
+use crate::picture::{Length, Picture};
 use crate::queries::PartitionView;
 use crate::settings::Acks;
 use crate::subjects;
-use crate::system::cluster::Disk;
-use crate::system::cluster::{ClusterMessage, LinkId};
+use crate::system::cluster::{ClusterMessage, Disk, LinkId};
 use crate::system::network::Message;
 use crate::system::producer::{PendingRecord, SendState};
 use crate::types::{BrokerId, PartitionId, RecordId};
 use draw::motion::between;
 use draw::scene::{Ink, Token};
-use explainer::words::{count, number};
+use sim::Micros;
 use sketch::sizes::{
     BADGE_RADIUS, CARD_CORNER, HAIRLINE, LINE_HEIGHT, MEDIUM, PILL_HEIGHT, THICK, THIN,
 };
-use sketch::{
-    Area, Em, Look, Path, Place, Point, Size, Sketch, Style, Text, Track, WIRE, faded, tint,
-};
+use sketch::{Area, Em, Look, Path, Place, Point, Size, Sketch, Style, Text, Track, WIRE};
 
-/// The widths of the columns, on a desk and on a phone.
-const BROKERS_WIDTH: [Em; 2] = [Em(10.0), Em(4.6)];
-const ROAD_WIDTH: [Em; 2] = [Em(5.0), Em(1.3)];
-const PRODUCER_WIDTH: [Em; 2] = [Em(7.0), Em(4.9)];
+const BROKERS_WIDTH: Length = Length { wide: Em(10.0), phone: Em(4.6) };
+const ARROWS_WIDTH: Length = Length { wide: Em(5.0), phone: Em(1.3) };
+pub const PRODUCER_WIDTH: Length = Length { wide: Em(7.0), phone: Em(4.9) };
 const LOWEST_ROWS: Em = Em(15.0);
 const HIGHEST_ROWS: Em = Em(24.0);
-const WAITS_HEIGHT: Em = Em(6.2);
+const ACK_MODES_HEIGHT: Em = Em(6.2);
 const FEWEST_CELLS: u64 = 8;
-const HATCH_STEP_PX: f32 = 7.0;
 
+/// One broker's copy of the log, and where it is drawn.
 struct Replica {
     broker: BrokerId,
     records: Vec<RecordId>,
@@ -42,6 +42,7 @@ struct Replica {
 }
 
 impl Replica {
+    /// The cell of the next record.
     fn slot(&self) -> Area {
         self.cells.at(self.records.len() as u64)
     }
@@ -58,43 +59,21 @@ impl Picture<'_> {
         let pill = Track::fixed(PILL_HEIGHT * sketch.em);
         let rows = Track::rest().at_most(HIGHEST_ROWS * sketch.em);
         let rows = if is_wide { rows.at_least(LOWEST_ROWS * sketch.em) } else { rows };
-        let is_about_waits = self.world.settings().idempotent && partition.min_isr == 1;
-        let waits =
-            Track::fixed(WAITS_HEIGHT * sketch.em).optional().only_if(is_wide && is_about_waits);
-        let [heading, rows, foot, note, waits] = sketch.stage().rows(
+        let compares_ack_modes =
+            is_wide && self.world.settings().idempotent && partition.min_isr == 1;
+        let ack_modes =
+            Track::fixed(ACK_MODES_HEIGHT * sketch.em).optional().only_if(compares_ack_modes);
+        let [heading, rows, foot, note, ack_modes] = sketch.stage().rows(
             if is_wide { sketch.space.medium } else { sketch.space.small },
-            [pill, rows, pill, sketch.note_row(2), waits],
+            [pill, rows, pill, sketch.note_row(2), ack_modes],
         );
-        let fixed = |widths| Track::fixed(sized(sketch, widths));
-        let [brokers, logs, road, producer] = rows.columns(
+        let fixed = |width: Length| Track::fixed(width.px(sketch));
+        let [brokers, logs, arrows, producer] = rows.columns(
             0.0,
-            [fixed(BROKERS_WIDTH), Track::rest(), fixed(ROAD_WIDTH), fixed(PRODUCER_WIDTH)],
+            [fixed(BROKERS_WIDTH), Track::rest(), fixed(ARROWS_WIDTH), fixed(PRODUCER_WIDTH)],
         );
 
-        let places =
-            (partition.end() + 1).max(self.world.observer.fates.len() as u64).max(FEWEST_CELLS);
-        let mut replicas = Vec::new();
-        for (index, &broker) in partition.replicas.iter().enumerate() {
-            let row = logs.row(index, partition.replicas.len());
-            if partition.isr.contains(&broker) {
-                let ground = brokers.union(road).in_row(row).padded(0.0, HAIRLINE);
-                sketch.rect(
-                    ground,
-                    CARD_CORNER * sketch.em,
-                    Style::filled(Ink::with_alpha(Token::Wash, 130)),
-                );
-            }
-            let line = LINE_HEIGHT * sketch.em;
-            let cells = Cells::new(row.split_top(line).1.padded(0.0, sketch.space.small), places);
-            let marks = Area { y: cells.first.y - line - sketch.space.tiny, h: line, ..row };
-            self.draw_broker(sketch, brokers.in_row(marks.union(cells.first)), partition, broker);
-            replicas.push(Replica {
-                broker,
-                records: partition.stored_records(index),
-                cells,
-                marks,
-            });
-        }
+        let replicas = self.draw_broker_rows(sketch, [brokers, logs, arrows], partition);
         let in_sync = format!("{} of {}", partition.isr.len(), partition.replicas.len());
         let title =
             Text::name(if is_wide { "In sync (ISR):" } else { "ISR:" }).then(Text::new(&in_sync));
@@ -105,49 +84,90 @@ impl Picture<'_> {
         if self.world.settings().acks == Acks::None {
             self.draw_dropped(sketch, &replicas);
         }
-        if let Some(leader) =
-            replicas.iter().find(|it| Some(it.broker) == partition.leader).or(replicas.first())
-        {
+
+        // Without a leader, the rest is drawn around the first replica.
+        let leader = replicas.iter().find(|replica| Some(replica.broker) == partition.leader);
+        if let Some(leader) = leader.or(replicas.first()) {
+            let first_in_sync =
+                replicas.iter().find(|replica| partition.isr.contains(&replica.broker));
             let x = leader.cells.at(partition.high_watermark).x;
-            let live =
-                replicas.iter().find(|it| partition.isr.contains(&it.broker)).unwrap_or(leader);
-            draw_watermark(sketch, Point::new(x, live.cells.first.y - THICK), foot);
-            self.draw_fetches(sketch, leader, &replicas, road.point(0.7, 0.0).x);
+            let y = first_in_sync.unwrap_or(leader).cells.first.y - THICK;
+            draw_watermark(sketch, Point::new(x, y), foot);
+            self.draw_fetches(sketch, leader, &replicas, arrows.point(0.7, 0.0).x);
+
             let is_on_top = partition.replicas.first() == Some(&leader.broker);
-            self.draw_sender(
-                sketch,
-                producer,
-                leader,
-                if is_on_top { heading } else { leader.marks },
-            );
+            let ack_lane = if is_on_top { heading } else { leader.marks };
+            let person = self.draw_producer_beside(sketch, producer, leader);
+            self.draw_produce_traffic(sketch, person, leader, ack_lane);
         }
+
         sketch.label(self.replicas_note(id, partition), Place::inside(note));
-        if !waits.is_empty() {
-            draw_waits(sketch, waits, self.world.settings().acks);
+        if !ack_modes.is_empty() {
+            draw_ack_modes(sketch, ack_modes, self.world.settings().acks);
         }
     }
 
+    /// Draws the background and the broker of each row, and lays out its log.
+    fn draw_broker_rows(
+        &self,
+        sketch: &mut Sketch,
+        [brokers, logs, arrows]: [Area; 3],
+        partition: PartitionView,
+    ) -> Vec<Replica> {
+        let records_made = self.world.observer.fates.len() as u64;
+        let cell_count = (partition.end() + 1).max(records_made).max(FEWEST_CELLS);
+        let mut replicas = Vec::new();
+        for (index, &broker) in partition.replicas.iter().enumerate() {
+            let row = logs.row(index, partition.replicas.len());
+            if partition.isr.contains(&broker) {
+                let background = brokers.union(arrows).in_row(row).padded(0.0, HAIRLINE);
+                let grey = Style::filled(Ink::with_alpha(Token::Wash, 130));
+                sketch.rect(background, CARD_CORNER * sketch.em, grey);
+            }
+
+            let line = LINE_HEIGHT * sketch.em;
+            let (_, below_marks) = row.split_top(line);
+            let cells = Cells::new(below_marks.padded(0.0, sketch.space.small), cell_count);
+            let marks = Area { y: cells.first.y - line - sketch.space.tiny, h: line, ..row };
+            self.draw_broker(sketch, brokers.in_row(marks.union(cells.first)), partition, broker);
+            replicas.push(Replica {
+                broker,
+                records: partition.stored_records(index),
+                cells,
+                marks,
+            });
+        }
+        replicas
+    }
+
     fn draw_broker(&self, sketch: &mut Sketch, area: Area, partition: PartitionView, id: BrokerId) {
-        let is_up = self.world.cluster().brokers.get(id.index()).is_some_and(|it| it.up);
+        let broker = self.world.cluster().broker(id);
         let leads = partition.leader == Some(id);
-        let role = match (is_up, leads) {
-            _ if self.world.cluster().broker(id).disk == Disk::Lost => warning("no disk"),
-            (false, _) => warning("crashed"),
-            (true, true) => Text::name("leader"),
-            (true, false) => Text::soft("follower"),
+        let role = if broker.disk == Disk::Lost {
+            warning("no disk")
+        } else if !broker.up {
+            warning("crashed")
+        } else if leads {
+            Text::name("leader")
+        } else {
+            Text::soft("follower")
         };
+
+        // On a phone the caption is below the server, and otherwise on its right.
         let name = format!("broker {}", id.number());
         let line = LINE_HEIGHT * sketch.em;
-        let ((rack, caption), text) = match sketch.size {
-            Size::Phone => (area.split_bottom(line), role),
-            _ => (
-                area.split_top(line / 2.0).1.split_left(area.w / 2.0),
-                role.over(Text::soft(&name)),
-            ),
+        let is_phone = sketch.size == Size::Phone;
+        let (rack, caption) = if is_phone {
+            area.split_bottom(line)
+        } else {
+            let (_, lower) = area.split_top(line / 2.0);
+            lower.split_left(area.w / 2.0)
         };
+        let text = if is_phone { role } else { role.over(Text::soft(&name)) };
         let rack = rack.bottom_part(0.8 * rack.h).narrowed_to(0.7 * rack.w).fitted(1.2);
+
         sketch.hit_area(area, subjects::broker(id), &name);
-        sketch.server(rack, if is_up { Look::Plain } else { Look::Down });
+        sketch.server(rack, if broker.up { Look::Plain } else { Look::Down });
         if leads {
             sketch.crown(rack.point(0.5, -0.25), rack.w / 2.0, Token::Ink);
         }
@@ -155,41 +175,51 @@ impl Picture<'_> {
         sketch.label(text, Place::inside(caption));
     }
 
+    /// Draws a replica's records, and above each its ack, or a warning that it is lost or repeated.
     fn draw_replica(&self, sketch: &mut Sketch, partition: PartitionView, replica: &Replica) {
         let is_up = self.world.cluster().serves(replica.broker);
-        let leads = partition.leader == Some(replica.broker);
-        let lost =
-            if self.world.settings().acks == Acks::None { "lost" } else { "acked, but lost" };
-        let has_acks = leads && self.world.settings().acks != Acks::None;
+        let uses_acks = self.world.settings().acks != Acks::None;
+        let sends_acks = uses_acks && partition.leader == Some(replica.broker);
+        let lost_label = if uses_acks { "acked, but lost" } else { "lost" };
+        // What the replica had on a disk that is lost now.
+        let erased = match partition.replica(replica.broker) {
+            Some(index) => partition.history.erased(index),
+            None => &[],
+        };
+
+        // All faulty records share one label. This has the area above them, and that label.
         let mut faulty: Option<(Area, &str)> = None;
-        let erased = partition
-            .replica(replica.broker)
-            .map_or(&[][..], |place| partition.history.erased(place));
         for (index, &record) in replica.records.iter().chain(erased).enumerate() {
             let cell = replica.cells.at(index as u64);
-            let fate = self.fate(record);
-            let is_duplicate = replica.records.iter().take(index).any(|it| *it == record);
-            let shade = match is_up {
-                _ if fate.lost || is_duplicate => Shade::Faulty,
-                _ if !erased.is_empty() => Shade::Missing,
-                true => Shade::Fresh,
-                false => Shade::Done,
+            let is_lost = self.status_of(record).lost;
+            let is_duplicate = replica.records.iter().take(index).any(|earlier| *earlier == record);
+            let shade = if is_lost || is_duplicate {
+                Shade::Faulty
+            } else if !erased.is_empty() {
+                Shade::Missing
+            } else if is_up {
+                Shade::Fresh
+            } else {
+                Shade::Done
             };
             self.draw_record(sketch, cell, record, shade);
+
             let mark = cell.in_row(replica.marks);
-            if fate.lost || (is_duplicate && !has_acks) {
-                let words = if fate.lost { lost } else { "duplicates" };
-                faulty = Some((faulty.map_or(mark, |(marks, _)| marks.union(mark)), words));
-            } else if has_acks {
+            if is_lost || (is_duplicate && !sends_acks) {
+                let label = if is_lost { lost_label } else { "duplicates" };
+                faulty = Some((faulty.map_or(mark, |(marks, _)| marks.union(mark)), label));
+            } else if sends_acks {
                 // The producer has retried because the earlier copy got no ack.
-                let is_last_copy = !replica.records.iter().skip(index + 1).any(|it| *it == record);
+                let is_last_copy =
+                    !replica.records.iter().skip(index + 1).any(|later| *later == record);
                 draw_ack_mark(sketch, mark.middle(), is_last_copy && self.is_acknowledged(record));
             }
         }
-        if let Some((marks, words)) = faulty {
+
+        if let Some((marks, label)) = faulty {
             let place = Place::starting_at(marks.left_middle().right(THICK));
             sketch.label(
-                warning(words),
+                warning(label),
                 place.or(Place::ending_at(marks.right_middle().left(2.0 * THICK))),
             );
         }
@@ -198,17 +228,18 @@ impl Picture<'_> {
         }
     }
 
-    /// Records that were sent to a dead leader with acks=0. They stand behind the end of its log.
+    /// Records that were sent to a dead leader with acks=0. They are drawn after the end of its log.
     fn draw_dropped(&self, sketch: &mut Sketch, replicas: &[Replica]) {
-        let Some(dead) = replicas.iter().find(|it| {
-            !self.world.cluster().serves(it.broker)
-                && self.world.cluster().broker(it.broker).disk == Disk::InUse
-        }) else {
+        let cluster = self.world.cluster();
+        let has_crashed =
+            |broker| !cluster.serves(broker) && cluster.broker(broker).disk == Disk::InUse;
+        let Some(dead) = replicas.iter().find(|replica| has_crashed(replica.broker)) else {
             return;
         };
+
         let mut cell = dead.slot();
-        for (record, fate) in (0..).zip(self.world.observer.fates.iter()) {
-            if fate.lost && !replicas.iter().any(|it| it.records.contains(&record)) {
+        for (record, status) in (0..).zip(self.world.observer.fates.iter()) {
+            if status.lost && !replicas.iter().any(|replica| replica.records.contains(&record)) {
                 self.draw_record(sketch, cell.scaled(0.85), record, Shade::Missing);
                 cell = cell.moved(cell.w, 0.0);
             }
@@ -221,13 +252,18 @@ impl Picture<'_> {
         }
     }
 
+    /// The records that producers still hold.
     fn pending(&self) -> impl Iterator<Item = &PendingRecord> {
-        self.world.system.producers.all.iter().flat_map(|it| &it.queues).flat_map(|it| &it.records)
+        let queues = self.world.system.producers.all.iter().flat_map(|producer| &producer.queues);
+        queues.flat_map(|queue| &queue.records)
     }
 
+    /// Whether a record's ack has arrived, or is on its way.
     fn is_acknowledged(&self, record: RecordId) -> bool {
-        self.fate(record).acked
-            || self.pending().any(|it| it.record.id == record && it.state == SendState::Acking)
+        self.status_of(record).acked
+            || self
+                .pending()
+                .any(|pending| pending.record.id == record && pending.state == SendState::Acking)
     }
 
     fn draw_travelling(&self, sketch: &mut Sketch, middle: Point, cells: Cells, record: RecordId) {
@@ -235,7 +271,7 @@ impl Picture<'_> {
         self.draw_record(sketch, card, record, Shade::Fresh);
     }
 
-    /// The roads from the leader to its followers, which turn at `turn_x`.
+    /// The arrows from the leader to its followers, which turn at `turn_x`.
     fn draw_fetches(
         &self,
         sketch: &mut Sketch,
@@ -245,9 +281,9 @@ impl Picture<'_> {
     ) {
         let world = self.world;
         let start = leader.slot().point(1.0, 0.95);
-        let follows = |it: &&Replica| {
-            it.broker != leader.broker
-                && world.cluster().serves(it.broker)
+        let follows = |replica: &&Replica| {
+            replica.broker != leader.broker
+                && world.cluster().serves(replica.broker)
                 && world.cluster().serves(leader.broker)
         };
         for (index, follower) in replicas.iter().filter(follows).enumerate() {
@@ -265,156 +301,108 @@ impl Picture<'_> {
                     Place::ending_at(above).within(above.x - leader.slot().x - THICK),
                 );
             }
-            let answer = ClusterMessage::Fetched(LinkId {
-                leader: leader.broker,
-                follower: follower.broker,
-            });
-            let due = world
-                .system
-                .net
-                .queue
-                .iter()
-                .find(|(_, message)| matches!(message, Message::Cluster(it) if *it == answer));
-            if let Some(((arrives, _), record)) =
-                due.zip(leader.records.get(follower.records.len()))
+
+            if let Some(arrives) = self.fetch_response_arrival(leader, follower)
+                && let Some(&next_record) = leader.records.get(follower.records.len())
             {
-                let share =
-                    between(self.at, arrives.saturating_sub(world.settings().latency()), arrives);
-                self.draw_travelling(sketch, corner.along(end, share), leader.cells, *record);
+                let sent = arrives.saturating_sub(world.settings().latency());
+                let position = corner.along(end, between(self.at, sent, arrives));
+                self.draw_travelling(sketch, position, leader.cells, next_record);
             }
         }
     }
 
-    /// The producer stands level with the leader. Its acknowledgements come along `lane`.
-    fn draw_sender(&self, sketch: &mut Sketch, column: Area, leader: &Replica, lane: Area) {
-        let acks = self.world.settings().acks;
+    /// When the leader's response to a fetch will reach the follower, if one is due.
+    fn fetch_response_arrival(&self, leader: &Replica, follower: &Replica) -> Option<Micros> {
+        let link = LinkId { leader: leader.broker, follower: follower.broker };
+        let response = ClusterMessage::Fetched(link);
+        let mut queue = self.world.system.net.queue.iter();
+        let (arrives, _) = queue
+            .find(|(_, message)| matches!(message, Message::Cluster(due) if *due == response))?;
+        Some(arrives)
+    }
+
+    /// Draws the producer level with the leader, above the records that it has to send again.
+    /// Returns the area of the person.
+    fn draw_producer_beside(&self, sketch: &mut Sketch, column: Area, leader: &Replica) -> Area {
         let person = column.in_row(leader.slot()).scaled(0.85).fitted(1.0);
         self.draw_person(sketch, person, 0);
-        let name = Text::name("Producer")
-            .small()
-            .over(Text::name(acks.property()).small().ink(Token::Green));
+        let acks = Text::name(self.world.settings().acks.property()).small().ink(Token::Green);
         let below = Area { y: person.bottom(), h: 2.0 * (PILL_HEIGHT * sketch.em), ..column };
-        sketch.label(name, Place::inside(below));
-        let unsent: Vec<_> =
-            self.pending().filter(|it| it.is_retry || it.state == SendState::Queued).collect();
+        sketch.label(Text::name("Producer").small().over(acks), Place::inside(below));
+
+        let is_unsent =
+            |pending: &&PendingRecord| pending.is_retry || pending.state == SendState::Queued;
+        let unsent: Vec<_> = self.pending().filter(is_unsent).collect();
         let pile = below.moved(0.0, below.h);
         if !unsent.is_empty() && pile.bottom() < column.bottom() {
-            for (cell, pending) in pile.scaled(0.9).grid(unsent.len(), 1, THIN).cells().zip(&unsent)
-            {
+            let grid = pile.scaled(0.9).grid(unsent.len(), 1, THIN);
+            for (cell, pending) in grid.cells().zip(&unsent) {
                 self.draw_record(sketch, cell.fitted(1.0), pending.record.id, Shade::Fresh);
             }
             sketch.label(Text::soft("to retry").optional(), Place::below(pile));
         }
-        let tip = leader.slot().right_middle().right(THIN);
+        person
+    }
 
-        let turn = Point::new(person.middle().x, lane.middle().y);
-        let is_refusing = self
-            .world
-            .in_flight(self.at)
-            .any(|it| it.kind == MessageKind::ProduceAck && !it.error.is_empty());
-        let back = if lane.y < leader.marks.y {
-            // The road begins at the newest tick, but right of the heading. A refusal comes from
-            // the empty slot.
-            let newest =
-                leader.records.iter().rposition(|it| self.is_acknowledged(*it)).unwrap_or(0).max(1);
-            let start = if is_refusing {
-                leader.slot().top_middle()
-            } else {
-                leader.cells.at(newest as u64).in_row(leader.marks).top_middle()
-            };
-            Path::rounded(
-                &[start, Point::new(start.x, turn.y), turn, person.top_middle()],
-                sketch.space.medium,
-            )
+    /// The arrows between the producer and the leader, and the messages on them. Records go straight
+    /// to the leader, and the responses return along `ack_lane`.
+    fn draw_produce_traffic(
+        &self,
+        sketch: &mut Sketch,
+        person: Area,
+        leader: &Replica,
+        ack_lane: Area,
+    ) {
+        let tip = leader.slot().right_middle().right(THIN);
+        let turn = Point::new(person.middle().x, ack_lane.middle().y);
+        let mut in_flight = self.world.in_flight(self.at);
+        let is_refusing =
+            in_flight.any(|sent| sent.kind == MessageKind::ProduceAck && !sent.error.is_empty());
+
+        let is_lane_above_marks = ack_lane.y < leader.marks.y;
+        let ack_route = if is_lane_above_marks {
+            let start =
+                if is_refusing { leader.slot().top_middle() } else { self.newest_tick(leader) };
+            let corners = [start, Point::new(start.x, turn.y), turn, person.top_middle()];
+            Path::rounded(&corners, sketch.space.medium)
         } else {
-            Path::rounded(
-                &[Point::new(tip.x + sketch.em, turn.y), turn, person.top_middle()],
-                sketch.space.small,
-            )
+            let corners = [Point::new(tip.x + sketch.em, turn.y), turn, person.top_middle()];
+            Path::rounded(&corners, sketch.space.small)
         };
         if self.world.cluster().serves(leader.broker) {
             sketch.arrow(person.left_middle(), tip, Style::line(WIRE, THIN));
-            if acks != Acks::None {
-                sketch.arrow_along(
-                    &back,
-                    Style::line(if is_refusing { Token::Red } else { Token::Green }, MEDIUM),
-                );
+            if self.world.settings().acks != Acks::None {
+                let colour = if is_refusing { Token::Red } else { Token::Green };
+                sketch.arrow_along(&ack_route, Style::line(colour, MEDIUM));
             }
         }
+
         for sent in self.world.in_flight(self.at) {
-            let share = between(self.at, sent.sent, sent.arrives);
-            let answer_at = Point::new(leader.slot().x, turn.y).along(turn, share);
-            match (sent.kind, sent.record) {
-                (MessageKind::Produce, Some(record)) => {
-                    self.draw_travelling(
-                        sketch,
-                        person.left_middle().along(tip, share),
-                        leader.cells,
-                        record,
-                    );
-                }
-                (MessageKind::ProduceAck, _) if sent.error.is_empty() => {
-                    sketch.message(answer_at, "ack", Look::Solid(Token::Green))
-                }
-                (MessageKind::ProduceAck, _) => {
-                    sketch.message(answer_at, "refused", Look::Solid(Token::Red))
-                }
-                _ => {}
+            let progress = between(self.at, sent.sent, sent.arrives);
+            if sent.kind == MessageKind::Produce
+                && let Some(record) = sent.record
+            {
+                let position = person.left_middle().along(tip, progress);
+                self.draw_travelling(sketch, position, leader.cells, record);
+            } else if sent.kind == MessageKind::ProduceAck {
+                let position = Point::new(leader.slot().x, turn.y).along(turn, progress);
+                let (label, colour) = if sent.error.is_empty() {
+                    ("ack", Token::Green)
+                } else {
+                    ("refused", Token::Red)
+                };
+                sketch.message(position, label, Look::Solid(colour));
             }
         }
     }
 
-    fn replicas_note(&self, id: PartitionId, partition: PartitionView) -> Text {
-        let world = self.world;
-        let least = partition.min_isr;
-        let acks = world.settings().acks;
-        let newest_safe =
-            partition.high_watermark.checked_sub(1).and_then(|offset| partition.record(offset));
-        let (head, detail) = if world.observer.stats.lost > 0 {
-            (
-                format!("The crash has cost {}.", count(world.observer.stats.lost, "record")),
-                "The producer does not know.",
-            )
-        } else if world.cluster().brokers.iter().any(|it| it.disk == Disk::Lost)
-            && acks != Acks::None
-        {
-            ("A disk is gone.".into(), "No acknowledged record is lost so far.")
-        } else if world.cluster().leader(id).is_none() {
-            ("The leader is down.".into(), "Nobody can write, or read.")
-        } else if world.observer.stats.copies > 0 {
-            (
-                format!("Retries have left {}.", count(world.observer.stats.copies, "duplicate")),
-                "Only the acks were missing.",
-            )
-        } else if partition.isr.len() < least {
-            let detail = if acks == Acks::All {
-                "The leader refuses new records."
-            } else {
-                "Nothing new can be read."
-            };
-            (format!("Fewer than {} replicas are in sync.", number(least)), detail)
-        } else if partition.isr.len() == 1 {
-            ("Only the leader is in sync.".into(), "New records are on a single disk.")
-        } else if partition.leader_epoch > 0 && acks != Acks::None {
-            ("No acknowledged record is lost.".into(), "Records without an ack are sent again.")
-        } else {
-            match (acks, newest_safe) {
-                (Acks::None, _) => {
-                    ("The producer waits for nobody.".into(), "Sent counts as written.")
-                }
-                (Acks::Leader, _) => {
-                    ("The leader acknowledges at once.".into(), "The followers fetch later.")
-                }
-                (Acks::All, None) => {
-                    ("The leader holds back each ack.".into(), "It waits for the followers.")
-                }
-                (Acks::All, Some(record)) => (
-                    format!("Every in-sync replica has the {}.", self.product_name(record.id)),
-                    "Only then does its ack leave.",
-                ),
-            }
-        };
-        note_text(&head, detail)
+    /// The top of the tick over the newest acknowledged record. It is never over the first cell,
+    /// where an arrow would cross the heading.
+    fn newest_tick(&self, leader: &Replica) -> Point {
+        let newest = leader.records.iter().rposition(|record| self.is_acknowledged(*record));
+        let offset = newest.unwrap_or(0).max(1);
+        leader.cells.at(offset as u64).in_row(leader.marks).top_middle()
     }
 }
 
@@ -441,39 +429,4 @@ fn draw_watermark(sketch: &mut Sketch, top: Point, foot: Area) {
             .within(foot.right() - tag.right() - sketch.em)
             .or(Place::left_of(tag).within(tag.x - sketch.em)),
     );
-}
-
-/// The stages of a record's way, and how far the producer waits under each setting.
-fn draw_waits(sketch: &mut Sketch, area: Area, chosen: Acks) {
-    const ON_LEADER: f32 = 0.35;
-    const STAGES: [(Acks, f32, &str); 3] = [
-        (Acks::None, 0.0, "sent"),
-        (Acks::Leader, ON_LEADER, "on the leader"),
-        (Acks::All, 1.0, "on all in-sync replicas"),
-    ];
-    let (names, bars) = area.split_left(sized(sketch, PRODUCER_WIDTH));
-    let row = |index| bars.row(index, STAGES.len() + 1);
-    for (index, (acks, share, stage)) in (1..).zip(STAGES) {
-        let bar = row(index).padded(0.0, THIN);
-        let (waiting, at_risk) = bar.split_left(share * bar.w);
-        sketch.label(Text::soft(stage), Place::aligned_in(row(0), share, 0.5));
-        sketch.rect(waiting, THIN, Style::filled(tint(Token::Green)));
-        if acks != Acks::All {
-            sketch.rect(at_risk, THIN, Style::line(faded(Token::Red), HAIRLINE));
-            sketch.hatch(at_risk, HATCH_STEP_PX, Style::line(faded(Token::Red), HAIRLINE));
-        }
-        let name =
-            if acks == chosen { Text::name(acks.property()) } else { Text::soft(acks.property()) };
-        sketch.label(name, Place::left_in(names.in_row(row(index))));
-        match acks {
-            Acks::None => {}
-            Acks::Leader => sketch.label(
-                warning("a crash can lose it unnoticed").on_patch(),
-                Place::at(at_risk.middle()),
-            ),
-            Acks::All => {
-                sketch.label(Text::new("the producer waits").small(), Place::at(waiting.middle()))
-            }
-        }
-    }
 }
