@@ -9,7 +9,9 @@ impl Actions for Pool {
     fn act(&mut self, system: &mut System, action: &Action) -> Result<(), String> {
         match *action {
             Action::Add => {
-                self.growth_limit().map_or(Ok(()), Err)?;
+                if let Some(why) = self.growth_limit() {
+                    return Err(why);
+                }
                 system.log_server_event(
                     Tone::Plain,
                     self.servers.len(),
@@ -30,6 +32,8 @@ impl Actions for Pool {
                 return Err("the balancer is down already".into());
             }
             Action::CrashBalancer => self.crash_balancer(system),
+            // `flow` crashes the server itself. Counting the restart ends its sessions and
+            // connections.
             Action::Crash(number) => self.servers[number as usize - 1].boot += 1,
             _ => {}
         }
@@ -52,21 +56,21 @@ impl Actions for Pool {
                 ActionButton::new("Restart A", Action::Restart(1), 'x')
             }
         };
-        let mut offers = vec![
+        let mut buttons = vec![
             speed,
             ActionButton::new("Send a burst", Action::Burst(20), 'r'),
             health,
             ActionButton::new("Deploy", Action::Deploy, 'd'),
         ];
         if self.growth_limit().is_none() {
-            offers.push(ActionButton::new("Add a server", Action::Add, 'a'));
+            buttons.push(ActionButton::new("Add a server", Action::Add, 'a'));
         }
         if system.now >= self.dead_until {
-            offers.push(
+            buttons.push(
                 ActionButton::new("Crash the balancer", Action::CrashBalancer, 'c')
                     .about(Place::Gate(0).subject()),
             );
         }
-        offers
+        buttons
     }
 }

@@ -1,4 +1,8 @@
-//! What the configuration says about each server: that of the settings, or the reader's own.
+//! The configuration of each server: its weight, role, limits and health checks. It comes from the
+//! settings, or from a configuration that the user has pasted.
+//!
+//! A pasted fleet is stored in the link, as in `own-servers=3c100.1.1b`: three servers, of which
+//! the first has weight 3 and at most 100 connections, and the last is a backup.
 
 use crate::settings::{MOST_SERVERS, Policy, Setting, Settings};
 use explainer::{OwnData, SettingSpec};
@@ -60,21 +64,23 @@ impl Fleet {
         enabled.map(|spec| spec.weight).min().unwrap_or(1)
     }
 
-    /// How many times the slots of an ordinary server a server of this weight has.
+    /// The size of a server of this weight, as a multiple of the lightest server's slots (the
+    /// requests that it can work on at once).
     pub fn capacity(&self, weight: u32) -> usize {
-        ((2 * weight + self.lightest()) / (2 * self.lightest())).clamp(1, MOST_CAPACITY) as usize
+        let lightest = self.lightest();
+        let rounded_ratio = (2 * weight + lightest) / (2 * lightest);
+        rounded_ratio.clamp(1, MOST_CAPACITY) as usize
     }
 
-    /// A server from the start of the run, or one that is added later.
+    /// The configuration of the server with this index, which may have been added during the run.
     pub fn spec(&self, settings: &Settings, server: usize) -> ServerSpec {
         if let Some(last) = self.0.last() {
-            return self.0.get(server).copied().unwrap_or(ServerSpec {
-                weight: self.lightest(),
-                role: Role::Ordinary,
-                ..*last
-            });
+            let added_later = ServerSpec { weight: self.lightest(), role: Role::Ordinary, ..*last };
+            return self.0.get(server).copied().unwrap_or(added_later);
         }
         let weight = if server == 0 { settings.first_weight } else { 1 };
+
+        // HAProxy's policy "first" moves on to the next server only at a limit.
         let max_connections =
             if settings.policy == Policy::HaproxyFirst { settings.slots * weight } else { 0 };
         ServerSpec {
@@ -90,24 +96,29 @@ impl ServerSpec {
     fn to_link(self) -> String {
         let usual = ServerSpec::default();
         let mut text = self.weight.to_string();
-        for (letter, is_set) in [
-            ('b', self.role == Role::Backup),
-            ('d', self.role == Role::Disabled),
-            ('u', !self.is_checked),
-        ] {
-            text.extend(is_set.then_some(letter));
+        match self.role {
+            Role::Ordinary => {}
+            Role::Backup => text.push('b'),
+            Role::Disabled => text.push('d'),
+        }
+        if !self.is_checked {
+            text.push('u');
         }
         for (letter, value, usual) in [
             ('c', self.max_connections, usual.max_connections),
             ('f', self.max_fails, usual.max_fails),
             ('t', self.fail_timeout_s, usual.fail_timeout_s),
         ] {
-            text.extend((value != usual).then(|| format!("{letter}{value}")));
+            if value != usual {
+                text += &format!("{letter}{value}");
+            }
         }
         text
     }
 
     fn from_link(text: &str) -> Option<ServerSpec> {
+        // Splitting at the letters gives the weight, and then each letter's number, which may be
+        // empty.
         let mut numbers = text.split(|letter: char| !letter.is_ascii_digit());
         let weight =
             numbers.next()?.parse().ok().filter(|weight| (1..=MOST_WEIGHT).contains(weight))?;
@@ -133,9 +144,13 @@ impl OwnData for Fleet {
             *self = *made;
         }
     }
+
     fn to_link(&self) -> (Vec<(&'static str, String)>, Option<String>) {
-        let text = self.0.iter().map(|spec| spec.to_link()).collect::<Vec<_>>().join(".");
-        ((!text.is_empty()).then_some((OWN_SERVERS, text)).into_iter().collect::<Vec<_>>(), None)
+        if self.0.is_empty() {
+            return (Vec::new(), None);
+        }
+        let servers: Vec<_> = self.0.iter().map(|spec| spec.to_link()).collect();
+        (vec![(OWN_SERVERS, servers.join("."))], None)
     }
     fn read_link(&mut self, key: &str, value: &str) -> Option<Result<(), String>> {
         if key != OWN_SERVERS {
@@ -145,19 +160,21 @@ impl OwnData for Fleet {
             specs.len() <= MOST_SERVERS
                 && specs.iter().map(|spec| spec.weight).sum::<u32>() <= MOST_TOTAL_WEIGHT
         };
-        let specs =
-            value.split('.').map(ServerSpec::from_link).collect::<Option<Vec<_>>>().filter(fits);
-        Some(specs.map(|specs| self.0 = Rc::new(specs)).ok_or_else(|| {
-            format!(
+        let specs: Option<Vec<_>> = value.split('.').map(ServerSpec::from_link).collect();
+        let Some(specs) = specs.filter(fits) else {
+            return Some(Err(format!(
                 "write the servers’ weights with dots between them, and b after a backup, such as \
                  3.1.1b. The limits are {MOST_SERVERS} servers, a weight of {MOST_WEIGHT}, and \
                  {MOST_TOTAL_WEIGHT} in all"
-            )
-        }))
+            )));
+        };
+        self.0 = Rc::new(specs);
+        Some(Ok(()))
     }
     fn replaces(&self, setting: &SettingSpec) -> bool {
         !self.0.is_empty() && setting.is(Setting::FirstWeight)
     }
+
     fn setting_chosen(&mut self, setting: &SettingSpec) {
         if setting.is(Setting::Servers) {
             *self = Fleet::default();

@@ -1,5 +1,5 @@
-//! Health checks: the active ones that the balancer sends, and the passive one that watches
-//! requests.
+//! Health checks, by which a balancer finds out that a server has failed. *Active* checks send
+//! probes at an interval. The *passive* check watches how ordinary requests end.
 
 use crate::fleet::Role;
 use crate::pool::Pool;
@@ -20,7 +20,13 @@ pub fn probes_in_a_row(probes: usize) -> String {
 
 impl Pool {
     /// Tells the passive check how a request has ended.
-    pub fn watch(&mut self, system: &mut System, gate: usize, server: usize, outcome: Outcome) {
+    pub fn check_passively(
+        &mut self,
+        system: &mut System,
+        balancer_id: usize,
+        server: usize,
+        outcome: Outcome,
+    ) {
         let counts_responses = match self.settings.health_checks {
             HealthChecks::Passive => false,
             // A layer 4 balancer can detect a broken connection, but not an error response.
@@ -29,7 +35,8 @@ impl Pool {
         };
         let has_failed = outcome != Outcome::Good
             && (counts_responses || system.stations[server].health == Health::Down);
-        let balancer = &mut self.balancers[gate];
+
+        let balancer = &mut self.balancers[balancer_id];
         let second = system.now / SECOND;
         balancer.upstream.report(server, has_failed, second);
         if balancer.weight(server) > 0 && balancer.upstream.peers[server].is_suspended(second) {
@@ -44,7 +51,8 @@ impl Pool {
         self.settings.sends_probes() && spec.is_checked && spec.role != Role::Disabled
     }
 
-    /// Judges the probe of a second ago, and sends the next one if it is due.
+    /// Runs once a second for each server: judges the probe of a second ago, and sends the next one
+    /// if it is due.
     pub fn probe(&mut self, system: &mut System, index: usize) {
         if let Some(has_answered) = self.servers[index].open_probe.take() {
             self.judge_probe(system, index, has_answered);
@@ -55,6 +63,7 @@ impl Pool {
         if self.settings.health_checks == HealthChecks::Connect {
             return self.judge_probe(system, index, system.stations[index].health != Health::Down);
         }
+
         self.servers[index].open_probe = Some(false);
         let probe = Request {
             kind: RequestKind::Internal,
@@ -65,15 +74,18 @@ impl Pool {
         system.submit(probe, Place::Gate(0), index);
     }
 
+    /// Counts a probe's result. `fall` failures in a row take the server out, and `rise` successes
+    /// in a row bring it back.
     fn judge_probe(&mut self, system: &mut System, index: usize, has_answered: bool) {
         let server = &mut self.servers[index];
         server.probes = [server.probes[1], Some(has_answered)];
-        server.contradictions =
-            if has_answered == server.has_failed_probes { server.contradictions + 1 } else { 0 };
+        let contradicts_status = has_answered == server.has_failed_probes;
+        server.contradictions = if contradicts_status { server.contradictions + 1 } else { 0 };
         let needed = if server.has_failed_probes { self.settings.rise } else { self.settings.fall };
         if server.contradictions < needed {
             return;
         }
+
         server.has_failed_probes = !server.has_failed_probes;
         server.contradictions = 0;
         server.since = system.now;

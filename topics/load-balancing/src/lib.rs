@@ -1,4 +1,15 @@
-//! The load balancing explainer, built on the shared request simulation in `flow`.
+//! The explainer of load balancing: balancers spread requests over servers, by the policies of
+//! nginx and HAProxy, and the run shows what that does to queues, errors and sessions.
+//!
+//! The crate `flow` supplies the requests, the servers' queues and the event loop, and `model` has
+//! the balancing algorithms. Two policies can run side by side on the same requests, each in its
+//! own *lane*. This crate adds:
+//!
+//! - `pool`: the state of one lane. `routing` and `health` hold more of its methods.
+//! - `policy`: one balancer, which connects a policy to its algorithm.
+//! - `fleet` and `import`: the servers' configuration, which a user can paste.
+//! - `trail`: the history that only the picture needs.
+//! - `picture`, `readouts`, `subjects`, `actions` and `settings`: what the user sees and does.
 
 mod actions;
 pub mod fleet;

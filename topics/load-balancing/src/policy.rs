@@ -1,4 +1,8 @@
-//! Load balancing policies: how a balancer chooses the server for a request.
+//! One load balancer: it chooses the server for each request by its policy.
+//!
+//! The policies of nginx and HAProxy run in their models (`model::nginx`, `model::haproxy`).
+//! `Balancer` passes the servers' weights and connection counts on to these, and implements the
+//! remaining policies itself.
 
 use crate::fleet::{Role, ServerSpec};
 use crate::model::best_of;
@@ -16,6 +20,7 @@ enum Chooser {
     Haproxy(Backend),
     LeastTime,
     LeastBandwidth,
+    /// The least loaded of this many random servers.
     BestOf(usize),
 }
 
@@ -35,10 +40,12 @@ pub struct ServerStats {
 #[derive(Clone, Hash)]
 pub struct Balancer {
     chooser: Chooser,
+    /// Whether a hash policy hashes the user's name instead of its address.
     hashes_users: bool,
     /// The nginx upstream model. It also tracks server failures for the policies that are not
     /// nginx's.
     pub upstream: Upstream,
+    /// What this balancer knows about each server.
     pub known: Vec<ServerStats>,
     /// Only HAProxy lets requests wait for a free connection.
     pub queue: Queue<Request>,
@@ -55,6 +62,7 @@ impl Balancer {
                 is_backup: spec.role == Role::Backup,
             })
             .collect();
+
         let chooser = match (settings.policy.haproxy_method(), settings.policy) {
             (Some(method), _) => {
                 let backend = Backend::new(method, &declared);
@@ -70,6 +78,7 @@ impl Balancer {
             (None, Policy::BestOfTwo) => Chooser::BestOf(2),
             (None, _) => Chooser::Nginx,
         };
+
         let method = match settings.policy {
             Policy::LeastConnections => nginx::Method::LeastConn,
             Policy::IpHash => nginx::Method::IpHash,
@@ -87,6 +96,7 @@ impl Balancer {
         };
         let peers = specs.iter().zip(&declared).map(peer).collect();
         let upstream = Upstream::new(method, peers, &|server| format!("10.0.0.{}:80", server + 1));
+
         let hashes_users = matches!(settings.policy, Policy::UserHash | Policy::ConsistentHash)
             && !settings.is_layer_4();
         let known = vec![ServerStats::default(); specs.len()];
@@ -122,7 +132,8 @@ impl Balancer {
         let can_serve = |other: usize| {
             !peers[other].is_backup && self.weight(other) > 0 && !peers[other].is_full()
         };
-        self.weight(server) > 0 && !(peers[server].is_backup && (0..peers.len()).any(can_serve))
+        let is_unneeded_backup = || peers[server].is_backup && (0..peers.len()).any(can_serve);
+        self.weight(server) > 0 && !is_unneeded_backup()
     }
 
     pub fn weight(&self, server: usize) -> i64 {
@@ -140,13 +151,14 @@ impl Balancer {
         }
     }
 
-    /// What a hash policy reads from a user's request, as the reader knows it, and its hash.
+    /// The key that a hash policy reads from a user's request, as it is shown, and its hash.
     pub fn key_and_hash(&self, user: u16) -> (String, u32) {
         let address = address_of(user);
         let name = name_of(user);
-        let key = match self.hashes_users {
-            true => format!("user {}", u32::from(user) + 1),
-            false => address.map(|byte| byte.to_string()).join("."),
+        let key = if self.hashes_users {
+            format!("user {}", u32::from(user) + 1)
+        } else {
+            address.map(|byte| byte.to_string()).join(".")
         };
         let hash = match &self.chooser {
             Chooser::Haproxy(backend) => Some(backend.hash_of(&address)),
@@ -166,8 +178,8 @@ impl Balancer {
         }
     }
 
-    /// The two servers that a policy with two random choices draws from this copy of the random
-    /// stream.
+    /// Repeats the two random draws of a decision, for the picture. `random` is a copy of the
+    /// stream from before that decision.
     pub fn pair_drawn_from(&self, mut random: Stream) -> Option<[usize; 2]> {
         let mut draw = || match &self.chooser {
             Chooser::Haproxy(backend) => backend.nearest(random.next_u32()),
@@ -198,6 +210,7 @@ impl Balancer {
         self.load(server) * 100 / self.weight(server) as u64
     }
 
+    /// Chooses a server for a request, or lets it wait in the balancer, or refuses it.
     pub fn place(&mut self, request: Request, now: Micros, random: &mut Stream) -> Placement {
         let user = request.user;
         let address = address_of(request.user);
@@ -209,10 +222,10 @@ impl Balancer {
             Chooser::Haproxy(backend) => {
                 return self.queue.place(backend, request, &address, random);
             }
-            Chooser::LeastTime => self.usable().min_by_key(|it| self.load_per_weight(*it)),
-            Chooser::LeastBandwidth => self
-                .usable()
-                .min_by_key(|it| (self.load_per_weight(*it), self.known[*it].connections as u64)),
+            Chooser::LeastTime => self.usable().min_by_key(|&server| self.load_per_weight(server)),
+            Chooser::LeastBandwidth => self.usable().min_by_key(|&server| {
+                (self.load_per_weight(server), self.known[server].connections as u64)
+            }),
             &mut Chooser::BestOf(draws) => {
                 let load = |ticket| {
                     self.owner_of_ticket(ticket).map_or(0, |server| self.load_per_weight(server))

@@ -1,21 +1,22 @@
-//! The balancers and their servers: weights, answers and deploys.
+//! `Pool`, the state of one simulation: its balancers, servers and users. This file handles
+//! responses, weights, added servers, balancer crashes and rolling deploys. `routing` sends the
+//! requests, and `health` checks the servers.
+//!
+//! The crate `flow` owns the clock and the servers' queues, in `System`. It calls a server a
+//! *station* and a balancer a *gate*.
 
 use crate::fleet::{Fleet, MOST_TOTAL_WEIGHT, Role, ServerSpec};
 use crate::policy::Balancer;
+use crate::readouts::Invariant;
 use crate::settings::{Action, Beside, HealthChecks, MOST_SERVERS, Settings};
 use crate::trail::Trail;
 use explainer::Tone;
-use explainer::report::Claim;
+
 use explainer::words::count;
 use flow::{
     Distribution, Health, Outcome, Place, Request, RequestKind, Simulation, Station, System,
 };
 use sim::{Micros, SECOND};
-
-pub const SERVED: Claim =
-    Claim::new("served", "Every request is served", "A request was not served");
-pub const SESSIONS: Claim =
-    Claim::new("sessions", "No user loses a session", "A user lost a session");
 
 /// How many connections the database accepts.
 pub const DATABASE_LIMIT: usize = 100;
@@ -31,6 +32,7 @@ flow::timers! {
 #[derive(Clone, Copy, Default, Hash)]
 pub struct Server {
     pub spec: ServerSpec,
+    /// Whether the active health check considers the server down.
     pub has_failed_probes: bool,
     /// If a probe is under way: whether the server has answered it successfully and in time.
     pub open_probe: Option<bool>,
@@ -82,6 +84,7 @@ pub struct Pool {
     pub draining: Option<usize>,
     pub sessions_lost: usize,
     pub longest_queue: usize,
+    /// The fewest servers that were in rotation at any time.
     pub fewest_in_use: usize,
     pub trail: Trail,
 }
@@ -135,16 +138,19 @@ impl Simulation for Pool {
         request: Request,
         mut outcome: Outcome,
     ) {
-        let gate = self.gate_of(request.user.into());
+        let balancer_id = self.balancer_of(request.user.into());
         let took = system.now - request.born;
         let has_failed = outcome != Outcome::Good;
+
+        // The answer to a health probe.
         if request.kind == RequestKind::Internal {
             if let Some(has_answered) = &mut self.servers[server].open_probe {
                 *has_answered |= !has_failed && took < SECOND;
             }
             return;
         }
-        let balancer = &mut self.balancers[gate];
+
+        let balancer = &mut self.balancers[balancer_id];
         let known = &mut balancer.known[server];
         known.response_time = (known.response_time * 3 + took) / 4;
         if has_failed {
@@ -155,11 +161,13 @@ impl Simulation for Pool {
         if self.settings.report_interval.is_zero() {
             balancer.set_connections(server, balancer.known[server].connections - 1);
         }
-        self.watch(system, gate, server, outcome);
-        if gate == 0 && request.attempt < self.cut_before {
+        self.check_passively(system, balancer_id, server, outcome);
+
+        let lost_its_balancer = balancer_id == 0 && request.attempt < self.cut_before;
+        if lost_its_balancer {
             outcome = Outcome::Failed;
         } else if has_failed {
-            system.violate(SERVED, || {
+            system.violate(Invariant::Served, || {
                 format!(
                     "A request fails at [server {}](server-{}).",
                     Place::letter(server),
@@ -171,7 +179,7 @@ impl Simulation for Pool {
             self.trail.add_latency(took);
         }
         system.answer(request, outcome);
-        self.forward_waiting(system, gate, server);
+        self.forward_waiting(system, balancer_id, server);
     }
 
     fn timer(&mut self, system: &mut System, timer: Timer, _request: Request) {
@@ -190,7 +198,7 @@ impl Simulation for Pool {
             self.each_second(system);
         }
         if self.waiting() > 0 {
-            self.tend_queues(system);
+            self.process_balancer_queues(system);
         }
     }
 }
@@ -199,10 +207,12 @@ impl Pool {
     pub fn with_servers(settings: Settings, fleet: Fleet, system: &mut System) -> Pool {
         let count = settings.servers;
         let total_weight: u32 = (0..count).map(|server| fleet.spec(&settings, server).weight).sum();
-        let tenths = 10u32.div_ceil(fleet.lightest()).min(MOST_TOTAL_WEIGHT / total_weight).max(1);
+        // Scale the lightest weight up to 10, as far as the limit on the total allows.
+        let scale_for_tenths =
+            10u32.div_ceil(fleet.lightest()).min(MOST_TOTAL_WEIGHT / total_weight).max(1);
         let mut pool = Pool {
             trail: Trail::new(&settings),
-            weight_scale: if settings.slow_start.is_zero() { 1 } else { tenths.into() },
+            weight_scale: if settings.slow_start.is_zero() { 1 } else { scale_for_tenths.into() },
             settings,
             fleet,
             balancers: Vec::new(),
@@ -251,7 +261,8 @@ impl Pool {
             let slots = self.settings.slots * self.fleet.capacity(spec.weight);
             system.stations.push(Station::new(slots, self.settings.queue_limit));
             self.servers.push(Server { spec, since: system.now, ..Server::default() });
-            if server * self.settings.database_connections >= DATABASE_LIMIT {
+            let held_by_earlier_servers = server * self.settings.database_connections;
+            if held_by_earlier_servers >= DATABASE_LIMIT {
                 system.set_health(server, Health::Failing);
                 system.log_server_event(
                     Tone::Bad,
@@ -261,6 +272,7 @@ impl Pool {
                 );
             }
         }
+
         let specs: Vec<_> = self.servers.iter().map(|server| server.spec).collect();
         let mut reloaded =
             vec![Balancer::new(&self.settings, &specs, self.weight_scale); self.settings.balancers];
@@ -292,6 +304,7 @@ impl Pool {
         self.refuse_waiting(system, 0);
     }
 
+    /// Whether the first server is reserved for the heavy requests to /reports.
     pub fn routes_by_path(&self) -> bool {
         self.settings.route_by_path && !self.settings.is_layer_4() && self.servers.len() > 1
     }
@@ -305,8 +318,11 @@ impl Pool {
         if since > 0 && age < ramp { (full * age as i64 / ramp as i64).max(1) } else { full }
     }
 
+    /// Tells the balancers each server's current weight, which is 0 if it is out of rotation.
     pub fn update_weights(&mut self, now: Micros) {
         let failed = self.servers.iter().filter(|server| server.has_failed_probes).count();
+
+        // Failing open ignores the probes if more than half of the servers fail them.
         let trusts_probes = self.settings.health_checks != HealthChecks::FailOpen
             || 2 * failed <= self.servers.len();
         for (index, server) in self.servers.iter().enumerate() {
@@ -322,18 +338,19 @@ impl Pool {
                 balancer.set_weight(index, weight, now);
             }
         }
+
         let in_use =
             (0..self.servers.len()).filter(|server| self.balancers[0].uses(*server)).count();
         self.fewest_in_use = self.fewest_in_use.min(in_use);
     }
 
     /// The balancer that a user's requests go through.
-    pub fn gate_of(&self, user: usize) -> usize {
+    pub fn balancer_of(&self, user: usize) -> usize {
         user % self.balancers.len()
     }
 
-    pub fn is_balancer_up(&self, gate: usize, now: Micros) -> bool {
-        gate > 0 || now >= self.dead_until
+    pub fn is_balancer_up(&self, balancer_id: usize, now: Micros) -> bool {
+        balancer_id > 0 || now >= self.dead_until
     }
 
     /// Whether a process still has its memory: its server has not crashed or restarted since.
@@ -341,11 +358,13 @@ impl Pool {
         self.servers[process.server].boot == process.boot
     }
 
-    /// Whether the balancer `gate` can still send requests to `process`.
-    pub fn can_reach(&self, gate: usize, process: &Process) -> bool {
-        self.is_running(process) && self.balancers[gate].uses(process.server)
+    /// Whether the balancer `balancer_id` can still send requests to `process`.
+    pub fn can_reach(&self, balancer_id: usize, process: &Process) -> bool {
+        self.is_running(process) && self.balancers[balancer_id].uses(process.server)
     }
 
+    /// Ages the balancers' measurements, and does the load reports, probes and deploy step that are
+    /// due.
     pub fn each_second(&mut self, system: &mut System) {
         let interval = self.settings.report_interval;
         let is_report_due = !interval.is_zero() && system.now.is_multiple_of(interval.micros());
@@ -363,21 +382,28 @@ impl Pool {
                 self.probe(system, server);
             }
         }
-        if let Some(server) = self.draining
-            && !self.balancers[0].uses(server)
-            && system.stations[server].load() == 0
-        {
-            self.servers[server].boot += 1;
-            self.servers[server].deploys += 1;
-            self.servers[server].since = system.now;
-            let (does, text) = if system.stations[server].health == Health::Up {
-                ("restarts with the new version", "What it kept in its memory is gone.")
-            } else {
-                ("gets the new version", "That does not repair it.")
-            };
-            system.log_server_event(Tone::Plain, server, does, text);
-            self.draining = Some(server + 1).filter(|next| *next < self.servers.len());
-        }
+        self.continue_deploy(system);
         self.update_weights(system.now);
+    }
+
+    /// Restarts the draining server once it has no requests left, and begins to drain the next.
+    fn continue_deploy(&mut self, system: &mut System) {
+        let Some(server) = self.draining else { return };
+        if self.balancers[0].uses(server) || system.stations[server].load() > 0 {
+            return;
+        }
+
+        self.servers[server].boot += 1;
+        self.servers[server].deploys += 1;
+        self.servers[server].since = system.now;
+        let (does, text) = if system.stations[server].health == Health::Up {
+            ("restarts with the new version", "What it kept in its memory is gone.")
+        } else {
+            ("gets the new version", "That does not repair it.")
+        };
+        system.log_server_event(Tone::Plain, server, does, text);
+
+        let next = server + 1;
+        self.draining = (next < self.servers.len()).then_some(next);
     }
 }

@@ -1,8 +1,8 @@
-//! The readouts, and the study of random choices.
+//! The checks and the numbers beside the picture, and a study of how random choices even out load.
 
 use crate::fleet::Role;
 use crate::model::best_of;
-use crate::pool::{DATABASE_LIMIT, Pool, SERVED, SESSIONS};
+use crate::pool::{DATABASE_LIMIT, Pool};
 use crate::settings::Policy;
 use draw::chart::{Axis, Chart, Series};
 use draw::scene::Token;
@@ -13,8 +13,15 @@ use flow::{HasTraffic, Readouts, Station, System, queueing_theory};
 use sim::digest;
 use sim::random::stream;
 
+explainer::checks! {
+    pub enum Invariant {
+        Served = ("served", "Every request is served", "A request was not served"),
+        Sessions = ("sessions", "No user loses a session", "A user lost a session"),
+    }
+}
+
 impl Readouts for Pool {
-    const CHECKS: &'static [Claim] = &[SERVED, SESSIONS];
+    const CHECKS: &'static [Claim] = Invariant::CLAIMS;
     const RANKING: &'static [Ranked] = &[
         Ranked::lower_is_better("p99", "final p99 latency"),
         Ranked::lower_is_better("mean", "final mean latency"),
@@ -70,6 +77,8 @@ impl Readouts for Pool {
     }
 }
 
+/// The mean latency by queueing theory. Random choice splits the traffic into independent queues.
+/// Other policies are compared with the ideal of one shared queue.
 fn theory(pool: &Pool, system: &System) -> Option<Readout> {
     let settings = &pool.settings;
     if pool.servers.iter().any(|server| server.spec.role != Role::Ordinary) {
@@ -111,12 +120,12 @@ pub fn random_choices_study() -> Box<dyn Study> {
 }
 
 fn highest_load(choices: usize, servers: usize, seed: u64) -> u64 {
-    hand_out(choices, servers, seed).into_iter().max().unwrap_or(0)
+    loads_after_random_choices(choices, servers, seed).into_iter().max().unwrap_or(0)
 }
 
 /// The loads after ten requests for each server, each of which went to the best of `choices` random
 /// servers.
-pub fn hand_out(choices: usize, servers: usize, seed: u64) -> Vec<u64> {
+pub fn loads_after_random_choices(choices: usize, servers: usize, seed: u64) -> Vec<u64> {
     let mut loads = vec![0; servers];
     let mut random = stream(seed, "choices");
     for _ in 0..10 * servers {

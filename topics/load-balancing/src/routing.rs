@@ -1,9 +1,10 @@
-//! The way of a request through a balancer: the choice of its server, its wait for one, and its
-//! session.
+//! The path of a request through a balancer: the choice of its server, its wait for one, and its
+//! user's session.
 
 use crate::model::haproxy::Placement;
 use crate::policy::Family;
-use crate::pool::{Pool, Process, SERVED, SESSIONS, User};
+use crate::pool::{Pool, Process, User};
+use crate::readouts::Invariant;
 use crate::settings::Sessions;
 use crate::trail::{Decision, LostSession, Reason};
 use flow::{Health, Place, Request, System};
@@ -11,9 +12,11 @@ use sim::Micros;
 use sim::random::Stream;
 
 impl Pool {
+    /// Handles a new request. Its path, an open connection or a sticky session may fix its server.
+    /// Otherwise the policy chooses.
     pub fn route(&mut self, system: &mut System, request: Request) {
-        let gate = self.gate_of(request.user.into());
-        system.hop(request, Place::Clients, Place::Gate(gate));
+        let balancer_id = self.balancer_of(request.user.into());
+        system.hop(request, Place::Clients, Place::Gate(balancer_id));
         let user = usize::from(request.user);
         if user >= self.users.len() {
             self.users.resize(user + 1, User::default());
@@ -21,23 +24,29 @@ impl Pool {
 
         let keeps_connections = self.settings.keeps_connections();
         let is_sticky = self.settings.sessions == Sessions::Sticky;
-        let connection =
-            self.users[user].connection.filter(|it| keeps_connections && self.can_reach(gate, it));
-        let session = self.users[user].session.filter(|it| is_sticky && self.can_reach(gate, it));
-        let is_report =
+        let is_reachable = |process: &Process| self.can_reach(balancer_id, process);
+        let User { connection, session, .. } = self.users[user];
+        let connection = if keeps_connections { connection.filter(is_reachable) } else { None };
+        let session = if is_sticky { session.filter(is_reachable) } else { None };
+        let is_for_reports =
             self.routes_by_path() && request.work > 3 * self.settings.service_time.micros();
+
         let random_before = system.random.clone();
-        let (placement, reason) = match (connection, session) {
-            _ if is_report => (Placement::Server(0), Reason::Path),
-            (Some(process), _) => (Placement::Server(process.server), Reason::Connection),
-            (None, Some(process)) => (Placement::Server(process.server), Reason::Cookie),
-            (None, None) => (
-                self.balancers[gate].place(request, system.now, &mut system.random),
+        let (placement, reason) = if is_for_reports {
+            (Placement::Server(0), Reason::Path)
+        } else if let Some(process) = connection {
+            (Placement::Server(process.server), Reason::Connection)
+        } else if let Some(process) = session {
+            (Placement::Server(process.server), Reason::Cookie)
+        } else {
+            (
+                self.balancers[balancer_id].place(request, system.now, &mut system.random),
                 Reason::Policy,
-            ),
+            )
         };
+
         match placement {
-            Placement::Server(server) if self.is_balancer_up(gate, system.now) => {
+            Placement::Server(server) if self.is_balancer_up(balancer_id, system.now) => {
                 let has_drawn_two =
                     reason == Reason::Policy && self.settings.policy.family() == Family::TwoDice;
                 self.record_decision(
@@ -50,8 +59,9 @@ impl Pool {
                 self.forward(system, request, server, connection.is_none());
             }
             Placement::Queued => {
-                self.refuse_waiting(system, gate);
-                self.longest_queue = self.longest_queue.max(self.balancers[gate].queue.waiting());
+                self.refuse_waiting(system, balancer_id);
+                self.longest_queue =
+                    self.longest_queue.max(self.balancers[balancer_id].queue.waiting());
             }
             _ => self.refuse(
                 system,
@@ -63,40 +73,42 @@ impl Pool {
 
     fn refuse(&mut self, system: &mut System, request: Request, why: &str) {
         self.trail.refused_by_balancer += 1;
-        system.violate(SERVED, || why.into());
-        system.refuse(request, Place::Gate(self.gate_of(request.user.into())));
+        system.violate(Invariant::Served, || why.into());
+        system.refuse(request, Place::Gate(self.balancer_of(request.user.into())));
     }
 
     /// Refuses the requests that have waited too long in a balancer, or all of them if it is dead.
-    pub fn refuse_waiting(&mut self, system: &mut System, gate: usize) {
-        let (patience, why) = match self.is_balancer_up(gate, system.now) {
-            true => (
+    pub fn refuse_waiting(&mut self, system: &mut System, balancer_id: usize) {
+        let (patience, why) = if self.is_balancer_up(balancer_id, system.now) {
+            (
                 self.settings.queue_timeout.micros(),
                 "A request has waited too long for a free server.",
-            ),
-            false => (0, "The balancer is dead."),
+            )
+        } else {
+            (0, "The balancer is dead.")
         };
-        while let Some(request) =
-            self.balancers[gate].queue.take_expired(|it| it.born + patience <= system.now)
+        while let Some(request) = self.balancers[balancer_id]
+            .queue
+            .take_expired(|request| request.born + patience <= system.now)
         {
             self.refuse(system, request, why);
         }
     }
 
     /// Gives a server as many of the requests that wait in a balancer as it has room for.
-    pub fn forward_waiting(&mut self, system: &mut System, gate: usize, server: usize) {
-        while let Some(request) = self.balancers[gate].take_waiting(server) {
+    pub fn forward_waiting(&mut self, system: &mut System, balancer_id: usize, server: usize) {
+        while let Some(request) = self.balancers[balancer_id].take_waiting(server) {
             self.record_decision(system.now, &request, server, Reason::Policy, None);
             self.forward(system, request, server, true);
         }
     }
 
     /// Ends long waits, and lets servers that have returned or were added take waiting requests.
-    pub fn tend_queues(&mut self, system: &mut System) {
-        for gate in 0..self.balancers.len() {
-            self.refuse_waiting(system, gate);
+    pub fn process_balancer_queues(&mut self, system: &mut System) {
+        for balancer_id in 0..self.balancers.len() {
+            self.refuse_waiting(system, balancer_id);
             for server in 0..self.servers.len() {
-                self.forward_waiting(system, gate, server);
+                self.forward_waiting(system, balancer_id, server);
             }
         }
     }
@@ -108,7 +120,7 @@ impl Pool {
         server: usize,
         is_new_connection: bool,
     ) {
-        let gate = self.gate_of(request.user.into());
+        let balancer_id = self.balancer_of(request.user.into());
         if system.stations[server].health != Health::Down {
             self.connect(system, request.user.into(), server);
         }
@@ -116,14 +128,15 @@ impl Pool {
             request.work += self.settings.tls_handshake.micros();
         }
         if self.settings.report_interval.is_zero() {
-            let balancer = &mut self.balancers[gate];
+            let balancer = &mut self.balancers[balancer_id];
             balancer.set_connections(server, balancer.known[server].connections + 1);
         }
-        system.submit(request, Place::Gate(gate), server);
+        system.submit(request, Place::Gate(balancer_id), server);
         self.longest_queue = self.longest_queue.max(system.stations[server].queue.len());
     }
 
-    /// `dice` is the random stream as it was before two servers were drawn from it.
+    /// Notes a decision for the picture. `dice` is the random stream as it was before two servers
+    /// were drawn from it.
     fn record_decision(
         &mut self,
         now: Micros,
@@ -132,24 +145,24 @@ impl Pool {
         reason: Reason,
         dice: Option<Stream>,
     ) {
-        let gate = self.gate_of(request.user.into());
+        let balancer_id = self.balancer_of(request.user.into());
         self.trail.add_pick(server);
-        if !self.trail.wants_decision(gate, now) {
+        if !self.trail.wants_decision(balancer_id, now) {
             return;
         }
-        let balancer = &self.balancers[gate];
+        let balancer = &self.balancers[balancer_id];
         let decision = Decision {
             at: now,
             user: request.user,
             server,
-            server_before: self.trail.decisions[gate]
+            server_before: self.trail.decisions[balancer_id]
                 .as_ref()
                 .map_or(server, |before| before.server),
             reason,
             pair: dice.and_then(|dice| balancer.pair_drawn_from(dice)).map(Into::into),
             loads: (0..self.servers.len()).map(|server| balancer.load(server)).collect(),
         };
-        self.trail.decisions[gate] = Some(decision);
+        self.trail.decisions[balancer_id] = Some(decision);
     }
 
     /// Moves a user's connection to `server`. A local session on any other process is lost.
@@ -166,7 +179,7 @@ impl Pool {
             let was_erased = !self.is_running(&previous);
             self.trail.lost_session =
                 Some(LostSession { user, from: previous.server, to: server, was_erased });
-            system.violate(SESSIONS, || {
+            system.violate(Invariant::Sessions, || {
                 format!(
                     "User {} is sent to server {}, which lacks the session.",
                     user + 1,

@@ -211,7 +211,7 @@ impl SettingRules for Settings {
                 [Some(self.policy), self.beside.policy()]
                     .into_iter()
                     .flatten()
-                    .any(|it| it.haproxy_method().is_some())
+                    .any(|policy| policy.haproxy_method().is_some())
             }
             _ => true,
         }

@@ -1,4 +1,5 @@
-//! What the picture needs to know about the past. Nothing here influences a run.
+//! The recent past, as far as the picture needs it: the latest decisions, latencies and crashes.
+//! Nothing here influences a run.
 
 use crate::settings::Settings;
 use flow::System;
@@ -73,8 +74,9 @@ impl Trail {
         }
     }
 
-    pub fn wants_decision(&self, gate: usize, now: Micros) -> bool {
-        self.decisions[gate]
+    /// Whether a new decision should replace the one that is shown.
+    pub fn wants_decision(&self, balancer_id: usize, now: Micros) -> bool {
+        self.decisions[balancer_id]
             .as_ref()
             .is_none_or(|before| now >= before.at + self.time_between_decisions)
     }
@@ -93,15 +95,18 @@ impl Trail {
         self.latencies.push_back(latency);
     }
 
-    /// Stays with a jam until it is nearly gone or another is clearly longer, so that a note about
-    /// it can be read.
+    /// Updates `jam`. It stays with a server until its jam is nearly gone or another is clearly
+    /// longer, so that there is time to read a note about it.
     pub fn follow_jam(&mut self, system: &System) {
         let waiting = |server: usize| system.stations[server].queue.len();
         let servers = system.stations.len();
         let queued = system.queued();
+
+        // How much longer a server's queue is than the mean of the others.
         let excess = |server| {
             waiting(server).saturating_sub((queued - waiting(server)) / (servers - 1).max(1))
         };
+
         self.jam = self.jam.filter(|server| excess(*server) >= JAM / 2);
         let to_beat = self.jam.map_or(JAM, |server| (excess(server) + 2).max(JAM));
         let longest = (0..servers).max_by_key(|server| waiting(*server));

@@ -1,4 +1,9 @@
 //! Compares the balancers with the recorded choices of nginx and HAProxy, request by request.
+//!
+//! A recording (*vector*) has `servers`, a script of `events`, and the `choices` that the real
+//! balancer made. An event is a list that starts with its kind: "req" is a request that ends at
+//! once, "hold" is one that stays open until its "release", and others change a server or let time
+//! pass.
 
 use super::runs::{agrees, vectors};
 use load_balancing::model::best_of;
@@ -10,6 +15,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::net::IpAddr;
 use testkit::Json;
 
+/// What a hash policy reads from a request: the client's address, or its key.
 fn key(event: &Value) -> Vec<u8> {
     let client = event.items().last().expect("a word");
     match client["ip"].as_str().map(|ip| ip.parse().expect("an address")) {
@@ -19,6 +25,7 @@ fn key(event: &Value) -> Vec<u8> {
     }
 }
 
+/// Plays a script through the model of nginx, and returns its choice for each request.
 fn nginx_choices(vector: &Value) -> Vec<Value> {
     let servers = vector.list("servers");
     let method = match vector["algorithm"].as_str() {
@@ -40,46 +47,62 @@ fn nginx_choices(vector: &Value) -> Vec<Value> {
     };
     let address = |index: usize| servers[index].text("address").to_string();
     let mut upstream = Upstream::new(method, servers.iter().map(peer).collect(), &address);
+
     let mut now = 1_000_000;
     let mut refusing = BTreeSet::new();
-    let mut held = BTreeMap::new();
+    let mut held: BTreeMap<_, usize> = BTreeMap::new();
     let mut choices = Vec::new();
     for event in vector.list("events") {
         match event.text(0) {
             "down" => _ = refusing.insert(event[1].as_str()),
             "up" => _ = refusing.remove(&event[1].as_str()),
             "wait" => now += event.f64(1).ceil() as u64,
-            "release" => held.remove(&event[1].as_u64()).into_iter().for_each(|index: usize| {
-                upstream.peers[index].connections -= 1;
-                upstream.report(index, false, now);
-            }),
-            word => {
-                let mut tried = 0;
-                let mut names = Vec::new();
-                choices.push(loop {
-                    let Some(index) = upstream.choose(&key(event), tried, now) else {
-                        break json!({ "status": 502, "tried": names });
-                    };
-                    let (name, fails) = (
-                        &servers[index]["name"],
-                        refusing.contains(&servers[index]["name"].as_str()),
-                    );
-                    names.push(name);
-                    tried |= 1 << index;
-                    if word == "hold" && !fails {
+            "release" => {
+                if let Some(index) = held.remove(&event[1].as_u64()) {
+                    upstream.peers[index].connections -= 1;
+                    upstream.report(index, false, now);
+                }
+            }
+            kind => {
+                let (choice, answered_by) =
+                    try_servers(&mut upstream, servers, &refusing, event, now);
+                choices.push(choice);
+                match answered_by {
+                    Some(index) if kind == "hold" => {
                         held.insert(event[1].as_u64(), index);
                         upstream.peers[index].connections += 1;
-                    } else {
-                        upstream.report(index, fails, now);
                     }
-                    if !fails {
-                        break if names.len() == 1 { json!(name) } else { json!(names) };
-                    }
-                });
+                    Some(index) => upstream.report(index, false, now),
+                    None => {}
+                }
             }
         }
     }
     choices
+}
+
+/// Tries servers as nginx does, until one accepts the request. Returns the choice in the form of
+/// the recording, and the index of the server that has accepted.
+fn try_servers(
+    upstream: &mut Upstream,
+    servers: &[Value],
+    refusing: &BTreeSet<Option<&str>>,
+    event: &Value,
+    now: u64,
+) -> (Value, Option<usize>) {
+    let mut tried_mask = 0;
+    let mut names = Vec::new();
+    while let Some(index) = upstream.choose(&key(event), tried_mask, now) {
+        let name = &servers[index]["name"];
+        names.push(name);
+        if !refusing.contains(&name.as_str()) {
+            let choice = if names.len() == 1 { json!(name) } else { json!(names) };
+            return (choice, Some(index));
+        }
+        tried_mask |= 1 << index;
+        upstream.report(index, true, now);
+    }
+    (json!({ "status": 502, "tried": names }), None)
 }
 
 fn backend(vector: &Value) -> Backend {
@@ -102,34 +125,38 @@ fn backend(vector: &Value) -> Backend {
     if vector["allbackups"] == true { backend.with_all_backups() } else { backend }
 }
 
+/// Plays a script through the model of HAProxy, and returns its choice for each request.
 fn haproxy_choices(vector: &Value) -> Vec<Value> {
     let servers = vector.list("servers");
     let events = vector.list("events");
     let mut backend = backend(vector);
-    let mut weights: Vec<(i64, bool)> = servers.iter().map(|it| (it.i64("weight"), true)).collect();
+    let mut weights: Vec<i64> = servers.iter().map(|server| server.i64("weight")).collect();
+    let mut is_ready = vec![true; servers.len()];
     // A request is known by the index of its event.
     let mut held = BTreeMap::new();
     let mut queue = Queue::default();
     let mut choices = BTreeMap::new();
-    let open =
-        |held: &BTreeMap<_, usize>, index| held.values().filter(|it| **it == index).count() as i64;
+    let open = |held: &BTreeMap<_, usize>, index| {
+        held.values().filter(|server| **server == index).count() as i64
+    };
     // After the recorded events, release all requests that are still held, in order.
-    let rest: Vec<Value> =
-        events.iter().filter(|it| it[0] == "hold").map(|it| json!(["release", it[1]])).collect();
+    let rest: Vec<Value> = events
+        .iter()
+        .filter(|event| event[0] == "hold")
+        .map(|event| json!(["release", event[1]]))
+        .collect();
     for (nth, event) in events.iter().chain(&rest).enumerate() {
+        // Each event affects one server, and may bring a new request for it.
         let (index, mut request) = match event.text(0) {
             "req" | "hold" => {
                 match queue.place(&mut backend, nth, &key(event), &mut stream(0, "unused")) {
                     Placement::Server(index) => (index, Some(nth)),
-                    placement => {
-                        choices.insert(
-                            nth,
-                            if placement == Placement::Refused {
-                                json!({ "status": 503 })
-                            } else {
-                                Value::Null
-                            },
-                        );
+                    Placement::Refused => {
+                        choices.insert(nth, json!({ "status": 503 }));
+                        continue;
+                    }
+                    Placement::Queued => {
+                        choices.insert(nth, Value::Null);
                         continue;
                     }
                 }
@@ -143,20 +170,28 @@ fn haproxy_choices(vector: &Value) -> Vec<Value> {
             word => {
                 let index =
                     servers.iter().position(|server| server["name"] == event[1]).expect("a server");
-                let (weight, is_ready) = &mut weights[index];
-                (*weight, *is_ready) =
-                    event[2].as_i64().map_or((*weight, word == "ready"), |new| (new, *is_ready));
-                backend.set_weight(index, *weight * i64::from(*is_ready));
+                // The event either gives a new weight, or names the server's new state.
+                match event[2].as_i64() {
+                    Some(weight) => weights[index] = weight,
+                    None => is_ready[index] = word == "ready",
+                }
+                backend.set_weight(index, if is_ready[index] { weights[index] } else { 0 });
                 (index, None)
             }
         };
+
+        // That server takes the new request, and then as many waiting ones as it has room for.
         while let Some(asked) = request.take().or_else(|| queue.take_for(&backend, index)) {
             let name = &servers[index]["name"];
             let at = if nth < events.len() { nth as i64 } else { -1 };
             let late = json!({ "queued": true, "then": name, "at_event": at });
             choices.insert(asked, if asked == nth { name.clone() } else { late });
+
+            // Every request opens a connection, and only a held one keeps it.
             backend.set_connections(index, open(&held, index) + 1);
-            held.extend((events[asked][0] == "hold").then(|| (events[asked][1].as_u64(), index)));
+            if events[asked][0] == "hold" {
+                held.insert(events[asked][1].as_u64(), index);
+            }
             backend.set_connections(index, open(&held, index));
         }
     }
@@ -169,10 +204,10 @@ fn replay(files: &[String], model: fn(&Value) -> Vec<Value>) -> usize {
     let mut wrong = Vec::new();
     for file in files {
         for (line, vector) in vectors(file).iter().enumerate() {
-            let (choices, recorded) = (model(vector), vector.list("choices"));
-            if let Some(nth) = (0..choices.len().max(recorded.len()))
-                .find(|it| choices.get(*it) != recorded.get(*it))
-            {
+            let choices = model(vector);
+            let recorded = vector.list("choices");
+            let mut requests = 0..choices.len().max(recorded.len());
+            if let Some(nth) = requests.find(|&nth| choices.get(nth) != recorded.get(nth)) {
                 let found = json!(choices.get(nth));
                 let wanted = json!(recorded.get(nth));
                 wrong.push(format!("{file}, script {line}, request {nth}: {found}, not {wanted}"));
@@ -226,7 +261,8 @@ fn held_requests_spread_as_recorded_from_haproxy() {
     const ROUNDS: usize = 2_000;
     let vectors = vectors("haproxy_held");
     for vector in &vectors {
-        let weights: Vec<_> = vector.list("servers").iter().map(|it| it.f64("weight")).collect();
+        let weights: Vec<_> =
+            vector.list("servers").iter().map(|server| server.f64("weight")).collect();
         let fresh = backend(vector);
         let mut random = stream(1, "test");
         let round = |_| {
@@ -253,9 +289,11 @@ fn held_requests_spread_as_recorded_from_haproxy() {
                 |rounds: &[Vec<f64>]| rounds.iter().map(value).sum::<f64>() / rounds.len() as f64;
             let found = mean(&modelled);
             let wanted = mean(&recorded);
-            let variance =
-                modelled.iter().map(|it| (value(it) - found) * (value(it) - found)).sum::<f64>()
-                    / ROUNDS as f64;
+            let variance = modelled
+                .iter()
+                .map(|loads| (value(loads) - found) * (value(loads) - found))
+                .sum::<f64>()
+                / ROUNDS as f64;
             let tolerance = 5.0 * (variance / recorded.len() as f64).sqrt();
             assert!(
                 (found - wanted).abs() <= tolerance,

@@ -1,5 +1,9 @@
-//! What a pasted configuration makes of the run, and how limits, backups and health checks work in
-//! it.
+//! Checks the run that a pasted configuration sets up, and how limits, backups and health checks
+//! work in it.
+//!
+//! Servers are written as in a link: `3f2.1c4.1b.1d` are four servers with their weights, of which
+//! the first has max_fails 2, the second at most 4 connections, the third is a backup, and the last
+//! is disabled.
 
 use super::runs::{run, value_of};
 use explainer::{OwnData, SettingsSchema};
@@ -27,7 +31,7 @@ fn received(servers: &str, chosen: &[(&str, &str)]) -> Vec<usize> {
     assert_eq!(own.read_link("own-servers", servers), Some(Ok(())));
     for (key, value) in [("arrivals", "steady"), ("rate", "10"), ("work", "1")].iter().chain(chosen)
     {
-        let index = Settings::SCHEMA.iter().position(|knob| knob.key == *key).expect(key);
+        let index = Settings::SCHEMA.iter().position(|spec| spec.key == *key).expect(key);
         settings.set(index, Settings::SCHEMA[index].read(value).expect(value));
     }
     let mut world = World::build(&settings, 1, &own);
@@ -62,7 +66,7 @@ fn a_paste_sets_up_its_run() {
         ),
     ] {
         let parts = pasted(text);
-        assert!(wanted.split(' ').all(|part| parts.iter().any(|it| it == part)), "{parts:?}");
+        assert!(wanted.split(' ').all(|part| parts.iter().any(|found| found == part)), "{parts:?}");
     }
 }
 
@@ -113,7 +117,7 @@ fn backups_get_requests_only_without_other_servers() {
 }
 
 #[test]
-fn with_first_requests_wait_in_the_balancer() {
+fn with_the_policy_first_requests_wait_in_the_balancer() {
     let link = "load-balancing?policy=haproxy-first&servers=2&arrivals=none&service=constant&\
                 work=900&do=1s:burst(20)";
     let figures = |rest: &str| {

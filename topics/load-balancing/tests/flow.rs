@@ -16,8 +16,13 @@ fn latencies_agree_with_theory() {
         let readouts =
             run(&format!("load-balancing?servers=1&rate=100&span=600&queue=1000&{settings}"))
                 .readouts();
-        let value =
-            |key| readouts.iter().find(|it| it.key == key).and_then(|it| it.value).expect(key);
+        let value = |key| {
+            readouts
+                .iter()
+                .find(|readout| readout.key == key)
+                .and_then(|readout| readout.value)
+                .expect(key)
+        };
         assert!(exact.is_none_or(|exact| (value("theory") - exact).abs() < 1e-9), "{settings}");
         assert!(
             (value("mean") / value("theory") - 1.0).abs() < 0.05,

@@ -1,4 +1,4 @@
-//! The laws, and this topic's own tests.
+//! The tests that `testkit` runs for every topic, and this topic's own tests.
 #![cfg(test)]
 
 mod balancing;
@@ -15,6 +15,7 @@ testkit::suite!(
     features: [agreement, imports, pastes, recordings, script, studies, summary]
 );
 
+/// Whether a check must pass in a random run: a shared store never loses a session.
 fn must_hold(facts: &RunFacts, check: &str) -> bool {
     check == "sessions" && facts.is("sessions", &["shared"])
 }

@@ -1,4 +1,5 @@
-//! What the picture shows at decisive moments.
+//! Checks what the picture shows at decisive moments. A run is given as a link:
+//! `do=1s:crash(2)&t=4` crashes server 2 (called B) after a second, and stops at 4 s.
 
 use super::runs::{run, value_of};
 use draw::scene::{Scene, Shape};
@@ -19,7 +20,7 @@ fn words(query: &str, parts: &[&str]) -> String {
         Shape::Text { text, .. } => Some(text.replace('\u{a0}', " ")),
         _ => None,
     });
-    texts.into_iter().collect::<Vec<_>>().join(" ")
+    texts.collect::<Vec<_>>().join(" ")
 }
 
 #[test]
@@ -68,7 +69,7 @@ fn the_layer_is_named_and_explained_on_request() {
 }
 
 #[test]
-fn the_strip_and_the_figures_agree() {
+fn the_latency_chart_agrees_with_the_readouts() {
     let query = "work=100&t=10";
     let words = words(query, &["latency"]);
     for (label, key) in [("p50", "median"), ("p99", "p99"), ("mean latency", "mean")] {
@@ -125,16 +126,17 @@ fn comparisons_name_what_they_compare() {
 }
 
 #[test]
-fn the_third_die_gains_less_than_the_second() {
+fn a_third_random_choice_gains_less_than_the_second() {
     let all = words("t=1", &["choices"]);
     let fullest =
         all.split("fullest server: ").skip(1).map(|rest| rest[..2].parse::<u32>().unwrap());
-    let [one, two, three] = fullest.into_iter().collect::<Vec<_>>()[..] else { panic!("{all}") };
+    let fullest: Vec<_> = fullest.collect();
+    let [one, two, three] = fullest[..] else { panic!("{all}") };
     assert!(one - two > 2 * (two - three), "{all}");
 }
 
 #[test]
-fn the_note_tells_the_latest_action_as_the_server_is_now() {
+fn the_note_on_an_action_takes_the_servers_present_state_into_account() {
     for (actions, note) in [
         ("1s:slow(1,5);2s:crash(1);3s:slow(1,1)", "will be fast after a restart"),
         ("1s:slow(1,5);2s:crash(1);3s:restart(1)", "It is still slow"),
@@ -148,7 +150,8 @@ fn the_note_tells_the_latest_action_as_the_server_is_now() {
 #[test]
 fn a_deploy_does_not_claim_to_restart_a_crashed_server() {
     let run = run("load-balancing?do=1s:crash(1);2s:deploy");
-    let has_restarted =
-        |name: &str| run.events().iter().any(|it| it.head.starts_with(&format!("{name} restarts")));
+    let has_restarted = |name: &str| {
+        run.events().iter().any(|event| event.head.starts_with(&format!("{name} restarts")))
+    };
     assert!(has_restarted("Server B") && !has_restarted("Server A"));
 }

@@ -1,4 +1,8 @@
-//! Turns an `upstream` of nginx or a `backend` of HAProxy into the run's servers and settings.
+//! Turns a pasted `upstream` of nginx or `backend` of HAProxy into the run's servers and settings.
+//! `parsers::proxy` parses the text into *groups* of servers, and `rules` looks for mistakes in it.
+//!
+//! The user is told what was taken from the configuration, where the run differs from it, and which
+//! directives the model lacks.
 
 mod rules;
 
@@ -19,8 +23,14 @@ pub const CONFIGURATION: Import = Import {
     title: "nginx or HAProxy",
     hint: "An upstream block of nginx or a backend of HAProxy, alone or in its whole file. It \
            sets the policy, the servers with their weights and limits, and the health checks.",
-    example: "upstream app {\n    least_conn;\n    server 192.0.2.11:8080 weight=3 max_fails=2;\n    server 192.0.2.12:8080;\n    server 192.0.2.13:8080 backup;\n\
-         }\n",
+    example: concat!(
+        "upstream app {\n",
+        "    least_conn;\n",
+        "    server 192.0.2.11:8080 weight=3 max_fails=2;\n",
+        "    server 192.0.2.12:8080;\n",
+        "    server 192.0.2.13:8080 backup;\n",
+        "}\n",
+    ),
     fit: |text| Fit::Certain.only_if(Product::of(text).is_some()),
     fields: proxy::FIELDS,
     input_mode: InputMode::Whole,
@@ -48,14 +58,15 @@ const IRRELEVANT: [&str; 12] = [
     "option forwardfor",
 ];
 
-/// What a group of servers becomes.
+/// Collects the settings for one group of servers, and what to tell the user about them.
 struct Translation<'a> {
     product: Product,
     group: &'a Group,
+    /// The run's settings, as (key, value) pairs like those in a link.
     set: Vec<(&'static str, String)>,
-    /// The names of the directives that were taken.
+    /// The names of the directives that the translation has used.
     taken: Vec<&'static str>,
-    /// Sentences about what was taken.
+    /// Sentences for the user, without their full stops.
     sentences: Vec<String>,
     /// Where the run is not as the configuration says.
     differences: Vec<String>,
@@ -78,16 +89,18 @@ fn read(text: &Text) -> Result<Reading, String> {
              fewer."
         ));
     }
-    let (set, taken, sentences, differences) = Default::default();
-    let mut run = Translation { product, group, set, taken, sentences, differences };
+
+    let mut run = Translation::new(product, group);
     let fleet = run.servers();
     let policy = run.policy();
     run.health_checks();
     run.options();
+
+    // First come the mistakes, then what was taken, and last the limits of the run.
     let mut findings: Vec<_> = proxy::logged_error(text).into_iter().collect();
     findings.extend(judge(&configuration, rules::RULES));
     let setup = Finding::note(format!("The policy is “{}”.", policy.label()))
-        .on(group.servers.iter().map(|it| it.at));
+        .on(group.servers.iter().map(|server| server.at));
     findings.push(setup.because(std::mem::take(&mut run.sentences).join(". ") + "."));
     run.name_servers();
     run.traffic(&fleet);
@@ -100,6 +113,7 @@ fn read(text: &Text) -> Result<Reading, String> {
             .push(format!("To run another {noun} ({}), paste it without this one", listed(others)));
     }
     findings.extend(sentences.into_iter().map(|sentence| Finding::limit(sentence + ".")));
+
     configuration.reject_mistakes(text);
     let title = format!("Your {} {noun} {}", product.name(), shorten(&group.name));
     let imported = Imported::new(title.trim_end(), summary(&fleet), findings)
@@ -110,14 +124,14 @@ fn read(text: &Text) -> Result<Reading, String> {
 fn summary(fleet: &Fleet) -> String {
     let roles =
         [(Role::Ordinary, "server"), (Role::Backup, "backup"), (Role::Disabled, "disabled server")];
-    let amounts =
-        roles.map(|(role, noun)| (fleet.0.iter().filter(|spec| spec.role == role).count(), noun));
-    amounts
-        .iter()
-        .filter(|it| it.0 > 0)
-        .map(|(amount, noun)| count(*amount, noun))
-        .collect::<Vec<_>>()
-        .join(", ")
+    let mut amounts = Vec::new();
+    for (role, noun) in roles {
+        let amount = fleet.0.iter().filter(|spec| spec.role == role).count();
+        if amount > 0 {
+            amounts.push(count(amount, noun));
+        }
+    }
+    amounts.join(", ")
 }
 
 /// The weights, made smaller in proportion if they are too large for the run.
@@ -125,39 +139,55 @@ fn fitted_weights(servers: &[Server]) -> Vec<u32> {
     let weights: Vec<_> = servers.iter().map(|server| u64::from(server.weight.max(1))).collect();
     let fits = |weights: &Vec<u64>| {
         weights.iter().sum::<u64>() <= u64::from(MOST_TOTAL_WEIGHT)
-            && weights.iter().all(|it| *it <= u64::from(MOST_WEIGHT))
+            && weights.iter().all(|weight| *weight <= u64::from(MOST_WEIGHT))
     };
-    let common = |mut a: u64, mut b: u64| {
-        while b > 0 {
-            (a, b) = (b, a % b);
-        }
-        a
+    // The weights times `by / per`, rounded, and at least 1.
+    let scaled = |by: u64, per: u64| -> Vec<u64> {
+        weights.iter().map(|weight| ((weight * by + per / 2) / per).max(1)).collect()
     };
-    let (divisor, heaviest) =
-        weights.iter().fold((0, 1), |(divisor, most), it| (common(divisor, *it), most.max(*it)));
-    let scaled = |by: u64, per: u64| {
-        weights.iter().map(|it| ((it * by + per / 2) / per).max(1)).collect::<Vec<_>>()
-    };
+
+    // Keep the exact proportions if possible. Otherwise give the heaviest server a weight that
+    // would fit even if all servers had it.
+    let divisor = weights.iter().copied().fold(0, greatest_common_divisor);
+    let heaviest = weights.iter().copied().fold(1, u64::max);
     let exact = [scaled(1, 1), scaled(1, divisor.max(1))].into_iter().find(fits);
     let fitted = exact
         .unwrap_or_else(|| scaled(u64::from(MOST_TOTAL_WEIGHT) / MOST_SERVERS as u64, heaviest));
     fitted.into_iter().map(|weight| weight as u32).collect()
 }
 
+fn greatest_common_divisor(mut a: u64, mut b: u64) -> u64 {
+    while b > 0 {
+        (a, b) = (b, a % b);
+    }
+    a
+}
+
 impl<'a> Translation<'a> {
+    fn new(product: Product, group: &'a Group) -> Self {
+        Translation {
+            product,
+            group,
+            set: Vec::new(),
+            taken: Vec::new(),
+            sentences: Vec::new(),
+            differences: Vec::new(),
+        }
+    }
     fn set(&mut self, setting: Setting, value: impl ToString) {
         self.set.push((setting.key(), value.to_string()));
     }
 
-    /// Sets a number that the configuration calls `name`, as near as the setting's range allows.
+    /// Sets a setting to `value / unit`, as near as its range allows, and returns the result. Any
+    /// difference is reported under `name`, the configuration's word for it.
     fn set_nearest(&mut self, setting: Setting, name: &str, value: u32, unit: u32) -> i64 {
         let whole = i64::from(value.div_ceil(unit));
-        let knob = Settings::SCHEMA.iter().find(|knob| knob.is(setting));
-        let nearest = knob.map_or(whole, |knob| knob.clamp(whole));
-        if let Some(knob) = knob
+        let spec = Settings::SCHEMA.iter().find(|spec| spec.is(setting));
+        let nearest = spec.map_or(whole, |spec| spec.clamp(whole));
+        if let Some(spec) = spec
             && nearest * i64::from(unit) != i64::from(value)
         {
-            self.differences.push(format!("{name} becomes {}", knob.show(nearest)));
+            self.differences.push(format!("{name} becomes {}", spec.show(nearest)));
         }
         self.set(setting, nearest);
         nearest
@@ -175,10 +205,17 @@ impl<'a> Translation<'a> {
         let on: Vec<_> = name.split(' ').collect();
         let off = [&["no"][..], &on].concat();
         self.taken.push(name);
-        let mut latest_first = self.group.directives.iter().rev();
-        latest_first
-            .find_map(|it| it.after(&on).map(|_| true).or(it.after(&off).map(|_| false)))
-            .unwrap_or(false)
+
+        // The last directive that mentions the option decides.
+        for directive in self.group.directives.iter().rev() {
+            if directive.after(&on).is_some() {
+                return true;
+            }
+            if directive.after(&off).is_some() {
+                return false;
+            }
+        }
+        false
     }
 
     fn servers(&mut self) -> Fleet {
@@ -205,6 +242,7 @@ impl<'a> Translation<'a> {
                 Check::Active { .. } => spec,
             }
         };
+
         let specs: Vec<_> = servers.iter().zip(&weights).map(spec).collect();
         if servers.iter().zip(&weights).any(|(server, weight)| server.weight.max(1) != *weight) {
             let weights = weights.iter().map(u32::to_string).collect::<Vec<_>>().join(", ");
@@ -216,11 +254,10 @@ impl<'a> Translation<'a> {
 
     fn name_servers(&mut self) {
         let servers = self.group.servers.iter().enumerate();
-        let names = servers.map(|(index, server)| {
-            format!("{} is {}", Place::letter(index), shorten(&server.name))
-        });
-        self.sentences
-            .push(format!("In the run, {}", names.into_iter().collect::<Vec<_>>().join("; ")));
+        let names: Vec<_> = servers
+            .map(|(index, server)| format!("{} is {}", Place::letter(index), shorten(&server.name)))
+            .collect();
+        self.sentences.push(format!("In the run, {}", names.join("; ")));
     }
 
     fn policy(&mut self) -> Policy {
@@ -271,6 +308,8 @@ impl<'a> Translation<'a> {
         let hash_type = self.take("hash-type").unwrap_or_default();
         let is_consistent = hash_type.first() == Some(&"consistent");
         let hash = if is_consistent { Policy::HaproxyConsistent } else { Policy::HaproxySource };
+
+        // `used` is the method that the run has in place of `balance`.
         let (policy, used) = match balance.split('(').next().unwrap_or_default() {
             "roundrobin" => (Policy::HaproxyRoundRobin, balance),
             "static-rr" => (Policy::HaproxyStaticRr, balance),
@@ -302,6 +341,9 @@ impl<'a> Translation<'a> {
             .collect();
         let asks_for_page = self.take_option("option httpchk");
         let conditions = self.take("proxy_next_upstream").unwrap_or_default();
+        let has_passive_check =
+            checks.iter().any(|check| matches!(check, Check::Passive { max_fails: 1.., .. }));
+
         let (health, sentence) = if let Some(&(interval_ms, fall, rise)) = active.first() {
             if active.iter().any(|other| *other != active[0]) {
                 self.differences.push("all checks have the timing of the first".into());
@@ -309,13 +351,13 @@ impl<'a> Translation<'a> {
             let interval = self.set_nearest(Setting::ProbeInterval, "inter", interval_ms, 1_000);
             let fall = self.set_nearest(Setting::Fall, "fall", fall, 1);
             let rise = self.set_nearest(Setting::Rise, "rise", rise, 1);
-            let (health, what) = match asks_for_page {
-                true => (HealthChecks::Probes, "sends a request"),
-                false => (HealthChecks::Connect, "only opens a connection"),
+            let (health, what) = if asks_for_page {
+                (HealthChecks::Probes, "sends a request")
+            } else {
+                (HealthChecks::Connect, "only opens a connection")
             };
             (health, format!("A health check {what} every {interval} s (fall {fall}, rise {rise})"))
-        } else if !checks.iter().any(|check| matches!(check, Check::Passive { max_fails: 1.., .. }))
-        {
+        } else if !has_passive_check {
             (HealthChecks::None, "There are no health checks".into())
         } else if conditions.iter().any(|condition| condition.starts_with("http_5")) {
             if !["http_500", "http_503"].iter().all(|status| conditions.contains(status)) {
@@ -340,30 +382,31 @@ impl<'a> Translation<'a> {
 
     fn options(&mut self) {
         let is_sticky =
+
+            // All three are taken, so that none is reported as missing.
             ["cookie", "stick on", "sticky"].map(|name| self.take(name).is_some()).contains(&true);
         let uses_all_backups = self.take_option("option allbackups");
-        for (setting, is_on, [off, on], sentence) in [
-            (Setting::Sessions, is_sticky, ["shared", "sticky"], "Sessions are sticky"),
-            (Setting::Layer, self.group.is_tcp, ["7", "4"], "The balancer works at layer 4"),
-            (
-                Setting::UsesAllBackups,
-                uses_all_backups,
-                ["off", "on"],
-                "All backups are used at once",
-            ),
-        ] {
-            self.set(setting, if is_on { on } else { off });
-            if is_on {
-                self.sentences.push(sentence.into());
-            }
+
+        self.set(Setting::Sessions, if is_sticky { "sticky" } else { "shared" });
+        if is_sticky {
+            self.sentences.push("Sessions are sticky".into());
         }
+        self.set(Setting::Layer, if self.group.is_tcp { "4" } else { "7" });
+        if self.group.is_tcp {
+            self.sentences.push("The balancer works at layer 4".into());
+        }
+        self.set(Setting::UsesAllBackups, if uses_all_backups { "on" } else { "off" });
+        if uses_all_backups {
+            self.sentences.push("All backups are used at once".into());
+        }
+
         let servers = &self.group.servers;
         let slow_start_ms = servers.iter().map(|server| server.slow_start_ms).max().unwrap_or(0);
-        if let seconds @ 1.. =
-            self.set_nearest(Setting::SlowStart, "slow start", slow_start_ms, 1_000)
-        {
+        let seconds = self.set_nearest(Setting::SlowStart, "slow start", slow_start_ms, 1_000);
+        if seconds > 0 {
             self.sentences.push(format!("Slow start takes {seconds} s, for every server"));
         }
+
         if self.product == Product::Haproxy
             && servers.iter().any(|server| server.max_connections > 0)
         {
@@ -384,10 +427,12 @@ impl<'a> Translation<'a> {
         }
     }
 
+    /// Chooses traffic that loads the servers to `LOAD_PERCENT`.
     fn traffic(&mut self, fleet: &Fleet) {
         let ordinary = fleet.0.iter().filter(|spec| spec.role == Role::Ordinary);
         let slots: usize = ordinary.map(|spec| fleet.capacity(spec.weight)).sum();
-        let rate = (slots * LOAD_PERCENT * 10 / WORK_MS).max(1);
+        let busy_ms_per_slot_and_second = LOAD_PERCENT * 10;
+        let rate = (slots * busy_ms_per_slot_and_second / WORK_MS).max(1);
         for (setting, value) in [
             (Setting::Slots, 1),
             (Setting::ServiceTime, WORK_MS),
@@ -405,10 +450,12 @@ impl<'a> Translation<'a> {
         ));
     }
 
+    /// Adds the sentences on where the run differs, and on the directives that were not used.
     fn name_what_is_missing(&mut self) {
         if !self.differences.is_empty() {
             self.sentences.push(format!("The run differs: {}", self.differences.join("; ")));
         }
+
         let name = |words: &[String]| {
             let length =
                 if matches!(words[0].as_str(), "option" | "timeout" | "stick") { 2 } else { 1 };

@@ -1,8 +1,12 @@
-//! Why requests reach only one server, or a dead one. The rules look at all groups, not only at the
-//! one that is run.
+//! The rules that look for mistakes in a pasted configuration of nginx or HAProxy: why requests
+//! reach only one server, or a dead one. They look at all groups of servers, not only at the one
+//! that is simulated.
+//!
+//! Each rule describes its `Finding`, and returns it only if some line of the paste is evidence for
+//! it.
 
 use explainer::own_data::{Finding, Rule, Span};
-use parsers::proxy::{Check, Configuration, Product, Server, haproxy_time_ms};
+use parsers::proxy::{Check, Configuration, Group, Product, Server, haproxy_time_ms};
 
 pub const RULES: &[Rule<Configuration>] = &[
     url_as_address,
@@ -18,27 +22,38 @@ pub const RULES: &[Rule<Configuration>] = &[
 const NGINX_MANUAL: &str = "https://nginx.org/en/docs/http/load_balancing.html";
 const HAPROXY_CHECKS: &str = "https://www.haproxy.com/documentation/hapee/latest/service-reliability/health-checking/active-checks/check-HTTP-service/";
 
+/// What the rules have looked for, to tell a user for whom they found nothing.
 pub fn checked(product: Product) -> [&'static str; 4] {
     let own =
         if product == Product::Nginx { "unused upstreams" } else { "timeouts without a unit" };
     ["URLs in place of addresses", "groups without health checks", "hashing by address", own]
 }
 
-/// A finding holds if it has something to rest on.
-fn resting_on(cells: impl Iterator<Item = Span>, finding: Finding) -> Option<Finding> {
+/// The finding with these places as its evidence, or `None` if there are none.
+fn with_evidence(cells: impl Iterator<Item = Span>, finding: Finding) -> Option<Finding> {
     Some(finding.on(cells)).filter(|finding| !finding.evidence.is_empty())
 }
 
+/// The groups with more than one server.
+fn balanced_groups(configuration: &Configuration) -> impl Iterator<Item = &Group> {
+    configuration.groups.iter().filter(|group| group.servers.len() > 1)
+}
+
+/// The only item, if there is exactly one.
+fn only<T>(mut items: impl Iterator<Item = T>) -> Option<T> {
+    let first = items.next()?;
+    items.next().is_none().then_some(first)
+}
+
 fn url_as_address(configuration: &Configuration) -> Option<Finding> {
-    let is_url = |it: &&Server| {
-        it.address.contains('/') && !it.address.starts_with('/') && !it.address.starts_with("unix")
+    let is_url = |server: &&Server| {
+        let is_socket = server.address.starts_with('/') || server.address.starts_with("unix");
+        server.address.contains('/') && !is_socket
     };
     let finding = Finding::fault("A server’s address must not be a URL.")
         .remedy("Write only its host and port.");
-    resting_on(
-        configuration.groups.iter().flat_map(|it| &it.servers).filter(is_url).map(|it| it.at),
-        finding,
-    )
+    let servers = configuration.groups.iter().flat_map(|group| &group.servers);
+    with_evidence(servers.filter(is_url).map(|server| server.at), finding)
 }
 
 fn bypassed(configuration: &Configuration) -> Option<Finding> {
@@ -49,14 +64,8 @@ fn bypassed(configuration: &Configuration) -> Option<Finding> {
             "Requests then spread over its servers, which must share their data and sessions.",
             NGINX_MANUAL,
         );
-    resting_on(
-        configuration
-            .groups
-            .iter()
-            .filter(|it| it.is_bypassed && it.servers.len() > 1)
-            .map(|it| it.at),
-        finding,
-    )
+    let unused = balanced_groups(configuration).filter(|group| group.is_bypassed);
+    with_evidence(unused.map(|group| group.at), finding)
 }
 
 fn tiny_timeout(configuration: &Configuration) -> Option<Finding> {
@@ -67,10 +76,9 @@ fn tiny_timeout(configuration: &Configuration) -> Option<Finding> {
         .because("HAProxy reads a number without a unit as milliseconds.")
         .remedy("Add an s if you mean seconds.")
         .lesson("retries/storm.1");
-    resting_on(
-        directives.filter(|it| it.word(0) == "timeout" && is_tiny(it.word(2))).map(|it| it.at),
-        finding,
-    )
+    let tiny =
+        directives.filter(|directive| directive.word(0) == "timeout" && is_tiny(directive.word(2)));
+    with_evidence(tiny.map(|directive| directive.at), finding)
 }
 
 fn unchecked(configuration: &Configuration) -> Option<Finding> {
@@ -102,9 +110,8 @@ fn unchecked(configuration: &Configuration) -> Option<Finding> {
                 HAPROXY_CHECKS,
             ),
     };
-    let servers =
-        configuration.groups.iter().filter(|it| it.servers.len() > 1).flat_map(|it| &it.servers);
-    resting_on(servers.filter(is_unchecked).map(|server| server.at), finding)
+    let servers = balanced_groups(configuration).flat_map(|group| &group.servers);
+    with_evidence(servers.filter(is_unchecked).map(|server| server.at), finding)
 }
 
 fn by_address(configuration: &Configuration) -> Option<Finding> {
@@ -114,9 +121,9 @@ fn by_address(configuration: &Configuration) -> Option<Finding> {
             .iter()
             .rfind(|directive| matches!(directive.word(0), "ip_hash" | "hash" | "balance"))
     });
-    let hashing = methods.filter(|it| {
-        matches!(it.word(1), "source" | "$remote_addr" | "$binary_remote_addr")
-            || it.word(0) == "ip_hash"
+    let hashing = methods.filter(|method| {
+        matches!(method.word(1), "source" | "$remote_addr" | "$binary_remote_addr")
+            || method.word(0) == "ip_hash"
     });
     let remark = if configuration.product == Product::Nginx {
         " ip_hash even ignores the last number of an IPv4 address."
@@ -126,18 +133,17 @@ fn by_address(configuration: &Configuration) -> Option<Finding> {
     let finding = Finding::risk("Clients behind one address all reach the same server.")
         .because(format!("That happens behind a proxy or a CDN.{remark}"))
         .check("The access log shows whether a few addresses send most requests.");
-    resting_on(hashing.map(|directive| directive.at), finding)
+    with_evidence(hashing.map(|directive| directive.at), finding)
 }
 
 /// nginx ignores max_fails in a group of one server, but counts those that are marked as down.
 fn no_spare(configuration: &Configuration) -> Option<Finding> {
-    let only =
-        configuration.groups.iter().filter(|group| group.servers.len() > 1).filter_map(|group| {
-            let mut usable = group.servers.iter().filter(|it| !it.is_down);
-            usable.next().filter(|it| {
-                matches!(it.check, Check::Passive { max_fails: 1.., .. }) && usable.next().is_none()
-            })
-        });
+    if configuration.product != Product::Nginx {
+        return None;
+    }
+    let lone_servers = balanced_groups(configuration)
+        .filter_map(|group| only(group.servers.iter().filter(|server| !server.is_down)))
+        .filter(|server| matches!(server.check, Check::Passive { max_fails: 1.., .. }));
     let finding = Finding::risk("Failed requests can take the only usable server out.")
         .because(
             "The entry marked “down” makes max_fails apply. By default, one error or timeout then \
@@ -145,30 +151,23 @@ fn no_spare(configuration: &Configuration) -> Option<Finding> {
         )
         .check("The error log then says “no live upstreams”.")
         .remedy("Give the usable server max_fails=0, or leave the other entries out.");
-    resting_on(
-        only.filter(|_| configuration.product == Product::Nginx).map(|server| server.at),
-        finding,
-    )
+    with_evidence(lone_servers.map(|server| server.at), finding)
 }
 
 fn one_active(configuration: &Configuration) -> Option<Finding> {
-    let only = configuration.groups.iter().filter_map(|group| {
-        let mut active =
-            group.servers.iter().filter(|it| !it.is_backup && !it.is_down && it.weight > 0);
-        active.next().filter(|_| group.servers.len() > 1 && active.next().is_none())
-    });
+    let is_active = |server: &&Server| !server.is_backup && !server.is_down && server.weight > 0;
+    let lone_servers = balanced_groups(configuration)
+        .filter_map(|group| only(group.servers.iter().filter(is_active)));
     let finding = Finding::note("One server gets all requests of its group.")
         .because("The others are backups or switched off.");
-    resting_on(only.map(|server| server.at), finding)
+    with_evidence(lone_servers.map(|server| server.at), finding)
 }
 
 fn by_connection(configuration: &Configuration) -> Option<Finding> {
-    let servers = configuration
-        .groups
-        .iter()
-        .filter(|it| it.is_tcp && it.servers.len() > 1)
-        .flat_map(|it| &it.servers);
+    let servers = balanced_groups(configuration)
+        .filter(|group| group.is_tcp)
+        .flat_map(|group| &group.servers);
     let finding = Finding::note("A group in TCP mode balances connections, not requests.")
         .because("A client that keeps its connection open stays on one server.");
-    resting_on(servers.map(|server| server.at), finding)
+    with_evidence(servers.map(|server| server.at), finding)
 }

@@ -1,5 +1,8 @@
-//! The left edge: the requests that are about to arrive, the users who send them, and the requests
-//! that are refused.
+//! Draws the left edge of a lane: the requests that are about to arrive, the users who send them,
+//! and the requests that a balancer refuses.
+//!
+//! Users are drawn only where they matter, as with sessions. If there is room, each has a row with
+//! its number, an icon and its cookie. Otherwise they are a pile of dots.
 
 use super::faces::draw_cookie;
 use super::lane::Lane;
@@ -24,6 +27,7 @@ const LARGEST_RADIUS_AMONG_USERS: Em = Em(0.75);
 const LOWEST_USER: Em = Em(1.05);
 const HIGHEST_USER: Em = Em(3.0);
 
+/// The requests that will arrive next. The picture shows them approaching the balancer.
 pub struct Arriving {
     /// How long before its arrival a request comes into the picture.
     span: Micros,
@@ -43,26 +47,34 @@ pub fn draw(sketch: &mut Sketch, lane: &Lane, arriving: &Arriving) {
     let area = lane.plan.clients;
     sketch.hit_area(area, flow::Place::Clients.subject(), "Clients");
     if has_single_users(sketch, lane) {
-        (0..user_count(lane)).for_each(|user| draw_user(sketch, lane, user));
+        for user in 0..user_count(lane) {
+            draw_user(sketch, lane, user);
+        }
     } else {
         let style = stream_style(sketch, lane.pool.settings.rate);
-        for gate in 0..lane.pool.balancers.len() {
-            sketch.path(&way_in(sketch, lane, gate), style);
+        for balancer_id in 0..lane.pool.balancers.len() {
+            sketch.path(&path_to_balancer(sketch, lane, balancer_id), style);
         }
         draw_source(sketch, lane);
     }
-    let track = lane.plan.seats.first().map_or(0.0, |seat| seat.track.shorter_side());
+    draw_arriving(sketch, lane, arriving);
+    draw_refusals(sketch, lane);
+}
+
+/// Each request is a dot that fades in and moves towards its balancer. Its area is its work.
+fn draw_arriving(sketch: &mut Sketch, lane: &Lane, arriving: &Arriving) {
+    let area = lane.plan.clients;
+    let track = lane.plan.server_places.first().map_or(0.0, |places| places.track.shorter_side());
     let limit = if lane.shown.users { LARGEST_RADIUS_AMONG_USERS } else { LARGEST_REQUEST_RADIUS };
     let largest = (FILL * track.min(area.w / 2.5) / 2.0).min(limit * sketch.em);
     for request in &arriving.requests {
         let radius = lane.radius_of(request.work, largest);
         let share = 1.0 - between(request.born, lane.now(), lane.now() + arriving.span);
-        let at = way_in(sketch, lane, request.user.into()).point_at(share);
+        let at = path_to_balancer(sketch, lane, request.user.into()).point_at(share);
         let short_of_rim = if lane.shown.users { 0.0 } else { share * (radius + THIN) };
         let at = sketch.disc_inside(at.left(short_of_rim), radius);
         sketch.circle(at, radius, Style::filled(fade(Token::Soft.into(), 6.0 * share)));
     }
-    draw_refusals(sketch, lane);
 }
 
 /// A thin wire for single requests, and for a stream a line that widens with each power of ten.
@@ -81,14 +93,14 @@ fn draw_source(sketch: &mut Sketch, lane: &Lane) {
     let Sketch { em, space, .. } = *sketch;
     let area = lane.plan.clients;
     let (above, below) = area.split_top(source(lane).y - area.y);
-    let caption =
-        Place::aligned_in(below.split_top(LARGEST_REQUEST_RADIUS * em + space.medium).1, 0.0, 0.0);
+    let (_, below_requests) = below.split_top(LARGEST_REQUEST_RADIUS * em + space.medium);
+    let caption = Place::aligned_in(below_requests, 0.0, 0.0);
     if lane.shown.users {
         let users = user_count(lane);
         sketch.label(Text::soft(&format!("{} users", grouped(users as i64))).wrapping(), caption);
         let crowd = above.split_right(area.w / 3.0).0.split_bottom(space.medium).0;
         sketch.pile(crowd, users, users, DOT_RADIUS * em, WIRE);
-    } else if lane.plan.dials.len() == 1 && lane.plan.standby.is_none() {
+    } else if lane.plan.housings.len() == 1 && lane.plan.standby.is_none() {
         sketch.label(Text::soft("requests").optional(), caption);
     }
 }
@@ -98,17 +110,18 @@ fn source(lane: &Lane) -> Point {
     const INDENT_PX: f32 = 8.0;
     let plan = lane.plan;
     let machines = plan
-        .dials
+        .housings
         .iter()
         .chain(&plan.standby)
-        .fold(plan.dials[0].area, |all, dial| all.union(dial.area));
+        .fold(plan.housings[0].area, |all, housing| all.union(housing.area));
     Point::new(plan.clients.x + INDENT_PX.min(plan.clients.w / 2.0), machines.middle().y)
 }
 
-fn way_in(sketch: &Sketch, lane: &Lane, user: usize) -> Path {
-    let inlet = lane.dial_of(lane.pool.gate_of(user)).area.left_middle();
+/// The path of a user's requests to its balancer.
+fn path_to_balancer(sketch: &Sketch, lane: &Lane, user: usize) -> Path {
+    let inlet = lane.housing_of(lane.pool.balancer_of(user)).area.left_middle();
     let end = if lane.pool.settings.keeps_connections() { port_of(lane, user) } else { inlet };
-    Path::at(socket_of(sketch, lane, user)).sweep_to(end)
+    Path::at(start_of_requests(sketch, lane, user)).sweep_to(end)
 }
 
 pub fn user_count(lane: &Lane) -> usize {
@@ -119,8 +132,16 @@ fn has_single_users(sketch: &Sketch, lane: &Lane) -> bool {
     lane.shown.users && lane.plan.clients.h / user_count(lane) as f32 >= LOWEST_USER * sketch.em
 }
 
-/// The room of a user, and in it the columns for its number, its figure and its cookie.
-fn places_of(sketch: &Sketch, lane: &Lane, user: usize) -> [Area; 4] {
+/// The room of one user, and the columns in it.
+struct UserPlaces {
+    cell: Area,
+    number: Area,
+    figure: Area,
+    /// Empty without sticky sessions.
+    cookie: Area,
+}
+
+fn places_of(sketch: &Sketch, lane: &Lane, user: usize) -> UserPlaces {
     const DIGIT: Em = Em(0.65);
     let em = sketch.em;
     let row = lane.plan.clients.row(user, user_count(lane)).flattened_to(HIGHEST_USER * em);
@@ -130,24 +151,17 @@ fn places_of(sketch: &Sketch, lane: &Lane, user: usize) -> [Area; 4] {
     let size = (rest.w / 2.0).min(ICON * em);
     let (figure, rest) = rest.split_left(size.min(cell.h * 0.6));
     let has_cookie = lane.pool.settings.sessions == Sessions::Sticky;
-    [
-        cell,
-        number,
-        figure,
-        rest.left_part(if has_cookie {
-            size.max(LOWEST_USER * em) + sketch.space.tiny
-        } else {
-            0.0
-        }),
-    ]
+    let cookie_width =
+        if has_cookie { size.max(LOWEST_USER * em) + sketch.space.tiny } else { 0.0 };
+    UserPlaces { cell, number, figure, cookie: rest.left_part(cookie_width) }
 }
 
 /// Where a user's requests begin.
-pub fn socket_of(sketch: &Sketch, lane: &Lane, user: usize) -> Point {
+pub fn start_of_requests(sketch: &Sketch, lane: &Lane, user: usize) -> Point {
     if !has_single_users(sketch, lane) || user >= user_count(lane) {
         return source(lane);
     }
-    let [.., cookie] = places_of(sketch, lane, user);
+    let cookie = places_of(sketch, lane, user).cookie;
     cookie.right_middle().right(sketch.space.small)
 }
 
@@ -155,18 +169,22 @@ fn draw_user(sketch: &mut Sketch, lane: &Lane, user: usize) {
     let pool = lane.pool;
     let state = pool.users.get(user).copied().unwrap_or_default();
     if !pool.settings.keeps_connections() {
-        let is_latest =
-            lane.decision(pool.gate_of(user)).is_some_and(|it| usize::from(it.user) == user);
+        let is_latest = lane
+            .decision(pool.balancer_of(user))
+            .is_some_and(|decision| usize::from(decision.user) == user);
         let style =
             if is_latest { Style::line(Token::Ink, MEDIUM) } else { Style::line(QUIET, HAIRLINE) };
-        sketch.path(&way_in(sketch, lane, user), style);
+        sketch.path(&path_to_balancer(sketch, lane, user), style);
     }
-    let [cell, number, figure, cookie] = places_of(sketch, lane, user);
+
+    let UserPlaces { cell, number, figure, cookie } = places_of(sketch, lane, user);
     if pool.settings.has_local_sessions() || !lane.shown.sessions {
         sketch.label(Text::name(&(user + 1).to_string()).small(), Place::inside(number));
     }
     sketch.person(figure.middle(), figure.w, ink_of(pool, state));
-    if let Some(process) = state.session.filter(|_| !cookie.is_empty()) {
+    if !cookie.is_empty()
+        && let Some(process) = state.session
+    {
         draw_cookie(sketch, cookie.middle(), cookie.shorter_side() / 2.0, process.server);
     }
     let under =
@@ -176,8 +194,11 @@ fn draw_user(sketch: &mut Sketch, lane: &Lane, user: usize) {
 
 /// A user has the colour of the server that holds its session or its connection.
 fn ink_of(pool: &Pool, user: User) -> Ink {
-    let process = user.session.or(user.connection.filter(|_| pool.settings.keeps_connections()));
-    process.filter(|it| pool.is_running(it)).map_or(WIRE, |it| hue(it.server).into())
+    let lasting_connection = if pool.settings.keeps_connections() { user.connection } else { None };
+    match user.session.or(lasting_connection) {
+        Some(process) if pool.is_running(&process) => hue(process.server).into(),
+        _ => WIRE,
+    }
 }
 
 /// One cross for each session that a user has lost, or a bar if the crosses do not fit.
@@ -197,18 +218,18 @@ fn draw_refusals(sketch: &mut Sketch, lane: &Lane) {
     const MOST: usize = 4;
     let recent =
         lane.system.hops.iter().rev().take_while(|hop| hop.at + REFUSAL_SHOWN > lane.now());
-    for (nth, hop) in recent
-        .filter(|hop| hop.from == hop.to && matches!(hop.to, flow::Place::Gate(_)))
-        .take(MOST)
-        .enumerate()
-    {
-        let dial = lane.dial_of(lane.pool.gate_of(hop.request.user.into()));
+    // A hop that goes nowhere is a request that has ended there.
+    let refusals =
+        recent.filter(|hop| hop.from == hop.to && matches!(hop.to, flow::Place::Gate(_)));
+    for (nth, hop) in refusals.take(MOST).enumerate() {
+        let housing = lane.housing_of(lane.pool.balancer_of(hop.request.user.into()));
         let share = (nth + 1) as f32 / MOST as f32;
         let arm = MARK_ARM * sketch.em;
-        let start = dial.area.left_middle().left(arm);
+        let start = housing.area.left_middle().left(arm);
         let reach = (start.x - lane.plan.clients.x) * 0.7;
-        // With a standby, the address stands above the inlet.
-        let rise = dial.area.h * if lane.plan.standby.is_some() { 0.2 } else { 0.42 };
+
+        // With a standby, the crosses stay low, because the address is drawn above the inlet.
+        let rise = housing.area.h * if lane.plan.standby.is_some() { 0.2 } else { 0.42 };
         sketch.cross(sketch.disc_inside(start.left(share * reach).up(share * rise), arm), arm);
     }
 }

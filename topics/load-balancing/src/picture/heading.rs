@@ -1,5 +1,5 @@
-//! The words around a lane: its policy, its result, its latest picks, the titles of its columns,
-//! and the legend.
+//! Draws the text around a *lane* (one policy's simulation): the policy's name, its result so far,
+//! the servers that it has picked last, the titles of the columns, and the legend.
 
 use super::lane::{Lane, draw_chip};
 use super::layout::{Form, Heading};
@@ -20,10 +20,12 @@ pub fn draw(sketch: &mut Sketch, lane: &Lane) {
         settings.sessions == Sessions::Sticky && settings.beside.policy().is_none();
     let is_beside_haproxy =
         settings.beside.policy().is_some_and(|other| other.haproxy_method().is_some());
-    let policy = Text::name(match settings.policy {
-        _ if is_named_by_cookie => "Sticky sessions",
-        Policy::RoundRobin if is_beside_haproxy => "nginx round robin",
-        policy => policy.label(),
+    let policy = Text::name(if is_named_by_cookie {
+        "Sticky sessions"
+    } else if settings.policy == Policy::RoundRobin && is_beside_haproxy {
+        "nginx round robin"
+    } else {
+        settings.policy.label()
     });
     let result = result(lane);
     let shorter = result.replace(" latency", "");
@@ -33,6 +35,7 @@ pub fn draw(sketch: &mut Sketch, lane: &Lane) {
         Text::new(&result)
     };
     let result = result.or(&shorter).shrinking();
+
     match lane.plan.heading {
         (Heading::UnderBalancer, area) => {
             let line =
@@ -79,11 +82,14 @@ fn draw_picks(sketch: &mut Sketch, lane: &Lane, line: Area) {
     let space = sketch.space;
     let title = Text::soft("latest picks").optional();
     let chips = Track::fixed((line.h + space.tiny) * PICKS_KEPT as f32);
-    let rest = Track::rest().only_if(lane.plan.heading.0 != Heading::UnderBalancer);
+    // Under the balancer the picks are centred, and elsewhere they keep to the left.
+    let (heading, _) = lane.plan.heading;
+    let rest = Track::rest().only_if(heading != Heading::UnderBalancer);
     let [words, chips, _] =
         line.columns(space.small, [Track::fixed(sketch.width_of(&title)).optional(), chips, rest]);
     sketch.label(title, Place::right_in(words));
     sketch.keep_clear(chips);
+
     let picks = &lane.pool.trail.picks;
     for (index, server) in picks.iter().enumerate() {
         let look = if index + 1 == picks.len() {
@@ -96,18 +102,20 @@ fn draw_picks(sketch: &mut Sketch, lane: &Lane, line: Area) {
 }
 
 pub fn draw_column_titles(sketch: &mut Sketch, lane: &Lane) {
-    let (Form::Rows, Some(seat)) = (lane.plan.form, lane.plan.seats.first()) else { return };
+    let (Form::Rows, Some(places)) = (lane.plan.form, lane.plan.server_places.first()) else {
+        return;
+    };
     let space = sketch.space;
     let above = |column: Area| column.in_row(lane.plan.titles);
     if lane.pool.settings.has_local_sessions() {
-        let shelves = seat.shelf.padded(-space.small, 0.0);
+        let shelves = places.shelf.padded(-space.small, 0.0);
         let place = Place::above(shelves).or(Place::inside(above(shelves))).within(shelves.w);
         sketch.label(Text::soft("sessions in memory").or("sessions"), place);
     }
     if lane.shown.counts {
-        sketch.label(Text::soft("received").or("got"), Place::inside(above(seat.count)));
+        sketch.label(Text::soft("received").or("got"), Place::inside(above(places.count)));
     }
-    let card = above(seat.card).padded(space.small, 0.0);
+    let card = above(places.card).padded(space.small, 0.0);
     if lane.shown.speed {
         sketch
             .label(Text::soft("speed").optional(), Place::right_in(card.padded(space.medium, 0.0)));
@@ -124,7 +132,7 @@ pub fn draw_legend(sketch: &mut Sketch, area: Area, lane: &Lane) {
             sketch.heart(sign.middle(), sign.w / 2.0)
         }));
     }
-    if !has_rows && (0..lane.plan.seats.len()).any(|server| lane.marks_report(server)) {
+    if !has_rows && (0..lane.plan.server_places.len()).any(|server| lane.marks_report(server)) {
         keys.push(Key::line(
             words("queue at the last report").or("reported queue"),
             reported_style(),

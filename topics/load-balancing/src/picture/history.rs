@@ -1,4 +1,7 @@
-//! What has become of the requests: their latencies on a strip, and their errors over time.
+//! The optional charts below the lanes, which show what has become of the requests: a strip of
+//! their latencies, bars for p50 and p99, and errors over time.
+//!
+//! A *lane* is one policy's simulation. With two lanes, each chart compares them.
 
 use super::lane::Lane;
 use crate::pool::TAKEOVER;
@@ -15,6 +18,7 @@ use sketch::{
 const WINDOW: Micros = 10 * SECOND;
 /// The height of a lane's latencies, with their labels and without a gap.
 const STRIP_HEIGHT: Em = Em(1.9);
+/// The height of the strokes, one for each request, which together form a rug plot.
 const RUG_HEIGHT: Em = Em(0.7);
 
 /// A logarithmic axis over whole powers of ten.
@@ -28,6 +32,9 @@ impl Axis {
     fn new(area: Area, lanes: &[Lane]) -> Axis {
         let service_time =
             lanes.first().map_or(MS, |lane| lane.pool.settings.service_time.micros());
+
+        // The axis starts at a power of ten, at least ten times below the mean service time, but
+        // not below 0.1 ms.
         let lowest = (10 as Micros).pow((service_time / 10).max(MS / 10).ilog10());
         let slowest = lanes
             .iter()
@@ -63,6 +70,7 @@ pub fn draw_latencies(sketch: &mut Sketch, area: Area, lanes: &[Lane]) {
     let names_width = if has_policies { longest } else { sketch.width_of(&title) + space.large };
     let [names, plot] = strips.columns(space.large, [Track::fixed(names_width), Track::rest()]);
     let axis = Axis::new(plot.split_right(space.medium).0, lanes);
+
     for (index, lane) in lanes.iter().enumerate() {
         let strip = strips.row(index, lanes.len()).padded(0.0, space.tiny);
         let rug = strip.bottom_part(RUG_HEIGHT * em);
@@ -79,6 +87,7 @@ pub fn draw_latencies(sketch: &mut Sketch, area: Area, lanes: &[Lane]) {
         sketch.path(&strokes, Style::line(Ink::with_alpha(Token::Soft, 110), HAIRLINE));
         draw_percentiles(sketch, lane, &axis, strip);
     }
+
     sketch.line(axis.area.bottom_left(), axis.area.bottom_right(), Style::line(WIRE, HAIRLINE));
     sketch.label(title, Place::aligned_in(foot, 0.0, 1.0));
     for latency in (0..=axis.decades).map(|decade| axis.lowest * (10 as Micros).pow(decade)) {
@@ -93,11 +102,13 @@ pub fn draw_latencies(sketch: &mut Sketch, area: Area, lanes: &[Lane]) {
     }
 }
 
-/// Marks p50, p90 and p99. Each label stands above its mark, or as near to it as the other labels
+/// Marks p50, p90 and p99. Each label is above its mark, or as near to it as the other labels
 /// allow.
 fn draw_percentiles(sketch: &mut Sketch, lane: &Lane, axis: &Axis, strip: Area) {
     let Sketch { em, space, .. } = *sketch;
     let (mut free, marks) = strip.split_top(em);
+
+    // Labels are placed from right to left. Each leaves room for those still to come on its left.
     for (percent, labels_before) in [(99, 2.0), (90, 1.0), (50, 0.0)] {
         let Some(latency) = lane.system.stats.latency.percentile(percent) else { return };
         let top = Point::new(axis.x(latency), marks.y + space.tiny);
@@ -109,11 +120,8 @@ fn draw_percentiles(sketch: &mut Sketch, lane: &Lane, axis: &Axis, strip: Area) 
         // The labels of p90 and p99 reach away from each other, because their marks are often
         // close.
         let x = if percent == 99 { top.x - em / 2.0 } else { top.x + em / 2.0 - w };
-        let label = Area {
-            x: x.max(free.x + labels_before * (w + space.medium)).min(free.right() - w),
-            w,
-            ..free
-        };
+        let leftmost = free.x + labels_before * (w + space.medium);
+        let label = Area { x: x.max(leftmost).min(free.right() - w), w, ..free };
         sketch.label(text, Place::inside(label));
         let foot = Point::new(top.x.max(label.x).min(label.right()), label.bottom());
         sketch.line(foot, top, Style::line(WIRE, HAIRLINE));
@@ -126,17 +134,16 @@ pub fn draw_tails(sketch: &mut Sketch, area: Area, lanes: &[Lane]) {
     const BAR_OF_ROW: f32 = 0.65;
     let percentile = |lane: &Lane, percent| lane.system.stats.latency.percentile(percent);
     let longest = lanes.iter().filter_map(|lane| percentile(lane, 99)).fold(1, Micros::max);
-    let [marks, times] =
-        ["p99", "88,888 ms"].map(|widest| Track::fixed(sketch.width_of(&Text::name(widest))));
+    let column_for = |widest: &str| Track::fixed(sketch.width_of(&Text::name(widest)));
+    let marks = column_for("p99");
+    let times = column_for("88,888 ms");
     let [names, marks, bars, _] =
         area.columns(sketch.space.medium, [Track::rest(), marks, Track::share(2.5), times]);
+
     let rows = area.grid(1, lanes.len(), sketch.space.small);
     for ((lane, rows), position) in lanes.iter().zip(rows.cells()).zip(["upper", "lower"]) {
-        let name = Text::name(lane.pool.settings.policy.label()).or(if lanes.len() > 1 {
-            position
-        } else {
-            "latency"
-        });
+        let short_name = if lanes.len() > 1 { position } else { "latency" };
+        let name = Text::name(lane.pool.settings.policy.label()).or(short_name);
         sketch.label(name.small().optional(), Place::left_in(names.in_row(rows)));
         for (index, (percent, colour)) in
             [(50, Token::Soft), (99, Token::Red)].into_iter().enumerate()
@@ -154,6 +161,8 @@ pub fn draw_tails(sketch: &mut Sketch, area: Area, lanes: &[Lane]) {
     }
 }
 
+/// A chart of the last seconds: successes and failures of one lane, or the failures of two. Faults
+/// are shaded.
 pub fn draw_errors(sketch: &mut Sketch, area: Area, lanes: &[Lane]) {
     let Some(first) = lanes.first() else { return };
     let from = first.now().saturating_sub(WINDOW);
@@ -181,6 +190,7 @@ pub fn draw_errors(sketch: &mut Sketch, area: Area, lanes: &[Lane]) {
         is_filled: *colour == Token::Red,
         values,
     });
+
     let mut bands = first.system.fault_bands("");
     let outage = if first.pool.settings.has_standby { TAKEOVER } else { first.now() };
     let crashes = first.pool.trail.balancer_crashes.iter();

@@ -1,7 +1,8 @@
-//! One lane with its place in the picture, and what all of its parts ask about it.
+//! A *lane* is one policy's simulation: its clients, balancers and servers. `Lane` joins its state
+//! with its layout, and answers the questions that several parts of the picture share.
 
 use super::Shown;
-use super::layout::{Dial, Form, LanePlan};
+use super::layout::{Form, Housing, LanePlan};
 use crate::fleet::Role;
 use crate::pool::Pool;
 use crate::trail::Decision;
@@ -24,40 +25,42 @@ impl Lane<'_> {
         self.system.now
     }
 
-    /// The dial of the machine that has a balancer's address. The first balancer and its standby
+    /// The housing of the machine that has a balancer's address. The first balancer and its standby
     /// change places at each takeover.
-    pub fn dial_of(&self, gate: usize) -> Dial {
-        let is_waiting = !self.pool.is_balancer_up(0, self.now());
-        let takeovers = self.pool.trail.balancer_crashes.len().saturating_sub(is_waiting.into());
-        self.plan
-            .standby
-            .filter(|_| gate == 0 && takeovers % 2 == 1)
-            .unwrap_or(self.plan.dials[gate])
+    pub fn housing_of(&self, balancer_id: usize) -> Housing {
+        let crashes = self.pool.trail.balancer_crashes.len();
+        let is_takeover_pending = !self.pool.is_balancer_up(0, self.now());
+        let takeovers = if is_takeover_pending { crashes.saturating_sub(1) } else { crashes };
+        match self.plan.standby {
+            Some(standby) if balancer_id == 0 && takeovers % 2 == 1 => standby,
+            _ => self.plan.housings[balancer_id],
+        }
     }
 
-    /// The dial of the first balancer's other machine, which stands by or has been replaced.
-    pub fn spare_dial(&self) -> Option<Dial> {
+    /// The housing of the first balancer's other machine, which stands by or has been replaced.
+    pub fn spare_housing(&self) -> Option<Housing> {
         let standby = self.plan.standby?;
-        Some(if self.dial_of(0).area == standby.area { self.plan.dials[0] } else { standby })
+        Some(if self.housing_of(0).area == standby.area { self.plan.housings[0] } else { standby })
     }
 
     /// A balancer's latest decision, as long as it would send a request that way.
-    pub fn decision(&self, gate: usize) -> Option<&Decision> {
-        let decision = self.pool.trail.decisions[gate].as_ref()?;
+    pub fn decision(&self, balancer_id: usize) -> Option<&Decision> {
+        let decision = self.pool.trail.decisions[balancer_id].as_ref()?;
         let is_reserved = decision.server == 0 && self.pool.routes_by_path();
-        let is_open = is_reserved || self.pool.balancers[gate].uses(decision.server);
-        (is_open && self.pool.is_balancer_up(gate, self.now())).then_some(decision)
+        let is_open = is_reserved || self.pool.balancers[balancer_id].uses(decision.server);
+        (is_open && self.pool.is_balancer_up(balancer_id, self.now())).then_some(decision)
     }
 
     pub fn is_chosen(&self, server: usize) -> bool {
-        (0..self.pool.balancers.len())
-            .any(|gate| self.decision(gate).is_some_and(|it| it.server == server))
+        (0..self.pool.balancers.len()).any(|balancer_id| {
+            self.decision(balancer_id).is_some_and(|decision| decision.server == server)
+        })
     }
 
-    /// The way from a balancer to the entrance of a server's queue.
-    pub fn route(&self, gate: usize, server: usize) -> Path {
-        let from = self.dial_of(gate).area.right_middle();
-        let to = self.plan.seats[server].entrance;
+    /// The path from a balancer to the entrance of a server's queue.
+    pub fn route(&self, balancer_id: usize, server: usize) -> Path {
+        let from = self.housing_of(balancer_id).area.right_middle();
+        let to = self.plan.server_places[server].entrance;
         match self.plan.form {
             Form::Rows => Path::at(from).sweep_to(to),
             Form::Columns { rail } => {
@@ -89,8 +92,8 @@ impl Lane<'_> {
         (work as f32 / settings.service_time.micros().max(1) as f32 / most_work).min(1.0)
     }
 
-    /// Whether a column has a mark at its reported length. Of two lanes, only a queue that stands
-    /// out has one.
+    /// Whether a column has a mark at the queue length that its server last reported. With two
+    /// lanes, only an unusually long queue has one.
     pub fn marks_report(&self, server: usize) -> bool {
         let is_alone = self.pool.settings.beside.policy().is_none();
         self.report_age().is_some() && (is_alone || self.pool.trail.jam == Some(server))
@@ -132,7 +135,8 @@ pub fn draw_chip(sketch: &mut Sketch, area: Area, server: usize, look: Look) {
     );
 }
 
-/// The look of a server in a balancer's reckoning.
+/// How a server is drawn inside a balancer: solid if chosen, tinted if in use, and otherwise as a
+/// ghost.
 pub fn look_of(server: usize, is_chosen: bool, is_used: bool) -> Look {
     match (is_chosen, is_used) {
         (true, _) => Look::Solid(hue(server)),

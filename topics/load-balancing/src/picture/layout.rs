@@ -1,5 +1,14 @@
-//! Where everything stands. The layout depends on the room, the settings and the number of servers,
-//! never on the load.
+//! The layout of the picture. It depends on the room, the settings and the number of servers, but
+//! never on the load, so nothing jumps while the run plays.
+//!
+//! There are one or two *lanes*, one for each policy, with a note (one explanatory sentence) above
+//! or between them, and charts below. From left to right, a lane has:
+//!
+//! ```text
+//! clients | balancers | wires | queues (tracks) | servers (cards) | counts | sessions
+//! ```
+//!
+//! With many servers, each has a column instead of a row, with its queue piled on top of it.
 
 use super::{Shown, history};
 use crate::pool::Pool;
@@ -51,6 +60,7 @@ pub enum Heading {
     UnderBalancer,
 }
 
+/// Where the parts of one lane are.
 pub struct LanePlan {
     pub form: Form,
     pub heading: (Heading, Area),
@@ -58,46 +68,57 @@ pub struct LanePlan {
     /// The line in which the columns of the rows are named.
     pub titles: Area,
     pub clients: Area,
-    pub dials: Vec<Dial>,
-    pub standby: Option<Dial>,
-    pub seats: Vec<Seat>,
+    pub housings: Vec<Housing>,
+    pub standby: Option<Housing>,
+    pub server_places: Vec<ServerPlaces>,
     /// The shared session store.
     pub store: Area,
 }
 
 /// The housing of a balancer: a disc if its area is a square, otherwise a panel.
 #[derive(Clone, Copy)]
-pub struct Dial {
+pub struct Housing {
     pub area: Area,
-    /// The line for its name. It is empty where the heading of the lane has to do.
+    /// The line for its name. It is empty if there is no room.
     pub name: Area,
 }
 
 /// The places of one server.
 #[derive(Clone, Copy)]
-pub struct Seat {
+pub struct ServerPlaces {
     pub entrance: Point,
+    /// The strip in which the server's queue is drawn.
     pub track: Area,
-    /// The part of the track in which requests wait. Before it stand the results of the probes.
+    /// The part of the track in which requests wait. The results of the probes are drawn before it.
     pub waiting_room: Area,
+    /// The box that represents the server.
     pub card: Area,
-    /// The part of the card with the jobs.
-    pub bench: Area,
+    /// The part of the card with the requests that are being worked on.
+    pub job_area: Area,
     /// The part of the card with the name.
     pub plate: Area,
     /// A line of words above the track. This area and the following ones may be empty.
     pub caption: Area,
+    /// The number of requests that the server has received.
     pub count: Area,
+    /// The sessions in the server's memory.
     pub shelf: Area,
 }
 
-impl Dial {
+impl Housing {
     pub fn is_disc(&self) -> bool {
         self.area.w == self.area.h
     }
 }
 
-/// What all lanes share.
+/// Where the note is, as seen from a lane.
+#[derive(PartialEq)]
+enum NoteSide {
+    Above,
+    Below,
+}
+
+/// Lays out a lane. It holds what all lanes share.
 struct Planner<'a> {
     sketch: &'a Sketch,
     shown: Shown,
@@ -121,7 +142,7 @@ impl Layout {
         let planner = Planner { sketch, shown, pool: &first.topic, has_several_slots };
         let is_pair = count > 1;
 
-        // The past gets only the room that the lanes can spare. Where two lanes leave too little
+        // The charts get only the room that the lanes can spare. Where two lanes leave too little
         // for both, their latencies matter more than the note.
         let lowest = match (shown.standby, is_pair) {
             (true, _) => LOWEST_WITH_STANDBY * em,
@@ -148,21 +169,19 @@ impl Layout {
             let [note, lane, errors] = upper.rows(space.medium, [note, lane, errors]);
             // The note's line may run down the right margin.
             let lane = lane.split_right(space.large).0;
-            let plan = planner.lane(
-                lane,
-                if is_phone { Heading::Below } else { Heading::UnderBalancer },
-                true,
-            );
-            let before_servers = plan.seats.first().map_or(lane.w, |seat| seat.track.x - lane.x);
-            let foot = lane.bottom_part(LINE_HEIGHT * em).left_part(if is_phone {
-                0.0
-            } else {
-                before_servers
-            });
-            let legend = foot.split_left(if shown.users { plan.clients.w } else { 0.0 }).1;
+            let heading = if is_phone { Heading::Below } else { Heading::UnderBalancer };
+            let plan = planner.lane(lane, heading, NoteSide::Above);
+
+            // The legend goes under the balancer. A phone has no room for it.
+            let before_servers =
+                plan.server_places.first().map_or(lane.w, |places| places.track.x - lane.x);
+            let foot_width = if is_phone { 0.0 } else { before_servers };
+            let foot = lane.bottom_part(LINE_HEIGHT * em).left_part(foot_width);
+            let (_, legend) = foot.split_left(if shown.users { plan.clients.w } else { 0.0 });
             return Layout { lanes: vec![plan], note, legend, latency, errors, choices };
         }
-        // The note stands after the first lane, so that its line reaches either lane without
+
+        // The note is between the two lanes, so that its line reaches either lane without
         // crossing the other.
         let note =
             if latency.is_empty() { sketch.note_row(2) } else { sketch.note_row(2).optional() };
@@ -171,14 +190,15 @@ impl Layout {
         let [note, legend] =
             band.columns(space.small, [Track::share(2.0).at_least(NARROWEST_NOTE * em), legend]);
         let lanes = vec![
-            planner.lane(first, Heading::Above, false),
-            planner.lane(second, Heading::Above, true),
+            planner.lane(first, Heading::Above, NoteSide::Below),
+            planner.lane(second, Heading::Above, NoteSide::Above),
         ];
         Layout { lanes, note, legend, latency, errors, choices }
     }
 }
 
 impl Planner<'_> {
+    /// The length of an extent at this picture's width.
     fn pixels(&self, Extent(on_phone, on_desk): Extent) -> f32 {
         const PHONE_WIDTH: Em = Em(28.0);
         const DESK_WIDTH: Em = Em(52.0);
@@ -192,7 +212,7 @@ impl Planner<'_> {
         Track::fixed(self.pixels(width)).only_if(is_wanted)
     }
 
-    fn lane(&self, area: Area, heading: Heading, is_note_above: bool) -> LanePlan {
+    fn lane(&self, area: Area, heading: Heading, note: NoteSide) -> LanePlan {
         const ALWAYS_IN_ROWS: usize = 4;
         const MOST_ROWS: usize = 8;
         /// From the left of the standby to the middle of its name.
@@ -205,22 +225,26 @@ impl Planner<'_> {
         let [above, body, below] =
             area.rows(space.tiny, [line.only_if(!is_below), Track::rest(), line.only_if(is_below)]);
         let titles = if is_below { below } else { above };
+
         let servers = self.pool.servers.len();
         let has_rows = servers <= ALWAYS_IN_ROWS
             || (servers <= MOST_ROWS && body.h / servers as f32 >= TIGHT_LINE * em);
         let has_shelves = self.pool.settings.has_local_sessions();
-        let machines = self.pool.balancers.len() + usize::from(shown.standby);
-        // The policy, its result, a line for the picks, and the legend.
-        let lines_under =
-            if heading != Heading::UnderBalancer { 0 } else { 3 + usize::from(shown.picks) };
-        let (dial_row, under) =
+        let machines = self.pool.balancers.len() + if shown.standby { 1 } else { 0 };
+        // Under the balancer are the policy, its result, perhaps the picks, and the legend.
+        let lines_under: usize = match heading {
+            Heading::Above | Heading::Below => 0,
+            Heading::UnderBalancer if shown.picks => 4,
+            Heading::UnderBalancer => 3,
+        };
+        let (housing_row, under) =
             body.split_bottom((LINE_HEIGHT * em + space.tiny) * lines_under as f32);
 
         let queue_share = if shown.sessions { 1.9 } else { 4.1 };
-        let dials = Track::share(if has_rows { 5.6 } else { 2.8 });
+        let housings = Track::share(if has_rows { 5.6 } else { 2.8 });
         let tracks = [
             self.column(if shown.users { USERS_WIDTH } else { REQUESTS_WIDTH }, true),
-            if machines == 1 { dials.at_most(dial_row.h) } else { dials },
+            if machines == 1 { housings.at_most(housing_row.h) } else { housings },
             Track::share(if has_rows { 1.1 } else { 0.6 }),
             Track::share(if has_rows { queue_share } else { 6.6 }),
             self.column(CARD_WIDTH, has_rows),
@@ -229,31 +253,39 @@ impl Planner<'_> {
         ];
         let [clients, column, _, queues, cards, counts, sessions] = body.columns(0.0, tracks);
 
-        let mut dials = Vec::new();
+        let mut housings = Vec::new();
         let mut lowest = body.y;
         for index in 0..machines {
-            let slot = column.in_row(dial_row).row(index, machines);
-            let dial =
-                if machines == 1 { self.only_dial(slot, body.middle()) } else { self.dial(slot) };
-            lowest = dial.area.bottom();
-            dials.push(dial);
+            let slot = column.in_row(housing_row).row(index, machines);
+            let housing = if machines == 1 {
+                self.only_housing(slot, body.middle())
+            } else {
+                self.housing(slot)
+            };
+            lowest = housing.area.bottom();
+            housings.push(housing);
         }
-        // The standby stands under the first balancer.
+        // The standby is directly under the first balancer.
         let standby = shown.standby.then(|| {
-            let dial = dials.remove(1);
-            let to_clear_heartbeat = (NAME_CLEAR_OF_HEARTBEAT * em - dial.area.w / 2.0).max(0.0);
-            Dial { name: dial.name.moved(to_clear_heartbeat, 0.0), ..dial }
+            let housing = housings.remove(1);
+            let to_clear_heartbeat = (NAME_CLEAR_OF_HEARTBEAT * em - housing.area.w / 2.0).max(0.0);
+            Housing { name: housing.name.moved(to_clear_heartbeat, 0.0), ..housing }
         });
-        let seat = |server| match has_rows {
-            true => self.seat_in_row(queues.row(server, servers), cards, counts, sessions),
-            false => self.seat_in_column(queues.column(server, servers)),
+
+        let places = |server| {
+            if has_rows {
+                self.server_in_row(queues.row(server, servers), cards, counts, sessions)
+            } else {
+                self.server_in_column(queues.column(server, servers))
+            }
         };
         let heading_area = match heading {
             Heading::Above | Heading::Below => titles.left_part(cards.right() - titles.x),
             Heading::UnderBalancer => Area { y: lowest + space.small, ..column.in_row(under) }
                 .padded(if shown.users { 0.0 } else { -clients.w / 2.0 }, 0.0),
         };
-        let store = sessions.split_left(sessions.w / 4.0).1.padded(1.0, sessions.h / 5.0);
+        let (_, store) = sessions.split_left(sessions.w / 4.0);
+        let store = store.padded(1.0, sessions.h / 5.0);
         LanePlan {
             form: if has_rows {
                 Form::Rows
@@ -261,28 +293,28 @@ impl Planner<'_> {
                 Form::Columns { rail: queues.top_left().down(space.tiny) }
             },
             heading: (heading, heading_area),
-            is_note_above,
+            is_note_above: note == NoteSide::Above,
             titles,
             clients,
-            dials,
+            housings,
             standby,
-            seats: (0..servers).map(seat).collect(),
+            server_places: (0..servers).map(places).collect(),
             store: store.flattened_to(HIGHEST_STORE * em),
         }
     }
 
-    /// A single balancer stands as near to the middle of the servers as its slot allows.
-    fn only_dial(&self, slot: Area, servers_middle: Point) -> Dial {
+    /// A single balancer is as near to the middle of the servers as its slot allows.
+    fn only_housing(&self, slot: Area, servers_middle: Point) -> Housing {
         let size = slot.shorter_side();
         let area = Area::around(Point { y: servers_middle.y, ..slot.middle() }, size, size)
             .moved_into(slot);
         let line = LINE_HEIGHT * self.sketch.em;
         let above = slot.top_part(area.y - slot.y - self.sketch.space.tiny);
-        Dial { area, name: above.bottom_part(if above.h >= line { line } else { 0.0 }) }
+        Housing { area, name: above.bottom_part(if above.h >= line { line } else { 0.0 }) }
     }
 
     /// One of several machines.
-    fn dial(&self, slot: Area) -> Dial {
+    fn housing(&self, slot: Area) -> Housing {
         const NAME_WITH_GAP: Em = Em(1.8);
         const LOWEST_WITH_NAME: Em = Em(4.4);
         /// Only its name tells the standby from the first balancer.
@@ -299,15 +331,15 @@ impl Planner<'_> {
             if size >= SMALLEST_DISC * em { size } else { room.w },
             size,
         );
-        Dial { area, name: name.bottom_part(LINE_HEIGHT * em).moved(0.0, area.y - room.y) }
+        Housing { area, name: name.bottom_part(LINE_HEIGHT * em).moved(0.0, area.y - room.y) }
     }
 
     /// `row` is in the column of the queues, and the other areas are whole columns.
-    fn seat_in_row(&self, row: Area, cards: Area, counts: Area, shelves: Area) -> Seat {
+    fn server_in_row(&self, row: Area, cards: Area, counts: Area, shelves: Area) -> ServerPlaces {
         /// As a share of the card's height.
         const TRACK_HEIGHT: f32 = 0.86;
         const PROBES_WIDTH: Em = Em(2.4);
-        const WIDEST_BENCH: Em = Em(4.7);
+        const WIDEST_JOB_AREA: Em = Em(4.7);
         const NARROWEST_PLATE: Em = Em(1.5);
         let Sketch { em, space, .. } = *self.sketch;
         let line = Track::rest()
@@ -317,16 +349,17 @@ impl Planner<'_> {
             row.padded(0.0, space.tiny).rows(0.0, [Track::fixed(TIGHT_LINE * em).optional(), line]);
         let track = line.flattened_to(TRACK_HEIGHT * line.h);
         let probes = if self.pool.settings.sends_probes() { PROBES_WIDTH * em } else { 0.0 };
+
         let card = cards.in_row(line);
-        let bench = if self.has_several_slots { 2.0 * card.h } else { card.h };
-        let (bench, plate) =
-            card.split_left(bench.min(card.w - NARROWEST_PLATE * em).min(WIDEST_BENCH * em));
-        Seat {
+        let job_area = if self.has_several_slots { 2.0 * card.h } else { card.h };
+        let (job_area, plate) =
+            card.split_left(job_area.min(card.w - NARROWEST_PLATE * em).min(WIDEST_JOB_AREA * em));
+        ServerPlaces {
             entrance: track.left_middle(),
             track,
             waiting_room: track.split_left((space.small + probes).min(track.w / 3.0)).1,
             card,
-            bench,
+            job_area,
             plate,
             caption: if self.shown.sessions {
                 caption.union(cards.in_row(caption))
@@ -338,36 +371,39 @@ impl Planner<'_> {
         }
     }
 
-    fn seat_in_column(&self, column: Area) -> Seat {
+    fn server_in_column(&self, column: Area) -> ServerPlaces {
         /// As a share of the distance to the next column.
         const WIDTH: f32 = 0.88;
         const WIDEST: Em = Em(3.6);
         const NARROWEST_WITH_COUNT: Em = Em(1.6);
         const COUNT_HEIGHT: Em = Em(1.9);
-        const LOWEST_TRACK_WITH_BENCH: Em = Em(5.5);
-        const HIGHEST_BENCH: Em = Em(2.2);
+        const LOWEST_TRACK_WITH_JOB_AREA: Em = Em(5.5);
+        const HIGHEST_JOB_AREA: Em = Em(2.2);
         let Sketch { em, space, .. } = *self.sketch;
         let column = column.narrowed_to((WIDTH * column.w).min(WIDEST * em));
         let bend = space.tiny + em.min(column.w) / 2.0;
         let tracks = [
-            Track::rest().at_least(LOWEST_TRACK_WITH_BENCH * em),
-            Track::fixed(column.w.min(HIGHEST_BENCH * em))
+            Track::rest().at_least(LOWEST_TRACK_WITH_JOB_AREA * em),
+            Track::fixed(column.w.min(HIGHEST_JOB_AREA * em))
                 .optional()
                 .only_if(column.w >= TIGHT_LINE * em),
         ];
         let shelf_height =
             if self.pool.settings.has_local_sessions() { column.h / 7.0 } else { 0.0 };
         let has_count = self.shown.counts && column.w >= NARROWEST_WITH_COUNT * em;
-        let (upper, shelf) = column.split_top(bend).1.split_bottom(shelf_height);
+
+        // From the bottom up: sessions, count, name, jobs and the queue.
+        let (_, below_rail) = column.split_top(bend);
+        let (upper, shelf) = below_rail.split_bottom(shelf_height);
         let (upper, count) = upper.split_bottom(if has_count { COUNT_HEIGHT * em } else { 0.0 });
         let (upper, plate) = upper.split_bottom(LINE_HEIGHT * em);
-        let [track, bench] = upper.rows(0.0, tracks);
-        Seat {
+        let [track, job_area] = upper.rows(0.0, tracks);
+        ServerPlaces {
             entrance: track.top_middle(),
             track,
             waiting_room: track,
-            card: bench.union(plate),
-            bench,
+            card: job_area.union(plate),
+            job_area,
             plate,
             caption: Area::default(),
             count,

@@ -1,5 +1,8 @@
-//! The picture: requests come from the left, a balancer shows how it decides, and the servers work
-//! through their queues. A second lane stands under the first.
+//! Draws the picture. Requests come from the left, a balancer shows how it decides, and the servers
+//! on the right work through their queues.
+//!
+//! That is one *lane*. If a second policy is compared, its lane is below the first. A note says
+//! what matters most, and optional charts are at the bottom.
 
 pub mod balancers;
 mod choices;
@@ -102,6 +105,7 @@ impl Drawing for Pool {
                 longest_queue,
             })
             .collect();
+
         let arriving = clients::Arriving::of(world);
         for lane in &lanes {
             heading::draw(&mut sketch, lane);
@@ -113,6 +117,7 @@ impl Drawing for Pool {
             servers::draw(&mut sketch, lane);
             queues::draw(&mut sketch, lane);
         }
+
         if !layout.latency.is_empty() {
             let draw = if shown.latency { history::draw_latencies } else { history::draw_tails };
             draw(&mut sketch, layout.latency, &lanes);

@@ -1,7 +1,12 @@
-//! The one sentence about what matters most at this moment, and the place where it happens.
+//! The note: one sentence about what matters most at this moment, with a line to the place where it
+//! happens.
+//!
+//! The user's latest action comes first. Otherwise each *finder* looks for one kind of event in a
+//! lane (one policy's simulation), and the gravest event wins. If there is none, the note explains
+//! the policy.
 
 use super::lane::{Lane, letter};
-use super::layout::Dial;
+use super::layout::Housing;
 use super::queues;
 use crate::fleet::Role;
 use crate::health::probes_in_a_row;
@@ -16,8 +21,9 @@ use sketch::sizes::{HAIRLINE, THICK};
 use sketch::{Area, Place, Point, Sketch, Style, Text};
 
 /// How long the note stays with a takeover.
-const TAKEOVER_TOLD: Micros = 5 * SECOND;
+const TAKEOVER_NOTE_LASTS: Micros = 5 * SECOND;
 
+/// The sentence, and the point at which its line ends.
 type Note = (String, Point);
 /// Looks for one kind of event in a lane.
 type Finder = fn(&Lane) -> Option<Note>;
@@ -36,7 +42,7 @@ const FINDERS: [Finder; 9] = [
 ];
 
 pub fn draw(sketch: &mut Sketch, area: Area, lanes: &[Lane], recent: Option<RecentAction<Action>>) {
-    // An event that is in both lanes is told of the lane in which it does more harm.
+    // If both lanes have an event, the note is about the one in which it does more harm.
     let harm = |lane: &Lane| (lane.system.stats.given_up, lane.pool.longest_queue);
     let mut order: Vec<_> = lanes.iter().collect();
     if let [first, second] = order[..]
@@ -47,15 +53,14 @@ pub fn draw(sketch: &mut Sketch, area: Area, lanes: &[Lane], recent: Option<Rece
     let event = FINDERS.iter().find_map(|finder| order.iter().find_map(|lane| finder(lane)));
     let usual =
         event.or(lanes.first().map(policy)).map(|(words, target)| (Text::note(&words), target));
-    if let Some((text, target)) =
-        recent.and_then(|recent| action(lanes.first()?, &recent)).or(usual)
-    {
-        match lanes {
-            [only] if target.x >= only.plan.titles.right() - HAIRLINE => {
-                draw_by_margin(sketch, area, text, target)
-            }
-            _ => sketch.note(area, text, target),
+    let on_action = recent.and_then(|recent| action(lanes.first()?, &recent));
+    let Some((text, target)) = on_action.or(usual) else { return };
+
+    match lanes {
+        [only] if target.x >= only.plan.titles.right() - HAIRLINE => {
+            draw_by_margin(sketch, area, text, target)
         }
+        _ => sketch.note(area, text, target),
     }
 }
 
@@ -65,7 +70,7 @@ fn draw_by_margin(sketch: &mut Sketch, area: Area, text: Text, target: Point) {
         let Some(used) = used else { return };
         let start = used.bottom_left().down(THICK);
         let [corner, turn] = [start, target].map(|point| Point { x: area.right(), ..point });
-        // As two shapes, both lie outside a thumbnail's crop.
+        // These are two separate lines, so that a thumbnail's crop can leave out each of them.
         for end in [start, turn] {
             sketch.line(corner, end, Style::line(Token::Ink, HAIRLINE));
         }
@@ -74,14 +79,15 @@ fn draw_by_margin(sketch: &mut Sketch, area: Area, text: Text, target: Point) {
 }
 
 /// A point on a balancer's rim that the note's line reaches without crossing it.
-fn rim(lane: &Lane, dial: Dial) -> Point {
+fn rim(lane: &Lane, housing: Housing) -> Point {
     const CLEAR_OF_HOUSING_PX: f32 = 5.0;
-    if dial.is_disc() && lane.plan.dials.len() == 1 && lane.plan.standby.is_none() {
-        dial.area
+    if housing.is_disc() && lane.plan.housings.len() == 1 && lane.plan.standby.is_none() {
+        housing
+            .area
             .middle()
-            .on_circle(dial.area.h / 2.0, if lane.plan.is_note_above { 0.13 } else { 0.34 })
+            .on_circle(housing.area.h / 2.0, if lane.plan.is_note_above { 0.13 } else { 0.34 })
     } else {
-        dial.area.right_middle().right(CLEAR_OF_HOUSING_PX)
+        housing.area.right_middle().right(CLEAR_OF_HOUSING_PX)
     }
 }
 
@@ -92,9 +98,9 @@ fn action(lane: &Lane, recent: &RecentAction<Action>) -> Option<(Text, Point)> {
         Action::Deploy => lane.pool.draining,
         _ => recent.station(),
     };
-    let target = match server.filter(|server| *server < lane.plan.seats.len()) {
+    let target = match server.filter(|server| *server < lane.plan.server_places.len()) {
         Some(server) => queues::tail(lane, server),
-        None => rim(lane, lane.dial_of(0)),
+        None => rim(lane, lane.housing_of(0)),
     };
     Some((recent.note(), target))
 }
@@ -102,10 +108,10 @@ fn action(lane: &Lane, recent: &RecentAction<Action>) -> Option<(Text, Point)> {
 fn balancer_crash(lane: &Lane) -> Option<Note> {
     let pool = lane.pool;
     let crashed_at = *pool.trail.balancer_crashes.last()?;
-    let Some(spare) = lane.spare_dial() else {
+    let Some(spare) = lane.spare_housing() else {
         return Some((
             "The balancer is down, and no standby takes its place.".into(),
-            rim(lane, lane.dial_of(0)),
+            rim(lane, lane.housing_of(0)),
         ));
     };
     if lane.now() < pool.dead_until {
@@ -119,9 +125,11 @@ fn balancer_crash(lane: &Lane) -> Option<Note> {
         "After {} s without a heartbeat, the standby has taken over the address.",
         (pool.dead_until - crashed_at) / SECOND
     );
-    (lane.now() < pool.dead_until + TAKEOVER_TOLD).then(|| (words, rim(lane, lane.dial_of(0))))
+    (lane.now() < pool.dead_until + TAKEOVER_NOTE_LASTS)
+        .then(|| (words, rim(lane, lane.housing_of(0))))
 }
 
+/// A health check has taken a server out.
 fn ejection(lane: &Lane) -> Option<Note> {
     let pool = lane.pool;
     let is_passive = !pool.settings.sends_probes();
@@ -136,6 +144,7 @@ fn ejection(lane: &Lane) -> Option<Note> {
     };
     let out: Vec<_> = (0..pool.servers.len()).filter(is_out).collect();
     let server = *out.first()?;
+
     let name = lane.system.station_name(server);
     let are_healthy = out.iter().all(|server| lane.system.stations[*server].health == Health::Up);
     let is_busy = are_healthy && !lane.system.stations[server].queue.is_empty();
@@ -160,37 +169,37 @@ fn ejection(lane: &Lane) -> Option<Note> {
     Some((words, queues::tail(lane, server)))
 }
 
+/// A server is broken, but still gets requests.
 fn broken_server(lane: &Lane) -> Option<Note> {
     let pool = lane.pool;
     let stations = &lane.system.stations;
     let server = (0..stations.len())
-        .find(|it| stations[*it].health != Health::Up && pool.balancers[0].uses(*it))?;
+        .find(|&server| stations[server].health != Health::Up && pool.balancers[0].uses(server))?;
     let letter = letter(server);
     let errors = count(pool.servers[server].errors, "error");
     let checks_connections =
         matches!(pool.settings.health_checks, HealthChecks::Passive | HealthChecks::Connect);
     let is_check_blind = checks_connections && stations[server].health == Health::Failing;
-    let words = match pool.settings.policy.family() {
-        _ if is_check_blind => {
-            format!(
-                "Server {letter} answers with errors, but accepts connections. So it stays in use."
-            )
+
+    let words = if is_check_blind {
+        format!("Server {letter} answers with errors, but accepts connections. So it stays in use.")
+    } else if pool.is_probed(server) {
+        let probes = probes_in_a_row(pool.settings.fall);
+        format!("Server {letter} is broken. It gets requests until it has failed {probes}.")
+    } else {
+        match pool.settings.policy.family() {
+            Family::Fastest => format!(
+                "Errors take no time, so server {letter} looks fastest. It has returned {errors}."
+            ),
+            Family::FewestOpen | Family::TwoDice | Family::FewestBytes | Family::FirstFree => {
+                format!(
+                    "Errors take no time, so server {letter} looks idle. It has returned {errors}."
+                )
+            }
+            _ => format!(
+                "Server {letter} is broken, but still gets its share. It has returned {errors}."
+            ),
         }
-        _ if pool.is_probed(server) => {
-            format!(
-                "Server {letter} is broken. It gets requests until it has failed {}.",
-                probes_in_a_row(pool.settings.fall)
-            )
-        }
-        Family::Fastest => format!(
-            "Errors take no time, so server {letter} looks fastest. It has returned {errors}."
-        ),
-        Family::FewestOpen | Family::TwoDice | Family::FewestBytes | Family::FirstFree => {
-            format!("Errors take no time, so server {letter} looks idle. It has returned {errors}.")
-        }
-        _ => format!(
-            "Server {letter} is broken, but still gets its share. It has returned {errors}."
-        ),
     };
     Some((words, queues::tail(lane, server)))
 }
@@ -208,8 +217,9 @@ fn deploy(lane: &Lane) -> Option<Note> {
         } else {
             format!("Server {} gets the new version, but stays broken.", letter(server))
         };
-        return Some((words, lane.plan.seats[server].entrance));
+        return Some((words, lane.plan.server_places[server].entrance));
     }
+
     let has_store = lane.shown.sessions && !pool.settings.has_local_sessions();
     let words = "The servers have restarted, and every session is still in the store.";
     (has_store && pool.servers[0].deploys > 0).then(|| (words.into(), store_edge(lane)))
@@ -224,7 +234,7 @@ fn lost_session(lane: &Lane) -> Option<Note> {
     let user = lost.user + 1;
     let from = letter(lost.from);
     let to = letter(lost.to);
-    let seat = &lane.plan.seats[lost.to];
+    let places = &lane.plan.server_places[lost.to];
     let words = if lost.was_erased {
         format!(
             "User {user} had a session on server {from}, which forgot it. The user logged in \
@@ -233,7 +243,7 @@ fn lost_session(lane: &Lane) -> Option<Note> {
     } else {
         format!("User {user} was a stranger to server {to}, and had to log in again.")
     };
-    Some((words, if lost.to == 0 { seat.card.top_middle() } else { seat.shelf.right_middle() }))
+    Some((words, if lost.to == 0 { places.card.top_middle() } else { places.shelf.right_middle() }))
 }
 
 /// A server that was added after the clients had opened their lasting connections.
@@ -243,42 +253,54 @@ fn unused_server(lane: &Lane) -> Option<Note> {
     let server =
         (pool.settings.servers..stations.len()).find(|server| stations[*server].received == 0)?;
     let words = format!("No connection leads to server {}, so it stays idle.", letter(server));
-    pool.settings.keeps_connections().then(|| (words, lane.plan.seats[server].entrance))
+    pool.settings.keeps_connections().then(|| (words, lane.plan.server_places[server].entrance))
 }
 
+/// A server has far more open requests than its last load report said.
 fn old_report(lane: &Lane) -> Option<Note> {
     let age = lane.report_age()?;
     let server = lane.pool.trail.jam?;
     let open = lane.system.stations[server].load();
     let reported = lane.pool.balancers[0].known[server].connections;
+    if open as i64 <= reported + 2 {
+        return None;
+    }
+
+    let name = letter(server);
+    let then = count(reported.max(0) as usize, "open request");
+    let seconds = (age + SECOND / 2) / SECOND;
+    let now = grouped(open as i64);
     let words = format!(
-        "Server {} reported {} {} s ago, and is still judged by that. Now it has {}.",
-        letter(server),
-        count(reported.max(0) as usize, "open request"),
-        (age + SECOND / 2) / SECOND,
-        grouped(open as i64)
+        "Server {name} reported {then} {seconds} s ago, and is still judged by that. Now it has \
+         {now}."
     );
-    (open as i64 > reported + 2).then(|| (words, queues::tail(lane, server)))
+    Some((words, queues::tail(lane, server)))
 }
 
 fn full_servers(lane: &Lane) -> Option<Note> {
-    let gate = lane.pool.balancers.iter().position(|balancer| balancer.queue.waiting() > 0)?;
+    let balancer_id =
+        lane.pool.balancers.iter().position(|balancer| balancer.queue.waiting() > 0)?;
     let words = "A server at its limit of connections gets no more. Requests wait in the balancer \
                  until one is free.";
-    Some((words.into(), rim(lane, lane.dial_of(gate))))
+    Some((words.into(), rim(lane, lane.housing_of(balancer_id))))
 }
 
+/// One server's queue is much longer than the others.
 fn jam(lane: &Lane) -> Option<Note> {
     let server = lane.pool.trail.jam?;
     let stations = &lane.system.stations;
     let station = &stations[server];
     let large = 3 * lane.pool.settings.service_time.micros();
     let letter = letter(server);
-    let place = match station.jobs() {
-        _ if station.slow > 1 => format!("the slow server {letter}"),
-        [Some(job)] if job.request.work > large => format!("server {letter} behind a large one"),
-        _ => format!("server {letter}"),
+    let has_large_job = matches!(station.jobs(), [Some(job)] if job.request.work > large);
+    let place = if station.slow > 1 {
+        format!("the slow server {letter}")
+    } else if has_large_job {
+        format!("server {letter} behind a large one")
+    } else {
+        format!("server {letter}")
     };
+
     let in_use = stations
         .iter()
         .zip(&lane.pool.servers)
@@ -297,34 +319,38 @@ fn jam(lane: &Lane) -> Option<Note> {
 /// What the balancer does while nothing else happens.
 fn policy(lane: &Lane) -> Note {
     let settings = &lane.pool.settings;
-    if let Some(spare) = lane.spare_dial().filter(|_| lane.pool.trail.balancer_crashes.is_empty()) {
+    if lane.pool.trail.balancer_crashes.is_empty()
+        && let Some(spare) = lane.spare_housing()
+    {
         return ("The standby waits while it hears a heartbeat.".into(), rim(lane, spare));
     }
+
+    let words = if settings.keeps_connections() {
+        "All requests of a user travel over one connection, which stays open."
+    } else if settings.sessions == Sessions::Sticky {
+        "Each user’s cookie names the server that holds the session."
+    } else if settings.sends_probes() && settings.probe_interval.0 == 1 {
+        "The balancer probes each server every second."
+    } else if lane.pool.routes_by_path() {
+        "Requests for /reports go to server A, and all others to the rest."
+    } else if lane.shown.layer && settings.is_layer_4() {
+        "Each request opens a new connection, which gets a new choice."
+    } else if lane.shown.layer {
+        "The balancer reads each request, and chooses a server for it."
+    } else if lane.system.stations.iter().all(|station| station.queue.len() > 1) {
+        let words = "The servers cannot keep up, so requests wait at every one.";
+        return (words.into(), queues::tail(lane, 0));
+    } else if lane.pool.servers.len() == 1 {
+        "There is only one server, so it gets every request."
+    } else {
+        how_policy_chooses(lane)
+    };
+    (words.into(), rim(lane, lane.housing_of(0)))
+}
+
+fn how_policy_chooses(lane: &Lane) -> &'static str {
     let is_weighted = lane.pool.is_weighted();
-    let words = match settings.policy.family() {
-        _ if settings.keeps_connections() => {
-            "All requests of a user travel over one connection, which stays open."
-        }
-        _ if settings.sessions == Sessions::Sticky => {
-            "Each user’s cookie names the server that holds the session."
-        }
-        _ if settings.sends_probes() && settings.probe_interval.0 == 1 => {
-            "The balancer probes each server every second."
-        }
-        _ if lane.pool.routes_by_path() => {
-            "Requests for /reports go to server A, and all others to the rest."
-        }
-        _ if lane.shown.layer && settings.is_layer_4() => {
-            "Each request opens a new connection, which gets a new choice."
-        }
-        _ if lane.shown.layer => "The balancer reads each request, and chooses a server for it.",
-        _ if lane.system.stations.iter().all(|station| station.queue.len() > 1) => {
-            return (
-                "The servers cannot keep up, so requests wait at every one.".into(),
-                queues::tail(lane, 0),
-            );
-        }
-        _ if lane.pool.servers.len() == 1 => "There is only one server, so it gets every request.",
+    match lane.pool.settings.policy.family() {
         Family::Turns if is_weighted => {
             "A server gets as many turns as its weight, and they are spread out."
         }
@@ -348,6 +374,5 @@ fn policy(lane: &Lane) -> Note {
         Family::HashRing => {
             "A user’s hash is a place on a ring, and the server there gets the request."
         }
-    };
-    (words.into(), rim(lane, lane.dial_of(0)))
+    }
 }

@@ -1,8 +1,12 @@
-//! The requests at the servers: on their way, waiting, in work, and failed.
+//! Draws the requests at the servers: on their way, waiting, being worked on, and failed.
+//!
+//! If each server has a row, its queue is a line of dots that grows to the left, and a dot's area
+//! is the request's work. If each has a column, the queue is a stack of plates. A health probe is a
+//! heart, and a request in progress (a *job*) is a shrinking pie.
 
 use super::clients::MOST_SINGLE_REQUESTS;
 use super::lane::Lane;
-use super::layout::{Form, Seat};
+use super::layout::{Form, ServerPlaces};
 use draw::motion::{between, ease};
 use draw::scene::Token;
 use explainer::grouped;
@@ -31,12 +35,12 @@ pub fn reported_style() -> Style {
 }
 
 pub fn draw(sketch: &mut Sketch, lane: &Lane) {
-    for (server, seat) in lane.plan.seats.iter().enumerate() {
+    for (server, places) in lane.plan.server_places.iter().enumerate() {
         match lane.plan.form {
-            Form::Rows => draw_line(sketch, lane, server, seat),
-            Form::Columns { .. } => draw_stack(sketch, lane, server, seat),
+            Form::Rows => draw_line(sketch, lane, server, places),
+            Form::Columns { .. } => draw_stack(sketch, lane, server, places),
         }
-        draw_jobs(sketch, lane, server, seat);
+        draw_jobs(sketch, lane, server, places);
     }
     if lane.plan.form != Form::Rows && lane.report_age().is_none() {
         draw_record(sketch, lane);
@@ -45,20 +49,20 @@ pub fn draw(sketch: &mut Sketch, lane: &Lane) {
 
 /// The point of a server's queue that a note's line reaches without running through the queue.
 pub fn tail(lane: &Lane, server: usize) -> Point {
-    let seat = &lane.plan.seats[server];
+    let places = &lane.plan.server_places[server];
     match lane.plan.form {
-        Form::Rows if server == 0 && lane.plan.is_note_above => seat.bench.top_middle(),
-        Form::Rows => seat.card.right_middle(),
+        Form::Rows if server == 0 && lane.plan.is_note_above => places.job_area.top_middle(),
+        Form::Rows => places.card.right_middle(),
         Form::Columns { .. } if lane.plan.is_note_above => {
-            filled(lane, seat, lane.system.stations[server].queue.len()).top_middle()
+            filled(lane, places, lane.system.stations[server].queue.len()).top_middle()
         }
-        Form::Columns { .. } => seat.card.bottom_middle(),
+        Form::Columns { .. } => places.card.bottom_middle(),
     }
 }
 
 /// The part of a row's waiting room that its queue leaves free.
 pub fn free_room(lane: &Lane, server: usize) -> Area {
-    let room = lane.plan.seats[server].waiting_room;
+    let room = lane.plan.server_places[server].waiting_room;
     let is_mass = lane.system.stations[server].queue.len() > MOST_IN_LINE;
     room.split_right(if is_mass { room.w } else { line_length(lane, server, room) + GAP }).0
 }
@@ -100,9 +104,12 @@ fn draw_traveller(
     {
         return false;
     }
+
     let way = match lane.plan.form {
-        Form::Rows if settings.keeps_connections() => Path::at(lane.plan.seats[server].entrance),
-        _ => lane.route(lane.pool.gate_of(request.user.into()), server),
+        Form::Rows if settings.keeps_connections() => {
+            Path::at(lane.plan.server_places[server].entrance)
+        }
+        _ => lane.route(lane.pool.balancer_of(request.user.into()), server),
     };
     let at = way.line_to(place).point_at(ease(between(lane.now(), request.born, arrives)));
     draw_request(sketch, sketch.disc_inside(at, radius), radius, server);
@@ -113,13 +120,14 @@ fn draw_request(sketch: &mut Sketch, at: Point, radius: f32, server: usize) {
     sketch.circle(at, radius, Style::filled(hue(server)).outlined(Token::Card, HAIRLINE));
 }
 
-/// A queue in a row. If it is longer than its track, its requests stand abreast.
-fn draw_line(sketch: &mut Sketch, lane: &Lane, server: usize, seat: &Seat) {
-    let room = seat.waiting_room;
+/// A queue in a row. If it is longer than its track, its requests are packed into several lines.
+fn draw_line(sketch: &mut Sketch, lane: &Lane, server: usize, places: &ServerPlaces) {
+    let room = places.waiting_room;
     let queue = &lane.system.stations[server].queue;
     if queue.len() > MOST_IN_LINE {
         return draw_mass(sketch, room, queue.len(), hue(server));
     }
+
     let is_packed = line_length(lane, server, room) > room.w;
     let grid = room.inset(GAP).packed(queue.len().max(1), 1.0, 0.0);
     let abreast = grid.rows.max(1);
@@ -160,6 +168,8 @@ fn draw_mass(sketch: &mut Sketch, room: Area, count: usize, colour: Token) {
     if step < SMALLEST_STEP_PX {
         return sketch.rect(room, GAP, Style::filled(colour));
     }
+
+    // The dots fill one column after the other, from the right.
     let place = |index: usize| {
         room.point(
             1.0 - ((index / rows) as f32 + 0.5) / columns as f32,
@@ -171,29 +181,31 @@ fn draw_mass(sketch: &mut Sketch, room: Area, count: usize, colour: Token) {
 
 /// The part of a column that a queue of this length fills. All columns have one scale, which grows
 /// in steps.
-fn filled(lane: &Lane, seat: &Seat, length: usize) -> Area {
+fn filled(lane: &Lane, places: &ServerPlaces, length: usize) -> Area {
     const CAPACITIES: [usize; 7] = [12, 24, 50, 100, 200, 500, 1_000];
-    let capacity =
-        CAPACITIES.into_iter().find(|it| *it >= lane.longest_queue).unwrap_or(lane.longest_queue);
-    seat.track.bottom_part(seat.track.h * length as f32 / capacity as f32)
+    let capacity = CAPACITIES
+        .into_iter()
+        .find(|capacity| *capacity >= lane.longest_queue)
+        .unwrap_or(lane.longest_queue);
+    places.track.bottom_part(places.track.h * length as f32 / capacity as f32)
 }
 
 /// A queue in a column: equally thick plates, each as wide as its work, so that the height is the
 /// queue's length.
-fn draw_stack(sketch: &mut Sketch, lane: &Lane, server: usize, seat: &Seat) {
+fn draw_stack(sketch: &mut Sketch, lane: &Lane, server: usize, places: &ServerPlaces) {
     const THINNEST_PLATE_PX: f32 = 4.0;
     /// The shares of the column's width for a request without work, and for the largest ones.
     const PLATE_WIDTHS: Range<f32> = 0.28..0.94;
     const PLATE_GROWTH: f32 = 1.2;
-    let track = seat.track;
+    let track = places.track;
     let station = &lane.system.stations[server];
-    let thickness = filled(lane, seat, 1).h;
+    let thickness = filled(lane, places, 1).h;
     let style = Style::filled(hue(server));
     if thickness >= THINNEST_PLATE_PX {
         for (index, request) in
             station.queue.iter().enumerate().take((track.h / thickness) as usize + 1)
         {
-            let cell = filled(lane, seat, index + 1).top_part(thickness);
+            let cell = filled(lane, places, index + 1).top_part(thickness);
             let width = (PLATE_WIDTHS.start + PLATE_GROWTH * lane.share_of(request.work))
                 .min(PLATE_WIDTHS.end);
             let radius = (track.w / 5.0).min(MARK_ARM * sketch.em);
@@ -205,19 +217,22 @@ fn draw_stack(sketch: &mut Sketch, lane: &Lane, server: usize, seat: &Seat) {
             }
         }
     } else if !station.queue.is_empty() {
-        let bar = filled(lane, seat, station.queue.len()).narrowed_to(FILL * track.w);
+        let bar = filled(lane, places, station.queue.len()).narrowed_to(FILL * track.w);
         sketch.rect(bar, CELL_CORNER * sketch.em, style);
     }
+
     if lane.marks_report(server) {
         let open = lane.pool.balancers[0].known[server].connections.max(0) as usize;
-        let reported = filled(lane, seat, open.saturating_sub(station.slots()));
+        let reported = filled(lane, places, open.saturating_sub(station.slots()));
         sketch.line(reported.top_left(), reported.top_right(), reported_style());
     }
 }
 
 /// A dashed line across the columns, at the length of the longest queue so far.
 fn draw_record(sketch: &mut Sketch, lane: &Lane) {
-    let (Some(first), Some(last)) = (lane.plan.seats.first(), lane.plan.seats.last()) else {
+    let (Some(first), Some(last)) =
+        (lane.plan.server_places.first(), lane.plan.server_places.last())
+    else {
         return;
     };
     let longest = lane.pool.longest_queue;
@@ -240,19 +255,20 @@ fn draw_record(sketch: &mut Sketch, lane: &Lane) {
     }
 }
 
-fn draw_jobs(sketch: &mut Sketch, lane: &Lane, server: usize, seat: &Seat) {
+fn draw_jobs(sketch: &mut Sketch, lane: &Lane, server: usize, places: &ServerPlaces) {
     let station = &lane.system.stations[server];
     let jobs = station.jobs();
-    if seat.bench.is_empty() {
+    if places.job_area.is_empty() {
         return;
     }
-    let bench = seat.bench.inset(GAP);
+    let job_area = places.job_area.inset(GAP);
     if jobs.len() > MOST_JOBS_DRAWN {
         let busy = jobs.iter().flatten().count();
-        return sketch.pile(bench, busy, jobs.len(), DOT_RADIUS * sketch.em, hue(server));
+        return sketch.pile(job_area, busy, jobs.len(), DOT_RADIUS * sketch.em, hue(server));
     }
+
     let has_one_slot = jobs.len() == 1;
-    for (job, cell) in jobs.iter().zip(bench.packed(jobs.len(), 1.0, 0.0).cells()) {
+    for (job, cell) in jobs.iter().zip(job_area.packed(jobs.len(), 1.0, 0.0).cells()) {
         let centre = cell.middle();
         let largest = FILL * cell.shorter_side() / 2.0;
         match job {
@@ -290,7 +306,7 @@ fn draw_job(
     sketch.circle(centre, radius, Style::line(colour, HAIRLINE));
 }
 
-/// The errors that a server has just returned run back through a part of its track.
+/// Each error that a server has just returned is a cross that travels back through `room`.
 pub fn draw_errors(sketch: &mut Sketch, lane: &Lane, server: usize, room: Area) {
     const MOST: usize = 12;
     let arm = (room.shorter_side() / 4.0)
@@ -302,6 +318,8 @@ pub fn draw_errors(sketch: &mut Sketch, lane: &Lane, server: usize, room: Area) 
         Form::Columns { .. } => [way.bottom_middle(), way.top_middle()],
     };
     let recent = lane.system.hops.iter().rev().take_while(|hop| hop.at + ERROR_SHOWN > lane.now());
+
+    // A hop that goes nowhere is a request that has ended there.
     let errors =
         recent.filter(|hop| hop.from == hop.to && hop.request.kind != RequestKind::Internal);
     for hop in errors.take(MOST).filter(|hop| hop.to == flow::Place::Station(server)) {

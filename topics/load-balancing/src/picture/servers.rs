@@ -1,8 +1,9 @@
-//! The servers: the track before each, its card with name, speed and fault, and how many requests
-//! it has received.
+//! Draws the servers. Each has a *track*, the strip in which its queue is drawn, and a *card*, a
+//! box with its name, speed and fault. A bar beside or below the card counts the requests that it
+//! has received. `queues` draws the requests themselves.
 
 use super::lane::{Lane, exclusion, letter};
-use super::layout::{Form, Seat, TIGHT_LINE};
+use super::layout::{Form, ServerPlaces, TIGHT_LINE};
 use super::queues::{draw_errors, free_room};
 use crate::settings::Action;
 use draw::scene::{Ink, Token};
@@ -15,27 +16,31 @@ use sketch::{Area, Em, Look, Place, Sketch, Style, Text, Track, hue};
 const SLOWDOWN: u32 = 5;
 
 pub fn draw(sketch: &mut Sketch, lane: &Lane) {
-    for (server, seat) in lane.plan.seats.iter().enumerate() {
+    for (server, places) in lane.plan.server_places.iter().enumerate() {
         let subject = flow::Place::Station(server).subject();
-        sketch.hit_area(seat.track.union(seat.card), subject, &lane.system.station_name(server));
-        draw_track(sketch, lane, server, seat);
-        draw_card(sketch, lane, server, seat);
+        sketch.hit_area(
+            places.track.union(places.card),
+            subject,
+            &lane.system.station_name(server),
+        );
+        draw_track(sketch, lane, server, places);
+        draw_card(sketch, lane, server, places);
         match lane.plan.form {
-            Form::Rows => draw_row_details(sketch, lane, server, seat),
-            Form::Columns { .. } => draw_column_details(sketch, lane, server, seat),
+            Form::Rows => draw_row_details(sketch, lane, server, places),
+            Form::Columns { .. } => draw_column_details(sketch, lane, server, places),
         }
-        if !seat.count.is_empty() {
-            draw_count(sketch, lane, server, seat.count);
+        if !places.count.is_empty() {
+            draw_count(sketch, lane, server, places.count);
         }
     }
 }
 
-fn draw_track(sketch: &mut Sketch, lane: &Lane, server: usize, seat: &Seat) {
-    let track = seat.track;
+fn draw_track(sketch: &mut Sketch, lane: &Lane, server: usize, places: &ServerPlaces) {
+    let track = places.track;
     let barrier = exclusion(lane.pool, server);
     let has_rows = lane.plan.form == Form::Rows;
     // In a row, the track's round end on the right is hidden under the card.
-    let hidden = if has_rows { (track.h / 2.0).min(seat.card.w) } else { 0.0 };
+    let hidden = if has_rows { (track.h / 2.0).min(places.card.w) } else { 0.0 };
     let corner =
         if has_rows && barrier.is_none() { track.h / 4.0 } else { CELL_CORNER * sketch.em };
     let is_whole = !has_rows || lane.pool.settings.sends_probes();
@@ -43,13 +48,15 @@ fn draw_track(sketch: &mut Sketch, lane: &Lane, server: usize, seat: &Seat) {
         let used = if is_whole { track } else { track.split_left(free_room(lane, server).w).1 };
         sketch.rect(Area { w: used.w + hidden, ..used }, corner, Style::filled(Token::Wash));
     }
+
+    // A bar across the entrance closes the track of a server that is out of rotation.
     if let Some((_, colour)) = barrier {
         let end = if has_rows { track.bottom_left() } else { track.top_right() };
         sketch.line(track.top_left(), end, Style::line(colour, THICK));
     }
 }
 
-fn draw_card(sketch: &mut Sketch, lane: &Lane, server: usize, seat: &Seat) {
+fn draw_card(sketch: &mut Sketch, lane: &Lane, server: usize, places: &ServerPlaces) {
     let health = lane.system.stations[server].health;
     let ground = Style::filled(Token::Card);
     let style = match health {
@@ -57,42 +64,45 @@ fn draw_card(sketch: &mut Sketch, lane: &Lane, server: usize, seat: &Seat) {
         Health::Up if lane.is_chosen(server) => ground.outlined(hue(server), MEDIUM),
         Health::Up => ground.outlined(Ink::with_alpha(Token::Soft, 90), THIN),
     };
-    sketch.rect(seat.card, (seat.card.shorter_side() / 4.0).min(CARD_CORNER * sketch.em), style);
-    if health != Health::Up && !seat.bench.is_empty() {
+    sketch.rect(
+        places.card,
+        (places.card.shorter_side() / 4.0).min(CARD_CORNER * sketch.em),
+        style,
+    );
+    if health != Health::Up && !places.job_area.is_empty() {
         sketch.cross(
-            seat.bench.middle(),
-            (seat.bench.shorter_side() / 5.0).min(BADGE_RADIUS * sketch.em),
+            places.job_area.middle(),
+            (places.job_area.shorter_side() / 5.0).min(BADGE_RADIUS * sketch.em),
         );
     }
 }
 
-fn draw_row_details(sketch: &mut Sketch, lane: &Lane, server: usize, seat: &Seat) {
-    let has_told_fault = draw_plate(sketch, lane, server, seat.plate);
-    draw_probe_results(sketch, lane, server, seat);
+fn draw_row_details(sketch: &mut Sketch, lane: &Lane, server: usize, places: &ServerPlaces) {
+    let has_stated_fault = draw_plate(sketch, lane, server, places.plate);
+    draw_probe_results(sketch, lane, server, places);
 
     let excluded = exclusion(lane.pool, server).map(|(words, colour)| (words.to_string(), colour));
-    let mut way_of_errors = seat.waiting_room;
-    if let Some((words, colour)) =
-        excluded.or(lane.system.fault(server).filter(|_| !has_told_fault))
-    {
+    let mut way_of_errors = places.waiting_room;
+    let unstated_fault = if has_stated_fault { None } else { lane.system.fault(server) };
+    if let Some((words, colour)) = excluded.or(unstated_fault) {
         let status = Text::name(&words).small().ink(colour);
-        if seat.caption.is_empty() {
+        if places.caption.is_empty() {
             // Without a line of its own, the status gives way to the queue.
             way_of_errors = way_of_errors.split_left(sketch.width_of(&status)).1;
             let has_queue = !lane.system.stations[server].queue.is_empty();
             sketch.label(
                 status.on_patch().optional_if(has_queue || lane.pool.draining == Some(server)),
-                Place::left_in(free_room(lane, server).in_row(seat.card)),
+                Place::left_in(free_room(lane, server).in_row(places.card)),
             );
         } else {
-            sketch.label(status, Place::left_in(seat.caption.padded(sketch.space.small, 0.0)));
+            sketch.label(status, Place::left_in(places.caption.padded(sketch.space.small, 0.0)));
         }
     }
     draw_errors(sketch, lane, server, way_of_errors);
 }
 
-/// A server's rack and name, with its speed or a remark. Returns whether these tell its fault in
-/// words.
+/// Draws a server's icon and name, with its speed or a remark. Returns whether these already state
+/// its fault.
 fn draw_plate(sketch: &mut Sketch, lane: &Lane, server: usize, plate: Area) -> bool {
     const NARROWEST_WORDS: Em = Em(4.6);
     const NARROWEST_BESIDE_RACK: Em = Em(5.2);
@@ -111,7 +121,10 @@ fn draw_plate(sketch: &mut Sketch, lane: &Lane, server: usize, plate: Area) -> b
     let is_broken = station.health != Health::Up;
     let has_speed =
         !is_broken && !is_letter && (lane.shown.speed || lane.system.fault(server).is_some());
-    let remark = remark(lane, server).filter(|_| !has_speed && plate.w >= NARROWEST_WORDS * em);
+    let has_room_for_remark = !has_speed && plate.w >= NARROWEST_WORDS * em;
+    let remark = if has_room_for_remark { remark(lane, server) } else { None };
+
+    // The speed or the remark goes on a second line. Without one, the speed shares the first.
     let line = Track::fixed(TIGHT_LINE * em);
     let [mut name, mut second] =
         plate.rows(0.0, [line, line.optional().only_if(has_speed || remark.is_some())]);
@@ -119,10 +132,11 @@ fn draw_plate(sketch: &mut Sketch, lane: &Lane, server: usize, plate: Area) -> b
     if second.is_empty() && has_speed {
         (name, second) = name.split_left(TIGHT_LINE * em);
     }
+
     let text = Text::name(&lane.system.station_name(server)).or(&letter(server)).small();
     sketch.label(text, Place::left_in(name.split_left(space.tiny).1));
     let second = second.split_left(space.tiny).1;
-    if let Some((words, colour)) = remark.filter(|_| has_remark) {
+    if has_remark && let Some((words, colour)) = remark {
         sketch.label(Text::new(&words).small().ink(colour), Place::left_in(second));
     }
     if has_speed { draw_speed(sketch, lane, server, second) } else { has_remark && is_broken }
@@ -131,17 +145,20 @@ fn draw_plate(sketch: &mut Sketch, lane: &Lane, server: usize, plate: Area) -> b
 /// What a card says under the server's name.
 fn remark(lane: &Lane, server: usize) -> Option<(String, Token)> {
     let pool = lane.pool;
+    if let Some(fault) = lane.system.fault(server) {
+        return Some(fault);
+    }
     let has_deploy = pool.draining.is_some() || pool.servers[0].deploys > 0;
-    let version = || {
+    if has_deploy {
         let deploys = pool.servers[server].deploys;
-        (format!("version {}", deploys + 1), if deploys > 0 { Token::Green } else { Token::Soft })
-    };
-    let weight = || (format!("weight {}", pool.weight_of(server)), Token::Soft);
-    lane.system.fault(server).or(has_deploy.then(version)).or(pool.is_weighted().then(weight))
+        let colour = if deploys > 0 { Token::Green } else { Token::Soft };
+        return Some((format!("version {}", deploys + 1), colour));
+    }
+    pool.is_weighted().then(|| (format!("weight {}", pool.weight_of(server)), Token::Soft))
 }
 
-/// Chevrons for a server's speed, which are a handle to change it. Returns whether there was room
-/// to say it in figures.
+/// Chevrons for a server's speed, which the user can click to change it. Returns whether there was
+/// room to state the speed as a number.
 fn draw_speed(sketch: &mut Sketch, lane: &Lane, server: usize, area: Area) -> bool {
     const CHEVRONS: u32 = 4;
     const CHEVRON_WIDTH: Em = Em(0.65);
@@ -154,7 +171,7 @@ fn draw_speed(sketch: &mut Sketch, lane: &Lane, server: usize, area: Area) -> bo
         Track::fixed(FIGURE_WIDTH * em).optional().only_if(lane.shown.speed),
         Track::rest().at_least(FIGURE_WIDTH * em),
     ];
-    let [figure, gauge] = area.split_right(sketch.space.small).0.columns(0.0, tracks);
+    let [figure, chevrons] = area.split_right(sketch.space.small).0.columns(0.0, tracks);
     let text = if slow > 1 {
         Text::name(&format!("1/{slow}")).small().ink(colour)
     } else {
@@ -162,12 +179,12 @@ fn draw_speed(sketch: &mut Sketch, lane: &Lane, server: usize, area: Area) -> bo
     };
     sketch.label(text.optional(), Place::starting_at(figure.left_middle()).within(2.0 * figure.w));
 
-    let step = (gauge.w / CHEVRONS as f32).min(CHEVRON_WIDTH * em);
+    let step = (chevrons.w / CHEVRONS as f32).min(CHEVRON_WIDTH * em);
     if step >= NARROWEST_CHEVRON_PX {
         for index in 0..CHEVRONS {
             let ink = if index < (CHEVRONS / slow).max(1) { colour } else { Token::Line };
             sketch.chevron(
-                gauge.left_middle().right(step * (index as f32 + 0.5)),
+                chevrons.left_middle().right(step * (index as f32 + 0.5)),
                 step / 2.0,
                 0.25,
                 ink,
@@ -181,8 +198,9 @@ fn draw_speed(sketch: &mut Sketch, lane: &Lane, server: usize, area: Area) -> bo
 }
 
 /// A tick or a cross for each of the latest probes, at the entrance of the track.
-fn draw_probe_results(sketch: &mut Sketch, lane: &Lane, server: usize, seat: &Seat) {
-    let area = seat.track.split_right(seat.waiting_room.w).0.split_left(sketch.space.small).1;
+fn draw_probe_results(sketch: &mut Sketch, lane: &Lane, server: usize, places: &ServerPlaces) {
+    let (before_queue, _) = places.track.split_right(places.waiting_room.w);
+    let (_, area) = before_queue.split_left(sketch.space.small);
     let results = lane.pool.servers[server].probes;
     for (index, result) in results.into_iter().enumerate() {
         let cell = area.column(index, results.len());
@@ -195,19 +213,20 @@ fn draw_probe_results(sketch: &mut Sketch, lane: &Lane, server: usize, seat: &Se
     }
 }
 
-fn draw_column_details(sketch: &mut Sketch, lane: &Lane, server: usize, seat: &Seat) {
+fn draw_column_details(sketch: &mut Sketch, lane: &Lane, server: usize, places: &ServerPlaces) {
+    let is_busy = lane.system.stations[server].load() > 0;
     let look = match lane.system.fault(server) {
         Some((_, colour)) => Some(Look::Solid(colour)),
-        // Without a bench, only the colour of the card can say that the server is busy.
-        None => (seat.bench.is_empty() && lane.system.stations[server].load() > 0)
-            .then_some(Look::Tinted(hue(server))),
+        // Without room for its jobs, only the colour of the card can say that the server is busy.
+        None if places.job_area.is_empty() && is_busy => Some(Look::Tinted(hue(server))),
+        None => None,
     };
     if let Some(look) = look {
-        sketch.rect(seat.plate, CELL_CORNER * sketch.em, look.style());
+        sketch.rect(places.plate, CELL_CORNER * sketch.em, look.style());
     }
     let text = Text::name(&letter(server)).small().ink(look.map_or(Token::Ink, Look::text));
-    sketch.label(text, Place::inside(seat.plate));
-    draw_errors(sketch, lane, server, seat.track);
+    sketch.label(text, Place::inside(places.plate));
+    draw_errors(sketch, lane, server, places.track);
 }
 
 /// How many requests a server has received, as a number and as a bar whose red part has failed.

@@ -1,4 +1,5 @@
-//! Where the sessions are: in the memory of each server, or in one shared store.
+//! Draws where the users' sessions are: on a *shelf* beside each server, which stands for its
+//! memory, or in one shared store.
 
 use super::lane::Lane;
 use super::layout::Form;
@@ -9,7 +10,9 @@ use sketch::{Area, Em, Look, Path, Place, Sketch, Style, Text, faded, hue};
 
 pub fn draw(sketch: &mut Sketch, lane: &Lane) {
     if lane.pool.settings.has_local_sessions() {
-        (0..lane.plan.seats.len()).for_each(|server| draw_memory(sketch, lane, server));
+        for server in 0..lane.plan.server_places.len() {
+            draw_memory(sketch, lane, server);
+        }
     } else if lane.shown.sessions {
         draw_store(sketch, lane);
     }
@@ -19,51 +22,49 @@ pub fn draw(sketch: &mut Sketch, lane: &Lane) {
 /// yet.
 fn draw_memory(sketch: &mut Sketch, lane: &Lane, server: usize) {
     let pool = lane.pool;
-    let shelf = lane.plan.seats[server].shelf;
+    let shelf = lane.plan.server_places[server].shelf;
     sketch.rect(shelf, (CARD_CORNER * sketch.em).min(shelf.h / 4.0), Style::filled(Token::Wash));
-    let sessions = pool.users.iter().enumerate().filter_map(|(user, state)| {
-        let process = state.session.filter(|process| process.server == server)?;
-        Some((
-            user,
-            if pool.is_running(&process) {
-                Look::Solid(hue(server))
-            } else {
-                Look::Ghost(Token::Red)
-            },
-        ))
-    });
+
+    let mut sessions = Vec::new();
+    for (user, state) in pool.users.iter().enumerate() {
+        if let Some(process) = state.session
+            && process.server == server
+        {
+            let is_kept = pool.is_running(&process);
+            let look = if is_kept { Look::Solid(hue(server)) } else { Look::Ghost(Token::Red) };
+            sessions.push((user, look));
+        }
+    }
     let capacity = pool.settings.users / pool.servers.len() + 1;
-    draw_sessions(
-        sketch,
-        shelf.inset(sketch.space.tiny),
-        &sessions.into_iter().collect::<Vec<_>>(),
-        capacity,
-        hue(server),
-    );
+    draw_sessions(sketch, shelf.inset(sketch.space.tiny), &sessions, capacity, hue(server));
 }
 
 fn draw_store(sketch: &mut Sketch, lane: &Lane) {
     let store = lane.plan.store;
-    for (server, seat) in
-        lane.plan.seats.iter().enumerate().filter(|_| lane.plan.form == Form::Rows)
-    {
-        let style = if lane.is_chosen(server) {
-            Style::line(hue(server), THICK)
-        } else {
-            Style::line(QUIET, THIN)
-        };
-        sketch.path(&Path::at(seat.count.right_middle()).sweep_to(store.left_middle()), style);
+    if lane.plan.form == Form::Rows {
+        for (server, places) in lane.plan.server_places.iter().enumerate() {
+            let style = if lane.is_chosen(server) {
+                Style::line(hue(server), THICK)
+            } else {
+                Style::line(QUIET, THIN)
+            };
+            sketch
+                .path(&Path::at(places.count.right_middle()).sweep_to(store.left_middle()), style);
+        }
     }
     sketch.database(store, Look::Plain, "");
     sketch.label(
         Text::name("Shared store").or("Store").small(),
         Place::above(store).within(store.w + sketch.em),
     );
+
     let logged_in =
         lane.pool.users.iter().enumerate().filter(|(_, state)| state.connection.is_some());
     let sessions: Vec<_> = logged_in.map(|(user, _)| (user, Look::Solid(Token::Soft))).collect();
     let lid = (store.w / 3.0).min(store.h / 3.0);
-    let inside = store.split_top(lid).1.split_bottom(lid / 3.0).0.inset(sketch.space.small);
+    let (_, below_lid) = store.split_top(lid);
+    let (body, _) = below_lid.split_bottom(lid / 3.0);
+    let inside = body.inset(sketch.space.small);
     draw_sessions(sketch, inside, &sessions, lane.pool.settings.users, Token::Soft);
 }
 
@@ -88,11 +89,13 @@ fn draw_sessions(
         let kept = sessions.iter().filter(|(_, look)| matches!(look, Look::Solid(_))).count();
         return sketch.pile(area, kept, capacity, DOT_RADIUS * em, colour);
     }
+
     let cards = Area::around(area.middle(), step * grid.columns as f32, step * grid.rows as f32);
     for ((user, look), cell) in
         sessions.iter().zip(cards.grid(grid.columns, grid.rows, 0.0).cells())
     {
-        if colour == Token::Soft {
+        let is_shared_store = colour == Token::Soft;
+        if is_shared_store {
             sketch.person(cell.middle(), cell.inset(sketch.space.tiny).h, Token::Green);
             continue;
         }

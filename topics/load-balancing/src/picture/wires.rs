@@ -1,4 +1,6 @@
-//! The links from the balancers to the servers.
+//! Draws the wires from the balancers to the servers. A wire is as wide as its server's share of
+//! the requests, dashed if the server is out of rotation, and bold if it was chosen last.
+//! Connections that stay open are drawn one by one instead.
 
 use super::clients;
 use super::lane::Lane;
@@ -22,42 +24,47 @@ pub fn draw(sketch: &mut Sketch, lane: &Lane) {
     if pool.settings.keeps_connections() && has_rows {
         return;
     }
-    for (gate, balancer) in pool.balancers.iter().enumerate() {
+    for (balancer_id, balancer) in pool.balancers.iter().enumerate() {
         // Columns share one rail, which would darken with every translucent line on it.
         let quiet = Style::line(if has_rows { QUIET } else { Token::Line.into() }, THIN);
         for server in 0..pool.servers.len() {
-            let is_open = balancer.uses(server) && pool.is_balancer_up(gate, lane.now());
+            let is_open = balancer.uses(server) && pool.is_balancer_up(balancer_id, lane.now());
             let open = if has_rows { stream(lane, server) } else { quiet };
-            sketch
-                .path(&to_server(lane, gate, server), if is_open { open } else { quiet.dashed() });
+            sketch.path(
+                &to_server(lane, balancer_id, server),
+                if is_open { open } else { quiet.dashed() },
+            );
         }
     }
-    for gate in 0..pool.balancers.len() {
-        let Some(decision) =
-            lane.decision(gate).filter(|it| lane.system.stations[it.server].health == Health::Up)
-        else {
+
+    for balancer_id in 0..pool.balancers.len() {
+        let Some(decision) = lane.decision(balancer_id) else { continue };
+        if lane.system.stations[decision.server].health != Health::Up {
             continue;
-        };
-        for rival in decision
-            .pair
-            .into_iter()
-            .flat_map(<[usize; 2]>::from)
-            .filter(|server| *server != decision.server)
-        {
-            sketch.path(&lane.route(gate, rival), Style::line(hue(rival), THIN).dashed());
+        }
+        // Of two random choices, the one that lost gets a dashed line.
+        if let Some((first, second)) = decision.pair {
+            for drawn in [first, second] {
+                if drawn != decision.server {
+                    sketch.path(
+                        &lane.route(balancer_id, drawn),
+                        Style::line(hue(drawn), THIN).dashed(),
+                    );
+                }
+            }
         }
         sketch.path(
-            &to_server(lane, gate, decision.server),
+            &to_server(lane, balancer_id, decision.server),
             Style::line(hue(decision.server), THICK),
         );
     }
 }
 
-/// The way from a balancer to the end of a server's queue.
-fn to_server(lane: &Lane, gate: usize, server: usize) -> Path {
-    let route = lane.route(gate, server);
+/// The path from a balancer to the end of a server's queue.
+fn to_server(lane: &Lane, balancer_id: usize, server: usize) -> Path {
+    let route = lane.route(balancer_id, server);
     let goes_on = lane.plan.form == Form::Rows && !lane.pool.settings.sends_probes();
-    if goes_on { route.line_to(lane.plan.seats[server].card.left_middle()) } else { route }
+    if goes_on { route.line_to(lane.plan.server_places[server].card.left_middle()) } else { route }
 }
 
 /// A band whose width is the server's share of all requests.
@@ -65,7 +72,10 @@ fn stream(lane: &Lane, server: usize) -> Style {
     let stations = &lane.system.stations;
     let all: usize = stations.iter().map(|station| station.received + 1).sum();
     let share = (stations[server].received + 1) as f32 / all as f32;
-    Style::line(tint(hue(server)), THIN + share * ALL_STREAMS * lane.plan.seats[server].track.h)
+    Style::line(
+        tint(hue(server)),
+        THIN + share * ALL_STREAMS * lane.plan.server_places[server].track.h,
+    )
 }
 
 /// Each connection that stays open, as one line from its user through the balancer to its server.
@@ -75,8 +85,9 @@ pub fn draw_kept_connections(sketch: &mut Sketch, lane: &Lane) {
     }
     for user in 0..lane.pool.users.len().min(MOST_CONNECTIONS) {
         let Some((server, path)) = kept_connection(sketch, lane, user) else { continue };
-        let is_latest =
-            lane.decision(lane.pool.gate_of(user)).is_some_and(|it| usize::from(it.user) == user);
+        let is_latest = lane
+            .decision(lane.pool.balancer_of(user))
+            .is_some_and(|decision| usize::from(decision.user) == user);
         let quiet = Style::line(faded(hue(server)), MEDIUM);
         sketch.path(&path, if is_latest { Style::line(hue(server), THICK) } else { quiet });
     }
@@ -84,7 +95,7 @@ pub fn draw_kept_connections(sketch: &mut Sketch, lane: &Lane) {
 
 /// Where a user's connection enters its balancer.
 pub fn port_of(lane: &Lane, user: usize) -> Point {
-    lane.dial_of(lane.pool.gate_of(user)).area.point(0.14, 0.3 + 0.4 * share_of(lane, user))
+    lane.housing_of(lane.pool.balancer_of(user)).area.point(0.14, 0.3 + 0.4 * share_of(lane, user))
 }
 
 /// The place of a user's connection among those that are drawn, from 0 to 1.
@@ -96,25 +107,29 @@ fn share_of(lane: &Lane, user: usize) -> f32 {
 /// The server and the whole way of a user's connection, if it is open.
 fn kept_connection(sketch: &Sketch, lane: &Lane, user: usize) -> Option<(usize, Path)> {
     let pool = lane.pool;
-    let gate = pool.gate_of(user);
-    let is_open =
-        |process: &_| pool.can_reach(gate, process) && pool.is_balancer_up(gate, lane.now());
+    let balancer_id = pool.balancer_of(user);
+    let is_open = |process: &_| {
+        pool.can_reach(balancer_id, process) && pool.is_balancer_up(balancer_id, lane.now())
+    };
     let server = pool.users[user].connection.filter(is_open)?.server;
-    let dial = lane.dial_of(gate);
+
+    let housing = lane.housing_of(balancer_id);
     let user_share = share_of(lane, user);
     let server_share = (server as f32 + 0.5) / pool.servers.len() as f32;
-    let path = Path::at(clients::socket_of(sketch, lane, user)).sweep_to(port_of(lane, user));
+    let path =
+        Path::at(clients::start_of_requests(sketch, lane, user)).sweep_to(port_of(lane, user));
     let path = match lane.plan.form {
         Form::Rows => {
             // The connections of one server run side by side.
-            let seat = &lane.plan.seats[server];
-            let way_out = dial.area.point(0.86, 0.28 + 0.44 * server_share);
-            let shift = (user_share - 0.5) * (BUNDLE_WIDTH * dial.area.h).min(seat.track.h / 2.0);
+            let places = &lane.plan.server_places[server];
+            let way_out = housing.area.point(0.86, 0.28 + 0.44 * server_share);
+            let shift =
+                (user_share - 0.5) * (BUNDLE_WIDTH * housing.area.h).min(places.track.h / 2.0);
             path.sweep_to(way_out.down(shift))
-                .sweep_to(seat.entrance.down(shift))
-                .line_to(seat.card.left_middle().down(shift))
+                .sweep_to(places.entrance.down(shift))
+                .line_to(places.card.left_middle().down(shift))
         }
-        Form::Columns { .. } => path.sweep_to(dial.area.right_middle()),
+        Form::Columns { .. } => path.sweep_to(housing.area.right_middle()),
     };
     Some((server, path))
 }

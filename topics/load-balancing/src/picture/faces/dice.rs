@@ -1,4 +1,8 @@
-//! Random choices: one die, or two dice and the scales on which their servers are weighed.
+//! Shows the random policies inside a balancer. One random choice is a die with the chosen server's
+//! letter. Two random choices are a pair of scales: each pan holds one server's open requests, has
+//! that server's die below it, and the lighter one wins.
+//!
+//! Unnamed factors are proportions of the drawing, as shares of the balancer's radius.
 
 use super::Face;
 use crate::picture::lane::letter;
@@ -50,14 +54,15 @@ fn draw_die(sketch: &mut Sketch, middle: Point, size: f32, server: Option<usize>
 pub fn draw_scales(sketch: &mut Sketch, face: &Face) {
     let pair = face.decision.and_then(|decision| decision.pair).map(<[usize; 2]>::from);
     let left_dip = pair.map_or(0.0, |pair| tilt(face, pair)) * DIP * face.progress();
-    let ends =
-        [(-ARM, left_dip), (ARM, -left_dip)].map(|(right, dip)| face.at(right, dip - PIVOT_HEIGHT));
+    let ends = [face.at(-ARM, left_dip - PIVOT_HEIGHT), face.at(ARM, -left_dip - PIVOT_HEIGHT)];
+    // If both dice show the same server, only the first pan is highlighted.
+    let chosen_side =
+        pair.and_then(|pair| pair.iter().position(|server| Some(*server) == face.chosen()));
     for (side, end) in ends.into_iter().enumerate() {
-        // If both dice show the same server, only the first pan is lit.
-        let is_lit = pair.and_then(|pair| pair.iter().position(|it| Some(*it) == face.chosen()))
-            == Some(side);
-        draw_pan(sketch, face, end, pair.map(|pair| pair[side]), is_lit);
+        draw_pan(sketch, face, end, pair.map(|pair| pair[side]), chosen_side == Some(side));
     }
+
+    // The stand and the beam.
     let pivot = face.at(0.0, -PIVOT_HEIGHT);
     let thickness = (face.radius * 0.03).max(THIN);
     sketch.line(pivot, face.at(0.0, 0.76), Style::line(Token::Ink, thickness * 0.85));
@@ -76,18 +81,21 @@ pub fn draw_scales(sketch: &mut Sketch, face: &Face) {
 /// 1 if the left pan is heavier, -1 if the right one is, and 0 if they are level. A server's load
 /// counts per weight.
 fn tilt(face: &Face, [left, right]: [usize; 2]) -> f32 {
+    // Multiplying by the other server's weight compares the two ratios without a division.
     let heaviness = |server, other| face.load(server) as i64 * face.balancer.weight(other).max(1);
     (heaviness(left, right) - heaviness(right, left)).signum() as f32
 }
 
-fn draw_pan(sketch: &mut Sketch, face: &Face, hook: Point, server: Option<usize>, is_lit: bool) {
+/// One pan of the scales, which hangs from `hook`.
+fn draw_pan(sketch: &mut Sketch, face: &Face, hook: Point, server: Option<usize>, is_chosen: bool) {
     const SMALLEST_RADIUS_WITH_COUNTS: Em = Em(4.6);
     let em = sketch.em;
     let radius = face.radius;
     let colour = server.map_or(Token::Soft, hue);
     let middle = hook.down(STRINGS * radius);
-    let [left, right] = [middle.left(PAN * radius), middle.right(PAN * radius)];
-    if is_lit {
+    let left = middle.left(PAN * radius);
+    let right = middle.right(PAN * radius);
+    if is_chosen {
         sketch.circle(
             middle.up(0.06 * radius),
             0.38 * radius,
@@ -97,6 +105,7 @@ fn draw_pan(sketch: &mut Sketch, face: &Face, hook: Point, server: Option<usize>
     sketch.path(&Path::through([left, hook, right]), Style::line(WIRE, HAIRLINE));
     let pan = Path::at(left).bend_to(middle.down(0.2 * radius), right).close();
     sketch.path(&pan, Style::filled(colour).outlined(colour, THIN));
+
     let mut below = middle.down(0.12 * radius);
     if let Some(open) = server.map(|server| face.load(server)) {
         draw_heap(sketch, middle.up(HAIRLINE), 1.5 * PAN * radius, open, colour);
@@ -105,19 +114,23 @@ fn draw_pan(sketch: &mut Sketch, face: &Face, hook: Point, server: Option<usize>
             let text = Text::new(&format!("{number} open")).or(&number).small();
             let place = Place::at(below.down(TIGHT_LINE * em / 2.0))
                 .within(2.0 * ARM * radius - sketch.space.small);
-            sketch.label(if is_lit { text.bold() } else { text }, place);
+            sketch.label(if is_chosen { text.bold() } else { text }, place);
             below = below.down(TIGHT_LINE * em);
         }
     }
+
     let size = (0.27 * radius).max(LINE_HEIGHT * em).min(0.62 * radius);
-    // The die stands a little nearer to the middle, where the housing is higher.
+
+    // The die is drawn a little nearer to the middle, where a round housing is higher.
     let x = lerp(face.centre.x, middle.x, 0.86);
     draw_die(sketch, Point::new(x, below.y + 0.56 * size), size, server);
 }
 
-/// A triangular heap with a dot for each open request, which stands on the middle of its base.
+/// A triangular heap with a dot for each open request. `base` is the middle of its lower edge.
 fn draw_heap(sketch: &mut Sketch, base: Point, width: f32, count: u64, colour: Token) {
     const WIDEST_ROW: u64 = 12;
+
+    // The shortest bottom row whose triangle holds all dots.
     let bottom_row = (1..WIDEST_ROW).find(|row| row * (row + 1) / 2 >= count).unwrap_or(WIDEST_ROW);
     let step = width / bottom_row.max(3) as f32;
     let row = |level: u64| {

@@ -1,4 +1,5 @@
-//! The hash policies: a key becomes a number, which picks a cell of a table or a place on a ring.
+//! Shows the hash policies inside a balancer: a key, such as the user's address, becomes a number,
+//! which picks a cell of a table or a place on a ring.
 
 use super::Face;
 use crate::picture::lane::draw_chip;
@@ -10,15 +11,18 @@ use sketch::{Area, Em, Look, Path, Place, Point, Sketch, Style, Text, hue};
 /// A ring has hundreds of points for each server. It is drawn from this many samples.
 const RING_SAMPLES: u32 = 128;
 
+/// From top to bottom: the key, a funnel for the hash function, the hash, and an arrow to the
+/// chosen server in a row of all servers. In a low housing, the upper parts are left out.
 pub fn draw_table(sketch: &mut Sketch, face: &Face) {
     const SMALLEST_RADIUS_WITH_REMAINDERS: Em = Em(5.5);
     const LOWEST_WITH_KEY: Em = Em(2.0);
     const LOWEST_WITH_FUNNEL: Em = Em(5.4);
-    const WIDEST_FUNNEL: Em = Em(8.0);
+
     let Sketch { em, space, .. } = *sketch;
     let servers = face.servers();
     let area = face.area.moved(0.0, -space.small);
-    let (mut way, table) = area.split_bottom((area.h / 5.0).max(TIGHT_LINE * em).min(area.h / 2.0));
+    let (mut room, table) =
+        area.split_bottom((area.h / 5.0).max(TIGHT_LINE * em).min(area.h / 2.0));
     for server in 0..servers {
         let cell = table.column(server, servers);
         draw_chip(sketch, cell.narrowed_to(0.88 * cell.w), server, face.look_of(server));
@@ -29,33 +33,43 @@ pub fn draw_table(sketch: &mut Sketch, face: &Face) {
             );
         }
     }
+
     let Some(decision) = face.decision else {
-        return sketch.label(Text::soft("hash").optional(), Place::inside(way));
+        return sketch.label(Text::soft("hash").optional(), Place::inside(room));
     };
     let (key, hash) = face.balancer.key_and_hash(decision.user);
-    let has_funnel = way.h >= LOWEST_WITH_FUNNEL * em;
-    if way.h >= LOWEST_WITH_KEY * em {
-        draw_key(sketch, face, way.top_middle().down(space.small), &key);
-        way = way.split_top(space.small + PILL_HEIGHT * em / 2.0).1;
+    let has_funnel = room.h >= LOWEST_WITH_FUNNEL * em;
+    if room.h >= LOWEST_WITH_KEY * em {
+        draw_key(sketch, face, room.top_middle().down(space.small), &key);
+        room = room.split_top(space.small + PILL_HEIGHT * em / 2.0).1;
     }
     if has_funnel {
-        let (upper, rest) = way.split_top(way.h / 3.0);
-        let funnel =
-            upper.split_top(space.tiny).1.narrowed_to((0.7 * way.w).min(WIDEST_FUNNEL * em));
-        let outline = Path::in_area(funnel, &[(0.0, 0.0), (1.0, 0.0), (0.72, 1.0), (0.28, 1.0)]);
-        sketch.path(&outline.close(), Look::Plain.style());
-        sketch.label(Text::name("hash").small(), Place::inside(funnel));
-        // With weights, or without some server, the remainder is not simply the number of a cell.
-        let is_plain = hash as usize % servers == decision.server;
-        let number = hash.to_string();
-        let sum = format!("{hash} mod {servers} = {}", decision.server);
-        let line;
-        (line, way) = rest.split_top(LINE_HEIGHT * em + space.tiny);
-        let text = Text::new(if is_plain { &sum } else { &number }).or(&number).small();
-        sketch.label(text, Place::at(line.middle()).within(2.0 * face.radius - space.medium));
+        room = draw_funnel(sketch, face, room, hash, decision.server);
     }
     let cell = table.column(decision.server, servers).top_middle().up(space.tiny);
-    sketch.arrow(way.top_middle(), cell, Style::line(hue(decision.server), MEDIUM));
+    sketch.arrow(room.top_middle(), cell, Style::line(hue(decision.server), MEDIUM));
+}
+
+/// Draws the hash function as a funnel, with its result below. Returns the rest of `area`.
+fn draw_funnel(sketch: &mut Sketch, face: &Face, area: Area, hash: u32, server: usize) -> Area {
+    const WIDEST_FUNNEL: Em = Em(8.0);
+    let Sketch { em, space, .. } = *sketch;
+    let (upper, rest) = area.split_top(area.h / 3.0);
+    let (_, funnel) = upper.split_top(space.tiny);
+    let funnel = funnel.narrowed_to((0.7 * area.w).min(WIDEST_FUNNEL * em));
+    let outline = Path::in_area(funnel, &[(0.0, 0.0), (1.0, 0.0), (0.72, 1.0), (0.28, 1.0)]);
+    sketch.path(&outline.close(), Look::Plain.style());
+    sketch.label(Text::name("hash").small(), Place::inside(funnel));
+
+    // With weights, or without some server, the remainder is not simply the number of a cell.
+    let servers = face.servers();
+    let is_plain = hash as usize % servers == server;
+    let number = hash.to_string();
+    let sum = format!("{hash} mod {servers} = {server}");
+    let (line, rest) = rest.split_top(LINE_HEIGHT * em + space.tiny);
+    let text = Text::new(if is_plain { &sum } else { &number }).or(&number).small();
+    sketch.label(text, Place::at(line.middle()).within(2.0 * face.radius - space.medium));
+    rest
 }
 
 /// Draws what is hashed.
@@ -66,6 +80,7 @@ fn draw_key(sketch: &mut Sketch, face: &Face, at: Point, key: &str) {
     );
 }
 
+/// The ring of a consistent hash, coloured by server, with an arrow to the latest key's place.
 pub fn draw_ring(sketch: &mut Sketch, face: &Face) {
     /// The edges of the ring, as shares of the radius.
     const INNER: f32 = 0.72;
@@ -73,6 +88,8 @@ pub fn draw_ring(sketch: &mut Sketch, face: &Face) {
     const SMALLEST_RADIUS_WITH_KEY: Em = Em(4.0);
     let Face { centre, radius, .. } = *face;
     let owner = |sample: u32| face.balancer.ring_owner(sample * (u32::MAX / RING_SAMPLES));
+
+    // Neighbouring samples with the same owner form one arc.
     let mut start = 0.0;
     for sample in 0..RING_SAMPLES {
         let server = owner(sample);
@@ -89,6 +106,7 @@ pub fn draw_ring(sketch: &mut Sketch, face: &Face) {
         }
         start = end;
     }
+
     let Some(decision) = face.decision else { return };
     let (key, hash) = face.balancer.key_and_hash(decision.user);
     let size = (0.28 * radius).max(TIGHT_LINE * sketch.em).min(0.38 * radius);

@@ -1,4 +1,7 @@
-//! What a balancer shows inside its housing: the way in which it made its latest decision.
+//! A balancer's *face*: the drawing inside its housing that shows how it made its latest decision.
+//!
+//! Each family of policies has its own: a `wheel` for round robin, `dice` for random choices, a
+//! `tally` of the servers' loads, or a `hash`. A *chip* is a small square with a server's letter.
 
 mod dice;
 mod hash;
@@ -17,14 +20,15 @@ use sketch::{Area, Em, Look, Place, Point, Sketch, Style, Text, hue};
 /// How long a pointer or a beam moves after a decision.
 const SETTLES_IN: Micros = 110 * MS;
 
+/// What is needed to draw one balancer's face.
 struct Face<'a> {
     lane: &'a Lane<'a>,
     balancer: &'a Balancer,
     decision: Option<&'a Decision>,
     centre: Point,
-    /// The room for round things.
+    /// The room for round faces.
     radius: f32,
-    /// The room for angular things.
+    /// The room for rectangular faces.
     area: Area,
 }
 
@@ -44,13 +48,14 @@ impl Face<'_> {
     /// A server's load as the balancer saw it when it decided.
     fn load(&self, server: usize) -> u64 {
         self.decision
-            .and_then(|it| it.loads.get(server).copied())
+            .and_then(|decision| decision.loads.get(server).copied())
             .unwrap_or_else(|| self.balancer.load(server))
     }
 
     /// How far the movement after the latest decision has come, from 0 to 1.
     fn progress(&self) -> f32 {
-        self.decision.map_or(1.0, |it| ease(between(self.lane.now(), it.at, it.at + SETTLES_IN)))
+        let Some(decision) = self.decision else { return 1.0 };
+        ease(between(self.lane.now(), decision.at, decision.at + SETTLES_IN))
     }
 
     /// The point that is these multiples of the radius to the right of the centre, and below it.
@@ -59,51 +64,52 @@ impl Face<'_> {
     }
 }
 
-pub fn draw(sketch: &mut Sketch, lane: &Lane, gate: usize) {
+pub fn draw(sketch: &mut Sketch, lane: &Lane, balancer_id: usize) {
     let Sketch { em, space, .. } = *sketch;
-    let dial = lane.dial_of(gate);
+    let housing = lane.housing_of(balancer_id);
     let settings = &lane.pool.settings;
-    let centre = dial.area.middle();
-    let height = dial.area.h;
-    let area = if dial.is_disc() {
+    let centre = housing.area.middle();
+    let height = housing.area.h;
+    let area = if housing.is_disc() {
         Area::around(centre, height * 0.74, height * 0.64)
     } else {
         let timer_width = if lane.report_age().is_some() { 2.0 * (BADGE_RADIUS * em) } else { 0.0 };
-        dial.area.inset(space.small).split_left(timer_width).1
+        housing.area.inset(space.small).split_left(timer_width).1
     };
     if settings.keeps_connections() {
         // The connections that run through the housing are its face.
         let title = Text::soft("open connections").or("connections").optional();
         return sketch.label(title, Place::at(area.top_middle()).within(area.w));
     }
-    let balancer = &lane.pool.balancers[gate];
-    let decision = lane.decision(gate);
+    let balancer = &lane.pool.balancers[balancer_id];
+    let decision = lane.decision(balancer_id);
     // Scales are lower than they are wide, so a panel has room for larger ones than a disc of its
     // height.
-    let has_wide_scales = !dial.is_disc() && settings.policy.family() == Family::TwoDice;
-    let radius = (height * if has_wide_scales { 0.58 } else { 0.5 }).min(dial.area.w / 2.0);
+    let has_wide_scales = !housing.is_disc() && settings.policy.family() == Family::TwoDice;
+    let radius = (height * if has_wide_scales { 0.58 } else { 0.5 }).min(housing.area.w / 2.0);
     let face = Face { lane, balancer, decision, centre, radius, area };
-    match (decision.map(|it| (it.reason, it)), settings.policy.family()) {
-        (Some((Reason::Cookie, decision)), _) => draw_sticky(sketch, &face, decision),
-        (Some((Reason::Path, _)), _) => draw_path_rule(sketch, &face),
-        (_, Family::FewestOpen | Family::TwoDice)
-            if !dial.is_disc() && lane.report_age().is_some() =>
-        {
-            draw_pick(sketch, &face);
+
+    match decision {
+        Some(decision) if decision.reason == Reason::Cookie => draw_sticky(sketch, &face, decision),
+        Some(decision) if decision.reason == Reason::Path => draw_path_rule(sketch, &face),
+        _ => {
+            let is_cramped = !housing.is_disc() && lane.report_age().is_some();
+            draw_policy(sketch, &face, settings.policy.family(), is_cramped);
         }
-        (_, Family::Turns) => wheel::draw(sketch, &face),
-        (_, Family::OneDie) => dice::draw_one(sketch, &face),
-        (_, Family::TwoDice) => dice::draw_scales(sketch, &face),
-        (_, Family::HashTable) => hash::draw_table(sketch, &face),
-        (_, Family::HashRing) => hash::draw_ring(sketch, &face),
-        (
-            _,
-            family @ (Family::FewestOpen
-            | Family::FirstFree
-            | Family::Fastest
-            | Family::FewestBytes),
-        ) => {
-            tally::draw(sketch, &face, family);
+    }
+}
+
+/// `is_cramped` says that the face shares a low housing with the timer of the load reports.
+fn draw_policy(sketch: &mut Sketch, face: &Face, family: Family, is_cramped: bool) {
+    match family {
+        Family::FewestOpen | Family::TwoDice if is_cramped => draw_pick(sketch, face),
+        Family::Turns => wheel::draw(sketch, face),
+        Family::OneDie => dice::draw_one(sketch, face),
+        Family::TwoDice => dice::draw_scales(sketch, face),
+        Family::HashTable => hash::draw_table(sketch, face),
+        Family::HashRing => hash::draw_ring(sketch, face),
+        Family::FewestOpen | Family::FirstFree | Family::Fastest | Family::FewestBytes => {
+            tally::draw(sketch, face, family)
         }
     }
 }
@@ -142,7 +148,7 @@ fn draw_sticky(sketch: &mut Sketch, face: &Face, decision: &Decision) {
 
 /// A cookie that names a server.
 pub fn draw_cookie(sketch: &mut Sketch, centre: Point, radius: f32, server: usize) {
-    /// The turn of each crumb, and its share of the radius.
+    /// Each crumb's angle in turns, and its distance from the centre as a share of the radius.
     const CRUMBS: [(f32, f32); 7] = [
         (0.02, 0.74),
         (0.17, 0.68),
@@ -162,6 +168,7 @@ pub fn draw_cookie(sketch: &mut Sketch, centre: Point, radius: f32, server: usiz
     sketch.label(text, Place::inside(Area::of_disc(centre, radius)));
 }
 
+/// Shows that the request went to server A because of its path.
 fn draw_path_rule(sketch: &mut Sketch, face: &Face) {
     sketch.label(
         Text::name("/reports").shrinking(),

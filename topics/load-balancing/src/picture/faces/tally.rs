@@ -1,4 +1,6 @@
-//! The policies that compare all servers: a column for each, of which the chosen one is lit.
+//! Shows the policies that compare all servers, as a small bar chart inside the balancer. Each
+//! server has a column with its load (open requests, expected time or bytes) above a chip with its
+//! letter. The chosen server is highlighted.
 
 use super::Face;
 use crate::picture::lane::draw_chip;
@@ -31,9 +33,11 @@ pub fn draw(sketch: &mut Sketch, face: &Face, family: Family) {
     let chip_height =
         if has_letters { (0.8 * width).min(ICON * em).max(TIGHT_LINE * em) } else { THICK };
     let is_count = matches!(family, Family::FewestOpen | Family::FirstFree);
+    let value_width = if is_count { NARROWEST_WITH_COUNT } else { NARROWEST_WITH_TIME };
     let has_values = family != Family::FewestBytes
-        && width >= if is_count { NARROWEST_WITH_COUNT } else { NARROWEST_WITH_TIME } * em
+        && width >= value_width * em
         && area.h - chip_height >= LOWEST_WITH_VALUE * em;
+
     // A balancer's own counts are drawn as they are now, so that they agree with the servers beside
     // them.
     let is_live = is_count && face.lane.report_age().is_none();
@@ -46,21 +50,15 @@ pub fn draw(sketch: &mut Sketch, face: &Face, family: Family) {
         let is_used = face.balancer.uses(server);
         let (bar, chip) = column.split_bottom(chip_height);
         draw_chip(sketch, chip.narrowed_to(0.86 * width), server, face.look_of(server));
-        let room = bar
-            .split_top(if has_values { TIGHT_LINE * em } else { 0.0 })
-            .1
-            .split_bottom(space.tiny)
-            .0;
-        let filled = draw_column(
-            sketch,
-            room,
-            load,
-            top,
-            is_count,
-            if is_used { hue(server) } else { Token::Line },
-        );
+
+        let (_, room) = bar.split_top(if has_values { TIGHT_LINE * em } else { 0.0 });
+        let (room, _) = room.split_bottom(space.tiny);
+        let colour = if is_used { hue(server) } else { Token::Line };
+        let filled = draw_column(sketch, room, load, top, is_count, colour);
         if has_values && is_used {
-            let value = grouped(if is_count { load } else { (load + MS / 2) / MS } as i64);
+            // A time is shown in whole milliseconds.
+            let value = if is_count { load } else { (load + MS / 2) / MS };
+            let value = grouped(value as i64);
             let text = if is_chosen { Text::name(&value).small() } else { Text::soft(&value) };
             sketch.label(
                 text.optional(),
@@ -72,11 +70,12 @@ pub fn draw(sketch: &mut Sketch, face: &Face, family: Family) {
 
 /// What the columns measure.
 fn title(face: &Face, family: Family) -> Text {
-    let [long, short] = match family {
-        Family::Fastest => ["expected time, ms", "latency"],
-        Family::FewestBytes => ["recent bytes", "bytes"],
-        _ if face.lane.report_age().is_some() => ["open, as reported", "reported"],
-        _ => ["open requests", "open"],
+    let is_reported = face.lane.report_age().is_some();
+    let (long, short) = match (family, is_reported) {
+        (Family::Fastest, _) => ("expected time, ms", "latency"),
+        (Family::FewestBytes, _) => ("recent bytes", "bytes"),
+        (_, true) => ("open, as reported", "reported"),
+        (_, false) => ("open requests", "open"),
     };
     Text::soft(long).or(short)
 }

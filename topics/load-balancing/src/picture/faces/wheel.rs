@@ -1,5 +1,6 @@
-//! Round robin: a pointer that turns from server to server. A server's sector is as large as its
-//! weight.
+//! Shows round robin inside a balancer: a wheel with a sector for each server, and a pointer that
+//! turns from one to the next. A sector is as large as its server's weight. Angles are in turns, so
+//! 1.0 is a full circle.
 
 use super::Face;
 use crate::picture::lane::letter;
@@ -26,6 +27,8 @@ pub fn draw(sketch: &mut Sketch, face: &Face) {
         let outline =
             Path::default().arc(outer, start + gap, end - gap).arc(inner, end - gap, start + gap);
         sketch.path(&outline.close(), look.style());
+
+        // The server's letter, in the middle of its sector.
         let ring = radius * (INNER + OUTER) / 2.0;
         let room = (radius * (OUTER - INNER)).min((end - start) * std::f32::consts::TAU * ring);
         let text = Text::name(&letter(server))
@@ -34,6 +37,7 @@ pub fn draw(sketch: &mut Sketch, face: &Face) {
         let cell = Area::around(centre.on_circle(ring, (start + end) / 2.0), room, room);
         sketch.label(text.optional(), Place::inside(cell));
     }
+
     if radius >= SMALLEST_RADIUS_WITH_ARROWS * sketch.em {
         sketch.circle(centre, ARROWS * radius, Style::line(Token::Line, THIN));
         for turn in [0.0, 0.25, 0.5, 0.75] {
@@ -45,6 +49,7 @@ pub fn draw(sketch: &mut Sketch, face: &Face) {
             );
         }
     }
+
     let needle = Path::in_area(inner, &[(0.5, 0.0), (0.57, 0.5), (0.5, 0.62), (0.43, 0.5)]).close();
     sketch.path(&needle.rotated(centre, heading(face)), Style::filled(Token::Ink));
     let pin = Style::filled(Token::Card).outlined(Token::Ink, (radius * 0.025).max(HAIRLINE));
@@ -54,18 +59,20 @@ pub fn draw(sketch: &mut Sketch, face: &Face) {
 /// Where a server's sector begins and ends, in turns.
 fn sector(face: &Face, server: usize) -> Range<f32> {
     let weight_before =
-        |end: usize| (0..end).map(|it| face.lane.pool.weight_of(it)).sum::<u32>() as f32;
+        |end: usize| (0..end).map(|earlier| face.lane.pool.weight_of(earlier)).sum::<u32>() as f32;
     let total = weight_before(face.servers());
     weight_before(server) / total..weight_before(server + 1) / total
 }
 
-/// The pointer always turns clockwise.
+/// The pointer's angle. It always turns clockwise.
 fn heading(face: &Face) -> f32 {
     let Some(decision) = face.decision else { return 0.0 };
-    let [from, to] = [decision.server_before, decision.server].map(|server| {
+    let middle_of = |server| {
         let Range { start, end } = sector(face, server);
         (start + end) / 2.0
-    });
-    let way = if to < from { to + 1.0 - from } else { to - from };
-    from + way * face.progress()
+    };
+    let from = middle_of(decision.server_before);
+    let to = middle_of(decision.server);
+    let clockwise_distance = if to < from { to + 1.0 - from } else { to - from };
+    from + clockwise_distance * face.progress()
 }
