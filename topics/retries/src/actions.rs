@@ -11,11 +11,11 @@ use sim::time::{self, ms};
 const STALL_MS: u32 = 2_000;
 const LONGEST_STALL_MS: u32 = 10_000;
 
-/// The label and action of both a button and a handle in the picture.
-pub const TRIP: (&str, Action) = ("Open the breaker", Action::Trip);
+/// The label of `Action::Trip`, on its button and on the breaker in the picture.
+pub const TRIP_LABEL: &str = "Open the breaker";
 
-/// The button and handle that stall the servers. Stalls overlap, so it adds what is left of the
-/// present one.
+/// The button that stalls the servers. Stalls overlap instead of adding up, so it asks for what is
+/// left of the present one, too.
 pub fn stall(system: &System) -> ActionButton<Action> {
     let left_ms = (system.stalled_until.saturating_sub(system.now) / sim::MS) as u32;
     let label = if left_ms == 0 { "Stall for 2 s" } else { "Stall longer" };
@@ -26,19 +26,22 @@ impl Actions for Calls {
     const FEATURED_SERVER: Option<usize> = Some(0);
 
     fn act(&mut self, system: &mut System, action: &Action) -> Result<(), String> {
+        // `flow` has already applied any crash, restart or slowdown.
         let is_sound =
             system.stations.iter().all(|station| station.health == Health::Up && station.slow == 1);
         for (station, out_of_memory) in system.stations.iter().zip(&mut self.records.out_of_memory)
         {
-            out_of_memory.take_if(|_| station.health != Health::Down);
+            if station.health != Health::Down {
+                *out_of_memory = None;
+            }
         }
+
         let lasts = match *action {
             Action::Burst(_) => return Ok(()),
             Action::Trip => return self.trip(system),
             Action::Stall(length) => {
-                let lasts =
-                    ms(within(length, 100..=LONGEST_STALL_MS, "the length of a stall in ms")?
-                        .into());
+                let length = within(length, 100..=LONGEST_STALL_MS, "the length of a stall in ms")?;
+                let lasts = ms(length.into());
                 system.stall(lasts);
                 let who = if system.stations.len() == 1 {
                     "The server stalls"
@@ -53,6 +56,8 @@ impl Actions for Calls {
             // reports it.
             _ => system.stalled_until.saturating_sub(system.now).max(1),
         };
+
+        // While a server is still faulty, nobody knows when the fault will end.
         self.recovery = Recovery { fault_ends: is_sound.then_some(system.now + lasts), took: None };
         Ok(())
     }
@@ -61,10 +66,10 @@ impl Actions for Calls {
         // A burst is two seconds of work.
         let burst =
             Action::Burst(((2.0 * self.settings.capacity()) as u32).clamp(4, flow::LARGEST_BURST));
-        let mut offers = vec![stall(system), ActionButton::new("Send a burst", burst, 'r')];
+        let mut buttons = vec![stall(system), ActionButton::new("Send a burst", burst, 'r')];
         if self.breaker.is_some() {
-            offers.push(ActionButton::new(TRIP.0, TRIP.1, 'o'));
+            buttons.push(ActionButton::new(TRIP_LABEL, Action::Trip, 'o'));
         }
-        offers
+        buttons
     }
 }

@@ -1,18 +1,24 @@
-//! The life cycle of a call: circuit breaker, intermediate services, server, and the decision to
-//! retry.
+//! The simulation of one system: what happens to each attempt of a request.
+//!
+//! An attempt passes the circuit breaker and any intermediate services, and queues at a server. If
+//! it fails, the deepest service that has retries left retries it. After that the client may retry,
+//! if the retry budget allows, after a backoff. A client may also *hedge*: send a copy of a request
+//! that has no answer yet.
+//!
+//! Layer 0 is the clients, and the services are layers 1 and 2. The crate `flow` owns the clock and
+//! the queues, in `System`. It calls a server a *station*, and the breaker and the services
+//! *gates*.
 
 use crate::model::breaker::{Admission, Breaker, State};
+use crate::readouts::Invariant;
 use crate::records::{Charge, Followed, ItemResult, Pass, Records};
 use crate::recovery::Recovery;
 use crate::settings::{Action, Beside, BreakerKind, MOST_LAYERS, Resend, Routing, Settings};
 use explainer::Tone;
-use explainer::report::Claim;
+
 use flow::{Health, Outcome, Place, Request, RequestKind, Simulation, Station, System};
 use sim::{CowVec, MS, Micros, SECOND, decimal};
 use std::collections::VecDeque;
-
-pub const ONCE: Claim =
-    Claim::new("once", "No request takes effect twice", "A request took effect twice");
 
 pub const BREAKER: Place = Place::Gate(0);
 const LONGEST_WAIT: Micros = 10 * SECOND;
@@ -40,6 +46,7 @@ impl flow::Timer for Timer {
             Timer::Retry { layer } => layer as u8,
         }
     }
+
     fn from_id(id: u8) -> Option<Timer> {
         Some(if id == 0 { Timer::Hedge } else { Timer::Retry { layer: id.into() } })
     }
@@ -49,7 +56,9 @@ impl flow::Timer for Timer {
 /// per batch item.
 #[derive(Clone, Copy, Default, Hash)]
 struct Progress {
+    /// The items that have taken effect.
     applied: u16,
+    /// The items of which the client knows that they have taken effect.
     confirmed: u16,
     last_wait: Micros,
     /// `Some(is_trial)` while an attempt that the circuit breaker admitted is in flight.
@@ -61,7 +70,9 @@ struct Progress {
 #[derive(Clone, Default, Hash)]
 pub struct Counts {
     pub duplicates: usize,
+    /// How often the breaker has opened.
     pub trips: usize,
+    /// The most calls that have waited at the breaker at once.
     pub most_held: usize,
     /// The number of calls made by each layer. Index 0 is the clients; 1 and 2 are intermediate
     /// services.
@@ -79,7 +90,9 @@ pub struct Calls {
     pub recovery: Recovery,
     pub records: Records,
     logged_state: State,
+    /// Indexed by the request's id.
     progress: CowVec<Progress>,
+    /// What is left of the retry budget, in hundredths of a retry.
     credit: i64,
     next_server: usize,
 }
@@ -130,15 +143,12 @@ impl Simulation for Calls {
         if request.kind == RequestKind::First {
             self.credit = MOST_CREDIT.min(self.credit + self.settings.retry_budget.0 as i64);
             self.progress.entry(request.id as usize).client = self.records.clients.assign(&request);
-            if self
-                .records
-                .followed
-                .as_ref()
-                .is_none_or(|followed| followed.may_be_replaced(system.now))
-            {
+            let followed = self.records.followed.as_ref();
+            if followed.is_none_or(|followed| followed.may_be_replaced(system.now)) {
                 self.records.followed = Some(Followed::new(request));
             }
         }
+
         self.records.clients.send(self.client_of(&request), &request, system.now);
         if self.breaker.is_some() {
             system.hop(request, Place::Clients, BREAKER);
@@ -153,10 +163,11 @@ impl Simulation for Calls {
         if has_succeeded {
             if system.is_awaited(&request) {
                 self.record_end(system, &request, outcome, None);
-                self.report(system, &request, false);
+                self.report_to_breaker(system, &request, false);
             }
             return system.answer(request, outcome);
         }
+
         let is_too_late = system.honours_deadlines && request.is_abandoned(system.now);
         if !is_too_late && self.retry_in_service(system, request) {
             return;
@@ -170,7 +181,7 @@ impl Simulation for Calls {
         request: &Request,
         outcome: Outcome,
     ) -> Option<Micros> {
-        let was_admitted = self.report(system, request, true);
+        let was_admitted = self.report_to_breaker(system, request, true);
         let wait =
             if was_admitted { self.next_wait(system, request, request.retries) } else { None };
         self.record_end(system, request, outcome, wait);
@@ -183,7 +194,7 @@ impl Simulation for Calls {
             Timer::Hedge => {
                 if system.is_awaited(&request) && self.may_retry(system) {
                     if let Some(record) =
-                        self.records.clients.try_mut(self.client_of(&request), &request)
+                        self.records.clients.attempt_mut(self.client_of(&request), &request)
                     {
                         record.has_copy = true;
                     }
@@ -227,6 +238,7 @@ impl Calls {
         self.credit.max(0) as f32 / RETRY_COST as f32
     }
 
+    /// Asks the breaker about the held calls in order, until it makes one wait.
     fn admit(&mut self, system: &mut System) {
         while let Some(request) = self.held.pop_front() {
             if !system.is_awaited(&request) {
@@ -240,7 +252,7 @@ impl Calls {
                 Admission::Runs { is_trial } => {
                     self.progress.entry(request.id as usize).admitted = Some(is_trial);
                     if let Some(record) =
-                        self.records.clients.try_mut(self.client_of(&request), &request)
+                        self.records.clients.attempt_mut(self.client_of(&request), &request)
                     {
                         record.admitted = Some(system.now);
                         record.is_trial = is_trial;
@@ -312,6 +324,7 @@ impl Calls {
             system.hop(request, from, Place::Gate(layer + 1));
             return self.call(system, request, layer + 1);
         }
+
         let server = self.choose_server(system, request.user);
         self.next_server = server + 1;
         if let Some(followed) = self.records.followed_mut(&request) {
@@ -319,6 +332,7 @@ impl Calls {
         }
         system.submit(request, from, server);
         self.records.watch_servers(system);
+
         let fatal_length = self.settings.fatal_queue_length;
         if fatal_length > 0 && system.stations[server].queue.len() >= fatal_length {
             system.set_health(server, Health::Down);
@@ -362,7 +376,8 @@ impl Calls {
         let progress = self.progress.entry(request.id as usize);
         let bit = 1 << item;
         let was_applied = progress.applied & bit != 0;
-        if self.settings.resend == Resend::FailedItems && progress.confirmed & bit != 0 {
+        let was_confirmed = progress.confirmed & bit != 0;
+        if self.settings.resend == Resend::FailedItems && was_confirmed {
             return ItemResult::LeftOut;
         }
         if self.settings.idempotency_keys && was_applied {
@@ -371,6 +386,7 @@ impl Calls {
         if u64::from(system.random.below(100)) < self.settings.item_failure_rate.0 {
             return ItemResult::Failed;
         }
+
         progress.applied |= bit;
         if system.is_awaited(request) {
             progress.confirmed |= bit;
@@ -380,12 +396,13 @@ impl Calls {
             return ItemResult::Applied;
         }
         self.counts.duplicates += 1;
-        system.violate(ONCE, || {
+        system.violate(Invariant::Once, || {
             format!("Request {} is sent again, and takes effect a second time.", request.id)
         });
         ItemResult::AppliedAgain
     }
 
+    /// Records a server's answer for the picture, and counts work that was wasted or refused.
     fn record_answer(
         &mut self,
         system: &System,
@@ -397,9 +414,10 @@ impl Calls {
         if let Some(followed) = self.records.followed_mut(&request) {
             followed.answer(&request, !has_succeeded);
         }
-        if let Some(record) = self.records.clients.try_mut(self.client_of(&request), &request) {
+        if let Some(record) = self.records.clients.attempt_mut(self.client_of(&request), &request) {
             record.served = Some(system.now);
         }
+
         let discarded = match outcome {
             Outcome::Good if !system.is_awaited(&request) => &mut self.records.wasted,
             Outcome::Refused if self.is_skipped(system, &request) => &mut self.records.skipped,
@@ -409,15 +427,16 @@ impl Calls {
         discarded.add(system.now, request);
     }
 
-    /// Whether a server refused a try because of its deadline, and not because of a full queue.
+    /// Whether a server refused an attempt because of its deadline, and not because of a full
+    /// queue.
     fn is_skipped(&self, system: &System, request: &Request) -> bool {
         let has_just_come = request.deadline == system.now + system.client_timeout;
-        system.honours_deadlines
-            && request.deadline > 0
-            && !(has_just_come && self.settings.sheds_load())
+        let was_shed = has_just_come && self.settings.sheds_load();
+        system.honours_deadlines && request.deadline > 0 && !was_shed
     }
 
-    /// Records how a try has ended for its client, and how long the client waits before the next.
+    /// Records how an attempt has ended for its client, and how long the client waits before the
+    /// next.
     pub fn record_end(
         &mut self,
         system: &System,
@@ -427,7 +446,9 @@ impl Calls {
     ) {
         let retry_at = wait.map(|wait| system.now + wait);
         self.records.clients.end(self.client_of(request), request, (system.now, outcome), retry_at);
-        if let (Some(followed), None) = (self.records.followed_mut(request), wait) {
+        if wait.is_none()
+            && let Some(followed) = self.records.followed_mut(request)
+        {
             followed.ended = Some(system.now);
         }
     }
@@ -454,7 +475,12 @@ impl Calls {
 
     /// Reports an attempt's outcome to the circuit breaker. Returns `false` if the attempt was
     /// never admitted.
-    pub fn report(&mut self, system: &mut System, request: &Request, has_failed: bool) -> bool {
+    pub fn report_to_breaker(
+        &mut self,
+        system: &mut System,
+        request: &Request,
+        has_failed: bool,
+    ) -> bool {
         let Some(is_trial) = self.progress.entry(request.id as usize).admitted.take() else {
             return false;
         };

@@ -1,5 +1,15 @@
-//! The explainer on retries, timeouts and circuit breakers, built on the request simulation in
-//! `flow`.
+//! The explainer of retries, timeouts and circuit breakers: how retries can keep a system
+//! overloaded after a fault is over, and which defences prevent that.
+//!
+//! A *request* is what a client wants done, and an *attempt* is one sending of it. The crate `flow`
+//! supplies the requests, the servers' queues and the event loop, and `model` has the backoff
+//! formulas and the circuit breakers. Variants of the system can run on the same requests, each in
+//! its own *lane*. This crate adds:
+//!
+//! - `calls`: the simulation of one lane.
+//! - `recovery`: judges whether the system recovers after a fault.
+//! - `records`: the history that only the picture needs.
+//! - `picture`, `readouts`, `subjects`, `actions` and `settings`: what the user sees and does.
 
 mod actions;
 mod calls;

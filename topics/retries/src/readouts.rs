@@ -1,10 +1,20 @@
-//! The readouts.
+//! The checks, and the numbers that the page shows beside the picture.
 
-use crate::calls::{Calls, ONCE};
-use crate::recovery::RECOVERS;
+use crate::calls::Calls;
 use explainer::report::Claim;
 use explainer::{Ranked, Readout};
 use flow::{Health, Readouts, System};
+
+explainer::checks! {
+    pub enum Invariant {
+        Recovers = (
+            "recovers",
+            "The system recovers by itself within 10 s after a fault ends",
+            "The system had not recovered 10 s after the fault ended",
+        ),
+        Once = ("once", "No request takes effect twice", "A request took effect twice"),
+    }
+}
 
 impl Readouts for Calls {
     const RANKING: &'static [Ranked] = &[
@@ -16,7 +26,7 @@ impl Readouts for Calls {
         Ranked::neutral("good", "total successes"),
     ];
 
-    const CHECKS: &'static [Claim] = &[RECOVERS, ONCE];
+    const CHECKS: &'static [Claim] = Invariant::CLAIMS;
 
     fn readouts(&self, system: &System) -> Vec<Readout> {
         let received: usize = system.stations.iter().map(|station| station.received).sum();

@@ -1,16 +1,12 @@
 //! Watches whether the system recovers by itself after a fault.
 
-use explainer::report::Claim;
+use crate::readouts::Invariant;
 use explainer::{Tone, grouped};
 use flow::{System, TICK};
 use sim::time::label;
 use sim::{Micros, SECOND};
 
-pub const RECOVERS: Claim = Claim::new(
-    "recovers",
-    "The system recovers by itself within 10 s after a fault ends",
-    "The system had not recovered 10 s after the fault ended",
-);
+/// How soon after the end of a fault the system must have recovered.
 const RECOVERY_TIME: Micros = 10 * SECOND;
 
 #[derive(Clone, Copy, Default, Hash)]
@@ -45,11 +41,13 @@ impl Recovery {
             system.log_event(Tone::Plain, "The fault is over.", &text);
             return;
         }
+
         let (good, bad) = recent_attempts(system, 1);
         let is_idle = good + bad == 0 && queued == 0;
         if self.took.is_some() || is_idle {
             return;
         }
+
         let is_time_up = since / TICK == RECOVERY_TIME / TICK;
         if good >= 9 * bad && queued <= good as usize {
             self.took = Some(since);
@@ -58,7 +56,7 @@ impl Recovery {
         } else if is_time_up {
             let why = "The fault has been over for 10 s, and attempts still fail or pile up.";
             system.log_event(Tone::Bad, "The system has not recovered.", why);
-            system.violate(RECOVERS, || why.into());
+            system.violate(Invariant::Recovers, || why.into());
         }
     }
 }

@@ -1,4 +1,5 @@
-//! The things that the reader can follow, and the picture in words.
+//! The names and states of the clients, the breaker, the services and the servers, for tooltips and
+//! screen readers.
 
 use crate::calls::{BREAKER, Calls};
 use crate::picture::{breaker, clients};
@@ -9,25 +10,25 @@ use sim::MS;
 impl Subjects for Calls {
     fn subjects(&self, system: &System) -> Vec<SubjectInfo> {
         let waiting = format!("{} waiting", number(clients::waiting(system)));
-        let mut things = vec![SubjectInfo::new(Place::Clients, "Clients", &waiting)];
+        let mut subjects = vec![SubjectInfo::new(Place::Clients, "Clients", &waiting)];
         if let Some(state) = self.breaker.as_ref().map(|breaker| breaker.state(system.now / MS)) {
             let (word, hue) = breaker::describe(state);
-            things
+            subjects
                 .push(SubjectInfo { hue: Some(hue), ..SubjectInfo::new(BREAKER, "Breaker", word) });
         }
         for layer in 1..self.settings.layers {
             let received = count(self.counts.calls[layer - 1] as usize, "call");
-            things.push(SubjectInfo::new(
+            subjects.push(SubjectInfo::new(
                 Place::Gate(layer),
                 &format!("Service {layer}"),
                 &received,
             ));
         }
         let servers = system.stations.iter().enumerate();
-        things.extend(servers.map(|(index, station)| {
+        subjects.extend(servers.map(|(index, station)| {
             SubjectInfo::station(system, index, &count(station.received, "call"))
         }));
-        things
+        subjects
     }
 
     fn lane_name(&self) -> String {

@@ -1,4 +1,4 @@
-//! The lessons are short, and what they tell the reader to try has the result that they promise.
+//! Checks that the changes which the lessons suggest have the results that the lessons promise.
 
 use super::runs::value_of;
 use retries::ENTRY;
@@ -7,6 +7,8 @@ use retries::ENTRY;
 fn tried(slug: &str, number: usize, setting: &str, readout: &str) -> f64 {
     let lesson = (ENTRY.lessons)().iter().find(|lesson| lesson.slug == slug).expect("a lesson");
     let step = &lesson.steps[number - 1];
+
+    // The step's link, without the changed setting and without its time.
     let replaced = [setting.split('=').next(), Some("t")];
     let kept: Vec<_> =
         step.state.split('&').filter(|part| !replaced.contains(&part.split('=').next())).collect();
@@ -15,6 +17,7 @@ fn tried(slug: &str, number: usize, setting: &str, readout: &str) -> f64 {
 
 #[test]
 fn controls_do_what_the_lessons_promise() {
+    // The lesson, its step, the changed setting, a readout, and the range in which that must end.
     let promises = [
         ("again", 1, "retries=1", "good", 0.0..=0.0),
         ("again", 1, "retries=2", "good", 1.0..=1.0),

@@ -11,6 +11,7 @@ use testkit::Json;
 
 #[test]
 fn waits_have_the_recorded_ranges_and_means() {
+    const DRAWS: u32 = 2_500;
     let mut random = stream(1, "test");
     let vectors = vectors("traffic/backoff");
     for vector in &vectors {
@@ -28,8 +29,12 @@ fn waits_have_the_recorded_ranges_and_means() {
         ] {
             let [min, max, mean, sd] =
                 ["min", "max", "mean", "sd"].map(|key| vector[name].f64(key) * 1e6);
-            let waits: Vec<f64> = (0..2_500).map(|_| draw(kind)).collect();
+            let waits: Vec<f64> = (0..DRAWS).map(|_| draw(kind)).collect();
             assert!(waits.iter().all(|wait| (min..=max).contains(wait)), "{name} {vector}");
+
+            let found_mean = waits.iter().sum::<f64>() / f64::from(DRAWS);
+            let standard_error = sd / f64::from(DRAWS).sqrt();
+            assert!((found_mean - mean).abs() <= 4.0 * standard_error, "{name} {vector}");
             assert!(
                 (waits.iter().sum::<f64>() / 2_500.0 - mean).abs() <= 4.0 * sd / 50.0,
                 "{name} {vector}"
@@ -38,6 +43,8 @@ fn waits_have_the_recorded_ranges_and_means() {
     }
 }
 
+/// Translates a library's own options, as recorded, into the model's. cockatiel has three kinds of
+/// breaker: consecutive, count, and sampling over time.
 fn config(library: Library, recorded: &Value) -> Config {
     let rate = |percent: f64, volume: f64, buckets: f64, ms: f64| Trip::Rate {
         percent: percent.round() as u32,
@@ -87,6 +94,8 @@ fn config(library: Library, recorded: &Value) -> Config {
 /// In-flight calls by id: the start time, and whether the call is a half-open breaker's trial call.
 type Running = BTreeMap<u64, (u64, bool)>;
 
+/// Makes the call in `row`, and returns its outcome in the words of the recording. A call with an
+/// id keeps running, and one without ends at once.
 fn call(breaker: &mut Breaker, running: &mut Running, now: u64, row: &Value) -> &'static str {
     match (breaker.call(now), row[2].as_u64()) {
         (Admission::Refused, _) => return "refused",
@@ -95,6 +104,56 @@ fn call(breaker: &mut Breaker, running: &mut Running, now: u64, row: &Value) -> 
         (Admission::Runs { is_trial }, None) => breaker.end(now, is_trial, row[1] == "fail"),
     }
     "let through"
+}
+
+/// Plays a recorded trace through the model. Each row has the time in ms, an event, and what the
+/// library did. The event is a call, the "end" of a running call, or just a "look" at the state.
+fn replay_trace(library: Library, vector: &Value, place: &str) {
+    let mut breaker = Breaker::new(config(library, &vector["config"]));
+    let mut running = Running::new();
+    let mut held = Vec::new();
+    let timeout = vector["config"]["timeout"].as_u64().unwrap_or(u64::MAX);
+
+    for row in vector.list("rows") {
+        let now = row.u64(0);
+        let cells = row.items();
+        let timed_out = running.extract_if(.., |_, (began, _)| now - *began >= timeout);
+        for (_, (began, is_trial)) in timed_out {
+            breaker.end(began + timeout, is_trial, true);
+        }
+
+        if row[1] == "end" {
+            if let Some((_, is_trial)) = running.remove(&row.u64(2)) {
+                breaker.end(now, is_trial, row[3] == "fail");
+            }
+            // The row lists the held calls that this end has released, with their outcomes.
+            let mut released = cells[cells.len() - 1]["late"].as_array().into_iter().flatten();
+            held.retain(|waiting| {
+                let outcome = call(&mut breaker, &mut running, now, waiting);
+                let still_waits = outcome == "waiting";
+                if !still_waits {
+                    assert!(
+                        released.next().is_some_and(|call| call[1] == outcome),
+                        "{place} {row}"
+                    );
+                }
+                still_waits
+            });
+        } else if row[1] != "look" {
+            let outcome = call(&mut breaker, &mut running, now, row);
+            assert!(cells.iter().any(|cell| cell == outcome), "{place} {row}: {outcome}");
+            if outcome == "waiting" {
+                held.push(row.clone());
+            }
+        }
+
+        let state = match breaker.state(now) {
+            State::Closed => "closed",
+            State::Open => "open",
+            State::HalfOpen => "half-open",
+        };
+        assert!(cells.iter().any(|cell| cell == state), "{place} {row}: {state}");
+    }
 }
 
 #[test]
@@ -121,47 +180,7 @@ fn breakers_repeat_the_traces_of_their_libraries() {
     ] {
         let vectors = vectors(&format!("traffic/breaker_{name}"));
         for (line, vector) in vectors.iter().enumerate() {
-            let mut breaker = Breaker::new(config(library, &vector["config"]));
-            let mut running = Running::new();
-            let mut held = Vec::new();
-            let timeout = vector["config"]["timeout"].as_u64().unwrap_or(u64::MAX);
-            for row in vector.list("rows") {
-                let now = row.u64(0);
-                let cells = row.items();
-                for (_, (began, is_trial)) in
-                    running.extract_if(.., |_, (began, _)| now - *began >= timeout)
-                {
-                    breaker.end(began + timeout, is_trial, true);
-                }
-                if row[1] == "end" {
-                    let ended = running.remove(&row.u64(2));
-                    ended
-                        .into_iter()
-                        .for_each(|(_, is_trial)| breaker.end(now, is_trial, row[3] == "fail"));
-                    let mut late = cells[cells.len() - 1]["late"].as_array().into_iter().flatten();
-                    held.retain(|waiting| {
-                        let outcome = call(&mut breaker, &mut running, now, waiting);
-                        assert!(
-                            outcome == "waiting" || late.next().is_some_and(|it| it[1] == outcome),
-                            "{name} {line} {row}"
-                        );
-                        outcome == "waiting"
-                    });
-                } else if row[1] != "look" {
-                    let outcome = call(&mut breaker, &mut running, now, row);
-                    assert!(
-                        cells.iter().any(|cell| cell == outcome),
-                        "{name} {line} {row}: {outcome}"
-                    );
-                    held.extend((outcome == "waiting").then(|| row.clone()));
-                }
-                let state = match breaker.state(now) {
-                    State::Closed => "closed",
-                    State::Open => "open",
-                    State::HalfOpen => "half-open",
-                };
-                assert!(cells.iter().any(|cell| cell == state), "{name} {line} {row}: {state}");
-            }
+            replay_trace(library, vector, &format!("{name} {line}"));
         }
         agrees(what, vectors.len());
     }

@@ -1,4 +1,6 @@
-//! What the picture shows at the decisive moments of the lessons, and in the first view.
+//! Checks what the picture shows at the decisive moments of the lessons, and in the opening
+//! scenario. A run is given as a link: `do=2s:stall(2000)&t=14` stalls the server for 2,000 ms
+//! after 2 s, and stops at 14 s.
 
 use draw::scene::{Scene, Shape, Token};
 use explainer::{Parts, Player, View, handout};
@@ -20,11 +22,12 @@ fn words(scene: &Scene) -> String {
         Shape::Text { text, .. } => Some(text.to_string()),
         _ => None,
     });
-    texts.into_iter().collect::<Vec<_>>().join(" ")
+    texts.collect::<Vec<_>>().join(" ")
 }
 
 #[test]
 fn the_last_frame_of_a_step_proves_its_text() {
+    // The lesson, its step, and phrases that its last frame must show.
     let proofs: [(&str, usize, &[&str]); 15] = [
         ("storm", 1, &["14 attempts", "successes"]),
         ("storm", 2, &["326 abandoned", "Wasted work"]),
@@ -76,7 +79,7 @@ fn the_chart_of_a_storm_compares_load_and_capacity() {
 }
 
 #[test]
-fn each_abandoned_try_in_a_storm_has_a_grey_dot() {
+fn each_abandoned_attempt_in_a_storm_has_a_grey_dot() {
     let grey_dots = |seconds: u32| {
         let mut player =
             open(&REGISTRATION, &format!("arrivals=steady&do=2s:stall(2000)&t={seconds}")).0;
@@ -104,7 +107,7 @@ fn the_first_view_opens_on_the_cause_of_its_storm() {
     assert_eq!(player.events().last().expect("a caption").head, "The server stalls for 3 s.");
     assert!(words(&scene(&mut *player, &[], DESK)).contains("The server is stalled"));
     let has_recovered = |player: &dyn Player| {
-        player.all_events().iter().any(|it| it.head == "The system has recovered.")
+        player.all_events().iter().any(|event| event.head == "The system has recovered.")
     };
     assert!(!has_recovered(&*player));
     assert!(has_recovered(&*open(&REGISTRATION, &format!("breaker=opossum&{query}")).0));
@@ -147,7 +150,7 @@ fn a_breaker_that_is_opened_by_hand_closes_after_a_trial() {
 }
 
 #[test]
-fn every_part_stays_in_every_room() {
+fn every_combination_of_parts_is_legible_at_every_size() {
     let runs = [
         "t=0",
         "rate=1&breaker=opossum&do=2s:stall(3000);3s:burst(100)&t=6",
@@ -156,6 +159,8 @@ fn every_part_stays_in_every_room() {
         "shed=3&memory=2&deadlines=on&hedge=100&servers=2&backoff=full&beside=bare&do=1s:\
          stall(2000)&t=4",
     ];
+
+    // Width, height and text size.
     let rooms =
         [(320.0, 240.0, 14.0), (390.0, 282.0, 14.0), (838.0, 293.0, 14.0), (830.0, 540.0, 20.0)];
     for query in runs {
@@ -183,7 +188,7 @@ fn a_fault_during_a_stall_is_shown() {
 }
 
 #[test]
-fn a_crash_or_a_restart_during_a_stall_is_told_as_it_is() {
+fn a_crash_during_a_stall_is_shown_and_a_restart_does_not_end_the_stall() {
     let (mut crashed, _) = open(&REGISTRATION, "rate=1&do=1s:stall(8000);2s:crash(1)&t=6");
     assert!(words(&scene(&mut *crashed, &[], DESK)).contains("The server is down"));
     let (restarted, _) =

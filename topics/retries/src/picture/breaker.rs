@@ -1,11 +1,15 @@
-//! The circuit breaker: a switch in the wire, the window of outcomes that lifts it, and its three
-//! states.
+//! Draws the circuit breaker as an electrical switch in the wire, whose lever lifts when the
+//! breaker opens. Below it is the *window*: the recent outcomes by which it decides. With enough
+//! room, a diagram of its three states follows.
+//!
+//! Angles are in turns, clockwise from the top.
 
 use super::{Extra, Lane};
-use crate::actions::TRIP;
+use crate::actions::TRIP_LABEL;
 use crate::calls::BREAKER;
 use crate::model::breaker::{Breaker, State, Trip};
 use crate::records::LATEST_KEPT;
+use crate::settings::Action;
 use draw::motion::{between, ease, lerp};
 use draw::scene::{Ink, Token};
 use explainer::words::{count, duration, number};
@@ -68,11 +72,12 @@ pub fn draw(sketch: &mut Sketch, area: Area, y: f32, lane: Lane) -> Option<Point
         return Some(draw_large(sketch, below, pull, lane, breaker));
     }
     draw_small(sketch, below, lane, breaker);
-    // The note stands above several lanes, and under a single one.
+
+    // The note is above several lanes, and under a single one.
     Some(panel.point(0.85, if lane.is_alone() { 1.0 } else { 0.0 }))
 }
 
-/// The state in a word, over the window and the tries that were turned away.
+/// The state in a word, over the window and the attempts that were turned away.
 fn draw_small(sketch: &mut Sketch, area: Area, lane: Lane, breaker: &Breaker) {
     let line = sketch.lines(1);
     let window = Track::content(LOWEST_WINDOW * sketch.em, LINE_HEIGHT * sketch.em).optional();
@@ -85,7 +90,8 @@ fn draw_small(sketch: &mut Sketch, area: Area, lane: Lane, breaker: &Breaker) {
     }
 }
 
-/// The window hangs on the lever at `pull`, over the three states. Returns where a note may point.
+/// Draws the window and the three states. A dashed line connects the window to the lever at `pull`.
+/// Returns where a note may point.
 fn draw_large(
     sketch: &mut Sketch,
     area: Area,
@@ -111,7 +117,8 @@ fn draw_large(
         sketch.label(Text::tag(&words, Look::Tinted(hue)), Place::left_in(rest));
     }
     draw_window(sketch, window.padded(space.small, 0.0), sum, lane, breaker);
-    // The chart of the load tells when the breaker was open, so the states go without their rules.
+
+    // With the chart of the load, which shows when the breaker was open, the simple form is enough.
     if states.h >= LOWEST_TRIANGLE * em && !lane.shows(Extra::Load) {
         draw_states(sketch, states, lane, breaker);
     } else {
@@ -120,11 +127,14 @@ fn draw_large(
     states.right_middle().right(space.small)
 }
 
-/// A lever on the lower edge of an area. Returns the point at which the window pulls it.
+/// Draws the lever on the lower edge of an area. Returns the point at which the window is attached
+/// to it.
 fn draw_switch(sketch: &mut Sketch, area: Area, lane: Lane, state: State) -> Point {
     /// The lever's length at most, as a share of the width and as a multiple of the height.
     const SHARE_OF_WIDTH: f32 = 0.56;
     const MULTIPLE_OF_HEIGHT: f32 = 1.8;
+
+    // The lever swings from the previous state to the present one.
     let mut changes = lane.calls.records.breaker_states.iter().rev();
     let since = changes.next().map_or(0, |(at, _)| *at);
     let before = changes.next().map_or(State::Closed, |(_, state)| *state);
@@ -145,31 +155,40 @@ fn draw_switch(sketch: &mut Sketch, area: Area, lane: Lane, state: State) -> Poi
     for end in [hinge, contact] {
         sketch.circle(end, knob, Style::filled(Token::Card).outlined(Token::Ink, knob / 3.0));
     }
-    sketch.handle(swing.bottom_part(swing.w / 2.0).moved(0.0, knob), TRIP.0, &TRIP.1);
+    sketch.handle(swing.bottom_part(swing.w / 2.0).moved(0.0, knob), TRIP_LABEL, &Action::Trip);
     hinge.along(tip, 0.85)
 }
 
-/// The tries that the breaker holds, or those that it has refused.
+/// A label and its colour for the attempts that the breaker holds, or else for those that it has
+/// refused.
 fn turned_away(lane: Lane) -> Option<(String, Token)> {
     let blocked = &lane.calls.records.blocked;
     let is_recent = blocked.is_recent(lane.now());
-    let label = blocked.latest.back().and_then(|request| lane.label(request)).filter(|_| is_recent);
-    Some(match lane.calls.held.len() {
-        0 if blocked.count == 0 => return None,
-        0 => (
-            label.unwrap_or(number(blocked.count)) + " refused",
-            if is_recent { Token::Red } else { Token::Soft },
-        ),
-        held => (format!("holds {}", number(held)), Token::Orange),
-    })
+    let held = lane.calls.held.len();
+    if held > 0 {
+        return Some((format!("holds {}", number(held)), Token::Orange));
+    }
+    if blocked.count == 0 {
+        return None;
+    }
+
+    // A fresh refusal names its attempt, if that has a label. Otherwise the refusals are counted.
+    let label = if is_recent {
+        blocked.latest.back().and_then(|request| lane.label(request))
+    } else {
+        None
+    };
+    let colour = if is_recent { Token::Red } else { Token::Soft };
+    Some((label.unwrap_or(number(blocked.count)) + " refused", colour))
 }
 
-/// The breaker's count and its rule are written out once there is something to count.
+/// Whether anything has failed yet. Until then, the breaker's count and its rule are not written
+/// out.
 fn has_seen_failure(lane: Lane) -> bool {
     lane.system.stats.total.failed + lane.system.stats.total.refused > 0
 }
 
-/// The outcomes that the breaker counts, and in `sum` their sum in words.
+/// Draws the outcomes that the breaker counts in `frame`, and a summary in words in `sum`.
 fn draw_window(sketch: &mut Sketch, frame: Area, sum: Area, lane: Lane, breaker: &Breaker) {
     if frame.is_empty() {
         return;
@@ -183,14 +202,8 @@ fn draw_window(sketch: &mut Sketch, frame: Area, sum: Area, lane: Lane, breaker:
     let text = match breaker.trip() {
         Trip::InARow(_) => {
             draw_latest(sketch, inside, lane);
-            let shown = lane
-                .calls
-                .records
-                .breaker_failures
-                .iter()
-                .rev()
-                .take_while(|has_failed| **has_failed)
-                .count();
+            let newest_first = lane.calls.records.breaker_failures.iter().rev();
+            let shown = newest_first.take_while(|has_failed| **has_failed).count();
             let is_open = breaker.state(lane.now() / MS) == State::Open;
             let failures = if is_open { shown } else { breaker.failures_in_a_row() as usize };
             if failures == 0 {
@@ -240,6 +253,7 @@ fn draw_share(sketch: &mut Sketch, area: Area, calls: usize, failures: usize, pe
             Style::line(Token::Ink, THIN),
         );
     }
+
     let place = |index: usize| grid.cell(index).middle();
     let arm = (grid.cell(0).w / 4.0).min(MARK_ARM * sketch.em);
     let crosses =
@@ -253,7 +267,7 @@ fn name_of(state: State, is_current: bool) -> Text {
     if is_current { Text::name(word).small().ink(hue) } else { Text::soft(word) }
 }
 
-/// The three states as a triangle, with the ways between them.
+/// The three states as a triangle, with the transitions between them.
 fn draw_states(sketch: &mut Sketch, area: Area, lane: Lane, breaker: &Breaker) {
     const LARGEST_DISC: Em = Em(3.2);
     const LONGEST_WAY: Em = Em(4.0);
@@ -263,6 +277,7 @@ fn draw_states(sketch: &mut Sketch, area: Area, lane: Lane, breaker: &Breaker) {
     let tracks =
         [sketch.lines(1), disc, Track::share(1.0).at_most(LONGEST_WAY * em), disc, sketch.lines(1)];
     let [_, upper, ways, lower, _] = area.rows(space.small, tracks);
+
     let radius = upper.h / 2.0;
     let closed = upper.point(0.16, 0.5);
     let open = upper.point(0.84, 0.5);
@@ -284,6 +299,8 @@ fn draw_states(sketch: &mut Sketch, area: Area, lane: Lane, breaker: &Breaker) {
             Token::Red,
         );
     }
+
+    // The transitions. The two between open and half-open are moved apart.
     let apart = space.small;
     for (from, to, shift) in [
         (closed, open, 0.0),
@@ -306,7 +323,8 @@ fn draw_states(sketch: &mut Sketch, area: Area, lane: Lane, breaker: &Breaker) {
             Place::above(upper.middle()).within(open.x - closed.x - 2.0 * radius),
         );
     }
-    // The ways back are named once they matter.
+
+    // The transitions back to closed are labelled once the breaker has opened.
     if lane.calls.counts.trips > 0 {
         let wait = format!("after {}", duration((reopens - opened) * MS));
         sketch.label(Text::soft(&wait), Place::ending_at(lower.top_right().down(space.small)));
@@ -334,6 +352,7 @@ fn draw_states_in_row(sketch: &mut Sketch, area: Area, current: State) {
         draw_state(sketch, column.middle(), row.h / 2.0, state, state == current);
         sketch.label(name_of(state, state == current), Place::inside(column.in_row(names)));
     }
+
     let [closed, open, half_open] =
         columns.map(|column| Area::of_disc(column.middle(), row.h / 2.0 + space.tiny));
     let style = Style::line(WIRE, THIN);

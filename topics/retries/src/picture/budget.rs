@@ -1,7 +1,8 @@
-//! The retry budget: a jar of coins, of which each retry takes one.
+//! Draws the retry budget as a jar of coins on the wire. Each retry takes a coin, and new requests
+//! slowly fill them up again.
 
 use super::Lane;
-use super::tries::RETRY;
+use super::attempts::RETRY;
 use crate::calls::MOST_SAVED;
 use draw::scene::Token;
 use explainer::words::number;
@@ -22,6 +23,7 @@ pub fn draw(sketch: &mut Sketch, column: Area, y: f32, lane: Lane) -> Option<Poi
     let is_tall = column.h >= 3.0 * (REACH * sketch.em);
     let (above, below) = column.split_top(y - column.y);
     let area = above.bottom_part(REACH * sketch.em).union(below.top_part(REACH * sketch.em));
+
     let line = sketch.lines(1);
     let jar = Track::rest().at_least(LOWEST_JAR * sketch.em);
     let [title, upper, jar, lower] =
@@ -50,6 +52,7 @@ fn draw_jar(sketch: &mut Sketch, jar: Area, coins: f32) {
     sketch.path(&Path::rounded(&corners, CARD_CORNER * sketch.em), glass);
     let places = jar.inset(sketch.space.small).packed(MOST_SAVED, 1.0, sketch.space.tiny);
     for coin in 0..MOST_SAVED {
+        // The jar fills from the bottom.
         let place = places.cell(places.columns * places.rows - 1 - coin);
         let radius = place.shorter_side() / 2.0;
         let earned = (coins - coin as f32).min(1.0);

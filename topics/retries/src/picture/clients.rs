@@ -1,8 +1,12 @@
-//! The clients: a crowd, or a few with names, each in a ring that drains until its timeout.
+//! Draws the clients at the left of the picture.
+//!
+//! With little traffic, a few clients have names. Each is a disc in a ring that drains until its
+//! timeout, with its attempts marked along its wire. With more traffic they are a *crowd* of small
+//! icons, coloured by what they are doing.
 
-use super::tries::{FIRST_TRY, RETRY, client_hue, initial};
+use super::attempts::{FIRST_ATTEMPT, RETRY, client_hue, initial};
 use super::{Extra, Lane};
-use crate::records::{Client, MOST_CLIENTS, NAMES, Story};
+use crate::records::{Client, MOST_CLIENTS, NAMES, RequestHistory};
 use draw::motion::between;
 use draw::scene::{Ink, Token};
 use explainer::words::{duration, number, seconds};
@@ -31,16 +35,18 @@ enum Activity {
 }
 
 fn activity(client: &Client, lane: Lane) -> Activity {
-    let Some(story) = client.stories.back() else { return Activity::Idle };
+    let Some(history) = client.histories.back() else { return Activity::Idle };
     // Without a timeout, the ring shows the time until a hedge.
     let timeout = if lane.system.client_timeout > 0 {
         lane.system.client_timeout
     } else {
         lane.calls.settings.hedge_after.micros()
     };
-    match (story.end(), story.retry_at, story.tries.last()) {
-        // Results stay if no traffic follows them.
-        _ if client.is_idle(lane.now()) && !lane.is_manual() => Activity::Idle,
+    // A result stays in view if no automatic traffic follows it.
+    if client.is_idle(lane.now()) && !lane.is_manual() {
+        return Activity::Idle;
+    }
+    match (history.end(), history.retry_at, history.attempts.last()) {
         (Some((_, Outcome::Good)), ..) => Activity::Succeeded,
         (Some(_), ..) => Activity::GaveUp,
         // A retry without backoff follows in the next microsecond.
@@ -55,16 +61,18 @@ fn activity(client: &Client, lane: Lane) -> Activity {
 
 /// Draws the clients, and their wires to `outlet` at the right edge of the area.
 pub fn draw(sketch: &mut Sketch, area: Area, outlet: Point, lane: Lane) {
-    /// The heading gives way where the clients would be lower than this.
+    /// The heading is left out if the clients would be lower than this.
     const LOWEST_BODY: Em = Em(8.0);
     const LOWEST_CROWD: Em = Em(10.5);
     const LOWEST_SINGLE_CLIENT: Em = Em(4.0);
     let is_one = lane.is_manual() && lane.calls.records.clients.all().len() == 1;
     let timeout = lane.calls.settings.timeout;
-    let lowest = match lane.has_names() {
-        _ if is_one => LOWEST_SINGLE_CLIENT,
-        true => LOWEST_BODY,
-        false => LOWEST_CROWD,
+    let lowest = if is_one {
+        LOWEST_SINGLE_CLIENT
+    } else if lane.has_names() {
+        LOWEST_BODY
+    } else {
+        LOWEST_CROWD
     };
     // Under the heading of a lane, a crowd is named by its count alone.
     let line = sketch.lines(1).optional().only_if(lane.is_alone() || lane.has_names());
@@ -94,15 +102,16 @@ pub fn draw(sketch: &mut Sketch, area: Area, outlet: Point, lane: Lane) {
 
 fn draw_named(sketch: &mut Sketch, area: Area, outlet: Point, lane: Lane) {
     const LARGEST_RING: Em = Em(4.0);
-    /// The count of further clients gives way where a client's row would be lower than this.
+    /// The count of further clients is left out if a client's row would be lower than this.
     const LOW_ROW: Em = Em(2.6);
     let Sketch { em, space, .. } = *sketch;
     let clients = lane.calls.records.clients.all();
     let count = if lane.is_manual() { clients.len().clamp(1, NAMES.len()) } else { NAMES.len() };
     let foot = sketch.lines(1).optional().only_if(count == NAMES.len());
     let [area, foot] = area.rows(0.0, [Track::rest().at_least(LOW_ROW * em * count as f32), foot]);
+
     let is_busy =
-        |client: &&Client| client.stories.back().is_some_and(|story| story.end().is_none());
+        |client: &&Client| client.histories.back().is_some_and(|history| history.end().is_none());
     let others =
         waiting(lane.system).saturating_sub(clients.iter().take(count).filter(is_busy).count());
     if others > 0 {
@@ -121,21 +130,24 @@ fn draw_named(sketch: &mut Sketch, area: Area, outlet: Point, lane: Lane) {
         } else {
             area.row(index, count)
         };
-        let (seat, rest) = area.in_row(row).split_left(ring);
-        let start = seat.right_middle();
+        let (place, rest) = area.in_row(row).split_left(ring);
+        let start = place.right_middle();
         let wire =
             Path::rounded(&[start, Point { x: bus.x, ..start }, bus, outlet], CARD_CORNER * em);
-        // Where the wires join, a colour that lets others shine through would be darker.
+
+        // Wires are translucent, and would be darker where they join. So each first erases what is
+        // below it.
         sketch.path(&wire, Style::line(Token::Card, MEDIUM));
         sketch.wire(&wire);
+
         let client = clients.get(index);
         let activity = client.map_or(Activity::Idle, |client| activity(client, lane));
-        draw_client(sketch, seat.middle(), ring / 2.0, index, activity);
-        if let Some(story) = client.and_then(|client| client.stories.back()) {
-            draw_tries(
+        draw_client(sketch, place.middle(), ring / 2.0, index, activity);
+        if let Some(history) = client.and_then(|client| client.histories.back()) {
+            draw_attempts(
                 sketch,
                 rest.split_right(space.medium).0.padded(space.small, 0.0),
-                story,
+                history,
                 activity,
                 lane,
             );
@@ -157,23 +169,29 @@ fn draw_client(sketch: &mut Sketch, centre: Point, radius: f32, index: usize, ac
         return sketch.person(centre, radius, faded(hue));
     }
     sketch.circle(centre, DISC * radius, look.style());
-    let whole = NAMES.get(index).copied().filter(|_| radius >= SMALLEST_WITH_NAME * sketch.em);
+    let has_room_for_name = radius >= SMALLEST_WITH_NAME * sketch.em;
+    let whole = if has_room_for_name { NAMES.get(index).copied() } else { None };
     let name = Text::name(whole.unwrap_or(initial(index))).or(initial(index));
     let disc = Area::of_disc(centre, DISC * radius).inset(MEDIUM);
     sketch.label(name.small().ink(look.text()).optional(), Place::inside(disc));
 }
 
-/// Above a client's wire stands what it does, and under the wire a mark for each try that has
-/// ended.
-fn draw_tries(sketch: &mut Sketch, area: Area, story: &Story, activity: Activity, lane: Lane) {
-    let last = story.tries.last();
+/// Writes what a client is doing above its wire, and marks each attempt that has ended below it.
+fn draw_attempts(
+    sketch: &mut Sketch,
+    area: Area,
+    history: &RequestHistory,
+    activity: Activity,
+    lane: Lane,
+) {
+    let last = history.attempts.last();
     let text = match activity {
         Activity::Idle => return,
         Activity::Waiting(_) if last.is_some_and(|last| last.has_copy) => {
             Text::soft("sent a copy").or("hedged")
         }
-        Activity::Waiting(_) => Text::soft(&format!("attempt {}", story.tries.len()))
-            .or(&format!("#{}", story.tries.len())),
+        Activity::Waiting(_) => Text::soft(&format!("attempt {}", history.attempts.len()))
+            .or(&format!("#{}", history.attempts.len())),
         Activity::BackingOff(at) => {
             let left = seconds(at.saturating_sub(lane.now()));
             Text::soft(&format!("retry in {left}")).or(&format!("in {left}"))
@@ -185,12 +203,15 @@ fn draw_tries(sketch: &mut Sketch, area: Area, story: &Story, activity: Activity
         }
         Activity::GaveUp => Text::soft("gave up"),
     };
+
     let line = LINE_HEIGHT * sketch.em;
     let (above, below) = area.split_top(area.h / 2.0);
     sketch.label(text.optional(), Place::left_in(above.split_bottom(MEDIUM).0.bottom_part(line)));
     let most = lane.calls.settings.retries + 1;
     let marks = below.top_part(line).left_part(sketch.em * most as f32);
-    for (index, (_, outcome)) in story.tries.iter().filter_map(|it| it.ended).enumerate() {
+    for (index, (_, outcome)) in
+        history.attempts.iter().filter_map(|attempt| attempt.ended).enumerate()
+    {
         let cell = marks.column(index, most);
         let arm = cell.shorter_side() / 3.0;
         if outcome == Outcome::Good {
@@ -204,7 +225,8 @@ fn draw_tries(sketch: &mut Sketch, area: Area, story: &Story, activity: Activity
 fn draw_crowd(sketch: &mut Sketch, area: Area, outlet: Point, lane: Lane) {
     const PERSON_SHARE: f32 = 0.78;
     let Sketch { em, space, .. } = *sketch;
-    let room = area.split_bottom(LINE_HEIGHT * em).0.split_right(space.large / 2.0).0;
+    let (above_count, _) = area.split_bottom(LINE_HEIGHT * em);
+    let (room, _) = above_count.split_right(space.large / 2.0);
     let packed = room.packed(MOST_CLIENTS, 1.0, 0.0);
     let cell = packed.cell(0).shorter_side();
     let block =
@@ -212,6 +234,7 @@ fn draw_crowd(sketch: &mut Sketch, area: Area, outlet: Point, lane: Lane) {
             .moved_into(room);
     let block = Area { w: cell * packed.columns as f32, ..block };
 
+    // A bracket gathers the crowd into one wire.
     let side = Area { x: block.right(), w: space.small, ..block };
     let bracket = Path::rounded(
         &[side.top_left(), side.top_right(), side.bottom_right(), side.bottom_left()],
@@ -219,6 +242,7 @@ fn draw_crowd(sketch: &mut Sketch, area: Area, outlet: Point, lane: Lane) {
     );
     let joint = Area::from(outlet).moved_into(side).middle();
     sketch.wire(&bracket.jump_to(joint).line_to(outlet));
+
     let waiting = waiting(lane.system);
     let words = if waiting == 1 {
         "1 client waits".into()
@@ -230,17 +254,18 @@ fn draw_crowd(sketch: &mut Sketch, area: Area, outlet: Point, lane: Lane) {
 
     let clients = lane.calls.records.clients.all();
     let height = PERSON_SHARE * cell;
-    for (index, seat) in
+    for (index, place) in
         block.grid(packed.columns, packed.rows, 0.0).cells().take(MOST_CLIENTS).enumerate()
     {
-        let at = seat.middle();
+        let at = place.middle();
         let client = clients.get(index);
-        let tries =
-            client.and_then(|client| client.stories.back()).map_or(0, |story| story.tries.len());
+        let attempts = client
+            .and_then(|client| client.histories.back())
+            .map_or(0, |history| history.attempts.len());
         match client.map_or(Activity::Idle, |client| activity(client, lane)) {
             Activity::Idle => sketch.person(at, height, Token::Line),
             Activity::Waiting(_) => {
-                sketch.person(at, height, if tries > 1 { RETRY } else { FIRST_TRY })
+                sketch.person(at, height, if attempts > 1 { RETRY } else { FIRST_ATTEMPT })
             }
             Activity::BackingOff(_) => sketch.person(at, height, BACKING_OFF),
             Activity::Succeeded => sketch.tick(at, cell / 4.0),

@@ -1,4 +1,5 @@
-//! Several variants of the system, one above the other, on the same scales.
+//! Draws several variants of the system, one above the other and on the same scales. Each variant
+//! is a *lane*, with a heading that names its defences.
 
 use super::{Extra, Lane, Spots, breaker, load, stage, timeline, tree};
 use crate::calls::BREAKER;
@@ -6,7 +7,7 @@ use draw::scene::Token;
 use sketch::sizes::{HAIRLINE, LINE_HEIGHT};
 use sketch::{Area, Em, Place, Sketch, Style, Text, Track};
 
-/// The charts give way where a lane with one server would be lower than this.
+/// The charts are left out if a lane with one server would be lower than this.
 const LOWEST_WITH_CHART: Em = Em(7.0);
 const WIDEST_BREAKER: Em = Em(10.0);
 
@@ -19,12 +20,13 @@ pub fn draw(sketch: &mut Sketch, first: Lane, spots: &mut Spots) -> Area {
     let axis = sketch.lines(1).only_if(has_chart || first.shows(Extra::Timeline));
     let [note, lanes, axis] =
         sketch.stage().rows(sketch.space.small, [sketch.note_row(1), Track::rest(), axis]);
+
     let rows = lanes.grid(1, count, sketch.space.medium);
     for (index, (lane, row)) in first.each().zip(rows.cells()).enumerate() {
-        let own =
-            draw_lane(sketch, row, lane, has_chart, Some(axis).filter(|_| index + 1 == count));
+        let is_last = index + 1 == count;
+        let lane_spots = draw_lane(sketch, row, lane, has_chart, is_last.then_some(axis));
         if index == 0 {
-            *spots = own;
+            *spots = lane_spots;
         } else {
             let above = row.grown(sketch.space.tiny);
             sketch.line(above.top_left(), above.top_right(), Style::line(Token::Line, HAIRLINE));
@@ -33,7 +35,8 @@ pub fn draw(sketch: &mut Sketch, first: Lane, spots: &mut Spots) -> Area {
     note
 }
 
-/// The last lane writes the time axis for all, in the row `axis`.
+/// Draws one lane, and returns where a note can point. The last lane draws the time axis for all,
+/// in the row `axis`.
 fn draw_lane(
     sketch: &mut Sketch,
     area: Area,
@@ -55,14 +58,14 @@ fn draw_lane(
         let breaker = Track::share(1.0)
             .at_most(WIDEST_BREAKER * sketch.em)
             .only_if(!lane.compares_breakers());
-        let [breaker, tries] = body.columns(sketch.space.medium, [breaker, Track::share(4.0)]);
+        let [breaker, attempts] = body.columns(sketch.space.medium, [breaker, Track::share(4.0)]);
         if breaker.is_empty() {
             sketch.hit_area(heading, BREAKER.subject(), "Breaker");
         } else {
             spots.breaker =
                 breaker::draw(sketch, breaker, stage::wire_height(sketch, breaker), lane);
         }
-        spots.timeline = timeline::draw(sketch, tries, lane, axis);
+        spots.timeline = timeline::draw(sketch, attempts, lane, axis);
     } else {
         stage::draw(sketch, body, Some(beside_name), lane, &mut spots);
         if has_chart {

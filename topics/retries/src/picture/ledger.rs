@@ -1,5 +1,6 @@
-//! The items of requests as payments: the ledger of all charges, and what each try did to each
-//! payment of a batch.
+//! Shows the items of requests as payments, to make duplicates visible. The *ledger* lists every
+//! charge that took effect, with repeated ones in red. The *batch* table shows what each attempt
+//! did to each payment of one request.
 
 use super::{Extra, Lane};
 use crate::records::{Followed, ItemResult, LATEST_KEPT};
@@ -14,7 +15,7 @@ const HIGHEST_ROW: Em = Em(2.7);
 const KEY_WIDTH: Em = Em(3.7);
 const AMOUNT_WIDTH: Em = Em(2.45);
 
-/// An amount that tells one payment from the next.
+/// A made-up amount, which differs from one payment to the next.
 fn amount(request: &Request, item: usize) -> String {
     const DOLLARS: [u32; 11] = [5, 20, 8, 15, 4, 12, 30, 9, 25, 7, 18];
     format!("${}", DOLLARS[(request.id as usize + item) % DOLLARS.len()])
@@ -22,10 +23,10 @@ fn amount(request: &Request, item: usize) -> String {
 
 /// A short idempotency key that looks as random as real ones are.
 fn key(request: &Request, item: usize) -> String {
-    format!(
-        "{:03x}",
-        request.id.wrapping_mul(10).wrapping_add(item as u32).wrapping_mul(0x9e37_79b9) >> 20
-    )
+    const GOLDEN_RATIO: u32 = 0x9e37_79b9;
+    // Fibonacci hashing: the top 12 bits are three hexadecimal digits.
+    let serial = request.id.wrapping_mul(10).wrapping_add(item as u32);
+    format!("{:03x}", serial.wrapping_mul(GOLDEN_RATIO) >> 20)
 }
 
 /// Returns the place of the latest charge, for a note.
@@ -38,6 +39,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, lane: Lane) -> Option<Point> {
     let paper = area.top_part(HIGHEST_ROW * sketch.em * (most_lines + 2) as f32);
     let lines = sketch.ledger(paper, "Ledger", "", settings.batch_size.max(FEWEST_LINES));
     let shown = charges.iter().skip(charges.len().saturating_sub(lines.len()));
+
     let mut spot = None;
     for (line, charge) in lines.into_iter().zip(shown) {
         let request = &charge.request;
@@ -47,6 +49,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, lane: Lane) -> Option<Point> {
         let payer = if charge.is_duplicate { payer + " again" } else { payer };
         let look = if charge.is_duplicate { Charge::TWICE } else { Look::Plain };
         let text = Text::new(&format!("charge {payer}")).or(&payer);
+
         let indent = if settings.idempotency_keys { KEY_WIDTH * sketch.em } else { 0.0 };
         let indent = sketch
             .charge(line, Charge { text, amount: &amount(request, charge.item), look, indent });
@@ -65,8 +68,8 @@ pub fn draw(sketch: &mut Sketch, area: Area, lane: Lane) -> Option<Point> {
     spot
 }
 
-/// A table with a row for each payment of one request, and a column for each try. Returns the place
-/// of the latest payment that a key has stopped, for a note.
+/// A table with a row for each payment of one request, and a column for each attempt. Returns the
+/// place of the latest payment that a key has stopped, for a note.
 pub fn draw_batch(sketch: &mut Sketch, area: Area, lane: Lane) -> Option<Point> {
     const MOST_EMPTY_COLUMNS: usize = 5;
     let em = sketch.em;
@@ -103,17 +106,21 @@ pub fn draw_batch(sketch: &mut Sketch, area: Area, lane: Lane) -> Option<Point> 
         let first_known = pass.items.iter().position(|result| *result == ItemResult::KeyKnown);
         spot = first_known.map(|item| grid.at(column, item + 1).right_middle()).or(spot);
     }
+
     let key = |word: &str, result: ItemResult| {
         Key::drawn(Text::soft(word), Em(1.0), move |sketch, sign| {
             draw_result(sketch, sign.middle(), sign.w, result)
         })
     };
     let mut keys = vec![key("paid", ItemResult::Applied), key("failed", ItemResult::Failed)];
-    keys.extend(settings.idempotency_keys.then(|| key("skipped", ItemResult::KeyKnown)));
+    if settings.idempotency_keys {
+        keys.push(key("skipped", ItemResult::KeyKnown));
+    }
     sketch.legend(legend, keys);
     spot
 }
 
+/// The table's first column: each payment's amount and idempotency key.
 fn draw_payments(sketch: &mut Sketch, area: Area, followed: &Followed, lane: Lane) {
     let settings = &lane.calls.settings;
     let rows = settings.batch_size + 1;

@@ -1,4 +1,7 @@
-//! The load against the capacity over time, and the results of a whole run as bars.
+//! Draws the chart of attempts and successes per second against the servers' capacity, and the
+//! *scores*: bars for the failure rate and the mean latency of the whole run.
+//!
+//! A *lane* is one variant of the system. If several are compared, they share their scales.
 
 use super::{Extra, Lane};
 use crate::model::breaker::State;
@@ -28,17 +31,17 @@ fn values(lane: Lane, value: &dyn Fn(&Second) -> f64) -> Vec<(Micros, f64)> {
     values
 }
 
-/// The labels of the last whole second's tries and successes. The successes have no number, because
-/// it would read as a share of these tries, although some belong to earlier ones.
+/// The labels of the last whole second's attempts and successes. The successes have no number,
+/// because it would read as a share of these attempts, although some belong to earlier ones.
 fn labels(lane: Lane) -> [String; 2] {
-    let (tries, good) =
-        lane.calls.records.seconds.back().map_or((0, 0), |second| (second.tries, second.good));
-    let noun = if tries == 1 { "attempt" } else { "attempts" };
+    let (attempts, good) =
+        lane.calls.records.seconds.back().map_or((0, 0), |second| (second.attempts, second.good));
+    let noun = if attempts == 1 { "attempt" } else { "attempts" };
     let successes = if good == 0 { "no success" } else { "successes" };
-    [format!("{} {noun}", number(tries as usize)), successes.into()]
+    [format!("{} {noun}", number(attempts as usize)), successes.into()]
 }
 
-/// The times of faults. One that holds the end of the latest stall is called so.
+/// The times of faults. One that contains the end of the latest stall is labelled "stall".
 pub fn faults(lane: Lane) -> Vec<Band<'static>> {
     let is_stall = |band: &Band| {
         let end = lane.system.stalled_until;
@@ -68,6 +71,7 @@ pub fn draw_in_lane(sketch: &mut Sketch, area: Area, lane: Lane, axis: Option<Ar
     }
 }
 
+/// Draws a chart in one of its forms: alone, or as one of several lanes.
 type Form = fn(&mut Sketch, Area, &TimeChart) -> TimeScale;
 
 fn draw_chart(
@@ -81,8 +85,8 @@ fn draw_chart(
     /// Keeps the highest line below the label of the scale's top.
     const HEADROOM: f64 = 1.2;
     let settings = &lane.calls.settings;
-    let [tries_label, good_label] = labels(lane);
-    let tries = values(lane, &|second| second.tries.into());
+    let [attempts_label, good_label] = labels(lane);
+    let attempts = values(lane, &|second| second.attempts.into());
     let good = values(lane, &|second| second.good.into());
     let mut capacity =
         values(lane, &|second| f64::from(second.running) * settings.server_capacity());
@@ -92,9 +96,11 @@ fn draw_chart(
 
     let mut series = vec![
         Series { label: &good_label, colour: Token::Green, is_filled: true, values: &good },
-        Series { label: &tries_label, colour: Token::Ink, is_filled: false, values: &tries },
+        Series { label: &attempts_label, colour: Token::Ink, is_filled: false, values: &attempts },
     ];
-    // A low lane has no room for a third label.
+
+    // Capacity is a fixed limit, unless crashes have changed it. Then it is a line of its own, for
+    // whose label only a single lane has room.
     let has_lost_servers =
         lane.is_alone() && capacity.iter().any(|(_, value)| *value < settings.capacity());
     let shown_capacity = if has_lost_servers {
@@ -114,6 +120,7 @@ fn draw_chart(
             },
         );
     }
+
     // All lanes share one scale, on which the label of the capacity stays under the title.
     let least_top = if lane.is_alone() { 0.0 } else { 2.0 * settings.capacity() };
     let all_seconds = lane.each().flat_map(|lane| &lane.calls.records.seconds);
@@ -123,7 +130,7 @@ fn draw_chart(
         to: lane.now().max(FIRST_SPAN),
         series: &series,
         least_top: all_seconds
-            .map(|second| HEADROOM * f64::from(second.tries))
+            .map(|second| HEADROOM * f64::from(second.attempts))
             .fold(least_top, f64::max),
         limit: (!has_lost_servers).then_some((settings.capacity(), &capacity_label)),
         bands,
@@ -150,7 +157,7 @@ fn draw_open_times(sketch: &mut Sketch, scale: TimeScale, lane: Lane) {
 pub fn scores_row(sketch: &Sketch, lane: Lane) -> Track {
     const SHARE: f32 = 0.4;
     let count =
-        f32::from(u8::from(lane.shows(Extra::Errors)) + u8::from(lane.shows(Extra::Latency)));
+        [Extra::Errors, Extra::Latency].into_iter().filter(|part| lane.shows(*part)).count() as f32;
     let track = Track::share(SHARE * count).at_least(LINE_HEIGHT * sketch.em * count);
     track.at_most(HIGHEST_SCORE * sketch.em * count).only_if(count > 0.0)
 }

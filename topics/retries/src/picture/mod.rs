@@ -1,6 +1,10 @@
-//! The picture. Its stage shows the way of a try: clients, defences, queue and server. Under the
-//! stage stand the optional parts: the load over time, a time line of all tries, and a ledger.
+//! Draws the picture. Its *stage* shows the path of an attempt from left to right: clients,
+//! defences, queue and server. Under the stage are the optional parts: the load over time, a time
+//! line of all attempts, and a ledger of payments.
+//!
+//! A *lane* is one variant of the system. If there are several, `lanes` stacks them.
 
+mod attempts;
 pub mod breaker;
 mod budget;
 pub mod clients;
@@ -15,7 +19,6 @@ mod server;
 mod stage;
 mod timeline;
 mod tree;
-mod tries;
 
 use crate::calls::Calls;
 use crate::records::NAMES;
@@ -30,7 +33,7 @@ const LOWEST_CHART: Em = Em(5.4);
 const LOWEST_CHART_WITH_CAPACITY: Em = Em(6.2);
 const HIGHEST_CHART: Em = Em(11.0);
 const LOWEST_STAGE: Em = Em(5.2);
-/// The chart gives way where the stage, the note and the details would together be lower than this.
+/// The chart is left out if the stage, the note and the details would together be lower than this.
 const LOWEST_WITH_DETAILS: Em = Em(22.0);
 const WIDEST_LEDGER: Em = Em(20.0);
 
@@ -53,6 +56,7 @@ impl<'a> Lane<'a> {
         self.parts.has(part)
     }
 
+    /// All lanes, including this one.
     fn each(self) -> impl Iterator<Item = Lane<'a>> {
         self.all.iter().map(move |lane| Lane { calls: &lane.topic, system: &lane.system, ..self })
     }
@@ -95,10 +99,11 @@ struct Spots {
 
 #[derive(Clone, Copy)]
 struct ServerSpots {
-    /// Where tries enter the queue.
+    /// Where attempts enter the queue.
     mouth: Point,
+    /// A point on the server's icon.
     gear: Point,
-    /// The try that is next in the queue.
+    /// The attempt that is next in the queue.
     head: Point,
     /// The place of the queue's limit.
     limit: Option<Point>,
@@ -132,6 +137,7 @@ impl Drawing for Calls {
         let mut spots = Spots::default();
         let draw = if lane.is_alone() { draw_alone } else { lanes::draw };
         let note = draw(&mut sketch, lane, &mut spots);
+
         let about_action =
             world.recent_action().and_then(|recent| notes::action(lane, &spots, &recent));
         if let Some((text, target)) = about_action.or_else(|| notes::choose(lane, &spots)) {
@@ -146,6 +152,8 @@ fn draw_alone(sketch: &mut Sketch, lane: Lane, spots: &mut Spots) -> Area {
     let Sketch { em, space, .. } = *sketch;
     let has_details =
         (lane.shows(Extra::Timeline) || lane.shows(Extra::Ledger)) && !lane.shows(Extra::Tree);
+
+    // A lesson can show the details without the stage.
     if has_details && lane.shows(Extra::OnePanel) {
         let row = sketch.note_row(2);
         let is_below = lane.shows(Extra::Ledger);
@@ -155,6 +163,8 @@ fn draw_alone(sketch: &mut Sketch, lane: Lane, spots: &mut Spots) -> Area {
         draw_details(sketch, details, lane, spots);
         return if is_below { below } else { above };
     }
+
+    // From the bottom up: the scores, the chart, and then the rest.
     let has_chart =
         lane.shows(Extra::Load) && !(lane.shows(Extra::OnePanel) && sketch.size == Size::Phone);
     let lowest_chart =
@@ -166,12 +176,13 @@ fn draw_alone(sketch: &mut Sketch, lane: Lane, spots: &mut Spots) -> Area {
     let [body, scores] =
         sketch.stage().rows(space.small, [Track::share(4.0), load::scores_row(sketch, lane)]);
     load::draw_scores(sketch, scores, lane);
-    let lowest = match has_details {
-        true => LOWEST_WITH_DETAILS * em,
-        false if lane.shows(Extra::Tree) => {
-            tree::LOWEST_BAND * em * (lane.calls.settings.layers + 2) as f32
-        }
-        false => LOWEST_STAGE * em + LOWEST_CHART * em,
+
+    let lowest = if has_details {
+        LOWEST_WITH_DETAILS * em
+    } else if lane.shows(Extra::Tree) {
+        tree::LOWEST_BAND * em * (lane.calls.settings.layers + 2) as f32
+    } else {
+        LOWEST_STAGE * em + LOWEST_CHART * em
     };
     let gap = if lane.shows(Extra::OnePanel) { space.large } else { space.small };
     let [body, chart] = body.rows(gap, [Track::share(3.0).at_least(lowest), chart.optional()]);
@@ -201,21 +212,21 @@ fn draw_alone(sketch: &mut Sketch, lane: Lane, spots: &mut Spots) -> Area {
 fn draw_details(sketch: &mut Sketch, area: Area, lane: Lane, spots: &mut Spots) {
     let paper =
         Track::share(2.0).at_most(WIDEST_LEDGER * sketch.em).only_if(lane.shows(Extra::Ledger));
-    let [tries, paper] = if lane.shows(Extra::Ledger) && lane.shows(Extra::OnePanel) {
-        let [tries, paper] = area.rows(sketch.space.large, [Track::share(1.3), Track::rest()]);
-        [tries, paper.narrowed_to(WIDEST_LEDGER * sketch.em)]
+    let [attempts, paper] = if lane.shows(Extra::Ledger) && lane.shows(Extra::OnePanel) {
+        let [attempts, paper] = area.rows(sketch.space.large, [Track::share(1.3), Track::rest()]);
+        [attempts, paper.narrowed_to(WIDEST_LEDGER * sketch.em)]
     } else {
         area.columns(sketch.space.large, [Track::share(3.0), paper])
     };
     if lane.shows(Extra::Timeline) {
-        let [rows, axis] = tries.rows(0.0, [Track::rest(), sketch.lines(1)]);
+        let [rows, axis] = attempts.rows(0.0, [Track::rest(), sketch.lines(1)]);
         spots.timeline = if lane.has_names() {
             timeline::draw(sketch, rows, lane, Some(axis))
         } else {
             heaps::draw(sketch, rows, lane)
         };
     } else {
-        spots.batch = ledger::draw_batch(sketch, tries, lane);
+        spots.batch = ledger::draw_batch(sketch, attempts, lane);
     }
     if !paper.is_empty() {
         spots.ledger = ledger::draw(sketch, paper, lane);

@@ -1,4 +1,8 @@
-//! The one sentence that says what matters now, and the place at which it points.
+//! The note: one sentence that says what matters now, and the place at which its line points.
+//!
+//! Each rule below recognises one situation. They are tried in order, and the first that applies is
+//! shown. A rule also gives `None` if the picture does not show the place (*spot*) that it is
+//! about.
 
 use super::queue::is_copy;
 use super::{Extra, Lane, Spots};
@@ -40,7 +44,7 @@ pub fn choose(lane: Lane, spots: &Spots) -> Option<Note> {
     kinds.into_iter().find_map(|kind| kind(lane, spots))
 }
 
-/// Tells an action, unless it has a note of its own.
+/// The note for the user's latest action. `None` leaves it to the ordinary rules.
 pub fn action(lane: Lane, spots: &Spots, recent: &RecentAction<Action>) -> Option<Note> {
     match recent.action {
         Action::Trip => None,
@@ -74,6 +78,7 @@ fn slow_server(lane: Lane, spots: &Spots) -> Option<Note> {
     ))
 }
 
+/// Retries in several layers have multiplied one request.
 fn calls_multiply(lane: Lane, spots: &Spots) -> Option<Note> {
     let calls = lane.calls.records.followed.as_ref()?.calls.len();
     let settings = &lane.calls.settings;
@@ -91,6 +96,7 @@ fn calls_multiply(lane: Lane, spots: &Spots) -> Option<Note> {
     (calls > 1).then_some((text, spots.tree?))
 }
 
+/// A payment was repeated, was made after its client gave up, or was skipped thanks to its key.
 fn payments(lane: Lane, spots: &Spots) -> Option<Note> {
     let records = &lane.calls.records;
     let ledger = spots.ledger?;
@@ -102,6 +108,7 @@ fn payments(lane: Lane, spots: &Spots) -> Option<Note> {
             ledger,
         ));
     }
+
     let results =
         records.followed.iter().flat_map(|followed| &followed.passes).flat_map(|pass| &pass.items);
     match results.filter(|result| **result == ItemResult::KeyKnown).count() {
@@ -137,14 +144,18 @@ fn trial_calls(lane: Lane, spots: &Spots) -> Option<Note> {
 fn backoff(lane: Lane, spots: &Spots) -> Option<Note> {
     let total = lane.system.stats.total;
     let given_up = lane.system.stats.given_up as usize;
-    let tries = lane.calls.settings.retries + 1;
+    let attempts = lane.calls.settings.retries + 1;
+    let has_retried = total.sent != total.arrived;
+    if lane.has_names() || !has_retried {
+        return None;
+    }
+
     let text = match lane.calls.settings.backoff {
-        _ if lane.has_names() || total.sent == total.arrived => return None,
-        BackoffKind::None if given_up > 1 && given_up * tries == total.refused as usize => {
+        BackoffKind::None if given_up > 1 && given_up * attempts == total.refused as usize => {
             let sum = format!(
-                "{} clients × {tries} attempts = {} refusals",
+                "{} clients × {attempts} attempts = {} refusals",
                 number(given_up),
-                number(given_up * tries)
+                number(given_up * attempts)
             );
             note(&format!("The retries follow at once: {sum}."), &(sum + "."))
         }
@@ -213,11 +224,11 @@ fn stall(lane: Lane, spots: &Spots) -> Option<Note> {
     let left = lane.system.stalled_until.checked_sub(lane.now()).filter(|left| *left > 0)?;
     let left = seconds(left.max(100 * MS));
     let server = lane.system.stations.first()?;
-    let effect = match server.slow {
-        _ if server.health == Health::Down => "and is also down".into(),
-        _ if server.health == Health::Failing => "then returns errors".into(),
-        1 => "so attempts wait".into(),
-        slow => format!("then {slow}× slower"),
+    let effect = match (server.health, server.slow) {
+        (Health::Down, _) => "and is also down".into(),
+        (Health::Failing, _) => "then returns errors".into(),
+        (Health::Up, 1) => "so attempts wait".into(),
+        (Health::Up, slow) => format!("then {slow}× slower"),
     };
     let fact = format!("for {left} more, {effect}.");
     Some((
@@ -226,9 +237,12 @@ fn stall(lane: Lane, spots: &Spots) -> Option<Note> {
     ))
 }
 
+/// A server works on a hedged copy, or on an attempt that has lost the race.
 fn hedge(lane: Lane, spots: &Spots) -> Option<Note> {
-    let after = Some(lane.calls.settings.hedge_after.micros())
-        .filter(|after| *after > 0 && lane.has_names())?;
+    let after = lane.calls.settings.hedge_after.micros();
+    if after == 0 || !lane.has_names() {
+        return None;
+    }
     let servers = || lane.system.stations.iter().zip(&spots.servers);
     let jobs = || {
         servers().flat_map(|(station, spots)| {
@@ -249,6 +263,7 @@ fn hedge(lane: Lane, spots: &Spots) -> Option<Note> {
             gear,
         ));
     }
+
     let has_lost =
         |request: &Request| !lane.system.is_awaited(request) && !request.is_abandoned(lane.now());
     let (slow, gear) = jobs().find(|(request, _)| has_lost(request))?;
@@ -273,9 +288,13 @@ fn budget(lane: Lane, spots: &Spots) -> Option<Note> {
     ))
 }
 
+/// The queue limit has refused attempts.
 fn shedding(lane: Lane, spots: &Spots) -> Option<Note> {
     let settings = &lane.calls.settings;
-    let server = spots.servers.first().filter(|_| lane.calls.records.shed.count > 0)?;
+    if lane.calls.records.shed.count == 0 {
+        return None;
+    }
+    let server = spots.servers.first()?;
     if lane.is_manual() {
         let room = number(settings.slots + settings.queue_limit);
         let words = format!("The server has room for {room} attempts, and refuses the others.");
@@ -303,6 +322,7 @@ fn deadlines(lane: Lane, spots: &Spots) -> Option<Note> {
     lane.calls.records.skipped.is_recent(lane.now()).then_some((text, spots.servers.first()?.head))
 }
 
+/// A server works on an attempt whose client has already timed out.
 fn wasted_work(lane: Lane, spots: &Spots) -> Option<Note> {
     let mut servers = lane.system.stations.iter().zip(&spots.servers);
     let (request, spots) = servers.find_map(|(station, spots)| {
@@ -315,17 +335,19 @@ fn wasted_work(lane: Lane, spots: &Spots) -> Option<Note> {
         // In a crowd, one late job is normal. The note would flicker if it did not wait for lasting
         // trouble.
         let is_failing =
-            lane.calls.records.seconds.back().is_some_and(|last| 2 * last.good < last.tries);
+            lane.calls.records.seconds.back().is_some_and(|last| 2 * last.good < last.attempts);
         let is_lasting = lane.has_names()
             || is_failing
             || station.queue.front().is_some_and(|next| next.is_abandoned(lane.now()));
         (oldest.is_abandoned(lane.now()) && is_lasting).then_some((oldest, spots))
     })?;
+
     let late = lane.now() - request.deadline;
     if lane.system.fault_bands("").is_empty() && !lane.has_names() {
         let words = "There was no fault, but attempts now wait longer than the timeout.";
         return Some((note(words, "There was no fault, but attempts time out."), spots.gear));
     }
+
     let (whose, fate) = match lane.client_name(&request) {
         Some(name) => {
             (format!("{name}’s attempt"), format!("timed out {} ago", seconds(late.max(100 * MS))))
@@ -339,21 +361,24 @@ fn wasted_work(lane: Lane, spots: &Spots) -> Option<Note> {
 
 fn timeouts(lane: Lane, spots: &Spots) -> Option<Note> {
     let total = lane.system.stats.total;
-    let words = match total.sent > total.arrived {
-        true => "Each cross is a timeout: the client gave up before its response was ready.",
-        false => "The response came before this timeout, so one attempt was enough.",
+    let shows_only_timeline = lane.shows(Extra::OnePanel) && spots.ledger.is_none();
+    if !shows_only_timeline || !lane.has_names() || total.good == 0 {
+        return None;
+    }
+
+    let has_retried = total.sent > total.arrived;
+    let words = if has_retried {
+        "Each cross is a timeout: the client gave up before its response was ready."
+    } else {
+        "The response came before this timeout, so one attempt was enough."
     };
-    (lane.shows(Extra::OnePanel) && lane.has_names() && spots.ledger.is_none() && total.good > 0)
-        .then_some((Text::note(words), spots.timeline?))
+    Some((Text::note(words), spots.timeline?))
 }
 
 fn calm(lane: Lane, spots: &Spots) -> Option<Note> {
-    let is_calm = lane
-        .calls
-        .records
-        .seconds
-        .back()
-        .is_some_and(|last| 10 * last.good >= 8 * last.tries.max(1));
+    // At least 80% of the last second's attempts have succeeded.
+    let last_second = lane.calls.records.seconds.back();
+    let is_calm = last_second.is_some_and(|last| 10 * last.good >= 8 * last.attempts.max(1));
     let has_backlog = lane.system.queued() as f64 > lane.calls.settings.capacity();
     let has_recovered = lane.calls.recovery.took.is_some()
         && is_calm

@@ -1,4 +1,6 @@
-//! The shape of a queue: a pipe that winds from its mouth, at the upper left, to a server.
+//! The geometry of a queue's *pipe*. Attempts enter at its *mouth*, at the upper left, and leave it
+//! at a server. A pipe is straight, or *winds* in three rows like an S. Angles are in turns,
+//! clockwise from the top.
 
 use sketch::{Area, Path, Point};
 
@@ -19,10 +21,12 @@ pub struct Pipe {
 }
 
 impl Pipe {
+    /// The height that a pipe of this width needs.
     pub fn height(is_winding: bool, width: f32) -> f32 {
         if is_winding { 3.0 * width + 2.0 * GAP } else { width }
     }
 
+    /// The pipe's diameter.
     pub fn width(&self) -> f32 {
         if self.is_winding {
             ((self.area.h - 2.0 * GAP) / 3.0).max(1.0)
@@ -40,6 +44,8 @@ impl Pipe {
         let radius = (self.width() + GAP) / 2.0;
         let mut y = self.mouth().y;
         let mut points = vec![self.mouth().down(aside)];
+
+        // Adds an arc from the top of a circle, which is clockwise if `by` is positive.
         let mut turn = |centre: Point, radius: f32, by: f32| {
             points.extend(
                 (0..=PIECES)
@@ -52,6 +58,8 @@ impl Pipe {
             turn(Point::new(bends.x, y + 3.0 * radius), radius + aside, -0.5);
             y += 4.0 * radius;
         }
+
+        // An exit below the last row needs a quarter turn.
         if self.exit.y > y + radius {
             turn(Point::new(self.exit.x - radius, y + radius), radius - aside, 0.25);
             points.push(self.exit.left(aside));
@@ -96,18 +104,16 @@ impl Course {
 
     /// The part of the line that is at most this many pixels before the server.
     pub fn path_within(&self, pixels: f32) -> Path {
+        let mut points: Vec<Point> = self.points.first().copied().into_iter().collect();
         let mut passed = -self.hidden;
-        let within = self.pieces().take_while(|(from, to)| {
-            passed += from.distance_to(*to);
-            passed < pixels
-        });
-        Path::through(
-            self.points
-                .first()
-                .copied()
-                .into_iter()
-                .chain(within.map(|(_, to)| to))
-                .chain([self.at(pixels)]),
-        )
+        for (from, to) in self.pieces() {
+            passed += from.distance_to(to);
+            if passed >= pixels {
+                break;
+            }
+            points.push(to);
+        }
+        points.push(self.at(pixels));
+        Path::through(points)
     }
 }

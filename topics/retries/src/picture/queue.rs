@@ -1,8 +1,13 @@
-//! The tries that wait for a server, and the key that counts them.
+//! Draws the attempts that wait for a server, as dots in a pipe, and a line of text that counts
+//! them.
+//!
+//! A long queue is packed several dots *abreast*. As in a marching column, a *file* is a line of
+//! dots along the pipe, and a *rank* is a line across it. All servers and lanes (variants of the
+//! system) use the same packing, so that their queues can be compared.
 
 use super::Lane;
+use super::attempts::{self, RETRY};
 use super::pipe::{Course, Pipe};
-use super::tries::{self, RETRY};
 use draw::motion::{between, ease, lerp};
 use draw::scene::{Ink, Token};
 use explainer::words::number;
@@ -11,13 +16,13 @@ use sim::{MS, Micros};
 use sketch::sizes::{HAIRLINE, LINE_HEIGHT, MARK_ARM, MEDIUM, THICK};
 use sketch::{Area, Em, Look, Path, Place, Point, Sketch, Style, Text, WIRE};
 
-/// In a longer queue, one dot stands for several tries.
+/// In a longer queue, one dot stands for several attempts.
 const MOST_DOTS: usize = 600;
 /// The share of a pipe's width that dots may take.
 const INNER: f32 = 0.92;
 const SMALLEST_CELL: f32 = 4.6;
 const RIGHTWARDS: f32 = 0.25;
-/// How long a try is shown moving to the place that it has taken.
+/// How long an attempt is shown moving to the place that it has taken.
 const GLIDE: Micros = 300 * MS;
 
 /// The colour of the part of a pipe that its queue has filled at its longest.
@@ -29,8 +34,8 @@ fn shows_longest(lane: Lane) -> bool {
         && lane.calls.records.longest_queue > 4 * lane.system.queued() + 1
 }
 
-/// How many tries a pipe must have room for. All lanes and servers agree, so that their queues can
-/// be compared.
+/// How many attempts a pipe must have room for. All lanes and servers agree, so that their queues
+/// can be compared.
 fn room_needed(lane: Lane) -> usize {
     const TICKS_REMEMBERED: usize = 100;
     /// A crowd's pipe has room for this many seconds of a retry storm, so that a storm is seen to
@@ -39,60 +44,72 @@ fn room_needed(lane: Lane) -> usize {
     let needed = |lane: Lane| {
         let settings = &lane.calls.settings;
         let system = lane.system;
+
+        // The longest queue of the recent past, so that the packing does not keep changing. A
+        // tick's level is in hundredths.
         let first_tick = ((lane.now() / TICK) as usize).saturating_sub(TICKS_REMEMBERED);
         let levels = system.stats.ticks.from(first_tick.min(system.stats.ticks.len()));
         let recent =
             levels.map(|tick| tick.level as usize / 100).max().unwrap_or(0) / settings.servers;
         let longest =
             system.stations.iter().map(|station| station.queue.len()).fold(recent, usize::max);
+
+        // The length that is to be expected from the settings.
         let storm =
             settings.rate as usize * (settings.retries + 1) * STORM_SECONDS / settings.servers;
-        let expected = match settings.fatal_queue_length {
-            0 if lane.has_names() || lane.is_manual() || settings.timeout.is_zero() => 0,
-            0 if !settings.retry_budget.is_zero() => 0,
-            0 => storm.min(MOST_DOTS),
-            fatal => fatal + 1,
+        let can_storm = !lane.has_names()
+            && !lane.is_manual()
+            && !settings.timeout.is_zero()
+            && settings.retry_budget.is_zero();
+        let expected = if settings.fatal_queue_length > 0 {
+            settings.fatal_queue_length + 1
+        } else if can_storm {
+            storm.min(MOST_DOTS)
+        } else {
+            0
         };
         longest.max(expected.min(5 * settings.queue_limit / 2))
     };
     lane.each().map(needed).fold(1, usize::max)
 }
 
-/// How tries are packed into a pipe.
+/// How attempts are packed into a pipe.
 struct Packing {
     abreast: usize,
-    tries_per_dot: usize,
+    attempts_per_dot: usize,
     /// The distance from one rank of dots to the next.
     step: f32,
     radius: f32,
 }
 
 impl Packing {
-    fn new(tries: usize, width: f32, length: f32) -> Packing {
+    fn new(attempts: usize, width: f32, length: f32) -> Packing {
         /// The distances between ranks, and a dot's radius, in cells.
         const LONGEST_STEP: f32 = 1.4;
         const SHORTEST_STEP: f32 = 0.9;
         const RADIUS: f32 = 0.43;
         let inner = INNER * width;
+
+        // How many dots fit into the pipe, if this many are side by side.
         let fit =
             |abreast: usize| abreast * (length * abreast as f32 / (SHORTEST_STEP * inner)) as usize;
         let most_abreast = ((inner / SMALLEST_CELL) as usize).max(1);
         let abreast = (1..most_abreast)
-            .find(|abreast| fit(*abreast) >= tries.min(MOST_DOTS))
+            .find(|abreast| fit(*abreast) >= attempts.min(MOST_DOTS))
             .unwrap_or(most_abreast);
-        let tries_per_dot = tries.div_ceil(fit(abreast).clamp(1, MOST_DOTS));
-        let ranks = tries.div_ceil(tries_per_dot * abreast).max(1);
+        let attempts_per_dot = attempts.div_ceil(fit(abreast).clamp(1, MOST_DOTS));
+        let ranks = attempts.div_ceil(attempts_per_dot * abreast).max(1);
         let step = (length / ranks as f32).min(LONGEST_STEP * inner);
-        Packing { abreast, tries_per_dot, step, radius: RADIUS * inner / abreast as f32 }
+        Packing { abreast, attempts_per_dot, step, radius: RADIUS * inner / abreast as f32 }
     }
 
-    /// How far from the server this many tries reach.
-    fn reach(&self, tries: usize) -> f32 {
-        tries.div_ceil(self.tries_per_dot * self.abreast) as f32 * self.step
+    /// How far from the server this many attempts reach.
+    fn reach(&self, attempts: usize) -> f32 {
+        attempts.div_ceil(self.attempts_per_dot * self.abreast) as f32 * self.step
     }
 }
 
-/// Draws a server's queue. Returns the places of its first try and of its limit.
+/// Draws a server's queue. Returns the places of its first attempt and of its limit.
 pub fn draw(sketch: &mut Sketch, pipe: Pipe, lane: Lane, server: usize) -> (Point, Option<Point>) {
     let width = pipe.width();
     let middle = pipe.course(0.0);
@@ -115,13 +132,15 @@ pub fn draw(sketch: &mut Sketch, pipe: Pipe, lane: Lane, server: usize) -> (Poin
     }
     if lane.has_names() {
         draw_trace(sketch, &middle.path(), lane, server);
-        name_hedged_try(sketch, pipe, lane, server);
+        name_hedged_attempt(sketch, pipe, lane, server);
     }
-    tries::draw(sketch, lane, &places(pipe, &packing, lane, server), packing.radius);
+    attempts::draw(sketch, lane, &places(pipe, &packing, lane, server), packing.radius);
     let settings = &lane.calls.settings;
-    let limit =
-        [settings.sheds_load().then_some(settings.queue_limit), Some(settings.fatal_queue_length)];
-    let limit = limit.into_iter().flatten().filter(|limit| *limit > 0).min();
+
+    // A mark at the lower of the queue's limits, if that is within the pipe.
+    let shedding_limit = settings.sheds_load().then_some(settings.queue_limit);
+    let memory_limit = (settings.fatal_queue_length > 0).then_some(settings.fatal_queue_length);
+    let limit = shedding_limit.into_iter().chain(memory_limit).min();
     // After a bend, the inner file of dots reaches further than the middle one.
     let slack = if pipe.is_winding && packing.abreast > 1 { width / 2.0 } else { MEDIUM };
     let reach =
@@ -129,8 +148,8 @@ pub fn draw(sketch: &mut Sketch, pipe: Pipe, lane: Lane, server: usize) -> (Poin
     if lane.calls.records.out_of_memory.get(server).is_some_and(Option::is_some) {
         draw_lost(sketch, pipe, &packing, settings.fatal_queue_length);
     }
-    let limit = reach
-        .map(|reach| draw_limit(sketch, [reach, reach + 1.0].map(|it| middle.at(it)), pipe, lane));
+    let limit =
+        reach.map(|reach| draw_limit(sketch, middle.at(reach), middle.at(reach + 1.0), pipe, lane));
     (middle.at(packing.step / 2.0), limit)
 }
 
@@ -141,10 +160,10 @@ fn courses(pipe: Pipe, packing: &Packing) -> Vec<Course> {
     (0..packing.abreast).map(|file| pipe.course(aside(file))).collect()
 }
 
-/// A cross for each try that was in the queue when its server ran out of memory.
-fn draw_lost(sketch: &mut Sketch, pipe: Pipe, packing: &Packing, tries: usize) {
+/// A cross for each attempt that was in the queue when its server ran out of memory.
+fn draw_lost(sketch: &mut Sketch, pipe: Pipe, packing: &Packing, attempts: usize) {
     let courses = courses(pipe, packing);
-    let dots = (0..tries / packing.tries_per_dot).zip(courses.iter().cycle());
+    let dots = (0..attempts / packing.attempts_per_dot).zip(courses.iter().cycle());
     let places =
         dots.map(|(dot, course)| course.at(((dot / packing.abreast) as f32 + 0.5) * packing.step));
     let crosses =
@@ -152,7 +171,7 @@ fn draw_lost(sketch: &mut Sketch, pipe: Pipe, packing: &Packing, tries: usize) {
     sketch.path(&crosses, Style::line(Token::Red, MEDIUM));
 }
 
-/// The places of the tries that get a dot.
+/// The places of the attempts that get a dot.
 fn places(pipe: Pipe, packing: &Packing, lane: Lane, server: usize) -> Vec<(Point, Request)> {
     let Some(station) = lane.system.stations.get(server) else { return Vec::new() };
     let courses = courses(pipe, packing);
@@ -165,14 +184,22 @@ fn places(pipe: Pipe, packing: &Packing, lane: Lane, server: usize) -> Vec<(Poin
         .map(|job| job.began)
         .filter(|began| *began <= lane.now())
         .max();
-    let lag = began
-        .filter(|began| is_gliding && *began > lane.system.stalled_until)
-        .map_or(0.0, |it| 1.0 - progress(it));
-    let dots =
-        station.queue.iter().step_by(packing.tries_per_dot).enumerate().zip(courses.iter().cycle());
+    // When the server takes an attempt, the others glide forward. `lag` is how many ranks they are
+    // still behind.
+    let lag = match began {
+        Some(began) if is_gliding && began > lane.system.stalled_until => 1.0 - progress(began),
+        _ => 0.0,
+    };
+    let dots = station
+        .queue
+        .iter()
+        .step_by(packing.attempts_per_dot)
+        .enumerate()
+        .zip(courses.iter().cycle());
     let place = |((dot, request), course): ((usize, &Request), &Course)| {
         let mut pixels = ((dot / packing.abreast) as f32 + 0.5 + lag) * packing.step;
-        if let Some(arrived) = is_gliding.then(|| arrival(lane, request, server)).flatten() {
+        // A new attempt glides in from the mouth.
+        if is_gliding && let Some(arrived) = arrival(lane, request, server) {
             pixels = lerp(course.length(), pixels, progress(arrived));
         }
         (course.at(pixels), *request)
@@ -180,7 +207,7 @@ fn places(pipe: Pipe, packing: &Packing, lane: Lane, server: usize) -> Vec<(Poin
     dots.map(place).collect()
 }
 
-/// When a try reached a server, if that was a moment ago.
+/// When an attempt reached a server, if that was a moment ago.
 fn arrival(lane: Lane, request: &Request, server: usize) -> Option<Micros> {
     let mut recent = lane.system.hops.iter().rev().take_while(|hop| hop.at + GLIDE > lane.now());
     recent
@@ -190,7 +217,7 @@ fn arrival(lane: Lane, request: &Request, server: usize) -> Option<Micros> {
         .map(|hop| hop.at)
 }
 
-/// A try that did not have to wait leaves a fading line in the pipe.
+/// An attempt that did not have to wait leaves a fading line in the pipe.
 fn draw_trace(sketch: &mut Sketch, route: &Path, lane: Lane, server: usize) {
     let mut jobs =
         lane.system.stations.get(server).into_iter().flat_map(|station| station.jobs()).flatten();
@@ -206,14 +233,15 @@ fn draw_trace(sketch: &mut Sketch, route: &Path, lane: Lane, server: usize) {
     }
 }
 
-/// Whether a try is the copy that hedging sends.
+/// Whether an attempt is the copy that hedging sends.
 pub fn is_copy(request: &Request) -> bool {
     request.kind == RequestKind::Retry && request.retries == 0
 }
 
-/// Where clients hedge, an empty pipe says which try its server works on.
-fn name_hedged_try(sketch: &mut Sketch, pipe: Pipe, lane: Lane, server: usize) {
-    let Some(station) = lane.system.stations.get(server).filter(|it| it.queue.is_empty()) else {
+/// Where clients hedge, an empty pipe says which attempt its server works on.
+fn name_hedged_attempt(sketch: &mut Sketch, pipe: Pipe, lane: Lane, server: usize) {
+    let Some(station) = lane.system.stations.get(server).filter(|station| station.queue.is_empty())
+    else {
         return;
     };
     let [Some(job)] = station.jobs() else { return };
@@ -234,13 +262,15 @@ fn name_hedged_try(sketch: &mut Sketch, pipe: Pipe, lane: Lane, server: usize) {
 
 /// A bar across the pipe at `at`, where `before` is a pixel nearer to the mouth. Returns one of the
 /// bar's ends.
-fn draw_limit(sketch: &mut Sketch, [at, before]: [Point; 2], pipe: Pipe, lane: Lane) -> Point {
+fn draw_limit(sketch: &mut Sketch, at: Point, before: Point, pipe: Pipe, lane: Lane) -> Point {
     const BAR_WIDTH: f32 = 4.0;
     let settings = &lane.calls.settings;
     let shed = &lane.calls.records.shed;
     let [start, end] =
         [-0.25, 0.25].map(|turn| at.on_circle(pipe.width() / 2.0, at.turn_to(before) + turn));
     let row = pipe.area.in_row(Area::around(at, 0.0, pipe.width()));
+
+    // Memory runs out before any attempt would be refused.
     if (1..=settings.queue_limit).contains(&settings.fatal_queue_length) {
         sketch.line(start, end, Style::line(Token::Red, MEDIUM).dashed());
         let full = format!("full at {}", settings.fatal_queue_length);
@@ -255,54 +285,63 @@ fn draw_limit(sketch: &mut Sketch, [at, before]: [Point; 2], pipe: Pipe, lane: L
         end,
         Style::line(if shed.is_recent(lane.now()) { Token::Red } else { Token::Ink }, BAR_WIDTH),
     );
+
     let limit = format!("limit {}", number(settings.queue_limit));
     let refused = number(shed.count) + " refused";
-    let tries =
+    let attempts =
         number(shed.count) + if shed.count == 1 { " attempt refused" } else { " attempts refused" };
-    let text = match shed.count {
-        count if count == 0 || settings.servers > 1 => Text::name(&limit),
-        _ => {
-            Text::name(&format!("{tries} at queue {limit}")).or(&tries).or(&refused).ink(Token::Red)
-        }
+    let text = if shed.count == 0 || settings.servers > 1 {
+        Text::name(&limit)
+    } else {
+        Text::name(&format!("{attempts} at queue {limit}"))
+            .or(&attempts)
+            .or(&refused)
+            .ink(Token::Red)
     };
-    // The words stand in the pipe, on the side from which tries come.
+
+    // The label is in the pipe, on the side from which attempts come.
     let (left, right) = row.split_left(at.x - row.x);
-    let place = match before.x < at.x {
-        true => Place::right_in(left.split_left(sketch.em).1.split_right(sketch.space.medium).0),
-        false => Place::left_in(right.padded(sketch.space.large, 0.0)),
+    let place = if before.x < at.x {
+        let (_, past_chevron) = left.split_left(sketch.em);
+        let (room, _) = past_chevron.split_right(sketch.space.medium);
+        Place::right_in(room)
+    } else {
+        Place::left_in(right.padded(sketch.space.large, 0.0))
     };
     let is_in_bend = (before.y - at.y).abs() > (before.x - at.x).abs() / 2.0;
     let place = place.or(Place::above(row));
-    sketch.label(if is_in_bend { text.on_patch() } else { text }.small(), place);
+    let text = if is_in_bend { text.on_patch() } else { text };
+    sketch.label(text.small(), place);
     start
 }
 
-/// One line that counts the tries in the queues, each kind in its colour.
-pub fn draw_key(sketch: &mut Sketch, area: Area, lane: Lane) {
+/// One line that counts the attempts in the queues, each kind in its colour.
+pub fn draw_counts(sketch: &mut Sketch, area: Area, lane: Lane) {
     const WIDTH_OF_TWO_COUNTS: Em = Em(16.0);
-    let [mut retries, mut abandoned] = [0_usize; 2];
+    let mut retries = 0;
+    let mut abandoned = 0;
     for request in lane.system.stations.iter().flat_map(|station| &station.queue) {
-        match request.kind {
-            _ if !lane.system.is_awaited(request) => abandoned += 1,
-            RequestKind::Retry => retries += 1,
-            RequestKind::First | RequestKind::Internal => {}
+        if !lane.system.is_awaited(request) {
+            abandoned += 1;
+        } else if request.kind == RequestKind::Retry {
+            retries += 1;
         }
     }
+
     let counted = |count: usize, words: &str, ink: Token| {
         Text::name(&(number(count) + words)).small().ink(ink)
     };
-    let text = match lane.system.queued() {
-        _ if shows_longest(lane) => {
-            Text::soft(&format!("at most {} waited", number(lane.calls.records.longest_queue)))
-        }
-        0 => return,
-        queued if abandoned == 0 => counted(queued, " queued", Token::Soft),
-        _ if retries < 2 || lane.has_names() || area.w < WIDTH_OF_TWO_COUNTS * sketch.em => {
-            counted(abandoned, " abandoned", Token::Soft)
-        }
-        _ => {
-            counted(abandoned, " abandoned,", Token::Soft).then(counted(retries, " retries", RETRY))
-        }
+    let queued = lane.system.queued();
+    let text = if shows_longest(lane) {
+        Text::soft(&format!("at most {} waited", number(lane.calls.records.longest_queue)))
+    } else if queued == 0 {
+        return;
+    } else if abandoned == 0 {
+        counted(queued, " queued", Token::Soft)
+    } else if retries < 2 || lane.has_names() || area.w < WIDTH_OF_TWO_COUNTS * sketch.em {
+        counted(abandoned, " abandoned", Token::Soft)
+    } else {
+        counted(abandoned, " abandoned,", Token::Soft).then(counted(retries, " retries", RETRY))
     };
     sketch.label(text, Place::left_in(area));
 }

@@ -1,6 +1,7 @@
-//! A server as a gear with its jobs inside, and the tray for the work that nobody wants.
+//! Draws a server as a gear that turns while it works, with its current attempts (*jobs*) inside. A
+//! tray beside it collects the responses that came too late for anybody to read.
 
-use super::{Lane, tries};
+use super::{Lane, attempts};
 use crate::actions;
 use draw::motion::between;
 use draw::scene::Token;
@@ -24,6 +25,7 @@ pub fn draw(sketch: &mut Sketch, gear: Area, lane: Lane, index: usize) {
     if let Some((_, hue)) = lane.system.fault(index) {
         sketch.circle(centre, WITH_HALO * radius, Style::filled(tint(hue)));
     }
+
     let look = match station.health {
         Health::Down => Look::Down,
         Health::Failing => Look::Tinted(Token::Red),
@@ -42,8 +44,7 @@ pub fn draw(sketch: &mut Sketch, gear: Area, lane: Lane, index: usize) {
     sketch.handle(gear.scaled(0.5), &stall.label, &stall.act);
 }
 
-/// A gear turns while it works. It has ten teeth, so a tenth of a turn is all that has to be told
-/// apart.
+/// The gear's angle, in turns. It has ten teeth, so the animation repeats after a tenth of a turn.
 fn turns(lane: Lane, station: &Station) -> f32 {
     let is_working = station.load() > 0 && lane.now() >= lane.system.stalled_until;
     let period = SECOND * u64::from(station.slow) / 2;
@@ -59,11 +60,14 @@ fn draw_jobs(sketch: &mut Sketch, centre: Point, radius: f32, lane: Lane, statio
     const JOB_IN_RING: f32 = 0.34;
     let columns = (1..).find(|columns| columns * columns >= station.slots()).unwrap_or(1);
     let rows = station.slots().div_ceil(columns);
+
+    // The largest cells whose diagonal row still fits into the circle.
     let cell = 2.0 * radius / (1.0 + std::f32::consts::SQRT_2 * (columns - 1) as f32);
     let offset = |index: usize, count: usize| cell * (index as f32 - (count - 1) as f32 / 2.0);
     let place =
         |slot: usize| centre.moved(offset(slot % columns, columns), offset(slot / columns, rows));
     sketch.dots((0..station.slots()).map(place), SLOT * cell, Token::Card);
+
     let has_rings = cell >= SMALLEST_WITH_RING * sketch.em;
     let mut jobs = Vec::new();
     for (slot, job) in station.jobs().iter().enumerate() {
@@ -76,7 +80,7 @@ fn draw_jobs(sketch: &mut Sketch, centre: Point, radius: f32, lane: Lane, statio
         }
         jobs.push((place(slot), job.request));
     }
-    tries::draw(sketch, lane, &jobs, cell * if has_rings { JOB_IN_RING } else { JOB });
+    attempts::draw(sketch, lane, &jobs, cell * if has_rings { JOB_IN_RING } else { JOB });
 }
 
 /// A server's name, over its fault or its capacity.
@@ -123,23 +127,24 @@ fn fault_word(lane: Lane, index: usize) -> &'static str {
     }
 }
 
-/// The tray of answers that came too late, or of tries that were skipped for their deadline. Its
+/// The tray of answers that came too late, or of attempts that were skipped for their deadline. Its
 /// label is under it.
 pub fn draw_tray(sketch: &mut Sketch, area: Area, lane: Lane) {
     const LEAST_CAPACITY: usize = 200;
-    const LARGEST_TRY: Em = Em(1.1);
+    const LARGEST_ATTEMPT: Em = Em(1.1);
     let discarded_in = |lane: Lane<'_>| {
         let records = &lane.calls.records;
         if lane.system.honours_deadlines { records.skipped.count } else { records.wasted.count }
     };
     let count = number(discarded_in(lane));
-    let [long, short] = match discarded_in(lane) {
-        _ if lane.system.honours_deadlines => {
-            [format!("{count} skipped as too late"), format!("{count} skipped")]
-        }
-        1 => ["1 response that nobody reads".into(), "1 wasted".into()],
-        _ => [format!("{count} responses that nobody reads"), format!("{count} wasted")],
+    let (long, short) = if lane.system.honours_deadlines {
+        (format!("{count} skipped as too late"), format!("{count} skipped"))
+    } else if discarded_in(lane) == 1 {
+        ("1 response that nobody reads".into(), "1 wasted".into())
+    } else {
+        (format!("{count} responses that nobody reads"), format!("{count} wasted"))
     };
+
     let [tray, label] = area.rows(sketch.space.tiny, [Track::rest(), sketch.lines(1)]);
     sketch.tray(tray);
     sketch.label(Text::soft(&long).or(&short), Place::inside(label));
@@ -161,14 +166,10 @@ pub fn draw_tray(sketch: &mut Sketch, area: Area, lane: Lane) {
     } else {
         &records.wasted.latest
     };
-    let radius = (inside.h / 2.0).min(LARGEST_TRY * sketch.em).max(1.0);
+    let radius = (inside.h / 2.0).min(LARGEST_ATTEMPT * sketch.em).max(1.0);
     let room = (inside.w / (2.0 * radius + sketch.space.tiny)) as usize;
     let shown = latest.iter().skip(latest.len().saturating_sub(room)).enumerate();
     let place = |index: usize| inside.column(index, room).bottom_middle().up(radius);
-    tries::draw(
-        sketch,
-        lane,
-        &shown.map(|(index, request)| (place(index), *request)).collect::<Vec<_>>(),
-        radius,
-    );
+    let places: Vec<_> = shown.map(|(index, request)| (place(index), *request)).collect();
+    attempts::draw(sketch, lane, &places, radius);
 }

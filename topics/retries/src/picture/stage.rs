@@ -1,5 +1,11 @@
-//! Lays out the way of a try from left to right: clients, retry budget, breaker, services, queues
-//! and servers.
+//! Lays out and draws the *stage*, the path of an attempt from left to right:
+//!
+//! ```text
+//! clients | retry budget | breaker | services | wires | queues and servers
+//! ```
+//!
+//! A queue is a *pipe*, and a server a *gear*. A single server with enough room is drawn under a
+//! winding pipe. Otherwise each server has a row.
 
 use super::pipe::{GAP, Pipe};
 use super::server::WITH_HALO;
@@ -9,10 +15,10 @@ use explainer::words::count;
 use sketch::sizes::{LINE_HEIGHT, THIN};
 use sketch::{Area, Em, Look, Path, Place, Point, Sketch, Style, Text, Track, WIRE};
 
-/// From this height on, a single server stands under its queue, and the breaker shows its states.
+/// From this height on, a single server is under its queue, and the breaker shows its states.
 const TALL: Em = Em(18.0);
 const LARGEST_GEAR: Em = Em(9.0);
-/// The room for a server's name and state, where they stand beside it.
+/// The room for a server's name and state, if they are beside it.
 const NARROWEST_LABEL: Em = Em(4.8);
 const WIDEST_LABEL: Em = Em(8.0);
 
@@ -31,6 +37,7 @@ const SMALL_BREAKER: Column = Column { most: Em(8.6), ..LARGE_BREAKER };
 const SERVICE: Column = Column { share: 0.6, least: Em(3.6), most: Em(6.0) };
 
 impl Column {
+    /// The track for `count` such columns side by side.
     fn track(&self, count: usize, em: f32) -> Track {
         let times = count as f32;
         let track = Track::share(self.share * times).at_least(self.least * em * times);
@@ -45,17 +52,15 @@ fn columns(sketch: &Sketch, area: Area, lane: Lane) -> [Area; 6] {
     let em = sketch.em;
     let has_budget = lane.each().any(|lane| !lane.calls.settings.retry_budget.is_zero());
     let has_breaker = lane.each().any(|lane| lane.calls.breaker.is_some());
+    let clients = if lane.has_names() { NAMED_CLIENTS } else { CROWD };
+    let breaker = if area.h >= TALL * em { LARGE_BREAKER } else { SMALL_BREAKER };
+    let wires = if lane.system.stations.len() > 1 { sketch.space.huge } else { sketch.space.large };
     let tracks = [
-        if lane.has_names() { NAMED_CLIENTS } else { CROWD }.track(1, em),
-        BUDGET.track(has_budget.into(), em),
-        if area.h >= TALL * em { LARGE_BREAKER } else { SMALL_BREAKER }
-            .track(has_breaker.into(), em),
+        clients.track(1, em),
+        BUDGET.track(if has_budget { 1 } else { 0 }, em),
+        breaker.track(if has_breaker { 1 } else { 0 }, em),
         SERVICE.track(lane.calls.settings.layers - 1, em),
-        Track::fixed(if lane.system.stations.len() > 1 {
-            sketch.space.huge
-        } else {
-            sketch.space.large
-        }),
+        Track::fixed(wires),
         Track::share(3.0).at_least(NARROWEST_SERVERS * em),
     ];
     area.columns(0.0, tracks)
@@ -76,8 +81,8 @@ pub fn wire_height(sketch: &Sketch, area: Area) -> f32 {
     area.y + (SHARE_ABOVE * area.h).min(room * sketch.em)
 }
 
-/// The key to the queues goes into the `heading` over the stage, if there is one. Returns the area
-/// for the note, if the stage `holds_note`.
+/// The count of queued attempts goes into the `heading` over the stage, if there is one. Returns
+/// the area for the note, if the stage `holds_note`.
 pub fn draw(
     sketch: &mut Sketch,
     area: Area,
@@ -98,7 +103,7 @@ pub fn draw(
     if !title.is_empty() {
         sketch.label(Text::name("Queue"), Place::left_in(title));
     }
-    queue::draw_key(sketch, heading.map_or(key, |heading| heading.right_part(servers.w)), lane);
+    queue::draw_counts(sketch, heading.map_or(key, |heading| heading.right_part(servers.w)), lane);
     let mut note = Area::default();
     if is_stacked {
         note = draw_stacked(sketch, queues, lane, spots);
@@ -106,8 +111,8 @@ pub fn draw(
         draw_rows(sketch, queues, lane, spots);
     }
 
-    // The wire runs straight into a single queue, unless that would take room from what stands on
-    // it.
+    // The wire runs straight into a single queue, unless that would take room from the budget, the
+    // breaker or the services on it.
     let usual = wire_height(sketch, area);
     let is_bare = budget.is_empty() && breaker.is_empty() && services.is_empty();
     let y = match spots.servers.as_slice() {
@@ -126,6 +131,7 @@ pub fn draw(
             .iter()
             .fold(trunk, |wires, server| wires.jump_to(fork).sweep_to(server.mouth)),
     );
+
     clients::draw(sketch, clients, outlet, lane);
     spots.budget = budget::draw(sketch, budget, y, lane);
     spots.breaker = breaker::draw(sketch, breaker, y, lane);
@@ -186,12 +192,13 @@ fn draw_stacked(sketch: &mut Sketch, area: Area, lane: Lane, spots: &mut Spots) 
     draw_server(sketch, pipe, gear, lane, spots);
 
     let beside = beside.split_right(space.small).0;
-    // Beside the server's label, a tray is too low for tries with names.
+    // Beside the server's label, a tray is too low for attempts with names.
     let has_tray = lane.shows(Extra::Discarded) && !(below_gear.is_empty() && lane.has_names());
     let tray = Track::content(NARROWEST_TRAY * em, WIDEST_TRAY * em).optional().only_if(has_tray);
     let label = if below_gear.is_empty() { WIDEST_LABEL * em } else { space.large };
     let [_, tray, label] =
         beside.columns(space.small, [Track::rest(), tray, Track::fixed(label.min(beside.w))]);
+
     let foot =
         if tray.is_empty() { sketch.lines(2) } else { Track::rest().at_most(HIGHEST_TRAY * em) };
     let [note, foot] = beside.split_top(space.medium).1.rows(space.small, [Track::rest(), foot]);
@@ -225,6 +232,7 @@ fn draw_rows(sketch: &mut Sketch, area: Area, lane: Lane, spots: &mut Spots) {
         .optional()
         .only_if(lane.shows(Extra::Discarded) && !is_winding);
     let [area, tray] = area.columns(0.0, [wide, tray]);
+
     let label_width = (area.w - SHORT_QUEUE * em).min(WIDEST_LABEL * em).max(NARROWEST_LABEL * em);
     let (queues, labels) = area.split_right(label_width);
     let labels = labels.split_left(space.small).1;
@@ -261,8 +269,8 @@ fn lay_out_row(row: Area, is_winding: bool, em: f32) -> (Pipe, Area) {
     let highest = if is_winding { GEAR_SHARE_OF_WINDING * row.h } else { row.h };
     let size = highest.min(WIDEST_GEAR_SHARE * row.w).min(LARGEST_GEAR * em);
     let (length, column) = row.split_right(size);
-    let gear = if is_winding { column.bottom_part(size) } else { column.flattened_to(size) }
-        .scaled(1.0 / WITH_HALO);
+    let halo = if is_winding { column.bottom_part(size) } else { column.flattened_to(size) };
+    let gear = halo.scaled(1.0 / WITH_HALO);
     let y = gear.middle().y;
     // Two and a half rows of a winding pipe lie above the gear's centre.
     let widest = if is_winding { (y - row.y - 2.0 * GAP) / 2.5 } else { WIDEST_STRAIGHT_PIPE * em };

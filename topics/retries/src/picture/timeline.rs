@@ -1,9 +1,12 @@
-//! The tries over time, with a row for each client: when each was sent, how it ended, and when the
-//! next is planned.
+//! A time line of the attempts, with a row for each client.
+//!
+//! An attempt is a bar: grey while it runs, green if it succeeded, and with a red cross at its end
+//! if it failed. A dashed orange line is time spent waiting at the breaker, and a circle is a
+//! planned retry. A strip above the rows shows the breaker's state, and faults are shaded.
 
-use super::tries::{self, RETRY, client_hue};
+use super::attempts::{self, RETRY, client_hue};
 use super::{Extra, Lane, breaker, clients, load};
-use crate::records::{NAMES, Story, Try};
+use crate::records::{Attempt, NAMES, RequestHistory};
 use crate::settings::BackoffKind;
 use draw::scene::{Ink, Token};
 use flow::{HasTraffic, Outcome};
@@ -26,6 +29,8 @@ pub fn time_scale(plot: Area, lane: Lane) -> TimeScale {
         let end = (lane.now() + length / 4).max(length);
         return TimeScale { plot, from: end - length, to: end };
     }
+
+    // With only the user's requests, the axis is no longer than they need.
     let has_waits = |lane: Lane| {
         let settings = &lane.calls.settings;
         settings.backoff != BackoffKind::None
@@ -39,14 +44,16 @@ pub fn time_scale(plot: Area, lane: Lane) -> TimeScale {
         length = length * 3 / 5;
     }
     // Without traffic, the axis begins at the first request and stays with the last.
-    let stories = || {
+    let histories = || {
         lane.each()
             .flat_map(|lane| lane.calls.records.clients.all())
-            .flat_map(|client| &client.stories)
+            .flat_map(|client| &client.histories)
     };
-    let first = stories().map(|story| story.born).min().unwrap_or(lane.now());
-    let last =
-        stories().map(|story| story.end().map_or(lane.now(), |(at, _)| at)).max().unwrap_or(first);
+    let first = histories().map(|history| history.born).min().unwrap_or(lane.now());
+    let last = histories()
+        .map(|history| history.end().map_or(lane.now(), |(at, _)| at))
+        .max()
+        .unwrap_or(first);
     let end = (first.saturating_sub(length / 10) + length).max(last + length / 20);
     TimeScale { plot, from: end - length, to: end }
 }
@@ -54,9 +61,11 @@ pub fn time_scale(plot: Area, lane: Lane) -> TimeScale {
 /// The marks of all rows, collected by their look so that each look is one shape.
 #[derive(Default)]
 struct Marks {
+    /// The backoff between two attempts, as far as it has passed.
     waits: Path,
+    /// The rest of a backoff.
     planned: Path,
-    planned_tries: Path,
+    planned_attempts: Path,
     held: Path,
     running: Path,
     succeeded: Path,
@@ -76,19 +85,27 @@ fn add_line(path: &mut Path, from: f32, to: f32, y: f32) {
 }
 
 impl Marks {
-    /// `arm` is the size of a cross.
-    fn add_story(&mut self, story: &Story, axis: TimeScale, y: f32, arm: f32, now: Micros) {
+    /// Adds the marks of one request at height `y`. `arm` is the size of a cross.
+    fn add_history(
+        &mut self,
+        history: &RequestHistory,
+        axis: TimeScale,
+        y: f32,
+        arm: f32,
+        now: Micros,
+    ) {
         let cross_width = 2.4 * arm + THIN;
         let mut end_before: Option<f32> = None;
         let mut last_failure = None;
-        for attempt in &story.tries {
+        for attempt in &history.attempts {
             let ended = attempt.ended.map_or(now, |(at, _)| at);
             if ended < axis.from {
                 continue;
             }
             let sent = axis.x(attempt.sent);
             let admitted = axis.x(attempt.admitted.unwrap_or(ended));
-            // Tries that end in the same moment stand side by side.
+
+            // Attempts that end at the same moment are drawn side by side.
             let end = axis
                 .x(ended)
                 .max(end_before.map_or(0.0, |before| before + cross_width))
@@ -108,25 +125,28 @@ impl Marks {
             }
             end_before = Some(end);
         }
-        if let (Some(at), Some(end)) = (story.retry_at, end_before) {
+
+        if let (Some(at), Some(end)) = (history.retry_at, end_before) {
             add_line(&mut self.waits, end, axis.x(now), y);
             add_line(&mut self.planned, axis.x(now).max(end), axis.x(at), y);
             if at <= axis.to {
-                add(&mut self.planned_tries, |path| {
-                    tries::with_circle(path, Point::new(axis.x(at), y), arm)
+                add(&mut self.planned_attempts, |path| {
+                    attempts::with_circle(path, Point::new(axis.x(at), y), arm)
                 });
             }
         }
-        let latest = story
+
+        let latest = history
             .retry_at
             .map(|at| axis.x(at))
             .or(last_failure)
             .map(|x| Point::new(x, y - 2.5 * arm));
-        if story.tries.len() > 1 || story.retry_at.is_some() {
-            self.latest = [self.latest, latest]
-                .into_iter()
-                .flatten()
-                .reduce(|a, b| if b.x > a.x + 1.0 { b } else { a });
+        let has_retry = history.attempts.len() > 1 || history.retry_at.is_some();
+        if has_retry
+            && let Some(latest) = latest
+            && self.latest.is_none_or(|before| latest.x > before.x + 1.0)
+        {
+            self.latest = Some(latest);
         }
     }
 
@@ -139,17 +159,16 @@ impl Marks {
         sketch.path(&self.succeeded, Style::line(Token::Green, bar));
         sketch.path(&self.failed, Style::line(Token::Red, stroke.clamp(HAIRLINE, THICK)));
         sketch.path(
-            &self.planned_tries,
+            &self.planned_attempts,
             Style::filled(Token::Card).outlined(RETRY, stroke.clamp(HAIRLINE, MEDIUM)),
         );
     }
 }
 
-/// The breaker's states and the clients' rows, with the moments in the row `moments` if there is
-/// one.
-/// Returns where a note may point.
+/// Draws the breaker's states and the clients' rows, and the time axis in the row `moments` if
+/// there is one. Returns where a note may point.
 pub fn draw(sketch: &mut Sketch, area: Area, lane: Lane, moments: Option<Area>) -> Option<Point> {
-    /// In one of several lanes, the names give way where the time would be narrower than this.
+    /// In one of several lanes, the names are left out if the plot would be narrower than this.
     const NARROW_PLOT: Em = Em(22.0);
     let Sketch { em, space, .. } = *sketch;
     let widest = ["attempt 8", "Max"].map(Text::name);
@@ -162,6 +181,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, lane: Lane, moments: Option<Area>) 
     };
     let names = if lane.compares_breakers() { Track::fixed(space.small) } else { names };
     let [names, plot] = area.split_right(space.medium).0.columns(space.small, [names, plot]);
+
     let states = Track::share(1.0)
         .at_least(em)
         .at_most(LINE_HEIGHT * em)
@@ -194,12 +214,13 @@ pub fn draw(sketch: &mut Sketch, area: Area, lane: Lane, moments: Option<Area>) 
     }
     match lane.calls.records.clients.all() {
         [only] if lane.is_manual() => {
-            draw_tries_apart(sketch, axis, rows, names, only.stories.back()?, lane)
+            draw_attempts_apart(sketch, axis, rows, names, only.histories.back()?, lane)
         }
         _ => draw_clients(sketch, axis, rows, names, lane),
     }
 }
 
+/// Draws a row for each client. Returns where a note may point.
 fn draw_clients(
     sketch: &mut Sketch,
     axis: TimeScale,
@@ -215,41 +236,39 @@ fn draw_clients(
     let height = rows.h / count as f32;
     let bar = (BAR_SHARE_OF_ROW * height).min(LINE_HEIGHT * sketch.em).max(height / 2.5).max(THIN);
     let arm = (height / 3.0).min(MARK_ARM * sketch.em).max(bar / 5.0).max(THIN);
+
     let mut marks = Marks::default();
     let mut latest = Vec::new();
     let mut result = None;
     for (index, client) in lane.calls.records.clients.all().iter().enumerate() {
         let row = rows.row(index, count);
-        for story in &client.stories {
-            marks.add_story(story, axis, row.middle().y, arm, lane.now());
+        for history in &client.histories {
+            marks.add_history(history, axis, row.middle().y, arm, lane.now());
         }
         if lane.has_names() {
-            let name = Text::name(NAMES.get(index).copied().unwrap_or_default())
-                .small()
-                .ink(client_hue(index));
-            let figure = Track::fixed(names.w).optional().only_if(lane.shows(Extra::OnePanel));
-            let [figure, caption] = names.in_row(row).rows(0.0, [figure, sketch.lines(1)]);
-            if !figure.is_empty() {
-                sketch.person(figure.middle(), figure.h, client_hue(index));
-            }
-            sketch.label(name.optional(), Place::inside(caption));
+            draw_name(sketch, names.in_row(row), index, lane);
             if lane.is_manual() && lane.is_alone() {
                 let timeout = lane.calls.settings.timeout.micros();
                 result = result.or(draw_result(
                     sketch,
                     axis,
                     row.flattened_to(bar),
-                    client.stories.back(),
+                    client.histories.back(),
                     timeout,
                 ));
             }
             latest.extend(
-                client.stories.back().and_then(|story| story.tries.last()).map(|last| (row, last)),
+                client
+                    .histories
+                    .back()
+                    .and_then(|history| history.attempts.last())
+                    .map(|last| (row, last)),
             );
         }
     }
     marks.draw(sketch, bar, arm);
 
+    // Say what the breaker did with the newest attempts.
     let newest = latest.iter().map(|(_, last)| last.sent).max();
     latest.retain(|(_, last)| Some(last.sent) == newest && treatment(last).is_some());
     let has_trial = latest.iter().any(|(_, last)| last.is_trial);
@@ -262,10 +281,23 @@ fn draw_clients(
         let text = Text::new(word).small().ink(colour).optional_if(!is_needed);
         sketch.label(text, Place::left_of(start).within(start.x - rows.x));
     }
-    let end_of = |(row, last): &(Area, &Try)| {
+
+    let end_of = |(row, last): &(Area, &Attempt)| {
         axis.point(last.ended.map_or(lane.now(), |(at, _)| at), *row).up(bar / 2.0)
     };
     marks.latest.or(latest.first().map(end_of)).or(result)
+}
+
+/// A client's name, under its icon if the time line is the only panel.
+fn draw_name(sketch: &mut Sketch, area: Area, client: usize, lane: Lane) {
+    let hue = client_hue(client);
+    let figure = Track::fixed(area.w).optional().only_if(lane.shows(Extra::OnePanel));
+    let [figure, caption] = area.rows(0.0, [figure, sketch.lines(1)]);
+    if !figure.is_empty() {
+        sketch.person(figure.middle(), figure.h, hue);
+    }
+    let name = Text::name(NAMES.get(client).copied().unwrap_or_default()).small().ink(hue);
+    sketch.label(name.optional(), Place::inside(caption));
 }
 
 /// Says how a request ended, and shows the time that an answer had to spare. Returns the end of its
@@ -274,15 +306,15 @@ fn draw_result(
     sketch: &mut Sketch,
     axis: TimeScale,
     row: Area,
-    story: Option<&Story>,
+    history: Option<&RequestHistory>,
     timeout: Micros,
 ) -> Option<Point> {
-    let (at, words, ink) = match story?.end()? {
+    let (at, words, ink) = match history?.end()? {
         (at, Outcome::Good) => (at, "answered", Token::Green),
         (at, Outcome::TimedOut) => (at, "timed out", Token::Red),
         _ => return None,
     };
-    let spare = axis.during(at, at.max(story?.tries.last()?.sent + timeout), row);
+    let spare = axis.during(at, at.max(history?.attempts.last()?.sent + timeout), row);
     if spare.w > THIN {
         sketch.rect(spare, 0.0, Look::Ghost(ink).style());
         sketch.line(spare.top_right(), spare.bottom_right(), Style::line(Token::Red, THICK));
@@ -292,37 +324,47 @@ fn draw_result(
     Some(spare.top_right())
 }
 
-/// What the breaker did with a try, if it did not just let it pass.
-fn treatment(attempt: &Try) -> Option<(&'static str, Token)> {
-    match (attempt.admitted, attempt.ended) {
-        (None, Some((_, Outcome::Refused))) => Some(("refused", Token::Red)),
-        _ if attempt.is_trial => Some(("trial", Token::Soft)),
-        _ => was_held(attempt).then_some(("held", Token::Orange)),
+/// What the breaker did with an attempt, if it did not just let it pass.
+fn treatment(attempt: &Attempt) -> Option<(&'static str, Token)> {
+    let was_refused =
+        attempt.admitted.is_none() && matches!(attempt.ended, Some((_, Outcome::Refused)));
+    if was_refused {
+        Some(("refused", Token::Red))
+    } else if attempt.is_trial {
+        Some(("trial", Token::Soft))
+    } else if was_held(attempt) {
+        Some(("held", Token::Orange))
+    } else {
+        None
     }
 }
 
-fn was_held(attempt: &Try) -> bool {
+/// Whether the breaker has made an attempt wait, or still does.
+fn was_held(attempt: &Attempt) -> bool {
     attempt.admitted.map_or(attempt.ended.is_none(), |admitted| admitted > attempt.sent)
 }
 
-/// The only request, with a row for each try. A try that the server still works on after its
-/// timeout goes on dashed.
-fn draw_tries_apart(
+/// Draws the only request with a row for each attempt. If the server still works on an attempt
+/// after its timeout, its bar continues dashed.
+fn draw_attempts_apart(
     sketch: &mut Sketch,
     axis: TimeScale,
     rows: Area,
     names: Area,
-    story: &Story,
+    history: &RequestHistory,
     lane: Lane,
 ) -> Option<Point> {
     const HIGHEST_BAR: Em = Em(2.4);
     let Sketch { em, space, .. } = *sketch;
     let hue = client_hue(0);
-    // The label of a fault stands above the rows.
+
+    // The label of a fault goes above the rows.
     let rows = rows.split_top((LINE_HEIGHT * em).min(rows.h / 5.0)).1;
     let mut spot = None;
-    for (index, attempt) in story.tries.iter().enumerate().filter(|(_, it)| it.sent >= axis.from) {
-        let row = rows.row(index, story.tries.len().max(2));
+    for (index, attempt) in
+        history.attempts.iter().enumerate().filter(|(_, attempt)| attempt.sent >= axis.from)
+    {
+        let row = rows.row(index, history.attempts.len().max(2));
         sketch.label(
             Text::name(&format!("attempt {}", index + 1)).small(),
             Place::left_in(names.in_row(row)),
@@ -370,15 +412,19 @@ fn draw_breaker_states(sketch: &mut Sketch, axis: TimeScale, strip: Area, lane: 
 /// What the breaker did with the latest calls that came together.
 pub fn summary(lane: Lane) -> Text {
     let latest =
-        || lane.calls.records.clients.all().iter().filter_map(|client| client.stories.back());
-    let born = latest().map(|story| story.born).max();
-    let together = latest().filter(|story| Some(story.born) == born);
-    let calls: Vec<_> = together.filter_map(|story| story.tries.first()).collect();
+        || lane.calls.records.clients.all().iter().filter_map(|client| client.histories.back());
+    let born = latest().map(|history| history.born).max();
+    let together = latest().filter(|history| Some(history.born) == born);
+    let calls: Vec<_> = together.filter_map(|history| history.attempts.first()).collect();
+    if !calls.iter().any(|call| call.is_trial) {
+        return Text::new("");
+    }
+
     let refused = calls.iter().filter(|call| call.admitted.is_none() && !was_held(call)).count();
+    // For each call that had to wait: when it was let through, if it has been.
     let held: Vec<_> =
         calls.iter().filter(|call| was_held(call)).map(|call| call.admitted).collect();
     Text::new(&match held.as_slice() {
-        _ if !calls.iter().any(|call| call.is_trial) => String::new(),
         [] if refused == 0 => String::new(),
         [] => format!("refuses {refused} during the trial"),
         [first @ Some(_), ..] if held.iter().all(|other| other == first) => {

@@ -1,7 +1,8 @@
-//! All calls that one request causes, as a tree: each call to a layer branches into that layer's
-//! own tries.
+//! Draws all calls that one request causes, as a tree. Each layer (client, services, server) is a
+//! horizontal band, and each call to a layer branches into that layer's own attempts. This shows
+//! how retries multiply.
 
-use super::{Lane, tries};
+use super::{Lane, attempts};
 use crate::settings::MOST_LAYERS;
 use draw::scene::{Ink, Token};
 use explainer::words::count;
@@ -17,14 +18,17 @@ const NAME_WIDTH: Em = Em(5.2);
 const LARGEST_CALL: Em = Em(1.3);
 const BAND: Ink = Ink::with_alpha(Token::Wash, 170);
 
+/// Which attempt each layer was making when it caused a call, counted from 0, the client first.
 type CallPath = [u8; MOST_LAYERS];
 
-/// Where the calls stand. Level 0 is the request, and the last level has the calls to the server.
+/// Where the calls are drawn. Level 0 is the request, and the last level has the calls to the
+/// server.
 struct Tree {
     /// From the middle of the first band to that of the last.
     area: Area,
     levels: usize,
-    tries: usize,
+    /// The most attempts that one caller makes.
+    attempts: usize,
     largest_radius: f32,
 }
 
@@ -35,7 +39,7 @@ impl Tree {
 
     /// The width that each call of a level has.
     fn cell(&self, level: usize) -> f32 {
-        (0..level).fold(self.area.w, |width, _| width / self.tries as f32)
+        (0..level).fold(self.area.w, |width, _| width / self.attempts as f32)
     }
 
     fn radius(&self, level: usize) -> f32 {
@@ -43,8 +47,8 @@ impl Tree {
         (SHARE_OF_CELL * self.cell(level)).min(self.largest_radius)
     }
 
-    /// The square of a call to the server. Those of one caller stand in a bunch if a row would make
-    /// them tiny.
+    /// The square of a call to the server. The calls of one caller are packed into a bunch if a row
+    /// would make them tiny.
     fn leaf(&self, path: &CallPath) -> Area {
         const SMALLEST_IN_ROW_PX: f32 = 5.0;
         let caller = self.levels.saturating_sub(1);
@@ -57,11 +61,12 @@ impl Tree {
             self.radius(caller),
         );
         bunch
-            .packed(self.tries, 1.0, 0.0)
+            .packed(self.attempts, 1.0, 0.0)
             .cell(path.get(caller).map_or(0, |nth| usize::from(*nth)))
             .fitted(1.0)
     }
 
+    /// The point of the call at `level` on this path.
     fn place(&self, path: &CallPath, level: usize) -> Point {
         let offsets = path
             .iter()
@@ -85,7 +90,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, lane: Lane) -> Option<Point> {
     let tree = Tree {
         area: plot.padded(0.0, band_height / 2.0).flattened_to(LONGEST_BRANCH * em * levels as f32),
         levels,
-        tries: lane.calls.settings.retries + 1,
+        attempts: lane.calls.settings.retries + 1,
         largest_radius: (icon / 3.0).min(LARGEST_CALL * em),
     };
     for level in 0..=levels {
@@ -115,11 +120,13 @@ fn draw_calls(sketch: &mut Sketch, tree: &Tree, lane: Lane) -> Option<Point> {
     const FINEST_BRANCH: f32 = 0.6;
     let followed = lane.calls.records.followed.as_ref()?;
     let hue = lane.colour(&followed.request);
+
+    // The branches, and then the calls to the services.
     for level in 1..=tree.levels {
         let mut ends: Vec<_> = followed
             .calls
             .iter()
-            .map(|it| [level - 1, level].map(|at| tree.place(&it.path, at)))
+            .map(|call| [tree.place(&call.path, level - 1), tree.place(&call.path, level)])
             .collect();
         ends.dedup();
         let short = if level == tree.levels { tree.radius(level - 1) } else { 0.0 };
@@ -134,6 +141,8 @@ fn draw_calls(sketch: &mut Sketch, tree: &Tree, lane: Lane) -> Option<Point> {
     for level in 0..tree.levels {
         sketch.dots(places(tree, lane, level), tree.radius(level), hue);
     }
+
+    // The leaves: a cross, a tick, or a dot while the server has not answered.
     let latest = tree.leaf(&followed.calls.last()?.path);
     let leaf = latest.w / 2.0;
     let arm = 0.65 * leaf;
@@ -147,6 +156,8 @@ fn draw_calls(sketch: &mut Sketch, tree: &Tree, lane: Lane) -> Option<Point> {
         }
     }
     sketch.path(&crosses, Style::line(Token::Red, (leaf / 3.0).clamp(HAIRLINE, THICK)));
+
+    // Number the client's own attempts.
     let beside = tree.cell(1) / 2.0 - tree.radius(1) - sketch.space.small;
     for (at, number) in places(tree, lane, 1).into_iter().zip(1..) {
         let place = Place::right_of(Area::of_disc(at, tree.radius(1))).within(beside);
@@ -169,22 +180,28 @@ fn draw_layer(
 ) {
     let system = lane.system;
     let is_server = level == lane.calls.settings.layers;
-    let (place, name) = match level {
-        0 => (flow::Place::Clients, "Client".into()),
-        _ if is_server && system.stations.len() > 1 => (flow::Place::Station(0), "Servers".into()),
-        _ if is_server => (flow::Place::Station(0), system.station_name(0)),
-        _ => (flow::Place::Gate(level), format!("Service {level}")),
+    let is_client = level == 0;
+    let (place, name) = if is_client {
+        (flow::Place::Clients, "Client".into())
+    } else if is_server {
+        let name =
+            if system.stations.len() > 1 { "Servers".into() } else { system.station_name(0) };
+        (flow::Place::Station(0), name)
+    } else {
+        (flow::Place::Gate(level), format!("Service {level}"))
     };
     sketch.hit_area(icon, place.subject(), &name);
+
     let is_broken = is_server && system.stations.iter().all(|station| station.health != Health::Up);
-    match level {
-        0 => sketch.person(icon.middle(), icon.h, tries::FIRST_TRY),
-        _ if is_broken => {
-            sketch.gear(icon.middle(), icon.h / 2.0, 0.0, Look::Tinted(Token::Red));
-            sketch.cross(icon.middle(), icon.h / 6.0);
-        }
-        _ if is_server => sketch.gear(icon.middle(), icon.h / 2.0, 0.0, Look::Plain),
-        _ => sketch.server(icon, Look::Plain),
+    if is_client {
+        sketch.person(icon.middle(), icon.h, attempts::FIRST_ATTEMPT);
+    } else if is_broken {
+        sketch.gear(icon.middle(), icon.h / 2.0, 0.0, Look::Tinted(Token::Red));
+        sketch.cross(icon.middle(), icon.h / 6.0);
+    } else if is_server {
+        sketch.gear(icon.middle(), icon.h / 2.0, 0.0, Look::Plain);
+    } else {
+        sketch.server(icon, Look::Plain);
     }
     let words = count(received, if level == 0 { "request" } else { "call" });
     let amount =

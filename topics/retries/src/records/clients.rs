@@ -10,12 +10,12 @@ use std::collections::VecDeque;
 pub const NAMES: [&str; 5] = ["Kim", "Lea", "Max", "Ned", "Pia"];
 /// A request that finds this many clients busy is not recorded.
 pub const MOST_CLIENTS: usize = 60;
-const STORIES_KEPT: usize = 12;
+const HISTORIES_KEPT: usize = 12;
 /// How long a client shows the result of a request before it may send another.
 const REST: Micros = 500 * MS;
 
 #[derive(Clone, Copy, Default, Hash)]
-pub struct Try {
+pub struct Attempt {
     pub sent: Micros,
     /// When the breaker let it through. Without a breaker, that is at once.
     pub admitted: Option<Micros>,
@@ -28,27 +28,30 @@ pub struct Try {
     pub served: Option<Micros>,
 }
 
-/// One request with all its tries.
+/// One request with all its attempts.
 #[derive(Clone, Hash)]
-pub struct Story {
+pub struct RequestHistory {
     id: u32,
     pub born: Micros,
-    pub tries: Vec<Try>,
-    /// When the next try will be sent, while the client waits for that.
+    pub attempts: Vec<Attempt>,
+    /// When the next attempt will be sent, while the client waits for that.
     pub retry_at: Option<Micros>,
 }
 
-impl Story {
-    /// When the request ended, and how its last try did.
+impl RequestHistory {
+    /// When the request ended, and how its last attempt did.
     pub fn end(&self) -> Option<(Micros, Outcome)> {
-        self.tries.last()?.ended.filter(|_| self.retry_at.is_none())
+        if self.retry_at.is_some() {
+            return None;
+        }
+        self.attempts.last()?.ended
     }
 }
 
 #[derive(Clone, Default, Hash)]
 pub struct Client {
     /// Its latest requests, the oldest first.
-    pub stories: VecDeque<Story>,
+    pub histories: VecDeque<RequestHistory>,
     /// From when it may send a new request.
     idle_from: Micros,
 }
@@ -75,42 +78,59 @@ impl Clients {
             self.0.push(Client::default());
         }
         let client = self.0.get_mut(index)?;
-        let story = Story { id: request.id, born: request.born, tries: Vec::new(), retry_at: None };
-        keep(&mut client.stories, story, STORIES_KEPT);
+        let history = RequestHistory {
+            id: request.id,
+            born: request.born,
+            attempts: Vec::new(),
+            retry_at: None,
+        };
+        keep(&mut client.histories, history, HISTORIES_KEPT);
         client.idle_from = Micros::MAX;
         Some(index as u8)
     }
 
-    /// The clients with names take turns, and the others are needed only while those are busy.
+    /// The index of the client for a new request, which is one past the end for a new client. The
+    /// clients with names take turns, and the others are needed only while those are busy.
     fn choose(&self, now: Micros) -> Option<usize> {
+        let new_client = self.0.len();
+        if new_client < NAMES.len() {
+            return Some(new_client);
+        }
+
         let idle = || self.0.iter().enumerate().filter(|(_, client)| client.is_idle(now));
-        let named = idle()
+        let longest_idle_named = idle()
             .take_while(|(index, _)| *index < NAMES.len())
             .min_by_key(|(_, client)| client.idle_from);
-        let known = named.or_else(|| idle().next()).filter(|_| self.0.len() >= NAMES.len());
-        known.map(|(index, _)| index).or((self.0.len() < MOST_CLIENTS).then_some(self.0.len()))
-    }
-
-    fn story_mut(&mut self, client: Option<u8>, request: &Request) -> Option<&mut Story> {
-        self.0
-            .get_mut(usize::from(client?))?
-            .stories
-            .back_mut()
-            .filter(|story| story.id == request.id)
-    }
-
-    pub fn try_mut(&mut self, client: Option<u8>, request: &Request) -> Option<&mut Try> {
-        self.story_mut(client, request)?.tries.get_mut(usize::from(request.retries))
-    }
-
-    pub fn send(&mut self, client: Option<u8>, request: &Request, now: Micros) {
-        if let Some(story) = self.story_mut(client, request) {
-            story.tries.push(Try { sent: now, ..Try::default() });
-            story.retry_at = None;
+        match longest_idle_named.or_else(|| idle().next()) {
+            Some((index, _)) => Some(index),
+            None => (new_client < MOST_CLIENTS).then_some(new_client),
         }
     }
 
-    /// Ends a try. Without a retry, its request ends too.
+    fn history_mut(
+        &mut self,
+        client: Option<u8>,
+        request: &Request,
+    ) -> Option<&mut RequestHistory> {
+        self.0
+            .get_mut(usize::from(client?))?
+            .histories
+            .back_mut()
+            .filter(|history| history.id == request.id)
+    }
+
+    pub fn attempt_mut(&mut self, client: Option<u8>, request: &Request) -> Option<&mut Attempt> {
+        self.history_mut(client, request)?.attempts.get_mut(usize::from(request.retries))
+    }
+
+    pub fn send(&mut self, client: Option<u8>, request: &Request, now: Micros) {
+        if let Some(history) = self.history_mut(client, request) {
+            history.attempts.push(Attempt { sent: now, ..Attempt::default() });
+            history.retry_at = None;
+        }
+    }
+
+    /// Ends an attempt. Without a retry, its request ends too.
     pub fn end(
         &mut self,
         client: Option<u8>,
@@ -118,15 +138,16 @@ impl Clients {
         ended: (Micros, Outcome),
         retry_at: Option<Micros>,
     ) {
-        let Some(story) = self.story_mut(client, request) else { return };
-        story.retry_at = retry_at;
-        if let Some(last) = story.tries.last_mut() {
+        let Some(history) = self.history_mut(client, request) else { return };
+        history.retry_at = retry_at;
+        if let Some(last) = history.attempts.last_mut() {
             last.ended = Some(ended);
         }
-        if let (Some(client), None) =
-            (client.and_then(|index| self.0.get_mut(usize::from(index))), retry_at)
+        if retry_at.is_none()
+            && let Some(client) = client.and_then(|index| self.0.get_mut(usize::from(index)))
         {
-            client.idle_from = ended.0 + REST;
+            let (ended_at, _) = ended;
+            client.idle_from = ended_at + REST;
         }
     }
 }

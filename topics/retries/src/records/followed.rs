@@ -6,7 +6,7 @@ use flow::Request;
 use sim::{Micros, SECOND};
 use std::collections::VecDeque;
 
-/// Eight tries in each of three layers.
+/// Eight attempts in each of three layers.
 const MOST_CALLS: usize = 512;
 const PASSES_KEPT: usize = 8;
 /// How long a request that has ended stays in the picture, at least.
@@ -32,7 +32,7 @@ pub enum ItemResult {
     LeftOut,
 }
 
-/// A server's pass through the items of one try.
+/// A server's pass through the items of one attempt.
 #[derive(Clone, Hash)]
 pub struct Pass {
     pub retries: u8,
@@ -47,6 +47,7 @@ pub struct Followed {
     pub ended: Option<Micros>,
 }
 
+/// The retries of each layer so far. The services count theirs in the bytes of the request's tag.
 fn path(request: &Request) -> [u8; MOST_LAYERS] {
     let [_, first_service, second_service, _] = request.tag.to_le_bytes();
     [request.retries, first_service, second_service]

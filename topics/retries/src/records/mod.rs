@@ -4,7 +4,7 @@
 mod clients;
 mod followed;
 
-pub use clients::{Client, Clients, MOST_CLIENTS, NAMES, Story, Try};
+pub use clients::{Attempt, Client, Clients, MOST_CLIENTS, NAMES, RequestHistory};
 pub use followed::{Followed, ItemResult, Pass};
 
 use crate::model::breaker::State;
@@ -14,7 +14,7 @@ use std::collections::VecDeque;
 
 /// How many seconds of load are kept.
 pub const SECONDS_KEPT: u64 = 30;
-/// How many of the latest outcomes, charges and discarded tries are kept.
+/// How many of the latest outcomes, charges and discarded attempts are kept.
 pub const LATEST_KEPT: usize = 10;
 const BREAKER_STATES_KEPT: usize = 24;
 
@@ -30,14 +30,14 @@ fn keep<T>(list: &mut VecDeque<T>, entry: T, most: usize) {
 #[derive(Clone, Copy, Hash)]
 pub struct Second {
     pub began: Micros,
-    /// The tries that reached a server.
-    pub tries: u32,
+    /// The attempts that reached a server.
+    pub attempts: u32,
     pub good: u32,
     /// The servers that were not down at its end.
     pub running: u32,
 }
 
-/// Tries that were discarded for one reason.
+/// Attempts that were discarded for one reason.
 #[derive(Clone, Default, Hash)]
 pub struct Discarded {
     pub count: usize,
@@ -70,26 +70,26 @@ pub struct Records {
     pub clients: Clients,
     pub followed: Option<Followed>,
     pub seconds: VecDeque<Second>,
-    /// Tries that were served when nobody waited for them.
+    /// Attempts that were served when nobody waited for them.
     pub wasted: Discarded,
-    /// Tries that a server skipped because of their deadline.
+    /// Attempts that a server skipped because of their deadline.
     pub skipped: Discarded,
-    /// Tries that found a queue at its limit.
+    /// Attempts that found a queue at its limit.
     pub shed: Discarded,
-    /// Tries that the breaker refused.
+    /// Attempts that the breaker refused.
     pub blocked: Discarded,
     /// Retries that the budget did not allow.
     pub denied: usize,
-    /// Whether each of the latest tries that the breaker let through has failed.
+    /// Whether each of the latest attempts that the breaker let through has failed.
     pub breaker_failures: VecDeque<bool>,
     /// The breaker's latest changes of state.
     pub breaker_states: VecDeque<(Micros, State)>,
     pub charges: VecDeque<Charge>,
     /// For each server, when it ran out of memory, until it is restarted.
     pub out_of_memory: Vec<Option<Micros>>,
-    /// The most tries that have waited for one server.
+    /// The most attempts that have waited for one server.
     pub longest_queue: usize,
-    /// The totals of `Second::tries` and `Second::good` at the end of the latest second.
+    /// The totals of `Second::attempts` and `Second::good` at the end of the latest second.
     totals: (u32, u32),
 }
 
@@ -98,7 +98,7 @@ impl Records {
         Records { out_of_memory: vec![None; servers], ..Records::default() }
     }
 
-    /// Called whenever a try reaches or leaves a server.
+    /// Called whenever an attempt reaches or leaves a server.
     pub fn watch_servers(&mut self, system: &System) {
         self.longest_queue = system
             .stations
@@ -111,19 +111,18 @@ impl Records {
         if !system.is_whole_second() {
             return;
         }
-        let totals = (
-            system.stations.iter().map(|station| station.received as u32).sum(),
-            system.stats.total.good,
-        );
+        let attempts: u32 = system.stations.iter().map(|station| station.received as u32).sum();
+        let good = system.stats.total.good;
+        let (attempts_before, good_before) = self.totals;
         let second = Second {
             began: system.now.saturating_sub(SECOND),
-            tries: totals.0 - self.totals.0,
-            good: totals.1 - self.totals.1,
+            attempts: attempts - attempts_before,
+            good: good - good_before,
             running: system.stations.iter().filter(|station| station.health != Health::Down).count()
                 as u32,
         };
         keep(&mut self.seconds, second, SECONDS_KEPT as usize);
-        self.totals = totals;
+        self.totals = (attempts, good);
     }
 
     pub fn breaker_saw(&mut self, has_failed: bool) {
@@ -149,7 +148,7 @@ impl Records {
         keep(&mut self.charges, charge, LATEST_KEPT);
     }
 
-    /// The followed request, if this is a try of it.
+    /// The followed request, if this is an attempt of it.
     pub fn followed_mut(&mut self, request: &Request) -> Option<&mut Followed> {
         self.followed.as_mut().filter(|followed| followed.request.id == request.id)
     }

@@ -1,5 +1,5 @@
-//! How a try looks: a disc in its client's colour, which turns dashed or grey when nobody waits for
-//! it any more.
+//! How an attempt looks: a disc in its client's colour, which turns dashed or grey when nobody
+//! waits for it any more.
 
 use super::Lane;
 use crate::records::NAMES;
@@ -11,8 +11,8 @@ use sketch::{Area, Em, Look, Path, Place, Point, Sketch, Text};
 /// failure.
 const HUES: [Token; NAMES.len()] =
     [Token::Blue, Token::Orange, Token::Sky, Token::Pink, Token::Gold];
-/// In a crowd, the colour tells a first try from a retry.
-pub const FIRST_TRY: Token = Token::Blue;
+/// In a crowd, the colour tells a first attempt from a retry.
+pub const FIRST_ATTEMPT: Token = Token::Blue;
 pub const RETRY: Token = Token::Orange;
 const ABANDONED: Ink = Ink::with_alpha(Token::Soft, 110);
 
@@ -36,22 +36,22 @@ impl Lane<'_> {
         NAMES.get(self.named_client(request)?).copied()
     }
 
-    /// “K2” is Kim's second try. The only client needs no letter.
+    /// “K2” is Kim's second attempt. The only client needs no letter.
     pub fn label(&self, request: &Request) -> Option<String> {
         let client = self.named_client(request)?;
         let is_only = self.is_manual() && self.calls.records.clients.all().len() == 1;
-        Some(format!(
-            "{}{}",
-            if is_only { "" } else { initial(client) },
-            u32::from(request.retries) + 1
-        ))
+        let letter = if is_only { "" } else { initial(client) };
+        let number = u32::from(request.retries) + 1;
+        Some(format!("{letter}{number}"))
     }
 
     pub fn colour(&self, request: &Request) -> Token {
+        if self.has_names() {
+            return self.named_client(request).map_or(Token::Soft, client_hue);
+        }
         match request.kind {
-            _ if self.has_names() => self.named_client(request).map_or(Token::Soft, client_hue),
             RequestKind::Retry => RETRY,
-            RequestKind::First | RequestKind::Internal => FIRST_TRY,
+            RequestKind::First | RequestKind::Internal => FIRST_ATTEMPT,
         }
     }
 }
@@ -61,19 +61,18 @@ pub fn with_circle(path: Path, centre: Point, radius: f32) -> Path {
     path.jump_to(centre.up(radius)).arc(Area::of_disc(centre, radius), 0.0, 1.0)
 }
 
-/// Draws tries of one size. Large ones have their labels; small ones of the same look become one
+/// Draws attempts of one size. Large ones have their labels; small ones of the same look become one
 /// shape.
-pub fn draw(sketch: &mut Sketch, lane: Lane, tries: &[(Point, Request)], radius: f32) {
+pub fn draw(sketch: &mut Sketch, lane: Lane, attempts: &[(Point, Request)], radius: f32) {
     const SMALLEST_WITH_LABEL: Em = Em(0.65);
     const LARGEST_LABEL_SCALE: f32 = 1.4;
     let mut groups: Vec<(Look, Vec<Point>)> = Vec::new();
-    for (at, request) in tries {
+    for (at, request) in attempts {
         let colour = lane.colour(request);
         let is_awaited = lane.system.is_awaited(request);
         let look = if is_awaited { Look::Solid(colour) } else { Look::Ghost(colour) };
-        if let Some(label) =
-            lane.label(request).filter(|_| radius >= SMALLEST_WITH_LABEL * sketch.em)
-        {
+        let has_room_for_label = radius >= SMALLEST_WITH_LABEL * sketch.em;
+        if has_room_for_label && let Some(label) = lane.label(request) {
             sketch.circle(*at, radius, look.style());
             let text = Text::name(&label)
                 .ink(look.text())
