@@ -31,7 +31,7 @@ impl Actions for Rules {
         let client = clients::client_of(world, *number)?;
         let key = Key::ALL
             .into_iter()
-            .find(|it| it.name() == key)
+            .find(|candidate| candidate.name() == key)
             .ok_or("there are only two keys; write x or y")?;
         if !clients::can_request(world) {
             return Err(format!(
@@ -49,23 +49,23 @@ impl Actions for Rules {
     fn action_buttons(world: &World) -> Vec<ActionButton<Action>> {
         let last = world.settings.replicas() - 1;
         let city = world.settings.city(last).name();
-        let mut offers = Vec::new();
+        let mut buttons = Vec::new();
         if clients::can_request(world) {
-            offers.push(ActionButton::new("Client 1 writes x", Action::Write(1, "x".into()), 'w'));
+            buttons.push(ActionButton::new("Client 1 writes x", Action::Write(1, "x".into()), 'w'));
             let reader = u32::from(last) + 1;
-            offers.push(ActionButton::new(
+            buttons.push(ActionButton::new(
                 &format!("Client {reader} reads x"),
                 Action::Read(reader, "x".into()),
                 'r',
             ));
             for replica in 0..=last {
-                offers.extend(clients::request_offers(world, replica));
+                buttons.extend(clients::request_buttons(world, replica));
             }
         }
 
         if world.network.is_whole() {
             let side = side_of(&[last], world.settings.replicas().into());
-            offers.push(ActionButton::new(&format!("Cut {city} off"), Action::Cut(side), 'f'));
+            buttons.push(ActionButton::new(&format!("Cut {city} off"), Action::Cut(side), 'f'));
         }
         for replica in 0..=last {
             let visitors = (1..=last + 1)
@@ -73,12 +73,12 @@ impl Actions for Rules {
                 .filter(|(_, client)| client.replica != replica);
             for (number, _) in visitors {
                 let action = Action::Move(number.into(), u32::from(replica) + 1);
-                let offer =
+                let button =
                     world.node_offer(replica, &format!("Move client {number} to @"), action, 'm');
-                offers.push(ActionButton { key: None, ..offer });
+                buttons.push(ActionButton { key: None, ..offer });
             }
         }
-        offers
+        buttons
     }
 
     fn latest(_settings: &Settings) -> Micros {

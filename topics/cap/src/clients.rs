@@ -70,6 +70,7 @@ pub enum Intent {
     Read(Operation),
 }
 
+/// Queues a request at a client, which sends it once its earlier ones have ended.
 pub fn plan(world: &mut World, client: u16, key: Key, intent: Intent) {
     let record = &mut world.record;
     let mut next_value = || {
@@ -173,7 +174,8 @@ fn send_automatically(world: &mut World, number: u32) {
     let mut is_write = false;
     let mut is_y = false;
     world.run(client, |context| {
-        (is_write, is_y) = (context.random.below(5) < 2, context.random.below(4) == 0)
+        is_write = context.random.below(5) < 2;
+        is_y = context.random.below(4) == 0;
     });
     if can_request(world) {
         let intent = if is_write { Intent::Write } else { Intent::Read(world.settings.read()) };
@@ -185,8 +187,8 @@ fn send_automatically(world: &mut World, number: u32) {
 }
 
 /// The requests of the clients that use a replica. They show while that replica is selected.
-pub fn request_offers(world: &World, replica: NodeId) -> Vec<ActionButton<Action>> {
-    let mut offers = Vec::new();
+pub fn request_buttons(world: &World, replica: NodeId) -> Vec<ActionButton<Action>> {
+    let mut buttons = Vec::new();
     for (number, _) in (1..=world.count() as u32)
         .zip(&world.record.clients)
         .filter(|(_, client)| client.replica == replica)
@@ -198,9 +200,9 @@ pub fn request_offers(world: &World, replica: NodeId) -> Vec<ActionButton<Action
             ("reads y", Action::Read(number, "y".into())),
             ("claims x", Action::Claim(number, "x".into())),
         ];
-        for (deed, act) in requests {
-            let label = format!("Client {number} {deed}");
-            offers.push(ActionButton {
+        for (request, act) in requests {
+            let label = format!("Client {number} {request}");
+            buttons.push(ActionButton {
                 label,
                 act,
                 subject: Some(cluster::node(replica)),
@@ -208,5 +210,5 @@ pub fn request_offers(world: &World, replica: NodeId) -> Vec<ActionButton<Action
             });
         }
     }
-    offers
+    buttons
 }

@@ -177,6 +177,7 @@ impl Record {
     pub fn note_network(&mut self, now: Micros, is_whole: bool) {
         match self.cuts.last_mut() {
             Some((_, healed @ None)) => *healed = is_whole.then_some(now),
+            // No cut is open, so this is a new one.
             _ if !is_whole => self.cuts.push((now, None)),
             _ => {}
         }

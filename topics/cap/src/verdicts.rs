@@ -124,7 +124,10 @@ impl Default for Verdicts {
 impl Verdicts {
     /// The weakest guarantee that this request was the first to break.
     pub fn broken_by(&self, call: &Call) -> Option<Guarantee> {
-        self.breaches.iter().rfind(|breach| breach.0 == call.request.id).map(|breach| breach.1)
+        self.breaches
+            .iter()
+            .rfind(|(id, _)| *id == call.request.id)
+            .map(|(_, guarantee)| *guarantee)
     }
 }
 
@@ -203,12 +206,13 @@ pub fn judge_within(world: &mut World, call: &Call, most_steps: u64, most_orders
     let sessions = &mut world.record.verdicts.sessions;
     let counts = |sessions: &Sessions<Stamp>| {
         [session::Guarantee::MonotonicReads, session::Guarantee::ReadYourWrites]
-            .map(|it| sessions.broken(it))
+            .map(|guarantee| sessions.broken(guarantee))
     };
-    let before = counts(sessions);
+    // The session guarantees are checked incrementally: a count of breaches that grows is a breach.
+    let [backward_reads_before, missed_writes_before] = counts(sessions);
     match call.request.operation {
         Operation::Write(_) => return sessions.wrote(&session_call, &version.stamp),
-        _ if call.is_write() => sessions.wrote(&session_call, &version.stamp),
+        Operation::Claim(_) if call.is_write() => sessions.wrote(&session_call, &version.stamp),
         _ => {
             sessions.read(
                 &session_call,
@@ -216,7 +220,7 @@ pub fn judge_within(world: &mut World, call: &Call, most_steps: u64, most_orders
             );
         }
     }
-    let after = counts(sessions);
+    let [backward_reads, missed_writes] = counts(sessions);
 
     let history = Rc::new(history(&world.record.calls));
     let mut undecided = Vec::new();
@@ -234,8 +238,8 @@ pub fn judge_within(world: &mut World, call: &Call, most_steps: u64, most_orders
             Sequential if world.record.successful_claims(call.request.key) > 1 => Verdict::Broken,
             Sequential => order::sequential(&without_conditions(&history), most_orders),
             Causal => order::causal(&without_conditions(&history)),
-            MonotonicReads if after[0] > before[0] => Verdict::Broken,
-            ReadYourWrites if after[1] > before[1] => Verdict::Broken,
+            MonotonicReads if backward_reads > backward_reads_before => Verdict::Broken,
+            ReadYourWrites if missed_writes > missed_writes_before => Verdict::Broken,
             _ => Verdict::Holds,
         };
         match verdict {
@@ -254,15 +258,11 @@ pub fn judge_within(world: &mut World, call: &Call, most_steps: u64, most_orders
     for guarantee in broken {
         let content = call.content();
         let reason = guarantee.reason();
-        let why = match call.is_write() {
-            true => format!(
-                "Replica {} let client {number} claim a key that was taken.",
-                world.link(via)
-            ),
-            false => format!(
-                "Client {number} read {content} from replica {}, {reason}.",
-                world.link(via)
-            ),
+        let replica = world.link(via);
+        let why = if call.is_write() {
+            format!("Replica {replica} let client {number} claim a key that was taken.")
+        } else {
+            format!("Client {number} read {content} from replica {replica}, {reason}.")
         };
         world.violate(guarantee.claim(), why);
         world.record.verdicts.breaches.push((id, guarantee));

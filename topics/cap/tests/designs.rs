@@ -41,6 +41,7 @@ fn stormy_run(design_choice: DesignChoice, seed: u64) -> World {
 
 #[test]
 fn each_design_keeps_what_it_promises_and_no_more() {
+    // Each design comes with the place in `Guarantee::ALL` of the strongest guarantee that it keeps.
     let claims = Guarantee::ALL.map(Guarantee::claim);
     for (design, strongest) in [(Leader, 0), (Majority, 0), (Chain, 0), (Causal, 2), (Anywhere, 3)]
     {
@@ -110,8 +111,9 @@ fn the_table_of_designs_says_what_a_request_really_takes() {
         Action::Crash(3),
         Action::Slow(2, 50),
     ];
-    for (design_choice, fault) in
-        [Leader, Majority, Chain, Anywhere].iter().flat_map(|it| faults.iter().map(|f| (*it, f)))
+    for (design_choice, fault) in [Leader, Majority, Chain, Anywhere]
+        .iter()
+        .flat_map(|design| faults.iter().map(|f| (*design, f)))
     {
         for (via, operation) in
             (0..3).flat_map(|via| [(via, Operation::Write(1)), (via, Operation::Read)])

@@ -26,6 +26,7 @@ pub struct Replica {
     latest: u64,
     /// For each replica, the time of its last write that was applied here.
     applied: [u64; MOST_REPLICAS],
+    /// The updates that have arrived before one that must be applied first.
     held: Vec<Update>,
     /// The updates that were sent, but not confirmed, each with its receiver.
     unconfirmed: Vec<(ReplicaId, Update)>,
@@ -91,14 +92,17 @@ impl Replica {
             (Design::Leader | Design::Chain, _) => FIRST,
             _ => self.id,
         };
+        if in_charge != self.id {
+            return vec![Effect::Send(in_charge, Message::Forward(request))];
+        }
+        if self.design == Design::Majority && request.operation != Operation::LocalRead {
+            // The first phase asks the others for their versions. It goes on in `compare`.
+            self.waiting.push(Waiting { request, storing: None });
+            out.extend(self.others().map(|other| Effect::Send(other, Message::Query(request))));
+            return out;
+        }
+
         match request.operation.value_over(self.version(request.key)) {
-            _ if in_charge != self.id => {
-                out.push(Effect::Send(in_charge, Message::Forward(request)))
-            }
-            _ if self.design == Design::Majority && request.operation != Operation::LocalRead => {
-                self.waiting.push(Waiting { request, storing: None });
-                out.extend(self.others().map(|other| Effect::Send(other, Message::Query(request))));
-            }
             Some(value) => {
                 let version = self.write(request, value, clock, &mut out);
                 if self.design != Design::Chain {
@@ -123,15 +127,16 @@ impl Replica {
             }
             Message::Has(request, theirs) => self.compare(request, theirs, clock, &mut out),
             Message::Copy(updates) => {
-                out.push(Effect::Send(
-                    from,
-                    Message::Got(updates.iter().map(|it| it.version.stamp).collect()),
-                ));
-                updates.into_iter().for_each(|update| self.take(update, &mut out));
+                let stamps = updates.iter().map(|update| update.version.stamp).collect();
+                out.push(Effect::Send(from, Message::Got(stamps)));
+                for update in updates {
+                    self.take(update, &mut out);
+                }
             }
             Message::Got(stamps) => {
                 self.unconfirmed
                     .retain(|(to, update)| *to != from || !stamps.contains(&update.version.stamp));
+                // A request whose version is now on a majority gets its answer.
                 self.waiting.retain(|waiting| {
                     let stored = waiting.storing.filter(|version| stamps.contains(&version.stamp));
                     out.extend(stored.map(|version| Effect::Answer(waiting.request, version)));
@@ -158,8 +163,8 @@ impl Replica {
     /// Sends all unconfirmed updates again, in one message for each receiver.
     pub fn resend(&self) -> Vec<Effect> {
         let batch = |other| {
-            let updates: Vec<Update> =
-                self.unconfirmed.iter().filter(|it| it.0 == other).map(|it| it.1).collect();
+            let for_other = self.unconfirmed.iter().filter(|(receiver, _)| *receiver == other);
+            let updates: Vec<Update> = for_other.map(|(_, update)| *update).collect();
             (!updates.is_empty()).then_some(Effect::Send(other, Message::Copy(updates)))
         };
         self.others().filter_map(batch).collect()
@@ -177,9 +182,10 @@ impl Replica {
     }
 
     fn answer(&self, request: Request, version: Version) -> Effect {
-        match request.via == self.id {
-            true => Effect::Answer(request, version),
-            false => Effect::Send(request.via, Message::Answer(request, version)),
+        if request.via == self.id {
+            Effect::Answer(request, version)
+        } else {
+            Effect::Send(request.via, Message::Answer(request, version))
         }
     }
 
@@ -255,7 +261,7 @@ impl Replica {
     /// Goes on with a request once a majority has said what it holds: this replica and one more.
     fn compare(&mut self, request: Request, theirs: Version, clock: u64, out: &mut Vec<Effect>) {
         let Some(place) =
-            self.waiting.iter().position(|it| *it == Waiting { request, storing: None })
+            self.waiting.iter().position(|waiting| *waiting == Waiting { request, storing: None })
         else {
             return;
         };
@@ -267,9 +273,9 @@ impl Replica {
         // both succeed.
         match request.operation.value_over(version) {
             Some(value) => version = self.write(request, value, clock, out),
-            _ if version == theirs => return out.push(Effect::Answer(request, version)),
+            None if version == theirs => return out.push(Effect::Answer(request, version)),
             // A read may only return what a majority has, or a later read could miss it.
-            _ => self.pass_on(Update { request, version, after: [0; MOST_REPLICAS] }, out),
+            None => self.pass_on(Update { request, version, after: [0; MOST_REPLICAS] }, out),
         }
         self.waiting.push(Waiting { request, storing: Some(version) });
     }

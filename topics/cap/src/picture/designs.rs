@@ -17,6 +17,7 @@ const LEAST_WITH_UNIT: Em = Em(4.2);
 pub fn draw(sketch: &mut Sketch, world: &World, area: Area) {
     let chosen = world.settings.design();
     let operations = [("write", Operation::Write(1)), ("read", world.settings.read())];
+    // Row by row: for each design, the write and the read of each region.
     let mut costs = Vec::new();
     for design in DESIGNS {
         for via in 0..world.settings.replicas() {

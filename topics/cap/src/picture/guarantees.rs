@@ -1,4 +1,5 @@
-//! The checkers' verdicts on the history so far, from the strongest guarantee to the weakest.
+//! Draws a tick or a cross for each consistency guarantee, from the strongest to the weakest. A
+//! guarantee that the requests so far could not have broken gets neither.
 
 use crate::model::{Design, Operation};
 use crate::record::Call;
@@ -40,7 +41,7 @@ fn judged(world: &World, guarantee: Guarantee) -> (Verdict, Text) {
         Verdict::Undecided => (Verdict::Undecided, ": undecided"),
         decided => (decided, ""),
     };
-    (verdict, Text::new(&[guarantee.name(), remark].concat()).or(guarantee.name()).small())
+    (verdict, Text::new(&format!("{}{remark}", guarantee.name())).or(guarantee.name()).small())
 }
 
 /// Whether the clients' requests could have broken a guarantee.

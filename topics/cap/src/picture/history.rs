@@ -2,7 +2,7 @@
 //! to its end.
 
 use crate::model::Operation;
-use crate::record::{Call, Outcome};
+use crate::record::Call;
 use crate::verdicts::Guarantee::{Linearizable, ReadYourWrites, Sequential};
 use crate::{World, subjects};
 use draw::scene::Token;
@@ -141,6 +141,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, area: Area, noted: Option<&Call>
         .map(|call| timeline.bar(call, world.now))
         .collect();
 
+    // Try three points along the noted bar, and take the first that no bar above it hides.
     let is_reached = |target: &Point| {
         let line =
             Area::between(Point { y: plot.y, ..*target }, *target).grown(sketch.space.medium);
@@ -234,31 +235,33 @@ fn draw_call(
 
 fn wording(world: &World, call: &Call) -> Text {
     let words = call.words();
-    let full = match (call.outcome, call.latency()) {
-        (Outcome::TimedOut(_), _) => format!("{words}: no answer"),
-        (_, Some(latency @ 1..)) => format!("{words}, {}", milliseconds(latency)),
-        _ if world.record.overwritten.contains(&call.request.id) => format!("{words}: overwritten"),
-        _ if call.request.via != call.client => {
-            format!("{words} at {}", world.name(call.request.via))
-        }
-        _ if call.request.operation == Operation::LocalRead
-            && !world.settings.design().answers_alone() =>
-        {
-            format!("local {words}")
-        }
-        _ => return Text::new(&words),
+    let is_exceptionally_local =
+        call.request.operation == Operation::LocalRead && !world.settings.design().answers_alone();
+    let full = if call.has_timed_out() {
+        format!("{words}: no answer")
+    } else if let Some(latency @ 1..) = call.latency() {
+        format!("{words}, {}", milliseconds(latency))
+    } else if world.record.overwritten.contains(&call.request.id) {
+        format!("{words}: overwritten")
+    } else if call.request.via != call.client {
+        format!("{words} at {}", world.name(call.request.via))
+    } else if is_exceptionally_local {
+        format!("local {words}")
+    } else {
+        return Text::new(&words);
     };
     Text::new(&full).or(&words)
 }
 
 fn draw_axis(sketch: &mut Sketch, world: &World, scale: TimeScale, row: Area) {
-    if let Some((begun, _)) =
-        world.record.cuts.iter().rfind(|cut| cut.1.unwrap_or(world.now) > scale.from.max(cut.0))
-    {
+    let mut cuts = world.record.cuts.iter();
+    let latest_visible =
+        cuts.rfind(|(begun, healed)| healed.unwrap_or(world.now) > scale.from.max(*begun));
+    if let Some((begun, _)) = latest_visible {
         let start = scale.point(*begun, row).down(sketch.space.tiny);
         let word = Text::name("partition").small().ink(Token::Red);
         let room = sketch.area_of(&word, start.right(sketch.width_of(&word) / 2.0));
-        // No moment of the axis stands so near that the two read as one.
+        // Keep the axis's numbers so far away that they do not read as part of this label.
         sketch.keep_clear(room.padded(-sketch.space.medium, 0.0));
         sketch.label(word, Place::inside(room));
     }

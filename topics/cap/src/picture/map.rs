@@ -1,4 +1,4 @@
-//! The map, and where the replicas and their links lie on it.
+//! The map of North America and Europe, and where the replicas A to C and their links lie on it.
 
 use crate::World;
 
@@ -32,9 +32,10 @@ pub struct Map {
 fn project(earth: Area, east: f32, north: f32) -> Point {
     const AMERICAS_EAST: f32 = -70.0;
     const AMERICAS_SHARE: f32 = 0.51;
-    let across = match east < AMERICAS_EAST {
-        true => AMERICAS_SHARE * (east - WEST) / (AMERICAS_EAST - WEST),
-        false => 1.0 - (1.0 - AMERICAS_SHARE) * (EAST - east) / (EAST - AMERICAS_EAST),
+    let across = if east < AMERICAS_EAST {
+        AMERICAS_SHARE * (east - WEST) / (AMERICAS_EAST - WEST)
+    } else {
+        1.0 - (1.0 - AMERICAS_SHARE) * (EAST - east) / (EAST - AMERICAS_EAST)
     };
     Area::from(earth.point(across, (NORTH - north) / (NORTH - SOUTH))).moved_into(earth).middle()
 }
@@ -43,6 +44,7 @@ impl Map {
     pub const LOWEST: Em = Em(6.2);
 
     pub fn new(world: &World, area: Area, sketch: &Sketch) -> Map {
+        // The replicas' centres and their greatest width, as shares of the map's width.
         let (places, widest): (&[f32], f32) =
             if world.count() > 2 { (&[0.135, 0.5, 0.865], 0.17) } else { (&[0.16, 0.84], 0.25) };
         let height = (REPLICA_OF_HEIGHT * area.h)
@@ -91,7 +93,7 @@ impl Map {
         let start = self.replica(from);
         let end = self.replica(to);
         let (west, east) = if start.x < end.x { (start, end) } else { (end, start) };
-        let curve = if self.replicas.iter().any(|it| west.x < it.x && it.x < east.x) {
+        let curve = if self.replicas.iter().any(|other| west.x < other.x && other.x < east.x) {
             let from = west.point(0.95, 0.08);
             let to = east.point(0.05, 0.08);
             Curve {

@@ -120,11 +120,10 @@ impl Drawing for Rules {
             network::label_round_trips(&mut sketch, world, map);
         }
 
-        let noted = noted_call(world).filter(|_| layout.route.is_empty()).or(world
-            .record
-            .calls
-            .last()
-            .filter(|call| call.ended().is_some()));
+        // The note is about the reader's own action, or else a request that went wrong, or else the
+        // last one that has ended.
+        let went_wrong = if layout.route.is_empty() { noted_call(world) } else { None };
+        let noted = went_wrong.or(world.record.calls.last().filter(|call| call.ended().is_some()));
         let action = action_note(world);
         let noted = action.as_ref().map_or(noted, |(_, call)| *call);
         let mut target = None;
@@ -184,7 +183,9 @@ fn draw_clients(
             [layout.people, layout.speech],
             client,
         );
-        target = target.or(last.filter(|_| noted.is_some_and(|call| call.client == client)));
+        if noted.is_some_and(|call| call.client == client) {
+            target = last;
+        }
     }
 
     if layout.history.is_empty() {
@@ -227,22 +228,24 @@ fn outcome(world: &World, call: &Call) -> Text {
     let number = call.client + 1;
     let sentence = subjects::sentence(world, call);
     let awaited = subjects::awaited(world, call);
-    let broken = world.record.verdicts.broken_by(call).filter(|_| !call.is_write());
-    match call.latency() {
-        None => Text::note(&format!("Client {number} waits in vain for {awaited}.")),
-        _ if broken == Some(Guarantee::Linearizable) => Text::note(&format!(
-            "Client {number} reads the stale {}, after a newer write.",
-            call.content()
-        )),
-        _ if broken.is_some() => Text::note(&(sentence + "."))
-            .or(&format!("Client {number} reads the stale {}.", call.content())),
-        Some(wait @ 1..) if !call.request.operation.is_claim() => {
-            Text::note(&format!("Client {number} waits {} for {awaited}.", milliseconds(wait)))
-        }
-        Some(0) if !call.request.operation.is_claim() => {
-            Text::note(&(sentence + " at once, at its own replica."))
-        }
-        _ => Text::note(&(sentence + ".")),
+    let broken = if call.is_write() { None } else { world.record.verdicts.broken_by(call) };
+    let Some(wait) = call.latency() else {
+        return Text::note(&format!("Client {number} waits in vain for {awaited}."));
+    };
+
+    if let Some(guarantee) = broken {
+        let reads_stale = format!("Client {number} reads the stale {}", call.content());
+        return match guarantee {
+            Guarantee::Linearizable => Text::note(&(reads_stale + ", after a newer write.")),
+            _ => Text::note(&(sentence + ".")).or(&(reads_stale + ".")),
+        };
+    }
+    if call.request.operation.is_claim() {
+        Text::note(&(sentence + "."))
+    } else if wait == 0 {
+        Text::note(&(sentence + " at once, at its own replica."))
+    } else {
+        Text::note(&format!("Client {number} waits {} for {awaited}.", milliseconds(wait)))
     }
 }
 
@@ -271,23 +274,22 @@ fn draw_note(
     let held = world.running().find_map(|(id, replica)| Some((id, replica.held().first()?)));
     let has_diverged = verdicts::is_broken(world, Guarantee::Eventual) && !replicas::agree(world);
     let decision = subjects::staleness_decision(world);
-    let text = match (held, noted) {
-        (Some((id, update)), _) => {
-            let write = assignment(update.request.key, update.version.value);
-            Text::note(&format!(
-                "Replica {} holds {write} back until its cause arrives.",
-                world.name(id)
-            ))
-        }
-        _ if decision.is_some() => Text::note(&decision.unwrap_or_default()),
-        (_, Some(call)) if !has_diverged => outcome(world, call),
-        _ if has_diverged => Text::note("The replicas differ, and nothing resends the write."),
-        _ => {
-            let rule = subjects::rule(world);
-            Text::note(rule).or(&rule.replace("Any replica answers reads", "Reads are local"))
-        }
+    let text = if let Some((id, update)) = held {
+        let write = assignment(update.request.key, update.version.value);
+        let name = world.name(id);
+        Text::note(&format!("Replica {name} holds {write} back until its cause arrives."))
+    } else if let Some(decision) = decision {
+        Text::note(&decision)
+    } else if has_diverged {
+        Text::note("The replicas differ, and nothing resends the write.")
+    } else if let Some(call) = noted {
+        outcome(world, call)
+    } else {
+        let rule = subjects::rule(world);
+        Text::note(rule).or(&rule.replace("Any replica answers reads", "Reads are local"))
     };
-    place_note(sketch, area, text, target.filter(|_| held.is_none() && !has_diverged));
+    let is_about_replicas = held.is_some() || has_diverged;
+    place_note(sketch, area, text, if is_about_replicas { None } else { target });
 }
 
 fn place_note(sketch: &mut Sketch, area: Area, text: Text, target: Option<Point>) {

@@ -33,10 +33,14 @@ fn is_parted(world: &World, a: NodeId, b: NodeId) -> bool {
 /// The share of the way at which a link breaks: where the partition crosses it, or else in its
 /// middle.
 fn breaking_point(world: &World, map: &Map, from: NodeId, to: NodeId) -> f32 {
-    let link = map.link(from, to);
     let border = (from.min(to)..from.max(to)).find(|west| is_parted(world, *west, west + 1));
-    let crossing = border.filter(|_| is_parted(world, from, to)).map(|west| map.border(west).x);
-    crossing.map_or(0.5, |x| (x - link.from.x) / (link.to.x - link.from.x))
+    match border {
+        Some(west) if is_parted(world, from, to) => {
+            let link = map.link(from, to);
+            (map.border(west).x - link.from.x) / (link.to.x - link.from.x)
+        }
+        _ => 0.5,
+    }
 }
 
 pub fn draw_links(sketch: &mut Sketch, world: &World, map: &Map) {
@@ -50,9 +54,10 @@ pub fn draw_links(sketch: &mut Sketch, world: &World, map: &Map) {
             Style::line(Token::Soft, MEDIUM)
         };
         let style = if is_cut { style.dashed() } else { style };
-        match is_chain {
-            true => sketch.curved_arrow(&link, 1.0, style),
-            false => sketch.path(&link.path(1.0), style),
+        if is_chain {
+            sketch.curved_arrow(&link, 1.0, style);
+        } else {
+            sketch.path(&link.path(1.0), style);
         }
 
         if is_cut && !is_parted(world, west, east) {
@@ -76,7 +81,9 @@ pub fn draw_links(sketch: &mut Sketch, world: &World, map: &Map) {
 /// A partition tears the map in two.
 fn draw_tear(sketch: &mut Sketch, area: Area) {
     let edge = |left: f32| {
-        (0..=8_u8).map(move |it| area.point(left + f32::from(it % 2) / 2.0, f32::from(it) / 8.0))
+        (0..=8_u8).map(move |corner| {
+            area.point(left + f32::from(corner % 2) / 2.0, f32::from(corner) / 8.0)
+        })
     };
     sketch
         .path(&Path::through(edge(0.0).chain(edge(0.5).rev())).close(), Style::filled(Token::Card));
@@ -136,9 +143,10 @@ pub fn label_round_trips(sketch: &mut Sketch, world: &World, map: &Map) {
             .or(Place::above(middle))
             .or(Place::below(middle));
 
-        // A message comes first.
-        let is_busy = flights.iter().any(|it| {
-            it.arrives > world.now && [[west, east], [east, west]].contains(&[it.from, it.to])
+        // The label gives way to a message on this link.
+        let is_busy = flights.iter().any(|flight| {
+            flight.arrives > world.now
+                && [[west, east], [east, west]].contains(&[flight.from, flight.to])
         });
         sketch.label(
             Text::soft(&format!("{time} round trip")).or(&time).optional_if(is_busy),
@@ -163,7 +171,7 @@ fn place<'a>(sketch: &Sketch, world: &World, map: &Map, flight: &'a Flight) -> P
     let mut words = flight.label.text(world.count());
     let width_of = |words: &str| sketch.width_of(&Text::tag(words, Look::Plain));
     if world.network.is_cut(flight.from, flight.to)
-        && world.record.cuts.last().is_some_and(|it| it.0 <= flight.sent)
+        && world.record.cuts.last().is_some_and(|(begun, _)| *begun <= flight.sent)
     {
         // The network drops a message after half of its time, and the picture does so at the cut.
         let cut_at = breaking_point(world, map, flight.from, flight.to);
@@ -186,8 +194,8 @@ fn draw_last_copy(sketch: &mut Sketch, world: &World, map: &Map) {
         && world.network.is_whole()
         && world.settings.design().answers_alone()
         && crate::replicas::agree(world);
-    if let Some(write) = world.record.calls.iter().rfind(|call| is_shown && call.has_written()) {
-        let link = map.link(write.request.via, write.request.via ^ 1);
+    if is_shown && let Some(write) = world.record.calls.iter().rfind(|call| call.has_written()) {
+        let link = map.link(write.request.via, 1 - write.request.via);
         let hue = crate::subjects::hue(write.client);
         sketch.curved_arrow(&link, 1.0, Style::line(hue, CHAIN_WIDTH));
         sketch.label(
@@ -200,30 +208,35 @@ fn draw_last_copy(sketch: &mut Sketch, world: &World, map: &Map) {
 pub fn draw_messages(sketch: &mut Sketch, world: &World, map: &Map) {
     draw_last_copy(sketch, world, map);
     let flights = world.recent_flights(LOST_SHOWN_FOR);
-    let healed = world.record.cuts.last().and_then(|cut| cut.1).unwrap_or(0);
-    let shown = flights
-        .iter()
-        .rev()
-        .filter(|it| it.lost.map_or(it.arrives > world.now, |_| it.sent >= healed));
+    let healed = world.record.cuts.last().and_then(|(_, healed)| *healed).unwrap_or(0);
+    let shown = flights.iter().rev().filter(|flight| match flight.lost {
+        Some(_) => flight.sent >= healed,
+        None => flight.arrives > world.now,
+    });
     let mut placed: Vec<Placed> = Vec::new();
     for flight in shown {
-        // A cut link shows only its newest message.
-        let shares_link = |it: &Placed| it.flight.from + it.flight.to == flight.from + flight.to;
+        // A cut link shows only its newest message. Among three replicas, the sum of two ids
+        // identifies a link.
+        let shares_link =
+            |other: &Placed| other.flight.from + other.flight.to == flight.from + flight.to;
         if !world.network.is_cut(flight.from, flight.to) || !placed.iter().any(shares_link) {
             placed.push(place(sketch, world, map, flight));
         }
     }
 
-    for it in placed.iter().filter(|it| it.flight.lost.is_none()) {
-        sketch.curved_arrow(&it.link, it.front, Style::line(it.flight.label.hue, MEDIUM));
+    for message in placed.iter().filter(|message| message.flight.lost.is_none()) {
+        sketch.curved_arrow(
+            &message.link,
+            message.front,
+            Style::line(message.flight.label.hue, MEDIUM),
+        );
     }
     // The newest messages that matter get room for their words first. The others are dots.
     for is_minor in [false, true] {
-        for it in placed
-            .iter()
-            .filter(|it| is_minor == (it.flight.label.is_routine() || it.flight.lost.is_some()))
-        {
-            draw_message(sketch, world, it);
+        for message in placed.iter().filter(|message| {
+            is_minor == (message.flight.label.is_routine() || message.flight.lost.is_some())
+        }) {
+            draw_message(sketch, world, message);
         }
     }
 }

@@ -1,4 +1,4 @@
-//! What stands in each region: the replica with its values, and the clients that use it.
+//! Draws each region: the replica with its values, and the clients that use it.
 
 use super::map::Map;
 use crate::model::{Design, Key, MOST_REPLICAS, Replica};
@@ -24,7 +24,7 @@ pub fn draw_majority(sketch: &mut Sketch, world: &World, map: &Map) {
         world.is_up(east - 1) && world.is_up(*east) && !world.network.is_cut(east - 1, *east)
     };
     let is_needed = world.settings.design() == Design::Majority && !world.network.is_whole();
-    if let Some(east) = (1..world.settings.replicas()).find(can_talk).filter(|_| is_needed) {
+    if is_needed && let Some(east) = (1..world.settings.replicas()).find(can_talk) {
         let pair = map
             .replica(east - 1)
             .union(map.replica(east))
@@ -64,7 +64,7 @@ pub fn draw_replica(sketch: &mut Sketch, world: &World, map: &Map, id: NodeId, r
     let held = replica
         .held()
         .first()
-        .map(|it| format!("{} waits", assignment(it.request.key, it.version.value)));
+        .map(|update| format!("{} waits", assignment(update.request.key, update.version.value)));
     let signs = [
         (world.fault_label(id), Look::Tinted(Token::Red)),
         (held, Look::Ghost(Token::Ink)),
@@ -80,7 +80,7 @@ pub fn draw_replica(sketch: &mut Sketch, world: &World, map: &Map, id: NodeId, r
     }
 }
 
-/// A thought above the last replica.
+/// A thought bubble above the last replica.
 pub fn draw_doubt(sketch: &mut Sketch, world: &World, map: &Map) {
     let replica = map.replica(world.settings.replicas() - 1);
     let cloud = Area::between(
@@ -139,18 +139,17 @@ pub fn draw_client(
         Place::right_of(seat)
     };
     let is_tight = sketch.size == Size::Phone && world.count() > 2;
-    let name = Text::name(&[if is_tight { "" } else { "Client " }, &number].concat()).or(&number);
+    let prefix = if is_tight { "" } else { "Client " };
+    let name = Text::name(&format!("{prefix}{number}")).or(&number);
     sketch.label(name.small().ink(subjects::hue(client)), place);
 
     let width =
         (speech.w / MOST_REPLICAS as f32 - sketch.space.medium).min(WIDEST_BUBBLE * sketch.em);
     let room = Area::around(seat.in_row(speech).middle(), width, speech.h).moved_into(speech);
-    let calls: Vec<_> = world
-        .record
-        .calls
-        .iter()
-        .filter(|call| call.client == client && !speech.is_empty())
-        .collect();
+    if speech.is_empty() {
+        return None;
+    }
+    let calls: Vec<_> = world.record.calls_of(client).collect();
 
     let calls = calls.rchunks(MOST_BUBBLES).next()?;
     let room = room.top_part(room.h.min(HIGHEST_BUBBLE * sketch.em * calls.len() as f32));

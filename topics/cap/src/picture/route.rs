@@ -1,5 +1,5 @@
-//! The messages since the last request began, with time running down from each replica. Once it is
-//! answered, only those that it has waited for stay, with their words and times.
+//! Draws a sequence diagram of the last request, with time running down from each replica. Once the
+//! request is answered, only the messages that it has waited for stay, with their labels and delays.
 
 use super::map::Map;
 use crate::record::Call;
@@ -19,7 +19,9 @@ fn awaited<'a>(call: &Call, flights: &'a [Flight]) -> Vec<&'a Flight> {
     // A replica confirms a copy before it answers, so of two messages that arrive together, the
     // second matters.
     let cause = |to: NodeId, at| {
-        flights.iter().rfind(|it| it.to == to && it.arrives == at && it.lost.is_none())
+        flights
+            .iter()
+            .rfind(|message| message.to == to && message.arrives == at && message.lost.is_none())
     };
     let last = call.latency().and_then(|latency| cause(call.request.via, call.begun.at + latency));
     std::iter::successors(last, |flight| cause(flight.from, flight.sent)).collect()
@@ -46,7 +48,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, map: &Map, area: Area) -> Option
         let from = point(flight.from, flight.sent);
         let until = flight.lost.unwrap_or(flight.arrives).min(ended);
         let to = from.along(point(flight.to, flight.arrives), flight.progress(until));
-        if awaited.iter().any(|it| it.number == flight.number) {
+        if awaited.iter().any(|message| message.number == flight.number) {
             sketch.arrow(from, to, Style::line(hue, THICK));
             let time = milliseconds(flight.arrives - flight.sent);
             let text = Text::tag(
