@@ -52,26 +52,28 @@ impl Actions for Broker {
     }
 
     fn action_buttons(&self, system: &System) -> Vec<ActionButton<Action>> {
-        // The kit's buttons for a selected worker have the keys.
+        // These buttons get no keyboard shortcut, because `flow` has the same ones, with shortcuts,
+        // for whichever worker is selected.
         let for_worker_a =
             |label, action| ActionButton { key: None, ..ActionButton::new(label, action, ' ') };
         let crash = match system.stations[0].health {
             Health::Up => for_worker_a("Crash A", Action::Crash(1)),
             Health::Down | Health::Failing => for_worker_a("Restart A", Action::Restart(1)),
         };
-        let mut offers = vec![ActionButton::new("Send a burst", Action::Burst(20), 'r'), crash];
+
+        let mut buttons = vec![ActionButton::new("Send a burst", Action::Burst(20), 'r'), crash];
         if self.workers_per_queue() < MOST_WORKERS {
-            offers.push(ActionButton::new("Add a consumer", Action::Add, 'a'));
+            buttons.push(ActionButton::new("Add a consumer", Action::Add, 'a'));
         }
         if !self.settings.is_sqs() {
-            offers.push(ActionButton::new("Restart the broker", Action::RestartBroker, 's'));
+            buttons.push(ActionButton::new("Restart the broker", Action::RestartBroker, 's'));
         }
         if self.dead_letters() > 0 {
-            offers.push(
+            buttons.push(
                 ActionButton::new("Resend a dead letter", Action::Redrive, 'd')
                     .about(DEAD_LETTERS.subject()),
             );
         }
-        offers
+        buttons
     }
 }

@@ -1,7 +1,12 @@
-//! The guarantees, the workload and the faults with which the search for failures works.
+//! The plan for the failure search, which tries many random runs to find one that breaks a
+//! guarantee, such as "no accepted message is lost".
+//!
+//! The plan lists the guarantees, the producer's bursts and the faults to inject. An `Episode` is a
+//! short sequence of related moves, such as a crash and a restart. A `Remedy` is a change of
+//! settings that may restore a guarantee.
 
-use crate::broker::{CHARGED, ORDER, PROCESSED};
 use crate::picture::Extra;
+use crate::readouts::Invariant;
 use crate::settings::{Ack, Action, Overflow, Setting, Settings};
 use explainer::Player;
 use explainer::faults::{
@@ -17,6 +22,7 @@ const HIGHEST_RATE: u64 = 100;
 /// How many messages of a large burst go to each consumer that has no prefetch limit.
 const HELD_WITHOUT_LIMIT: usize = 5;
 const SHORTEST_RUN: Micros = 5 * SECOND;
+/// How long after a violation the picture of a finding is taken.
 const SHOWN_AFTER: Micros = 600 * MS;
 
 pub fn plan(run: &dyn Player) -> Result<Plan, String> {
@@ -25,10 +31,13 @@ pub fn plan(run: &dyn Player) -> Result<Plan, String> {
     // A real consumer always needs some time for its ack, and can crash within it.
     let ack_delay = settings.ack_delay.micros().max(work / 4).max(2 * MS);
     let linger = if settings.batch_size > 1 { settings.linger.micros() } else { 0 };
+
+    // About how long one message takes from its publication to its ack.
     let delivery = linger + work + ack_delay;
     let timeout = if settings.is_sqs() { settings.visibility_timeout.micros() } else { 0 };
     let run_length = SHORTEST_RUN + 2 * timeout + 3 * delivery;
 
+    // A burst that is large enough to fill all consumers and then overflow the queue.
     let prefetch = if settings.prefetch == 0 { HELD_WITHOUT_LIMIT } else { settings.prefetch };
     let held = settings.workers * prefetch.max(settings.batch_size);
     let overflowing = ((held + settings.queue_limit + 2) as u32).min(LARGEST_BURST);
@@ -38,6 +47,9 @@ pub fn plan(run: &dyn Player) -> Result<Plan, String> {
                 .about(Place::Clients.subject()),
         ]
     };
+    // The factor at which the work takes one and a half visibility timeouts.
+    let slowdown = (3 * timeout / 2).div_ceil(work) as u32;
+
     Ok(Plan {
         setup: setup(&settings),
         workload_settings: vec![
@@ -49,13 +61,14 @@ pub fn plan(run: &dyn Player) -> Result<Plan, String> {
         guarantees: guarantees(&settings),
         workload: vec![send(1), send(1), send(overflowing)],
         operations: 2,
-        faults: faults(&settings, delivery, (3 * timeout / 2).div_ceil(work) as u32),
+        faults: faults(&settings, delivery, slowdown),
         most_faults: 5,
         window: SECOND..SECOND + 3 * delivery,
         sentence: logged_sentence,
     })
 }
 
+/// The settings in one line, for the search's report.
 fn setup(settings: &Settings) -> String {
     let ack = if settings.ack == Ack::AfterWork { "ack after the work" } else { "ack on delivery" };
     let storage = if settings.is_sqs() || settings.survives_restart() {
@@ -71,7 +84,8 @@ fn setup(settings: &Settings) -> String {
     )
 }
 
-/// `slowdown` makes a consumer slower than the visibility timeout.
+/// The kinds of fault. Those without episodes are not simulated. `slowdown` makes a consumer slower
+/// than the visibility timeout.
 fn faults(settings: &Settings, delivery: Micros, slowdown: u32) -> Vec<FaultKind> {
     let mut crashes = Vec::new();
     let mut slowdowns = Vec::new();
@@ -87,6 +101,7 @@ fn faults(settings: &Settings, delivery: Micros, slowdown: u32) -> Vec<FaultKind
         let slow = Action::Slow(number, slowdown.clamp(2, LARGEST_SLOWDOWN));
         slowdowns.push(vec![Move::fault(slow, label("slows down")).about(consumer)]);
     }
+
     let restart =
         Move::fault(Action::RestartBroker, "Broker restart").about(Place::Gate(0).subject());
     let kind = |name, episodes: Vec<Episode>| FaultKind { name, is_default: true, episodes };
@@ -100,12 +115,10 @@ fn faults(settings: &Settings, delivery: Micros, slowdown: u32) -> Vec<FaultKind
 }
 
 fn guarantees(settings: &Settings) -> Vec<Guarantee> {
-    let parts: Vec<_> = [Extra::Acks, Extra::Ledger]
-        .map(|part| Extra::PARTS[part as usize].key)
-        .into_iter()
-        .collect();
-    let guarantee = |check, title, remedies| Guarantee {
-        check,
+    let key_of = |part: Extra| Extra::PARTS[part as usize].key;
+    let parts = vec![key_of(Extra::Acks), key_of(Extra::Ledger)];
+    let guarantee = |invariant: Invariant, title, remedies| Guarantee {
+        check: invariant.key(),
         title,
         parts: parts.clone(),
         shown_after: SHOWN_AFTER,
@@ -114,12 +127,12 @@ fn guarantees(settings: &Settings) -> Vec<Guarantee> {
     };
     let skipping = Remedy::new("duplicates skipped", vec![Setting::SkipsDuplicates.to(true)]);
     let mut guarantees = vec![
-        guarantee(PROCESSED.key, "No accepted message is lost", remedies_for_loss(settings)),
-        guarantee(CHARGED.key, "No customer is charged twice", vec![skipping]),
+        guarantee(Invariant::Processed, "No accepted message is lost", remedies_for_loss(settings)),
+        guarantee(Invariant::Charged, "No customer is charged twice", vec![skipping]),
     ];
     // With other settings, this check cannot fail.
     if settings.promises_order() {
-        guarantees.push(guarantee(ORDER.key, "A user’s messages stay in order", Vec::new()));
+        guarantees.push(guarantee(Invariant::Order, "A user’s messages stay in order", Vec::new()));
     }
     guarantees
 }
@@ -139,7 +152,9 @@ fn remedies_for_loss(settings: &Settings) -> Vec<Remedy> {
     if settings.has_limit() && settings.overflow == Overflow::DropHead {
         remedies.push(Remedy::new("back-pressure", vec![Setting::Overflow.to(Overflow::Block)]));
     }
-    if let Some(limit) = settings.delivery_limit().filter(|_| !settings.has_dead_letter_queue()) {
+    if !settings.has_dead_letter_queue()
+        && let Some(limit) = settings.delivery_limit()
+    {
         remedies
             .push(Remedy::new("a dead-letter queue", vec![Setting::MaxDeliveries.to(limit - 1)]));
     }

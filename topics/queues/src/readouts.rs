@@ -1,6 +1,6 @@
-//! The readouts, and the study of waiting times.
+//! The checks and the numbers beside the picture, and a study of waiting times.
 
-use crate::broker::{Broker, CHARGED, ONCE, ORDER, PROCESSED};
+use crate::broker::Broker;
 use crate::settings::Settings;
 use draw::chart::{Axis, Chart, Series};
 use draw::scene::Token;
@@ -10,6 +10,28 @@ use explainer::{Millis, Ranked, Readout, SettingsSchema, Study};
 use flow::queueing::mean_wait;
 use flow::{HasTraffic, Readouts, System, World, queueing_theory};
 use sim::{SECOND, digest};
+
+explainer::checks! {
+    pub enum Invariant {
+        Processed = (
+            "processed",
+            "Every accepted message is processed, waiting, or in the dead-letter queue",
+            "An accepted message was lost",
+        ),
+        Once = (
+            "once",
+            "Where that is promised, no message takes effect twice",
+            "A message took effect twice",
+        ),
+        Order = (
+            "order",
+            "Where that is promised, each user’s messages take effect in order",
+            "A user’s messages took effect out of order",
+        ),
+        /// Unlike `Once`, this also fails where the broker promises only at-least-once delivery.
+        Charged = ("charged", "No customer is charged twice", "A customer was charged twice"),
+    }
+}
 
 impl Readouts for Broker {
     const RANKING: &'static [Ranked] = &[
@@ -24,7 +46,7 @@ impl Readouts for Broker {
         Ranked::neutral("busy", "utilisation"),
     ];
 
-    const CHECKS: &'static [Claim] = &[PROCESSED, ONCE, ORDER, CHARGED];
+    const CHECKS: &'static [Claim] = Invariant::CLAIMS;
 
     fn readouts(&self, system: &System) -> Vec<Readout> {
         let Broker { settings, counts, .. } = self;
@@ -46,6 +68,7 @@ impl Readouts for Broker {
                 counts.out_of_order,
                 "messages were overtaken by a later one of the same user",
             ),
+            // The page lists no readout without a label. Lessons and tests refer to these by key.
             Readout::count("effects", counts.effects, ""),
             Readout::count("workers", workers, ""),
             Readout::count(

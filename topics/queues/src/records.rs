@@ -1,4 +1,5 @@
-//! What the picture and the figures need to know about the past. No record changes the run.
+//! The past, as far as the picture and the readouts need it: each worker's (consumer's) latest
+//! jobs, the charges, the latest mishap, and how a backlog drains. No record changes the run.
 
 use flow::{Health, Request, Station};
 use sim::{Micros, SECOND};
@@ -66,6 +67,7 @@ impl WorkerLog {
         self.attempts.push_back(attempt);
     }
 
+    /// The attempt at this delivery of a message.
     pub fn attempt_at(&mut self, request: &Request) -> Option<&mut Attempt> {
         let mut newest_first = self.attempts.iter_mut().rev();
         newest_first.find(|attempt| {
@@ -94,10 +96,15 @@ pub struct Entry {
 /// What can go wrong with a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Mishap {
+    /// The full queue has refused the message.
     Refused,
+    /// The full queue has dropped its oldest message.
     Dropped,
+    /// The worker has failed at the message, and has given it back.
     Rejected,
+    /// The worker's connection has closed before its ack.
     Disconnected,
+    /// The visibility timeout has ended before an ack.
     TimedOut,
     /// A later delivery has made up for one that came to nothing.
     Recovered,
@@ -113,7 +120,7 @@ pub enum Mishap {
 }
 
 impl Mishap {
-    /// Whether it is the end of a message's story, which the reader should have more time to see.
+    /// Whether it is a message's final outcome, which the user should have more time to see.
     pub fn is_grave(self) -> bool {
         use Mishap::*;
         matches!(
@@ -140,10 +147,11 @@ impl Incident {
     /// Whether a later incident takes its place. Otherwise a busy run would change its note too
     /// fast to be read.
     fn yields_to(&self, later: &Incident) -> bool {
-        !self.is_fresh(later.at)
-            || self.request.id == later.request.id
-            || (later.mishap.is_grave() && !self.mishap.is_grave())
-            || (later.mishap == Mishap::ChargedTwice && self.mishap != Mishap::ChargedTwice)
+        let is_same_message = self.request.id == later.request.id;
+        let is_graver = later.mishap.is_grave() && !self.mishap.is_grave();
+        let is_first_double_charge =
+            later.mishap == Mishap::ChargedTwice && self.mishap != Mishap::ChargedTwice;
+        !self.is_fresh(later.at) || is_same_message || is_graver || is_first_double_charge
     }
 }
 
@@ -176,7 +184,9 @@ impl Records {
             self.ledger.pop_front();
         }
         self.ledger.push_back(entry);
-        self.charges += usize::from(entry.ending != Ending::Skipped);
+        if entry.ending != Ending::Skipped {
+            self.charges += 1;
+        }
     }
 
     pub fn report(&mut self, incident: Incident) {
@@ -185,14 +195,20 @@ impl Records {
         }
     }
 
+    /// Follows the backlog: a new peak starts a drain, and an empty backlog ends it.
     pub fn note_backlog(&mut self, backlog: usize, now: Micros) {
-        match self.drain.as_mut().filter(|drain| drain.ended.is_none()) {
-            Some(drain) if backlog == 0 => drain.ended = Some(now),
-            Some(drain) if backlog <= drain.peak => {}
-            _ if backlog >= SMALLEST_DRAIN => {
-                self.drain = Some(Drain { peak: backlog, began: now, ended: None })
+        if let Some(drain) = &mut self.drain
+            && drain.ended.is_none()
+        {
+            if backlog == 0 {
+                drain.ended = Some(now);
             }
-            _ => {}
+            if backlog <= drain.peak {
+                return;
+            }
+        }
+        if backlog >= SMALLEST_DRAIN {
+            self.drain = Some(Drain { peak: backlog, began: now, ended: None });
         }
     }
 }

@@ -202,6 +202,7 @@ impl Settings {
         !self.is_sqs() && self.queue_limit > 0
     }
 
+    /// Whether these settings guarantee that each user's messages take effect in order.
     pub fn promises_order(&self) -> bool {
         let is_single = !self.is_sqs()
             && self.workers == 1

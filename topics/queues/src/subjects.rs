@@ -1,4 +1,5 @@
-//! The things that the reader can follow, and the picture in words.
+//! The names and states of the producer, the queues and the consumers, for tooltips and screen
+//! readers.
 
 use crate::broker::{Broker, DEAD_LETTERS};
 use crate::picture::pipe;
@@ -11,29 +12,29 @@ impl Subjects for Broker {
 
     fn subjects(&self, system: &System) -> Vec<SubjectInfo> {
         let sent = count(system.stats.total.sent as usize, "message") + " sent";
-        let mut things = vec![SubjectInfo::new(Place::Clients, "Producer", &sent)];
+        let mut subjects = vec![SubjectInfo::new(Place::Clients, "Producer", &sent)];
         for index in 0..self.queues.len() {
-            things.push(SubjectInfo::new(
+            subjects.push(SubjectInfo::new(
                 Place::Gate(index),
                 &pipe::name(self, index),
                 &pipe::state(self, index, true),
             ));
         }
         if self.settings.has_dead_letter_queue() {
-            things.push(SubjectInfo::new(
+            subjects.push(SubjectInfo::new(
                 DEAD_LETTERS,
                 "Dead letters",
                 &count(self.dead_letters(), "message"),
             ));
         }
         for (index, station) in system.stations.iter().enumerate() {
-            things.push(SubjectInfo::station(
+            subjects.push(SubjectInfo::station(
                 system,
                 index,
                 &format!("got {}", count(station.received, "message")),
             ));
         }
-        things
+        subjects
     }
 
     fn lane_name(&self) -> String {

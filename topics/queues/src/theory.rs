@@ -19,6 +19,9 @@ impl Broker {
             && settings.prefetch > 0;
         let rate = |slow: u32| {
             let work = work * f64::from(slow);
+
+            // With a prefetch limit, a worker can finish only that many messages in the time from
+            // one delivery to its ack.
             let until_ack = (work + settings.ack_delay.0 as f64) / settings.prefetch.max(1) as f64;
             1_000.0 / if waits_for_acks { work.max(until_ack) } else { work }
         };

@@ -1,4 +1,4 @@
-//! The laws, and this topic's own tests.
+//! The tests that `testkit` runs for every topic, and this topic's own tests.
 #![cfg(test)]
 
 mod picture;
@@ -14,6 +14,7 @@ testkit::suite!(
     features: [agreement, imports, recordings, script, studies, summary]
 );
 
+/// Whether a check must pass in a random run with these settings and actions.
 fn must_hold(facts: &RunFacts, check: &str) -> bool {
     if check == "charged" {
         return facts.is("dedup", &["on"]) || facts.is("ack", &["before"]);

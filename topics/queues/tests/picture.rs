@@ -1,4 +1,6 @@
-//! Checks what the picture shows at the moments that the lessons are about.
+//! Checks what the picture shows at the moments that the lessons are about. A run is given as a
+//! link: `do=0s:burst(1);2s:crash(1)&t=5` sends one message, crashes consumer 1 (called A) after 2
+//! s, and stops at 5 s.
 
 use draw::scene::{Scene, Shape};
 use explainer::{Parts, View};
@@ -20,7 +22,7 @@ fn words(query: &str, parts: &[&str]) -> String {
         Shape::Text { text, .. } => Some(text.replace('\u{a0}', " ")),
         _ => None,
     });
-    texts.into_iter().collect::<Vec<_>>().join(" ")
+    texts.collect::<Vec<_>>().join(" ")
 }
 
 #[test]
@@ -67,14 +69,14 @@ fn a_longer_queue_is_longer_in_the_picture() {
         });
         line.expect("a line of dots")
     };
-    let short = dots_and_end(306);
-    let long = dots_and_end(349);
-    assert_eq!(long.0 - short.0, 43);
-    assert!(long.1 - short.1 > 30.0, "{short:?}, {long:?}");
+    let (short_dots, short_end) = dots_and_end(306);
+    let (long_dots, long_end) = dots_and_end(349);
+    assert_eq!(long_dots - short_dots, 43);
+    assert!(long_end - short_end > 30.0, "the lines end at {short_end} and {long_end}");
 }
 
 #[test]
-fn nothing_stands_in_the_pipe_while_no_message_waits() {
+fn no_envelope_is_in_the_pipe_while_no_message_waits() {
     const PIPE_BOTTOM: f32 = 115.0;
     for ms in (1_000..1_250).step_by(10) {
         let query = format!("workers=1&rate=9&work=100&arrivals=steady&service=constant&t={ms}ms");

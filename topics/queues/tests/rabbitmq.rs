@@ -19,7 +19,7 @@ fn settings(recorded: &Value) -> Settings {
             Value::String(text) => text.clone(),
             number => number.to_string(),
         };
-        let index = Settings::SCHEMA.iter().position(|knob| knob.key == key).expect(key);
+        let index = Settings::SCHEMA.iter().position(|spec| spec.key == key).expect(key);
         settings.set(index, Settings::SCHEMA[index].read(&text).expect(key));
     }
     settings
@@ -29,6 +29,7 @@ fn worker_number(letter: &str) -> u32 {
     u32::from(letter.as_bytes()[0] - b'A') + 1
 }
 
+/// The unacknowledged message with this id at the worker with this letter.
 fn held(broker: &Broker, letter: &str, id: &str) -> Request {
     let unacked = &broker.unacked[worker_number(letter) as usize - 1];
     *unacked
@@ -37,9 +38,11 @@ fn held(broker: &Broker, letter: &str, id: &str) -> Request {
         .expect("a message that the worker has")
 }
 
+/// Takes a recorded step, such as `publish`, `ack A 3` or `crash B`.
 fn take_step(world: &mut World<Broker>, step: &str) {
     let Lane { topic: broker, system } = &mut world.lanes[0];
-    let action = match step.split(' ').collect::<Vec<_>>()[..] {
+    let words: Vec<_> = step.split(' ').collect();
+    let action = match words[..] {
         ["ack", worker, id] => {
             return broker.timer(system, Timer::SendAck, held(broker, worker, id));
         }
@@ -59,7 +62,8 @@ fn take_step(world: &mut World<Broker>, step: &str) {
     world.act(&action).expect(step);
 }
 
-/// Takes a step, and says what has happened in the recorder's words, such as `A=3*,4 ready=2`.
+/// Takes a step, and says what has happened in the recorder's words. `A=3*,4 ready=2` means that
+/// worker A got message 3 again and message 4 for the first time, and that two still wait.
 fn answer(world: &mut World<Broker>, step: &str) -> String {
     world.lanes[0].system.hops.clear();
     let dead_before: Vec<usize> =
@@ -103,21 +107,22 @@ fn after_restart(world: &mut World<Broker>) -> Value {
     sorted_ids.collect()
 }
 
-/// Returns the story of a case up to the first answer that differs.
+/// Replays a case. The error is its transcript up to the first answer that differs.
 fn replay(case: &Value) -> Result<(), String> {
     let mut world = World::<Broker>::build(&settings(&case["settings"]), 1, &Default::default());
-    let mut story = case["settings"].to_string();
+    let mut transcript = case["settings"].to_string();
     for pair in case.list("steps") {
-        let [step, recorded] = [0, 1].map(|index| pair.text(index));
-        story += &format!("\n{step}: {recorded}");
+        let step = pair.text(0);
+        let recorded = pair.text(1);
+        transcript += &format!("\n{step}: {recorded}");
         let found = answer(&mut world, step);
         if found != recorded {
-            return Err(format!("{story}, but the model says {found}"));
+            return Err(format!("{transcript}, but the model says {found}"));
         }
     }
     match case.get("after_restart").map(|recorded| (recorded, after_restart(&mut world))) {
         Some((recorded, found)) if found != *recorded => {
-            Err(format!("{story}\nafter a restart: {recorded}, but the model says {found}"))
+            Err(format!("{transcript}\nafter a restart: {recorded}, but the model says {found}"))
         }
         _ => Ok(()),
     }

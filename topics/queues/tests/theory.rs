@@ -46,6 +46,7 @@ fn a_restart_keeps_only_persistent_messages_in_a_durable_queue() {
 
 #[test]
 fn a_full_queue_drops_refuses_or_holds_back() {
+    // Of five messages, one is being processed and two fit into the queue.
     let counts = |rule| {
         ["good", "lost", "refused"]
             .map(|key| value_of(&link(&format!("limit=2&overflow={rule}"), "0s:burst(5)"), key))

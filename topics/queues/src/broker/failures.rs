@@ -1,13 +1,18 @@
-//! What becomes of a message whose delivery fails: it goes back into the queue, becomes a dead
-//! letter, or is lost.
+//! What becomes of a message whose delivery fails: it goes back into the queue, is lost, or becomes
+//! a *dead letter*, which is set aside in a queue of its own.
+//!
+//! `index` is always that of a subscriber's queue. A request's `tag` is the worker that had it
+//! last.
 
-use super::{Broker, PROCESSED};
+use super::Broker;
+use crate::readouts::Invariant;
 use crate::records::Mishap;
 use crate::settings::Ack;
 use explainer::Tone;
 use flow::{Outcome, Request, System};
 
 impl Broker {
+    /// Puts a message back into its queue, unless it has reached the limit on deliveries.
     pub(super) fn requeue(&mut self, system: &mut System, request: Request, mishap: Mishap) {
         let index = self.queue_of(request.tag as usize);
         let retries = request.retries.saturating_add(1);
@@ -19,6 +24,7 @@ impl Broker {
                 Mishap::OutOfDeliveries,
             );
         }
+
         let why = match mishap {
             Mishap::TimedOut => "Its visibility timeout is over, and nobody has deleted it.",
             Mishap::Disconnected => {
@@ -72,6 +78,8 @@ impl Broker {
                 &head,
                 "It is sent again, which helps only if the cause of its failure is gone.",
             );
+
+            // The picture's note about the dead letter is no longer true.
             self.records.incident.take_if(|incident| {
                 matches!(incident.mishap, Mishap::DeadLetter | Mishap::PushedOut)
             });
@@ -80,6 +88,7 @@ impl Broker {
         }
     }
 
+    /// Counts and reports a message as lost, unless it has already taken effect or been counted.
     pub(super) fn lose(
         &mut self,
         system: &mut System,
@@ -88,30 +97,34 @@ impl Broker {
         mishap: Mishap,
     ) {
         let message = self.message(index, &request);
-        if !message.is_processed && !message.is_lost {
-            message.is_lost = true;
-            self.counts.lost += 1;
-            let why = match mishap {
-                Mishap::Dropped => "The full queue has dropped it, and nobody is told.",
-                Mishap::OutOfDeliveries => {
-                    "It has been delivered too often, and there is no dead-letter queue."
-                }
-                Mishap::LostInRestart => {
-                    "Only persistent messages in a durable queue survive a restart."
-                }
-                _ if self.settings.ack == Ack::AfterWork => {
-                    "Its consumer has failed, and the restart had erased the queue’s copy."
-                }
-                _ => "Its consumer has failed, and the queue had deleted it on delivery.",
-            };
-            if mishap != Mishap::LostAtWorker {
-                self.queues[index].dropped.add(system.now, request);
-            }
-            self.report(system, mishap, index, request);
-            self.log_message_event(system, Tone::Bad, &request, "is lost", why);
-            system.violate(PROCESSED, || format!("Message {} is lost. {why}", request.id));
-            system.answer(request, Outcome::Failed);
+        if message.is_processed || message.is_lost {
+            return;
         }
+        message.is_lost = true;
+        self.counts.lost += 1;
+
+        let why = match (mishap, self.settings.ack) {
+            (Mishap::Dropped, _) => "The full queue has dropped it, and nobody is told.",
+            (Mishap::OutOfDeliveries, _) => {
+                "It has been delivered too often, and there is no dead-letter queue."
+            }
+            (Mishap::LostInRestart, _) => {
+                "Only persistent messages in a durable queue survive a restart."
+            }
+            (_, Ack::AfterWork) => {
+                "Its consumer has failed, and the restart had erased the queue’s copy."
+            }
+            (_, Ack::OnDelivery) => {
+                "Its consumer has failed, and the queue had deleted it on delivery."
+            }
+        };
+        if mishap != Mishap::LostAtWorker {
+            self.queues[index].dropped.add(system.now, request);
+        }
+        self.report(system, mishap, index, request);
+        self.log_message_event(system, Tone::Bad, &request, "is lost", why);
+        system.violate(Invariant::Processed, || format!("Message {} is lost. {why}", request.id));
+        system.answer(request, Outcome::Failed);
     }
 
     /// Requeues a worker's unacknowledged messages, as RabbitMQ does when a connection closes.

@@ -17,6 +17,7 @@ impl Broker {
             || (self.settings.has_limit() && queue.ready.len() >= self.settings.queue_limit)
     }
 
+    /// Whether a queue refuses a new message now.
     pub(super) fn refuses(&self, queue: &Queue) -> bool {
         match self.settings.queue_type() {
             QueueType::Quorum => queue.is_refusing,

@@ -1,38 +1,28 @@
 //! The message broker: queueing, delivery, and redelivery of unacknowledged messages.
+//!
+//! Each subscriber has a queue, and its own *workers* (consumers). A delivered message stays in
+//! `unacked` until its worker acknowledges it. RabbitMQ takes it back if the worker fails or
+//! disconnects, and SQS when its visibility timeout ends. So a message whose work was done, but not
+//! acknowledged, takes effect twice.
+//!
+//! A message is a `flow::Request`, whose `tag` is the worker that it was last delivered to. `flow`
+//! calls a worker a *station*, and a queue a *gate*. `index` is always that of a queue.
 
 mod failures;
 mod length_limit;
 mod recording;
 mod turns;
 
+use crate::readouts::Invariant;
 use crate::records::{Ending, Entry, Mishap, Records, WorkerLog};
 use crate::settings::{Ack, Action, BrokerKind, MOST_WORKERS, Overflow, Settings};
 use explainer::Tone;
-use explainer::report::Claim;
+
 use explainer::words::count;
 use flow::message_queue::{Message, Queue, QueueType};
 use flow::{Health, Outcome, Place, Request, RequestKind, Simulation, Station, System};
 use sim::{Micros, SECOND};
 use std::collections::VecDeque;
-
-pub const PROCESSED: Claim = Claim::new(
-    "processed",
-    "Every accepted message is processed, waiting, or in the dead-letter queue",
-    "An accepted message was lost",
-);
-pub const ONCE: Claim = Claim::new(
-    "once",
-    "Where that is promised, no message takes effect twice",
-    "A message took effect twice",
-);
-/// Unlike `ONCE`, this also fails where the broker promises only at-least-once delivery.
-pub const CHARGED: Claim =
-    Claim::new("charged", "No customer is charged twice", "A customer was charged twice");
-pub const ORDER: Claim = Claim::new(
-    "order",
-    "Where that is promised, each user’s messages take effect in order",
-    "A user’s messages took effect out of order",
-);
 
 /// The lowest gate numbers are the subscribers' queues.
 pub const DEAD_LETTERS: Place = Place::Gate(3);
@@ -57,7 +47,9 @@ pub struct Counts {
     pub duplicates: usize,
     pub redeliveries: usize,
     pub out_of_order: usize,
+    /// How often any message has taken effect.
     pub effects: usize,
+    /// The earliest time of the next event about a single message.
     next_caption: Micros,
 }
 
@@ -140,9 +132,11 @@ impl Broker {
             system.stations.len(),
             WorkerLog { added_at: system.now, ..WorkerLog::default() },
         );
+        // With more capacity, theory's time for a backlog that is still draining no longer applies.
         self.records.drain.take_if(|drain| drain.ended.is_none());
     }
 
+    /// Adds a worker at regular intervals, while the backlog for each worker is too large.
     pub fn autoscale(&mut self, system: &mut System) {
         let is_due =
             self.settings.scaling_backlog > 0 && system.now.is_multiple_of(AUTOSCALING_INTERVAL);
@@ -159,6 +153,7 @@ impl Broker {
         self.unacked.len() / self.queues.len()
     }
 
+    /// The workers of a queue. Workers are numbered across all queues in turn.
     pub fn workers_of(&self, queue: usize) -> impl Iterator<Item = usize> {
         (queue..self.unacked.len()).step_by(self.queues.len())
     }
@@ -197,7 +192,7 @@ impl Broker {
         }
     }
 
-    /// Emits a caption about a message, at most twice a second.
+    /// Logs an event about a message, at most twice a second.
     fn log_message_event(
         &mut self,
         system: &mut System,
@@ -231,9 +226,10 @@ impl Broker {
                 while self.deliver(system, index) {}
                 self.enforce_limit(system, index);
             }
-            if self.settings.overflow == Overflow::Block
-                && self.queues.iter().any(|queue| self.is_full(queue))
-            {
+
+            let holds_producer_back = self.settings.overflow == Overflow::Block
+                && self.queues.iter().any(|queue| self.is_full(queue));
+            if holds_producer_back {
                 return;
             }
             let Some(request) = self.blocked.pop_front() else { return };
@@ -241,6 +237,7 @@ impl Broker {
         }
     }
 
+    /// Adds a message to every subscriber's queue.
     fn publish(&mut self, system: &mut System, mut request: Request) {
         request.is_urgent = u64::from(system.random.below(100)) < self.settings.urgent_share.0
             && !self.settings.is_sqs();
@@ -256,6 +253,7 @@ impl Broker {
         }
     }
 
+    /// A queue's own record of a message.
     fn message(&mut self, queue: usize, request: &Request) -> &mut Message {
         self.queues[queue].messages.entry(request.id as usize)
     }
@@ -286,45 +284,57 @@ impl Broker {
             return false;
         }
         let Some(worker) = self.free_worker(system, index) else { return false };
+
         let before = self.queues[index].ready.len();
         let mut has_delivered = false;
         for nth in 0..self.settings.batch_size {
-            let Some(mut request) = self.take_next(index) else { break };
-            let message = *self.message(index, &request);
-            if message.is_deleted {
+            let Some(request) = self.take_next(index) else { break };
+            // SQS may have accepted a late delete after it had put the message back.
+            if self.message(index, &request).is_deleted {
                 continue;
             }
-            let previous_worker = (request.kind == RequestKind::Retry).then_some(request.tag as u8);
-            *self.message(index, &request) =
-                Message { delivered_at: system.now, previous_worker, ..message };
-            if request.born < system.now {
-                self.queues[index].advanced_at = system.now;
-            }
-            request.tag = worker as u32;
-            request.work = message.work;
-            if nth == 0 {
-                request.work += self.settings.batch_overhead.micros();
-            }
+            // The cost of the whole batch is added to its first message.
+            let overhead = if nth == 0 { self.settings.batch_overhead.micros() } else { 0 };
+            self.hand_over(system, request, worker, overhead);
             has_delivered = true;
-            if request.kind == RequestKind::Retry {
-                self.counts.redeliveries += 1;
-            }
-            if self.settings.ack == Ack::AfterWork {
-                self.unacked[worker].push_back(request);
-            }
-            if self.settings.is_sqs() {
-                system.set_timer(
-                    self.settings.visibility_timeout.micros(),
-                    Timer::VisibilityTimeout,
-                    request,
-                );
-            }
-            system.submit(request, Place::Gate(index), worker);
         }
         if has_delivered {
             self.end_turn(system, worker);
         }
         self.queues[index].ready.len() < before
+    }
+
+    /// Gives one message to a worker, who needs `extra_work` on top of the message's own.
+    fn hand_over(
+        &mut self,
+        system: &mut System,
+        mut request: Request,
+        worker: usize,
+        extra_work: Micros,
+    ) {
+        let index = self.queue_of(worker);
+        let is_redelivery = request.kind == RequestKind::Retry;
+        let message = self.message(index, &request);
+        message.delivered_at = system.now;
+        message.previous_worker = is_redelivery.then_some(request.tag as u8);
+        request.work = message.work + extra_work;
+        request.tag = worker as u32;
+
+        let has_waited = request.born < system.now;
+        if has_waited {
+            self.queues[index].advanced_at = system.now;
+        }
+        if is_redelivery {
+            self.counts.redeliveries += 1;
+        }
+        if self.settings.ack == Ack::AfterWork {
+            self.unacked[worker].push_back(request);
+        }
+        if self.settings.is_sqs() {
+            let timeout = self.settings.visibility_timeout.micros();
+            system.set_timer(timeout, Timer::VisibilityTimeout, request);
+        }
+        system.submit(request, Place::Gate(index), worker);
     }
 
     /// Removes a delivery from `unacked`. Returns whether it was still awaiting acknowledgement.
@@ -336,6 +346,8 @@ impl Broker {
         place.and_then(|place| unacked.remove(place)).is_some()
     }
 
+    /// Handles the end of a worker's job: schedules the ack, or requeues or loses the message. A
+    /// failed message of SQS just waits for its visibility timeout.
     pub fn finish(&mut self, system: &mut System, request: Request, outcome: Outcome) {
         let worker = request.tag as usize;
         let index = self.queue_of(worker);
@@ -346,12 +358,14 @@ impl Broker {
         } else {
             Ending::Failed
         };
-        if let Some(attempt) =
-            self.records.workers[worker].attempt_at(&request).filter(|it| it.ending.is_none())
+        if let Some(attempt) = self.records.workers[worker]
+            .attempt_at(&request)
+            .filter(|attempt| attempt.ending.is_none())
         {
             attempt.ends = system.now;
             attempt.ending = Some(ending);
         }
+
         if ending.is_success() {
             if index == 0 {
                 self.records.book(Entry { at: system.now, request, ending });
@@ -366,6 +380,7 @@ impl Broker {
         }
     }
 
+    /// Lets a message take effect, unless it is a duplicate and the workers skip those.
     fn process_message(&mut self, system: &mut System, index: usize, request: Request) -> Ending {
         let is_repeated = std::mem::replace(&mut self.message(index, &request).is_processed, true);
         if is_repeated && self.settings.skips_duplicates {
@@ -379,51 +394,57 @@ impl Broker {
             );
             return Ending::Skipped;
         }
+
         self.counts.effects += 1;
-        if is_repeated || request.kind == RequestKind::Retry {
-            self.report(
-                system,
-                if is_repeated { Mishap::ChargedTwice } else { Mishap::Recovered },
-                index,
-                request,
-            );
+        if is_repeated {
+            self.report(system, Mishap::ChargedTwice, index, request);
+        } else if request.kind == RequestKind::Retry {
+            self.report(system, Mishap::Recovered, index, request);
         }
+
+        // The id of the newest message of this user that has taken effect.
         let latest = self.queues[index].latest.entry(request.user.into());
         if is_repeated {
-            self.counts.duplicates += 1;
-            self.log_message_event(
-                system,
-                Tone::Bad,
-                &request,
-                "takes effect again",
-                "The queue had not heard that it was done.",
-            );
-            system.violate(CHARGED, || {
-                format!(
-                    "No ack for message {} reached the queue in time, so it was delivered again. \
-                     Both deliveries charged the customer.",
-                    request.id
-                )
-            });
-            if self.settings.ack == Ack::OnDelivery {
-                system.violate(ONCE, || format!("Message {} takes effect twice.", request.id));
-            }
+            self.count_duplicate(system, &request);
         } else if request.id >= *latest {
             *latest = request.id;
         } else {
-            self.counts.out_of_order += 1;
-            if self.settings.promises_order()
-                && (self.settings.is_fifo() || self.workers_per_queue() == 1)
-            {
-                system.violate(ORDER, || {
-                    format!("Message {} takes effect after a later one of its user.", request.id)
-                });
-            }
+            self.count_out_of_order(system, &request);
         }
+
+        // Latency is measured for the first subscriber only.
         if index == 0 {
             system.answer(request, Outcome::Good);
         }
         if is_repeated { Ending::ChargedAgain } else { Ending::Charged }
+    }
+
+    fn count_duplicate(&mut self, system: &mut System, request: &Request) {
+        self.counts.duplicates += 1;
+        let why = "The queue had not heard that it was done.";
+        self.log_message_event(system, Tone::Bad, request, "takes effect again", why);
+
+        let id = request.id;
+        system.violate(Invariant::Charged, || {
+            format!(
+                "No ack for message {id} reached the queue in time, so it was delivered again. \
+                 Both deliveries charged the customer."
+            )
+        });
+        if self.settings.ack == Ack::OnDelivery {
+            system.violate(Invariant::Once, || format!("Message {id} takes effect twice."));
+        }
+    }
+
+    fn count_out_of_order(&mut self, system: &mut System, request: &Request) {
+        self.counts.out_of_order += 1;
+        // Without FIFO, adding a second worker during the run ends the promise.
+        let still_keeps_order = self.settings.is_fifo() || self.workers_per_queue() == 1;
+        if self.settings.promises_order() && still_keeps_order {
+            system.violate(Invariant::Order, || {
+                format!("Message {} takes effect after a later one of its user.", request.id)
+            });
+        }
     }
 
     pub fn on_timer(&mut self, system: &mut System, timer: Timer, request: Request) {

@@ -1,4 +1,4 @@
-//! Keeps the records up to date.
+//! Keeps `Records`, the history for the picture and the readouts, up to date with the broker.
 
 use super::{Broker, Message};
 use crate::records::{Attempt, Incident, Mishap};
@@ -31,13 +31,14 @@ impl Broker {
         let log = &mut self.records.workers[worker];
         log.note_health(station, system.now);
         let Some(&Some(Job { request, began, ends })) = station.jobs().first() else { return };
-        if log
+        let is_recorded = log
             .attempts
             .back()
-            .is_some_and(|last| last.began == began && last.request.id == request.id)
-        {
+            .is_some_and(|last| last.began == began && last.request.id == request.id);
+        if is_recorded {
             return;
         }
+
         let queue = self.queue_of(worker);
         let Message { delivered_at, previous_worker, .. } = *self.message(queue, &request);
         self.records.workers[worker].begin(Attempt {

@@ -1,4 +1,7 @@
-//! Which worker gets the next message.
+//! Decides which worker (consumer) gets the next message.
+//!
+//! RabbitMQ keeps a line of the workers that can take a message, in `Queue::turns`, and serves them
+//! in turn. With SQS, idle workers fetch messages, which is modelled as round robin over them.
 
 use super::Broker;
 use flow::message_queue::QueueType;

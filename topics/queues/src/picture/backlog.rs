@@ -1,4 +1,6 @@
-//! The backlog over time, and the two rates that make it grow or drain.
+//! Two panels about the backlog, the messages that wait. One is a chart of its size over time. The
+//! other has two bars, for the rate of arrivals and for the consumers' capacity, whose difference
+//! makes the backlog grow or drain.
 
 use super::bars::{self, Bar};
 use super::{Extra, Moment};
@@ -24,7 +26,8 @@ impl Rates {
     pub fn of(moment: Moment) -> Rates {
         let Moment { broker, system, has_theory, .. } = moment;
         let measured = || f64::from(system.stats.count_in_last_seconds(1, |counts| counts.arrived));
-        let arriving = broker.constant_rate().filter(|_| has_theory).unwrap_or_else(measured);
+        let by_settings = if has_theory { broker.constant_rate() } else { None };
+        let arriving = by_settings.unwrap_or_else(measured);
         Rates { arriving, capacity: broker.capacity(system) }
     }
 
@@ -65,19 +68,25 @@ fn line_by_theory(moment: Moment, since: Micros) -> Vec<(Micros, f64)> {
     let to = moment.now.min(drain.began.saturating_add(takes));
     let left =
         |at: Micros| drain.peak as f64 * (1.0 - (at - drain.began) as f64 / takes.max(1) as f64);
-    let moments = (0..=STEPS).filter(|_| from < to).map(|step| from + (to - from) * step / STEPS);
+    if from >= to {
+        return Vec::new();
+    }
+    let moments = (0..=STEPS).map(|step| from + (to - from) * step / STEPS);
     moments.map(|at| (at, left(at))).collect()
 }
 
 /// The backlog above which autoscaling adds a worker. It rises with each worker.
 fn scaling_threshold(moment: Moment, since: Micros) -> Vec<(Micros, f64)> {
     let Moment { broker, settings, now, .. } = moment;
+    if settings.scaling_backlog == 0 {
+        return Vec::new();
+    }
+
     let added = || broker.workers_of(0).map(|worker| broker.records.workers[worker].added_at);
     let threshold = |at: Micros| {
         (settings.scaling_backlog * added().filter(|added| *added <= at).count()) as f64
     };
-    let moments =
-        added().map(|at| at.max(since)).chain([now]).filter(|_| settings.scaling_backlog > 0);
+    let moments = added().map(|at| at.max(since)).chain([now]);
     moments.map(|at| (at, threshold(at))).collect()
 }
 
@@ -93,6 +102,7 @@ pub fn draw_chart(sketch: &mut Sketch, moment: Moment, area: Area) {
     let label =
         if theory.is_empty() { grouped(backlog as i64) + " now" } else { "measured".into() };
     let threshold = scaling_threshold(moment, from);
+
     let series = [
         Series {
             label: "adds a consumer",
@@ -103,6 +113,8 @@ pub fn draw_chart(sketch: &mut Sketch, moment: Moment, area: Area) {
         Series { label: &label, colour: Token::Blue, is_filled: true, values: &measured },
         Series { label: "by theory", colour: Token::Soft, is_filled: false, values: &theory },
     ];
+
+    // Messages can also wait at the producer, at the consumers, or in a second queue.
     let is_elsewhere_too =
         !broker.blocked.is_empty() || system.queued() > 0 || broker.queues.len() > 1;
     let title = if is_elsewhere_too { "messages waiting anywhere" } else { "messages waiting" };
@@ -135,6 +147,9 @@ pub fn draw_rates(sketch: &mut Sketch, moment: Moment, area: Area) {
     let Rates { arriving, capacity } = rates;
     let matched = arriving.min(capacity);
     let spare = rates.spare();
+
+    // Both bars have the same length up to `matched`. The rest of the longer one is the surplus or
+    // the spare capacity.
     let rest = |rest: f64, what: &str| {
         if rest > 0.0 { format!("({} {what})", quantity(rest)) } else { String::new() }
     };
@@ -158,13 +173,17 @@ pub fn draw_rates(sketch: &mut Sketch, moment: Moment, area: Area) {
             scale,
         },
     ];
+
     let top = Track::rest().at_least(LOWEST_BARS * sketch.em).at_most(HIGHEST_BARS * sketch.em);
     let [top, bottom] = area.rows(
         sketch.space.small,
         [top, sketch.lines(3).optional().only_if(moment.shows(Extra::Drain))],
     );
     bars::draw(sketch, top, "Messages a second", &rows);
-    if let Some((drain, takes)) = draining(moment).filter(|_| !bottom.is_empty()) {
+
+    if !bottom.is_empty()
+        && let Some((drain, takes)) = draining(moment)
+    {
         let theory = format!("{} ÷ {}", grouped(drain.peak as i64), quantity(spare));
         let takes = fixed(takes, 0);
         let theory =

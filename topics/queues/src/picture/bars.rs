@@ -1,4 +1,5 @@
-//! Labelled bars of equal blocks, for the panels that set numbers side by side.
+//! Horizontal bars made of equal blocks, each with a label and a value, for the panels that compare
+//! a few numbers.
 
 use draw::scene::Token;
 use sketch::sizes::{CELL_CORNER, LINE_HEIGHT};
@@ -26,6 +27,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, title: &str, bars: &[Bar]) -> Vec<A
     let body = Track::rest().at_most(HIGHEST_ROW * em * bars.len() as f32);
     let [head, body] = area.rows(0.0, [sketch.lines(1), body]);
     sketch.label(Text::name(title).shrinking(), Place::left_in(head));
+
     let draw_row = |(nth, bar): (usize, &Bar)| {
         let row = body.row(nth, bars.len());
         let (words, track) = if row.h >= LOWEST_STACK * em {
@@ -49,10 +51,13 @@ fn draw_blocks(sketch: &mut Sketch, track: Area, bar: &Bar) {
     let block = track.w / bar.scale.max(1.0) as f32;
     let corner = CELL_CORNER * sketch.em;
     sketch.rect(track, corner, Style::filled(Token::Wash));
+
     let mut rest = track;
     for &(length, look) in &bar.stretches {
         let mut stretch;
         (stretch, rest) = rest.split_left(length as f32 * block);
+
+        // Blocks that would be too narrow merge into one.
         let step = if block >= NARROWEST_BLOCK { block } else { stretch.w };
         while stretch.w > 0.5 {
             let piece;

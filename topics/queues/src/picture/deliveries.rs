@@ -1,11 +1,16 @@
-//! What lies between the queue and a worker: the ghost that the queue keeps of a delivered message,
-//! its timeout, the messages that wait at the worker, and the ack. The network takes no time, so
-//! each move is shown after it happened.
+//! Draws what lies between the queue and each worker (consumer).
+//!
+//! - The *ghost* is a dashed envelope in the pipe: the copy that the queue keeps of a delivered
+//!   message until its ack. With SQS, a ring around it shows the visibility timeout.
+//! - The *link* is the line from the pipe to the worker's gear. The ack travels back along it.
+//! - The *inbox* holds messages that were pushed to the worker ahead of their turn.
+//!
+//! The simulated network takes no time, so each move is animated after it has happened.
 
-use super::layout::{Arrangement, QueueLayout, Seat};
-use super::letters::{self, Front, Shelf};
+use super::envelopes::{self, Front, Shelf};
+use super::layout::{Arrangement, QueueLayout, WorkerPlaces};
 use super::{Moment, pipe, workers};
-use crate::records::{Attempt, WorkerLog};
+use crate::records::{Attempt, Ending, WorkerLog};
 use crate::settings::Ack;
 use draw::motion::ease;
 use draw::scene::Token;
@@ -43,22 +48,17 @@ enum AckState {
     SentAt(Micros),
 }
 
+/// A worker's latest successful job and the state of its ack, if that is still worth showing.
 fn latest_ack<'a>(moment: Moment, log: &'a WorkerLog) -> Option<(&'a Attempt, AckState)> {
-    let attempt = log
-        .attempts
-        .iter()
-        .rev()
-        .find(|attempt| attempt.ending.is_some_and(|it| it.is_success()))?;
+    let attempt =
+        log.attempts.iter().rev().find(|attempt| attempt.ending.is_some_and(Ending::is_success))?;
     let is_latest = log.attempts.back().is_some_and(|last| last.began == attempt.began);
     let is_down = log.outage.is_some_and(|outage| outage.until.is_none());
     let is_overdue = moment.now > attempt.ends + moment.settings.ack_delay.micros();
+    let is_travelling = |sent| moment.is_easy_to_follow() && moment.now < sent + FLIGHT;
+
     let state = match attempt.acked_at {
-        Some(at)
-            if (is_latest && !is_down)
-                || (moment.is_easy_to_follow() && moment.now < at + FLIGHT) =>
-        {
-            AckState::SentAt(at)
-        }
+        Some(at) if (is_latest && !is_down) || is_travelling(at) => AckState::SentAt(at),
         None if is_down || (is_overdue && is_latest) => AckState::NeverSent,
         None if !is_overdue => AckState::NotSentYet,
         _ => return None,
@@ -75,85 +75,105 @@ pub fn has_never_acked(moment: Moment, worker: usize) -> bool {
 }
 
 /// The two ends of a worker's link: at the pipe, and at the gear.
-pub fn link_ends(queue: &QueueLayout, seat: &Seat) -> [Point; 2] {
+pub fn link_ends(queue: &QueueLayout, places: &WorkerPlaces) -> [Point; 2] {
     match queue.arrangement {
         Arrangement::Rows => {
-            [seat.link.left_middle().right(MEDIUM), seat.gear.left_middle().left(THICK)]
+            [places.link.left_middle().right(MEDIUM), places.gear.left_middle().left(THICK)]
         }
-        Arrangement::Columns => [Point { y: seat.link.y, ..seat.outlet }, seat.gear.top_middle()],
+        Arrangement::Columns => {
+            [Point { y: places.link.y, ..places.outlet }, places.gear.top_middle()]
+        }
     }
 }
 
 pub fn draw(sketch: &mut Sketch, moment: Moment, queue: &QueueLayout) {
-    for seat in &queue.seats {
-        let log = &moment.broker.records.workers[seat.worker];
-        let kept = moment.broker.kept_for(seat.worker).next().filter(|_| queue.shows_acks);
-        let [from, to] = link_ends(queue, seat);
-        let ack = latest_ack(moment, log).filter(|_| queue.shows_acks);
-        match kept {
-            Some((_, request)) => sketch.line(
-                from,
-                to,
-                Style::line(letters::colour(moment.settings, request), MEDIUM).dashed(),
-            ),
-            None if matches!(ack, Some((_, AckState::NeverSent))) => {
-                sketch.line(to, from, Style::line(WIRE, THIN).dashed())
-            }
-            None if ack.is_some() => sketch.arrow(to, from, Style::line(WIRE, THIN)),
-            None => sketch.arrow(from, to, Style::line(WIRE, THIN)),
+    for places in &queue.worker_places {
+        if queue.shows_acks {
+            draw_link_with_ack(sketch, moment, queue, places);
+        } else {
+            let [from, to] = link_ends(queue, places);
+            sketch.arrow(from, to, Style::line(WIRE, THIN));
+            draw_inbox(sketch, moment, queue, places);
         }
-        let has_inbox = draw_inbox(sketch, moment, queue, seat);
-        if !queue.shows_acks {
-            continue;
-        }
-        let fate = match kept {
-            Some((delivered_at, request)) => {
-                Some(draw_ghost(sketch, moment, seat, delivered_at, request))
-            }
-            None => log.attempts.back().map(|attempt| draw_vacancy(sketch, moment, seat, attempt)),
-        };
-        if has_inbox {
-            continue;
-        }
-        let pill = ack.map(|(attempt, state)| {
-            draw_ack(sketch, moment, queue, seat, attempt.request.id, state)
-        });
-        let shown = kept
-            .map(|(_, request)| request)
-            .or(log.attempts.back().map(|attempt| &attempt.request));
-        let remark = match ack {
-            Some((attempt, state)) => ack_remark(attempt, state),
-            None => shown.and_then(delivery_remark),
-        };
-        draw_link_words(sketch, queue, seat, fate, remark, pill);
     }
-    for seat in queue.seats.iter().filter(|_| queue.shows_acks) {
-        if let Some(attempt) = moment.broker.records.workers[seat.worker].attempts.back() {
-            draw_way_back(sketch, queue, seat, attempt);
-            draw_flight(sketch, moment, queue, seat, attempt);
+    if !queue.shows_acks {
+        return;
+    }
+
+    // Moving messages are drawn last, on top of all links.
+    for places in &queue.worker_places {
+        if let Some(attempt) = moment.broker.records.workers[places.worker].attempts.back() {
+            draw_redelivery(sketch, queue, places, attempt);
+            draw_flight(sketch, moment, queue, places, attempt);
         }
     }
 }
 
+/// Draws one worker's link with its inbox, its ghost, its ack, and the words about them.
+fn draw_link_with_ack(
+    sketch: &mut Sketch,
+    moment: Moment,
+    queue: &QueueLayout,
+    places: &WorkerPlaces,
+) {
+    let log = &moment.broker.records.workers[places.worker];
+    let kept = moment.broker.kept_for(places.worker).next();
+    let ack = latest_ack(moment, log);
+
+    let [at_pipe, at_gear] = link_ends(queue, places);
+    let wire = Style::line(WIRE, THIN);
+    match (kept, ack) {
+        (Some((_, request)), _) => {
+            let colour = envelopes::colour(moment.settings, request);
+            sketch.line(at_pipe, at_gear, Style::line(colour, MEDIUM).dashed());
+        }
+        (None, Some((_, AckState::NeverSent))) => sketch.line(at_gear, at_pipe, wire.dashed()),
+        (None, Some(_)) => sketch.arrow(at_gear, at_pipe, wire),
+        (None, None) => sketch.arrow(at_pipe, at_gear, wire),
+    }
+
+    let has_inbox = draw_inbox(sketch, moment, queue, places);
+    let fate = match kept {
+        Some((delivered_at, request)) => {
+            Some(draw_ghost(sketch, moment, places, delivered_at, request))
+        }
+        None => log.attempts.back().map(|attempt| draw_vacancy(sketch, moment, places, attempt)),
+    };
+    // An inbox takes the room of the ack and of the words.
+    if has_inbox {
+        return;
+    }
+
+    let pill = ack
+        .map(|(attempt, state)| draw_ack(sketch, moment, queue, places, attempt.request.id, state));
+    let shown =
+        kept.map(|(_, request)| request).or(log.attempts.back().map(|attempt| &attempt.request));
+    let remark = match ack {
+        Some((attempt, state)) => ack_remark(attempt, state),
+        None => shown.and_then(delivery_remark),
+    };
+    draw_link_words(sketch, queue, places, fate, remark, pill);
+}
+
 /// Draws the queue's copy of a delivered message, in the ring of its visibility timeout if it has
-/// one.
+/// one. Returns the words that describe it.
 fn draw_ghost(
     sketch: &mut Sketch,
     moment: Moment,
-    seat: &Seat,
+    places: &WorkerPlaces,
     delivered_at: Micros,
     request: &Request,
 ) -> Text {
-    let colour = letters::colour(moment.settings, request);
-    let kept = moment.broker.count_kept_for(seat.worker);
-    let radius = seat.ghost_radius;
+    let colour = envelopes::colour(moment.settings, request);
+    let kept = moment.broker.count_kept_for(places.worker);
+    let radius = places.ghost_radius;
     let height = (PILL_HEIGHT * sketch.em).min(LARGEST_GHOST * radius).max(GHOST * radius);
     let words = if moment.settings.is_sqs() {
         let timeout = moment.settings.visibility_timeout.micros();
         let left = seconds((delivered_at + timeout).saturating_sub(moment.now));
-        sketch.circle(seat.outlet, radius, Style::filled(Token::Card));
+        sketch.circle(places.outlet, radius, Style::filled(Token::Card));
         sketch.timer_ring(
-            seat.outlet,
+            places.outlet,
             radius,
             1.0 - moment.progress(delivered_at, timeout),
             colour,
@@ -166,33 +186,41 @@ fn draw_ghost(
     } else {
         Text::soft("kept until its ack").or("unacked")
     };
+
+    // Further kept messages peek out behind the first.
     for behind in (1..kept.min(3)).rev() {
         let shift = height / 7.0 * behind as f32;
-        let area = Area::around(seat.outlet.moved(shift, -shift), letters::ASPECT * height, height);
+        let area =
+            Area::around(places.outlet.moved(shift, -shift), envelopes::ASPECT * height, height);
         sketch.rect(
             area,
             CELL_CORNER * sketch.em,
             Style::filled(Token::Card).outlined(faded(colour), THIN),
         );
     }
-    letters::draw(sketch, seat.outlet, height, Look::Ghost(colour), request.id);
+    envelopes::draw(sketch, places.outlet, height, Look::Ghost(colour), request.id);
     words
 }
 
-/// Marks the place of a ghost that is gone, and says why it is gone.
-fn draw_vacancy(sketch: &mut Sketch, moment: Moment, seat: &Seat, attempt: &Attempt) -> Text {
-    let radius = seat.ghost_radius;
+/// Marks the place of a ghost that is gone. Returns the words that say why.
+fn draw_vacancy(
+    sketch: &mut Sketch,
+    moment: Moment,
+    places: &WorkerPlaces,
+    attempt: &Attempt,
+) -> Text {
+    let radius = places.ghost_radius;
     if attempt.timed_out_at.is_some() {
         sketch.circle(
-            seat.outlet,
+            places.outlet,
             radius - MEDIUM / 2.0,
             Style::filled(Token::Card).outlined(Token::Red, MEDIUM),
         );
         let zero = Text::name("0 s").ink(Token::Red).shrinking().optional();
-        sketch.label(zero, Place::inside(Area::of_disc(seat.outlet, radius)));
+        sketch.label(zero, Place::inside(Area::of_disc(places.outlet, radius)));
         return Text::soft("the timeout ran out").or("timed out").ink(Token::Red);
     }
-    let outline = Area::around(seat.outlet, letters::ASPECT * GHOST * radius, GHOST * radius);
+    let outline = Area::around(places.outlet, envelopes::ASPECT * GHOST * radius, GHOST * radius);
     sketch.envelope(outline.scaled(1.2), Look::Ghost(Token::Soft), "");
     if moment.settings.ack == Ack::OnDelivery {
         let slash = outline.scaled(1.2);
@@ -225,45 +253,46 @@ fn delivery_remark(request: &Request) -> Option<Text> {
     let short = format!("delivery {number}");
     match number {
         1 => None,
-        2 => Some(Text::soft("second delivery").or(&short).ink(letters::AGAIN)),
-        3 => Some(Text::soft("third delivery").or(&short).ink(letters::AGAIN)),
-        _ => Some(Text::soft(&short).ink(letters::AGAIN)),
+        2 => Some(Text::soft("second delivery").or(&short).ink(envelopes::AGAIN)),
+        3 => Some(Text::soft("third delivery").or(&short).ink(envelopes::AGAIN)),
+        _ => Some(Text::soft(&short).ink(envelopes::AGAIN)),
     }
 }
 
-/// `fate` is about the ghost, and `remark` about the ack or the delivery. `ack` is the area of the
-/// ack, if there is one.
+/// Writes the words beside a link. `fate` is about the ghost, and `remark` about the ack or the
+/// delivery. `ack` is the area of the ack, if there is one.
 fn draw_link_words(
     sketch: &mut Sketch,
     queue: &QueueLayout,
-    seat: &Seat,
+    places: &WorkerPlaces,
     fate: Option<Text>,
     remark: Option<Text>,
     ack: Option<Area>,
 ) {
-    /// The words of more workers than these repeat each other.
+    /// With more workers than this, the words mostly repeat, so they may be left out.
     const FEW_WORKERS: usize = 2;
     let Sketch { em, space, .. } = *sketch;
     let mut write = |text: Option<Text>, place: Place| {
         if let Some(text) = text {
-            sketch.label(text.optional_if(queue.seats.len() > FEW_WORKERS), place);
+            sketch.label(text.optional_if(queue.worker_places.len() > FEW_WORKERS), place);
         }
     };
     if queue.arrangement == Arrangement::Columns {
-        let left = ack.map_or(seat.outlet.x, Area::right) + MARK_ARM * em;
-        let room = seat.link.split_left(left - seat.link.x).1;
-        // The next seat's link begins further right than its column.
+        let left = ack.map_or(places.outlet.x, Area::right) + MARK_ARM * em;
+        let room = places.link.split_left(left - places.link.x).1;
+        // The next place's link begins further right than its column.
         let place = Place::left_in(Area { w: room.w + space.huge + em, ..room });
         return write(if ack.is_some() { remark.or(fate) } else { fate }, place);
     }
-    let clearance = if seat.link.h >= ROW_WITH_ACK * em { PILL_HEIGHT * em / 2.0 } else { 0.0 };
-    let line = seat.link.padded(space.medium, 0.0).flattened_to(em);
+
+    let clearance = if places.link.h >= ROW_WITH_ACK * em { PILL_HEIGHT * em / 2.0 } else { 0.0 };
+    let line = places.link.padded(space.medium, 0.0).flattened_to(em);
     let distance = clearance + LINE_HEIGHT * em / 2.0;
     let above = line.moved(0.0, -distance);
-    if seat.link.h < ROW_WITH_REMARK * em {
+    if places.link.h < ROW_WITH_REMARK * em {
         write(remark, Place::right_in(above.right_part(above.w / 2.0)));
     } else {
-        // The words about an ack stand at the same end as the ack.
+        // The words about an ack are at the same end of the link as the ack.
         let is_at_gear = ack.is_some_and(|ack| ack.middle().x > line.middle().x);
         write(
             remark,
@@ -273,17 +302,17 @@ fn draw_link_words(
     write(fate, Place::left_in(above));
 }
 
-/// Returns the ack's area.
+/// Draws the ack as a pill on the link, or as a dot if there is no room. Returns its area.
 fn draw_ack(
     sketch: &mut Sketch,
     moment: Moment,
     queue: &QueueLayout,
-    seat: &Seat,
+    places: &WorkerPlaces,
     id: u32,
     state: AckState,
 ) -> Area {
     let Sketch { em, space, .. } = *sketch;
-    let (look, come) = match state {
+    let (look, progress) = match state {
         AckState::NotSentYet => (Look::Ghost(Token::Green), 0.0),
         AckState::NeverSent => (Look::Ghost(Token::Red), 0.0),
         AckState::SentAt(at) => (Look::Solid(Token::Green), ease(moment.progress(at, FLIGHT))),
@@ -291,12 +320,12 @@ fn draw_ack(
     let is_row = queue.arrangement == Arrangement::Rows;
     let tag = Text::tag(&format!("ack {id}"), look).important();
     let lowest = if is_row { ROW_WITH_ACK } else { LINE_HEIGHT } * em;
-    let is_pill = seat.link.w >= sketch.width_of(&tag) && seat.link.h >= lowest;
+    let is_pill = places.link.w >= sketch.width_of(&tag) && places.link.h >= lowest;
     let width = if is_pill { sketch.width_of(&tag) } else { em };
-    let [at_pipe, at_gear] = link_ends(queue, seat);
+    let [at_pipe, at_gear] = link_ends(queue, places);
     let margin = width / 2.0 + space.large;
     let place = if is_row {
-        at_gear.left(margin).along(at_pipe.right(margin), come)
+        at_gear.left(margin).along(at_pipe.right(margin), progress)
     } else {
         at_gear.along(at_pipe, 0.5)
     };
@@ -305,6 +334,7 @@ fn draw_ack(
     } else {
         sketch.message(place, "", look);
     }
+
     let area = Area::around(place, width, PILL_HEIGHT * em);
     let arm = MARK_ARM * em;
     let ahead = area.left_middle().left(arm + space.small);
@@ -320,22 +350,29 @@ fn draw_ack(
 
 /// Draws the messages that were pushed to a worker ahead of their turn. Returns whether there are
 /// any.
-fn draw_inbox(sketch: &mut Sketch, moment: Moment, queue: &QueueLayout, seat: &Seat) -> bool {
+fn draw_inbox(
+    sketch: &mut Sketch,
+    moment: Moment,
+    queue: &QueueLayout,
+    places: &WorkerPlaces,
+) -> bool {
     const LEAST_CAPACITY: usize = 6;
     const USUAL_CAPACITY: usize = 20;
     const LOWEST_UNDER_WORDS: Em = Em(2.0);
     const HIGHEST_SHELF: Em = Em(5.0);
     let Sketch { em, space, .. } = *sketch;
-    let inbox = &moment.system.stations[seat.worker].queue;
+    let inbox = &moment.system.stations[places.worker].queue;
     if inbox.is_empty() {
         return false;
     }
     let is_row = queue.arrangement == Arrangement::Rows;
-    let room = seat.link.padded(space.small, space.tiny);
+    let room = places.link.padded(space.small, space.tiny);
     let margin = LINE_HEIGHT * em;
     let has_words = is_row && room.h >= LOWEST_UNDER_WORDS * em + 2.0 * margin;
     let shelf =
         room.padded(0.0, if has_words { margin } else { 0.0 }).flattened_to(HIGHEST_SHELF * em);
+
+    // All inboxes have the same scale.
     let longest =
         moment.system.stations.iter().map(|station| station.queue.len()).max().unwrap_or(0);
     let usual = if moment.settings.batch_size > 1 {
@@ -363,43 +400,50 @@ fn draw_inbox(sketch: &mut Sketch, moment: Moment, queue: &QueueLayout, seat: &S
 
 /// The trail of a redelivery: an arrow inside the pipe, from the outlet of the message's previous
 /// worker.
-fn draw_way_back(sketch: &mut Sketch, queue: &QueueLayout, seat: &Seat, attempt: &Attempt) {
-    let Some(previous) = attempt.previous_worker.and_then(|worker| queue.seat(worker)) else {
+fn draw_redelivery(
+    sketch: &mut Sketch,
+    queue: &QueueLayout,
+    places: &WorkerPlaces,
+    attempt: &Attempt,
+) {
+    let Some(previous) = attempt.previous_worker.and_then(|worker| queue.place_of(worker)) else {
         return;
     };
-    let gap = seat.ghost_radius + sketch.space.tiny;
-    let way = previous.outlet.distance_to(seat.outlet);
-    let is_neighbour =
-        way < 1.5 * if queue.arrangement == Arrangement::Rows { seat.link.h } else { seat.link.w };
+    let gap = places.ghost_radius + sketch.space.tiny;
+    let way = previous.outlet.distance_to(places.outlet);
+    let pitch = if queue.arrangement == Arrangement::Rows { places.link.h } else { places.link.w };
+    let is_neighbour = way < 1.5 * pitch;
     if is_neighbour && way > 2.0 * gap + sketch.em {
-        let from = previous.outlet.towards(seat.outlet, gap);
+        let from = previous.outlet.towards(places.outlet, gap);
         sketch.arrow(
             from,
-            seat.outlet.towards(previous.outlet, gap),
-            Style::line(letters::AGAIN, THICK),
+            places.outlet.towards(previous.outlet, gap),
+            Style::line(envelopes::AGAIN, THICK),
         );
         if way > 5.0 * gap && attempt.ending.is_some() {
-            let halfway = previous.outlet.along(seat.outlet, 0.5);
-            letters::draw(
+            let halfway = previous.outlet.along(places.outlet, 0.5);
+            envelopes::draw(
                 sketch,
                 halfway,
                 LARGEST_GHOST * gap,
-                Look::Solid(letters::AGAIN),
+                Look::Solid(envelopes::AGAIN),
                 attempt.request.id,
             );
         }
     }
 }
 
+/// Draws a message on its way through the pipe to a worker. It starts at its previous worker, at
+/// the mouth if it did not wait, or else at the head of the line.
 fn draw_flight(
     sketch: &mut Sketch,
     moment: Moment,
     queue: &QueueLayout,
-    seat: &Seat,
+    places: &WorkerPlaces,
     attempt: &Attempt,
 ) {
-    let Some(come) = flight(moment, queue, attempt) else { return };
-    let previous = attempt.previous_worker.and_then(|worker| queue.seat(worker));
+    let Some(progress) = flight(moment, queue, attempt) else { return };
+    let previous = attempt.previous_worker.and_then(|worker| queue.place_of(worker));
     let mut corners = match previous {
         Some(previous) => vec![previous.outlet],
         None if attempt.request.born == attempt.delivered_at => vec![queue.mouth()],
@@ -408,14 +452,14 @@ fn draw_flight(
     if previous.is_none() {
         corners.extend(&queue.route[1..queue.route.len() - 1]);
     }
-    corners.extend([seat.outlet, seat.gear.middle()]);
-    let place = pipe::middle_line(queue, &corners).point_at(come);
-    let height = workers::envelope_height(seat, sketch.em).min(queue.run.h / 1.6);
-    letters::draw(
+    corners.extend([places.outlet, places.gear.middle()]);
+    let place = pipe::middle_line(queue, &corners).point_at(progress);
+    let height = workers::envelope_height(places, sketch.em).min(queue.run.h / 1.6);
+    envelopes::draw(
         sketch,
         place,
         height,
-        letters::look(moment.settings, &attempt.request),
+        envelopes::look(moment.settings, &attempt.request),
         attempt.request.id,
     );
 }

@@ -1,5 +1,12 @@
-//! Where everything stands. With room enough, the pipe bends down and each worker has a row beside
-//! it. Otherwise the pipe turns back under itself, and the workers stand in columns below it.
+//! The layout of the picture.
+//!
+//! The queue is a *pipe*, whose height is its *bore*. Messages enter at its *mouth* on the right,
+//! next to the producer, and wait in its straight *run*. Each worker (consumer) is a *gear*,
+//! connected by a *link* to its *outlet* in the pipe. Dead letters lie in a *tray*.
+//!
+//! With enough room, the pipe bends down at the left, and each worker has a row beside it.
+//! Otherwise the pipe turns back under itself, and the workers are in columns below it. Optional
+//! panels take the rest.
 
 use super::{Extra, Moment};
 use crate::settings::{Ack, Overflow};
@@ -22,6 +29,7 @@ pub const HIGH_LABEL: Em = Em(3.2);
 /// An optional part with an area of its own. Where not all have room, the earlier ones are drawn.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Panel {
+    /// The mean wait by load, as a curve.
     Knee,
     Wait,
     Ledger,
@@ -58,10 +66,11 @@ pub enum Arrangement {
 
 /// The places that belong to one worker.
 #[derive(Clone, Copy)]
-pub struct Seat {
+pub struct WorkerPlaces {
     pub worker: usize,
     /// The place in the pipe at which the worker's messages leave it.
     pub outlet: Point,
+    /// The room at the outlet for the queue's copy of a delivered message.
     pub ghost_radius: f32,
     /// The space between the pipe and the gear.
     pub link: Area,
@@ -69,7 +78,7 @@ pub struct Seat {
     pub label: Area,
 }
 
-impl Seat {
+impl WorkerPlaces {
     pub fn has_label_beside(&self) -> bool {
         self.label.x > self.gear.middle().x
     }
@@ -84,7 +93,7 @@ pub struct QueueLayout {
     pub run: Area,
     /// The corners of the pipe's middle line, from its mouth to its end.
     pub route: Vec<Point>,
-    pub seats: Vec<Seat>,
+    pub worker_places: Vec<WorkerPlaces>,
     /// The dead letters, with their name.
     pub tray: Option<Area>,
 }
@@ -94,8 +103,8 @@ impl QueueLayout {
         self.run.right_middle()
     }
 
-    pub fn seat(&self, worker: usize) -> Option<&Seat> {
-        self.seats.iter().find(|seat| seat.worker == worker)
+    pub fn place_of(&self, worker: usize) -> Option<&WorkerPlaces> {
+        self.worker_places.iter().find(|worker_place| worker_place.worker == worker)
     }
 }
 
@@ -104,7 +113,7 @@ pub struct Layout {
     pub producer: Area,
     /// The space between the producer and the pipe, for messages that a full queue does not let in.
     /// It may be empty.
-    pub doorstep: Area,
+    pub turned_away_area: Area,
     pub note: Area,
     pub panels: Vec<(Panel, Area)>,
 }
@@ -125,40 +134,43 @@ impl Layout {
             return planner.close_up();
         }
         let suits_rows = sketch.size != Size::Phone && moment.broker.queues.len() == 1;
-        suits_rows.then(|| planner.rows()).flatten().unwrap_or_else(|| planner.columns())
+        if suits_rows && let Some(layout) = planner.rows() {
+            return layout;
+        }
+        planner.columns()
     }
 }
 
 impl Planner<'_> {
     /// The number of workers of a queue. A new one counts bit by bit, so that the others glide
     /// aside.
-    fn seat_count(&self) -> f32 {
+    fn smooth_worker_count(&self) -> f32 {
         let added_at = self.moment.broker.records.workers.last().map_or(0, |log| log.added_at);
         let settled =
             if added_at == 0 { 1.0 } else { ease(self.moment.progress(added_at, MAKING_ROOM)) };
         (self.moment.broker.workers_per_queue() as f32 - 1.0 + settled).max(1.0)
     }
 
-    /// The middle of a worker's seat, as a share of the space for all. A new worker comes in at the
-    /// far end.
-    fn seat_share(&self, nth: usize) -> f32 {
-        (nth as f32 + 0.5).min(self.seat_count() - 0.5) / self.seat_count()
+    /// The middle of a worker's place, as a share of the space for all. A new worker comes in at
+    /// the far end.
+    fn worker_share(&self, nth: usize) -> f32 {
+        (nth as f32 + 0.5).min(self.smooth_worker_count() - 0.5) / self.smooth_worker_count()
     }
 
     pub fn has_tray(&self) -> bool {
         self.moment.settings.has_dead_letter_queue()
     }
 
-    /// Divides the row of a pipe into its straight part, the doorstep and the producer.
+    /// Divides the row of a pipe into its straight part, the area for messages that are turned
+    /// away, and the producer.
     fn pipe_row(&self, row: Area, doorstep_width: Em) -> [Area; 3] {
         let Sketch { em, space, .. } = *self.sketch;
         let settings = self.moment.settings;
         let turns_away = settings.has_limit() && settings.overflow != Overflow::DropHead;
-        let doorstep = Track::fixed(doorstep_width * em).only_if(turns_away);
+        let turned_away_area = Track::fixed(doorstep_width * em).only_if(turns_away);
         let gap = if turns_away { space.large } else { space.huge };
-        row.split_left(BEND * row.h)
-            .1
-            .columns(gap, [Track::rest(), doorstep, Track::fixed(PRODUCER_WIDTH * em)])
+        let (_bend, straight) = row.split_left(BEND * row.h);
+        straight.columns(gap, [Track::rest(), turned_away_area, Track::fixed(PRODUCER_WIDTH * em)])
     }
 
     /// A wide note needs only one line.
@@ -174,14 +186,14 @@ impl Planner<'_> {
             || (!settings.is_sqs() && (settings.prefetch != 1 || settings.ack == Ack::OnDelivery))
     }
 
-    /// `None` if the rows would be too low.
+    /// The layout with a row for each worker. `None` if the rows would be too low.
     fn rows(&self) -> Option<Layout> {
         const NARROWEST_BORE: Em = Em(2.9);
         const WIDEST_BORE: Em = Em(6.5);
         const BORE_SHARE: f32 = 0.145;
         const STRIP_SHARE: f32 = 0.25;
         const LOWEST_ROW: Em = Em(2.3);
-        const DOORSTEP_WIDTH: Em = Em(6.6);
+        const TURNED_AWAY_WIDTH: Em = Em(6.6);
         const TRAY_WIDTH: Em = Em(8.0);
         const NARROWEST_PLOT: Em = Em(16.5);
         let Sketch { em, space, .. } = *self.sketch;
@@ -189,8 +201,10 @@ impl Planner<'_> {
         let bore = (BORE_SHARE * stage.h).min(WIDEST_BORE * em).max(NARROWEST_BORE * em);
         let [heading, top, rest] =
             stage.rows(space.tiny, [self.sketch.lines(1), Track::fixed(bore), Track::rest()]);
-        let [run, doorstep, producer] = self.pipe_row(top, DOORSTEP_WIDTH);
+        let [run, turned_away_area, producer] = self.pipe_row(top, TURNED_AWAY_WIDTH);
 
+        // One panel goes beside the workers, and up to two into a strip below. Charts over time
+        // need the width of the strip.
         let at_side = self.wanted.iter().copied().find(|panel| !panel.is_over_time());
         let mut below: Vec<_> =
             self.wanted.iter().copied().filter(|panel| Some(*panel) != at_side).take(2).collect();
@@ -204,6 +218,8 @@ impl Planner<'_> {
             .optional()
             .only_if(!below.is_empty());
         let [mut note, mut body, mut strip] = divided(charts);
+
+        // Without room for panels, the strip holds at most the tray.
         if strip.is_empty() {
             below.clear();
             [note, body, strip] = divided(Track::fixed(HIGHEST_TRAY * em).only_if(self.has_tray()));
@@ -229,7 +245,7 @@ impl Planner<'_> {
             heading: heading.split_left(BEND * bore).1,
             run,
             route: vec![run.right_middle(), Point { x: leg.x, ..run.middle() }, leg],
-            seats: self.seats_in_rows(machine.split_bottom(space.small).0, bore),
+            worker_places: self.workers_in_rows(machine.split_bottom(space.small).0, bore),
             tray: self.has_tray().then_some(tray.top_part(HIGHEST_TRAY * em)),
         };
         let mut panels: Vec<_> = at_side.map(|panel| (panel, side)).into_iter().collect();
@@ -237,27 +253,28 @@ impl Planner<'_> {
         Some(Layout {
             queues: vec![queue],
             producer,
-            doorstep,
+            turned_away_area,
             note: note_column.in_row(note),
             panels,
         })
     }
 
-    fn seats_in_rows(&self, area: Area, bore: f32) -> Vec<Seat> {
+    fn workers_in_rows(&self, area: Area, bore: f32) -> Vec<WorkerPlaces> {
         const NARROWEST_LABEL: Em = Em(7.3);
         const WIDEST_LABEL: Em = Em(11.3);
         let Sketch { em, space, .. } = *self.sketch;
-        let pitch = area.h / self.seat_count();
+        let pitch = area.h / self.smooth_worker_count();
         let (leg, beside) = area.split_left(bore);
         let gear_share = if self.shows_acks { 0.23 } else { 0.3 };
         let size = (pitch - space.small).min(gear_share * beside.w).min(LARGEST_GEAR * em).max(0.0);
         let label_width = (beside.w / 3.0).min(WIDEST_LABEL * em).max(NARROWEST_LABEL * em);
         let (machine, labels) = beside.split_right(label_width);
-        let (links, gears) = machine.split_right(space.medium).0.split_right(size);
-        let seat = |(nth, worker)| {
-            let outlet = leg.point(0.5, self.seat_share(nth));
+        let (machine, _gap) = machine.split_right(space.medium);
+        let (links, gears) = machine.split_right(size);
+        let worker_place = |(nth, worker)| {
+            let outlet = leg.point(0.5, self.worker_share(nth));
             let row = Area::around(outlet, 0.0, pitch);
-            Seat {
+            WorkerPlaces {
                 worker,
                 outlet,
                 ghost_radius: (pitch.min(bore - space.small) - space.tiny) / 2.0,
@@ -266,7 +283,7 @@ impl Planner<'_> {
                 label: labels.in_row(row),
             }
         };
-        self.moment.broker.workers_of(0).enumerate().map(seat).collect()
+        self.moment.broker.workers_of(0).enumerate().map(worker_place).collect()
     }
 
     fn side_by_side(&self, strip: Area, panels: &[Panel]) -> Vec<(Panel, Area)> {
@@ -277,19 +294,20 @@ impl Planner<'_> {
             .collect()
     }
 
+    /// The layout with a column for each worker.
     fn columns(&self) -> Layout {
         const LOWEST_BAND: Em = Em(8.0);
         const LOWEST_BAND_WITH_ACKS: Em = Em(11.2);
         const LOWEST_LEDGER: Em = Em(4.4);
         const NARROWEST_PANEL: Em = Em(18.0);
-        const DOORSTEP_WIDTH: Em = Em(3.6);
+        const TURNED_AWAY_WIDTH: Em = Em(3.6);
         let Sketch { em, space, .. } = *self.sketch;
         let stage = self.sketch.stage();
         let count = self.moment.broker.queues.len();
         let note = self.note_row(stage.w);
         let [highest, _] = stage.rows(space.medium, [Track::rest(), note]);
-        let lowest =
-            if self.shows_acks { LOWEST_BAND_WITH_ACKS } else { LOWEST_BAND } * em * count as f32;
+        let lowest_band = if self.shows_acks { LOWEST_BAND_WITH_ACKS } else { LOWEST_BAND };
+        let lowest = lowest_band * em * count as f32;
         let lowest_panel =
             if self.wanted.first() == Some(&Panel::Ledger) { LOWEST_LEDGER } else { LOWEST_PANEL };
         let strip = Track::share(1.0)
@@ -299,18 +317,24 @@ impl Planner<'_> {
         let machine = Track::share(1.2).at_least(lowest.min(highest.h));
         let [machine, note, strip] = stage.rows(space.medium, [machine, note, strip]);
 
-        let pipe_row =
-            |index| self.pipe_row(self.band_rows(machine.row(index, count))[1], DOORSTEP_WIDTH);
-        let queue =
-            |index| self.queue_in_columns(index, machine.row(index, count), pipe_row(index)[0]);
-        let [_, doorstep, producer] = pipe_row(0);
+        // Each queue has a horizontal band with its pipe and its workers.
+        let pipe_row = |index| {
+            let [_, pipe, _] = self.band_rows(machine.row(index, count));
+            self.pipe_row(pipe, TURNED_AWAY_WIDTH)
+        };
+        let queue = |index| {
+            let [run, _, _] = pipe_row(index);
+            self.queue_in_columns(index, machine.row(index, count), run)
+        };
+        let [_, turned_away_area, producer] = pipe_row(0);
+
         let room = if strip.is_empty() {
             0
         } else {
             ((strip.w / (NARROWEST_PANEL * em)) as usize).clamp(1, 2)
         };
         let panels = self.side_by_side(strip, &self.wanted[..self.wanted.len().min(room)]);
-        Layout { queues: (0..count).map(queue).collect(), producer, doorstep, note, panels }
+        Layout { queues: (0..count).map(queue).collect(), producer, turned_away_area, note, panels }
     }
 
     /// The heading of a queue, its pipe, and what is under the pipe.
@@ -331,11 +355,12 @@ impl Planner<'_> {
         let [heading, _, rest] = self.band_rows(band);
         let bypass = Track::fixed(BYPASS_WIDTH * em).only_if(self.moment.broker.queues.len() > 1);
         let tray = Track::fixed(TRAY_WIDTH * em).only_if(self.has_tray());
-        let [rest, tray, _] =
-            rest.split_top(space.medium).1.columns(0.0, [Track::rest(), tray, bypass]);
-        let (lower_run, below) =
-            rest.split_right(space.large).0.split_top(if self.shows_acks { run.h } else { 0.0 });
-        let seats = self.seats_in_columns(
+        let (_gap, rest) = rest.split_top(space.medium);
+        let [rest, tray, _] = rest.columns(0.0, [Track::rest(), tray, bypass]);
+        let (rest, _gap) = rest.split_right(space.large);
+        // Only with acks does the pipe turn back, to hold the copies of delivered messages.
+        let (lower_run, below) = rest.split_top(if self.shows_acks { run.h } else { 0.0 });
+        let worker_places = self.workers_in_columns(
             index,
             below.split_left(BEND * run.h).1,
             lower_run.middle().y,
@@ -346,7 +371,7 @@ impl Planner<'_> {
         let end = if self.shows_acks {
             lower_run.right_middle()
         } else {
-            seats.last().map_or(turn, |it| it.outlet)
+            worker_places.last().map_or(turn, |worker_place| worker_place.outlet)
         };
         QueueLayout {
             index,
@@ -355,33 +380,35 @@ impl Planner<'_> {
             heading,
             run,
             route: vec![run.right_middle(), Point { x: turn.x, ..run.middle() }, turn, end],
-            seats,
+            worker_places,
             tray: self
                 .has_tray()
                 .then_some(tray.split_top(tray.h / 5.0).1.top_part(HIGHEST_TRAY * em)),
         }
     }
 
-    pub fn seats_in_columns(
+    /// Places the workers of queue `index` side by side in `area`. Their outlets are at the height
+    /// `outlets_y`.
+    pub fn workers_in_columns(
         &self,
         index: usize,
         area: Area,
         outlets_y: f32,
         bore: f32,
-    ) -> Vec<Seat> {
+    ) -> Vec<WorkerPlaces> {
         const LONGEST_LINK: Em = Em(5.0);
-        /// A seat of this width has its label beside the gear.
-        const WIDE_SEAT: Em = Em(10.5);
+        /// A place of this width has its label beside the gear.
+        const WIDE_PLACE: Em = Em(10.5);
         const LABEL_WIDTH: Em = Em(7.0);
         let Sketch { em, space, .. } = *self.sketch;
-        let pitch = area.w / self.seat_count();
+        let pitch = area.w / self.smooth_worker_count();
         let link_share = if self.has_inboxes() || self.shows_acks { 0.42 } else { 0.2 };
         let (links, places) = area.split_top((link_share * area.h).min(LONGEST_LINK * em));
-        let seat = |(nth, worker)| {
-            let place = Area::around(places.point(self.seat_share(nth), 0.5), pitch, places.h);
+        let worker_place = |(nth, worker)| {
+            let place = Area::around(places.point(self.worker_share(nth), 0.5), pitch, places.h);
             let gear;
             let label;
-            if pitch >= WIDE_SEAT * em {
+            if pitch >= WIDE_PLACE * em {
                 let size =
                     place.h.min((pitch / 3.0).max(pitch - LABEL_WIDTH * em)).min(LARGEST_GEAR * em);
                 let both = place.top_part(size).narrowed_to(size + LABEL_WIDTH * em);
@@ -395,7 +422,7 @@ impl Planner<'_> {
                 gear = place.top_part(size).narrowed_to(size);
                 label = place.split_top(size).1.top_part(2.0 * line);
             }
-            Seat {
+            WorkerPlaces {
                 worker,
                 outlet: Point { y: outlets_y, ..gear.middle() },
                 ghost_radius: (bore.min(pitch) - space.tiny) / 2.0,
@@ -404,6 +431,6 @@ impl Planner<'_> {
                 label,
             }
         };
-        self.moment.broker.workers_of(index).enumerate().map(seat).collect()
+        self.moment.broker.workers_of(index).enumerate().map(worker_place).collect()
     }
 }

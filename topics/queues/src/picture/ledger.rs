@@ -1,8 +1,9 @@
-//! The ledger: the effect of each message, as a line on a receipt or as a banknote.
+//! Draws the *ledger*, the effects of the messages. Each message charges a customer, which is one
+//! line on a receipt, or in a close-up a banknote under the worker. A repeated charge is red.
 
 use super::Moment;
+use super::envelopes;
 use super::layout::{Arrangement, HIGH_LABEL, Layout};
-use super::letters;
 use crate::records::{Ending, Entry};
 use draw::scene::Token;
 use explainer::words::count;
@@ -23,18 +24,23 @@ fn shown(moment: Moment, room: usize) -> Vec<Entry> {
         .map(|incident| incident.request.id);
     let is_pinned = |entry: &&Entry| Some(entry.request.id) == noted;
     let mut free = room.saturating_sub(records.ledger.iter().filter(is_pinned).count());
-    let has_room = |entry: &&Entry| {
-        let was_free = free > 0;
-        free -= usize::from(was_free && !is_pinned(entry));
-        was_free || is_pinned(entry)
-    };
-    let mut entries: Vec<_> =
-        records.ledger.iter().rev().filter(has_room).take(room).copied().collect();
+
+    let mut entries = Vec::new();
+    for entry in records.ledger.iter().rev() {
+        if is_pinned(&entry) {
+            entries.push(*entry);
+        } else if free > 0 {
+            free -= 1;
+            entries.push(*entry);
+        }
+    }
+    entries.truncate(room);
     entries.reverse();
     entries
 }
 
-/// Returns the right end of the line that the note is about, if there is one.
+/// Draws the receipt. Returns the right end of the line that the picture's note is about, if there
+/// is one.
 pub fn draw(sketch: &mut Sketch, moment: Moment, layout: &Layout, area: Area) -> Option<Point> {
     const HIGHEST: Em = Em(19.0);
     /// From this height on, the lines have air between them.
@@ -46,14 +52,16 @@ pub fn draw(sketch: &mut Sketch, moment: Moment, layout: &Layout, area: Area) ->
     let title = if moment.broker.queues.len() > 1 { "Ledger of queue 1" } else { "Ledger" };
     let lines = sketch.ledger(area, title, &count(moment.broker.records.charges, "charge"), wanted);
     let entries = shown(moment, lines.len());
+
     let incident = moment.broker.records.incident;
     let mut noted = None;
     for (nth, (line, entry)) in lines.into_iter().zip(&entries).enumerate() {
         let is_repeated_later =
             entries[nth + 1..].iter().any(|later| later.request.id == entry.request.id);
         draw_line(sketch, moment, line, entry, is_repeated_later);
-        let is_noted =
-            incident.is_some_and(|it| it.request.id == entry.request.id && it.is_fresh(moment.now));
+        let is_noted = incident.is_some_and(|incident| {
+            incident.request.id == entry.request.id && incident.is_fresh(moment.now)
+        });
         if is_noted {
             noted = Some(line.right_middle());
         }
@@ -80,30 +88,28 @@ pub fn draw_banknotes(
     let records = &moment.broker.records;
     let row = area.split_top(ARROW * sketch.em).1;
     let mut noted = None;
-    for seat in &layout.queues.first()?.seats {
-        let is_own = |entry: &&Entry| entry.request.tag as usize == seat.worker;
+    for places in &layout.queues.first()?.worker_places {
+        let is_own = |entry: &&Entry| entry.request.tag as usize == places.worker;
         let count = records.ledger.iter().filter(is_own).count().min(MOST_NOTES);
-        let width = (ASPECT * row.h * count.max(1) as f32).min(seat.link.w - sketch.space.large);
-        let room = Area::around(seat.gear.in_row(row).middle(), width, row.h)
-            .moved_into(
-                seat.link
-                    .padded(
-                        if count > 1 { -sketch.space.medium } else { -(ARROW * sketch.em) },
-                        0.0,
-                    )
-                    .in_row(row),
-            )
+        let width = (ASPECT * row.h * count.max(1) as f32).min(places.link.w - sketch.space.large);
+        // The notes are centred under the gear, and may reach a little beyond the worker's column.
+        let overhang = if count > 1 { sketch.space.medium } else { ARROW * sketch.em };
+        let column = places.link.padded(-overhang, 0.0).in_row(row);
+        let room = Area::around(places.gear.in_row(row).middle(), width, row.h)
+            .moved_into(column)
             .moved_into(sketch.stage());
         let place = |nth| room.column(nth, count.max(1)).padded(THICK, 0.0).fitted(ASPECT);
         let is_down = moment
             .system
             .stations
-            .get(seat.worker)
-            .is_some_and(|it| it.health == flow::Health::Down);
+            .get(places.worker)
+            .is_some_and(|station| station.health == flow::Health::Down);
         if count == 0 && !is_down {
             continue;
         }
-        let from = if seat.has_label_beside() { seat.gear } else { seat.label }.bottom_middle();
+
+        let from =
+            if places.has_label_beside() { places.gear } else { places.label }.bottom_middle();
         sketch.arrow(
             from.down(THICK),
             Point { y: place(0).y - THICK, ..from },
@@ -112,11 +118,11 @@ pub fn draw_banknotes(
         if count == 0 {
             draw_banknote(sketch, place(0), Look::Ghost(Token::Red), "no charge");
         }
-        if records.incident.is_none_or(|it| it.request.tag as usize == seat.worker) {
+        if records.incident.is_none_or(|incident| incident.request.tag as usize == places.worker) {
             noted = Some(place(0).bottom_middle());
         }
         for (nth, entry) in records.ledger.iter().rev().filter(is_own).take(count).enumerate() {
-            let price = letters::price(&entry.request);
+            let price = envelopes::price(&entry.request);
             match entry.ending {
                 Ending::Skipped => {
                     draw_banknote(sketch, place(nth), Look::Ghost(Token::Green), "no charge")
@@ -158,20 +164,26 @@ fn draw_line(
     let look = match entry.ending {
         Ending::ChargedAgain => Charge::TWICE,
         Ending::Skipped => Look::Ghost(Token::Green),
-        _ if is_repeated_later => Look::Tinted(if skips { Token::Green } else { Token::Red }),
+        Ending::Charged if is_repeated_later => {
+            Look::Tinted(if skips { Token::Green } else { Token::Red })
+        }
         _ => Look::Plain,
     };
-    let customer = letters::customer(&entry.request);
+    let customer = envelopes::customer(&entry.request);
     let text = match entry.ending {
         Ending::Skipped => Text::new("id found: skipped").or("skipped"),
         Ending::ChargedAgain => {
             Text::new(&format!("charge {customer} again")).or(&(customer + " again"))
         }
-        _ if skips => Text::new(&format!("{customer}, id stored")).or(&customer),
+        Ending::Charged if skips => Text::new(&format!("{customer}, id stored")).or(&customer),
         _ => Text::new(&format!("charge {customer}")).or(&customer),
     };
-    let amount =
-        if entry.ending == Ending::Skipped { "$0".into() } else { letters::price(&entry.request) };
+
+    let amount = if entry.ending == Ending::Skipped {
+        "$0".into()
+    } else {
+        envelopes::price(&entry.request)
+    };
     let longest_id =
         sketch.width_of(&Text::name(&moment.system.stats.total.sent.to_string()).small());
     let charge =
@@ -182,21 +194,23 @@ fn draw_line(
         .label(Text::name(&entry.request.id.to_string()).small().ink(ink), Place::left_in(indent));
 }
 
-/// Leads from a worker to the line that it has written, if the ledger stands beside the workers.
+/// An arrow from a worker to the line that it has written, if the ledger is beside the workers.
+/// `is_earlier` says that a later line repeats this one.
 fn draw_arrow(sketch: &mut Sketch, layout: &Layout, line: Area, entry: &Entry, is_earlier: bool) {
     let queue = &layout.queues[0];
-    let Some(seat) = queue.seat(entry.request.tag as usize) else { return };
+    let Some(places) = queue.place_of(entry.request.tag as usize) else { return };
     let Sketch { em, space, .. } = *sketch;
-    if queue.arrangement != Arrangement::Rows || line.x < seat.label.right() {
+    if queue.arrangement != Arrangement::Rows || line.x < places.label.right() {
         return;
     }
     let style = match entry.ending {
         Ending::ChargedAgain => Style::line(Token::Red, THICK),
         Ending::Skipped => Style::line(Token::Green, MEDIUM).dashed(),
-        _ if is_earlier => Style::line(Token::Soft, THIN).dashed(),
+        Ending::Charged if is_earlier => Style::line(Token::Soft, THIN).dashed(),
         _ => Style::line(Token::Blue, MEDIUM),
     };
-    let level = seat.gear.middle().y;
+
+    let level = places.gear.middle().y;
     let mut tip = line.left_middle().left(space.small);
     if (tip.y - level).abs() < line.h / 3.0 {
         tip.y = level;
@@ -204,9 +218,9 @@ fn draw_arrow(sketch: &mut Sketch, layout: &Layout, line: Area, entry: &Entry, i
     let last_bend = tip.left(if is_earlier { em + space.medium } else { em + space.tiny });
     let first_bend = Point { y: level, ..last_bend };
     // The arrow runs between the two lines of the worker's label, if they leave a gap.
-    let has_gap = seat.label.h >= HIGH_LABEL * em;
+    let has_gap = places.label.h >= HIGH_LABEL * em;
     let start = if has_gap {
-        seat.gear.right_middle().right(space.small)
+        places.gear.right_middle().right(space.small)
     } else {
         first_bend.left(space.medium)
     };

@@ -1,14 +1,16 @@
-//! The picture: messages wait in a pipe, the queue keeps a ghost of each one that it hands to a
-//! worker, and the workers charge customers in a ledger. Panels show the past, and what theory
-//! expects.
+//! Draws the picture. A producer at the right sends messages into a pipe, the queue. Workers
+//! (consumers), drawn as gears, take them out and charge customers in a ledger. The queue keeps a
+//! *ghost*, a dashed copy, of each message that has no ack yet.
+//!
+//! Optional panels show the past and what theory expects, and a note says what matters now.
 
 mod backlog;
 mod bars;
 mod close_up;
 mod deliveries;
+mod envelopes;
 mod layout;
 mod ledger;
-mod letters;
 mod notes;
 pub mod pipe;
 mod producer;
@@ -48,7 +50,7 @@ impl Moment<'_> {
         self.shows(Extra::CloseUp) && self.broker.queues.len() == 1 && !self.shows(Extra::Timeline)
     }
 
-    /// Whether a panel is asked for. The time to drain stands in the panel of the rates.
+    /// Whether a panel is asked for. The time to drain is part of the panel of the rates.
     fn shows_panel(&self, panel: Panel) -> bool {
         self.shows(panel.part()) || (panel == Panel::Rates && self.shows(Extra::Drain))
     }
@@ -105,6 +107,7 @@ impl Drawing for Broker {
             workers::draw(&mut sketch, moment, queue);
             deliveries::draw(&mut sketch, moment, queue);
         }
+
         let mut panel_notes = Vec::new();
         let mut ledger_line = None;
         for &(panel, area) in &layout.panels {
@@ -120,13 +123,15 @@ impl Drawing for Broker {
                 Panel::Timeline => timeline::draw(&mut sketch, moment, area),
             }
         }
+
         // The note's line reaches only the first panel without crossing another.
-        let ledger_line =
-            ledger_line.filter(|_| matches!(layout.panels.first(), Some((Panel::Ledger, _))));
+        if !matches!(layout.panels.first(), Some((Panel::Ledger, _))) {
+            ledger_line = None;
+        }
         let about_panel = panel_notes.into_iter().next();
         let recent = world.recent_action();
         if let Some((text, target)) =
-            recent.and_then(|it| notes::about_action(&sketch, moment, &layout, &it))
+            recent.and_then(|recent| notes::about_action(&sketch, moment, &layout, &recent))
         {
             sketch.note(layout.note, text, target);
         } else if let Some(note) = notes::choose(&sketch, moment, &layout, ledger_line, about_panel)

@@ -1,9 +1,12 @@
-//! Chooses the one note of the picture: a mishap if there has just been one, or else what the state
-//! of the queue shows.
+//! The note: one sentence that says what matters now, and the place at which its line points. It is
+//! about a *mishap* (something that has gone wrong with a message) if there has just been one, or
+//! else about the state of the queue.
+//!
+//! Each `about_…` function recognises one situation, and `choose` takes the first that applies.
 
 use super::backlog::{self, Rates};
-use super::layout::{Arrangement, Layout, Panel, QueueLayout, Seat};
-use super::{Extra, Moment, deliveries, letters, pipe};
+use super::layout::{Arrangement, Layout, Panel, QueueLayout, WorkerPlaces};
+use super::{Extra, Moment, deliveries, envelopes, pipe};
 use crate::records::{Incident, Mishap};
 use crate::settings::{Ack, Action};
 use explainer::grouped;
@@ -13,7 +16,7 @@ use sim::decimal::fixed;
 use sim::{Micros, SECOND};
 use sketch::{Point, Sketch, Text};
 
-/// A shorter line may be chance.
+/// A shorter line of waiting messages may be chance, and gets no note.
 const LONG_LINE: usize = 10;
 const DRAINED_NOTE_STAYS: Micros = 5 * SECOND;
 
@@ -30,23 +33,25 @@ struct Targets<'a> {
 }
 
 impl Targets<'_> {
-    fn worker(&self, seat: &Seat) -> Point {
+    fn worker(&self, places: &WorkerPlaces) -> Point {
         match self.queue.arrangement {
-            Arrangement::Rows => deliveries::link_ends(self.queue, seat)[1],
-            Arrangement::Columns if seat.has_label_beside() => seat.gear.bottom_middle(),
-            Arrangement::Columns => seat.label.bottom_middle(),
+            Arrangement::Rows => deliveries::link_ends(self.queue, places)[1],
+            Arrangement::Columns if places.has_label_beside() => places.gear.bottom_middle(),
+            Arrangement::Columns => places.label.bottom_middle(),
         }
     }
 
-    fn ghost(&self, seat: &Seat) -> Point {
+    /// The queue's copy of the message that a worker has.
+    fn ghost(&self, places: &WorkerPlaces) -> Point {
         match self.queue.arrangement {
-            Arrangement::Rows => seat.link.left_middle().right(self.sketch.space.small),
-            Arrangement::Columns => seat
+            Arrangement::Rows => places.link.left_middle().right(self.sketch.space.small),
+            Arrangement::Columns => places
                 .outlet
-                .left((seat.gear.w / 2.0 + self.sketch.space.small).max(seat.ghost_radius)),
+                .left((places.gear.w / 2.0 + self.sketch.space.small).max(places.ghost_radius)),
         }
     }
 
+    /// The end of the pipe at which the oldest message waits.
     fn head(&self) -> Point {
         match self.queue.arrangement {
             Arrangement::Rows => self.queue.run.left_part(self.queue.run.h).bottom_middle(),
@@ -65,6 +70,7 @@ impl Targets<'_> {
         }
     }
 
+    /// The end of the pipe at which messages enter.
     fn mouth(&self) -> Point {
         match self.queue.arrangement {
             Arrangement::Rows => self.queue.run.bottom_right(),
@@ -85,6 +91,8 @@ impl Targets<'_> {
     }
 }
 
+/// `ledger_line` is the charge that the latest mishap is about, and `about_panel` the note that a
+/// panel suggests.
 pub fn choose(
     sketch: &Sketch,
     moment: Moment,
@@ -110,7 +118,8 @@ pub fn choose(
         .or_else(|| about_ghosts(&first))
 }
 
-/// Tells an action, unless it has caused a mishap at once, whose note says more.
+/// The note for the user's latest action. `None` if that caused a mishap at once, whose note says
+/// more.
 pub fn about_action(
     sketch: &Sketch,
     moment: Moment,
@@ -125,8 +134,8 @@ pub fn about_action(
         if *recent.action == Action::Add { broker.workers_of(0).last() } else { recent.station() };
     let queue = layout.queues.get(worker.map_or(0, |worker| broker.queue_of(worker)))?;
     let targets = Targets { sketch, moment, queue };
-    let seat = worker.and_then(|worker| queue.seat(worker));
-    Some((recent.note(), seat.map_or_else(|| targets.tail(), |seat| targets.worker(seat))))
+    let places = worker.and_then(|worker| queue.place_of(worker));
+    Some((recent.note(), places.map_or_else(|| targets.tail(), |places| targets.worker(places))))
 }
 
 fn about_incident(
@@ -137,16 +146,17 @@ fn about_incident(
     let Incident { mishap, request, .. } = incident;
     let settings = targets.moment.settings;
     let id = request.id;
-    let customer = letters::customer(&request);
+    let customer = envelopes::customer(&request);
     let letter = Place::letter(request.tag as usize);
-    let has_it_now = |seat: &&Seat| {
-        targets.moment.broker.unacked[seat.worker].front().is_some_and(|it| it.id == id)
+    let has_it_now = |places: &&WorkerPlaces| {
+        targets.moment.broker.unacked[places.worker].front().is_some_and(|held| held.id == id)
     };
-    let seat = targets.queue.seat(request.tag as usize);
-    let holder = targets.queue.seats.iter().find(has_it_now).or(seat);
-    let worker = seat.map(|seat| targets.worker(seat));
-    let ghost = holder.map(|seat| targets.ghost(seat));
-    let charge = ledger_line.filter(|_| incident.queue == 0).or(worker);
+    let places = targets.queue.place_of(request.tag as usize);
+    let holder = targets.queue.worker_places.iter().find(has_it_now).or(places);
+    let worker = places.map(|places| targets.worker(places));
+    let ghost = holder.map(|places| targets.ghost(places));
+    // The ledger has only the first subscriber's charges.
+    let charge = if incident.queue == 0 { ledger_line.or(worker) } else { worker };
     let (words, target) = match mishap {
         Mishap::Refused => {
             ("The queue is full, so it refuses new messages.".into(), Some(targets.mouth()))
@@ -241,12 +251,12 @@ fn about_back_pressure(targets: &Targets) -> Option<Note> {
 /// One worker is idle while messages wait at another.
 fn about_hoarding(targets: &Targets) -> Option<Note> {
     const HOARD: usize = 4;
-    let station = |seat: &Seat| &targets.moment.system.stations[seat.worker];
-    let seats = &targets.queue.seats;
-    let hoarder = seats.iter().find(|seat| station(seat).queue.len() >= HOARD)?;
-    let idle = seats
+    let station = |places: &WorkerPlaces| &targets.moment.system.stations[places.worker];
+    let worker_places = &targets.queue.worker_places;
+    let hoarder = worker_places.iter().find(|places| station(places).queue.len() >= HOARD)?;
+    let idle = worker_places
         .iter()
-        .find(|seat| station(seat).load() == 0 && station(seat).health == Health::Up)?;
+        .find(|places| station(places).load() == 0 && station(places).health == Health::Up)?;
     let waiting = grouped(station(hoarder).queue.len() as i64);
     let busy = Place::letter(hoarder.worker);
     let words = format!(
@@ -261,16 +271,20 @@ fn about_crash(targets: &Targets, charge: Option<Point>) -> Option<Note> {
     let Moment { broker, system, .. } = targets.moment;
     let mut down = targets
         .queue
-        .seats
+        .worker_places
         .iter()
-        .filter(|seat| system.stations[seat.worker].health == Health::Down);
-    let (seat, (_, request)) =
-        down.find_map(|seat| Some((seat, broker.kept_for(seat.worker).next()?)))?;
-    let message = broker.queues[broker.queue_of(seat.worker)].messages.get(request.id as usize)?;
+        .filter(|places| system.stations[places.worker].health == Health::Down);
+    let (places, (_, request)) =
+        down.find_map(|places| Some((places, broker.kept_for(places.worker).next()?)))?;
+    let message =
+        broker.queues[broker.queue_of(places.worker)].messages.get(request.id as usize)?;
     let state = if message.is_processed { "Charged, but no ack" } else { "No charge yet" };
     let words =
         format!("{state}: the queue hides message\u{a0}{} until the timeout ends.", request.id);
-    let target = charge.filter(|_| targets.moment.is_close_up()).unwrap_or(targets.ghost(seat));
+    let target = match charge {
+        Some(charge) if targets.moment.is_close_up() => charge,
+        _ => targets.ghost(places),
+    };
     targets.queue.shows_acks.then_some(Note { words, target })
 }
 
@@ -280,64 +294,83 @@ fn about_backlog(targets: &Targets, is_asked_for: bool) -> Option<Note> {
     if !is_asked_for && waiting < LONG_LINE {
         return None;
     }
-    let rates = Rates::of(moment);
-    let [arriving, capacity, spare] =
-        [rates.arriving, rates.capacity, rates.spare().abs()].map(quantity);
-    let words = match (backlog::draining(moment), moment.broker.measured_drain()) {
-        (Some((drain, takes)), Some(took))
-            if drain.ended.is_some_and(|at| moment.now < at + DRAINED_NOTE_STAYS) =>
-        {
-            let peak = grouped(drain.peak as i64);
-            let [takes, took] = [takes, took].map(|seconds| fixed(seconds, 0));
-            match moment.shows(Extra::Drain) {
-                true => format!(
-                    "The backlog took {took} s to drain. By theory: \
-                     {peak}\u{a0}÷\u{a0}{spare}\u{a0}=\u{a0}{takes}\u{a0}s."
-                ),
-                false => format!(
-                    "The consumers have caught up: a backlog of {peak} is gone after {took} s."
-                ),
-            }
-        }
-        _ if waiting == 0 => return None,
-        _ if moment.settings.is_fifo()
-            && moment.settings.users < moment.broker.workers_per_queue() =>
-        {
-            "Each customer has only one message out at a time, so consumers stay idle.".into()
-        }
-        _ if rates.spare() < 0.0 => {
-            format!(
-                "The backlog grows by {spare} a second: {arriving}\u{a0}arrive, and {capacity} \
-                 can leave."
-            )
-        }
-        _ if rates.spare() == 0.0 => {
-            "The consumers have no spare capacity, so nothing shortens the backlog.".into()
-        }
-        _ if !backlog::is_draining(moment) => {
-            "The queue holds the messages that the consumers cannot take yet.".into()
-        }
-        _ if rates.arriving == 0.0 => {
-            format!("Nothing more arrives, so the backlog shrinks by {spare} a second.")
-        }
-        _ => format!(
-            "The backlog shrinks by {spare} a second: {arriving} arrive, and {capacity} can leave."
-        ),
+    let words = match just_drained(moment) {
+        Some(words) => words,
+        None if waiting == 0 => return None,
+        None => backlog_trend(moment),
     };
     Some(Note { words, target: targets.tail() })
 }
 
-fn about_waiting(targets: &Targets) -> Option<Note> {
-    let Targets { moment, queue, .. } = targets;
-    let words = match moment.broker.queues.first()?.ready.is_empty() {
-        true => "The consumers have taken every order that came.",
-        false if moment.shows(Extra::Ledger) => "These orders still wait for a free consumer.",
-        false => "The orders wait here, so the customers do not have to.",
-    };
-    (moment.is_close_up() && !queue.shows_acks && queue.tray.is_none())
-        .then(|| Note { words: words.into(), target: targets.tail() })
+/// Says how long a backlog took to drain, if it has just done so.
+fn just_drained(moment: Moment) -> Option<String> {
+    let (drain, seconds_by_theory) = backlog::draining(moment)?;
+    let took = fixed(moment.broker.measured_drain()?, 0);
+    if moment.now >= drain.ended? + DRAINED_NOTE_STAYS {
+        return None;
+    }
+
+    let peak = grouped(drain.peak as i64);
+    if !moment.shows(Extra::Drain) {
+        return Some(format!(
+            "The consumers have caught up: a backlog of {peak} is gone after {took} s."
+        ));
+    }
+    let spare = quantity(Rates::of(moment).spare().abs());
+    let takes = fixed(seconds_by_theory, 0);
+    Some(format!(
+        "The backlog took {took} s to drain. By theory: \
+         {peak}\u{a0}÷\u{a0}{spare}\u{a0}=\u{a0}{takes}\u{a0}s."
+    ))
 }
 
+/// Says why the backlog grows, stays or shrinks.
+fn backlog_trend(moment: Moment) -> String {
+    let rates = Rates::of(moment);
+    let arriving = quantity(rates.arriving);
+    let capacity = quantity(rates.capacity);
+    let spare = quantity(rates.spare().abs());
+    let has_too_few_users =
+        moment.settings.is_fifo() && moment.settings.users < moment.broker.workers_per_queue();
+
+    if has_too_few_users {
+        "Each customer has only one message out at a time, so consumers stay idle.".into()
+    } else if rates.spare() < 0.0 {
+        format!(
+            "The backlog grows by {spare} a second: {arriving}\u{a0}arrive, and {capacity} can \
+             leave."
+        )
+    } else if rates.spare() == 0.0 {
+        "The consumers have no spare capacity, so nothing shortens the backlog.".into()
+    } else if !backlog::is_draining(moment) {
+        "The queue holds the messages that the consumers cannot take yet.".into()
+    } else if rates.arriving == 0.0 {
+        format!("Nothing more arrives, so the backlog shrinks by {spare} a second.")
+    } else {
+        format!(
+            "The backlog shrinks by {spare} a second: {arriving} arrive, and {capacity} can leave."
+        )
+    }
+}
+
+fn about_waiting(targets: &Targets) -> Option<Note> {
+    let Targets { moment, queue, .. } = targets;
+    let is_plain_close_up = moment.is_close_up() && !queue.shows_acks && queue.tray.is_none();
+    if !is_plain_close_up {
+        return None;
+    }
+
+    let words = if moment.broker.queues.first()?.ready.is_empty() {
+        "The consumers have taken every order that came."
+    } else if moment.shows(Extra::Ledger) {
+        "These orders still wait for a free consumer."
+    } else {
+        "The orders wait here, so the customers do not have to."
+    };
+    Some(Note { words: words.into(), target: targets.tail() })
+}
+
+/// Explains what the queue does with a delivered message, when nothing else is going on.
 fn about_ghosts(targets: &Targets) -> Option<Note> {
     let settings = targets.moment.settings;
     let words = match settings.ack {
@@ -348,6 +381,9 @@ fn about_ghosts(targets: &Targets) -> Option<Note> {
         Ack::AfterWork => "The queue keeps a copy of each delivered message until its ack comes.",
     };
     let has_begun = targets.moment.system.stats.total.sent > 0;
-    let seat = targets.queue.seats.first().filter(|_| targets.queue.shows_acks && has_begun)?;
-    Some(Note { words: words.into(), target: targets.ghost(seat) })
+    if !targets.queue.shows_acks || !has_begun {
+        return None;
+    }
+    let places = targets.queue.worker_places.first()?;
+    Some(Note { words: words.into(), target: targets.ghost(places) })
 }

@@ -1,7 +1,11 @@
-//! The queue as a pipe, with the messages that wait in it, and the tray of dead letters at its end.
+//! Draws the queue as a pipe, with its heading, the messages that wait in it, and the tray of dead
+//! letters.
+//!
+//! Messages enter at the *mouth* on the right, and wait in the straight *run*, with the oldest at
+//! the *head* on the left. The pipe's height is its *bore*. A `Shelf` packs messages into an area.
 
+use super::envelopes::{self, ASPECT, CELL_ASPECT, Front, Shelf};
 use super::layout::{Arrangement, QueueLayout};
-use super::letters::{self, ASPECT, CELL_ASPECT, Front, Shelf};
 use super::{Extra, Moment};
 use crate::broker::{Broker, DEAD_LETTERS};
 use crate::settings::{Ack, Action};
@@ -48,12 +52,12 @@ pub fn name(broker: &Broker, index: usize) -> String {
 pub fn state(broker: &Broker, index: usize, counts_unacked: bool) -> String {
     let waiting = broker.queues[index].ready.len() as i64;
     let kept: usize = broker.workers_of(index).map(|worker| broker.count_kept_for(worker)).sum();
-    match waiting {
-        _ if counts_unacked && kept > 0 => {
-            format!("{} waiting, {} unacked", grouped(waiting), grouped(kept as i64))
-        }
-        0 => "empty".into(),
-        _ => grouped(waiting) + " waiting",
+    if counts_unacked && kept > 0 {
+        format!("{} waiting, {} unacked", grouped(waiting), grouped(kept as i64))
+    } else if waiting == 0 {
+        "empty".into()
+    } else {
+        grouped(waiting) + " waiting"
     }
 }
 
@@ -90,11 +94,10 @@ fn draw_walls(sketch: &mut Sketch, moment: Moment, queue: &QueueLayout) {
     let depth = (bore / 4.0).min(sketch.em);
     let upright = |at: Point| Area::around(at, depth, bore + THIN);
     let end = queue.route.last().copied().unwrap_or_default();
-    let far_opening = if moment.is_close_up()
-        || (queue.arrangement == Arrangement::Columns && !queue.shows_acks)
-    {
-        // Without ghosts to hold, the pipe ends at its head, and a wire leads on to the
-        // workers.
+    let is_straight =
+        moment.is_close_up() || (queue.arrangement == Arrangement::Columns && !queue.shows_acks);
+    let far_opening = if is_straight {
+        // The pipe ends at its head, and a wire leads on to the workers.
         let head = queue.run.left_middle().left(depth / 2.0);
         sketch.wire(&Path::rounded(&queue.route, CARD_CORNER * sketch.em));
         sketch.rect(
@@ -111,6 +114,7 @@ fn draw_walls(sketch: &mut Sketch, moment: Moment, queue: &QueueLayout) {
             upright(end)
         }
     };
+
     for opening in [upright(queue.mouth()), far_opening] {
         sketch.path(
             &Path::default().arc(opening, 0.0, 1.0).close(),
@@ -153,6 +157,7 @@ fn draw_heading(sketch: &mut Sketch, moment: Moment, queue: &QueueLayout) {
         add_count(broker.queues[queue.index].refused.count, " refused", Token::Red);
         add_count(broker.blocked.len(), " held back", Token::Orange);
     }
+
     let mut remark = |text: Text| facts.push(text.optional());
     if settings.is_sqs() && settings.ack == Ack::AfterWork && queue.shows_acks {
         let timeout = format!("timeout {} s", settings.visibility_timeout.0);
@@ -162,7 +167,7 @@ fn draw_heading(sketch: &mut Sketch, moment: Moment, queue: &QueueLayout) {
         remark(Text::soft(&format!("limit {}", settings.queue_limit)));
     }
     if !settings.is_sqs() && !settings.urgent_share.is_zero() {
-        remark(Text::soft("urgent ones go first").or("urgent first").ink(letters::URGENT));
+        remark(Text::soft("urgent ones go first").or("urgent first").ink(envelopes::URGENT));
     }
     if settings.batch_size > 1 {
         remark(Text::soft(&format!("batches of {}", settings.batch_size)));
@@ -173,8 +178,8 @@ fn draw_heading(sketch: &mut Sketch, moment: Moment, queue: &QueueLayout) {
     sketch.legend(queue.heading, facts.into_iter().map(Key::words).collect());
 }
 
-/// Where the waiting messages stand. In a long line, only the first few are large enough for their
-/// numbers.
+/// Where the waiting messages are drawn. In a long line, only the first few, the `front`, are large
+/// enough for their numbers.
 struct Line {
     front: Shelf,
     front_count: usize,
@@ -185,6 +190,7 @@ struct Line {
 }
 
 impl Line {
+    /// Chooses the most detailed form in which the line fits into the pipe.
     fn new(sketch: &Sketch, moment: Moment, queue: &QueueLayout) -> Line {
         const LOWEST_WITH_CAPTIONS: Em = Em(3.9);
         /// The heights that a single row of envelopes may have, as shares of the pipe's.
@@ -202,18 +208,23 @@ impl Line {
             has_captions,
             has_ruler: false,
         };
+
         if moment.is_close_up() && capacity > MOST_NUMBERED {
+            // A close-up with a backlog has only small messages. A few fill exactly two rows.
             let places =
-                if moment.settings.has_limit() { capacity } else { letters::round_up(capacity) };
-            let shelf = match places <= MOST_IN_TWO_ROWS {
-                true => inside.flattened_to(
+                if moment.settings.has_limit() { capacity } else { envelopes::round_up(capacity) };
+            let shelf = if places <= MOST_IN_TWO_ROWS {
+                inside.flattened_to(
                     2.0 * (inside.w - HAIRLINE) / CELL_ASPECT / places.div_ceil(2) as f32,
-                ),
-                false => inside,
+                )
+            } else {
+                inside
             };
             let rest = Shelf::holding(places, shelf, Front::Left);
             return Line { front_count: 0, rest: Some(rest), ..whole(rest, false) };
         }
+
+        // One row of envelopes, each with its customer below it.
         let customers_matter = moment.shows(Extra::Ledger) || moment.settings.is_fifo();
         if is_high && captioned.rows == 1 && customers_matter {
             let with_prices = (captioned.area.w / (PRICED_WIDTH * em)) as usize;
@@ -223,8 +234,9 @@ impl Line {
                 true,
             );
         }
-        // With smaller envelopes, a single row holds more. A queue with a limit is exactly as long
-        // as its limit.
+
+        // One row of numbered envelopes, made smaller until all fit. A queue with a limit is
+        // exactly as long as its limit.
         let exact_share =
             ((inside.w - HAIRLINE) / (CELL_ASPECT * inside.h * capacity as f32)).min(1.0);
         let shares = if moment.settings.has_limit() { [exact_share; 4] } else { ROW_SHARES };
@@ -236,6 +248,8 @@ impl Line {
         {
             return whole(shelf, false);
         }
+
+        // A long line: one or two numbered envelopes at the head, and small messages behind them.
         let front_count = if queue.arrangement == Arrangement::Rows { 2 } else { 1 };
         let area = if is_high { above_words } else { inside };
         let height = if is_high { ROW_SHARES[1] * area.h } else { area.h };
@@ -252,6 +266,7 @@ impl Line {
         }
     }
 
+    /// How many messages the pipe must have room for.
     fn capacity(moment: Moment, index: usize) -> usize {
         let Moment { broker, settings, system, .. } = moment;
         let waiting = broker.queues[index].ready.len();
@@ -260,6 +275,8 @@ impl Line {
         }
         let levels =
             system.stats.ticks.from(system.stats.ticks.len().saturating_sub(SIZE_HELD_TICKS));
+
+        // A tick's level is in hundredths of a message.
         let longest = levels.map(|tick| tick.level as usize / 100).max().unwrap_or(0);
         let in_each_queue = longest.saturating_sub(system.queued()) / broker.queues.len();
         if moment.is_close_up() && in_each_queue <= MOST_NUMBERED {
@@ -270,9 +287,9 @@ impl Line {
 
     /// Where a line of this many messages ends.
     fn end_of(&self, count: usize) -> f32 {
-        match self.rest.filter(|_| count > self.front_count) {
-            Some(rest) => rest.end_of(count - self.front_count),
-            None => self.front.end_of(count),
+        match self.rest {
+            Some(rest) if count > self.front_count => rest.end_of(count - self.front_count),
+            _ => self.front.end_of(count),
         }
     }
 }
@@ -293,29 +310,22 @@ pub fn tail(sketch: &Sketch, moment: Moment, queue: &QueueLayout) -> Point {
     Point::new(Line::new(sketch, moment, queue).end_of(waiting), queue.run.bottom())
 }
 
+/// Draws the line of waiting messages.
 fn draw_line(sketch: &mut Sketch, moment: Moment, queue: &QueueLayout) {
     let Moment { broker, settings, .. } = moment;
     let ready = &broker.queues[queue.index].ready;
     let line = Line::new(sketch, moment, queue);
+
+    // Chevrons show the direction of an empty pipe.
     if ready.is_empty() && !(moment.is_close_up() && queue.shows_acks) {
         for share in [0.25, 0.5, 0.75] {
             sketch.chevron(queue.run.point(share, 0.5), queue.run.h / 10.0, LEFTWARDS, FAINT);
         }
     }
     if settings.has_limit() {
-        const FULL_BAR_WIDTH: f32 = 4.0;
-        let bar = Area {
-            x: line.end_of(settings.queue_limit) + FULL_BAR_WIDTH / 2.0,
-            ..queue.run.inset(THIN)
-        };
-        let is_full = broker.is_full(&broker.queues[queue.index]);
-        let style = if is_full {
-            Style::line(Token::Red, FULL_BAR_WIDTH)
-        } else {
-            Style::line(Token::Soft, THIN).dashed()
-        };
-        sketch.line(bar.top_left(), bar.bottom_left(), style);
+        draw_limit(sketch, moment, queue, line.end_of(settings.queue_limit));
     }
+
     let height = line.front.envelope_height();
     // A message stays clear of the one that slides in behind it.
     let mut furthest = f32::MAX;
@@ -325,10 +335,10 @@ fn draw_line(sketch: &mut Sketch, moment: Moment, queue: &QueueLayout) {
             at.x = sliding_x(moment, queue, &line.front, at.x, request).min(furthest);
             furthest = at.x - line.front.step;
         }
-        letters::draw(sketch, at, height, letters::look(settings, request), request.id);
+        envelopes::draw(sketch, at, height, envelopes::look(settings, request), request.id);
         if line.has_captions {
-            let customer = letters::customer(request);
-            let caption = Text::soft(&format!("{customer} {}", letters::price(request)))
+            let customer = envelopes::customer(request);
+            let caption = Text::soft(&format!("{customer} {}", envelopes::price(request)))
                 .or(&customer)
                 .optional();
             let under =
@@ -339,7 +349,7 @@ fn draw_line(sketch: &mut Sketch, moment: Moment, queue: &QueueLayout) {
     if let Some(rest) = line.rest {
         let behind = ready.len().saturating_sub(line.front_count);
         let mut colours =
-            ready.iter().skip(line.front_count).map(|request| letters::colour(settings, request));
+            ready.iter().skip(line.front_count).map(|request| envelopes::colour(settings, request));
         rest.fill_small(sketch, behind, &mut colours);
         if line.has_ruler && behind > 0 {
             draw_ruler(sketch, &line, &rest);
@@ -347,9 +357,22 @@ fn draw_line(sketch: &mut Sketch, moment: Moment, queue: &QueueLayout) {
     }
 }
 
+/// A bar across the pipe at its length limit, which turns red while the queue is full.
+fn draw_limit(sketch: &mut Sketch, moment: Moment, queue: &QueueLayout, x: f32) {
+    const FULL_BAR_WIDTH: f32 = 4.0;
+    let bar = Area { x: x + FULL_BAR_WIDTH / 2.0, ..queue.run.inset(THIN) };
+    let is_full = moment.broker.is_full(&moment.broker.queues[queue.index]);
+    let style = if is_full {
+        Style::line(Token::Red, FULL_BAR_WIDTH)
+    } else {
+        Style::line(Token::Soft, THIN).dashed()
+    };
+    sketch.line(bar.top_left(), bar.bottom_left(), style);
+}
+
 /// A message slides in from the mouth, and moves up when the one at the head has left.
 fn sliding_x(moment: Moment, queue: &QueueLayout, shelf: &Shelf, x: f32, request: &Request) -> f32 {
-    if letters::is_redelivered(request) {
+    if envelopes::is_redelivered(request) {
         return x;
     }
     let far_end = if moment.settings.has_limit() {
@@ -376,7 +399,8 @@ fn draw_ruler(sketch: &mut Sketch, line: &Line, rest: &Shelf) {
     const LEAST_SPACING: Em = Em(4.2);
     const LEAST_STEP: usize = 10;
     let most = line.front_count + (rest.area.w / rest.step).round() as usize;
-    let step = letters::round_up((LEAST_SPACING * sketch.em / rest.step) as usize).max(LEAST_STEP);
+    let step =
+        envelopes::round_up((LEAST_SPACING * sketch.em / rest.step) as usize).max(LEAST_STEP);
     for number in (step..=most).step_by(step) {
         let top = Point::new(rest.x_after((number - line.front_count) as f32), rest.area.bottom());
         let bottom = top.down(LINE_HEIGHT * sketch.em);
@@ -395,7 +419,7 @@ fn draw_dropped(sketch: &mut Sketch, moment: Moment, queue: &QueueLayout) {
     let height = (queue.run.h / 2.5).min(HIGHEST * sketch.em);
     let outside = queue.run.top_left().moved(-queue.run.h / 3.0, height / 3.0);
     let place = queue.run.left_middle().along(outside, ease(moment.progress(at, FALLING_OUT)));
-    let envelope = letters::draw(sketch, place, height, Look::Ghost(Token::Red), request.id);
+    let envelope = envelopes::draw(sketch, place, height, Look::Ghost(Token::Red), request.id);
     sketch.cross(envelope.bottom_right(), height / 6.0);
 }
 
@@ -413,6 +437,7 @@ fn draw_dead_letters(sketch: &mut Sketch, moment: Moment, queue: &QueueLayout, a
     let [tray, name] = tray_and_name(sketch, area);
     sketch.hit_area(area, DEAD_LETTERS.subject(), "Dead letters");
     sketch.tray(tray);
+
     let inside = tray.padded(tray.h / 4.0, sketch.space.small);
     let (pile, crosses) = inside.split_left(inside.w / 2.0);
     let height = (pile.w / ASPECT).min(HIGHEST_LETTER * sketch.em).min(area.h / 2.0);
@@ -422,7 +447,7 @@ fn draw_dead_letters(sketch: &mut Sketch, moment: Moment, queue: &QueueLayout, a
         top = top.moved(height / 14.0, -height / 8.0);
     }
     if let Some(latest) = dead.last() {
-        let envelope = letters::draw(sketch, top, height, Look::Solid(Token::Red), latest.id);
+        let envelope = envelopes::draw(sketch, top, height, Look::Solid(Token::Red), latest.id);
         if moment.is_close_up() {
             let fall = Point { y: queue.run.bottom(), x: envelope.middle().x };
             sketch.arrow(
@@ -432,11 +457,14 @@ fn draw_dead_letters(sketch: &mut Sketch, moment: Moment, queue: &QueueLayout, a
             );
         }
         sketch.handle(envelope, "Resend this dead letter", &Action::Redrive);
+
+        // A cross for each failed delivery.
         let cells = crosses.split_left(sketch.space.medium).1.grid(MOST_CROSSES, 1, 0.0).cells();
         for cell in cells.take(latest.retries.into()) {
             sketch.cross(cell.in_row(envelope).middle(), cell.w / 4.0);
         }
     }
+
     let counted =
         if dead.is_empty() { "Dead letters".into() } else { count(dead.len(), "dead letter") };
     let text = Text::name(&counted).or(&(grouped(dead.len() as i64) + " dead")).small();

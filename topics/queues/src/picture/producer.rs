@@ -1,8 +1,9 @@
-//! The producer, and the messages that a full queue holds back or refuses.
+//! Draws the producer, to the right of the queue's pipe. Between the two is a heap of the messages
+//! that a full queue holds back or has refused.
 
 use super::Moment;
+use super::envelopes::{self, Front, Shelf};
 use super::layout::Layout;
-use super::letters::{self, Front, Shelf};
 use crate::settings::{Action, Overflow};
 use draw::motion::ease;
 use draw::scene::Token;
@@ -26,10 +27,11 @@ pub fn draw(sketch: &mut Sketch, moment: Moment, layout: &Layout) {
     sketch.label(Text::name("Producer").small(), Place::at(name.middle()));
     sketch.handle(person, "Send a burst", &Action::Burst(20));
 
-    let has_heap = !layout.doorstep.is_empty() && turned_away(moment) > 0;
+    let has_heap = !layout.turned_away_area.is_empty() && turned_away(moment) > 0;
     for queue in &layout.queues {
         let tip = queue.mouth().right(if moment.is_close_up() { em - THIN } else { space.medium });
         if queue.index > 0 {
+            // The arrow to a second subscriber's queue goes down and around.
             let start = area.bottom_middle().down(space.small);
             sketch.arrow_along(
                 &Path::rounded(&[start, Point { x: start.x, ..tip }, tip], em),
@@ -40,7 +42,7 @@ pub fn draw(sketch: &mut Sketch, moment: Moment, layout: &Layout) {
         }
     }
     if has_heap {
-        draw_doorstep(sketch, moment, layout.doorstep);
+        draw_turned_away(sketch, moment, layout.turned_away_area);
     }
 }
 
@@ -52,7 +54,7 @@ fn turned_away(moment: Moment) -> usize {
     }
 }
 
-fn draw_doorstep(sketch: &mut Sketch, moment: Moment, area: Area) {
+fn draw_turned_away(sketch: &mut Sketch, moment: Moment, area: Area) {
     const LEAST_CAPACITY: usize = 12;
     let count = turned_away(moment);
     let (colour, fate, front) = match moment.settings.overflow {
@@ -66,12 +68,13 @@ fn draw_doorstep(sketch: &mut Sketch, moment: Moment, area: Area) {
     let text = Text::name(&format!("{number} {fate}")).or(&number).small().ink(colour);
     sketch.label(text, Place::inside(words.padded(-sketch.space.medium, 0.0)));
 
+    // The latest refused message bounces off the pipe onto the heap.
     if let Some((at, request)) = moment.broker.queues[0].refused.latest
         && moment.now < at + BOUNCING
     {
         let place =
             heap.left_middle().along(shelf.place(count - 1), ease(moment.progress(at, BOUNCING)));
-        letters::draw(
+        envelopes::draw(
             sketch,
             place,
             heap.h.min(ICON * sketch.em),

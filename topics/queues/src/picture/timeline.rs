@@ -1,8 +1,9 @@
-//! The last seconds of each worker: when each message was sent, when it was worked on, and how that
-//! ended.
+//! The panel "Consumers over time". The top row has a dot for each message that was sent. Below it,
+//! each worker (consumer) has a row with a bar for each job. A slanted line from a dot to its bar
+//! shows how long the message waited.
 
 use super::Moment;
-use super::letters;
+use super::envelopes;
 use crate::records::{Attempt, Ending};
 use crate::settings::Ack;
 use draw::scene::Token;
@@ -52,7 +53,7 @@ pub fn draw(sketch: &mut Sketch, moment: Moment, area: Area) {
         let log = &broker.records.workers[worker];
         for attempt in log.attempts.iter().filter(|attempt| attempt.ends > scale.from) {
             draw_attempt(sketch, moment, scale, row, attempt);
-            if attempt.request.born >= scale.from && !letters::is_redelivered(&attempt.request) {
+            if attempt.request.born >= scale.from && !envelopes::is_redelivered(&attempt.request) {
                 let born = scale.point(attempt.request.born, arrivals);
                 sent.push(born);
                 waits = waits.jump_to(born).line_to(Point::new(scale.x(attempt.began), row.y));
@@ -71,12 +72,13 @@ pub fn draw(sketch: &mut Sketch, moment: Moment, area: Area) {
             );
         }
     }
+
     let waiting = broker.queues[0]
         .ready
         .iter()
         .rev()
         .take(MOST_WAITING_SHOWN)
-        .filter(|it| it.born >= scale.from);
+        .filter(|request| request.born >= scale.from);
     sent.extend(waiting.map(|request| scale.point(request.born, arrivals)));
     sketch.path(&waits, Style::line(faded(Token::Blue), HAIRLINE));
     sketch.dots(sent, DOT_RADIUS * sketch.em, Token::Blue);
@@ -95,7 +97,7 @@ fn draw_attempt(
     sketch.card(
         bar,
         CELL_CORNER * sketch.em,
-        Look::Tinted(letters::colour(moment.settings, &attempt.request)),
+        Look::Tinted(envelopes::colour(moment.settings, &attempt.request)),
     );
     let mut words = bar.padded(THIN, 0.0);
     if attempt.ending == Some(Ending::Failed) {
@@ -105,7 +107,9 @@ fn draw_attempt(
     }
 
     let is_slow = moment.settings.service_time.micros() >= SECOND;
-    let outcome = match attempt.ending.filter(|_| is_slow) {
+    // Only long jobs have room to name their outcome and their ack.
+    let named_ending = if is_slow { attempt.ending } else { None };
+    let outcome = match named_ending {
         Some(Ending::Charged) => ": charged",
         Some(Ending::ChargedAgain) => ": charged again",
         Some(Ending::Skipped) => ": skipped",
@@ -115,11 +119,14 @@ fn draw_attempt(
     if moment.is_easy_to_follow() {
         let number = attempt.request.id.to_string();
         sketch.label(
-            Text::new(&[&number, outcome].concat()).or(&number).small().optional(),
+            Text::new(&format!("{number}{outcome}")).or(&number).small().optional(),
             Place::inside(words),
         );
     }
-    if let Some(at) = attempt.acked_at.filter(|_| is_slow && moment.settings.ack == Ack::AfterWork)
+
+    if is_slow
+        && moment.settings.ack == Ack::AfterWork
+        && let Some(at) = attempt.acked_at
     {
         let dot = Area::of_disc(scale.point(at, row), radius);
         let is_refused = moment.settings.is_fifo() && attempt.timed_out_at.is_some();

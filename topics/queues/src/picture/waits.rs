@@ -1,4 +1,8 @@
-//! How long messages wait, in service times: what theory expects, beside what the run has measured.
+//! Two panels about how long messages wait: what queueing theory expects, beside what the run has
+//! measured. Waits are in *service times*, the mean time that one message takes to process.
+//!
+//! One panel has bars. The other plots the wait against the *load*, the share of their time that
+//! the consumers are busy. That curve has a *knee*, beyond which it rises steeply.
 
 use super::Moment;
 use super::bars::{self, Bar};
@@ -31,15 +35,16 @@ struct Waits {
 impl Waits {
     fn of(moment: Moment) -> Waits {
         let Moment { broker, system, has_theory, .. } = moment;
-        let is_ripe = broker.records.waits >= LEAST_SAMPLE;
+        let has_sample = broker.records.waits >= LEAST_SAMPLE;
         Waits {
-            load: broker.load(system).filter(|_| has_theory),
-            theory: broker.wait_by_theory().filter(|_| is_ripe && has_theory),
-            measured: broker.measured_wait().filter(|_| is_ripe),
+            load: if has_theory { broker.load(system) } else { None },
+            theory: if has_sample && has_theory { broker.wait_by_theory() } else { None },
+            measured: if has_sample { broker.measured_wait() } else { None },
         }
     }
 }
 
+/// Bars for the load and for the two waits. Returns a note about them, once there is a measurement.
 pub fn draw_bars(sketch: &mut Sketch, moment: Moment, area: Area) -> Option<Note> {
     let Waits { load, theory, measured } = Waits::of(moment);
     let load = load.filter(|load| *load < 1.0);
@@ -51,8 +56,10 @@ pub fn draw_bars(sketch: &mut Sketch, moment: Moment, area: Area) -> Option<Note
         stretches: vec![(wait.unwrap_or(0.0), look)],
         scale,
     };
-    let mut rows: Vec<_> = load
-        .map(|load| Bar {
+
+    let mut rows = Vec::new();
+    if let Some(load) = load {
+        rows.push(Bar {
             label: "load",
             value: whole_percent(load) + " busy",
             remark: Text::soft(&(whole_percent(1.0 - load) + " spare")).ink(Token::Green),
@@ -61,9 +68,8 @@ pub fn draw_bars(sketch: &mut Sketch, moment: Moment, area: Area) -> Option<Note
                 (BLOCKS * (1.0 - load), Look::Solid(Token::Green)),
             ],
             scale: BLOCKS,
-        })
-        .into_iter()
-        .collect();
+        });
+    }
     if moment.has_theory && moment.broker.wait_by_theory().is_some() {
         rows.push(wait_bar("wait by theory", theory, Look::Ghost(MEASURED)));
     }
@@ -123,12 +129,14 @@ pub fn draw_knee(sketch: &mut Sketch, moment: Moment, area: Area) -> Option<Note
     }
     // In a high plot, the keys leave the top to the label of the highest point.
     let above_keys = if plot.h >= HIGH_PLOT * em { 2.0 * (KEY_HEIGHT * em) } else { 0.0 };
-    let first_row =
-        plot.split_left(space.medium).1.split_top(above_keys).1.top_part(KEY_HEIGHT * em);
+    let (_, beside_axis) = plot.split_left(space.medium);
+    let (_, for_keys) = beside_axis.split_top(above_keys);
+    let first_row = for_keys.top_part(KEY_HEIGHT * em);
     for (nth, key) in keys.into_iter().enumerate() {
         sketch.legend(first_row.moved(0.0, first_row.h * nth as f32), vec![key]);
     }
 
+    // Label a few points on the curve for one consumer.
     let load = load?;
     let marked: &[f64] = if workers == 1 { &[0.95, 0.9, 0.8, 0.5] } else { &[load] };
     for &marked in marked {
@@ -146,7 +154,11 @@ pub fn draw_knee(sketch: &mut Sketch, moment: Moment, area: Area) -> Option<Note
     }
     sketch.circle(place(load, measured?), MARK_ARM * em, Style::filled(MEASURED));
 
-    let theory = theory.filter(|_| moment.broker.is_memoryless())?;
+    // The curves hold only for random arrivals and service times.
+    if !moment.broker.is_memoryless() {
+        return None;
+    }
+    let theory = theory?;
     if workers == 1 {
         let words = "This bend is the knee. Beyond it, a little more load adds a long wait.".into();
         return Some(Note { words, target: place(KNEE_LOAD, knee(1, KNEE_LOAD)?) });
@@ -164,12 +176,9 @@ fn draw_knee_axes(sketch: &mut Sketch, area: Area) -> Area {
     const WAITS_WIDTH: Em = Em(1.8);
     let [head, body, _] =
         area.rows(sketch.space.tiny, [sketch.lines(1), Track::rest(), Track::fixed(sketch.em)]);
-    let plot = body
-        .split_left(WAITS_WIDTH * sketch.em)
-        .1
-        .split_right(sketch.em)
-        .0
-        .padded(0.0, sketch.space.tiny);
+    let (_, beside_labels) = body.split_left(WAITS_WIDTH * sketch.em);
+    let (plot, _) = beside_labels.split_right(sketch.em);
+    let plot = plot.padded(0.0, sketch.space.tiny);
     sketch.label(Text::name("Mean wait, in service times").shrinking(), Place::left_in(head));
     sketch.wire(&Path::through([plot.top_left(), plot.bottom_left(), plot.bottom_right()]));
     for (share, busy) in [(0.0, "0"), (0.5, "50% busy"), (1.0, "100%")] {
@@ -184,6 +193,7 @@ fn draw_knee_axes(sketch: &mut Sketch, area: Area) -> Area {
     plot
 }
 
+/// The wait by theory for this many workers. `place` turns a load and a wait into a point.
 fn curve(workers: usize, place: &dyn Fn(f64, f64) -> Point) -> Path {
     // The steps get shorter towards full load, where the line is steep.
     let loads = std::iter::successors(Some(0.0), |load| Some(load + (1.0 - load) * 0.08)).take(80);

@@ -1,4 +1,6 @@
-//! How messages look, one by one and in their hundreds. Each message asks to charge a customer.
+//! Draws messages: a single one as an envelope with its number, and many as small envelopes, dots
+//! or a bar on a `Shelf`. Each message asks to charge a customer, whose name and price are made up
+//! here.
 
 use super::Moment;
 use crate::settings::Settings;
@@ -13,6 +15,7 @@ pub const ASPECT: f32 = 1.38;
 pub const CELL_ASPECT: f32 = 1.3;
 /// The share of a cell's height that its envelope takes.
 const FILLED: f32 = 0.82;
+/// The colour of a message that is delivered again.
 pub const AGAIN: Token = Token::Pink;
 pub const URGENT: Token = Token::Orange;
 /// Smaller cells hold dots in place of envelopes.
@@ -20,6 +23,9 @@ const SMALLEST_ENVELOPE: f32 = 12.0;
 /// With smaller cells, the messages melt into a bar.
 const SMALLEST_DOT: f32 = 4.4;
 const MOST_ROWS: usize = 12;
+/// The corners of a small envelope after its upper left one, as shares of its width and height.
+const OUTLINE_AND_FLAP: [(f32, f32); 6] =
+    [(0.0, 1.0), (1.0, 1.0), (1.0, 0.0), (0.0, 0.0), (0.5, 0.45), (1.0, 0.0)];
 
 pub fn customer(request: &Request) -> String {
     const NAMES: [&str; 12] =
@@ -28,7 +34,7 @@ pub fn customer(request: &Request) -> String {
     NAMES.get(user).map_or_else(|| format!("User {}", user + 1), |name| (*name).into())
 }
 
-/// An amount that varies from one message to the next.
+/// A made-up amount from $3 to $25, which varies from one message to the next.
 pub fn price(request: &Request) -> String {
     format!("${}", 3 + request.id % 23 * 17 % 23)
 }
@@ -83,6 +89,7 @@ pub fn draw(sketch: &mut Sketch, at: Point, height: f32, look: Look, id: u32) ->
         .scaled(scale)
         .shrinking()
         .optional();
+
     let is_high = height >= LOWEST_WITH_BOTH * sketch.em;
     let has_number = holds_number(sketch, height, id);
     if has_number && !is_high {
@@ -99,8 +106,8 @@ pub fn draw(sketch: &mut Sketch, at: Point, height: f32, look: Look, id: u32) ->
 
 /// The first of 1, 2, 5, 10, 20 … that is at least `least`.
 pub fn round_up(least: usize) -> usize {
-    let round = (0..9).flat_map(|power| [1, 2, 5].map(|factor| factor * 10usize.pow(power)));
-    round.into_iter().find(|round| *round >= least).unwrap_or(least)
+    let mut round = (0..9).flat_map(|power| [1, 2, 5].map(|factor| factor * 10usize.pow(power)));
+    round.find(|round| *round >= least).unwrap_or(least)
 }
 
 /// The end of a shelf from which it fills.
@@ -162,6 +169,7 @@ impl Shelf {
         if self.front == Front::Left { self.area.x + length } else { self.area.right() - length }
     }
 
+    /// The middle of the nth message's cell.
     pub fn place(&self, nth: usize) -> Point {
         let rows = self.rows.max(1);
         let x = self.x_after(((nth / rows) as f32 + 0.5) * rows as f32);
@@ -183,9 +191,10 @@ impl Shelf {
             let ink = Ink::with_alpha(colours.next().unwrap_or(Token::Blue), BAR_ALPHA);
             return sketch.rect(bar, CELL_CORNER * sketch.em, Style::filled(ink));
         }
+
         let mut groups: Vec<(Token, Vec<Point>)> = Vec::new();
         for (nth, colour) in colours.take(count).enumerate() {
-            match groups.iter_mut().find(|group| group.0 == colour) {
+            match groups.iter_mut().find(|(known, _)| *known == colour) {
                 Some((_, places)) => places.push(self.place(nth)),
                 None => groups.push((colour, vec![self.place(nth)])),
             }
@@ -200,9 +209,7 @@ impl Shelf {
             for place in places {
                 let area = Area::around(place, ASPECT * height, height);
                 envelopes = envelopes.jump_to(area.top_left());
-                for (x, y) in
-                    [(0.0, 1.0), (1.0, 1.0), (1.0, 0.0), (0.0, 0.0), (0.5, 0.45), (1.0, 0.0)]
-                {
+                for (x, y) in OUTLINE_AND_FLAP {
                     envelopes = envelopes.line_to(area.point(x, y));
                 }
             }
