@@ -112,6 +112,6 @@ impl Vector {
 
     /// The nodes whose entry is above 0, each with its entry.
     pub fn entries(&self) -> impl Iterator<Item = (u8, u32)> {
-        (0..).zip(self.0).filter(|entry| entry.1 > 0)
+        (0..).zip(self.0).filter(|(_, count)| *count > 0)
     }
 }

@@ -142,13 +142,11 @@ pub struct History {
 
 impl Default for History {
     fn default() -> History {
-        let keys = Names::default();
-        let clients = Names::default();
         History {
             ops: Vec::new(),
             values: Names::of_values(),
-            keys,
-            clients,
+            keys: Names::default(),
+            clients: Names::default(),
             before: Before::Empty,
         }
     }
@@ -192,7 +190,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn names_are_numbers_in_the_order_of_their_coming() {
+    fn names_are_numbered_in_order_of_first_appearance() {
         let mut names = Names::of_values();
         assert_eq!(
             (names.number("b"), names.number("a"), names.number("b"), names.number("nil")),
@@ -204,7 +202,7 @@ mod tests {
     }
 
     #[test]
-    fn what_touches_is_concurrent() {
+    fn equal_timestamps_and_unknown_outcomes_are_concurrent() {
         let op = |invoked, completed, outcome| Op {
             id: 0,
             client: 0,

@@ -7,6 +7,15 @@
 //! Events are in the order in which they happened, as in Jepsen. Their times (nanoseconds) are only
 //! shown. Times of whole operations are in microseconds or, if any of them has a decimal point, in
 //! seconds.
+//!
+//! ```text
+//! {:process 0, :type :invoke, :f :write, :value 3}
+//! {"client": 1, "op": "read", "value": 3, "start": 103, "end": 104}
+//! 0 :ok :write 3
+//! ```
+//!
+//! This file cuts the byte stream into records and lines. `form` and `rows` parse those, and
+//! `record` builds the history. A bad record is reported, and reading goes on after it.
 
 use super::history::History;
 use form::{Form, parse};
@@ -32,6 +41,7 @@ const MOST_REREADS: u32 = 200;
 /// The keys under which a JSON object may have its list of records.
 const LISTS: [&str; 7] = ["history", "ops", "operations", "events", "records", "log", "data"];
 
+/// A history, and what was wrong with its input.
 #[derive(Clone, Debug, Default)]
 pub struct Read {
     pub history: History,
@@ -71,15 +81,20 @@ enum State {
     Skip,
     /// After `#`, which begins a tag or a comment.
     Hash,
+    /// In a tag such as `#jepsen.history.Op`, before its map.
     Tag,
+    /// In a line of text that is not a map.
     Line,
+    /// In a map.
     Record,
-    /// Inside a string literal. The flag is `true` if a backslash escapes the next byte.
-    Quoted(bool),
+    /// Inside a string literal in a record.
+    Quoted,
+    /// After a backslash in a string literal.
+    Escaped,
     /// After a backslash in a record, which starts a Clojure character literal.
     Char,
     /// In a comment inside a record.
-    Aside,
+    Comment,
 }
 
 /// A streaming parser that accepts a history in chunks of any size.
@@ -155,7 +170,9 @@ impl Reader {
                 return;
             }
             self.read_byte(*byte);
-            self.line += u64::from(*byte == b'\n');
+            if *byte == b'\n' {
+                self.line += 1;
+            }
             if self.buffer.len() > MAX_RECORD_BYTES {
                 self.unended("a record of at most 16 KB was expected");
             }
@@ -163,8 +180,7 @@ impl Reader {
     }
 
     fn read_byte(&mut self, byte: u8) {
-        let state = self.state;
-        match (state, byte) {
+        match (self.state, byte) {
             (State::Skip, b'\n' | b'\r') => self.state = State::Between,
             (State::Skip, _) => {}
             (State::Line, b'\n' | b'\r') => {
@@ -200,30 +216,44 @@ impl Reader {
                 self.buffer.clear();
                 self.buffer.push(byte);
             }
-            _ => {
+            (State::Record, _) => self.read_record_byte(byte),
+            (state, _) => {
                 self.buffer.push(byte);
                 self.state = match (state, byte) {
-                    (State::Quoted(false), b'"') => State::Record,
-                    (State::Quoted(escaped), _) => State::Quoted(!escaped && byte == b'\\'),
-                    (State::Aside, b'\n') | (State::Char, _) => State::Record,
-                    (State::Record, b'"') => State::Quoted(false),
-                    (State::Record, b'\\') => State::Char,
-                    (State::Record, b';') => State::Aside,
+                    (State::Quoted, b'"') | (State::Comment, b'\n') | (State::Char, _) => {
+                        State::Record
+                    }
+                    (State::Quoted, b'\\') => State::Escaped,
+                    (State::Escaped, _) => State::Quoted,
                     _ => state,
                 };
-                if state == State::Record {
-                    if byte == b'{' && self.depth == 2 && self.opens_list() {
-                        (self.listed, self.first_line, self.depth) = (true, self.line, 0);
-                        self.buffer = vec![byte];
-                    }
-                    self.depth += u32::from(b"{[(".contains(&byte));
-                    self.depth -= u32::from(b"}])".contains(&byte));
-                    if self.depth == 0 {
-                        self.state = State::Between;
-                        self.end_record();
-                    }
+            }
+        }
+    }
+
+    /// Reads a byte of a record, outside its strings and comments.
+    fn read_record_byte(&mut self, byte: u8) {
+        self.buffer.push(byte);
+        match byte {
+            b'"' => self.state = State::Quoted,
+            b'\\' => self.state = State::Char,
+            b';' => self.state = State::Comment,
+            b'{' if self.depth == 2 && self.opens_list() => {
+                // The map so far only wraps the records, and this brace begins the first one.
+                self.listed = true;
+                self.first_line = self.line;
+                self.depth = 1;
+                self.buffer = vec![byte];
+            }
+            b'{' | b'[' | b'(' => self.depth += 1,
+            b'}' | b']' | b')' => {
+                self.depth -= 1;
+                if self.depth == 0 {
+                    self.state = State::Between;
+                    self.end_record();
                 }
             }
+            _ => {}
         }
     }
 
@@ -235,17 +265,19 @@ impl Reader {
         self.reread(&buffer);
     }
 
+    /// Parses a broken record again from its second line, or skips the rest of its only line.
     fn reread(&mut self, buffer: &[u8]) {
-        let first = buffer.iter().position(|byte| *byte == b'\n');
-        let Some(first) = first.filter(|_| self.rereads < MOST_REREADS) else {
-            self.state = if self.state == State::Between { State::Between } else { State::Skip };
-            return;
-        };
-        self.rereads += 1;
-        self.state = State::Between;
-        let line = std::mem::replace(&mut self.line, self.first_line + 1);
-        self.feed(buffer.get(first + 1..).unwrap_or_default());
-        self.line = line;
+        if let Some(newline) = buffer.iter().position(|byte| *byte == b'\n')
+            && self.rereads < MOST_REREADS
+        {
+            self.rereads += 1;
+            self.state = State::Between;
+            let line = std::mem::replace(&mut self.line, self.first_line + 1);
+            self.feed(buffer.get(newline + 1..).unwrap_or_default());
+            self.line = line;
+        } else if self.state != State::Between {
+            self.state = State::Skip;
+        }
     }
 
     /// Whether the buffer ends where a JSON object's list of records begins, as in
@@ -272,6 +304,7 @@ impl Reader {
         self.recorder.finish()
     }
 
+    /// Reports a problem in a line.
     fn bad(&mut self, line: u64, why: String) {
         let read = &mut self.recorder.read;
         if read.bad.len() < MOST_BAD_SHOWN {
@@ -291,7 +324,9 @@ impl Reader {
     /// operations may be unsorted, so a history made of them is marked as incomplete.
     fn cut_off(&mut self, line: u64, why: String) {
         self.is_done = true;
-        self.recorder.read.lost += u64::from(self.recorder.has_operations());
+        if self.recorder.has_operations() {
+            self.recorder.read.lost += 1;
+        }
         self.bad(line, why);
     }
 

@@ -57,6 +57,7 @@ pub struct Violation {
     /// An initial register value that would make the history linearizable. It is implausible,
     /// because the history has a failed write of the same value.
     pub unless: Option<u32>,
+    /// The explanation, in a sentence or two.
     pub words: String,
 }
 
@@ -72,7 +73,7 @@ pub struct Checker {
     /// The indexes of all operations in the history, sorted by key.
     places: Vec<u32>,
     /// The range of `places` that has the operations of the current key.
-    part: (usize, usize),
+    current: std::ops::Range<usize>,
     work: Option<Work>,
     /// The violation found for the current key assuming an initially empty register. While this is
     /// set, the checker tries other initial values.
@@ -94,8 +95,8 @@ impl Checker {
             history.ops.iter().map(|op| u64::from(op.key)).zip(0..).collect();
         order::sort(&mut pairs);
         let mut new = Checker {
-            places: pairs.into_iter().map(|pair| pair.1).collect(),
-            part: (0, 0),
+            places: pairs.into_iter().map(|(_, place)| place).collect(),
+            current: 0..0,
             work: None,
             if_empty: None,
             limit,
@@ -113,15 +114,15 @@ impl Checker {
         let key = |place: Option<&u32>| {
             place.and_then(|place| self.history.ops.get(*place as usize)).map(|op| op.key)
         };
-        let from = self.part.1;
+        let from = self.current.end;
         let rest = self.places.get(from..).unwrap_or_default();
         let first = key(rest.first());
-        self.part =
-            (from, from + rest.iter().take_while(|place| key(Some(place)) == first).count());
+        let count = rest.iter().take_while(|place| key(Some(place)) == first).count();
+        self.current = from..from + count;
     }
 
     fn is_done(&self) -> bool {
-        self.part.0 >= self.places.len()
+        self.current.start >= self.places.len()
     }
 
     /// Runs about `budget` steps (roughly 10 million take a second). Returns `false` once the check
@@ -129,7 +130,7 @@ impl Checker {
     pub fn step(&mut self, budget: u64) -> bool {
         let end = self.steps + budget.max(1);
         while self.steps < end && !self.is_done() {
-            let places = self.places.get(self.part.0..self.part.1).unwrap_or_default();
+            let places = self.places.get(self.current.clone()).unwrap_or_default();
             let any_start = self.if_empty.is_some();
             let work = self
                 .work
@@ -146,9 +147,10 @@ impl Checker {
                 }
                 Work::Searching(search) => search,
             };
+
             let before = search.steps;
-            let found =
-                search.run((end - self.steps).min(self.limit.saturating_sub(before)).max(1));
+            let left_for_key = self.limit.saturating_sub(before);
+            let found = search.run((end - self.steps).min(left_for_key).max(1));
             self.steps += search.steps - before;
             match found {
                 None if search.steps < self.limit && !search.is_full() => continue,
@@ -160,6 +162,7 @@ impl Checker {
                 Some(Found::Stuck(stuck)) => {
                     let violation = explanation::violation(&self.history, places, stuck, any_start);
                     if !any_start && self.history.before != Before::Empty {
+                        // Check this key again, with any initial value.
                         self.if_empty = Some(violation);
                         self.work = None;
                         continue;
@@ -183,15 +186,15 @@ impl Checker {
                 && op.kind == Kind::Write(value)
                 && op.invoked < violation.at
         };
-        let places = self.places.get(self.part.0..self.part.1).unwrap_or_default();
+        let places = self.places.get(self.current.clone()).unwrap_or_default();
         let mut ops = places.iter().filter_map(|place| self.history.ops.get(*place as usize));
-        match ops.find(failed).filter(|_| self.history.before == Before::Unknown) {
-            Some(failed) => {
+        match ops.find(failed) {
+            Some(failed) if self.history.before == Before::Unknown => {
                 let words =
                     format!("{} But {} failed.", violation.words, self.history.describe_op(failed));
                 self.add_violation(Violation { unless: Some(value), words, ..violation });
             }
-            None => self.held.push((violation.key, value)),
+            _ => self.held.push((violation.key, value)),
         }
     }
 
@@ -204,12 +207,12 @@ impl Checker {
 
     /// The share of the work that is done, from 0 to 1.
     pub fn progress(&self) -> f64 {
-        let part = match &self.work {
+        let of_key = match &self.work {
             Some(Work::Searching(search)) => search.progress(),
             _ => 0.0,
         };
-        let (from, to) = self.part;
-        (from as f64 + part * (to - from) as f64) / (self.places.len() as f64).max(1.0)
+        (self.current.start as f64 + of_key * self.current.len() as f64)
+            / (self.places.len() as f64).max(1.0)
     }
 
     pub fn steps(&self) -> u64 {
@@ -218,8 +221,10 @@ impl Checker {
 
     /// The verdict; `None` until `step` has returned `false`.
     pub fn verdict(&self) -> Option<Verdict> {
+        if !self.is_done() {
+            return None;
+        }
         match (&self.broken, self.undecided) {
-            _ if !self.is_done() => None,
             (Some(broken), _) => Some(Verdict::Broken(broken.clone())),
             (None, Some(steps)) => Some(Verdict::Undecided(steps)),
             (None, None) if self.held.is_empty() => Some(Verdict::Linearizable),

@@ -14,7 +14,7 @@ use std::collections::BTreeSet;
 #[cfg(test)]
 mod tests;
 
-/// A set of operations: bit i stands for the ith.
+/// A set of operations: bit i is set if it has the operation with index i.
 type Set = u128;
 
 /// The most operations that a history may have, apart from those that failed.
@@ -28,8 +28,8 @@ pub enum Verdict {
     Undecided,
 }
 
-/// An operation, and how it is tied to the others.
-struct Tied {
+/// An operation, and how it is related to the others.
+struct Related {
     is_write: bool,
     /// The client's earlier operations that were answered, and for a read the write that it
     /// returned.
@@ -42,13 +42,27 @@ struct Tied {
     reads: Set,
 }
 
+fn only(index: usize) -> Set {
+    1 << index
+}
+
+fn contains(set: Set, index: usize) -> bool {
+    set & only(index) != 0
+}
+
+fn is_subset(part: Set, whole: Set) -> bool {
+    part & !whole == 0
+}
+
+/// The indexes in a set, in ascending order.
 fn members(set: Set) -> impl Iterator<Item = usize> {
+    // `x & (x − 1)` clears the lowest bit.
     let rests = std::iter::successors(Some(set), |rest| Some(rest & rest.wrapping_sub(1)));
     rests.take_while(|rest| *rest != 0).map(|rest| rest.trailing_zeros() as usize)
 }
 
-/// Fails with the verdict if that is clear without a search.
-fn tie(history: &History) -> Result<Vec<Tied>, Verdict> {
+/// Relates the operations to each other. Fails with the verdict if that is clear without a search.
+fn relate(history: &History) -> Result<Vec<Related>, Verdict> {
     let counts = |op: &&Op| match op.kind {
         Kind::Read(value) => op.outcome == Outcome::Ok && value.is_some(),
         _ => op.outcome != Outcome::Fail,
@@ -57,35 +71,41 @@ fn tie(history: &History) -> Result<Vec<Tied>, Verdict> {
     if ops.len() > MOST_OPS || history.before != Before::Empty {
         return Err(Verdict::Undecided);
     }
-    let mut tied = Vec::new();
+    let mut related = Vec::new();
     let mut has_invented_value = false;
     for (index, op) in ops.iter().enumerate() {
         let mut new =
-            Tied { is_write: op.gives().is_some(), after: 0, source: 0, writes: 0, reads: 0 };
+            Related { is_write: op.gives().is_some(), after: 0, source: 0, writes: 0, reads: 0 };
         for (place, other) in ops.iter().enumerate().filter(|(place, _)| *place != index) {
-            let bit: Set = 1 << place;
+            let bit = only(place);
             if place < index && other.client == op.client && other.outcome == Outcome::Ok {
                 new.after |= bit;
             }
-            match other.gives() {
-                _ if other.key != op.key => {}
-                None => new.reads |= bit,
-                given if given == op.gives() => return Err(Verdict::Undecided),
-                given => {
-                    new.writes |= bit;
-                    new.source |= if given == op.needs() { bit } else { 0 };
-                }
+            if other.key != op.key {
+                continue;
+            }
+            let Some(written) = other.gives() else {
+                new.reads |= bit;
+                continue;
+            };
+            if op.gives() == Some(written) {
+                return Err(Verdict::Undecided);
+            }
+            new.writes |= bit;
+            if op.needs() == Some(written) {
+                new.source |= bit;
             }
         }
+
         match op.kind {
             Kind::Cas(..) | Kind::Write(NIL) => return Err(Verdict::Undecided),
             Kind::Read(Some(value)) => has_invented_value |= value != NIL && new.source == 0,
             _ => {}
         }
         new.after |= new.source;
-        tied.push(new);
+        related.push(new);
     }
-    if has_invented_value { Err(Verdict::Broken) } else { Ok(tied) }
+    if has_invented_value { Err(Verdict::Broken) } else { Ok(related) }
 }
 
 /// Given what comes directly before each operation, returns all that comes before it; `None` if
@@ -95,10 +115,10 @@ fn closure(direct: &[Set]) -> Option<Vec<Set>> {
     let mut done: Set = 0;
     for _ in direct {
         let next = (0..direct.len())
-            .find(|index| done >> index & 1 == 0 && direct[*index] & !done == 0)?;
+            .find(|index| !contains(done, *index) && is_subset(direct[*index], done))?;
         pasts[next] =
             members(direct[next]).fold(direct[next], |past, earlier| past | pasts[earlier]);
-        done |= 1 << next;
+        done |= only(next);
     }
     Some(pasts)
 }
@@ -107,12 +127,14 @@ fn closure(direct: &[Set]) -> Option<Vec<Set>> {
 /// write of its causal past. That past is what its client has done or read before, and so on
 /// backwards.
 pub fn causal(history: &History) -> Verdict {
-    let ops = match tie(history) {
+    let ops = match relate(history) {
         Ok(ops) => ops,
         Err(verdict) => return verdict,
     };
     let mut direct: Vec<Set> = ops.iter().map(|op| op.after).collect();
     let Some(pasts) = closure(&direct) else { return Verdict::Broken };
+
+    // Every other write in a read's past must come before the write that the read returned.
     for (read, past) in ops.iter().zip(pasts).filter(|(op, _)| !op.is_write) {
         let overwritten = past & read.writes & !read.source;
         match members(read.source).next() {
@@ -127,7 +149,7 @@ pub fn causal(history: &History) -> Verdict {
 /// Whether all operations have one order that keeps each client's own order, and in which each read
 /// returns the last write. The search gives up after `limit` partial orders.
 pub fn sequential(history: &History, limit: usize) -> Verdict {
-    let ops = match tie(history) {
+    let ops = match relate(history) {
         Ok(ops) => ops,
         Err(verdict) => return verdict,
     };
@@ -135,20 +157,21 @@ pub fn sequential(history: &History, limit: usize) -> Verdict {
     // and then the set of the operations placed so far says all about a partial order.
     let can_follow = |placed: Set, index: usize| {
         let op = &ops[index];
-        let is_due = |read: usize| ops[read].source & !placed == 0;
-        placed >> index & 1 == 0
-            && op.after & !placed == 0
-            && !(op.is_write && members(op.reads & !placed).any(is_due))
+        let reads_current_value = |read: usize| is_subset(ops[read].source, placed);
+        let must_wait = || op.is_write && members(op.reads & !placed).any(reads_current_value);
+        !contains(placed, index) && is_subset(op.after, placed) && !must_wait()
     };
-    // Placing a read, or a write that no client reads, takes no choice away.
+
+    // Search depth-first. Placing a read, or a write that no client reads, takes no choice away, so
+    // those are placed as soon as possible.
     let were_read = ops.iter().fold(0, |set, op| set | op.source);
     let mut seen = BTreeSet::new();
     let mut open: Vec<Set> = vec![0];
     while let Some(mut placed) = open.pop() {
         while let Some(index) =
-            (0..ops.len()).find(|index| were_read >> index & 1 == 0 && can_follow(placed, *index))
+            (0..ops.len()).find(|index| !contains(were_read, *index) && can_follow(placed, *index))
         {
-            placed |= 1 << index;
+            placed |= only(index);
         }
         if placed.count_ones() as usize == ops.len() {
             return Verdict::Holds;
@@ -158,7 +181,7 @@ pub fn sequential(history: &History, limit: usize) -> Verdict {
         }
         if seen.insert(placed) {
             let next = (0..ops.len()).rev().filter(|index| can_follow(placed, *index));
-            open.extend(next.map(|index| placed | 1 << index));
+            open.extend(next.map(|index| placed | only(index)));
         }
     }
     Verdict::Broken

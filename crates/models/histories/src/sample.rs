@@ -10,7 +10,7 @@ pub fn good(seed: u64, clients: u32, ops: u32, values: u32, lost: u32) -> Histor
     let mut chance = stream(seed, "sample history");
     // For each operation that takes effect: the time of the effect, and the operation's number.
     let mut effects: Vec<(u64, u32)> = Vec::new();
-    let mut made: Vec<Op> = Vec::new();
+    let mut generated: Vec<Op> = Vec::new();
     let mut free: Vec<u64> = (0..clients.max(1)).map(|_| u64::from(chance.below(10_000))).collect();
     for id in 0..ops {
         // The next operation comes from the client that is free first.
@@ -24,22 +24,24 @@ pub fn good(seed: u64, clients: u32, ops: u32, values: u32, lost: u32) -> Histor
             5 => Kind::Cas(NIL, value),
             _ => Kind::Write(value),
         };
-        let info = kind != Kind::Read(None) && chance.below(1_000) < lost;
+        let is_lost = kind != Kind::Read(None) && chance.below(1_000) < lost;
         // An operation with an unknown outcome takes effect at some later time, or never.
-        if !info || chance.below(2) == 0 {
-            effects.push((at + if info { u64::from(chance.below(200_000)) } else { 0 }, id));
+        if !is_lost || chance.below(2) == 0 {
+            effects.push((at + if is_lost { u64::from(chance.below(200_000)) } else { 0 }, id));
         }
         let (completed, outcome) =
-            if info { (None, Outcome::Info) } else { (Some(invoked + takes), Outcome::Ok) };
-        made.push(Op { id, client: client as u32, key: 0, kind, invoked, completed, outcome });
+            if is_lost { (None, Outcome::Info) } else { (Some(invoked + takes), Outcome::Ok) };
+        generated.push(Op { id, client: client as u32, key: 0, kind, invoked, completed, outcome });
         if let Some(next) = free.get_mut(client) {
             *next = invoked + takes + 1 + u64::from(chance.below(10_000));
         }
     }
+
+    // Play the effects on a register in time order, to find what each operation observes.
     sim::order::sort(&mut effects);
     let mut state = NIL;
     for (_, id) in effects {
-        let Some(op) = made.get_mut(id as usize) else { continue };
+        let Some(op) = generated.get_mut(id as usize) else { continue };
         match op.kind {
             Kind::Write(value) => state = value,
             Kind::Read(_) => op.kind = Kind::Read(Some(state)),
@@ -57,7 +59,8 @@ pub fn good(seed: u64, clients: u32, ops: u32, values: u32, lost: u32) -> Histor
             }
         }
     }
-    let mut history = History { ops: made, ..History::default() };
+
+    let mut history = History { ops: generated, ..History::default() };
     for name in 1..=values.max(ops) + 1 {
         history.values.number(&name.to_string());
     }
@@ -75,20 +78,23 @@ pub fn good(seed: u64, clients: u32, ops: u32, values: u32, lost: u32) -> Histor
 pub fn broken(good: &History) -> Option<History> {
     let mut history = good.clone();
     let ops = &mut history.ops;
-    let begin = ops.len() * 9 / 10;
-    let read = begin
-        + ops.get(begin..)?.iter().position(|op| op.needs().is_some() && op.gives().is_none())?;
+    let last_tenth = ops.len() * 9 / 10;
+    let is_read = |op: &Op| op.needs().is_some() && op.gives().is_none();
+    let read = last_tenth + ops.get(last_tenth..)?.iter().position(is_read)?;
+    let read_begins = ops.get(read)?.invoked;
+
     let first = ops.iter().find_map(|op| op.needs().filter(|value| *value != NIL))?;
-    let gave: Vec<&Op> = ops.iter().filter(|op| op.gives() == Some(first)).collect();
-    let begun = ops.get(read)?.invoked;
-    let gone = |by: &Op| {
+    let writes_of_first: Vec<&Op> = ops.iter().filter(|op| op.gives() == Some(first)).collect();
+    let is_overwritten = |write: &Op| {
         ops.iter().any(|op| {
-            matches!(op.kind, Kind::Write(value) if value != first)
-                && by.before(op)
-                && op.ends() < begun
+            let writes_other = matches!(op.kind, Kind::Write(value) if value != first);
+            writes_other && write.before(op) && op.ends() < read_begins
         })
     };
-    let old = if gave.len() == 1 && gave.first().is_some_and(|by| gone(by)) { first } else { NIL };
+    let old = match writes_of_first[..] {
+        [only] if is_overwritten(only) => first,
+        _ => NIL,
+    };
     ops.get_mut(read)?.kind = Kind::Read(Some(old));
     Some(history)
 }
@@ -97,7 +103,7 @@ pub fn broken(good: &History) -> Option<History> {
 /// each replace that value. So it is not linearizable.
 pub fn lost_update(good: &History) -> History {
     let (a, b, c) = fresh(good);
-    ended(good, &[(Kind::Write(a), 1, 2), (Kind::Cas(a, b), 3, 9), (Kind::Cas(a, c), 4, 8)])
+    with_appended(good, &[(Kind::Write(a), 1, 2), (Kind::Cas(a, b), 3, 9), (Kind::Cas(a, c), 4, 8)])
 }
 
 /// Copies the history and appends concurrent writes of A and B, and reads that return A, B, then A
@@ -105,7 +111,7 @@ pub fn lost_update(good: &History) -> History {
 pub fn flicker(good: &History) -> History {
     let (a, b, _) = fresh(good);
     let read = |value| Kind::Read(Some(value));
-    ended(
+    with_appended(
         good,
         &[
             (Kind::Write(a), 1, 20),
@@ -124,11 +130,12 @@ fn fresh(good: &History) -> (u32, u32, u32) {
 }
 
 /// Appends operations to a copy of the history. They begin after all earlier operations have ended,
-/// and each has a client of its own.
-fn ended(good: &History, more: &[(Kind, u64, u64)]) -> History {
+/// and each has a client of its own. `more` has each one's kind, start and end.
+fn with_appended(good: &History, more: &[(Kind, u64, u64)]) -> History {
     let mut history = good.clone();
     let last = history.ops.iter().map(Op::ends).filter(|ends| *ends != u64::MAX).max().unwrap_or(0);
     let id = history.ops.len() as u32;
+    // Name the three values of `fresh`.
     for _ in 0..3 {
         let name = history.values.len().to_string();
         history.values.number(&name);

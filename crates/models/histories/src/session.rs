@@ -115,7 +115,7 @@ impl Breach {
             MonotonicReads => {
                 format!("{read} did not see {missed}, which {by} had shown to the same client.")
             }
-            ConsistentPrefix if self.shown.is_some_and(|shown| shown.0 == self.read) => {
+            ConsistentPrefix if self.shown.is_some_and(|(read, _)| read == self.read) => {
                 format!(
                     "{read} showed {later} without {missed}, which was acknowledged before that \
                      later write began."
@@ -127,7 +127,8 @@ impl Breach {
             ),
             BoundedStaleness => {
                 let ms = |time: Micros| {
-                    decimal::fixed(time as f64 / MS as f64, u32::from(!time.is_multiple_of(MS)))
+                    let decimals = if time.is_multiple_of(MS) { 0 } else { 1 };
+                    decimal::fixed(time as f64 / MS as f64, decimals)
                 };
                 let late = ms(self.late);
                 let bound = ms(bound);
@@ -197,14 +198,42 @@ struct RequiredWrite<V> {
 /// superseded writes.
 type Requirements<V> = Pages<(Micros, Rc<[RequiredWrite<V>]>)>;
 
+/// A client's sighting of a write.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+struct Sighting {
+    at: Micros,
+    write_begun: Micros,
+    read: u32,
+    write: u32,
+}
+
+impl Sighting {
+    fn of<V>(read: &Call, version: &ObservedVersion<V>) -> Sighting {
+        Sighting {
+            at: read.completed,
+            write_begun: version.begun,
+            read: read.id,
+            write: version.write,
+        }
+    }
+}
+
+/// A required write that a read did not see.
+#[derive(Clone, Copy)]
+struct Miss {
+    write: u32,
+    /// The operation that made the write required, and when it ended.
+    by: u32,
+    at: Micros,
+}
+
 /// What a client has written and seen of a key.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 struct Knowledge<V> {
     written: Requirements<V>,
     seen: Requirements<V>,
-    /// A log of the most recently started write that the client has seen. Each entry is (time seen,
-    /// write's start time, read id, write id).
-    latest: Pages<(Micros, Micros, u32, u32)>,
+    /// A log of the most recently started write that the client has seen.
+    latest: Pages<Sighting>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -213,37 +242,49 @@ struct Key<V> {
     eventual: Eventual,
 }
 
+/// The checker. Call `wrote` or `read` whenever an operation ends.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Sessions<V> {
     bound: Micros,
     keys: Vec<(u32, Key<V>)>,
     /// What each client knows of each key, sorted by client and key.
     knowledge: Vec<((u32, u32), Knowledge<V>)>,
+    /// For each `Guarantee`, its first breach and the number of reads that broke it.
     first: [Option<Breach>; 5],
     broken: [u32; 5],
     reads: u32,
 }
 
-fn at<K: Ord + Copy, T>(list: &mut Vec<(K, T)>, key: K, new: impl FnOnce() -> T) -> Option<&mut T> {
-    let place = match list.binary_search_by_key(&key, |item| item.0) {
-        Ok(place) => place,
-        Err(place) => {
-            list.insert(place, (key, new()));
-            place
+/// Looks up a key in a list that is sorted by key.
+fn lookup<K: Ord + Copy, T>(list: &[(K, T)], key: K) -> Option<&T> {
+    let index = list.binary_search_by_key(&key, |(key, _)| *key).ok()?;
+    list.get(index).map(|(_, value)| value)
+}
+
+/// Like `lookup`, but inserts a new value if the key is missing.
+fn entry<K: Ord + Copy, T>(
+    list: &mut Vec<(K, T)>,
+    key: K,
+    new: impl FnOnce() -> T,
+) -> Option<&mut T> {
+    let index = match list.binary_search_by_key(&key, |(key, _)| *key) {
+        Ok(index) => index,
+        Err(index) => {
+            list.insert(index, (key, new()));
+            index
         }
     };
-    list.get_mut(place).map(|item| &mut item.1)
+    list.get_mut(index).map(|(_, value)| value)
 }
 
 /// The set of required writes that was in effect just before the timestamp `moment`.
-fn before<V>(requirements: &Requirements<V>, moment: Micros) -> &[RequiredWrite<V>]
-where
-    V: Clone,
-{
-    let past = requirements.partition_point(|required| required.0 < moment);
-    past.checked_sub(1).and_then(|last| requirements.get(last)).map_or(&[], |required| &required.1)
+fn before<V: Clone>(requirements: &Requirements<V>, moment: Micros) -> &[RequiredWrite<V>] {
+    let past = requirements.partition_point(|(valid_from, _)| *valid_from < moment);
+    let last = past.checked_sub(1).and_then(|last| requirements.get(last));
+    last.map_or(&[], |(_, writes)| writes)
 }
 
+/// Requires a write from the time `since` on, in place of those that it supersedes.
 fn add<V: Version>(requirements: &mut Requirements<V>, since: Micros, need: RequiredWrite<V>) {
     let now = before(requirements, Micros::MAX);
     if now.iter().any(|old| old.version.covers(&need.version)) {
@@ -264,7 +305,7 @@ impl<V: Version> Sessions<V> {
     }
 
     fn key(&mut self, key: u32) -> Option<&mut Key<V>> {
-        at(&mut self.keys, key, || Key {
+        entry(&mut self.keys, key, || Key {
             acknowledged: Pages::default(),
             eventual: Eventual::default(),
         })
@@ -276,7 +317,7 @@ impl<V: Version> Sessions<V> {
             seen: Pages::default(),
             latest: Pages::default(),
         };
-        at(&mut self.knowledge, (client, key), new)
+        entry(&mut self.knowledge, (client, key), new)
     }
 
     /// Records that a write was acknowledged to its client.
@@ -304,77 +345,82 @@ impl<V: Version> Sessions<V> {
         let sees = |need: &RequiredWrite<V>| {
             sightings.iter().any(|sighting| sighting.version.covers(&need.version))
         };
-        let miss = |needs: &[RequiredWrite<V>]| {
-            needs.iter().find(|need| !sees(need)).map(|need| (need.write, need.by, need.at))
+        let first_miss = |requirements: &Requirements<V>, moment: Micros| {
+            let need = before(requirements, moment).iter().find(|need| !sees(need))?;
+            Some(Miss { write: need.write, by: need.by, at: need.at })
         };
-        let empty = Requirements::default();
-        let key = self
-            .keys
-            .binary_search_by_key(&call.key, |key| key.0)
-            .ok()
-            .and_then(|place| self.keys.get(place));
-        let acknowledged = key.map_or(&empty, |key| &key.1.acknowledged);
-        let own = self.knowledge.binary_search_by_key(&(call.client, call.key), |own| own.0);
-        let own = own.ok().and_then(|place| self.knowledge.get(place));
+
         // The `+ 1` includes the client's own operations that ended exactly when the read began.
         // Other clients' operations must have ended strictly earlier.
-        let mine = |requirements: &Requirements<V>| miss(before(requirements, call.invoked + 1));
-        let strong = miss(before(acknowledged, call.invoked));
-        let found = [
-            (ReadYourWrites, own.and_then(|own| mine(&own.1.written)), None),
-            (MonotonicReads, own.and_then(|own| mine(&own.1.seen)), None),
-            {
-                let prefix = self.latest(call, sightings);
-                let missed = prefix.and_then(|(moment, ..)| miss(before(acknowledged, moment)));
-                (ConsistentPrefix, missed, prefix.map(|(_, read, write)| (read, write)))
-            },
-            (
-                BoundedStaleness,
-                miss(before(acknowledged, call.invoked.saturating_sub(self.bound))),
-                None,
-            ),
-            (Strong, strong, None),
-        ];
-        for (place, (guarantee, missed, shown)) in found.into_iter().enumerate() {
-            let (Some((write, by, at)), Some(count)) = (missed, self.broken.get_mut(place)) else {
-                continue;
-            };
-            *count += 1;
-            let shown = if guarantee == MonotonicReads { Some((by, write)) } else { shown };
-            if let Some(first @ None) = self.first.get_mut(place) {
-                let late = call.invoked.saturating_sub(at);
-                let client = call.client;
-                let key = call.key;
-                *first = Some(Breach {
-                    guarantee,
-                    at: call.completed,
-                    read: call.id,
-                    client,
-                    key,
-                    missed: write,
-                    late,
-                    shown,
-                });
-            }
-        }
-        self.remember(call, sightings, strong.is_some());
+        let own = lookup(&self.knowledge, (call.client, call.key));
+        let own_write = own.and_then(|own| first_miss(&own.written, call.invoked + 1));
+        let seen_before = own.and_then(|own| first_miss(&own.seen, call.invoked + 1));
+
+        let key = lookup(&self.keys, call.key);
+        let acknowledged_before = |moment: Micros| first_miss(&key?.acknowledged, moment);
+        let latest = self.latest(call, sightings);
+        let in_prefix = latest.and_then(|latest| acknowledged_before(latest.write_begun));
+        let beyond_bound = acknowledged_before(call.invoked.saturating_sub(self.bound));
+        let any = acknowledged_before(call.invoked);
+
+        self.judge(call, ReadYourWrites, own_write, None);
+        self.judge(
+            call,
+            MonotonicReads,
+            seen_before,
+            seen_before.map(|miss| (miss.by, miss.write)),
+        );
+        self.judge(
+            call,
+            ConsistentPrefix,
+            in_prefix,
+            latest.map(|latest| (latest.read, latest.write)),
+        );
+        self.judge(call, BoundedStaleness, beyond_bound, None);
+        self.judge(call, Strong, any, None);
+        self.remember(call, sightings, any.is_some());
+    }
+
+    /// Counts a breach of the guarantee if the read has missed a write. For `shown`, see `Breach`.
+    fn judge(
+        &mut self,
+        call: &Call,
+        guarantee: Guarantee,
+        miss: Option<Miss>,
+        shown: Option<(u32, u32)>,
+    ) {
+        let Some(miss) = miss else { return };
+        self.broken[guarantee as usize] += 1;
+        self.first[guarantee as usize].get_or_insert(Breach {
+            guarantee,
+            at: call.completed,
+            read: call.id,
+            client: call.client,
+            key: call.key,
+            missed: miss.write,
+            late: call.invoked.saturating_sub(miss.at),
+            shown,
+        });
     }
 
     /// The most recently started write that the client has seen, in this read or in earlier reads
-    /// of other keys. Returns (write's start time, read id, write id).
-    fn latest(&self, call: &Call, sightings: &[ObservedVersion<V>]) -> Option<(Micros, u32, u32)> {
-        let here = sightings.iter().map(|sighting| (sighting.begun, call.id, sighting.write));
-        let from = self.knowledge.partition_point(|own| own.0 < (call.client, 0));
-        let others = self.knowledge.get(from..).unwrap_or_default().iter();
-        let others =
-            others.take_while(|own| own.0.0 == call.client).filter(|own| own.0.1 != call.key);
-        let known = others.filter_map(|own| {
-            let past = own.1.latest.partition_point(|seen| seen.0 <= call.invoked);
-            own.1.latest.get(past.checked_sub(1)?).map(|seen| (seen.1, seen.2, seen.3))
-        });
-        here.chain(known).max_by_key(|seen| seen.0)
+    /// of other keys.
+    fn latest(&self, call: &Call, sightings: &[ObservedVersion<V>]) -> Option<Sighting> {
+        let in_this_read = sightings.iter().map(|version| Sighting::of(call, version));
+
+        let start = self.knowledge.partition_point(|((client, _), _)| *client < call.client);
+        let from_client = self.knowledge.get(start..).unwrap_or_default().iter();
+        let of_other_keys = from_client
+            .take_while(|((client, _), _)| *client == call.client)
+            .filter(|((_, key), _)| *key != call.key)
+            .filter_map(|(_, knowledge)| {
+                let past = knowledge.latest.partition_point(|sighting| sighting.at <= call.invoked);
+                knowledge.latest.get(past.checked_sub(1)?).copied()
+            });
+        in_this_read.chain(of_other_keys).max_by_key(|sighting| sighting.write_begun)
     }
 
+    /// Adds what a read has returned to its client's knowledge, and to the key's statistics.
     fn remember(&mut self, call: &Call, sightings: &[ObservedVersion<V>], stale: bool) {
         if let Some(own) = self.knowledge_of(call.client, call.key) {
             for sighting in sightings {
@@ -386,8 +432,8 @@ impl<V: Version> Sessions<V> {
                     RequiredWrite { write, by: call.id, at: call.completed, version },
                 );
                 let last = own.latest.len().checked_sub(1).and_then(|last| own.latest.get(last));
-                if last.is_none_or(|last| last.1 < sighting.begun) {
-                    own.latest.push((call.completed, sighting.begun, call.id, write));
+                if last.is_none_or(|last| last.write_begun < sighting.begun) {
+                    own.latest.push(Sighting::of(call, sighting));
                 }
             }
         }
@@ -396,9 +442,13 @@ impl<V: Version> Sessions<V> {
         {
             let eventual = &mut key.eventual;
             eventual.reads += 1;
-            eventual.missed += u32::from(stale);
-            eventual.fresh = if stale { 0 } else { eventual.fresh + 1 };
-            eventual.last_miss = if stale { Some(call.completed) } else { eventual.last_miss };
+            if stale {
+                eventual.missed += 1;
+                eventual.fresh = 0;
+                eventual.last_miss = Some(call.completed);
+            } else {
+                eventual.fresh += 1;
+            }
         }
     }
 
@@ -418,12 +468,7 @@ impl<V: Version> Sessions<V> {
     }
 
     pub fn eventual(&self, key: u32) -> Eventual {
-        let place = self.keys.binary_search_by_key(&key, |item| item.0);
-        place
-            .ok()
-            .and_then(|place| self.keys.get(place))
-            .map(|item| item.1.eventual.clone())
-            .unwrap_or_default()
+        lookup(&self.keys, key).map(|key| key.eventual.clone()).unwrap_or_default()
     }
 }
 

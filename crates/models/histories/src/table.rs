@@ -10,10 +10,23 @@ pub fn hash(bytes: &[u8]) -> u32 {
 
 #[derive(Clone, Debug, Default)]
 pub struct Table {
-    /// Each slot is (hash, index in the caller's list + 1), with 0 as the index of an empty slot.
-    /// The length is 0 or a power of two.
-    slots: Vec<(u32, u32)>,
+    /// The length is 0 or a power of two, and at most half of the slots are used.
+    slots: Vec<Slot>,
     used: usize,
+}
+
+#[derive(Clone, Copy, Debug, Default)]
+struct Slot {
+    hash: u32,
+    /// The index in the caller's list + 1, or 0 if the slot is empty. An `Option` would make the
+    /// table half as large again.
+    entry: u32,
+}
+
+impl Slot {
+    fn index(self) -> Option<u32> {
+        self.entry.checked_sub(1)
+    }
 }
 
 impl Table {
@@ -22,11 +35,12 @@ impl Table {
         let mask = self.slots.len().wrapping_sub(1);
         let mut at = hash as usize & mask;
         loop {
-            match self.slots.get(at) {
-                Some(&(_, 0)) | None => return None,
-                Some(&(h, place)) if h == hash && same(place - 1) => return Some(place - 1),
-                Some(_) => at = (at + 1) & mask,
+            let slot = self.slots.get(at)?;
+            let index = slot.index()?;
+            if slot.hash == hash && same(index) {
+                return Some(index);
             }
+            at = (at + 1) & mask;
         }
     }
 
@@ -34,21 +48,21 @@ impl Table {
     pub fn add(&mut self, hash: u32, place: u32) {
         if self.slots.len() < (self.used + 1) * 2 {
             let old = std::mem::take(&mut self.slots);
-            self.slots = vec![(0, 0); (old.len() * 2).max(16)];
+            self.slots = vec![Slot::default(); (old.len() * 2).max(16)];
             for slot in old {
-                if slot.1 != 0 {
+                if slot.index().is_some() {
                     self.put(slot);
                 }
             }
         }
         self.used += 1;
-        self.put((hash, place + 1));
+        self.put(Slot { hash, entry: place + 1 });
     }
 
-    fn put(&mut self, slot: (u32, u32)) {
+    fn put(&mut self, slot: Slot) {
         let mask = self.slots.len() - 1;
-        let mut at = slot.0 as usize & mask;
-        while self.slots[at].1 != 0 {
+        let mut at = slot.hash as usize & mask;
+        while self.slots[at].index().is_some() {
             at = (at + 1) & mask;
         }
         self.slots[at] = slot;
@@ -62,7 +76,9 @@ mod tests {
 
     proptest! {
         #[test]
-        fn finds_what_was_added_and_nothing_else(given in proptest::collection::vec(0u16..400, 0..300)) {
+        fn finds_what_was_added_and_nothing_else(
+            given in proptest::collection::vec(0u16..400, 0..300),
+        ) {
             let mut table = Table::default();
             let mut kept: Vec<u16> = Vec::new();
             // This hash function has only 13 different results, so that many entries collide.

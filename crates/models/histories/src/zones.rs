@@ -161,25 +161,27 @@ impl Watch {
             return;
         }
         self.start();
-        let place = match value.map(|write| (write, self.place(write))) {
-            None => 0,
-            Some((_, None)) => {
+
+        // Find the zone of the value. That of the initial state is the first.
+        let mut place = 0;
+        if let Some(write) = value {
+            let Some(index) = self.place(write) else {
                 self.clash = Some(LinearizabilityViolation { at, read, value, proof: None });
                 return;
+            };
+            let Some(known) = self.writes.get(index) else { return };
+            if known.zone == NONE {
+                let (begin, began) =
+                    if begun > known.begun { (begun + 1, read) } else { (known.begun + 1, write) };
+                // This read is the first operation on its value to end. No operation has begun
+                // since, so there can be no ordering conflict yet.
+                self.open(index, Zone { write, end: at + 1, ended: read, begin, began });
+                return;
             }
-            Some((write, Some(place))) => match self.writes.get(place) {
-                Some(known) if known.zone == NONE => {
-                    let own = begun > known.begun;
-                    let (begin, began) =
-                        if own { (begun + 1, read) } else { (known.begun + 1, write) };
-                    // This read is the first operation on its value to end. No operation has begun
-                    // since, so there can be no ordering conflict yet.
-                    self.open(place, Zone { write, end: at + 1, ended: read, begin, began });
-                    return;
-                }
-                known => known.map_or(0, |known| known.zone as usize),
-            },
-        };
+            place = known.zone as usize;
+        }
+
+        // Only a read that extends the zone can make it conflict with another.
         let begin = begun + 1;
         let Some(zone) = self.zones.get(place).filter(|zone| zone.begin < begin) else { return };
         let end = zone.end;
@@ -199,6 +201,7 @@ impl Watch {
         }
     }
 
+    /// The first violation, if there was one.
     pub fn clash(&self) -> Option<&LinearizabilityViolation> {
         self.clash.as_ref()
     }
@@ -210,11 +213,13 @@ impl Watch {
         }
     }
 
+    /// The index of a write in `writes`.
     fn place(&self, write: u32) -> Option<usize> {
         let place = self.writes.partition_point(|known| known.id < write);
         self.writes.get(place).filter(|known| known.id == write).map(|_| place)
     }
 
+    /// Adds the zone of the write with the index `place`.
     fn open(&mut self, place: usize, zone: Zone) {
         if let Some(write) = self.writes.change(place) {
             write.zone = self.zones.len() as u32;
@@ -240,10 +245,10 @@ impl Watch {
         for page in (0..past.div_ceil(PAGE)).rev() {
             if self.tops.get(page).is_some_and(|top| *top > end) {
                 let places = page * PAGE..past.min((page + 1) * PAGE);
-                let is = |place: &usize| {
+                let begins_later = |place: &usize| {
                     *place != own && self.zones.get(*place).is_some_and(|zone| zone.begin > end)
                 };
-                if let Some(found) = places.rev().find(is) {
+                if let Some(found) = places.rev().find(begins_later) {
                     return self.zones.get(found);
                 }
             }

@@ -59,21 +59,26 @@ pub enum Function {
 }
 
 /// The first 24 letters and digits of a word, in lower case.
-struct Plain([u8; 24], usize);
+/// Every field of every record is looked up, so this avoids an allocation.
+struct Plain {
+    bytes: [u8; 24],
+    length: usize,
+}
 
 impl Plain {
     fn of(text: &str) -> Plain {
-        let mut plain = Plain([0; 24], 0);
-        for (place, byte) in plain.0.iter_mut().zip(text.bytes().filter(u8::is_ascii_alphanumeric))
+        let mut plain = Plain { bytes: [0; 24], length: 0 };
+        for (slot, byte) in
+            plain.bytes.iter_mut().zip(text.bytes().filter(u8::is_ascii_alphanumeric))
         {
-            *place = byte.to_ascii_lowercase();
-            plain.1 += 1;
+            *slot = byte.to_ascii_lowercase();
+            plain.length += 1;
         }
         plain
     }
 
     fn text(&self) -> &[u8] {
-        self.0.get(..self.1).unwrap_or_default()
+        self.bytes.get(..self.length).unwrap_or_default()
     }
 }
 
@@ -179,30 +184,30 @@ pub struct Fields<'a>(Vec<(Name, &'a Form)>);
 impl<'a> Fields<'a> {
     pub fn of(form: &'a Form) -> Fields<'a> {
         let Form::Map(pairs) = form else { return Fields(Vec::new()) };
-        let named = |pair: &'a (Form, Form)| (pair.0.word().map_or(Name::Other, name), &pair.1);
-        let mut all: Vec<(Name, &Form)> = pairs.iter().map(named).collect();
+        let named = |(key, value): &'a (Form, Form)| (key.word().map_or(Name::Other, name), value);
+        let mut fields = Fields(pairs.iter().map(named).collect());
         // The fields of `output` come before those of `input`, because `output` has the value that
         // a read returned.
-        for part in [Name::Output, Name::Input, Name::Operation] {
-            let found = all.iter().find(|field| field.0 == part).map(|field| field.1);
-            let Some(Form::Map(inner)) = found else { continue };
-            all.retain(|field| field.0 != part);
-            all.extend(inner.iter().map(named));
+        for outer in [Name::Output, Name::Input, Name::Operation] {
+            let Some(Form::Map(inner)) = fields.get(&[outer]) else { continue };
+            fields.0.retain(|(name, _)| *name != outer);
+            fields.0.extend(inner.iter().map(named));
         }
-        Fields(all)
+        fields
     }
 
     /// Tries `names` in order, and returns the value of the first field that the record has.
     pub fn get(&self, names: &[Name]) -> Option<&'a Form> {
-        names
-            .iter()
-            .find_map(|name| self.0.iter().find(|field| field.0 == *name))
-            .map(|field| field.1)
+        names.iter().find_map(|wanted| self.values(*wanted).next())
     }
 
+    fn values(&self, wanted: Name) -> impl Iterator<Item = &'a Form> {
+        self.0.iter().filter(move |(name, _)| *name == wanted).map(|(_, value)| *value)
+    }
+
+    /// The values of these fields that are words.
     fn words(&self, names: &'static [Name]) -> impl Iterator<Item = &'a str> {
-        let of = |name: &'static Name| self.0.iter().filter(move |field| field.0 == *name);
-        names.iter().flat_map(of).filter_map(|field| field.1.word())
+        names.iter().flat_map(|name| self.values(*name)).filter_map(Form::word)
     }
 
     pub fn phase(&self) -> Option<Phase> {

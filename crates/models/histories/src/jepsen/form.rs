@@ -35,11 +35,15 @@ impl Form {
             Form::Keyword(word) => format!(":{word}"),
             Form::Symbol(word) => word.clone(),
             Form::List(items) => {
-                format!("[{}]", items.iter().map(Form::name).collect::<Vec<_>>().join(" "))
+                let items: Vec<String> = items.iter().map(Form::name).collect();
+                format!("[{}]", items.join(" "))
             }
             Form::Map(pairs) => {
-                let one = |pair: &(Form, Form)| format!("{} {}", pair.0.name(), pair.1.name());
-                format!("{{{}}}", pairs.iter().map(one).collect::<Vec<_>>().join(", "))
+                let pairs: Vec<String> = pairs
+                    .iter()
+                    .map(|(key, value)| format!("{} {}", key.name(), value.name()))
+                    .collect();
+                format!("{{{}}}", pairs.join(", "))
             }
         }
     }
@@ -77,8 +81,7 @@ impl Parser<'_> {
                         self.at += 1;
                     }
                 }
-                b',' => self.at += 1,
-                _ if byte.is_ascii_whitespace() => self.at += 1,
+                b',' | b' ' | b'\t' | b'\n' | b'\r' | b'\x0c' => self.at += 1,
                 _ => return,
             }
         }
@@ -104,6 +107,7 @@ impl Parser<'_> {
                 self.form(depth + 1)
             }
             Some(b'\\') => {
+                // A character literal, such as `\a` or `\newline`.
                 self.at += 1;
                 let rest = self.text.get(self.at..).unwrap_or_default();
                 let first = rest.chars().next().map_or(0, char::len_utf8);
@@ -187,11 +191,12 @@ impl Parser<'_> {
 
     /// Skips JSON's colon after a key, but not the colon that begins a keyword, as in `{"a" :b}`.
     fn skip_colon(&mut self) {
-        let key = self.at;
+        let key_end = self.at;
         self.skip();
         let next = self.text.as_bytes().get(self.at + 1).copied().unwrap_or(b' ');
-        let keyword = self.at > key && (next.is_ascii_alphabetic() && !self.is_literal_next());
-        if self.peek() == Some(b':') && !keyword {
+        let follows_space = self.at > key_end;
+        let begins_keyword = follows_space && next.is_ascii_alphabetic() && !self.is_literal_next();
+        if self.peek() == Some(b':') && !begins_keyword {
             self.at += 1;
         }
     }
@@ -205,14 +210,15 @@ impl Parser<'_> {
     /// Skips `#_` and the value after it, because `#_` removes the next value in Clojure. Returns
     /// whether there was a `#_`.
     fn skip_discarded(&mut self, depth: u32) -> Result<bool, &'static str> {
-        let is = self.text.as_bytes().get(self.at + 1) == Some(&b'_');
-        if is {
-            self.at += 2;
-            self.form(depth + 1)?;
+        if self.text.as_bytes().get(self.at + 1) != Some(&b'_') {
+            return Ok(false);
         }
-        Ok(is)
+        self.at += 2;
+        self.form(depth + 1)?;
+        Ok(true)
     }
 
+    /// Parses what begins with `#`: a set, a regular expression, a discarded or a tagged value.
     fn tagged(&mut self, depth: u32) -> Result<Form, &'static str> {
         self.at += 1;
         match self.peek() {
@@ -239,13 +245,13 @@ impl Parser<'_> {
                     self.at += place + 1;
                     return Ok(Form::Text(out));
                 }
-                '\\' => match chars.next().map(|pair| pair.1) {
+                '\\' => match chars.next().map(|(_, c)| c) {
                     Some('n') => out.push('\n'),
                     Some('t') => out.push('\t'),
                     Some('r') => out.push('\r'),
                     Some('b' | 'f') => out.push(' '),
                     Some('u') => {
-                        let code: String = chars.by_ref().take(4).map(|pair| pair.1).collect();
+                        let code: String = chars.by_ref().take(4).map(|(_, c)| c).collect();
                         let code =
                             u32::from_str_radix(&code, 16).map_err(|_| "four digits after \\u")?;
                         out.push(char::from_u32(code).unwrap_or('\u{fffd}'));
@@ -266,7 +272,7 @@ mod tests {
     use proptest::prelude::*;
 
     #[test]
-    fn both_languages() {
+    fn edn_and_json_are_parsed() {
         let name = |text: &str| parse(text).map(|form| form.name());
         for (text, expected) in [
             ("3", "3"),

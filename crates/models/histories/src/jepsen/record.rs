@@ -1,12 +1,18 @@
 //! Builds a history from records: events (`process`, `type`, `f`, `value`), or whole operations
 //! (`client`, `op`, `value`, `start`, `end`).
+//!
+//! An invocation event opens an operation of its client, and that client's next completion event
+//! closes it. The order and unit of times are known only after the last record. Until then, an
+//! operation's `invoked` and `completed` are indexes into `moments` or `spans`, which `finish`
+//! replaces with times.
+
+mod finish;
 
 use super::fields::{Fields, Function, Name, Phase, phase as to_phase};
 use super::form::{Form, parse};
 use super::time::{self, Time};
 use super::{MOST_OPS, Read};
-use crate::history::{Before, Kind, NIL, Op, Outcome};
-use sim::order;
+use crate::history::{Kind, NIL, Op, Outcome};
 
 /// Sentinel for a timestamp before all events.
 const EARLIEST: u64 = u64::MAX;
@@ -51,8 +57,9 @@ pub struct Recorder {
     /// Set if the history has a non-register operation: a description such as "uses a queue", and
     /// the function's name.
     foreign: Option<(&'static str, String)>,
-    /// How many records have an unknown function, and the name of the first one.
-    unknown: (u64, String),
+    /// How many records have an unknown function.
+    unknown_count: u64,
+    first_unknown_function: String,
     /// Whether a read returned a list.
     lists: bool,
     /// Whether a read returned a number.
@@ -75,6 +82,61 @@ fn value_name(form: &Form) -> String {
     }
 }
 
+/// The value that a record of a read reports.
+fn value_read<'a>(fields: &Fields<'a>) -> Option<&'a Form> {
+    if let Some(value) = fields.get(&[Name::Value]) {
+        return Some(value);
+    }
+    // If the record has no end-time field, its `return` field is a timestamp, not the value read.
+    let names: &[Name] = if fields.get(&[Name::End]).is_some() {
+        &[Name::Output, Name::Result, Name::Return]
+    } else {
+        &[Name::Output, Name::Result]
+    };
+    let is_status = |form: &Form| form.word().and_then(to_phase).is_some();
+    names.iter().filter_map(|name| fields.get(&[*name])).find(|form| !is_status(form))
+}
+
+/// When a whole operation ended; `None` if the record does not say.
+fn end_time(fields: &Fields) -> Result<Option<Time>, &'static str> {
+    let mut candidates =
+        [Name::End, Name::Return, Name::Ok].iter().filter_map(|name| fields.get(&[*name]));
+    let given = candidates.find(|form| time::of(form).is_some() || matches!(form, Form::Nil));
+    match given.or_else(|| fields.get(&[Name::End])) {
+        None | Some(Form::Nil) => Ok(None),
+        Some(end) => time::of(end).map(Some).ok_or("a number was expected as the end"),
+    }
+}
+
+/// The outcome that a whole operation reports: by a word, by a boolean, or by an error.
+fn reported_outcome(fields: &Fields) -> Outcome {
+    const STATUS: [Name; 4] = [Name::Status, Name::Ok, Name::Type, Name::Result];
+    let phase = STATUS.iter().filter_map(|name| fields.get(&[*name])?.word()).find_map(to_phase);
+    let has_error =
+        !matches!(fields.get(&[Name::Error]), None | Some(Form::Nil | Form::Bool(false)));
+    match (phase, fields.get(&STATUS)) {
+        (Some(Phase::Ok), _) | (None, Some(Form::Bool(true))) => Outcome::Ok,
+        (Some(Phase::Fail), _) | (None, Some(Form::Bool(false))) => Outcome::Fail,
+        (Some(_), _) => Outcome::Info,
+        (None, _) => {
+            if has_error {
+                Outcome::Info
+            } else {
+                Outcome::Ok
+            }
+        }
+    }
+}
+
+impl Client {
+    /// Closes the open operation with this id, or else the latest one. Returns its number.
+    fn close(&mut self, id: &Option<String>) -> Option<u32> {
+        let same_id = self.open.iter().rposition(|open| id.is_some() && open.id == *id);
+        let position = same_id.or(self.open.len().checked_sub(1))?;
+        Some(self.open.remove(position).op)
+    }
+}
+
 impl Recorder {
     /// Whether each record is a whole operation, and not a single event.
     pub fn has_operations(&self) -> bool {
@@ -88,10 +150,14 @@ impl Recorder {
             self.analysis = true;
             return Ok(());
         }
-        let begin = fields.get(&[Name::Start]).and_then(time::of);
-        let is_cas = || fields.function() == Some(Function::Cas);
-        let begin =
-            begin.or_else(|| fields.get(&[Name::From]).filter(|_| !is_cas()).and_then(time::of));
+        let mut begin = fields.get(&[Name::Start]).and_then(time::of);
+        // `from` is the start time, except in a compare-and-set.
+        if begin.is_none()
+            && let Some(from) = fields.get(&[Name::From])
+            && fields.function() != Some(Function::Cas)
+        {
+            begin = time::of(from);
+        }
         match (begin, fields.phase()) {
             (Some(begin), _) => self.operation(&fields, begin),
             (None, Some(phase)) => self.event(&fields, phase),
@@ -119,42 +185,38 @@ impl Recorder {
         Ok(Some(client))
     }
 
-    /// The key and the kind of an operation, from its function and its value. `known` is the
-    /// function to assume if the record names none.
-    fn kind(&mut self, fields: &Fields, known: Option<Function>) -> Result<(u32, Kind), String> {
-        let known = known.filter(|_| fields.function_word().is_none());
-        let function = match fields.function().or(known) {
+    /// The record's function. `assumed` applies if the record names none.
+    fn function(&mut self, fields: &Fields, assumed: Option<Function>) -> Result<Function, String> {
+        let word = fields.function_word();
+        let assumed = if word.is_none() { assumed } else { None };
+        match fields.function().or(assumed) {
             Some(Function::Foreign(does)) => {
-                let word = fields.function_word().unwrap_or_default().to_string();
-                self.foreign.get_or_insert((does, word));
-                return Err(String::new());
+                // `finish` explains this once for the whole history.
+                self.foreign.get_or_insert((does, word.unwrap_or_default().to_string()));
+                Err(String::new())
             }
-            Some(function) => function,
+            Some(function) => Ok(function),
             None => {
-                self.unknown.0 += 1;
-                if self.unknown.0 == 1 {
-                    self.unknown.1 = fields.function_word().unwrap_or_default().to_string();
+                self.unknown_count += 1;
+                if self.unknown_count == 1 {
+                    self.first_unknown_function = word.unwrap_or_default().to_string();
                 }
-                return Err("read, write or cas was expected as the function".into());
+                Err("read, write or cas was expected as the function".into())
             }
-        };
-        let nil = Form::Nil;
+        }
+    }
+
+    /// The key and the kind of an operation, from its function and its value.
+    fn kind(&mut self, fields: &Fields, assumed: Option<Function>) -> Result<(u32, Kind), String> {
+        let function = self.function(fields, assumed)?;
         let is_read = function == Function::Read;
-        let not_ok = |form: &&Form| form.word().and_then(to_phase).is_none();
-        let given =
-            match is_read {
-                true => fields.get(&[Name::Value]).or_else(|| {
-                    // If the record has no end-time field, its `return` field is a timestamp, not
-                    // the value read.
-                    let has_end = fields.get(&[Name::End]).is_some();
-                    let other = [Name::Output, Name::Result, Name::Return]
-                        .iter()
-                        .take(if has_end { 3 } else { 2 });
-                    other.filter_map(|name| fields.get(&[*name])).find(not_ok)
-                }),
-                false => fields.get(&[Name::Value, Name::Argument, Name::To, Name::Input]),
-            };
-        let mut value = given.unwrap_or(&nil);
+        let given = if is_read {
+            value_read(fields)
+        } else {
+            fields.get(&[Name::Value, Name::Argument, Name::To, Name::Input])
+        };
+
+        let mut value = given.unwrap_or(&Form::Nil);
         let mut key = fields.get(&[Name::Key]).map(Form::name);
         // In Jepsen's tests with independent keys, the value is a pair of the key and the value
         // proper.
@@ -166,34 +228,36 @@ impl Recorder {
             value = second;
         }
         let key = self.read.history.keys.number(key.as_deref().unwrap_or("x"));
-        let values = &mut self.read.history.values;
+
+        let mut intern = |form: &Form| self.read.history.values.number(&value_name(form));
         let kind = match function {
-            Function::Read => Kind::Read(given.map(|_| values.number(&value_name(value)))),
+            Function::Read if given.is_none() => Kind::Read(None),
+            Function::Read => Kind::Read(Some(intern(value))),
             Function::Write if given.is_none() => {
                 return Err("a value was expected for the write".into());
             }
-            Function::Write => Kind::Write(values.number(&value_name(value))),
+            Function::Write => Kind::Write(intern(value)),
             Function::Delete => Kind::Write(NIL),
-            _ => match (value, fields.get(&[Name::From]), fields.get(&[Name::To])) {
-                (_, Some(from), Some(to)) => {
-                    Kind::Cas(values.number(&value_name(from)), values.number(&value_name(to)))
+            _ => {
+                if let (Some(from), Some(to)) = (fields.get(&[Name::From]), fields.get(&[Name::To]))
+                {
+                    Kind::Cas(intern(from), intern(to))
+                } else if let Form::List(pair) = value
+                    && let [from, to] = pair.as_slice()
+                {
+                    Kind::Cas(intern(from), intern(to))
+                } else {
+                    return Err("[old new] was expected as the value of a cas".into());
                 }
-                (Form::List(pair), ..) if pair.len() == 2 => {
-                    let mut of = |at: usize| {
-                        pair.get(at).map_or(NIL, |form| values.number(&value_name(form)))
-                    };
-                    Kind::Cas(of(0), of(1))
-                }
-                _ => return Err("[old new] was expected as the value of a cas".into()),
-            },
+            }
         };
-        if let (true, Form::List(_)) = (is_read, value) {
-            self.lists = true;
-        }
+
+        self.lists |= is_read && matches!(value, Form::List(_));
         self.numbers |= is_read && matches!(value, Form::Number(_));
         Ok((key, kind))
     }
 
+    /// Adds a record that is an invocation or a completion.
     fn event(&mut self, fields: &Fields, phase: Phase) -> Result<(), String> {
         self.count_index(fields);
         let Some(client) = self.client(fields)? else {
@@ -211,10 +275,8 @@ impl Recorder {
             Phase::Fail => Outcome::Fail,
             Phase::Info => Outcome::Info,
         };
-        let op = self.clients.get_mut(client as usize).and_then(|client| {
-            let same = client.open.iter().rposition(|open| id.is_some() && open.id == id);
-            Some(client.open.remove(same.or(client.open.len().checked_sub(1))?).op)
-        });
+
+        let op = self.clients.get_mut(client as usize).and_then(|client| client.close(&id));
         let op = match op.and_then(|op| self.read.history.ops.get(op as usize)).copied() {
             // A successful read takes its value from the completion record. Other operations take
             // only their outcome from it.
@@ -244,6 +306,7 @@ impl Recorder {
                 self.push(client, key, kind, last.unwrap_or(EARLIEST))
             }
         };
+
         self.latest_op = Some(op);
         if let Some(op) = self.read.history.ops.get_mut(op as usize) {
             op.completed = (outcome != Outcome::Info).then_some(now);
@@ -267,15 +330,14 @@ impl Recorder {
         let Some(state) = self.clients.get_mut(client as usize) else { return Ok(()) };
         let overlaps = state.open.iter().any(|open| open.id.is_none() || open.id == id);
         state.open.push(Open { op, id });
-        match overlaps {
-            // The client has begun another operation before its earlier one has ended. The earlier
-            // one stays open, because it may still take effect.
-            true => {
-                let name = self.read.history.client(client);
-                Err(format!("process {name} begins an operation before its previous one has ended"))
-            }
-            false => Ok(()),
+        if overlaps {
+            // The earlier operation stays open, because it may still take effect.
+            let name = self.read.history.client(client);
+            return Err(format!(
+                "process {name} begins an operation before its previous one has ended"
+            ));
         }
+        Ok(())
     }
 
     fn count_index(&mut self, fields: &Fields) {
@@ -285,6 +347,8 @@ impl Recorder {
         }
     }
 
+    /// Adds an operation that has not completed. Returns its id, or an invalid one if the history
+    /// is full.
     fn push(&mut self, client: u32, key: u32, kind: Kind, invoked: u64) -> u32 {
         let id = self.read.history.ops.len() as u32;
         if id as usize >= MOST_OPS {
@@ -315,36 +379,19 @@ impl Recorder {
             return Err(MIXED.into());
         }
         let (key, mut kind) = self.kind(fields, None)?;
-        let times =
-            [Name::End, Name::Return, Name::Ok].iter().filter_map(|name| fields.get(&[*name]));
-        let given =
-            times.clone().find(|form| time::of(form).is_some() || matches!(form, Form::Nil));
-        let end = match given.or_else(|| fields.get(&[Name::End])) {
-            None | Some(Form::Nil) => None,
-            Some(end) => Some(time::of(end).ok_or("a number was expected as the end")?),
-        };
+        let end = end_time(fields)?;
         if end.is_some_and(|end| end.number() < begin.number()) {
             return Err("the operation ends before it starts".into());
         }
-        let said = fields.get(&[Name::Status, Name::Ok, Name::Type, Name::Result]);
-        let error = fields
-            .get(&[Name::Error])
-            .is_some_and(|error| *error != Form::Nil && *error != Form::Bool(false));
-        let phase = [Name::Status, Name::Ok, Name::Type, Name::Result].iter();
-        let phase = phase.filter_map(|name| fields.get(&[*name])?.word()).find_map(to_phase);
-        let outcome = match (phase, said) {
-            (Some(Phase::Ok), _) | (None, Some(Form::Bool(true))) => Outcome::Ok,
-            (Some(Phase::Fail), _) | (None, Some(Form::Bool(false))) => Outcome::Fail,
-            (Some(_), _) => Outcome::Info,
-            _ if error => Outcome::Info,
-            _ => Outcome::Ok,
-        };
+
+        let outcome = reported_outcome(fields);
         // If a record has no end time, the operation may not have been answered, so its outcome is
         // unknown.
         let outcome = if end.is_none() && outcome == Outcome::Ok { Outcome::Info } else { outcome };
         if outcome != Outcome::Ok && matches!(kind, Kind::Read(_)) {
             kind = Kind::Read(None);
         }
+
         // The unit of the times is known only after the last record. Until then, the operation has
         // indexes into `spans` instead of times.
         let place = self.spans.len() as u64;
@@ -355,115 +402,5 @@ impl Recorder {
             op.outcome = outcome;
         }
         Ok(())
-    }
-
-    /// Completes the history after the last record, and returns it.
-    pub fn finish(mut self) -> Read {
-        self.read.instead = self.unsupported_history_reason();
-        let unread = |op: &&Op| op.outcome == Outcome::Ok && op.kind == Kind::Read(None);
-        self.read.unread = self.read.history.ops.iter().filter(unread).count() as u64;
-        self.read.history.before = Before::Unknown;
-        if self.spans.is_empty() {
-            self.order_events();
-        } else {
-            self.order_operations();
-        }
-        self.read
-    }
-
-    /// If the records are not a register history, describes what they appear to be.
-    fn unsupported_history_reason(&self) -> Option<String> {
-        let limit =
-            "but only reads, writes and compare-and-set (cas) of single values can be checked";
-        if let Some((does, word)) = &self.foreign {
-            let does = match (self.lists, self.numbers) {
-                _ if !does.starts_with("adds") => does,
-                (true, _) => "adds to a set",
-                (_, true) => "adds to a counter",
-                _ => does,
-            };
-            return Some(format!("This history {does} (“{}”), {limit}.", link::shorten(word)));
-        }
-        let ops = self.read.history.ops.len() as u64;
-        if self.unknown.0 * 3 > ops && !self.unknown.1.is_empty() {
-            return Some(format!(
-                "This history has the operation “{}”, {limit}.",
-                link::shorten(&self.unknown.1)
-            ));
-        }
-        let result = "This is the result of an analysis. The history itself is needed, such as \
-                      Jepsen’s history.edn.";
-        let nothing = "There is no operation in this text. Maps of EDN or JSON are needed, or \
-                       lines such as “0 :invoke :write 3”.";
-        match (ops, self.analysis) {
-            (0, true) => Some(result.into()),
-            (0, false) if self.read.ignored > 0 && self.read.bad.is_empty() => Some(nothing.into()),
-            _ => None,
-        }
-    }
-
-    /// Converts the operations' start and end times to microseconds since the earliest timestamp.
-    fn order_operations(&mut self) {
-        let all = || self.spans.iter().flat_map(|(begin, end)| [Some(*begin), *end]).flatten();
-        let real = all().any(|time| matches!(time, Time::Real(_)));
-        let first = all().map(|time| time.micros(real)).min().unwrap_or(0);
-        let moment =
-            |time: Time| (time.micros(real) - first).clamp(0, i128::from(u64::MAX >> 3)) as u64;
-        for (op, (begin, end)) in self.read.history.ops.iter_mut().zip(&self.spans) {
-            op.invoked = moment(*begin);
-            op.completed = end.map(moment);
-        }
-        self.read.timed = true;
-    }
-
-    /// Orders events chronologically: by index if all have one, else by timestamp if the file is
-    /// out of time order (grouped by client, for example), else by position in the file.
-    fn order_events(&mut self) {
-        if let Some((least, most, count)) = self.indexes {
-            self.read.first_index = (least > 1).then_some(least);
-            self.read.missing = most.abs_diff(least).saturating_add(1).saturating_sub(count);
-        }
-        if self.read.first_index.is_some() || self.read.headless > 0 {
-            self.read.history.before = Before::Midway;
-        }
-        let rises = |list: &[f64]| list.windows(2).all(|pair| pair[0] <= pair[1]);
-        let ranks = |list: &[f64]| {
-            let first = list.iter().copied().fold(f64::INFINITY, f64::min);
-            list.iter().map(|v| order::sort_key(*v) - order::sort_key(first)).collect::<Vec<u64>>()
-        };
-        let indexes: Option<Vec<f64>> = self.moments.iter().map(|moment| moment.index).collect();
-        let times: Option<Vec<f64>> = self.moments.iter().map(|moment| moment.time).collect();
-        match (indexes, times) {
-            (Some(indexes), _) if !rises(&indexes) => self.move_events(&ranks(&indexes)),
-            // If events have the same time, their order is not known, so they count as concurrent.
-            (None, Some(times)) if !rises(&times) => self.move_events(&ranks(&times)),
-            (_, Some(times)) if rises(&times) => {
-                // The order of the events is known, so equal timestamps are adjusted to be strictly
-                // increasing.
-                let first = times.first().copied().unwrap_or(0.0);
-                let mut next = 0;
-                let micros = times.iter().map(|time| {
-                    let at = (libm::floor((time - first) / 1e3).clamp(0.0, 1e15) as u64).max(next);
-                    next = at + 1;
-                    at
-                });
-                self.move_events(&micros.collect::<Vec<u64>>());
-                self.read.timed = true;
-            }
-            _ => {}
-        }
-        for op in self.read.history.ops.iter_mut().filter(|op| op.invoked == EARLIEST) {
-            op.invoked = 0;
-        }
-    }
-
-    /// Replaces the event indexes stored in each operation's `invoked` and `completed` with
-    /// timestamps from `moments`.
-    fn move_events(&mut self, moments: &[u64]) {
-        let moment = |place: u64| moments.get(place as usize).copied().unwrap_or(place);
-        for op in &mut self.read.history.ops {
-            op.invoked = moment(op.invoked);
-            op.completed = op.completed.map(moment);
-        }
     }
 }

@@ -27,6 +27,7 @@ fn keyword(text: &str) -> Form {
     Form::Keyword(text.trim_start_matches(':').to_string())
 }
 
+/// The map that Jepsen would have written for this event.
 fn record(process: &str, kind: &str, function: &str, value: &str) -> Form {
     let value = if value.trim().is_empty() { Form::Nil } else { parse(value).unwrap_or(Form::Nil) };
     let process = parse(process.trim_end_matches([':', ','])).unwrap_or(Form::Nil);
@@ -37,6 +38,7 @@ fn record(process: &str, kind: &str, function: &str, value: &str) -> Form {
 
 /// Reads an event such as `0 :invoke :write 3` or `0 invoke write 3`, with any words before it.
 fn event(text: &str) -> Option<Form> {
+    // Look for the phase, such as `:invoke`. The word before it is the process.
     let mut before = "";
     let mut rest = text.trim_start();
     while !rest.is_empty() {
@@ -59,14 +61,18 @@ fn event(text: &str) -> Option<Form> {
 /// The cells of a row. A separator inside quotes or square brackets does not end a cell.
 fn cells(text: &str, separator: char) -> Vec<&str> {
     let text = if separator == '|' { text.trim().trim_matches('|') } else { text };
-    let mut inside = false;
+    let mut is_quoted = false;
     let mut depth = 0i32;
-    let cut = |c: char| {
-        inside ^= c == '"';
-        depth += i32::from(c == '[') - i32::from(c == ']');
-        c == separator && !inside && depth <= 0
+    let ends_cell = |c: char| {
+        match c {
+            '"' => is_quoted = !is_quoted,
+            '[' => depth += 1,
+            ']' => depth -= 1,
+            _ => {}
+        }
+        c == separator && !is_quoted && depth <= 0
     };
-    text.split(cut).map(str::trim).collect()
+    text.split(ends_cell).map(str::trim).collect()
 }
 
 impl Columns {
@@ -133,24 +139,33 @@ pub fn read(text: &str, columns: &mut Columns) -> Line {
     if let Some(form @ Form::Map(_)) = inner.or_else(|| pairs(text)) {
         return Line::Record(form);
     }
-    let level = |word: &str| {
-        ["INFO", "WARN", "WARNING", "ERROR", "DEBUG"].contains(&word.trim_matches(['[', ']', ':']))
-    };
     if columns.header(text) || text.starts_with("//") {
         return Line::Layout;
     }
-    // Ignores prose around the history, such as the text of an email.
-    let is_prose = text.contains(' ')
-        && !text.contains(|c: char| c.is_ascii_digit() || "{}[]=|<>…".contains(c));
-    if text.split_whitespace().take(5).any(level) || (is_prose && !text.contains("...")) {
-        return Line::Aside;
+
+    if is_log_message(text) || is_prose(text) {
+        Line::Aside
+    } else if marks_omission(text) {
+        Line::Cut
+    } else {
+        Line::Unknown
     }
-    let cut = text
-        .trim_matches(|c: char| c.is_whitespace() || "()[]<>*-".contains(c))
-        .to_ascii_lowercase();
-    let dots = cut.starts_with("...")
-        || cut.starts_with('…')
-        || cut.ends_with("...")
-        || cut.ends_with('…');
-    if dots || cut == "snip" || cut == "snipped" { Line::Cut } else { Line::Unknown }
+}
+
+fn is_log_message(text: &str) -> bool {
+    const LEVELS: [&str; 5] = ["INFO", "WARN", "WARNING", "ERROR", "DEBUG"];
+    text.split_whitespace().take(5).any(|word| LEVELS.contains(&word.trim_matches(['[', ']', ':'])))
+}
+
+/// Such as the text of an email around the history.
+fn is_prose(text: &str) -> bool {
+    let has_data = text.contains(|c: char| c.is_ascii_digit() || "{}[]=|<>…".contains(c));
+    text.contains(' ') && !has_data && !text.contains("...")
+}
+
+/// Such as `[...]` or `<snip>`.
+fn marks_omission(text: &str) -> bool {
+    let text = text.trim_matches(|c: char| c.is_whitespace() || "()[]<>*-".contains(c));
+    let has_dots = ["...", "…"].iter().any(|dots| text.starts_with(dots) || text.ends_with(dots));
+    has_dots || text.eq_ignore_ascii_case("snip") || text.eq_ignore_ascii_case("snipped")
 }

@@ -1,8 +1,11 @@
+//! Tests of reading histories in each supported format, also from damaged and oversized input.
+
 use super::*;
 use crate::history::{Kind, Op};
 use proptest::prelude::*;
 
-/// Formats each operation as `client kind invoked-completed outcome`.
+/// Formats each operation as `client key kind invoked-completed outcome`. The kind is `w3` for a
+/// write of 3, `r3` for a read and `c3:4` for a compare-and-set.
 fn short(read: &Read) -> Vec<String> {
     let history = &read.history;
     let one = |op: &Op| {
@@ -61,8 +64,9 @@ fn a_vector_of_maps() {
 }
 
 #[test]
-fn lines_between_tabs() {
-    let plain = "0\t:invoke\t:write\t3\n1\t:invoke\t:read\tnil\n0\t:ok\t:write\t3\n:nemesis\t:info\t:start\tnil\n\
+fn tab_separated_events_are_read_also_from_a_log() {
+    let plain = "0\t:invoke\t:write\t3\n1\t:invoke\t:read\tnil\n0\t:ok\t:write\t3\n\
+                 :nemesis\t:info\t:start\tnil\n\
                  1\t:ok\t:read\t3\n1\t:invoke\t:cas\t[3 4]\n1\t:info\t:cas\t:timed-out\n";
     let expected = ["0 x w3 0-2 Ok", "1 x r3 1-3 Ok", "1 x c3:4 4-… Info"];
     let found = read(plain);
@@ -81,7 +85,7 @@ fn to_texts(texts: &[&str]) -> Vec<String> {
 }
 
 #[test]
-fn keys_of_their_own() {
+fn a_pair_as_the_value_names_an_independent_key() {
     let text = "{:process 0 :type :invoke :f :write :value [7 1]}
                 {:process 0 :type :ok :f :write :value [7 1]}
                 {:process 1 :type :invoke :f :cas :value [8 [1 2]]}
@@ -124,7 +128,7 @@ fn json_by_operations_and_by_events() {
 }
 
 #[test]
-fn what_is_wrong_is_said_and_the_rest_is_kept() {
+fn a_bad_record_is_reported_and_the_others_are_kept() {
     let cases = [
         (
             "{:process 0 :type :later :f :read}",
@@ -219,7 +223,7 @@ proptest! {
     }
 
     #[test]
-    fn damage_costs_what_it_hits(at in 0usize..900, byte in any::<u8>()) {
+    fn one_damaged_byte_adds_at_most_one_operation(at in 0usize..900, byte in any::<u8>()) {
         let mut bytes = VECTOR.as_bytes().to_vec();
         if let Some(place) = bytes.get_mut(at) {
             *place = byte;

@@ -56,27 +56,33 @@ pub fn date(text: &str) -> Option<Time> {
     let hours: i64 = hour.parse().ok().filter(|hour| (0..24).contains(hour))?;
     let minutes: i64 = minute.parse().ok().filter(|minute| (0..60).contains(minute))?;
     let seconds = decimal::parse(second).filter(|second| (0.0..61.0).contains(second))?;
+
     let ahead = day.and(minutes_ahead(zone)).unwrap_or(0);
     let days = match day {
+        Some(day) => days_since_1970(day)?,
         None => 0,
-        Some(day) => {
-            let mut parts =
-                day.split(['-', '/']).map(|part| part.parse::<u16>().ok().map(i64::from));
-            let year = parts.next()??;
-            let month = parts.next()??;
-            let day = parts.next()??;
-            let fits =
-                (1..10_000).contains(&year) && (1..=12).contains(&month) && (1..=31).contains(&day);
-            // To count the days, years begin in March here, so that a leap day is the last day of
-            // its year.
-            let (year, month) = if month > 2 { (year, month - 3) } else { (year - 1, month + 9) };
-            let days =
-                365 * year + year / 4 - year / 100 + year / 400 + (153 * month + 2) / 5 + day
-                    - 719_469;
-            fits.then_some(days)?
-        }
     };
     Some(Time::Real(((days * 24 + hours) * 60 + minutes - ahead) as f64 * 60.0 + seconds))
+}
+
+/// Parses `2024-05-01` or `2024/05/01`.
+fn days_since_1970(date: &str) -> Option<i64> {
+    /// The days from 1 March of the year 0 to 1 January 1970.
+    const EPOCH: i64 = 719_468;
+    let mut parts = date.split(['-', '/']).map(|part| part.parse::<u16>().ok().map(i64::from));
+    let year = parts.next()??;
+    let month = parts.next()??;
+    let day = parts.next()??;
+    if !(1..10_000).contains(&year) || !(1..=12).contains(&month) || !(1..=31).contains(&day) {
+        return None;
+    }
+
+    // Years begin in March here, so that a leap day is the last day of its year. From March on,
+    // every five months have 153 days.
+    let (year, month) = if month > 2 { (year, month - 3) } else { (year - 1, month + 9) };
+    let leap_days = year / 4 - year / 100 + year / 400;
+    let day_of_year = (153 * month + 2) / 5 + day - 1;
+    Some(365 * year + leap_days + day_of_year - EPOCH)
 }
 
 /// Parses an offset from UTC: `+02:00`, `-0530` or `+02`. Clients in different time zones may write

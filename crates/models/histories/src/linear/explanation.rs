@@ -1,5 +1,9 @@
 //! Explains a linearizability violation: picks the conflicting operations and describes them in a
 //! sentence.
+//!
+//! The search only says which operation is *stuck*: it observed a value that no order allows. The
+//! *sources* of that value are the writes that it may have come from. The first explanation that
+//! fits is used: no source, a stale read, a lost update, or else just that no order exists.
 
 use super::search::Stuck;
 use super::{History, Kind, NIL, Op, Outcome, Violation, counts};
@@ -26,18 +30,26 @@ pub fn violation(history: &History, places: &[u32], stuck: Stuck, any_start: boo
     };
     let Some(op) = at(&stuck.op) else { return violation };
     let (against, words) = Case { history, all: &all, op, any_start }.explain(&violation.could);
-    let beside = |other: &&&Op| other.id != op.id && !other.before(op) && !op.before(other);
     violation.key = op.key;
     violation.stuck = op.id;
     violation.at = op.ends();
-    violation.concurrent = all.iter().filter(beside).map(|op| op.id).collect();
+    violation.concurrent =
+        all.iter().filter(|other| overlaps(op, other)).map(|other| other.id).collect();
     violation.against = against.iter().map(|op| op.id).collect();
     violation.words = words;
     violation
 }
 
+fn overlaps(op: &Op, other: &Op) -> bool {
+    other.id != op.id && !other.before(op) && !op.before(other)
+}
+
+/// The operations that contradict the stuck one, and a sentence that says how.
+type Explanation<'a> = (Vec<&'a Op>, String);
+
 struct Case<'a> {
     history: &'a History,
+    /// The operations on the key.
     all: &'a [&'a Op],
     /// The operation that observed a value that the register cannot have held at that time.
     op: &'a Op,
@@ -58,92 +70,105 @@ impl<'a> Case<'a> {
         self.all.iter().copied().filter(proves).max_by_key(|other| other.ends())
     }
 
-    fn explain(&self, could: &[u32]) -> (Vec<&'a Op>, String) {
-        let history = self.history;
-        let all = self.all;
+    /// `could` has the values that the register could have held.
+    fn explain(&self, could: &[u32]) -> Explanation<'a> {
         let op = self.op;
         let value = op.needs().unwrap_or(NIL);
-        let wanted = history.value(value);
-        let described = history.describe_op(op);
         let writers: Vec<&Op> =
-            all.iter().copied().filter(|other| other.gives() == Some(value)).collect();
+            self.all.iter().copied().filter(|other| other.gives() == Some(value)).collect();
         // An operation cannot be the source of the value that it found, even if it is a
         // compare-and-set to the same value.
-        let sources: Vec<&Op> =
-            writers.iter().copied().filter(|w| w.id != op.id && !op.before(w)).collect();
+        let sources: Vec<&Op> = writers
+            .iter()
+            .copied()
+            .filter(|write| write.id != op.id && !op.before(write))
+            .collect();
         if sources.is_empty() && value != NIL {
             return self.without_source(value, &writers);
         }
-        let last = sources.iter().copied().max_by_key(|w| w.ends());
-        if let Some(proof) = self.proof(value, last.map(Op::ends)) {
-            let how = match proof.kind {
-                Kind::Read(Some(seen)) => format!("had already found {}", history.value(seen)),
-                _ => "had already replaced it".to_string(),
-            };
-            let set = match last {
-                None => String::new(),
-                Some(one) if sources.len() == 1 => format!(", set by {}", history.describe_op(one)),
-                Some(last) => format!(", last set by {}", history.describe_op(last)),
-            };
-            // Omits writes that ended before the last write of the same value began, since they add
-            // nothing to the explanation.
-            let late = sources
-                .iter()
-                .copied()
-                .filter(|w| last.is_none_or(|last| !w.before(last) || w.id == last.id));
-            let named: Vec<&Op> = late.take(MAX_NAMED).chain([proof]).collect();
-            let words = format!(
-                "{described} found the old value {wanted}{set}, although {} {how}.",
-                history.describe_op(proof)
-            );
-            return (named, words);
+        self.stale_read(value, &sources)
+            .or_else(|| self.lost_update(value, &sources))
+            .unwrap_or_else(|| self.no_order(value, &sources, could))
+    }
+
+    fn stale_read(&self, value: u32, sources: &[&'a Op]) -> Option<Explanation<'a>> {
+        let history = self.history;
+        let last = sources.iter().copied().max_by_key(|write| write.ends());
+        let proof = self.proof(value, last.map(Op::ends))?;
+
+        let how = match proof.kind {
+            Kind::Read(Some(seen)) => format!("had already found {}", history.value(seen)),
+            _ => "had already replaced it".to_string(),
+        };
+        let set = match last {
+            None => String::new(),
+            Some(only) if sources.len() == 1 => format!(", set by {}", history.describe_op(only)),
+            Some(last) => format!(", last set by {}", history.describe_op(last)),
+        };
+        let stuck = history.describe_op(self.op);
+        let old = history.value(value);
+        let witness = history.describe_op(proof);
+        let words = format!("{stuck} found the old value {old}{set}, although {witness} {how}.");
+
+        // Omits writes that ended before the last write of the same value began, since they add
+        // nothing to the explanation.
+        let is_recent =
+            |write: &&Op| last.is_none_or(|last| !write.before(last) || write.id == last.id);
+        let recent = sources.iter().copied().filter(is_recent);
+        Some((recent.take(MAX_NAMED).chain([proof]).collect(), words))
+    }
+
+    /// A value must be set once for each compare-and-set that replaces it.
+    fn lost_update(&self, value: u32, sources: &[&'a Op]) -> Option<Explanation<'a>> {
+        let op = self.op;
+        let replaces =
+            |op: &Op| matches!(op.kind, Kind::Cas(from, to) if from == value && to != from);
+        let competes = |other: &&Op| {
+            other.id != op.id
+                && replaces(other)
+                && other.outcome == Outcome::Ok
+                && !op.before(other)
+        };
+        let mut competitors: Vec<&Op> = self.all.iter().copied().filter(competes).collect();
+        let may_be_initial = value == NIL || self.any_start;
+        let times_set = if may_be_initial { sources.len() + 1 } else { sources.len() };
+        if !replaces(op) || competitors.len() < times_set {
+            return None;
         }
-        // A lost update: a value must be set once for each compare-and-set that replaces it.
-        let changes =
-            |other: &&&Op| matches!(other.kind, Kind::Cas(from, to) if from == value && to != from);
-        let rivals = all
-            .iter()
-            .filter(changes)
-            .filter(|other| other.outcome == Outcome::Ok && !op.before(other));
-        let rivals: Vec<&Op> = rivals.copied().filter(|other| other.id != op.id).collect();
-        let times = sources.len() + usize::from(value == NIL || self.any_start);
-        if changes(&&op) && rivals.len() >= times {
-            let all: Vec<String> =
-                rivals.iter().take(MAX_NAMED).map(|rival| history.describe_op(rival)).collect();
-            let times = if times == 1 { "once".to_string() } else { format!("{times} times") };
-            let words = format!(
-                "{described} replaced {wanted}, and so did {}; but it was set only {times}.",
-                all.join(" and ")
-            );
-            return (
-                sources
-                    .into_iter()
-                    .take(MAX_NAMED)
-                    .chain(rivals.into_iter().take(MAX_NAMED))
-                    .collect(),
-                words,
-            );
-        }
-        let left: Vec<String> =
-            could.iter().take(MAX_NAMED).map(|value| history.value(*value)).collect();
+
+        competitors.truncate(MAX_NAMED);
+        let others: Vec<String> =
+            competitors.iter().map(|other| self.history.describe_op(other)).collect();
+        let others = others.join(" and ");
+        let stuck = self.history.describe_op(op);
+        let old = self.history.value(value);
+        let times = if times_set == 1 { "once".to_string() } else { format!("{times_set} times") };
+        let words =
+            format!("{stuck} replaced {old}, and so did {others}; but it was set only {times}.");
+        Some((sources.iter().copied().take(MAX_NAMED).chain(competitors).collect(), words))
+    }
+
+    fn no_order(&self, value: u32, sources: &[&'a Op], could: &[u32]) -> Explanation<'a> {
+        let stuck = self.history.describe_op(self.op);
+        let found = self.history.value(value);
+        let possible: Vec<String> =
+            could.iter().take(MAX_NAMED).map(|value| self.history.value(*value)).collect();
         let words = format!(
-            "{described} found {wanted}, but no order of the operations until then leaves \
-             {wanted} there: the register could have held {}.",
-            left.join(" or ")
+            "{stuck} found {found}, but no order of the operations until then leaves {found} \
+             there: the register could have held {}.",
+            possible.join(" or ")
         );
-        let beside = |other: &&&Op| other.id != op.id && !other.before(op) && !op.before(other);
-        let mut named: Vec<&Op> = sources.into_iter().take(MAX_NAMED).collect();
-        named.extend(
-            all.iter()
-                .filter(beside)
-                .filter(|other| !writers.iter().any(|w| w.id == other.id))
-                .take(MAX_NAMED),
-        );
-        (named, words)
+
+        let concurrent = self
+            .all
+            .iter()
+            .filter(|other| overlaps(self.op, other) && other.gives() != Some(value));
+        let named = sources.iter().take(MAX_NAMED).chain(concurrent.take(MAX_NAMED));
+        (named.copied().collect(), words)
     }
 
     /// Explains why `self.op` cannot have observed `value`: it was written too late, or never.
-    fn without_source(&self, value: u32, writers: &[&'a Op]) -> (Vec<&'a Op>, String) {
+    fn without_source(&self, value: u32, writers: &[&'a Op]) -> Explanation<'a> {
         let history = self.history;
         let wanted = history.value(value);
         let mut named: Vec<&Op> = writers.iter().copied().take(MAX_NAMED).collect();
@@ -153,15 +178,17 @@ impl<'a> Case<'a> {
         };
         // An unknown initial value could equal the observed value. To rule that out, the
         // explanation cites an earlier operation that read or wrote a different value.
-        let proof = self.proof(value, None).filter(|_| self.any_start);
-        let gone = proof.map_or(String::new(), |proof| {
+        let mut gone = String::new();
+        if self.any_start
+            && let Some(proof) = self.proof(value, None)
+        {
             named.push(proof);
             let how = match proof.kind {
                 Kind::Read(Some(seen)) => format!("had already found {}", history.value(seen)),
                 _ => "had already replaced what was there at first".to_string(),
             };
-            format!(", and {} {how}", history.describe_op(proof))
-        });
+            gone = format!(", and {} {how}", history.describe_op(proof));
+        }
         (named, format!("{} found {wanted}, but {why}{gone}.", history.describe_op(self.op)))
     }
 }

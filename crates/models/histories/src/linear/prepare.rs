@@ -28,13 +28,36 @@ pub struct Task {
     pub slot: u32,
 }
 
+/// The invocation or the completion of a task, packed into one word because the search reads
+/// millions of them.
+#[derive(Clone, Copy)]
+pub struct Event(u32);
+
+impl Event {
+    fn invocation(task: u32) -> Event {
+        Event(task * 2)
+    }
+
+    fn completion(task: u32) -> Event {
+        Event(task * 2 + 1)
+    }
+
+    /// The index in `Problem::tasks`.
+    pub fn task(self) -> u32 {
+        self.0 / 2
+    }
+
+    pub fn is_invocation(self) -> bool {
+        self.0.is_multiple_of(2)
+    }
+}
+
 /// The input of a search, which stays the same while the search runs.
 #[derive(Default)]
 pub struct Problem {
     pub tasks: Vec<Task>,
-    /// Invocations and completions in time order: `2 * i` encodes the invocation of `tasks[i]`,
-    /// `2 * i + 1` its completion.
-    pub events: Vec<u32>,
+    /// Invocations and completions in time order.
+    pub events: Vec<Event>,
     /// Maps the search's value ids to the history's value ids.
     pub values: Vec<u32>,
     /// For each value, how many operations need the register to have it.
@@ -47,11 +70,15 @@ pub struct Problem {
     pub contradiction: Option<usize>,
 }
 
+/// Each stage has a method that handles one item, and returns `false` if there is none left.
 #[derive(Clone, Copy, PartialEq)]
 enum Stage {
+    /// Counts how many operations observe each value.
     Values,
     Tasks,
+    /// Puts the events in time order.
     Events,
+    /// Assigns `Task::slot`, and applies the `Rules`.
     Slots,
     Done,
 }
@@ -62,8 +89,7 @@ pub struct Preparation {
     at: usize,
     problem: Problem,
     table: Table,
-    /// Invocations and completions sorted by timestamp, each with its encoding for
-    /// `Problem::events`.
+    /// Invocations and completions sorted by timestamp, each with the word of its `Event`.
     moments: BTreeSet<(u64, u64)>,
     /// The slots of operations that have ended. Operations that begin later use these slots again.
     free: Vec<u32>,
@@ -87,6 +113,7 @@ impl Preparation {
         new
     }
 
+    /// The search's id for a value of the history.
     fn value(&mut self, value: u32) -> u32 {
         let values = &mut self.problem.values;
         let hash = hash(&value.to_le_bytes());
@@ -160,28 +187,33 @@ impl Preparation {
         self.problem.tasks.push(Task { op: *place, needs, gives, begin: 0, end: NONE, slot: 0 });
         // At equal timestamps, invocations sort before completions, so the operations count as
         // concurrent.
-        let most = u64::MAX >> 2;
-        self.moments.insert((op.invoked.min(most) * 2, u64::from(task) * 2));
+        let sort_key = |time: u64| time.min(u64::MAX >> 2) * 2;
+        self.moments.insert((sort_key(op.invoked), Event::invocation(task).0.into()));
         if ends != u64::MAX {
-            self.moments.insert((ends.min(most) * 2 + 1, u64::from(task) * 2 + 1));
+            self.moments.insert((sort_key(ends) + 1, Event::completion(task).0.into()));
         }
         true
     }
 
     fn add_event(&mut self) -> bool {
-        let Some((_, event)) = self.moments.pop_first() else { return false };
-        if let Some(task) = self.problem.tasks.get_mut((event / 2) as usize) {
-            *(if event % 2 == 1 { &mut task.end } else { &mut task.begin }) =
-                self.problem.events.len() as u32;
+        let Some((_, word)) = self.moments.pop_first() else { return false };
+        let event = Event(word as u32);
+        let index = self.problem.events.len() as u32;
+        if let Some(task) = self.problem.tasks.get_mut(event.task() as usize) {
+            if event.is_invocation() {
+                task.begin = index;
+            } else {
+                task.end = index;
+            }
         }
-        self.problem.events.push(event as u32);
+        self.problem.events.push(event);
         true
     }
 
     fn give_slot(&mut self) -> bool {
         let Some(event) = self.problem.events.get(self.at).copied() else { return false };
-        let Some(task) = self.problem.tasks.get_mut((event / 2) as usize) else { return true };
-        if event % 2 == 1 {
+        let Some(task) = self.problem.tasks.get_mut(event.task() as usize) else { return true };
+        if !event.is_invocation() {
             self.free.push(task.slot);
         } else if task.end != NONE {
             task.slot = self.free.pop().unwrap_or_else(|| {
@@ -218,6 +250,15 @@ struct Sources {
     replaced: u32,
 }
 
+/// A completed operation, as evidence that the register held a value.
+#[derive(Clone, Copy, Default)]
+struct Witness {
+    /// The index of its invocation event + 1, or 0 if there is no such operation.
+    since: u32,
+    /// The value that it left in the register.
+    value: u32,
+}
+
 /// Detects two violations without an exhaustive search. A stale read observes a value that is known
 /// to have been overwritten since its last write. A lost update replaces a value more often than it
 /// was written. Events must arrive in time order.
@@ -229,8 +270,8 @@ struct Rules {
     first: Option<u32>,
     sources: Vec<Sources>,
     /// The two most recently invoked operations that have completed and left different values in
-    /// the register, as (invocation event + 1, value).
-    latest: [(u32, u32); 2],
+    /// the register, the later one first.
+    latest: [Witness; 2],
     /// Detects stale reads. For each operation A, take the operations that completed before A began
     /// and left a value other than A expects. The entry is their latest invocation event + 1, or 0
     /// if there are none.
@@ -241,52 +282,74 @@ impl Rules {
     fn grow(&mut self, values: usize, tasks: usize) {
         self.sources = vec![Sources::default(); values];
         self.replaced_since = vec![0; tasks];
-        self.latest = [(0, NONE); 2];
+        self.latest = [Witness { since: 0, value: NONE }; 2];
     }
 
-    fn contradicts(&mut self, event: u32, task: &Task) -> bool {
-        let place = (event / 2) as usize;
-        if event.is_multiple_of(2) {
-            let other =
-                self.latest.iter().find(|shown| shown.1 != task.needs).map_or(0, |shown| shown.0);
-            if let Some(since) = self.replaced_since.get_mut(place) {
-                *since = other;
-            }
-            if let Some(sources) = self.sources.get_mut(task.gives as usize) {
-                sources.count += 1;
-                sources.end = sources.end.max(task.end);
-            }
+    /// Takes in the next event, which belongs to `task`. Returns whether it proves a violation.
+    fn contradicts(&mut self, event: Event, task: &Task) -> bool {
+        let index = event.task() as usize;
+        if event.is_invocation() {
+            self.note_invocation(index, task);
             return false;
         }
-        let found = self.sources.get(task.needs as usize).copied();
-        let mut wrong = false;
-        if let Some(sources) = found {
-            let at_first = task.needs == 0 || self.any_start;
-            let since = self.replaced_since.get(place).copied().unwrap_or(0);
-            wrong = match sources.count {
-                0 if !at_first => true,
-                0 => {
-                    since > 0
-                        || (self.any_start && *self.first.get_or_insert(task.needs) != task.needs)
-                }
-                _ => since > sources.end.saturating_add(1),
-            };
-            if task.gives != NONE
-                && let Some(sources) = self.sources.get_mut(task.needs as usize)
-            {
-                sources.replaced += 1;
-                wrong |= sources.replaced > sources.count + u32::from(at_first);
-            }
+        let is_stale = self.is_stale(index, task);
+        let is_lost_update = self.count_replacement(task);
+        self.note_completion(task);
+        is_stale || is_lost_update
+    }
+
+    fn note_invocation(&mut self, index: usize, task: &Task) {
+        let of_other_value = self.latest.iter().find(|witness| witness.value != task.needs);
+        if let Some(since) = self.replaced_since.get_mut(index) {
+            *since = of_other_value.map_or(0, |witness| witness.since);
         }
-        let shown = (task.begin + 1, if task.gives == NONE { task.needs } else { task.gives });
+        if let Some(sources) = self.sources.get_mut(task.gives as usize) {
+            sources.count += 1;
+            sources.end = sources.end.max(task.end);
+        }
+    }
+
+    /// Value 0 is nil.
+    fn may_be_initial(&self, value: u32) -> bool {
+        value == 0 || self.any_start
+    }
+
+    /// Whether the value that a task observed was never there, or was overwritten before it began.
+    fn is_stale(&mut self, index: usize, task: &Task) -> bool {
+        let Some(sources) = self.sources.get(task.needs as usize) else { return false };
+        let replaced_since = self.replaced_since.get(index).copied().unwrap_or(0);
+        if sources.count > 0 {
+            return replaced_since > sources.end.saturating_add(1);
+        }
+        // Nothing has written the value, so it must be the register's one initial value.
+        if !self.may_be_initial(task.needs) || replaced_since > 0 {
+            return true;
+        }
+        self.any_start && *self.first.get_or_insert(task.needs) != task.needs
+    }
+
+    /// Counts a compare-and-set. Returns whether its value is now replaced more often than set.
+    fn count_replacement(&mut self, task: &Task) -> bool {
+        if task.gives == NONE {
+            return false;
+        }
+        let set_initially = if self.may_be_initial(task.needs) { 1 } else { 0 };
+        let Some(sources) = self.sources.get_mut(task.needs as usize) else { return false };
+        sources.replaced += 1;
+        sources.replaced > sources.count + set_initially
+    }
+
+    fn note_completion(&mut self, task: &Task) {
+        let value = if task.gives == NONE { task.needs } else { task.gives };
+        let witness = Witness { since: task.begin + 1, value };
         let [first, second] = &mut self.latest;
-        if shown.1 == first.1 {
-            *first = (*first).max(shown);
-        } else if shown.0 > first.0 {
-            (*first, *second) = (shown, *first);
-        } else if shown.0 > second.0 {
-            *second = shown;
+        if witness.value == first.value {
+            first.since = first.since.max(witness.since);
+        } else if witness.since > first.since {
+            *second = *first;
+            *first = witness;
+        } else if witness.since > second.since {
+            *second = witness;
         }
-        wrong
     }
 }

@@ -4,6 +4,10 @@
 //! register holds its value. When an operation completes without being linearized, the search
 //! decides which operation comes next. At a dead end it backtracks and caches the configuration, so
 //! as not to explore it again.
+//!
+//! To *place* an operation is to append it to the linearization. A `Task` is an operation with the
+//! value that it `needs` and the one that it `gives`; either may be `NONE`. The search is a state
+//! machine (`Phase`) and not recursive, so that it can pause after any step.
 
 use super::prepare::{NONE, Problem, Task};
 use super::waiting::Waiting;
@@ -75,15 +79,19 @@ pub struct Search {
     /// A bit set, indexed by `Task::slot`, of the in-flight operations that are already linearized.
     placed: Vec<u64>,
     phase: Phase,
+    /// The index of the next event.
     event: usize,
+    /// The register's value.
     state: u32,
     /// The initial register value that the search has chosen; nil by default.
     start: u32,
     /// The undo log for backtracking. Each entry is the index of a linearized task, or `PASSED` for
     /// advancing past an event.
     trail: Vec<u32>,
+    /// How many operations are linearized, excluding those that never complete.
     ending: u32,
     frames: Vec<Frame>,
+    /// The untried choices of all frames.
     choices: Vec<u32>,
     /// The choices that are being listed for the latest decision, each with its rank.
     ranked: Vec<(u64, u32)>,
@@ -178,12 +186,13 @@ impl Search {
     }
 
     fn is_placed(&self, slot: u32) -> bool {
-        self.placed.get(slot as usize / 64).is_some_and(|word| word >> (slot % 64) & 1 == 1)
+        self.placed.get(slot as usize / 64).is_some_and(|word| word & (1 << (slot % 64)) != 0)
     }
 
     fn set_placed(&mut self, slot: u32, on: bool) {
         if let Some(word) = self.placed.get_mut(slot as usize / 64) {
-            *word = *word & !(1 << (slot % 64)) | u64::from(on) << (slot % 64);
+            let bit = 1 << (slot % 64);
+            *word = if on { *word | bit } else { *word & !bit };
         }
     }
 
@@ -191,9 +200,9 @@ impl Search {
     /// yet, calls `decide` instead.
     fn walk(&mut self) {
         let Some(event) = self.problem.events.get(self.event).copied() else { return };
-        let number = event / 2;
+        let number = event.task();
         let Some(task) = self.task(number) else { return };
-        if event.is_multiple_of(2) {
+        if event.is_invocation() {
             self.waiting.add(&self.problem, number, &task);
         } else if self.is_placed(task.slot) {
             self.set_placed(task.slot, false);
@@ -202,7 +211,7 @@ impl Search {
         }
         self.event += 1;
         self.trail.push(PASSED);
-        if event.is_multiple_of(2) && task.gives == NONE && task.needs == self.state {
+        if event.is_invocation() && task.gives == NONE && task.needs == self.state {
             self.place(number);
         }
     }
@@ -212,7 +221,9 @@ impl Search {
         let Some(task) = self.task(number) else { return };
         self.waiting.remove(&self.problem, number, &task);
         self.set_placed(task.slot, true);
-        self.ending += u32::from(task.end != NONE);
+        if task.end != NONE {
+            self.ending += 1;
+        }
         self.trail.push(number);
     }
 
@@ -225,7 +236,8 @@ impl Search {
         }
         self.state = frame.state;
         if !frame.listed {
-            return self.phase = Phase::List(0);
+            self.phase = Phase::List(0);
+            return;
         }
         if self.choices.len() > frame.choices as usize
             && let Some(choice) = self.choices.pop()
@@ -237,19 +249,22 @@ impl Search {
         self.phase = Phase::Undo;
     }
 
+    /// Undoes the last entry of the undo log.
     fn take_back(&mut self) {
         let Some(last) = self.trail.pop() else { return };
         if last != PASSED {
             let Some(task) = self.task(last) else { return };
             self.set_placed(task.slot, false);
-            self.ending -= u32::from(task.end != NONE);
+            if task.end != NONE {
+                self.ending -= 1;
+            }
             return self.waiting.add(&self.problem, last, &task);
         }
         self.event -= 1;
         let Some(event) = self.problem.events.get(self.event).copied() else { return };
-        let Some(task) = self.task(event / 2) else { return };
-        if event.is_multiple_of(2) {
-            self.waiting.remove(&self.problem, event / 2, &task);
+        let Some(task) = self.task(event.task()) else { return };
+        if event.is_invocation() {
+            self.waiting.remove(&self.problem, event.task(), &task);
         } else {
             self.set_placed(task.slot, true);
         }
@@ -275,10 +290,12 @@ impl Search {
         if self.repeats() || (!self.dead.is_empty() && self.is_dead()) {
             return;
         }
-        let first = match () {
-            () if self.state == NONE => NONE,
-            () if goal.needs == NONE || goal.needs == self.state => forced,
-            () => self.waiting.earliest_writer_of(goal.needs, self.state).unwrap_or(NONE),
+        let first = if self.state == NONE {
+            NONE
+        } else if goal.needs == NONE || goal.needs == self.state {
+            forced
+        } else {
+            self.waiting.earliest_writer_of(goal.needs, self.state).unwrap_or(NONE)
         };
         self.frames.push(Frame {
             event: self.event as u32,
@@ -295,6 +312,7 @@ impl Search {
         }
     }
 
+    /// Follows one choice of a decision.
     fn take(&mut self, choice: u32) {
         if choice >= FIRST_VALUE {
             self.state = choice - FIRST_VALUE;
@@ -307,6 +325,7 @@ impl Search {
         }
     }
 
+    /// Places an operation that changes the register.
     fn choose(&mut self, choice: u32) {
         self.place(choice);
         self.state = self.task(choice).map_or(0, |task| task.gives);
@@ -333,7 +352,10 @@ impl Search {
         }
         let hopeless =
             goal.needs != NONE && goal.needs != state && !self.waiting.is_given(goal.needs);
-        let Some((number, next)) = self.waiting.next_kind(kind).filter(|_| !hopeless) else {
+        if hopeless {
+            return self.end_list();
+        }
+        let Some((number, next)) = self.waiting.next_kind(kind) else {
             return self.end_list();
         };
         self.phase = Phase::List(next);
@@ -343,6 +365,7 @@ impl Search {
         // a pending operation expects its value.
         let idle = task.end == NONE && !self.waiting.is_wanted(task.gives);
         if fits && !idle && number != first {
+            // Prefer writes of the needed value, and then the one that completes first.
             let rank = if task.gives == goal.needs { 0 } else { 1 << 32 };
             self.ranked.push((rank | u64::from(task.end), number));
         }
@@ -350,7 +373,7 @@ impl Search {
 
     fn end_list(&mut self) {
         order::sort(&mut self.ranked);
-        self.choices.extend(self.ranked.drain(..).rev().map(|pair| pair.1));
+        self.choices.extend(self.ranked.drain(..).rev().map(|(_, choice)| choice));
         if let Some(frame) = self.frames.last_mut() {
             frame.listed = true;
         }
@@ -360,18 +383,23 @@ impl Search {
     /// Detects a useless cycle: the search is back at the event and register value of an earlier
     /// decision, and has since linearized only operations that never complete.
     fn repeats(&mut self) -> bool {
-        let same =
-            |frame: &&Frame| frame.event as usize == self.event && frame.ending == self.ending;
         let mut looked = 0;
-        let found = self
-            .frames
-            .iter()
-            .rev()
-            .take_while(same)
-            .inspect(|_| looked += 1)
-            .any(|it| it.state == self.state);
+        let mut found = false;
+        for frame in self.frames.iter().rev() {
+            if found || frame.event as usize != self.event || frame.ending != self.ending {
+                break;
+            }
+            looked += 1;
+            found = frame.state == self.state;
+        }
+        // Eight comparisons take about as long as one step.
         self.steps += looked / 8;
         found
+    }
+
+    /// The first word of a configuration in the cache.
+    fn event_and_state(&self) -> u64 {
+        ((self.event as u64) << 32) | u64::from(self.state)
     }
 
     /// Returns the hash of the current configuration, and how many words of `placed` it covers. The
@@ -379,7 +407,7 @@ impl Search {
     /// subsets.
     fn configuration(&self) -> (u64, usize) {
         let exact = self.problem.ending_slots.div_ceil(64) as usize;
-        let mut mixed = (self.event as u64) << 32 | u64::from(self.state);
+        let mut mixed = self.event_and_state();
         for word in self.placed.get(..exact).unwrap_or_default() {
             mixed = (mixed ^ word).wrapping_mul(0x9e37_79b9_7f4a_7c15).rotate_left(29);
         }
@@ -391,19 +419,19 @@ impl Search {
     /// more choices left.
     fn is_dead(&mut self) -> bool {
         let (mixed, exact) = self.configuration();
-        let first = (self.event as u64) << 32 | u64::from(self.state);
+        let first = self.event_and_state();
         let size = self.placed.len() + 1;
         let mut looked = 0;
         let same = &mut |place: u32| {
             looked += 1;
             let known = self.dead.get(place as usize * size..(place as usize + 1) * size);
-            let Some((its_first, known)) = known.and_then(|known| known.split_first()) else {
+            let Some((cached_first, known)) = known.and_then(|known| known.split_first()) else {
                 return false;
             };
             let pairs = || known.iter().zip(&self.placed);
-            *its_first == first
-                && pairs().take(exact).all(|(its, this)| its == this)
-                && pairs().skip(exact).all(|(its, this)| its & !this == 0)
+            *cached_first == first
+                && pairs().take(exact).all(|(cached, now)| cached == now)
+                && pairs().skip(exact).all(|(cached, now)| cached & !now == 0)
         };
         let found = self.table.find(hash(&mixed.to_le_bytes()), same).is_some();
         self.steps += (looked + size as u64) / 8;
@@ -415,7 +443,7 @@ impl Search {
         let size = self.placed.len() + 1;
         self.steps += size as u64 / 8;
         self.table.add(hash(&mixed.to_le_bytes()), (self.dead.len() / size) as u32);
-        self.dead.push((self.event as u64) << 32 | u64::from(self.state));
+        self.dead.push(self.event_and_state());
         self.dead.extend_from_slice(&self.placed);
     }
 
@@ -441,7 +469,7 @@ impl Search {
             return Found::Order(value(&self.start));
         }
         let stuck =
-            self.problem.events.get(self.furthest).and_then(|event| op(&(event / 2))).unwrap_or(0);
+            self.problem.events.get(self.furthest).and_then(|event| op(&event.task())).unwrap_or(0);
         let could = self.could.iter().map(value).collect();
         let order = self.trail.iter().filter(|step| **step != PASSED).filter_map(op).collect();
         Found::Stuck(Stuck { op: stuck, order, could })

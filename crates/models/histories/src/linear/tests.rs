@@ -1,3 +1,6 @@
+//! Tests of the linearizability checker: against brute force on small random histories, on
+//! hand-made violations, and for its speed on large histories.
+
 use super::*;
 use crate::history::Before;
 use crate::sample;
@@ -20,19 +23,22 @@ pub fn brute(ops: &[Op]) -> bool {
 
 /// Like [`brute`], with `start` as the register's initial value.
 fn brute_from(ops: &[Op], start: u32) -> bool {
-    fn go(ops: &[Op], used: u32, state: u32) -> bool {
-        let free = |i: &usize| used >> i & 1 == 0;
-        if (0..ops.len()).filter(free).all(|i| ops[i].ends() == u64::MAX) {
+    /// `placed` has a bit for each operation that is in the order already.
+    fn can_finish(ops: &[Op], placed: u32, state: u32) -> bool {
+        let left = || (0..ops.len()).filter(|i| placed & (1 << i) == 0);
+        if left().all(|i| ops[i].ends() == u64::MAX) {
             return true;
         }
-        (0..ops.len()).filter(free).any(|i| {
-            let first = (0..ops.len()).filter(free).all(|j| !ops[j].before(&ops[i]));
+        left().any(|i| {
+            let may_be_next = left().all(|j| !ops[j].before(&ops[i]));
             let fits = ops[i].needs().is_none_or(|value| value == state);
-            first && fits && go(ops, used | 1 << i, ops[i].gives().unwrap_or(state))
+            may_be_next
+                && fits
+                && can_finish(ops, placed | (1 << i), ops[i].gives().unwrap_or(state))
         })
     }
     let ops: Vec<Op> = ops.iter().copied().filter(counts).collect();
-    go(&ops, 0, start)
+    can_finish(&ops, 0, start)
 }
 
 /// The history as known at time `at`. In-flight operations may still take effect, unless they are
@@ -51,7 +57,14 @@ fn until(ops: &[Op], at: u64) -> Vec<Op> {
 }
 
 prop_compose! {
-    fn some_op()(kind in 0u8..7, a in 0u32..4, b in 0u32..4, invoked in 0u64..14, takes in 0u64..9, end in 0u8..12) -> Op {
+    fn some_op()(
+        kind in 0u8..7,
+        a in 0u32..4,
+        b in 0u32..4,
+        invoked in 0u64..14,
+        takes in 0u64..9,
+        end in 0u8..12,
+    ) -> Op {
         let kind = match kind {
             0..3 => Kind::Write(a.max(1)),
             3..6 => Kind::Read(Some(a)),
@@ -78,7 +91,7 @@ fn numbered(mut ops: Vec<Op>) -> Vec<Op> {
 
 /// Replays the operations on a register in `order`. Returns whether every operation observes its
 /// expected value and real-time order is respected.
-fn plays(ops: &[Op], order: &[u32], start: u32) -> bool {
+fn is_valid_order(ops: &[Op], order: &[u32], start: u32) -> bool {
     let mut state = start;
     let by_id = |id: &u32| ops.iter().find(|op| op.id == *id).copied();
     let done: Vec<Op> = order.iter().filter_map(by_id).collect();
@@ -96,7 +109,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(6_000))]
 
     #[test]
-    fn says_what_all_orders_say(ops in proptest::collection::vec(some_op(), 0..8)) {
+    fn agrees_with_brute_force(ops in proptest::collection::vec(some_op(), 0..8)) {
         let ops = numbered(ops);
         let verdict = check(&of(ops.clone()), STEPS);
         prop_assert_eq!(verdict == Verdict::Linearizable, brute(&ops), "{:?}", verdict);
@@ -104,8 +117,10 @@ proptest! {
             // The violation must be reported for the first moment at which it can be known.
             prop_assert!(!brute(&until(&ops, found.at)));
             prop_assert!(found.at == 0 || brute(&until(&ops, found.at - 1)));
-            prop_assert!(plays(&ops, &found.order, NIL));
-            let earlier = ops.iter().filter(|op| op.outcome == Outcome::Ok && op.ends() < found.at && counts(op));
+            prop_assert!(is_valid_order(&ops, &found.order, NIL));
+            let earlier = ops
+                .iter()
+                .filter(|op| op.outcome == Outcome::Ok && op.ends() < found.at && counts(op));
             for op in earlier {
                 prop_assert!(found.order.contains(&op.id));
             }
@@ -117,7 +132,10 @@ proptest! {
     /// If the initial value is unknown, the checker accepts any value that makes the history
     /// linearizable.
     #[test]
-    fn tries_every_first_value(ops in proptest::collection::vec(some_op(), 0..8), midway in any::<bool>()) {
+    fn tries_every_initial_value(
+        ops in proptest::collection::vec(some_op(), 0..8),
+        midway in any::<bool>(),
+    ) {
         let ops = numbered(ops);
         let before = if midway { Before::Midway } else { Before::Unknown };
         let history = Rc::new(History { ops: ops.clone(), before, ..History::default() });
@@ -131,13 +149,15 @@ proptest! {
             }
             Verdict::Broken(Violation { unless: Some(value), .. }) => {
                 prop_assert!(!midway && !brute(&ops) && brute_from(&ops, value));
-                prop_assert!(ops.iter().any(|op| op.kind == Kind::Write(value) && op.outcome == Outcome::Fail));
+                let mut failed = ops.iter().filter(|op| op.outcome == Outcome::Fail);
+                prop_assert!(failed.any(|op| op.kind == Kind::Write(value)));
             }
             Verdict::Broken(found) => {
                 prop_assert!(!fits(&ops));
                 prop_assert!(!fits(&until(&ops, found.at)));
                 prop_assert!(found.at == 0 || fits(&until(&ops, found.at - 1)));
-                prop_assert!([0, 1, 2, 3, 9].into_iter().any(|start| plays(&ops, &found.order, start)));
+                let mut starts = [0, 1, 2, 3, 9].into_iter();
+                prop_assert!(starts.any(|start| is_valid_order(&ops, &found.order, start)));
                 prop_assert!(!found.order.contains(&found.stuck) && !found.words.is_empty());
             }
             Verdict::Undecided(_) => prop_assert!(false, "so few are always decided"),
@@ -188,7 +208,7 @@ fn a_stale_read_names_the_last_write_of_its_value() {
 }
 
 #[test]
-fn a_value_from_nowhere_and_one_from_the_future() {
+fn a_value_that_was_never_written_or_written_later_is_a_violation() {
     let nowhere =
         vec![op(0, 0, Kind::Write(1), 0, Some(1)), op(1, 1, Kind::Read(Some(7)), 2, Some(3))];
     let Verdict::Broken(found) = check(&of(nowhere), STEPS) else { panic!("it is broken") };
@@ -201,7 +221,7 @@ fn a_value_from_nowhere_and_one_from_the_future() {
 }
 
 #[test]
-fn what_nobody_knows_may_happen_late() {
+fn a_write_with_an_unknown_outcome_may_take_effect_late() {
     // A write that timed out may take effect much later, but only once.
     let mut ops = vec![
         op(0, 0, Kind::Write(1), 0, None),
@@ -223,14 +243,13 @@ fn each_key_is_a_register_of_its_own() {
         op(2, 0, Kind::Read(Some(9)), 8, Some(9)),
     ];
     ops[1].key = 1;
-    assert!(
-        matches!(check(&of(ops.clone()), STEPS), Verdict::Broken(found) if found.stuck == 2 && found.key == 0)
-    );
+    let Verdict::Broken(found) = check(&of(ops.clone()), STEPS) else { panic!("it is broken") };
+    assert_eq!((found.stuck, found.key), (2, 0));
+
     // If two keys have violations, the earlier violation is reported.
     ops[1].kind = Kind::Read(Some(5));
-    assert!(
-        matches!(check(&of(ops), STEPS), Verdict::Broken(found) if found.stuck == 1 && found.key == 1)
-    );
+    let Verdict::Broken(found) = check(&of(ops), STEPS) else { panic!("it is broken") };
+    assert_eq!((found.stuck, found.key), (1, 1));
 }
 
 #[test]
@@ -267,7 +286,7 @@ fn a_thousand_operations_of_ten_clients() {
 }
 
 #[test]
-fn slices_say_the_same_and_a_limit_is_kept() {
+fn checking_in_steps_gives_the_same_verdict_and_respects_the_limit() {
     let good = Rc::new(sample::good(3, 10, 1_000, 5, 20));
     for history in [good.clone(), Rc::new(sample::broken(&good).unwrap_or_default())] {
         let mut checker = Checker::new(history.clone(), STEPS);
@@ -326,7 +345,7 @@ fn a_register_need_not_begin_empty() {
 /// Timestamps in whole seconds make all operations within a second concurrent. The check must still
 /// take a linear number of steps.
 #[test]
-fn what_is_under_way_at_once_takes_no_longer_than_what_is_not() {
+fn many_concurrent_operations_take_a_linear_number_of_steps() {
     let n = 100_000u32;
     for (values, seconds) in [(n, 1), (5, 1), (n, 10), (5, 10)] {
         let one = |i: u32| {
@@ -360,7 +379,7 @@ fn what_is_under_way_at_once_takes_no_longer_than_what_is_not() {
 }
 
 #[test]
-fn large_histories_take_their_time_and_no_more() {
+fn large_histories_are_decided_within_the_limit() {
     // 20,000 writes whose outcome is unknown, and a client that reads their values, one by one.
     let mut ops: Vec<Op> =
         (0..20_000).map(|i| op(i, i, Kind::Write(1 + i % 5_000), u64::from(i), None)).collect();

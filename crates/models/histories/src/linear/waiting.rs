@@ -1,5 +1,8 @@
 //! The in-flight operations that are not linearized yet, indexed by the register value that they
 //! expect and the value that they write.
+//!
+//! The search adds and removes an operation in nearly every step, so reads are kept in doubly
+//! linked lists of task indexes, in which `NONE` is the null link.
 
 use super::prepare::{NONE, Problem, Task};
 use std::collections::BTreeSet;
@@ -23,8 +26,9 @@ pub struct Waiting {
     changes: BTreeSet<(u64, u64)>,
 }
 
+/// Packs two numbers into one that sorts like the pair. Casting it to `u32` gives `low`.
 fn pair(high: u32, low: u32) -> u64 {
-    u64::from(high) << 32 | u64::from(low)
+    (u64::from(high) << 32) | u64::from(low)
 }
 
 impl Waiting {
@@ -123,11 +127,14 @@ impl Waiting {
 
     /// The earliest-ending pending operation that can change the register from `state` to `value`.
     pub fn earliest_writer_of(&self, value: u32, state: u32) -> Option<u32> {
-        let first = |needs: u32| {
+        let earliest = |needs: u32| {
             let kind = pair(value, needs);
-            self.changes.range((kind, 0)..=(kind, u64::MAX)).next().map(|found| found.1)
+            let (_, end_and_task) = self.changes.range((kind, 0)..=(kind, u64::MAX)).next()?;
+            Some(*end_and_task)
         };
-        first(NONE).into_iter().chain(first(state)).min().map(|found| found as u32)
+        let write = earliest(NONE);
+        let compare_and_set = earliest(state);
+        write.into_iter().chain(compare_and_set).min().map(|end_and_task| end_and_task as u32)
     }
 
     /// Iterates over pending operations grouped by (written value, expected value). Returns the

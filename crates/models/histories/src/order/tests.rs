@@ -75,6 +75,7 @@ fn is_causal_by_definition(ops: &[Op]) -> bool {
     let row =
         |a| ops.iter().map(|b| is_earlier_of_client(a, b) || is_read_by(a, b)).collect::<Vec<_>>();
     let mut causes: Vec<_> = ops.iter().map(row).collect();
+    // The transitive closure, by Warshall's algorithm.
     for via in 0..ops.len() {
         for (a, b) in (0..ops.len()).flat_map(|a| (0..ops.len()).map(move |b| (a, b))) {
             causes[a][b] |= causes[a][via] && causes[via][b];
@@ -98,13 +99,10 @@ fn both_checkers_agree_with_brute_force_and_the_guarantees_are_nested() {
         assert_eq!(causal(&history), verdict(is_causal), "{:?}", history.ops);
         let is_linearizable =
             linear::check(&history, linear::STEPS) == linear::Verdict::Linearizable;
-        assert!(
-            is_linearizable <= is_sequential && is_sequential <= is_causal,
-            "{:?}",
-            history.ops
-        );
-        by_guarantees_kept
-            [[is_causal, is_sequential, is_linearizable].into_iter().filter(|it| *it).count()] += 1;
+        assert!(!is_linearizable || is_sequential, "{:?}", history.ops);
+        assert!(!is_sequential || is_causal, "{:?}", history.ops);
+        let kept = [is_causal, is_sequential, is_linearizable].into_iter().filter(|holds| *holds);
+        by_guarantees_kept[kept.count()] += 1;
     }
     assert!(by_guarantees_kept.iter().all(|count| *count >= 20), "{by_guarantees_kept:?}");
 }

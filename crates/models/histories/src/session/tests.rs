@@ -1,3 +1,6 @@
+//! Compares the online checks of session guarantees with their definitions on random histories,
+//! and checks the wording of each breach.
+
 use super::*;
 use proptest::prelude::*;
 
@@ -59,47 +62,55 @@ fn breaks<V: Version>(
     }
 }
 
-type Given = (u32, u32, bool, u64, u64, usize, usize);
+/// The random input from which one operation is made.
+#[derive(Clone, Copy, Debug)]
+struct Given {
+    client: u32,
+    key: u32,
+    is_write: bool,
+    invoked: Micros,
+    takes: Micros,
+    /// Random numbers that choose a write's version, or the writes that a read returns.
+    picks: [usize; 2],
+}
 
-/// Random operations of a few clients and keys, in the order of their ends. Reads return random
-/// writes that have begun.
-fn play<V: Version>(
+/// Makes the operations, in the order of their ends. Reads return random writes that have begun:
+/// up to two if `siblings` is set.
+fn operations<V: Version>(
     given: &[Given],
-    bound: Micros,
     version: impl Fn(usize, &Given) -> V,
     siblings: bool,
-) {
+) -> Vec<Done<V>> {
     let mut done: Vec<Done<V>> = Vec::new();
-    for (i, one) in given.iter().enumerate() {
-        let (client, key, write, invoked, takes, ..) = *one;
+    for (i, input) in given.iter().enumerate() {
+        let Given { client, key, is_write, invoked, takes, .. } = *input;
         let call = Call { id: i as u32, client, key, invoked, completed: invoked + takes };
-        done.push(Done { call, wrote: write.then(|| version(i, one)), saw: Vec::new() });
+        done.push(Done { call, wrote: is_write.then(|| version(i, input)), saw: Vec::new() });
     }
-    for i in 0..done.len() {
-        let (.., a, b) = given[i];
+
+    for (i, input) in given.iter().enumerate().filter(|(_, input)| !input.is_write) {
         let call = done[i].call;
-        let begun = |op: &&Done<V>| {
+        let has_begun = |op: &&Done<V>| {
             op.call.key == call.key && op.wrote.is_some() && op.call.invoked <= call.completed
         };
-        let writes: Vec<&Done<V>> = done.iter().filter(begun).collect();
-        let mut saw: Vec<ObservedVersion<V>> = Vec::new();
-        if done[i].wrote.is_none() && !writes.is_empty() {
-            for pick in [a, b].into_iter().take(if siblings { 2 } else { 1 }) {
-                // Some reads see nothing.
-                if let Some(op) = writes.get(pick % (writes.len() + 1)) {
-                    let version = op.wrote.clone().expect("a write");
-                    saw.push(ObservedVersion {
-                        write: op.call.id,
-                        begun: op.call.invoked,
-                        version,
-                    });
-                }
+        let writes: Vec<&Done<V>> = done.iter().filter(has_begun).collect();
+        let mut saw = Vec::new();
+        for pick in input.picks.into_iter().take(if siblings { 2 } else { 1 }) {
+            // Some reads see nothing.
+            if let Some(op) = writes.get(pick % (writes.len() + 1)) {
+                let version = op.wrote.clone().expect("a write");
+                saw.push(ObservedVersion { write: op.call.id, begun: op.call.invoked, version });
             }
         }
         done[i].saw = saw;
     }
     done.sort_by_key(|op| op.call.completed);
+    done
+}
+
+fn assert_agrees_with_definitions<V: Version>(done: &[Done<V>], bound: Micros) {
     let mut sessions: Sessions<V> = Sessions::new(bound);
+    // For each guarantee: how many reads break it, and the first one.
     let mut expected = [(0, None); 5];
     let mut reads = 0;
     for (i, op) in done.iter().enumerate() {
@@ -117,6 +128,7 @@ fn play<V: Version>(
             }
         }
     }
+
     assert_eq!(sessions.reads(), reads);
     for (guarantee, (count, first)) in Guarantee::ALL.into_iter().zip(expected) {
         assert_eq!(
@@ -134,25 +146,40 @@ fn play<V: Version>(
     }
 }
 
+prop_compose! {
+    fn one_given()(
+        client in 0u32..3,
+        key in 0u32..3,
+        is_write in any::<bool>(),
+        invoked in 0u64..60,
+        takes in 0u64..9,
+        picks in [0usize..50, 0usize..50],
+    ) -> Given {
+        Given { client, key, is_write, invoked, takes, picks }
+    }
+}
+
 fn given() -> impl Strategy<Value = Vec<Given>> {
-    proptest::collection::vec(
-        (0u32..3, 0u32..3, any::<bool>(), 0u64..60, 0u64..9, 0usize..50, 0usize..50),
-        0..30,
-    )
+    proptest::collection::vec(one_given(), 0..30)
 }
 
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(3_000))]
 
     #[test]
-    fn as_the_definitions_say_of_stamps(given in given(), bound in 0u64..20) {
+    fn agrees_with_the_definitions_for_timestamps(given in given(), bound in 0u64..20) {
         // Simulates clock skew, so that timestamp order can differ from real-time order.
-        play(&given, bound, |i, one| (one.3 as u32 + one.5 as u32 % 6) * 100 + i as u32, false);
+        let timestamp = |i: usize, write: &Given| {
+            let skew = write.picks[0] as u32 % 6;
+            (write.invoked as u32 + skew) * 100 + i as u32
+        };
+        assert_agrees_with_definitions(&operations(&given, timestamp, false), bound);
     }
 
     #[test]
-    fn as_the_definitions_say_of_siblings(given in given(), bound in 0u64..20) {
-        play(&given, bound, |_, one| ((one.5 % 5) as u8, (one.6 % 5) as u8), true);
+    fn agrees_with_the_definitions_for_vector_clocks(given in given(), bound in 0u64..20) {
+        let clock = |_, write: &Given| ((write.picks[0] % 5) as u8, (write.picks[1] % 5) as u8);
+        assert_agrees_with_definitions(&operations(&given, clock, true), bound);
     }
 }
 
@@ -216,7 +243,7 @@ fn each_guarantee_in_words() {
 }
 
 #[test]
-fn a_write_under_way_is_owed_to_nobody() {
+fn a_read_may_miss_a_write_that_is_not_acknowledged_yet() {
     let mut watch: Sessions<u32> = Sessions::new(0);
     // The first two reads begin no later than the acknowledgement of the write, so they may miss
     // the write.

@@ -1,3 +1,5 @@
+//! Compares the online linearizability check with the search in `linear` and with brute force.
+
 use super::*;
 use crate::history::{History, Kind, NIL, Op, Outcome};
 use crate::linear::tests::brute;
@@ -30,11 +32,14 @@ fn feed(ops: &[Op]) -> Watch {
     watch
 }
 
-/// Generates a history of a correct register, then corrupts some reads at random.
+/// Generates a history of a correct register, then corrupts some reads at random. It has fewer than
+/// `most` operations, and `wrong` per cent of its reads are corrupted.
 fn some_ops(most: usize, wrong: u32) -> impl Strategy<Value = Vec<Op>> {
+    // Whether it is a write, its start, the time before and after its effect, whether its answer is
+    // lost (if 0), and a draw for its corruption.
     let one = (any::<bool>(), 0u64..40, 0u64..12, 0u64..12, 0u32..16, 0u32..100);
     proptest::collection::vec(one, 1..most).prop_map(move |mut given| {
-        given.sort_by_key(|one| one.1);
+        given.sort_by_key(|(_, invoked, ..)| *invoked);
         let mut ops: Vec<Op> = Vec::new();
         let mut effects: Vec<(u64, usize)> = Vec::new();
         for (i, (write, invoked, before, after, lost, _)) in given.iter().copied().enumerate() {
@@ -65,6 +70,7 @@ fn some_ops(most: usize, wrong: u32) -> impl Strategy<Value = Vec<Op>> {
     })
 }
 
+/// Asserts that both checkers agree. Returns whether the history is linearizable.
 fn agree(ops: &[Op]) -> Result<bool, TestCaseError> {
     // If a read returns a value that no operation wrote, both checks report that the value was
     // never written.
@@ -112,17 +118,17 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(4_000))]
 
     #[test]
-    fn as_the_search_and_all_orders_say(ops in some_ops(8, 40)) {
+    fn agrees_with_the_search_and_brute_force(ops in some_ops(8, 40)) {
         prop_assert_eq!(agree(&ops)?, brute(&ops));
     }
 
     #[test]
-    fn as_the_search_says_larger(ops in some_ops(40, 3)) {
+    fn agrees_with_the_search_on_larger_histories(ops in some_ops(40, 3)) {
         agree(&ops)?;
     }
 
     #[test]
-    fn what_is_linearizable_never_clashes(ops in some_ops(60, 0)) {
+    fn a_correct_register_has_no_violation(ops in some_ops(60, 0)) {
         let watch = feed(&ops);
         prop_assert_eq!(watch.clash(), None);
     }
