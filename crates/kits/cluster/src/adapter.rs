@@ -1,9 +1,13 @@
-//! Makes the world of any `Protocol` an `Explainer`. A call such as `self.advance(to)` goes to the
+//! Makes the world of any `Protocol` an `Explainer`, which is the interface through which the page
+//! runs, draws and describes a topic. Most methods only forward to the protocol. A `Subject` is an
+//! object in the picture that the reader can point at: here a node, a client or a message.
+//!
+//! A call such as `self.advance(to)` goes to the
 //! method of `World` itself, because Rust prefers that to the method of a trait.
 
 use crate::diagram::{Node, Traffic};
 use crate::network::Flight;
-use crate::{CLIENTS, MOST_LETTERED, NodeId, Protocol, World, diagram, node, side};
+use crate::{CLIENTS, MOST_LETTERED, NodeId, Protocol, SubjectKind, World, diagram, node, side};
 use draw::chart::Chart;
 use draw::scene::{Scene, Subject, Token};
 use explainer::words::count;
@@ -19,7 +23,7 @@ use std::marker::PhantomData;
 /// have a fault.
 const ALWAYS_FOLLOWABLE: NodeId = 30;
 
-/// The own data of a cluster explainer. It stores nothing, because the protocol's imports only
+/// The pasted data of a cluster explainer. It stores nothing, because the protocol's imports only
 /// change settings.
 #[derive(Clone)]
 pub struct SettingsOnly<P>(PhantomData<P>);
@@ -36,11 +40,14 @@ impl<P: Protocol> OwnData for SettingsOnly<P> {
 
 impl<P: Protocol> World<P> {
     fn flight_of(&self, subject: Subject) -> Option<&Flight> {
-        self.network.flight(subject.id).filter(|_| subject.kind == "message")
+        if SubjectKind::Message.includes(subject) { self.network.flight(subject.id) } else { None }
     }
 
     pub(super) fn node_of(&self, subject: Subject) -> Option<(NodeId, &P::Node)> {
-        let id = subject.id.checked_sub(1).filter(|_| subject.kind == "node")?.try_into().ok()?;
+        if !SubjectKind::Node.includes(subject) {
+            return None;
+        }
+        let id = subject.id.checked_sub(1)?.try_into().ok()?;
         Some((id, self.node(id)?))
     }
 
@@ -113,7 +120,7 @@ impl<P: Protocol> explainer::Actions for World<P> {
     }
     fn action_buttons(&self) -> Vec<ActionButton<Self::Action>> {
         let mut all = P::action_buttons(self);
-        all.extend(self.fault_offers());
+        all.extend(self.fault_buttons());
         all
     }
     fn text_fields(&self) -> Vec<TextField> {
@@ -154,7 +161,7 @@ impl<P: Protocol> explainer::Readouts for World<P> {
 }
 
 impl<P: Protocol> explainer::Subjects for World<P> {
-    const KINDS: &'static [&'static str] = crate::SubjectKind::KEYS;
+    const KINDS: &'static [&'static str] = SubjectKind::KEYS;
 
     fn followable(&self) -> Vec<Subject> {
         let is_listed = |id: &NodeId| {
@@ -187,7 +194,8 @@ impl<P: Protocol> explainer::Subjects for World<P> {
             return Some(facts.join(", "));
         }
         if let Some(client) = client_of(subject) {
-            return P::client(self, client).filter(|does| !does.is_empty()).or(Some("idle".into()));
+            let activity = P::client(self, client).filter(|activity| !activity.is_empty());
+            return Some(activity.unwrap_or_else(|| "idle".into()));
         }
         let flight = self.flight_of(subject)?;
         Some(match flight.lost {
@@ -197,13 +205,15 @@ impl<P: Protocol> explainer::Subjects for World<P> {
     }
     fn describe(&self, _at: Micros) -> String {
         let mut text = format!("{}. There are {}.", P::heading(self), count(self.count(), P::NODE));
-        let told = if self.count() <= MOST_LETTERED {
+        let described = if self.count() <= MOST_LETTERED {
             self.followable()
         } else {
             vec![node(P::opened(self))]
         };
-        for about in told.into_iter().filter_map(|subject| self.about(subject)) {
-            text.extend([" ", about.trim_start_matches(P::NODE).trim_start()]);
+        for about in described.into_iter().filter_map(|subject| self.about(subject)) {
+            // “server A is …” becomes “A is …”.
+            text.push(' ');
+            text += about.trim_start_matches(P::NODE).trim_start();
         }
         if let Some(side) = &self.network.side {
             text += &format!(
@@ -219,6 +229,7 @@ impl<P: Protocol> explainer::Subjects for World<P> {
     }
 }
 
+/// The optional sequence diagram.
 struct Sequence;
 
 impl<P: Protocol> Diagram<World<P>> for Sequence {
@@ -237,6 +248,7 @@ impl<P: Protocol> Diagram<World<P>> for Sequence {
     }
 }
 
+/// Turns a line that the reader draws across the picture into a network partition.
 struct Cutting;
 
 impl<P: Protocol> Strokes<World<P>> for Cutting {
@@ -249,9 +261,10 @@ impl<P: Protocol> Strokes<World<P>> for Cutting {
         to: (f32, f32),
     ) -> Result<Drawn<P::Action>, &'static str> {
         let places = P::places(world, view);
-        let cut = side::cut_along(&places, from, to)
-            .map(|side| Drawn::Act(crate::Fault::Cut(side).into()));
-        cut.ok_or("all nodes are on one side of it, so it cuts nothing")
+        match side::cut_along(&places, from, to) {
+            Some(side) => Ok(Drawn::Act(crate::Fault::Cut(side).into())),
+            None => Err("all nodes are on one side of it, so it cuts nothing"),
+        }
     }
     fn hint(&self, _settings: &P::Settings) -> &'static str {
         "Draw a line across the picture to partition the network there."

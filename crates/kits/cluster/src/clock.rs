@@ -15,6 +15,7 @@ pub struct Clock {
 }
 
 impl Clock {
+    /// A clock without skew or drift.
     pub const RIGHT: Clock =
         Clock { ahead: 0, speed_percent: 100, changed_at: 0, monotonic_at_change: 0 };
 

@@ -1,4 +1,8 @@
 //! Draws a sequence diagram of recent messages between nodes. Time runs downwards.
+//!
+//! Each node or client has a vertical lifeline under its name, and each message (a `Flight`) is an
+//! arrow from one lifeline to another. A lost message ends in a cross. The time axis is on the
+//! left. *Routine* messages, such as heartbeats, are drawn faintly or left out.
 
 use crate::network::Flight;
 use crate::{CLIENTS, MOST_LETTERED, NodeId, Status, name, node};
@@ -41,6 +45,18 @@ impl Node {
 }
 
 impl Traffic {
+    /// The lifelines from left to right: the nodes, with one client on each side.
+    fn lanes(&self) -> Vec<NodeId> {
+        let mut lanes = if self.nodes.len() <= MOST_LETTERED {
+            (0..self.nodes.len() as NodeId).collect()
+        } else {
+            vec![self.chosen, OTHERS]
+        };
+        for &id in &self.clients {
+            lanes.insert(if id == CLIENTS[0] { 0 } else { lanes.len() }, id);
+        }
+        lanes
+    }
     fn name(&self, id: NodeId) -> String {
         name(id, self.nodes.len())
     }
@@ -60,14 +76,13 @@ fn window(flights: &[&Flight], now: Micros, most: usize, longest: Micros) -> (Mi
     let chosen = if notable.is_empty() { flights } else { &notable };
     let latest = &chosen[chosen.len().saturating_sub(most)..];
     let from = latest.first().map_or(now, |flight| flight.sent);
-    let to = latest
-        .iter()
-        .map(|flight| flight.lost.unwrap_or(flight.arrives).min(now))
-        .max()
-        .unwrap_or(now);
+    let to = latest.iter().map(|flight| flight.ends().min(now)).max().unwrap_or(now);
+
+    // Add a margin of 5% at each end.
     let needed = (to.saturating_sub(from) * 11 / 10).clamp(longest / 20, longest);
     let span = ROUND_MS.iter().map(|ms| ms * MS).find(|span| *span >= needed).unwrap_or(longest);
-    (from.saturating_sub(span / 20).max(to.saturating_sub(span)), span)
+    let since = from.saturating_sub(span / 20).max(to.saturating_sub(span));
+    (since, span)
 }
 
 const ROUND_MS: [Micros; 19] =
@@ -80,42 +95,40 @@ const OTHERS: NodeId = CLIENTS[0] - 1;
 /// Draws the latest messages within `longest`. For a large cluster, only the selected node's
 /// messages are shown.
 pub fn scene(traffic: &Traffic, events: &[Event], longest: Micros, view: &View) -> Scene {
-    let mut lanes = vec![traffic.chosen, OTHERS];
-    if traffic.nodes.len() <= MOST_LETTERED {
-        lanes = (0..traffic.nodes.len() as NodeId).collect();
-    }
-    for &id in &traffic.clients {
-        lanes.insert(if id == CLIENTS[0] { 0 } else { lanes.len() }, id);
-    }
-    let shown = traffic
-        .flights
-        .iter()
-        .filter(|flight| lanes.contains(&flight.from) || lanes.contains(&flight.to));
+    let lanes = traffic.lanes();
+    let has_lane = |flight: &&Flight| lanes.contains(&flight.from) || lanes.contains(&flight.to);
+    let shown: Vec<_> = traffic.flights.iter().filter(has_lane).collect();
+
     let mut sketch = Sketch::new(view);
     let widest_time = Track::fixed(sketch.width_of(&Text::soft("10,000 ms")));
     let [_, lifelines] = sketch.stage().columns(sketch.space.small, [widest_time, Track::rest()]);
     let [names, plot] =
         lifelines.rows(sketch.space.medium, [Track::fixed(PILL_HEIGHT * sketch.em), Track::rest()]);
-    let shown: Vec<_> = shown.into_iter().collect();
+
     let most = (plot.h / (MESSAGE_HEIGHT * sketch.em)) as usize;
     let (since, span) = window(&shown, traffic.now, most, longest);
     let at = traffic.now.min(since + span);
-    let is_in_window =
-        |flight: &&Flight| flight.sent <= at && flight.lost.unwrap_or(flight.arrives) > since;
+    let is_in_window = |flight: &&Flight| flight.sent <= at && flight.ends() > since;
     let (mut routine, mut others): (Vec<&Flight>, Vec<&Flight>) =
         shown.into_iter().filter(is_in_window).partition(|flight| flight.label.is_routine());
-    // More would be a smear: of older messages that are still on their way, or of heartbeats behind
-    // what happens.
+    // Too many arrows are unreadable. Leave out older messages that are still in flight, and
+    // heartbeats that would hide the others.
     others.drain(..others.len().saturating_sub(most));
     if !others.is_empty() && routine.len() > most {
         routine.clear();
     }
+
     let diagram = Diagram { traffic, lanes: &lanes, plot, since, at, span, lit: view.lit() };
     diagram.axis(&mut sketch);
     diagram.lifelines(&mut sketch, names);
-    routine.iter().chain(&others).for_each(|flight| diagram.arrow(&mut sketch, flight));
+    for flight in routine.iter().chain(&others) {
+        diagram.arrow(&mut sketch, flight);
+    }
     diagram.marks(&mut sketch, events);
-    routine.iter().chain(&others).rev().for_each(|flight| diagram.label(&mut sketch, flight));
+    // The latest labels come first, so that they get the room.
+    for flight in routine.iter().chain(&others).rev() {
+        diagram.label(&mut sketch, flight);
+    }
     sketch.finish()
 }
 
@@ -124,15 +137,19 @@ struct Diagram<'a> {
     /// The nodes and clients that have a lifeline, from left to right.
     lanes: &'a [NodeId],
     plot: Area,
+    /// The time at the top of the plot.
     since: Micros,
+    /// The time up to which anything is drawn.
     at: Micros,
+    /// The time from the top of the plot to its bottom.
     span: Micros,
+    /// The object that the reader points at or follows.
     lit: Option<Subject>,
 }
 
 #[derive(Clone, Copy, PartialEq)]
 enum Emphasis {
-    /// Something else is lit.
+    /// Something else is highlighted.
     Faint,
     Routine,
     Plain,
@@ -145,6 +162,7 @@ impl Diagram<'_> {
         self.plot.column(lane(id).or(lane(OTHERS)).unwrap_or(0), self.lanes.len())
     }
 
+    /// How far down the plot a time is, from 0 to 1.
     fn share(&self, at: Micros) -> f32 {
         (at.saturating_sub(self.since) as f32 / self.span.max(1) as f32).min(1.0)
     }
@@ -169,14 +187,16 @@ impl Diagram<'_> {
         let steps =
             [1, 2, 5, 10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000].map(|ms| ms * MS);
         let step = steps.into_iter().find(|step| self.span / step <= room).unwrap_or(20_000 * MS);
-        for tick in
-            (self.since.div_ceil(step)..=(self.since + self.span) / step).map(|nth| nth * step)
-        {
-            let [left, right] = [0.0, 1.0].map(|side| self.plot.point(side, self.share(tick)));
+        let first = self.since.div_ceil(step);
+        let last = (self.since + self.span) / step;
+        for tick in (first..=last).map(|nth| nth * step) {
+            let left = self.plot.point(0.0, self.share(tick));
+            let right = self.plot.point(1.0, self.share(tick));
             sketch.line(left, right, Style::line(faded(Token::Line), HAIRLINE));
-            let label = match self.span >= SECOND || self.since >= 90 * SECOND {
-                true => format!("{} s", time::seconds(tick)),
-                false => format!("{} ms", grouped((tick / MS) as i64)),
+            let label = if self.span >= SECOND || self.since >= 90 * SECOND {
+                format!("{} s", time::seconds(tick))
+            } else {
+                format!("{} ms", grouped((tick / MS) as i64))
             };
             sketch.label(Text::soft(&label).optional(), Place::left_of(left));
         }
@@ -188,6 +208,7 @@ impl Diagram<'_> {
             let now = self.point(id, self.at);
             sketch.line(column.top_middle(), now, Style::line(faded(Token::Soft), THIN));
             sketch.line(now, column.bottom_middle(), Style::line(Token::Line, THIN).dashed());
+
             let name = if id == OTHERS { "others".into() } else { self.traffic.name(id) };
             let text = Text::name(&name).small();
             let text = if CLIENTS.contains(&id) { text.or(&node(id).id.to_string()) } else { text };
@@ -205,7 +226,7 @@ impl Diagram<'_> {
     }
 
     /// The start and end points of a message's arrow, clipped to the visible time range.
-    fn way(&self, flight: &Flight) -> [Point; 2] {
+    fn endpoints(&self, flight: &Flight) -> [Point; 2] {
         let point = |at: Micros| {
             self.point(flight.from, at).along(self.point(flight.to, at), flight.progress(at))
         };
@@ -214,11 +235,11 @@ impl Diagram<'_> {
         } else {
             self.point(flight.from, flight.sent)
         };
-        [start, point(self.at.min(flight.lost.unwrap_or(flight.arrives)))]
+        [start, point(self.at.min(flight.ends()))]
     }
 
     fn arrow(&self, sketch: &mut Sketch, flight: &Flight) {
-        let [start, end] = self.way(flight);
+        let [start, end] = self.endpoints(flight);
         let (alpha, width) = match self.emphasis(flight) {
             Emphasis::Faint => (50, THIN),
             Emphasis::Routine => (90, THIN),
@@ -227,6 +248,7 @@ impl Diagram<'_> {
         };
         let style = Style::line(Ink::with_alpha(flight.label.hue, alpha), width);
         let style = if flight.label.look == MessageKind::Reply { style.dashed() } else { style };
+
         sketch.hit_line(start, end, flight.subject(), &flight.name(self.traffic.nodes.len()));
         if flight.lost.is_some_and(|lost| lost <= self.at) {
             sketch.line(start, end, style);
@@ -274,7 +296,7 @@ impl Diagram<'_> {
         if flight.lost.is_some() {
             text += ", lost";
         }
-        let above = Path::through(self.way(flight).map(|end| end.up(sketch.space.medium)));
+        let above = Path::through(self.endpoints(flight).map(|end| end.up(sketch.space.medium)));
         sketch.label(Text::new(&text).small().on_patch().optional(), Place::along(&above));
     }
 }

@@ -1,4 +1,6 @@
-//! The kit's faults as episodes for the failure search.
+//! The kit's faults for the failure search, which tries random combinations of faults until a check
+//! is violated. A `Move` is one action, an `Episode` is a fault with its repair, and a `FaultKind`
+//! lists the episodes that the search may choose from.
 
 use crate::side::side_of;
 use crate::{Act, Fault, NodeId, name, node};
@@ -98,6 +100,7 @@ impl<A: Act + LinkAction> CommonFaults<A> {
 
     /// The nodes that fail together: one alone, or neighbours up to a majority.
     fn groups(&self) -> Vec<Vec<NodeId>> {
+        // Repeating the leader and the size 1 makes them more likely.
         let firsts = (0..self.nodes).flat_map(|id| [id, self.leader]);
         let sizes = [1, 1, (self.nodes / 2).max(1), self.nodes / 2 + 1];
         firsts
@@ -115,13 +118,11 @@ impl<A: Act + LinkAction> CommonFaults<A> {
         }
     }
 
+    /// The same fault for each node of a group, with labels such as “A {does}”.
     fn each(&self, group: &[NodeId], does: &str, fault: impl Fn(u32) -> Fault) -> Episode {
         let hit = |&id| {
-            Move::fault(
-                A::from(fault(node(id).id)),
-                format!("{} {does}", name(id, self.nodes.into())),
-            )
-            .about(node(id))
+            let label = format!("{} {does}", name(id, self.nodes.into()));
+            Move::fault(A::from(fault(node(id).id)), label).about(node(id))
         };
         group.iter().map(hit).collect()
     }

@@ -47,7 +47,10 @@ pub trait Act: From<Fault> {
 /// Defines a protocol's action enum from the given variants plus the shared fault actions.
 #[macro_export]
 macro_rules! actions {
-    ($(#[$meta:meta])* $vis:vis enum $name:ident { $($(#[$doc:meta])* $own:ident $(($($value:ty),*))?,)* }) => {
+    (
+        $(#[$meta:meta])*
+        $vis:vis enum $name:ident { $($(#[$doc:meta])* $own:ident $(($($value:ty),*))?,)* }
+    ) => {
         $(#[$meta])*
         #[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
         #[serde(rename_all = "kebab-case")]
@@ -353,10 +356,12 @@ impl<P: Protocol> World<P> {
     }
 
     /// Buttons for the faults that can currently be injected.
-    pub(super) fn fault_offers(&self) -> Vec<ActionButton<P::Action>> {
+    pub(super) fn fault_buttons(&self) -> Vec<ActionButton<P::Action>> {
         let count = self.count();
         let pause_ms = (10 * P::META.pace / MS) as u32;
         let mut out = Vec::new();
+
+        // These buttons need no selected node.
         if let Some((id, _)) = self.nodes().find(|(id, _)| !self.is_up(*id)) {
             let restart = self.node_offer(id, "Restart @", Fault::Restart(node(id).id).into(), 'b');
             out.push(ActionButton { subject: None, key: None, ..restart });
@@ -371,24 +376,25 @@ impl<P: Protocol> World<P> {
                 'd',
             ));
         }
+
         for id in 0..count as NodeId {
             let number = node(id).id;
-            let mut offer = |label: &str, fault: Fault, key| {
+            let mut add = |label: &str, fault: Fault, key| {
                 out.push(self.node_offer(id, label, fault.into(), key))
             };
             if self.is_up(id) {
-                offer("Crash @", Fault::Crash(number), 'c');
-                offer(&format!("Pause @ for {pause_ms} ms"), Fault::Pause(number, pause_ms), 'p');
+                add("Crash @", Fault::Crash(number), 'c');
+                add(&format!("Pause @ for {pause_ms} ms"), Fault::Pause(number, pause_ms), 'p');
                 match self.network.connection(id).slow {
-                    1 => offer("Slow @ down", Fault::Slow(number, 10), 'l'),
-                    _ => offer("Speed @ up", Fault::Slow(number, 1), 'l'),
+                    1 => add("Slow @ down", Fault::Slow(number, 10), 'l'),
+                    _ => add("Speed @ up", Fault::Slow(number, 1), 'l'),
                 }
             } else {
-                offer("Restart @", Fault::Restart(number), 'b');
+                add("Restart @", Fault::Restart(number), 'b');
             }
-            offer("Wipe the disk of @", Fault::Wipe(number), 'e');
+            add("Wipe the disk of @", Fault::Wipe(number), 'e');
             if count > 1 && self.network.side.is_none() {
-                offer("Cut @ off", Fault::Cut(side_of(&[id], count)), 'x');
+                add("Cut @ off", Fault::Cut(side_of(&[id], count)), 'x');
             }
         }
         out

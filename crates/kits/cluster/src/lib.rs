@@ -1,5 +1,13 @@
 //! The cluster kit: a framework for simulating nodes that exchange messages, with timers, delays
 //! and faults. To build an explainer on it, implement `Protocol`.
+//!
+//! It is a discrete-event simulation. `World` keeps one queue of message arrivals, timers and
+//! alarms, and runs them in time order. A node's handler sees only its own `Context`: its state,
+//! its clock and its random numbers. So a protocol cannot use knowledge that a real node would
+//! lack. Checks and the event log see the whole `World`, and learn of events through reports.
+//!
+//! A run depends only on its settings, seed and actions. Handlers take no time. Messages may be
+//! delayed, reordered or lost, but are never duplicated or corrupted, and no delay exceeds 2 s.
 
 mod adapter;
 mod clock;
@@ -42,7 +50,7 @@ pub const MOST_LETTERED: usize = 9;
 pub const CLIENTS: [NodeId; 2] = [NodeId::MAX - 1, NodeId::MAX];
 /// The optional part that shows the sequence diagram.
 pub const SEQUENCE: Part = Part::button("sequence", "Sequence diagram");
-/// A set of at most 16 nodes as a bit mask: bit i stands for node i.
+/// A set of at most 16 nodes as a bit mask: bit i is set if it has node i.
 pub type NodeSet = u16;
 
 pub fn letter(node: NodeId) -> char {
@@ -50,7 +58,7 @@ pub fn letter(node: NodeId) -> char {
 }
 
 pub fn has(set: NodeSet, node: NodeId) -> bool {
-    set >> node & 1 == 1
+    (set >> node) & 1 == 1
 }
 
 /// The nodes in a set, the lowest number first.
@@ -78,10 +86,13 @@ pub fn client_of(number: u32) -> Result<usize, String> {
 /// The display name of a node or client: “C”, “N12”, “Client 1”. The format depends on the cluster
 /// size, `nodes`.
 pub fn name(id: NodeId, nodes: usize) -> String {
-    match node(id) {
-        Subject { kind: "client", id } => format!("Client {id}"),
-        Subject { id, .. } if nodes > MOST_LETTERED => format!("N{id}"),
-        _ => letter(id).to_string(),
+    let number = node(id).id;
+    if CLIENTS.contains(&id) {
+        format!("Client {number}")
+    } else if nodes > MOST_LETTERED {
+        format!("N{number}")
+    } else {
+        letter(id).to_string()
     }
 }
 

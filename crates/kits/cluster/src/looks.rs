@@ -1,4 +1,4 @@
-//! How a node and a message are told, as plain data.
+//! The text and colour with which a node's state and a message are displayed.
 
 use crate::{NodeId, name};
 use derive_where::derive_where;
@@ -48,6 +48,7 @@ impl Label {
         Label { words, number: 0, look: MessageKind::Reply, hue }
     }
 
+    /// Sets the number that replaces `#` or `@`.
     pub fn of(self, number: impl Into<u32>) -> Label {
         Label { number: number.into(), ..self }
     }

@@ -87,6 +87,11 @@ impl Flight {
         crate::SubjectKind::Message.subject(self.number)
     }
 
+    /// When the message arrives or is lost.
+    pub(crate) fn ends(&self) -> Micros {
+        self.lost.unwrap_or(self.arrives)
+    }
+
     /// Describes the message by its label, sender and receiver. `nodes` is the cluster size.
     pub fn name(&self, nodes: usize) -> String {
         format!(
@@ -116,6 +121,7 @@ pub struct Connection {
 }
 
 impl Connection {
+    /// A connection without faults.
     pub const SOUND: Connection =
         Connection { slow: 1, jitter_ms: 0, loss_percent: 0, is_muted: false };
 }
@@ -150,10 +156,11 @@ impl Network {
         }
     }
 
+    /// Whether every node can reach every other.
     pub fn is_whole(&self) -> bool {
         self.side.is_none()
             && self.cut_links.is_empty()
-            && self.connections.iter().all(|it| !it.is_muted)
+            && self.connections.iter().all(|connection| !connection.is_muted)
     }
 
     pub fn connection(&self, id: NodeId) -> Connection {
@@ -163,8 +170,9 @@ impl Network {
     /// Whether messages from `from` to `to` are blocked. In a partition, client 1 is on the first
     /// node's side and client 2 is on the last node's side.
     pub fn is_cut(&self, from: NodeId, to: NodeId) -> bool {
-        let home = |id: NodeId| match id.checked_sub(CLIENTS[0]) {
-            Some(client) => client * (self.connections.len() as NodeId - 1),
+        let home = |id: NodeId| match CLIENTS.iter().position(|client| *client == id) {
+            Some(0) => 0,
+            Some(_) => self.connections.len() as NodeId - 1,
             None => id,
         };
         self.side.as_ref().is_some_and(|side| side.has(home(from)) != side.has(home(to)))
@@ -190,6 +198,7 @@ impl Network {
         };
         let slowdown = Micros::from(sender.slow.max(receiver.slow));
         let took = (usual * slowdown + jitter + extra_delay).clamp(1, MAX_DELAY);
+
         let loss_percent =
             self.settings.loss.0.max(sender.loss_percent.max(receiver.loss_percent).into());
         // Always consumes a random number for loss, so that changing the loss rate does not change
@@ -242,10 +251,7 @@ impl Network {
     /// yet.
     pub fn flights(&self, since: Micros, at: Micros) -> Vec<Flight> {
         let first = self.flights.partition_point(|flight| flight.sent + MAX_DELAY < since);
-        let seen = self
-            .flights
-            .from(first)
-            .filter(|flight| flight.lost.unwrap_or(flight.arrives) >= since);
+        let seen = self.flights.from(first).filter(|flight| flight.ends() >= since);
         seen.map(|flight| Flight { lost: flight.lost.filter(|lost| *lost <= at), ..*flight })
             .collect()
     }

@@ -18,32 +18,25 @@ impl Side {
             "AB for nodes A and B"
         };
         let advice = format!("list the nodes to disconnect from the rest, such as {example}");
-        let digit = |c: char| match c {
-            '1'..='9' => Some(c as u32 - '0' as u32),
-            'a'..='i' => Some(c as u32 - 'a' as u32 + 1),
-            'A'..='I' => Some(c as u32 - 'A' as u32 + 1),
-            _ => None,
+        let ranges: Option<Vec<(u32, u32)>> = if text.contains(['.', '-', 'N', 'n']) {
+            text.split('.').map(parse_range).collect()
+        } else {
+            text.chars().map(|c| parse_node(c).map(|number| (number, number))).collect()
         };
-        let number = |text: &str| text.trim_start_matches(['N', 'n']).parse().ok();
-        let range = |part: &str| {
-            let (first, last) = part.split_once('-').unwrap_or((part, part));
-            number(first).zip(number(last))
-        };
-        let ranges: Option<Vec<(u32, u32)>> = match text.contains(['.', '-', 'N', 'n']) {
-            true => text.split('.').map(range).collect(),
-            false => text.chars().map(|c| digit(c).zip(digit(c))).collect(),
-        };
+
         let mut side = vec![false; nodes];
         for (first, last) in ranges.ok_or(&advice)? {
             for id in id_of(first, nodes)?..=id_of(last, nodes)? {
                 side[usize::from(id)] = true;
             }
         }
-        match (side.contains(&true), side.contains(&false)) {
-            (false, _) => Err(advice),
-            (_, false) => Err(format!("you cannot disconnect all nodes: {advice}")),
-            _ => Ok(Side(Rc::new(side))),
+        if !side.contains(&true) {
+            return Err(advice);
         }
+        if !side.contains(&false) {
+            return Err(format!("you cannot disconnect all nodes: {advice}"));
+        }
+        Ok(Side(Rc::new(side)))
     }
 
     pub fn has(&self, id: NodeId) -> bool {
@@ -52,24 +45,43 @@ impl Side {
 
     /// This side's nodes as a bit mask. Valid only for clusters of up to 16 nodes.
     pub fn as_set(&self) -> NodeSet {
-        (0..16).filter(|id| self.has(*id)).fold(0, |set, id| set | 1 << id)
+        (0..16).filter(|id| self.has(*id)).fold(0, |set, id| set | (1 << id))
     }
 
     /// The names of the nodes on this side of the partition if `inside`, otherwise on the opposite
     /// side.
     pub fn names(&self, inside: bool, nodes: usize) -> String {
-        names(&(0..nodes as NodeId).filter(|id| self.has(*id) == inside).collect::<Vec<_>>(), nodes)
+        let ids: Vec<_> = (0..nodes as NodeId).filter(|id| self.has(*id) == inside).collect();
+        names(&ids, nodes)
     }
+}
+
+/// The number of a node that is written as one digit or letter.
+fn parse_node(c: char) -> Option<u32> {
+    match c {
+        '1'..='9' => Some(c as u32 - '0' as u32),
+        'a'..='i' => Some(c as u32 - 'a' as u32 + 1),
+        'A'..='I' => Some(c as u32 - 'A' as u32 + 1),
+        _ => None,
+    }
+}
+
+/// The first and last number of `3-12`, `12` or `N12`.
+fn parse_range(text: &str) -> Option<(u32, u32)> {
+    let number = |text: &str| text.trim_start_matches(['N', 'n']).parse().ok();
+    let (first, last) = text.split_once('-').unwrap_or((text, text));
+    number(first).zip(number(last))
 }
 
 /// The argument of `Cut` that partitions `ids` from all other nodes. `ids` must be in ascending
 /// order.
 pub fn side_of(ids: &[NodeId], nodes: usize) -> String {
-    let range = |run: &[NodeId]| format!("{}-{}", run[0] + 1, run[run.len() - 1] + 1);
-    match nodes > MOST_LETTERED {
-        true => ids.chunk_by(|a, b| a + 1 == *b).map(range).collect::<Vec<_>>().join("."),
-        false => ids.iter().map(|id| (id + 1).to_string()).collect(),
+    if nodes <= MOST_LETTERED {
+        return ids.iter().map(|id| (id + 1).to_string()).collect();
     }
+    let range = |run: &[NodeId]| format!("{}-{}", run[0] + 1, run[run.len() - 1] + 1);
+    let ranges: Vec<String> = ids.chunk_by(|a, b| a + 1 == *b).map(range).collect();
+    ranges.join(".")
 }
 
 /// The argument of `Cut` for a line that the reader has drawn; `None` if all nodes are on one side
@@ -80,23 +92,29 @@ pub fn cut_along(
     from: (f32, f32),
     to: (f32, f32),
 ) -> Option<String> {
-    let dx = to.0 - from.0;
-    let dy = to.1 - from.1;
-    let far = dx * dx + dy * dy;
-    if far.is_nan() || far < 1.0 {
+    let (from_x, from_y) = from;
+    let (to_x, to_y) = to;
+    let dx = to_x - from_x;
+    let dy = to_y - from_y;
+    let length_squared = dx * dx + dy * dy;
+    if length_squared.is_nan() || length_squared < 1.0 {
         return None;
     }
-    let mut sides = [Vec::new(), Vec::new()];
+
+    // The sign of the cross product gives the side of the line.
+    let mut left = Vec::new();
+    let mut right = Vec::new();
     for (place, id) in places.iter().zip(0..) {
         let Some((x, y)) = place else { continue };
-        sides[usize::from(dx * (y - from.1) - dy * (x - from.0) < 0.0)].push(id);
+        if dx * (y - from_y) - dy * (x - from_x) < 0.0 { left.push(id) } else { right.push(id) }
     }
-    let [a, b] = sides;
+
     // The action names the nodes on the smaller side. If both sides are equal, it names the side
     // without node A.
-    let less =
-        if a.len() < b.len() || (a.len() == b.len() && b.first() == Some(&0)) { a } else { b };
-    (!less.is_empty()).then(|| side_of(&less, places.len()))
+    let names_right =
+        right.len() < left.len() || (right.len() == left.len() && left.first() == Some(&0));
+    let named = if names_right { right } else { left };
+    (!named.is_empty()).then(|| side_of(&named, places.len()))
 }
 
 #[cfg(test)]

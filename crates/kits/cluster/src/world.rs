@@ -14,7 +14,7 @@ use sim::random::{Stream, stream};
 use sim::{Micros, Queue};
 use std::rc::Rc;
 
-/// How long an action stays news, in seconds of watching.
+/// How long the picture's note mentions an event, in seconds of playback at the usual pace.
 const NEWS_SECONDS: Micros = 2;
 
 /// A simulated machine: the node's protocol state and the faults affecting it.
@@ -29,6 +29,7 @@ pub(super) struct Host<P: Nodes> {
     random: Stream,
 }
 
+/// A timer that has been started.
 #[derive(Clone, Hash)]
 pub(super) struct Running<T> {
     pub timer: T,
@@ -47,9 +48,11 @@ struct Envelope<M> {
     message: M,
 }
 
+/// A scheduled event.
 #[derive(Clone, Hash)]
 enum Due<P: Simulation> {
     Arrive(Box<Envelope<P::Message>>),
+    /// A node, and the `Running::number` of its timer.
     Timer(NodeId, u32),
     Alarm(P::Alarm),
 }
@@ -59,6 +62,7 @@ enum Due<P: Simulation> {
 pub struct World<P: Simulation> {
     pub settings: Rc<P::Settings>,
     pub network: Network,
+    /// The protocol's state outside the nodes.
     pub record: P::Record,
     pub violations: Violations,
     pub now: Micros,
@@ -185,9 +189,11 @@ impl<P: Protocol> World<P> {
 
     /// The name at the beginning of a sentence: “Server A”, because “A” alone reads as an article.
     pub fn title(&self, id: NodeId) -> String {
-        match usize::from(id) < self.count() && self.count() <= MOST_LETTERED {
-            true => format!("{} {}", capitalised(P::NODE), self.name(id)),
-            false => self.name(id),
+        let is_lettered_node = usize::from(id) < self.count() && self.count() <= MOST_LETTERED;
+        if is_lettered_node {
+            format!("{} {}", capitalised(P::NODE), self.name(id))
+        } else {
+            self.name(id)
         }
     }
 
@@ -196,12 +202,12 @@ impl<P: Protocol> World<P> {
         &self.events
     }
 
-    /// Whether the picture's note should still tell of something that happened at this moment.
+    /// Whether the picture's note should still mention something that happened at this moment.
     pub fn is_news(&self, at: Micros) -> bool {
         self.now < at + NEWS_SECONDS * P::META.pace
     }
 
-    /// The log's account of the latest action, while that is news.
+    /// The event that the latest action has logged, while it is recent (`is_news`).
     pub fn fresh_action(&self) -> Option<&Event> {
         self.events.get(self.action_event?).filter(|event| self.is_news(event.at))
     }
@@ -237,6 +243,7 @@ impl<P: Protocol> World<P> {
         self.network.flights(self.now.saturating_sub(span), self.now)
     }
 
+    /// Records that a check has failed now.
     pub fn violate(&mut self, claim: impl Into<Claim>, why: String) {
         self.violations.add(claim, self.now, why);
     }
@@ -251,22 +258,23 @@ impl<P: Protocol> World<P> {
             None => P::act(self, action)?,
         }
         self.last_action = self.now;
-        self.action_event = Some(next_event).filter(|index| *index < self.events.len());
+        self.action_event = (next_event < self.events.len()).then_some(next_event);
         Ok(())
     }
 
-    /// Runs the closure `what` as a handler on node `id`, then sends the messages that it queued.
-    pub fn run(&mut self, id: NodeId, what: impl FnOnce(&mut Context<P>)) {
+    /// Runs the closure `handler` as a handler on node `id`, then sends the messages that it
+    /// queued.
+    pub fn run(&mut self, id: NodeId, handler: impl FnOnce(&mut Context<P>)) {
         // Passing a `dyn` closure avoids monomorphising `run_dyn` for each caller.
-        let mut what = Some(what);
+        let mut handler = Some(handler);
         self.run_dyn(id, &mut |context| {
-            if let Some(what) = what.take() {
-                what(context);
+            if let Some(handler) = handler.take() {
+                handler(context);
             }
         });
     }
 
-    fn run_dyn(&mut self, id: NodeId, what: &mut dyn FnMut(&mut Context<P>)) {
+    fn run_dyn(&mut self, id: NodeId, handler: &mut dyn FnMut(&mut Context<P>)) {
         let Some(host) = self.hosts.get_mut(usize::from(id)).map(Rc::make_mut) else { return };
         let mut context = Context {
             id,
@@ -279,7 +287,9 @@ impl<P: Protocol> World<P> {
             timers: Vec::new(),
             reports: Vec::new(),
         };
-        what(&mut context);
+        handler(&mut context);
+
+        // Carry out what the handler has asked for.
         let Context { sent, timers, reports, .. } = context;
         for (timer, after) in timers {
             host.timers.retain(|running| running.timer != timer);
@@ -385,7 +395,8 @@ impl<P: Protocol> World<P> {
     }
 
     pub(super) fn bring_up(&mut self, id: NodeId, with_disk: bool) {
-        let node = P::start(&self.settings, id, self.node(id).filter(|_| with_disk));
+        let disk = if with_disk { self.node(id) } else { None };
+        let node = P::start(&self.settings, id, disk);
         let host = self.host_mut(id);
         host.node = node;
         host.is_up = true;
@@ -397,10 +408,9 @@ impl<P: Protocol> World<P> {
         for (_, due) in self.queue.iter() {
             if let Due::Arrive(envelope) = due
                 && self.network.is_cut(envelope.from, envelope.to)
-                && self
-                    .network
-                    .flight(envelope.number)
-                    .is_some_and(|it| it.arrives > self.now && it.lost.is_none())
+                && let Some(flight) = self.network.flight(envelope.number)
+                && flight.arrives > self.now
+                && flight.lost.is_none()
             {
                 self.network.lose(envelope.number, self.now);
             }
@@ -431,6 +441,7 @@ impl<P: Protocol> World<P> {
         let busy =
             self.queue.iter().filter(|(_, due)| matters(due)).map(|(at, _)| at).max().unwrap_or(0);
         let paused = self.hosts.iter().map(|host| host.paused_until).max().unwrap_or(0);
+        // Until the cluster is calm, the run goes on at least to its next event.
         let restless = if self.network.is_whole() && P::is_calm(self) {
             0
         } else {
