@@ -21,6 +21,7 @@ pub enum Common {
     Slow(u32, u32),
 }
 
+/// A topic's action: either its own or a `Common` one. `actions!` implements this.
 pub trait Act: From<Common> {
     fn common(&self) -> Option<Common>;
 }
@@ -131,16 +132,14 @@ impl System {
         self.stations[index].slow =
             within(factor, 1..=LARGEST_SLOWDOWN, "the factor for a server’s service time")?;
         let is_up = self.stations[index].health == Health::Up;
-        let (tone, does) = match factor {
-            1 if is_up => (Tone::Plain, "is no longer slowed down"),
-            1 => (Tone::Plain, "will be fast after a restart"),
-            _ if is_up => (Tone::Warn, "becomes slow"),
-            _ => (Tone::Warn, "will be slow after a restart"),
-        };
-        let text = match factor {
-            _ if !is_up => "For now, it is still broken.",
-            1 => "New work takes its usual time.",
-            _ => &format!("New work takes {factor} times as long."),
+        let is_slow = factor > 1;
+        let tone = if is_slow { Tone::Warn } else { Tone::Plain };
+        let still_broken = "For now, it is still broken.";
+        let (does, text) = match (is_up, is_slow) {
+            (true, false) => ("is no longer slowed down", "New work takes its usual time."),
+            (true, true) => ("becomes slow", &*format!("New work takes {factor} times as long.")),
+            (false, false) => ("will be fast after a restart", still_broken),
+            (false, true) => ("will be slow after a restart", still_broken),
         };
         self.log_server_event(tone, index, does, text);
         Ok(())
@@ -148,47 +147,40 @@ impl System {
 
     /// Buttons that inject faults into each server. They appear while the server is selected, or
     /// always for the server `featured`.
-    pub(crate) fn fault_offers<A: Act + LinkAction>(
+    pub(crate) fn fault_buttons<A: Act + LinkAction>(
         &self,
         featured: Option<usize>,
     ) -> Vec<ActionButton<A>> {
-        let mut offers = Vec::new();
+        let mut buttons = Vec::new();
         for (index, station) in self.stations.iter().enumerate() {
             let number = index as u32 + 1;
             let letter = Place::letter(index);
-            let offer = |label: String, action: Common, key| {
+            let button = |label: String, action: Common, key| {
                 ActionButton::new(&label, A::from(action), key)
             };
-            let crash =
-                offer(format!("Crash {letter}"), Common::SetHealth(number, Health::Down), 'c');
+            let set_health = |health| Common::SetHealth(number, health);
+            let crash = button(format!("Crash {letter}"), set_health(Health::Down), 'c');
             let faults = match station.health {
                 Health::Up if station.slow == 1 => vec![
                     crash,
-                    offer(format!("Slow {letter} down"), Common::Slow(number, 5), 'l'),
-                    offer(
-                        format!("Make {letter} fail"),
-                        Common::SetHealth(number, Health::Failing),
-                        'f',
-                    ),
+                    button(format!("Slow {letter} down"), Common::Slow(number, 5), 'l'),
+                    button(format!("Make {letter} fail"), set_health(Health::Failing), 'f'),
                 ],
                 Health::Up => {
-                    vec![crash, offer(format!("Speed {letter} up"), Common::Slow(number, 1), 'l')]
+                    vec![crash, button(format!("Speed {letter} up"), Common::Slow(number, 1), 'l')]
                 }
                 Health::Down | Health::Failing => {
-                    vec![offer(
-                        format!("Restart {letter}"),
-                        Common::SetHealth(number, Health::Up),
-                        'b',
-                    )]
+                    vec![button(format!("Restart {letter}"), set_health(Health::Up), 'b')]
                 }
             };
+
             for fault in faults {
                 if featured == Some(index) {
-                    offers.push(ActionButton { key: None, ..fault.clone() });
+                    buttons.push(ActionButton { key: None, ..fault.clone() });
                 }
-                offers.push(fault.about(Place::Station(index).subject()));
+                buttons.push(fault.about(Place::Station(index).subject()));
             }
         }
-        offers
+        buttons
     }
 }

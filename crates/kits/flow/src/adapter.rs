@@ -1,4 +1,8 @@
-//! Makes the world of any `Topic` an `Explainer`. A call such as `self.advance(to)` goes to the
+//! Makes the world of any `Topic` an `Explainer`, which is the interface through which the page
+//! runs, draws and describes a topic. Most methods forward to the topic's first *lane*, the primary
+//! one of the variants that run side by side. A `Subject` is an object in the picture.
+//!
+//! A call such as `self.advance(to)` goes to the
 //! method of `World` itself, because Rust prefers that to the method of a trait.
 
 use crate::arrivals::ImportedArrivals;
@@ -20,7 +24,7 @@ impl<T: Topic> World<T> {
     }
 
     fn subject_info(&self, subject: Subject) -> Option<SubjectInfo> {
-        self.subjects().find(|thing| thing.subject == subject)
+        self.subjects().find(|info| info.subject == subject)
     }
 }
 
@@ -56,7 +60,7 @@ impl<T: Topic> explainer::Actions for World<T> {
     }
     fn action_buttons(&self) -> Vec<ActionButton<Self::Action>> {
         let Lane { topic, system } = self.first();
-        [topic.action_buttons(system), system.fault_offers(T::FEATURED_SERVER)].concat()
+        [topic.action_buttons(system), system.fault_buttons(T::FEATURED_SERVER)].concat()
     }
     fn latest(settings: &T::Settings) -> Micros {
         settings.traffic().latest()
@@ -85,12 +89,15 @@ impl<T: Topic> explainer::Readouts for World<T> {
     fn readouts(&self) -> Vec<Readout> {
         let Lane { topic, system } = self.first();
         let mut all = [topic.readouts(system), readouts::readouts(system)].concat();
-        all.retain(|readout| readout.key != "theory" || self.arrivals.own.is_empty());
-        for readout in all
-            .iter_mut()
-            .filter(|it| !T::HAS_STATIONS && readouts::ABOUT_STATIONS.contains(&it.key))
-        {
-            readout.label.clear();
+        // Queueing theory assumes the traffic of the settings.
+        if self.has_imported_arrivals() {
+            all.retain(|readout| readout.key != "theory");
+        }
+        // A readout without a label is not shown.
+        for readout in &mut all {
+            if !T::HAS_STATIONS && readouts::ABOUT_STATIONS.contains(&readout.key) {
+                readout.label.clear();
+            }
         }
         if let Some(second) = self.lanes.get(1) {
             all.extend(readouts::second_lane(system, &second.system));
@@ -102,7 +109,8 @@ impl<T: Topic> explainer::Readouts for World<T> {
     }
     fn charts(&self) -> Vec<Chart> {
         let Lane { topic, system } = self.first();
-        readouts::charts(system, &topic.lane_name(), topic.level(system).0)
+        let (level_name, _) = topic.level(system);
+        readouts::charts(system, &topic.lane_name(), level_name)
     }
 }
 
@@ -111,15 +119,15 @@ impl<T: Topic> explainer::Subjects for World<T> {
 
     fn followable(&self) -> Vec<Subject> {
         self.subjects()
-            .map(|thing| thing.subject)
+            .map(|info| info.subject)
             .filter(|subject| *subject != Place::Clients.subject())
             .collect()
     }
     fn name(&self, subject: Subject) -> Option<String> {
-        self.subject_info(subject).map(|thing| thing.name)
+        self.subject_info(subject).map(|info| info.name)
     }
     fn state(&self, subject: Subject) -> Option<String> {
-        self.subject_info(subject).map(|thing| thing.state)
+        self.subject_info(subject).map(|info| info.state)
     }
     fn describe(&self, _at: Micros) -> String {
         let lane = |Lane { topic, system }: &Lane<T>| {
@@ -130,9 +138,10 @@ impl<T: Topic> explainer::Subjects for World<T> {
                 total.sent, total.good, total.refused, total.failed
             )
         };
-        let things =
+        let subjects =
             self.followable().into_iter().take(8).filter_map(|subject| self.about(subject));
-        self.lanes.iter().map(lane).chain(things).collect::<Vec<_>>().join(" ")
+        let sentences: Vec<String> = self.lanes.iter().map(lane).chain(subjects).collect();
+        sentences.join(" ")
     }
     fn ink(&self, subject: Subject) -> Option<Token> {
         self.subject_info(subject)?.hue

@@ -13,6 +13,7 @@ pub type ImportedArrivals = Rc<Vec<(u32, u16)>>;
 #[derive(Clone, Hash)]
 pub struct Arrivals {
     pub traffic: Traffic,
+    /// The reader's own requests. If there are any, they replace the generated ones.
     pub own: ImportedArrivals,
     /// The arrival time of the next request.
     pub next: Micros,
@@ -27,9 +28,16 @@ pub struct Arrivals {
 
 impl Arrivals {
     pub fn new(traffic: Traffic, own: ImportedArrivals, seed: u64) -> Arrivals {
-        let [gaps, users, work] = ["gaps", "users", "work"].map(|purpose| stream(seed, purpose));
-        let mut arrivals =
-            Arrivals { traffic, own, next: 0, taken: 0, count: 0, gaps, users, work };
+        let mut arrivals = Arrivals {
+            traffic,
+            own,
+            next: 0,
+            taken: 0,
+            count: 0,
+            gaps: stream(seed, "gaps"),
+            users: stream(seed, "users"),
+            work: stream(seed, "work"),
+        };
         arrivals.plan_next();
         arrivals
     }
@@ -41,6 +49,7 @@ impl Arrivals {
             return;
         }
         match self.traffic.pattern {
+            // Each request comes in the middle of its interval.
             Pattern::Steady => {
                 self.next = (2 * self.taken as Micros + 1) * SECOND / (2 * self.traffic.rate)
             }
@@ -57,6 +66,7 @@ impl Arrivals {
         let peak = self.traffic.pattern.peak_intensity();
         let peak_rate = self.traffic.rate as f64 * peak;
         loop {
+            // An exponentially distributed gap, rounded to microseconds.
             self.next += (0.5 - libm::log(self.gaps.unit()) * SECOND as f64 / peak_rate) as Micros;
             if self.gaps.unit() * peak <= self.traffic.pattern.intensity(self.next) {
                 return;
@@ -95,7 +105,8 @@ impl Arrivals {
             Distribution::Exponential => self.work.exponential(mean),
             Distribution::Constant => mean,
             Distribution::LongTail => {
-                let normal = self.work.normal_pair(libm::log).0;
+                // Log-normal. Subtracting half of the variance keeps the mean.
+                let (normal, _) = self.work.normal_pair(libm::log);
                 (mean as f64 * libm::exp(TAIL_SIGMA * (normal - TAIL_SIGMA / 2.0))) as Micros
             }
             Distribution::Bimodal => {

@@ -1,4 +1,4 @@
-//! A lane's past, for charts over time.
+//! Time series of a simulated system's past, for charts: rates, levels and periods with faults.
 
 use crate::stats::{Counts, TICKS_PER_SECOND};
 use crate::{System, TICK};
@@ -43,15 +43,15 @@ impl System {
     pub fn per_second(&self, since: Micros, count: fn(&Counts) -> u32) -> Vec<(Micros, f64)> {
         let ticks = self.ticks_since(since);
         let mut values = Vec::new();
-        for first in (ticks.start / TICKS_PER_SECOND..ticks.end / TICKS_PER_SECOND)
-            .map(|it| it * TICKS_PER_SECOND)
-        {
-            values.push((
-                first as Micros * TICK,
-                self.stats.between(first, first + TICKS_PER_SECOND, count).into(),
-            ));
+        for second in ticks.start / TICKS_PER_SECOND..ticks.end / TICKS_PER_SECOND {
+            let first = second * TICKS_PER_SECOND;
+            let grown = self.stats.between(first, first + TICKS_PER_SECOND, count);
+            values.push((first as Micros * TICK, f64::from(grown)));
         }
-        values.extend(values.last().map(|&(at, value)| (at + sim::SECOND, value)));
+        // Extend the last value to the end of its second.
+        if let Some(&(at, value)) = values.last() {
+            values.push((at + sim::SECOND, value));
+        }
         values
     }
 

@@ -23,9 +23,11 @@ pub fn to_link(own: &ImportedArrivals) -> String {
         before = at;
         if user == 0 { gap.to_string() } else { format!("{gap}_{user}") }
     };
-    own.iter().map(request).collect::<Vec<_>>().join(".")
+    let requests: Vec<String> = own.iter().map(request).collect();
+    requests.join(".")
 }
 
+/// The inverse of `to_link`.
 pub fn from_link(text: &str) -> Result<ImportedArrivals, String> {
     let mut at = 0u32;
     let request = |text: &str| {

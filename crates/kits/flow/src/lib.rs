@@ -1,6 +1,15 @@
 //! The flow kit: a framework for queueing simulations, in which requests are served, rejected or
 //! abandoned. A `Topic` implements the logic between clients and servers, such as a load balancer.
 //! Several variants of a topic, called lanes, can run on the same arrivals.
+//!
+//! It is a discrete-event simulation. `World` draws each request once, with its arrival time, user
+//! and service time, and gives it to every lane. So a difference between lanes comes from their
+//! logic, and not from different traffic. A lane's `System` has the servers (`Station`), the
+//! clients' timeouts and retries, and the statistics.
+//!
+//! Each attempt has at most one outcome for its client; work that is finished after that counts as
+//! wasted. New requests arrive whether or not earlier ones were answered, and the network takes no
+//! time.
 
 mod actions;
 mod adapter;

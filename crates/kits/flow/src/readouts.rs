@@ -1,4 +1,7 @@
 //! The readouts and charts shared by all request-flow explainers.
+//!
+//! A readout is a number beside the picture. `Readout::number` takes its key, its value, the number
+//! of decimals, its unit, and a label that continues the sentence after the number.
 
 use crate::stats::{Counts, TICKS_PER_SECOND};
 use crate::{Distribution, Pattern, System, Traffic, queueing};
@@ -6,7 +9,7 @@ use draw::chart::{Axis, Chart, Series};
 use draw::scene::Token;
 use explainer::Readout;
 use sim::decimal::fixed;
-use sim::{MS, SECOND};
+use sim::{MS, Micros, SECOND};
 
 /// The mean latency that theory predicts if `share` of the traffic goes to one queue with this many
 /// slots. There is a formula only for Poisson arrivals, with exponential service times or a single
@@ -21,13 +24,8 @@ pub fn queueing_theory(traffic: Traffic, share: f64, slots: usize, label: &str) 
     let load = traffic.rate as f64 * share * work_ms / 1_000.0;
     let wait = queueing::mean_wait(load, slots, traffic.distribution.variability())?;
     let kind = traffic.distribution.kendall_letter();
-    Some(Readout::number(
-        "theory",
-        Some(work_ms * (1.0 + wait)),
-        0,
-        "ms",
-        &format!("{label} (M/{kind}/{slots})"),
-    ))
+    let label = format!("{label} (M/{kind}/{slots})");
+    Some(Readout::number("theory", Some(work_ms * (1.0 + wait)), 0, "ms", &label))
 }
 
 /// The keys of the readouts that mean something only if requests go to stations.
@@ -47,6 +45,9 @@ pub fn readouts(system: &System) -> Vec<Readout> {
         "requests are in flight, on average; goodput × latency (Little’s law): {}",
         fixed(little, 1)
     );
+    let busy_percent = 100.0 * stats.busy_slots as f64 / stats.slots as f64;
+    let mean_in_flight = stats.inside as f64 / stats.ticks.len() as f64;
+
     vec![
         Readout::ms("mean", stats.latency.mean(), "is the mean latency"),
         Readout::ms("median", stats.latency.percentile(50), "is the median latency"),
@@ -57,20 +58,8 @@ pub fn readouts(system: &System) -> Vec<Readout> {
             total.good + total.wasted,
             "per second are served, with wasted work (throughput)",
         ),
-        Readout::number(
-            "busy",
-            Some(100.0 * stats.busy_slots as f64 / stats.slots as f64),
-            0,
-            "%",
-            "of the slots are busy (utilisation)",
-        ),
-        Readout::number(
-            "inside",
-            Some(stats.inside as f64 / stats.ticks.len() as f64),
-            1,
-            "",
-            &inside,
-        ),
+        Readout::number("busy", Some(busy_percent), 0, "%", "of the slots are busy (utilisation)"),
+        Readout::number("inside", Some(mean_in_flight), 1, "", &inside),
         Readout::count("queued", system.queued(), "requests wait at the servers"),
         Readout::count("good", total.good as usize, "requests have succeeded"),
         Readout::count("refused", total.refused as usize, "attempts were refused"),
@@ -93,14 +82,9 @@ pub fn readouts(system: &System) -> Vec<Readout> {
 /// The main readouts of the second simulated variant (lane), for lessons that compare two variants.
 pub fn second_lane(first: &System, system: &System) -> [Readout; 4] {
     let means = first.stats.latency.mean().zip(system.stats.latency.mean());
+    let lead_ms = means.map(|(first, second)| (first as f64 - second as f64) / MS as f64);
     [
-        Readout::number(
-            "lead",
-            means.map(|(above, below)| (above as f64 - below as f64) / MS as f64),
-            0,
-            "ms",
-            "",
-        ),
+        Readout::number("lead", lead_ms, 0, "ms", ""),
         Readout::ms("mean-below", system.stats.latency.mean(), ""),
         Readout::count("good-below", system.stats.total.good as usize, ""),
         Readout::number("errors-below", Some(system.error_percent()), 0, "%", ""),
@@ -108,9 +92,10 @@ pub fn second_lane(first: &System, system: &System) -> [Readout; 4] {
 }
 
 impl System {
+    /// The percentage of the finished requests whose last attempt has failed.
     pub fn error_percent(&self) -> f64 {
-        100.0 * f64::from(self.stats.given_up)
-            / f64::from((self.stats.given_up + self.stats.total.good).max(1))
+        let finished = self.stats.given_up + self.stats.total.good;
+        100.0 * f64::from(self.stats.given_up) / f64::from(finished.max(1))
     }
 }
 
@@ -118,47 +103,38 @@ impl System {
 /// `Readouts::level`.
 pub fn charts(system: &System, lane: &str, level: &str) -> Vec<Chart> {
     let stats = &system.stats;
+    // A line with one point at the end of each second, which is counted from 1.
     let line = |name: &str, ink, value: &dyn Fn(usize) -> Option<f64>| {
-        Series::measured(
-            name,
-            ink,
-            (1..=stats.percentiles.len())
-                .filter_map(|second| Some((second as f64, value(second)?)))
-                .collect(),
-        )
+        let seconds = 1..=stats.percentiles.len();
+        let points = seconds.filter_map(|second| Some((second as f64, value(second)?)));
+        Series::measured(name, ink, points.collect())
     };
     let rate = |name, ink, count: fn(&Counts) -> u32| {
         line(name, ink, &|second| {
-            Some(
-                stats
-                    .between((second - 1) * TICKS_PER_SECOND, second * TICKS_PER_SECOND, count)
-                    .into(),
-            )
+            let end = second * TICKS_PER_SECOND;
+            Some(stats.between(end - TICKS_PER_SECOND, end, count).into())
         })
     };
-    let latency = |name, ink, nth: usize| {
-        line(name, ink, &|second| Some(stats.percentiles.get(second - 1)?[nth]? as f64 / MS as f64))
+    let latency = |name, ink, pick: fn([Option<Micros>; 2]) -> Option<Micros>| {
+        line(name, ink, &|second| {
+            Some(pick(*stats.percentiles.get(second - 1)?)? as f64 / MS as f64)
+        })
     };
+
+    let sent = rate("sent", Token::Orange, |counts| counts.sent);
+    let succeeded = rate("succeeded", Token::Green, |counts| counts.good);
+    let p99 = latency("p99", Token::Orange, |[_, p99]| p99);
+    let median = latency("median", Token::Blue, |[median, _]| median);
     let levels = line(level, Token::Blue, &|second| {
         Some(f64::from(stats.ticks.get(second * TICKS_PER_SECOND - 1)?.level) / 100.0)
     });
+
     let chart = |key, title: &str, series| {
         Chart::lines(key, title, lane, Axis::from_zero("seconds"), Axis::from_zero(""), series)
     };
     vec![
-        chart(
-            "traffic",
-            "Requests per second",
-            vec![
-                rate("sent", Token::Orange, |it| it.sent),
-                rate("succeeded", Token::Green, |it| it.good),
-            ],
-        ),
-        chart(
-            "latency",
-            "Latency in ms, second by second",
-            vec![latency("p99", Token::Orange, 1), latency("median", Token::Blue, 0)],
-        ),
+        chart("traffic", "Requests per second", vec![sent, succeeded]),
+        chart("latency", "Latency in ms, second by second", vec![p99, median]),
         chart("level", &format!("Over time: {level}"), vec![levels]),
     ]
 }

@@ -1,4 +1,4 @@
-//! What the reader can point at in a picture, in words.
+//! Names and states of the objects that the reader can point at, for tooltips and screen readers.
 
 use crate::{Health, Place, System};
 use draw::scene::{Subject, Token};
@@ -20,8 +20,10 @@ impl SubjectInfo {
     /// A server, with its fault if it has one, or else with `state`; and with the length of its
     /// queue.
     pub fn station(system: &System, index: usize, state: &str) -> SubjectInfo {
-        let (state, hue) =
-            system.fault(index).map_or((state.into(), None), |(fault, hue)| (fault, Some(hue)));
+        let (state, hue) = match system.fault(index) {
+            Some((fault, hue)) => (fault, Some(hue)),
+            None => (state.into(), None),
+        };
         let state =
             format!("{state}, {} waiting", grouped(system.stations[index].queue.len() as i64));
         SubjectInfo {

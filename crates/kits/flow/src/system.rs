@@ -42,6 +42,7 @@ pub struct Request {
     pub user: u16,
     /// When the first attempt was sent.
     pub born: Micros,
+    /// The service time on a healthy server.
     pub work: Micros,
     pub kind: RequestKind,
     /// The number of earlier attempts of this request.
@@ -102,14 +103,18 @@ pub struct Hop {
     pub to: Place,
 }
 
+/// A scheduled event.
 #[derive(Clone, Hash)]
 pub(crate) enum Due {
     Tick,
+    /// A client sends a retry.
     Send(Request),
     Timeout(Request),
     /// A server finishes a job. The fields are the station index and the slot index.
     Finish(usize, usize),
+    /// The station with this index is done with a request.
     Served(usize, Request, Outcome),
+    /// A client learns that an attempt has failed.
     Answered(Request, Outcome),
     /// A topic's timer expires. The number is its `Timer::id`.
     Timer(u8, Request),
@@ -180,6 +185,7 @@ impl System {
         self.news.push(Event { at: self.now, head, text: text.into(), tone, subject });
     }
 
+    /// Records that a check has failed now, unless it has failed before.
     pub fn violate(&mut self, claim: impl Into<Claim>, why: impl FnOnce() -> String) {
         let claim = claim.into();
         if self.violations.holds(claim) {
@@ -233,6 +239,8 @@ impl System {
         request
     }
 
+    /// The index of an attempt in `waiting`, if its client still waits. The last entry belongs to
+    /// the latest attempt.
     fn waiting_index(&self, request: &Request) -> Option<usize> {
         let index = (request.attempt as usize + self.waiting.len())
             .checked_sub(self.stats.total.sent as usize)?;
@@ -281,16 +289,17 @@ impl System {
         if request.kind != RequestKind::Internal {
             station.received += 1;
         }
-        match station.health {
-            Health::Down => self.release(index, request, Outcome::Failed),
-            _ if station.is_full() => self.release(index, request, Outcome::Refused),
-            _ => {
-                request.enqueue(&mut station.queue);
-                self.start_work(index);
-            }
+        if station.health == Health::Down {
+            self.release(index, request, Outcome::Failed);
+        } else if station.is_full() {
+            self.release(index, request, Outcome::Refused);
+        } else {
+            request.enqueue(&mut station.queue);
+            self.start_work(index);
         }
     }
 
+    /// Hands a request back from a server to the topic.
     fn release(&mut self, index: usize, request: Request, outcome: Outcome) {
         if outcome != Outcome::Good {
             self.hop(request, Place::Station(index), Place::Station(index));
@@ -309,6 +318,7 @@ impl System {
                 self.release(index, request, Outcome::Refused);
                 continue;
             }
+
             let takes = if station.health == Health::Failing {
                 ERROR_TAKES
             } else {
@@ -326,6 +336,7 @@ impl System {
 
     pub(crate) fn finish(&mut self, index: usize, slot: usize) {
         let Some(station) = self.stations.get_mut(index) else { return };
+        // After a crash or a stall, the event that was scheduled for the job is out of date.
         let Some(job) = station.slots[slot].take_if(|job| job.ends == self.now) else { return };
         station.busy -= 1;
         let outcome = if station.health == Health::Up { Outcome::Good } else { Outcome::Failed };

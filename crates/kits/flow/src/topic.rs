@@ -114,7 +114,7 @@ pub trait Readouts: Simulation {
 pub trait Subjects: Simulation {
     /// The display terms for a server and a request.
     const NOUNS: (&'static str, &'static str) = ("Server", "request");
-    /// The kinds of things: those of `Place`, and any that the topic adds.
+    /// The kinds of objects in the picture: those of `Place`, and any that the topic adds.
     const KINDS: &'static [&'static str] = crate::SubjectKind::KEYS;
 
     /// What the reader can point at and follow in this lane.

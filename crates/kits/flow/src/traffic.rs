@@ -35,7 +35,10 @@ pub const KEYS: &[&str] =
 /// `traffic(…)` sets the traffic defaults.
 #[macro_export]
 macro_rules! settings {
-    ($vis:vis struct $name:ident { $($own:tt)* } traffic(rate: $rate:literal, service_time: $service_time:literal, users: $users:literal)) => {
+    (
+        $vis:vis struct $name:ident { $($own:tt)* }
+        traffic(rate: $rate:literal, service_time: $service_time:literal, users: $users:literal)
+    ) => {
         ::explainer::settings! {
             $vis struct $name {
                 $($own)*
@@ -68,8 +71,15 @@ macro_rules! settings {
         }
         impl $crate::HasTraffic for $name {
             fn traffic(&self) -> $crate::Traffic {
-                let $name { rate, pattern, service_time, distribution, users, heavy_user_share, run_length, .. } = *self;
-                $crate::Traffic { rate, pattern, service_time, distribution, users, heavy_user_share, run_length }
+                $crate::Traffic {
+                    rate: self.rate,
+                    pattern: self.pattern,
+                    service_time: self.service_time,
+                    distribution: self.distribution,
+                    users: self.users,
+                    heavy_user_share: self.heavy_user_share,
+                    run_length: self.run_length,
+                }
             }
         }
     };

@@ -14,7 +14,7 @@ use sim::Micros;
 use sim::time::ms;
 use std::rc::Rc;
 
-/// How long a note stays with an action.
+/// How long the picture's note describes the latest action.
 pub const ACTION_TOLD_FOR: Micros = 2_500 * sim::MS;
 
 #[derive(Clone, Hash)]
@@ -52,7 +52,8 @@ impl<T: Topic> Lane<T> {
             match due {
                 Due::Tick => {
                     topic.tick(system);
-                    system.end_tick(topic.level(system).1);
+                    let (_, level) = topic.level(system);
+                    system.end_tick(level);
                 }
                 Due::Send(request) => self.send(request),
                 Due::Timeout(request) => system.answer(request, Outcome::TimedOut),
@@ -85,6 +86,7 @@ impl<T: Topic> Lane<T> {
 }
 
 impl System {
+    /// Samples the statistics, and schedules the next tick.
     fn end_tick(&mut self, level: f64) {
         self.agenda.schedule(self.now + TICK, Due::Tick);
         self.note_trouble();
@@ -106,7 +108,8 @@ impl System {
 impl<T: Topic> World<T> {
     pub fn build(settings: &T::Settings, seed: u64, own: &Own<T>) -> World<T> {
         let lane = |settings| {
-            let mut system = System::new(seed, T::NOUNS.0);
+            let (station_noun, _) = T::NOUNS;
+            let mut system = System::new(seed, station_noun);
             system.agenda.schedule(TICK, Due::Tick);
             Lane { topic: T::new(settings, &own.setup, &mut system), system }
         };
@@ -138,8 +141,8 @@ impl<T: Topic> World<T> {
         &self.events
     }
 
-    /// The action that the note should tell, because the regular traffic would hide it. The actions
-    /// at a run's start only set the scene.
+    /// The action that the note should describe, because the regular traffic would hide it. The
+    /// actions at a run's start only set the scene.
     pub fn recent_action(&self) -> Option<RecentAction<'_, T::Action>> {
         let (action, index) = self.logged_action.as_ref()?;
         let has_traffic = self.arrivals.next != Micros::MAX;
@@ -157,9 +160,11 @@ impl<T: Topic> World<T> {
     pub fn upcoming(&self, span: Micros, most: usize) -> Vec<Request> {
         let mut arrivals = self.arrivals.clone();
         let until = self.now() + span;
-        std::iter::from_fn(|| (arrivals.next <= until).then(|| arrivals.take()))
-            .take(most)
-            .collect()
+        let mut requests = Vec::new();
+        while requests.len() < most && arrivals.next <= until {
+            requests.push(arrivals.take());
+        }
+        requests
     }
 
     pub fn advance(&mut self, to: Micros) {
@@ -183,25 +188,30 @@ impl<T: Topic> World<T> {
         }
     }
 
+    fn send_burst(&mut self, size: u32) -> Result<(), String> {
+        let size = within(size, 1..=LARGEST_BURST, "the size of a burst")?;
+        let (_, noun) = T::NOUNS;
+        let (head, text) = if size > 1 {
+            (format!("A burst of {size} {noun}s arrives."), "They all come in the same moment.")
+        } else if self.arrivals.next == Micros::MAX {
+            (format!("One {noun} arrives."), "There is no regular traffic.")
+        } else {
+            (format!("One {noun} arrives."), "It comes on top of the regular traffic.")
+        };
+        self.lanes[0].system.log_event(Tone::Plain, &head, text);
+
+        let now = self.now();
+        for _ in 0..size {
+            let request = self.arrivals.request(now, None);
+            self.send(request);
+        }
+        Ok(())
+    }
+
     pub fn act(&mut self, action: &T::Action) -> Result<(), String> {
-        let now = self.first().system.now;
+        let now = self.now();
         if let Some(Common::Burst(size)) = action.common() {
-            let noun = T::NOUNS.1;
-            let (head, text) = match within(size, 1..=LARGEST_BURST, "the size of a burst")? {
-                1 if self.arrivals.next == Micros::MAX => {
-                    (format!("One {noun} arrives."), "There is no regular traffic.")
-                }
-                1 => (format!("One {noun} arrives."), "It comes on top of the regular traffic."),
-                _ => (
-                    format!("A burst of {size} {noun}s arrives."),
-                    "They all come in the same moment.",
-                ),
-            };
-            self.lanes[0].system.log_event(Tone::Plain, &head, text);
-            for _ in 0..size {
-                let request = self.arrivals.request(now, None);
-                self.send(request);
-            }
+            self.send_burst(size)?;
         }
         for (index, Lane { topic, system }) in self.lanes.iter_mut().enumerate() {
             let done = match action.common() {

@@ -24,19 +24,21 @@ impl Requests {
     /// Requests that have a row each. `lacks_seconds`: their times have only hours and minutes.
     pub fn single(mut all: Vec<Request>, lacks_seconds: bool) -> Requests {
         order::sort(&mut all);
-        let (step_ms, note) = match lacks_seconds {
-            true => (
+        let (step_ms, note) = if lacks_seconds {
+            (
                 60_000,
                 "The times have no seconds, so the run spreads the requests of each minute evenly.",
-            ),
-            false => (
+            )
+        } else {
+            (
                 1_000,
                 "The times are whole seconds, so the run spreads the requests of each second \
                  evenly.",
-            ),
+            )
         };
-        let is_coarse = all.iter().all(|request| request.0.is_multiple_of(step_ms));
-        if !is_coarse || all.windows(2).all(|pair| pair[0].0 < pair[1].0) {
+        let is_coarse = all.iter().all(|(at, _)| at.is_multiple_of(step_ms));
+        let has_equal_times = gaps(&all).any(|gap| gap == 0);
+        if !is_coarse || !has_equal_times {
             return Requests { all, note: "" };
         }
         spread(&mut all, step_ms);
@@ -48,13 +50,9 @@ impl Requests {
     pub fn counted(rows: Vec<Request>, counts: &[f64], is_rate: bool) -> Result<Requests, String> {
         let mut starts = rows.clone();
         order::sort(&mut starts);
-        let step_ms = starts
-            .windows(2)
-            .map(|pair| pair[1].0 - pair[0].0)
-            .filter(|step| *step > 0)
-            .min()
-            .unwrap_or(1_000);
+        let step_ms = gaps(&starts).filter(|gap| *gap > 0).min().unwrap_or(1_000);
         let scale = if is_rate { step_ms as f64 / 1e3 } else { 1.0 };
+
         let mut all = Vec::new();
         let mut sum = 0.0;
         for (row, requests) in rows.into_iter().zip(counts) {
@@ -66,6 +64,7 @@ impl Requests {
                     count(MOST_READ, "request")
                 ));
             }
+            // Append copies of the row until the total is the rounded sum.
             all.resize((sum + 0.5) as usize, row);
         }
         if all.is_empty() {
@@ -83,7 +82,9 @@ impl Requests {
     pub fn arrivals(&self, users: usize) -> (ImportedArrivals, u32) {
         let played = busiest(&self.all, LONGEST_MS - 1_000);
         let played = &played[..played.len().min(MOST_REQUESTS)];
-        // Users are numbered by how much they send, so that user 1 is the busiest.
+
+        // Users are numbered by how much they send, so that user 1 is the busiest. Sorting by what
+        // all others send puts that user first.
         let mut sent_by_others = vec![played.len() as u64; users];
         for (_, user) in played {
             sent_by_others[*user as usize] -= 1;
@@ -93,7 +94,8 @@ impl Requests {
         for (rank, user) in by_rank.iter().enumerate() {
             ranks[*user as usize] = u16::try_from(rank).unwrap_or(u16::MAX);
         }
-        let start = played.first().map_or(0, |first| first.0 / 1_000 * 1_000);
+
+        let start = played.first().map_or(0, |(at, _)| at / 1_000 * 1_000);
         let arrivals =
             played.iter().map(|(at, user)| ((at - start) as u32, ranks[*user as usize])).collect();
         (Rc::new(arrivals), by_rank.first().copied().unwrap_or(0))
@@ -102,21 +104,23 @@ impl Requests {
     /// The most requests within a second. Times that were spread only count within the second that
     /// they came from.
     pub fn busiest_second(&self) -> usize {
-        match self.note {
-            "" => busiest(&self.all, 1_000).len(),
-            _ => self
-                .all
-                .chunk_by(|a, b| a.0 / 1_000 == b.0 / 1_000)
-                .map(<[Request]>::len)
-                .max()
-                .unwrap_or(0),
+        let was_spread = !self.note.is_empty();
+        if !was_spread {
+            return busiest(&self.all, 1_000).len();
         }
+        let seconds = self.all.chunk_by(|(a, _), (b, _)| a / 1_000 == b / 1_000);
+        seconds.map(<[Request]>::len).max().unwrap_or(0)
     }
+}
+
+/// The time from each of these sorted requests to the next.
+fn gaps(requests: &[Request]) -> impl Iterator<Item = u64> {
+    requests.iter().zip(requests.iter().skip(1)).map(|((earlier, _), (later, _))| later - earlier)
 }
 
 /// Spreads sorted requests that have the same time evenly over the following `step_ms`.
 fn spread(requests: &mut [Request], step_ms: u64) {
-    for same in requests.chunk_by_mut(|a, b| a.0 == b.0) {
+    for same in requests.chunk_by_mut(|(a, _), (b, _)| a == b) {
         let each_ms = step_ms as f64 / same.len() as f64;
         for (nth, (at, _)) in same.iter_mut().enumerate() {
             *at += (nth as f64 * each_ms) as u64;
@@ -128,8 +132,8 @@ fn spread(requests: &mut [Request], step_ms: u64) {
 fn busiest(requests: &[Request], length: u64) -> &[Request] {
     let mut best = 0..0;
     let mut from = 0;
-    for (last, request) in requests.iter().enumerate() {
-        from += requests[from..].iter().take_while(|early| early.0 + length <= request.0).count();
+    for (last, (end, _)) in requests.iter().enumerate() {
+        from += requests[from..].iter().take_while(|(at, _)| at + length <= *end).count();
         if last + 1 - from > best.len() {
             best = from..last + 1;
         }

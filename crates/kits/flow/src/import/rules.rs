@@ -1,4 +1,5 @@
-//! What a log of requests says about bursts and clients.
+//! The findings that are shown after a log of requests was pasted: about bursts, clients, and what
+//! the run leaves out. Each rule is a function that returns one finding or none.
 
 use super::requests::{MOST_READ, Requests};
 use crate::arrivals::ImportedArrivals;
@@ -13,8 +14,11 @@ pub struct Log {
     pub arrivals: ImportedArrivals,
     /// `None` unless there are several users.
     pub busiest_user: Option<String>,
+    /// The number of rows that are not requests.
     pub others: usize,
+    /// Where the log first has `SIDECAR` as its client.
     pub sidecar: Option<Span>,
+    /// Whether the log goes on after `MOST_READ` requests.
     pub has_more: bool,
 }
 
@@ -40,7 +44,9 @@ fn peak(Log { requests, .. }: &Log) -> Option<Finding> {
         "The busiest second has {}.",
         count(requests.busiest_second(), "request")
     ));
-    let seconds = (requests.all.last()?.0 - requests.all.first()?.0) / 1_000 + 1;
+    let (first_ms, _) = requests.all.first()?;
+    let (last_ms, _) = requests.all.last()?;
+    let seconds = (last_ms - first_ms) / 1_000 + 1;
     let average = match requests.all.len() as f64 / seconds as f64 {
         ..0.1 => "below 0.1".into(),
         rate => format!("{rate:.1}"),

@@ -1,4 +1,13 @@
-//! Reads the times of requests from a log or a table.
+//! Reads the times of requests from a log or a table, such as:
+//!
+//! ```text
+//! time,user
+//! 0.5,shop
+//! ```
+//!
+//! `fit` rates whether a paste is of this kind. `read` chooses the fields from a sample of the
+//! first lines; the `Picker` lets the reader correct each guess. `Times` then takes the rows one by
+//! one.
 
 use super::requests::{MOST_READ, Requests};
 use super::rules::{Log, RULES, SIDECAR};
@@ -18,7 +27,8 @@ pub const TIMES: Import = Import {
     hint: "An access log, a table (CSV or a spreadsheet’s cells), JSON, or one request per line. \
            Each request needs a time: seconds, a Unix time or a date. A client or user is \
            optional, and rows may also count the requests of each second or minute.",
-    example: "time,user\n0.5,shop\n1.0,crawler\n1.1,crawler\n1.1,crawler\n1.2,crawler\n1.2,crawler\n1.3,crawler\n1.3,crawler\n1.4,crawler\n2.5,shop\n4.0,shop\n",
+    example: "time,user\n0.5,shop\n1.0,crawler\n1.1,crawler\n1.1,crawler\n1.2,crawler\n\
+              1.2,crawler\n1.3,crawler\n1.3,crawler\n1.4,crawler\n2.5,shop\n4.0,shop\n",
     fit: |text| records::fit(text, |sample, _| fit(sample)),
     fields: include_str!("fields.tsv"),
     input_mode: InputMode::TimedRows,
@@ -31,7 +41,10 @@ const NEEDED: &str = "Paste an access log, a table with a column of times, or on
 
 fn fit(sample: &Sample) -> Fit {
     let guess = find::time(sample);
-    let Some(time) = guess.value.filter(|_| sample.len() > 1) else { return Fit::No };
+    let Some(time) = guess.value else { return Fit::No };
+    if sample.len() < 2 {
+        return Fit::No;
+    }
     // Any sorted column may be guessed to be the time, such as the clicks of a ranking.
     if guess.question.is_some()
         && time.is_numeric()
@@ -42,7 +55,7 @@ fn fit(sample: &Sample) -> Fit {
     }
     let has_paths = sample.fields.iter().any(|field| field.share(log::is_path) > 0.5);
     let is_sure = |guess: Guess<Option<&records::Field>>| {
-        guess.question.is_none() && guess.value.is_some_and(|it| !it.name.is_empty())
+        guess.question.is_none() && guess.value.is_some_and(|field| !field.name.is_empty())
     };
     let are_requests =
         has_paths || is_sure(find::client(sample, &[time])) || is_sure(find::count(sample, time));
@@ -54,6 +67,7 @@ fn read(text: &Text) -> Result<Reading, String> {
     let all = Sample::of(&lines);
     let mut picker = Picker::new(&all, text);
     let (sample, filter) = picker.filter(&all, Filter::for_requests(&all, "http_reqs"));
+
     let Some(time) = picker.field("time", &sample, find::time(&sample)) else {
         return Err(format!("{} {NEEDED}", find::why_no_time(&sample)));
     };
@@ -65,15 +79,17 @@ fn read(text: &Text) -> Result<Reading, String> {
     let date = find::date(&sample, time)
         .and_then(|date| picker.field("date", &sample, Guess::sure(Some(date))));
     let timeline = Timeline::new(&sample, time, &mut picker);
+
     let guess = find::count(&sample, time);
     let may_count = guess.value.is_some()
-        || sample.fields.iter().any(|it| it.place != time.place && it.is_numeric());
+        || sample.fields.iter().any(|field| field.place != time.place && field.is_numeric());
     let counted = if may_count { picker.field("count", &sample, guess) } else { None };
     let counts = counted.map(|field| Counts {
         place: field.place.clone(),
         notation: Notation::settle(&sample, field, &mut picker),
         is_rate: find::is_rate(field),
     });
+
     let taken: Vec<_> = [Some(time), date, counted].into_iter().flatten().collect();
     let client = picker.field("client", &sample, find::client(&sample, &taken));
     let place = |field: &records::Field| field.place.clone();
@@ -94,7 +110,7 @@ fn read(text: &Text) -> Result<Reading, String> {
     })))
 }
 
-/// A field that says how many requests each row stands for.
+/// A field that says how many requests each row represents.
 struct Counts {
     place: Place,
     notation: Notation,
@@ -102,6 +118,18 @@ struct Counts {
     is_rate: bool,
 }
 
+impl Counts {
+    fn read(&self, row: &Row) -> Result<f64, String> {
+        let text = row.get(Some(&self.place));
+        if text.is_empty() {
+            return Ok(0.0);
+        }
+        let count = self.notation.number(text).filter(|count| *count >= 0.0);
+        count.ok_or_else(|| format!("“{}” is not a number of requests", link::shorten(text)))
+    }
+}
+
+/// Where in a row each value is.
 struct Fields {
     time: Place,
     date: Option<Place>,
@@ -117,6 +145,7 @@ struct Tally {
     names: Names,
     /// Empty unless the rows have counts.
     counts: Vec<f64>,
+    /// The number of rows whose time or count could not be read.
     faulty: usize,
     /// The number of rows that are no requests.
     others: usize,
@@ -126,6 +155,17 @@ struct Tally {
 }
 
 impl Tally {
+    fn add_time_and_count(
+        &mut self,
+        row: &Row,
+        fields: &Fields,
+        timeline: &mut Timeline,
+    ) -> Result<(), String> {
+        let count = fields.counts.as_ref().map(|counts| counts.read(row)).transpose()?;
+        timeline.push(row.get(fields.date.as_ref()), row.get(Some(&fields.time)))?;
+        self.counts.extend(count);
+        Ok(())
+    }
     fn add(&mut self, row: &Row, fields: &Fields, timeline: &mut Timeline) -> Result<(), String> {
         if !fields.filter.keeps(row) {
             self.others += 1;
@@ -136,32 +176,17 @@ impl Tally {
             self.has_more = true;
             return Ok(());
         }
-        let read_count = |counts: &Counts| match row.get(Some(&counts.place)) {
-            "" => Ok(0.0),
-            text => counts
-                .notation
-                .number(text)
-                .filter(|count| *count >= 0.0)
-                .ok_or_else(|| format!("“{}” is not a number of requests", link::shorten(text))),
-        };
-        let time = row.get(Some(&fields.time));
-        let requests = fields.counts.as_ref().map(read_count).transpose();
-        match requests.and_then(|requests| {
-            timeline.push(row.get(fields.date.as_ref()), time).map(|()| requests)
-        }) {
-            Ok(requests) => self.counts.extend(requests),
-            Err(_)
-                if row.is_total(None)
-                    || (self.users.is_empty() && self.faulty == 0 && row.is_heading()) =>
-            {
+
+        if let Err(why) = self.add_time_and_count(row, fields, timeline) {
+            let is_first_row = self.users.is_empty() && self.faulty == 0;
+            if row.is_total(None) || (is_first_row && row.is_heading()) {
                 row.skip("a heading or a total");
                 return Ok(());
             }
-            Err(why) => {
-                self.faulty += 1;
-                return Err(why);
-            }
+            self.faulty += 1;
+            return Err(why);
         }
+
         let client = row.get(fields.client.as_ref());
         let client = log::address(client).unwrap_or(client);
         if self.sidecar.is_none() && client == SIDECAR {
@@ -198,11 +223,13 @@ impl Rows for Times {
                 "Most lines have no valid time in the field that was taken for it. {NEEDED}"
             ));
         }
+
         let timed = times_ms.into_iter().zip(users).collect();
         let requests = match fields.counts {
             Some(field) => Requests::counted(timed, &counts, field.is_rate)?,
             None => Requests::single(timed, timeline.lacks_seconds()),
         };
+
         let summary =
             format!("{} from {}", count(requests.all.len(), "request"), count(names.len(), "user"));
         let (arrivals, busiest) = requests.arrivals(names.len());
