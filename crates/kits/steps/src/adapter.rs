@@ -1,4 +1,8 @@
-//! Makes the world of any `Structure` an `Explainer`. A call such as `self.advance(to)` goes to the
+//! Makes the world of any `Structure` an `Explainer`, which is the interface through which the page
+//! runs, draws and describes a topic. Most methods only forward to the structure: to `shown`, its
+//! state in the picture, or to `latest`, its state once the animation has ended.
+//!
+//! A call such as `self.advance(to)` goes to the
 //! method of `World` itself, because Rust prefers that to the method of a trait.
 
 use crate::{Structure, World};
@@ -106,10 +110,10 @@ impl<S: Structure> explainer::Subjects for World<S> {
         self.shown().followable()
     }
     fn name(&self, subject: Subject) -> Option<String> {
-        self.shown().subject_info(subject).map(|thing| thing.name)
+        self.shown().subject_info(subject).map(|info| info.name)
     }
     fn state(&self, subject: Subject) -> Option<String> {
-        self.shown().subject_info(subject).map(|thing| thing.state)
+        self.shown().subject_info(subject).map(|info| info.state)
     }
     fn describe(&self, _at: Micros) -> String {
         S::describe(&self.moment())

@@ -1,6 +1,9 @@
 //! What a picture is drawn from: a step, and the structure before and after it.
+//!
+//! A *story* is the list of steps that one operation has recorded, and its *trail* is those that
+//! have been played so far.
 
-use crate::story::Told;
+use crate::story::RecordedStep;
 use crate::{Glide, Layout, Simulation, Step, Story, Touch};
 use draw::motion::{between, ease};
 use sim::Micros;
@@ -18,7 +21,7 @@ pub struct Moment<'a, S: Simulation> {
     pub progress: f32,
     pub now: Micros,
     story: &'a Story<S>,
-    begun: &'a [Told<S>],
+    begun: &'a [RecordedStep<S>],
 }
 
 /// How many things the steps of a story have touched.
@@ -37,27 +40,27 @@ impl<'a, S: Simulation> Moment<'a, S> {
         Moment {
             before: story.state_after(steps_begun.saturating_sub(1)),
             after: story.state_after(steps_begun),
-            progress: begun.last().map_or(1.0, |told| between(now, told.begins, step_ends)),
+            progress: begun.last().map_or(1.0, |recorded| between(now, recorded.begins, step_ends)),
             now,
             story,
             begun,
         }
     }
 
-    /// The reader's operation that the story tells. `None` for `Simulation::work`.
+    /// The reader's operation that the story belongs to. `None` for `Simulation::work`.
     pub fn operation(&self) -> Option<&'a S::Operation> {
         self.story.operation.as_ref()
     }
 
     pub fn step(&self) -> Option<&'a Step<S::Detail>> {
-        self.begun.last().map(|told| &told.step)
+        self.begun.last().map(|recorded| &recorded.step)
     }
 
     /// The steps of the story so far, with the playing one.
     pub fn trail(
         &self,
     ) -> impl DoubleEndedIterator<Item = &'a Step<S::Detail>> + ExactSizeIterator + use<'a, S> {
-        self.begun.iter().map(|told| &told.step)
+        self.begun.iter().map(|recorded| &recorded.step)
     }
 
     pub fn is_last_step(&self) -> bool {

@@ -52,6 +52,7 @@ impl<Detail> Step<Detail> {
         }
     }
 
+    /// Sets the caption.
     pub fn saying(self, head: impl Into<String>, text: impl Into<String>) -> Self {
         Step { caption: Some((head.into(), text.into())), ..self }
     }
@@ -79,7 +80,7 @@ impl<Detail> Step<Detail> {
 }
 
 /// A step in its place in a story.
-pub(crate) struct Told<S: Simulation> {
+pub(crate) struct RecordedStep<S: Simulation> {
     pub step: Step<S::Detail>,
     pub begins: Micros,
     pub after: Rc<S>,
@@ -91,7 +92,7 @@ pub(crate) struct Told<S: Simulation> {
 pub struct Story<S: Simulation> {
     pub(crate) operation: Option<S::Operation>,
     pub(crate) before: Rc<S>,
-    pub(crate) steps: Vec<Told<S>>,
+    pub(crate) steps: Vec<RecordedStep<S>>,
     pub(crate) ends: Micros,
     /// Broken checks that wait for the next step.
     broken: Vec<(Claim, String)>,
@@ -112,10 +113,10 @@ impl<S: Simulation> Story<S> {
         let begins = self.ends;
         let broken = std::mem::take(&mut self.broken);
         self.ends = begins.saturating_add(step.duration.max(SHORTEST_STEP));
-        self.steps.push(Told { step, begins, after: Rc::new(after.clone()), broken });
+        self.steps.push(RecordedStep { step, begins, after: Rc::new(after.clone()), broken });
     }
 
-    /// Reports that a check is broken by the step that is told next, or by the last one if none
+    /// Reports that a check is broken by the step that is added next, or by the last one if none
     /// follows.
     pub fn violate(&mut self, claim: impl Into<Claim>, why: String) {
         let claim = claim.into();
@@ -140,7 +141,7 @@ impl<S: Simulation> Story<S> {
     /// The structure after this many steps.
     pub(crate) fn state_after(&self, steps: usize) -> &Rc<S> {
         let last = steps.checked_sub(1).and_then(|index| self.steps.get(index));
-        last.map_or(&self.before, |told| &told.after)
+        last.map_or(&self.before, |recorded| &recorded.after)
     }
 
     pub(crate) fn end(&self) -> &Rc<S> {

@@ -1,5 +1,6 @@
 //! What a topic on the steps kit supplies. Its structure implements five traits, and `Structure`
-//! joins them.
+//! joins them. An operation records its steps in a `Story`, and a picture is drawn from a `Moment`
+//! of that story.
 
 use crate::{Moment, Story, World};
 use draw::chart::Chart;
@@ -45,7 +46,7 @@ pub trait Simulation: Clone + Hash + 'static {
     /// The caption before the first step: what there is, and a sentence about it.
     fn introduction(&self) -> (String, String);
     /// Does the next piece of what happens by itself, such as a batch of a workload. It is called
-    /// whenever a story has ended. If it tells no step, the structure rests until the next
+    /// whenever a story has ended. If it records no step, the structure is idle until the next
     /// operation.
     fn work(&mut self, _story: &mut Story<Self>) {}
     /// About how long `work` will go on from this state. The play bar needs it to find the end of
@@ -64,8 +65,8 @@ pub trait Simulation: Clone + Hash + 'static {
 pub trait Actions: Simulation {
     const TEXT_ACTIONS: &'static [TextAction] = &[];
 
-    /// Performs an operation and tells its steps, or says why it is impossible. A refused operation
-    /// changes nothing.
+    /// Performs an operation and records its steps, or says why it is impossible. A refused
+    /// operation changes nothing.
     fn perform(
         &mut self,
         operation: &Self::Operation,

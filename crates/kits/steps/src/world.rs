@@ -1,4 +1,5 @@
-//! Plays stories in simulated time.
+//! Plays stories in simulated time. A `Story` is the recorded steps of one operation. When a step
+//! begins, its caption enters the event log, and the checks that it violates fail.
 
 use crate::{Moment, Story, Structure};
 use explainer::report::Violations;
@@ -100,9 +101,10 @@ impl<S: Structure> World<S> {
         let mut story = Story::new(None, self.story.end().clone(), self.story.ends);
         let mut structure = self.latest().clone();
         structure.work(&mut story);
-        match story.steps.is_empty() {
-            true => self.is_resting = true,
-            false => self.play(story, structure),
+        if story.steps.is_empty() {
+            self.is_resting = true;
+        } else {
+            self.play(story, structure);
         }
     }
 
@@ -116,20 +118,20 @@ impl<S: Structure> World<S> {
     }
 
     fn begin_steps_until(&mut self, to: Micros) {
-        while let Some(begins) =
-            self.story.steps.get(self.begun).map(|told| told.begins).filter(|at| *at <= to)
+        while let Some(next) = self.story.steps.get(self.begun)
+            && next.begins <= to
         {
-            self.begin_step(begins);
+            self.begin_step(next.begins);
         }
     }
 
     fn begin_step(&mut self, at: Micros) {
-        let Some(told) = self.story.steps.get(self.begun) else { return };
+        let Some(recorded) = self.story.steps.get(self.begun) else { return };
         self.begun += 1;
-        if let Some(event) = told.step.event(at) {
+        if let Some(event) = recorded.step.event(at) {
             Rc::make_mut(&mut self.events).push(event);
         }
-        for (claim, why) in &told.broken {
+        for (claim, why) in &recorded.broken {
             self.violations.add(*claim, at, why.clone());
         }
     }
