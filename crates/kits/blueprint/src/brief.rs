@@ -1,4 +1,6 @@
-//! What is required of a design.
+//! Draws the requirements of a system design. At the top, a user's speech bubble lists what the
+//! system does. Below it is an icon with a caption for each quality that it promises, and at the
+//! bottom a line says what is left out.
 
 use crate::icons::Icon;
 use draw::scene::Token;
@@ -18,12 +20,12 @@ pub struct Brief {
 }
 
 impl Brief {
-    /// A user's wishes, over a large emblem for each promise.
     pub(crate) fn draw(&self, sketch: &mut Sketch, area: Area) {
         let wishes = Track::rest().at_least(PILL_HEIGHT * sketch.em * self.does.len() as f32);
         let tracks = [wishes, Track::share(2.0), sketch.lines(3), sketch.lines(2)];
         let [wishes, emblems, captions, foot] = area.rows(sketch.space.medium, tracks);
         self.draw_wishes(sketch, wishes.narrowed_to(WIDEST_WISHES * sketch.em));
+
         let scale = (area.w / (WIDEST_WISHES * sketch.em)).min(LARGEST_TEXT);
         for (index, (icon, words)) in self.promises.iter().enumerate() {
             let column = emblems.column(index, self.promises.len()).padded(sketch.space.small, 0.0);
@@ -31,10 +33,12 @@ impl Brief {
             let caption = Text::name(words).scaled(scale).ink(hue(index)).wrapping().shrinking();
             sketch.label(caption, Place::aligned_in(column.in_row(captions), 0.5, 0.0));
         }
+
         let left_out = format!("Left out: {}.", self.leaves_out.join(". "));
         sketch.label(Text::soft(&left_out).wrapping(), Place::inside(foot));
     }
 
+    /// A person, and a speech bubble with the entries of `does`.
     fn draw_wishes(&self, sketch: &mut Sketch, area: Area) {
         let [user, tip, bubble] =
             area.columns(0.0, [Track::share(4.0), Track::rest(), Track::share(30.0)]);

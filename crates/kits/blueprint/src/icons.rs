@@ -1,4 +1,6 @@
-//! Pictures for promises and for heaps. A topic may bring its own.
+//! Icons for a design's requirements and its estimate. A topic may define more.
+//!
+//! Coordinates are fractions of the icon's square, from its top left corner.
 
 use draw::scene::Token;
 use sketch::sizes::{HAIRLINE, THIN};
@@ -20,7 +22,9 @@ pub fn person(sketch: &mut Sketch, area: Area, colour: Token) {
 }
 
 pub fn crowd(sketch: &mut Sketch, area: Area, colour: Token) {
-    area.grid(5, 5, THIN).cells().for_each(|cell| person(sketch, cell, colour));
+    for cell in area.grid(5, 5, THIN).cells() {
+        person(sketch, cell, colour);
+    }
 }
 
 pub fn server(sketch: &mut Sketch, area: Area, colour: Token) {
@@ -53,15 +57,13 @@ pub fn stopwatch(sketch: &mut Sketch, area: Area, colour: Token) {
     sketch.circle(centre, 0.42 * area.w, body(area, colour));
     sketch.sector(centre, 0.0..0.33 * area.w, 0.0..0.35, faded(colour));
     let button = Path::in_area(area, &[(0.38, 0.03), (0.62, 0.03), (0.5, 0.03), (0.5, 0.15)]);
-    sketch.path(
-        &button.jump_to(centre).line_to(centre.on_circle(0.31 * area.w, 0.35)),
-        pen(area, colour),
-    );
+    let tip_of_hand = centre.on_circle(0.31 * area.w, 0.35);
+    sketch.path(&button.jump_to(centre).line_to(tip_of_hand), pen(area, colour));
 }
 
 pub fn shield(sketch: &mut Sketch, area: Area, colour: Token) {
     let outline = [(0.5, 0.0), (0.92, 0.16), (0.86, 0.68), (0.5, 1.0), (0.14, 0.68), (0.08, 0.16)];
     sketch.path(&Path::in_area(area, &outline).close(), body(area, colour));
-    sketch
-        .path(&Path::in_area(area, &[(0.3, 0.48), (0.45, 0.63), (0.72, 0.32)]), pen(area, colour));
+    let check_mark = [(0.3, 0.48), (0.45, 0.63), (0.72, 0.32)];
+    sketch.path(&Path::in_area(area, &check_mark), pen(area, colour));
 }

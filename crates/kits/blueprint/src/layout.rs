@@ -1,5 +1,9 @@
-//! Places the parts of a map in layers, so that requests flow one way and no wire runs through a
-//! part.
+//! A layered graph layout for diagrams of systems. *Parts* are the boxes, and *wires* the arrows
+//! between them. Requests flow one way, and no wire runs through a part.
+//!
+//! Each part is assigned to a layer after its sources. A wire that skips layers gets a narrow slot
+//! in each of them. Then the slots of each layer are placed near the slots that lead to them.
+//! *Depth* is measured along the flow, and *breadth* across it.
 
 use sketch::{Area, Path, Point};
 
@@ -38,6 +42,7 @@ pub struct Layout {
 /// A place in a layer: a part, or a wire on its way through.
 struct Slot {
     layer: usize,
+    /// The breadth that it needs, where a part needs 1.
     room: f32,
     /// The slots of the layer before that lead here.
     sources: Vec<usize>,
@@ -86,6 +91,7 @@ impl Layout {
         let rooms: Vec<f32> = (0..layer_count).map(room_of).collect();
         let most_room = rooms.iter().copied().fold(1.0, f32::max);
 
+        // Flow to the right, unless the parts of the fullest layer fit better the other way.
         let depth = DEPTH_USED / layer_count as f32;
         let size = |direction, breadth: f32| match direction {
             Direction::Right => Extent { w: area.w * depth, h: area.h * BREADTH_USED / breadth },
@@ -101,11 +107,14 @@ impl Layout {
             Direction::Down
         };
         let direction = direction.unwrap_or(best);
+
         // The parts of a crowded layer are smaller than the others.
         let comfortable =
             if direction == Direction::Right { area.h / wanted.h } else { area.w / wanted.w };
         let breadth = |layer: usize| rooms[layer].max(most_room.min(comfortable)).max(1.0);
-        (0..layer_count).for_each(|layer| spread(&mut slots, layer, breadth(layer)));
+        for layer in 0..layer_count {
+            spread(&mut slots, layer, breadth(layer));
+        }
 
         let place = |slot: &Slot| {
             let along = (slot.layer as f32 + 0.5) / layer_count as f32;
@@ -118,6 +127,7 @@ impl Layout {
         };
         let stations_of = |(chain, (from, to)): (Vec<usize>, &(usize, usize))| {
             let sides = |slot: usize| direction.sides(place(&slots[slot]));
+            // A wire only leaves its first slot, and only enters its last.
             let mut points: Vec<_> = chain.into_iter().flat_map(sides).skip(1).collect();
             points.pop();
             if from > to {
@@ -159,7 +169,7 @@ impl Direction {
         if self == Direction::Right { point.down(pixels) } else { point.right(pixels) }
     }
 
-    /// In turns, clockwise from up.
+    /// The angle of the flow in full turns, clockwise from up.
     pub fn heading(self) -> f32 {
         if self == Direction::Right { 0.25 } else { 0.5 }
     }
@@ -180,18 +190,12 @@ fn layers(count: usize, wires: &[(usize, usize)]) -> Vec<usize> {
     let forward = || wires.iter().map(|&(a, b)| (a.min(b), a.max(b)));
     let mut layers = vec![0; count];
     for part in 0..count {
-        layers[part] = forward()
-            .filter(|wire| wire.1 == part)
-            .map(|wire| layers[wire.0] + 1)
-            .max()
-            .unwrap_or(0);
+        let sources = forward().filter(|(_, to)| *to == part);
+        layers[part] = sources.map(|(from, _)| layers[from] + 1).max().unwrap_or(0);
     }
-    for part in (0..count).filter(|part| forward().all(|wire| wire.1 != *part)) {
-        layers[part] = forward()
-            .filter(|wire| wire.0 == part)
-            .map(|wire| layers[wire.1] - 1)
-            .min()
-            .unwrap_or(0);
+    for part in (0..count).filter(|part| forward().all(|(_, to)| to != *part)) {
+        let targets = forward().filter(|(from, _)| *from == part);
+        layers[part] = targets.map(|(_, to)| layers[to] - 1).min().unwrap_or(0);
     }
     layers
 }
@@ -218,6 +222,7 @@ fn spread(slots: &mut [Slot], layer: usize, breadth: f32) {
             slot.sources.iter().map(|source| slots[*source].across).sum::<f32>() / sources as f32
         }
     };
+    // The wanted position and the index of each slot, in the order of those positions.
     let mut members: Vec<(f32, usize)> = Vec::new();
     for (index, slot) in slots.iter().enumerate().filter(|(_, slot)| slot.layer == layer) {
         members.insert(
@@ -225,6 +230,7 @@ fn spread(slots: &mut [Slot], layer: usize, breadth: f32) {
             (wish(slot), index),
         );
     }
+
     // Slots that want the same room form a group, which lies where its members want to be on
     // average.
     struct Group {
@@ -246,6 +252,7 @@ fn spread(slots: &mut [Slot], layer: usize, breadth: f32) {
         }
         groups.push(group);
     }
+
     let mut members = members.into_iter();
     for Group { count, mut start, .. } in groups {
         for (_, index) in members.by_ref().take(count) {

@@ -1,5 +1,8 @@
 //! Shared drawings for topics that design a whole system: its requirements, its capacity estimate,
 //! and a map of its components. Each is an optional layer of the topic's second picture.
+//!
+//! A topic only describes these as data (`Plan`), so that all designs look alike. A *door* is a
+//! small button that links to the topic which explains a component.
 
 mod brief;
 pub mod icons;
@@ -67,8 +70,10 @@ impl Plan {
     pub fn scene(&self, at: Micros, view: &View, parts: &[Part]) -> Option<Scene> {
         let shown: Vec<_> = [REQUIREMENTS, ESTIMATE, MAP]
             .into_iter()
-            .filter(|it| view.parts.has_listed(parts, it))
+            .filter(|part| view.parts.has_listed(parts, part))
             .collect();
+
+        // The panels go side by side or one above the other, whichever has room for more.
         let mut sketch = Sketch::new(view);
         let across = (sketch.frame().w / (LEAST_WIDTH * sketch.em)) as usize;
         let down = (sketch.frame().h / (LEAST_HEIGHT * sketch.em)) as usize;
@@ -83,6 +88,7 @@ impl Plan {
                 Place::inside(foot),
             );
         }
+
         let gap = sketch.space.large;
         let panels =
             if across >= down { room.grid(count, 1, gap) } else { room.grid(1, count, gap) };
@@ -102,12 +108,11 @@ impl Plan {
             vec![RelatedLink::Link("Open the estimate as a sheet".into(), self.estimate.link())];
         for block in &self.map.blocks {
             let Some(door) = &block.door else { continue };
-            if !links
-                .iter()
-                .any(|known| matches!(known, RelatedLink::Link(_, link) if link == door))
-            {
-                links
-                    .push(RelatedLink::Link(format!("How it works: {}", block.name), door.clone()));
+            let is_same =
+                |known: &RelatedLink| matches!(known, RelatedLink::Link(_, link) if link == door);
+            if !links.iter().any(is_same) {
+                let label = format!("How it works: {}", block.name);
+                links.push(RelatedLink::Link(label, door.clone()));
             }
         }
         links

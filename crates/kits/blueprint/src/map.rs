@@ -1,4 +1,13 @@
 //! The map of all parts of a design, with their state and the traffic between them.
+//!
+//! Each part (`Block`) is an icon (`Sign`) with its name and state. A `Wire` is an arrow on a band
+//! whose width and moving dots show its rate. If the topic gives every part a *seat* in a grid,
+//! the icons are large. Otherwise the parts are cards in an automatic layout. A *door* is a small
+//! button that links to the topic which explains a part.
+
+mod signs;
+
+pub use signs::Sign;
 
 use crate::layout::{Extent, Layout};
 use draw::scene::{Subject, Token};
@@ -9,7 +18,7 @@ use sketch::{Area, Em, Look, Path, Place, Point, Sketch, Style, Text, Track, WIR
 /// The size of a part where there is room.
 const BLOCK_WIDTH: Em = Em(10.0);
 const BLOCK_HEIGHT: Em = Em(9.0);
-/// In a lower part, the sign stands beside the words.
+/// In a lower part, the icon is drawn beside the text.
 const LEAST_WITH_SIGN_ON_TOP: Em = Em(5.4);
 /// In a lower part, the name is small.
 const LEAST_WITH_LARGE_NAME: Em = Em(2.8);
@@ -23,27 +32,9 @@ const WIDTH_PER_DIGIT: f32 = 2.5;
 const SHORTEST_WITH_DOTS: Em = Em(3.0);
 const COLUMNS: usize = 3;
 const LARGEST_SEATED_SIGN: Em = Em(7.0);
-const CELL_CORNER_PX: f32 = 1.5;
+
 /// How long a dot of traffic takes along a wire.
 const CROSSING: Micros = 2 * SECOND;
-
-/// What kind of thing a part is.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Sign {
-    People,
-    Phone,
-    Balancer,
-    Limiter,
-    Server,
-    Cache,
-    Database,
-    Queue,
-    Workers,
-    Ring,
-    Keys,
-    /// A service that somebody else runs.
-    Cloud,
-}
 
 #[derive(Clone, Debug)]
 pub struct Block {
@@ -107,27 +98,35 @@ impl Map {
         }
     }
 
-    /// Large signs over their words. Draws nothing if a part has no seat.
+    /// Draws each part in its seat, as a large icon over its text. Draws nothing and returns `None`
+    /// if a part has no seat.
     fn draw_seated(&self, sketch: &mut Sketch, area: Area, at: Micros) -> Option<()> {
         let cells = area.grid(COLUMNS, self.seats.len().max(1), 0.0);
         let mut places = Vec::new();
         for block in &self.blocks {
-            let cell =
-                cells.cell(self.seats.as_flattened().iter().position(|name| *name == block.name)?);
+            let seat = self.seats.as_flattened().iter().position(|name| *name == block.name)?;
+            let cell = cells.cell(seat);
             let sign = Track::rest().at_most((LARGEST_SEATED_SIGN * sketch.em).min(cell.w / 2.0));
             let [sign, words] = cell.padded(0.0, cell.h / 10.0).rows(0.0, [sign, sketch.lines(2)]);
             places.push([sign.fitted(1.0), words]);
         }
+
+        // The end of a wire at one part, given the icon at its other end. A wire to a lower row
+        // begins under the text.
+        let gap = sketch.space.medium;
+        let end = |[sign, words]: [Area; 2], [other, _]: [Area; 2]| {
+            if other.y > words.y {
+                words.bottom_middle().right((other.x - sign.x) / 8.0)
+            } else {
+                sign.edge_towards(other.middle(), gap)
+            }
+        };
         for wire in &self.wires {
-            let [from, to] = [*places.get(wire.from)?, *places.get(wire.to)?];
-            // A wire to a lower row begins under the words.
-            let end = |[sign, words]: [Area; 2], other: Area| match other.y > words.y {
-                true => words.bottom_middle().right((other.x - sign.x) / 8.0),
-                false => sign.edge_towards(other.middle(), sketch.space.medium),
-            };
-            let route = Path::through([end(from, to[0]), end(to, from[0])]);
-            wire.draw(sketch, &route, at);
+            let from = *places.get(wire.from)?;
+            let to = *places.get(wire.to)?;
+            wire.draw(sketch, &Path::through([end(from, to), end(to, from)]), at);
         }
+
         for (block, [sign, words]) in self.blocks.iter().zip(places) {
             block.draw_seated(sketch, sign, words);
         }
@@ -161,6 +160,8 @@ impl Wire {
             sketch.path(route, stream);
         }
         sketch.arrow_along(route, Style::line(WIRE, THIN));
+
+        // The dots are evenly spaced, and keep clear of both ends of the arrow.
         let travelled = (at % CROSSING) as f32 / CROSSING as f32;
         let dots = (0..digits).map(|dot| {
             route.point_at(0.12 + 0.7 * (travelled + dot as f32 / digits as f32).fract())
@@ -172,9 +173,15 @@ impl Wire {
 }
 
 impl Block {
+    fn is_overloaded(&self) -> bool {
+        self.load.is_some_and(|load| load >= 1.0)
+    }
+
     fn sign_look(&self) -> Look {
+        if self.is_overloaded() {
+            return Look::Tinted(Token::Red);
+        }
         match self.look {
-            _ if self.load.is_some_and(|load| load >= 1.0) => Look::Tinted(Token::Red),
             Look::Plain => Look::Tinted(self.sign.colour()),
             look => look,
         }
@@ -190,15 +197,9 @@ impl Block {
             Place::inside(words),
         );
         if let Some(link) = &self.door {
-            door_badge(
-                sketch,
-                sign.bottom_right().moved(
-                    DOOR_RADIUS * sketch.em + sketch.space.small,
-                    -(DOOR_RADIUS * sketch.em),
-                ),
-                &self.name,
-                link,
-            );
+            let radius = DOOR_RADIUS * sketch.em;
+            let centre = sign.bottom_right().moved(radius + sketch.space.small, -radius);
+            door_badge(sketch, centre, &self.name, link);
         }
     }
 
@@ -206,13 +207,15 @@ impl Block {
         if let Some(subject) = self.subject {
             sketch.hit_area(place, subject, &self.name);
         }
-        let is_troubled = self.look == Look::Down || self.load.is_some_and(|load| load >= 1.0);
+        let is_troubled = self.look == Look::Down || self.is_overloaded();
         let ink = if is_troubled { Token::Red } else { Token::Soft };
         let look = self.sign_look();
-        let style = match look {
-            Look::Ghost(_) => look.style(),
-            _ if is_troubled => Style::filled(Token::Card).outlined(ink, THIN),
-            _ => Style::filled(Token::Wash),
+        let style = if matches!(look, Look::Ghost(_)) {
+            look.style()
+        } else if is_troubled {
+            Style::filled(Token::Card).outlined(ink, THIN)
+        } else {
+            Style::filled(Token::Wash)
         };
         sketch.rect(place, CARD_CORNER * sketch.em, style);
 
@@ -242,6 +245,8 @@ impl Block {
                 inside.rows(sketch.space.tiny, [sign, sketch.lines(2), meter]);
             return [sign, place.in_row(caption), meter];
         }
+
+        // In a low card, the icon is beside the text, or is left out if there is no room.
         let sign = Track::rest()
             .at_least(SMALLEST_SIGN * sketch.em)
             .at_most(LARGEST_SIGN_BESIDE * sketch.em)
@@ -259,7 +264,7 @@ impl Block {
     }
 }
 
-/// A small round door, for the corner of a part.
+/// A small round button that opens `link`, for the corner of a part.
 pub fn door_badge(sketch: &mut Sketch, centre: Point, name: &str, link: &str) {
     let radius = DOOR_RADIUS * sketch.em;
     let badge = sketch.inside(Area::of_disc(centre, radius));
@@ -270,80 +275,4 @@ pub fn door_badge(sketch: &mut Sketch, centre: Point, name: &str, link: &str) {
     );
     sketch.door_sign(badge.middle(), radius);
     sketch.door_handle(badge, name, link);
-}
-
-impl Sign {
-    /// Orange is outside the system, green keeps data, and blue does the work.
-    fn colour(self) -> Token {
-        match self {
-            Sign::People | Sign::Phone | Sign::Cloud => Token::Orange,
-            Sign::Cache | Sign::Database | Sign::Queue => Token::Green,
-            _ => Token::Blue,
-        }
-    }
-
-    /// Fills a square.
-    pub fn draw(self, sketch: &mut Sketch, area: Area, look: Look) {
-        let style = look.style();
-        let ink = look.colour();
-        let size = area.w;
-        match self {
-            Sign::Server => return sketch.server(area, look),
-            Sign::Database => return sketch.database(area, look, ""),
-            Sign::Workers => return sketch.gear(area.middle(), size / 2.0, 0.0, look),
-            Sign::People => {
-                for (across, height) in [(0.18, 0.45), (0.82, 0.45), (0.5, 0.8)] {
-                    sketch.person(area.point(across, 0.9 - height / 2.0), height * size, ink);
-                }
-            }
-            Sign::Phone => {
-                sketch.rect(area.narrowed_to(0.58 * size), 0.12 * size, style);
-                sketch.line(area.point(0.42, 0.86), area.point(0.58, 0.86), Style::line(ink, THIN));
-            }
-            Sign::Balancer => {
-                let hub = area.point(0.2, 0.5);
-                let ends = [0.14, 0.5, 0.86].map(|down| area.point(0.88, down));
-                ends.iter().for_each(|end| sketch.wire(&Path::at(hub).sweep_to(*end)));
-                sketch.dots(ends, 0.1 * size, ink);
-                sketch.circle(hub, 0.2 * size, style);
-            }
-            Sign::Limiter => {
-                let funnel =
-                    [(0.0, 0.1), (1.0, 0.1), (0.6, 0.58), (0.6, 0.95), (0.4, 0.85), (0.4, 0.58)];
-                sketch.path(&Path::in_area(area, &funnel).close(), style);
-            }
-            Sign::Cache => {
-                area.grid(3, 3, 0.1 * size)
-                    .cells()
-                    .for_each(|cell| sketch.rect(cell, CELL_CORNER_PX, style));
-            }
-            Sign::Queue => {
-                let pipe = area.flattened_to(0.6 * size);
-                pipe.grid(4, 1, 0.0)
-                    .cells()
-                    .for_each(|cell| sketch.rect(cell, CELL_CORNER_PX, style));
-            }
-            Sign::Ring => {
-                let radius = 0.42 * size;
-                sketch.circle(area.middle(), radius, Style::line(ink, THIN));
-                sketch.dots(
-                    [0.0, 0.33, 0.67].map(|turn| area.middle().on_circle(radius, turn)),
-                    0.13 * size,
-                    ink,
-                );
-            }
-            Sign::Keys => sketch.key(area.middle(), size, ink),
-            Sign::Cloud => {
-                let at = |across, down| area.point(across, down);
-                let cloud = Path::at(at(0.22, 0.78))
-                    .curve_to(at(-0.06, 0.78), at(-0.04, 0.42), at(0.22, 0.44))
-                    .curve_to(at(0.24, 0.08), at(0.72, 0.08), at(0.74, 0.4))
-                    .curve_to(at(1.08, 0.38), at(1.08, 0.78), at(0.76, 0.78));
-                sketch.path(&cloud.close(), style);
-            }
-        }
-        if look == Look::Down {
-            sketch.cross(area.middle(), 0.3 * size);
-        }
-    }
 }

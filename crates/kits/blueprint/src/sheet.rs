@@ -1,5 +1,8 @@
-//! The estimate of a design. A test computes its results, so that a figure need not download the
-//! engine of sheets.
+//! Draws the capacity estimate of a design. At the top, a *heap* of icons shows a given quantity. A
+//! funnel with the rule of the calculation leads to a second heap, which grows to show the result.
+//!
+//! The calculation is a sheet for the `estimate` crate. A test computes its results and stores them
+//! in a file, so that the browser need not download that crate.
 
 use crate::icons::Icon;
 use draw::motion::between;
@@ -33,22 +36,30 @@ pub struct Estimate {
     pub rule: &'static str,
 }
 
-/// A line of the sheet, drawn as many equal things.
+/// A line of the sheet, drawn as a grid of equal icons.
 #[derive(Clone, Copy)]
 pub struct Heap {
     pub line: &'static str,
     /// The words after its value.
     pub words: &'static str,
     pub icon: Icon,
-    /// What one icon stands for: in base units, such as bytes or seconds, and in words.
+    /// The amount that one icon represents: in base units, such as bytes or seconds, and in words.
     pub each: (f64, &'static str),
+}
+
+impl Heap {
+    fn amount_per_icon(&self) -> f64 {
+        let (amount, _) = self.each;
+        amount
+    }
 }
 
 impl Estimate {
     /// When the picture has all results, and has rested on them.
     pub const COMPLETE: Micros = 3_600 * MS;
 
-    /// The results of the sheet, or its first mistake.
+    /// The results of the sheet, or its first mistake. Each line of the results has a name, its
+    /// value in base units and its text, separated by tabs.
     pub fn compute(&self) -> Result<String, String> {
         let sheet = estimate::Sheet::read(self.sheet);
         let mut results = String::new();
@@ -89,29 +100,33 @@ impl Estimate {
         link::write(&Link { slug: "capacity".into(), parts, ..Link::default() })
     }
 
-    /// What is given goes through a funnel, and the result heaps up below.
     pub(crate) fn draw(&self, sketch: &mut Sketch, area: Area, at: Micros) {
-        let [title, funnel, foot] =
-            [TITLE_HEIGHT, FUNNEL_HEIGHT, PILL_HEIGHT].map(|it| Track::fixed(it * sketch.em));
-        let result =
-            Track::share(if self.heaps[0].each.0 == self.heaps[1].each.0 { 1.0 } else { 1.5 });
-        let tracks = [title, sketch.lines(1), Track::rest(), funnel, result, title, foot];
+        let [given_heap, result_heap] = &self.heaps;
+        let fixed = |height: Em| Track::fixed(height * sketch.em);
+        let has_same_scale = given_heap.amount_per_icon() == result_heap.amount_per_icon();
+        let tracks = [
+            fixed(TITLE_HEIGHT),
+            sketch.lines(1),
+            Track::rest(),
+            fixed(FUNNEL_HEIGHT),
+            Track::share(if has_same_scale { 1.0 } else { 1.5 }),
+            fixed(TITLE_HEIGHT),
+            fixed(PILL_HEIGHT),
+        ];
         let [given_title, given_key, given, funnel, result, title, key] =
             area.rows(sketch.space.small, tracks);
-        self.draw_heap(sketch, &self.heaps[0], [given_title, given_key, given], Token::Blue, 1.0);
+
+        self.draw_heap(sketch, given_heap, [given_title, given_key, given], Token::Blue, 1.0);
+
         let funnel = funnel.padded(0.0, sketch.space.tiny);
         sketch.path(&Path::in_area(funnel, &FUNNEL).close(), Style::filled(Token::Wash));
         sketch.label(
             Text::new(self.rule).shrinking(),
             Place::inside(funnel.top_part(0.75 * funnel.h)),
         );
-        self.draw_heap(
-            sketch,
-            &self.heaps[1],
-            [title, key, result],
-            Token::Orange,
-            between(at, GROWS_FROM, GROWN),
-        );
+
+        let grown = between(at, GROWS_FROM, GROWN);
+        self.draw_heap(sketch, result_heap, [title, key, result], Token::Orange, grown);
         sketch.door(key.left_middle(), "estimate", &self.link());
     }
 
@@ -129,23 +144,38 @@ impl Estimate {
             sketch.card(room, CARD_CORNER * sketch.em, Look::Ghost(colour));
             return sketch.label(Text::name("?").scaled(LARGEST_TITLE), Place::inside(room));
         }
-        let count = ((value / heap.each.0).round() as usize).clamp(1, MOST_ICONS);
-        // Icons that stand for the same amount have the same size in both heaps.
-        let most = self.result(self.heaps[0].line).filter(|_| self.heaps[0].each.0 == heap.each.0);
-        let places = most.map_or(count, |(value, _)| {
-            ((value / heap.each.0).round() as usize).max(count).min(MOST_ICONS)
-        });
-        let side = |rows: usize| (room.h / rows as f32).min(room.w / places.div_ceil(rows) as f32);
-        let best = (1..=places.div_ceil(SHORTEST_ROW))
-            .fold(1, |best, rows| if side(rows) > side(best) { rows } else { best });
-        let rows = count.div_ceil(places.div_ceil(best));
+
+        let icons = |value: f64| (value / heap.amount_per_icon()).round() as usize;
+        let count = icons(value).clamp(1, MOST_ICONS);
+        // Icons that represent the same amount have the same size in both heaps. So the grid has
+        // places for the given quantity too.
+        let [given, _] = &self.heaps;
+        let places = match self.result(given.line) {
+            Some((value, _)) if given.amount_per_icon() == heap.amount_per_icon() => {
+                icons(value).max(count).min(MOST_ICONS)
+            }
+            _ => count,
+        };
+
+        // Choose the number of rows that gives the largest icons.
+        let side_with =
+            |rows: usize| (room.h / rows as f32).min(room.w / places.div_ceil(rows) as f32);
+        let mut best_rows = 1;
+        for rows in 2..=places.div_ceil(SHORTEST_ROW) {
+            if side_with(rows) > side_with(best_rows) {
+                best_rows = rows;
+            }
+        }
+        let side = side_with(best_rows);
+        let rows = count.div_ceil(places.div_ceil(best_rows));
         let columns = count.div_ceil(rows);
-        let block =
-            Area::around(room.middle(), side(best) * columns as f32, side(best) * rows as f32);
+
+        let block = Area::around(room.middle(), side * columns as f32, side * rows as f32);
         for cell in block.grid(columns, rows, 0.0).cells().take((count as f32 * grown) as usize) {
             (heap.icon)(sketch, cell.scaled(ICON_SHARE), colour);
         }
-        sketch.label(Text::soft(heap.each.1), Place::inside(key));
+        let (_, legend) = heap.each;
+        sketch.label(Text::soft(legend), Place::inside(key));
         if grown == 1.0 {
             let words = Text::name(shown).ink(colour).then(Text::new(heap.words));
             sketch.label(words.scaled(LARGEST_TITLE).shrinking(), Place::inside(title));

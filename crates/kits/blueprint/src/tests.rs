@@ -1,3 +1,5 @@
+//! Tests of a design's stored estimate, and of the automatic layout on random graphs.
+
 use crate::layout::{Extent, Layout};
 use crate::*;
 use sim::random::stream;
