@@ -13,8 +13,10 @@ pub fn best_of(
     random: &mut Stream,
     load: impl Fn(usize) -> u64,
 ) -> Option<usize> {
-    (0..draws)
-        .map(|_| random.below(servers as u32) as usize)
-        .filter(|_| servers > 0)
-        .min_by_key(|server| load(*server))
+    let mut drawn = (0..draws).map(|_| random.below(servers as u32) as usize);
+    if servers == 0 {
+        // Still consume the draws, so that later ones do not depend on whether there were servers.
+        drawn.by_ref().for_each(drop);
+    }
+    drawn.min_by_key(|server| load(*server))
 }

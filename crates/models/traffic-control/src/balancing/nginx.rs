@@ -1,4 +1,8 @@
 //! Models server selection in an nginx 1.22 `upstream` group. Times are in whole seconds.
+//!
+//! nginx calls a server a *peer*. After `max_fails` failures, it leaves a peer out for
+//! `fail_timeout` seconds (the *passive check*). The constants of the hash methods are nginx's, so
+//! that a key goes to the same peer as there.
 
 use hashes::crc32;
 use sim::order;
@@ -26,9 +30,11 @@ pub struct Peer {
     /// The weight used by smooth weighted round robin. Failures lower it, and it gradually recovers
     /// to `weight`.
     effective: i64,
+    /// The peer's credit in smooth weighted round robin.
     current: i64,
     fails: i64,
     failed_at: u64,
+    /// The start of the current `fail_timeout` period.
     checked_at: u64,
 }
 
@@ -63,6 +69,7 @@ impl Peer {
 pub struct Upstream {
     method: Method,
     pub peers: Vec<Peer>,
+    /// For `ConsistentHash`, the sorted points as (hash, peer index).
     ring: Rc<Vec<(u64, u32)>>,
 }
 
@@ -91,19 +98,23 @@ impl Upstream {
     /// Picks a peer for a request. `key` is the client's IP address or the hash key. `tried` is a
     /// bit mask of the peers that the request has already tried.
     pub fn choose(&mut self, key: &[u8], tried: u32, now: u64) -> Option<usize> {
+        let is_tried = |index: usize| (tried >> index) & 1 == 1;
         let all = (0..self.peers.len())
-            .filter(|index| tried >> index & 1 == 0 && self.peers[*index].is_usable(now));
+            .filter(|index| !is_tried(*index) && self.peers[*index].is_usable(now));
         let (backups, usable): (Vec<usize>, Vec<usize>) =
             all.partition(|index| self.peers[*index].is_backup);
         let mut usable = if usable.is_empty() { backups } else { usable };
+
         let mut chosen = self.hashed(key, &usable);
         if self.method == Method::LeastConn {
+            // Compares connections per weight by cross-multiplying. Round robin breaks a tie.
             let load = |a: usize, per: usize| self.peers[a].connections * self.peers[per].weight;
             let least = usable.iter().copied().min_by(|a, b| load(*a, *b).cmp(&load(*b, *a)))?;
             usable.retain(|other| load(*other, least) == load(least, *other));
             chosen = (usable.len() == 1).then_some(least);
         }
         let chosen = chosen.or_else(|| self.round_robin(&usable))?;
+
         let peer = &mut self.peers[chosen];
         if now - peer.checked_at > peer.fail_timeout {
             peer.checked_at = now;
@@ -111,6 +122,8 @@ impl Upstream {
         Some(chosen)
     }
 
+    /// Smooth weighted round robin: every peer gains its weight as credit, and the one with the
+    /// most credit is chosen and pays the total.
     fn round_robin(&mut self, among: &[usize]) -> Option<usize> {
         let mut total = 0;
         for index in among {
@@ -124,6 +137,7 @@ impl Upstream {
         Some(best)
     }
 
+    /// The first usable peer that the key's hashes lead to. `None` for methods that do not hash.
     fn hashed(&self, key: &[u8], usable: &[usize]) -> Option<usize> {
         let by_weight = |hash: u32| {
             let mut left =
@@ -147,6 +161,7 @@ impl Upstream {
         (0..=MOST_MISSES).map(move |miss| {
             match self.method {
                 Method::IpHash => {
+                    // Only the first three bytes of an IPv4 address count.
                     let network = if key.len() == 4 { &key[..3] } else { key };
                     hash = network
                         .iter()
@@ -154,7 +169,7 @@ impl Upstream {
                 }
                 Method::Hash => {
                     let prefix = if miss == 0 { String::new() } else { miss.to_string() };
-                    hash += crc32(&[prefix.as_bytes(), key].concat()) >> 16 & 0x7fff;
+                    hash += (crc32(&[prefix.as_bytes(), key].concat()) >> 16) & 0x7fff;
                 }
                 Method::ConsistentHash => hash = crc32(key),
                 Method::RoundRobin | Method::LeastConn => {}
@@ -166,8 +181,9 @@ impl Upstream {
     /// The peer of the first point at or after `hash` on the ring, once `skipped` points are passed
     /// over.
     pub fn on_ring(&self, hash: u32, skipped: usize) -> Option<usize> {
-        let first = self.ring.partition_point(|point| point.0 < hash.into());
-        Some(self.ring[(first + skipped).checked_rem(self.ring.len())?].1 as usize)
+        let first = self.ring.partition_point(|(point, _)| *point < hash.into());
+        let (_, peer) = self.ring[(first + skipped).checked_rem(self.ring.len())?];
+        Some(peer as usize)
     }
 
     /// Records the outcome of a request to peer `index`. Failures are ignored if the group has only
@@ -179,8 +195,10 @@ impl Upstream {
             peer.fails += 1;
             peer.failed_at = now;
             peer.checked_at = now;
-            peer.effective =
-                (peer.effective - peer.weight.checked_div(peer.max_fails).unwrap_or(0)).max(0);
+            if peer.max_fails != 0 {
+                peer.effective -= peer.weight / peer.max_fails;
+            }
+            peer.effective = peer.effective.max(0);
         } else if peer.failed_at < peer.checked_at {
             peer.fails = 0;
         }

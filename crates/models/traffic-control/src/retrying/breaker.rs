@@ -1,5 +1,9 @@
 //! Models the circuit breakers of opossum 9, cockatiel 3.2 and pybreaker 1.4. Callers pass in the
 //! current time in ms.
+//!
+//! A *closed* breaker lets calls run and counts their failures. After too many it *opens*, and
+//! refuses all calls for a while. Then it is *half-open*: a trial call decides whether it closes or
+//! opens again.
 
 use std::collections::VecDeque;
 
@@ -87,6 +91,7 @@ impl Breaker {
         }
     }
 
+    /// Whether the breaker has been open for long enough to allow a trial call.
     fn has_rested(&self, now: u64) -> bool {
         self.state == State::Open && now >= self.opened + self.open_ms
     }
@@ -101,6 +106,7 @@ impl Breaker {
         }
     }
 
+    /// Adds to the sliding window, if the breaker has one.
     fn count(&mut self, now: u64, calls: u32, failures: u32) {
         let Trip::Rate { buckets, bucket_ms, .. } = self.config.trip else { return };
         let mut began = now;
@@ -120,6 +126,7 @@ impl Breaker {
         self.buckets.drain(..self.buckets.len().saturating_sub(buckets));
     }
 
+    /// Asks whether a call may run. If it does, report its end with `end`.
     pub fn call(&mut self, now: u64) -> Admission {
         let library = self.config.library;
         if library == Library::Opossum {
@@ -142,6 +149,7 @@ impl Breaker {
         Admission::Runs { is_trial }
     }
 
+    /// Records the end of a call. `is_trial` is the value from its `Admission`.
     pub fn end(&mut self, now: u64, is_trial: bool, has_failed: bool) {
         let library = self.config.library;
         let (least_ms, most_ms) = self.config.open_ms;
@@ -152,6 +160,7 @@ impl Breaker {
         if library == Library::Cockatiel && decides && !has_failed {
             self.buckets.clear();
         }
+
         // opossum has counted the call when it began.
         let calls = if library == Library::Opossum { 0 } else { 1 };
         self.count(now, calls, has_failed.into());
@@ -162,6 +171,7 @@ impl Breaker {
         if decides && !has_failed {
             self.trials_passed += 1;
         }
+
         if has_failed && self.state != State::Open && (decides || self.trips()) {
             self.open_ms = if is_half_open { most_ms.min(2 * self.open_ms) } else { least_ms };
             self.state = State::Open;
@@ -175,7 +185,7 @@ impl Breaker {
     pub fn open(&mut self, now: u64) {
         self.state = State::Open;
         self.opened = now;
-        self.open_ms = self.config.open_ms.0;
+        (self.open_ms, _) = self.config.open_ms;
     }
 
     /// When the breaker last opened, and when it allows a trial call after that.

@@ -1,4 +1,8 @@
 //! Models server selection in an HAProxy 2.6 backend.
+//!
+//! Each `Method` is one value of HAProxy's `balance` directive. The integer arithmetic and the
+//! tie-breaking follow HAProxy's, so that the servers are chosen in exactly the same order. Backup
+//! servers are used only while all others are out of rotation.
 
 mod queue;
 mod round_robin;
@@ -49,6 +53,7 @@ pub struct Backend {
     uses_all_backups: bool,
     /// Whether all ordinary servers are out of rotation, so that the backups get the requests.
     is_on_backups: bool,
+    /// The latest `Server::entered`.
     entries: u64,
     /// The round-robin rounds of the ordinary servers and of the backups.
     rounds: [Round; 2],
@@ -72,8 +77,11 @@ fn avalanche(mut a: u32) -> u32 {
 }
 
 impl Server {
+    /// The key of `leastconn`: the connections per weight that one more request would make. Idle
+    /// servers are all equal, whatever their weights.
     fn load(&self) -> i64 {
-        self.connections.min(1) * (self.connections + 1) * 4096 / self.weight.max(1)
+        let in_use = self.connections.min(1);
+        in_use * (self.connections + 1) * 4096 / self.weight.max(1)
     }
 
     fn has_room(&self) -> bool {
@@ -90,10 +98,9 @@ impl Backend {
             max_connections,
             ..Server::default()
         };
-        let divisor = 16
-            * (1..=256)
-                .rfind(|divisor| declared.iter().all(|it| it.weight % divisor == 0))
-                .unwrap_or(1);
+        let divides_all =
+            |divisor: &i64| declared.iter().all(|server| server.weight % divisor == 0);
+        let divisor = 16 * (1..=256).rfind(divides_all).unwrap_or(1);
         let mut backend = Backend {
             method,
             servers: declared.iter().map(server).collect(),
@@ -132,15 +139,15 @@ impl Backend {
         self.servers
             .iter()
             .enumerate()
-            .filter(|(_, it)| it.weight > 0 && it.is_backup == self.is_on_backups)
+            .filter(|(_, server)| server.weight > 0 && server.is_backup == self.is_on_backups)
     }
 
     /// The backup that gets all requests, if there is one.
     fn lone_backup(&self) -> Option<usize> {
-        self.candidates()
-            .next()
-            .filter(|_| self.is_on_backups && !self.uses_all_backups)
-            .map(|(index, _)| index)
+        if !self.is_on_backups || self.uses_all_backups {
+            return None;
+        }
+        self.candidates().next().map(|(index, _)| index)
     }
 
     /// Whether new requests may go to a server once it has room for them.
@@ -151,35 +158,58 @@ impl Backend {
             && self.lone_backup().is_none_or(|backup| backup == index)
     }
 
+    /// Updates what depends on the servers' weights.
     fn rebuild(&mut self) {
         self.is_on_backups = self.total(false) == 0;
+        self.table = Rc::new(match self.method {
+            Method::StaticRr | Method::Source(_) => self.server_sequence(),
+            Method::ConsistentSource | Method::Random(_) => self.ring(),
+            Method::RoundRobin | Method::LeastConn | Method::First => Vec::new(),
+        });
+    }
+
+    /// A sequence in which each server occurs in proportion to its weight. In each step, every
+    /// server's score grows by its weight, and the best one is chosen and pays the total weight.
+    fn server_sequence(&self) -> Vec<(u64, u32)> {
+        // For a lone backup the table has the length of its weight, but HAProxy fills it from all
+        // backups.
+        let total = match self.lone_backup() {
+            Some(backup) => self.servers[backup].weight,
+            None => self.total(self.is_on_backups),
+        };
+        let length = (total + self.divisor - 1) / self.divisor;
+
+        let mut scores = vec![0; self.servers.len()];
         let mut table = Vec::new();
-        if matches!(self.method, Method::StaticRr | Method::Source(_)) {
-            let mut scores = vec![0; self.servers.len()];
-            // For a lone backup the table has the length of its weight, but HAProxy fills it from
-            // all backups.
-            let total = self
-                .lone_backup()
-                .map_or(self.total(self.is_on_backups), |it| self.servers[it].weight);
-            for _ in 0..(total + self.divisor - 1) / self.divisor {
-                for (index, server) in self.candidates() {
-                    scores[index] += server.weight;
-                }
-                let score = |index: usize| {
-                    if total == self.divisor { 0 } else { (scores[index] + total) / total }
-                };
-                let Some(best) = self.least(|index, _| Some((-score(index), 0))) else { break };
-                scores[best] -= total;
-                table.push((0, best as u32));
-            }
-        } else if matches!(self.method, Method::ConsistentSource | Method::Random(_)) {
+        for _ in 0..length {
             for (index, server) in self.candidates() {
-                let point = |nth| (avalanche(4096 * (index as u32 + 1) + nth).into(), index as u32);
-                table.extend((0..server.weight as u32).map(point));
+                scores[index] += server.weight;
             }
-            order::sort(&mut table);
+            // Scores are compared only in whole multiples of the total.
+            let rank = |index: usize| {
+                if total == self.divisor { 0 } else { (scores[index] + total) / total }
+            };
+            let Some(best) = self.least(|index, _| Some((-rank(index), 0))) else { break };
+            scores[best] -= total;
+            table.push((0, best as u32));
         }
-        self.table = Rc::new(table);
+        table
+    }
+
+    /// The hash ring, with one point for each unit of `Server::weight`.
+    fn ring(&self) -> Vec<(u64, u32)> {
+        let mut ring = Vec::new();
+        for (index, server) in self.candidates() {
+            let point = |nth| (avalanche(4096 * (index as u32 + 1) + nth).into(), index as u32);
+            ring.extend((0..server.weight as u32).map(point));
+        }
+        order::sort(&mut ring);
+        ring
+    }
+
+    fn server_at(&self, place: usize) -> usize {
+        let (_, server) = self.table[place];
+        server as usize
     }
 
     /// The index of the candidate with the lowest `key`. Servers for which `key` returns `None` are
@@ -188,7 +218,7 @@ impl Backend {
         self.candidates()
             .filter_map(|(index, server)| Some((key(index, server)?, index)))
             .min()
-            .map(|it| it.1)
+            .map(|(_, index)| index)
     }
 
     fn go_to_the_back(&mut self, index: usize) {
@@ -217,7 +247,7 @@ impl Backend {
     /// The server whose point on the hash ring is closest to `hash`, in either direction.
     pub fn nearest(&self, hash: u32) -> Option<usize> {
         let len = self.table.len();
-        let next = self.table.partition_point(|point| point.0 < hash.into());
+        let next = self.table.partition_point(|(point, _)| *point < hash.into());
         let (hash_above, server_above) = self.table[next.checked_rem(len)?];
         let (hash_below, server_below) = self.table[(next + len - 1) % len];
         let is_below_nearer =
@@ -228,8 +258,8 @@ impl Backend {
 
     /// The hash by which the `source` methods look a client's address up.
     pub fn hash_of(&self, address: &[u8]) -> u32 {
-        let hash =
-            address.as_chunks().0.iter().fold(0, |hash, word| hash ^ u32::from_be_bytes(*word));
+        let (words, _) = address.as_chunks();
+        let hash = words.iter().fold(0, |hash, word| hash ^ u32::from_be_bytes(*word));
         if matches!(self.method, Method::Source(true) | Method::ConsistentSource) {
             avalanche(hash)
         } else {
@@ -246,17 +276,18 @@ impl Backend {
             (Method::Source(_), lone_backup) => {
                 let hash = if lone_backup.is_some() { 0 } else { self.hash_of(address) };
                 let place = (hash as usize).checked_rem(self.table.len())?;
-                Some(self.table[place].1 as usize)
+                Some(self.server_at(place))
             }
             (Method::Random(_), Some(backup)) => self.servers[backup].has_room().then_some(backup),
             (_, Some(backup)) => Some(backup),
             (Method::RoundRobin, None) => self.round_robin(),
             (Method::LeastConn, None) => {
-                self.least(|_, it| it.has_room().then(|| (it.load(), it.entered)))
+                self.least(|_, server| server.has_room().then(|| (server.load(), server.entered)))
             }
-            (Method::First, None) => self.least(|_, it| it.has_room().then_some((0, 0))),
+            (Method::First, None) => self.least(|_, server| server.has_room().then_some((0, 0))),
             (Method::ConsistentSource, None) => self.nearest(self.hash_of(address)),
             (Method::Random(draws), None) => {
+                // Compares connections per weight by cross-multiplying.
                 let load =
                     |a: usize, per: usize| self.servers[a].connections * self.servers[per].weight;
                 let drawn = (0..draws).filter_map(|_| self.nearest(random.next_u32()));
@@ -274,7 +305,7 @@ impl Backend {
         if length > 0 && self.next_in_table >= length {
             self.next_in_table = 0;
         }
-        let server_at = |place: u32| self.table[place as usize].1 as usize;
+        let server_at = |place: u32| self.server_at(place as usize);
         let mut places = (0..length).map(|step| (self.next_in_table + step) % length);
         let place = places.find(|place| self.servers[server_at(*place)].has_room())?;
         let chosen = server_at(place);
