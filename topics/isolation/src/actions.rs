@@ -1,4 +1,4 @@
-//! The reader's actions and their buttons.
+//! The user's actions and their buttons: replay the schedule, or put its steps into another order.
 
 use crate::moves;
 use crate::settings::{Action, Show};
@@ -15,8 +15,8 @@ impl Actions for World {
         match action {
             Action::Replay => self.begin(at),
             Action::Order(schedule, letters) => {
-                self.case = Rc::new(self.reordered(schedule, letters)?);
-                self.told = self.case.run.beats.len() as u32;
+                self.scenario = Rc::new(self.reordered(schedule, letters)?);
+                self.played = self.scenario.run.beats.len() as u32;
                 self.finish(at);
             }
         }
@@ -24,49 +24,50 @@ impl Actions for World {
     }
 
     fn action_buttons(&self) -> Vec<ActionButton<Action>> {
-        let case = &self.case;
-        let taken = self.case.taken();
+        let scenario = &self.scenario;
+        let taken = self.scenario.taken();
         if self.settings.show == Show::Table || taken.is_empty() {
             return Vec::new();
         }
-        let of_session = |session| {
-            taken
-                .iter()
-                .copied()
-                .filter(|step| case.session_of(*step) == session)
-                .collect::<Vec<_>>()
-        };
-        let sessions: Vec<_> = case.schedule.sessions().into_iter().map(of_session).collect();
-        let in_turns = (0..taken.len())
-            .flat_map(|nth| sessions.iter().filter_map(move |steps| steps.get(nth).copied()));
-        let mut offers = vec![
+
+        let mut steps_by_session: Vec<Vec<u32>> = Vec::new();
+        for session in scenario.schedule.sessions() {
+            let steps = taken.iter().copied().filter(|step| scenario.session_of(*step) == session);
+            steps_by_session.push(steps.collect());
+        }
+        let serial = self.order_action(&steps_by_session.concat());
+        let alternating = self.order_action(&round_robin(&steps_by_session, taken.len()));
+        let mut buttons = vec![
             ActionButton::new("Play again", Action::Replay, 'a'),
-            ActionButton::new(
-                "One session after the other",
-                self.order_action(&sessions.concat()),
-                'o',
-            ),
-            ActionButton::new(
-                "Take turns",
-                self.order_action(&in_turns.into_iter().collect::<Vec<_>>()),
-                't',
-            ),
+            ActionButton::new("One session after the other", serial, 'o'),
+            ActionButton::new("Take turns", alternating, 't'),
         ];
-        for (place, step) in taken.iter().enumerate() {
-            let is_other = |other: &usize| case.session_of(taken[*other]) != case.session_of(*step);
-            let earlier = (0..place).rfind(is_other).map(|to| ("Move earlier", to, 'e'));
-            let later = (place..taken.len()).find(is_other).map(|to| ("Move later", to, 'l'));
-            for (label, to, key) in earlier.into_iter().chain(later) {
-                offers.push(
-                    ActionButton::new(
-                        label,
-                        self.order_action(&moves::moved(case, place, to)),
-                        key,
-                    )
-                    .about(case.subject(*step)),
-                );
+
+        // Each step can move past the nearest step of another session, in either direction.
+        for (from, step) in taken.iter().enumerate() {
+            let is_of_other_session = |position: &usize| {
+                scenario.session_of(taken[*position]) != scenario.session_of(*step)
+            };
+            let move_button = |label, to, key| {
+                let action = self.order_action(&moves::moved(scenario, from, to));
+                ActionButton::new(label, action, key).about(scenario.subject(*step))
+            };
+            if let Some(to) = (0..from).rfind(is_of_other_session) {
+                buttons.push(move_button("Move earlier", to, 'e'));
+            }
+            if let Some(to) = (from..taken.len()).find(is_of_other_session) {
+                buttons.push(move_button("Move later", to, 'l'));
             }
         }
-        offers
+        buttons
     }
+}
+
+/// The first step of every session, then the second of every session, and so on.
+fn round_robin(steps_by_session: &[Vec<u32>], rounds: usize) -> Vec<u32> {
+    let mut order = Vec::new();
+    for round in 0..rounds {
+        order.extend(steps_by_session.iter().filter_map(|steps| steps.get(round)));
+    }
+    order
 }

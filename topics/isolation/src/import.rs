@@ -1,4 +1,4 @@
-//! The reader's own schedule, and how it travels in a link.
+//! The schedule that the user has typed or pasted, and how it is stored in a link.
 
 use crate::settings::Setting;
 use explainer::{OwnData, SettingSpec, Typed};
@@ -6,11 +6,12 @@ use explainer::{OwnData, SettingSpec, Typed};
 pub const SQL_KEY: &str = "sql";
 /// A longer text does not travel in a link.
 pub const MOST_BYTES_IN_LINK: usize = 3_000;
-/// The reader's own schedule.
-#[derive(Clone, Default)]
-pub struct OwnSchedule(pub Option<String>);
 
-impl OwnData for OwnSchedule {
+/// The SQL that the user has typed. `None` while a preset is shown.
+#[derive(Clone, Default)]
+pub struct TypedSchedule(pub Option<String>);
+
+impl OwnData for TypedSchedule {
     const TYPED: Option<Typed> = Some(Typed { title: "SQL of several sessions", fit: crate::fit });
 
     fn to_link(&self) -> (Vec<(&'static str, String)>, Option<String>) {
@@ -22,10 +23,11 @@ impl OwnData for OwnSchedule {
     }
 
     fn read_link(&mut self, key: &str, value: &str) -> Option<Result<(), String>> {
-        (key == SQL_KEY).then(|| {
-            self.0 = Some(value.into());
-            Ok(())
-        })
+        if key != SQL_KEY {
+            return None;
+        }
+        self.0 = Some(value.into());
+        Some(Ok(()))
     }
 
     fn replaces(&self, setting: &SettingSpec) -> bool {

@@ -1,5 +1,9 @@
 //! Isolation, locks and versions: what PostgreSQL and MariaDB answer to the statements of
 //! concurrent sessions.
+//!
+//! `model` has the two database engines. `schedule` parses the SQL of several sessions, runs it on
+//! an engine, and looks for anomalies. `world` plays the finished run back in simulated time, and
+//! `picture` draws it.
 
 mod actions;
 mod editor;

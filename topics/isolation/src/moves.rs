@@ -1,15 +1,18 @@
-//! The other orders into which the reader can put a schedule's steps.
+//! Moves one step of a schedule, without changing the order within any session.
 
-use crate::world::Case;
+use crate::world::Scenario;
 
 /// The steps after the one at `from` has been moved to `to`. It pushes the steps of its own session
 /// ahead of it.
-pub fn moved(case: &Case, from: usize, to: usize) -> Vec<u32> {
-    let mut steps = case.taken();
-    let Some(session) = steps.get(from).map(|step| case.session_of(*step)) else { return steps };
+pub fn moved(scenario: &Scenario, from: usize, to: usize) -> Vec<u32> {
+    let mut steps = scenario.taken();
+    let Some(session) = steps.get(from).map(|step| scenario.session_of(*step)) else {
+        return steps;
+    };
     let Some(passed) = steps.get_mut(from.min(to)..=from.max(to)) else { return steps };
     let (own, others): (Vec<u32>, Vec<u32>) =
-        passed.iter().partition(|step| case.session_of(**step) == session);
-    passed.copy_from_slice(&if to < from { [own, others] } else { [others, own] }.concat());
+        passed.iter().partition(|step| scenario.session_of(**step) == session);
+    let groups = if to < from { [own, others] } else { [others, own] };
+    passed.copy_from_slice(&groups.concat());
     steps
 }

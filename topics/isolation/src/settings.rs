@@ -34,8 +34,19 @@ explainer::choice! {
     }
 }
 
-/// A choice's word in links, and its label.
-pub fn option<C: Choice + Value>(choice: C) -> (&'static str, &'static str) {
+/// How links spell a choice.
+pub fn link_word<C: Choice + Value>(choice: C) -> &'static str {
+    let (word, _) = spellings(choice);
+    word
+}
+
+/// The label of a choice on the page.
+pub fn label_of<C: Choice + Value>(choice: C) -> &'static str {
+    let (_, label) = spellings(choice);
+    label
+}
+
+fn spellings<C: Choice + Value>(choice: C) -> (&'static str, &'static str) {
     C::OPTIONS.get(choice.to_integer() as usize).copied().unwrap_or_default()
 }
 
@@ -74,12 +85,10 @@ impl SettingRules for Settings {
     fn caveats(&self) -> Vec<(Setting, String)> {
         let is_alias =
             (self.product, self.level) == (Product::Postgres, Isolation::ReadUncommitted);
-        is_alias
-            .then(|| {
-                (Setting::Level, "PostgreSQL treats read uncommitted as read committed.".into())
-            })
-            .into_iter()
-            .collect()
+        if !is_alias {
+            return Vec::new();
+        }
+        vec![(Setting::Level, "PostgreSQL treats read uncommitted as read committed.".into())]
     }
 
     fn plays(&self) -> bool {

@@ -1,23 +1,32 @@
-//! The things that the reader can follow, and the picture in words.
+//! Names and descriptions of the objects in the picture (sessions, steps, and the cells of the
+//! table of anomalies), for tooltips, the event log and screen readers.
 
 use crate::model::Session;
-use crate::schedule::{self, letter};
-use crate::settings::{self, Show, option};
+use crate::schedule::letter;
+use crate::settings::{Show, label_of};
 use crate::world::{World, session_subject};
 use crate::{editor, picture, table, words};
 use draw::scene::{Subject, Token};
 use explainer::Subjects;
 use sim::Micros;
 
+explainer::subject_kinds! {
+    pub enum SubjectKind {
+        Session = "session",
+        Step = "step",
+        Cell = "cell",
+    }
+}
+
 impl Subjects for World {
-    const KINDS: &'static [&'static str] = &["session", "step", "cell"];
+    const KINDS: &'static [&'static str] = SubjectKind::KEYS;
 
     fn followable(&self) -> Vec<Subject> {
         if self.settings.show == Show::Table {
             return Vec::new();
         }
-        let steps = self.case.taken().into_iter().map(|step| self.case.subject(step));
-        self.case.schedule.sessions().into_iter().map(session_subject).chain(steps).collect()
+        let steps = self.scenario.taken().into_iter().map(|step| self.scenario.subject(step));
+        self.scenario.schedule.sessions().into_iter().map(session_subject).chain(steps).collect()
     }
 
     fn name(&self, subject: Subject) -> Option<String> {
@@ -25,22 +34,16 @@ impl Subjects for World {
             let (row, column) = table::place(cell);
             let (anomaly, _) = table::ROWS.get(row)?;
             let (product, level) = table::COLUMNS.get(column)?;
-            return Some(format!(
-                "{}, {}, {}",
-                option(*product).1,
-                option(*level).1.to_ascii_lowercase(),
-                anomaly.name()
-            ));
+            let product = label_of(*product);
+            let level = label_of(*level).to_ascii_lowercase();
+            return Some(format!("{product}, {level}, {}", anomaly.name()));
         }
         if let Some(session) = session_of(self, subject) {
             return Some(format!("Session {}", letter(session)));
         }
-        let step = self.case.schedule.steps.get(self.case.step_of(subject)? as usize)?;
-        Some(format!(
-            "{}’s {}",
-            letter(step.session),
-            words::brief(&step.command, &self.case.schedule.names).0
-        ))
+        let step = self.scenario.schedule.steps.get(self.scenario.step_of(subject)? as usize)?;
+        let (statement, _) = words::brief(&step.command, &self.scenario.schedule.names);
+        Some(format!("{}’s {statement}", letter(step.session)))
     }
 
     fn state(&self, subject: Subject) -> Option<String> {
@@ -48,48 +51,26 @@ impl Subjects for World {
             return Some(format!("{}; click to open its schedule", self.cells.get(cell)?.words()));
         }
         if let Some(session) = session_of(self, subject) {
-            let inside = self.case.run.inside(self.told as usize);
-            let locks = inside.locks.iter().filter(|lock| lock.session == session).count();
-            let waits = if inside.waits.iter().any(|wait| wait.session == session) {
+            let state = self.scenario.run.state_after(self.played as usize);
+            let locks = state.locks.iter().filter(|lock| lock.session == session).count();
+            let waits = if state.waits.iter().any(|wait| wait.session == session) {
                 "waits, and "
             } else {
                 ""
             };
             return Some(format!("{waits}holds {}", explainer::words::count(locks, "lock")));
         }
-        Some(editor::answer_of(self, self.case.step_of(subject)?).unwrap_or("still to come".into()))
+        Some(
+            editor::answer_of(self, self.scenario.step_of(subject)?)
+                .unwrap_or("still to come".into()),
+        )
     }
 
     fn describe(&self, _at: Micros) -> String {
         if self.settings.show == Show::Table {
-            let column =
-                |(column, (product, level)): (usize, (schedule::Product, settings::Isolation))| {
-                    let cells = self
-                        .cells
-                        .iter()
-                        .skip(column)
-                        .step_by(table::COLUMNS.len())
-                        .zip(table::ROWS);
-                    let allowed = cells
-                        .filter(|(cell, _)| **cell == table::Cell::Occurs)
-                        .map(|(_, row)| row.0.name());
-                    let allowed = Some(allowed.into_iter().collect::<Vec<_>>().join(", "))
-                        .filter(|all| !all.is_empty());
-                    format!(
-                        "{}, {}: {}.",
-                        option(product).1,
-                        option(level).1,
-                        allowed.as_deref().unwrap_or("no anomaly")
-                    )
-                };
-            return table::COLUMNS
-                .into_iter()
-                .enumerate()
-                .map(column)
-                .collect::<Vec<_>>()
-                .join(" ");
+            return describe_anomaly_table(self);
         }
-        let names = &self.case.schedule.names;
+        let names = &self.scenario.schedule.names;
         let rows: String = self
             .rows()
             .iter()
@@ -109,16 +90,37 @@ impl Subjects for World {
 
     fn ink(&self, subject: Subject) -> Option<Token> {
         let session = session_of(self, subject)
-            .or_else(|| Some(self.case.session_of(self.case.step_of(subject)?)));
+            .or_else(|| Some(self.scenario.session_of(self.scenario.step_of(subject)?)));
         session.map(picture::colour)
     }
 }
 
-fn session_of(world: &World, subject: Subject) -> Option<Session> {
-    world.case.schedule.sessions().into_iter().find(|session| session_subject(*session) == subject)
+/// A sentence for each product and level, with the anomalies that it allows.
+fn describe_anomaly_table(world: &World) -> String {
+    let mut sentences = Vec::new();
+    for (column, (product, level)) in table::COLUMNS.into_iter().enumerate() {
+        let cells = world.cells.iter().skip(column).step_by(table::COLUMNS.len());
+        let allowed: Vec<&str> = cells
+            .zip(table::ROWS)
+            .filter(|(cell, _)| **cell == table::Cell::Occurs)
+            .map(|(_, (anomaly, _))| anomaly.name())
+            .collect();
+        let allowed = if allowed.is_empty() { "no anomaly".into() } else { allowed.join(", ") };
+        sentences.push(format!("{}, {}: {allowed}.", label_of(product), label_of(level)));
+    }
+    sentences.join(" ")
 }
 
-/// The index of the cell of the table of anomalies that is this thing.
+fn session_of(world: &World, subject: Subject) -> Option<Session> {
+    world
+        .scenario
+        .schedule
+        .sessions()
+        .into_iter()
+        .find(|session| session_subject(*session) == subject)
+}
+
+/// The index in the table of anomalies, if the subject is one of its cells.
 fn cell_of(world: &World, subject: Subject) -> Option<usize> {
     (0..world.cells.len()).find(|cell| picture::cell_subject(*cell) == subject)
 }

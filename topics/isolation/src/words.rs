@@ -1,4 +1,6 @@
-//! Steps and their answers in words.
+//! Describes steps and their answers in English, for the picture, the event log and the editor.
+//!
+//! A *beat* is the moment at which a step is sent or answered, with its statement and outcome.
 
 use crate::model::sql::{Datum, Expression, Operator, Query, Record, Verb, value_of};
 use crate::model::{Answer, Failure, IfLocked, Mode, Target};
@@ -17,6 +19,7 @@ pub fn failure(failure: Failure) -> &'static str {
     }
 }
 
+/// A sentence that explains why a statement has failed.
 pub fn cause(beat: &Beat, failure: Failure) -> String {
     let session = letter(beat.session);
     match failure {
@@ -49,7 +52,9 @@ fn selected(beat: &Beat, cells: &[Datum], names: &Names) -> Vec<(String, String)
         return names
             .shown
             .iter()
-            .filter_map(|it| Some((schema.name(*it).into(), cells.get(*it)?.to_string())))
+            .filter_map(|column| {
+                Some((schema.name(*column).into(), cells.get(*column)?.to_string()))
+            })
             .collect();
     }
     let items =
@@ -57,27 +62,41 @@ fn selected(beat: &Beat, cells: &[Datum], names: &Names) -> Vec<(String, String)
     items.map(|(item, cell)| (sql(item, schema), cell.to_string())).collect()
 }
 
+fn comma_list(items: impl Iterator<Item = String>) -> String {
+    let items: Vec<String> = items.collect();
+    items.join(", ")
+}
+
+/// The values in a line of a result: `7`, or `(7, true)` if there are several.
 fn values(beat: &Beat, cells: &[Datum], names: &Names) -> String {
     let values: Vec<_> = selected(beat, cells, names).into_iter().map(|(_, value)| value).collect();
     if values.len() == 1 { values.concat() } else { format!("({})", values.join(", ")) }
 }
 
+/// One line of a result, such as “10 mugs” or “free = 1”.
 fn result_line(beat: &Beat, (id, cells): &Record, names: &Names) -> String {
     let is_pair =
         names.schema.is_pair() && beat.query().is_some_and(|query| query.output.is_empty());
     let row = names.row(*id);
     let values = values(beat, cells, names);
-    match names.table() {
-        "jobs" | "bookings" if is_pair => row,
-        "stock" if is_pair && names.has_name(*id) => format!("{values} {row}"),
-        "doctors" if is_pair && value_of(cells) == 1 => row + " on call",
-        _ if beat.result.len() == 1 => selected(beat, cells, names)
-            .iter()
-            .map(|(name, value)| format!("{name} = {value}"))
-            .collect::<Vec<_>>()
-            .join(", "),
-        _ if row == values => row,
-        _ => format!("{row} = {values}"),
+
+    // The tables of the presets have wordings of their own.
+    if is_pair {
+        match names.table() {
+            "jobs" | "bookings" => return row,
+            "stock" if names.has_name(*id) => return format!("{values} {row}"),
+            "doctors" if value_of(cells) == 1 => return row + " on call",
+            _ => {}
+        }
+    }
+
+    if beat.result.len() == 1 {
+        let columns = selected(beat, cells, names);
+        comma_list(columns.iter().map(|(name, value)| format!("{name} = {value}")))
+    } else if row == values {
+        row
+    } else {
+        format!("{row} = {values}")
     }
 }
 
@@ -87,14 +106,10 @@ pub fn answer(beat: &Beat, names: &Names) -> String {
         Outcome::Skipped => "not sent".into(),
         Outcome::Waits => "waits".into(),
         Outcome::Answered(Answer::Rows(_)) if beat.result.is_empty() => "sees no row".into(),
-        Outcome::Answered(_) if !beat.result.is_empty() => format!(
-            "sees {}",
-            beat.result
-                .iter()
-                .map(|line| result_line(beat, line, names))
-                .collect::<Vec<_>>()
-                .join(", ")
-        ),
+        Outcome::Answered(_) if !beat.result.is_empty() => {
+            let lines = beat.result.iter().map(|line| result_line(beat, line, names));
+            format!("sees {}", comma_list(lines))
+        }
         Outcome::Answered(Answer::Changed { changed, matched }) if changed != matched => {
             format!("{} matched, {changed} changed", count(*matched as usize, "row"))
         }
@@ -112,23 +127,30 @@ pub fn answer(beat: &Beat, names: &Names) -> String {
 
 /// The answer in a word or two.
 pub fn short_answer(beat: &Beat, names: &Names) -> String {
+    if beat.read().is_some() {
+        return short_result(beat, names);
+    }
+    if let Some(matched) = beat.matched() {
+        return count(matched as usize, "row");
+    }
+    match beat.failure() {
+        Some(Failure::Deadlock) => "deadlock".into(),
+        Some(_) => "error".into(),
+        None if beat.answer().is_some() && beat.transaction.is_none() => "too late".into(),
+        None => answer(beat, names),
+    }
+}
+
+/// The result of a read in a word or two: a row's name, the number of rows, or their values.
+fn short_result(beat: &Beat, names: &Names) -> String {
     let listing = beat.query().filter(|query| !query.aggregates());
     let is_search = listing.is_some_and(|query| query.filter.is_some()) && beat.id().is_none();
-    let is_first = listing.is_some_and(|query| query.limit.is_some());
-    match (beat.read().map(|_| &beat.result[..]), beat.matched(), beat.failure()) {
-        (Some([]), ..) => "no row".into(),
-        (Some([(id, _)]), ..) if is_first => names.row(*id),
-        (Some(rows), ..) if is_search && (rows.len() > 1 || names.schema.is_pair()) => {
-            count(rows.len(), "row")
-        }
-        (Some(rows), ..) => {
-            rows.iter().map(|(_, cells)| values(beat, cells, names)).collect::<Vec<_>>().join(", ")
-        }
-        (_, Some(matched), _) => count(matched as usize, "row"),
-        (.., Some(Failure::Deadlock)) => "deadlock".into(),
-        (.., Some(_)) => "error".into(),
-        _ if beat.answer().is_some() && beat.transaction.is_none() => "too late".into(),
-        _ => answer(beat, names),
+    let has_limit = listing.is_some_and(|query| query.limit.is_some());
+    match &beat.result[..] {
+        [] => "no row".into(),
+        [(id, _)] if has_limit => names.row(*id),
+        rows if is_search && (rows.len() > 1 || names.schema.is_pair()) => count(rows.len(), "row"),
+        rows => comma_list(rows.iter().map(|(_, cells)| values(beat, cells, names))),
     }
 }
 
@@ -144,26 +166,60 @@ pub fn plain(sql: &str) -> String {
     words.iter().fold(sql.into(), |text, (variable, word)| text.replace(variable, word))
 }
 
-fn brief_query(query: &Query, names: &Names) -> (String, &'static str) {
+/// The name of the row with this key, if the key is a constant.
+fn row_with_key(key: &Expression, names: &Names) -> Option<String> {
+    let id = names.schema.id(key.constant()?)?;
+    Some(names.row(id))
+}
+
+/// What a query is about, such as “mugs”, “1 to 3”, “count(*)” or “all rows”.
+fn target(query: &Query, names: &Names) -> String {
     let schema = &names.schema;
-    let text = |expression| sql(expression, schema);
-    let row =
-        |key: &Expression| key.constant().and_then(|key| schema.id(key)).map(|id| names.row(id));
-    let rows = match (query.wanted_key(schema), &query.filter) {
-        _ if query.aggregates() => query.output.iter().map(text).collect::<Vec<_>>().join(", "),
-        (Some(key), _) => row(key).unwrap_or("that row".into()),
-        (_, Some(Expression::Apply(Operator::Between, all)))
-            if all.first().is_some_and(|it| schema.is_key(it)) =>
-        {
-            all.iter().skip(1).map(text).collect::<Vec<_>>().join(" to ")
-        }
-        (_, Some(filter)) => text(filter),
-        _ => match query.limit {
-            None => "all rows".into(),
-            Some(1) => "first row".into(),
-            Some(most) => count(most, "row"),
-        },
+    if query.aggregates() {
+        return comma_list(query.output.iter().map(|item| sql(item, schema)));
+    }
+    if let Some(key) = query.wanted_key(schema) {
+        return row_with_key(key, names).unwrap_or("that row".into());
+    }
+    if let Some(Expression::Apply(Operator::Between, operands)) = &query.filter
+        && let [column, from, to] = &operands[..]
+        && schema.is_key(column)
+    {
+        return format!("{} to {}", sql(from, schema), sql(to, schema));
+    }
+    match (&query.filter, query.limit) {
+        (Some(filter), _) => sql(filter, schema),
+        (None, None) => "all rows".into(),
+        (None, Some(1)) => "first row".into(),
+        (None, Some(most)) => count(most, "row"),
+    }
+}
+
+/// An update of `rows` on one line, such as “UPDATE mugs by −3” or “SET free = 0”.
+fn brief_update(assignments: &[(usize, Expression)], rows: &str, names: &Names) -> String {
+    let schema = &names.schema;
+    let [(column, value)] = assignments else {
+        let columns = assignments.iter().map(|(column, _)| schema.name(*column).into());
+        return format!("SET {}", comma_list(columns));
     };
+
+    if let Expression::Apply(operator @ (Operator::Add | Operator::Subtract), operands) = value
+        && let [base, amount] = &operands[..]
+        && *base == Expression::Column(*column)
+    {
+        let sign = if *operator == Operator::Add { '+' } else { '−' };
+        return format!("UPDATE {rows} by {sign}{}", sql(amount, schema));
+    }
+
+    // A column's name says more than the row's, unless it is a single letter, such as `n`.
+    let column = schema.name(*column);
+    let subject = if schema.is_pair() && column.len() == 1 { rows } else { column };
+    format!("SET {subject} = {}", sql(value, schema))
+}
+
+/// A query on one line, and its keyword.
+fn brief_query(query: &Query, names: &Names) -> (String, &'static str) {
+    let rows = target(query, names);
     match &query.verb {
         Verb::Read => (format!("SELECT {rows}"), "SELECT"),
         Verb::Lock(mode, if_locked) => {
@@ -175,42 +231,15 @@ fn brief_query(query: &Query, names: &Names) -> (String, &'static str) {
             };
             (format!("SELECT {rows} {word}"), word)
         }
-        Verb::Update(assignments) => {
-            let line = match &assignments[..] {
-                [
-                    (
-                        column,
-                        Expression::Apply(sign @ (Operator::Add | Operator::Subtract), operands),
-                    ),
-                ] if operands.first() == Some(&Expression::Column(*column)) => {
-                    let sign = if *sign == Operator::Add { '+' } else { '−' };
-                    format!(
-                        "UPDATE {rows} by {sign}{}",
-                        operands.last().map(text).into_iter().collect::<String>()
-                    )
-                }
-                // A column says more than the name of the row, unless the row is the thing that is
-                // counted.
-                [(column, value)] if schema.is_pair() && schema.name(*column).len() == 1 => {
-                    format!("SET {rows} = {}", text(value))
-                }
-                [(column, value)] => format!("SET {} = {}", schema.name(*column), text(value)),
-                all => format!(
-                    "SET {}",
-                    all.iter()
-                        .map(|(column, _)| schema.name(*column))
-                        .collect::<Vec<_>>()
-                        .join(", ")
-                ),
+        Verb::Update(assignments) => (brief_update(assignments, &rows, names), "UPDATE"),
+        Verb::Insert(new_rows) => {
+            let only_key = match (&new_rows[..], names.schema.key) {
+                ([values], Some(key)) => values.get(key),
+                _ => None,
             };
-            (line, "UPDATE")
-        }
-        Verb::Insert(new) => {
-            let only = new
-                .first()
-                .filter(|_| new.len() == 1)
-                .and_then(|values| row(values.get(schema.key?)?));
-            (format!("INSERT {}", only.unwrap_or_else(|| count(new.len(), "row"))), "INSERT")
+            let name = only_key.and_then(|key| row_with_key(key, names));
+            let inserted = name.unwrap_or_else(|| count(new_rows.len(), "row"));
+            (format!("INSERT {inserted}"), "INSERT")
         }
         Verb::Delete => (format!("DELETE {rows}"), "DELETE"),
     }
@@ -231,7 +260,7 @@ pub fn brief(command: &Command, names: &Names) -> (String, &'static str) {
 /// Why a beat's session waits.
 pub fn wait(beat: &Beat, names: &Names) -> String {
     let session = letter(beat.session);
-    let Some(wait) = beat.inside.waits.iter().find(|wait| wait.session == beat.session) else {
+    let Some(wait) = beat.state.waits.iter().find(|wait| wait.session == beat.session) else {
         return format!("{session} waits for a lock.");
     };
     match wait.target {
@@ -250,7 +279,8 @@ pub fn wait(beat: &Beat, names: &Names) -> String {
 pub fn order(run: &Run, order: &[u32]) -> String {
     let names =
         order.iter().filter_map(|index| Some(&*run.transactions.get(*index as usize)?.name));
-    match names.into_iter().collect::<Vec<_>>()[..] {
+    let names: Vec<&str> = names.collect();
+    match names[..] {
         [] => "no transaction at all".into(),
         [only] => format!("{only} alone"),
         ref all => all.join(", then "),

@@ -1,11 +1,15 @@
-//! A schedule's run in simulated time. The run is computed at once, and its beats are told one
-//! after the other.
+//! Plays a schedule back in simulated time, and logs its events.
+//!
+//! The whole run is computed at once, as a `Scenario`. It is a list of *beats*: the moments at
+//! which a step is sent, or at which its delayed answer arrives. The world only counts how many of
+//! them have been played. Each step takes one *turn* of time.
 
-use crate::import::OwnSchedule;
+use crate::import::TypedSchedule;
 use crate::model::sql::Record;
 use crate::model::{Answer, Failure, Level, Session};
 use crate::schedule::{self, Beat, Command, Finding, Outcome, Product, Run, Schedule, letter};
-use crate::settings::{Action, Settings, Show, option};
+use crate::settings::{Action, Settings, Show, label_of, link_word};
+use crate::subjects::SubjectKind;
 use crate::table::{self, Cell};
 use crate::words;
 use draw::scene::Subject;
@@ -17,12 +21,12 @@ use std::rc::Rc;
 
 /// The time that a typed schedule takes, whatever its length, so that a run which has ended stays
 /// so while it is edited.
-const OWN_DURATION: Micros = 7 * SECOND;
-/// A step's number as a thing is this times its session's number, plus its place in the session.
+const TYPED_DURATION: Micros = 7 * SECOND;
+/// A step's id as a subject is this times its session's number, plus its place in the session.
 const STEPS_PER_SESSION: u32 = 100;
 
-/// A text, and everything that follows from it.
-pub struct Case {
+/// A schedule's text, with its run and the verdict on it.
+pub struct Scenario {
     pub text: String,
     pub schedule: Schedule,
     pub run: Run,
@@ -36,7 +40,7 @@ pub struct Case {
 
 /// The schedule is left out: it follows from the text, and its lists of `usize` hash differently in
 /// WebAssembly.
-impl Hash for Case {
+impl Hash for Scenario {
     fn hash<H: Hasher>(&self, state: &mut H) {
         (
             &self.text,
@@ -54,14 +58,16 @@ impl Hash for Case {
 fn trouble_in_mariadb(schedule: &Schedule) -> Option<&'static str> {
     let product = Product::MariaDb;
     let level = Level::RepeatableRead;
-    let schedule =
-        Some(schedule.clone().for_server(product, level)).filter(|it| it.faults.is_empty())?;
+    let schedule = schedule.clone().for_server(product, level);
+    if !schedule.faults.is_empty() {
+        return None;
+    }
     let run = Run::new(&schedule, product, level);
     let anomaly = run.finding(&schedule.names).map(|finding| finding.anomaly.name());
     anomaly.or(run.beats.iter().find_map(Beat::failure).map(words::failure))
 }
 
-/// Why “no anomaly” would say more than is known.
+/// Why a run in which no anomaly was found still gets no verdict, if that is so.
 fn why_unjudged(schedule: &Schedule, run: &Run) -> Option<String> {
     if let Some(((line, _), others)) = schedule.faults.split_first() {
         return Some(match others.len() {
@@ -72,12 +78,13 @@ fn why_unjudged(schedule: &Schedule, run: &Run) -> Option<String> {
     if schedule.sessions().len() < 2 {
         return Some("The SQL has fewer than two sessions; begin its lines with A: and B:.".into());
     }
-    if run.inside(run.beats.len()).versions.is_empty() {
+    if run.state_after(run.beats.len()).versions.is_empty() {
         return Some("The table has no rows; add an INSERT before the sessions.".into());
     }
     if schedule.mysql_line.is_some() {
-        let trouble =
-            trouble_in_mariadb(schedule).map(|it| format!(" to see its {it}")).unwrap_or_default();
+        let trouble = trouble_in_mariadb(schedule)
+            .map(|trouble| format!(" to see its {trouble}"))
+            .unwrap_or_default();
         return Some(format!(
             "This SQL is for MySQL; choose MariaDB and repeatable read{trouble}."
         ));
@@ -86,8 +93,8 @@ fn why_unjudged(schedule: &Schedule, run: &Run) -> Option<String> {
     Some(format!("{}’s transaction never ends; add COMMIT or ROLLBACK.", letter(open.session)))
 }
 
-impl Case {
-    fn new(text: String, settings: &Settings) -> Case {
+impl Scenario {
+    fn new(text: String, settings: &Settings) -> Scenario {
         let schedule = schedule::read(&text).for_server(settings.product, settings.level.level());
         let run_of =
             |schedule: &Schedule| Run::new(schedule, settings.product, settings.level.level());
@@ -95,10 +102,10 @@ impl Case {
         let serial_rows = run_of(&schedule.serial())
             .beats
             .pop()
-            .map_or_else(|| schedule.rows.clone(), |it| it.committed_rows);
+            .map_or_else(|| schedule.rows.clone(), |beat| beat.committed_rows);
         let finding = if schedule.faults.is_empty() { run.finding(&schedule.names) } else { None };
-        let unjudged = why_unjudged(&schedule, &run).filter(|_| finding.is_none());
-        Case {
+        let unjudged = if finding.is_none() { why_unjudged(&schedule, &run) } else { None };
+        Scenario {
             serial_order: if unjudged.is_none() { run.serial_order() } else { None },
             unjudged,
             finding,
@@ -109,20 +116,12 @@ impl Case {
         }
     }
 
-    /// A step as a thing, which it stays when it is moved: B's third step is `step-203`.
+    /// The identifier of a step, which stays the same when it is moved: B's third is `step-203`.
     pub fn subject(&self, step: u32) -> Subject {
-        let session = self.schedule.steps.get(step as usize).map_or(0, |step| step.session);
-        let earlier = self
-            .schedule
-            .steps
-            .iter()
-            .take(step as usize)
-            .filter(|it| it.session == session)
-            .count();
-        Subject {
-            kind: "step",
-            id: STEPS_PER_SESSION * (u32::from(session) + 1) + earlier as u32 + 1,
-        }
+        let session = self.session_of(step);
+        let earlier_steps = self.schedule.steps.iter().take(step as usize);
+        let earlier = earlier_steps.filter(|earlier| earlier.session == session).count();
+        SubjectKind::Step.subject(STEPS_PER_SESSION * (u32::from(session) + 1) + earlier as u32 + 1)
     }
 
     pub fn step_of(&self, subject: Subject) -> Option<u32> {
@@ -167,21 +166,22 @@ impl Case {
 }
 
 pub fn session_subject(session: Session) -> Subject {
-    Subject { kind: "session", id: u32::from(session) + 1 }
+    SubjectKind::Session.subject(u32::from(session) + 1)
 }
 
 #[derive(Clone, Hash)]
 pub struct World {
     pub settings: Settings,
-    pub is_own: bool,
-    pub case: Rc<Case>,
+    /// Whether the user has typed the schedule, as opposed to choosing a preset.
+    pub is_typed: bool,
+    pub scenario: Rc<Scenario>,
     /// The table of anomalies, if it is shown.
     pub cells: Rc<[Cell]>,
     /// When the schedule began to play.
     began: Micros,
-    /// How many beats have been told.
-    pub told: u32,
-    /// When the outcome was told.
+    /// How many beats have been played.
+    pub played: u32,
+    /// When the run has ended, if it has.
     pub ended: Option<Micros>,
     pub events: Vec<Event>,
 }
@@ -189,19 +189,19 @@ pub struct World {
 impl Simulation for World {
     type Settings = Settings;
     type Action = Action;
-    type Data = OwnSchedule;
+    type Data = TypedSchedule;
 
-    fn new(settings: &Settings, _seed: u64, own: &OwnSchedule) -> World {
-        let case =
-            Case::new(own.0.clone().unwrap_or_else(|| settings.preset.text().into()), settings);
+    fn new(settings: &Settings, _seed: u64, own: &TypedSchedule) -> World {
+        let scenario =
+            Scenario::new(own.0.clone().unwrap_or_else(|| settings.preset.text().into()), settings);
         let cells = if settings.show == Show::Table { table::cells() } else { Vec::new() };
         let mut world = World {
             settings: settings.clone(),
-            is_own: own.0.is_some(),
-            case: Rc::new(case),
+            is_typed: own.0.is_some(),
+            scenario: Rc::new(scenario),
             cells: cells.into(),
             began: 0,
-            told: 0,
+            played: 0,
             ended: None,
             events: Vec::new(),
         };
@@ -213,12 +213,12 @@ impl Simulation for World {
         if self.ended.is_some() || self.settings.show == Show::Table {
             return;
         }
-        let case = self.case.clone();
+        let scenario = self.scenario.clone();
         while let Some(beat) =
-            case.run.beats.get(self.told as usize).filter(|beat| self.time_of(beat) <= to)
+            scenario.run.beats.get(self.played as usize).filter(|beat| self.time_of(beat) <= to)
         {
             self.events.push(self.event(beat));
-            self.told += 1;
+            self.played += 1;
         }
         if self.end() <= to {
             self.finish(self.end());
@@ -240,37 +240,39 @@ impl World {
         let has_own_level = |step: &schedule::Step| {
             step.level.is_some() || matches!(step.command, Command::Begin(Some(_)))
         };
-        let default = option(self.settings.level).1.to_ascii_lowercase();
-        let level = match self.case.schedule.steps.iter().any(has_own_level) {
-            true if self.is_own => "levels as in the SQL".into(),
+        let default = label_of(self.settings.level).to_ascii_lowercase();
+        let level = match self.scenario.schedule.steps.iter().any(has_own_level) {
+            true if self.is_typed => "levels as in the SQL".into(),
             true => format!("default: {default}"),
             false => default,
         };
-        format!("{}, {level}", option(self.settings.product).1)
+        format!("{}, {level}", label_of(self.settings.product))
     }
 
     fn schedule_word(&self) -> &'static str {
-        if self.is_own { "own" } else { option(self.settings.preset).0 }
+        if self.is_typed { "own" } else { link_word(self.settings.preset) }
     }
 
     /// The action that puts these steps into this order.
     pub fn order_action(&self, steps: &[u32]) -> Action {
         let letters: String =
-            steps.iter().map(|step| letter(self.case.session_of(*step))).collect();
+            steps.iter().map(|step| letter(self.scenario.session_of(*step))).collect();
         Action::Order(self.schedule_word().into(), letters)
     }
 
+    /// The beats that have been played.
     pub fn beats(&self) -> &[Beat] {
-        self.case.run.beats.get(..self.told as usize).unwrap_or_default()
+        self.scenario.run.beats.get(..self.played as usize).unwrap_or_default()
     }
 
+    /// The committed rows at this moment.
     pub fn rows(&self) -> &[Record] {
-        self.beats().last().map_or(&self.case.schedule.rows, |beat| &beat.committed_rows)
+        self.beats().last().map_or(&self.scenario.schedule.rows, |beat| &beat.committed_rows)
     }
 
     fn turn_length(&self) -> Micros {
-        if self.is_own {
-            OWN_DURATION / (self.case.schedule.steps.len() as Micros + 1)
+        if self.is_typed {
+            TYPED_DURATION / (self.scenario.schedule.steps.len() as Micros + 1)
         } else {
             SECOND
         }
@@ -278,14 +280,13 @@ impl World {
 
     pub fn time_of(&self, beat: &Beat) -> Micros {
         let length = self.turn_length();
-        self.began
-            + (Micros::from(beat.turn) + 1) * length
-            + if beat.has_waited { length / 2 } else { 0 }
+        let sent = self.began + (Micros::from(beat.turn) + 1) * length;
+        if beat.has_waited { sent + length / 2 } else { sent }
     }
 
     pub fn end(&self) -> Micros {
         self.ended.unwrap_or(
-            self.began + (self.case.schedule.steps.len() as Micros + 1) * self.turn_length(),
+            self.began + (self.scenario.schedule.steps.len() as Micros + 1) * self.turn_length(),
         )
     }
 
@@ -294,37 +295,40 @@ impl World {
         self.turn_length() / 3
     }
 
-    pub fn reordered(&self, schedule: &str, letters: &str) -> Result<Case, String> {
-        let case = &self.case;
+    /// The result of `Action::Order`: `letters` has the session of each step, such as `AABBAB`.
+    pub fn reordered(&self, schedule: &str, letters: &str) -> Result<Scenario, String> {
+        let scenario = &self.scenario;
         let word = self.schedule_word();
         if schedule != word {
             return Err(format!(
                 "this order is for another schedule; the one that is shown is “{word}”"
             ));
         }
+
         let order: Vec<_> =
             letters.bytes().map(|letter| letter.to_ascii_uppercase().wrapping_sub(b'A')).collect();
-        let text = schedule::reordered(&case.text, &case.schedule, &order);
-        let example = || self.order_action(&case.taken()).to_link();
+        let text = schedule::reordered(&scenario.text, &scenario.schedule, &order);
+        let example = || self.order_action(&scenario.taken()).to_link();
         let text = text.ok_or_else(|| {
             format!("write a session’s letter for each step, such as {}", example())
         })?;
-        let new = Case::new(text, &self.settings);
-        match new.schedule.steps.len() == case.schedule.steps.len()
-            && new.schedule.faults.len() == case.schedule.faults.len()
-        {
-            true => Ok(new),
-            false => Err("in this order, a line would change its meaning; move the lines in the \
-                          SQL"
-            .into()),
+
+        let new = Scenario::new(text, &self.settings);
+        let keeps_meaning = new.schedule.steps.len() == scenario.schedule.steps.len()
+            && new.schedule.faults.len() == scenario.schedule.faults.len();
+        if !keeps_meaning {
+            let why = "in this order, a line would change its meaning; move the lines in the SQL";
+            return Err(why.into());
         }
+        Ok(new)
     }
 
+    /// Starts the playback from the first step.
     pub fn begin(&mut self, at: Micros) {
         self.began = at;
-        self.told = 0;
+        self.played = 0;
         self.ended = None;
-        let schedule = &self.case.schedule;
+        let schedule = &self.scenario.schedule;
         let (head, text) = match self.settings.show {
             Show::Table => (
                 "Anomalies by level".into(),
@@ -342,27 +346,30 @@ impl World {
         self.events.push(Event { at, head, text, tone: Tone::Plain, subject: None });
     }
 
+    /// Ends the playback, and logs the verdict.
     pub fn finish(&mut self, at: Micros) {
         self.ended = Some(at);
-        let (mut head, mut text) = self.case.verdict();
+        let (mut head, mut text) = self.scenario.verdict();
         let failed =
-            self.case.run.beats.iter().find_map(|beat| Some((beat.session, beat.failure()?)));
-        if let Some((session, failure)) =
-            failed.filter(|_| self.case.finding.is_none() && self.case.schedule.faults.is_empty())
+            self.scenario.run.beats.iter().find_map(|beat| Some((beat.session, beat.failure()?)));
+        if let Some((session, failure)) = failed
+            && self.scenario.finding.is_none()
+            && self.scenario.schedule.faults.is_empty()
         {
             text =
                 format!("{} got an error ({}). {text}", letter(session), words::failure(failure));
-            if self.is_own && failure == Failure::Deadlock {
+            if self.is_typed && failure == Failure::Deadlock {
                 head = "Deadlock".into();
             }
         }
-        if let Some(wait) = self.case.run.inside(self.told as usize).waits.first() {
+        if let Some(wait) = self.scenario.run.state_after(self.played as usize).waits.first() {
             text += &format!(" {} still waits.", letter(wait.session));
         }
-        if self.is_own && self.case.serial_order.is_some() && !self.case.has_overlap() {
+        if self.is_typed && self.scenario.serial_order.is_some() && !self.scenario.has_overlap() {
             text += " But the transactions never overlap; choose “Take turns” to interleave them.";
         }
-        let tone = match (&self.case.finding, &self.case.unjudged) {
+
+        let tone = match (&self.scenario.finding, &self.scenario.unjudged) {
             (Some(_), _) => Tone::Bad,
             (_, Some(_)) => Tone::Warn,
             _ => Tone::Plain,
@@ -371,11 +378,14 @@ impl World {
     }
 
     fn event(&self, beat: &Beat) -> Event {
-        let names = &self.case.schedule.names;
+        let names = &self.scenario.schedule.names;
         let session = letter(beat.session);
         let head = match &beat.statement {
             Some(_) if beat.has_waited => format!("{session} stops waiting"),
-            Some(statement) => format!("{session}: {}", words::brief(statement, names).0),
+            Some(statement) => {
+                let (line, _) = words::brief(statement, names);
+                format!("{session}: {line}")
+            }
             None => format!("{session} skips a step"),
         };
         let (tone, text) = match &beat.outcome {
@@ -416,7 +426,7 @@ impl World {
             head,
             text,
             tone,
-            subject: Some(self.case.subject(beat.step)),
+            subject: Some(self.scenario.subject(beat.step)),
         }
     }
 }

@@ -1,5 +1,5 @@
-//! What holds for both models on input that no recording has: many sessions, mixed levels, and
-//! extreme numbers.
+//! Sends both engines random statements that no recording has (many sessions, mixed levels and
+//! extreme numbers), and checks their invariants.
 
 use isolation::model::{
     Answer, Engine, Failure, IfLocked, Level, MariaDb, Mode, Postgres, Row, Rows, Statement, Target,
@@ -9,25 +9,27 @@ use sim::random::{Stream, stream};
 const SESSIONS: u8 = 8;
 const TABLE: [Row; 3] = [(10, 100), (20, 200), (30, i32::MAX)];
 
-fn one_of<T: Copy>(chance: &mut Stream, choices: &[T]) -> T {
-    choices[chance.below(choices.len() as u32) as usize]
+fn one_of<T: Copy>(random: &mut Stream, choices: &[T]) -> T {
+    choices[random.below(choices.len() as u32) as usize]
 }
 
-fn any_statement(chance: &mut Stream) -> Statement {
-    let [id, other] =
-        [(); 2].map(|()| one_of(chance, &[i32::MIN, 10, 10, 15, 20, 20, 30, i32::MAX]));
-    let value = one_of(chance, &[i32::MIN, -1, 0, 100, 200, i32::MAX]);
+fn any_statement(random: &mut Stream) -> Statement {
+    // A choice that is listed twice is twice as likely.
+    let ids = [i32::MIN, 10, 10, 15, 20, 20, 30, i32::MAX];
+    let id = one_of(random, &ids);
+    let other = one_of(random, &ids);
+    let value = one_of(random, &[i32::MIN, -1, 0, 100, 200, i32::MAX]);
     let by_id = [Rows::Id(id), Rows::Id(id), Rows::IdAndValue(id, value), Rows::Between(id, other)];
     let rows =
-        [one_of(chance, &by_id), one_of(chance, &by_id), Rows::ValueAtLeast(value), Rows::First];
-    let rows = one_of(chance, &rows);
+        [one_of(random, &by_id), one_of(random, &by_id), Rows::ValueAtLeast(value), Rows::First];
+    let rows = one_of(random, &rows);
     let level = one_of(
-        chance,
+        random,
         &[Level::ReadUncommitted, Level::ReadCommitted, Level::RepeatableRead, Level::Serializable],
     );
-    let mode = one_of(chance, &[Mode::Share, Mode::Update]);
+    let mode = one_of(random, &[Mode::Share, Mode::Update]);
     let if_locked =
-        one_of(chance, &[IfLocked::Wait, IfLocked::Wait, IfLocked::Fail, IfLocked::Skip]);
+        one_of(random, &[IfLocked::Wait, IfLocked::Wait, IfLocked::Fail, IfLocked::Skip]);
     let statements = [
         Statement::Begin(level),
         Statement::Begin(level),
@@ -41,45 +43,44 @@ fn any_statement(chance: &mut Stream) -> Statement {
         Statement::Rollback,
         Statement::Timeout,
     ];
-    one_of(chance, &statements)
+    one_of(random, &statements)
 }
 
+/// Checks that each waiting session waits behind another, that an exclusive row lock has one
+/// holder, and that the rows are in the order of their ids.
 fn assert_sound(engine: &impl Engine, seed: u64) {
-    let inside = engine.inside();
+    let state = engine.state();
     for session in 0..SESSIONS {
-        let waits = inside
+        let waits = state
             .waits
             .iter()
             .filter(|wait| wait.session == session && wait.behind != session)
             .count();
         assert_eq!(waits, usize::from(engine.is_waiting(session)), "seed {seed}");
     }
-    for lock in inside
-        .locks
-        .iter()
-        .filter(|lock| matches!(lock.target, Target::Row(_)) && lock.mode == Mode::Update)
-    {
-        let holders = inside.locks.iter().filter(|other| other.target == lock.target).count();
-        assert_eq!(holders, 1, "seed {seed}: {:?}", inside.locks);
+    let row_locks = state.locks.iter().filter(|lock| matches!(lock.target, Target::Row(_)));
+    for lock in row_locks.filter(|lock| lock.mode == Mode::Update) {
+        let holders = state.locks.iter().filter(|other| other.target == lock.target).count();
+        assert_eq!(holders, 1, "seed {seed}: {:?}", state.locks);
     }
-    assert!(engine.committed_rows().is_sorted_by(|one, next| one.0 < next.0), "seed {seed}");
+    assert!(engine.committed_rows().is_sorted_by(|(id, _), (next, _)| id < next), "seed {seed}");
 }
 
 fn stays_sound_and_comes_to_an_end<E: Engine>(new: fn(&[Row]) -> E) {
     for seed in 0..400 {
         let mut engine = new(&TABLE);
-        let mut chance = stream(seed, "statements");
+        let mut random = stream(seed, "statements");
         for _ in 0..80 {
-            let session = chance.below(SESSIONS.into()) as u8;
-            engine.execute(session, any_statement(&mut chance));
+            let session = random.below(SESSIONS.into()) as u8;
+            engine.execute(session, any_statement(&mut random));
             assert_sound(&engine, seed);
         }
         // Each round frees at least one session, unless a deadlock has gone unnoticed.
         for session in (0..=SESSIONS).flat_map(|_| 0..SESSIONS) {
             engine.execute(session, Statement::Commit);
         }
-        let inside = engine.inside();
-        assert_eq!((inside.waits, inside.locks), (Vec::new(), Vec::new()), "seed {seed}");
+        let state = engine.state();
+        assert_eq!((state.waits, state.locks), (Vec::new(), Vec::new()), "seed {seed}");
     }
 }
 
@@ -110,18 +111,14 @@ fn mariadb_shows_the_gap_for_which_an_insert_waits() {
     engine.execute(0, Statement::Begin(Level::RepeatableRead));
     engine.execute(0, Statement::Lock(Rows::Id(15), Mode::Update, IfLocked::Wait));
     assert_eq!(engine.execute(1, Statement::Insert(12, 1)), []);
-    let inside = engine.inside();
+    let state = engine.state();
     let gap = Target::Gap { after: Some(10), before: Some(20) };
     assert_eq!(
-        inside.locks.iter().map(|lock| (lock.session, lock.target)).collect::<Vec<_>>(),
+        state.locks.iter().map(|lock| (lock.session, lock.target)).collect::<Vec<_>>(),
         [(0, gap)]
     );
     assert_eq!(
-        inside
-            .waits
-            .iter()
-            .map(|wait| (wait.session, wait.target, wait.behind))
-            .collect::<Vec<_>>(),
+        state.waits.iter().map(|wait| (wait.session, wait.target, wait.behind)).collect::<Vec<_>>(),
         [(1, gap, 0)]
     );
 }

@@ -1,4 +1,4 @@
-//! The laws, and this topic's own tests.
+//! The tests that every topic must pass, and tests of this topic's actions and picture.
 #![cfg(test)]
 
 mod engines;
@@ -10,7 +10,11 @@ use explainer::Assignment;
 use isolation::REGISTRATION;
 use testkit::facts::RunFacts;
 
-testkit::suite!(walk_steps: 600, must_hold: must_hold, features: [agreement, notepad, pastes, recordings, summary]);
+testkit::suite!(
+    walk_steps: 600,
+    must_hold: must_hold,
+    features: [agreement, notepad, pastes, recordings, summary]
+);
 
 /// Serializable promises a serial order, unless a read skips locked rows or a typed schedule names
 /// other levels.
@@ -21,6 +25,8 @@ fn must_hold(facts: &RunFacts, check: &str) -> bool {
 
 #[test]
 fn a_computed_value_follows_the_order_of_the_steps() {
+    // Of 10 mugs, A sells 3 and B sells 2. `order` lists the session of each step. If both read
+    // before either commits, only the later write counts.
     assert_eq!(runs::value_of("isolation?t=9", "value"), 8.0);
     assert_eq!(runs::value_of("isolation?do=1s:order(stock,AABBBBAA)&t=1", "value"), 7.0);
     assert_eq!(runs::value_of("isolation?do=1s:order(stock,AABAABBB)&t=1", "value"), 5.0);
@@ -38,6 +44,8 @@ fn a_step_can_be_dragged_and_a_cell_can_be_opened() {
             scene.hits().find(|(_, hit)| hit.subject == subject).expect("drawn").0.bounds();
         ((x0 + x1) / 2.0, (y0 + y1) / 2.0)
     };
+
+    // Drag B's second step, its read, below A's fourth, its commit.
     let mut player = runs::run("isolation?t=9");
     let read = middle_of(&mut *player, "step-202");
     let commit = middle_of(&mut *player, "step-104");
@@ -47,6 +55,7 @@ fn a_step_can_be_dragged_and_a_cell_can_be_opened() {
         Ok(Drawn::Act("order(stock,AABAABBB)".into()))
     );
 
+    // The fourth cell is the dirty read in MariaDB at read uncommitted.
     let mut player = runs::run("isolation?show=table");
     let cell = middle_of(&mut *player, "cell-4");
     assert_eq!(player.gesture(&view, cell), Some(Gesture::Click));

@@ -1,4 +1,8 @@
-//! Replays the schedules that real servers have answered.
+//! Replays schedules that were recorded on real PostgreSQL and MariaDB servers, and compares the
+//! models' answers, waits and final rows with the recordings.
+//!
+//! A recorded step has its `session` (from 1), what it does (`do`, such as `read_range`), the
+//! answer that it `got`, and, if it had to wait, the step `until` which it did.
 
 use super::runs;
 use isolation::model::sql::{Datum, Record};
@@ -61,7 +65,9 @@ fn statement(step: &Value) -> Statement {
 fn written(answer: &Answer) -> Value {
     match answer {
         Answer::Begun => Value::Null,
-        Answer::Rows(rows) => json!({ "rows": Vec::from_iter(rows.iter().map(|(row, _)| row)) }),
+        Answer::Rows(rows) => {
+            json!({ "rows": rows.iter().map(|(row, _)| row).collect::<Vec<_>>() })
+        }
         Answer::Changed { changed, matched } if matched == changed => json!({ "changed": changed }),
         Answer::Changed { changed, matched } => json!({ "changed": changed, "matched": matched }),
         Answer::Committed => json!("committed"),
@@ -80,7 +86,7 @@ fn written(answer: &Answer) -> Value {
 }
 
 /// A recorded answer without the details that the model does not have.
-fn essence(got: &Value) -> Value {
+fn without_details(got: &Value) -> Value {
     match (got["error"].as_str(), got["why"].as_str().and_then(|why| why.split(' ').next())) {
         (Some(error), Some(why)) => json!({ "error": format!("{error}: {why}") }),
         (Some(error), None) => json!({ "error": error }),
@@ -103,30 +109,25 @@ fn difference<E: Engine>(new: fn(&[Row]) -> E, schedule: &Value) -> Option<Strin
         for (session, answer) in engine.execute(session, statement) {
             let sent = unanswered.remove(&session).expect("an answer follows a statement");
             let until = steps[sent]["until"].as_u64().map_or(sent, |until| until as usize);
-            if (until, essence(&steps[sent]["got"])) != (now, written(&answer)) {
+            if (until, without_details(&steps[sent]["got"])) != (now, written(&answer)) {
                 return Some(format!(
                     "step {sent}: the model answers {} after step {now}",
                     written(&answer)
                 ));
             }
         }
-        let inside = engine.inside();
-        assert!(
-            inside
-                .waits
-                .iter()
-                .map(|wait| wait.session)
-                .all(|session| unanswered.contains_key(&session))
-        );
-        assert!(
-            unanswered
-                .keys()
-                .all(|session| inside.waits.iter().any(|wait| wait.session == *session))
-        );
+
+        // The engine reports a wait for exactly the sessions without an answer.
+        let waiting: Vec<_> = engine.state().waits.iter().map(|wait| wait.session).collect();
+        assert!(waiting.iter().all(|session| unanswered.contains_key(session)));
+        assert!(unanswered.keys().all(|session| waiting.contains(session)));
     }
+
     let end = engine.committed_rows();
-    (!unanswered.is_empty() || end != rows(&schedule["end"]))
-        .then(|| format!("ends with {end:?}, {unanswered:?} waiting"))
+    if !unanswered.is_empty() || end != rows(&schedule["end"]) {
+        return Some(format!("ends with {end:?}, {unanswered:?} waiting"));
+    }
+    None
 }
 
 /// Replays the files with these names, and returns the number of schedules.
@@ -188,18 +189,22 @@ fn mariadb_weighs_the_transactions_in_a_deadlock_as_the_server_does() {
             let steps = schedule.list("steps");
             for (now, step) in steps.iter().enumerate() {
                 engine.execute(step.u8("session") - 1, statement(step));
-                let ended_now = steps.iter().filter(|other| other["until"] == now);
-                let ended_now = ended_now.chain(step["until"].is_null().then_some(step));
+
+                // The steps that are answered now: earlier ones that have waited until now, and
+                // this one unless it waits.
+                let mut answered: Vec<_> =
+                    steps.iter().filter(|other| other["until"] == now).collect();
+                if step["until"].is_null() {
+                    answered.push(step);
+                }
                 // The server reports only its latest deadlock, so two in one step cannot be told
                 // apart.
-                let [reported] =
-                    ended_now.filter_map(|step| step["got"].get("weights")).collect::<Vec<_>>()[..]
-                else {
-                    continue;
-                };
-                let weights = engine.latest_deadlock().iter();
-                let weights = weights.map(|one| {
-                    ((one.session + 1).to_string(), json!([one.lock_structs, one.changes]))
+                let reports: Vec<_> =
+                    answered.iter().filter_map(|step| step["got"].get("weights")).collect();
+                let [reported] = reports[..] else { continue };
+
+                let weights = engine.latest_deadlock().iter().map(|weight| {
+                    ((weight.session + 1).to_string(), json!([weight.lock_structs, weight.changes]))
                 });
                 let weights = Value::Object(weights.collect());
                 deadlocks += 1;
@@ -271,7 +276,7 @@ fn script_text(script: &Value, style: usize) -> String {
 /// Whether the rows are the same in any order, with numbers to three decimal places.
 fn are_same_rows(model: &[Record], recorded: &[Value]) -> bool {
     let own = |cell: &Datum| {
-        cell.millionths().map_or(cell.to_string(), |it| format!("{:.3}", it as f64 / 1e6))
+        cell.millionths().map_or(cell.to_string(), |number| format!("{:.3}", number as f64 / 1e6))
     };
     let real = |cell: &Value| match cell.as_f64().or(cell.as_bool().map(f64::from)) {
         Some(number) => format!("{number:.3}"),
@@ -286,6 +291,7 @@ fn are_same_rows(model: &[Record], recorded: &[Value]) -> bool {
     model == recorded
 }
 
+/// The first difference between the model and a recorded SQL script, whose text is `text`.
 fn script_difference(text: &str, script: &Value, product: Product) -> Option<String> {
     let schedule = read(text).for_server(product, Level::ReadCommitted);
     let steps = script.list("steps");
@@ -294,14 +300,15 @@ fn script_difference(text: &str, script: &Value, product: Product) -> Option<Str
     for beat in &run.beats {
         let Some(answer) = beat.answer() else { continue };
         // The model gives a timeout the answer of the step that has waited.
-        let sent = beat.step as usize - usize::from(steps[beat.step as usize]["do"] == "timeout");
+        let step = beat.step as usize;
+        let sent = if steps[step]["do"] == "timeout" { step - 1 } else { step };
         let got = &steps[sent]["got"];
         let until = steps[sent]["until"].as_u64().unwrap_or(sent as u64);
         let is_same = match (got["rows"].as_array(), answer) {
             (Some(rows), Answer::Rows(_) | Answer::Changed { .. }) => {
                 are_same_rows(&beat.result, rows)
             }
-            _ => essence(got) == written(answer),
+            _ => without_details(got) == written(answer),
         };
         if !is_same || until != u64::from(beat.turn) {
             return Some(format!(
@@ -312,8 +319,10 @@ fn script_difference(text: &str, script: &Value, product: Product) -> Option<Str
         }
     }
     let end = &run.beats.last().expect("steps").committed_rows;
-    (!run.unsent.is_empty() || !are_same_rows(end, script.list("end")))
-        .then(|| format!("ends with {end:?}"))
+    if !run.unsent.is_empty() || !are_same_rows(end, script.list("end")) {
+        return Some(format!("ends with {end:?}"));
+    }
+    None
 }
 
 fn replay_scripts(product: Product, names: &[String]) -> usize {

@@ -1,4 +1,4 @@
-//! SQL as people write it, and the verdict on it.
+//! Tests with SQL as people type and paste it: whether it is understood, and the verdict on it.
 
 use super::runs;
 use super::schedules::{effects, understood};
@@ -10,14 +10,16 @@ use sim::random::stream;
 const TABLE: &str = "CREATE TABLE crew (id int PRIMARY KEY, awake boolean, pay int);\n\
                      INSERT INTO crew VALUES (1, true, 5), (2, false, 5);\n";
 
+/// Opens the topic with these settings of a link, and types the text into its editor.
 fn typed(settings: &str, text: &str) -> Box<dyn Player> {
     let mut player = runs::run(&format!("isolation?{settings}"));
     player.set_text(text);
     player
 }
 
+/// The heading of the run's last event, such as “No anomaly”.
 fn verdict(settings: &str, steps: &str) -> String {
-    typed(settings, &[TABLE, steps].concat()).events().last().expect("an outcome").head.clone()
+    typed(settings, &format!("{TABLE}{steps}")).events().last().expect("an outcome").head.clone()
 }
 
 fn pastes() -> Vec<String> {
@@ -48,7 +50,7 @@ fn a_statement_that_is_not_understood_leaves_no_verdict() {
             player
                 .readouts()
                 .iter()
-                .all(|it| !["none", "write skew", "A alone"].contains(&&*it.text))
+                .all(|readout| !["none", "write skew", "A alone"].contains(&&*readout.text))
         );
     }
 }
@@ -91,12 +93,17 @@ fn a_secondary_index_is_refused_where_it_changes_the_locks() {
 
 #[test]
 fn sessions_are_named_in_many_ways() {
+    // The session (0 is A) that gets a statement at the place of `…`, below a heading for session
+    // 1.
     let session = |form: &str| {
         let schedule = read(&format!(
             "{TABLE}-- Session 1\nBEGIN;\n{}",
             form.replace('…', "DELETE FROM crew;")
         ));
-        schedule.steps.get(1).filter(|_| schedule.faults.is_empty()).map(|step| step.session)
+        if !schedule.faults.is_empty() {
+            return None;
+        }
+        schedule.steps.get(1).map(|step| step.session)
     };
     let headings = [
         "-- T2",
@@ -167,7 +174,7 @@ fn every_paste_can_be_reordered_and_copied() {
 
 #[test]
 fn damaged_pastes_cause_no_panic() {
-    let mut chance = stream(1, "damage");
+    let mut random = stream(1, "damage");
     let parts = [
         "'",
         "(",
@@ -187,8 +194,10 @@ fn damaged_pastes_cause_no_panic() {
     for text in pastes() {
         for part in parts {
             let mut letters: Vec<_> = text.chars().collect();
-            let place = chance.below(letters.len() as u32) as usize;
-            letters.splice(place..=place, part.repeat([1, 1, 200][place % 3]).chars());
+            let place = random.below(letters.len() as u32) as usize;
+            // One character is replaced by the part, or in a third of the cases by 200 copies.
+            let copies = if place % 3 == 2 { 200 } else { 1 };
+            letters.splice(place..=place, part.repeat(copies).chars());
             let page = typed("", &letters.into_iter().collect::<String>()).annotated_text();
             for (line, note) in page.text.split('\n').zip(&page.notes) {
                 assert!(

@@ -1,15 +1,31 @@
-//! Two databases that run the statements of several sessions on `t (id int PRIMARY KEY, value int
-//! NOT NULL)`. The module `sql` has other tables and statements for the same two databases.
+//! Models of two databases, PostgreSQL and MariaDB, that run the interleaved statements of several
+//! sessions on one table.
+//!
+//! Concurrent transactions must not see each other's unfinished work, yet should rarely wait. Both
+//! products therefore keep several *versions* of each row. A plain read picks the versions of a
+//! *snapshot* and takes no lock, while a write locks its row until its transaction ends. The
+//! isolation level decides when snapshots are taken and what else is locked. To be serializable,
+//! PostgreSQL aborts transactions whose reads and writes conflict dangerously, and MariaDB turns
+//! plain reads into locking reads.
+//!
+//! Invariants: a row that one session has locked exclusively is locked by no other; a waiting
+//! session waits behind another session; and a cycle of waits is broken by failing one statement.
+//!
+//! Unlike the real servers, the models have no index but the primary key, never remove old
+//! versions, find deadlocks at once, and wake sessions in a fixed order.
+//!
+//! `Statement` addresses the table `t (id int PRIMARY KEY, value int NOT NULL)`. The module `sql`
+//! has other tables and statements for the same two engines.
 
-mod inside;
 mod mariadb;
 mod postgres;
 pub mod sql;
+mod state;
 mod statement;
 
-pub use inside::{Conflict, Fate, Inside, Lock, Snapshot, Target, Version, Wait};
 pub use mariadb::{MariaDb, Weight};
 pub use postgres::Postgres;
+pub use state::{Conflict, EngineState, Lock, Snapshot, Status, Target, Version, Wait};
 pub use statement::{
     Answer, Failure, Id, IfLocked, Level, Mode, Row, Rows, Session, Statement, Value,
 };
@@ -27,5 +43,6 @@ pub trait Engine {
     fn is_in_transaction(&self, session: Session) -> bool;
     /// What a new session would read, in the order of the ids.
     fn committed_rows(&self) -> Vec<Row>;
-    fn inside(&self) -> Inside;
+    /// The current versions, snapshots, locks and waits.
+    fn state(&self) -> EngineState;
 }

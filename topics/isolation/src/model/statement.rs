@@ -1,11 +1,14 @@
-//! What a session can say, and what it is answered.
+//! The statements that a session can send to the default table of ids and values, and the answers
+//! that it can get.
 
 /// Counted from 0.
 pub type Session = u8;
+/// A row's primary key.
 pub type Id = i32;
 pub type Value = i32;
 pub type Row = (Id, Value);
 
+/// The isolation levels, from the weakest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Level {
     ReadUncommitted,
@@ -29,6 +32,7 @@ pub enum Rows {
     First,
 }
 
+/// A lock is shared, or exclusive (`Update`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Mode {
     Share,

@@ -1,8 +1,11 @@
-//! The table of anomalies by product and level.
+//! Draws the table of anomalies: a row for each anomaly, and a column for each isolation level,
+//! with PostgreSQL's levels at the left and MariaDB's at the right. A sign in each cell says
+//! whether the anomaly occurs, or what prevents it. The legend is at the bottom.
 
 use super::icons;
 use crate::schedule::Product;
-use crate::settings::{Isolation, option};
+use crate::settings::{Isolation, label_of};
+use crate::subjects::SubjectKind;
 use crate::table::{self, COLUMNS, Cell, ROWS};
 use crate::world::World;
 use draw::scene::{Scene, Subject, Token};
@@ -20,9 +23,10 @@ const NARROWEST_UNDER_NAME: Em = Em(5.2);
 const SHARE_OF_CELLS: f32 = 0.58;
 
 pub fn cell_subject(cell: usize) -> Subject {
-    Subject { kind: "cell", id: cell as u32 + 1 }
+    SubjectKind::Cell.subject(cell as u32 + 1)
 }
 
+/// The areas of the table.
 struct Table {
     products: Area,
     levels: Area,
@@ -52,8 +56,8 @@ impl Table {
 
     fn cell(&self, cell: usize) -> Area {
         let (row, column) = table::place(cell);
-        let area =
-            self.cells.split_right(self.gap).0.row(row, ROWS.len()).column(column, COLUMNS.len());
+        let (without_gap, _) = self.cells.split_right(self.gap);
+        let area = without_gap.row(row, ROWS.len()).column(column, COLUMNS.len());
         let is_second =
             COLUMNS.get(column).is_some_and(|(product, _)| *product == Product::MariaDb);
         area.moved(if is_second { self.gap } else { 0.0 }, 0.0)
@@ -93,12 +97,12 @@ pub fn scene(world: &World, view: &View) -> Scene {
 
 fn draw_products(sketch: &mut Sketch, table: &Table) {
     for product in [Product::Postgres, Product::MariaDb] {
-        let columns = COLUMNS.iter().enumerate().filter(|(_, (it, _))| *it == product);
+        let columns = COLUMNS.iter().enumerate().filter(|(_, (owner, _))| *owner == product);
         let Some(cells) = columns.map(|(column, _)| table.cell(column)).reduce(Area::union) else {
             continue;
         };
         let head = cells.in_row(table.products).padded(sketch.space.tiny, 0.0);
-        sketch.label(Text::name(option(product).1).shrinking(), Place::inside(head));
+        sketch.label(Text::name(label_of(product)).shrinking(), Place::inside(head));
         sketch.line(head.bottom_left(), head.bottom_right(), Style::line(WIRE, HAIRLINE));
     }
 }
@@ -106,6 +110,7 @@ fn draw_products(sketch: &mut Sketch, table: &Table) {
 fn draw_levels(sketch: &mut Sketch, table: &Table) {
     for (column, (_, level)) in COLUMNS.into_iter().enumerate() {
         let head = table.cell(column).in_row(table.levels);
+        // The name's two lines, a shorter second line, and the initials.
         let (first, second, short, initials) = match level {
             Isolation::ReadUncommitted => ("read", "uncommitted", "uncomm.", "RU"),
             Isolation::ReadCommitted => ("read", "committed", "comm.", "RC"),

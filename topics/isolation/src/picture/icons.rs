@@ -1,4 +1,5 @@
-//! Small signs. Each is drawn within a square from −1 to 1, and then scaled.
+//! Small icons: an eye for a read, an hourglass for a wait, and the items that a row's value
+//! counts. Most are defined within a square from −1 to 1, and then scaled.
 
 use draw::scene::Token;
 use sketch::sizes::THIN;
@@ -8,6 +9,7 @@ const fn at(x: f32, y: f32) -> Point {
     Point::new(x, y)
 }
 
+/// Draws a path that is defined around the origin, scaled to `radius` and moved to `centre`.
 fn place(sketch: &mut Sketch, path: &Path, centre: Point, radius: f32, style: Style) {
     sketch.path(&path.mapped(&|point| centre.moved(point.x * radius, point.y * radius)), style);
 }
@@ -39,20 +41,21 @@ pub fn hourglass(sketch: &mut Sketch, centre: Point, radius: f32, ink: Token) {
 
 /// What the value of a row counts.
 #[derive(Clone, Copy)]
-pub enum Thing {
+pub enum Item {
     Mug,
     Bowl,
     Seat,
     Person,
 }
 
-impl Thing {
-    pub fn counted_in(table: &str, row: &str) -> Option<Thing> {
+impl Item {
+    /// The item for a row of a preset, found by the names of the table and the row.
+    pub fn counted_in(table: &str, row: &str) -> Option<Item> {
         match (table, row) {
-            (_, "mugs") => Some(Thing::Mug),
-            (_, "bowls") => Some(Thing::Bowl),
-            ("seats" | "tickets", _) => Some(Thing::Seat),
-            ("doctors", _) => Some(Thing::Person),
+            (_, "mugs") => Some(Item::Mug),
+            (_, "bowls") => Some(Item::Bowl),
+            ("seats" | "tickets", _) => Some(Item::Seat),
+            ("doctors", _) => Some(Item::Person),
             _ => None,
         }
     }
@@ -60,7 +63,7 @@ impl Thing {
     pub fn draw(self, sketch: &mut Sketch, centre: Point, radius: f32, style: Style) {
         let outline = |corners: &[Point]| Path::rounded(corners, 0.25).close();
         let path = match self {
-            Thing::Mug => {
+            Item::Mug => {
                 let handle = Path::at(at(0.35, -0.4)).curve_to(
                     at(1.15, -0.5),
                     at(1.15, 0.45),
@@ -75,10 +78,10 @@ impl Thing {
                     at(-0.8, -0.75),
                 ])
             }
-            Thing::Bowl => Path::at(at(-0.9, -0.4))
+            Item::Bowl => Path::at(at(-0.9, -0.4))
                 .curve_to(at(-0.8, 0.9), at(0.8, 0.9), at(0.9, -0.4))
                 .close(),
-            Thing::Seat => outline(&[
+            Item::Seat => outline(&[
                 at(-0.85, -0.9),
                 at(-0.45, -0.95),
                 at(-0.2, 0.1),
@@ -92,7 +95,7 @@ impl Thing {
                 at(-0.6, 0.3),
                 at(-0.85, -0.9),
             ]),
-            Thing::Person => {
+            Item::Person => {
                 sketch.circle(centre.up(0.5 * radius), 0.42 * radius, style);
                 Path::at(at(-0.75, 0.9))
                     .curve_to(at(-0.75, -0.2), at(0.75, -0.2), at(0.75, 0.9))

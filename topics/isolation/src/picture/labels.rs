@@ -1,4 +1,8 @@
-//! The text beside a step, in as much detail as there is room for.
+//! The text beside a step in the picture: its statement and its answer, in as much detail as there
+//! is room for. Most lines have several wordings, of which the longest that fits is drawn.
+//!
+//! A *beat* is the moment at which a step is sent, or at which its delayed answer arrives. A
+//! *plain* picture is the simplified one that lessons use.
 
 use super::colour;
 use super::layout::{Arrangement, Layout};
@@ -29,6 +33,7 @@ fn line(wordings: &[&str], ink: Token) -> Text {
     shorter.iter().fold(Text::new(longest), |text, words| text.or(words)).small().ink(ink)
 }
 
+/// An everyday word for an SQL keyword.
 fn plain_verb(keyword: &str) -> &str {
     match keyword {
         "SELECT" | "lock" => "reads",
@@ -52,7 +57,7 @@ pub fn lines(
     step: u32,
     beat: Option<&Beat>,
 ) -> Vec<Text> {
-    let schedule = &world.case.schedule;
+    let schedule = &world.scenario.schedule;
     let names = &schedule.names;
     let Some(step) = schedule.steps.get(step as usize) else { return Vec::new() };
     let command = beat.and_then(|beat| beat.statement.as_ref()).unwrap_or(&step.command);
@@ -60,17 +65,18 @@ pub fn lines(
     if layout.is_plain && keyword == "BEGIN" {
         return Vec::new();
     }
-    let is_lock = matches!(command.query().map(|it| &it.verb), Some(Verb::Lock(..)));
+    let is_lock = matches!(command.query().map(|query| &query.verb), Some(Verb::Lock(..)));
     let verb = if is_lock { "lock" } else { keyword };
     let label = StepLabel { world, layout, step, brief, keyword, verb };
     let Some(beat) = beat else { return label.upcoming() };
 
     let answer = Answer::of(world, beat);
+    let is_delayed_answer = beat.has_waited && layout.detail != Detail::Verb;
+    if is_delayed_answer {
+        return vec![line(&[&answer.long, answer.without_prefix(), &answer.short], answer.ink)];
+    }
     match layout.detail {
         Detail::Verb => vec![label.without_sql(beat, &answer).bold()],
-        _ if beat.has_waited => {
-            vec![line(&[&answer.long, answer.without_prefix(), &answer.short], answer.ink)]
-        }
         Detail::OneLine => vec![label.on_one_line(beat, &answer)],
         Detail::Full | Detail::Brief => {
             let mut lines = label.statement_lines(sketch, beat);
@@ -86,23 +92,26 @@ struct Answer {
     long: String,
     short: String,
     ink: Token,
+    /// Whether the step commits the booking of a session whose role is to book something.
     has_booked: bool,
 }
 
 impl Answer {
     fn of(world: &World, beat: &Beat) -> Answer {
-        let names = &world.case.schedule.names;
+        let names = &world.scenario.schedule.names;
         let has_booked = names.roles[usize::from(beat.session)].starts_with("books ")
-            && world.case.commits_a_write(beat);
+            && world.scenario.commits_a_write(beat);
         let (long, short) = if has_booked {
             ("has booked".into(), "booked".into())
         } else {
             (words::answer(beat, names), words::short_answer(beat, names))
         };
-        let ink = match beat.outcome {
-            Outcome::Skipped => Token::Soft,
-            _ if beat.failure().is_some() => Token::Red,
-            _ => colour(beat.session),
+        let ink = if beat.outcome == Outcome::Skipped {
+            Token::Soft
+        } else if beat.failure().is_some() {
+            Token::Red
+        } else {
+            colour(beat.session)
         };
         Answer { long, short, ink, has_booked }
     }
@@ -128,8 +137,10 @@ struct StepLabel<'a> {
 }
 
 impl StepLabel<'_> {
+    /// The statement on one line.
     fn statement(&self, ink: Token) -> Text {
         let StepLabel { layout, brief, keyword, verb, .. } = self;
+        // “UPDATE mugs by −3” can be shortened to “mugs −3”, or to the amount alone.
         let change = &brief.trim_start_matches("UPDATE ").replace(" by ", " ");
         if layout.detail == Detail::Verb {
             line(&[brief.split_once(" by ").map_or(plain_verb(verb), |(_, amount)| amount)], ink)
@@ -145,10 +156,12 @@ impl StepLabel<'_> {
         if self.layout.is_plain {
             return None;
         }
-        let condition = sql(self.step.condition.as_ref()?, &self.world.case.schedule.names.schema);
+        let condition =
+            sql(self.step.condition.as_ref()?, &self.world.scenario.schedule.names.schema);
         Some(words::plain(&format!("if {condition}")))
     }
 
+    /// The grey lines of a step that is still to come.
     fn upcoming(&self) -> Vec<Text> {
         let mut lines = vec![self.statement(Token::Soft)];
         if self.layout.detail != Detail::OneLine
@@ -162,17 +175,18 @@ impl StepLabel<'_> {
     fn without_sql(&self, beat: &Beat, answer: &Answer) -> Text {
         let short = &answer.short;
         let ink = answer.ink;
-        match beat.outcome {
-            _ if answer.has_booked => booked_tag(ink),
-            Outcome::Skipped => line(&["no write"], ink),
-            _ if beat.read().is_some() => {
-                line(&[&format!("sees {}", short.trim_end_matches(" rows")), short], ink)
-            }
-            _ if answer.long.is_empty() || beat.matched() > Some(0) => self.statement(ink),
-            _ if self.keyword == "COMMIT" && beat.failure().is_none() => {
-                line(&[short, "aborted"], ink)
-            }
-            _ => line(&[short], ink),
+        if answer.has_booked {
+            booked_tag(ink)
+        } else if beat.outcome == Outcome::Skipped {
+            line(&["no write"], ink)
+        } else if beat.read().is_some() {
+            line(&[&format!("sees {}", short.trim_end_matches(" rows")), short], ink)
+        } else if answer.long.is_empty() || beat.matched() > Some(0) {
+            self.statement(ink)
+        } else if self.keyword == "COMMIT" && beat.failure().is_none() {
+            line(&[short, "aborted"], ink)
+        } else {
+            line(&[short], ink)
         }
     }
 
@@ -195,8 +209,11 @@ impl StepLabel<'_> {
             Some(command)
                 if layout.detail == Detail::Full && !matches!(command, Command::Begin(_)) =>
             {
-                for clause in clauses(command, &world.case.schedule.names, world.settings.product) {
+                for clause in
+                    clauses(command, &world.scenario.schedule.names, world.settings.product)
+                {
                     let is_long = !fits(&line(&[&clause], Token::Ink));
+                    // A long condition is broken before BETWEEN or AND.
                     let line_break =
                         if is_long { clause.find("BETWEEN").or(clause.find("AND")) } else { None };
                     let (first, second) = clause.split_at(line_break.unwrap_or(clause.len()));
@@ -227,7 +244,7 @@ impl StepLabel<'_> {
         lines
     }
 
-    /// How the session has worked out the value that it writes.
+    /// How the session has computed the value that it writes, such as “worked out as 10 − 3”.
     fn arithmetic_line(&self, beat: &Beat) -> Option<Text> {
         if self.layout.detail != Detail::Full || self.step.otherwise.is_some() {
             return None;

@@ -1,4 +1,9 @@
-//! Where the sessions, the rows and the beats are. Drawing and dragging share this.
+//! The layout of a schedule's picture, which both drawing and dragging use.
+//!
+//! Time runs down. In the middle is the table, with a column for each row, in which each version
+//! of the row is a *card*. Beside the table are the sessions' vertical lines, and outside those the
+//! texts of their steps. A *beat* is the moment at which a step is sent, or at which its delayed
+//! answer arrives; each has its own height.
 
 use super::Extra;
 use super::labels::{self, Detail};
@@ -22,7 +27,7 @@ pub const HALF_LINE: Em = Em(0.5);
 /// A short schedule is spread over at most this many times the height that it needs.
 const MOST_SPREAD: f32 = 2.0;
 
-/// Where the sessions stand.
+/// Where the sessions are drawn.
 #[derive(Clone, Copy, PartialEq)]
 pub enum Arrangement {
     /// All are at the left, and share one column of text.
@@ -37,9 +42,9 @@ pub enum Arrangement {
 pub struct Measures {
     /// The width of a column of text, as a share of the picture's.
     text_share: f32,
-    /// The distance between the lines of two sessions, and what lies between their room and the
-    /// texts.
+    /// The distance between the lines of two sessions.
     line_pitch: Em,
+    /// The gap on either side of the sessions' lines.
     before_text: Em,
     widest_card: Em,
     /// The least distance between two beats, and between the texts of two steps.
@@ -119,7 +124,8 @@ pub struct Side {
 
 pub struct Layout {
     pub arrangement: Arrangement,
-    /// Whether idle rows, locks that stop nobody and most of the SQL are left out.
+    /// Whether this is the simplified picture of lessons, which leaves out idle rows, locks that
+    /// stop nobody, and most of the SQL.
     pub is_plain: bool,
     pub measures: &'static Measures,
     /// The row of the sessions' letters and the rows' names.
@@ -142,52 +148,57 @@ pub struct Layout {
     em: f32,
 }
 
-/// The rows that are ever in the table, in order.
-fn row_ids(world: &World) -> Vec<Id> {
+/// The rows that are ever in the table, in order. A plain picture omits those that nobody touches.
+fn row_ids(world: &World, is_plain: bool) -> Vec<Id> {
     let mut ids: Vec<Id> = Vec::new();
-    let inserted =
-        world.case.run.beats.iter().flat_map(|beat| &beat.plan).flat_map(|plan| plan.new_ids());
-    for id in world.case.schedule.rows.iter().map(|row| row.0).chain(inserted) {
+    let plans = || world.scenario.run.beats.iter().flat_map(|beat| &beat.plan);
+    let initial = world.scenario.schedule.rows.iter().map(|(id, _)| *id);
+    for id in initial.chain(plans().flat_map(|plan| plan.new_ids())) {
         if let Err(place) = ids.binary_search(&id) {
             ids.insert(place, id);
         }
     }
+    if is_plain {
+        ids.retain(|id| plans().any(|plan| plan.may_touch(*id)));
+    }
     ids
+}
+
+fn choose_arrangement(
+    size: Size,
+    sessions: usize,
+    rows: usize,
+    is_plain: bool,
+) -> (Arrangement, &'static Measures) {
+    if size != Size::Phone {
+        return (Arrangement::BothSides, if is_plain { &PLAIN_WIDE } else { &BOTH_SIDES });
+    }
+    match (sessions, rows) {
+        (2, _) if is_plain => (Arrangement::Narrow, &PLAIN_NARROW),
+        (2, 0..=1) => (Arrangement::Narrow, &NARROW),
+        (2, 2..=4) => (Arrangement::Narrow, &NARROW_WITH_MANY_ROWS),
+        _ => (Arrangement::OneSide, &ONE_SIDE),
+    }
 }
 
 impl Layout {
     pub fn new(sketch: &Sketch, world: &World, view: &View) -> Layout {
         let Sketch { em, space, .. } = *sketch;
         let is_plain = view.parts.has(Extra::Plain);
-        let mut ids = row_ids(world);
-        ids.retain(|id| {
-            !is_plain
-                || world
-                    .case
-                    .run
-                    .beats
-                    .iter()
-                    .flat_map(|beat| &beat.plan)
-                    .any(|plan| plan.may_touch(*id))
-        });
-        let sessions =
-            if world.case.schedule.sessions().contains(&2) { SESSIONS } else { SESSIONS - 1 };
-        let (arrangement, measures) = match (sketch.size, sessions, ids.len()) {
-            (Size::Phone, 2, _) if is_plain => (Arrangement::Narrow, &PLAIN_NARROW),
-            (Size::Phone, 2, 0..=1) => (Arrangement::Narrow, &NARROW),
-            (Size::Phone, 2, 2..=4) => (Arrangement::Narrow, &NARROW_WITH_MANY_ROWS),
-            (Size::Phone, ..) => (Arrangement::OneSide, &ONE_SIDE),
-            _ if is_plain => (Arrangement::BothSides, &PLAIN_WIDE),
-            _ => (Arrangement::BothSides, &BOTH_SIDES),
-        };
+        let ids = row_ids(world, is_plain);
+        let has_session_c = world.scenario.schedule.sessions().contains(&2);
+        let sessions = if has_session_c { SESSIONS } else { SESSIONS - 1 };
+        let (arrangement, measures) =
+            choose_arrangement(sketch.size, sessions, ids.len(), is_plain);
         let has_right = arrangement != Arrangement::OneSide;
         let is_wide = arrangement == Arrangement::BothSides;
 
+        // The rows of the picture, from the top.
         let stage =
             sketch.frame().padded(space.medium, if is_plain { space.medium } else { space.small });
         let heads = Track::fixed(2.0 * (measures.head_radius * em));
-        let rims = Track::fixed(if is_wide { RIM * em } else { 0.0 } + space.small)
-            .only_if(is_wide || is_plain);
+        let rim_height = if is_wide { RIM * em } else { 0.0 };
+        let rims = Track::fixed(rim_height + space.small).only_if(is_wide || is_plain);
         let title = sketch.lines(1).only_if(arrangement == Arrangement::Narrow && !is_plain);
         let [title, heads, _, body, _, foot] = stage.rows(
             space.small,
@@ -203,6 +214,7 @@ impl Layout {
         let setup = sketch.column_for(&[Text::soft(&world.setup())]).only_if(is_wide);
         let [note, beside_note] = foot.columns(space.large, [Track::rest(), setup]);
 
+        // The columns of its body, from the left.
         let on_left = if has_right { 1 } else { sessions };
         let on_right = sessions - on_left;
         let texts = Track::fixed((measures.text_share * stage.w).min(WIDEST_TEXT * em));
@@ -256,62 +268,75 @@ impl Layout {
         let packed_first = self.card_height / 2.0;
         self.card_height *= scale.min(1.0);
         let first = self.first_y();
-        self.ys.iter_mut().for_each(|y| *y = first + (*y - packed_first) * scale);
+        for y in &mut self.ys {
+            *y = first + (*y - packed_first) * scale;
+        }
     }
 
     /// Puts each beat as high as it can be, measured from the top of the table. Returns the height
     /// that all take.
     fn pack(&mut self, sketch: &Sketch, world: &World) -> f32 {
         let Layout { em, measures, card_height, .. } = *self;
-        let case = &world.case;
+        let scenario = &world.scenario;
         let mut y = card_height;
         let mut cards_end = card_height;
-        let mut texts_end = [0.0; 2];
+        let mut left_texts_end = 0.0;
+        let mut right_texts_end = 0.0;
         let mut has_arrow = false;
         let has_conflicts =
-            self.is_plain && case.run.beats.iter().any(|beat| !beat.inside.conflicts.is_empty());
+            self.is_plain && scenario.run.beats.iter().any(|beat| !beat.state.conflicts.is_empty());
+        let arrow_to_card = if self.is_plain { CARD_TO_CARD } else { CARD_TO_BEAT };
+
         self.ys.clear();
-        let beats = case.run.beats.iter().map(|beat| (beat.step, Some(beat)));
-        for (step, beat) in beats.chain(case.run.unsent.iter().map(|step| (*step, None))) {
-            let side = usize::from(self.is_left(case.session_of(step)));
+        let beats = scenario.run.beats.iter().map(|beat| (beat.step, Some(beat)));
+        let unsent = scenario.run.unsent.iter().map(|step| (*step, None));
+        for (step, beat) in beats.chain(unsent) {
+            let is_left = self.is_left(scenario.session_of(step));
+            let texts_end = if is_left { &mut left_texts_end } else { &mut right_texts_end };
             let statement = beat.and_then(|beat| beat.statement.as_ref());
-            // The arrow of the beat before runs across the columns, and a version must not cover
-            // it.
+            let is_begin = matches!(statement, Some(Command::Begin(_)));
+
+            // The arrow of the previous beat runs across the columns, and no card may cover it.
             let below_arrow = if has_conflicts {
                 y + RIM * em
             } else if has_arrow {
-                y + if self.is_plain { CARD_TO_CARD } else { CARD_TO_BEAT } * em
+                y + arrow_to_card * em
             } else {
                 0.0
             };
-            has_arrow = !matches!(statement, None | Some(Command::Begin(_)))
-                && !beat.is_some_and(Beat::is_plain_read);
-            y = (y + measures.beat_pitch * em)
-                .max(texts_end[side])
-                .max(cards_end + CARD_TO_BEAT * em);
+            has_arrow = statement.is_some() && !is_begin && !beat.is_some_and(Beat::is_plain_read);
+
+            y = (y + measures.beat_pitch * em).max(*texts_end).max(cards_end + CARD_TO_BEAT * em);
             // The first BEGIN draws nothing in the columns, and needs no distance from the first
-            // versions.
-            if self.ys.is_empty() && matches!(statement, Some(Command::Begin(_))) {
+            // cards.
+            if self.ys.is_empty() && is_begin {
                 y = card_height + sketch.space.small;
             }
-            if beat.is_some_and(|beat| !beat.written.is_empty()) {
-                y = y.max(below_arrow.max(cards_end + CARD_TO_CARD * em) + card_height / 2.0);
+            let adds_card = beat.is_some_and(|beat| !beat.written.is_empty());
+            if adds_card {
+                let card_top = below_arrow.max(cards_end + CARD_TO_CARD * em);
+                y = y.max(card_top + card_height / 2.0);
                 cards_end = y + card_height / 2.0;
             }
-            let height = |beat| {
-                labels::height(
-                    sketch,
-                    &labels::lines(sketch, world, self, step, beat),
-                    self.text_width(),
-                )
-            };
-            let to_come = if beat.is_some_and(|it| it.has_waited) { 0.0 } else { height(None) };
-            texts_end[side] = y + height(beat).max(to_come) + measures.between_texts * em;
+
+            *texts_end =
+                y + self.text_height(sketch, world, step, beat) + measures.between_texts * em;
             self.ys.push(y);
         }
-        (y + HALF_LINE * em)
-            .max(cards_end)
-            .max(texts_end[0].max(texts_end[1]) - LINE_HEIGHT * em / 2.0)
+
+        let texts_end = f32::max(right_texts_end, left_texts_end) - LINE_HEIGHT * em / 2.0;
+        (y + HALF_LINE * em).max(cards_end).max(texts_end)
+    }
+
+    /// The room for a step's text, which must suffice both before and after the step is sent.
+    fn text_height(&self, sketch: &Sketch, world: &World, step: u32, beat: Option<&Beat>) -> f32 {
+        let height = |beat| {
+            let lines = labels::lines(sketch, world, self, step, beat);
+            labels::height(sketch, &lines, self.text_width())
+        };
+        let is_delayed_answer = beat.is_some_and(|beat| beat.has_waited);
+        let before = if is_delayed_answer { 0.0 } else { height(None) };
+        height(beat).max(before)
     }
 
     /// The height of the versions with which the table begins.
@@ -329,8 +354,8 @@ impl Layout {
         let last =
             beats.checked_sub(1).map_or(self.table.y + self.card_height, |last| self.y(last));
         let past_card = self.card_height / 2.0 + CARD_TO_BEAT * self.em;
-        (last + (SHARE_OF_WAY_TO_NEXT * (self.y(beats) - last)).min(past_card))
-            .min(self.table.bottom())
+        let advance = (SHARE_OF_WAY_TO_NEXT * (self.y(beats) - last)).min(past_card);
+        (last + advance).min(self.table.bottom())
     }
 
     pub fn is_left(&self, session: Session) -> bool {
@@ -346,8 +371,8 @@ impl Layout {
         if self.is_left(session) { 1.0 } else { -1.0 }
     }
 
-    /// The point of an area at a share of its width, counted from a session's side, and a share of
-    /// its height.
+    /// A point in an area, given as shares of its size. `x_share` counts from the edge that faces
+    /// the session.
     pub fn facing(&self, session: Session, area: Area, x_share: f32, y_share: f32) -> Point {
         area.point(if self.is_left(session) { x_share } else { 1.0 - x_share }, y_share)
     }
@@ -360,7 +385,9 @@ impl Layout {
 
     /// The line that is nearest to the table, on a session's side.
     pub fn innermost_line_x(&self, session: Session) -> f32 {
-        self.line_x((self.left.sessions - usize::from(self.is_left(session))) as Session)
+        let first_on_right = self.left.sessions;
+        let innermost = if self.is_left(session) { first_on_right - 1 } else { first_on_right };
+        self.line_x(innermost as Session)
     }
 
     /// A beat on its session's line.
@@ -378,10 +405,10 @@ impl Layout {
 
     /// The middle of a row's column. An id that is never in the table lies between two columns.
     pub fn x(&self, id: Id) -> f32 {
-        let columns = self
-            .ids
-            .binary_search(&id)
-            .map_or_else(|place| place as f32, |place| place as f32 + 0.5);
+        let columns = match self.ids.binary_search(&id) {
+            Ok(column) => column as f32 + 0.5,
+            Err(next_column) => next_column as f32,
+        };
         self.table.x + columns * self.column_width()
     }
 
@@ -394,9 +421,8 @@ impl Layout {
         const FARTHEST: Em = Em(1.5);
         /// How far each session's lock is from the middle, in quarters of a version's width.
         const OFFSETS: [f32; SESSIONS] = [-1.0, 1.0, 1.8];
-        self.x(id)
-            + (self.card_width / 4.0).min(FARTHEST * self.em)
-                * OFFSETS[usize::from(session) % SESSIONS]
+        let unit = (self.card_width / 4.0).min(FARTHEST * self.em);
+        self.x(id) + unit * OFFSETS[usize::from(session) % SESSIONS]
     }
 
     /// The area of a beat's mark and the first line of its text, by which it is dragged.

@@ -1,9 +1,15 @@
-//! Locks on rows and gaps, the sessions that wait for them, and PostgreSQL's conflicts between
-//! reads and writes.
+//! Draws locks and what follows from them, over the table's columns, where time runs down:
+//!
+//! - A row lock is a bar with a padlock, for as long as it is held.
+//! - A gap lock is a hatched area between two columns.
+//! - A wait is a dashed arrow from the waiting step to the lock.
+//! - A read-write conflict in PostgreSQL is an orange arrow from the read to the version it missed.
+//!
+//! A *beat* is the moment at which a step is sent or answered, and a *card* shows a row version.
 
 use super::{Picture, bold, colour, icons, remark};
 use crate::model::{Conflict, Failure, Id, Lock, Mode, Session, Target};
-use crate::schedule::{Beat, Command, Outcome, SESSIONS, letter};
+use crate::schedule::{Beat, Command, Outcome, letter};
 use draw::scene::{Ink, Token};
 use sketch::sizes::{BADGE_RADIUS, CELL_CORNER, HAIRLINE, LINE_HEIGHT, MEDIUM, THICK, THIN};
 use sketch::{Area, Curve, Em, Look, Place, Point, Shackle, Style, Text, faded};
@@ -22,32 +28,31 @@ pub struct Span {
 fn may_need(beat: &Beat, target: Target) -> bool {
     beat.plan.as_ref().is_some_and(|plan| match target {
         Target::Gap { after, before } => {
-            plan.new_ids().any(|id| after < Some(id) && before.is_none_or(|it| id < it))
+            plan.new_ids().any(|id| after < Some(id) && before.is_none_or(|before| id < before))
         }
         Target::Row(id) => plan.may_touch(id),
     })
 }
 
 impl Picture<'_> {
+    /// Every lock that has been taken so far.
     pub(super) fn spans(&self) -> Vec<Span> {
         let mut spans = Vec::new();
         for (index, beat) in self.beats.iter().enumerate() {
-            let earlier = &self.case.run.inside(index).locks;
-            for lock in beat.inside.locks.iter().filter(|lock| !earlier.contains(lock)) {
-                let held = self
-                    .beats
-                    .iter()
-                    .skip(index)
-                    .position(|later| !later.inside.locks.contains(lock));
-                let to = held.map_or(self.now, |beats| self.layout.y(index + beats));
+            let earlier = &self.scenario.run.state_after(index).locks;
+            for lock in beat.state.locks.iter().filter(|lock| !earlier.contains(lock)) {
+                let mut from_here = self.beats.iter().skip(index);
+                let beats_held = from_here.position(|later| !later.state.locks.contains(lock));
+                let to = beats_held.map_or(self.now, |beats| self.layout.y(index + beats));
                 spans.push(Span { lock: *lock, from: self.layout.y(index), to });
             }
         }
-        let mut stops = [!self.layout.is_plain; SESSIONS];
-        for wait in self.case.run.beats.iter().flat_map(|beat| &beat.inside.waits) {
-            stops[usize::from(wait.behind) % SESSIONS] = true;
+
+        // A plain picture shows only the locks of sessions for which somebody has to wait.
+        if self.layout.is_plain {
+            let waits = || self.scenario.run.beats.iter().flat_map(|beat| &beat.state.waits);
+            spans.retain(|span| waits().any(|wait| wait.behind == span.lock.session));
         }
-        spans.retain(|span| stops[usize::from(span.lock.session) % SESSIONS]);
         spans
     }
 
@@ -109,8 +114,11 @@ impl Picture<'_> {
             };
             self.sketch.rect(bar, CELL_CORNER * self.sketch.em, style);
             self.protect(bar);
+
+            // A thin line leads from the end of the bar to the step that has released the lock.
+            let is_playing = self.world.ended.is_none();
             let is_released = span.to < self.now
-                && self.world.ended.is_none_or(|_| span.to <= self.layout.y(self.beats.len() - 1));
+                && (is_playing || span.to <= self.layout.y(self.beats.len() - 1));
             if is_released {
                 let end = Point::new(self.layout.line_x(span.lock.session), span.to);
                 self.sketch.line(
@@ -156,8 +164,8 @@ impl Picture<'_> {
         }
     }
 
-    /// A padlock stands at the top of its bar, or below the version that covers that. If it has
-    /// room, this returns the places of its name.
+    /// Draws a padlock at the top of its bar, or below the card that covers the top. Returns where
+    /// its label may go, or `None` if the padlock has no room.
     fn draw_padlock(&mut self, span: &Span, id: Id) -> Option<Place> {
         let radius = self.layout.measures.padlock_radius * self.sketch.em;
         let bar = self.bar(span, id);
@@ -167,7 +175,7 @@ impl Picture<'_> {
         let is_free = |disc: &Area| {
             let is_on_bar =
                 disc.middle().y + self.sketch.space.small < span.to || span.to >= self.now;
-            is_on_bar && !self.cards.iter().chain(&self.signs).any(|it| it.overlaps(*disc))
+            is_on_bar && !self.cards.iter().chain(&self.signs).any(|area| area.overlaps(*disc))
         };
         let disc = [top, below_card].into_iter().find(is_free)?;
         self.sketch.circle(disc.middle(), radius, Style::filled(Token::Card));
@@ -185,23 +193,44 @@ impl Picture<'_> {
         )
     }
 
-    /// The lock that a beat has asked for in vain, and its holder.
+    /// The lock that a beat has asked for and not got, and its holder.
     fn obstacle(&self, index: usize, beat: &Beat) -> Option<(Target, Session)> {
         if beat.outcome == Outcome::Waits && beat.statement != Some(Command::Timeout) {
-            let wait = beat.inside.waits.iter().find(|wait| wait.session == beat.session);
+            let wait = beat.state.waits.iter().find(|wait| wait.session == beat.session);
             if let Some(wait) = wait {
                 return Some((wait.target, wait.behind));
             }
         }
+
+        // A statement that fails at once leaves no wait behind, so look for a lock that it needed.
         let is_refused =
             !beat.has_waited && matches!(beat.failure(), Some(Failure::Deadlock | Failure::NoWait));
-        let locks = &self.case.run.inside(index).locks;
-        let lock = locks.iter().find(|lock| {
-            is_refused && lock.session != beat.session && may_need(beat, lock.target)
-        })?;
+        if !is_refused {
+            return None;
+        }
+        let mut locks = self.scenario.run.state_after(index).locks.iter();
+        let lock =
+            locks.find(|lock| lock.session != beat.session && may_need(beat, lock.target))?;
         Some((lock.target, lock.session))
     }
 
+    /// The x at which the arrow of a wait at the height `y` ends.
+    fn wait_arrow_end(&self, beat: &Beat, y: f32, target: Target, holder: Session) -> f32 {
+        let layout = &self.layout;
+        let Target::Row(id) = target else {
+            return beat.id().map_or(layout.table.middle().x, |id| layout.x(id));
+        };
+
+        // PostgreSQL stores an inserted row before it waits for the key, so its card is in the way.
+        let card = layout.card(id, y);
+        if beat.written.iter().any(|version| self.card(*version) == card) {
+            return layout.facing(beat.session, card, 0.0, 0.5).x;
+        }
+        let padlock_radius = layout.measures.padlock_radius * self.sketch.em;
+        layout.lock_x(id, holder) - layout.inwards(beat.session) * padlock_radius
+    }
+
+    /// Draws an arrow to each lock that a step could not get, with an hourglass or a failure badge.
     pub(super) fn draw_waits(&mut self) {
         const FARTHEST_SIGN: Em = Em(3.9);
         let em = self.sketch.em;
@@ -209,23 +238,7 @@ impl Picture<'_> {
             let Some((target, holder)) = self.obstacle(index, beat) else { continue };
             let session = beat.session;
             let from = self.layout.mark(index, session);
-            let x = match (target, beat.id()) {
-                // PostgreSQL stores an inserted row before it waits for the key.
-                (Target::Row(id), _)
-                    if beat
-                        .written
-                        .iter()
-                        .any(|it| self.card(*it) == self.layout.card(id, from.y)) =>
-                {
-                    self.layout.facing(session, self.layout.card(id, from.y), 0.0, 0.5).x
-                }
-                (Target::Row(id), _) => {
-                    self.layout.lock_x(id, holder)
-                        - self.layout.inwards(session) * (self.layout.measures.padlock_radius * em)
-                }
-                (_, Some(id)) => self.layout.x(id),
-                _ => self.layout.table.middle().x,
-            };
+            let x = self.wait_arrow_end(beat, from.y, target, holder);
             let tip = from.along(Point { x, ..from }, self.progress_of(index));
             let is_refused = beat.failure().is_some();
             let ink = if is_refused { Token::Red } else { colour(session) };
@@ -248,7 +261,7 @@ impl Picture<'_> {
     pub(super) fn draw_conflicts(&mut self) {
         let mut known: Vec<Conflict> = Vec::new();
         for (index, beat) in self.beats.iter().enumerate() {
-            for conflict in &beat.inside.conflicts {
+            for conflict in &beat.state.conflicts {
                 if !known.contains(conflict) {
                     known.push(*conflict);
                     self.draw_conflict(*conflict, index);
@@ -257,31 +270,42 @@ impl Picture<'_> {
         }
     }
 
-    fn draw_conflict(&mut self, Conflict { reader, writer }: Conflict, found: usize) {
+    /// The beat of the read and the number of the version that best explain a conflict, which has
+    /// appeared with the beat `found`. It prefers a read that may have touched the written row.
+    fn conflict_ends(&self, conflict: Conflict, found: usize) -> Option<(usize, u32)> {
+        let mut written = self.versions();
+        written.retain(|(number, version)| {
+            version.writer == Some(conflict.writer)
+                && self.scenario.run.origin(*number) <= Some(found)
+        });
+
+        let mut fallback = None;
+        for (index, beat) in self.beats.iter().enumerate().take(found + 1) {
+            if beat.session != conflict.reader || beat.plan.is_none() {
+                continue;
+            }
+            for (number, version) in written.iter().rev() {
+                if may_need(beat, Target::Row(version.id)) {
+                    return Some((index, *number));
+                }
+                fallback.get_or_insert((index, *number));
+            }
+        }
+        fallback
+    }
+
+    fn draw_conflict(&mut self, conflict: Conflict, found: usize) {
         /// The arrow ends this share of a version's width from its corner.
         const INDENT: f32 = 0.25;
-        /// With room, the tag stands this far along, short of the line between versions.
+        /// If it has room, the tag is this far along the arrow, short of the line between versions.
         const NEAR_READ: f32 = 0.14;
         const SHORTEST_WITH_TAG: Em = Em(7.0);
         const SHORTEST_WITH_ROOM: Em = Em(9.0);
-        let reads = self
-            .beats
-            .iter()
-            .enumerate()
-            .take(found + 1)
-            .filter(|(_, it)| it.session == reader && it.plan.is_some());
-        let mut written = self.versions();
-        written.retain(|(number, it)| {
-            it.writer == Some(writer) && self.case.run.origin(*number) <= Some(found)
-        });
-        let pairs: Vec<_> = reads
-            .flat_map(|read| written.iter().rev().map(move |version| (read, *version)))
-            .collect();
-        let exact =
-            pairs.iter().find(|((_, beat), (_, version))| may_need(beat, Target::Row(version.id)));
-        let Some(((read, _), (number, _))) = exact.or(pairs.first()) else { return };
-        let from = self.layout.mark(*read, reader);
-        let card = self.card(*number);
+
+        let Some((read, version)) = self.conflict_ends(conflict, found) else { return };
+        let reader = conflict.reader;
+        let from = self.layout.mark(read, reader);
+        let card = self.card(version);
         let to = self.layout.facing(reader, card, INDENT, if from.y < card.y { 0.0 } else { 1.0 });
         let curve = Curve { from, control: Point { x: to.x, ..from }, to };
         self.sketch.curved_arrow(

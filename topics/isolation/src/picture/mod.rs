@@ -1,5 +1,8 @@
-//! The picture. Time runs down: each session has a line with its steps, and each row a column with
-//! its versions. Snapshots wrap the versions that they see, and locks run down the columns.
+//! The picture of a schedule. Time runs down: each session has a line with its steps, and each row
+//! a column with its versions, which are drawn as *cards*. Snapshots wrap the versions that they
+//! see, and locks run down the columns. A note at the bottom explains the latest event.
+//!
+//! A *beat* is the moment at which a step is sent, or at which its delayed answer arrives.
 
 mod anomalies;
 mod icons;
@@ -13,11 +16,11 @@ mod versions;
 pub use anomalies::cell_subject;
 pub use pointer::Pointer;
 
-use crate::model::{Failure, Fate, Session};
+use crate::model::{Failure, Session, Status};
 use crate::schedule::{Beat, Outcome, letter};
 use crate::settings::Show;
 use crate::words;
-use crate::world::{Case, World};
+use crate::world::{Scenario, World};
 use draw::motion::{between, ease, lerp};
 use draw::scene::{Scene, Token};
 use explainer::{Drawing, Part, View};
@@ -40,43 +43,7 @@ impl Drawing for World {
         if self.settings.show == Show::Table {
             return anomalies::scene(self, view);
         }
-        let sketch = Sketch::new(view);
-        let layout = Layout::new(&sketch, self, view);
-        // A beat's motion leads up to its time, so that a run which is stopped at a beat shows all
-        // of it.
-        let begun = self
-            .case
-            .run
-            .beats
-            .iter()
-            .take_while(|beat| self.time_of(beat) < at + self.motion())
-            .count();
-        let beats = self.case.run.beats.get(..begun.max(self.told as usize)).unwrap_or_default();
-        let latest = beats.last().filter(|_| self.ended.is_none()).map(|beat| self.time_of(beat));
-        let progress =
-            latest.map_or(1.0, |to| ease(between(at, to.saturating_sub(self.motion()), to)));
-        let now = match self.ended {
-            Some(_) => layout.after(layout.ys.len()),
-            None => lerp(
-                beats.len().checked_sub(1).map_or(layout.after(0), |it| layout.y(it)),
-                layout.after(beats.len()),
-                progress,
-            ),
-        };
-        let mut picture = Picture {
-            sketch,
-            world: self,
-            case: &self.case,
-            layout,
-            beats,
-            now,
-            progress,
-            signs: Vec::new(),
-            cards: Vec::new(),
-        };
-        for (number, _) in picture.versions() {
-            picture.cards.extend(picture.has_card(number).then(|| picture.card(number)));
-        }
+        let mut picture = Picture::new(self, at, view);
         let spans = picture.spans();
         picture.draw_columns();
         picture.draw_time();
@@ -110,7 +77,7 @@ pub fn colour(session: Session) -> Token {
 struct Picture<'a> {
     sketch: Sketch,
     world: &'a World,
-    case: &'a Case,
+    scenario: &'a Scenario,
     layout: Layout,
     /// The beats that have happened.
     beats: &'a [Beat],
@@ -133,14 +100,64 @@ fn bold(words: &str, ink: Token) -> Text {
     Text::name(words).small().ink(ink)
 }
 
-impl Picture<'_> {
+/// The sentence at the bottom of the picture.
+struct Note {
+    text: String,
+    /// The point that it is about, to which a line leads.
+    target: Option<Point>,
+}
+
+impl<'a> Picture<'a> {
+    fn new(world: &'a World, at: Micros, view: &View) -> Picture<'a> {
+        let sketch = Sketch::new(view);
+        let layout = Layout::new(&sketch, world, view);
+
+        // A beat's motion leads up to its time, so that a run which is stopped at a beat shows all
+        // of it.
+        let all_beats = &world.scenario.run.beats;
+        let has_begun = |beat: &&Beat| world.time_of(beat) < at + world.motion();
+        let begun = all_beats.iter().take_while(has_begun).count();
+        let beats = all_beats.get(..begun.max(world.played as usize)).unwrap_or_default();
+
+        let progress = match beats.last() {
+            Some(latest) if world.ended.is_none() => {
+                let end = world.time_of(latest);
+                ease(between(at, end.saturating_sub(world.motion()), end))
+            }
+            _ => 1.0,
+        };
+        let now = if world.ended.is_some() {
+            layout.after(layout.ys.len())
+        } else {
+            let start = beats.len().checked_sub(1).map_or(layout.after(0), |last| layout.y(last));
+            lerp(start, layout.after(beats.len()), progress)
+        };
+
+        let mut picture = Picture {
+            sketch,
+            world,
+            scenario: &world.scenario,
+            layout,
+            beats,
+            now,
+            progress,
+            signs: Vec::new(),
+            cards: Vec::new(),
+        };
+        for (number, _) in picture.versions() {
+            if picture.has_card(number) {
+                picture.cards.push(picture.card(number));
+            }
+        }
+        picture
+    }
     /// How much of a beat is drawn, from 0 to 1.
     fn progress_of(&self, beat: usize) -> f32 {
         if beat + 1 == self.beats.len() { self.progress } else { 1.0 }
     }
 
-    /// Keeps remarks off a bar, an arrow or a sign, except where it passes a version, whose value
-    /// must stay.
+    /// Keeps labels off the area of a bar, an arrow or a sign. The parts that pass behind a card
+    /// are left out, because the card's own value must be written there.
     fn protect(&mut self, mut rest: Area) {
         for card in &self.cards {
             if card.overlaps(rest) {
@@ -148,7 +165,7 @@ impl Picture<'_> {
                 if !above.is_empty() {
                     self.sketch.keep_clear(above);
                 }
-                rest = rest.split_top(card.bottom() - rest.y).1;
+                (_, rest) = rest.split_top(card.bottom() - rest.y);
             }
         }
         if !rest.is_empty() {
@@ -199,71 +216,90 @@ impl Picture<'_> {
         }
     }
 
-    /// The sentence that matters now, and where it happens.
-    fn note(&self) -> Option<(String, Option<Point>)> {
-        let (head, why) = self.case.verdict();
-        if !self.case.schedule.faults.is_empty() {
-            return Some((format!("{head}. {why}"), None));
+    /// The sentence that matters most at this moment.
+    fn note(&self) -> Option<Note> {
+        let (head, why) = self.scenario.verdict();
+        let verdict = |target| Note { text: format!("{head}. {why}"), target };
+        let has_ended = self.world.ended.is_some();
+
+        if !self.scenario.schedule.faults.is_empty() {
+            return Some(verdict(None));
         }
-        if let Some(finding) = self.case.finding.as_ref().filter(|_| self.world.ended.is_some()) {
-            return Some((
-                format!("{head}. {why}"),
+        if has_ended && let Some(finding) = &self.scenario.finding {
+            return Some(verdict(
                 finding.version.map(|version| self.card(version).bottom_middle()),
             ));
         }
-        let mut latest = self.beats.iter().enumerate().rev();
-        let failed = latest.clone().find_map(|(index, beat)| {
-            let failure = beat.failure().filter(|failure| *failure != Failure::Aborted)?;
-            let undone = self
-                .versions()
-                .pop()
-                .filter(|(_, it)| it.fate == Fate::Undone && it.writer == Some(beat.session));
-            Some((
-                words::cause(beat, failure),
-                Some(undone.map_or(self.beside_step(index), |it| self.card(it.0).bottom_middle())),
-            ))
-        });
-        let waits = &self.case.run.inside(self.beats.len()).waits;
-        let is_waiting = |beat: &Beat| {
-            beat.outcome == Outcome::Waits && waits.iter().any(|it| it.session == beat.session)
-        };
-        let waiting = latest.find(|(_, beat)| is_waiting(beat));
-        let waiting = waiting.map(|(_, beat)| (words::wait(beat, &self.case.schedule.names), None));
-        failed
-            .or(waiting)
-            .or(self.world.ended.map(|_| self.ending().unwrap_or((format!("{head}. {why}"), None))))
+        if let Some(note) = self.failure_note().or_else(|| self.wait_note()) {
+            return Some(note);
+        }
+        if !has_ended {
+            return None;
+        }
+        Some(self.ending_note().unwrap_or_else(|| verdict(None)))
     }
 
-    /// What has become of the newest version, in a run without an anomaly.
-    fn ending(&self) -> Option<(String, Option<Point>)> {
-        let (number, version) = self.versions().pop().filter(|_| self.layout.is_plain)?;
+    /// Why the latest failed statement has failed. It points at the version that was undone with
+    /// it, or else at the step.
+    fn failure_note(&self) -> Option<Note> {
+        let has_own_failure =
+            |beat: &Beat| beat.failure().is_some_and(|failure| failure != Failure::Aborted);
+        let index = self.beats.iter().rposition(has_own_failure)?;
+        let beat = self.beats.get(index)?;
+
+        let target = match self.versions().pop() {
+            Some((number, newest))
+                if newest.status == Status::Undone && newest.writer == Some(beat.session) =>
+            {
+                self.card(number).bottom_middle()
+            }
+            _ => self.beside_step(index),
+        };
+        Some(Note { text: words::cause(beat, beat.failure()?), target: Some(target) })
+    }
+
+    /// What the latest session to begin waiting waits for, if it still does.
+    fn wait_note(&self) -> Option<Note> {
+        let waits = &self.scenario.run.state_after(self.beats.len()).waits;
+        let beat = self.beats.iter().rfind(|beat| {
+            beat.outcome == Outcome::Waits && waits.iter().any(|wait| wait.session == beat.session)
+        })?;
+        Some(Note { text: words::wait(beat, &self.scenario.schedule.names), target: None })
+    }
+
+    /// In a plain picture of a run without an anomaly: what has become of the newest version.
+    fn ending_note(&self) -> Option<Note> {
+        if !self.layout.is_plain {
+            return None;
+        }
+        let (number, version) = self.versions().pop()?;
         let writer = letter(version.writer?);
-        let words = match self
-            .beats
-            .iter()
-            .find(|beat| beat.has_waited)
-            .map(|beat| (letter(beat.session), beat.matched()))
-        {
-            _ if version.fate == Fate::Undone => {
-                format!("{writer} never commits this version, so nobody else sees it.")
-            }
-            Some((waiter, Some(0))) => {
+        let first_delayed = self.beats.iter().enumerate().find(|(_, beat)| beat.has_waited);
+
+        let text = if version.status == Status::Undone {
+            format!("{writer} never commits this version, so nobody else sees it.")
+        } else if let Some((_, beat)) = first_delayed {
+            let waiter = letter(beat.session);
+            if beat.matched() == Some(0) {
                 format!("The version has changed, so {waiter}’s write matches no row.")
-            }
-            Some((waiter, _)) if waiter == writer => {
+            } else if waiter == writer {
                 format!("{waiter} waits for the lock, and then starts from the newest value.")
-            }
-            Some((waiter, _)) => {
+            } else {
                 format!("{waiter} waits for {writer}’s lock, and then sees this new version.")
             }
-            None => format!("Only a snapshot taken after {writer}’s commit has this version."),
+        } else {
+            format!("Only a snapshot taken after {writer}’s commit has this version.")
         };
-        // The line would cross the arrow of a wait below the version, so it ends at the step that
-        // has waited.
+
+        // If the note's line would cross the arrow of a wait below the version, it ends at the step
+        // that has waited.
         let card = self.card(number);
-        let is_barred = self.signs.first().is_some_and(|sign| sign.y > card.y);
-        let waited = self.beats.iter().position(|beat| beat.has_waited).filter(|_| is_barred);
-        Some((words, Some(waited.map_or(card.bottom_middle(), |beat| self.beside_step(beat)))))
+        let would_cross_arrow = self.signs.first().is_some_and(|sign| sign.y > card.y);
+        let target = match first_delayed {
+            Some((index, _)) if would_cross_arrow => self.beside_step(index),
+            _ => card.bottom_middle(),
+        };
+        Some(Note { text, target: Some(target) })
     }
 
     /// A point beside a step's mark, on the side of the rows.
@@ -276,14 +312,11 @@ impl Picture<'_> {
     }
 
     fn draw_note(&mut self) {
-        match self.note() {
-            Some((words, Some(target))) => {
-                self.sketch.note(self.layout.note, Text::note(&words), target)
-            }
-            Some((words, None)) => {
-                self.sketch.label(Text::note(&words), Place::aligned_in(self.layout.note, 0.0, 0.0))
-            }
-            None => {}
+        let Some(note) = self.note() else { return };
+        let text = Text::note(&note.text);
+        match note.target {
+            Some(target) => self.sketch.note(self.layout.note, text, target),
+            None => self.sketch.label(text, Place::aligned_in(self.layout.note, 0.0, 0.0)),
         }
     }
 }

@@ -1,10 +1,14 @@
-//! The reader drags a step to another moment, or opens a cell of the table of anomalies.
+//! Handles the pointer: the user drags a step up or down to another moment, or clicks a cell of the
+//! table of anomalies to open its schedule.
+//!
+//! A step's *place* is its index in the order in which the steps are taken. Its *slot* is its index
+//! among the heights of the layout, which also has heights for delayed answers.
 
 use super::layout::Layout;
 use super::{Picture, anomalies, colour};
 use crate::settings::{Action, Setting, Settings, Show};
 use crate::table::{self, COLUMNS, ROWS};
-use crate::world::{Case, World};
+use crate::world::{Scenario, World};
 use crate::{moves, words};
 use explainer::{Drag, Drawn, Gesture, Strokes, View};
 use sim::Micros;
@@ -14,29 +18,32 @@ use sketch::{Look, Place, Point, Sketch, Style, Text};
 /// How far above or below a step it can be taken, in pixels.
 const REACH: f32 = 20.0;
 
+/// The error for a stroke that does nothing and needs no explanation.
+const NO_MESSAGE: &str = "";
+
 pub struct Pointer;
 
 /// The index in `Layout::ys` of each step, in the order in which the steps are taken.
-fn slots(case: &Case) -> Vec<usize> {
-    let is_step = |slot: &usize| case.run.beats.get(*slot).is_none_or(|beat| !beat.has_waited);
-    (0..case.run.beats.len() + case.run.unsent.len()).filter(is_step).collect()
+fn slots(scenario: &Scenario) -> Vec<usize> {
+    let is_step = |slot: &usize| scenario.run.beats.get(*slot).is_none_or(|beat| !beat.has_waited);
+    (0..scenario.run.beats.len() + scenario.run.unsent.len()).filter(is_step).collect()
 }
 
 /// The place of the step at a point.
-fn held(case: &Case, layout: &Layout, Point { x, y }: Point) -> Option<usize> {
-    let places = slots(case).into_iter().zip(case.taken()).enumerate();
+fn held(scenario: &Scenario, layout: &Layout, Point { x, y }: Point) -> Option<usize> {
+    let places = slots(scenario).into_iter().zip(scenario.taken()).enumerate();
     let near = places.filter_map(|(place, (slot, step))| {
-        let grip = layout.grip(slot, case.session_of(step));
+        let grip = layout.grip(slot, scenario.session_of(step));
         let distance = (y - layout.y(slot)).abs();
         ((grip.x..=grip.right()).contains(&x) && distance <= REACH).then_some((place, distance))
     });
-    near.min_by(|a, b| a.1.total_cmp(&b.1)).map(|(place, _)| place)
+    near.min_by(|(_, left), (_, right)| left.total_cmp(right)).map(|(place, _)| place)
 }
 
 /// The place that a dragged step leaves, and the one that it gets.
-fn places(case: &Case, layout: &Layout, drag: Drag) -> Option<(usize, usize)> {
-    let from = held(case, layout, drag.from.into())?;
-    let others = slots(case).into_iter().enumerate().filter(|(place, _)| *place != from);
+fn places(scenario: &Scenario, layout: &Layout, drag: Drag) -> Option<(usize, usize)> {
+    let from = held(scenario, layout, drag.from.into())?;
+    let others = slots(scenario).into_iter().enumerate().filter(|(place, _)| *place != from);
     Some((from, others.filter(|(_, slot)| layout.y(*slot) < Point::from(drag.to).y).count()))
 }
 
@@ -52,9 +59,8 @@ impl Strokes<World> for Pointer {
         let sketch = Sketch::new(view);
         match world.settings.show {
             Show::Table => anomalies::cell_at(&sketch, point).map(|_| Gesture::Click),
-            Show::Schedule => {
-                held(&world.case, &Layout::new(&sketch, world, view), point).map(|_| Gesture::Drag)
-            }
+            Show::Schedule => held(&world.scenario, &Layout::new(&sketch, world, view), point)
+                .map(|_| Gesture::Drag),
         }
     }
 
@@ -67,11 +73,12 @@ impl Strokes<World> for Pointer {
         to: (f32, f32),
     ) -> Result<Drawn<Action>, &'static str> {
         let sketch = Sketch::new(view);
-        let case = &world.case;
+        let scenario = &world.scenario;
         if world.settings.show == Show::Table {
-            let (row, column) = table::place(anomalies::cell_at(&sketch, from.into()).ok_or("")?);
-            let ((_, preset), (product, level)) =
-                ROWS.get(row).zip(COLUMNS.get(column)).ok_or("")?;
+            let cell = anomalies::cell_at(&sketch, from.into()).ok_or(NO_MESSAGE)?;
+            let (row, column) = table::place(cell);
+            let (_, preset) = ROWS.get(row).ok_or(NO_MESSAGE)?;
+            let (product, level) = COLUMNS.get(column).ok_or(NO_MESSAGE)?;
             return Ok(Drawn::Set(vec![
                 Setting::Preset.to(*preset),
                 Setting::Product.to(*product),
@@ -79,12 +86,13 @@ impl Strokes<World> for Pointer {
                 Setting::Show.to(Show::Schedule),
             ]));
         }
-        let (from, to) =
-            places(case, &Layout::new(&sketch, world, view), Drag { from, to }).ok_or("")?;
-        let steps = moves::moved(case, from, to);
-        if steps == case.taken() {
+
+        let layout = Layout::new(&sketch, world, view);
+        let (from, to) = places(scenario, &layout, Drag { from, to }).ok_or(NO_MESSAGE)?;
+        let steps = moves::moved(scenario, from, to);
+        if steps == scenario.taken() {
             return Err(if from == to {
-                ""
+                NO_MESSAGE
             } else {
                 "a session’s steps keep their order; drag past a step of another session"
             });
@@ -103,12 +111,13 @@ impl Strokes<World> for Pointer {
 impl Picture<'_> {
     /// The step that the reader holds, on a line at the moment to which it would go.
     pub(super) fn draw_dragged_step(&mut self, drag: Drag) {
-        let place = held(self.case, &self.layout, drag.from.into());
-        let step = place.and_then(|place| self.case.taken().get(place).copied());
-        let Some(step) = step.and_then(|step| self.case.schedule.steps.get(step as usize)) else {
+        let place = held(self.scenario, &self.layout, drag.from.into());
+        let step = place.and_then(|place| self.scenario.taken().get(place).copied());
+        let Some(step) = step.and_then(|step| self.scenario.schedule.steps.get(step as usize))
+        else {
             return;
         };
-        let (_, word) = words::brief(&step.command, &self.case.schedule.names);
+        let (_, word) = words::brief(&step.command, &self.scenario.schedule.names);
         let ink = colour(step.session);
         let at = Point { x: self.layout.line_x(step.session), ..drag.to.into() };
         let at = self.sketch.disc_inside(at, self.sketch.em);

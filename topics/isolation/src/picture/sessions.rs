@@ -1,4 +1,7 @@
-//! The sessions' lines, with their steps.
+//! Draws the sessions. Each is a vertical line under its letter and its role, with a mark for each
+//! step and the step's text beside it.
+//!
+//! A *beat* is the moment at which a step is sent, or at which its delayed answer arrives.
 
 use super::layout::{Arrangement, HALF_LINE};
 use super::{Picture, colour, icons, labels};
@@ -27,7 +30,7 @@ impl Picture<'_> {
 
     pub(super) fn draw_lifelines(&mut self) {
         let radius = self.layout.measures.head_radius * self.sketch.em;
-        let sessions = self.case.schedule.sessions();
+        let sessions = self.scenario.schedule.sessions();
         for session in sessions.iter().copied() {
             let ink = colour(session);
             let head = Point::new(self.layout.line_x(session), self.layout.heads.middle().y);
@@ -54,57 +57,50 @@ impl Picture<'_> {
                     ink,
                 );
             } else if self.layout.arrangement != Arrangement::OneSide {
-                self.label_role(session, session > 0 && sessions.len() > 2);
+                let shares_side = session > 0 && sessions.len() > 2;
+                self.label_role(session, shares_side);
             }
         }
     }
 
     /// A session's line is solid while a transaction is open, and dashed while it waits.
     fn draw_transactions(&mut self, session: Session) {
-        for (index, beat) in
-            self.beats.iter().enumerate().filter(|(_, beat)| beat.session == session)
-        {
-            let next = self
-                .case
-                .run
-                .beats
-                .iter()
-                .enumerate()
-                .skip(index + 1)
-                .find(|(_, it)| it.session == session);
+        let own_beats = self.beats.iter().enumerate().filter(|(_, beat)| beat.session == session);
+        for (index, beat) in own_beats {
+            let mut later_beats = self.scenario.run.beats.iter().enumerate().skip(index + 1);
+            let next = later_beats.find(|(_, later)| later.session == session);
             let goes_on = beat.transaction.is_some()
-                && next.is_some_and(|(_, it)| it.transaction == beat.transaction);
+                && next.is_some_and(|(_, next)| next.transaction == beat.transaction);
             let waits = beat.outcome == Outcome::Waits;
-            if goes_on || waits {
-                let from = self.layout.mark(index, session);
-                let y = next
-                    .filter(|(next, _)| *next < self.beats.len())
-                    .map_or(self.now, |(next, _)| self.layout.y(next));
-                let line = Style::line(colour(session), THICK);
-                self.sketch.line(
-                    from,
-                    Point { y, ..from },
-                    if waits { line.dashed() } else { line },
-                );
+            if !goes_on && !waits {
+                continue;
             }
+
+            // The line ends at the session's next beat, or at the present if that is still to come.
+            let from = self.layout.mark(index, session);
+            let y = match next {
+                Some((next, _)) if next < self.beats.len() => self.layout.y(next),
+                _ => self.now,
+            };
+            let solid = Style::line(colour(session), THICK);
+            let style = if waits { solid.dashed() } else { solid };
+            self.sketch.line(from, Point { y, ..from }, style);
         }
     }
 
-    /// What a session wants to do.
+    /// Writes what a session wants to do, such as “sells 3 mugs”. Where B and C share a side, C's
+    /// role goes on a second line.
     fn label_role(&mut self, session: Session, shares_side: bool) {
-        let role = &self.case.schedule.names.roles[usize::from(session)];
+        let role = &self.scenario.schedule.names.roles[usize::from(session)];
         let words = if shares_side && !role.is_empty() {
             format!("{}: {role}", letter(session))
         } else {
             role.clone()
         };
         let down = if shares_side && session == 2 { LINE_HEIGHT * self.sketch.em } else { 0.0 };
-        let row = self
-            .layout
-            .side(session)
-            .texts
-            .in_row(self.layout.heads)
-            .padded(self.sketch.space.small, 0.0);
+
+        let texts = self.layout.side(session).texts;
+        let row = texts.in_row(self.layout.heads).padded(self.sketch.space.small, 0.0);
         let start = self.layout.facing(session, row, 1.0, 0.5).down(down);
         let place = if self.layout.is_left(session) {
             Place::ending_at(start)
@@ -124,8 +120,10 @@ impl Picture<'_> {
     }
 
     pub(super) fn draw_steps(&mut self) {
-        let run = &self.case.run;
-        // Where texts have no room, those nearest to the present are kept.
+        let run = &self.scenario.run;
+
+        // Labels that come first get the room, so begin at the present: backwards through the past,
+        // and then forwards through the future.
         let past = self.beats.len();
         for index in (0..past).rev().chain(past..self.layout.ys.len()) {
             let step = match run.beats.get(index) {
@@ -142,14 +140,16 @@ impl Picture<'_> {
     fn draw_step(&mut self, index: usize, step: u32) {
         let em = self.sketch.em;
         let beat = self.beats.get(index);
-        let session = self.case.session_of(step);
+        let session = self.scenario.session_of(step);
         let at = self.layout.mark(index, session);
         let ink = colour(session);
         self.sketch.hit_area(
             self.sketch.inside(self.layout.grip(index, session)),
-            self.case.subject(step),
+            self.scenario.subject(step),
             "A step",
         );
+
+        // A step that has not been sent is hollow.
         match beat.filter(|beat| beat.outcome != Outcome::Skipped) {
             None => self.draw_mark(
                 session,
@@ -170,6 +170,8 @@ impl Picture<'_> {
                 Style::filled(ink).outlined(Token::Card, HAIRLINE),
             ),
         }
+
+        // The step's text, line by line, aligned towards the session's line.
         let mut row = Area { y: at.y - HALF_LINE * em, h: 0.0, ..self.layout.side(session).texts };
         for line in labels::lines(&self.sketch, self.world, &self.layout, step, beat) {
             row.h = self.sketch.height_of(&line, row.w);

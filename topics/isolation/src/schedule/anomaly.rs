@@ -1,9 +1,14 @@
-//! Names the anomaly of a run that equals no serial order, from the versions that its transactions
-//! read and wrote.
+//! Names the anomaly of a run that equals no serial order, from the row versions that its
+//! transactions read and wrote.
+//!
+//! `Search` has a detector for each kind of anomaly, which is tried on every committed transaction.
+//! Most rest on *missed* writes: committed writes that a read did not see, and that would have
+//! changed its answer. Transactions and versions are given by their numbers; versions are numbered
+//! in the order of writing. A *beat* is one statement with its answer.
 
 use super::{Beat, Names, Run};
 use crate::model::sql::Verb;
-use crate::model::{Fate, Id, IfLocked, Version};
+use crate::model::{Id, IfLocked, Status, Version};
 use derive_where::derive_where;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -72,20 +77,20 @@ impl Run {
         if self.serial_order().is_some() {
             return None;
         }
-        let versions = &self.inside(self.beats.len()).versions[..];
+        let versions = &self.state_after(self.beats.len()).versions[..];
         let committed = self.committed();
         let write = |(number, version): (u32, &Version)| {
-            let origin = self.origin(number).filter(|_| version.fate == Fate::Committed)?;
-            let beat = self
-                .beats
-                .iter()
-                .take(origin + 1)
-                .rfind(|beat| Some(beat.session) == version.writer)?;
+            if version.status != Status::Committed {
+                return None;
+            }
+            let until_written = self.beats.iter().take(self.origin(number)? + 1);
+            let beat = until_written.rev().find(|beat| Some(beat.session) == version.writer)?;
             Some(Write { number, id: version.id, by: beat.transaction? })
         };
         let writes = (0..).zip(versions).filter_map(write).collect();
         let search = Search { run: self, names, versions, committed, writes };
-        let tests = [
+
+        let detectors = [
             Search::dirty_read,
             Search::lost_update,
             Search::changed_read,
@@ -95,15 +100,14 @@ impl Run {
             Search::read_only,
             Search::skipped_row,
         ];
-        let found =
-            tests.iter().find_map(|test| search.committed.iter().find_map(|it| test(&search, *it)));
-        found.or_else(|| {
-            finding(
-                Anomaly::Other,
-                None,
-                "No order of the transactions gives these answers.".into(),
-            )
-        })
+        for detect in detectors {
+            for transaction in &search.committed {
+                if let Some(finding) = detect(&search, *transaction) {
+                    return Some(finding);
+                }
+            }
+        }
+        finding(Anomaly::Other, None, "No order of the transactions gives these answers.".into())
     }
 }
 
@@ -113,7 +117,7 @@ fn finding(anomaly: Anomaly, version: Option<u32>, why: String) -> Option<Findin
 
 impl Search<'_> {
     fn name(&self, transaction: u32) -> &str {
-        self.run.transactions.get(transaction as usize).map_or("", |it| &it.name)
+        self.run.transactions.get(transaction as usize).map_or("", |transaction| &transaction.name)
     }
 
     fn content(&self, version: u32) -> String {
@@ -142,7 +146,7 @@ impl Search<'_> {
         self.versions
             .iter()
             .take(write.number as usize)
-            .rfind(|it| it.id == write.id && it.fate != Fate::Undone)
+            .rfind(|version| version.id == write.id && version.status != Status::Undone)
     }
 
     /// Whether a read has not seen another transaction's write that would have changed its answer.
@@ -151,20 +155,24 @@ impl Search<'_> {
         if beat.transaction == Some(write.by) {
             return false;
         }
-        if let Some((_, number)) = read.iter().find(|(row, _)| row.0 == write.id) {
-            let is_read = |column| plan.query.output.is_empty() || plan.query.names(column);
+
+        // The read has returned the row: was it an older version, with other values that matter?
+        if let Some((_, number)) = read.iter().find(|((id, _), _)| *id == write.id) {
+            let is_read = |column| plan.query.output.is_empty() || plan.query.mentions(column);
             return *number < write.number
                 && !self.differ_elsewhere(*number, write.number, &is_read);
         }
-        let is_covered =
+
+        // The read has not returned the row: would it have returned the written version?
+        let is_match =
             |version: u32| self.run.cells(version).is_some_and(|cells| plan.matches(cells));
-        let is_behind_limit =
-            read.iter().filter(|(row, _)| row.0 < write.id).count() >= plan.most_rows();
-        let mut visible = (0..).zip(&beat.inside.versions).skip(write.number as usize + 1);
-        let is_gone_again = visible.any(|(number, it)| {
-            it.id == write.id && it.fate != Fate::Undone && !is_covered(number)
+        let rows_before = read.iter().filter(|((id, _), _)| *id < write.id).count();
+        let is_beyond_limit = rows_before >= plan.most_rows();
+        let mut newer = (0..).zip(&beat.state.versions).skip(write.number as usize + 1);
+        let is_gone_again = newer.any(|(number, version)| {
+            version.id == write.id && version.status != Status::Undone && !is_match(number)
         });
-        is_covered(write.number) && !is_behind_limit && !is_gone_again
+        is_match(write.number) && !is_beyond_limit && !is_gone_again
     }
 
     /// The writes of others that a transaction has missed.
@@ -177,11 +185,14 @@ impl Search<'_> {
             .collect()
     }
 
+    /// The reader has seen a version that another transaction had not committed.
     fn dirty_read(&self, reader: u32) -> Option<Finding> {
         self.reads(reader).into_iter().find_map(|beat| {
-            let is_dirty = |it: &Version| it.fate == Fate::Open && it.writer != Some(beat.session);
-            let is_dirty =
-                |number: u32| beat.inside.versions.get(number as usize).is_some_and(is_dirty);
+            let is_dirty = |number: u32| {
+                beat.state.versions.get(number as usize).is_some_and(|version| {
+                    version.status == Status::Open && version.writer != Some(beat.session)
+                })
+            };
             let ((id, _), number) = beat.read()?.iter().find(|(_, number)| is_dirty(*number))?;
             let reader = self.name(reader);
             let row = self.names.row(*id);
@@ -194,94 +205,122 @@ impl Search<'_> {
         })
     }
 
+    /// The transaction has read a row, another has changed it, and the first has overwritten that
+    /// change with a value that does not depend on the row.
     fn lost_update(&self, writer: u32) -> Option<Finding> {
-        self.run.beats_of(writer).filter(|beat| beat.matched() > Some(0)).find_map(|beat| {
-            let blind = beat.query()?.assignments().iter().filter(|(_, value)| !value.has_column());
-            let overwritten = Some(blind.map(|(column, _)| *column).collect::<Vec<_>>())
-                .filter(|it| !it.is_empty())?;
-            let own = |id: Id| {
-                self.writes.iter().find(|it| it.id == id && beat.written.contains(&it.number))
-            };
-            self.writes.iter().filter(|lost| lost.by != writer).find_map(|lost| {
-                // MariaDB makes no version for a value that is already there.
-                let is_matched =
-                    beat.plan.as_ref()?.matches(self.run.cells(lost.number).map_or(&[], |it| it));
-                let is_unchanged =
-                    is_matched && (lost.number as usize) < beat.inside.versions.len();
-                let is_overwritten =
-                    own(lost.id).map_or(is_unchanged, |own| own.number > lost.number);
-                let earlier = self
-                    .reads(writer)
-                    .into_iter()
-                    .filter(|read| read.turn <= beat.turn && read.step < beat.step);
-                let (_, number) =
-                    earlier.filter_map(Beat::read).flatten().rfind(|(row, _)| row.0 == lost.id)?;
-                let is_kept = self.differ_elsewhere(*number, lost.number, &|column| {
-                    overwritten.contains(&column)
-                });
-                if !is_overwritten || is_kept || *number >= lost.number {
-                    return None;
+        for update in self.run.beats_of(writer).filter(|beat| beat.matched() > Some(0)) {
+            let Some(query) = update.query() else { continue };
+            let blind = query.assignments().iter().filter(|(_, value)| !value.has_column());
+            let columns: Vec<usize> = blind.map(|(column, _)| *column).collect();
+            if columns.is_empty() {
+                continue;
+            }
+            for lost in self.writes.iter().filter(|write| write.by != writer) {
+                if let Some(finding) = self.overwrite(writer, update, &columns, lost) {
+                    return Some(finding);
                 }
-                let writer = self.name(writer);
-                let loser = self.name(lost.by);
-                let seen = self.content(*number);
-                let why = format!(
-                    "{writer} relied on the {seen} that it had read, and overwrote {loser}’s \
-                     change."
-                );
-                finding(Anomaly::LostUpdate, Some(own(lost.id).unwrap_or(lost).number), why)
-            })
-        })
+            }
+        }
+        None
+    }
+
+    /// The lost update, if `writer`'s `update` of these columns has overwritten the write `lost`.
+    fn overwrite(
+        &self,
+        writer: u32,
+        update: &Beat,
+        columns: &[usize],
+        lost: &Write,
+    ) -> Option<Finding> {
+        let is_own = |write: &&Write| write.id == lost.id && update.written.contains(&write.number);
+        let own = self.writes.iter().find(is_own);
+        let is_overwritten = match own {
+            Some(own) => own.number > lost.number,
+            // MariaDB makes no version for a value that is already there.
+            None => {
+                let lost_cells = self.run.cells(lost.number).map_or(&[][..], |cells| cells);
+                let existed = (lost.number as usize) < update.state.versions.len();
+                update.plan.as_ref()?.matches(lost_cells) && existed
+            }
+        };
+
+        // The version of the row that the writer had read last before its update.
+        let reads = self.reads(writer).into_iter();
+        let earlier = reads.filter(|read| read.turn <= update.turn && read.step < update.step);
+        let (_, seen) =
+            earlier.filter_map(Beat::read).flatten().rfind(|((id, _), _)| *id == lost.id)?;
+        let survives =
+            self.differ_elsewhere(*seen, lost.number, &|column| columns.contains(&column));
+        if !is_overwritten || survives || *seen >= lost.number {
+            return None;
+        }
+
+        let writer = self.name(writer);
+        let loser = self.name(lost.by);
+        let seen = self.content(*seen);
+        let why = format!(
+            "{writer} relied on the {seen} that it had read, and overwrote {loser}’s change."
+        );
+        finding(Anomaly::LostUpdate, Some(own.unwrap_or(lost).number), why)
     }
 
     /// A later read shows a write that an earlier read has missed.
     fn changed_read(&self, reader: u32) -> Option<Finding> {
         let reads = self.reads(reader);
-        let name = self.name(reader);
-        let pairs =
-            reads.iter().flat_map(|first| reads.iter().map(move |second| (*first, *second)));
-        pairs.filter(|(first, second)| first.step < second.step).find_map(|(first, second)| {
-            self.writes.iter().filter(|write| self.has_missed(first, **write)).find_map(|write| {
-                let value = |beat: &Beat| {
-                    beat.read()?
-                        .iter()
-                        .find(|(row, _)| row.0 == write.id)
-                        .map(|it| self.content(it.1))
-                };
-                let row = self.names.row(write.id);
-                let version = Some(write.number);
-                let has_removed =
-                    self.writes.iter().any(|own| own.by == reader && own.id == write.id);
-                match (value(first), value(second)) {
-                    (Some(old), Some(new)) if old != new && self.has_read(second, *write) => {
-                        let why = format!("{name}’s two reads of {row} gave {old} and then {new}.");
-                        finding(Anomaly::NonRepeatableRead, version, why)
-                    }
-                    (None, Some(_)) if self.has_read(second, *write) => finding(
-                        Anomaly::Phantom,
-                        version,
-                        format!("Between {name}’s two reads, {row} appeared."),
-                    ),
-                    (Some(_), None)
-                        if first.query()?.filter == second.query()?.filter && !has_removed =>
-                    {
-                        finding(
-                            Anomaly::Phantom,
-                            version,
-                            format!("Between {name}’s two reads, {row} vanished."),
-                        )
-                    }
-                    _ => None,
+        for first in &reads {
+            for second in reads.iter().filter(|second| first.step < second.step) {
+                let mut missed = self.writes.iter().filter(|write| self.has_missed(first, **write));
+                let found =
+                    missed.find_map(|write| self.compare_reads(reader, first, second, *write));
+                if found.is_some() {
+                    return found;
                 }
-            })
-        })
+            }
+        }
+        None
     }
 
+    /// The non-repeatable read or phantom, if two reads differ in the row of this write.
+    fn compare_reads(
+        &self,
+        reader: u32,
+        first: &Beat,
+        second: &Beat,
+        write: Write,
+    ) -> Option<Finding> {
+        let value_in = |beat: &Beat| {
+            let (_, version) = beat.read()?.iter().find(|((id, _), _)| *id == write.id)?;
+            Some(self.content(*version))
+        };
+        let name = self.name(reader);
+        let row = self.names.row(write.id);
+        let sees_write = self.has_read(second, write);
+        let has_changed_row = self.writes.iter().any(|own| own.by == reader && own.id == write.id);
+
+        let (anomaly, why) = match (value_in(first), value_in(second)) {
+            (Some(old), Some(new)) if old != new && sees_write => {
+                let why = format!("{name}’s two reads of {row} gave {old} and then {new}.");
+                (Anomaly::NonRepeatableRead, why)
+            }
+            (None, Some(_)) if sees_write => {
+                (Anomaly::Phantom, format!("Between {name}’s two reads, {row} appeared."))
+            }
+            (Some(_), None)
+                if first.query()?.filter == second.query()?.filter && !has_changed_row =>
+            {
+                (Anomaly::Phantom, format!("Between {name}’s two reads, {row} vanished."))
+            }
+            _ => return None,
+        };
+        finding(anomaly, Some(write.number), why)
+    }
+
+    /// The reader has missed one write of a transaction, but has seen another of its writes.
     fn read_skew(&self, reader: u32) -> Option<Finding> {
         let reads = self.reads(reader);
         self.missed(reader).into_iter().find_map(|missed| {
             let is_seen = |write: &&Write| {
-                write.by == missed.by && reads.iter().any(|it| self.has_read(it, **write))
+                write.by == missed.by && reads.iter().any(|beat| self.has_read(beat, **write))
             };
             let seen = self.writes.iter().find(is_seen)?;
             let reader = self.name(reader);
@@ -315,18 +354,22 @@ impl Search<'_> {
         })
     }
 
-    /// A transaction has missed a write, and its own write has then met the result of the same
-    /// transaction.
+    /// The reader has missed a write of another transaction. Its own write has then replaced a
+    /// version of that transaction, or has matched nothing in a row that it had changed.
     fn stale_decision(&self, reader: u32) -> Option<Finding> {
         self.missed(reader).into_iter().find_map(|missed| {
             let mut theirs = self.writes.iter().filter(|write| write.by == missed.by);
             theirs.find_map(|their| {
-                let own = self
-                    .writes
-                    .iter()
-                    .find(|it| it.by == reader && it.id == their.id && it.number > their.number);
-                let is_in_vain = |it: &Beat| it.matched() == Some(0) && it.id() == Some(their.id);
-                let shown = own.or(self.run.beats_of(reader).any(is_in_vain).then_some(their))?;
+                let own = self.writes.iter().find(|own| {
+                    own.by == reader && own.id == their.id && own.number > their.number
+                });
+                let matches_nothing =
+                    |beat: &Beat| beat.matched() == Some(0) && beat.id() == Some(their.id);
+                if own.is_none() && !self.run.beats_of(reader).any(matches_nothing) {
+                    return None;
+                }
+
+                let shown = own.unwrap_or(their);
                 let reader = self.name(reader);
                 let writer = self.name(their.by);
                 let row = self.names.row(their.id);
@@ -338,11 +381,16 @@ impl Search<'_> {
         })
     }
 
+    /// A transaction that writes nothing has seen a state that no serial order of the others has.
     fn read_only(&self, reader: u32) -> Option<Finding> {
-        let missed = *self
-            .missed(reader)
-            .first()
-            .filter(|_| self.writes.iter().all(|write| write.by != reader))?;
+        if self.writes.iter().any(|write| write.by == reader) {
+            return None;
+        }
+        let missed = *self.missed(reader).first()?;
+        let others: Vec<u32> =
+            self.committed.iter().copied().filter(|other| *other != reader).collect();
+        // Without the reader, there must be a serial order.
+        self.run.order_of(&others)?;
         self.run.order_of(
             &self.committed.iter().copied().filter(|other| *other != reader).collect::<Vec<_>>(),
         )?;
@@ -353,12 +401,13 @@ impl Search<'_> {
         finding(Anomaly::ReadOnly, Some(missed.number), why)
     }
 
+    /// The transaction has used `SKIP LOCKED`.
     fn skipped_row(&self, reader: u32) -> Option<Finding> {
         let skips = |beat: &&Beat| {
-            matches!(beat.query().map(|it| &it.verb), Some(Verb::Lock(_, IfLocked::Skip)))
+            matches!(beat.query().map(|query| &query.verb), Some(Verb::Lock(_, IfLocked::Skip)))
         };
-        let version =
-            self.reads(reader).into_iter().find(skips)?.read()?.first().map(|(_, number)| *number);
+        let skipping_read = self.reads(reader).into_iter().find(skips)?;
+        let version = skipping_read.read()?.first().map(|(_, number)| *number);
         let why = format!(
             "{} passed over a locked row, which it would have got alone.",
             self.name(reader)

@@ -1,5 +1,9 @@
-//! A schedule: what the applications of several sessions send, and in which order. It knows no time
-//! and no picture.
+//! A *schedule* is the SQL of up to three sessions, in the order in which it is sent. Each
+//! statement of a session is a *step*.
+//!
+//! `transcript` cuts a text into statements and finds their sessions, `grammar` parses each, and
+//! `reader` builds the schedule. `run` sends it to an engine. `serial` and `anomaly` judge the
+//! outcome, and `script` writes it back as SQL.
 
 mod anomaly;
 mod grammar;
@@ -54,11 +58,11 @@ pub struct Schedule {
     pub mysql_line: Option<usize>,
     /// A line that sets the level before `BEGIN`, which PostgreSQL ignores.
     pub early_level_line: Option<usize>,
-    /// The lines that the steps' sources replace when the order changes.
+    /// The lines that belong to steps. Reordering replaces them by the steps' `source`.
     session_lines: Vec<usize>,
     /// The statements that make the table, each with its line, in case that line is replaced.
     setup_source: Vec<(usize, String)>,
-    /// Its state after the first rows.
+    /// The counters for serial numbers and ids, after the first rows have been inserted.
     numbering: Numbering,
 }
 
@@ -90,10 +94,11 @@ pub struct Step {
     pub session: Session,
     /// Its last line in the text, counted from 0.
     pub line: u32,
-    /// The step as lines that can stand anywhere, with the statements that set its level.
+    /// The step as self-contained lines of SQL, with the statements that set its level.
     pub source: Vec<String>,
     /// The level that its session has set, if the step begins a transaction.
     pub level: Option<Level>,
+    /// The `IF` on earlier answers under which `command` is sent.
     pub condition: Option<Expression>,
     pub command: Command,
     /// What is sent if the condition is false.

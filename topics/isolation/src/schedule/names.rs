@@ -1,4 +1,5 @@
-//! What the text says about its table, rows and sessions.
+//! What a schedule's text says about its table, rows and sessions, and the names that the picture
+//! uses for them.
 
 use super::SESSIONS;
 use super::tokens::shortened;
@@ -17,6 +18,7 @@ pub struct Names {
     pub(super) indexes: Vec<Index>,
     /// The columns with `ON UPDATE CURRENT_TIMESTAMP`, which no statement may name.
     pub(super) clocks: Vec<usize>,
+    /// The names of the rows that have one, such as “mugs”.
     pub(super) rows: Vec<(Id, String)>,
     /// The columns that stand for a row's content in the picture.
     pub shown: Vec<usize>,
@@ -31,13 +33,9 @@ pub struct Index {
 }
 
 impl Index {
+    /// The error message for a statement that depends on this index.
     pub fn refusal(&self, names: &Names) -> String {
-        let columns = self
-            .columns
-            .iter()
-            .map(|column| names.schema.name(*column))
-            .collect::<Vec<_>>()
-            .join(", ");
+        let columns = names.column_list(&self.columns);
         format!(
             "this depends on the index on {columns}, which is not modelled; use the primary key \
              instead"
@@ -52,18 +50,28 @@ impl Names {
 
     /// The names of the shown columns.
     pub fn value(&self) -> String {
-        self.shown.iter().map(|column| self.schema.name(*column)).collect::<Vec<_>>().join(", ")
+        self.column_list(&self.shown)
+    }
+
+    fn column_list(&self, columns: &[usize]) -> String {
+        let names: Vec<&str> = columns.iter().map(|column| self.schema.name(*column)).collect();
+        names.join(", ")
     }
 
     /// The values of the shown columns.
     pub fn content(&self, row: &[Datum]) -> String {
         let cells = self.shown.iter().filter_map(|column| row.get(*column));
-        cells.map(|cell| shortened(&cell.to_string())).collect::<Vec<_>>().join(", ")
+        let values: Vec<String> = cells.map(|cell| shortened(&cell.to_string())).collect();
+        values.join(", ")
     }
 
+    /// A row's key, if the key column holds texts.
     fn text_key(&self, id: Id) -> Option<String> {
-        self.schema.key.filter(|key| self.schema.kind(*key).is_text())?;
-        Some(shortened(&self.schema.texts.get(usize::try_from(id).ok()?)?.to_string()))
+        if !self.schema.kind(self.schema.key?).is_text() {
+            return None;
+        }
+        let key = self.schema.texts.get(usize::try_from(id).ok()?)?;
+        Some(shortened(&key.to_string()))
     }
 
     pub fn has_name(&self, id: Id) -> bool {

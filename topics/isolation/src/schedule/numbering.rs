@@ -3,7 +3,7 @@
 use crate::model::sql::{Datum, Expression, Record, Schema};
 use crate::model::{Failure, Id};
 
-/// A rollback gives no number back.
+/// The counters of a table. As in the real products, a rollback does not reset them.
 #[derive(Clone, Copy, Debug, Default, Hash)]
 pub struct Numbering {
     /// The last number that was handed out.
@@ -16,6 +16,8 @@ pub struct Numbering {
 }
 
 impl Numbering {
+    /// Builds a new row from an insert's values. With `skips_given`, as in MariaDB, a generated
+    /// serial number is higher than every number that a statement has given explicitly.
     pub fn record(
         &mut self,
         schema: &Schema,

@@ -1,5 +1,13 @@
-//! Reads the text of a schedule: the table and its first rows, and then the statements of the
-//! sessions.
+//! Builds a `Schedule` from text: first the table and its rows, and then the sessions' statements.
+//!
+//! ```text
+//! INSERT INTO stock VALUES (1, 10); -- mugs
+//! A: BEGIN;
+//! B: UPDATE stock SET n = n - 2 WHERE id = 1;
+//! ```
+//!
+//! `Transcript` has cut the text into *pieces*, one for each statement, with a *label* that names
+//! its session. A statement that is not understood becomes a *fault*, and is left out.
 
 use super::grammar::{Parser, Setting};
 use super::setup::Setup;
@@ -39,13 +47,12 @@ struct SessionState {
 
 pub fn read(text: &str) -> Schedule {
     let Transcript { pieces, remarks, decoration, mut faults, .. } = Transcript::new(text);
-    let has_session_zero = pieces
-        .iter()
-        .any(|it| it.label.as_ref().or(it.heading.as_ref()) == Some(&Label::Number(0)));
+    let has_session_zero = pieces.iter().any(|piece| piece.session() == Some(&Label::Number(0)));
     let mut reader = Reader { has_session_zero, ..Reader::default() };
     reader.schedule.session_lines = decoration;
+
     for piece in &pieces {
-        // A statement with a fault changes nothing.
+        // Each statement is tried on a copy, so that one with a fault changes nothing.
         let mut trial = reader.clone();
         match trial.piece(piece) {
             Ok(()) => reader = trial,
@@ -62,7 +69,9 @@ pub fn read(text: &str) -> Schedule {
             }
         }
     }
-    remarks.iter().for_each(|remark| reader.remark(remark));
+    for remark in remarks {
+        reader.remark(remark);
+    }
     let mut schedule = reader.schedule;
     reader.setup.finish(&mut schedule);
     for (line, fault) in faults.into_iter().map(|fault| located(text, fault)) {
@@ -71,13 +80,14 @@ pub fn read(text: &str) -> Schedule {
     schedule
 }
 
-/// The line in which a fault lies, and its place there.
+/// Turns a fault with offsets in the whole text into its line number and offsets in that line.
 fn located(text: &str, fault: ParseError) -> (usize, ParseError) {
     let before = text.get(..fault.from).unwrap_or(text);
     let start = before.rfind('\n').map_or(0, |end| end + 1);
     let line = text.get(start..).and_then(|rest| rest.lines().next()).unwrap_or("");
     let place = |offset: usize| {
-        Some(offset - start).filter(|it| line.is_char_boundary(*it)).unwrap_or(line.len())
+        let in_line = offset - start;
+        if line.is_char_boundary(in_line) { in_line } else { line.len() }
     };
     (
         before.matches('\n').count(),
@@ -93,16 +103,14 @@ pub fn reordered(text: &str, schedule: &Schedule, order: &[Session]) -> Option<S
     let mut lines = Vec::new();
     for (number, line) in text.split('\n').enumerate() {
         if schedule.session_lines.contains(&number) {
-            lines.extend(
-                schedule
-                    .setup_source
-                    .iter()
-                    .filter(|(at, _)| *at == number)
-                    .map(|(_, sql)| sql.as_str()),
-            );
+            // The line is replaced, but a statement on it that makes the table must stay.
+            let setup = schedule.setup_source.iter().filter(|(line, _)| *line == number);
+            lines.extend(setup.map(|(_, sql)| sql.as_str()));
         } else {
             lines.push(line);
         }
+
+        // Each step on this line makes room for the next step of the new order.
         for _ in schedule.steps.iter().filter(|step| step.line as usize == number) {
             let session = order.next()?;
             let step = left.remove(left.iter().position(|step| step.session == *session)?);
@@ -128,55 +136,73 @@ impl Reader {
     fn remark(&mut self, remark: &str) {
         let names = &mut self.schedule.names;
         if let Some((label, rest)) = leading(remark)
-            && let Some(role) =
-                rest.strip_prefix([':', ',']).filter(|_| !remark.starts_with(char::is_numeric))
+            && !remark.starts_with(char::is_numeric)
+            && let Some(role) = rest.strip_prefix([':', ','])
             && let Some(session) =
                 self.sessions.iter().position(|state| state.label.as_ref() == Some(&label))
             && names.roles[session].is_empty()
         {
             names.roles[session] = shortened(role.trim());
         }
-        let named = remark.strip_prefix("row ").and_then(|rest| rest.split_once(": "));
-        names.rows.extend(named.and_then(|(id, name)| Some((id.parse().ok()?, shortened(name)))));
+
+        if let Some(rest) = remark.strip_prefix("row ")
+            && let Some((id, name)) = rest.split_once(": ")
+            && let Ok(id) = id.parse()
+        {
+            names.rows.push((id, shortened(name)));
+        }
     }
 
+    /// Whether a statement makes the table or its first rows, and so is no step of a session.
     fn is_setup(&self, piece: &Piece) -> bool {
-        let verb =
-            Tokens::new(&piece.code).take_any(&["CREATE", "DROP", "TRUNCATE", "ALTER", "INSERT"]);
-        let is_step = (piece.label.as_ref().is_some_and(|label| *label != Label::Setup)
-            && !self.setup.is_by(piece))
-            || (piece.heading.is_some()
-                && self.sessions.iter().any(|state| state.is_autocommit_off));
-        self.schedule.steps.is_empty() && verb.is_some_and(|verb| verb != "INSERT" || !is_step)
+        if !self.schedule.steps.is_empty() {
+            return false;
+        }
+        let verbs = ["CREATE", "DROP", "TRUNCATE", "ALTER", "INSERT"];
+        match Tokens::new(&piece.code).take_any(&verbs) {
+            Some("INSERT") => !self.is_insert_a_step(piece),
+            verb => verb.is_some(),
+        }
     }
 
+    /// An `INSERT` before all steps is a step itself if it names another session than the one that
+    /// created the table, or if it is below a heading while autocommit is off.
+    fn is_insert_a_step(&self, piece: &Piece) -> bool {
+        let names_session = piece.label.as_ref().is_some_and(|label| *label != Label::Setup);
+        let is_autocommit_off = self.sessions.iter().any(|state| state.is_autocommit_off);
+        (names_session && !self.setup.is_by_creator(piece))
+            || (piece.heading.is_some() && is_autocommit_off)
+    }
+
+    /// Whether no session is in a transaction.
     fn is_idle(&self) -> bool {
         self.sessions.iter().all(|state| !state.is_in_transaction)
     }
 
+    /// The session that sends a statement, if its label or heading names one. Remembers the label.
     fn session(&mut self, piece: &Piece) -> Result<Option<Session>, &'static str> {
         let place_of = |label: Option<&Label>| {
             self.sessions.iter().position(|state| state.label.as_ref() == label)
         };
-        let label = piece.label.as_ref().or(piece.heading.as_ref());
+        let label = piece.session();
         let place = match label {
             None | Some(Label::Setup) => return Ok(None),
             Some(Label::Any) => {
-                return Ok(self
-                    .sessions
-                    .iter()
-                    .position(|it| !it.is_in_transaction)
-                    .map(|it| it as Session));
+                let idle = self.sessions.iter().position(|state| !state.is_in_transaction);
+                return Ok(idle.map(|place| place as Session));
             }
             Some(Label::Number(number)) => {
-                usize::from(*number).checked_sub(usize::from(!self.has_session_zero))
+                let first_number = if self.has_session_zero { 0 } else { 1 };
+                usize::from(*number).checked_sub(first_number)
             }
+            // A new name gets the first session that has no label yet.
             Some(Label::Name(_)) => place_of(label).or(place_of(None)),
         };
+
         let is_free = |place: &usize| {
             self.sessions
                 .get(*place)
-                .is_some_and(|it| it.label.is_none() || it.label.as_ref() == label)
+                .is_some_and(|state| state.label.is_none() || state.label.as_ref() == label)
         };
         let place =
             place.filter(is_free).ok_or("there are three sessions; call them A, B and C")?;
@@ -187,6 +213,7 @@ impl Reader {
         Ok(Some(place as Session))
     }
 
+    /// Reads one statement into the schedule.
     fn piece(&mut self, piece: &Piece) -> Result<(), ParseError> {
         let mut parser = Parser::new(&piece.code, self.schedule.names.clone());
         let start = parser.tokens.fault("");
@@ -201,10 +228,9 @@ impl Reader {
         if parser.is_harmless() {
             return Ok(());
         }
-        if ["InnoDB", "AUTO_INCREMENT", "UNIQUE KEY", "SET autocommit"]
-            .iter()
-            .any(|words| parser.tokens.has(words))
-        {
+
+        let mysql_words = ["InnoDB", "AUTO_INCREMENT", "UNIQUE KEY", "SET autocommit"];
+        if mysql_words.iter().any(|words| parser.tokens.has(words)) {
             self.schedule.mysql_line.get_or_insert(piece.first_line);
         }
         if self.is_setup(piece) {
@@ -214,48 +240,63 @@ impl Reader {
             self.setup.is_dropped = true;
             return Ok(());
         } else {
-            // A last look at the table gives the same answer in any session.
-            let is_last_look =
+            // A final SELECT needs no session, because it gives the same answer in any.
+            let is_final_select =
                 is_after_steps && parser.tokens.peek().eq_ignore_ascii_case("SELECT");
-            let session = self.session(piece).map_err(fault)?.or(is_last_look.then_some(0));
-            parser.names.roles = self.schedule.names.roles.clone();
-            self.schedule
-                .session_lines
-                .extend((piece.first_line..=piece.last_line).filter(|_| session.is_some()));
-            match (parser.setting()?, session) {
-                (Some(Setting::GlobalLevel(level)), _) if self.schedule.steps.is_empty() => {
-                    self.schedule
-                        .session_lines
-                        .retain(|line| *line < piece.first_line || *line > piece.last_line);
-                    self.sessions.iter_mut().for_each(|state| state.level = Some(level));
-                }
-                (Some(setting), Some(session)) => {
-                    self.set(setting, session, piece).map_err(fault)?
-                }
-                (None, Some(session)) => {
-                    let step = Step {
-                        source: vec![source(piece, session)],
-                        ..parser.step(session, piece.last_line)?
-                    };
-                    step.queries()
-                        .try_for_each(|query| self.setup.admit(query, &parser.names))
-                        .map_err(|why| fault(&why))?;
-                    self.add_step(step).map_err(|why| fault(&why))?;
-                }
-                (None, None)
-                    if self.schedule.steps.is_empty() && self.setup.is_looked_at(&mut parser) => {}
-                (_, None) => return Err(fault(NO_SESSION)),
+            let mut session = self.session(piece).map_err(fault)?;
+            if session.is_none() && is_final_select {
+                session = Some(0);
             }
+            parser.names.roles = self.schedule.names.roles.clone();
+            self.session_statement(&mut parser, piece, session)?;
         }
+
         if !parser.tokens.peek().is_empty() {
-            return Err(parser
-                .tokens
-                .fault("the statement is not modelled from here on; end it here"));
+            let why = "the statement is not modelled from here on; end it here";
+            return Err(parser.tokens.fault(why));
         }
         self.schedule.names = parser.names;
         Ok(())
     }
 
+    /// Reads a statement that is not part of the setup: a setting or a step.
+    fn session_statement(
+        &mut self,
+        parser: &mut Parser,
+        piece: &Piece,
+        session: Option<Session>,
+    ) -> Result<(), ParseError> {
+        let start = parser.tokens.fault("");
+        let fault = |why: &str| ParseError { why: why.into(), ..start.clone() };
+        let lines = piece.first_line..=piece.last_line;
+        if session.is_some() {
+            self.schedule.session_lines.extend(lines.clone());
+        }
+
+        let is_before_steps = self.schedule.steps.is_empty();
+        match (parser.setting()?, session) {
+            (Some(Setting::GlobalLevel(level)), _) if is_before_steps => {
+                self.schedule.session_lines.retain(|line| !lines.contains(line));
+                for state in &mut self.sessions {
+                    state.level = Some(level);
+                }
+                Ok(())
+            }
+            (Some(setting), Some(session)) => self.set(setting, session, piece).map_err(fault),
+            (None, Some(session)) => {
+                let mut step = parser.step(session, piece.last_line)?;
+                step.source = vec![source(piece, session)];
+                for query in step.queries() {
+                    self.setup.admit(query, &parser.names).map_err(|why| fault(&why))?;
+                }
+                self.add_step(step).map_err(|why| fault(&why))
+            }
+            (None, None) if is_before_steps && self.setup.skip_check_of_setup(parser) => Ok(()),
+            (_, None) => Err(fault(NO_SESSION)),
+        }
+    }
+
+    /// Applies a session's `SET`. In a transaction, it may only set the level right after `BEGIN`.
     fn set(
         &mut self,
         setting: Setting,
@@ -293,6 +334,8 @@ impl Reader {
 
     fn add_step(&mut self, mut step: Step) -> Result<(), String> {
         let state = &self.sessions[usize::from(step.session)];
+
+        // With autocommit off, the first query begins a transaction.
         if state.is_autocommit_off && !state.is_in_transaction && step.queries().next().is_some() {
             let source = vec![format!("{}: BEGIN;", letter(step.session))];
             self.add_step(Step {
@@ -303,15 +346,18 @@ impl Reader {
                 ..step
             })?;
         }
+
         let state = &mut self.sessions[usize::from(step.session)];
         let is_begin = |command: &Command| matches!(command, Command::Begin(_));
         let is_end = |command: &Command| matches!(command, Command::Commit | Command::Rollback);
         if step.condition.is_some()
-            && step.commands().any(|it| is_begin(it) || *it == Command::Timeout)
+            && step.commands().any(|command| is_begin(command) || *command == Command::Timeout)
         {
             return Err("BEGIN and TIMEOUT cannot have a condition; remove the IF".into());
         }
-        if step.condition.is_some() && step.commands().filter(|it| is_end(it)).count() == 1 {
+        if step.condition.is_some()
+            && step.commands().filter(|command| is_end(command)).count() == 1
+        {
             return Err("the transaction must end either way; write IF … THEN COMMIT ELSE \
                         ROLLBACK"
                 .into());
@@ -321,7 +367,10 @@ impl Reader {
                         ROLLBACK first"
                 .into());
         }
-        if !state.is_in_transaction && !is_end(&step.command) && step.command != Command::Timeout {
+
+        let begins_transaction =
+            !state.is_in_transaction && !is_end(&step.command) && step.command != Command::Timeout;
+        if begins_transaction {
             self.transactions += 1;
             step.level = state.next_level.take().or(state.level);
         }
@@ -330,6 +379,7 @@ impl Reader {
         if let Command::Begin(level) = &mut step.command {
             *level = level.or(step.level);
         }
+
         if self.schedule.steps.len() == MOST_STEPS || self.transactions > MOST_TRANSACTIONS {
             let limits = format!("{MOST_STEPS} steps and {MOST_TRANSACTIONS} transactions");
             return Err(format!("a schedule has at most {limits}; leave some out"));

@@ -1,10 +1,12 @@
-//! The statements that are understood, but that one product or level rules out.
+//! Refuses the statements that parse, but that the chosen product cannot run, or whose locks the
+//! model cannot reproduce at the chosen isolation level.
 
 use super::{Command, Names, Product, Schedule, Step};
 use crate::model::Level;
 use crate::model::sql::{Query, Verb};
 use explainer::ParseError;
 
+/// Why a query cannot run, if it cannot.
 fn refusal(
     query: &Query,
     names: &Names,
@@ -12,7 +14,7 @@ fn refusal(
     is_serializable: bool,
 ) -> Option<String> {
     let locks = query.verb != Verb::Read;
-    let why = match product {
+    let unsupported = match product {
         Product::Postgres if locks && query.aggregates() => {
             "PostgreSQL cannot lock rows for an aggregate; select the rows, or choose MariaDB"
         }
@@ -22,22 +24,24 @@ fn refusal(
         Product::MariaDb if (locks || is_serializable) && !query.order.is_empty() => {
             "MariaDB’s locks are modelled only in the order of the primary key; change the ORDER BY"
         }
-        // Otherwise, a statement gets the same rows and locks with any index.
-        _ if is_serializable || (locks && product == Product::MariaDb) => {
-            let search =
-                query.filter.as_ref().filter(|_| query.wanted_key(&names.schema).is_none());
-            let is_used = |column: &usize| {
-                query.assigns(*column) || search.is_some_and(|it| it.uses(*column))
-            };
-            return names
-                .indexes
-                .iter()
-                .find(|index| index.columns.iter().any(is_used))
-                .map(|it| it.refusal(names));
+        _ => {
+            // In other cases, a statement gets the same rows and locks with any index.
+            let indexes_matter = is_serializable || (locks && product == Product::MariaDb);
+            return if indexes_matter { index_refusal(query, names) } else { None };
         }
-        _ => return None,
     };
-    Some(why.into())
+    Some(unsupported.into())
+}
+
+/// The error message if a query changes a column of a secondary index, or may search by one.
+fn index_refusal(query: &Query, names: &Names) -> Option<String> {
+    let is_lookup_by_key = query.wanted_key(&names.schema).is_some();
+    let search = if is_lookup_by_key { None } else { query.filter.as_ref() };
+    let is_used = |column: &usize| {
+        query.assigns(*column) || search.is_some_and(|filter| filter.uses(*column))
+    };
+    let index = names.indexes.iter().find(|index| index.columns.iter().any(is_used))?;
+    Some(index.refusal(names))
 }
 
 impl Schedule {

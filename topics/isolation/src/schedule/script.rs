@@ -1,12 +1,14 @@
-//! Writes statements as SQL, and a run as a script for a real server.
+//! Writes expressions and statements as SQL, and a whole run as a script that the user can try on a
+//! real server.
 
 use super::grammar::{FUNCTIONS, LEVELS, NOW};
 use super::{Command, Names, Outcome, Product, Run, Schedule, letter};
 use crate::model::sql::{Column, Datum, Expression, Kind, Operator, Query, Schema, Verb};
-use crate::model::{IfLocked, Mode};
+use crate::model::{IfLocked, Level, Mode};
 
 fn listed(items: impl Iterator<Item = String>) -> String {
-    items.into_iter().collect::<Vec<_>>().join(", ")
+    let items: Vec<String> = items.collect();
+    items.join(", ")
 }
 
 fn literal(datum: &Datum) -> String {
@@ -39,6 +41,8 @@ pub fn sql(expression: &Expression, schema: &Schema) -> String {
         Expression::Variable(variable) => return variable.word().into(),
         Expression::Apply(operator, operands) => (operator, operands),
     };
+
+    // An operand needs brackets if it binds less tightly, or as tightly and on the right.
     let operand = |(nth, operand): (usize, &Expression)| match (infix(operand), infix(expression)) {
         (Some((_, inner)), Some((_, outer))) if inner < outer || (inner == outer && nth > 0) => {
             format!("({})", sql(operand, schema))
@@ -56,6 +60,7 @@ pub fn sql(expression: &Expression, schema: &Schema) -> String {
         (_, [left, right], Some((word, _))) => format!("{left} {word} {right}"),
         (_, [], _) => "count(*)".into(),
         _ => {
+            // `FUNCTIONS` spells an opening as tokens, such as `sum (`, so the spaces have to go.
             let opening = FUNCTIONS
                 .iter()
                 .find(|(_, known)| known == operator)
@@ -65,17 +70,11 @@ pub fn sql(expression: &Expression, schema: &Schema) -> String {
     }
 }
 
-/// With `spells_order`, a query for several rows asks for the order of the key, which the model
-/// assumes.
-fn query_clauses(
-    query: &Query,
-    names: &Names,
-    product: Product,
-    spells_order: bool,
-) -> Vec<String> {
+/// The clauses of a query before its `WHERE`.
+fn leading_clauses(query: &Query, names: &Names) -> Vec<String> {
     let table = names.table();
     let schema = &names.schema;
-    let mut clauses = match &query.verb {
+    match &query.verb {
         Verb::Update(assignments) => {
             let each = assignments.iter().map(|(column, value)| {
                 format!("{} = {}", schema.name(*column), sql(value, schema))
@@ -83,45 +82,69 @@ fn query_clauses(
             vec![format!("UPDATE {table}"), format!("SET {}", listed(each))]
         }
         Verb::Insert(rows) => {
-            let cell = |(column, value): (usize, &Expression)| match schema.serial == Some(column)
-                && *value == Expression::NULL
-            {
-                true => "DEFAULT".into(),
-                false => sql(value, schema),
+            let cell = |(column, value): (usize, &Expression)| {
+                let wants_next_serial = schema.serial == Some(column) && *value == Expression::NULL;
+                if wants_next_serial { "DEFAULT".into() } else { sql(value, schema) }
             };
             let each =
                 rows.iter().map(|row| format!("({})", listed(row.iter().enumerate().map(cell))));
             vec![format!("INSERT INTO {table}"), format!("VALUES {}", listed(each))]
         }
         Verb::Delete => vec![format!("DELETE FROM {table}")],
-        _ if query.output.is_empty() => vec![format!("SELECT * FROM {table}")],
-        _ => vec![
-            format!("SELECT {}", listed(query.output.iter().map(|it| sql(it, schema)))),
-            format!("FROM {table}"),
-        ],
-    };
-    clauses.extend(query.filter.iter().map(|filter| format!("WHERE {}", sql(filter, schema))));
-    let lists_rows = !query.writes() && !query.aggregates() && query.wanted_key(schema).is_none();
-    let key = schema.key.filter(|_| {
-        query.is_in_key_order || (spells_order && lists_rows && query.order.is_empty())
-    });
-    let sorts = query
-        .order
-        .iter()
-        .map(|it| [schema.name(it.column), if it.is_descending { " DESC" } else { "" }].concat());
-    let order = listed(sorts.chain(key.map(|key| schema.name(key).into())));
-    let order = (!order.is_empty()).then(|| format!("ORDER BY {order}"));
-    clauses.push(
-        order
-            .into_iter()
-            .chain(query.limit.map(|most| format!("LIMIT {most}")))
-            .collect::<Vec<_>>()
-            .join(" "),
-    );
-    if query.writes() && !query.output.is_empty() {
-        clauses
-            .push(format!("RETURNING {}", listed(query.output.iter().map(|it| sql(it, schema)))));
+        Verb::Read | Verb::Lock(..) if query.output.is_empty() => {
+            vec![format!("SELECT * FROM {table}")]
+        }
+        Verb::Read | Verb::Lock(..) => {
+            vec![format!("SELECT {}", output_list(query, schema)), format!("FROM {table}")]
+        }
     }
+}
+
+fn output_list(query: &Query, schema: &Schema) -> String {
+    listed(query.output.iter().map(|item| sql(item, schema)))
+}
+
+/// `ORDER BY … LIMIT …`, as far as the query has them.
+fn order_and_limit(query: &Query, schema: &Schema, spells_order: bool) -> String {
+    let mut sorts: Vec<String> = Vec::new();
+    for sort in &query.order {
+        let direction = if sort.is_descending { " DESC" } else { "" };
+        sorts.push(format!("{}{direction}", schema.name(sort.column)));
+    }
+    let lists_rows = !query.writes() && !query.aggregates() && query.wanted_key(schema).is_none();
+    let is_by_key = query.is_in_key_order || (spells_order && lists_rows && query.order.is_empty());
+    if is_by_key && let Some(key) = schema.key {
+        sorts.push(schema.name(key).into());
+    }
+
+    let mut parts = Vec::new();
+    if !sorts.is_empty() {
+        parts.push(format!("ORDER BY {}", sorts.join(", ")));
+    }
+    if let Some(limit) = query.limit {
+        parts.push(format!("LIMIT {limit}"));
+    }
+    parts.join(" ")
+}
+
+/// A query as SQL. With `spells_order`, a query for several rows asks for the order of the key,
+/// which the model assumes anyway.
+fn query_clauses(
+    query: &Query,
+    names: &Names,
+    product: Product,
+    spells_order: bool,
+) -> Vec<String> {
+    let schema = &names.schema;
+    let mut clauses = leading_clauses(query, names);
+    if let Some(filter) = &query.filter {
+        clauses.push(format!("WHERE {}", sql(filter, schema)));
+    }
+    clauses.push(order_and_limit(query, schema, spells_order));
+    if query.writes() && !query.output.is_empty() {
+        clauses.push(format!("RETURNING {}", output_list(query, schema)));
+    }
+
     if let Verb::Lock(mode, if_locked) = query.verb {
         let mode = match (mode, product) {
             (Mode::Update, _) => "FOR UPDATE",
@@ -142,22 +165,22 @@ fn query_clauses(
 /// A command as SQL, in the pieces between which a line may break.
 pub fn clauses(command: &Command, names: &Names, product: Product) -> Vec<String> {
     match command {
-        Command::Begin(level) => {
-            match (LEVELS.iter().find(|(known, _)| Some(*known) == *level), product) {
-                (None, _) => vec!["BEGIN".into()],
-                (Some((_, level)), Product::Postgres) => {
-                    vec!["BEGIN ISOLATION LEVEL".into(), (*level).into()]
-                }
-                (Some((_, level)), Product::MariaDb) => {
-                    vec!["SET TRANSACTION ISOLATION LEVEL".into(), format!("{level}; BEGIN")]
-                }
+        Command::Begin(level) => match (level.and_then(level_name), product) {
+            (None, _) => vec!["BEGIN".into()],
+            (Some(level), Product::Postgres) => vec!["BEGIN ISOLATION LEVEL".into(), level.into()],
+            (Some(level), Product::MariaDb) => {
+                vec!["SET TRANSACTION ISOLATION LEVEL".into(), format!("{level}; BEGIN")]
             }
-        }
+        },
         Command::Query(query) => query_clauses(query, names, product, false),
         Command::Commit => vec!["COMMIT".into()],
         Command::Rollback => vec!["ROLLBACK".into()],
         Command::Timeout => vec!["TIMEOUT".into()],
     }
+}
+
+fn level_name(level: Level) -> Option<&'static str> {
+    LEVELS.iter().find(|(listed, _)| *listed == level).map(|(_, name)| *name)
 }
 
 fn type_name(kind: Kind, product: Product) -> String {
@@ -183,10 +206,12 @@ fn setup(schedule: &Schedule, product: Product) -> Vec<String> {
     let schema = &schedule.names.schema;
     let next = schedule.numbering.serial.saturating_add(1);
     let definition = |(place, column): (usize, &Column)| {
-        let serial = match product {
-            _ if schema.serial != Some(place) => String::new(),
-            Product::Postgres => format!(" GENERATED BY DEFAULT AS IDENTITY (START WITH {next})"),
-            Product::MariaDb => " AUTO_INCREMENT".into(),
+        let serial = match (schema.serial == Some(place), product) {
+            (false, _) => String::new(),
+            (true, Product::Postgres) => {
+                format!(" GENERATED BY DEFAULT AS IDENTITY (START WITH {next})")
+            }
+            (true, Product::MariaDb) => " AUTO_INCREMENT".into(),
         };
         let required = if column.is_required { " NOT NULL" } else { "" };
         let rule = if schema.key == Some(place) { " PRIMARY KEY" } else { required };
@@ -196,10 +221,13 @@ fn setup(schedule: &Schedule, product: Product) -> Vec<String> {
     let definitions = listed(schema.columns.iter().enumerate().map(definition).chain(checks));
     let has_counter = product == Product::MariaDb && schema.serial.is_some();
     let option = if has_counter { format!(" AUTO_INCREMENT = {next}") } else { String::new() };
-    let inserts = schedule.rows.iter().map(|(_, cells)| {
-        format!("INSERT INTO {table} VALUES ({});", listed(cells.iter().map(literal)))
-    });
-    [format!("CREATE TABLE {table} ({definitions}){option};")].into_iter().chain(inserts).collect()
+
+    let mut statements = vec![format!("CREATE TABLE {table} ({definitions}){option};")];
+    for (_, cells) in &schedule.rows {
+        let values = listed(cells.iter().map(literal));
+        statements.push(format!("INSERT INTO {table} VALUES ({values});"));
+    }
+    statements
 }
 
 /// The statements of a run in the order in which they were sent, each with its session and answer
@@ -212,44 +240,44 @@ pub fn script(schedule: &Schedule, run: &Run, product: Product) -> String {
          comment names."
             .into(),
     ];
-    lines.extend(
-        schedule.faults.iter().map(|(line, _)| {
-            format!("-- Line {} was not understood, and is missing here.", line + 1)
-        }),
-    );
+    for (line, _) in &schedule.faults {
+        lines.push(format!("-- Line {} was not understood, and is missing here.", line + 1));
+    }
     lines.extend(setup(schedule, product));
+
+    let is_postgres = product == Product::Postgres;
+    let spells_order = is_postgres && names.schema.is_pair();
     for beat in &run.beats {
         let Some(statement) = &beat.statement else { continue };
         let session = letter(beat.session);
         let answer = crate::words::answer(beat, names);
-        let level = schedule
-            .steps
-            .get(beat.step as usize)
-            .and_then(|step| step.level)
-            .filter(|_| beat.plan.is_some() && !beat.has_waited);
-        if let Some((_, level)) = LEVELS.iter().find(|(known, _)| Some(*known) == level) {
-            let scope =
-                if product == Product::Postgres { "SESSION CHARACTERISTICS AS" } else { "SESSION" };
+        if beat.has_waited {
+            lines.push(format!("-- Now {session} goes on: {answer}"));
+            continue;
+        }
+
+        // A query outside a transaction has no BEGIN that could name its level.
+        let level = schedule.steps.get(beat.step as usize).and_then(|step| step.level);
+        if beat.plan.is_some()
+            && let Some(level) = level.and_then(level_name)
+        {
+            let scope = if is_postgres { "SESSION CHARACTERISTICS AS" } else { "SESSION" };
             lines.push(format!("SET {scope} TRANSACTION ISOLATION LEVEL {level}; -- {session}"));
         }
+
         let sql = match statement {
-            Command::Query(query) => query_clauses(
-                query,
-                names,
-                product,
-                product == Product::Postgres && names.schema.is_pair(),
-            ),
-            _ => clauses(statement, names, product),
+            Command::Query(query) => query_clauses(query, names, product, spells_order).join(" "),
+            _ => clauses(statement, names, product).join(" "),
         };
-        lines.push(match &beat.outcome {
-            _ if beat.has_waited => format!("-- Now {session} goes on: {answer}"),
-            _ if *statement == Command::Timeout => {
-                format!("-- Let {session} wait until its lock timeout.")
-            }
-            Outcome::Answered(_) if answer.is_empty() => format!("{}; -- {session}", sql.join(" ")),
-            _ => format!("{}; -- {session}: {answer}", sql.join(" ")),
+        lines.push(if *statement == Command::Timeout {
+            format!("-- Let {session} wait until its lock timeout.")
+        } else if matches!(beat.outcome, Outcome::Answered(_)) && answer.is_empty() {
+            format!("{sql}; -- {session}")
+        } else {
+            format!("{sql}; -- {session}: {answer}")
         });
     }
+
     // The script itself drops nothing, because the reader may have a table of this name.
     lines.push(format!("-- Afterwards, remove the table with: DROP TABLE {table};"));
     lines.join("\n") + "\n"

@@ -1,11 +1,13 @@
-//! The statements that make the table and its first rows, and what that table rules out later.
+//! Reads the statements before the sessions begin, which make the table and its first rows, such as
+//! `INSERT INTO stock VALUES (1, 10), (2, 6); -- mugs, bowls`. It also refuses later queries that
+//! depend on a part of this table that is not modelled.
 
 use super::grammar::Parser;
 use super::numbering::Numbering;
 use super::tokens::shortened;
 use super::transcript::{Label, Piece};
 use super::{Command, Index, Names, Schedule, Step};
-use crate::model::sql::{Expression, Kind, Query, Record, Verb};
+use crate::model::sql::{Expression, Kind, Query, Record, Schema, Verb};
 use explainer::ParseError;
 
 const MOST_ROWS: usize = 6;
@@ -27,18 +29,22 @@ pub struct Setup {
 }
 
 impl Setup {
-    pub fn is_by(&self, piece: &Piece) -> bool {
+    /// Whether a statement has the same session label as `CREATE TABLE`.
+    pub fn is_by_creator(&self, piece: &Piece) -> bool {
         self.creator == piece.label
     }
 
-    /// Reads a `SELECT` or a `COMMIT` that follows the first rows.
-    pub fn is_looked_at(&self, parser: &mut Parser) -> bool {
+    /// Consumes a statement, and returns whether it is a plain `SELECT` or a `COMMIT` after the
+    /// first rows. People write those to check their setup, and they are ignored.
+    pub fn skip_check_of_setup(&self, parser: &mut Parser) -> bool {
         let is_look = |command: Command| {
-            command == Command::Commit || command.query().is_some_and(|it| it.verb == Verb::Read)
+            command == Command::Commit
+                || command.query().is_some_and(|query| query.verb == Verb::Read)
         };
         !self.rows.is_empty() && parser.command().is_ok_and(is_look)
     }
 
+    /// Reads one statement of the setup.
     pub fn statement(&mut self, parser: &mut Parser, piece: &Piece) -> Result<(), ParseError> {
         let start = parser.tokens.fault("");
         let fault = |why: String| ParseError { why, ..start.clone() };
@@ -89,8 +95,8 @@ impl Setup {
         let comment = piece.comments.join(",");
         // A comment names the rows, separated by commas.
         let has_names = !comment.is_empty() && comment.split(',').count() == query.inserted().len();
-        let mut row_names =
-            comment.split(',').filter(|_| has_names).map(|name| shortened(name.trim()));
+        let mut row_names = comment.split(',').map(|name| shortened(name.trim()));
+
         for values in query.inserted() {
             if values.iter().any(Expression::has_variable) {
                 return Err("only a session has variables; write a number".into());
@@ -100,7 +106,7 @@ impl Setup {
                 .map_err(|_| "a value does not fit its column’s type or constraints; change it")?;
             let key_of = |(_, cells): &Record| cells.get(schema.key?).cloned();
             if let Some(key) = key_of(&record)
-                .filter(|_| self.rows.iter().any(|(row, _)| key_of(row) == key_of(&record)))
+                && self.rows.iter().any(|(row, _)| key_of(row).as_ref() == Some(&key))
             {
                 return Err(format!("the table already has a row {key}; choose another id"));
             }
@@ -109,39 +115,30 @@ impl Setup {
                     "the table begins with at most {MOST_ROWS} rows; leave some out"
                 ));
             }
-            self.rows.push((record, row_names.next()));
+            let name = if has_names { row_names.next() } else { None };
+            self.rows.push((record, name));
         }
         Ok(())
     }
 
     /// Refuses a query whose answer or locks depend on a part of the table that is not modelled.
     pub fn admit(&mut self, query: &Query, names: &Names) -> Result<(), String> {
-        if let Some(clock) = names.clocks.iter().find(|column| query.names(**column)) {
+        if let Some(clock) = names.clocks.iter().find(|column| query.mentions(**column)) {
             return Err(format!(
                 "the model has no clock for {}; use a version number",
                 names.schema.name(*clock)
             ));
         }
-        let is_changed =
-            |index: &&Index| index.is_unique && index.columns.iter().any(|it| query.assigns(*it));
+        let is_changed = |index: &&Index| {
+            index.is_unique && index.columns.iter().any(|column| query.assigns(*column))
+        };
         if let Some(index) = names.indexes.iter().find(is_changed) {
             return Err(index.refusal(names));
         }
+
         for row in query.inserted() {
-            let may_equal = |other: &[Expression], column: usize| {
-                let pair = row.get(column).zip(other.get(column));
-                pair.is_some_and(|(new, old)| {
-                    (new == old && *new != Expression::NULL)
-                        || new.has_variable()
-                        || old.has_variable()
-                })
-            };
             let may_clash = |index: &&Index| {
-                index.is_unique
-                    && self
-                        .inserted
-                        .iter()
-                        .any(|other| index.columns.iter().all(|it| may_equal(other, *it)))
+                index.is_unique && self.inserted.iter().any(|other| may_collide(index, row, other))
             };
             if let Some(index) = names.indexes.iter().find(may_clash) {
                 return Err(index.refusal(names));
@@ -156,50 +153,73 @@ impl Setup {
         Ok(())
     }
 
+    /// Puts the first rows into the schedule, names them, and chooses the columns to show.
     pub fn finish(self, schedule: &mut Schedule) {
         let names = &mut schedule.names;
         let schema = &names.schema;
         let queries: Vec<_> = schedule.steps.iter().flat_map(Step::queries).collect();
-        let others: Vec<_> =
+        let mut columns: Vec<_> =
             (0..schema.columns.len()).filter(|column| schema.key != Some(*column)).collect();
-        let is_assigned = |column: &usize| queries.iter().any(|query| query.assigns(*column));
-        // A text that never changes and tells the rows apart names them, unless the key is a text.
-        let is_title = |column: &usize| {
-            let cells: Vec<_> =
-                self.rows.iter().map(|((_, cells), _)| cells.get(*column)).collect();
-            let are_distinct =
-                cells.iter().enumerate().all(|(nth, cell)| !cells[..nth].contains(cell));
-            matches!(schema.kind(*column), Kind::Text { .. })
-                && !is_assigned(column)
-                && are_distinct
-        };
-        let has_inserts = self.inserted.len() > self.rows.len();
-        let needs_title = others.len() > 1
-            && !has_inserts
-            && !schema.key.is_some_and(|key| schema.kind(key).is_text());
-        let title = others.iter().copied().find(is_title).filter(|_| needs_title);
-        let those = |test: &dyn Fn(&usize) -> bool| {
-            others
-                .iter()
-                .copied()
-                .filter(|it| Some(*it) != title && test(it))
-                .take(MOST_SHOWN_COLUMNS)
-                .collect::<Vec<_>>()
-        };
-        let choices = [
-            those(&is_assigned),
-            those(&|column| queries.iter().any(|it| it.names(*column))),
-            those(&|_| true),
-        ];
-        names.shown = choices.into_iter().find(|columns| !columns.is_empty()).unwrap_or(vec![0]);
+        let title = self.title_column(schema, &columns, &queries);
+        columns.retain(|column| Some(*column) != title);
+        names.shown = shown_columns(&columns, &queries);
+
         for ((id, cells), name) in self.rows {
             let id = schema.key.and_then(|key| schema.id(cells.get(key)?)).unwrap_or(id);
-            names.rows.extend(
-                name.or_else(|| Some(shortened(&cells.get(title?)?.to_string())))
-                    .map(|name| (id, name)),
-            );
-            schedule.rows.insert(schedule.rows.partition_point(|row| row.0 < id), (id, cells));
+            let title_cell = title.and_then(|title| cells.get(title));
+            if let Some(name) = name.or_else(|| Some(shortened(&title_cell?.to_string()))) {
+                names.rows.push((id, name));
+            }
+            let position = schedule.rows.partition_point(|(other, _)| *other < id);
+            schedule.rows.insert(position, (id, cells));
         }
         schedule.numbering = self.numbering;
     }
+
+    /// The column whose values name the rows: a text that never changes and tells them apart.
+    /// `columns` are all but the key.
+    fn title_column(
+        &self,
+        schema: &Schema,
+        columns: &[usize],
+        queries: &[&Query],
+    ) -> Option<usize> {
+        let has_inserts = self.inserted.len() > self.rows.len();
+        let has_text_key = schema.key.is_some_and(|key| schema.kind(key).is_text());
+        if columns.len() <= 1 || has_inserts || has_text_key {
+            return None;
+        }
+        columns.iter().copied().find(|&column| {
+            let cells: Vec<_> = self.rows.iter().map(|((_, cells), _)| cells.get(column)).collect();
+            let are_distinct =
+                cells.iter().enumerate().all(|(nth, cell)| !cells[..nth].contains(cell));
+            let is_assigned = queries.iter().any(|query| query.assigns(column));
+            matches!(schema.kind(column), Kind::Text { .. }) && !is_assigned && are_distinct
+        })
+    }
+}
+
+/// The columns that the picture shows: those that are assigned, or else those that queries name, or
+/// else the first few.
+fn shown_columns(candidates: &[usize], queries: &[&Query]) -> Vec<usize> {
+    let is_assigned = |column| queries.iter().any(|query| query.assigns(column));
+    let is_named = |column| queries.iter().any(|query| query.mentions(column));
+    let preferences: [&dyn Fn(usize) -> bool; 3] = [&is_assigned, &is_named, &|_| true];
+    for is_wanted in preferences {
+        let wanted = candidates.iter().copied().filter(|column| is_wanted(*column));
+        let shown: Vec<usize> = wanted.take(MOST_SHOWN_COLUMNS).collect();
+        if !shown.is_empty() {
+            return shown;
+        }
+    }
+    vec![0]
+}
+
+/// Whether two inserted rows may be equal in all columns of an index. A variable may equal
+/// anything.
+fn may_collide(index: &Index, row: &[Expression], other: &[Expression]) -> bool {
+    index.columns.iter().all(|&column| {
+        let (Some(new), Some(old)) = (row.get(column), other.get(column)) else { return false };
+        (new == old && *new != Expression::NULL) || new.has_variable() || old.has_variable()
+    })
 }

@@ -1,4 +1,7 @@
-//! The words and signs of one SQL statement.
+//! Splits one SQL statement into tokens, and lets the parser step through them.
+//!
+//! Methods that take `words` expect tokens separated by single spaces, such as `"count (
+//! DISTINCT"`, and ignore case. A *fault* is a `ParseError` that points at a token.
 
 use explainer::ParseError;
 
@@ -6,6 +9,7 @@ pub struct Tokens<'a> {
     /// Each token with its byte offset in the statement.
     all: Vec<(usize, &'a str)>,
     next: usize,
+    /// The byte offset of the statement's end.
     end: usize,
 }
 
@@ -16,10 +20,27 @@ pub fn is_word_letter(letter: char) -> bool {
 /// The length of the text in single quotes with which `code` begins. `None` if it is never closed.
 pub fn quoted_length(code: &str) -> Option<usize> {
     let mut rest = code;
-    while let Some(inside) = rest.strip_prefix('\'') {
-        rest = inside.split_once('\'')?.1;
+
+    // A doubled quote inside the text looks like a second text that follows at once.
+    while let Some(quoted) = rest.strip_prefix('\'') {
+        rest = quoted.split_once('\'')?.1;
     }
     Some(code.len() - rest.len())
+}
+
+/// The length in bytes of the token with which `code` begins. `first` is its first character.
+fn token_length(code: &str, first: char) -> usize {
+    if first.is_ascii_digit() {
+        code.find(|letter| !is_word_letter(letter) && letter != '.').unwrap_or(code.len())
+    } else if is_word_letter(first) {
+        code.find(|letter| !is_word_letter(letter)).unwrap_or(code.len())
+    } else if first == '\'' {
+        quoted_length(code).unwrap_or(code.len())
+    } else if ["<=", ">=", "<>", "!="].iter().any(|sign| code.starts_with(sign)) {
+        2
+    } else {
+        first.len_utf8()
+    }
 }
 
 impl<'a> Tokens<'a> {
@@ -30,16 +51,7 @@ impl<'a> Tokens<'a> {
         let mut all = Vec::new();
         let mut rest = code.trim_start_matches(is_space);
         while let Some(first) = rest.chars().next() {
-            let length = match is_word_letter(first) {
-                true if first.is_ascii_digit() => {
-                    rest.find(|it| !is_word_letter(it) && it != '.').unwrap_or(rest.len())
-                }
-                false if first == '\'' => quoted_length(rest).unwrap_or(rest.len()),
-                true => rest.find(|letter| !is_word_letter(letter)).unwrap_or(rest.len()),
-                false if ["<=", ">=", "<>", "!="].iter().any(|sign| rest.starts_with(sign)) => 2,
-                false => first.len_utf8(),
-            };
-            let (token, after) = rest.split_at(length);
+            let (token, after) = rest.split_at(token_length(rest, first));
             all.push((code.len() - rest.len(), if token == "!=" { "<>" } else { token }));
             rest = after.trim_start_matches(is_space);
         }
@@ -64,7 +76,10 @@ impl<'a> Tokens<'a> {
         let mut text = String::new();
         let mut end = 0;
         for (start, token) in &self.all {
-            text.extend([if *start > end { " " } else { "" }, token]);
+            if *start > end {
+                text.push(' ');
+            }
+            text += token;
             end = start + token.len();
         }
         text

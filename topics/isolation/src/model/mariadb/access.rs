@@ -1,11 +1,15 @@
-//! How a statement walks through the records: what it reads, locks and writes, and where it has to
-//! wait.
+//! How InnoDB runs one statement: it scans ranges of the primary key's records, locks each record
+//! that it visits, and reads or writes those that match. At a lock that it cannot get, the scan
+//! stops, and is resumed later.
+//!
+//! From repeatable read on, a scan also locks the *gaps* between records, which keeps inserts out.
+//! A transaction that has written a record holds an *implicit* lock on it, which is in no queue.
 
 use super::locks::{Kind, Request};
 use super::table::{Place, is_open_by};
 use super::{MariaDb, locks_gaps};
 use crate::model::sql::{Plan, Range, Record, Verb, row_of};
-use crate::model::{Answer, Failure, Fate, Id, IfLocked, Level, Mode, Row, Session};
+use crate::model::{Answer, Failure, Id, IfLocked, Level, Mode, Row, Session, Status};
 use std::sync::Arc;
 
 /// A statement that takes locks, and how far it has come.
@@ -18,6 +22,7 @@ pub struct Work {
     /// The scan goes on at the first record from this id on. It never returns to a record that it
     /// has passed.
     cursor: Id,
+    /// The matching rows so far, each with the number of its version.
     found: Vec<(Row, u32)>,
     changed: u32,
 }
@@ -35,6 +40,7 @@ enum Next {
     End,
 }
 
+/// Whether a request has just got its lock, or the session already held it.
 #[derive(PartialEq)]
 enum Granted {
     Now,
@@ -48,13 +54,18 @@ fn ranges(plan: &Plan, rows: usize) -> Vec<Range> {
     const FEWEST_ROWS_FOR_THREE_LOOKUPS: usize = 5;
     let query = &plan.query;
     let schema = &plan.schema;
-    let needs_only_key = !query.output.is_empty()
-        && (0..schema.columns.len()).all(|it| schema.key == Some(it) || !query.names(it));
-    let most_ranges = match query.is_in_key_order {
-        true => usize::MAX,
-        false if needs_only_key => 1,
-        false if rows < FEWEST_ROWS_FOR_THREE_LOOKUPS => 2,
-        false => 3,
+    let is_key_or_unused = |column| schema.key == Some(column) || !query.mentions(column);
+    let needs_only_key =
+        !query.output.is_empty() && (0..schema.columns.len()).all(is_key_or_unused);
+
+    let most_ranges = if query.is_in_key_order {
+        usize::MAX
+    } else if needs_only_key {
+        1
+    } else if rows < FEWEST_ROWS_FOR_THREE_LOOKUPS {
+        2
+    } else {
+        3
     };
     plan.ranges().filter(|ranges| ranges.len() <= most_ranges).unwrap_or(vec![Range::ALL])
 }
@@ -104,9 +115,10 @@ impl Work {
     }
 
     fn answer(&self) -> Answer {
-        match self.plan.query.writes() {
-            true => Answer::Changed { changed: self.changed, matched: self.found.len() as u32 },
-            false => Answer::Rows(self.found.clone()),
+        if self.plan.query.writes() {
+            Answer::Changed { changed: self.changed, matched: self.found.len() as u32 }
+        } else {
+            Answer::Rows(self.found.clone())
         }
     }
 }
@@ -126,8 +138,10 @@ impl MariaDb {
                 kept.or_else(|| Some(self.table.read_view()))
             }
         };
+
+        // A transaction sees its own writes. Without a view, it sees everybody's.
         let sees = |number, version| {
-            is_open_by(&version, session) || view.as_ref().is_none_or(|v| v.contains(&number))
+            is_open_by(&version, session) || view.as_ref().is_none_or(|view| view.contains(&number))
         };
         let visible = self.table.ids().filter_map(|id| {
             let (number, version) = self.table.newest_where(id, &sees)?;
@@ -172,6 +186,8 @@ impl MariaDb {
             }
             place = self.table.after(id);
         }
+
+        // The scan has ended without locking a record beyond its range, so it locks the last gap.
         if locks_gaps(self.level(session)) {
             self.lock(Request { session, place, mode: scan.mode(), kind: Kind::Gap })?;
         }
@@ -184,27 +200,30 @@ impl MariaDb {
         let Some((number, version)) = self.table.newest(id) else { return Ok(Next::Record) };
         let range = scan.range();
         let with_gaps = locks_gaps(self.level(session));
-        let unless_unique = if scan.is_unique() { Next::End } else { Next::Record };
-        if !with_gaps && version.value.is_none() && version.fate == Fate::Committed {
-            return Ok(unless_unique);
+        let next = if scan.is_unique() { Next::End } else { Next::Record };
+        let is_deleted_for_good = version.value.is_none() && version.status == Status::Committed;
+        if !with_gaps && is_deleted_for_good {
+            return Ok(next);
         }
         let kind = if with_gaps && !range.starts_at(id) { Kind::NextKey } else { Kind::Record };
         let request = Request { session, place: Place::Record(id), mode: scan.mode(), kind };
         let granted = match self.lock(request) {
             Ok(granted) => granted,
-            Err(blocked) => return self.way_around(session, scan, id)?.ok_or(blocked),
+            Err(blocked) => return self.avoid_waiting(session, scan, id)?.ok_or(blocked),
         };
-        let Some(cells) = self.table.cells(number) else { return Ok(unless_unique) };
+
+        let Some(cells) = self.table.cells(number) else { return Ok(next) };
         if range.contains(id) && scan.plan.matches(&cells) {
-            self.act(session, scan, &(id, cells), number)?;
+            self.process_match(session, scan, &(id, cells), number)?;
         } else if !with_gaps && granted == Granted::Now && !scan.is_read_by_optimizer() {
+            // Below repeatable read, a row that does not match is unlocked at once.
             self.locks.unlock(request);
         }
-        Ok(if range.ends_before(id) || scan.has_enough() { Next::End } else { unless_unique })
+        Ok(if range.ends_before(id) || scan.has_enough() { Next::End } else { next })
     }
 
     /// How a scan goes on without a record that is locked. `None` if it has to wait for it.
-    fn way_around(&self, session: Session, scan: &Work, id: Id) -> Result<Option<Next>, Stop> {
+    fn avoid_waiting(&self, session: Session, scan: &Work, id: Id) -> Result<Option<Next>, Stop> {
         Ok(match scan.plan.query.verb {
             Verb::Lock(_, IfLocked::Fail) => return Err(Stop::Failed(Failure::NoWait)),
             Verb::Lock(_, IfLocked::Skip) => Some(Next::Record),
@@ -220,23 +239,25 @@ impl MariaDb {
         })
     }
 
-    fn act(
+    /// Adds a matching row to the result, and writes its new version if the statement changes it.
+    fn process_match(
         &mut self,
         session: Session,
         scan: &mut Work,
         row: &Record,
         number: u32,
     ) -> Result<(), Stop> {
-        let new = scan.plan.applied(&row.1).map_err(Stop::Failed)?;
+        let (id, old) = row;
+        let new = scan.plan.row_after(old).map_err(Stop::Failed)?;
         scan.found.push((row_of(row), number));
-        if new.as_ref() != Some(&row.1) {
-            self.table.write(session, row.0, new);
+        if new.as_ref() != Some(old) {
+            self.table.write(session, *id, new);
             scan.changed += 1;
         }
         Ok(())
     }
 
-    /// Starts over after each wait. The new version is locked implicitly.
+    /// Inserts a row, whose new version is locked implicitly. After a wait, it starts over.
     fn insert(&mut self, session: Session, (id, cells): Record) -> Result<(), Stop> {
         self.locks.intend(session, Mode::Update);
         let place = Place::Record(id);
@@ -249,11 +270,11 @@ impl MariaDb {
             // The delete-marked record is used again, so no gap is entered.
             let exclusive = Request { mode: Mode::Update, ..share };
             if !self.holds(exclusive) {
-                self.check_way(exclusive)?;
+                self.check_for_conflict(exclusive)?;
             }
         } else {
             let next = self.table.after(id);
-            self.check_way(Request {
+            self.check_for_conflict(Request {
                 session,
                 place: next,
                 mode: Mode::Update,
@@ -265,6 +286,7 @@ impl MariaDb {
         Ok(())
     }
 
+    /// Takes a lock, or returns `Stop::Blocked` if another session is in the way.
     fn lock(&mut self, request: Request) -> Result<Granted, Stop> {
         // Another transaction's implicit lock enters the queue, so that one can wait behind it.
         if let Some(holder) =
@@ -280,15 +302,16 @@ impl MariaDb {
                 self.locks.grant(explicit);
             }
         }
-        // Who holds the record needs only the gap, and so does not queue behind those who wait for
-        // the record.
+
+        // A session that holds the record needs only the gap, and so does not queue behind those
+        // who wait for the record.
         let has_record = request.kind == Kind::NextKey
             && self.locks.holds(Request { kind: Kind::Record, ..request });
         let request = if has_record { Request { kind: Kind::Gap, ..request } } else { request };
         if self.holds(request) {
             return Ok(Granted::Before);
         }
-        self.check_way(request)?;
+        self.check_for_conflict(request)?;
         self.locks.grant(request);
         Ok(Granted::Now)
     }
@@ -306,7 +329,11 @@ impl MariaDb {
         }
     }
 
-    fn check_way(&self, request: Request) -> Result<(), Stop> {
-        self.locks.obstacle(request).map_or(Ok(()), |behind| Err(Stop::Blocked { request, behind }))
+    /// Returns `Stop::Blocked` if the request would have to wait. It takes no lock.
+    fn check_for_conflict(&self, request: Request) -> Result<(), Stop> {
+        match self.locks.obstacle(request) {
+            Some(behind) => Err(Stop::Blocked { request, behind }),
+            None => Ok(()),
+        }
     }
 }

@@ -1,9 +1,9 @@
-//! Finds a ring of waiting sessions, and chooses the one that is rolled back.
+//! Finds a cycle of sessions that wait for each other, and chooses the one that is rolled back.
 
 use super::MariaDb;
 use crate::model::Session;
 
-/// How much of a transaction's work would be lost. The lightest in a ring is the victim.
+/// How much of a transaction's work would be lost. The lightest in a cycle is the victim.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Weight {
     pub session: Session,
@@ -18,9 +18,9 @@ impl Weight {
 }
 
 impl MariaDb {
-    /// The ring to which the waits lead from `start`, in the order in which InnoDB weighs it. It
-    /// follows only the first lock in each waiter's way, and finds the ring by Brent's method.
-    pub(super) fn ring_from(&self, start: Session) -> Option<Vec<Weight>> {
+    /// The cycle to which the waits lead from `start`, in the order in which InnoDB weighs it. It
+    /// follows only the first lock in each waiter's way, and finds the cycle by Brent’s algorithm.
+    pub(super) fn cycle_from(&self, start: Session) -> Option<Vec<Weight>> {
         let mut tortoise = start;
         let mut stride = 1;
         loop {
@@ -35,14 +35,16 @@ impl MariaDb {
                     return Some(path);
                 }
             }
-            (tortoise, stride) = (hare, stride * 2);
+            tortoise = hare;
+            stride *= 2;
         }
     }
 }
 
 /// Among the lightest, the session at which the search began, or else the first.
-pub fn victim(ring: &[Weight], start: Session) -> Option<Session> {
-    ring.iter()
+pub fn victim(cycle: &[Weight], start: Session) -> Option<Session> {
+    cycle
+        .iter()
         .min_by_key(|weight| (weight.total(), weight.session != start))
         .map(|weight| weight.session)
 }

@@ -1,8 +1,9 @@
 //! InnoDB's lock queue for a table that fits into one page.
 //!
-//! One lock struct covers any number of places for one transaction, mode and kind. The structs
-//! matter twice: their order decides who waits behind whom, and their number decides who loses a
-//! deadlock.
+//! A lock is attached to a *place*: a record, or the supremum, which marks the end of the page. One
+//! *lock struct* (InnoDB's term) covers any number of places for one transaction, mode and kind.
+//! The structs matter twice: their order decides who waits behind whom, and their number decides
+//! who loses a deadlock.
 
 use super::table::Place;
 use crate::model::{Mode, Session};
@@ -45,7 +46,8 @@ pub struct Locks {
     intentions: Vec<(Session, Mode)>,
     /// The sessions whose wait has ended, and whose statement has yet to go on.
     pub woken: Vec<Session>,
-    /// Waiting sessions behind which another one has come to wait, so that a ring may have closed.
+    /// The waiting sessions from which to search for a deadlock, because another session has come
+    /// to wait behind them.
     pub suspects: Vec<Session>,
 }
 
@@ -96,19 +98,19 @@ fn first_in_the_way(structs: &[LockStruct], request: Request) -> Option<Session>
 }
 
 impl Locks {
+    /// Takes an intention lock on the table, unless the session has one that is as strong.
     pub fn intend(&mut self, session: Session, mode: Mode) {
-        if !self
-            .intentions
-            .iter()
-            .any(|&(holder, held)| holder == session && is_at_least(held, mode))
-        {
+        let covers =
+            |&(holder, held): &(Session, Mode)| holder == session && is_at_least(held, mode);
+        if !self.intentions.iter().any(covers) {
             self.intentions.push((session, mode));
         }
     }
 
     pub fn structs_of(&self, session: Session) -> u32 {
         let on_table = self.intentions.iter().filter(|(holder, _)| *holder == session).count();
-        (on_table + self.queue.iter().filter(|lock| lock.session == session).count()) as u32
+        let on_records = self.queue.iter().filter(|lock| lock.session == session).count();
+        (on_table + on_records) as u32
     }
 
     pub fn holds(&self, request: Request) -> bool {
@@ -122,17 +124,18 @@ impl Locks {
         })
     }
 
-    /// Whom a new request would wait behind. Those who wait themselves are in its way too.
+    /// The session behind which a new request would wait. Waiting requests block it too.
     pub fn obstacle(&self, request: Request) -> Option<Session> {
         first_in_the_way(&self.queue, request)
     }
 
+    /// The session for which this one waits.
     pub fn behind(&self, session: Session) -> Option<Session> {
         self.queue.iter().filter(|lock| lock.session == session).find_map(|lock| lock.behind)
     }
 
-    /// Adds the place to a like struct of the session, unless that would take it past a waiting
-    /// one.
+    /// Grants a lock. It reuses a struct of the same session, mode and kind, unless somebody waits
+    /// for the place: the new lock must then come after the waiter in the queue.
     pub fn grant(&mut self, request: Request) {
         let Request { session, place, mode, kind } = request;
         let kind = if place == Place::Supremum { Kind::NextKey } else { kind };
@@ -144,7 +147,9 @@ impl Locks {
                 && lock.kind == kind
                 && lock.behind.is_none()
         };
-        match self.queue.iter_mut().find(is_alike).filter(|_| !is_awaited) {
+
+        let reusable = if is_awaited { None } else { self.queue.iter_mut().find(is_alike) };
+        match reusable {
             Some(lock) if lock.places.contains(&place) => {}
             Some(lock) => lock.places.push(place),
             None => self.queue.push(LockStruct {
@@ -168,14 +173,14 @@ impl Locks {
         });
     }
 
-    /// Gives back a lock that has just been granted, so that nobody waits for it yet.
+    /// Releases a lock that has just been granted. Nobody can be waiting for it yet.
     pub fn unlock(&mut self, request: Request) {
-        let is_it = |lock: &&mut LockStruct| {
+        let is_requested = |lock: &&mut LockStruct| {
             lock.session == request.session
                 && lock.mode == request.mode
                 && lock.places.contains(&request.place)
         };
-        if let Some(lock) = self.queue.iter_mut().find(is_it) {
+        if let Some(lock) = self.queue.iter_mut().find(is_requested) {
             lock.places.retain(|&place| place != request.place);
         }
     }
@@ -184,7 +189,9 @@ impl Locks {
         let awaited = self.behind(session);
         self.queue.retain(|lock| lock.session != session || lock.behind.is_none());
         self.review_waits();
-        // InnoDB no longer suspects the one that was awaited, even if others wait for it too.
+
+        // InnoDB no longer searches for a deadlock from the awaited session, even if others wait
+        // for it too.
         self.suspects.retain(|&suspect| Some(suspect) != awaited);
     }
 
@@ -235,6 +242,7 @@ impl Locks {
         }
     }
 
+    /// Gives each lock on `from` that passes the test a gap lock on `heir`.
     fn inherit(&mut self, from: Place, heir: Place, test: &dyn Fn(&LockStruct) -> bool) {
         let inherited = self.queue.iter().filter(|lock| lock.places.contains(&from) && test(lock));
         let as_gap = |lock: &LockStruct| Request {
@@ -243,7 +251,8 @@ impl Locks {
             mode: lock.mode,
             kind: Kind::Gap,
         };
-        for request in inherited.map(as_gap).collect::<Vec<_>>() {
+        let requests: Vec<Request> = inherited.map(as_gap).collect();
+        for request in requests {
             self.grant(request);
         }
     }

@@ -1,12 +1,13 @@
 //! MariaDB 10.11 with InnoDB, and with `innodb_snapshot_isolation` off, as it is by default.
 //!
-//! Plain reads see a read view. Writes and locking reads see the newest version, and lock what they
-//! pass.
+//! Plain reads see a *read view*, InnoDB's snapshot. Writes and locking reads see the newest
+//! version, and lock every record that they scan. This file has the connections and their
+//! transactions; `access` runs a statement, and `locks` has the lock queue.
 
 mod access;
 mod deadlock;
-mod inside;
 mod locks;
+mod state;
 mod table;
 
 use access::{Stop, Work};
@@ -15,7 +16,7 @@ use locks::{LockStruct, Locks};
 use table::{Place, ReadView, Table};
 
 use super::sql::{Cells, Plan, Record, SqlEngine, Verb, record_of, row_of};
-use super::{Answer, Engine, Failure, Inside, Level, Mode, Row, Session, Statement};
+use super::{Answer, Engine, EngineState, Failure, Level, Mode, Row, Session, Statement};
 use std::sync::Arc;
 
 const DEFAULT_LEVEL: Level = Level::RepeatableRead;
@@ -26,8 +27,8 @@ pub struct MariaDb {
     locks: Locks,
     connections: Vec<Connection>,
     /// The sessions in the order of their first use of the table. On new connections, that is the
-    /// order of their transactions in memory, in which InnoDB looks for rings that a released lock
-    /// has uncovered.
+    /// order of their transactions in memory, in which InnoDB searches for the deadlocks that a
+    /// released lock has uncovered.
     arrivals: Vec<Session>,
     latest_deadlock: Vec<Weight>,
 }
@@ -35,10 +36,11 @@ pub struct MariaDb {
 #[derive(Clone, Debug, Hash)]
 struct Connection {
     session: Session,
-    /// It outlasts the transaction for which it was set.
+    /// The session keeps this level after the transaction for which it was set.
     level: Level,
     is_in_transaction: bool,
     view: Option<ReadView>,
+    /// The statement that waits for a lock.
     waiting: Option<Work>,
 }
 
@@ -63,7 +65,7 @@ impl MariaDb {
         }
     }
 
-    /// The transactions in the ring of the latest deadlock, as `SHOW ENGINE INNODB STATUS` lists
+    /// The transactions in the cycle of the latest deadlock, as `SHOW ENGINE INNODB STATUS` lists
     /// them.
     pub fn latest_deadlock(&self) -> &[Weight] {
         &self.latest_deadlock
@@ -117,10 +119,9 @@ impl MariaDb {
 
     fn connect(&mut self, session: Session) {
         if self.connection(session).is_none() {
-            let level = DEFAULT_LEVEL;
             self.connections.push(Connection {
                 session,
-                level,
+                level: DEFAULT_LEVEL,
                 is_in_transaction: false,
                 view: None,
                 waiting: None,
@@ -132,6 +133,8 @@ impl MariaDb {
         if !self.arrivals.contains(&session) {
             self.arrivals.push(session);
         }
+
+        // In a serializable transaction, plain reads take shared locks.
         let reads_lock =
             self.level(session) == Level::Serializable && self.is_in_transaction(session);
         if plan.query.verb == Verb::Read && !reads_lock {
@@ -153,6 +156,7 @@ impl MariaDb {
         }
     }
 
+    /// Answers a statement. Outside a transaction, it commits by itself.
     fn finish(&mut self, session: Session, answer: Answer, answers: &mut Answers) {
         if !self.is_in_transaction(session) {
             self.commit(session);
@@ -167,22 +171,22 @@ impl MariaDb {
     }
 
     fn resolve_deadlock(&mut self, start: Session, answers: &mut Answers) {
-        let Some(ring) = self.ring_from(start) else { return };
-        let Some(victim) = deadlock::victim(&ring, start) else { return };
-        self.latest_deadlock = ring;
+        let Some(cycle) = self.cycle_from(start) else { return };
+        let Some(victim) = deadlock::victim(&cycle, start) else { return };
+        self.latest_deadlock = cycle;
         self.take_waiting_work(victim);
         self.locks.cancel_wait(victim);
         self.roll_back(victim);
         answers.push((victim, Answer::Failed(Failure::Deadlock)));
     }
 
-    /// Lets the sessions whose wait has ended go on. In the server they race; here they go in the
-    /// order of waking.
+    /// Resolves new deadlocks, and resumes the sessions whose wait has ended. In the server they
+    /// race; here they go in the order in which they were woken.
     fn settle(&mut self, answers: &mut Answers) {
         loop {
-            if let Some(&suspect) =
-                self.arrivals.iter().find(|session| self.locks.suspects.contains(session))
-            {
+            let suspect =
+                self.arrivals.iter().find(|session| self.locks.suspects.contains(session));
+            if let Some(&suspect) = suspect {
                 self.locks.suspects.retain(|&other| other != suspect);
                 self.resolve_deadlock(suspect, answers);
             } else if !self.locks.woken.is_empty() {
@@ -214,14 +218,16 @@ impl MariaDb {
         });
     }
 
+    /// Undoes the session's latest changes. If that removes an inserted record, the next record
+    /// inherits its locks as gap locks.
     fn undo(&mut self, session: Session, changes: u32) {
         for _ in 0..changes {
             let Some(gone) = self.table.undo_last(session) else { continue };
             // A share lock may guard a check for duplicates, so it is inherited at every level.
             let is_inherited = |lock: &LockStruct| {
                 let is_owner = |connection: &&Connection| connection.session == lock.session;
-                lock.mode == Mode::Share
-                    || self.connections.iter().find(is_owner).is_some_and(|c| locks_gaps(c.level))
+                let owner = self.connections.iter().find(is_owner);
+                lock.mode == Mode::Share || owner.is_some_and(|owner| locks_gaps(owner.level))
             };
             self.locks.remove_record(Place::Record(gone), self.table.after(gone), &is_inherited);
         }
@@ -256,7 +262,7 @@ impl Engine for MariaDb {
         self.committed_records().iter().map(row_of).collect()
     }
 
-    fn inside(&self) -> Inside {
+    fn state(&self) -> EngineState {
         self.describe()
     }
 }
@@ -266,7 +272,9 @@ impl SqlEngine for MariaDb {
         self.connect(session);
         let mut answers = Vec::new();
         if !self.is_waiting(session) {
-            if let Some(level) = level.filter(|_| !self.is_in_transaction(session)) {
+            if let Some(level) = level
+                && !self.is_in_transaction(session)
+            {
                 self.change_connection(session, |connection| connection.level = level);
             }
             self.start_plan(session, plan, &mut answers);

@@ -4,7 +4,7 @@
 //! InnoDB purges such records in the background, at no fixed time. Here that time never comes.
 
 use crate::model::sql::{self, Cells, value_of};
-use crate::model::{Fate, Id, Session, Version};
+use crate::model::{Id, Session, Status, Version};
 
 /// What a record lock is attached to. A gap belongs to the place after it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -19,6 +19,7 @@ pub type ReadView = Vec<u32>;
 
 #[derive(Clone, Debug, Hash)]
 pub struct Table {
+    /// Every version that was ever written. Its index is its number.
     pub versions: Vec<Version>,
     /// The cells of each version.
     pub contents: Vec<Option<Cells>>,
@@ -48,7 +49,8 @@ impl Table {
 
     /// The number of rows as the optimizer knows it, with uncommitted changes.
     pub fn rows(&self) -> usize {
-        self.ids().filter_map(|id| self.newest(id)?.1.value).count()
+        let newest = self.ids().filter_map(|id| self.newest(id));
+        newest.filter(|(_, version)| version.value.is_some()).count()
     }
 
     pub fn cells(&self, number: u32) -> Option<Cells> {
@@ -56,7 +58,8 @@ impl Table {
     }
 
     pub fn committed_cells(&self, id: Id) -> Option<Cells> {
-        self.cells(self.newest_committed(id)?.0)
+        let (number, _) = self.newest_committed(id)?;
+        self.cells(number)
     }
 
     pub fn after(&self, id: Id) -> Place {
@@ -78,12 +81,8 @@ impl Table {
     ) -> Option<(u32, Version)> {
         let record = self.records.iter().find(|record| record.id == id)?;
         let numbered = |&number: &u32| Some((number, *self.versions.get(number as usize)?));
-        record
-            .chain
-            .iter()
-            .rev()
-            .filter_map(numbered)
-            .find(|&(number, version)| test(number, version))
+        let mut newest_first = record.chain.iter().rev().filter_map(numbered);
+        newest_first.find(|&(number, version)| test(number, version))
     }
 
     pub fn newest(&self, id: Id) -> Option<(u32, Version)> {
@@ -91,17 +90,18 @@ impl Table {
     }
 
     pub fn newest_committed(&self, id: Id) -> Option<(u32, Version)> {
-        self.newest_where(id, &|_, version| version.fate == Fate::Committed)
+        self.newest_where(id, &|_, version| version.status == Status::Committed)
     }
 
     /// The open transaction that has written the record. That alone locks it, without an entry in
     /// the lock queue.
     pub fn implicit_holder(&self, id: Id) -> Option<Session> {
-        self.newest(id).filter(|(_, version)| version.fate == Fate::Open)?.1.writer
+        let (_, version) = self.newest(id)?;
+        if version.status == Status::Open { version.writer } else { None }
     }
 
     pub fn read_view(&self) -> ReadView {
-        self.ids().filter_map(|id| Some(self.newest_committed(id)?.0)).collect()
+        self.ids().filter_map(|id| self.newest_committed(id)).map(|(number, _)| number).collect()
     }
 
     pub fn write(&mut self, session: Session, id: Id, cells: Option<Cells>) {
@@ -110,8 +110,8 @@ impl Table {
 
     fn push(&mut self, id: Id, cells: Option<Cells>, writer: Option<Session>) {
         let number = self.versions.len() as u32;
-        let fate = if writer.is_some() { Fate::Open } else { Fate::Committed };
-        self.versions.push(Version { id, value: cells.as_deref().map(value_of), writer, fate });
+        let status = if writer.is_some() { Status::Open } else { Status::Committed };
+        self.versions.push(Version { id, value: cells.as_deref().map(value_of), writer, status });
         self.contents.push(cells);
         let position = self.records.partition_point(|record| record.id < id);
         match self.records.get_mut(position) {
@@ -127,14 +127,14 @@ impl Table {
 
     pub fn commit(&mut self, session: Session) {
         for version in self.versions.iter_mut().filter(|version| is_open_by(version, session)) {
-            version.fate = Fate::Committed;
+            version.status = Status::Committed;
         }
     }
 
     /// Undoes the session's last change. Returns the id of the record if that is gone with it.
     pub fn undo_last(&mut self, session: Session) -> Option<Id> {
         let version = self.versions.iter_mut().rfind(|version| is_open_by(version, session))?;
-        version.fate = Fate::Undone;
+        version.status = Status::Undone;
         let id = version.id;
         let record = self.records.iter_mut().find(|record| record.id == id)?;
         record.chain.pop();
@@ -144,6 +144,7 @@ impl Table {
     }
 }
 
+/// Whether the session has written this version, and has neither committed nor undone it.
 pub fn is_open_by(version: &Version, session: Session) -> bool {
-    version.fate == Fate::Open && version.writer == Some(session)
+    version.status == Status::Open && version.writer == Some(session)
 }

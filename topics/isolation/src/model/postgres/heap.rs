@@ -1,8 +1,10 @@
-//! The versions of the rows, in the order in which they were written, and the transactions that
-//! wrote them.
+//! PostgreSQL's table storage, the *heap*: the versions of the rows (*tuples*) in the order in
+//! which they were written, and the transactions that wrote them.
+//!
+//! Commits are numbered, so a snapshot is just the number of commits before it was taken.
 
 use crate::model::sql::{Cells, Record};
-use crate::model::{Fate, Id, Mode, Session};
+use crate::model::{Id, Mode, Session, Status};
 use std::collections::BTreeMap;
 
 /// An index into the list of all transactions.
@@ -28,6 +30,7 @@ pub struct Tuple {
     pub lockers: Vec<(TransactionId, Mode)>,
 }
 
+/// Returned for a `VersionId` that does not exist, so that a lookup cannot panic.
 static NO_TUPLE: Tuple = Tuple::new(0, None, None);
 
 impl Tuple {
@@ -51,7 +54,7 @@ impl Tuple {
 #[derive(Clone, Copy, Debug, Hash)]
 struct Transaction {
     session: Session,
-    fate: Fate,
+    status: Status,
     xid: Option<Xid>,
     /// Its place among all commits, from 1.
     commit: Option<u32>,
@@ -115,40 +118,47 @@ impl Heap {
         self.transaction(id)?.commit
     }
 
-    pub fn fate(&self, writer: Option<TransactionId>) -> Fate {
+    /// The rows with which the table began have no writer, and count as committed.
+    pub fn status(&self, writer: Option<TransactionId>) -> Status {
         writer
             .and_then(|id| self.transaction(id))
-            .map_or(Fate::Committed, |transaction| transaction.fate)
+            .map_or(Status::Committed, |transaction| transaction.status)
     }
 
     pub fn is_open(&self, id: TransactionId) -> bool {
-        self.fate(Some(id)) == Fate::Open
+        self.status(Some(id)) == Status::Open
     }
 
     /// The `xmin` of a snapshot that is taken now: all smaller xids have ended.
     pub fn oldest_running_xid(&self) -> Xid {
-        let running = self.transactions.iter().filter(|transaction| transaction.fate == Fate::Open);
+        let running =
+            self.transactions.iter().filter(|transaction| transaction.status == Status::Open);
         running.filter_map(|transaction| transaction.xid).min().unwrap_or(self.next_xid)
     }
 
     pub fn begin(&mut self, session: Session) -> TransactionId {
-        self.transactions.push(Transaction { session, fate: Fate::Open, xid: None, commit: None });
+        self.transactions.push(Transaction {
+            session,
+            status: Status::Open,
+            xid: None,
+            commit: None,
+        });
         self.transactions.len() as TransactionId - 1
     }
 
     pub fn assign_xid(&mut self, id: TransactionId) {
-        if let Some(transaction) =
-            self.transactions.get_mut(id as usize).filter(|it| it.xid.is_none())
+        if let Some(transaction) = self.transactions.get_mut(id as usize)
+            && transaction.xid.is_none()
         {
             transaction.xid = Some(self.next_xid);
             self.next_xid += 1;
         }
     }
 
-    pub fn end(&mut self, id: TransactionId, fate: Fate) {
+    pub fn end(&mut self, id: TransactionId, status: Status) {
         let Some(transaction) = self.transactions.get_mut(id as usize) else { return };
-        transaction.fate = fate;
-        if fate == Fate::Committed {
+        transaction.status = status;
+        if status == Status::Committed {
             self.commits += 1;
             transaction.commit = Some(self.commits);
         }
@@ -165,9 +175,10 @@ impl Heap {
     pub fn successor(&self, version: VersionId) -> Option<VersionId> {
         self.tuple(version)
             .successor
-            .filter(|next| self.fate(self.tuple(*next).writer) != Fate::Undone)
+            .filter(|next| self.status(self.tuple(*next).writer) != Status::Undone)
     }
 
+    /// Whether the reader sees the write that made this version, but not the one that replaced it.
     pub fn is_visible(&self, version: VersionId, reader: TransactionId, snapshot: u32) -> bool {
         let is_seen = |version: VersionId| {
             let writer = self.tuple(version).writer;
@@ -181,15 +192,16 @@ impl Heap {
     /// The newest version of each id after this many commits, in the order of the ids.
     pub fn newest_committed(&self, snapshot: u32) -> Vec<VersionId> {
         let mut newest = BTreeMap::new();
-        for version in self
-            .versions()
-            .filter(|version| self.is_in_snapshot(self.tuple(*version).writer, snapshot))
-        {
-            // An insert that has waited for a delete is written before it, and commits after it.
+        for version in self.versions() {
             let tuple = self.tuple(version);
+            if !self.is_in_snapshot(tuple.writer, snapshot) {
+                continue;
+            }
+            // The order of the commits counts first: an insert that has waited for a delete is
+            // written before it, but commits after it.
             let order = (tuple.writer.and_then(|writer| self.commit_number(writer)), version);
-            let known = newest.entry(tuple.id).or_insert(order);
-            *known = order.max(*known);
+            let latest = newest.entry(tuple.id).or_insert(order);
+            *latest = order.max(*latest);
         }
         newest.into_values().map(|(_, version)| version).collect()
     }
@@ -221,6 +233,7 @@ impl Heap {
         self.versions().end - 1
     }
 
+    /// Writes the successor of a version. Without a value, that deletes the row.
     pub fn replace(&mut self, old: VersionId, value: Option<Cells>, writer: TransactionId) {
         let new = self.versions().end;
         self.tuples.push(Tuple {
@@ -231,6 +244,8 @@ impl Heap {
     }
 
     pub fn change(&mut self, version: VersionId, change: impl FnOnce(&mut Tuple)) {
-        self.tuples.get_mut(version as usize).map(change);
+        if let Some(tuple) = self.tuples.get_mut(version as usize) {
+            change(tuple);
+        }
     }
 }

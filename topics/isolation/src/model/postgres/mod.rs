@@ -1,4 +1,6 @@
-//! PostgreSQL 15: row versions with snapshots, row locks, and serializable snapshot isolation.
+//! PostgreSQL 15: row versions with snapshots (`heap`), row locks (`row_locks`), and serializable
+//! snapshot isolation (`serializable`). This file begins and ends transactions, and starts, parks
+//! and resumes their statements; `running` executes one.
 //!
 //! The table and its index have one page each, and were never analysed, which decides how a query
 //! is planned.
@@ -10,26 +12,26 @@ mod serializable;
 
 use super::sql::{Cells, Plan, Record, SqlEngine, record_of, row_of, value_of};
 use super::{
-    Answer, Engine, Failure, Fate, Inside, Level, Lock, Mode, Row, Session, Snapshot, Statement,
-    Target, Version, Wait,
+    Answer, Engine, EngineState, Failure, Level, Lock, Mode, Row, Session, Snapshot, Statement,
+    Status, Target, Version, Wait,
 };
 use heap::{Heap, TransactionId};
 use running::{Running, Stop};
-use serializable::Watch;
+use serializable::ConflictTracker;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
 #[derive(Clone, Debug, Hash)]
 pub struct Postgres {
     heap: Heap,
-    watch: Watch,
+    tracker: ConflictTracker,
     /// The sessions that are in a transaction.
     blocks: BTreeMap<Session, Block>,
     /// The statements that wait, in the order in which they began to.
     waiting: Vec<Running>,
 }
 
-/// A session's transaction.
+/// A session's transaction, which PostgreSQL calls a transaction block.
 #[derive(Clone, Copy, Debug, Hash)]
 struct Block {
     transaction: TransactionId,
@@ -48,12 +50,13 @@ impl Postgres {
     pub fn with_records(rows: &[Record]) -> Postgres {
         Postgres {
             heap: Heap::new(rows),
-            watch: Watch::default(),
+            tracker: ConflictTracker::default(),
             blocks: BTreeMap::new(),
             waiting: Vec::new(),
         }
     }
 
+    /// Returns the session's transaction, and begins one if it has none.
     fn begin(&mut self, session: Session, level: Level, is_implicit: bool) -> Block {
         let begin =
             || Block { transaction: self.heap.begin(session), level, is_implicit, snapshot: None };
@@ -67,18 +70,18 @@ impl Postgres {
         if !self.heap.is_open(transaction) {
             return Answer::RolledBack;
         }
-        if let Err(failure) = self.watch.prepare(transaction) {
-            self.end(transaction, Fate::Undone);
+        if let Err(failure) = self.tracker.prepare(transaction) {
+            self.end(transaction, Status::Undone);
             return Answer::Failed(failure);
         }
-        self.end(transaction, Fate::Committed);
+        self.end(transaction, Status::Committed);
         Answer::Committed
     }
 
-    fn end(&mut self, transaction: TransactionId, fate: Fate) {
+    fn end(&mut self, transaction: TransactionId, status: Status) {
         if self.heap.is_open(transaction) {
-            self.heap.end(transaction, fate);
-            self.watch.end(transaction, &self.heap);
+            self.heap.end(transaction, status);
+            self.tracker.end(transaction, &self.heap);
         }
     }
 
@@ -89,21 +92,22 @@ impl Postgres {
             return Some(Answer::Failed(Failure::Aborted));
         }
         if block.snapshot.is_none() && block.level == Level::Serializable {
-            self.watch.begin(block.transaction, &self.heap);
+            self.tracker.begin(block.transaction, &self.heap);
         }
-        let snapshot = block
-            .snapshot
-            .filter(|_| block.level >= Level::RepeatableRead)
-            .unwrap_or(self.heap.commits());
+
+        // From repeatable read on, a transaction keeps its first snapshot.
+        let snapshot = match block.snapshot {
+            Some(first) if block.level >= Level::RepeatableRead => first,
+            _ => self.heap.commits(),
+        };
         block.snapshot = Some(snapshot);
         self.blocks.insert(session, block);
-        self.resume(
-            Running::new(session, block.transaction, block.level, snapshot, plan),
-            self.waiting.len(),
-        )
+
+        let running = Running::new(session, block.transaction, block.level, snapshot, plan);
+        self.resume(running, self.waiting.len())
     }
 
-    /// Runs a statement until it ends or waits. `place` is its place among those that wait.
+    /// Runs a statement until it ends, or has to wait (`None`). `place` is its index in `waiting`.
     fn resume(&mut self, mut running: Running, place: usize) -> Option<Answer> {
         let result = match self.run(&mut running, place) {
             Ok(answer) => Ok(answer),
@@ -113,7 +117,7 @@ impl Postgres {
                 let place = if running.is_queued() { place } else { self.waiting.len() };
                 let session = running.session;
                 self.waiting.insert(place, running);
-                if !self.closes_ring(session) {
+                if !self.closes_cycle(session) {
                     return None;
                 }
                 running = self.waiting.remove(place);
@@ -123,11 +127,12 @@ impl Postgres {
         Some(self.conclude(&running, result))
     }
 
-    /// An error ends the transaction and frees its locks at once, but the session stays in it until
-    /// it says so.
+    /// Ends a statement, and commits it if it is its own transaction. An error aborts the
+    /// transaction and frees its locks at once, but the session stays in it until `COMMIT` or
+    /// `ROLLBACK`.
     fn conclude(&mut self, running: &Running, result: Result<Answer, Failure>) -> Answer {
         if result.is_err() {
-            self.end(running.transaction, Fate::Undone);
+            self.end(running.transaction, Status::Undone);
         }
         if self.blocks.get(&running.session).is_some_and(|block| block.is_implicit)
             && let failed @ Answer::Failed(_) = self.commit(running.session)
@@ -142,26 +147,55 @@ impl Postgres {
         while let Some(place) = (0..self.waiting.len()).find(|place| self.can_go_on(*place)) {
             let running = self.waiting.remove(place);
             let session = running.session;
-            answers.extend(self.resume(running, place).map(|answer| (session, answer)));
+            if let Some(answer) = self.resume(running, place) {
+                answers.push((session, answer));
+            }
         }
     }
 
+    /// A session's own answer, if it has one, and then those of the statements that it has freed.
+    fn answer_and_wake(&mut self, session: Session, own: Option<Answer>) -> Vec<(Session, Answer)> {
+        let mut answers = Vec::new();
+        if let Some(answer) = own {
+            answers.push((session, answer));
+        }
+        self.wake(&mut answers);
+        answers
+    }
+
+    /// Runs a statement of a session that is not waiting. `None` if it has no answer yet.
+    fn answer(&mut self, session: Session, statement: Statement) -> Option<Answer> {
+        match statement {
+            Statement::Timeout => None,
+            Statement::Begin(level) => {
+                let block = self.begin(session, level, false);
+                let is_open = self.heap.is_open(block.transaction);
+                Some(if is_open { Answer::Begun } else { Answer::Failed(Failure::Aborted) })
+            }
+            Statement::Commit => Some(self.commit(session)),
+            Statement::Rollback => {
+                if let Some(block) = self.blocks.remove(&session) {
+                    self.end(block.transaction, Status::Undone);
+                }
+                Some(Answer::RolledBack)
+            }
+            _ => self.start(session, Plan::of(statement)?, None),
+        }
+    }
+
+    /// The row locks of the open transactions.
     fn locks(&self) -> Vec<Lock> {
         let mut locks: Vec<Lock> = Vec::new();
         for tuple in self.heap.tuples() {
-            let writer = tuple.writer.map(|writer| (writer, Mode::Update));
+            // A writer holds its row exclusively, unless its insert still waits for the key.
             let is_waiting_insert = tuple.predecessor.is_none() && !tuple.is_indexed;
-            for (holder, mode) in
-                tuple.lockers.iter().copied().chain(writer.filter(|_| !is_waiting_insert))
-            {
-                let session = self.heap.session(holder);
-                let target = Target::Row(tuple.id);
-                match locks.iter_mut().find(|lock| (lock.session, lock.target) == (session, target))
-                {
-                    _ if !self.heap.is_open(holder) => {}
-                    Some(lock) if mode == Mode::Update => lock.mode = mode,
-                    Some(_) => {}
-                    None => locks.push(Lock { session, target, mode }),
+            let writer = if is_waiting_insert { None } else { tuple.writer };
+            let write_lock = writer.map(|writer| (writer, Mode::Update));
+
+            for (holder, mode) in tuple.lockers.iter().copied().chain(write_lock) {
+                if self.heap.is_open(holder) {
+                    let session = self.heap.session(holder);
+                    Lock { session, target: Target::Row(tuple.id), mode }.merge_into(&mut locks);
                 }
             }
         }
@@ -171,33 +205,15 @@ impl Postgres {
 
 impl Engine for Postgres {
     fn execute(&mut self, session: Session, statement: Statement) -> Vec<(Session, Answer)> {
-        let answer =
-            match (statement, self.waiting.iter().position(|running| running.session == session)) {
-                (Statement::Timeout, Some(place)) => {
-                    let running = self.waiting.remove(place);
-                    Some(self.conclude(&running, Err(Failure::LockTimeout)))
-                }
-                (Statement::Timeout, None) | (_, Some(_)) => None,
-                (Statement::Begin(level), None) => {
-                    let block = self.begin(session, level, false);
-                    Some(if self.heap.is_open(block.transaction) {
-                        Answer::Begun
-                    } else {
-                        Answer::Failed(Failure::Aborted)
-                    })
-                }
-                (Statement::Commit, None) => Some(self.commit(session)),
-                (Statement::Rollback, None) => {
-                    if let Some(block) = self.blocks.remove(&session) {
-                        self.end(block.transaction, Fate::Undone);
-                    }
-                    Some(Answer::RolledBack)
-                }
-                (_, None) => Plan::of(statement).and_then(|plan| self.start(session, plan, None)),
-            };
-        let mut answers: Vec<_> = answer.map(|answer| (session, answer)).into_iter().collect();
-        self.wake(&mut answers);
-        answers
+        let answer = match self.waiting.iter().position(|running| running.session == session) {
+            None => self.answer(session, statement),
+            Some(place) if statement == Statement::Timeout => {
+                let running = self.waiting.remove(place);
+                Some(self.conclude(&running, Err(Failure::LockTimeout)))
+            }
+            Some(_) => None,
+        };
+        self.answer_and_wake(session, answer)
     }
 
     fn is_waiting(&self, session: Session) -> bool {
@@ -212,13 +228,13 @@ impl Engine for Postgres {
         self.committed_records().iter().map(row_of).collect()
     }
 
-    fn inside(&self) -> Inside {
+    fn state(&self) -> EngineState {
         let heap = &self.heap;
         let versions = heap.tuples().iter().map(|tuple| Version {
             id: tuple.id,
             value: tuple.value.as_deref().map(value_of),
             writer: tuple.writer.map(|writer| heap.session(writer)),
-            fate: heap.fate(tuple.writer),
+            status: heap.status(tuple.writer),
         });
         let open = self.blocks.iter().filter(|(_, block)| heap.is_open(block.transaction));
         let snapshots = open.filter_map(|(&session, block)| {
@@ -232,12 +248,12 @@ impl Engine for Postgres {
                 behind,
             })
         });
-        Inside {
+        EngineState {
             versions: versions.collect(),
             snapshots: snapshots.collect(),
             locks: self.locks(),
             waits: waits.collect(),
-            conflicts: self.watch.conflicts(heap),
+            conflicts: self.tracker.conflicts(heap),
         }
     }
 }
@@ -250,9 +266,7 @@ impl SqlEngine for Postgres {
         level: Option<Level>,
     ) -> Vec<(Session, Answer)> {
         let answer = if self.is_waiting(session) { None } else { self.start(session, plan, level) };
-        let mut answers: Vec<_> = answer.map(|answer| (session, answer)).into_iter().collect();
-        self.wake(&mut answers);
-        answers
+        self.answer_and_wake(session, answer)
     }
 
     fn contents(&self) -> Vec<Option<Cells>> {

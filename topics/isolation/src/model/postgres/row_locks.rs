@@ -1,15 +1,17 @@
-//! Row locks. They are written into the version itself, so a statement waits for the holder's
-//! transaction to end. Those that wait for the same version queue for a second lock, which only
-//! decides who is next.
+//! PostgreSQL's row locks. They are written into the row version itself, so a statement waits for
+//! the holder's transaction to end. Those that wait for the same version queue for a second lock,
+//! which only decides who is next.
+//!
+//! Throughout, `place` is a statement's index in `Postgres::waiting`.
 
 use super::Postgres;
-use super::heap::{TransactionId, VersionId};
+use super::heap::{Heap, TransactionId, VersionId};
 use super::running::{Running, Stop};
 use crate::model::{Failure, IfLocked, Level, Mode, Session};
 
 /// The version that a statement wants, and what it waits for.
 #[derive(Clone, Debug, Hash)]
-pub struct Claim {
+pub struct LockRequest {
     pub version: VersionId,
     /// Whether the statement has come here from an older version, and has not tried to lock this
     /// one yet.
@@ -22,8 +24,11 @@ pub struct Claim {
 /// A statement's place in the queue for a version.
 #[derive(Clone, Copy, Debug, PartialEq, Hash)]
 enum Turn {
+    /// It has not joined the queue.
     Outside,
+    /// It waits for the statements before it in the queue.
     Queued(Mode),
+    /// It is at the head of the queue, and waits only for the row's holders.
     Next(Mode),
 }
 
@@ -31,18 +36,30 @@ fn conflict(one: Mode, other: Mode) -> bool {
     one == Mode::Update || other == Mode::Update
 }
 
-impl Claim {
-    pub fn new(version: VersionId) -> Claim {
-        Claim { version, is_following: false, turn: Turn::Outside, awaited: Vec::new() }
+impl LockRequest {
+    pub fn new(version: VersionId) -> LockRequest {
+        LockRequest { version, is_following: false, turn: Turn::Outside, awaited: Vec::new() }
     }
 
     pub fn is_queued(&self) -> bool {
         matches!(self.turn, Turn::Queued(_))
     }
+
+    /// Adds to `awaited`, in the order of their xids, the other open transactions that hold the
+    /// version in a conflicting mode. Only holders count, so a share lock overtakes waiters.
+    fn await_holders(&mut self, heap: &Heap, me: TransactionId, mode: Mode) {
+        for &(holder, held) in &heap.tuple(self.version).lockers {
+            if holder != me && heap.is_open(holder) && conflict(held, mode) {
+                let index =
+                    self.awaited.partition_point(|other| heap.xid(*other) < heap.xid(holder));
+                self.awaited.insert(index, holder);
+            }
+        }
+    }
 }
 
 impl Postgres {
-    /// Locks the claimed row, and returns its newest version. `None` if the row is deleted or
+    /// Locks the requested row, and returns its newest version. `None` if the row is deleted or
     /// skipped.
     pub(super) fn lock_row(
         &mut self,
@@ -53,68 +70,75 @@ impl Postgres {
     ) -> Result<Option<VersionId>, Stop> {
         let me = running.transaction;
         loop {
+            // First, see whether an earlier wait is over.
             let is_first = self.ahead_in_queue(running, place).is_empty();
-            let Some(claim) = &mut running.claim else { return Ok(None) };
-            if let Turn::Queued(mode) = claim.turn {
-                claim.turn = if is_first { Turn::Next(mode) } else { return Err(Stop::Waits) };
+            let Some(request) = &mut running.request else { return Ok(None) };
+            if let Turn::Queued(mode) = request.turn {
+                if !is_first {
+                    return Err(Stop::Waits);
+                }
+                request.turn = Turn::Next(mode);
             }
-            claim.awaited.retain(|holder| self.heap.is_open(*holder));
-            if !claim.awaited.is_empty() {
+            request.awaited.retain(|holder| self.heap.is_open(*holder));
+            if !request.awaited.is_empty() {
                 return Err(Stop::Waits);
             }
-            let version = claim.version;
-            let successor = self.heap.successor(claim.version);
-            let lockers = &self.heap.tuple(version).lockers;
+
+            let version = request.version;
+            let successor = self.heap.successor(version);
             match successor.and_then(|next| Some((next, self.heap.tuple(next).writer?))) {
                 Some((_, writer)) if writer == me => return Ok(None),
-                Some((_, writer)) if self.heap.is_open(writer) => claim.awaited.push(writer),
-                Some(_) if running.level >= Level::RepeatableRead => {
-                    return Err(Failure::ConcurrentUpdate.into());
-                }
-                Some((next, _)) if self.heap.tuple(next).value.is_none() => return Ok(None),
-                Some((next, _)) => *claim = Claim { is_following: true, ..Claim::new(next) },
-                None => {
-                    // A share lock passes those that wait, because it only looks at those that hold
-                    // the row.
-                    let is_in_the_way = |&&(holder, held): &&(TransactionId, Mode)| {
-                        holder != me && self.heap.is_open(holder) && conflict(held, mode)
-                    };
-                    for &(holder, _) in lockers.iter().filter(is_in_the_way) {
-                        let place = claim
-                            .awaited
-                            .partition_point(|other| self.heap.xid(*other) < self.heap.xid(holder));
-                        claim.awaited.insert(place, holder);
+                Some((_, writer)) if self.heap.is_open(writer) => request.awaited.push(writer),
+                // A committed transaction has replaced the version since the snapshot.
+                Some((next, _)) => {
+                    if running.level >= Level::RepeatableRead {
+                        return Err(Failure::ConcurrentUpdate.into());
                     }
-                    if claim.awaited.is_empty() {
+                    let is_deleted = self.heap.tuple(next).value.is_none();
+                    if is_deleted {
+                        return Ok(None);
+                    }
+                    *request = LockRequest { is_following: true, ..LockRequest::new(next) };
+                }
+                // This is the newest version.
+                None => {
+                    request.await_holders(&self.heap, me, mode);
+                    if request.awaited.is_empty() {
                         self.heap.assign_xid(me);
                         self.heap.change(version, |tuple| tuple.lockers.push((me, mode)));
                         return Ok(Some(version));
                     }
-                    claim.is_following = false;
+                    request.is_following = false;
                 }
             }
+            if request.awaited.is_empty() {
+                continue;
+            }
+
             match if_locked {
-                _ if claim.awaited.is_empty() => {}
                 IfLocked::Skip => return Ok(None),
                 IfLocked::Fail => return Err(Failure::NoWait.into()),
-                // A holder that wants a stronger lock does not queue: those in the queue are
-                // waiting for it.
-                IfLocked::Wait
-                    if claim.is_following || lockers.iter().any(|(holder, _)| *holder == me) => {}
-                IfLocked::Wait if claim.turn == Turn::Outside => claim.turn = Turn::Queued(mode),
-                IfLocked::Wait => {}
+                IfLocked::Wait => {
+                    // A holder that wants a stronger lock does not queue: those in the queue are
+                    // waiting for it.
+                    let lockers = &self.heap.tuple(version).lockers;
+                    let is_holder = lockers.iter().any(|(holder, _)| *holder == me);
+                    if !request.is_following && !is_holder && request.turn == Turn::Outside {
+                        request.turn = Turn::Queued(mode);
+                    }
+                }
             }
         }
     }
 
     /// The sessions that are before a statement in the queue for its version.
     fn ahead_in_queue(&self, running: &Running, place: usize) -> Vec<Session> {
-        let Some(Claim { version, turn: Turn::Queued(mode), .. }) = running.claim else {
+        let Some(LockRequest { version, turn: Turn::Queued(mode), .. }) = running.request else {
             return Vec::new();
         };
-        let is_ahead = |(other_place, other): &(usize, &Running)| match &other.claim {
-            Some(claim) if claim.version == version && other.session != running.session => {
-                match claim.turn {
+        let is_ahead = |(other_place, other): &(usize, &Running)| match &other.request {
+            Some(request) if request.version == version && other.session != running.session => {
+                match request.turn {
                     Turn::Next(held) => conflict(held, mode),
                     Turn::Queued(wanted) => *other_place < place && conflict(wanted, mode),
                     Turn::Outside => false,
@@ -131,21 +155,20 @@ impl Postgres {
         if running.is_queued() {
             return self.ahead_in_queue(running, place);
         }
-        let first = running.claim.as_ref().and_then(|claim| claim.awaited.first());
-        first
-            .filter(|holder| self.heap.is_open(**holder))
-            .map(|holder| self.heap.session(*holder))
-            .into_iter()
-            .collect()
+        let first = running.request.as_ref().and_then(|request| request.awaited.first());
+        match first {
+            Some(&holder) if self.heap.is_open(holder) => vec![self.heap.session(holder)],
+            _ => Vec::new(),
+        }
     }
 
     pub(super) fn can_go_on(&self, place: usize) -> bool {
         self.waiting.get(place).is_some_and(|running| self.blockers(running, place).is_empty())
     }
 
-    /// Whether a session that has begun to wait waits for itself. Each wait is checked once, after
-    /// a second, so the victim of a deadlock is the session that closes the ring.
-    pub(super) fn closes_ring(&self, session: Session) -> bool {
+    /// Whether a session that has begun to wait waits, through others, for itself. PostgreSQL
+    /// checks each wait once, after a second, so the victim is the session that closes the cycle.
+    pub(super) fn closes_cycle(&self, session: Session) -> bool {
         let mut reached = vec![session];
         let mut next = 0;
         while let Some(&waiter) = reached.get(next) {

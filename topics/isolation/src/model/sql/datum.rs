@@ -1,4 +1,4 @@
-//! One value of SQL.
+//! One SQL value. Numbers are fixed-point, so that arithmetic on them is exact.
 
 use std::cmp::Ordering;
 use std::fmt;
@@ -6,6 +6,7 @@ use std::sync::Arc;
 
 /// Numbers are exact to this many decimal places.
 pub const DECIMALS: u32 = 6;
+/// The number 1, in the millionths of `Datum::Number`.
 pub const ONE: i128 = 10_i128.pow(DECIMALS);
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -47,6 +48,7 @@ impl Datum {
             .and_then(|number| (number / ONE).try_into().ok())
     }
 
+    /// The value as a condition. `None` is SQL's “unknown”.
     pub fn truth(&self) -> Option<bool> {
         self.millionths().map(|number| number != 0)
     }
@@ -60,6 +62,7 @@ impl Datum {
         }
     }
 
+    /// The value as an SQL literal.
     pub fn sql(&self) -> String {
         if let Datum::Text(text) = self {
             format!("'{}'", text.replace('\'', "''"))

@@ -1,4 +1,5 @@
-//! Expressions and their values, with SQL's three-valued logic.
+//! SQL expressions and their evaluation on a row. Logic is three-valued: an `Option<bool>` is
+//! `None` where SQL says NULL, or unknown.
 
 use super::datum::{Datum, ONE};
 use std::cmp::Ordering;
@@ -79,9 +80,10 @@ impl Expression {
             Expression::Constant(datum) => datum.clone(),
             Expression::Column(column) => row.get(*column).cloned().unwrap_or(Datum::Null),
             Expression::Variable(_) => Datum::Null,
-            Expression::Apply(operator, operands) => operator
-                .apply(&operands.iter().map(|it| it.value(row)).collect::<Vec<_>>())
-                .unwrap_or(Datum::Null),
+            Expression::Apply(operator, operands) => {
+                let values: Vec<_> = operands.iter().map(|operand| operand.value(row)).collect();
+                operator.apply(&values).unwrap_or(Datum::Null)
+            }
         }
     }
 
@@ -93,9 +95,13 @@ impl Expression {
         if let Expression::Constant(datum) = self { Some(datum) } else { None }
     }
 
+    /// Whether the expression or any of its subexpressions passes the test.
     pub fn contains(&self, test: &dyn Fn(&Expression) -> bool) -> bool {
-        test(self)
-            || matches!(self, Expression::Apply(_, operands) if operands.iter().any(|it| it.contains(test)))
+        if test(self) {
+            return true;
+        }
+        let Expression::Apply(_, operands) = self else { return false };
+        operands.iter().any(|operand| operand.contains(test))
     }
 
     pub fn uses(&self, column: usize) -> bool {
@@ -114,13 +120,14 @@ impl Expression {
         self.contains(&|part| matches!(part, Expression::Apply(Operator::Aggregate(_), _)))
     }
 
-    /// Replaces the parts whose value is known, and computes what has become constant.
+    /// Substitutes the subexpressions for which `known` has a value, and folds constants.
     pub fn filled(&self, known: &dyn Fn(&Expression) -> Option<Datum>) -> Expression {
         match (known(self), self) {
             (Some(datum), _) => Expression::Constant(datum),
             (None, Expression::Apply(operator, operands)) => {
-                let operands: Vec<_> = operands.iter().map(|it| it.filled(known)).collect();
-                let are_constant = operands.iter().all(|it| it.constant().is_some());
+                let operands: Vec<_> =
+                    operands.iter().map(|operand| operand.filled(known)).collect();
+                let are_constant = operands.iter().all(|operand| operand.constant().is_some());
                 let whole = Expression::Apply(*operator, operands);
                 if are_constant && !whole.has_aggregate() {
                     Expression::Constant(whole.value(&[]))
@@ -138,13 +145,14 @@ impl Expression {
             let Expression::Apply(Operator::Aggregate(aggregate), operands) = part else {
                 return None;
             };
-            let values =
-                rows.iter().map(|row| operands.first().map_or(1.into(), |it| it.value(row)));
-            Some(
-                aggregate
-                    .of(&values.filter(|it| *it != Datum::Null).collect::<Vec<_>>())
-                    .unwrap_or(Datum::Null),
-            )
+            let value_in = |row: &&[Datum]| match operands.first() {
+                Some(operand) => operand.value(row),
+                // `count(*)` has no operand, and counts every row.
+                None => Datum::from(1),
+            };
+            let values: Vec<_> =
+                rows.iter().map(value_in).filter(|value| *value != Datum::Null).collect();
+            Some(aggregate.of(&values).unwrap_or(Datum::Null))
         })
     }
 }
@@ -166,18 +174,26 @@ impl Aggregate {
     }
 }
 
+/// Evaluates a comparison. A sign lists the orders for which it holds: `<=` holds for `<` and `=`,
+/// and `<>` for `<` and `>`.
 fn compares(left: &Datum, sign: &str, right: &Datum) -> Option<bool> {
-    Some(sign.contains(match left.compare(right)? {
+    let symbol = match left.compare(right)? {
         Ordering::Less => '<',
         Ordering::Equal => '=',
         Ordering::Greater => '>',
-    }))
+    };
+    Some(sign.contains(symbol))
 }
 
 /// OR is decided by one operand that is true, and AND by one that is false.
 fn decided_by(deciding: bool, truths: &[Option<bool>]) -> Option<Datum> {
-    let undecided = (!truths.contains(&None)).then_some(!deciding);
-    truths.contains(&Some(deciding)).then_some(deciding).or(undecided).map(Datum::Boolean)
+    if truths.contains(&Some(deciding)) {
+        Some(Datum::Boolean(deciding))
+    } else if truths.contains(&None) {
+        None
+    } else {
+        Some(Datum::Boolean(!deciding))
+    }
 }
 
 impl Operator {
@@ -197,12 +213,14 @@ impl Operator {
             (Operator::Is, [left, Datum::Null]) => Some(Datum::Boolean(*left == Datum::Null)),
             (Operator::Is, [left, right]) => Some(Datum::Boolean(left.truth() == right.truth())),
             (Operator::In, [left, list @ ..]) => {
-                decided_by(true, &list.iter().map(|it| compares(left, "=", it)).collect::<Vec<_>>())
+                let equalities: Vec<_> =
+                    list.iter().map(|item| compares(left, "=", item)).collect();
+                decided_by(true, &equalities)
             }
-            (Operator::Between, [it, from, to]) => {
-                decided_by(false, &[compares(it, ">=", from), compares(it, "<=", to)])
+            (Operator::Between, [value, from, to]) => {
+                decided_by(false, &[compares(value, ">=", from), compares(value, "<=", to)])
             }
-            (Operator::Coalesce, _) => values.iter().find(|it| **it != Datum::Null).cloned(),
+            (Operator::Coalesce, _) => values.iter().find(|value| **value != Datum::Null).cloned(),
             (Operator::Case, [test, then, otherwise]) => {
                 Some(if test.truth() == Some(true) { then } else { otherwise }.clone())
             }
@@ -213,7 +231,7 @@ impl Operator {
         }
     }
 
-    /// A result that saturates fits into no column.
+    /// Arithmetic in millionths. Saturating is safe, because such a result fits into no column.
     fn calculate(self, left: i128, right: i128) -> Option<i128> {
         match self {
             Operator::Add => Some(left.saturating_add(right)),

@@ -1,4 +1,7 @@
-//! Tables of any columns, and the statements that read and write them.
+//! Tables with any columns, and the statements that read and write them.
+//!
+//! The simple `Row`, an id and one value, is the special case of two `int` columns. The functions
+//! at the end convert between it and the general `Record`.
 
 mod datum;
 mod expression;

@@ -1,4 +1,5 @@
-//! A query without variables, with all that a server needs to run it.
+//! A plan: a query whose variables have been replaced by values, together with the table's schema.
+//! Both engines ask it which rows match, what they become, and how the result is ordered.
 
 use super::ranges::ranges;
 use super::{
@@ -61,11 +62,12 @@ impl Plan {
         self.query.filter.as_ref().is_none_or(|filter| filter.holds(row))
     }
 
-    /// `None` if the whole table has to be read.
+    /// The ranges of ids in which rows can match. `None` if the whole table has to be read.
     pub fn ranges(&self) -> Option<Vec<Range>> {
         ranges(self.query.filter.as_ref()?, &self.schema)
     }
 
+    /// The id, if the condition asks for one row by its key.
     pub fn wanted_id(&self) -> Option<Id> {
         self.schema.id(self.query.wanted_key(&self.schema)?.constant()?)
     }
@@ -74,25 +76,25 @@ impl Plan {
         self.new_rows.iter().flatten().map(|(id, _)| *id)
     }
 
-    /// Whether a row's id allows that the statement is about it.
+    /// Whether the statement may read or write the row, as far as its id tells.
     pub fn may_touch(&self, id: Id) -> bool {
         match self.query.verb {
             Verb::Insert(_) => self.new_ids().any(|new| new == id),
-            _ => self.ranges().is_none_or(|ranges| ranges.iter().any(|it| it.contains(id))),
+            _ => self.ranges().is_none_or(|ranges| ranges.iter().any(|range| range.contains(id))),
         }
     }
 
     /// The scan ends when it has found this many rows.
     pub fn most_rows(&self) -> usize {
         let sorts_afterwards = self.query.verb == Verb::Read && !self.query.order.is_empty();
-        self.query
-            .limit
-            .filter(|_| !sorts_afterwards && !self.query.aggregates())
-            .unwrap_or(usize::MAX)
+        match self.query.limit {
+            Some(limit) if !sorts_afterwards && !self.query.aggregates() => limit,
+            _ => usize::MAX,
+        }
     }
 
     /// A matching row after the statement. `None` if it is deleted.
-    pub fn applied(&self, old: &Cells) -> Result<Option<Cells>, Failure> {
+    pub fn row_after(&self, old: &Cells) -> Result<Option<Cells>, Failure> {
         if self.query.verb == Verb::Delete {
             return Ok(None);
         }
@@ -112,36 +114,37 @@ impl Plan {
         let output = &self.query.output;
         if self.query.aggregates() {
             let rows: Vec<_> = found.iter().map(|(_, cells)| &**cells).collect();
-            return vec![(0, output.iter().map(|it| it.aggregated(&rows).value(&[])).collect())];
+            let totals = output.iter().map(|item| item.aggregated(&rows).value(&[]));
+            return vec![(0, totals.collect())];
         }
+
         let mut sorted: Vec<Record> = Vec::new();
         for row in found {
-            sorted.insert(
-                sorted.partition_point(|other| self.order(other, row).is_le()),
-                row.clone(),
-            );
+            let position = sorted.partition_point(|other| self.order(other, row).is_le());
+            sorted.insert(position, row.clone());
         }
         sorted.truncate(self.query.limit.unwrap_or(usize::MAX));
-        for (_, cells) in sorted.iter_mut().filter(|_| !output.is_empty()) {
-            *cells = output.iter().map(|it| it.value(cells)).collect();
+
+        // An empty list is `SELECT *`, which keeps all cells.
+        if !output.is_empty() {
+            for (_, cells) in &mut sorted {
+                *cells = output.iter().map(|item| item.value(cells)).collect();
+            }
         }
         sorted
     }
 
     /// The order of the result. Rows that are equal in it come in the order of the key.
-    pub fn order(&self, left: &Record, right: &Record) -> Ordering {
-        let is_late = |datum: &Datum| (*datum == Datum::Null) != self.is_for_mariadb;
-        let by = |sort: &Sort| {
-            let left = left.1.get(sort.column)?;
-            let right = right.1.get(sort.column)?;
-            let order = left.compare(right).unwrap_or(is_late(left).cmp(&is_late(right)));
+    pub fn order(&self, (left_id, left): &Record, (right_id, right): &Record) -> Ordering {
+        // PostgreSQL sorts NULL after the other values, and MariaDB before them.
+        let sorts_last = |datum: &Datum| (*datum == Datum::Null) != self.is_for_mariadb;
+        let compare_by = |sort: &Sort| {
+            let left = left.get(sort.column)?;
+            let right = right.get(sort.column)?;
+            let order = left.compare(right).unwrap_or(sorts_last(left).cmp(&sorts_last(right)));
             Some(if sort.is_descending { order.reverse() } else { order })
         };
-        self.query
-            .order
-            .iter()
-            .filter_map(by)
-            .find(|order| order.is_ne())
-            .unwrap_or(left.0.cmp(&right.0))
+        let mut orders = self.query.order.iter().filter_map(compare_by);
+        orders.find(|order| order.is_ne()).unwrap_or(left_id.cmp(right_id))
     }
 }

@@ -1,4 +1,4 @@
-//! A statement that reads or writes rows.
+//! A parsed `SELECT`, `UPDATE`, `INSERT` or `DELETE`. Columns are given by their index.
 
 use super::{Datum, Expression, Operator, Schema};
 use crate::model::{IfLocked, Mode};
@@ -66,8 +66,8 @@ impl Query {
     }
 
     /// Whether its condition or its output names a column.
-    pub fn names(&self, column: usize) -> bool {
-        self.filter.iter().chain(&self.output).any(|it| it.uses(column))
+    pub fn mentions(&self, column: usize) -> bool {
+        self.filter.iter().chain(&self.output).any(|part| part.uses(column))
     }
 
     /// The value of the key, if the condition asks for one row.
@@ -87,7 +87,10 @@ impl Query {
             Verb::Read | Verb::Lock(..) | Verb::Delete => {}
         }
         for part in parts {
-            *part = Some(part.filled(known)).filter(|it| !it.has_variable())?;
+            *part = part.filled(known);
+            if part.has_variable() {
+                return None;
+            }
         }
         Some(query)
     }
@@ -96,7 +99,7 @@ impl Query {
 fn wanted_key<'a>(condition: &'a Expression, schema: &Schema) -> Option<&'a Expression> {
     let Expression::Apply(operator, operands) = condition else { return None };
     match (operator, &operands[..]) {
-        (Operator::And, _) => operands.iter().find_map(|it| wanted_key(it, schema)),
+        (Operator::And, _) => operands.iter().find_map(|operand| wanted_key(operand, schema)),
         (Operator::Compare("=") | Operator::In, [key, value])
             if schema.is_key(key) && !value.has_column() =>
         {

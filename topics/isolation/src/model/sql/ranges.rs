@@ -1,10 +1,11 @@
-//! The parts of the primary key's index in which a condition can hold.
+//! Works out the ranges of ids in which a `WHERE` condition can hold, so that a scan of the primary
+//! key's index can skip the rest.
 
 use super::{Expression, Operator, Schema};
 use crate::model::Id;
 
-/// Both ends belong to it. An id lies at twice its value, so that an odd end means “just beyond
-/// this id”.
+/// A range of ids, stored as inclusive *positions*. An id's position is twice its value, so the odd
+/// positions lie between ids and can express an open end: `id > 5` starts at 11.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Range {
     first: i64,
@@ -49,17 +50,16 @@ fn intersection(left: &[Range], right: &[Range]) -> Vec<Range> {
 }
 
 fn complement(ranges: &[Range]) -> Vec<Range> {
-    ranges.iter().fold(vec![Range::ALL], |rest, range| {
-        intersection(
-            &rest,
-            &[
-                Range { last: range.first - 1, ..Range::ALL },
-                Range { first: range.last + 1, ..Range::ALL },
-            ],
-        )
-    })
+    let mut rest = vec![Range::ALL];
+    for range in ranges {
+        let below = Range { last: range.first - 1, ..Range::ALL };
+        let above = Range { first: range.last + 1, ..Range::ALL };
+        rest = intersection(&rest, &[below, above]);
+    }
+    rest
 }
 
+/// Merges overlapping ranges, and sorts them.
 fn union(ranges: &[Range]) -> Vec<Range> {
     complement(&complement(ranges))
 }
@@ -67,7 +67,8 @@ fn union(ranges: &[Range]) -> Vec<Range> {
 /// The ranges in order. `None` if the index does not help, as with `<>` and `NOT`.
 pub fn ranges(condition: &Expression, schema: &Schema) -> Option<Vec<Range>> {
     let Expression::Apply(operator, operands) = condition else {
-        return condition.constant().filter(|it| it.truth() != Some(true)).map(|_| Vec::new());
+        let never_holds = condition.constant()?.truth() != Some(true);
+        return if never_holds { Some(Vec::new()) } else { None };
     };
     let of = |part| ranges(part, schema);
     match (operator, &operands[..]) {
@@ -89,6 +90,8 @@ pub fn ranges(condition: &Expression, schema: &Schema) -> Option<Vec<Range>> {
                 (Operator::Compare(">="), &[first]) => Range { first, ..Range::ALL },
                 _ => return None,
             };
+
+            // This drops a range that is empty, such as `BETWEEN 5 AND 3`.
             Some(intersection(&[range], &[Range::ALL]))
         }
         _ => None,

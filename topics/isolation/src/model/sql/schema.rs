@@ -4,6 +4,7 @@ use super::datum::{DECIMALS, ONE};
 use super::{Cells, Datum, Expression};
 use crate::model::{Failure, Id};
 
+/// A column's SQL type.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Kind {
     Integer {
@@ -33,6 +34,7 @@ impl Kind {
 
     /// A value as a column of this kind stores it. `None` if it does not fit.
     pub fn stored(self, datum: &Datum) -> Option<Datum> {
+        // Rounds half away from zero, to this many decimal places.
         let rounded = |places: u32| {
             let number = datum.millionths()?;
             let unit = 10_i128.pow(DECIMALS.saturating_sub(places));
@@ -40,21 +42,24 @@ impl Kind {
         };
         match (self, datum) {
             (_, Datum::Null) | (Kind::Time(_), Datum::Text(_)) => Some(datum.clone()),
-            (Kind::Text { most_letters }, Datum::Text(text)) => most_letters
-                .is_none_or(|most| text.chars().count() <= most as usize)
-                .then(|| datum.clone()),
-            (Kind::Text { .. } | Kind::Time(_), _) => None,
-            (Kind::Boolean, _) => {
-                datum.int().filter(|it| [0, 1].contains(it)).map(|it| Datum::Boolean(it == 1))
+            (Kind::Text { most_letters }, Datum::Text(text)) => {
+                let fits = most_letters.is_none_or(|most| text.chars().count() <= most as usize);
+                fits.then(|| datum.clone())
             }
+            (Kind::Text { .. } | Kind::Time(_), _) => None,
+            (Kind::Boolean, _) => match datum.int()? {
+                0 => Some(Datum::Boolean(false)),
+                1 => Some(Datum::Boolean(true)),
+                _ => None,
+            },
             (Kind::Integer { bits, is_unsigned }, _) => {
                 let span = ONE << bits;
                 let allowed = if is_unsigned { 0..span } else { -span / 2..span / 2 };
-                rounded(0).filter(|it| allowed.contains(it)).map(Datum::Number)
+                rounded(0).filter(|number| allowed.contains(number)).map(Datum::Number)
             }
             (Kind::Decimal { digits, places }, _) => {
                 let limit = 10_i128.saturating_pow(digits.saturating_sub(places));
-                rounded(places).filter(|it| (it / ONE).abs() < limit).map(Datum::Number)
+                rounded(places).filter(|number| (number / ONE).abs() < limit).map(Datum::Number)
             }
         }
     }
@@ -119,15 +124,16 @@ impl Schema {
         self.key.is_some_and(|key| *expression == Expression::Column(key))
     }
 
+    /// The id of the row with this key: the number itself, or a text's index in `texts`.
     pub fn id(&self, key: &Datum) -> Option<Id> {
         key.int()
             .or_else(|| self.texts.iter().position(|text| text == key).map(|place| place as Id))
     }
 
-    /// A row as the table stores it.
+    /// A row as the table stores it. Fails if a value breaks a type, `NOT NULL` or a `CHECK`.
     pub fn stored(&self, row: &[Datum]) -> Result<Cells, Failure> {
         let stored = |(column, datum): (&Column, &Datum)| {
-            column.kind.stored(datum).filter(|it| !column.is_required || *it != Datum::Null)
+            column.kind.stored(datum).filter(|stored| !column.is_required || *stored != Datum::Null)
         };
         let cells: Option<Cells> = self.columns.iter().zip(row).map(stored).collect();
         let passes = |cells: &Cells| {

@@ -1,8 +1,14 @@
-//! Reads conditions and values.
+//! Parses SQL expressions, such as `id BETWEEN 1 AND 3 AND value >= :seen + 1`, by recursive
+//! descent.
+//!
+//! From the loosest to the tightest, the levels are `expression` (OR, AND), `test` (NOT and
+//! comparisons), `sum` (arithmetic) and `term`. Types are checked and constants folded on the way.
+//! `tokens.take(words)` consumes the words if they come next, and returns whether they did.
 
 use super::Parser;
 use crate::model::sql::{Aggregate, Datum, Expression, Kind, Operator, Variable};
 use explainer::ParseError;
+use std::cmp::Ordering;
 
 /// This bounds the depth of a statement's expressions.
 const MOST_TERMS: u32 = 150;
@@ -36,7 +42,8 @@ fn negated_if(is_negated: bool, test: Expression) -> Expression {
     if is_negated { Expression::Apply(Operator::Not, vec![test]) } else { test }
 }
 
-/// One spelling for each moment, in which the order of the texts is that of time.
+/// Normalises an ISO date or time by dropping zero seconds and midnight. Equal moments then have
+/// equal texts, which sort in the order of time. `None` if the text has another form.
 fn iso_time(text: &str) -> Option<&str> {
     let form = text.replace(|letter: char| letter.is_ascii_digit(), "0");
     let text = match &*form {
@@ -52,6 +59,7 @@ impl Parser<'_> {
         self.nested(|parser| parser.chain(LOGIC, Self::test))
     }
 
+    /// Calls `read` one level deeper. The depth is limited, so that no input overflows the stack.
     fn nested(&mut self, read: fn(&mut Self) -> Parsed) -> Parsed {
         self.nesting += 1;
         let inner = if self.nesting > MOST_NESTING { Err(self.too_complex()) } else { read(self) };
@@ -63,19 +71,22 @@ impl Parser<'_> {
         self.tokens.fault("this statement has too many terms or brackets; simplify it")
     }
 
-    /// An expression about one row.
+    /// An expression without aggregates.
     pub(super) fn scalar(&mut self) -> Parsed {
         let fault = self
             .tokens
             .fault("an aggregate cannot stand here; SELECT it first, and then use :seen");
-        Some(self.expression()?).filter(|it| !it.has_aggregate()).ok_or(fault)
+        let expression = self.expression()?;
+        if expression.has_aggregate() { Err(fault) } else { Ok(expression) }
     }
 
     pub(super) fn condition(&mut self) -> Parsed {
         let fault = self.tokens.fault("a text is no condition; compare it with a value");
-        Some(self.scalar()?).filter(|it| !self.kind_of(it).is_some_and(Kind::is_text)).ok_or(fault)
+        let condition = self.scalar()?;
+        if self.kind_of(&condition).is_some_and(Kind::is_text) { Err(fault) } else { Ok(condition) }
     }
 
+    /// Parses left-associative operators. `ranks` lists them by precedence, from the loosest.
     fn chain(&mut self, ranks: &[&[(&str, Operator)]], operand: fn(&mut Self) -> Parsed) -> Parsed {
         let Some((operators, tighter)) = ranks.split_first() else { return operand(self) };
         let mut left = self.chain(tighter, operand)?;
@@ -98,10 +109,11 @@ impl Parser<'_> {
         let left = self.sum()?;
         if let Some((sign, mirrored)) = SIGNS.iter().find(|(sign, _)| self.tokens.take(sign)) {
             let right = self.sum()?;
-            return match right.has_column() && !left.has_column() {
-                true => self.apply(Operator::Compare(mirrored), vec![right, left]),
-                false => self.apply(Operator::Compare(sign), vec![left, right]),
-            };
+            // The column goes to the left, where the planner looks for it: `5 < id` is `id > 5`.
+            if right.has_column() && !left.has_column() {
+                return self.apply(Operator::Compare(mirrored), vec![right, left]);
+            }
+            return self.apply(Operator::Compare(sign), vec![left, right]);
         }
         let Some(words) =
             self.tokens.take_any(&["IS NOT", "IS", "NOT IN", "IN", "NOT BETWEEN", "BETWEEN"])
@@ -148,12 +160,13 @@ impl Parser<'_> {
             }
             Some("(") => {
                 let inner = self.expression()?;
-                self.tokens.require(")").map(|()| inner)
+                self.tokens.require(")")?;
+                Ok(inner)
             }
             Some(":") => {
                 let found = Variable::ALL
                     .into_iter()
-                    .find(|it| self.tokens.take(it.word().trim_start_matches(':')));
+                    .find(|variable| self.tokens.take(variable.word().trim_start_matches(':')));
                 found
                     .map(Expression::Variable)
                     .ok_or_else(|| self.tokens.expected(":seen, :id, :count, :sum or :changed"))
@@ -170,18 +183,15 @@ impl Parser<'_> {
     }
 
     fn literal(&mut self) -> Result<Option<Datum>, ParseError> {
-        if self
-            .tokens
-            .take_any(&["now ( )", "current_timestamp ( )", "current_timestamp", "current_date"])
-            .is_some()
-        {
+        let clocks = ["now ( )", "current_timestamp ( )", "current_timestamp", "current_date"];
+        if self.tokens.take_any(&clocks).is_some() {
             return Ok(Some(Datum::Text(NOW.into())));
         }
         let token = self.tokens.peek();
         let datum = if let Some(quoted) = token.strip_prefix('\'') {
-            let text = quoted
-                .strip_suffix('\'')
-                .filter(|text| !text.contains(|it: char| it == '\\' || it.is_control()));
+            let text = quoted.strip_suffix('\'').filter(|text| {
+                !text.contains(|letter: char| letter == '\\' || letter.is_control())
+            });
             let why = "this text is not understood; close it with ' on the same line, and use no \
                        backslash";
             self.text(&text.ok_or_else(|| self.tokens.fault(why))?.replace("''", "'"))?
@@ -195,16 +205,15 @@ impl Parser<'_> {
         Ok(Some(datum))
     }
 
-    /// Adds a text to those of the schedule.
+    /// Adds a string literal to the schema's sorted list. Refuses one that differs from an earlier
+    /// one only in case or trailing spaces, because the real answer depends on the collation.
     fn text(&mut self, text: &str) -> Result<Datum, ParseError> {
         let new = Datum::Text(text.into());
         let texts = &mut self.names.schema.texts;
-        let place =
-            texts.partition_point(|known| known.compare(&new).is_some_and(|order| order.is_lt()));
-        match texts
-            .get(place)
-            .filter(|known| known.compare(&new).is_some_and(|order| order.is_eq()))
-        {
+        let place = texts.partition_point(|text| text.compare(&new) == Some(Ordering::Less));
+        let equal_ignoring_case =
+            texts.get(place).filter(|text| text.compare(&new) == Some(Ordering::Equal));
+        match equal_ignoring_case {
             None => texts.insert(place, new.clone()),
             Some(known) if *known == new => {}
             Some(known) => {
@@ -239,12 +248,13 @@ impl Parser<'_> {
         } else {
             let otherwise =
                 if self.tokens.take("ELSE") { self.expression()? } else { Expression::NULL };
-            self.tokens.require("END").map(|()| otherwise)?
+            self.tokens.require("END")?;
+            otherwise
         };
         Ok(Expression::Apply(Operator::Case, vec![test, then, otherwise]))
     }
 
-    /// Checks the types of the operands.
+    /// Builds an operation: converts its operands to one type, and folds it if they are constant.
     fn apply(&mut self, operator: Operator, operands: Vec<Expression>) -> Parsed {
         let kind = match operator {
             Operator::Or | Operator::And | Operator::Not => Kind::Boolean,
@@ -252,7 +262,7 @@ impl Parser<'_> {
                 Kind::NUMERIC
             }
             Operator::Aggregate(Aggregate::Sum | Aggregate::Average) => Kind::NUMERIC,
-            _ => operands.iter().find_map(|it| self.kind_of(it)).unwrap_or(Kind::NUMERIC),
+            _ => operands.iter().find_map(|operand| self.kind_of(operand)).unwrap_or(Kind::NUMERIC),
         };
         if operands.contains(&Expression::Constant(Datum::Text(NOW.into()))) {
             return Err(self
@@ -266,12 +276,14 @@ impl Parser<'_> {
                 .tokens
                 .fault_before("this remainder is not modelled; divide by a number other than 0"));
         }
-        let operands =
-            operands.into_iter().map(|it| self.converted(it, kind)).collect::<Result<_, _>>()?;
+        let operands = operands
+            .into_iter()
+            .map(|operand| self.converted(operand, kind))
+            .collect::<Result<_, _>>()?;
         Ok(Expression::Apply(operator, operands).filled(&|_| None))
     }
 
-    /// `None` for NULL and for variables.
+    /// An expression's type. `None` for NULL and for variables.
     fn kind_of(&self, expression: &Expression) -> Option<Kind> {
         match expression {
             Expression::Constant(Datum::Null) | Expression::Variable(_) => None,
@@ -282,24 +294,13 @@ impl Parser<'_> {
                 | Operator::Coalesce
                 | Operator::Aggregate(Aggregate::Min | Aggregate::Max),
                 operands,
-            ) => operands.iter().rev().find_map(|it| self.kind_of(it)),
+            ) => operands.iter().rev().find_map(|operand| self.kind_of(operand)),
             _ => Some(Kind::NUMERIC),
         }
     }
 
     /// Gives a constant the kind of its surroundings: `'5'` becomes a number, and `'t'` true.
     pub(super) fn converted(&mut self, expression: Expression, kind: Kind) -> Parsed {
-        let mismatch = self.tokens.fault_before(match kind {
-            _ if !self.names.is_declared => {
-                "without CREATE TABLE, the columns hold integers; add it at the top"
-            }
-            Kind::Time(_) => "a time is needed here; write it as '2030-01-31 12:00'",
-            Kind::Text { .. } => "a text is needed here; put it in single quotes",
-            Kind::Boolean => "a boolean is needed here; write true or false",
-            Kind::Integer { .. } | Kind::Decimal { .. } => {
-                "a text does not fit here; write a number"
-            }
-        });
         let datum = match (expression.constant(), kind) {
             (Some(Datum::Text(text)), Kind::Time(_)) => {
                 iso_time(text).map(|time| self.text(time)).transpose()?
@@ -311,11 +312,29 @@ impl Parser<'_> {
             },
             (Some(datum), Kind::Boolean) => kind.stored(datum),
             (Some(Datum::Text(text)), _) if !kind.is_text() => Datum::parse_number(text),
-            _ if self.kind_of(&expression).is_none_or(|own| own.is_text() == kind.is_text()) => {
-                return Ok(expression);
+            _ => {
+                let own_kind = self.kind_of(&expression);
+                if own_kind.is_none_or(|own| own.is_text() == kind.is_text()) {
+                    return Ok(expression);
+                }
+                None
             }
-            _ => None,
         };
-        datum.map(Expression::Constant).ok_or(mismatch)
+        datum.map(Expression::Constant).ok_or_else(|| self.type_mismatch(kind))
+    }
+
+    fn type_mismatch(&self, needed: Kind) -> ParseError {
+        if !self.names.is_declared {
+            let why = "without CREATE TABLE, the columns hold integers; add it at the top";
+            return self.tokens.fault_before(why);
+        }
+        self.tokens.fault_before(match needed {
+            Kind::Time(_) => "a time is needed here; write it as '2030-01-31 12:00'",
+            Kind::Text { .. } => "a text is needed here; put it in single quotes",
+            Kind::Boolean => "a boolean is needed here; write true or false",
+            Kind::Integer { .. } | Kind::Decimal { .. } => {
+                "a text does not fit here; write a number"
+            }
+        })
     }
 }

@@ -1,4 +1,9 @@
-//! Reads one SQL statement, in the dialect of either product.
+//! Parses one SQL statement, in the dialect of either product, by recursive descent. A statement
+//! may have a condition on the session's earlier answers, as in `IF :seen > 0 THEN UPDATE seats SET
+//! free = :seen - 1 WHERE id = 1`.
+//!
+//! Each method is named after what it parses. `tokens.take(words)` consumes the words if they come
+//! next, and returns whether they did; `tokens.require(words)` fails if they do not.
 
 mod create;
 mod expressions;
@@ -41,14 +46,16 @@ const CLAUSES: &str = "FROM WHERE SET ORDER GROUP HAVING LIMIT FOR LOCK JOIN LEF
 
 pub struct Parser<'a> {
     pub tokens: Tokens<'a>,
-    /// The names so far.
+    /// What earlier statements have said about the table. Parsing adds to it.
     pub names: Names,
     /// The number at which `CREATE TABLE` lets its serial column begin.
     pub first_serial: u32,
+    /// The number of terms so far, and the current depth of brackets. Both are limited.
     terms: u32,
     nesting: u32,
 }
 
+/// What a `SET` statement changes.
 #[derive(Clone, Copy)]
 pub enum Setting {
     NextLevel(Level),
@@ -62,9 +69,10 @@ impl Parser<'_> {
         Parser { tokens: Tokens::new(code), names, first_serial: 1, terms: 0, nesting: 0 }
     }
 
+    /// Whether the statement touches no row, and so can be ignored.
     pub fn is_harmless(&self) -> bool {
         HARMLESS.iter().any(|words| self.tokens.follows(words))
-            && !["FROM", "UPDATE", "INSERT"].iter().any(|it| self.tokens.has(it))
+            && !["FROM", "UPDATE", "INSERT"].iter().any(|word| self.tokens.has(word))
     }
 
     /// Reads a statement that begins with `SET`.
@@ -75,14 +83,17 @@ impl Parser<'_> {
         self.tokens.take("@ @");
         let scope = self.tokens.take_any(&["SESSION CHARACTERISTICS AS", "SESSION", "GLOBAL"]);
         self.tokens.take(".");
-        let lasting =
+        let lasting_level =
             if scope == Some("GLOBAL") { Setting::GlobalLevel } else { Setting::SessionLevel };
+
         if self.tokens.take("TRANSACTION ISOLATION LEVEL") {
-            return self
-                .level()
-                .map(if scope.is_some() { lasting } else { Setting::NextLevel })
-                .map(Some);
+            let level = self.level()?;
+            let setting =
+                if scope.is_some() { lasting_level(level) } else { Setting::NextLevel(level) };
+            return Ok(Some(setting));
         }
+
+        // Otherwise it assigns a variable, as in `SET tx_isolation = 'READ-COMMITTED'`.
         let name = self.tokens.take_any(&[
             "autocommit",
             "transaction_isolation",
@@ -95,13 +106,15 @@ impl Parser<'_> {
         })?;
         self.tokens.take_any(&["=", "TO"]);
         let value = self.tokens.peek().trim_matches('\'').replace('-', " ");
-        let setting = match name {
-            "autocommit" => is_one_of(&value, "0 1 off on false true")
-                .then(|| Setting::Autocommit(is_one_of(&value, "1 on true"))),
-            _ => LEVELS
-                .iter()
-                .find(|(_, words)| words.eq_ignore_ascii_case(&value))
-                .map(|(level, _)| lasting(*level)),
+        let setting = if name != "autocommit" {
+            let named = LEVELS.iter().find(|(_, words)| words.eq_ignore_ascii_case(&value));
+            named.map(|(level, _)| lasting_level(*level))
+        } else if is_one_of(&value, "1 on true") {
+            Some(Setting::Autocommit(true))
+        } else if is_one_of(&value, "0 off false") {
+            Some(Setting::Autocommit(false))
+        } else {
+            None
         };
         let setting = setting
             .ok_or_else(|| self.tokens.expected("a level in quotes, or 0 or 1 for autocommit"))?;
@@ -194,31 +207,29 @@ impl Parser<'_> {
         self.returning(Query::new(Verb::Insert(rows), None))
     }
 
+    /// Parses the bracketed values for these columns. The other columns get their defaults.
     fn row(&mut self, columns: &[usize]) -> Result<Vec<Expression>, ParseError> {
-        let mut row: Vec<_> = self
-            .names
-            .schema
-            .columns
-            .iter()
-            .map(|it| Expression::Constant(it.default.clone()))
-            .collect();
+        let defaults = self.names.schema.columns.iter().map(|column| column.default.clone());
+        let mut row: Vec<_> = defaults.map(Expression::Constant).collect();
         for (nth, column) in columns.iter().enumerate() {
             self.tokens.require(if nth == 0 { "(" } else { "," })?;
-            if let Some(cell) = row.get_mut(*column).filter(|_| !self.tokens.take("DEFAULT")) {
+            if let Some(cell) = row.get_mut(*column)
+                && !self.tokens.take("DEFAULT")
+            {
                 *cell = self.value_for(*column)?;
                 self.require_no_column(cell)?;
             }
         }
-        self.tokens.require(")").map(|()| row)
+        self.tokens.require(")")?;
+        Ok(row)
     }
 
     fn require_no_column(&self, expression: &Expression) -> Result<(), ParseError> {
-        match expression.has_column() {
-            true => Err(self.tokens.fault_before(
-                "a name has no value here; write a constant, or a variable such as :seen",
-            )),
-            false => Ok(()),
+        if expression.has_column() {
+            let why = "a name has no value here; write a constant, or a variable such as :seen";
+            return Err(self.tokens.fault_before(why));
         }
+        Ok(())
     }
 
     fn value_for(&mut self, column: usize) -> Result<Expression, ParseError> {
@@ -245,32 +256,35 @@ impl Parser<'_> {
         self.skip_qualifier();
         let output = if self.tokens.take("*") { Vec::new() } else { self.list(item)? };
         let mut query = Query { output, ..Query::new(Verb::Read, self.source()?) };
-        if query.aggregates() && query.output.iter().any(|it| it.aggregated(&[]).has_column()) {
+        if query.aggregates() && query.output.iter().any(|item| item.aggregated(&[]).has_column()) {
             return Err(ungrouped);
         }
-        // With one value beside the key, `:seen` and `:id` have a value whichever columns are
-        // named.
-        if self.names.schema.is_pair()
-            && query.output.iter().all(|it| matches!(it, Expression::Column(_)))
-        {
+
+        // In a table of just a key and a value, any list of columns counts as `*`, so that both
+        // `:seen` and `:id` get a value.
+        let has_only_columns =
+            query.output.iter().all(|item| matches!(item, Expression::Column(_)));
+        if self.names.schema.is_pair() && has_only_columns {
             query.output.clear();
         }
+
         if self.tokens.take("ORDER BY") {
             query.order = self.list(Self::sort)?;
-            if query
-                .order
-                .first()
-                .is_some_and(|it| Some(it.column) == self.names.schema.key && !it.is_descending)
-            {
+            let is_by_rising_key =
+                |sort: &Sort| Some(sort.column) == self.names.schema.key && !sort.is_descending;
+            if query.order.first().is_some_and(is_by_rising_key) {
                 query.order.clear();
                 query.is_in_key_order = true;
             }
         }
+
+        // LIMIT may come before or after the locking clause.
         query.limit = self.limit()?;
         query.verb = self.lock();
         query.limit = query.limit.or(self.limit()?);
-        query.is_in_key_order |=
-            query.limit.is_some() && query.order.is_empty() && !query.aggregates();
+        if query.limit.is_some() && query.order.is_empty() && !query.aggregates() {
+            query.is_in_key_order = true;
+        }
         Ok(query)
     }
 
@@ -282,8 +296,11 @@ impl Parser<'_> {
     }
 
     fn limit(&mut self) -> Result<Option<usize>, ParseError> {
-        let is_limited = !self.tokens.follows("LIMIT 0") && self.tokens.take("LIMIT");
-        is_limited.then(|| self.count().map(|count| count as usize)).transpose()
+        // `LIMIT 0` is not modelled. It stays unread, and the caller reports the leftover.
+        if self.tokens.follows("LIMIT 0") || !self.tokens.take("LIMIT") {
+            return Ok(None);
+        }
+        Ok(Some(self.count()? as usize))
     }
 
     fn lock(&mut self) -> Verb {
@@ -342,7 +359,7 @@ impl Parser<'_> {
     }
 
     fn filter(&mut self) -> Result<Option<Expression>, ParseError> {
-        self.tokens.take("WHERE").then(|| self.condition()).transpose()
+        if self.tokens.take("WHERE") { Ok(Some(self.condition()?)) } else { Ok(None) }
     }
 
     /// Without AS, a word is an alias only before a clause, so that no keyword is taken for one.
@@ -350,9 +367,8 @@ impl Parser<'_> {
         let word = self.tokens.peek();
         let next = self.tokens.ahead(1);
         let is_name = word.starts_with(char::is_alphabetic) && !is_one_of(word, CLAUSES);
-        if self.tokens.take("AS")
-            || (is_name && (next == "," || is_one_of(next, CLAUSES) || word.len() == 1))
-        {
+        let looks_like_alias = next == "," || is_one_of(next, CLAUSES) || word.len() == 1;
+        if self.tokens.take("AS") || (is_name && looks_like_alias) {
             self.tokens.skip(1);
         }
     }
@@ -381,7 +397,8 @@ impl Parser<'_> {
     ) -> Result<Vec<T>, ParseError> {
         self.tokens.require("(")?;
         let items = self.list(item)?;
-        self.tokens.require(")").map(|()| items)
+        self.tokens.require(")")?;
+        Ok(items)
     }
 
     /// A number from 0 that fits into an `int`.
@@ -394,8 +411,9 @@ impl Parser<'_> {
 
     fn name(&mut self, what: &str) -> Result<String, ParseError> {
         let word = self.tokens.peek();
-        let is_keyword =
-            ["FROM", "WHERE", "SET", "VALUES"].iter().any(|it| it.eq_ignore_ascii_case(word));
+        let is_keyword = ["FROM", "WHERE", "SET", "VALUES"]
+            .iter()
+            .any(|keyword| keyword.eq_ignore_ascii_case(word));
         if is_keyword
             || !word.starts_with(|first: char| is_word_letter(first) && !first.is_numeric())
         {
@@ -408,6 +426,7 @@ impl Parser<'_> {
         Ok(word.to_ascii_lowercase())
     }
 
+    /// Parses the table's name. The first use sets it, and every later one must repeat it.
     pub fn table(&mut self) -> Result<(), ParseError> {
         self.skip_qualifier();
         match &self.names.table {
@@ -431,20 +450,22 @@ impl Parser<'_> {
             return Ok(column);
         }
         if self.names.is_declared {
-            let all = columns.iter().map(|column| &*column.name).collect::<Vec<_>>().join(", ");
-            return Err(self
-                .tokens
-                .expected(&format!("a column ({all}), or a text in single quotes")));
+            let names: Vec<&str> = columns.iter().map(|column| &*column.name).collect();
+            let wanted = format!("a column ({}), or a text in single quotes", names.join(", "));
+            return Err(self.tokens.expected(&wanted));
         }
+
+        // Without CREATE TABLE, the first unknown name becomes that of the value column.
         let name = self.name("the name of a column")?;
-        match self.names.schema.columns.get_mut(VALUE).filter(|_| !self.names.is_value_named) {
-            Some(column) => (column.name, self.names.is_value_named) = (name, true),
-            None => {
-                return Err(self
-                    .tokens
-                    .fault_before("this column is unknown; add CREATE TABLE at the top"));
+        match self.names.schema.columns.get_mut(VALUE) {
+            Some(column) if !self.names.is_value_named => {
+                column.name = name;
+                self.names.is_value_named = true;
+                Ok(VALUE)
+            }
+            _ => {
+                Err(self.tokens.fault_before("this column is unknown; add CREATE TABLE at the top"))
             }
         }
-        Ok(VALUE)
     }
 }

@@ -1,4 +1,7 @@
-//! The ways in which people say which session sends a statement.
+//! Recognises the many ways in which people say which session sends a statement: a prompt before it
+//! (`A:`, `tx2=*#`), a comment after it (`-- T1`), or a heading above it (`== Session 2 ==`).
+//!
+//! Lists of words are strings with spaces between the words; see `is_one_of`.
 
 use crate::schedule::tokens::is_word_letter;
 
@@ -13,7 +16,7 @@ pub enum Label {
     Setup,
 }
 
-/// The longer of two that begin alike comes first.
+/// The words for a session. Of two that begin alike, the longer comes first.
 const NOUNS: &str = "session sess transaction terminal term connection conn console con client \
                      window thread process worker request user shell tab txn trx tx psql mysql t \
                      s c";
@@ -21,6 +24,7 @@ const FILLERS: &str = "in on back to now then the meanwhile switch from and run 
 const ORDINALS: [&str; 4] = ["first", "second", "third", "fourth"];
 const NUMERALS: [&str; 4] = ["one", "two", "three", "four"];
 
+/// Whether `word` is among the space-separated `words`, in any case.
 pub fn is_one_of(word: &str, words: &str) -> bool {
     words.split(' ').any(|known| known.eq_ignore_ascii_case(word))
 }
@@ -31,10 +35,12 @@ pub fn first_word(text: &str) -> (&str, &str) {
     text.split_at(text.find(|letter| !is_word_letter(letter)).unwrap_or(text.len()))
 }
 
+/// A word's position in the list, counted from 1.
 fn place_in(words: [&str; 4], word: &str) -> Option<u8> {
     words.iter().position(|known| known.eq_ignore_ascii_case(word)).map(|place| place as u8 + 1)
 }
 
+/// Reads a number, or a letter from A to F as 1 to 6.
 fn number(word: &str) -> Option<u8> {
     match word.to_ascii_lowercase().as_bytes() {
         [letter @ b'a'..=b'f'] => Some(letter - b'a' + 1),
@@ -53,14 +59,21 @@ fn with_noun(text: &str) -> Option<(Label, &str)> {
     if is_one_of(word, "red blue green left right") && is_one_of(next, NOUNS) {
         return Some((Label::Name(word.to_ascii_lowercase()), after));
     }
-    let apart = number(next)
-        .or(place_in(NUMERALS, next))
-        .filter(|_| word.len() > 1 && is_one_of(word, NOUNS));
-    if let Some(number) = apart.or(place_in(ORDINALS, word).filter(|_| is_one_of(next, NOUNS))) {
+
+    // `session 2`, `terminal B` or `session two`
+    let begins_with_noun = word.len() > 1 && is_one_of(word, NOUNS);
+    if begins_with_noun && let Some(number) = number(next).or(place_in(NUMERALS, next)) {
         return Some((Label::Number(number), after));
     }
-    let (word, rest) =
-        if word.len() > 1 && is_one_of(word, NOUNS) { (next, after) } else { (word, rest) };
+    // `second terminal`
+    if is_one_of(next, NOUNS)
+        && let Some(number) = place_in(ORDINALS, word)
+    {
+        return Some((Label::Number(number), after));
+    }
+
+    // `T1` or `tx_b`, perhaps after another noun, as in `connection con2`
+    let (word, rest) = if begins_with_noun { (next, after) } else { (word, rest) };
     let word = word.to_ascii_lowercase();
     let joined =
         NOUNS.split(' ').find_map(|noun| number(word.strip_prefix(noun)?.trim_start_matches('_')));
@@ -75,19 +88,34 @@ fn ends_label(rest: &str) -> bool {
 
 /// The label with which a text such as `T1`, `B, waits` or `A: sells mugs` begins, and the rest.
 pub fn leading(text: &str) -> Option<(Label, &str)> {
+    if let Some((label, rest)) = with_noun(text)
+        && ends_label(rest)
+    {
+        return Some((label, rest));
+    }
+
+    // A bare letter or number counts only if it is alone, or punctuation follows.
     let (word, rest) = first_word(text);
-    let setup = is_one_of(word, "setup init schema").then_some(Label::Setup);
-    let bare = number(word).map(Label::Number).or(setup).map(|label| (label, rest));
-    let bare = bare.filter(|_| first_word(rest).0.is_empty() || rest.starts_with([':', ',', '.']));
-    with_noun(text).filter(|(_, rest)| ends_label(rest)).or(bare)
+    let (next, _) = first_word(rest);
+    if !next.is_empty() && !rest.starts_with([':', ',', '.']) {
+        return None;
+    }
+    if is_one_of(word, "setup init schema") {
+        return Some((Label::Setup, rest));
+    }
+    Some((Label::Number(number(word)?), rest))
 }
 
 /// The label in a comment after a statement. Below a heading, `-- 2` and `-- T2 waits` are only
 /// remarks.
 pub fn trailing(comment: &str, is_below_heading: bool) -> Option<Label> {
-    let found = match is_below_heading {
-        true => leading(comment).filter(|_| first_word(comment).0.parse::<u8>().is_err()),
-        false => leading(comment).or(with_noun(comment)),
+    let begins_with_number = first_word(comment).0.parse::<u8>().is_ok();
+    let found = if !is_below_heading {
+        leading(comment).or(with_noun(comment))
+    } else if begins_with_number {
+        None
+    } else {
+        leading(comment)
     };
     found.map(|(label, _)| label)
 }
@@ -97,11 +125,14 @@ pub fn heading(mut text: &str) -> Option<Label> {
     loop {
         let (word, rest) = first_word(text);
         let is_number = word.parse::<u8>().is_ok();
-        match leading(text) {
-            Some((label, _)) if !is_number => return Some(label),
-            _ if is_number || is_one_of(word, FILLERS) => text = rest,
-            _ => return None,
+        if !is_number && let Some((label, _)) = leading(text) {
+            return Some(label);
         }
+        // The number of a list item and filler words may come before the label.
+        if !is_number && !is_one_of(word, FILLERS) {
+            return None;
+        }
+        text = rest;
     }
 }
 
@@ -113,14 +144,18 @@ pub fn mentioned(mut text: &str) -> Vec<Label> {
     {
         let is_other = is_one_of(word, "other another new separate different")
             && is_one_of(first_word(rest).0, NOUNS);
-        labels.extend(with_noun(text).map(|(label, _)| label).or(is_other.then_some(Label::Any)));
+        if let Some((label, _)) = with_noun(text) {
+            labels.push(label);
+        } else if is_other {
+            labels.push(Label::Any);
+        }
         text = rest;
     }
     labels.dedup();
     labels
 }
 
-/// What stands before a statement.
+/// A prompt at the start of a line. `bytes` is its length.
 pub struct Prompt {
     pub label: Option<Label>,
     pub bytes: usize,
@@ -130,30 +165,46 @@ pub struct Prompt {
 
 /// Reads `A:`, `[T1]`, `s1>`, `Alice:`, `shop=*#`, `mysql>` or `MariaDB [shop]>`.
 pub fn prompt(line: &str) -> Option<Prompt> {
+    // The prompt is the `head` of the line, and the `sign` that ends it.
     let is_bracketed = line.trim_start().starts_with('[');
-    let (head, rest) = line.split_once(if is_bracketed { &[']'][..] } else { &[':', '>', '#'] })?;
+    let signs: &[char] = if is_bracketed { &[']'] } else { &[':', '>', '#'] };
+    let (head, rest) = line.split_once(signs)?;
     let bytes = head.len() + 1;
     let sign = line.as_bytes().get(head.len()).copied();
     let head = head.trim_start().trim_start_matches('[');
+
+    // psql prints the database, then `=` (or `-` or `(` inside a statement), and then `*` or `!`
+    // inside a transaction.
     let without_state = head.trim_end_matches(['*', '!']);
-    let database = without_state.strip_suffix(['=', '-', '(']).filter(|_| sign != Some(b':'));
+    let database =
+        if sign == Some(b':') { None } else { without_state.strip_suffix(['=', '-', '(']) };
     let name = database.unwrap_or(head).trim_end();
     let is_word = name.chars().all(is_word_letter);
-    let label =
-        leading(name).filter(|(_, rest)| rest.is_empty() && name.starts_with(is_word_letter));
-    let label = label.map(|(label, _)| label);
+    let label = match leading(name) {
+        Some((label, "")) if name.starts_with(is_word_letter) => Some(label),
+        _ => None,
+    };
+
+    // The prompt of a database client need not name a session.
+    let is_psql = database.is_some() && is_word;
     let is_mysql = sign == Some(b'>') && is_one_of(name.split(' ').next()?, "mysql mariadb sql");
-    if is_mysql || (database.is_some() && is_word) {
-        return Some(Prompt {
-            label,
-            bytes,
-            continues: database.is_some() && !without_state.ends_with('='),
-        });
+    if is_mysql || is_psql {
+        let continues = database.is_some() && !without_state.ends_with('=');
+        return Some(Prompt { label, bytes, continues });
     }
+
+    // Any other prompt does: by a label, or by any word before a statement, as in `Alice: BEGIN`.
     let has_verb = super::begins_statement(rest);
     let is_name = is_word && has_verb && !name.is_empty() && !super::is_output(line);
-    let label = label.or(is_name.then(|| Label::Name(name.to_ascii_lowercase())))?;
-    // `a > 5` may be a line of a condition.
-    let is_prompt = sign != Some(b'#') && (sign != Some(b'>') || has_verb || !head.ends_with(' '));
-    is_prompt.then_some(Prompt { label: Some(label), bytes, continues: false })
+    let label = match label {
+        Some(label) => label,
+        None if is_name => Label::Name(name.to_ascii_lowercase()),
+        None => return None,
+    };
+    let is_comment = sign == Some(b'#');
+    let may_be_comparison = sign == Some(b'>') && !has_verb && head.ends_with(' ');
+    if is_comment || may_be_comparison {
+        return None;
+    }
+    Some(Prompt { label: Some(label), bytes, continues: false })
 }

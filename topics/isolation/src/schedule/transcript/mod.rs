@@ -1,5 +1,15 @@
-//! Cuts a text into statements, and finds the session of each. It knows no grammar beyond their
-//! first words.
+//! Cuts pasted text into statements (*pieces*), and finds the session of each. It knows no grammar
+//! beyond their first words.
+//!
+//! The text may be a script with comments, a terminal log with prompts and the client's output, or
+//! a Markdown table with a column for each session. For example:
+//!
+//! ```text
+//! -- Session 1
+//! shop=# UPDATE stock SET n = 7;
+//! UPDATE 1
+//! SELECT * FROM stock; -- T2
+//! ```
 
 mod labels;
 
@@ -12,6 +22,7 @@ use labels::first_word;
 pub const MOST_BYTES: usize = 8_000;
 const VERBS: &str = "SELECT UPDATE INSERT DELETE BEGIN START COMMIT END ROLLBACK ABORT TIMEOUT IF \
                      SET CREATE DROP USE SHOW ALTER TRUNCATE LOCK SAVEPOINT REPLACE WITH";
+/// How the messages of psql and mysql begin.
 const ANSWERS: [&str; 11] = [
     "Query OK",
     "Rows matched",
@@ -37,10 +48,19 @@ pub struct Piece {
     pub last_line: usize,
     /// From its own lines.
     pub label: Option<Label>,
+    /// The label of the heading above it.
     pub heading: Option<Label>,
     pub comments: Vec<String>,
 }
 
+impl Piece {
+    /// The label of its session. One on its own lines overrides the heading.
+    pub fn session(&self) -> Option<&Label> {
+        self.label.as_ref().or(self.heading.as_ref())
+    }
+}
+
+/// The statements and comments of a text. The private fields are the state between two lines.
 #[derive(Default)]
 pub struct Transcript<'a> {
     pub pieces: Vec<Piece>,
@@ -55,8 +75,9 @@ pub struct Transcript<'a> {
     is_heading_new: bool,
     /// The sessions of a Markdown table's columns.
     columns: Vec<Option<Label>>,
-    /// The headings that stand side by side, each with its distance from the start of the line.
+    /// The headings that are side by side, each with its distance from the start of the line.
     sides: Vec<(usize, Label)>,
+    /// The byte offset of the current line.
     line_start: usize,
     /// Whether the last piece still lacks its end.
     is_open: bool,
@@ -76,6 +97,7 @@ fn has_verb(line: &str) -> bool {
     line.split(|letter| !is_word_letter(letter)).any(begins_statement)
 }
 
+/// Whether a line is a horizontal rule, such as `----+----`.
 fn is_rule(line: &str) -> bool {
     line.contains(['-', '=', '_']) && line.chars().all(|sign| "-+=_|: ".contains(sign))
 }
@@ -120,12 +142,8 @@ impl<'a> Transcript<'a> {
                     "with tabs, a statement’s column is unclear; put | between the sessions",
                 );
             }
-            transcript.line(
-                number,
-                start + line.len() - bare.len(),
-                bare.trim_end(),
-                is_underlined,
-            );
+            let indent = line.len() - bare.len();
+            transcript.line(number, start + indent, bare.trim_end(), is_underlined);
             start += line.len() + 1;
         }
         if let Some(from) = transcript.open_comment {
@@ -138,6 +156,8 @@ impl<'a> Transcript<'a> {
         self.faults.push(ParseError { from, to: from, why: why.into() });
     }
 
+    /// Classifies one trimmed line as a heading, a client's output or code. `start` is its byte
+    /// offset, and `is_underlined` says that the next line is a rule.
     fn line(&mut self, number: usize, start: usize, line: &'a str, is_underlined: bool) {
         if let Some(place) = line.find('\r') {
             return self.fault(
@@ -151,33 +171,27 @@ impl<'a> Transcript<'a> {
         if line.contains('|') && self.table_row(number, start, line) {
             return self.decoration.push(number);
         }
+
+        // A line can have several prompts, as in `B: mysql> …`.
         let mut rest = line;
         let mut label = None;
         while let Some(prompt) = labels::prompt(rest) {
             self.is_open &= prompt.continues;
-            (rest, label) = (rest.get(prompt.bytes..).unwrap_or(""), label.or(prompt.label));
+            rest = rest.get(prompt.bytes..).unwrap_or("");
+            label = label.or(prompt.label);
         }
         let has_prompt = rest.len() < line.len();
-        let is_code = has_prompt
-            || begins_statement(line)
-            || ["--", "#", "/*", "//"].iter().any(|it| line.starts_with(it));
-        // Inside a statement, `b,` is a column.
-        let may_be_column = self.is_open && first_word(line).0.len() <= 2;
-        let may_be_heading =
-            !is_code && !may_be_column && !line.trim_end_matches(';').contains([';', '|']);
-        // psql indents the rows of its answer.
-        let is_row = self.is_in_result && start > self.line_start;
-        let is_heading = may_be_heading && !is_row && labels::heading(line).is_some();
-        let has_statement = line.split([':', ')', '-', '.']).any(begins_statement)
-            || (line.ends_with(';') && has_verb(line));
-        if (is_heading && !has_statement) || (rest.is_empty() && label.is_some()) {
+        let is_comment = ["--", "#", "/*", "//"].iter().any(|sign| line.starts_with(sign));
+        let is_code = has_prompt || begins_statement(line) || is_comment;
+
+        let is_only_label = rest.is_empty() && label.is_some();
+        if is_only_label || (!is_code && self.is_heading(start, line)) {
             return self.remark(number, line);
         }
-        let is_result = !is_code
-            && !line.is_empty()
-            && !has_verb(line)
-            && !line.contains(';')
-            && (self.is_in_result || is_underlined);
+
+        // psql's result begins with an underlined row of names, and ends with “(2 rows)”.
+        let may_be_result = !is_code && !line.is_empty() && !has_verb(line) && !line.contains(';');
+        let is_result = may_be_result && (self.is_in_result || is_underlined);
         self.is_in_result =
             (is_result && !line.starts_with('(')) || (self.is_in_result && is_rule(line));
         let is_printed = !has_prompt
@@ -186,10 +200,27 @@ impl<'a> Transcript<'a> {
         if is_printed || is_rule(line) || line.starts_with("```") {
             return self.decoration.push(number);
         }
+
         self.was_prompted = has_prompt || (self.was_prompted && self.is_open);
         self.code(number, start + line.len() - rest.len(), rest, label);
     }
 
+    /// Whether a line of plain text is a heading that names a session, and nothing more.
+    fn is_heading(&self, start: usize, line: &str) -> bool {
+        // Inside a statement, `b,` is a column.
+        let may_be_column = self.is_open && first_word(line).0.len() <= 2;
+        // psql indents the rows of its answer.
+        let is_result_row = self.is_in_result && start > self.line_start;
+        let has_separator = line.trim_end_matches(';').contains([';', '|']);
+        let has_statement = line.split([':', ')', '-', '.']).any(begins_statement)
+            || (line.ends_with(';') && has_verb(line));
+
+        let is_something_else = may_be_column || is_result_row || has_separator || has_statement;
+        !is_something_else && labels::heading(line).is_some()
+    }
+
+    /// Notes headings that are side by side, such as `Session 1    Session 2`. The statements below
+    /// them belong to the nearest.
     fn find_sides(&mut self, line: &str) {
         if line.contains(['|', ';']) || labels::heading(line).is_none() || has_verb(line) {
             return;
@@ -223,14 +254,17 @@ impl<'a> Transcript<'a> {
     /// one.
     fn table_row(&mut self, number: usize, mut start: usize, line: &'a str) -> bool {
         let heads: Vec<_> = line.split('|').map(labels::heading).collect();
+
+        // The table's head names the sessions.
         let are_sessions = labels::mentioned(line).len() > 1 && !line.contains(';');
         if are_sessions
             && heads.iter().flatten().count() > 1
-            && self.pieces.iter().all(|it| it.heading.is_none())
+            && self.pieces.iter().all(|piece| piece.heading.is_none())
         {
             self.columns = heads;
             return true;
         }
+
         let is_short_row =
             heads.len() < self.columns.len() && line.split('|').any(begins_statement);
         if (heads.len() != self.columns.len() && !is_short_row) || is_rule(line) {
@@ -259,20 +293,29 @@ impl<'a> Transcript<'a> {
             self.heading = Some(label);
             self.is_heading_new = true;
             self.is_open = false;
-            self.decoration.extend((!text.contains(": ")).then_some(number));
+            // A heading such as `A: sells mugs` also gives a role, so reordering must keep it.
+            if !text.contains(": ") {
+                self.decoration.push(number);
+            }
         } else if !self.is_heading_new
             && mentioned.iter().any(|label| Some(label) != self.heading.as_ref())
         {
             // “Blocks until T1 commits” is a remark, but “now T1 commits” may be meant as a
             // heading.
             let is_about_wait = text.split(' ').any(|word| is_one_of(word, "until for by because"));
-            self.heading.take_if(|_| !is_about_wait);
+            if !is_about_wait {
+                self.heading = None;
+            }
         }
     }
 
+    /// Splits a line into statements and comments. `prefix` is the label of its prompt.
     fn code(&mut self, number: usize, start: usize, line: &'a str, prefix: Option<Label>) {
-        self.is_open &= !begins_statement(line) || self.goes_on_with(line);
-        let first_piece = self.pieces.len() - usize::from(self.is_open);
+        if begins_statement(line) && !self.goes_on_with(line) {
+            self.is_open = false;
+        }
+        let first_piece = if self.is_open { self.pieces.len() - 1 } else { self.pieces.len() };
+
         let mut rest = line;
         let mut comments = Vec::new();
         let mut has_code = false;
@@ -280,8 +323,8 @@ impl<'a> Transcript<'a> {
             let at = start + line.len() - rest.len();
             if self.open_comment.is_some() || rest.starts_with("/*") {
                 let (comment, after) = rest.split_once("*/").unwrap_or((rest, ""));
-                self.open_comment =
-                    self.open_comment.or(Some(at)).filter(|_| comment.len() == rest.len());
+                let is_closed = comment.len() < rest.len();
+                self.open_comment = if is_closed { None } else { self.open_comment.or(Some(at)) };
                 comments.push(comment.trim_matches(['/', '*', ' ']));
                 rest = after;
             } else if ["--", "#", "//"].iter().any(|sign| rest.starts_with(sign)) {
@@ -305,9 +348,25 @@ impl<'a> Transcript<'a> {
                 rest = after;
             }
         }
-        if !has_code {
-            return comments.into_iter().for_each(|comment| self.remark(number, comment));
+
+        if has_code {
+            self.label_pieces(first_piece, number, prefix, comments);
+        } else {
+            for comment in comments {
+                self.remark(number, comment);
+            }
         }
+    }
+
+    /// Gives the pieces on a line, from `first_piece` on, the label of its prompt or its comments.
+    /// Comments that have not served as the label go to the last piece.
+    fn label_pieces(
+        &mut self,
+        first_piece: usize,
+        number: usize,
+        prefix: Option<Label>,
+        mut comments: Vec<&str>,
+    ) {
         let is_below_heading =
             self.heading.as_ref().is_some_and(|heading| *heading != Label::Setup);
         let trailing =
@@ -340,8 +399,10 @@ impl<'a> Transcript<'a> {
             || words().next_back().is_some_and(|last| is_one_of(last, "FOR THEN ELSE UNION"))
     }
 
+    /// Adds text at the byte offset `start` to the open piece, or begins a new one with it.
     fn append(&mut self, number: usize, start: usize, part: &str) {
-        if !std::mem::replace(&mut self.is_open, true) {
+        if !self.is_open {
+            self.is_open = true;
             let side = self
                 .sides
                 .iter()
@@ -357,7 +418,8 @@ impl<'a> Transcript<'a> {
     }
 }
 
-/// How well a text fits a schedule. It is certain for the SQL of several sessions.
+/// How likely it is that pasted text is meant for this topic. It is certain for the SQL of several
+/// sessions.
 pub fn fit(text: &str) -> Fit {
     let pieces = Transcript::new(text).pieces;
     let begins = |piece: &Piece| {
@@ -372,7 +434,7 @@ pub fn fit(text: &str) -> Fit {
         return Fit::No;
     }
     let mut sessions = statements.iter().filter_map(|piece| {
-        match piece.label.as_ref().or(piece.heading.as_ref())? {
+        match piece.session()? {
             label @ Label::Number(_) => Some(label),
             // `DEBUG:` before a statement in a log looks like a name.
             label @ Label::Name(_) => begins(piece).then_some(label),
@@ -380,10 +442,12 @@ pub fn fit(text: &str) -> Fit {
         }
     });
     let first = sessions.next();
+    let has_several_sessions = sessions.any(|other| Some(other) != first);
     // A numbered list of queries has no transaction and no write.
     let only_reads = statements.iter().all(|piece| is_one_of(first_word(&piece.code).0, "SELECT"));
-    match sessions.any(|other| Some(other) != first) && !only_reads {
-        true => Fit::Certain,
-        false => Fit::Likely.only_if(pieces.iter().any(begins)),
+    if has_several_sessions && !only_reads {
+        Fit::Certain
+    } else {
+        Fit::Likely.only_if(pieces.iter().any(begins))
     }
 }

@@ -1,16 +1,16 @@
-//! InnoDB's state in the terms that both products share.
+//! Translates InnoDB's read views and lock queue into the state that both products report.
 
 use super::MariaDb;
 use super::locks::{Kind, LockStruct};
 use super::table::Place;
-use crate::model::{Inside, Lock, Mode, Snapshot, Target, Wait};
+use crate::model::{EngineState, Lock, Mode, Snapshot, Target, Wait};
 
 impl MariaDb {
-    pub(super) fn describe(&self) -> Inside {
+    pub(super) fn describe(&self) -> EngineState {
         let snapshots = self.connections.iter().filter_map(|connection| {
             Some(Snapshot { session: connection.session, versions: connection.view.clone()? })
         });
-        Inside {
+        EngineState {
             versions: self.table.versions.clone(),
             snapshots: snapshots.collect(),
             locks: self.held_locks(),
@@ -23,20 +23,15 @@ impl MariaDb {
     /// are among them.
     fn held_locks(&self) -> Vec<Lock> {
         let mut held: Vec<Lock> = Vec::new();
-        let mut hold = |session, target, mode| match held
-            .iter_mut()
-            .find(|lock| lock.session == session && lock.target == target)
-        {
-            Some(lock) if mode == Mode::Update => lock.mode = mode,
-            Some(_) => {}
-            None => held.push(Lock { session, target, mode }),
-        };
+        let mut hold = |session, target, mode| Lock { session, target, mode }.merge_into(&mut held);
         for lock in self.locks.queue.iter().filter(|lock| lock.behind.is_none()) {
             for &place in &lock.places {
                 if lock.kind.covers_gap() {
                     hold(lock.session, self.gap_before(place), lock.mode);
                 }
-                if let (Place::Record(id), true) = (place, lock.kind.covers_record()) {
+                if let Place::Record(id) = place
+                    && lock.kind.covers_record()
+                {
                     hold(lock.session, Target::Row(id), lock.mode);
                 }
             }

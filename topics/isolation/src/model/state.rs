@@ -1,9 +1,10 @@
-//! The state of a database that explains its answers, in the same terms for both products.
+//! The internal state of a database (row versions, snapshots, locks and waits), in the same terms
+//! for both products. The picture draws it to explain the answers.
 
 use super::{Id, Mode, Session, Value};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Inside {
+pub struct EngineState {
     /// Every version that was ever written, in that order. Its index is its number.
     pub versions: Vec<Version>,
     pub snapshots: Vec<Snapshot>,
@@ -20,11 +21,12 @@ pub struct Version {
     pub value: Option<Value>,
     /// `None` for the rows with which the table began.
     pub writer: Option<Session>,
-    pub fate: Fate,
+    pub status: Status,
 }
 
+/// What has become of a transaction, or of a version that it wrote.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Fate {
+pub enum Status {
     Open,
     Committed,
     Undone,
@@ -38,6 +40,7 @@ pub struct Snapshot {
     pub versions: Vec<u32>,
 }
 
+/// What a lock is on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Target {
     Row(Id),
@@ -55,6 +58,20 @@ pub struct Lock {
     pub mode: Mode,
 }
 
+impl Lock {
+    /// Adds this lock to a list that has one lock for each session and target, in the strongest
+    /// mode.
+    pub(super) fn merge_into(self, locks: &mut Vec<Lock>) {
+        let is_same = |lock: &&mut Lock| lock.session == self.session && lock.target == self.target;
+        match locks.iter_mut().find(is_same) {
+            Some(lock) if self.mode == Mode::Update => lock.mode = Mode::Update,
+            Some(_) => {}
+            None => locks.push(self),
+        }
+    }
+}
+
+/// `session` waits for a lock on `target`, and the session `behind` is in its way.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Wait {
     pub session: Session,
