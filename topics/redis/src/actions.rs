@@ -6,7 +6,7 @@ use crate::lab::locking::index;
 use crate::lab::{Lab, Stage};
 use crate::model::lock::owner;
 use crate::model::persistence::{Crash, PAGES};
-use crate::readouts::{DURABLE, EXCLUSIVE};
+use crate::readouts::Invariant;
 use crate::settings::{Action, Setting, Show};
 use crate::subjects::item;
 use explainer::{ActionButton, Assignment, TextAction};
@@ -16,6 +16,7 @@ pub const OTHER_PICTURE: &str =
     "this action belongs to another picture; choose that one under “Picture”";
 
 impl Lab {
+    /// Whether the leaderboard has no player "owl", whom the search button looks for.
     fn lacks_owl(&self) -> bool {
         let Stage::Console(console) = &self.stage else { return false };
         console.sorted_set().is_some_and(|set| set.search(b"owl").is_empty())
@@ -44,13 +45,10 @@ impl Actions for Lab {
                 return Ok(());
             }
             (Stage::Crash(writes), Action::PowerCut | Action::Kill) => {
-                writes.crash_and_restart(if *action == Action::Kill {
-                    Crash::Process
-                } else {
-                    Crash::Power
-                });
+                let crash = if *action == Action::Kill { Crash::Process } else { Crash::Power };
+                writes.crash_and_restart(crash);
                 if writes.lost() > 0 {
-                    story.violate(DURABLE, self.note());
+                    story.violate(Invariant::Durable, self.note());
                 }
                 "Redis restarts"
             }
@@ -63,6 +61,7 @@ impl Actions for Lab {
                 "A new key finds no room"
             }
             (Stage::Eviction { memory, .. }, Action::Add) => {
+                // The sample gets an animation step of its own, before one of its keys is evicted.
                 memory.take_sample(self.settings.samples);
                 let sampled = Stage::Eviction { memory: memory.clone(), refused: 0 };
                 memory.evict();
@@ -75,7 +74,10 @@ impl Actions for Lab {
             (Stage::Lock(locking), _) => {
                 locking.perform(action, self.settings.checks_owner)?;
                 if locking.lock.holders() > 1 {
-                    story.violate(EXCLUSIVE, "A and B both act as the holder of the lock.".into());
+                    story.violate(
+                        Invariant::Exclusive,
+                        "A and B both act as the holder of the lock.".into(),
+                    );
                 }
                 "The lock"
             }
@@ -86,14 +88,13 @@ impl Actions for Lab {
     }
 
     fn present_values(&self) -> Vec<Assignment> {
-        match (&self.stage, self.settings.show) {
-            (Stage::Console(console), Show::Board | Show::Memory) => console
-                .sorted_set()
-                .map(|set| Setting::Players.to(set.list.count()))
-                .into_iter()
-                .collect::<Vec<_>>(),
-            _ => Vec::new(),
+        if let Stage::Console(console) = &self.stage
+            && matches!(self.settings.show, Show::Board | Show::Memory)
+            && let Some(set) = console.sorted_set()
+        {
+            return vec![Setting::Players.to(set.list.count())];
         }
+        Vec::new()
     }
 
     fn action_buttons(&self) -> Vec<ActionButton<Action>> {
@@ -102,7 +103,7 @@ impl Actions for Lab {
         };
         let add = |label: &str| ActionButton::new(label, Action::Add, 'a');
         let wait = ActionButton::new("Let 6 s pass", Action::Wait(6), 'w');
-        let mut offers = match (&self.stage, self.settings.show) {
+        let mut buttons = match (&self.stage, self.settings.show) {
             (_, Show::Board) => vec![
                 if self.lacks_owl() {
                     send("Look for a missing player", "ZRANK board owl", 'o')
@@ -137,6 +138,7 @@ impl Actions for Lab {
                 ]
             }
             (Stage::Snapshot(fork, _), _) => {
+                // The button changes the first untouched page, or page 1 if there is none.
                 let page = fork.writes.iter().position(|writes| *writes == 0).unwrap_or(0);
                 vec![ActionButton::new("Change a page", Action::Write(page as u32 + 1), 'w')]
             }
@@ -145,8 +147,9 @@ impl Actions for Lab {
                     let (label, action) = locking.button(client);
                     ActionButton::new(&label, action, key)
                 };
-                let server =
-                    locking.lock.servers.iter().position(|it| owner(it).is_some()).unwrap_or(0);
+                // The button restarts the first server that stores the lock, or else server 1.
+                let mut servers = locking.lock.servers.iter();
+                let server = servers.position(|server| owner(server).is_some()).unwrap_or(0);
                 vec![
                     toggle(0, 'a'),
                     toggle(1, 'b'),
@@ -156,10 +159,12 @@ impl Actions for Lab {
             }
             _ => Vec::new(),
         };
-        offers.push(ActionButton::new("Start over", Action::Reset, 'x'));
+        buttons.push(ActionButton::new("Start over", Action::Reset, 'x'));
+
+        // Each object in the picture has an action too, which a click on it performs.
         for (index, Item { label, act, .. }) in self.items().into_iter().enumerate() {
-            offers.push(ActionButton { label, act, subject: Some(item(index)), key: None });
+            buttons.push(ActionButton { label, act, subject: Some(item(index)), key: None });
         }
-        offers
+        buttons
     }
 }

@@ -23,8 +23,10 @@ impl Structure for Lab {
     const META: Meta = Meta {
         slug: "redis",
         title: "Inside Redis",
-        question: "How does one thread answer 100,000 requests a second, and what is gone after a crash?",
-        claim: "Redis keeps its data in memory, and runs commands on one thread. One slow command blocks all clients, and a crash loses what was not persisted.",
+        question: "How does one thread answer 100,000 requests a second, and what is gone after a \
+                   crash?",
+        claim: "Redis keeps its data in memory, and runs commands on one thread. One slow command \
+                blocks all clients, and a crash loses what was not persisted.",
         pace: SECOND,
         first: "do=0s:run(ZRANK%20board%20owl)&t=1s&play=1",
         opening: "do=0s:run(ZRANK%20board%20owl)&t=3.9",
@@ -61,14 +63,25 @@ impl Structure for Lab {
             Source { what: "Pugh: Skip lists (1990)", url: "https://doi.org/10.1145/78973.78977" },
         ],
         simplified: &[
-            "You can type the common commands of Redis 7.4 for keys, strings, lists, hashes, sets and sorted sets. The model says so if it lacks a command, such as MULTI, EVAL or XADD. A list holds up to 8 kB.",
-            "Redis 7.0, as in Debian 12, differs. For a small list it says quicklist, and for a small set of strings hashtable, where 7.4 says listpack. It prints the score 0.1 as 0.10000000000000001, and its ZRANK has no WITHSCORE.",
-            "The cursors and the order of SCAN differ from your server’s, because each Redis seeds its hash function by chance. In the picture of the thread, a call takes 1 ms, as with a large COUNT.",
-            "Only commands and the memory of sorted sets are compared with a real server. The thread, saving, rehashing, sampling and eviction are not.",
-            "The times of requests are examples, and requests arrive evenly, even while earlier ones wait. Real pipelining also saves the server some work.",
-            "The table of keys moves one bucket for each command, and never shrinks. Redis moves one for each lookup, and more on a timer.",
-            "Expiry has no time limit here, and sends no notifications. Eviction counts keys, not bytes, and its samples are fully random.",
-            "A snapshot comes every 4 s, and neither an fsync nor the fork takes time. The child keeps all pages until it ends; a real one may give saved pages back.",
+            "You can type the common commands of Redis 7.4 for keys, strings, lists, hashes, sets \
+             and sorted sets. The model says so if it lacks a command, such as MULTI, EVAL or \
+             XADD. A list holds up to 8 kB.",
+            "Redis 7.0, as in Debian 12, differs. For a small list it says quicklist, and for a \
+             small set of strings hashtable, where 7.4 says listpack. It prints the score 0.1 as \
+             0.10000000000000001, and its ZRANK has no WITHSCORE.",
+            "The cursors and the order of SCAN differ from your server’s, because each Redis seeds \
+             its hash function by chance. In the picture of the thread, a call takes 1 ms, as with \
+             a large COUNT.",
+            "Only commands and the memory of sorted sets are compared with a real server. The \
+             thread, saving, rehashing, sampling and eviction are not.",
+            "The times of requests are examples, and requests arrive evenly, even while earlier \
+             ones wait. Real pipelining also saves the server some work.",
+            "The table of keys moves one bucket for each command, and never shrinks. Redis moves \
+             one for each lookup, and more on a timer.",
+            "Expiry has no time limit here, and sends no notifications. Eviction counts keys, not \
+             bytes, and its samples are fully random.",
+            "A snapshot comes every 4 s, and neither an fsync nor the fork takes time. The child \
+             keeps all pages until it ends; a real one may give saved pages back.",
             "Lock requests reach all servers at once, and all clocks agree.",
         ],
         agreement: include_str!("../agreement.txt"),

@@ -1,4 +1,4 @@
-//! The readouts and checks.
+//! The numbers that the page shows beside the picture, and the invariants that a run can violate.
 
 use crate::lab::console::Console;
 use crate::lab::{FRAMES, Lab, Stage};
@@ -8,18 +8,21 @@ use explainer::report::Claim;
 use explainer::{Ranked, Readout};
 use steps::{Moment, Readouts};
 
-pub const PROMPT: Claim = Claim::new(
-    "prompt",
-    "No request waits longer than 10 ms",
-    "A request waited longer than 10 ms",
-);
-pub const DURABLE: Claim =
-    Claim::new("durable", "No acknowledged write is lost", "An acknowledged write was lost");
-pub const EXCLUSIVE: Claim = Claim::new(
-    "exclusive",
-    "At most one client acts as the lock’s holder",
-    "Two clients acted as the lock’s holder",
-);
+explainer::checks! {
+    pub enum Invariant {
+        Prompt = (
+            "prompt",
+            "No request waits longer than 10 ms",
+            "A request waited longer than 10 ms",
+        ),
+        Durable = ("durable", "No acknowledged write is lost", "An acknowledged write was lost"),
+        Exclusive = (
+            "exclusive",
+            "At most one client acts as the lock’s holder",
+            "Two clients acted as the lock’s holder",
+        ),
+    }
+}
 
 impl Readouts for Lab {
     const RANKING: &'static [Ranked] = &[
@@ -46,7 +49,7 @@ impl Readouts for Lab {
         Ranked::neutral("locked", "servers with the lock"),
     ];
 
-    const CHECKS: &'static [Claim] = &[PROMPT, DURABLE, EXCLUSIVE];
+    const CHECKS: &'static [Claim] = Invariant::CLAIMS;
 
     fn readouts(moment: &Moment<Lab>) -> Vec<Readout> {
         let lab = moment.after;
@@ -72,13 +75,8 @@ impl Readouts for Lab {
                 ]
             }
             Stage::Pipeline => {
-                vec![Readout::number(
-                    "total",
-                    in_ms(lab.pipeline_time()).filter(|_| lab.tick == FRAMES),
-                    1,
-                    "ms",
-                    "until the last reply",
-                )]
+                let total = if lab.tick == FRAMES { in_ms(lab.pipeline_time()) } else { None };
+                vec![Readout::number("total", total, 1, "ms", "until the last reply")]
             }
             Stage::Crash(writes) => vec![
                 Readout::count("lost", writes.lost() as usize, "writes are lost"),
@@ -91,7 +89,7 @@ impl Readouts for Lab {
             Stage::Eviction { memory, refused } => vec![
                 Readout::number(
                     "missed",
-                    memory.idler_than_victim().map(|it| it as f64),
+                    memory.idler_than_victim().map(|count| count as f64),
                     0,
                     "",
                     "keys were idler than the evicted one",
@@ -107,9 +105,9 @@ impl Readouts for Lab {
 
     fn checks(&self) -> &'static [Claim] {
         match self.stage {
-            Stage::Thread(_) => &[PROMPT],
-            Stage::Crash(_) => &[DURABLE],
-            Stage::Lock(_) => &[EXCLUSIVE],
+            Stage::Thread(_) => const { &[Invariant::Prompt.claim()] },
+            Stage::Crash(_) => const { &[Invariant::Durable.claim()] },
+            Stage::Lock(_) => const { &[Invariant::Exclusive.claim()] },
             _ => &[],
         }
     }
@@ -118,7 +116,7 @@ impl Readouts for Lab {
 fn console_readouts(console: &Console, show: Show) -> Vec<Readout> {
     let server = &console.server;
     let set = console.sorted_set();
-    let mut all = match show {
+    let mut readouts = match show {
         Show::Board => {
             let above_owl =
                 set.and_then(|set| Some(set.list.count() - set.search(b"owl").last()?.to));
@@ -127,14 +125,14 @@ fn console_readouts(console: &Console, show: Show) -> Vec<Readout> {
                 Readout::count("jumps", console.jumps().count(), "hops in this search"),
                 Readout::number(
                     "place",
-                    console.place().map(|it| it as f64),
+                    console.place().map(|count| count as f64),
                     0,
                     "",
                     "is the place from the left",
                 ),
                 Readout::number(
                     "ahead",
-                    above_owl.map(|it| it as f64),
+                    above_owl.map(|count| count as f64),
                     0,
                     "",
                     "players are ahead of owl",
@@ -144,7 +142,7 @@ fn console_readouts(console: &Console, show: Show) -> Vec<Readout> {
         Show::Memory => {
             vec![Readout::number(
                 "memory",
-                set.map(|it| it.memory(&console.key) as f64),
+                set.map(|set| set.memory(&console.key) as f64),
                 0,
                 "bytes",
                 "of memory",
@@ -171,6 +169,6 @@ fn console_readouts(console: &Console, show: Show) -> Vec<Readout> {
         ],
         _ => Vec::new(),
     };
-    all.push(Readout::count("keys", server.keys.count, "keys are in memory"));
-    all
+    readouts.push(Readout::count("keys", server.keys.count, "keys are in memory"));
+    readouts
 }

@@ -1,4 +1,4 @@
-//! The things that the reader can follow, and the picture in words.
+//! Names and descriptions of the objects in the picture, for tooltips and screen readers.
 
 use crate::lab::{Lab, Stage};
 use crate::model::lock::CLIENTS;
@@ -6,23 +6,33 @@ use draw::scene::Subject;
 use explainer::words::capitalised;
 use steps::{Moment, SubjectInfo, Subjects};
 
-pub const THREAD: Subject = Subject { kind: "thread", id: 1 };
-pub const COMMAND: Subject = Subject { kind: "command", id: 1 };
-pub const MEMORY: Subject = Subject { kind: "memory", id: 1 };
+explainer::subject_kinds! {
+    pub enum SubjectKind {
+        Thread = "thread",
+        Command = "command",
+        Memory = "memory",
+        Client = "client",
+        Item = "item",
+    }
+}
 
-/// How many items the list of things offers. The others are reached by a command.
+pub const THREAD: Subject = SubjectKind::Thread.subject(1);
+pub const COMMAND: Subject = SubjectKind::Command.subject(1);
+pub const MEMORY: Subject = SubjectKind::Memory.subject(1);
+
+/// How many items the list of objects to follow has. The others are reached by a command.
 const LISTED_ITEMS: usize = 14;
 
 pub fn item(index: usize) -> Subject {
-    Subject { kind: "item", id: index as u32 + 1 }
+    SubjectKind::Item.subject(index as u32 + 1)
 }
 
 pub fn client(index: usize) -> Subject {
-    Subject { kind: "client", id: index as u32 + 1 }
+    SubjectKind::Client.subject(index as u32 + 1)
 }
 
 impl Subjects for Lab {
-    const KINDS: &'static [&'static str] = &["thread", "command", "memory", "client", "item"];
+    const KINDS: &'static [&'static str] = SubjectKind::KEYS;
 
     fn followable(&self) -> Vec<Subject> {
         let actors = match self.stage {
@@ -35,11 +45,11 @@ impl Subjects for Lab {
     }
 
     fn subject_info(&self, subject: Subject) -> Option<SubjectInfo> {
-        if subject.kind == "item" {
+        if SubjectKind::Item.includes(subject) {
             let item = self.items().into_iter().nth((subject.id as usize).checked_sub(1)?)?;
             return Some(SubjectInfo { name: capitalised(&item.name), state: self.note() });
         }
-        let index = self.followable().iter().position(|it| *it == subject)?;
+        let index = self.followable().iter().position(|listed| *listed == subject)?;
         let name = format!("The {}", subject.kind);
         Some(match &self.stage {
             Stage::Lock(locking) => SubjectInfo {
@@ -48,7 +58,7 @@ impl Subjects for Lab {
             },
             Stage::Console(console) => SubjectInfo {
                 name,
-                state: console.reply.as_ref().map_or("no reply yet".into(), |it| it.text()),
+                state: console.reply.as_ref().map_or("no reply yet".into(), |reply| reply.text()),
             },
             _ => SubjectInfo { name, state: self.note() },
         })

@@ -1,4 +1,4 @@
-//! The laws, and this topic's own tests.
+//! The test suite that every topic must pass, and this topic's own tests.
 #![cfg(test)]
 
 mod mechanisms;

@@ -1,4 +1,5 @@
-//! The mechanisms that no recording covers.
+//! Tests of the mechanisms that no recording of a real Redis covers. A run is given as its link:
+//! settings, then actions as `do=time:action;…`, and the second `t` at which it is read.
 
 use super::runs;
 use redis::model::sorted_set::SortedSet;
@@ -19,7 +20,8 @@ fn spans_add_up_to_the_place_in_few_jumps() {
         assert_eq!(probes.last().unwrap().to, place);
         jumps += probes.iter().filter(|probe| probe.is_taken).count();
     }
-    assert!((12..25).contains(&(jumps / set.list.count())));
+    let mean_jumps = jumps / set.list.count();
+    assert!((12..25).contains(&mean_jumps));
 }
 
 #[test]
@@ -35,6 +37,7 @@ fn every_key_is_found_while_the_table_grows() {
 
 #[test]
 fn a_stall_queues_what_arrives_meanwhile() {
+    // 40 ms at 100 requests a millisecond. SCAN does the same work in calls of 1 ms.
     assert_eq!(runs::value_of("redis?show=thread&job=keys&slow=40&t=5", "queue"), 4_000.0);
     assert_eq!(runs::value_of("redis?show=thread&job=scan&slow=40&t=5", "wait"), 1.0);
 }

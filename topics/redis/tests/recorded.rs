@@ -1,4 +1,5 @@
-//! Replays what `recorder/record.py` has recorded, on the server that the reader types to.
+//! Compares the model with a real Redis 7.4, whose replies `recorder/record.py` has recorded.
+//! `runs::truth` loads the recording, and `runs::agrees` states how many cases were compared.
 
 use super::runs;
 use redis::model::protocol::{Reply, split};
@@ -24,23 +25,26 @@ fn comparable(reply: &Value, line: &str, server: &Server) -> Value {
     let is_table = words
         .get(1)
         .and_then(|key| server.peek(key))
-        .is_some_and(|it| it.encoding() == "hashtable");
+        .is_some_and(|value| value.encoding() == "hashtable");
     let name = words[0].to_ascii_lowercase();
-    if let Some(items) = reply[1].as_array().filter(|_| name.ends_with(b"scan")) {
+    if name.ends_with(b"scan")
+        && let Some(items) = reply[1].as_array()
+    {
         let has_pairs = matches!(&name[..], b"hscan" | b"zscan") && !line.ends_with("novalues");
         return json!([reply[0], sorted_groups(items, if has_pairs { 2 } else { 1 })]);
     }
-    let (items, together) = match (reply.as_array(), &name[..]) {
+    let (items, group_size) = match (reply.as_array(), &name[..]) {
         (Some(items), b"keys" | b"sinter" | b"sunion" | b"sdiff") => (items, 1),
         (Some(items), b"smembers" | b"hkeys" | b"hvals") if is_table => (items, 1),
         (Some(items), b"hgetall") if is_table => (items, 2),
         _ => return reply.clone(),
     };
-    sorted_groups(items, together)
+    sorted_groups(items, group_size)
 }
 
-fn sorted_groups(items: &[Value], together: usize) -> Value {
-    let mut groups: Vec<_> = items.chunks(together).map(|group| json!(group).to_string()).collect();
+fn sorted_groups(items: &[Value], group_size: usize) -> Value {
+    let mut groups: Vec<_> =
+        items.chunks(group_size).map(|group| json!(group).to_string()).collect();
     groups.sort();
     json!(groups)
 }
@@ -52,6 +56,7 @@ fn replies_and_encodings_are_the_recorded_ones() {
     for script in runs::truth("commands").list("scripts") {
         let mut server = Server::new(script.usize("packed"), count as u64);
         for step in script.list("steps") {
+            // A step is the command, its time, the reply, and the key's encoding afterwards.
             let line = step.text(0);
             server.now_ms = step.i64(1);
             let reply = as_json(server.run(line).expect(line));
@@ -99,10 +104,8 @@ fn sorted_sets_take_the_recorded_memory() {
         let Some(Stored::Sorted(set)) = server.peek(b"board") else { panic!("{case}") };
         let model = set.memory(b"board");
         let real = case.usize("bytes");
-        assert!(
-            model.abs_diff(real) <= if set.is_unpacked { real * 6 / 100 } else { 0 },
-            "{case}: {model}"
-        );
+        let tolerance = if set.is_unpacked { real * 6 / 100 } else { 0 };
+        assert!(model.abs_diff(real) <= tolerance, "{case}: {model}");
     }
     let what = "sizes: MEMORY USAGE of sorted sets in Redis 7.4; exact if packed, and within 6% \
                 with random heights";
@@ -124,7 +127,8 @@ fn a_scan_finds_the_recorded_keys_in_about_as_many_calls() {
             let reply =
                 as_json(server.run(&format!("scan {cursor} {}", case.text("options"))).unwrap());
             found.extend_from_slice(reply.list(1));
-            (cursor, calls) = (reply.text(0).into(), calls + 1);
+            cursor = reply.text(0).into();
+            calls += 1;
         }
         assert_eq!(sorted_groups(&found, 1), sorted_groups(case.list("found"), 1));
         assert!(case.usize("calls").abs_diff(calls) <= 2 + calls / 10, "{case}: {calls}");

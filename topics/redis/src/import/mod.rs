@@ -20,7 +20,14 @@ impl OwnData for Reports {
             title: "Redis INFO",
             hint: "The output of “redis-cli info”, whole or some sections, up to 2 MB. Several \
                    reports are compared.",
-            example: "# Memory\nused_memory:980000000\nmaxmemory:1000000000\nmaxmemory_policy:noeviction\n# Persistence\nrdb_changes_since_last_save:5210\nrdb_last_bgsave_status:ok\naof_enabled:0",
+            example: "# Memory\n\
+                      used_memory:980000000\n\
+                      maxmemory:1000000000\n\
+                      maxmemory_policy:noeviction\n\
+                      # Persistence\n\
+                      rdb_changes_since_last_save:5210\n\
+                      rdb_last_bgsave_status:ok\n\
+                      aof_enabled:0",
             fit: info::fit,
             fields: info::FIELDS,
             input_mode: InputMode::Whole,
@@ -33,7 +40,8 @@ impl OwnData for Reports {
             title: "Redis SLOWLOG GET",
             hint: "The output of “redis-cli slowlog get 128”, also raw, as CSV or JSON, or from \
                    redis-py or ElastiCache, up to 2 MB.",
-            example: "1) 1) (integer) 7\n   2) (integer) 1780000000\n   3) (integer) 240000\n   4) 1) \"KEYS\"\n      2) \"user:*\"",
+            example: "1) 1) (integer) 7\n   2) (integer) 1780000000\n   \
+                      3) (integer) 240000\n   4) 1) \"KEYS\"\n      2) \"user:*\"",
             fit: slowlog::fit,
             fields: include_str!("slowlog/fields.tsv"),
             input_mode: InputMode::Whole,
@@ -45,6 +53,6 @@ impl OwnData for Reports {
 
 /// The words of a text, without the punctuation that clients put around them.
 fn words(text: &str) -> impl Iterator<Item = &str> {
-    text.split(|sign: char| sign.is_whitespace() || "\"'“”‘’`:=>,;|#[]{}*\\".contains(sign))
+    text.split(|c: char| c.is_whitespace() || "\"'“”‘’`:=>,;|#[]{}*\\".contains(c))
         .filter(|word| !word.is_empty())
 }

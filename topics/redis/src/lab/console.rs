@@ -1,4 +1,7 @@
 //! A server with sample data, to which the reader sends commands.
+//!
+//! Six pictures share this state: keys, sets, leaderboard, memory, hash table and expiry. Each
+//! action adds steps to the `Story`, the list of snapshots that the page animates.
 
 use super::{Lab, Stage};
 use crate::model::Bytes;
@@ -15,6 +18,7 @@ use sim::{MS, Micros, SECOND};
 use std::rc::Rc;
 use steps::{Step, Story, Touch};
 
+/// The scores and names of the leaderboard's first players.
 const PLAYERS: [(u32, &str); 14] = [
     (4, "fox"),
     (9, "ant"),
@@ -54,12 +58,14 @@ pub struct Console {
     pub reply: Option<Reply>,
     /// The key that was named last.
     pub key: Bytes,
+    /// The comparisons that the current search in the skip list has made so far.
     pub probes: Vec<Probe>,
     /// The members and bytes of the sorted set before the last command.
     pub size_before: Option<(usize, usize)>,
     /// The keys that had a deadline at the start, in the order of sampling.
     pub sessions: Rc<[Bytes]>,
     pub samples: Vec<Sample>,
+    /// How many sample players or keys have been added.
     added: u32,
     waited_ms: i64,
     typed_bytes: usize,
@@ -73,11 +79,13 @@ fn add_player(index: u32) -> String {
 }
 
 fn add_key(index: u32) -> String {
-    ('a'..='z')
-        .nth(index as usize)
-        .map_or(format!("SET {index} 1"), |letter| format!("SET {letter} 1"))
+    match ('a'..='z').nth(index as usize) {
+        Some(letter) => format!("SET {letter} 1"),
+        None => format!("SET {index} 1"),
+    }
 }
 
+/// The commands that create the sample data of the chosen picture.
 fn first_commands(settings: &Settings, seed: u64) -> Vec<String> {
     let lines = |text: &str| text.split(';').map(String::from).collect();
     match settings.show {
@@ -88,8 +96,10 @@ fn first_commands(settings: &Settings, seed: u64) -> Vec<String> {
         Show::Table => (0..8).map(add_key).collect(),
         Show::Expiry => {
             let due = (settings.due.fraction() * f64::from(SESSIONS)).round() as u32;
-            let set = |(number, lot)| {
-                format!("SET s{number} owl EX {}", if lot < due { 1 } else { 3_600 })
+            // A random `due` of the sessions have expired when the run starts.
+            let set = |(number, rank)| {
+                let seconds = if rank < due { 1 } else { 3_600 };
+                format!("SET s{number} owl EX {seconds}")
             };
             (1..).zip(shuffled(SESSIONS, &mut stream(seed, "lifetimes"))).map(set).collect()
         }
@@ -101,14 +111,19 @@ impl Console {
     pub fn new(settings: &Settings, seed: u64) -> Console {
         let most_packed =
             if settings.show == Show::Memory { settings.most_packed } else { DEFAULT_MOST_PACKED };
-        let mut server = Server::new(
-            if settings.show == Show::Board && settings.has_levels { 0 } else { most_packed },
-            seed ^ HEIGHTS_SALT,
-        );
+        // With a limit of 0, even a small sample leaderboard becomes a skip list.
+        let needs_skip_list = settings.show == Show::Board && settings.has_levels;
+        let most_packed_at_first = if needs_skip_list { 0 } else { most_packed };
+        let mut server = Server::new(most_packed_at_first, seed ^ HEIGHTS_SALT);
+
+        // The sample data is written two seconds before the run starts.
         server.now_ms = START_MS - 2_000;
-        let added =
-            first_commands(settings, seed).iter().filter(|line| server.run(line).is_ok()).count()
-                as u32;
+        let mut added = 0;
+        for command in first_commands(settings, seed) {
+            if server.run(&command).is_ok() {
+                added += 1;
+            }
+        }
         server.keys.rehash_all();
         server.now_ms = START_MS;
         server.most_packed = most_packed;
@@ -128,6 +143,7 @@ impl Console {
         }
     }
 
+    /// A rough estimate of the memory that a copy of this state takes in the browser.
     pub fn bytes(&self) -> usize {
         const BYTES_PER_ITEM: usize = 200;
         BYTES_PER_ITEM
@@ -146,13 +162,15 @@ impl Console {
         }
     }
 
+    /// The links that the search has followed.
     pub fn jumps(&self) -> impl Iterator<Item = &Probe> {
         self.probes.iter().filter(|probe| probe.is_taken)
     }
 
     /// The place of the member that the search has found, counted from 1.
     pub fn place(&self) -> Option<usize> {
-        self.reply.as_ref().and(self.probes.last()).map(|probe| probe.to)
+        let is_finished = self.reply.is_some();
+        if is_finished { self.probes.last().map(|probe| probe.to) } else { None }
     }
 
     /// The next cursor and the keys, if the last command was SCAN.
@@ -177,7 +195,7 @@ impl Console {
         }
     }
 
-    /// Tells an action of the reader, and returns the lab after it.
+    /// Performs an action of the reader, adds its steps to the story, and returns the lab after it.
     pub fn perform(
         mut self,
         lab: &Lab,
@@ -189,7 +207,10 @@ impl Console {
             self.waited_ms +=
                 1_000 * i64::from(within(*seconds, 1..=86_400, "the wait in seconds")?);
         }
-        (self.line, self.reply, self.probes, self.samples) = Default::default();
+        self.line = String::new();
+        self.reply = None;
+        self.probes = Vec::new();
+        self.samples = Vec::new();
         let server = Rc::make_mut(&mut self.server);
         server.now_ms = START_MS + self.waited_ms + (story.now() / MS) as i64;
         server.moved.clear();
@@ -206,23 +227,37 @@ impl Console {
             Action::Sweep => {
                 while self.samples.last().is_none_or(Sample::calls_for_another) {
                     self.samples.push(Rc::make_mut(&mut self.server).expire_sample());
-                    self.tell("Takes a sample", lab, story);
+                    self.add_step("Takes a sample", lab, story);
                 }
             }
-            _ => self.tell("Time passes", lab, story),
+            _ => self.add_step("Time passes", lab, story),
         }
         Ok(self.in_lab(lab))
     }
 
+    /// A copy of `lab` that has this console as its stage.
     fn in_lab(&self, lab: &Lab) -> Lab {
         Lab { stage: Stage::Console(self.clone()), settings: lab.settings.clone(), ..*lab }
     }
 
-    fn tell(&self, head: &str, lab: &Lab, story: &mut Story<Lab>) {
+    fn add_step(&self, head: &str, lab: &Lab, story: &mut Story<Lab>) {
         let lab = self.in_lab(lab);
         story.tell(&lab, lab.step(head));
     }
 
+    /// Adds a step for each comparison of a search, or for each group of them in a long search.
+    fn animate_search(&mut self, member: &[u8], lab: &Lab, story: &mut Story<Lab>) {
+        let Some(set) = self.sorted_set() else { return };
+        let probes = set.search(member);
+        let groups = probes.chunks(probes.len() / MOST_SEARCH_STEPS + 1);
+        let duration = SEARCH_TIME / groups.len().max(FULL_SEARCH_STEPS) as u64;
+        for group in groups {
+            self.probes.extend(group);
+            story.tell(&self.in_lab(lab), Step::new(Touch::Compared, ()).lasting(duration));
+        }
+    }
+
+    /// Sends a command to the server, and shows the reply.
     fn run(&mut self, line: &str, lab: &Lab, story: &mut Story<Lab>) -> Result<(), String> {
         self.typed_bytes += line.len();
         if self.typed_bytes > MOST_TYPED {
@@ -234,7 +269,9 @@ impl Console {
         let words = split(line).unwrap_or_default();
         within(words.len() as u32, 0..=MOST_WORDS, "the number of words in a command")?;
         let name = words.first().map_or(Vec::new(), |name| name.to_ascii_lowercase());
-        if let Some(key) = words.get(if name == b"object" { 2 } else { 1 }) {
+        // The key follows the command's name, except in `OBJECT ENCODING key`.
+        let key_position = if name == b"object" { 2 } else { 1 };
+        if let Some(key) = words.get(key_position) {
             self.key = key.clone();
         }
         self.size_before = self.sorted_set().map(|set| (set.list.count(), set.memory(&self.key)));
@@ -250,24 +287,20 @@ impl Console {
             server.moved = server.keys.rehash_all();
         }
         self.line = shortened(&line.trim().replace(char::is_control, " "), 60);
-        let member = match &name[..] {
-            _ if matches!(reply, Reply::Error(_))
-                || self.picture(lab.settings.show) != Show::Board =>
-            {
-                None
-            }
+
+        let shows_board = self.picture(lab.settings.show) == Show::Board;
+        let searched_member = match &name[..] {
             b"zrank" | b"zrevrank" => words.get(2),
             b"zadd" | b"zincrby" => words.last(),
             _ => None,
         };
-        let probes =
-            self.sorted_set().zip(member).map_or(Vec::new(), |(set, member)| set.search(member));
-        let groups = probes.chunks(probes.len() / MOST_SEARCH_STEPS + 1);
-        let duration = SEARCH_TIME / groups.len().max(FULL_SEARCH_STEPS) as u64;
-        for group in groups {
-            self.probes.extend(group);
-            story.tell(&self.in_lab(lab), Step::new(Touch::Compared, ()).lasting(duration));
+        if shows_board
+            && !matches!(reply, Reply::Error(_))
+            && let Some(member) = searched_member
+        {
+            self.animate_search(member, lab, story);
         }
+
         // Brackets before a parenthesis would be a link in a caption.
         let caption = |text: &str| shortened(text, 4_000).replace("](", "] (");
         let step =

@@ -1,4 +1,4 @@
-//! The members, keys, pages and servers that the reader can touch, each with its action.
+//! The members, keys, pages and servers that the reader can click in a picture, each with its action.
 
 use super::console::Console;
 use super::{Lab, Stage};
@@ -31,7 +31,7 @@ impl Lab {
     pub fn items(&self) -> Vec<Item> {
         let numbered = |verb: &str, noun: &str, action: fn(u32) -> Action, count: u32| {
             (1..=count)
-                .map(|it| Item::new(verb, noun, it.to_string().as_bytes(), action(it)))
+                .map(|number| Item::new(verb, noun, number.to_string().as_bytes(), action(number)))
                 .collect()
         };
         match &self.stage {
@@ -46,8 +46,8 @@ impl Lab {
 }
 
 fn console_items(console: &Console, chosen: Show) -> Vec<Item> {
-    let player = |verb: &str, start: &str, member: &Bytes| {
-        Item::new(verb, "player", member, Action::Run(format!("{start} {}", word(member))))
+    let player = |verb: &str, command: &str, member: &Bytes| {
+        Item::new(verb, "player", member, Action::Run(format!("{command} {}", word(member))))
     };
     let read = |key: &Bytes| {
         let (verb, range) = match console.server.peek(key) {
@@ -67,10 +67,11 @@ fn console_items(console: &Console, chosen: Show) -> Vec<Item> {
         (Show::Board | Show::Memory, _) => Vec::new(),
         (Show::Sets, _) => {
             let online = console.members("online");
-            let offline = console.members("friends").iter().filter(|it| !online.contains(it));
-            let leaving = online.iter().map(|it| player("Disconnect", "SREM online", it));
+            let offline =
+                console.members("friends").iter().filter(|member| !online.contains(member));
+            let leaving = online.iter().map(|member| player("Disconnect", "SREM online", member));
             leaving
-                .chain(offline.map(|it| player("Connect", "SADD online", it)))
+                .chain(offline.map(|member| player("Connect", "SADD online", member)))
                 .take(MOST_ITEMS)
                 .collect()
         }

@@ -1,4 +1,5 @@
-//! Two clients that want the same lock, and what happened last.
+//! Two clients that want the same lock, and what happened last. This applies the reader's
+//! actions to the model's `Lock`, and words each result as a note for the picture.
 
 use crate::model::lock::{CLIENTS, Lock, owner};
 use crate::settings::Action;
@@ -19,11 +20,12 @@ pub struct Locking {
     pub worked_seconds: [u32; 2],
 }
 
+/// The index of a client, server or page whose number counts from 1, or an error that names `what`.
 pub fn index(what: &str, number: u32, count: usize) -> Result<usize, String> {
-    (number as usize)
-        .checked_sub(1)
-        .filter(|it| *it < count)
-        .ok_or_else(|| no_such(what, number, count))
+    match (number as usize).checked_sub(1) {
+        Some(index) if index < count => Ok(index),
+        _ => Err(no_such(what, number, count)),
+    }
 }
 
 impl Locking {
@@ -56,13 +58,12 @@ impl Locking {
             Action::Release(client) => {
                 let client = index("client", client, CLIENTS.len())?;
                 self.releaser = Some(client);
-                match self.lock.release(client, checks_owner) {
-                    0 => format!("{} is done. It deletes no lock but its own.", CLIENTS[client]),
-                    _ => format!(
-                        "{} is done, and deletes the lock of {}.",
-                        CLIENTS[client],
-                        CLIENTS[1 - client]
-                    ),
+                let name = CLIENTS[client];
+                let foreign_keys_deleted = self.lock.release(client, checks_owner);
+                if foreign_keys_deleted == 0 {
+                    format!("{name} is done. It deletes no lock but its own.")
+                } else {
+                    format!("{name} is done, and deletes the lock of {}.", CLIENTS[1 - client])
                 }
             }
             Action::Restart(number) => {
@@ -72,23 +73,23 @@ impl Locking {
             }
             Action::Wait(seconds) => {
                 let ms = 1_000 * i64::from(within(seconds, 1..=86_400, "the wait in seconds")?);
-                self.worked_seconds = self.worked_seconds.map(|it| it.saturating_add(seconds));
+                self.worked_seconds = self.worked_seconds.map(|time| time.saturating_add(seconds));
                 let keys_before = self.keys();
                 self.lock.servers.iter_mut().for_each(|server| server.now_ms += ms);
-                format!(
-                    "{seconds} s pass.{}",
-                    if self.keys() < keys_before { " The key expires." } else { "" }
-                )
+                let expiry = if self.keys() < keys_before { " The key expires." } else { "" };
+                format!("{seconds} s pass.{expiry}")
             }
             _ => return Err(crate::actions::OTHER_PICTURE.into()),
         };
         Ok(())
     }
 
+    /// How many servers store the lock's key.
     pub fn keys(&self) -> usize {
         self.lock.servers.iter().filter_map(owner).count()
     }
 
+    /// Lets a client ask for the lock, and returns the note about the result.
     fn acquire(&mut self, client: usize) -> String {
         let name = CLIENTS[client];
         if self.lock.is_working[client] {
@@ -101,7 +102,8 @@ impl Locking {
             (_, 1) => "It holds the lock.",
             _ => "Now both clients are at work.",
         };
-        let note = match (votes.iter().filter(|it| **it).count(), votes.len()) {
+        let votes_in_favour = votes.iter().filter(|agreed| **agreed).count();
+        let note = match (votes_in_favour, votes.len()) {
             (0, 1) => format!("The key exists, so {name} is refused. {result}"),
             (_, 1) => format!("There was no key, so {name} has set it. {result}"),
             (yes, all) => format!(

@@ -1,4 +1,8 @@
-//! The experiment that the setting `show` chooses, and what it does by itself.
+//! The state of the simulation. The setting `show` chooses one of several independent experiments,
+//! each a variant of `Stage`.
+//!
+//! Some stages only react to the reader's actions. The others also play by themselves, for a fixed
+//! number of ticks, and each tick adds a step to the story that the page animates.
 
 pub mod console;
 pub mod items;
@@ -9,7 +13,7 @@ use crate::import::Reports;
 use crate::model::eviction::FullMemory;
 use crate::model::persistence::{Fork, PAGES, WRITES_A_SECOND, Writes};
 use crate::model::thread::{self, Job, PIPELINE_COMMANDS, Progress, ROUND_TRIP, Trip};
-use crate::readouts::PROMPT;
+use crate::readouts::Invariant;
 use crate::settings::{Settings, Show, SlowJob};
 use console::Console;
 use locking::Locking;
@@ -20,11 +24,13 @@ use steps::{Simulation, Step, Story, Touch};
 
 /// In how many ticks the thread and the pipeline play.
 pub const FRAMES: u32 = 100;
+/// How many writes the picture of a crash plays.
 pub const WRITES: u32 = 31;
 /// The microseconds that the thread's picture covers if it has no slow job.
 const SHORT_WINDOW: u32 = 1_000;
 /// The work of one call of SCAN, in microseconds.
 const SCAN_CALL: u32 = 1_000;
+/// A request that waits for more microseconds than this violates `Invariant::Prompt`.
 const PATIENCE: u32 = 10_000;
 
 #[derive(Clone, Hash)]
@@ -42,9 +48,11 @@ pub enum Stage {
     Thread(Rc<[Progress]>),
     Pipeline,
     Crash(Writes),
+    /// The random stream chooses the pages that clients write to.
     Snapshot(Fork, Stream),
     Eviction {
         memory: FullMemory,
+        /// How many writes were refused because eviction is off.
         refused: usize,
     },
     Lock(Locking),
@@ -82,12 +90,13 @@ impl Simulation for Lab {
         match &mut self.stage {
             Stage::Thread(trace) if trace[self.tick as usize].longest_wait > PATIENCE => {
                 story.violate(
-                    PROMPT,
+                    Invariant::Prompt,
                     "A request has waited for the thread for more than 10 ms.".into(),
                 );
             }
             Stage::Crash(writes) => writes.write(self.settings.saving),
             Stage::Snapshot(fork, chance) => {
+                // The child saves one page in each tick. The writes are spread evenly over them.
                 let writes_until = |tick: u32| (self.settings.writes * tick).div_ceil(PAGES);
                 for _ in writes_until(self.tick - 1)..writes_until(self.tick) {
                     fork.writes[chance.below(PAGES) as usize] += 1;
@@ -154,6 +163,7 @@ impl Lab {
     }
 }
 
+/// Runs the thread with the chosen slow job, and returns its progress at each tick.
 fn serve(settings: &Settings) -> Vec<Progress> {
     let work = settings.job_time.micros() as u32;
     let (calls, window) = match settings.job {

@@ -4,7 +4,7 @@ use super::console::Console;
 use super::{Lab, Stage};
 use crate::model::persistence::{Crash, PAGES};
 use crate::model::protocol::{NOT_A_FLOAT, Reply, printable};
-use crate::model::thread::PIPELINE_COMMANDS;
+use crate::model::thread::{PIPELINE_COMMANDS, Progress};
 use crate::settings::{Show, SlowJob};
 use explainer::words::{count, milliseconds, milliseconds_number, number};
 
@@ -12,33 +12,8 @@ impl Lab {
     pub fn note(&self) -> String {
         match &self.stage {
             Stage::Console(console) => console_note(console, self.settings.show),
-            Stage::Thread(trace) => match trace[self.tick as usize] {
-                now if self.settings.job == SlowJob::Absent || now.job_time == 0 => {
-                    format!(
-                        "A request arrives every 10\u{a0}µs. The thread needs {}\u{a0}µs for each.",
-                        self.settings.request_time
-                    )
-                }
-                now => format!(
-                    "The slow command ran for {}. The longest wait is {}.",
-                    milliseconds(now.job_time.into()),
-                    milliseconds(now.longest_wait.into())
-                ),
-            },
-            Stage::Pipeline if self.tick == 0 => {
-                format!("{PIPELINE_COMMANDS} commands are ready. A round trip takes 1 ms.")
-            }
-            Stage::Pipeline => {
-                let time = self.pipeline_time();
-                let mut trips = self.trips();
-                trips.retain(|trip| trip.returns <= time);
-                let done = count(trips.iter().map(|trip| trip.commands).sum::<u32>(), "command");
-                format!(
-                    "{done} answered in {} ms, with {}.",
-                    milliseconds_number(time.into()),
-                    count(trips.len(), "round trip")
-                )
-            }
+            Stage::Thread(trace) => self.thread_note(trace[self.tick as usize]),
+            Stage::Pipeline => self.pipeline_note(),
             Stage::Crash(writes) => match writes.crash {
                 None => format!("Redis has acknowledged {}.", count(writes.confirmed, "write")),
                 Some(crash) => format!(
@@ -76,6 +51,55 @@ impl Lab {
             Stage::Lock(locking) => locking.note.clone(),
         }
     }
+
+    fn thread_note(&self, now: Progress) -> String {
+        if self.settings.job == SlowJob::Absent || now.job_time == 0 {
+            let micros = self.settings.request_time;
+            return format!(
+                "A request arrives every 10\u{a0}µs. The thread needs {micros}\u{a0}µs for each."
+            );
+        }
+        let job_time = milliseconds(now.job_time.into());
+        let longest_wait = milliseconds(now.longest_wait.into());
+        format!("The slow command ran for {job_time}. The longest wait is {longest_wait}.")
+    }
+
+    fn pipeline_note(&self) -> String {
+        if self.tick == 0 {
+            return format!("{PIPELINE_COMMANDS} commands are ready. A round trip takes 1 ms.");
+        }
+        let time = self.pipeline_time();
+        let mut finished = self.trips();
+        finished.retain(|trip| trip.returns <= time);
+
+        let commands = count(finished.iter().map(|trip| trip.commands).sum::<u32>(), "command");
+        let ms = milliseconds_number(time.into());
+        let trips = count(finished.len(), "round trip");
+        format!("{commands} answered in {ms} ms, with {trips}.")
+    }
+}
+
+/// The result of a search in the skip list, or its latest step, or else the number of players.
+fn board_note(console: &Console, command: &str) -> String {
+    if let Some(place) = console.place() {
+        let remark = match command {
+            "zrank" => " The reply counts\u{a0}from\u{a0}0.",
+            "zrevrank" => " The reply counts from the right, and from 0.",
+            _ => "",
+        };
+        let hops = count(console.jumps().count(), "hop");
+        return format!("Place {} from the left, in {hops}.{remark}", number(place));
+    }
+    match console.probes.last() {
+        Some(probe) if probe.is_taken => {
+            format!("This link spans {}.", count(probe.to - probe.from, "place"))
+        }
+        Some(_) => "This link leads too far: go down.".into(),
+        None => {
+            let players = console.sorted_set().map_or(0, |set| set.list.count());
+            format!("{}, in the order of their scores.", count(players, "player"))
+        }
+    }
 }
 
 fn console_note(console: &Console, chosen: Show) -> String {
@@ -94,28 +118,7 @@ fn console_note(console: &Console, chosen: Show) -> String {
         return "ZADD takes a key, then a score, then a name.".into();
     }
     match console.picture(chosen) {
-        Show::Board => match (console.place(), console.probes.last()) {
-            (Some(place), _) => {
-                let remark = match &*command {
-                    "zrank" => " The reply counts\u{a0}from\u{a0}0.",
-                    "zrevrank" => " The reply counts from the right, and from 0.",
-                    _ => "",
-                };
-                format!(
-                    "Place {} from the left, in {}.{remark}",
-                    number(place),
-                    count(console.jumps().count(), "hop")
-                )
-            }
-            (_, Some(probe)) if probe.is_taken => {
-                format!("This link spans {}.", count(probe.to - probe.from, "place"))
-            }
-            (_, Some(_)) => "This link leads too far: go down.".into(),
-            _ => format!(
-                "{}, in the order of their scores.",
-                count(set.map_or(0, |it| it.list.count()), "player")
-            ),
-        },
+        Show::Board => board_note(console, &command),
         Show::Memory if is_unpacked => {
             "Skip list: each member has its own node and table entry.".into()
         }

@@ -10,6 +10,7 @@ const POOL_SIZE: usize = 16;
 pub struct FullMemory {
     /// For each slot, the seconds since its key was used.
     pub idle: Vec<u32>,
+    /// The slots of the latest sample.
     pub sample: Vec<u32>,
     /// The slots of the best candidates so far, the idlest first.
     pub pool: Vec<u32>,
@@ -20,7 +21,9 @@ pub struct FullMemory {
 /// The numbers below `count` in a random order.
 pub fn shuffled(count: u32, chance: &mut Stream) -> Vec<u32> {
     let mut numbers = Vec::new();
-    (0..count).for_each(|number| numbers.insert(chance.below(number + 1) as usize, number));
+    for number in 0..count {
+        numbers.insert(chance.below(number + 1) as usize, number);
+    }
     numbers
 }
 
@@ -41,9 +44,8 @@ impl FullMemory {
         self.sample.truncate(size);
         for slot in &self.sample {
             if !self.pool.contains(slot) {
-                let place = self
-                    .pool
-                    .partition_point(|it| self.idle[*it as usize] > self.idle[*slot as usize]);
+                let idle = self.idle[*slot as usize];
+                let place = self.pool.partition_point(|other| self.idle[*other as usize] > idle);
                 self.pool.insert(place, *slot);
             }
         }
@@ -51,12 +53,12 @@ impl FullMemory {
     }
 
     pub fn evict(&mut self) {
-        self.victim = (!self.pool.is_empty()).then(|| self.pool.remove(0));
+        self.victim = if self.pool.is_empty() { None } else { Some(self.pool.remove(0)) };
     }
 
     /// How many keys exact LRU would have dropped before the victim.
     pub fn idler_than_victim(&self) -> Option<usize> {
-        self.victim
-            .map(|slot| self.idle.iter().filter(|idle| **idle > self.idle[slot as usize]).count())
+        let victim_idle = self.idle[self.victim? as usize];
+        Some(self.idle.iter().filter(|idle| **idle > victim_idle).count())
     }
 }

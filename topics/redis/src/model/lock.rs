@@ -1,4 +1,8 @@
 //! A lock as a key on one server, or on a majority of several (Redlock).
+//!
+//! A client sets the key to its own name if the key does not exist. The key expires after a lease,
+//! so that a dead client cannot block the other one for ever. A client does not notice that, and
+//! so both can come to work at once.
 
 use super::protocol::{OK, Reply};
 use super::server::{DEFAULT_MOST_PACKED, Server};
@@ -19,6 +23,7 @@ pub fn command(client: usize) -> String {
     format!("SET lock {} NX EX {}", CLIENTS[client], LEASE_MS / 1_000)
 }
 
+/// The client whose name this server stores under the lock's key.
 pub fn owner(server: &Server) -> Option<usize> {
     let Value::Text { bytes, .. } = server.peek(KEY)? else { return None };
     CLIENTS.iter().position(|name| name.as_bytes() == bytes)
@@ -34,7 +39,7 @@ impl Lock {
     }
 
     pub fn holders(&self) -> usize {
-        self.is_working.iter().filter(|it| **it).count()
+        self.is_working.iter().filter(|is_working| **is_working).count()
     }
 
     /// Returns which servers have agreed. A client without a majority takes its keys back.
@@ -42,7 +47,7 @@ impl Lock {
         let votes: Vec<_> =
             self.servers.iter_mut().map(|server| server.run(&command(client)) == Ok(OK)).collect();
         self.is_working[client] = true;
-        if votes.iter().filter(|it| **it).count() < self.majority() {
+        if votes.iter().filter(|agreed| **agreed).count() < self.majority() {
             self.release(client, true);
         }
         votes
@@ -54,8 +59,12 @@ impl Lock {
         let mut foreign = 0;
         for server in &mut self.servers {
             let is_own = owner(server) == Some(client);
-            if (is_own || !checks_owner) && server.run("DEL lock") == Ok(Reply::Integer(1)) {
-                foreign += usize::from(!is_own);
+            if checks_owner && !is_own {
+                continue;
+            }
+            let was_deleted = server.run("DEL lock") == Ok(Reply::Integer(1));
+            if was_deleted && !is_own {
+                foreign += 1;
             }
         }
         foreign

@@ -1,4 +1,15 @@
-//! The algorithms of Redis 7.4. They know no picture, and the caller tells them the time.
+//! A model of Redis 7.4, a database that keeps its data in memory and runs commands on one thread.
+//!
+//! One thread needs no locks, and every command is atomic. In return, a slow command stalls all
+//! clients, and a crash loses whatever has not reached the disk.
+//!
+//! `server` runs typed commands, with Redis's replies and errors. Its keys are in a hash `table`
+//! that grows one bucket at a time. A `value` is packed while it is small; a large `sorted_set` is
+//! a `skip_list`. No command sees an expired key, and no key holds an empty collection. `thread`,
+//! `persistence`, `eviction` and `lock` are separate small models of one mechanism each.
+//!
+//! The model has no clock: the caller sets the time. Unlike Redis, it lacks transactions, scripts
+//! and streams, its table never shrinks, and its eviction counts keys instead of bytes.
 
 mod commands;
 pub mod eviction;

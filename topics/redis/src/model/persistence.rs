@@ -1,5 +1,9 @@
 //! How far writes have come on their way to the disk, and the pages that a snapshot shares with the
 //! server.
+//!
+//! Redis saves either snapshots of all data (RDB), or appends each write to a file (AOF). What it
+//! has handed to the operating system survives a crash of Redis. Only what an fsync has forced onto
+//! the disk survives a power cut.
 
 pub const WRITES_A_SECOND: u32 = 4;
 pub const SNAPSHOT_SECONDS: u32 = 4;
@@ -36,7 +40,7 @@ pub enum Crash {
     Power,
 }
 
-/// Each place holds the first so many writes.
+/// How many writes have been confirmed to clients, and how many of them each place holds.
 #[derive(Clone, Default, Hash)]
 pub struct Writes {
     pub confirmed: u32,
@@ -54,7 +58,8 @@ impl Writes {
             self.in_file = self.in_memory;
         }
         if saving.batch().is_some_and(|batch| self.in_memory - self.on_disk == batch) {
-            (self.in_file, self.on_disk) = (self.in_memory, self.in_memory);
+            self.in_file = self.in_memory;
+            self.on_disk = self.in_memory;
         }
         self.confirmed += 1;
     }
@@ -77,6 +82,7 @@ impl Writes {
 pub struct Fork {
     /// The writes to each page since then. The first one has copied it.
     pub writes: [u32; PAGES as usize],
+    /// How many pages the child has saved.
     pub saved: u32,
 }
 

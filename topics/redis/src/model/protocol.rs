@@ -72,14 +72,26 @@ pub fn split(line: &str) -> Option<Vec<Bytes>> {
     while !rest.is_empty() {
         let length = rest.iter().take_while(|byte| !b" \t\r\n\"'".contains(byte)).count();
         let mut word = rest[..length].to_vec();
-        rest = match &rest[length..] {
-            [quote @ (b'"' | b'\''), inner @ ..] => read_quoted(*quote, inner, &mut word)?,
-            after => after,
+        rest = &rest[length..];
+        if let [quote @ (b'"' | b'\''), inner @ ..] = rest {
+            rest = read_quoted(*quote, inner, &mut word)?;
         }
-        .trim_ascii_start();
+        rest = rest.trim_ascii_start();
         words.push(word);
     }
     Some(words)
+}
+
+/// The byte that a backslash and this letter mean.
+fn unescaped(letter: u8) -> u8 {
+    match letter {
+        b'n' => b'\n',
+        b'r' => b'\r',
+        b't' => b'\t',
+        b'b' => 0x08,
+        b'a' => 0x07,
+        literal => literal,
+    }
 }
 
 /// Adds the quoted bytes to `word`, and returns what follows the closing mark.
@@ -90,13 +102,7 @@ fn read_quoted<'a>(quote: u8, mut rest: &'a [u8], word: &mut Bytes) -> Option<&'
             (b'"', [b'\\', b'x', high, low, ..]) if hex(high).and(hex(low)).is_some() => {
                 (hex(high)? * 16 + hex(low)?, 4)
             }
-            (b'"', [b'\\', sign, ..]) => (
-                b"nrtba"
-                    .iter()
-                    .position(|it| it == sign)
-                    .map_or(*sign, |index| b"\n\r\t\x08\x07"[index]),
-                2,
-            ),
+            (b'"', [b'\\', letter, ..]) => (unescaped(*letter), 2),
             (_, [b'\\', b'\'', ..]) => (b'\'', 2),
             (_, [end, after @ ..]) if *end == quote => {
                 return after.first().is_none_or(u8::is_ascii_whitespace).then_some(after);

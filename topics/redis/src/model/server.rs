@@ -1,4 +1,5 @@
-//! The keys of one server, and both ways in which they expire.
+//! The keys of one server, and both ways in which they expire: a command deletes an expired key
+//! when it looks it up, and the server also checks samples of the keys that have a deadline.
 
 use super::Bytes;
 use super::table::{Table, hash};
@@ -24,6 +25,7 @@ pub struct Server {
     pub most_packed: usize,
     /// The keys that the last command has moved to a larger table.
     pub moved: Vec<Bytes>,
+    /// The random stream for the heights of skip list nodes.
     pub(super) chance: Stream,
     /// The hash at which the next sample begins.
     expiry_cursor: u32,
@@ -36,6 +38,7 @@ pub struct Sample {
 }
 
 impl Sample {
+    /// Whether so many keys had expired that Redis takes another sample at once.
     pub fn calls_for_another(&self) -> bool {
         self.expired * 100 > self.keys.len() * ACCEPTABLE_EXPIRED_PERCENT
     }
@@ -64,7 +67,10 @@ impl Server {
 
     /// Looks at a value without deleting it if it has expired.
     pub fn peek(&self, key: &[u8]) -> Option<&Value> {
-        self.keys.get(key).filter(|_| !self.is_expired(key)).map(|entry| &*entry.value)
+        if self.is_expired(key) {
+            return None;
+        }
+        self.keys.get(key).map(|entry| &*entry.value)
     }
 
     /// Looks a key up as a command does, which deletes it if it has expired.
@@ -93,6 +99,7 @@ impl Server {
             .collect()
     }
 
+    /// Checks the next few keys with a deadline, and deletes those that have expired.
     pub fn expire_sample(&mut self) -> Sample {
         let mut keys = self.expiring_keys();
         keys.truncate(EXPIRY_SAMPLE);

@@ -1,4 +1,9 @@
 //! A skip list (Pugh 1990) whose links know how many members they pass.
+//!
+//! Level 0 links all nodes in sorted order, and each higher level links fewer of them. A search
+//! follows a level until the next link would overshoot, and then goes one level down. The spans of
+//! the links that it has followed add up to the member's *place*: 1 for the first member, and 0 for
+//! the head, a node without a member that has a link on every level.
 
 use super::Bytes;
 
@@ -8,6 +13,7 @@ const HEAD: usize = 0;
 #[derive(Clone, Copy, Hash)]
 pub struct Link {
     pub next: Option<usize>,
+    /// The place of the next node minus the place of this one.
     pub span: usize,
 }
 
@@ -40,6 +46,7 @@ pub struct Probe {
 #[derive(Clone, Hash)]
 pub struct SkipList {
     nodes: Vec<Node>,
+    /// The indices of removed nodes, which new ones reuse.
     unused: Vec<u32>,
 }
 
@@ -72,14 +79,15 @@ impl SkipList {
             while let Link { next: Some(next), span } = self.nodes[node].links[level]
                 && self.nodes[next].order() < (score, member)
             {
-                (node, place) = (next, place + span);
+                node = next;
+                place += span;
             }
             *last = (node, place);
         }
         found
     }
 
-    /// The way to a member. A link that leads nowhere ends one place after the last member.
+    /// The links that a search for a member looks at. A link that leads nowhere ends one place after the last member.
     pub fn search(&self, score: f64, member: &[u8]) -> Vec<Probe> {
         let mut node = self.head();
         let mut from = 0;
@@ -92,7 +100,8 @@ impl SkipList {
                     .filter(|next| next.order() <= (score, member));
                 probes.push(Probe { level, from, to: from + span, is_taken: next.is_some() });
                 let Some(next) = next else { break };
-                (node, from) = (next, from + span);
+                node = next;
+                from += span;
             }
         }
         probes
@@ -102,9 +111,13 @@ impl SkipList {
         let levels = self.head().links.len().max(height);
         let span = self.count() + 1;
         self.nodes[HEAD].links.resize(levels, Link { next: None, span });
+
         let before = self.predecessors(score, member);
         let place = before.first().map_or(0, |(_, place)| *place) + 1;
         let new = self.unused.pop().map_or(self.nodes.len(), |index| index as usize);
+
+        // On each level, one link now passes one more member. Those that the new node reaches are
+        // split in two.
         let mut links = Vec::new();
         for (level, (node, from)) in before.into_iter().enumerate() {
             let link = &mut self.nodes[node].links[level];
@@ -134,6 +147,7 @@ impl SkipList {
             }
             link.span -= 1;
         }
+        // Drop the levels that have become empty.
         self.nodes[HEAD].links.retain(|link| link.next.is_some());
     }
 }

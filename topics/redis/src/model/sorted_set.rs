@@ -1,4 +1,7 @@
 //! A sorted set in both of its encodings, and the memory that it takes.
+//!
+//! A small set is *packed* into a listpack, one block of bytes. A large one is *unpacked* into a
+//! skip list and a hash table, and never goes back. The model stores both as a skip list.
 
 use super::Bytes;
 use super::numbers::score_text;
@@ -34,10 +37,9 @@ impl SortedSet {
     }
 
     pub fn remove(&mut self, member: &[u8]) -> bool {
-        self.score_bits
-            .remove(member)
-            .map(|bits| self.list.remove(f64::from_bits(bits), member))
-            .is_some()
+        let Some(bits) = self.score_bits.remove(member) else { return false };
+        self.list.remove(f64::from_bits(bits), member);
+        true
     }
 
     pub fn put(&mut self, member: &[u8], score: f64, most_packed: usize, chance: &mut Stream) {
@@ -53,10 +55,12 @@ impl SortedSet {
     }
 
     pub fn unpack(&mut self, chance: &mut Stream) {
-        if !std::mem::replace(&mut self.is_unpacked, true) {
-            for node in std::mem::take(&mut self.list).iter() {
-                self.list.insert(node.score(), &node.member, random_height(chance));
-            }
+        if self.is_unpacked {
+            return;
+        }
+        self.is_unpacked = true;
+        for node in std::mem::take(&mut self.list).iter() {
+            self.list.insert(node.score(), &node.member, random_height(chance));
         }
     }
 
@@ -67,13 +71,14 @@ impl SortedSet {
 
     /// What `MEMORY USAGE` reports, if the set has only grown and its hash table is at rest.
     pub fn memory(&self, key: &[u8]) -> usize {
+        // A string has a header and a final zero. A node has three words, and two for each level.
         let string = |bytes: &[u8]| allocated(bytes.len() + if bytes.len() < 32 { 2 } else { 4 });
         let tower = |height: usize| allocated((3 + 2 * height) * POINTER_BYTES);
         let value = if self.is_unpacked {
             let members = self
                 .list
                 .iter()
-                .map(|it| string(&it.member) + TABLE_ENTRY_BYTES + tower(it.links.len()));
+                .map(|node| string(&node.member) + TABLE_ENTRY_BYTES + tower(node.links.len()));
             let buckets = self.list.count().next_power_of_two().max(4);
             HEADER_BYTES + tower(MOST_LEVELS) + buckets * POINTER_BYTES + members.sum::<usize>()
         } else {

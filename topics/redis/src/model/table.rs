@@ -1,8 +1,12 @@
 //! A hash table with chains, which moves into a larger one a bucket at a time.
+//!
+//! Moving all keys at once would stall the server. So while the table grows, a key is either in the
+//! old buckets or in the new ones, and a lookup tries both. Both sizes are powers of two.
 
 use super::Bytes;
 
 const FIRST_BUCKETS: usize = 4;
+/// One step of rehashing gives up after this many empty buckets.
 const MOST_EMPTY_VISITS: usize = 10;
 /// A scan gives up after this many buckets for each key that it wants.
 const SCAN_VISITS_PER_KEY: u64 = 10;
@@ -93,15 +97,11 @@ impl<V: Clone> Table<V> {
         let mut found = Vec::new();
         for _ in 0..=count.saturating_mul(SCAN_VISITS_PER_KEY) {
             for table in [&self.old, &self.buckets] {
-                found.extend(
-                    table
-                        .iter()
-                        .skip((cursor & mask) as usize)
-                        .step_by(smaller_size)
-                        .flatten()
-                        .cloned(),
-                );
+                // One bucket of the smaller table, and all that it splits into in the larger one.
+                let buckets = table.iter().skip((cursor & mask) as usize).step_by(smaller_size);
+                found.extend(buckets.flatten().cloned());
             }
+            // The ones above the mask carry the increment into the mask's highest bit.
             cursor = (cursor | !mask).reverse_bits().wrapping_add(1).reverse_bits();
             if cursor == 0 || found.len() as u64 >= count {
                 break;
@@ -114,7 +114,7 @@ impl<V: Clone> Table<V> {
     pub fn rehash_step(&mut self) -> Vec<Bytes> {
         let mut moved = Vec::new();
         for _ in 0..MOST_EMPTY_VISITS {
-            let Some(chain) = self.old.get_mut(self.cursor).filter(|_| moved.is_empty()) else {
+            let Some(chain) = self.old.get_mut(self.cursor) else {
                 break;
             };
             for (key, value) in std::mem::take(chain) {
@@ -122,6 +122,9 @@ impl<V: Clone> Table<V> {
                 self.link(key, value);
             }
             self.cursor += 1;
+            if !moved.is_empty() {
+                break;
+            }
         }
         if self.old.iter().skip(self.cursor).all(Vec::is_empty) {
             self.old = Vec::new();

@@ -27,39 +27,56 @@ pub struct Progress {
     pub is_in_job: bool,
 }
 
-/// The progress at each of some rising moments.
+/// Runs the thread, and returns its progress at each of the `moments`, which must be in order.
+/// Quick requests arrive every `ARRIVAL_GAP`, and compete with the calls of the job.
 pub fn serve(request_time: u32, mut job: Job, moments: impl Iterator<Item = u32>) -> Vec<Progress> {
     let mut state = Progress::default();
-    let mut begun = 0;
+    let mut requests_begun = 0;
     let mut free_at = 0;
     let mut calls_begun = 0;
     let mut was_job = false;
-    let observe = |at: u32| {
+
+    let run_until = |at: u32| {
+        // Each round begins the next request or call of the job, whichever has arrived first.
         loop {
-            let arrives = begun * ARRIVAL_GAP;
+            let arrives = requests_begun * ARRIVAL_GAP;
             let is_job = calls_begun < job.calls && job.arrives <= arrives;
             let begins: u32 = if is_job { job.arrives } else { arrives }.max(free_at);
-            state.most_waiting =
-                state.most_waiting.max(begins.min(at).div_ceil(ARRIVAL_GAP).saturating_sub(begun));
-            state.longest_wait = state.longest_wait.max(begins.min(at).saturating_sub(arrives));
+
+            let waited_until = begins.min(at);
+            let waiting = waited_until.div_ceil(ARRIVAL_GAP).saturating_sub(requests_begun);
+            state.most_waiting = state.most_waiting.max(waiting);
+            state.longest_wait = state.longest_wait.max(waited_until.saturating_sub(arrives));
             if begins >= at {
                 break;
             }
             was_job = is_job;
             if is_job {
-                (free_at, calls_begun) = (begins + job.call_time, calls_begun + 1);
+                free_at = begins + job.call_time;
+                calls_begun += 1;
                 job.arrives = free_at + ROUND_TRIP;
             } else {
-                (free_at, begun) = (begins + request_time, begun + 1);
+                free_at = begins + request_time;
+                requests_begun += 1;
             }
         }
+
         let arrived = at.div_ceil(ARRIVAL_GAP);
         let is_in_job = was_job && free_at >= at;
         let job_time = calls_begun * job.call_time - if is_in_job { free_at - at } else { 0 };
-        let answered = begun - u32::from(!was_job && free_at > at);
-        Progress { at, arrived, answered, waiting: arrived - begun, job_time, is_in_job, ..state }
+        let is_in_request = !was_job && free_at > at;
+        let answered = if is_in_request { requests_begun - 1 } else { requests_begun };
+        Progress {
+            at,
+            arrived,
+            answered,
+            waiting: arrived - requests_begun,
+            job_time,
+            is_in_job,
+            ..state
+        }
     };
-    moments.map(observe).collect()
+    moments.map(run_until).collect()
 }
 
 /// Commands that travel together, and their replies.

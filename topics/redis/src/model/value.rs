@@ -1,4 +1,8 @@
 //! The five basic types, and the encodings that `OBJECT ENCODING` names.
+//!
+//! Redis *packs* a small collection into one block of bytes, a listpack, or an intset if it holds
+//! only integers. Beyond the limits below, it becomes a hash table for good. The model keeps the
+//! data in vectors, and only tracks which encoding Redis would use.
 
 use super::Bytes;
 use super::numbers::integer;
@@ -13,7 +17,11 @@ pub const MOST_PACKED_FIELDS: usize = 512;
 
 #[derive(Clone, Hash)]
 pub enum Value {
-    Text { bytes: Bytes, is_edited: bool },
+    /// `is_edited` means that `APPEND` has changed it, after which its encoding is `raw`.
+    Text {
+        bytes: Bytes,
+        is_edited: bool,
+    },
     List(Vec<Bytes>),
     Hash(Fields),
     Set(Set),
@@ -109,27 +117,25 @@ impl Set {
                 continue;
             }
             let mut place = self.members.len();
-            match (self.encoding, integer(member)) {
-                _ if member.len() > LONGEST_PACKED => self.encoding = SetEncoding::Table,
-                (SetEncoding::Integers, None) => self.encoding = SetEncoding::Packed,
-                (SetEncoding::Integers, value) => {
-                    place = self.members.partition_point(|it| integer(it) < value)
+            if member.len() > LONGEST_PACKED {
+                self.encoding = SetEncoding::Table;
+            } else if self.encoding == SetEncoding::Integers {
+                // An intset is sorted.
+                match integer(member) {
+                    None => self.encoding = SetEncoding::Packed,
+                    value => place = self.members.partition_point(|other| integer(other) < value),
                 }
-                _ => {}
             }
             self.members.insert(place, member.clone());
             self.make_room(self.members.len());
         }
     }
 
+    /// Turns the set into a hash table if its encoding cannot hold `count` members.
     fn make_room(&mut self, count: usize) {
-        if count
-            > if self.encoding == SetEncoding::Integers {
-                MOST_IN_INTSET
-            } else {
-                MOST_PACKED_MEMBERS
-            }
-        {
+        let is_intset = self.encoding == SetEncoding::Integers;
+        let capacity = if is_intset { MOST_IN_INTSET } else { MOST_PACKED_MEMBERS };
+        if count > capacity {
             self.encoding = SetEncoding::Table;
         }
     }

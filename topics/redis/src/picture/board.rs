@@ -1,6 +1,11 @@
-//! A skip list: a tower for each member, the search's way over the links, and the sum of its jumps.
+//! Draws the leaderboard as a skip list.
+//!
+//! Each member is a *tower* with a block for each of its levels, above its score and name. Arrows
+//! are the links, and a search is drawn over them in blue. At the bottom, a bar for each link that
+//! the search has followed shows how their spans add up to the member's *place*, counted from 1.
+//! With many members, towers shrink to lines, and the crowded lower levels become solid *bands*.
 
-use super::{Lit, tile, touch};
+use super::{PointedNote, make_clickable, tile};
 use crate::lab::console::Console;
 use crate::lab::items::Item;
 use crate::model::numbers::score_text;
@@ -18,9 +23,9 @@ const SCORE_HEIGHT: Em = Em(2.5);
 const BAR_HEIGHT: Em = Em(0.55);
 /// In a narrower column, a tower is only a line.
 const NARROWEST_COLUMN: Em = Em(1.0);
-/// Towers that would stand closer than this merge into a band.
+/// Towers that would be closer than this merge into a band.
 const LEAST_GAP: Em = Em(0.3);
-/// The player who is lit until the first command.
+/// The player who is highlighted until the first command.
 const FIRST_PLAYER: &[u8] = b"owl";
 const TOWER_SHARE: f32 = 0.58;
 
@@ -30,9 +35,16 @@ pub struct Board<'a> {
     pub items: &'a [Item],
     /// Without this, only the player of the command has its name.
     pub has_names: bool,
-    pub lights_first_player: bool,
+    pub highlights_first_player: bool,
 }
 
+impl Board<'_> {
+    fn is_highlighted(&self, node: &Node) -> bool {
+        self.highlights_first_player && node.member == FIRST_PLAYER
+    }
+}
+
+/// Where the towers are drawn. The list's head has place 0.
 struct Towers {
     head: Area,
     members: Area,
@@ -42,10 +54,13 @@ struct Towers {
 
 impl Towers {
     fn column(&self, place: usize) -> Area {
-        match place {
-            0 => self.head,
-            _ if place > self.count => self.members.right_part(0.0),
-            _ => self.members.column(place - 1, self.count),
+        if place == 0 {
+            self.head
+        } else if place > self.count {
+            // Where a link after the last member ends.
+            self.members.right_part(0.0)
+        } else {
+            self.members.column(place - 1, self.count)
         }
     }
 
@@ -59,18 +74,16 @@ impl Towers {
     }
 }
 
-pub fn draw(sketch: &mut Sketch, body: Area, board: &Board, motion: f32) -> Lit {
+pub fn draw(sketch: &mut Sketch, body: Area, board: &Board, motion: f32) -> PointedNote {
     let Board { console, set, .. } = *board;
     let em = sketch.em;
     let count = set.list.count();
     let levels = set.list.head().links.len();
     let column_width = (body.w - HEAD_WIDTH * em) / count as f32;
     let is_detailed = column_width >= NARROWEST_COLUMN * em;
-    let bands = (0..levels)
-        .take_while(|level| {
-            column_width * ((1_u64 << (2 * level.min(&16))) as f32) < LEAST_GAP * em
-        })
-        .count();
+    // On average, each level has a quarter of the nodes of the level below.
+    let gap_on = |level: usize| column_width * (1_u64 << (2 * level.min(16))) as f32;
+    let bands = (0..levels).take_while(|level| gap_on(*level) < LEAST_GAP * em).count();
     let tracks = [
         Track::rest().at_most(HIGHEST_LEVEL * em * levels as f32),
         Track::fixed((SCORE_HEIGHT * em).min(column_width)).only_if(is_detailed),
@@ -81,6 +94,7 @@ pub fn draw(sketch: &mut Sketch, body: Area, board: &Board, motion: f32) -> Lit 
     let [field, scores, names, bars, footer] = body.rows(sketch.space.small, tracks);
     let (head, members) = field.split_left(HEAD_WIDTH * em);
     let towers = Towers { head, members, count, levels };
+
     for level in 0..bands {
         let band = members.in_row(towers.block(0, level));
         sketch.rect(band, THICK, Style::filled(if level == 0 { Token::Line } else { Token::Wash }));
@@ -101,20 +115,15 @@ pub fn draw(sketch: &mut Sketch, body: Area, board: &Board, motion: f32) -> Lit 
             );
         }
     }
-    // The top level is left free for the search's longest jump.
-    for level in (0..bands.max(levels.saturating_sub(1))).filter(|_| bands > 0) {
-        let reaching = set.list.iter().filter(|node| node.links.len() > level).count();
-        let words = explainer::words::count(reaching, if level == 0 { "player" } else { "node" });
-        let row = members.in_row(towers.block(0, level));
-        sketch
-            .label(Text::tag(&words, Look::Plain).optional(), Place::left_in(row.padded(em, 0.0)));
+    if bands > 0 {
+        draw_level_sizes(sketch, &towers, set, bands);
     }
 
     draw_search(sketch, &towers, console, motion);
-    let found = (1..)
-        .zip(set.list.iter())
-        .find(|(place, _)| !is_detailed && console.place() == Some(*place));
-    if let Some((place, node)) = found {
+    if !is_detailed
+        && let Some(place) = console.place()
+        && let Some(node) = node_at(set, place)
+    {
         let name = Text::tag(&shortened(&printable(&node.member), 6), Look::Solid(Token::Blue));
         sketch.label(name.optional(), Place::at(towers.block(place, 0).middle()));
     }
@@ -127,44 +136,60 @@ pub fn draw(sketch: &mut Sketch, body: Area, board: &Board, motion: f32) -> Lit 
         );
     }
     draw_sum(sketch, footer, console);
-    if console.line.is_empty() {
-        let leader = set.list.iter().last()?;
-        let note =
-            format!("The last node leads: {} is the score to beat.", score_text(leader.score()));
-        return Some((note, towers.block(count, leader.links.len() - 1).top_middle()));
-    }
-    if let Some(place) = console.place().filter(|_| console.line.starts_with("ZADD")) {
-        let height = set.list.iter().nth(place.checked_sub(1)?)?.links.len();
-        return Some((
-            format!("This node now stands at place {}.", number(place)),
-            towers.block(place, height - 1).top_middle(),
-        ));
-    }
-    let jump = console
-        .jumps()
-        .max_by_key(|jump| jump.to - jump.from)
-        .filter(|jump| jump.to > jump.from + 1)?;
-    let (from, to) = towers.link(jump.from, jump.to, jump.level);
-    Some((
-        format!(
-            "This link spans {} places. The search adds up the spans.",
-            number(jump.to - jump.from)
-        ),
-        from.along(to, 0.8),
-    ))
+    note(&towers, console, set)
 }
 
+fn node_at(set: &SortedSet, place: usize) -> Option<&Node> {
+    set.list.iter().nth(place.checked_sub(1)?)
+}
+
+/// Labels the levels of a crowded list with their numbers of nodes.
+fn draw_level_sizes(sketch: &mut Sketch, towers: &Towers, set: &SortedSet, bands: usize) {
+    // The top level is left free for the search's longest jump.
+    for level in 0..bands.max(towers.levels.saturating_sub(1)) {
+        let nodes = set.list.iter().filter(|node| node.links.len() > level).count();
+        let label = count(nodes, if level == 0 { "player" } else { "node" });
+        let row = towers.members.in_row(towers.block(0, level)).padded(sketch.em, 0.0);
+        sketch.label(Text::tag(&label, Look::Plain).optional(), Place::left_in(row));
+    }
+}
+
+/// Points at the leader before the first command, at the new node after `ZADD`, and otherwise at
+/// the search's longest jump.
+fn note(towers: &Towers, console: &Console, set: &SortedSet) -> PointedNote {
+    let top_of = |place: usize, node: &Node| towers.block(place, node.links.len() - 1).top_middle();
+    if console.line.is_empty() {
+        let leader = set.list.iter().last()?;
+        let score = score_text(leader.score());
+        let text = format!("The last node leads: {score} is the score to beat.");
+        return Some((text, top_of(towers.count, leader)));
+    }
+    if console.line.starts_with("ZADD")
+        && let Some(place) = console.place()
+    {
+        let text = format!("This node now stands at place {}.", number(place));
+        return Some((text, top_of(place, node_at(set, place)?)));
+    }
+
+    let jump = console.jumps().max_by_key(|jump| jump.to - jump.from)?;
+    let span = jump.to - jump.from;
+    if span <= 1 {
+        return None;
+    }
+    let (from, to) = towers.link(jump.from, jump.to, jump.level);
+    let text = format!("This link spans {} places. The search adds up the spans.", number(span));
+    Some((text, from.along(to, 0.8)))
+}
+
+/// A node's blocks, and those of its links that the search has not looked at.
 fn draw_tower(sketch: &mut Sketch, towers: &Towers, place: usize, node: &Node, board: &Board) {
     for (level, link) in node.links.iter().enumerate() {
         let mut on_level = board.console.probes.iter().filter(|probe| probe.level == level);
         let is_probed = on_level.clone().any(|probe| probe.from == place);
         let is_visited = is_probed || on_level.any(|probe| probe.is_taken && probe.to == place);
-        let is_lit = is_visited || (board.lights_first_player && node.member == FIRST_PLAYER);
-        tile(
-            sketch,
-            towers.block(place, level),
-            if is_lit { Look::Tinted(Token::Blue) } else { Look::Plain },
-        );
+        let is_blue = is_visited || board.is_highlighted(node);
+        let look = if is_blue { Look::Tinted(Token::Blue) } else { Look::Plain };
+        tile(sketch, towers.block(place, level), look);
         let (from, to) = towers.link(place, place + link.span, level);
         sketch.dots([from], THICK, faded(Token::Ink));
         if link.next.is_some() && !is_probed {
@@ -173,6 +198,7 @@ fn draw_tower(sketch: &mut Sketch, towers: &Towers, place: usize, node: &Node, b
     }
 }
 
+/// A member's score in a circle, and its name below.
 fn draw_member(
     sketch: &mut Sketch,
     [tower, score, name]: [Area; 3],
@@ -181,15 +207,18 @@ fn draw_member(
     board: &Board,
 ) {
     let console = board.console;
-    touch(sketch, tower.union(name), board.items, &node.member);
-    let is_found = console.place() == Some(place)
-        || (board.lights_first_player && node.member == FIRST_PLAYER);
-    let look = match console.jumps().any(|jump| jump.to == place) {
-        _ if is_found => Look::Solid(Token::Blue),
-        true => Look::Tinted(Token::Blue),
-        false => Look::Plain,
+    make_clickable(sketch, tower.union(name), board.items, &node.member);
+    let is_found = console.place() == Some(place) || board.is_highlighted(node);
+    let look = if is_found {
+        Look::Solid(Token::Blue)
+    } else if console.jumps().any(|jump| jump.to == place) {
+        Look::Tinted(Token::Blue)
+    } else {
+        Look::Plain
     };
     let member = shortened(&printable(&node.member), 6);
+
+    // A phone has room only for the scores that the search has compared, or for every second one.
     let is_passed_over = if console.probes.is_empty() {
         place % 2 == 1
     } else {
@@ -203,24 +232,23 @@ fn draw_member(
         Text::new(&score_text(node.score())).or("…").small().ink(look.text()).optional(),
         Place::inside(score),
     );
-    let text = Text::soft(&member).or(&shortened(&member, 2)).ink(if is_found {
-        Token::Blue
-    } else {
-        Token::Soft
-    });
-    if (board.has_names && sketch.size != Size::Phone)
-        || is_found
-        || console.line.ends_with(&member)
-    {
+
+    let shows_all_names = board.has_names && sketch.size != Size::Phone;
+    if shows_all_names || is_found || console.line.ends_with(&member) {
+        let ink = if is_found { Token::Blue } else { Token::Soft };
+        let text = Text::soft(&member).or(&shortened(&member, 2)).ink(ink);
         sketch.label(text.optional(), Place::at(name.middle()));
     }
 }
 
+/// A link that the search follows is a blue arrow with its span. One that leads too far is dashed,
+/// and the search goes one level down instead.
 fn draw_search(sketch: &mut Sketch, towers: &Towers, console: &Console, motion: f32) {
     let taken = Style::line(Token::Blue, THICK);
+    let first_overshoot = console.probes.iter().position(|probe| !probe.is_taken && probe.from > 0);
     for (index, probe) in console.probes.iter().enumerate() {
-        let share =
-            if console.reply.is_none() && index + 1 == console.probes.len() { motion } else { 1.0 };
+        let is_moving = console.reply.is_none() && index + 1 == console.probes.len();
+        let share = if is_moving { motion } else { 1.0 };
         let (from, to) = towers.link(probe.from, probe.to, probe.level);
         if probe.is_taken {
             sketch.arrow(from, from.along(to, share), taken);
@@ -237,7 +265,7 @@ fn draw_search(sketch: &mut Sketch, towers: &Towers, console: &Console, motion: 
                 to
             };
             sketch.line(from, to, Style::line(Token::Orange, THIN).dashed());
-            if console.probes.iter().position(|it| !it.is_taken && it.from > 0) == Some(index) {
+            if first_overshoot == Some(index) {
                 let words =
                     Text::soft("too far: go down").or("too far").ink(Token::Orange).optional();
                 sketch.label(words, Place::above(from.along(to, 0.5)).within(to.x - from.x));
@@ -249,22 +277,17 @@ fn draw_search(sketch: &mut Sketch, towers: &Towers, console: &Console, motion: 
     }
 }
 
+/// Writes a sum such as "8 + 3 + 1 = place 12".
 fn draw_sum(sketch: &mut Sketch, row: Area, console: &Console) {
-    if let Some(last) = console.jumps().last() {
-        let spans: Vec<_> = console.jumps().map(|jump| number(jump.to - jump.from)).collect();
-        let place = format!("place {}", number(last.to));
-        let sum = format!("{} = {place}", spans.join(" + "));
-        let summary = format!("{} to {place}", count(spans.len(), "hop"));
-        sketch.label(
-            Text::name(if spans.len() > 6 { &summary } else { &sum }).ink(Token::Blue).then(
-                Text::soft(if console.line.starts_with("ZRANK") {
-                    "(reply counts from 0)"
-                } else {
-                    ""
-                })
-                .optional(),
-            ),
-            Place::inside(row),
-        );
-    }
+    let Some(last) = console.jumps().last() else { return };
+    let spans: Vec<_> = console.jumps().map(|jump| number(jump.to - jump.from)).collect();
+    let place = number(last.to);
+    let sum = if spans.len() > 6 {
+        format!("{} to place {place}", count(spans.len(), "hop"))
+    } else {
+        format!("{} = place {place}", spans.join(" + "))
+    };
+    let remark = if console.line.starts_with("ZRANK") { "(reply counts from 0)" } else { "" };
+    let text = Text::name(&sum).ink(Token::Blue).then(Text::soft(remark).optional());
+    sketch.label(text, Place::inside(row));
 }

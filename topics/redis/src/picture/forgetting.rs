@@ -1,6 +1,6 @@
-//! The two ways in which keys go by themselves: expiry and eviction.
+//! Draws the two ways in which Redis deletes keys by itself: expiry and eviction.
 
-use super::{cell, chip, tile, touch};
+use super::{cell, chip, make_clickable, tile};
 use crate::lab::console::Console;
 use crate::lab::items::Item;
 use crate::model::eviction::FullMemory;
@@ -19,21 +19,20 @@ const SAMPLED: Look = Look::Solid(Token::Blue);
 const REMEMBERED: Look = Look::Tinted(Token::Blue);
 const NEW_KEY_WIDTH: Em = Em(5.4);
 
+/// A grid of keys, coloured as live, expired or deleted, in which each row is one sample.
 pub fn draw_expiry(sketch: &mut Sketch, body: Area, console: &Console, items: &[Item]) {
     let [field, legend, history] = body.rows(
         sketch.space.medium,
         [Track::rest().at_most(body.w / 2.0), sketch.lines(1), sketch.lines(1)],
     );
     if !console.samples.is_empty() {
-        let counts = console
-            .samples
-            .iter()
-            .map(|sample| sample.expired.to_string())
-            .collect::<Vec<_>>()
-            .join(", ");
+        let counts: Vec<_> =
+            console.samples.iter().map(|sample| sample.expired.to_string()).collect();
+        let counts = counts.join(", ");
         let text = sketch.clipped(Text::new(&format!("deleted per sample: {counts}")), history.w);
         sketch.label(text, Place::left_in(history));
     }
+
     let cells = chip(sketch, field).grid(
         EXPIRY_SAMPLE,
         console.sessions.len().div_ceil(EXPIRY_SAMPLE),
@@ -47,7 +46,7 @@ pub fn draw_expiry(sketch: &mut Sketch, body: Area, console: &Console, items: &[
             Some(_) => LIVE,
         };
         let slot = area.padded(THICK, sketch.space.medium);
-        touch(sketch, slot, items, key);
+        make_clickable(sketch, slot, items, key);
         tile(sketch, slot, look);
         if *key == console.key && console.samples.is_empty() {
             sketch.label(
@@ -55,22 +54,28 @@ pub fn draw_expiry(sketch: &mut Sketch, body: Area, console: &Console, items: &[
                 Place::inside(slot),
             );
         }
-        if console.samples.last().map_or(*key == console.key, |sample| sample.keys.contains(key)) {
+        let is_outlined = match console.samples.last() {
+            Some(sample) => sample.keys.contains(key),
+            None => *key == console.key,
+        };
+        if is_outlined {
             sketch.rect(slot, CELL_CORNER * sketch.em, outline);
         }
     }
+
     let expired = format!("{} expired", console.expired());
-    let lit = if console.samples.is_empty() { "read" } else { "sample" };
+    let outlined = if console.samples.is_empty() { "read" } else { "sample" };
     let keys = [
         ("live key", LIVE.style()),
         (&expired, EXPIRED.style()),
         ("deleted", DELETED.style()),
-        (lit, outline),
+        (outlined, outline),
     ];
     sketch.legend(legend, keys.map(|(name, style)| Key::square(Text::soft(name), style)).into());
 }
 
-/// Returns the top of the evicted key.
+/// A bar for each key, as high as it has been idle, and on the right a new key that needs room.
+/// Returns the top of the evicted key's bar.
 pub fn draw_eviction(
     sketch: &mut Sketch,
     body: Area,
@@ -79,15 +84,15 @@ pub fn draw_eviction(
 ) -> Option<Point> {
     let [field, axis, legend] =
         body.rows(sketch.space.small, [Track::rest(), sketch.lines(1), sketch.lines(1)]);
-    let [bars, door] = field
+    let [bars, entrance] = field
         .columns(sketch.space.medium, [Track::rest(), Track::fixed(NEW_KEY_WIDTH * sketch.em)]);
     sketch.hit_area(bars, MEMORY, "The memory");
     let bars = chip(sketch, bars);
     let longest = memory.idle.iter().copied().max().unwrap_or(1);
     let mut target = None;
-    for ((slot, idle), column) in
-        (0..).zip(&memory.idle).zip(bars.grid(memory.idle.len(), 1, THICK).cells())
-    {
+
+    let columns = bars.grid(memory.idle.len(), 1, THICK);
+    for ((slot, idle), column) in (0..).zip(&memory.idle).zip(columns.cells()) {
         let bar = column.bottom_part(column.h * *idle as f32 / longest as f32);
         let unsampled = if memory.pool.contains(&slot) { REMEMBERED } else { Look::Plain };
         tile(sketch, bar, if memory.sample.contains(&slot) { SAMPLED } else { unsampled });
@@ -96,6 +101,7 @@ pub fn draw_eviction(
         }
     }
     if let Some(top) = target {
+        // The bars above this line are the keys that exact LRU would have evicted first.
         let level = bars.bottom_part(bars.y + bars.h - top.y);
         sketch.line(
             level.point(0.0, 0.0),
@@ -104,7 +110,8 @@ pub fn draw_eviction(
         );
         sketch.failure_badge(top.down(sketch.em), BADGE_RADIUS * sketch.em);
     }
-    let new_key = door.flattened_to(door.w / 2.0);
+
+    let new_key = entrance.flattened_to(entrance.w / 2.0);
     cell(sketch, new_key, LIVE, "new key");
     sketch.handle(new_key, "Add a key", &Action::Add);
     if is_refused {

@@ -1,6 +1,7 @@
-//! Two clients, and between them a padlock for each server.
+//! Draws the lock: client A on the left, client B on the right, and between them a padlock for each
+//! server. A wide picture has a timeline of the leases at the bottom.
 
-use super::touch;
+use super::make_clickable;
 use crate::lab::items::Item;
 use crate::lab::locking::Locking;
 use crate::model::lock::{CLIENTS, KEY, LEASE_MS, command, owner};
@@ -28,11 +29,16 @@ pub fn draw(
     let locks = if servers.len() > 1 { middle } else { middle.fitted(PADLOCK_ASPECT) };
     let cells = locks.packed(servers.len(), PADLOCK_ASPECT, sketch.space.medium);
     let padlock = |index| cells.cell(index).fitted(PADLOCK_ASPECT);
-    let robbed = locking.releaser.and(locking.lock.is_working.iter().position(|it| *it));
+
+    // The client that is still at work after the other one has released the lock.
+    let working = locking.lock.is_working.iter().position(|is_working| *is_working);
+    let robbed = if locking.releaser.is_some() { working } else { None };
     for (index, server) in servers.iter().enumerate() {
-        touch(sketch, padlock(index), items, (index + 1).to_string().as_bytes());
+        make_clickable(sketch, padlock(index), items, (index + 1).to_string().as_bytes());
         draw_padlock(sketch, padlock(index), server, robbed);
     }
+
+    // A client sits at the `rim` of the picture, and its arrow runs from `hand` to `keyhole`.
     for (index, side) in [0.0, 1.0].into_iter().enumerate() {
         let rim = field.in_row(locks).point(side, 0.7);
         let keyhole = locks.point(side, 0.7);
@@ -45,15 +51,14 @@ pub fn draw(
         draw_client(sketch, Area::around(seat, height, height), locking, index);
         draw_command(sketch, hand, keyhole, locking, index, motion);
     }
+
     if is_wide {
         draw_leases(sketch, footer, locking);
     }
     if locking.lock.holders() > 1 {
-        sketch.door(
-            if is_wide { field.top_left().down(sketch.em) } else { footer.left_middle() },
-            "Fencing tokens",
-            crate::FENCING,
-        );
+        // A link to the lesson about the remedy.
+        let at = if is_wide { field.top_left().down(sketch.em) } else { footer.left_middle() };
+        sketch.door(at, "Fencing tokens", crate::FENCING);
     }
     padlock(0).point(0.5, 0.08)
 }
@@ -105,6 +110,8 @@ fn draw_client(sketch: &mut Sketch, seat: Area, locking: &Locking, index: usize)
 fn draw_padlock(sketch: &mut Sketch, area: Area, server: &Server, robbed: Option<usize>) {
     let case = area.bottom_part(0.6 * area.h);
     let holder = owner(server);
+
+    // The shackle of an open padlock is raised, and lacks its left leg.
     let bow = Area::around(
         area.point(0.5, if holder.is_some() { 0.3 } else { 0.25 }),
         0.6 * area.w,
@@ -127,7 +134,8 @@ fn draw_padlock(sketch: &mut Sketch, area: Area, server: &Server, robbed: Option
         sketch.card(case, area.w / 10.0, Look::Plain);
         return sketch.label(Text::name("free"), Place::inside(case));
     };
-    let left = server.ms_left(KEY).filter(|_| holder.is_some());
+
+    let ms_left = if holder.is_some() { server.ms_left(KEY) } else { None };
     sketch.card(
         case,
         area.w / 10.0,
@@ -137,30 +145,32 @@ fn draw_padlock(sketch: &mut Sketch, area: Area, server: &Server, robbed: Option
     sketch.timer_ring(
         case.middle(),
         0.44 * case.h,
-        left.unwrap_or(0) as f32 / LEASE_MS as f32,
+        ms_left.unwrap_or(0) as f32 / LEASE_MS as f32,
         hue(client),
     );
     let name =
         Text::name(CLIENTS[client]).ink(hue(client)).scaled((case.h / sketch.em / 4.0).max(1.0));
-    let state = left.map_or(Text::name("lock gone").ink(Token::Red), |ms| {
-        Text::soft(&format!("{} s left", ms / 1_000))
-    });
+    let state = match ms_left {
+        Some(ms) => Text::soft(&format!("{} s left", ms / 1_000)),
+        None => Text::name("lock gone").ink(Token::Red),
+    };
     sketch
         .label(name.over(state.optional()), Place::inside(case.padded(case.w / 4.0, case.h / 5.0)));
 }
 
-/// Along the time, each lock's lifetime runs out as a wedge, under a bar for its client's work.
+/// A timeline in seconds. Each client's lease is a wedge that narrows until it expires, and a bar
+/// above shows how long the earlier client has been at work.
 fn draw_leases(sketch: &mut Sketch, area: Area, locking: &Locking) {
     let shown = (0..CLIENTS.len())
-        .filter(|it| locking.lock.is_working[*it] || locking.releaser == Some(*it));
-    let now = shown.clone().map(|it| locking.worked_seconds[it]).max().unwrap_or(0) as f32;
+        .filter(|client| locking.lock.is_working[*client] || locking.releaser == Some(*client));
+    let now = shown.clone().map(|client| locking.worked_seconds[client]).max().unwrap_or(0) as f32;
     let lease = LEASE_MS as f32 / 1_000.0;
     let [work, plot, names] =
         area.rows(sketch.space.small, [sketch.lines(1), Track::rest(), sketch.lines(1)]);
     let at = |second: f32, depth| plot.point(second / (now + lease), depth);
     for index in shown {
         let begun = now - locking.worked_seconds[index] as f32;
-        let is_held = locking.lock.servers.iter().any(|it| owner(it) == Some(index));
+        let is_held = locking.lock.servers.iter().any(|server| owner(server) == Some(index));
         let look = if is_held { Look::Tinted(hue(index)) } else { Look::Ghost(hue(index)) };
         sketch.path(
             &Path::through([at(begun, 0.0), at(begun + lease, 1.0), at(begun, 1.0)]).close(),
@@ -178,6 +188,7 @@ fn draw_leases(sketch: &mut Sketch, area: Area, locking: &Locking) {
                 words.ink(Look::Solid(hue(index)).text()).optional(),
             );
         }
+
         let fate = if is_held {
             "lasts 10 s"
         } else if now - begun >= lease {

@@ -1,6 +1,6 @@
 //! How data lies in memory: a sorted set, packed or not, and the table of all keys.
 
-use super::{cell, tile, touch};
+use super::{cell, make_clickable, tile};
 use crate::lab::console::Console;
 use crate::lab::items::Item;
 use crate::lab::{Lab, Stage};
@@ -25,6 +25,7 @@ const LARGEST_KEY: Em = Em(2.3);
 const DATA: Look = Look::Tinted(Token::Blue);
 const OVERHEAD: Look = Look::Tinted(Token::Orange);
 
+/// The first members, packed side by side or each with its pointers, above bars of the set's size.
 pub fn draw_packing(sketch: &mut Sketch, body: Area, console: &Console, set: &SortedSet) {
     let sample = Track::share(3.0).at_most(HIGHEST_SAMPLE * sketch.em);
     let [sample, legend, bars] =
@@ -48,18 +49,28 @@ pub fn draw_packing(sketch: &mut Sketch, body: Area, console: &Console, set: &So
             }
         }
     }
+
     let mut keys = vec![Key::square(Text::soft("the first names and scores"), DATA.style())];
-    keys.extend(set.is_unpacked.then(|| Key::square(Text::soft("pointers"), OVERHEAD.style())));
+    if set.is_unpacked {
+        keys.push(Key::square(Text::soft("pointers"), OVERHEAD.style()));
+    }
     sketch.legend(legend, keys);
+    draw_sizes(sketch, bars, console, set);
+}
+
+/// A bar for the set's bytes now, below one for its size before the last command if that differs.
+fn draw_sizes(sketch: &mut Sketch, bars: Area, console: &Console, set: &SortedSet) {
     let now = (set.list.count(), set.memory(&console.key));
-    let before = console.size_before.filter(|size| *size != now);
-    let full = BAR_BYTES.max(now.1).max(before.map_or(0, |(_, bytes)| bytes));
-    let sizes = before.map(|size| ("before", size, Token::Soft)).into_iter().chain([(
-        "now",
-        now,
-        Token::Blue,
-    )]);
-    for (index, (when, (members, bytes), colour)) in sizes.enumerate() {
+    let mut sizes = Vec::new();
+    if let Some(before) = console.size_before
+        && before != now
+    {
+        sizes.push(("before", before, Token::Soft));
+    }
+    sizes.push(("now", now, Token::Blue));
+    let full = sizes.iter().map(|(_, (_, bytes), _)| *bytes).fold(BAR_BYTES, usize::max);
+
+    for (index, (when, (members, bytes), colour)) in sizes.into_iter().enumerate() {
         let [title, bar] = bars
             .row(index, 2)
             .rows(sketch.space.tiny, [sketch.lines(1), Track::rest().at_most(ICON * sketch.em)]);
@@ -69,6 +80,26 @@ pub fn draw_packing(sketch: &mut Sketch, body: Area, console: &Console, set: &So
     }
 }
 
+/// How many buckets the old table has, or 0 if none is drawn. The command that moves the last keys
+/// also drops the old table, which is still drawn as the origin of their arrows.
+fn old_table_size(console: &Console, moment: &Moment<Lab>) -> usize {
+    let keys = &console.server.keys;
+    if !keys.old.is_empty() {
+        return keys.old.len();
+    }
+    if console.server.moved.is_empty() {
+        return 0;
+    }
+    match &moment.before.stage {
+        Stage::Console(before) if !before.server.keys.old.is_empty() => {
+            before.server.keys.old.len()
+        }
+        _ => keys.buckets.len() / 2,
+    }
+}
+
+/// The hash table as a row of buckets with their keys. While it grows, the old table is above it,
+/// and arrows show the keys that the last command has moved.
 pub fn draw_tables(
     sketch: &mut Sketch,
     body: Area,
@@ -77,14 +108,7 @@ pub fn draw_tables(
     moment: &Moment<Lab>,
 ) {
     let keys = &console.server.keys;
-    let old_size = match &moment.before.stage {
-        _ if !keys.old.is_empty() => keys.old.len(),
-        _ if console.server.moved.is_empty() => 0,
-        Stage::Console(before) if !before.server.keys.old.is_empty() => {
-            before.server.keys.old.len()
-        }
-        _ => keys.buckets.len() / 2,
-    };
+    let old_size = old_table_size(console, moment);
     let has_two = old_size > 0;
     let is_numbered = !has_two && keys.buckets.len() <= MOST_NUMBERED_BUCKETS;
     let tracks = [
@@ -96,6 +120,7 @@ pub fn draw_tables(
         sketch.lines(1),
     ];
     let [old_title, old, _, new, numbers, new_title] = body.rows(sketch.space.small, tracks);
+
     let title = |name: &str, size: usize| Text::name(name).then(Text::soft(&count(size, "bucket")));
     sketch.label(
         title(if has_two { "new table" } else { "hash table" }, keys.buckets.len()),
@@ -116,6 +141,7 @@ pub fn draw_tables(
             );
         }
     }
+
     for (index, chain) in keys.buckets.iter().enumerate().take(MOST_BUCKETS) {
         draw_bucket(
             sketch,
@@ -132,8 +158,10 @@ pub fn draw_tables(
             );
         }
     }
+
+    // After a SCAN, the bucket at which it will go on is outlined.
     let cursor = console.scanned().and_then(|(cursor, _)| usize::try_from(integer(cursor)?).ok());
-    if let Some(cursor) = cursor.filter(|it| (1..MOST_BUCKETS).contains(it)) {
+    if let Some(cursor @ 1..MOST_BUCKETS) = cursor {
         let next = bucket(new, cursor, keys.buckets.len());
         sketch.rect(next, CELL_CORNER * sketch.em, Style::line(Token::Blue, THICK));
         sketch.label(
@@ -141,7 +169,11 @@ pub fn draw_tables(
             Place::above(next),
         );
     }
-    for key in console.server.moved.iter().filter(|_| keys.buckets.len() <= MOST_BUCKETS) {
+
+    if keys.buckets.len() > MOST_BUCKETS {
+        return;
+    }
+    for key in &console.server.moved {
         let home = |table: Area, size: usize| bucket(table, hash(key) as usize % size, size);
         let from = home(old, old_size).bottom_middle();
         let to = home(new, keys.buckets.len()).top_middle();
@@ -167,13 +199,15 @@ fn draw_bucket(
         let slot = area.bottom_part(height).moved(0.0, -height * depth as f32);
         let is_listed =
             console.scanned().is_some_and(|(_, keys)| keys.contains(&Reply::Bulk(key.clone())));
-        let look = match console.server.moved.contains(key) {
-            true => Look::Solid(Token::Orange),
-            false if is_listed || *key == console.key => Look::Solid(Token::Blue),
-            false => DATA,
+        let look = if console.server.moved.contains(key) {
+            Look::Solid(Token::Orange)
+        } else if is_listed || *key == console.key {
+            Look::Solid(Token::Blue)
+        } else {
+            DATA
         };
         if slot.w > sketch.em {
-            touch(sketch, slot, items, key);
+            make_clickable(sketch, slot, items, key);
             cell(sketch, slot, look, &printable(key));
         } else {
             sketch.rect(slot.padded(0.0, HAIRLINE), 0.0, Style::filled(faded(look.colour())));

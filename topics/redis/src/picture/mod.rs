@@ -1,5 +1,7 @@
-//! Every picture has a note above its mechanism. Those that take commands also have the last
-//! command and its reply.
+//! Lays out the picture, and has the shapes that its modules share.
+//!
+//! From top to bottom there are the last command with its reply (only in pictures that take
+//! commands), a sentence of explanation, and the mechanism, which one of the modules draws.
 
 mod board;
 mod forgetting;
@@ -24,10 +26,11 @@ use steps::{Drawing, Moment};
 
 /// Generous, so that a reply which is cut to its room also fits when it wraps.
 const LETTER_WIDTH: Em = Em(0.65);
+/// The size of a pin of the memory chip.
 const PIN: Em = Em(0.4);
 
 /// A note, and the place at which it points.
-type Lit = Option<(String, Point)>;
+type PointedNote = Option<(String, Point)>;
 
 explainer::parts! {
     pub enum Extra {
@@ -53,9 +56,10 @@ impl Drawing for Lab {
         let [prompt, band, body] =
             sketch.stage().rows(sketch.space.medium, [prompt, band, Track::rest()]);
         let (_, body) = body.split_top(sketch.space.medium);
+
         let mut long_reply = None;
         let plain = |target| (lab.note(), target);
-        let lit = match &lab.stage {
+        let note = match &lab.stage {
             Stage::Console(console) => {
                 long_reply = draw_prompt(sketch, prompt, console);
                 draw_data(sketch, body, console, items, moment, view)
@@ -71,7 +75,8 @@ impl Drawing for Lab {
                 Some(plain(lock::draw(sketch, body, locking, items, moment.motion())))
             }
         };
-        match (long_reply, lit) {
+
+        match (long_reply, note) {
             (None, Some((words, target))) => sketch.note(band, Text::note(&words), target),
             (reply, _) => {
                 sketch.label(reply.unwrap_or(Text::note(&lab.note())), Place::left_in(band))
@@ -88,12 +93,12 @@ fn draw_data(
     items: &[Item],
     moment: &Moment<Lab>,
     view: &View,
-) -> Lit {
+) -> PointedNote {
     match (console.picture(moment.after.settings.show), console.sorted_set()) {
         (Show::Board, Some(set)) => {
             let has_names = view.parts.has(Extra::Names);
-            let lights_first_player = console.line.is_empty() && !view.parts.hides_note();
-            let board = board::Board { console, set, items, has_names, lights_first_player };
+            let highlights_first_player = console.line.is_empty() && !view.parts.hides_note();
+            let board = board::Board { console, set, items, has_names, highlights_first_player };
             return board::draw(sketch, body, &board, moment.motion());
         }
         (Show::Memory, Some(set)) => memory::draw_packing(sketch, body, console, set),
@@ -131,6 +136,7 @@ fn draw_prompt(sketch: &mut Sketch, row: Area, console: &Console) -> Option<Text
     sketch.hit_area(pill, COMMAND, "The command");
     sketch.card(pill, pill.h / 2.0, look);
     sketch.label(command, Place::inside(pill));
+
     let reply = console.reply.as_ref()?;
     let lines = if sketch.size == Size::Phone { 2.4 } else { 2.0 };
     let words = shortened(&reply.text(), (lines * row.w / (LETTER_WIDTH * sketch.em)) as usize);
@@ -163,8 +169,8 @@ fn cell(sketch: &mut Sketch, area: Area, look: Look, words: &str) {
 }
 
 /// Makes an area the item with this id, with its action. Call it before you draw the item.
-fn touch(sketch: &mut Sketch, area: Area, items: &[Item], id: &[u8]) {
-    if let Some((index, found)) = items.iter().enumerate().find(|(_, it)| it.id == id) {
+fn make_clickable(sketch: &mut Sketch, area: Area, items: &[Item], id: &[u8]) {
+    if let Some((index, found)) = items.iter().enumerate().find(|(_, item)| item.id == id) {
         sketch.hit_area(area, item(index), &found.name);
         sketch.handle(area, &found.label, &found.act);
     }

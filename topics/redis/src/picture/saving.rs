@@ -1,6 +1,6 @@
 //! Writes on their way to the disk, and the pages that a snapshot shares.
 
-use super::{Lit, chip, tile, touch};
+use super::{PointedNote, chip, make_clickable, tile};
 use crate::lab::WRITES;
 use crate::lab::items::Item;
 use crate::model::persistence::{Crash, Fork, PAGES, Saving, WRITES_A_SECOND, Writes};
@@ -10,13 +10,20 @@ use explainer::words::count;
 use sketch::sizes::{MEDIUM, THICK};
 use sketch::{Area, Look, Path, Place, Sketch, Style, Text, Track};
 
+/// The outlines of a lightning bolt and of a sheet of paper, in a unit square.
 const BOLT: [(f32, f32); 6] =
     [(0.7, 0.0), (0.0, 0.58), (0.42, 0.58), (0.3, 1.0), (1.0, 0.4), (0.58, 0.4)];
 const PAGE: [(f32, f32); 5] = [(0.0, 0.0), (0.68, 0.0), (1.0, 0.25), (1.0, 1.0), (0.0, 1.0)];
 
-pub fn draw_writes(sketch: &mut Sketch, body: Area, writes: &Writes, saving: Saving) -> Lit {
+/// The memory on the left and the disk on the right, each with a tile for every write that it has.
+pub fn draw_writes(
+    sketch: &mut Sketch,
+    body: Area,
+    writes: &Writes,
+    saving: Saving,
+) -> PointedNote {
     let [field, names] = body.rows(sketch.space.small, [Track::rest(), sketch.lines(2)]);
-    let [memory, way, disk] = field.columns(sketch.space.medium, [1.3, 1.0, 1.2].map(Track::share));
+    let [memory, gap, disk] = field.columns(sketch.space.medium, [1.3, 1.0, 1.2].map(Track::share));
     sketch.hit_area(memory, MEMORY, "The memory");
     let room = chip(sketch, memory);
     sketch.database(disk, Look::Plain, "");
@@ -24,6 +31,7 @@ pub fn draw_writes(sketch: &mut Sketch, body: Area, writes: &Writes, saving: Sav
         disk.point(0.08, 0.0).down((0.35 * disk.w).min(0.42 * disk.h)),
         disk.point(0.92, 0.91),
     );
+
     for write in 0..writes.confirmed {
         draw_write(sketch, slot(room, write), writes, write);
         if write < writes.on_disk {
@@ -37,12 +45,15 @@ pub fn draw_writes(sketch: &mut Sketch, body: Area, writes: &Writes, saving: Sav
             Place::inside(area.in_row(names)),
         );
     }
-    draw_way(sketch, way, writes, saving);
-    let note = match (writes.crash?, writes.lost()) {
-        (_, 0) => {
+    draw_transfer(sketch, gap, writes, saving);
+
+    // Only a crash gets a note that points at something: the last write.
+    writes.crash?;
+    let note = match writes.lost() {
+        0 => {
             format!("The restart brings back {}. None is lost.", count(writes.confirmed, "write"))
         }
-        (_, lost) => {
+        lost => {
             format!("Lost: {} that had not reached the disk.", count(lost, "acknowledged write"))
         }
     };
@@ -59,6 +70,7 @@ fn slot(room: Area, write: u32) -> Area {
         .inset(MEDIUM)
 }
 
+/// A write is green once it is on the disk, blue before, and crossed out if it is lost.
 fn draw_write(sketch: &mut Sketch, area: Area, writes: &Writes, write: u32) {
     if write < writes.in_memory {
         return tile(
@@ -71,10 +83,10 @@ fn draw_write(sketch: &mut Sketch, area: Area, writes: &Writes, write: u32) {
     sketch.cross(area.middle(), area.shorter_side() / 5.0);
 }
 
-/// What lies between the memory and the disk.
-fn draw_way(sketch: &mut Sketch, way: Area, writes: &Writes, saving: Saving) {
+/// The arrow from the memory to the disk, through the operating system's buffer if Redis appends.
+fn draw_transfer(sketch: &mut Sketch, gap: Area, writes: &Writes, saving: Saving) {
     if writes.crash == Some(Crash::Power) {
-        let bolt = way.row(0, 4).fitted(0.65);
+        let bolt = gap.row(0, 4).fitted(0.65);
         sketch.path(&Path::in_area(bolt, &BOLT).close(), Style::filled(Token::Red));
         sketch.label(Text::name("power cut").ink(Token::Red), Place::below(bolt));
     }
@@ -85,11 +97,11 @@ fn draw_way(sketch: &mut Sketch, way: Area, writes: &Writes, saving: Saving) {
         Saving::Always => ("fsync", "each write"),
     };
     let style = Style::line(Token::Green, THICK);
-    let mut from = way.point(0.0, 0.78);
+    let mut from = gap.point(0.0, 0.78);
     if saving.appends() {
-        let buffer = Area::between(way.point(0.18, 0.52), way.point(0.96, 0.66));
+        let buffer = Area::between(gap.point(0.18, 0.52), gap.point(0.96, 0.66));
         sketch.arrow(
-            way.in_row(buffer).left_middle(),
+            gap.in_row(buffer).left_middle(),
             buffer.left_middle(),
             Style::line(Token::Blue, THICK),
         );
@@ -103,23 +115,24 @@ fn draw_way(sketch: &mut Sketch, way: Area, writes: &Writes, saving: Saving) {
         from.x = buffer.middle().x;
         sketch.line(buffer.bottom_middle(), from, style);
     }
-    sketch.arrow(from, way.point(1.0, 0.78), style);
+    sketch.arrow(from, gap.point(1.0, 0.78), style);
     sketch.label(
         Text::name(name).ink(Token::Green).over(Text::soft(when)),
-        Place::below(way.point(0.5, 0.8)),
+        Place::below(gap.point(0.5, 0.8)),
     );
 }
 
-pub fn draw_fork(sketch: &mut Sketch, body: Area, fork: &Fork, items: &[Item]) -> Lit {
+/// Copy-on-write: Redis on the left, the child that saves on the right, and their pages in between.
+/// A page that Redis has changed gets a blue copy, and a saved one a tick.
+pub fn draw_fork(sketch: &mut Sketch, body: Area, fork: &Fork, items: &[Item]) -> PointedNote {
     let [field, total] = body.rows(sketch.space.small, [Track::rest(), sketch.lines(1)]);
     let [parent, memory, child] = field.columns(sketch.em, [1.0, 3.0, 1.0].map(Track::share));
     sketch.hit_area(memory, MEMORY, "The memory");
-    let mut lit = None;
-    for ((number, writes), cell) in (1..)
-        .zip(fork.writes)
-        .zip(chip(sketch, memory).grid(3, PAGES as usize / 3, sketch.space.medium).cells())
-    {
-        touch(sketch, cell, items, number.to_string().as_bytes());
+    let mut first_copy = None;
+
+    let cells = chip(sketch, memory).grid(3, PAGES as usize / 3, sketch.space.medium);
+    for ((number, writes), cell) in (1..).zip(fork.writes).zip(cells.cells()) {
+        make_clickable(sketch, cell, items, number.to_string().as_bytes());
         let [copy, old] = [0, 1].map(|side| cell.column(side, 2).inset(MEDIUM).fitted(0.75));
         let page = if writes > 0 { old } else { Area::around(cell.middle(), old.w, old.h) };
         sketch.path(&Path::in_area(page, &PAGE).close(), Look::Tinted(Token::Green).style());
@@ -128,9 +141,10 @@ pub fn draw_fork(sketch: &mut Sketch, body: Area, fork: &Fork, items: &[Item]) -
         }
         if writes > 0 {
             sketch.path(&Path::in_area(copy, &PAGE).close(), Style::filled(Token::Blue));
-            lit = lit.or(Some(copy.point(0.15, 0.0)));
+            first_copy = first_copy.or(Some(copy.point(0.15, 0.0)));
         }
     }
+
     let [redis, saver] = [parent, child].map(|column| column.row(0, 2).fitted(1.0));
     for (gear, name, ink) in [(redis, "Redis", Token::Blue), (saver, "child", Token::Green)] {
         sketch.gear(gear.middle(), gear.w / 2.0, 0.0, Look::Tinted(ink));
@@ -149,10 +163,11 @@ pub fn draw_fork(sketch: &mut Sketch, body: Area, fork: &Fork, items: &[Item]) -
         Style::line(Token::Green, THICK),
     );
     sketch.arrow(saver.bottom_middle(), disk.top_middle(), Style::line(Token::Green, THICK));
+
     let copies = Text::name(&format!("+ {} copied", fork.copies())).ink(Token::Blue);
     sketch.label(
         Text::name(&format!("{PAGES} pages of memory")).ink(Token::Green).then(copies),
         Place::inside(total),
     );
-    Some(("Redis changes a copy of the page. The child saves the old one.".into(), lit?))
+    Some(("Redis changes a copy of the page. The child saves the old one.".into(), first_copy?))
 }

@@ -1,6 +1,7 @@
-//! The queue before the one thread, and the round trips of one client.
+//! Draws two pictures about Redis's single thread: the queue of requests in front of it, and the
+//! round trips of a client that pipelines its commands.
 
-use super::{Lit, chip, tile};
+use super::{PointedNote, chip, tile};
 use crate::lab::{FRAMES, Lab};
 use crate::model::thread::{ARRIVAL_GAP, Progress, ROUND_TRIP};
 use crate::settings::SlowJob;
@@ -18,7 +19,9 @@ const ACTOR_WIDTH: Em = Em(3.6);
 /// How many ticks a drawn request takes to reach the place of the one before it.
 const TRAVEL_TICKS: u32 = 9;
 
-pub fn draw_queue(sketch: &mut Sketch, body: Area, lab: &Lab, trace: &[Progress]) -> Lit {
+/// From left to right: the clients, their queue, the thread as a gear, and the memory. Replies run
+/// back to the clients along the bottom.
+pub fn draw_queue(sketch: &mut Sketch, body: Area, lab: &Lab, trace: &[Progress]) -> PointedNote {
     let now = trace.get(lab.tick as usize)?;
     let end = trace.last()?;
     let [machine, back] = body.rows(sketch.space.small, [Track::rest(), sketch.lines(2)]);
@@ -31,8 +34,8 @@ pub fn draw_queue(sketch: &mut Sketch, body: Area, lab: &Lab, trace: &[Progress]
     } else {
         lab.settings.job_time.micros() as u32
     };
-    let dots = (now.waiting * WEDGE * (WEDGE + 1) / 2)
-        .div_ceil(end.most_waiting.max(work / ARRIVAL_GAP).max(1));
+    let full_queue = end.most_waiting.max(work / ARRIVAL_GAP).max(1);
+    let dots = (now.waiting * WEDGE * (WEDGE + 1) / 2).div_ceil(full_queue);
     draw_requests(sketch, clients, queue, dots, lab.tick);
     draw_keyspace(
         sketch,
@@ -43,9 +46,11 @@ pub fn draw_queue(sketch: &mut Sketch, body: Area, lab: &Lab, trace: &[Progress]
 
     let (job, colour) = match lab.settings.job {
         SlowJob::Scan if (1..work).contains(&now.job_time) => ("SCAN", Token::Orange),
-        _ if !now.is_in_job => ("GET", Token::Blue),
-        SlowJob::Keys => ("KEYS *", Token::Orange),
-        _ => ("slow", Token::Orange),
+        SlowJob::Keys if now.is_in_job => ("KEYS *", Token::Orange),
+        SlowJob::Absent | SlowJob::Scan | SlowJob::Other if now.is_in_job => {
+            ("slow", Token::Orange)
+        }
+        _ => ("GET", Token::Blue),
     };
     let is_stalled = now.is_in_job && lab.settings.job != SlowJob::Scan;
     let [lane, words] = [0, 1].map(|row| back.row(row, 2));
@@ -65,13 +70,14 @@ pub fn draw_queue(sketch: &mut Sketch, body: Area, lab: &Lab, trace: &[Progress]
         Text::name("no replies").ink(Token::Red)
     } else {
         sketch.dots(
-            (0..9).map(|it| way.point_at(travelled(lab.tick, it, 9))),
+            (0..9).map(|dot| way.point_at(travelled(lab.tick, dot, 9))),
             DOT_RADIUS * sketch.em,
             Token::Green,
         );
         Text::name(&format!("{} replies", number(now.answered))).ink(Token::Green)
     };
     sketch.label(replies, Place::inside(queue.union(thread).in_row(words)));
+
     sketch.hit_area(gear, THREAD, "The thread");
     sketch.gear(gear.middle(), gear.w / 2.0, lab.tick as f32 / FRAMES as f32, Look::Tinted(colour));
     sketch.label(
@@ -83,20 +89,19 @@ pub fn draw_queue(sketch: &mut Sketch, body: Area, lab: &Lab, trace: &[Progress]
         if now.waiting > 0 { waiting } else { Text::name("requests").ink(Token::Blue) },
         Place::at(queue.point(0.65, 0.1)),
     );
-    let note = match now.job_time {
-        0 => lab.note(),
-        _ if is_stalled => {
-            format!("One command has held the thread for {}.", milliseconds(now.job_time.into()))
-        }
-        _ => format!(
-            "Others get their turn. The longest wait is {}.",
-            milliseconds(now.longest_wait.into())
-        ),
+
+    let note = if now.job_time == 0 {
+        lab.note()
+    } else if is_stalled {
+        format!("One command has held the thread for {}.", milliseconds(now.job_time.into()))
+    } else {
+        let longest_wait = milliseconds(now.longest_wait.into());
+        format!("Others get their turn. The longest wait is {longest_wait}.")
     };
     Some((note, gear.point(0.5, 0.15)))
 }
 
-/// The share of its way that one of several evenly spaced dots has behind it.
+/// How far along its path, from 0 to 1, one of several evenly spaced dots is.
 fn travelled(tick: u32, dot: u32, dots: u32) -> f32 {
     (dot * TRAVEL_TICKS + tick % TRAVEL_TICKS) as f32 / (dots * TRAVEL_TICKS) as f32
 }
@@ -114,6 +119,8 @@ fn draw_requests(sketch: &mut Sketch, clients: Area, queue: Area, waiting: u32, 
         }));
     }
     dots.truncate(waiting as usize);
+
+    // Each client sends three moving dots, which vanish where they meet the end of the queue.
     let tail = dots.last().map_or(tip.x, |last| last.x - across);
     for (index, seat) in (0..).zip(clients.grid(1, CLIENTS, 0.0).cells()) {
         let from = seat.right_middle().right(radius);
@@ -125,8 +132,8 @@ fn draw_requests(sketch: &mut Sketch, clients: Area, queue: Area, waiting: u32, 
         );
         dots.extend(
             (0..3)
-                .map(|it| from.along(tip, 0.9 * travelled(tick + 4 * index, it, 3)))
-                .filter(|it| it.x < tail),
+                .map(|dot| from.along(tip, 0.9 * travelled(tick + 4 * index, dot, 3)))
+                .filter(|point| point.x < tail),
         );
     }
     sketch.dots(dots, radius, Token::Blue);
@@ -134,20 +141,25 @@ fn draw_requests(sketch: &mut Sketch, clients: Area, queue: Area, waiting: u32, 
 
 /// The slow command has visited the first keys, and a quick request needs only one.
 fn draw_keyspace(sketch: &mut Sketch, area: Area, visited: u32, request: u32) {
-    for (key, cell) in
-        (0..).zip(chip(sketch, area).grid(3, DRAWN_KEYS as usize / 3, sketch.space.small).cells())
-    {
-        let look = if key == (request * 7 + 5) % DRAWN_KEYS {
+    // Any key will do, as long as it jumps around from one request to the next.
+    let requested_key = (request * 7 + 5) % DRAWN_KEYS;
+    let cells = chip(sketch, area).grid(3, DRAWN_KEYS as usize / 3, sketch.space.small);
+    for (key, cell) in (0..).zip(cells.cells()) {
+        let look = if key < visited {
+            Look::Solid(Token::Orange)
+        } else if key == requested_key {
             Look::Solid(Token::Blue)
         } else {
             Look::Plain
         };
-        tile(sketch, cell, if key < visited { Look::Solid(Token::Orange) } else { look });
+        tile(sketch, cell, look);
     }
     sketch.label(Text::name("memory").over(Text::soft("all keys")), Place::below(area));
 }
 
-pub fn draw_pipeline(sketch: &mut Sketch, body: Area, lab: &Lab) -> Lit {
+/// A timeline with Redis at the top (depth 0) and the client at the bottom (depth 1). Each round
+/// trip is an arrow up and an arrow down, with a dot for each command.
+pub fn draw_pipeline(sketch: &mut Sketch, body: Area, lab: &Lab) -> PointedNote {
     let [field, bar] = body
         .rows(0.0, [Track::rest(), Track::fixed(PILL_HEIGHT * sketch.em + sketch.space.medium)]);
     let (actors, lanes) = field.split_left(ACTOR_WIDTH * sketch.em);
@@ -159,6 +171,7 @@ pub fn draw_pipeline(sketch: &mut Sketch, body: Area, lab: &Lab) -> Lit {
     sketch.hit_area(redis, THREAD, "The thread");
     sketch.gear(redis.middle(), redis.w / 2.0, 0.0, Look::Tinted(Token::Blue));
     sketch.label(Text::name("Redis"), Place::below(redis));
+
     let now = lab.pipeline_time();
     let dot = DOT_RADIUS * sketch.em;
     let at = |time: u32, depth: f32| lanes.point(time as f32 / lab.pipeline_window() as f32, depth);
@@ -169,6 +182,7 @@ pub fn draw_pipeline(sketch: &mut Sketch, body: Area, lab: &Lab) -> Lit {
             Style::line(Token::Soft, THIN),
         );
     }
+
     let one_way = ROUND_TRIP / 2;
     let trips = lab.trips();
     for trip in &trips {
@@ -197,10 +211,11 @@ pub fn draw_pipeline(sketch: &mut Sketch, body: Area, lab: &Lab) -> Lit {
             tile(sketch, work.padded(-THIN, 0.0), Look::Solid(Token::Orange));
         }
     }
-    let ways = Text::name("commands go up,")
+
+    let legend = Text::name("commands go up,")
         .ink(Token::Blue)
         .then(Text::name("replies down").ink(Token::Green));
-    sketch.label(ways, Place::below(lanes));
+    sketch.label(legend, Place::below(lanes));
     let done = count(trips.iter().filter(|trip| trip.returns <= now).count(), "round trip");
     let total = Text::name(&format!("{done}: {}", milliseconds(now.into())));
     sketch.meter(
@@ -209,6 +224,7 @@ pub fn draw_pipeline(sketch: &mut Sketch, body: Area, lab: &Lab) -> Lit {
         Token::Ink,
     );
     sketch.label(total, Place::aligned_in(lanes.in_row(bar), 0.0, 1.0));
+
     if lab.tick == FRAMES && now < lab.pipeline_window() {
         let saved = Area::between(at(now, 0.0), lanes.bottom_right());
         sketch.rect(saved, 0.0, Style::filled(tint(Token::Green)));
@@ -219,10 +235,10 @@ pub fn draw_pipeline(sketch: &mut Sketch, body: Area, lab: &Lab) -> Lit {
             Place::above(saved.middle()).within(saved.w),
         );
     }
-    (now >= one_way).then(|| {
-        (
-            "Redis works only for an instant. The rest is travel on the network.".into(),
-            at(one_way, 0.0).up(sketch.em),
-        )
-    })
+
+    if now < one_way {
+        return None;
+    }
+    let note = "Redis works only for an instant. The rest is travel on the network.";
+    Some((note.into(), at(one_way, 0.0).up(sketch.em)))
 }

@@ -1,6 +1,6 @@
 //! Keys with their values, and two sets that overlap.
 
-use super::{Lit, cell, chip, touch};
+use super::{PointedNote, cell, chip, make_clickable};
 use crate::lab::console::Console;
 use crate::lab::items::Item;
 use crate::model::Bytes;
@@ -17,7 +17,13 @@ const MOST_PEOPLE: usize = 6;
 
 const PERSON: Em = Em(3.2);
 
-pub fn draw_keys(sketch: &mut Sketch, body: Area, console: &Console, touchable: &[Item]) -> Lit {
+/// Up to six keys in two rows, each as a tag above its value. The key named last is always shown.
+pub fn draw_keys(
+    sketch: &mut Sketch,
+    body: Area,
+    console: &Console,
+    items: &[Item],
+) -> PointedNote {
     // The keys keep their order while the table grows.
     let mut shown: Vec<(&Bytes, &Value)> = Vec::new();
     for (key, entry) in console.server.keys.iter() {
@@ -25,12 +31,12 @@ pub fn draw_keys(sketch: &mut Sketch, body: Area, console: &Console, touchable: 
             shown.insert(shown.partition_point(|(other, _)| *other > key), (key, &entry.value));
         }
     }
+
     let columns = shown.len().div_ceil(2).max(1);
-    let mut lit = None;
-    for (index, (area, (key, value))) in
-        chip(sketch, body).grid(columns, 2, sketch.em).cells().zip(shown).enumerate()
-    {
-        touch(sketch, area, touchable, key);
+    let mut note = None;
+    let grid = chip(sketch, body).grid(columns, 2, sketch.em);
+    for (index, (area, (key, value))) in grid.cells().zip(shown).enumerate() {
+        make_clickable(sketch, area, items, key);
         let [head, room] =
             area.rows(sketch.space.medium, [Track::fixed(PILL_HEIGHT * sketch.em), Track::rest()]);
         let tag = head.left_part((0.55 * head.w).min(4.0 * head.h));
@@ -43,14 +49,17 @@ pub fn draw_keys(sketch: &mut Sketch, body: Area, console: &Console, touchable: 
         let kind = Text::soft(&format!("{}{lifetime}", value.type_name())).or(value.type_name());
         sketch.label(kind, Place::right_of(tag).within(head.w - tag.w));
         draw_value(sketch, room, value);
-        if *key == console.key && index < columns {
-            lit = Some(("The key leads straight to its value in memory.".into(), tag.top_middle()));
+
+        let is_in_top_row = index < columns;
+        if *key == console.key && is_in_top_row {
+            note =
+                Some(("The key leads straight to its value in memory.".into(), tag.top_middle()));
         }
     }
-    lit
+    note
 }
 
-/// Each type has its shape: a display, a chain, a card with fields, or a bag.
+/// A string is one large text, a hash a stack of fields, a set a bag of balls, and a list a chain.
 fn draw_value(sketch: &mut Sketch, room: Area, value: &Value) {
     let mut items = contents(value);
     if items.len() > MOST_ITEMS {
@@ -114,6 +123,7 @@ fn contents(value: &Value) -> Vec<String> {
     }
 }
 
+/// A Venn diagram of the sets `online` and `friends`. The members in the last reply are blue.
 pub fn draw_sets(sketch: &mut Sketch, body: Area, console: &Console, items: &[Item]) {
     let [titles, field] =
         body.rows(sketch.space.small, [sketch.lines(1), Track::rest().at_most(body.w / 2.0)]);
@@ -128,6 +138,7 @@ pub fn draw_sets(sketch: &mut Sketch, body: Area, console: &Console, items: &[It
         let title = format!("{name}: {}", console.members(name).len());
         sketch.label(Text::name(&title).ink(colour), Place::inside(side.in_row(titles)));
     }
+
     let online = console.members("online");
     let friends = console.members("friends");
     for (area, set, other, is_shared) in [
@@ -135,16 +146,22 @@ pub fn draw_sets(sketch: &mut Sketch, body: Area, console: &Console, items: &[It
         (both, online, friends, true),
         (right, friends, online, false),
     ] {
-        let people: Vec<_> =
-            set.iter().filter(|it| other.contains(it) == is_shared).take(MOST_PEOPLE).collect();
+        let people: Vec<_> = set
+            .iter()
+            .filter(|member| other.contains(member) == is_shared)
+            .take(MOST_PEOPLE)
+            .collect();
         let seats = area.inset(sketch.space.large).grid(
             people.len().clamp(1, 2),
             people.len().div_ceil(2).max(1),
             0.0,
         );
         for (seat, member) in seats.cells().zip(people) {
-            touch(sketch, seat, items, member);
-            let is_replied = matches!(&console.reply, Some(Reply::List(items)) if items.contains(&Reply::Bulk(member.clone())));
+            make_clickable(sketch, seat, items, member);
+            let is_replied = match &console.reply {
+                Some(Reply::List(replied)) => replied.contains(&Reply::Bulk(member.clone())),
+                _ => false,
+            };
             let ink = if is_replied { Token::Blue } else { Token::Soft };
             let line = LINE_HEIGHT * sketch.em;
             let [figure, label] =

@@ -1,4 +1,8 @@
 //! Rules about where the memory has gone, and what happens when it is full.
+//!
+//! Each public function is a rule: it looks at one `INFO` report, and returns a finding if it has
+//! something to say. `report.above(field, bound)` is the field's number if that exceeds the bound.
+//! `quoting` and `on` point a finding at the places in the pasted text that support it.
 
 use super::NEARLY_FULL;
 use super::report::{Number, Report, bytes};
@@ -18,6 +22,7 @@ const FIND_CLIENT: &str = "In `CLIENT LIST`, a large omem means unread replies: 
 const COUNT_SCRIPTS: &str = "If number_of_cached_scripts in `INFO memory` is large, clients put \
                              values into the text of scripts instead of their arguments.";
 
+/// A client does not read its replies, so they pile up in the server.
 pub fn output_list(report: &Report) -> Option<Finding> {
     let list = report.above("client_longest_output_list", LONG_OUTPUT_LIST)?;
     let mut reason = format!("{} blocks of replies wait for it.", number(list.value));
@@ -32,7 +37,9 @@ pub fn output_list(report: &Report) -> Option<Finding> {
     Some(finding.check(FIND_CLIENT).lesson("redis/forgetting.3").quoting(list.at))
 }
 
+/// The largest buffer or cache, if it takes more than a fifth of the memory.
 pub fn overhead(report: &Report) -> Option<Finding> {
+    /// A field, what holds the memory that it counts, and how to learn more.
     const HOLDERS: [(&str, &str, &str); 8] = [
         ("client_recent_max_output_buffer", "one client’s output buffer", FIND_CLIENT),
         ("client_recent_max_input_buffer", "one client’s input buffer", FIND_CLIENT),
@@ -55,7 +62,9 @@ pub fn overhead(report: &Report) -> Option<Finding> {
         ("used_memory_lua", "Lua", COUNT_SCRIPTS),
         ("used_memory_scripts", "cached scripts", COUNT_SCRIPTS),
     ];
-    let bound = LARGE_BUFFER_BYTES.max(report.number("used_memory").unwrap_or_default().value / 5);
+
+    let used_bytes = report.number("used_memory").unwrap_or_default().value;
+    let bound = LARGE_BUFFER_BYTES.max(used_bytes / 5);
     let large = HOLDERS
         .iter()
         .filter_map(|holder @ (field, ..)| Some((report.above(field, bound)?, holder)));
@@ -67,8 +76,11 @@ pub fn overhead(report: &Report) -> Option<Finding> {
 
 /// What happens at the limit, and how bad it is to be there.
 fn at_limit(report: &Report) -> (Rank, &'static str) {
+    if report.is_replica() {
+        return (Rank::Note, "As a replica, it ignores that limit by default.");
+    }
+    // The first word of a policy such as `volatile-lru` says which keys may be evicted.
     match report.get("maxmemory_policy").and_then(|policy| policy.value.split('-').next()) {
-        _ if report.is_replica() => (Rank::Note, "As a replica, it ignores that limit by default."),
         Some("noeviction") => {
             (Rank::Fault, "At the limit, writes that need memory fail with OOM (noeviction).")
         }
@@ -89,6 +101,7 @@ fn at_limit(report: &Report) -> (Rank, &'static str) {
     }
 }
 
+/// Adds the advice for a server whose memory is nearly full.
 fn decide_on_limit(finding: Finding) -> Finding {
     finding
         .check(
@@ -103,6 +116,7 @@ fn decide_on_limit(finding: Finding) -> Finding {
         )
 }
 
+/// How much memory is in use, and how near that is to `maxmemory`. A limit of 0 means no limit.
 pub fn usage(report: &Report) -> Option<Finding> {
     let used = report.number("used_memory")?;
     let size = bytes(used.value);
@@ -132,6 +146,7 @@ pub fn usage(report: &Report) -> Option<Finding> {
     Some(finding.quoting(used.at))
 }
 
+/// Much memory is in use, but there are no keys, or more than half of it is overhead.
 pub fn little_is_data(report: &Report) -> Option<Finding> {
     let used = report.above("used_memory", NOTABLE_BYTES)?;
     let finding = if report.keyspace("keys") == Some(0) {
@@ -149,12 +164,15 @@ pub fn little_is_data(report: &Report) -> Option<Finding> {
     Some(finding.check("`MEMORY STATS` and `CLIENT LIST` show what holds it.").quoting(used.at))
 }
 
+/// The peak was more than twice today's use, or above a limit that is now far away.
 pub fn earlier_peak(report: &Report) -> Option<Finding> {
     let used = report.number("used_memory")?.value;
-    let limit = report.above("maxmemory", 0).filter(|_| report.fill() < Some(NEARLY_FULL));
-    let spike = used.saturating_mul(2).saturating_add(LARGE_BUFFER_BYTES);
-    let peak =
-        report.above("used_memory_peak", limit.map_or(spike, |limit| limit.value.min(spike)))?;
+    let mut notable_peak = used.saturating_mul(2).saturating_add(LARGE_BUFFER_BYTES);
+    let has_room = report.fill().is_none_or(|fill| fill < NEARLY_FULL);
+    if has_room && let Some(limit) = report.above("maxmemory", 0) {
+        notable_peak = notable_peak.min(limit.value);
+    }
+    let peak = report.above("used_memory_peak", notable_peak)?;
     let finding =
         Finding::risk(format!("The memory was fuller earlier: {} at its peak.", bytes(peak.value)))
             .because(
@@ -164,6 +182,7 @@ pub fn earlier_peak(report: &Report) -> Option<Finding> {
     Some(finding.quoting(peak.at))
 }
 
+/// Redis uses more than half of the machine's RAM.
 pub fn machine_is_small(report: &Report) -> Option<Finding> {
     let total = report.above("total_system_memory", 0)?;
     let used = report.above("used_memory", total.value / 2)?;
@@ -181,31 +200,43 @@ pub fn machine_is_small(report: &Report) -> Option<Finding> {
     Some(finding.quoting(used.at).quoting(total.at))
 }
 
+/// Much less memory is resident in RAM (`used_memory_rss`) than Redis has allocated.
 pub fn swapping(report: &Report) -> Option<Finding> {
     let used = report.above("used_memory", 0)?;
     let resident = report.above("used_memory_rss", 0)?;
+    let notable = (used.value / 4).clamp(LARGE_BUFFER_BYTES, NOTABLE_BYTES);
+    if used.value.saturating_sub(resident.value) <= notable {
+        return None;
+    }
+
     let finding = Finding::risk("A part of Redis may be swapped out.")
         .because(format!("Only {} of its {} is in RAM.", bytes(resident.value), bytes(used.value)))
         .check(
             "`grep VmSwap /proc/PID/status` shows how much is swapped out. A read from swap \
              stalls every client. Without swap, the rest was allocated but never touched.",
         );
-    let notable = (used.value / 4).clamp(LARGE_BUFFER_BYTES, NOTABLE_BYTES);
-    (used.value.saturating_sub(resident.value) > notable)
-        .then(|| finding.quoting(resident.at).quoting(used.at))
+    Some(finding.quoting(resident.at).quoting(used.at))
 }
 
+/// The process's bytes in RAM: as reported, or else computed from the fragmentation ratio.
+fn resident_bytes(report: &Report, used_bytes: u64) -> Option<Number> {
+    if let Some(reported) = report.above("used_memory_rss", 0) {
+        return Some(reported);
+    }
+    let field = report.get("mem_fragmentation_ratio")?;
+    let ratio = float(field.value.as_bytes())?.0;
+    Some(Number { value: (ratio * used_bytes as f64) as u64, at: field.at })
+}
+
+/// Much more memory is resident in RAM than Redis has allocated.
 pub fn fragmentation(report: &Report) -> Option<Finding> {
     let used = report.above("used_memory", 0)?;
-    let resident = report.above("used_memory_rss", 0).or_else(|| {
-        let ratio = report.get("mem_fragmentation_ratio")?;
-        Some(Number {
-            value: (float(ratio.value.as_bytes())?.0 * used.value as f64) as u64,
-            at: ratio.at,
-        })
-    })?;
+    let resident = resident_bytes(report, used.value)?;
     let ratio = resident.value as f64 / used.value as f64;
     let excess = resident.value.checked_sub(used.value)?;
+    if ratio <= HIGH_RATIO {
+        return None;
+    }
     let waste = Finding::risk(format!("The process holds {} more than Redis uses.", bytes(excess)))
         .check(
             "In `INFO memory`, allocator_frag_bytes counts gaps between values, and \
@@ -232,10 +263,10 @@ pub fn fragmentation(report: &Report) -> Option<Finding> {
             "The usual cause is fragmentation: gaps that deleted or resized values have left.",
         )
     };
-    (ratio > HIGH_RATIO)
-        .then(|| finding.on([used.at, resident.at]).on_field("mem_fragmentation_ratio"))
+    Some(finding.on([used.at, resident.at]).on_field("mem_fragmentation_ratio"))
 }
 
+/// How many keys there are and, on a large server, how large they are on average.
 pub fn keys(report: &Report) -> Option<Finding> {
     let keys = report.keyspace("keys").filter(|keys| *keys > 0)?;
     let expiring = report.keyspace("expires")?;
@@ -246,9 +277,11 @@ pub fn keys(report: &Report) -> Option<Finding> {
     ))
     .on_field("dbN");
     let Some(used) = report.above("used_memory", NOTABLE_BYTES) else { return Some(finding) };
+
+    let bytes_per_key = used.value / keys;
     let finding =
-        finding.because(format!("The memory comes to {} for each key.", bytes(used.value / keys)));
-    let rank = if used.value / keys > LARGE_KEY_BYTES { Rank::Risk } else { Rank::Note };
+        finding.because(format!("The memory comes to {} for each key.", bytes(bytes_per_key)));
+    let rank = if bytes_per_key > LARGE_KEY_BYTES { Rank::Risk } else { Rank::Note };
     let check = "`redis-cli --memkeys -i 0.1` finds the keys with the most bytes. It scans all \
                  keys, with pauses.";
     Some(Finding { rank, ..finding.check(check) })

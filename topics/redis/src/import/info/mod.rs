@@ -1,4 +1,6 @@
-//! Reads `INFO`. Each report is judged alone, and a table compares them.
+//! Reads the pasted output of `INFO`, which has lines such as `used_memory:980000000`.
+//!
+//! A paste can hold several reports. The rules judge each one alone, and a table compares them.
 
 mod memory;
 mod replication;
@@ -10,11 +12,11 @@ use super::Reports;
 use crate::settings::Setting;
 use explainer::own_data::{Finding, Fit, Imported, Rank, Reading, Text};
 use explainer::words::{count, listed, number};
-use report::{MOST_FIELDS, Report, bytes};
+use report::{Field, MOST_FIELDS, Report, bytes};
 
 pub const FIELDS: &str = include_str!("fields.tsv");
-/// How the names begin that other programs do not print.
-const TELLTALES: [&str; 14] = [
+/// Prefixes of field names that only Redis prints.
+const DISTINCTIVE_PREFIXES: [&str; 14] = [
     "used_memory",
     "maxmemory",
     "mem_",
@@ -38,17 +40,18 @@ const SUBJECTS: [(&str, &str, &str); 5] = [
     ("replication", "a replica that lags or has no link", "role"),
     ("slow commands", "slow commands", "cmdstat"),
 ];
+/// From this share of `maxmemory` on, the memory counts as full.
 const NEARLY_FULL: f64 = 0.9;
 
+/// How sure it is that a text is the output of `INFO`.
 pub fn fit(text: &str) -> Fit {
     let report = Report(report::fields(&Text::new(text, "")));
-    match report
-        .0
-        .iter()
-        .filter(|field| TELLTALES.iter().any(|start| field.kind.starts_with(start)))
-        .count()
-    {
-        0 => Fit::Likely.only_if(report.get("masterN").or(report.get("slaveN")).is_some()),
+    let is_distinctive =
+        |field: &&Field| DISTINCTIVE_PREFIXES.iter().any(|prefix| field.kind.starts_with(prefix));
+    let lists_other_servers = report.get("masterN").or(report.get("slaveN")).is_some();
+
+    match report.0.iter().filter(is_distinctive).count() {
+        0 => Fit::Likely.only_if(lists_other_servers),
         1 if report.get("role").is_none() => Fit::Likely,
         _ => Fit::Certain,
     }
@@ -65,32 +68,40 @@ pub fn read(text: &Text) -> Result<Reading, String> {
             field.kind
         ));
     }
-    let known = count(fields.iter().filter(|it| it.name != it.value).count(), "known field");
+
+    // A section heading is stored as a field whose value is its name. It does not count.
+    let field_count = fields.iter().filter(|field| field.name != field.value).count();
     let reports = report::reports(fields);
     let mut findings = judge_all(&reports);
-    let Some(last) = reports.last().filter(|_| !findings.is_empty()) else {
-        return Err(refusal(text.as_str()).into());
+    let last = match reports.last() {
+        Some(last) if !findings.is_empty() => last,
+        _ => return Err(refusal(text.as_str()).into()),
     };
-    findings.splice(..0, signs::messages(text, &reports));
-    let (present, missing): (Vec<_>, Vec<_>) = SUBJECTS
-        .into_iter()
-        .partition(|(.., field)| reports.iter().any(|it| it.get(field).is_some()));
-    let missing = listed(
-        &missing.iter().map(|(subject, ..)| *subject).chain(["single keys"]).collect::<Vec<_>>(),
-    );
+    findings.splice(..0, signs::error_messages(text, &reports));
+
+    let mut checked_faults = Vec::new();
+    let mut missing_subjects = Vec::new();
+    for (subject, fault, field) in SUBJECTS {
+        if reports.iter().any(|report| report.get(field).is_some()) {
+            checked_faults.push(fault);
+        } else {
+            missing_subjects.push(subject);
+        }
+    }
+    missing_subjects.push("single keys");
+    let missing = listed(&missing_subjects);
     findings.push(Finding::limit(format!(
         "The paste lacks the fields to judge {missing}. The picture has sample data."
     )));
-    let imported = Imported::new(
-        "Your Redis",
-        format!("{}, with {known}", count(reports.len(), "report")),
-        findings,
-    );
-    let imported =
-        with_comparison(imported, &reports).checked_for(present.iter().map(|(_, fault, _)| *fault));
+
+    let summary =
+        format!("{}, with {}", count(reports.len(), "report"), count(field_count, "known field"));
+    let imported = Imported::new("Your Redis", summary, findings);
+    let imported = with_comparison(imported, &reports).checked_for(checked_faults);
     Ok(Reading::Done(imported.playing(Reports, settings(last))))
 }
 
+/// The error message for a text in which no rule has found anything.
 fn refusal(text: &str) -> &'static str {
     if text.contains("NOAUTH") {
         "Redis asked for a password, and gave no report. Run “redis-cli --askpass info”."
@@ -103,7 +114,7 @@ fn refusal(text: &str) -> &'static str {
     }
 }
 
-/// Each rule speaks of the report in which it finds the worst, and among equals of the latest.
+/// Applies each rule to all reports, and keeps its most severe finding. The latest wins a tie.
 fn judge_all(reports: &[Report]) -> Vec<Finding> {
     let mut findings = Vec::new();
     for (index, rule) in rules::RULES.iter().enumerate() {
@@ -123,7 +134,7 @@ fn judge_all(reports: &[Report]) -> Vec<Finding> {
     findings
 }
 
-/// The reports may come from different servers, so they stand side by side, and no difference is
+/// The reports may come from different servers, so the table only lists them, and no difference is
 /// called a change.
 fn with_comparison(imported: Imported, reports: &[Report]) -> Imported {
     let mut fields = vec![
@@ -133,19 +144,33 @@ fn with_comparison(imported: Imported, reports: &[Report]) -> Imported {
         "connected_slaves",
         "evicted_keys",
     ];
-    fields.retain(|field| reports.iter().any(|it| it.number(field).is_some()));
-    let rows = reports.iter().zip(1..).filter(|_| !fields.is_empty()).map(|(report, position)| {
-        let cells = fields.iter().map(|field| {
-            let written = if field.contains("memory") { bytes } else { number };
-            report.number(field).map_or("unknown".into(), |it| written(it.value))
-        });
-        [number(position)].into_iter().chain(cells).collect::<Vec<_>>()
-    });
-    imported.with_totals(&[&["Report"], &fields[..]].concat(), rows.collect())
+    fields.retain(|field| reports.iter().any(|report| report.number(field).is_some()));
+
+    let mut rows = Vec::new();
+    if !fields.is_empty() {
+        for (report, position) in reports.iter().zip(1..) {
+            let mut row = vec![number(position)];
+            row.extend(fields.iter().map(|field| cell(report, field)));
+            rows.push(row);
+        }
+    }
+    let mut headings = vec!["Report"];
+    headings.extend(fields);
+    imported.with_totals(&headings, rows)
 }
 
+fn cell(report: &Report, field: &'static str) -> String {
+    match report.number(field) {
+        Some(size) if field.contains("memory") => bytes(size.value),
+        Some(amount) => number(amount.value),
+        None => "unknown".into(),
+    }
+}
+
+/// Chooses the picture to open: a crash if there is room and the report says how Redis saves, and
+/// otherwise eviction.
 fn settings(report: &Report) -> Vec<(&'static str, String)> {
-    let evicts = report.says("maxmemory_policy", "noeviction").is_none();
+    let evicts = report.position_if("maxmemory_policy", "noeviction").is_none();
     let has_room = report.fill().is_none_or(|fill| fill < NEARLY_FULL);
     let settings = match report.number("aof_enabled") {
         Some(appends) if has_room => [

@@ -1,4 +1,8 @@
-//! Rules about primaries and replicas.
+//! Rules that judge what an `INFO` report says about primaries, replicas and Sentinels.
+//!
+//! A primary lists each replica in a field of the kind `slaveN`, such as
+//! `slave0:ip=10.0.0.2,state=online,offset=4711,lag=1`. A Sentinel lists each primary in a field of
+//! the kind `masterN`.
 
 use super::report::{Field, Report, bytes};
 use explainer::own_data::Finding;
@@ -11,38 +15,47 @@ const USUAL_FULL_SYNCS: u64 = 3;
 const ENDLESS_SYNC: &str = "If sync_full in `INFO stats` keeps rising, the primary’s log says \
                             why: a full output buffer, a timeout or too small a backlog.";
 
+/// A replica waits for its first copy of the data, or else how many replicas there are.
 pub fn replicas(report: &Report) -> Option<Finding> {
-    if let Some(waiting) = report
-        .all("slaveN")
-        .find(|it| it.value.contains("wait_bgsave") || it.value.contains("send_bulk"))
-    {
-        return Some(
-            Finding::risk("A replica is still waiting for its full copy.")
-                .check(ENDLESS_SYNC)
-                .on([waiting.at]),
-        );
+    let is_waiting = |replica: &&Field| {
+        replica.value.contains("wait_bgsave") || replica.value.contains("send_bulk")
+    };
+    if let Some(waiting) = report.all("slaveN").find(is_waiting) {
+        let finding = Finding::risk("A replica is still waiting for its full copy.");
+        return Some(finding.check(ENDLESS_SYNC).on([waiting.at]));
     }
-    let replicas = report.number("connected_slaves").filter(|_| !report.is_replica())?;
+    if report.is_replica() {
+        return None;
+    }
+
+    let replicas = report.number("connected_slaves")?;
+    // Having no replica is worth a note only if the reader pasted just the section on replication.
+    if replicas.value == 0 && report.get("used_memory").is_some() {
+        return None;
+    }
     let finding = Finding::note(format!(
         "This is a primary with {}.",
         count(replicas.value, "connected replica")
     ));
-    let is_asked_about = replicas.value > 0 || report.get("used_memory").is_none();
-    is_asked_about
-        .then(|| finding.because("A replica without a link is not listed.").quoting(replicas.at))
+    Some(finding.because("A replica without a link is not listed.").quoting(replicas.at))
 }
 
+/// How far the slowest online replica is behind the primary.
 pub fn lag(report: &Report) -> Option<Finding> {
     let written = report.number("master_repl_offset").unwrap_or_default();
     let behind = |replica: &Field| {
-        written.value.saturating_sub(replica.part("offset").unwrap_or(written.value))
+        written.value.saturating_sub(replica.subfield("offset").unwrap_or(written.value))
     };
-    let silence = |replica: &Field| replica.part("lag").unwrap_or(0);
-    let is_late = |it: &&Field| behind(it) > FAR_BEHIND_BYTES || silence(it) > LONG_SILENCE_SECONDS;
-    let online = report.all("slaveN").filter(|it| it.value.contains("online"));
-    let worst = online.max_by_key(|it| (is_late(it), behind(it)))?;
-    let gap =
-        worst.part("offset").and(report.get("master_repl_offset")).map(|_| bytes(behind(worst)));
+    let silence = |replica: &Field| replica.subfield("lag").unwrap_or(0);
+    let is_late = |replica: &&Field| {
+        behind(replica) > FAR_BEHIND_BYTES || silence(replica) > LONG_SILENCE_SECONDS
+    };
+
+    let online = report.all("slaveN").filter(|replica| replica.value.contains("online"));
+    let worst = online.max_by_key(|replica| (is_late(replica), behind(replica)))?;
+    let knows_both_offsets =
+        worst.subfield("offset").is_some() && report.get("master_repl_offset").is_some();
+    let gap = knows_both_offsets.then(|| bytes(behind(worst)));
     let finding = if is_late(&worst) {
         Finding::risk("A replica lags, so a failover to it can lose writes.")
             .because(format!(
@@ -60,6 +73,7 @@ pub fn lag(report: &Report) -> Option<Finding> {
     Some(finding.on([worst.at, written.at]))
 }
 
+/// Replicas have needed more full copies than restarts explain.
 pub fn full_syncs(report: &Report) -> Option<Finding> {
     let replicas = report.number("connected_slaves").unwrap_or_default().value.max(1);
     let syncs = report.above("sync_full", replicas.saturating_mul(USUAL_FULL_SYNCS))?;
@@ -73,20 +87,24 @@ pub fn full_syncs(report: &Report) -> Option<Finding> {
     )
 }
 
+/// A Sentinel considers a primary dead, or else whether it knows enough servers for a failover.
 pub fn sentinel(report: &Report) -> Option<Finding> {
-    if let Some(down) =
-        report.all("masterN").find(|it| it.value.contains("sdown") || it.value.contains("odown"))
-    {
+    // "Subjectively down" is this Sentinel's opinion, and "objectively down" that of a quorum.
+    let is_down =
+        |primary: &&Field| primary.value.contains("sdown") || primary.value.contains("odown");
+    if let Some(down) = report.all("masterN").find(is_down) {
         let finding = Finding::fault("This Sentinel considers a primary dead.").check(
             "`PING` to the primary from this host tells a crash from a wrong address or password. \
              `SENTINEL CKQUORUM NAME` shows whether enough Sentinels are there for a failover.",
         );
         return Some(decide_on_primary(finding).on([down.at]));
     }
-    let known = report
-        .all("masterN")
-        .filter_map(|it| Some((it.part("slaves")?, it.part("sentinels")?, it.at)));
-    let (replicas, sentinels, at) = known.min()?;
+
+    // The primary with the fewest replicas is the least protected.
+    let primaries = report.all("masterN").filter_map(|primary| {
+        Some((primary.subfield("slaves")?, primary.subfield("sentinels")?, primary.at))
+    });
+    let (replicas, sentinels, at) = primaries.min()?;
     let head = format!(
         "This Sentinel knows {} and {}.",
         count(replicas, "replica"),
@@ -104,6 +122,7 @@ pub fn sentinel(report: &Report) -> Option<Finding> {
     )
 }
 
+/// Adds the choice that an operator faces when a primary is unreachable.
 pub fn decide_on_primary(finding: Finding) -> Finding {
     finding.decision(
         "Whether to promote a replica, or to restart or reconnect the primary.",

@@ -1,39 +1,43 @@
 //! The order of all rules for `INFO`, and those about saving, clients and commands.
+//!
+//! A rule looks at one report, and returns a finding if it has something to say. The simplest rules
+//! are rows of the table `signs.tsv`, which `table_finding` looks up by their subject.
 
 use super::report::{Field, Report};
-use super::signs::sign;
+use super::signs::table_finding;
 use super::{memory, replication};
 use crate::import::slowlog::{SLOW_MICROS, command_name, explain_command};
 use explainer::own_data::{Finding, Rule};
 use explainer::words::{count, measured_time, shortened, whole_percent};
 
 pub const RULES: &[Rule<Report>] = &[
-    |report| sign(report, "snapshot"),
-    |report| sign(report, "append"),
+    |report| table_finding(report, "snapshot"),
+    |report| table_finding(report, "append"),
     |report| {
-        sign(report, "link").or_else(|| sign(report, "no link").map(replication::decide_on_primary))
+        table_finding(report, "link")
+            .or_else(|| table_finding(report, "no link").map(replication::decide_on_primary))
     },
     replication::sentinel,
-    |report| sign(report, "loading"),
+    |report| table_finding(report, "loading"),
     memory::output_list,
     memory::overhead,
     memory::swapping,
     memory::fragmentation,
     memory::usage,
     memory::machine_is_small,
-    |report| sign(report, "rejected"),
-    |report| sign(report, "disk"),
+    |report| table_finding(report, "rejected"),
+    |report| table_finding(report, "disk"),
     commands,
     replication::replicas,
     replication::lag,
     replication::full_syncs,
-    |report| sign(report, "evictions"),
+    |report| table_finding(report, "evictions"),
     memory::earlier_peak,
     memory::little_is_data,
     slow_fork,
     clients,
-    |report| sign(report, "blocked"),
-    |report| sign(report, "restart"),
+    |report| table_finding(report, "blocked"),
+    |report| table_finding(report, "restart"),
     memory::keys,
     errors,
     hit_ratio,
@@ -45,7 +49,7 @@ const FEW_MISSES: u64 = 1_000;
 const MANY_CLIENTS: u64 = 1_000;
 
 fn slow_fork(report: &Report) -> Option<Finding> {
-    let fork = report.number("latest_fork_usec").filter(|it| it.value >= SLOW_MICROS)?;
+    let fork = report.number("latest_fork_usec").filter(|field| field.value >= SLOW_MICROS)?;
     let finding = Finding::risk(format!(
         "The last fork stalled all clients for {}.",
         measured_time(fork.value as f64)
@@ -73,7 +77,7 @@ fn saving(report: &Report) -> Option<Finding> {
         Finding::note("The append-only file is off.")
             .because(reason)
             .on([appends.at])
-            .summing(unsaved.map(|it| it.at)),
+            .summing(unsaved.map(|field| field.at)),
     )
 }
 
@@ -83,10 +87,9 @@ fn clients(report: &Report) -> Option<Finding> {
     let many =
         report.number("maxclients").map_or(MANY_CLIENTS, |most| MANY_CLIENTS.min(most.value / 2));
     if clients.value <= many {
-        return report
-            .get("used_memory")
-            .is_none()
-            .then(|| Finding::note(head).quoting(clients.at));
+        // A normal number is worth a note only if the reader pasted just the section on clients.
+        let is_whole_report = report.get("used_memory").is_some();
+        return if is_whole_report { None } else { Some(Finding::note(head).quoting(clients.at)) };
     }
     let check = "`CLIENT LIST` shows addr and idle. Many idle connections point to a leak or an \
                  oversized pool.";
@@ -98,15 +101,17 @@ fn clients(report: &Report) -> Option<Finding> {
     )
 }
 
+/// The command that has taken the most time in all. Those that are slow per call come first.
 fn commands(report: &Report) -> Option<Finding> {
-    let mean = |field: &Field| field.part("usec")?.checked_div(field.part("calls")?);
+    let mean = |stats: &Field| stats.subfield("usec")?.checked_div(stats.subfield("calls")?);
+    let is_slow = |stats: &Field| mean(stats).is_some_and(|micros| micros >= SLOW_MICROS);
     let worst =
-        report.all("cmdstat").max_by_key(|it| (mean(it) >= Some(SLOW_MICROS), it.part("usec")))?;
+        report.all("cmdstat").max_by_key(|stats| (is_slow(stats), stats.subfield("usec")))?;
     let name = command_name(worst.name.trim_start_matches("cmdstat_"));
     let mean = mean(worst)?;
     let reason = format!(
         "Its {} took about {} each.",
-        count(worst.part("calls")?, "call"),
+        count(worst.subfield("calls")?, "call"),
         measured_time(mean as f64)
     );
     let finding = if mean >= SLOW_MICROS || name == "KEYS" {
@@ -120,35 +125,37 @@ fn commands(report: &Report) -> Option<Finding> {
     Some(finding.on([worst.at]))
 }
 
+/// Commands were refused for lack of memory, or else which error is the most frequent.
 fn errors(report: &Report) -> Option<Finding> {
-    if let Some(refusals) = report.all("errorstat").find(|it| it.name.ends_with("_OOM")) {
+    if let Some(refusals) = report.all("errorstat").find(|field| field.name.ends_with("_OOM")) {
         let head = format!(
             "Redis has refused {} with OOM, at maxmemory.",
-            count(refusals.part("count")?, "command")
+            count(refusals.subfield("count")?, "command")
         );
         let check = "A second `INFO errorstats` shows whether the count still rises.";
         return Some(
             Finding::risk(head).check(check).lesson("redis/forgetting.3").on([refusals.at]),
         );
     }
-    let commonest = report.all("errorstat").max_by_key(|it| it.part("count"))?;
+    let commonest = report.all("errorstat").max_by_key(|field| field.subfield("count"))?;
     let name = shortened(commonest.name.trim_start_matches("errorstat_"), 30);
-    let times = count(commonest.part("count")?, "time");
+    let times = count(commonest.subfield("count")?, "time");
     Some(
         Finding::note(format!("The most frequent error is {name}, sent {times}."))
             .on([commonest.at]),
     )
 }
 
+/// The share of lookups that hit. Mostly misses are a risk if eviction does not explain them.
 fn hit_ratio(report: &Report) -> Option<Finding> {
     let hits = report.number("keyspace_hits")?;
     let misses = report.above("keyspace_misses", 0)?;
     let ratio = hits.value as f64 / (hits.value as f64 + misses.value as f64);
     let head = format!("{} of the lookups found their key.", whole_percent(ratio));
-    let finding = match report.number("evicted_keys").zip(report.number("expired_keys")) {
-        Some((evicted, expired))
-            if misses.value > hits.value.max(FEW_MISSES) && evicted.value == 0 =>
-        {
+
+    let mostly_misses = misses.value > hits.value.max(FEW_MISSES);
+    let finding = match (report.number("evicted_keys"), report.number("expired_keys")) {
+        (Some(evicted), Some(expired)) if mostly_misses && evicted.value == 0 => {
             let cause = if expired.value < misses.value / 10 {
                 "were probably never written, or deleted"
             } else {

@@ -1,4 +1,5 @@
-//! Reads `SLOWLOG GET`.
+//! Reads the pasted output of `SLOWLOG GET`, Redis's list of its recent slow commands. It reports
+//! what has stalled the server, and opens the picture of a stall as long as the longest one.
 
 mod entries;
 mod rules;
@@ -12,11 +13,12 @@ use explainer::words::{entries, number};
 pub use entries::command_name;
 pub use rules::{SLOW_MICROS, explain_command};
 
+/// How sure it is that a text is a slow log.
 pub fn fit(text: &str) -> Fit {
     let log = Log::read(&Text::new(text, ""));
     // A table of requests can have the same four values in a row, but not at its very start.
     let starts_with_entry =
-        words(text).take(4).any(|word| word.parse().is_ok_and(|it| UNIX_TIMES.contains(&it)));
+        words(text).take(4).any(|word| word.parse().is_ok_and(|time| UNIX_TIMES.contains(&time)));
     let fit = if log.is_labelled { Fit::Certain } else { Fit::Likely.only_if(starts_with_entry) };
     fit.only_if(!log.entries.is_empty())
 }

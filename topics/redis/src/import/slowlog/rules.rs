@@ -1,4 +1,5 @@
-//! Rules about what has held the thread.
+//! Rules that judge a slow log. Redis runs all commands on one thread, so each slow command has
+//! stalled every other client. Each rule returns a finding if it has something to say.
 
 use super::entries::{Entry, Log};
 use explainer::own_data::{Finding, Rank, Rule};
@@ -26,11 +27,12 @@ fn encloses(outer: &Entry, inner: &Entry) -> bool {
     let is_batch =
         |entry: &Entry| ["EVAL", "EVALSHA", "FCALL", "EXEC"].contains(&&*entry.name.value);
     let is_same_moment =
-        outer.time.zip(inner.time).is_some_and(|(one, other)| one.abs_diff(other) <= 1);
+        outer.time.zip(inner.time).is_some_and(|(outer, inner)| outer.abs_diff(inner) <= 1);
+    let most_of_outer = outer.micros.value * 3 / 4..=outer.micros.value;
     is_batch(outer)
         && !is_batch(inner)
         && is_same_moment
-        && (outer.micros.value * 3 / 4..=outer.micros.value).contains(&inner.micros.value)
+        && most_of_outer.contains(&inner.micros.value)
 }
 
 /// Whether a flush stalls other clients depends on the version, which the log does not show.
@@ -45,7 +47,9 @@ fn by_command(log: &Log) -> Vec<(&str, Vec<&Entry>)> {
     }
     let mut commands = BTreeMap::<&str, Vec<&Entry>>::new();
     for (index, entry) in log.entries.iter().enumerate() {
-        if !log.entries.get(index + 1).is_some_and(|inner| encloses(entry, inner)) {
+        let older = log.entries.get(index + 1);
+        let repeats_inner_stall = older.is_some_and(|inner| encloses(entry, inner));
+        if !repeats_inner_stall {
             commands.entry(&entry.name.value).or_default().push(entry);
         }
     }
@@ -70,16 +74,18 @@ fn has_only_ticks(log: &Log) -> bool {
     log.entries.len() > 2 && log.entries.iter().all(is_tick)
 }
 
+/// A replica asks for a full copy again and again: three times or more, at short intervals.
 fn resynchronisations(log: &Log) -> Option<Finding> {
-    let calls: Vec<_> = log
-        .entries
-        .iter()
-        .filter(|it| {
-            it.asks_for_all_data || (it.name.value == "PSYNC" && it.micros.value >= SLOW_MICROS)
-        })
-        .collect();
+    let is_full_sync = |entry: &&Entry| {
+        let is_slow_psync = entry.name.value == "PSYNC" && entry.micros.value >= SLOW_MICROS;
+        entry.asks_for_all_data || is_slow_psync
+    };
+    let calls: Vec<_> = log.entries.iter().filter(is_full_sync).collect();
     let [newest, _, .., oldest] = calls[..] else { return None };
     let gap = newest.time?.abs_diff(oldest.time?) / (calls.len() as u64 - 1);
+    if newest.time == oldest.time || gap >= HOUR_SECONDS {
+        return None;
+    }
     let finding = Finding::fault(format!(
         "Something needs a full resynchronisation about every {} s.",
         number(gap.max(1))
@@ -92,10 +98,10 @@ fn resynchronisations(log: &Log) -> Option<Finding> {
         "The server’s log names the replica or backup tool, and why it starts over: often a full \
          output buffer or a timeout.",
     );
-    (newest.time != oldest.time && gap < HOUR_SECONDS)
-        .then(|| finding.on(calls.iter().map(|entry| entry.name.at)))
+    Some(finding.on(calls.iter().map(|entry| entry.name.at)))
 }
 
+/// A script or transaction is slow because of one command within it.
 fn called_by_script(log: &Log) -> Option<Finding> {
     let pairs = log
         .entries
@@ -103,7 +109,12 @@ fn called_by_script(log: &Log) -> Option<Finding> {
         .zip(log.entries.iter().skip(1))
         .filter(|(outer, inner)| encloses(outer, inner));
     let (outer, inner) = pairs.max_by_key(|(_, inner)| inner.micros.value)?;
-    let [whole, part] = [outer, inner].map(|entry| measured_time(entry.micros.value as f64));
+    if outer.micros.value < SLOW_MICROS {
+        return None;
+    }
+
+    let whole = measured_time(outer.micros.value as f64);
+    let part = measured_time(inner.micros.value as f64);
     let finding = Finding::fault(format!(
         "{} is slow because it calls {}.",
         outer.name.value, inner.name.value
@@ -112,10 +123,10 @@ fn called_by_script(log: &Log) -> Option<Finding> {
         "Each such pair of entries is one stall: the inner command took {part} of {whole}."
     ))
     .check("The outer entry’s arguments and client show which script or transaction it is.");
-    (outer.micros.value >= SLOW_MICROS)
-        .then(|| finding.quoting(outer.micros.at).quoting(inner.micros.at))
+    Some(finding.quoting(outer.micros.at).quoting(inner.micros.at))
 }
 
+/// The command that has taken the most time in all.
 fn costliest(log: &Log) -> Option<Finding> {
     let (name, calls) = by_command(log).into_iter().next()?;
     let longest = calls.iter().map(|entry| entry.micros).max_by_key(|micros| micros.value)?;
@@ -138,16 +149,20 @@ fn costliest(log: &Log) -> Option<Finding> {
     Some(finding.quoting(longest.at).summing(calls.iter().map(|entry| entry.micros.at)))
 }
 
+/// The slow commands besides the costliest one.
 fn other_commands(log: &Log) -> Option<Finding> {
     let longest = by_command(log)
         .into_iter()
         .skip(1)
-        .filter_map(|(_, calls)| calls.into_iter().max_by_key(|it| it.micros.value));
+        .filter_map(|(_, calls)| calls.into_iter().max_by_key(|call| call.micros.value));
     let slow: Vec<_> = longest.filter(|entry| entry.micros.value >= SLOW_MICROS).collect();
     let named = &slow[..slow.len().min(MOST_NAMED)];
     let times: Vec<_> = named
         .iter()
-        .map(|it| format!("{} took up to {}", it.name.value, measured_time(it.micros.value as f64)))
+        .map(|call| {
+            let duration = measured_time(call.micros.value as f64);
+            format!("{} took up to {duration}", call.name.value)
+        })
         .collect();
     let finding =
         Finding::risk(format!("The log has {}.", count(slow.len(), "other slow command")))
@@ -165,6 +180,8 @@ fn left_out(log: &Log) -> Option<Finding> {
 
 /// Adds why this command can be slow, and the advice for it.
 pub fn explain_command(mut finding: Finding, name: &str) -> Finding {
+    // A row has the names of commands, the cause and the advice. In a name such as `CONFIG|GET`,
+    // only the first part counts.
     let mut rows = include_str!("advice.tsv").lines().filter_map(|line| line.split_once('\t'));
     let row = rows.find(|(commands, _)| {
         commands.split(' ').any(|command| name.split('|').next() == Some(command))

@@ -1,4 +1,8 @@
 //! The commands for lists, hashes and sets.
+//!
+//! Each of the three functions matches a command's name with the shape of its arguments after the
+//! key. Its closure (`on_list`, `on_hash` or `on_set`) runs some work on the key's value, and fails
+//! if the key holds another type.
 
 use super::{Failure, Outcome, amount, indices, integer, refuse_if, sum};
 use crate::model::protocol::{OK, Reply};
@@ -26,22 +30,26 @@ pub fn list(server: &mut Server, name: &str, arguments: &[Bytes]) -> Outcome {
     let position = |index: i64, count: usize| indices(index, index, count).next();
     match (name, rest) {
         ("lpush" | "rpush" | "lpushx" | "rpushx", [_, ..]) => on_list(&|items| {
-            if !(name.ends_with('x') && items.is_empty()) {
+            let needs_existing_list = name.ends_with('x');
+            if !needs_existing_list || !items.is_empty() {
                 check_room(items, rest)?;
-                rest.iter().for_each(|item| {
-                    items.insert(if is_left { 0 } else { items.len() }, item.clone())
-                });
+                for item in rest {
+                    let end = if is_left { 0 } else { items.len() };
+                    items.insert(end, item.clone());
+                }
             }
             Ok(Reply::count(items.len()))
         }),
         ("lpop" | "rpop", [] | [_]) => {
-            let wanted = rest.first().map(|it| amount(it)).transpose()?;
+            let wanted = rest.first().map(|word| amount(word)).transpose()?;
             on_list(&|items| {
                 let count = items.len();
+                if count == 0 {
+                    return Ok(Reply::Nil);
+                }
                 let mut pop =
                     || Reply::Bulk(items.remove(if is_left { 0 } else { items.len() - 1 }));
                 Ok(match wanted {
-                    _ if count == 0 => Reply::Nil,
                     None => pop(),
                     Some(wanted) => Reply::List((0..wanted.min(count)).map(|_| pop()).collect()),
                 })
@@ -76,11 +84,12 @@ pub fn list(server: &mut Server, name: &str, arguments: &[Bytes]) -> Outcome {
     }
 }
 
+/// Fails if `more` would not fit into one listpack, the only form of a list that the model has.
 fn check_room(items: &[Bytes], more: &[Bytes]) -> Outcome<()> {
     let sizes =
         items.iter().map(|item| listpack_entry_bytes(item)).chain(more.iter().map(Vec::len));
     if LISTPACK_FRAME_BYTES + sizes.sum::<usize>() > MOST_LIST_BYTES {
-        return Err(Failure::Lacking("the quicklist for lists above 8 kB".into()));
+        return Err(Failure::NotModelled("the quicklist for lists above 8 kB".into()));
     }
     Ok(())
 }
@@ -109,10 +118,10 @@ pub fn hash(server: &mut Server, name: &str, arguments: &[Bytes]) -> Outcome {
         }),
         ("hget", [field]) => on_hash(&|hash| Ok(Reply::or_nil(hash.get(field)))),
         ("hmget", [_, ..]) => on_hash(&|hash| {
-            Ok(Reply::List(rest.iter().map(|it| Reply::or_nil(hash.get(it))).collect()))
+            Ok(Reply::List(rest.iter().map(|field| Reply::or_nil(hash.get(field))).collect()))
         }),
         ("hdel", [_, ..]) => on_hash(&|hash| {
-            Ok(Reply::count(hash.pairs.extract_if(.., |[it, _]| rest.contains(it)).count()))
+            Ok(Reply::count(hash.pairs.extract_if(.., |[field, _]| rest.contains(field)).count()))
         }),
         ("hlen", []) => on_hash(&|hash| Ok(Reply::count(hash.pairs.len()))),
         ("hexists", [field]) => on_hash(&|hash| Ok(Reply::count(hash.get(field).is_some()))),
@@ -120,13 +129,16 @@ pub fn hash(server: &mut Server, name: &str, arguments: &[Bytes]) -> Outcome {
             on_hash(&|hash| Ok(Reply::count(hash.get(field).map_or(0, Vec::len))))
         }
         ("hgetall", []) => on_hash(&|hash| Ok(Reply::list(hash.pairs.as_flattened()))),
-        ("hkeys" | "hvals", []) => on_hash(&|hash| {
-            Ok(Reply::list(hash.pairs.iter().map(|it| &it[usize::from(name == "hvals")])))
-        }),
+        ("hkeys", []) => {
+            on_hash(&|hash| Ok(Reply::list(hash.pairs.iter().map(|[field, _]| field))))
+        }
+        ("hvals", []) => {
+            on_hash(&|hash| Ok(Reply::list(hash.pairs.iter().map(|[_, value]| value))))
+        }
         ("hincrby", [field, change]) => {
             let change = integer(change)?;
             on_hash(&|hash| {
-                let old = hash.get(field).map_or(Some(0), |it| numbers::integer(it));
+                let old = hash.get(field).map_or(Some(0), |text| numbers::integer(text));
                 let new = sum(old.ok_or("hash value is not an integer")?, change)?;
                 hash.put(field, new.to_string().as_bytes());
                 Ok(Reply::Integer(new))
@@ -152,12 +164,12 @@ pub fn set(server: &mut Server, name: &str, arguments: &[Bytes]) -> Outcome {
             Reply::count(set.members.len() - before)
         }),
         ("srem", [_, ..]) => on_set(key, &mut |set| {
-            Reply::count(set.members.extract_if(.., |it| rest.contains(it)).count())
+            Reply::count(set.members.extract_if(.., |member| rest.contains(member)).count())
         }),
         ("sismember", [member]) => on_set(key, &mut |set| has(set, member)),
-        ("smismember", [_, ..]) => {
-            on_set(key, &mut |set| Reply::List(rest.iter().map(|it| has(set, it)).collect()))
-        }
+        ("smismember", [_, ..]) => on_set(key, &mut |set| {
+            Reply::List(rest.iter().map(|member| has(set, member)).collect())
+        }),
         ("scard", []) => on_set(key, &mut |set| Reply::count(set.members.len())),
         ("smembers", []) => on_set(key, &mut |set| Reply::list(&set.members)),
         ("sinter" | "sunion" | "sdiff", _) => {
@@ -170,10 +182,10 @@ pub fn set(server: &mut Server, name: &str, arguments: &[Bytes]) -> Outcome {
                 on_set(key, &mut |set| {
                     if index == 0 || name == "sunion" {
                         result.add(&set.members);
+                    } else if name == "sinter" {
+                        result.members.retain(|member| set.members.contains(member));
                     } else {
-                        result
-                            .members
-                            .retain(|member| set.members.contains(member) == (name == "sinter"));
+                        result.members.retain(|member| !set.members.contains(member));
                     }
                     OK
                 })?;

@@ -1,4 +1,5 @@
-//! The commands for keys of any type.
+//! The commands for keys of any type, such as `DEL`, `EXPIRE` and `KEYS`, and the glob patterns
+//! that `KEYS` and `SCAN` take.
 
 use super::{Failure, LONGEST_QUOTE, Outcome, SYNTAX, deadline, integer, lower, quoted, refuse_if};
 use crate::model::Bytes;
@@ -12,12 +13,16 @@ pub fn run(server: &mut Server, name: &str, arguments: &[Bytes]) -> Outcome {
     Ok(match (name, arguments) {
         ("ping", []) => Reply::Status("PONG"),
         ("ping" | "echo", [text]) => Reply::Bulk(text.clone()),
-        ("del" | "unlink", [_, ..]) => Reply::count(
-            arguments
-                .iter()
-                .filter(|key| server.lookup(key).is_some() && server.keys.remove(key).is_some())
-                .count(),
-        ),
+        ("del" | "unlink", [_, ..]) => {
+            let mut deleted: usize = 0;
+            for key in arguments {
+                // The lookup comes first, so that an expired key does not count.
+                if server.lookup(key).is_some() && server.keys.remove(key).is_some() {
+                    deleted += 1;
+                }
+            }
+            Reply::count(deleted)
+        }
         ("exists" | "touch", [_, ..]) => {
             Reply::count(arguments.iter().filter(|key| server.lookup(key).is_some()).count())
         }
@@ -30,10 +35,8 @@ pub fn run(server: &mut Server, name: &str, arguments: &[Bytes]) -> Outcome {
         }
         ("dbsize", []) => Reply::count(server.keys.count),
         ("flushdb" | "flushall", modes) => {
-            refuse_if(
-                modes.len() > 1 || modes.iter().any(|it| !["sync", "async"].contains(&&*lower(it))),
-                SYNTAX,
-            )?;
+            let is_mode = |word: &Bytes| matches!(lower(word).as_str(), "sync" | "async");
+            refuse_if(modes.len() > 1 || !modes.iter().all(is_mode), SYNTAX)?;
             server.keys = Default::default();
             OK
         }
@@ -50,6 +53,7 @@ pub fn run(server: &mut Server, name: &str, arguments: &[Bytes]) -> Outcome {
             Reply::count(expire(server, name, key, lifetime, options)?)
         }
         ("ttl" | "pttl", [key]) => {
+            // Redis replies -2 for a missing key, and -1 for one that never expires.
             Reply::Integer(match (server.lookup(key).is_some(), server.ms_left(key)) {
                 (false, _) => -2,
                 (_, None) => -1,
@@ -72,7 +76,7 @@ fn object(server: &mut Server, verb: &[u8], arguments: &[Bytes]) -> Outcome {
         }
         ("encoding", _) => Err("wrong number of arguments for 'object|encoding' command".into()),
         (verb @ ("freq" | "help" | "idletime" | "refcount"), _) => {
-            Err(Failure::Lacking(format!("the command OBJECT {}", verb.to_ascii_uppercase())))
+            Err(Failure::NotModelled(format!("the command OBJECT {}", verb.to_ascii_uppercase())))
         }
         _ => Err(Failure::Error(format!(
             "unknown subcommand '{}'. Try OBJECT HELP.",
@@ -81,6 +85,8 @@ fn object(server: &mut Server, verb: &[u8], arguments: &[Bytes]) -> Outcome {
     }
 }
 
+/// Runs `EXPIRE` or `PEXPIRE`, and returns whether the deadline was set. The options set it only if
+/// there is none (NX), if there is one (XX), or if it becomes greater (GT) or less (LT).
 fn expire(
     server: &mut Server,
     name: &str,
@@ -89,14 +95,14 @@ fn expire(
     options: &[Bytes],
 ) -> Outcome<bool> {
     const OPTIONS: [&str; 4] = ["nx", "xx", "gt", "lt"];
-    if let Some(option) = options.iter().find(|it| !OPTIONS.contains(&&*lower(it))) {
+    if let Some(option) = options.iter().find(|word| !OPTIONS.contains(&&*lower(word))) {
         let option = quoted(option, usize::MAX);
         return Err(Failure::Error(format!(
             "Unsupported option {}",
             option.trim_end_matches(['\r', '\n'])
         )));
     }
-    let [nx, xx, gt, lt] = OPTIONS.map(|option| options.iter().any(|it| lower(it) == option));
+    let [nx, xx, gt, lt] = OPTIONS.map(|option| options.iter().any(|word| lower(word) == option));
     refuse_if(
         nx && (xx || gt || lt),
         "NX and XX, GT or LT options at the same time are not compatible",
@@ -104,7 +110,12 @@ fn expire(
     refuse_if(gt && lt, "GT and LT options at the same time are not compatible")?;
     let new = deadline(server, name, integer(lifetime)?, name == "pexpire")?;
     let Some(entry) = server.lookup(key) else { return Ok(false) };
-    if entry.deadline_ms.map_or(xx || gt, |old| nx || (gt && new <= old) || (lt && new >= old)) {
+    let is_ruled_out = match entry.deadline_ms {
+        // No deadline counts as an infinite one, and nothing is greater.
+        None => xx || gt,
+        Some(old) => nx || (gt && new <= old) || (lt && new >= old),
+    };
+    if is_ruled_out {
         return Ok(false);
     }
     entry.deadline_ms = Some(new);
@@ -119,6 +130,8 @@ pub fn matches(mut pattern: &[u8], mut key: &[u8]) -> bool {
     if key.is_empty() {
         return matches!(pattern, b"" | b"*");
     }
+    // The pattern after the latest `*`, and the rest of the key that it is being tried on. After a
+    // mismatch, the star swallows one more byte.
     let mut last_star = None;
     while let [byte, rest @ ..] = key {
         if let [b'*', after @ ..] = pattern {
@@ -135,7 +148,7 @@ pub fn matches(mut pattern: &[u8], mut key: &[u8]) -> bool {
             return false;
         }
     }
-    pattern.iter().all(|sign| *sign == b'*')
+    pattern.iter().all(|literal| *literal == b'*')
 }
 
 /// The rest of the pattern, if its first part fits the byte.
@@ -145,15 +158,19 @@ fn match_byte(pattern: &[u8], byte: u8) -> Option<&[u8]> {
         [b'?', rest @ ..] => return Some(rest),
         [b'[', b'^', class @ ..] => (true, class),
         [b'[', class @ ..] => (false, class),
-        [b'\\', sign, rest @ ..] | [sign, rest @ ..] => return (*sign == byte).then_some(rest),
+        [b'\\', literal, rest @ ..] | [literal, rest @ ..] => {
+            return (*literal == byte).then_some(rest);
+        }
     };
+
+    // A class such as `[a-cx]` is a row of ranges. A single byte is a range from itself to itself.
     let mut is_in_class = false;
     loop {
         let (from, to, rest) = match class {
             [b']', rest @ ..] | rest @ [] => return (is_in_class != is_negated).then_some(rest),
-            [b'\\', sign, rest @ ..] => (sign, sign, rest),
+            [b'\\', literal, rest @ ..] => (literal, literal, rest),
             [from, b'-', to, rest @ ..] => (from, to, rest),
-            [sign, rest @ ..] => (sign, sign, rest),
+            [literal, rest @ ..] => (literal, literal, rest),
         };
         is_in_class |= (*from.min(to)..=*from.max(to)).contains(&byte);
         class = rest;

@@ -16,6 +16,7 @@ use std::rc::Rc;
 
 /// The commands of Redis 7.4, and those that Redis 8 adds.
 const REAL_NAMES: &str = include_str!("names.txt");
+/// The prefixes of the commands of Redis's modules, as in `JSON.GET`.
 const MODULES: [&str; 8] = ["json", "ft", "ts", "bf", "cf", "cms", "topk", "tdigest"];
 const SYNTAX: &str = "syntax error";
 /// An error quotes at most this many bytes.
@@ -25,9 +26,10 @@ enum Failure {
     /// What Redis says after “ERR”.
     Error(String),
     WrongType,
+    /// The wrong number of arguments.
     Arity,
     /// Something that Redis can do, and the model cannot.
-    Lacking(String),
+    NotModelled(String),
 }
 
 impl From<&str> for Failure {
@@ -63,9 +65,12 @@ impl Server {
             self.moved = self.keys.rehash_step();
             family(self, &name, arguments)
         } else if let Some(module) = module_of(&name) {
-            Err(Failure::Lacking(format!("a module for {} commands", module.to_ascii_uppercase())))
+            Err(Failure::NotModelled(format!(
+                "a module for {} commands",
+                module.to_ascii_uppercase()
+            )))
         } else if is_real_command(&name) {
-            Err(Failure::Lacking(format!("the command {}", name.to_ascii_uppercase())))
+            Err(Failure::NotModelled(format!("the command {}", name.to_ascii_uppercase())))
         } else {
             Err(unknown(typed, arguments))
         };
@@ -77,7 +82,7 @@ impl Server {
             Failure::Arity => {
                 Ok(Reply::error(&format!("wrong number of arguments for '{name}' command")))
             }
-            Failure::Lacking(what) => {
+            Failure::NotModelled(what) => {
                 Err(format!("real Redis has {what}, but this model lacks it"))
             }
         })
@@ -91,11 +96,15 @@ impl Server {
         mut empty: Value,
         work: &mut dyn FnMut(&mut Value) -> Outcome,
     ) -> Outcome {
-        let value = self.lookup(key).map_or(&mut empty, |entry| Rc::make_mut(&mut entry.value));
+        let value = match self.lookup(key) {
+            Some(entry) => Rc::make_mut(&mut entry.value),
+            None => &mut empty,
+        };
         let outcome = work(value);
         if value.count() == 0 {
             self.keys.remove(key);
         } else if empty.count() > 0 {
+            // The key was missing, and the work has filled its stand-in.
             self.store(key, empty, None);
         }
         outcome
@@ -112,6 +121,7 @@ fn module_of(name: &str) -> Option<&'static str> {
     MODULES.into_iter().find(|module| module.eq_ignore_ascii_case(prefix))
 }
 
+/// Redis's error for an unknown command, which quotes the first arguments.
 fn unknown(name: &[u8], arguments: &[Bytes]) -> Failure {
     let mut list = Vec::new();
     for argument in arguments {
@@ -126,8 +136,10 @@ fn unknown(name: &[u8], arguments: &[Bytes]) -> Failure {
     ))
 }
 
+/// At most `most` bytes, and none from the first zero on, as C reads a string.
 fn c_string(bytes: &[u8], most: usize) -> &[u8] {
-    &bytes[..bytes.iter().take(most).take_while(|byte| **byte != 0).count()]
+    let length = bytes.iter().take(most).take_while(|byte| **byte != 0).count();
+    &bytes[..length]
 }
 
 fn quoted(bytes: &[u8], most: usize) -> String {
@@ -146,9 +158,10 @@ fn integer(word: &[u8]) -> Outcome<i64> {
     Ok(numbers::integer(word).ok_or("value is not an integer or out of range")?)
 }
 
+/// A count, which must not be negative.
 fn amount(word: &[u8]) -> Outcome<usize> {
     let value = numbers::integer(word)
-        .filter(|it| *it >= 0)
+        .filter(|value| *value >= 0)
         .ok_or("value is out of range, must be positive")?;
     Ok(usize::try_from(value).unwrap_or(usize::MAX))
 }
@@ -162,13 +175,15 @@ fn indices(first: i64, last: i64, count: usize) -> Range<usize> {
     let count = count as i64;
     let [first, last] = [first, last].map(|index| if index < 0 { index + count } else { index });
     let start = first.clamp(0, count);
-    start as usize..last.saturating_add(1).clamp(start, count) as usize
+    let end = last.saturating_add(1).clamp(start, count);
+    start as usize..end as usize
 }
 
 fn invalid_expiry(command: &str) -> Failure {
     Failure::Error(format!("invalid expire time in '{command}' command"))
 }
 
+/// The time in milliseconds at which a lifetime that begins now ends.
 fn deadline(server: &Server, command: &str, lifetime: i64, is_in_ms: bool) -> Outcome<i64> {
     let ms = lifetime.checked_mul(if is_in_ms { 1 } else { 1_000 });
     ms.and_then(|ms| ms.checked_add(server.now_ms)).ok_or_else(|| invalid_expiry(command))

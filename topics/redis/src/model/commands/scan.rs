@@ -1,4 +1,5 @@
-//! The commands that list keys or members in pieces.
+//! The commands that list keys or members in pieces. Each call takes a cursor, and returns some
+//! items and the next cursor. A scan starts with cursor 0, and is complete when 0 comes back.
 
 use super::keys::matches;
 use super::{Failure, Outcome, SYNTAX, integer, lower, refuse_if};
@@ -46,7 +47,8 @@ fn scan_keys(server: &mut Server, cursor: u64, options: &Options) -> (u64, Vec<B
     let has_type =
         |value: &Value| options.type_name.as_ref().is_none_or(|name| name == value.type_name());
     keys.retain(|key| {
-        matches(options.pattern, key) && server.lookup(key).is_some_and(|it| has_type(&it.value))
+        matches(options.pattern, key)
+            && server.lookup(key).is_some_and(|entry| has_type(&entry.value))
     });
     (next, keys)
 }
@@ -70,11 +72,14 @@ fn scan_value(
         (next, members) = table.scan(cursor, options.count);
     }
     let mut found = Vec::new();
-    for (member, detail) in
-        members.into_iter().filter(|(member, _)| matches(options.pattern, member))
-    {
+    for (member, detail) in members {
+        if !matches(options.pattern, &member) {
+            continue;
+        }
         found.push(member);
-        found.extend(detail.filter(|_| options.has_values));
+        if options.has_values {
+            found.extend(detail);
+        }
     }
     Ok((next, found))
 }

@@ -1,4 +1,5 @@
-//! The commands for sorted sets.
+//! The commands for sorted sets, whose members are ordered by a score. A member's *rank* is its
+//! position in that order, counted from 0.
 
 use super::{Failure, Outcome, SYNTAX, amount, c_string, indices, integer, lower, refuse_if};
 use crate::model::Bytes;
@@ -21,11 +22,11 @@ pub fn run(server: &mut Server, name: &str, arguments: &[Bytes]) -> Outcome {
     match (name, rest) {
         ("zadd", [_, _, ..]) | ("zincrby", [_, _]) => add(server, name, key, rest),
         ("zscore", [member]) => on_set(&|set| score_reply(set.score(member))),
-        ("zmscore", [_, ..]) => {
-            on_set(&|set| Reply::List(rest.iter().map(|it| score_reply(set.score(it))).collect()))
-        }
+        ("zmscore", [_, ..]) => on_set(&|set| {
+            Reply::List(rest.iter().map(|member| score_reply(set.score(member))).collect())
+        }),
         ("zrem", [_, ..]) => {
-            on_set(&|set| Reply::count(rest.iter().filter(|it| set.remove(it)).count()))
+            on_set(&|set| Reply::count(rest.iter().filter(|member| set.remove(member)).count()))
         }
         ("zcard", []) => on_set(&|set| Reply::count(set.list.count())),
         ("zrank" | "zrevrank", [member] | [member, _]) => {
@@ -34,11 +35,9 @@ pub fn run(server: &mut Server, name: &str, arguments: &[Bytes]) -> Outcome {
                 let Some(place) = set.search(member).last().map(|probe| probe.to) else {
                     return Reply::Nil;
                 };
-                let rank = Reply::count(if name == "zrank" {
-                    place - 1
-                } else {
-                    set.list.count() - place
-                });
+                // A place counts from 1.
+                let rank = if name == "zrank" { place - 1 } else { set.list.count() - place };
+                let rank = Reply::count(rank);
                 if rest.len() == 1 {
                     rank
                 } else {
@@ -51,22 +50,26 @@ pub fn run(server: &mut Server, name: &str, arguments: &[Bytes]) -> Outcome {
             [from, to, options @ ..],
         ) => range(server, name, key, [from, to], options),
         ("zcount", [from, to]) => {
-            let selection = Selection::read(true, from, to)?;
-            on_set(&|set| Reply::count(selection.of(set, false).len()))
+            let selection = Selection::by_score(from, to)?;
+            on_set(&|set| Reply::count(selection.of(set, Order::Ascending).len()))
         }
         ("zremrangebyrank" | "zremrangebyscore", [from, to]) => {
-            let selection = Selection::read(name.ends_with("score"), from, to)?;
+            let selection = if name == "zremrangebyscore" {
+                Selection::by_score(from, to)?
+            } else {
+                Selection::by_rank(from, to)?
+            };
             on_set(&|set| {
-                Reply::count(
-                    selection.of(set, false).iter().filter(|it| set.remove(&it.member)).count(),
-                )
+                let nodes = selection.of(set, Order::Ascending);
+                Reply::count(nodes.iter().filter(|node| set.remove(&node.member)).count())
             })
         }
         ("zpopmin" | "zpopmax", _) => {
             refuse_if(rest.len() > 1, SYNTAX)?;
-            let count = rest.first().map_or(Ok(1), |it| amount(it))?;
+            let count = rest.first().map_or(Ok(1), |word| amount(word))?;
             on_set(&|set| {
-                let mut nodes = Selection::Ranks(0, -1).of(set, name == "zpopmax");
+                let order = if name == "zpopmax" { Order::Descending } else { Order::Ascending };
+                let mut nodes = Selection::ALL.of(set, order);
                 nodes.truncate(count);
                 nodes.retain(|node| set.remove(&node.member));
                 members_reply(&nodes, true)
@@ -95,17 +98,21 @@ fn members_reply(nodes: &[Node], has_scores: bool) -> Reply {
     let mut items = Vec::new();
     for node in nodes {
         items.push(Reply::Bulk(node.member.clone()));
-        items.extend(has_scores.then(|| score_reply(Some(node.score()))));
+        if has_scores {
+            items.push(score_reply(Some(node.score())));
+        }
     }
     Reply::List(items)
 }
 
+/// Runs `ZADD` or `ZINCRBY`. The options only add members (NX), only update them (XX), only raise
+/// (GT) or lower (LT) a score, count changed members too (CH), or add to the old score (INCR).
 fn add(server: &mut Server, name: &str, key: &[u8], words: &[Bytes]) -> Outcome {
     const OPTIONS: [&str; 6] = ["nx", "xx", "gt", "lt", "ch", "incr"];
-    let (options, pairs) =
-        words.split_at(words.iter().take_while(|it| OPTIONS.contains(&&*lower(it))).count());
+    let option_count = words.iter().take_while(|word| OPTIONS.contains(&&*lower(word))).count();
+    let (options, pairs) = words.split_at(option_count);
     let [nx, xx, gt, lt, counts_changes, incr] =
-        OPTIONS.map(|option| options.iter().any(|it| lower(it) == option));
+        OPTIONS.map(|option| options.iter().any(|word| lower(word) == option));
     let increments = incr || name == "zincrby";
     refuse_if(pairs.is_empty() || pairs.len() % 2 == 1, SYNTAX)?;
     refuse_if(nx && xx, "XX and NX options at the same time are not compatible")?;
@@ -117,11 +124,14 @@ fn add(server: &mut Server, name: &str, key: &[u8], words: &[Bytes]) -> Outcome 
         increments && pairs.len() > 2,
         "INCR option supports a single increment-element pair",
     )?;
+
     let mut scored = Vec::new();
     for pair in pairs.chunks(2) {
         let Some((score, true)) = float(&pair[0]) else { return Err(NOT_A_FLOAT.into()) };
         scored.push((score, &pair[1]));
     }
+
+    // `edit` borrows the whole server, so the random stream is copied, and put back afterwards.
     let most_packed = server.most_packed;
     let mut chance = server.chance.clone();
     let outcome = edit(server, key, &mut |set| {
@@ -132,15 +142,24 @@ fn add(server: &mut Server, name: &str, key: &[u8], words: &[Bytes]) -> Outcome 
         let mut last = None;
         for &(score, member) in &scored {
             let old = set.score(member);
-            let new = old.filter(|_| increments).map_or(score, |old| old + score);
-            if old.map_or(xx, |old| nx || (gt && new <= old) || (lt && new >= old)) {
+            let new = match old {
+                Some(old) if increments => old + score,
+                _ => score,
+            };
+            let is_ruled_out = match old {
+                None => xx,
+                Some(old) => nx || (gt && new <= old) || (lt && new >= old),
+            };
+            if is_ruled_out {
                 continue;
             }
             refuse_if(new.is_nan(), "resulting score is not a number (NaN)")?;
             last = Some(new);
             if old != last {
                 set.put(member, new, most_packed, &mut chance);
-                counted += i64::from(old.is_none() || counts_changes);
+                if old.is_none() || counts_changes {
+                    counted += 1;
+                }
             }
         }
         Ok(if increments { score_reply(last) } else { Reply::Integer(counted) })
@@ -149,13 +168,27 @@ fn add(server: &mut Server, name: &str, key: &[u8], words: &[Bytes]) -> Outcome 
     outcome
 }
 
+#[derive(Clone, Copy, PartialEq)]
+enum Order {
+    Ascending,
+    Descending,
+}
+
+/// A range of members. Negative ranks count from the end.
 enum Selection {
     Ranks(i64, i64),
     Scores(Bound<f64>, Bound<f64>),
 }
 
 impl Selection {
-    fn read(is_by_score: bool, from: &[u8], to: &[u8]) -> Outcome<Selection> {
+    const ALL: Selection = Selection::Ranks(0, -1);
+
+    fn by_rank(from: &[u8], to: &[u8]) -> Outcome<Selection> {
+        Ok(Selection::Ranks(integer(from)?, integer(to)?))
+    }
+
+    /// A bound that begins with `(` excludes its score.
+    fn by_score(from: &[u8], to: &[u8]) -> Outcome<Selection> {
         let score = |word: &[u8]| match c_string(word, usize::MAX) {
             [] => Ok(0.0),
             word => float(word.trim_ascii_start())
@@ -166,16 +199,13 @@ impl Selection {
             [b'(', rest @ ..] => score(rest).map(Bound::Excluded),
             _ => score(word).map(Bound::Included),
         };
-        Ok(if is_by_score {
-            Selection::Scores(bound(from)?, bound(to)?)
-        } else {
-            Selection::Ranks(integer(from)?, integer(to)?)
-        })
+        Ok(Selection::Scores(bound(from)?, bound(to)?))
     }
 
-    fn of(&self, set: &SortedSet, is_reversed: bool) -> Vec<Node> {
+    /// Copies of the selected nodes.
+    fn of(&self, set: &SortedSet, order: Order) -> Vec<Node> {
         let mut nodes: Vec<_> = set.list.iter().collect();
-        if is_reversed {
+        if order == Order::Descending {
             nodes.reverse();
         }
         match *self {
@@ -190,6 +220,7 @@ impl Selection {
     }
 }
 
+/// Runs `ZRANGE` and its older variants, whose names imply the options REV and BYSCORE.
 fn range(
     server: &mut Server,
     name: &str,
@@ -207,12 +238,14 @@ fn range(
         match (&*lower(option), rest) {
             ("withscores", _) => has_scores = true,
             ("limit", [skipped, most, rest @ ..]) => {
-                (offset, limit, options) = (integer(skipped)?, integer(most)?, rest)
+                offset = integer(skipped)?;
+                limit = integer(most)?;
+                options = rest;
             }
             ("rev", _) if name == "zrange" && !is_reversed => is_reversed = true,
             ("byscore", _) if name == "zrange" && !is_by_score => is_by_score = true,
             ("bylex", _) if name == "zrange" && !is_by_score => {
-                return Err(Failure::Lacking("the option BYLEX".into()));
+                return Err(Failure::NotModelled("the option BYLEX".into()));
             }
             _ => return Err(SYNTAX.into()),
         }
@@ -223,11 +256,17 @@ fn range(
     if is_reversed && is_by_score {
         ends.reverse();
     }
-    let selection = Selection::read(is_by_score, ends[0], ends[1])?;
+    let [from, to] = ends;
+    let selection =
+        if is_by_score { Selection::by_score(from, to)? } else { Selection::by_rank(from, to)? };
+    let order = if is_reversed { Order::Descending } else { Order::Ascending };
+
     edit(server, key, &mut |set| {
-        let mut nodes = selection.of(set, is_reversed);
+        let mut nodes = selection.of(set, order);
         if is_by_score {
-            nodes.drain(..usize::try_from(offset).unwrap_or(usize::MAX).min(nodes.len()));
+            // A negative offset skips everything, and a negative limit means no limit.
+            let skipped = usize::try_from(offset).unwrap_or(usize::MAX).min(nodes.len());
+            nodes.drain(..skipped);
             nodes.truncate(usize::try_from(limit).unwrap_or(usize::MAX));
         }
         Ok(members_reply(&nodes, has_scores))

@@ -27,6 +27,7 @@ pub fn run(server: &mut Server, name: &str, arguments: &[Bytes]) -> Outcome {
             server.keys.remove(key);
             reply
         }
+        // MGET reports a key of another type as missing.
         ("mget", [_, ..]) => Reply::List(
             arguments.iter().map(|key| Reply::or_nil(get(server, key).unwrap_or(None))).collect(),
         ),
@@ -62,7 +63,8 @@ pub fn run(server: &mut Server, name: &str, arguments: &[Bytes]) -> Outcome {
             let bytes = get(server, key)?.cloned().unwrap_or_default();
             // Unlike in a list, an end before the start of the string means its first byte.
             let range = indices(first, last.max(-(bytes.len() as i64)), bytes.len());
-            Reply::Bulk(if first < 0 && first > last { Vec::new() } else { bytes[range].to_vec() })
+            let is_backwards = first < 0 && first > last;
+            Reply::Bulk(if is_backwards { Vec::new() } else { bytes[range].to_vec() })
         }
         _ => return Err(Failure::Arity),
     })
@@ -145,7 +147,7 @@ fn set_options(words: &[Bytes]) -> Outcome<SetOptions<'_>> {
             "exat" => choose(&mut options.expiry, Expiry::AtSecond)?,
             "pxat" => choose(&mut options.expiry, Expiry::AtMilli)?,
             "ifeq" | "ifne" | "ifdeq" | "ifdne" => {
-                return Err(Failure::Lacking("this option in version 8".into()));
+                return Err(Failure::NotModelled("this option in version 8".into()));
             }
             _ => return Err(SYNTAX.into()),
         }
@@ -166,7 +168,7 @@ fn choose<T: Copy + PartialEq>(chosen: &mut Option<T>, option: T) -> Outcome<()>
 fn set(server: &mut Server, key: &[u8], value: &[u8], options: &[Bytes]) -> Outcome {
     let SetOptions { condition, expiry, time, returns_old_value } = set_options(options)?;
     if matches!(expiry, Some(Expiry::AtSecond | Expiry::AtMilli)) {
-        return Err(Failure::Lacking("expiry at a date".into()));
+        return Err(Failure::NotModelled("expiry at a date".into()));
     }
     let is_in_ms = expiry == Some(Expiry::AfterMillis);
     let deadline =
