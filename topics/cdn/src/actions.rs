@@ -3,7 +3,7 @@
 use crate::model::SignedLink;
 use crate::settings::Action;
 use crate::site::{self, Content, NAMED_USERS, REGIONS};
-use crate::world::{Due, Payload, Place, World};
+use crate::world::{Due, Payload, Place, Requester, World};
 use explainer::words::{count, no_such, within};
 use explainer::{ActionButton, Actions, Tone};
 use sim::{MS, Micros, SECOND};
@@ -32,37 +32,40 @@ impl Actions for World {
     }
 
     fn action_buttons(&self) -> Vec<ActionButton<Action>> {
-        let mut offers = vec![
+        let mut buttons = vec![
             ActionButton::new("Ask as A", Action::Get(1), 'a'),
             ActionButton::new("Deploy", Action::Deploy, 'd'),
             ActionButton::new("Send a traffic spike", Action::Crowd(25), 'c'),
             ActionButton::new("Ask as B", Action::Get(2), 'b'),
         ];
-        offers.retain(|offer| offer.act != Action::Deploy || !self.is_origin_down);
+        buttons.retain(|button| button.act != Action::Deploy || !self.is_origin_down);
         if self.settings.has_edges() {
-            offers.push(ActionButton::new("Purge", Action::Purge, 'p'));
-            offers.push(if self.is_origin_down {
+            buttons.push(ActionButton::new("Purge", Action::Purge, 'p'));
+            buttons.push(if self.is_origin_down {
                 ActionButton::new("Start the origin", Action::Recover, 'o')
             } else {
                 ActionButton::new("Stop the origin", Action::Fail, 'o')
             });
         }
         if self.settings.needs_link() {
-            offers.push(ActionButton::new("Sign a URL", Action::Sign, 's'));
+            buttons.push(ActionButton::new("Sign a URL", Action::Sign, 's'));
         }
         if self.link.is_some() {
-            offers.push(ActionButton::new("Edit the URL", Action::Extend, 'e'));
+            buttons.push(ActionButton::new("Edit the URL", Action::Extend, 'e'));
         }
+
+        // A and B have their buttons above. The other users get one that belongs to their figure.
         let ask = |user| {
             ActionButton::new("Ask for the file", Action::Get(user + 1), 'g')
                 .about(Place::User(user).subject())
         };
-        offers.extend((2..site::NAMED_USERS).map(ask));
-        offers
+        buttons.extend((2..site::NAMED_USERS).map(ask));
+        buttons
     }
 }
 
 impl World {
+    /// The current version of the most popular file, which the named users ask for.
     fn first_file(&self) -> Content {
         Content { file: 1, version: self.version, audience: 0 }
     }
@@ -75,7 +78,7 @@ impl World {
         let head = format!("{name} asks for {}", self.first_file().url(&self.settings));
         let text = format!("{name} is in {}.", site::region(region).name);
         self.report(at, Tone::Plain, head, text, Some(Place::User(user)));
-        self.begin(at, Some(user), region, 1, false);
+        self.begin(at, Requester::NamedUser(user), region, 1);
         Ok(())
     }
 
@@ -155,6 +158,7 @@ impl World {
         Ok(())
     }
 
+    /// A traffic spike: `size` visitors in each region ask for the same file.
     fn crowd(&mut self, at: Micros, size: u32) -> Result<(), String> {
         let size = within(size, 1..=100, "the number of visitors in each region")?;
         let all = size * REGIONS.len() as u32;
@@ -189,6 +193,7 @@ impl World {
         Ok(())
     }
 
+    /// A user puts a later expiry time into the signed URL, and keeps its signature.
     fn extend(&mut self, at: Micros) -> Result<(), String> {
         let link = self.link.as_mut().ok_or("there is no signed URL yet; sign one first")?;
         link.expires += EXTENSION_SECONDS;

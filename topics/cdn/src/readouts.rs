@@ -1,7 +1,8 @@
-//! The readouts and checks.
+//! The numbers that the page shows beside the picture, and which invariants it checks.
 
 use crate::settings;
-use crate::world::{CURRENT, LOAD, OWN, World};
+use crate::world::Invariant;
+use crate::world::World;
 use explainer::{Check, Ranked, Readout, Readouts};
 
 const KB_PER_TB: f64 = 1e9;
@@ -78,10 +79,10 @@ impl Readouts for World {
 
     fn checks(&self) -> Vec<Check> {
         let is_same_for_all = self.settings.page == settings::Page::File;
-        self.violations.checks(if is_same_for_all {
-            &[CURRENT, LOAD]
+        self.violations.check_each(if is_same_for_all {
+            &[Invariant::Current, Invariant::Load]
         } else {
-            &[OWN, CURRENT, LOAD]
+            Invariant::ALL
         })
     }
 }

@@ -210,10 +210,8 @@ impl SettingRules for Settings {
             (Setting::StaleWhileRevalidate, self.stale_while_revalidate),
             (Setting::StaleIfError, self.stale_if_error),
         ] {
-            if self.shared_max_age.micros() > 0
-                && grace.micros() > 0
-                && self.software == Software::Rfc
-            {
+            let forbids_stale = self.shared_max_age.micros() > 0 && self.software == Software::Rfc;
+            if forbids_stale && grace.micros() > 0 {
                 caveats.push((
                     setting,
                     "By RFC 9111, s-maxage forbids an edge to serve a stale copy. nginx does so \

@@ -34,8 +34,17 @@ pub fn user_name(user: u32) -> &'static str {
     ["A", "B", "C", "D", "E", "F", "G", "H"].get(user as usize).unwrap_or(&"a visitor")
 }
 
-fn language_of(user: u32) -> (&'static str, &'static str) {
-    if user.is_multiple_of(2) { ("en", "English") } else { ("de", "German") }
+struct Language {
+    code: &'static str,
+    name: &'static str,
+}
+
+fn language_of(user: u32) -> Language {
+    if user.is_multiple_of(2) {
+        Language { code: "en", name: "English" }
+    } else {
+        Language { code: "de", name: "German" }
+    }
 }
 
 /// What a response contains.
@@ -58,11 +67,13 @@ impl Content {
         Content { file, version, audience }
     }
 
+    /// Unpacks what `body` has packed.
     pub fn of(response: &Response) -> Content {
         let body = response.body;
         Content { file: (body >> 48) as u16, version: (body >> 32) as u16, audience: body as u32 }
     }
 
+    /// The three fields packed into the one number that is a response's body in the model.
     fn body(self) -> u64 {
         u64::from(self.file) << 48 | u64::from(self.version) << 32 | u64::from(self.audience)
     }
@@ -83,7 +94,7 @@ impl Content {
     pub fn tag(self, settings: &Settings) -> String {
         match settings.page {
             Page::File => format!("v{}", self.version),
-            Page::Translated => language_of(self.audience).0.into(),
+            Page::Translated => language_of(self.audience).code.into(),
             Page::Account if self.audience < NAMED_USERS => {
                 format!("{}’s", user_name(self.audience))
             }
@@ -94,7 +105,7 @@ impl Content {
     pub fn in_words(self, settings: &Settings) -> String {
         match settings.page {
             Page::File => format!("version {}", self.version),
-            Page::Translated => format!("the {} page", language_of(self.audience).1),
+            Page::Translated => format!("the {} page", language_of(self.audience).name),
             Page::Account => format!("{}’s account", user_name(self.audience)),
         }
     }
@@ -106,7 +117,7 @@ impl Content {
 
 pub fn request(settings: &Settings, content: Content, user: u32) -> Request {
     let mut request = Request::get(&content.url(settings));
-    request.headers.add("accept-language", language_of(user).0);
+    request.headers.add("accept-language", language_of(user).code);
     let has_token = settings.page == Page::Account && settings.login == Login::Authorization;
     request.headers.add(if has_token { "authorization" } else { "cookie" }, &user.to_string());
     request

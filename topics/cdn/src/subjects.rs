@@ -1,4 +1,4 @@
-//! The things that the reader can follow, and the picture in words.
+//! Names and descriptions of the objects in the picture, for tooltips and screen readers.
 
 use crate::site::{self, Content, NAMED_USERS};
 use crate::world::{Place, World};
@@ -7,8 +7,17 @@ use explainer::Subjects;
 use explainer::words::count;
 use sim::Micros;
 
+explainer::subject_kinds! {
+    pub enum SubjectKind {
+        User = "user",
+        Edge = "edge",
+        Shield = "shield",
+        Origin = "origin",
+    }
+}
+
 impl Subjects for World {
-    const KINDS: &'static [&'static str] = &Place::KINDS;
+    const KINDS: &'static [&'static str] = SubjectKind::KEYS;
 
     fn followable(&self) -> Vec<Subject> {
         self.places().map(Place::subject).collect()
@@ -23,9 +32,12 @@ impl Subjects for World {
     }
 
     fn describe(&self, _at: Micros) -> String {
-        let is_told = |place: &Place| !matches!(place, Place::User(user) if self.last_outcome(*user).is_none());
+        let is_worth_mentioning = |place: &Place| match place {
+            Place::User(user) => self.last_outcome(*user).is_some(),
+            _ => true,
+        };
         let sentence = |place: Place| format!(" {} {}.", place.name(), state(self, place));
-        let states: String = self.places().filter(is_told).map(sentence).collect();
+        let states: String = self.places().filter(is_worth_mentioning).map(sentence).collect();
         let home = |user| {
             format!("{} in {}", site::user_name(user), site::region(site::home_of(user)).name)
         };
@@ -40,7 +52,7 @@ pub fn state(world: &World, place: Place) -> String {
         (Place::User(user), _) => match world.last_outcome(user) {
             Some(outcome) => outcome
                 .content
-                .map_or("was refused".into(), |it| format!("has got {}", in_words(it))),
+                .map_or("was refused".into(), |content| format!("has got {}", in_words(content))),
             None => "has got nothing yet".into(),
         },
         (_, Some(cache)) => format!("holds {}", count(cache.entries().len(), "response")),

@@ -1,4 +1,5 @@
-//! The laws, and this topic's own tests.
+//! The test suite that every topic must pass, and this topic's own tests. A run is given as its
+//! link: settings, then actions as `do=time:action;…`, and the second `t` at which it is read.
 #![cfg(test)]
 
 mod recorded;
@@ -9,7 +10,11 @@ use cdn::model::{
 };
 use testkit::facts::RunFacts;
 
-testkit::suite!(walk_steps: 150, must_hold: must_hold, features: [agreement, imports, pastes, recordings, summary]);
+testkit::suite!(
+    walk_steps: 150,
+    must_hold: must_hold,
+    features: [agreement, imports, pastes, recordings, summary]
+);
 
 /// Whether the model promises a check for a run. The random walk fails if such a check is ever
 /// violated.
@@ -29,6 +34,8 @@ fn response(control: &str) -> Response {
 
 #[test]
 fn a_request_takes_the_sum_of_its_round_trips() {
+    // From Sydney, a round trip takes 10 ms to the edge and 280 ms to the origin, which works for
+    // 50 ms. A user needs three round trips: for TCP, for TLS and for the request.
     assert_eq!(runs::value_of("cdn?cdn=none&do=0s:get(1)", "time"), 3.0 * 280.0 + 50.0);
     assert_eq!(runs::value_of("cdn?do=0s:get(1)", "time"), 3.0 * 10.0 + 280.0 + 50.0);
     assert_eq!(runs::value_of("cdn?shield=on&do=0s:get(3);1s:get(1)", "time"), 3.0 * 10.0 + 280.0);
@@ -46,6 +53,7 @@ fn the_hit_ratio_of_one_file_follows_from_rate_and_lifetime() {
 
 #[test]
 fn the_bill_without_a_cdn_is_the_origins_price() {
+    // A million files of 100 kB are 0.1 TB, at 90 dollars for each TB.
     assert!((runs::value_of("cdn?cdn=none&do=0s:get(1)", "bill") - 9.0).abs() < 1e-9);
 }
 

@@ -1,4 +1,6 @@
-//! Replays the answers of http-cache-semantics and nginx. `recorder/record.py` records them.
+//! Compares the model with the npm library http-cache-semantics and with nginx, whose answers
+//! `recorder/record.py` has recorded. A *script* has the origin's headers, a sequence of requests,
+//! and a column of answers for each real cache. `runs::agrees` states how many cases were compared.
 
 use super::runs;
 use cdn::model::{Cache, Decision, Headers, Request, Response, Rules, SECOND, Sharing, SignedLink};
@@ -9,10 +11,14 @@ type Answer = (u64, u64, String);
 
 fn headers(pairs: &Value) -> Headers {
     let mut headers = Headers::default();
-    pairs.items().iter().for_each(|pair| headers.add(pair.text(0), pair.text(1)));
+    for pair in pairs.items() {
+        headers.add(pair.text(0), pair.text(1));
+    }
     headers
 }
 
+/// Sends a script's requests through a cache of the model. A step has its second, the version at
+/// the origin (0 if that is down), and the request's headers.
 fn play(script: &Value, rules: Rules) -> Vec<Answer> {
     let mut cache = Cache::new(rules, 100);
     let step = |(ticket, step): (u64, &Value)| {
@@ -33,9 +39,11 @@ fn play(script: &Value, rules: Rules) -> Vec<Answer> {
                 response.headers.add("etag", &format!("\"{version}\""));
             }
             let outcome = (version > 0).then(|| response.unless_known_to(&request));
-            origin_did = outcome
-                .as_ref()
-                .map_or("failed", |it| if it.status == 304 { "304" } else { "full" });
+            origin_did = match &outcome {
+                None => "failed",
+                Some(response) if response.status == 304 => "304",
+                Some(_) => "full",
+            };
             served = served.or(cache.complete(&ticket, outcome, now).response);
         }
         let served = served.expect("a response");
@@ -44,9 +52,10 @@ fn play(script: &Value, rules: Rules) -> Vec<Answer> {
     (1..).zip(script.list("steps")).map(step).collect()
 }
 
+/// Asserts that the model gives the answers in `column`, and returns the number of scripts.
 fn compare(scripts: &[Value], column: &str, rules: Rules) -> usize {
     let differs = |script: &&Value| {
-        let answer = |it: &Value| (it.u64(0), it.u64(1), it.text(2).to_string());
+        let answer = |row: &Value| (row.u64(0), row.u64(1), row.text(2).to_string());
         play(script, rules) != script.list(column).iter().map(answer).collect::<Vec<_>>()
     };
     let wrong: Vec<&Value> = scripts.iter().filter(differs).collect();
@@ -64,7 +73,7 @@ fn compare(scripts: &[Value], column: &str, rules: Rules) -> usize {
 }
 
 #[test]
-fn recorded_library() {
+fn the_library_rules_give_the_recorded_answers() {
     let scripts = runs::vectors("scripts");
     let cases = compare(&scripts, "private", Rules::Library(Sharing::Private))
         + compare(&scripts, "shared", Rules::Library(Sharing::Shared));
@@ -111,7 +120,7 @@ fn recorded_library_follows_the_rfc_elsewhere() {
 }
 
 #[test]
-fn recorded_nginx() {
+fn the_nginx_rules_give_the_recorded_answers() {
     let cases = compare(&runs::vectors("scripts"), "nginx", Rules::Nginx);
     runs::agrees(
         "sequences of requests through a proxy: nginx 1.22, on each status, body and request to \
@@ -121,7 +130,7 @@ fn recorded_nginx() {
 }
 
 #[test]
-fn recorded_bursts() {
+fn as_many_requests_of_a_burst_reach_the_origin_as_recorded() {
     let bursts = runs::vectors("bursts");
     for burst in &bursts {
         let mut cache = Cache::new(Rules::Nginx, 1).collapsing(burst["lock"] == true);
@@ -151,7 +160,7 @@ fn recorded_bursts() {
 }
 
 #[test]
-fn recorded_signatures() {
+fn signatures_are_the_recorded_ones() {
     let links = runs::vectors("links");
     for link in &links {
         let signed =

@@ -1,4 +1,5 @@
-//! Says who stores a response, for how long, and why. The verdicts are those of the model.
+//! Says who stores a response, for how long, and why. The verdicts are those of the model,
+//! whose `Terms` say whether a cache stores a response, for how long it is fresh, and why.
 
 use super::exchange::Exchange;
 use crate::model::{Headers, Reason, Rules, SECOND, Sharing, Terms, Time, http_date, judge};
@@ -40,17 +41,20 @@ pub fn lacks_date(exchange: &Exchange, terms: &Terms) -> bool {
     is_dated && date(&exchange.response).is_none()
 }
 
+/// A duration in words, such as "2 hours" or "about 5 days". It is rounded to a unit only if it is
+/// at least three of them.
 pub fn span(time: Time) -> String {
     let seconds = time / SECOND;
     let units = [(86_400, "day"), (3_600, "hour"), (60, "minute")];
-    let fitting = units
-        .into_iter()
-        .find(|(size, _)| seconds >= *size && (seconds % size == 0 || seconds >= 3 * size));
-    let (size, unit) = fitting.unwrap_or((1, "second"));
+    let fits = |size: Time| seconds >= 3 * size || (seconds >= size && seconds % size == 0);
+    let (size, unit) = units.into_iter().find(|(size, _)| fits(*size)).unwrap_or((1, "second"));
+
     let about = if seconds % size == 0 { "" } else { "about " };
-    format!("{about}{}", count(((seconds + size / 2) / size) as usize, unit))
+    let rounded = (seconds + size / 2) / size;
+    format!("{about}{}", count(rounded as usize, unit))
 }
 
+/// What has decided the terms, in a few words.
 pub fn why(terms: &Terms) -> &'static str {
     match terms.reason {
         Reason::NoStore => "no-store",
@@ -76,34 +80,29 @@ pub fn why(terms: &Terms) -> &'static str {
     }
 }
 
+/// What a cache with these rules does with the response, as a sentence without its subject.
 pub fn verdict(exchange: &Exchange, rules: Rules) -> String {
     let terms = terms(exchange, rules);
     if lacks_date(exchange, &terms) {
         return "stores it for a time that depends on the Date header, which the paste lacks"
             .into();
     }
+    let why = why(&terms);
     if !terms.is_stored {
-        return format!("does not store it ({})", why(&terms));
+        return format!("does not store it ({why})");
     }
-    let mut words = match (terms.lifetime, terms.lifetime - terms.age) {
-        (..=0, _) => format!("stores it, but it is stale at once ({})", why(&terms)),
-        (lifetime, _) if terms.age == 0 => {
-            format!("reuses it for {} ({})", span(lifetime), why(&terms))
-        }
-        (lifetime, ..=0) => {
-            format!(
-                "would reuse it for {} ({}). But its Age has used that up",
-                span(lifetime),
-                why(&terms)
-            )
-        }
-        (lifetime, left) => {
-            format!(
-                "reuses it for {} ({}). Its Age leaves {}",
-                span(lifetime),
-                why(&terms),
-                span(left)
-            )
+
+    let mut words = if terms.lifetime <= 0 {
+        format!("stores it, but it is stale at once ({why})")
+    } else {
+        let lifetime = span(terms.lifetime);
+        let left = terms.lifetime - terms.age;
+        if terms.age == 0 {
+            format!("reuses it for {lifetime} ({why})")
+        } else if left <= 0 {
+            format!("would reuse it for {lifetime} ({why}). But its Age has used that up")
+        } else {
+            format!("reuses it for {lifetime} ({why}). Its Age leaves {}", span(left))
         }
     };
     if terms.stale_while_revalidate > 0 {
@@ -125,12 +124,17 @@ pub fn settings(exchange: &Exchange) -> Vec<(&'static str, String)> {
         return Vec::new();
     }
     let seconds = |time: Time| (time / SECOND).clamp(0, YEAR_SECONDS).to_string();
-    let restriction = match (browser.is_stored, browser.reason) {
-        (false, _) => "no-store",
-        (_, Reason::NoCache) => "no-cache",
-        _ if !shared.is_stored || (shared.lifetime == 0 && browser.lifetime > 0) => "private",
-        _ => "none",
+    let is_only_for_browsers = !shared.is_stored || (shared.lifetime == 0 && browser.lifetime > 0);
+    let restriction = if !browser.is_stored {
+        "no-store"
+    } else if browser.reason == Reason::NoCache {
+        "no-cache"
+    } else if is_only_for_browsers {
+        "private"
+    } else {
+        "none"
     };
+    let shared_max_age = if shared.reason == Reason::SharedMaxAge { shared.lifetime } else { 0 };
     let vary = if exchange.varies_by("cookie") {
         "cookie"
     } else if exchange.varies_by("accept-language") {
@@ -141,10 +145,7 @@ pub fn settings(exchange: &Exchange) -> Vec<(&'static str, String)> {
     vec![
         (Setting::Restriction.key(), restriction.into()),
         (Setting::MaxAge.key(), seconds(browser.lifetime)),
-        (
-            Setting::SharedMaxAge.key(),
-            seconds(if shared.reason == Reason::SharedMaxAge { shared.lifetime } else { 0 }),
-        ),
+        (Setting::SharedMaxAge.key(), seconds(shared_max_age)),
         (Setting::StaleWhileRevalidate.key(), seconds(browser.stale_while_revalidate)),
         (Setting::StaleIfError.key(), seconds(browser.stale_if_error)),
         (Setting::HasEtag.key(), if headers.has("etag") { "on" } else { "off" }.into()),

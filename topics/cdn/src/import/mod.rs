@@ -28,6 +28,7 @@ vary: Accept-Language
 age: 45
 ";
 
+/// How sure it is that a text consists of response headers.
 fn fit(text: &str) -> Fit {
     let lines = || text.lines().filter_map(|line| Printed::of(line).text());
     let has_field =
@@ -39,16 +40,16 @@ fn fit(text: &str) -> Fit {
     // After `curl -i`, the body may be the data, as with the reply of a database.
     let has_json_body = lines().any(|line| line.starts_with(['{', '[']));
     if http::concerns_event_stream(text) {
-        Fit::Possible.only_if(has_status)
-    } else if (has_status && !has_json_body)
-        || (is_about_caching && (has_status || has_field(Field::is_label)))
-    {
-        Fit::Certain
-    } else {
-        Fit::Likely.only_if(
-            has_status || is_about_caching || text.to_ascii_lowercase().contains("max-age="),
-        )
+        return Fit::Possible.only_if(has_status);
     }
+
+    let is_bare_response = has_status && !has_json_body;
+    let is_response = has_status || has_field(Field::is_label);
+    if is_bare_response || (is_response && is_about_caching) {
+        return Fit::Certain;
+    }
+    let has_max_age = text.to_ascii_lowercase().contains("max-age=");
+    Fit::Likely.only_if(has_status || is_about_caching || has_max_age)
 }
 
 impl OwnData for PastedHeaders {
@@ -74,20 +75,22 @@ fn read(text: &Text) -> Result<Reading, String> {
         0 => format!("One response with {}", count(paste.last.response.iter().count(), "header")),
         earlier => format!("The last of {}", count(earlier + 1, "response")),
     };
-    let of_policy = [
-        "a missing lifetime",
-        "cookies in a shared response",
-        "conflicting or misspelt directives",
-    ];
-    let imported = Imported::new("Your response headers", summary, judge(&paste, rules::RULES))
-        .checked_for(paste.last.status.map(|_| "an error or a redirect"))
-        .checked_for(
-            paste
-                .reports
-                .first()
-                .filter(|it| it.outcome.is_copy())
-                .map(|_| "a copy reported as stale"),
-        )
-        .checked_for(of_policy.into_iter().filter(|_| paste.last.shows_lifetime()));
+
+    // The faults that this paste has enough headers to show.
+    let mut checked = Vec::new();
+    if paste.last.status.is_some() {
+        checked.push("an error or a redirect");
+    }
+    if paste.reports.first().is_some_and(|report| report.outcome.is_copy()) {
+        checked.push("a copy reported as stale");
+    }
+    if paste.last.shows_lifetime() {
+        checked.push("a missing lifetime");
+        checked.push("cookies in a shared response");
+        checked.push("conflicting or misspelt directives");
+    }
+
+    let findings = judge(&paste, rules::RULES);
+    let imported = Imported::new("Your response headers", summary, findings).checked_for(checked);
     Ok(Reading::Done(imported.playing((), lifetime::settings(&paste.last))))
 }

@@ -23,8 +23,9 @@ fn of_okhttp(line: &str) -> Option<String> {
 fn bare_status(line: &str) -> Option<String> {
     let (status, reason) = line.split_once(' ')?;
     let is_reason = reason.starts_with(char::is_uppercase)
-        && reason.chars().all(|it| it.is_alphabetic() || it == ' ');
-    status_in(status).filter(|_| is_reason).map(|status| format!("Status: {status}"))
+        && reason.chars().all(|c| c.is_alphabetic() || c == ' ');
+    let status = status_in(status)?;
+    is_reason.then(|| format!("Status: {status}"))
 }
 
 /// Go prints all headers in one line: `map[Age:[5] Vary:[Origin]]`.
@@ -32,7 +33,8 @@ fn of_go(line: &str) -> Option<String> {
     let (before, map) = line.split_once("map[")?;
     let status = status_in(before.trim_start_matches(['&', '{']))
         .map(|status| format!("Status: {status}\n"));
-    Some(status.unwrap_or_default() + &map.split("]]").next()?.replace("] ", "\n"))
+    let headers = map.split("]]").next()?.replace("] ", "\n");
+    Some(status.unwrap_or_default() + &headers)
 }
 
 /// One or more lines, if the line has one of these notations.

@@ -1,4 +1,8 @@
 //! Says what happened to this one request, by its status, its `Age` and the reports of caches.
+//!
+//! A *report* is what one cache has said in a header such as `X-Cache: HIT`; reports are ordered
+//! from the user to the origin. Each public function is a rule, which returns a finding if it has
+//! something to say about the last response of the paste.
 
 use super::exchange::{Exchange, Responses};
 use super::lifetime::{lacks_date, quote, span, why};
@@ -26,7 +30,10 @@ pub fn status(Responses { last: exchange, .. }: &Responses) -> Option<Finding> {
         let finding = Finding::risk("Location suggests that this is a redirect, and not the page.");
         return Some(finding.check(FOLLOW).lesson("cdn/fresh.2").on_field("Location"));
     }
-    let status = exchange.status.filter(|status| !(200..300).contains(status) && *status != 304)?;
+    let status = exchange.status?;
+    if matches!(status, 200..300 | 304) {
+        return None;
+    }
     let is_challenge =
         ["cf-mitigated", "x-vercel-mitigated"].iter().any(|name| exchange.response.has(name));
     let in_browser = "The network panel of a browser that gets the page shows its headers.";
@@ -52,14 +59,17 @@ pub fn status(Responses { last: exchange, .. }: &Responses) -> Option<Finding> {
         "It does not show how the page is cached."
     };
     let finding = Finding::risk(format!("This is {kind} with status {status}, and not the page."));
-    Some(finding.because(reason).check(check).on(exchange.cells("status")))
+    Some(finding.because(reason).check(check).on(exchange.places_of("status")))
 }
 
-fn deed(all: &[Report], index: usize, age: Option<Time>) -> String {
-    let report = &all[index];
-    let age = age.filter(|_| matches!(report.outcome, Outcome::Hit | Outcome::Stale));
-    let old = age.map(|age| format!(" that is {} old", span(age))).unwrap_or_default();
-    let deed = match report.outcome {
+/// A sentence about what the cache at `index` did.
+fn describe_report(reports: &[Report], index: usize, age: Option<Time>) -> String {
+    let report = &reports[index];
+    let old = match (report.outcome, age) {
+        (Outcome::Hit | Outcome::Stale, Some(age)) => format!(" that is {} old", span(age)),
+        _ => String::new(),
+    };
+    let action = match report.outcome {
         Outcome::Hit => "served a copy",
         Outcome::Stale => "served a stale copy",
         Outcome::Revalidated => "served an expired copy after the origin had confirmed it",
@@ -78,79 +88,95 @@ fn deed(all: &[Report], index: usize, age: Option<Time>) -> String {
         Outcome::Unknown => "reports a status that is unknown here and not judged",
     };
     let subject = match report.sender {
-        UNNAMED if index == 0 && all.len() > 1 => "The nearest cache",
+        UNNAMED if index == 0 && reports.len() > 1 => "The nearest cache",
         APPLICATION => APPLICATION,
-        sender if index > 0 && (sender == UNNAMED || sender == all[index - 1].sender) => {
+        sender if index > 0 && (sender == UNNAMED || sender == reports[index - 1].sender) => {
             "A cache further away"
         }
         sender => sender,
     };
     let host = report.host.as_ref().map(|host| format!(" ({host})")).unwrap_or_default();
-    format!("{subject}{host} {deed}{old}.")
+    format!("{subject}{host} {action}{old}.")
 }
 
 /// Explains a copy that the headers do not allow.
 pub fn unexpected_copy(Responses { last, reports, .. }: &Responses) -> Option<Finding> {
-    let header = match reports.iter().find(|report| report.outcome.is_copy()) {
-        Some(report) => (report.outcome == Outcome::Hit && report.sender != APPLICATION)
-            .then_some(&*report.header)?,
-        None => last.age().map(|_| "age")?,
+    // The header that shows a copy: the report of a plain hit in a CDN, or else `Age`.
+    let evidence = match reports.iter().find(|report| report.outcome.is_copy()) {
+        Some(report) if report.outcome == Outcome::Hit && report.sender != APPLICATION => {
+            report.header.as_str()
+        }
+        None if last.age().is_some() => "age",
+        _ => return None,
     };
-    let shared = cdn_terms(last);
-    let is_overdue =
-        shared.lifetime <= 0 || last.age() > Some(shared.lifetime + shared.stale_while_revalidate);
-    let own_lifetime =
-        Finding::risk("The cache serves a copy by a lifetime of its own.").check(ASK_ORIGIN);
-    let finding = match shared.reason {
-        _ if !last.is_read() => return None,
-        Reason::Private | Reason::NoStore | Reason::Authorization => {
-            Finding::fault("A cache shares a copy that the headers forbid.")
-                .because(format!(
-                    "A rule of the cache overrides or rewrites them ({}).",
-                    why(&shared)
-                ))
-                .check(COMPARE_USERS)
-                .lesson("cdn/private.1")
-                .decision(
-                    "Whether to take this path out of that rule, and then purge its copies.",
-                    "The origin then gets all those requests. But until then, a personal page \
-                     reaches other users.",
-                    CACHING_GUIDE,
-                )
-        }
-        _ if last.response.has("set-cookie") && !is_overdue => {
-            Finding::risk("The shared copy has Set-Cookie.")
-                .because("Unless the cache adds that cookie itself, other users get it too.")
-                .check(ASK_ORIGIN)
-                .lesson("cdn/private.1")
-        }
-        _ if is_overdue && targeted::unjudged(last).is_some() => {
-            own_lifetime.because("It has a header of its own.")
-        }
-        _ if last.is_excerpt() || lacks_date(last, &shared) || leaves_lifetime_open(last) => {
-            return None;
-        }
-        Reason::NoLifetime | Reason::Heuristic | Reason::Status => {
-            own_lifetime.because("The response gives none.")
-        }
-        _ if !is_overdue => return None,
-        _ => own_lifetime
-            .because("By these headers, it is stale, so a change at the origin may show late."),
+    if !last.is_get_or_head() {
+        return None;
+    }
+    let finding = judge_copy(last)?;
+    Some(finding.on(last.places_of(evidence)).on(last.places_of("cache-control")))
+}
+
+/// What is wrong with a shared cache serving a copy of this response, if anything.
+fn judge_copy(exchange: &Exchange) -> Option<Finding> {
+    let shared = cdn_terms(exchange);
+    if matches!(shared.reason, Reason::Private | Reason::NoStore | Reason::Authorization) {
+        let finding = Finding::fault("A cache shares a copy that the headers forbid.")
+            .because(format!("A rule of the cache overrides or rewrites them ({}).", why(&shared)))
+            .check(COMPARE_USERS)
+            .lesson("cdn/private.1")
+            .decision(
+                "Whether to take this path out of that rule, and then purge its copies.",
+                "The origin then gets all those requests. But until then, a personal page \
+                 reaches other users.",
+                CACHING_GUIDE,
+            );
+        return Some(finding);
+    }
+
+    let oldest_allowed = shared.lifetime + shared.stale_while_revalidate;
+    let is_overdue = shared.lifetime <= 0 || exchange.age().is_some_and(|age| age > oldest_allowed);
+    if exchange.response.has("set-cookie") && !is_overdue {
+        let finding = Finding::risk("The shared copy has Set-Cookie.")
+            .because("Unless the cache adds that cookie itself, other users get it too.");
+        return Some(finding.check(ASK_ORIGIN).lesson("cdn/private.1"));
+    }
+
+    let reason = if is_overdue && targeted::unjudged(exchange).is_some() {
+        "It has a header of its own."
+    } else if exchange.is_excerpt()
+        || lacks_date(exchange, &shared)
+        || leaves_lifetime_open(exchange)
+    {
+        // The paste does not show the lifetime, or the rule `no_lifetime` reports it.
+        return None;
+    } else if matches!(shared.reason, Reason::NoLifetime | Reason::Heuristic | Reason::Status) {
+        "The response gives none."
+    } else if is_overdue {
+        "By these headers, it is stale, so a change at the origin may show late."
+    } else {
+        return None;
     };
-    Some(finding.on(last.cells(header)).on(last.cells("cache-control")))
+    let finding = Finding::risk("The cache serves a copy by a lifetime of its own.");
+    Some(finding.check(ASK_ORIGIN).because(reason))
 }
 
 fn lacks_lifetime(exchange: &Exchange) -> bool {
     matches!(cdn_terms(exchange).reason, Reason::NoLifetime | Reason::Heuristic)
 }
 
+/// Whether the paste is a complete, successful response without any lifetime.
 fn leaves_lifetime_open(exchange: &Exchange) -> bool {
-    lacks_lifetime(exchange)
-        && exchange.shows_lifetime()
-        && exchange.status.map_or(exchange.response.has("date"), |it| it < 300)
+    let is_success = match exchange.status {
+        Some(status) => status < 300,
+        None => exchange.response.has("date"),
+    };
+    is_success && lacks_lifetime(exchange) && exchange.shows_lifetime()
 }
 
 pub fn no_lifetime(Responses { last, .. }: &Responses) -> Option<Finding> {
+    if !leaves_lifetime_open(last) {
+        return None;
+    }
     let finding = Finding::risk("The response gives no lifetime, so each cache chooses its own.")
         .because("Some do not store it at all, and others serve an old version for days.")
         .check(COMPARE_USERS)
@@ -160,55 +186,64 @@ pub fn no_lifetime(Responses { last, .. }: &Responses) -> Option<Finding> {
             format!("With max-age alone, caches share it, and no purge reaches browsers. {LEAK}"),
             CACHING_GUIDE,
         );
-    leaves_lifetime_open(last)
-        .then(|| finding.lesson("cdn/fresh.7").on(last.cells("status").chain(last.cells("date"))))
+    Some(finding.lesson("cdn/fresh.7").on(last.places_of("status").chain(last.places_of("date"))))
 }
 
 /// The header that keeps a shared cache from reusing the response.
 fn obstacle(exchange: &Exchange) -> Option<String> {
     let headers = &exchange.response;
     let shared = cdn_terms(exchange);
-    let is_personal =
-        |name: &&str| ["cookie", "user-agent"].iter().any(|known| name.eq_ignore_ascii_case(known));
     let lacks_lifetime = lacks_lifetime(exchange);
     let senders: Vec<_> = reports(headers).iter().map(|report| report.sender).collect();
     let is_from = |sender| senders.contains(&sender);
+
+    let forbids_reuse = shared.lifetime <= 0 && !lacks_lifetime && !lacks_date(exchange, &shared);
+    if forbids_reuse {
+        if shared.reason != Reason::Authorization
+            && let Some(policy) = Policy::of(exchange)
+        {
+            return Some(format!("“{}”", policy.evidence));
+        }
+        if shared.reason == Reason::MaxAge && (is_from("Vercel") || is_from("Netlify")) {
+            let cause = "a first request, or a missing lifetime for the CDN. This CDN sends \
+                         max-age=0 also for what it caches";
+            return Some(cause.into());
+        }
+        return Some(format!("that the headers allow a shared cache no reuse ({})", why(&shared)));
+    }
+    if headers.has("set-cookie") {
+        return Some("Set-Cookie, because many caches store no response that sets a cookie".into());
+    }
+
+    let is_personal = |name: &&str| {
+        name.eq_ignore_ascii_case("cookie") || name.eq_ignore_ascii_case("user-agent")
+    };
+    if senders != ["Cloudflare"]
+        && let Some(name) = headers.vary().find(is_personal)
+    {
+        return Some(format!("Vary: {name}, which gives nearly every user a separate copy"));
+    }
+    let is_not_encoding = |name: &&str| !name.eq_ignore_ascii_case("accept-encoding");
+    if is_from("Akamai")
+        && let Some(name) = headers.vary().find(is_not_encoding)
+    {
+        return Some(format!(
+            "Vary: {name}, because by default Akamai accepts only Accept-Encoding there"
+        ));
+    }
+    if is_from("Varnish") && exchange.request.has("cookie") {
+        return Some(
+            "the request’s cookie, because by default Varnish passes such requests on".into(),
+        );
+    }
+
     let is_denial = |(name, value): &(&str, &str)| {
         name.ends_with("-cacheable") && value.to_ascii_lowercase().starts_with("no")
     };
-    let forbids_reuse = shared.lifetime <= 0 && !lacks_lifetime && !lacks_date(exchange, &shared);
-    if let Some(policy) =
-        Policy::of(exchange).filter(|_| forbids_reuse && shared.reason != Reason::Authorization)
-    {
-        Some(format!("“{}”", policy.evidence))
-    } else if forbids_reuse
-        && (is_from("Vercel") || is_from("Netlify"))
-        && shared.reason == Reason::MaxAge
-    {
-        Some(
-            "a first request, or a missing lifetime for the CDN. This CDN sends max-age=0 also \
-             for what it caches"
-                .into(),
-        )
-    } else if forbids_reuse {
-        Some(format!("that the headers allow a shared cache no reuse ({})", why(&shared)))
-    } else if headers.has("set-cookie") {
-        Some("Set-Cookie, because many caches store no response that sets a cookie".into())
-    } else if let Some(name) =
-        headers.vary().find(is_personal).filter(|_| senders != ["Cloudflare"])
-    {
-        Some(format!("Vary: {name}, which gives nearly every user a separate copy"))
-    } else if let Some(name) =
-        headers.vary().find(|it| is_from("Akamai") && !it.eq_ignore_ascii_case("accept-encoding"))
-    {
-        Some(format!("Vary: {name}, because by default Akamai accepts only Accept-Encoding there"))
-    } else if is_from("Varnish") && exchange.request.has("cookie") {
-        Some("the request’s cookie, because by default Varnish passes such requests on".into())
-    } else if let Some((name, value)) = headers.iter().find(is_denial) {
-        Some(format!("a rule of the cache ({})", quote(name, value)))
-    } else {
-        lacks_lifetime.then(|| "that the response gives no lifetime".into())
+    if let Some((name, value)) = headers.iter().find(is_denial) {
+        return Some(format!("a rule of the cache ({})", quote(name, value)));
     }
+    lacks_lifetime.then(|| "that the response gives no lifetime".into())
 }
 
 /// Adds to a finding why the cache served no fresh copy.
@@ -218,9 +253,9 @@ fn with_cause(
     report: &Report,
     earlier: &[Exchange],
 ) -> Option<Finding> {
-    let is_same_miss = |it: &Exchange| {
-        it.status == exchange.status
-            && reports(&it.response).first().is_some_and(|it| it.outcome == Outcome::Miss)
+    let is_same_miss = |before: &Exchange| {
+        let nearest = reports(&before.response).first().map(|report| report.outcome);
+        before.status == exchange.status && nearest == Some(Outcome::Miss)
     };
     let is_repeated = earlier.last().is_some_and(is_same_miss);
     let risk = |cause: &str| {
@@ -267,36 +302,37 @@ fn with_cause(
 /// What the caches did, and why.
 pub fn caching(Responses { last, earlier, reports, .. }: &Responses) -> Option<Finding> {
     let serving = reports.iter().position(|report| report.outcome.is_copy());
-    if !last.is_read() || (last.is_beside_the_point() && serving.is_none() && last.age().is_none())
-    {
+    let shows_copy = serving.is_some() || last.age().is_some();
+    if !last.is_get_or_head() || (last.is_uncached_error_or_redirect() && !shows_copy) {
         return None;
     }
+
     // The reports of caches behind the one with the copy were stored with that copy.
-    let (told, others) =
-        reports.split_at(serving.map_or(reports.len(), |index| index + 1).min(MOST_REPORTS));
-    let mut deeds: Vec<_> = (0..told.len()).map(|index| deed(told, index, last.age())).collect();
-    deeds.dedup();
-    let unexplained_age = last.age().filter(|_| serving.is_none());
-    deeds.extend(
-        unexplained_age.map(|age| {
-            format!("By Age, a cache on the way served a copy that is {} old.", span(age))
-        }),
-    );
-    deeds.extend(
-        others.first().map(|next| format!("“{}” may be from an earlier request.", next.evidence)),
-    );
-    // A copy in a later layer shows that the headers are not the cause of a miss.
-    let is_stored = |it: &Report| {
-        unexplained_age.is_some() || serving.is_some_and(|at| reports[at].header == it.header)
-    };
-    let mut explained =
-        told.iter().filter(|report| report.outcome != Outcome::Miss || !is_stored(report));
-    let (head, rest) = deeds.split_first()?;
+    let reached = serving.map_or(reports.len(), |index| index + 1);
+    let (current, outdated) = reports.split_at(reached.min(MOST_REPORTS));
+    let mut sentences: Vec<_> =
+        (0..current.len()).map(|index| describe_report(current, index, last.age())).collect();
+    sentences.dedup();
+    let unexplained_age = if serving.is_none() { last.age() } else { None };
+    if let Some(age) = unexplained_age {
+        let age = span(age);
+        sentences.push(format!("By Age, a cache on the way served a copy that is {age} old."));
+    }
+    if let Some(next) = outdated.first() {
+        sentences.push(format!("“{}” may be from an earlier request.", next.evidence));
+    }
+    let (head, rest) = sentences.split_first()?;
     let note = Finding::note(head).because(rest.join(" "));
-    let finding = explained
+
+    // A copy in a later layer shows that the headers are not the cause of a miss.
+    let has_copy_behind = |report: &Report| {
+        unexplained_age.is_some() || serving.is_some_and(|at| reports[at].header == report.header)
+    };
+    let finding = current
+        .iter()
+        .filter(|report| report.outcome != Outcome::Miss || !has_copy_behind(report))
         .find_map(|report| with_cause(note.clone(), last, report, earlier))
         .unwrap_or(note);
-    Some(
-        finding.on(told.iter().flat_map(|report| last.cells(&report.header))).on(last.cells("age")),
-    )
+    let report_places = current.iter().flat_map(|report| last.places_of(&report.header));
+    Some(finding.on(report_places).on(last.places_of("age")))
 }

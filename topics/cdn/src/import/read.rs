@@ -1,4 +1,16 @@
 //! Reads headers as curl, wget and browsers print them.
+//!
+//! ```text
+//! > GET / HTTP/2
+//! > accept: */*
+//! < HTTP/2 200
+//! < cache-control: max-age=60
+//! ```
+//!
+//! That is `curl -v`, which *marks* sent lines with `>` and received ones with `<`. Other pastes
+//! have no marks, and may lack the status line, so the reader must infer where a message begins,
+//! and whether it is a request. `Transcript` is a state machine that takes one line at a time. It
+//! collects headers in a *block*, and gives them to the request or the response when that ends.
 
 use super::exchange::{Exchange, Responses};
 use super::fields::{self, Field, Section};
@@ -29,7 +41,7 @@ struct Transcript {
     pending_name: Option<Field>,
     /// Whether the text is from `curl -v`, in which only marked lines are headers.
     is_verbose: bool,
-    /// Whether a name has stood on a line of its own.
+    /// Whether a name has been on a line of its own.
     has_split_lines: bool,
     has_status_line: bool,
     is_double_spaced: bool,
@@ -40,18 +52,23 @@ struct Transcript {
     last_marked: String,
     unread: Vec<Span>,
     mentions_policy: bool,
+    /// What a log has put before each line, such as a timestamp.
     margin: Margin,
-    curls_error: Option<String>,
+    curl_error: Option<String>,
+    /// The error message, if the paste cannot be used.
     refusal: Option<String>,
 }
 
+/// Whether a text begins like a line of an HTTP client, so that what precedes it is a margin.
 fn is_output(line: &str) -> bool {
-    let name = line.split_once(':').unwrap_or_default().0.to_ascii_lowercase();
+    let (name, _) = line.split_once(':').unwrap_or_default();
+    let name = name.to_ascii_lowercase();
     http::is_of_head(line)
         || fields::suggests_response(&name)
         || ["reply", "header"].contains(&&*name)
 }
 
+/// Whether a line is a header in a Markdown list, such as `* Age: 45`.
 fn is_listed_header(line: &str) -> bool {
     let item = line.trim().strip_prefix("* ").and_then(|item| item.split_once(':'));
     item.is_some_and(|(name, _)| {
@@ -82,26 +99,34 @@ impl Transcript {
             return;
         }
         // Some servers send a single header with a request's name, such as Host.
-        let of_requests =
+        let request_headers =
             block.iter().filter(|field| field.section() == Some(Section::Request)).count();
-        let is_one_head = self.is_in_head() && !self.has_split_lines && of_requests <= 1;
-        let section_of = |field: &Field| field.section().filter(|_| !is_one_head);
+        let is_all_response = self.is_in_head() && !self.has_split_lines && request_headers <= 1;
+        let section_of = |field: &Field| if is_all_response { None } else { field.section() };
+
+        // Without an announcement, the first telling header decides what the block is. If it
+        // repeats a header of the current response, it is the next response.
         if !std::mem::take(&mut self.is_announced) {
             self.section = block.iter().find_map(section_of).unwrap_or(self.section);
-            let is_repeated = |it: &Field| self.current.response.has(&it.name) && it.is_known();
+            let is_repeated =
+                |field: &Field| self.current.response.has(&field.name) && field.is_known();
             let is_same_list =
                 self.is_double_spaced || (block.len() == 1 && self.current.status.is_some());
             if self.section == Section::Response && !is_same_list && block.iter().any(is_repeated) {
                 self.close_exchange();
             }
         }
+
+        // A header that fits both sections stays in that of the header before it.
         for field in block {
             let is_second_policy = field.name == "cache-control"
                 && self.current.request.has("cache-control")
                 && !self.current.has_response_headers();
-            self.section = section_of(&field)
-                .or(is_second_policy.then_some(Section::Response))
-                .unwrap_or(self.section);
+            if let Some(section) = section_of(&field) {
+                self.section = section;
+            } else if is_second_policy {
+                self.section = Section::Response;
+            }
             self.store(&field);
         }
     }
@@ -126,7 +151,9 @@ impl Transcript {
             if is_request { &mut self.current.request } else { &mut self.current.response };
         if headers.iter().count() < MOST_HEADERS {
             headers.add(&field.name, &field.value);
-            self.current.places.extend((!is_request).then(|| (field.name.clone(), field.at)));
+            if !is_request {
+                self.current.places.push((field.name.clone(), field.at));
+            }
         } else {
             self.refusal = Some(format!(
                 "This has more than {MOST_HEADERS} headers. Paste only one response’s."
@@ -139,6 +166,7 @@ impl Transcript {
         self.has_status_line && self.section == Section::Response
     }
 
+    /// Starts a section, and also a new exchange if the current one already has such a section.
     fn begin(&mut self, section: Section) {
         self.close_block();
         let has_request = self.current.request.iter().next().is_some();
@@ -168,7 +196,8 @@ impl Transcript {
         if self.current.status.is_some_and(|earlier| earlier != status) {
             self.close_exchange();
         }
-        if line.text.to_ascii_lowercase().contains("connection established") {
+        let is_proxy_tunnel = line.text.to_ascii_lowercase().contains("connection established");
+        if is_proxy_tunnel {
             self.section = Section::Ignored;
         } else {
             self.current.status = Some(status);
@@ -185,27 +214,31 @@ impl Transcript {
         if matches!(&*field.name, "request method" | ":method") {
             self.current.method = METHODS.contains(&&*field.value).then(|| field.value.clone());
         }
-        match (field.status(), self.block.last_mut()) {
-            (Some(status), _) => {
-                // A `Status` header is the origin's, and a cache may have answered otherwise.
-                self.current.status =
-                    self.current.status.filter(|_| field.name == "status").or(Some(status));
-                self.current.is_from_browser |= field.value.contains("(from ");
-                self.current.places.push(("status".into(), field.at));
+
+        if let Some(status) = field.status() {
+            // A `Status` header is the origin's, and a cache may have answered otherwise.
+            if field.name != "status" || self.current.status.is_none() {
+                self.current.status = Some(status);
             }
+            // A network panel writes "200 OK (from disk cache)".
+            self.current.is_from_browser |= field.value.contains("(from ");
+            self.current.places.push(("status".into(), field.at));
+        } else if let Some(last) = self.block.last_mut()
+            && last.name == "name"
+            && field.name == "value"
+        {
             // HAR files and Firefox write each header as an object with a name and a value.
-            (_, Some(last)) if last.name == "name" && field.name == "value" => {
-                *last = Field { name: last.value.to_ascii_lowercase(), ..field };
-                last.mark(line);
-            }
-            _ if field.is_label() => {}
-            _ => self.block.push(field),
+            *last = Field { name: last.value.to_ascii_lowercase(), ..field };
+            last.mark(line);
+        } else if !field.is_label() {
+            self.block.push(field);
         }
         if self.block.len() > MOST_HEADERS {
             self.close_block();
         }
     }
 
+    /// Reads a header, or its name alone, or the value that belongs to such a name.
     fn header_line(&mut self, part: Line) {
         let line = part.text;
         self.current.is_cut |=
@@ -214,8 +247,9 @@ impl Transcript {
         // A lone word before a whole header was a title, and not a name.
         let is_whole = field
             .as_ref()
-            .is_some_and(|it| it.is_known() && !it.value.is_empty() && line.contains(':'));
-        if let Some(name) = self.pending_name.take().filter(|_| !is_whole) {
+            .is_some_and(|field| field.is_known() && !field.value.is_empty() && line.contains(':'));
+        let pending_name = self.pending_name.take();
+        if !is_whole && let Some(name) = pending_name {
             name.mark(part);
             return self.field(Field { value: line.into(), at: place(part), ..name }, part);
         }
@@ -235,6 +269,7 @@ impl Transcript {
         }
     }
 
+    /// Reads a line without its mark. In some notations, it holds several lines of HTTP.
     fn message_line(&mut self, whole: Line, line: &str) {
         // Packet dumps write the line ends out.
         let line = line.trim_end_matches("\\r\\n");
@@ -244,16 +279,21 @@ impl Transcript {
         let rewritten = notations::rewritten(line);
         let parts =
             rewritten.as_deref().unwrap_or(line).split('\n').flat_map(fields::split_headers);
-        parts.for_each(|part| self.single_line(whole.with_text(part)));
+        for part in parts {
+            self.single_line(whole.with_text(part));
+        }
     }
 
+    /// Reads one line of HTTP, or a heading.
     fn single_line(&mut self, part: Line) {
         let line = part.text;
         let follows_blank_line = std::mem::replace(&mut self.follows_blank_line, line.is_empty());
         let may_be_status =
             self.pending_name.is_none() && line.to_ascii_lowercase().starts_with("http/");
         if line.is_empty() {
-            self.pending_name = self.pending_name.take().filter(|_| !self.has_status_line);
+            if self.has_status_line {
+                self.pending_name = None;
+            }
             self.close_block();
         } else if may_be_status || http::status_line(line).is_some() {
             self.status_line(part);
@@ -263,7 +303,9 @@ impl Transcript {
             part.paste.mark_at(place(part), "Request Method");
         } else if line.starts_with("CONNECT ") {
             self.begin(Section::Ignored);
-        } else if let Some(section) = fields::heading(line).filter(|_| !self.is_body(line)) {
+        } else if !self.is_body(line)
+            && let Some(section) = fields::heading(line)
+        {
             self.begin(section);
         } else if self.section != Section::Ignored {
             let ends_head = follows_blank_line && self.is_in_head();
@@ -281,6 +323,26 @@ impl Transcript {
         self.section == Section::Ignored && line.starts_with(['"', '<'])
     }
 
+    /// Reads a line that has none of curl's marks.
+    fn unmarked_line(&mut self, whole: Line, text: &str) {
+        if self.is_verbose {
+            // In `curl -v`, this is the body, unless the output of another command begins.
+            let begins_response = self.follows_blank_line && http::status_line(text).is_some();
+            if begins_response {
+                self.is_verbose = false;
+                self.message_line(whole, text.trim());
+            } else if http::is_ellipsis(text) && !self.follows_blank_line {
+                self.current.is_cut |= self.is_in_head();
+            }
+            return;
+        }
+        let is_echo = !self.last_marked.is_empty() && text.trim() == self.last_marked;
+        if !is_echo {
+            self.message_line(whole, text.trim());
+        }
+    }
+
+    /// Reads the next line of the paste.
     fn line(&mut self, whole: Line) {
         let line = self.margin.strip(whole.text, is_output);
         let printed = Printed::of(line);
@@ -288,28 +350,19 @@ impl Transcript {
         match printed {
             Printed::Failure(error) => {
                 whole.mark(line, "Error of curl");
-                self.curls_error = Some(shortened(error, lifetime::LONGEST_QUOTE));
+                self.curl_error = Some(shortened(error, lifetime::LONGEST_QUOTE));
             }
             Printed::Sent(text) | Printed::Received(text) => {
                 let is_sent = matches!(printed, Printed::Sent(_));
-                if std::mem::replace(&mut self.follows_sent_line, is_sent) && !is_sent {
+                let follows_sent_line = std::mem::replace(&mut self.follows_sent_line, is_sent);
+                if follows_sent_line && !is_sent {
                     self.close_request();
                 }
                 self.last_marked = text.into();
                 self.is_verbose |= text.contains("HTTP/");
                 self.message_line(whole, text);
             }
-            Printed::Plain(text)
-                if !self.is_verbose
-                    && !self.last_marked.is_empty()
-                    && text.trim() == self.last_marked => {}
-            Printed::Plain(text)
-                if !self.is_verbose
-                    || (http::status_line(text).is_some() && self.follows_blank_line) =>
-            {
-                self.is_verbose = false;
-                self.message_line(whole, text.trim());
-            }
+            Printed::Plain(text) => self.unmarked_line(whole, text),
             Printed::Remark if line.contains("upload completely sent off") => {
                 self.current.method.get_or_insert_with(|| "POST or PUT".into());
             }
@@ -317,20 +370,23 @@ impl Transcript {
             Printed::Remark if !self.is_verbose && is_listed_header(line) => {
                 self.message_line(whole, line.trim())
             }
-            Printed::Plain(text) if http::is_ellipsis(text) && !self.follows_blank_line => {
-                self.current.is_cut |= self.is_in_head()
-            }
-            Printed::Plain(_) => {}
+
             Printed::Remark => whole.skip("the client’s log"),
         }
     }
 }
 
-/// A rewritten part is looked for only in a short line. Otherwise it stands for its whole line.
+/// Where a part of a line is in the pasted text. A rewritten part must be searched for, which is
+/// done only in a short line. If it is not found, its place is the whole line.
 fn place(part: Line) -> Span {
     let is_slice = offset_in(part.paste.as_str(), part.text).is_some();
-    let found = (is_slice || part.whole().to < LONGEST_SEARCHED_LINE).then(|| part.span(part.text));
-    found.filter(|at| *at != Span::default()).unwrap_or_else(|| part.whole())
+    if is_slice || part.whole().to < LONGEST_SEARCHED_LINE {
+        let found = part.span(part.text);
+        if found != Span::default() {
+            return found;
+        }
+    }
+    part.whole()
 }
 
 pub fn responses(text: &Text) -> Result<Responses, String> {
@@ -338,13 +394,15 @@ pub fn responses(text: &Text) -> Result<Responses, String> {
     text.lines().for_each(|line| transcript.line(line));
     transcript.close_block();
     transcript.close_exchange();
-    let Transcript { mut done, curls_error, unread, refusal, mentions_policy, .. } = transcript;
-    refusal.map_or(Ok(()), Err)?;
+    let Transcript { mut done, curl_error, unread, refusal, mentions_policy, .. } = transcript;
+    if let Some(refusal) = refusal {
+        return Err(refusal);
+    }
     let has_unread_policy = mentions_policy && !done.iter().any(Exchange::has_policy);
-    let mut last = done.pop().ok_or_else(|| match &curls_error {
+    let mut last = done.pop().ok_or_else(|| match &curl_error {
         Some(error) => format!("There is no response to judge, because curl failed: {error}."),
         None => NO_RESPONSE.into(),
     })?;
     last.is_cut |= has_unread_policy;
-    Ok(Responses { reports: reports(&last.response), last, earlier: done, curls_error, unread })
+    Ok(Responses { reports: reports(&last.response), last, earlier: done, curl_error, unread })
 }

@@ -1,9 +1,12 @@
-//! Reads the headers in which caches report what they did with a request.
+//! Reads the headers in which caches report what they did with a request, such as
+//! `X-Cache: Hit from cloudfront` or `Cache-Status: Edge; fwd=miss; stored`. One header can list
+//! several caches, here called *layers*.
 
 use super::lifetime::quote;
 use crate::model::Headers;
 use explainer::words::shortened;
 
+/// Senders that name themselves in the value of the header.
 const NAMED: [&str; 4] = ["CloudFront", "Akamai", "Netlify", "Next.js"];
 const LONGEST_HOST: usize = 40;
 pub const UNNAMED: &str = "Your cache";
@@ -89,30 +92,32 @@ impl Outcome {
         matches!(self, Outcome::Stale | Outcome::Hit | Outcome::Revalidated)
     }
 
+    /// Reads a free-form status in lower case, such as `tcp_mem_hit from host`.
     fn of_words(layer: &str) -> Outcome {
         // A host name or a negated word is no status.
         let words = layer
             .split([' ', '=', ';', ':', '('])
             .take_while(|word| !["from", "no", "not"].contains(word));
         let letters = |word: &str| {
-            word.trim_start_matches("tcp").replace(|sign: char| !sign.is_ascii_alphabetic(), "")
+            word.trim_start_matches("tcp").replace(|c: char| !c.is_ascii_alphabetic(), "")
         };
         let words: Vec<_> = words.map(letters).collect();
-        if ["hit", "miss"].iter().all(|status| words.iter().any(|word| word == status)) {
+        let has = |status: &str| words.iter().any(|word| word == status);
+        if has("hit") && has("miss") {
             return Outcome::Unknown;
         }
-        let known =
-            WORDS.iter().find(|(known, _)| words.iter().any(|word| known.contains(&word.as_str())));
-        known.map_or(Outcome::Unknown, |(_, outcome)| *outcome)
+        let row = WORDS.iter().find(|(statuses, _)| statuses.iter().any(|status| has(status)));
+        row.map_or(Outcome::Unknown, |(_, outcome)| *outcome)
     }
 
     /// Reads the parameters of a cache in `Cache-Status`, by RFC 9211.
     fn of_parameters(parameters: &str) -> Outcome {
+        // A parameter without a value is true, which structured fields write as `?1`.
         let value = |name: &str| {
-            let mut all = parameters
-                .split(';')
-                .map(|it| it.trim().split_once('=').unwrap_or((it.trim(), "?1")));
-            all.find(|(known, _)| *known == name).map(|(_, value)| value)
+            parameters.split(';').map(str::trim).find_map(|parameter| {
+                let (key, value) = parameter.split_once('=').unwrap_or((parameter, "?1"));
+                (key == name).then_some(value)
+            })
         };
         let is_set = |name| value(name) == Some("?1");
         match value("fwd") {
@@ -133,6 +138,7 @@ impl Outcome {
     }
 }
 
+/// What one cache says that it did.
 pub struct Report {
     pub header: String,
     pub sender: &'static str,
@@ -149,50 +155,56 @@ pub fn is_status_header(name: &str) -> bool {
         || name == "x-cache-remote"
 }
 
+/// Reads one cache's part of the header `name`. `signer` is the CDN that other headers reveal.
+fn layer(name: &str, part: &str, sender: &'static str, signer: Option<&'static str>) -> Report {
+    let lower = part.to_ascii_lowercase();
+    let outside_quotes: String = lower.split('"').step_by(2).collect();
+    let outcome = if name == "cache-status"
+        && let Some((_, parameters)) = outside_quotes.split_once(';')
+    {
+        Outcome::of_parameters(parameters)
+    } else if sender == "Vercel" && outside_quotes == "revalidated" {
+        // Vercel uses this word after it has deleted a copy and fetched a new one.
+        Outcome::Expired
+    } else {
+        Outcome::of_words(&outside_quotes)
+    };
+
+    let named = NAMED.into_iter().find(|cdn| lower.contains(&cdn.to_ascii_lowercase()));
+    let (sender, host) = match (named, part.split_once(" from ")) {
+        (Some(cdn), _) => (cdn, None),
+        (None, Some((_, host))) => (sender, Some(shortened(host, LONGEST_HOST))),
+        (None, None) => (signer.unwrap_or(sender), None),
+    };
+    Report { header: name.into(), sender, outcome, evidence: quote(name, part), host }
+}
+
 /// The caches that a header lists, the nearest first. Each has appended its status to those that it
 /// received.
 fn layers(headers: &Headers, name: &str, sender: &'static str) -> Vec<Report> {
     let value = headers.all(name).collect::<Vec<_>>().join(", ");
     let mut is_quoted = false;
-    let parts = value.split(|sign| {
-        is_quoted ^= sign == '"';
-        sign == ',' && !is_quoted
+    let parts = value.split(|c| {
+        is_quoted ^= c == '"';
+        c == ',' && !is_quoted
     });
-    let signed = SIGNATURES
+    let signer = SIGNATURES
         .iter()
         .find(|(header, _)| name == "x-cache" && headers.has(header))
         .map(|(_, cdn)| *cdn);
-    let mut all: Vec<_> = parts
-        .map(str::trim)
-        .map(|part| {
-            let lower = part.to_ascii_lowercase();
-            let layer: String = lower.split('"').step_by(2).collect();
-            let outcome = match layer.split_once(';') {
-                Some((_, parameters)) if name == "cache-status" => {
-                    Outcome::of_parameters(parameters)
-                }
-                // Vercel uses this word after it has deleted a copy and fetched a new one.
-                _ if sender == "Vercel" && layer == "revalidated" => Outcome::Expired,
-                _ => Outcome::of_words(&layer),
-            };
-            let named = NAMED.into_iter().find(|it| lower.contains(&it.to_ascii_lowercase()));
-            let host = part
-                .split_once(" from ")
-                .filter(|_| named.is_none())
-                .map(|(_, host)| shortened(host, LONGEST_HOST));
-            let sender = named.or(signed.filter(|_| host.is_none())).unwrap_or(sender);
-            Report { header: name.into(), sender, outcome, evidence: quote(name, part), host }
-        })
-        .collect();
-    if all.iter().any(|it| it.outcome != Outcome::Unknown) {
-        all.retain(|it| it.outcome != Outcome::Unknown);
+    let mut reports: Vec<_> = parts.map(|part| layer(name, part.trim(), sender, signer)).collect();
+
+    // An unknown status is reported only if there is nothing better.
+    let is_understood = |report: &Report| report.outcome != Outcome::Unknown;
+    if reports.iter().any(is_understood) {
+        reports.retain(is_understood);
     } else {
-        all.truncate(1);
+        reports.truncate(1);
     }
-    all.reverse();
+    reports.reverse();
     // A framework's cache is behind the CDN, wherever the list has it.
-    all.sort_by_key(|it| it.sender == "Next.js");
-    all
+    reports.sort_by_key(|report| report.sender == "Next.js");
+    reports
 }
 
 /// Reads the headers that have another main purpose, but also tell a hit from a miss.
@@ -212,6 +224,7 @@ fn indirect_report((name, value): (&str, &str)) -> Option<Report> {
     Some(Report { header: name.into(), sender, outcome, evidence: quote(name, value), host: None })
 }
 
+/// The reports of all caches, the one nearest to the user first.
 pub fn reports(headers: &Headers) -> Vec<Report> {
     let mut senders: Vec<_> = SENDERS.into_iter().filter(|(name, _)| headers.has(name)).collect();
     for (name, _) in headers.iter().filter(|(name, _)| is_status_header(name)) {

@@ -8,6 +8,7 @@ use crate::model::{Directives, Headers, Terms};
 const STANDARD: &str = "cdn-cache-control";
 const SURROGATE: &str = "surrogate-control";
 
+/// One of these headers, in a form that can be judged like `Cache-Control`.
 pub struct Policy {
     pub name: String,
     /// The header, for quoting.
@@ -23,14 +24,13 @@ pub fn is_header(name: &str) -> bool {
 /// Whether the directives decide about reuse, in the syntax of `Cache-Control`.
 fn is_decisive(headers: &Headers) -> bool {
     let directives = Directives::of(headers);
-    let mut lifetimes = headers
+    let has_valid_lifetimes = headers
         .all("cache-control")
-        .flat_map(|it| it.split(','))
-        .filter_map(|it| it.split_once("age="));
-    lifetimes.all(|(_, seconds)| seconds.trim().parse::<u64>().is_ok())
-        && ["max-age", "s-maxage", "no-store", "no-cache", "private"]
-            .iter()
-            .any(|name| directives.has(name))
+        .flat_map(|value| value.split(','))
+        .filter_map(|directive| directive.split_once("age="))
+        .all(|(_, seconds)| seconds.trim().parse::<u64>().is_ok());
+    let deciding = ["max-age", "s-maxage", "no-store", "no-cache", "private"];
+    has_valid_lifetimes && deciding.iter().any(|name| directives.has(name))
 }
 
 impl Policy {
@@ -40,7 +40,7 @@ impl Policy {
             .response
             .iter()
             .map(|(name, _)| name)
-            .find(|it| it.ends_with("-cdn-cache-control"));
+            .find(|name| name.ends_with("-cdn-cache-control"));
         of_vendor
             .into_iter()
             .chain([STANDARD, SURROGATE, "x-litespeed-cache-control"])

@@ -1,4 +1,8 @@
 //! One cache: its entries, the requests that it has forwarded, and those that wait for them.
+//!
+//! The caller passes each request to [`Cache::request`], and does what the [`Decision`] says. When
+//! the answer to a forwarded request arrives from *upstream*, the next cache or the origin, it
+//! calls [`Cache::complete`].
 
 use super::{
     Directives, NOT_MODIFIED, OK, Reason, Request, Response, Rules, SECOND, Terms, Time, judge,
@@ -55,11 +59,14 @@ pub struct Completion<T> {
     pub resumed: Vec<(T, Decision)>,
 }
 
+/// A request that has gone upstream, and is not answered yet.
 #[derive(Clone, Debug, Hash)]
 struct Fetch<T> {
     ticket: T,
     request: Request,
+    /// The entry that is being revalidated.
     stale: Option<Rc<Entry>>,
+    /// Whether the client has already had the stale entry as its response.
     is_background: bool,
     waiting: Vec<(T, Request)>,
 }
@@ -143,6 +150,7 @@ impl<T: PartialEq> Cache<T> {
             }
             (None, _) => Response::new(BAD_GATEWAY, 0),
         };
+
         // If the response is of no use to those that have waited, they all go upstream: none waits
         // a second time.
         let resume = |(ticket, request): (T, Request)| {
@@ -156,7 +164,7 @@ impl<T: PartialEq> Cache<T> {
 
     fn decide(&mut self, ticket: T, request: Request, now: Time, may_wait: bool) -> Decision {
         let entry = self.touch(&request);
-        let under_way = self.fetches.iter().position(|fetch| fetch.request.url == request.url);
+
         if let Some(entry) = &entry {
             match self.usability(entry, &request, now) {
                 Usability::AsItIs => return Decision::Hit(self.serve(entry, &request, now)),
@@ -164,44 +172,49 @@ impl<T: PartialEq> Cache<T> {
                     let response = self.serve(entry, &request, now);
                     let is_refreshing =
                         self.fetches.iter().any(|fetch| entry.matches(&fetch.request));
-                    let refresh = (!is_refreshing)
-                        .then(|| self.forward(ticket, request, Some(entry.clone()), true));
-                    return Decision::Stale(response, refresh);
+                    if is_refreshing {
+                        return Decision::Stale(response, None);
+                    }
+                    let stale = Some(entry.clone());
+                    let refresh = self.forward(ticket, request, stale, Refresh::InBackground);
+                    return Decision::Stale(response, Some(refresh));
                 }
                 Usability::AfterRevalidating => {}
             }
         }
+
         // nginx locks only entries that it does not have yet.
         let may_wait = may_wait && (self.rules != Rules::Nginx || entry.is_none());
-        if let Some(fetch) =
-            under_way.filter(|_| may_wait).and_then(|index| self.fetches.get_mut(index))
-        {
+        let same_url = self.fetches.iter_mut().find(|fetch| fetch.request.url == request.url);
+        if may_wait && let Some(fetch) = same_url {
             fetch.waiting.push((ticket, request));
             return Decision::Wait;
         }
-        Decision::Forward(self.forward(ticket, request, entry, false))
+        Decision::Forward(self.forward(ticket, request, entry, Refresh::ClientWaits))
     }
 
     /// Finds the entry for a request, and makes it the most recently used.
     fn touch(&mut self, request: &Request) -> Option<Rc<Entry>> {
-        let entry =
-            self.entries.remove(self.entries.iter().rposition(|entry| entry.matches(request))?);
+        let index = self.entries.iter().rposition(|entry| entry.matches(request))?;
+        let entry = self.entries.remove(index);
         self.entries.push(entry.clone());
         Some(entry)
     }
 
     fn usability(&self, entry: &Entry, request: &Request, now: Time) -> Usability {
         let left = entry.stale_at - now;
+
+        // The request can demand a fresher copy, or accept a stale one. nginx ignores both.
         if self.rules != Rules::Nginx {
             let is_library = matches!(self.rules, Rules::Library(_));
             let asked = Directives::read(&request.headers, is_library);
-            let is_refused = asked.has("no-cache")
-                || request.headers.all("pragma").any(|pragma| pragma.contains("no-cache"))
-                || asked.time("max-age").is_some_and(|most| entry.age(now) > most)
-                || asked.time("min-fresh").is_some_and(|least| left < least)
-                || (is_library
-                    && Directives::read(&entry.response.headers, true).has("must-revalidate"));
-            if is_refused {
+            let is_reload = asked.has("no-cache")
+                || request.headers.all("pragma").any(|pragma| pragma.contains("no-cache"));
+            let is_too_old = asked.time("max-age").is_some_and(|most| entry.age(now) > most)
+                || asked.time("min-fresh").is_some_and(|least| left < least);
+            let library_revalidates = is_library
+                && Directives::read(&entry.response.headers, is_library).has("must-revalidate");
+            if is_reload || is_too_old || library_revalidates {
                 return Usability::AfterRevalidating;
             }
             let accepts_stale = asked.is_bare("max-stale")
@@ -210,10 +223,13 @@ impl<T: PartialEq> Cache<T> {
                 return Usability::AsItIs;
             }
         }
-        match left {
-            1.. => Usability::AsItIs,
-            _ if left + entry.terms.stale_while_revalidate > 0 => Usability::WhileRevalidating,
-            _ => Usability::AfterRevalidating,
+
+        if left > 0 {
+            Usability::AsItIs
+        } else if left + entry.terms.stale_while_revalidate > 0 {
+            Usability::WhileRevalidating
+        } else {
+            Usability::AfterRevalidating
         }
     }
 
@@ -233,7 +249,7 @@ impl<T: PartialEq> Cache<T> {
         ticket: T,
         request: Request,
         stale: Option<Rc<Entry>>,
-        is_background: bool,
+        refresh: Refresh,
     ) -> Request {
         let mut upstream = request.clone();
         upstream.headers.remove("if-none-match");
@@ -242,6 +258,7 @@ impl<T: PartialEq> Cache<T> {
         if let Some(etag) = known.and_then(|response| response.headers.get("etag")) {
             upstream.headers.add("if-none-match", etag);
         }
+        let is_background = matches!(refresh, Refresh::InBackground);
         self.fetches.push(Fetch { ticket, request, stale, is_background, waiting: Vec::new() });
         upstream
     }
@@ -279,6 +296,13 @@ impl<T: PartialEq> Cache<T> {
     }
 }
 
+/// Whether the client waits for a request that goes upstream.
+enum Refresh {
+    ClientWaits,
+    InBackground,
+}
+
+/// When an entry may be used for a request.
 enum Usability {
     AsItIs,
     WhileRevalidating,
@@ -290,6 +314,8 @@ fn freshened(stored: &Response, update: &Response) -> Response {
     let mut response = Response::new(stored.status, stored.body);
     let kept =
         stored.headers.iter().filter(|(name, _)| *name != "age" && !update.headers.has(name));
-    kept.chain(update.headers.iter()).for_each(|(name, value)| response.headers.add(name, value));
+    for (name, value) in kept.chain(update.headers.iter()) {
+        response.headers.add(name, value);
+    }
     response
 }

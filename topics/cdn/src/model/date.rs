@@ -14,11 +14,13 @@ pub fn http_date(text: &str) -> Option<Time> {
         [_, day, month, year, hour, minute, second, zone] if zone.eq_ignore_ascii_case("GMT") => {
             (day, month, year, [hour, minute, second])
         }
+        // C's `asctime`: `Sun Nov  6 08:49:37 1994`.
         [_, month, day, hour, minute, second, year] => (day, month, year, [hour, minute, second]),
         _ => return None,
     };
-    let number =
-        |word: &str, most: u16| word.parse::<u16>().ok().filter(|it| *it <= most).map(i64::from);
+    let number = |word: &str, most: u16| {
+        word.parse::<u16>().ok().filter(|value| *value <= most).map(i64::from)
+    };
     let month = MONTHS.iter().position(|name| name.eq_ignore_ascii_case(month))?;
     let month = Month::January.nth_next(month as u8);
     let year = match number(year, 9_999)? {

@@ -1,4 +1,5 @@
-//! The directives of `Cache-Control`.
+//! Reads the directives of `Cache-Control`, such as `public, max-age=60`: as RFC 9111 says, or as
+//! the npm library `http-cache-semantics` does.
 
 use super::{Headers, SECOND, Time};
 
@@ -34,10 +35,12 @@ impl<'a> Directives<'a> {
         self.all.iter().map(|(name, _)| *name)
     }
 
+    /// `None` if the directive is missing, and `Some(None)` if it has no value.
     fn find(&self, name: &str) -> Option<Option<&str>> {
-        let found = match self.as_library {
-            true => self.all.iter().rfind(|(known, _)| *known == name),
-            false => self.all.iter().find(|(known, _)| known.eq_ignore_ascii_case(name)),
+        let found = if self.as_library {
+            self.all.iter().rfind(|(key, _)| *key == name)
+        } else {
+            self.all.iter().find(|(key, _)| key.eq_ignore_ascii_case(name))
         };
         found.map(|(_, value)| *value)
     }
@@ -46,7 +49,7 @@ impl<'a> Directives<'a> {
         self.find(name).is_some()
     }
 
-    /// Whether the directive stands there without a value.
+    /// Whether the directive is there without a value.
     pub fn is_bare(&self, name: &str) -> bool {
         self.find(name) == Some(None)
     }
@@ -54,11 +57,12 @@ impl<'a> Directives<'a> {
     /// The directive's value. One that is not a number of seconds counts as 0.
     pub fn time(&self, name: &str) -> Option<Time> {
         let value = self.find(name)?.unwrap_or_default();
-        Some(match (self.as_library, value.strip_prefix('-')) {
-            (true, Some(rest)) => -leading_seconds(rest).0,
-            (true, None) => leading_seconds(value).0,
-            (false, _) => whole_seconds(value).unwrap_or(0),
-        })
+        if !self.as_library {
+            return Some(whole_seconds(value).unwrap_or(0));
+        }
+        let (sign, digits) = value.strip_prefix('-').map_or((1, value), |rest| (-1, rest));
+        let (time, _) = leading_seconds(digits);
+        Some(sign * time)
     }
 }
 
@@ -66,11 +70,9 @@ impl<'a> Directives<'a> {
 pub(super) fn leading_seconds(text: &str) -> (Time, &str) {
     let rest = text.trim_start_matches(|letter: char| letter.is_ascii_digit());
     let digits = text.bytes().take(text.len() - rest.len());
-    (
-        digits.fold(0, |sum, digit| (sum * 10 + i64::from(digit - b'0')).min(MOST_SECONDS))
-            * SECOND,
-        rest,
-    )
+    let seconds =
+        digits.fold(0, |sum, digit| (sum * 10 + i64::from(digit - b'0')).min(MOST_SECONDS));
+    (seconds * SECOND, rest)
 }
 
 fn whole_seconds(text: &str) -> Option<Time> {

@@ -1,5 +1,12 @@
-//! HTTP caches. They know no clock and no network: the caller passes the time, and carries the
-//! messages.
+//! HTTP caches: a copy of a response near the user saves the long trip to the origin server.
+//!
+//! The origin's headers say who may store a copy, and for how long it is *fresh*, that is, usable
+//! without asking. After that it is *stale*, and the cache *revalidates* it by sending its ETag
+//! upstream. A copy is only used for a request with the same URL and the same values of the headers
+//! that `Vary` names. The caller passes the time, and carries the messages.
+//!
+//! Unlike in RFC 9111, only ETags revalidate, there are no ranges, and a response does not age on
+//! the wire.
 //!
 //! [`judge`] says whether a kind of cache stores a response, and for how long. A [`Cache`] applies
 //! that to a sequence of requests. Caches can be chained: what one forwards is a request to the

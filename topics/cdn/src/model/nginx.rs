@@ -26,6 +26,7 @@ pub fn judge_renewal(response: &Response, now: Time) -> Terms {
     terms
 }
 
+/// Applies one header to the terms. An error means that the header forbids storing the response.
 fn read_header(terms: &mut Terms, name: &str, value: &str, now: Time) -> Result<(), Reason> {
     match name {
         "set-cookie" => return Err(Reason::SetCookie),
@@ -38,12 +39,15 @@ fn read_header(terms: &mut Terms, name: &str, value: &str, now: Time) -> Result<
                 http_date(value).filter(|expires| *expires >= now).ok_or(Reason::Expires)?;
             set_lifetime(terms, expires - now, Reason::Expires);
         }
+        // Either `@` and a Unix time, or a lifetime in seconds.
         "x-accel-expires" => {
-            match (leading_seconds(value), value.strip_prefix('@').map(leading_seconds)) {
-                (_, Some((moment, ""))) => set_lifetime(terms, moment - now, Reason::AccelExpires),
-                ((0, ""), _) => return Err(Reason::AccelExpires),
-                ((lifetime, ""), _) => set_lifetime(terms, lifetime, Reason::AccelExpires),
-                _ => {}
+            if let Some((moment, "")) = value.strip_prefix('@').map(leading_seconds) {
+                set_lifetime(terms, moment - now, Reason::AccelExpires);
+            } else if let (lifetime, "") = leading_seconds(value) {
+                if lifetime == 0 {
+                    return Err(Reason::AccelExpires);
+                }
+                set_lifetime(terms, lifetime, Reason::AccelExpires);
             }
         }
         _ => {}
@@ -56,15 +60,12 @@ fn set_lifetime(terms: &mut Terms, lifetime: Time, reason: Reason) {
 }
 
 fn read_cache_control(terms: &mut Terms, value: &str) -> Result<(), Reason> {
-    let time_after = |prefix: &str, reason: Reason| match value
-        .split_once(prefix)
-        .map(|it| leading_seconds(it.1))
-    {
-        Some((time, rest)) if rest.is_empty() || rest.starts_with([',', ';', ' ']) => {
-            Ok(Some(time))
-        }
-        Some(_) => Err(reason),
-        None => Ok(None),
+    // The seconds after a prefix such as `max-age=`. A malformed number forbids storing.
+    let time_after = |prefix: &str, reason: Reason| {
+        let Some((_, after_prefix)) = value.split_once(prefix) else { return Ok(None) };
+        let (time, rest) = leading_seconds(after_prefix);
+        let ends_cleanly = rest.is_empty() || rest.starts_with([',', ';', ' ']);
+        if ends_cleanly { Ok(Some(time)) } else { Err(reason) }
     };
     let bans = [
         ("no-store", Reason::NoStore),

@@ -1,4 +1,5 @@
-//! Whether a cache stores a response, and for how long.
+//! Whether a cache stores a response, and for how long. `judge` decides that by the RFCs, by the
+//! npm library `http-cache-semantics` ("the library" below), or by the rules of nginx.
 
 use super::directives::leading_seconds;
 use super::{Directives, Request, Response, SECOND, Time, http_date, nginx};
@@ -9,7 +10,7 @@ const TEMPORARY_REDIRECTS: [u16; 3] = [302, 303, 307];
 /// The share of the time since `Last-Modified` for which a response without a lifetime is taken to
 /// be fresh.
 const HEURISTIC_SHARE: f64 = 0.1;
-const LIBRARYS_IMMUTABLE_LIFETIME: Time = 86_400 * SECOND;
+const LIBRARY_IMMUTABLE_LIFETIME: Time = 86_400 * SECOND;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Sharing {
@@ -67,16 +68,13 @@ pub struct Terms {
 
 impl Terms {
     pub(super) fn stored(lifetime: Time, reason: Reason) -> Terms {
-        let age = 0;
-        let stale_while_revalidate = 0;
-        let stale_if_error = 0;
         Terms {
             is_stored: true,
             reason,
             lifetime,
-            age,
-            stale_while_revalidate,
-            stale_if_error,
+            age: 0,
+            stale_while_revalidate: 0,
+            stale_if_error: 0,
             is_never_stale: false,
         }
     }
@@ -98,6 +96,7 @@ pub fn judge(rules: Rules, request: &Request, response: &Response, now: Time) ->
         .terms(now)
 }
 
+/// One response that is being judged, and the kind of cache that judges it.
 struct Case<'a> {
     request: &'a Request,
     response: &'a Response,
@@ -107,7 +106,7 @@ struct Case<'a> {
 }
 
 impl Case<'_> {
-    fn says(&self, directive: &str) -> bool {
+    fn has_directive(&self, directive: &str) -> bool {
         self.directives.has(directive)
     }
 
@@ -116,12 +115,13 @@ impl Case<'_> {
             return Terms::refused(reason);
         }
         let (lifetime, reason) = self.lifetime(now);
-        let binds_shared_caches = self.says("proxy-revalidate") || self.says("s-maxage");
-        let is_never_stale = !self.is_library
-            && (self.says("must-revalidate")
-                || self.says("no-cache")
-                || (self.is_shared && binds_shared_caches));
-        let grace = |name| self.directives.time(name).filter(|_| !is_never_stale).unwrap_or(0);
+        let binds_shared_caches =
+            self.has_directive("proxy-revalidate") || self.has_directive("s-maxage");
+        let forbids_stale = self.has_directive("must-revalidate")
+            || self.has_directive("no-cache")
+            || (self.is_shared && binds_shared_caches);
+        let is_never_stale = forbids_stale && !self.is_library;
+        let grace = |name| if is_never_stale { 0 } else { self.directives.time(name).unwrap_or(0) };
         Terms {
             age: self.response.headers.get("age").map_or(0, |age| leading_seconds(age).0),
             stale_while_revalidate: grace("stale-while-revalidate"),
@@ -131,30 +131,33 @@ impl Case<'_> {
         }
     }
 
-    /// RFC 9111, section 3.
+    /// Why the response must not be stored, if so (RFC 9111, section 3).
     fn refusal(&self) -> Option<Reason> {
         let status = self.response.status;
         let headers = &self.response.headers;
-        let is_for_all =
-            self.says("public") || self.says("s-maxage") || self.says("must-revalidate");
-        let is_understood = match self.is_library {
-            true => STORED_BY_DEFAULT.contains(&status) || TEMPORARY_REDIRECTS.contains(&status),
-            false => status >= 200 && status != 206 && status != 304,
+        let is_for_all = self.has_directive("public")
+            || self.has_directive("s-maxage")
+            || self.has_directive("must-revalidate");
+        let is_understood = if self.is_library {
+            STORED_BY_DEFAULT.contains(&status) || TEMPORARY_REDIRECTS.contains(&status)
+        } else {
+            status >= 200 && status != 206 && status != 304
+        };
+        let addresses_this_cache = if self.is_shared {
+            self.has_directive("s-maxage")
+        } else {
+            self.has_directive("private") && !self.is_library
         };
         let is_allowed = STORED_BY_DEFAULT.contains(&status)
             || headers.has("expires")
-            || self.says("max-age")
-            || self.says("public")
-            || if self.is_shared {
-                self.says("s-maxage")
-            } else {
-                self.says("private") && !self.is_library
-            };
-        if self.says("no-store")
-            || Directives::read(&self.request.headers, self.is_library).has("no-store")
-        {
+            || self.has_directive("max-age")
+            || self.has_directive("public")
+            || addresses_this_cache;
+
+        let asked = Directives::read(&self.request.headers, self.is_library);
+        if self.has_directive("no-store") || asked.has("no-store") {
             Some(Reason::NoStore)
-        } else if self.is_shared && self.says("private") {
+        } else if self.is_shared && self.has_directive("private") {
             Some(Reason::Private)
         } else if self.is_shared && self.request.headers.has("authorization") && !is_for_all {
             Some(Reason::Authorization)
@@ -165,23 +168,30 @@ impl Case<'_> {
         }
     }
 
-    /// RFC 9111, sections 4.2.1 and 4.2.2.
+    /// For how long the response is fresh, and why (RFC 9111, sections 4.2.1 and 4.2.2).
     fn lifetime(&self, now: Time) -> (Time, Reason) {
         let headers = &self.response.headers;
-        if self.says("no-cache") {
+        if self.has_directive("no-cache") {
             return (0, Reason::NoCache);
         }
-        if let Some(reason) = self.librarys_caution() {
+        if let Some(reason) = self.stale_at_once_in_library() {
             return (0, reason);
         }
-        if let Some(lifetime) = self.directives.time("s-maxage").filter(|_| self.is_shared) {
+        if self.is_shared
+            && let Some(lifetime) = self.directives.time("s-maxage")
+        {
             return (lifetime, Reason::SharedMaxAge);
         }
         if let Some(lifetime) = self.directives.time("max-age") {
             return (lifetime, Reason::MaxAge);
         }
-        let least =
-            if self.is_library && self.says("immutable") { LIBRARYS_IMMUTABLE_LIFETIME } else { 0 };
+
+        // Without a directive, the lifetime comes from dates. The library raises it for `immutable`.
+        let least = if self.is_library && self.has_directive("immutable") {
+            LIBRARY_IMMUTABLE_LIFETIME
+        } else {
+            0
+        };
         let at_least = |lifetime, reason| {
             if lifetime < least { (least, Reason::Immutable) } else { (lifetime, reason) }
         };
@@ -202,22 +212,22 @@ impl Case<'_> {
 
     /// The library takes some responses to be stale at once, although RFC 9111 would allow their
     /// reuse.
-    fn librarys_caution(&self) -> Option<Reason> {
+    fn stale_at_once_in_library(&self) -> Option<Reason> {
         let headers = &self.response.headers;
         if !self.is_library {
-            None
-        } else if !headers.has("cache-control")
-            && headers.all("pragma").any(|it| it.contains("no-cache"))
-        {
-            Some(Reason::NoCache)
-        } else if self.is_shared
-            && headers.has("set-cookie")
-            && !self.says("public")
-            && !self.says("immutable")
-        {
-            Some(Reason::SetCookie)
-        } else {
-            (self.is_shared && self.says("proxy-revalidate")).then_some(Reason::MustRevalidate)
+            return None;
         }
+        let has_pragma = headers.all("pragma").any(|value| value.contains("no-cache"));
+        if has_pragma && !headers.has("cache-control") {
+            return Some(Reason::NoCache);
+        }
+        if !self.is_shared {
+            return None;
+        }
+        let is_for_all = self.has_directive("public") || self.has_directive("immutable");
+        if headers.has("set-cookie") && !is_for_all {
+            return Some(Reason::SetCookie);
+        }
+        self.has_directive("proxy-revalidate").then_some(Reason::MustRevalidate)
     }
 }

@@ -1,4 +1,5 @@
-//! What the origin has sent for each of the latest visits to a page.
+//! Draws a row of bars: what the origin has sent for each of the latest visits to a page. A whole
+//! page is a tall bar, and a 304 or no answer a flat one.
 
 use super::colour;
 use crate::world::{Source, World};
@@ -12,7 +13,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, area: Area) {
     sketch.label(Text::soft("What the origin sent, visit by visit"), Place::left_in(head));
     let trips = world.trips.iter().skip(world.trips.len().saturating_sub(VISITS));
     for (cell, trip) in body.grid(VISITS, 1, sketch.space.medium).cells().zip(trips) {
-        let slip = cell.flattened_to(sketch.em + sketch.space.medium);
+        let flat = cell.flattened_to(sketch.em + sketch.space.medium);
         let (area, look, text) = match trip.outcome.map(|outcome| (outcome.source, outcome.content))
         {
             Some((Source::Origin, Some(content))) => {
@@ -24,10 +25,10 @@ pub fn draw(sketch: &mut Sketch, world: &World, area: Area) {
                 )
             }
             Some((Source::Confirmed, _)) => {
-                (slip, Look::Plain, Text::name("304 Not Modified").or("only “304”"))
+                (flat, Look::Plain, Text::name("304 Not Modified").or("only “304”"))
             }
-            Some(_) => (slip, Look::Ghost(Token::Soft), Text::new("nothing")),
-            None => (slip, Look::Ghost(Token::Soft), Text::new("…")),
+            Some(_) => (flat, Look::Ghost(Token::Soft), Text::new("nothing")),
+            None => (flat, Look::Ghost(Token::Soft), Text::new("…")),
         };
         sketch.labelled_bar(area, look, text);
     }

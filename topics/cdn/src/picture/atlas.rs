@@ -1,5 +1,5 @@
 //! The map of the world. The coasts are simplified from Natural Earth, which is in the public
-//! domain.
+//! domain. The *sheet* is the area of the whole map, which may reach beyond the visible window.
 
 use draw::scene::{Ink, Token};
 use sketch::{Area, Path, Point, Sketch, Style, tint};
@@ -18,10 +18,12 @@ pub fn point(sheet: Area, (x, y): Spot) -> Point {
 /// A sheet that ends at the right of `window`, with Frankfurt at the top of `window` and Sydney at
 /// its bottom.
 pub fn sheet(window: Area, width: f32) -> Area {
-    let step = window.h / f32::from(CITIES[0].1 - FRANKFURT.1);
+    let (_, sydney_y) = CITIES[0];
+    let (_, frankfurt_y) = FRANKFURT;
+    let step = window.h / f32::from(sydney_y - frankfurt_y);
     Area {
         x: window.right() - width,
-        y: window.y - step * f32::from(FRANKFURT.1),
+        y: window.y - step * f32::from(frankfurt_y),
         w: width,
         h: 255.0 * step,
     }
@@ -33,6 +35,7 @@ pub fn draw(sketch: &mut Sketch, sheet: Area, window: Area) {
     for coast in COASTS {
         let corners = coast.iter().map(|spot| {
             let Point { x, y } = point(sheet, *spot);
+            // Land at the sheet's upper edge extends to the top of the window.
             let y = if spot.1 == 0 { window.y } else { y };
             Point::new(x.max(window.x), y.max(window.y).min(window.bottom()))
         });

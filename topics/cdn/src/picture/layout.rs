@@ -1,6 +1,9 @@
-//! Where things stand: on the map, or in a close-up of Sydney's copies.
+//! Computes where the origin, the edges and the users are drawn: on a map, or in a close-up.
+//!
+//! The origin is in Frankfurt. Each region has an edge server, drawn as a map pin on its city, and
+//! a strip of *ground* below it for its users. Region 0 is Sydney.
 
-use super::{Station, atlas, region_of};
+use super::{Node, atlas, region_of};
 use crate::site::NAMED_USERS;
 use sketch::{Area, Curve, Em, Point, Size, Sketch, Track};
 
@@ -8,13 +11,18 @@ use sketch::{Area, Curve, Em, Point, Size, Sketch, Track};
 const PIN_SHAPE: f32 = 1.25;
 const ORIGIN_WIDTH: Em = Em(9.6);
 const ORIGIN_HEIGHT: Em = Em(5.4);
+/// The origin's least height.
 const LOWEST_ORIGIN: Em = Em(3.6);
 const BROWSER_GAP: Em = Em(2.0);
 const WIDEST_PIN: Em = Em(4.2);
 const WIDEST_GROUND: Em = Em(11.0);
 
+/// Users without a name share this many spots on the ground.
+const ANONYMOUS_SPOTS: usize = 13;
+
+/// How much of the world the picture shows.
 #[derive(Clone, Copy, Default, PartialEq)]
-pub enum Shot {
+pub enum Framing {
     /// The origin, an ocean, and Sydney's edge over its two browsers.
     CloseUp,
     /// The map from Europe to Australia, with the first regions.
@@ -35,7 +43,8 @@ pub struct Region {
 
 #[derive(Default)]
 pub struct Layout {
-    pub shot: Shot,
+    pub framing: Framing,
+    /// The visible part of the map, or the strip of ocean in the close-up.
     pub sea: Area,
     /// The whole map, of which `sea` may show only a part.
     pub sheet: Area,
@@ -44,15 +53,16 @@ pub struct Layout {
     pub frankfurt: Point,
     pub note: Area,
     regions: [Region; 4],
+    /// The space between the two named users of a region.
     gap: f32,
 }
 
 impl Layout {
-    pub fn new(sketch: &Sketch, room: Area, shot: Shot) -> Layout {
-        if shot == Shot::CloseUp {
+    pub fn new(sketch: &Sketch, room: Area, framing: Framing) -> Layout {
+        if framing == Framing::CloseUp {
             Layout::close_up(sketch, room)
         } else {
-            Layout::map(sketch, room, shot)
+            Layout::map(sketch, room, framing)
         }
     }
 
@@ -71,7 +81,7 @@ impl Layout {
         let frankfurt =
             Point::new(origin.right(), (edge.y + width / 2.0).max(origin.y + sketch.em));
         Layout {
-            shot: Shot::CloseUp,
+            framing: Framing::CloseUp,
             sea,
             sheet: sea,
             origin,
@@ -82,13 +92,16 @@ impl Layout {
         }
     }
 
-    fn map(sketch: &Sketch, room: Area, shot: Shot) -> Layout {
+    fn map(sketch: &Sketch, room: Area, framing: Framing) -> Layout {
         let em = sketch.em;
         let sea = sketch.frame().in_row(room);
         let room = room.padded(0.0, sketch.space.small);
-        let is_east = matches!(shot, Shot::East { .. });
+        let is_east = matches!(framing, Framing::East { .. });
+        let is_only_sydney = framing == (Framing::East { regions: 1 });
+
+        // The origin is in the north row, the cities in the middle, and Sydney's users in the south.
         let bubble = Track::share(2.4).at_most(ORIGIN_HEIGHT * em).at_least(LOWEST_ORIGIN * em);
-        let south = Track::share(if shot == (Shot::East { regions: 1 }) { 2.4 } else { 1.9 });
+        let south = Track::share(if is_only_sydney { 2.4 } else { 1.9 });
         let [north, _, middle, south] =
             room.rows(0.0, [bubble, Track::fixed(em), Track::share(5.4), south]);
         let zoom = if sketch.size == Size::Phone { 1.6 } else { 1.5 };
@@ -96,22 +109,21 @@ impl Layout {
         let frankfurt = atlas::point(sheet, atlas::FRANKFURT);
         let mut origin =
             Area::around(frankfurt, ORIGIN_WIDTH * em, 0.0).in_row(north).moved_into(room);
-        if shot == Shot::World {
+        if framing == Framing::World {
             origin.x -= origin.w / 3.0;
         }
-        let pin = (middle.h
-            / if shot == (Shot::East { regions: 1 }) {
-                3.0
-            } else if is_east {
-                4.2
-            } else {
-                5.4
-            })
-        .min(WIDEST_PIN * em);
+
+        let pins_per_height = match framing {
+            Framing::East { regions: 1 } => 3.0,
+            Framing::East { .. } => 4.2,
+            _ => 5.4,
+        };
+        let pin = (middle.h / pins_per_height).min(WIDEST_PIN * em);
         let regions = atlas::CITIES.map(|city| {
             let city = atlas::point(sheet, city);
-            if shot == Shot::Shelves {
-                let half = room.row(usize::from(city.y > middle.middle().y), 2);
+            if framing == Framing::Shelves {
+                let is_southern = city.y > middle.middle().y;
+                let half = room.row(if is_southern { 1 } else { 0 }, 2);
                 let corner = Area::around(city, 0.29 * room.w, 0.0).in_row(half).moved_into(room);
                 let [edge, _, ground] = corner
                     .padded(0.0, sketch.space.tiny)
@@ -126,27 +138,30 @@ impl Layout {
             );
             Region { edge, ground: ground.moved_into(room) }
         });
-        let note = if shot == Shot::Shelves {
-            let west = regions
-                .iter()
-                .map(|it| it.edge)
-                .filter(|it| it.x < frankfurt.x)
-                .map(|it| it.right());
-            let east = regions.iter().map(|it| it.edge.x).filter(|x| *x >= frankfurt.x);
-            let x = west.fold(room.x, f32::max);
-            Area { x, w: east.fold(room.right(), f32::min) - x, ..room.row(2, 3) }
-                .padded(sketch.space.small, 0.0)
+
+        let note = if framing == Framing::Shelves {
+            // The note goes between the western and the eastern edges.
+            let mut left = room.x;
+            let mut right = room.right();
+            for Region { edge, .. } in regions {
+                if edge.x < frankfurt.x {
+                    left = left.max(edge.right());
+                } else {
+                    right = right.min(edge.x);
+                }
+            }
+            Area { x: left, w: right - left, ..room.row(2, 3) }.padded(sketch.space.small, 0.0)
         } else {
             Area::between(origin.top_right().right(em), north.bottom_right())
         };
-        Layout { shot, sea, sheet, origin, frankfurt, note, regions, gap: sketch.space.medium }
+        Layout { framing, sea, sheet, origin, frankfurt, note, regions, gap: sketch.space.medium }
     }
 
-    pub fn shows(&self, station: Station) -> bool {
-        match self.shot {
-            Shot::CloseUp => region_of(station) == 0,
-            Shot::East { regions } => region_of(station) < regions,
-            Shot::World | Shot::Shelves => true,
+    pub fn shows(&self, node: Node) -> bool {
+        match self.framing {
+            Framing::CloseUp => region_of(node) == 0,
+            Framing::East { regions } => region_of(node) < regions,
+            Framing::World | Framing::Shelves => true,
         }
     }
 
@@ -159,23 +174,23 @@ impl Layout {
         if user < NAMED_USERS {
             ground.grid(2, 1, self.gap).cell(user as usize % 2)
         } else {
-            ground.column(user as usize % 13, 13)
+            ground.column(user as usize % ANONYMOUS_SPOTS, ANONYMOUS_SPOTS)
         }
     }
 
-    /// The way of a message between a station and one that is nearer to the origin.
-    pub fn route(&self, near: Station, far: Station, region: u32) -> Curve {
+    /// The path of a message between a node and one that is nearer to the origin.
+    pub fn route(&self, near: Node, far: Node, region: u32) -> Curve {
         let straight = |from: Point, to| Curve { from, control: from.along(to, 0.5), to };
         let edge = self.region(region).edge;
         let city = edge.bottom_middle();
         let to = self.frankfurt;
-        match (near, far, self.shot) {
-            (Station::User(user), Station::Edge(_), _) => {
+        match (near, far, self.framing) {
+            (Node::User(user), Node::Edge(_), _) => {
                 straight(self.user(user, region).top_middle(), city)
             }
-            (Station::Shield, ..) => straight(to, self.origin.bottom_middle()),
-            (.., Shot::CloseUp) => straight(edge.top_part(edge.w).left_middle(), to),
-            (.., Shot::Shelves) => straight(edge.edge_towards(to, 0.0), to),
+            (Node::Shield, ..) => straight(to, self.origin.bottom_middle()),
+            (.., Framing::CloseUp) => straight(edge.top_part(edge.w).left_middle(), to),
+            (.., Framing::Shelves) => straight(edge.edge_towards(to, 0.0), to),
             _ => Curve {
                 from: city,
                 control: city.along(to, 0.55).down(city.distance_to(to) / 5.0),

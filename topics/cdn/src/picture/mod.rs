@@ -1,4 +1,8 @@
-//! The picture: the origin's headers, the caches on a map or in a close-up, and a slim chart.
+//! Lays out the picture, and has the helpers that its modules share.
+//!
+//! From top to bottom there are the origin's headers, the signed URL if there is one, the caches on
+//! a map or in a close-up, and slim charts. A *node* is a user, an edge server, the shield (a cache
+//! in front of the origin) or the origin. A *crowd* is the visitors of a traffic spike.
 
 mod answers;
 mod atlas;
@@ -14,10 +18,10 @@ mod users;
 use crate::model::{Entry, Reason, Time};
 use crate::settings::{Page, Settings};
 use crate::site::{Content, REGIONS, home_of};
-use crate::world::{Outcome, Place as Station, Trip, Visit, World};
+use crate::world::{Outcome, Place as Node, Trip, Visit, World};
 use draw::scene::{Scene, Token};
 use explainer::{Drawing, Part, Parts, View};
-use layout::{Layout, Shot};
+use layout::{Framing, Layout};
 use sim::{Micros, SECOND};
 use sketch::sizes::THIN;
 use sketch::{Area, Em, Look, Path, Place, Size, Sketch, Style, Text, Track};
@@ -27,27 +31,27 @@ struct Stage<'a> {
     world: &'a World,
     at: Micros,
     layout: Layout,
-    /// Whether the file stands for the page that links to the others.
+    /// Whether the file is presented as a web page, and not as a script that a page loads.
     is_page: bool,
 }
 
 impl Stage<'_> {
-    fn stations(&self) -> impl Iterator<Item = Station> {
-        self.world.places().filter(|station| self.layout.shows(*station))
+    fn nodes(&self) -> impl Iterator<Item = Node> {
+        self.world.places().filter(|node| self.layout.shows(*node))
     }
 }
 
 const BARS_HEIGHT: Em = Em(3.4);
 /// The height of the map, as a multiple of the chart of popularity.
 const MAP_TO_CHART: f32 = 3.0;
-/// A higher file has larger words, and lines of text under them.
+/// A file icon above this height gets a larger label, and lines that suggest text.
 const SMALL_FILE: Em = Em(3.0);
 const FILE_ASPECT: f32 = 0.82;
 
 explainer::parts! {
     pub enum Extra {
-        Way = Part::button("way", "Round trips"),
-        Tail = Part::button("tail", "Hits by popularity"),
+        RoundTrips = Part::button("way", "Round trips"),
+        Popularity = Part::button("tail", "Hits by popularity"),
         Cities = Part::button("cities", "Unused cities").shown_first(),
         Tokyo = Part::button("tokyo", "Tokyo"),
         Page = Part::button("page", "Visits to a page"),
@@ -63,20 +67,21 @@ impl Drawing for World {
     fn scene(&self, at: Micros, view: &View, _view_cache: &mut ()) -> Scene {
         let mut sketch = Sketch::new(view);
         let has = |part| view.parts.has(part);
-        let has_tail = has(Extra::Tail) && self.settings.rate > 0;
+        let has_popularity = has(Extra::Popularity) && self.settings.rate > 0;
         let has_room_for_both = sketch.size != Size::Phone;
         let is_page = has(Extra::Page)
             && view.parts != Parts::ALL
             && self.settings.page == Page::File
             && !self.settings.is_versioned;
-        let has_way = (has(Extra::Way) || is_page) && (!has_tail || has_room_for_both);
+        let has_trips =
+            (has(Extra::RoundTrips) || is_page) && (!has_popularity || has_room_for_both);
 
-        let has_funnel = crowd(self) > 0 && !has_way;
+        let has_funnel = crowd_size(self) > 0 && !has_trips;
         let has_headers = !has(Extra::Distance) || view.parts == Parts::ALL;
 
         let link = sketch.lines(1).only_if(self.link.is_some());
-        let bars = Track::fixed(BARS_HEIGHT * sketch.em).only_if(has_way || has_funnel);
-        let charts = if has_tail { Track::rest() } else { bars };
+        let bars = Track::fixed(BARS_HEIGHT * sketch.em).only_if(has_trips || has_funnel);
+        let charts = if has_popularity { Track::rest() } else { bars };
         let rows = [
             headers::row(&sketch, self).only_if(has_headers),
             link,
@@ -85,61 +90,60 @@ impl Drawing for World {
         ];
         let page = sketch.frame().padded(sketch.space.medium, sketch.space.small);
         let [headers, link, map, charts] = page.rows(sketch.space.small, rows);
-        let [way, tail] = charts
-            .columns(sketch.space.large, [has_way, has_tail].map(|it| Track::rest().only_if(it)));
+        let columns = [Track::rest().only_if(has_trips), Track::rest().only_if(has_popularity)];
+        let [trips, popularity] = charts.columns(sketch.space.large, columns);
 
         if has_headers {
             headers::draw(&mut sketch, self, headers);
         }
         headers::draw_link(&mut sketch, self, at, link);
-        let layout = Layout::new(&sketch, map, shot(self, view));
+        let layout = Layout::new(&sketch, map, framing(self, view));
         draw_stage(&mut sketch, &Stage { world: self, at, layout, is_page });
-        if has_way && is_page {
-            answers::draw(&mut sketch, self, way);
-        } else if has_way {
-            trips::draw(&mut sketch, self, at, way);
+        if has_trips && is_page {
+            answers::draw(&mut sketch, self, trips);
+        } else if has_trips {
+            trips::draw(&mut sketch, self, at, trips);
         } else if has_funnel {
             trips::draw_funnel(&mut sketch, self, charts);
         }
-        if has_tail {
-            popularity::draw(&mut sketch, self, tail);
+        if has_popularity {
+            popularity::draw(&mut sketch, self, popularity);
         }
         sketch.finish()
     }
 }
 
-/// The closest shot that shows all that is in use, asked for, or pointed at.
-fn shot(world: &World, view: &View) -> Shot {
+/// The closest framing that shows all that is in use, asked for, or pointed at.
+fn framing(world: &World, view: &View) -> Framing {
     let has = |part| view.parts.has(part);
     let mut regions = if has(Extra::Sydney) {
         1
     } else {
-        world.regions_in_use.max(1 + u32::from(has(Extra::Tokyo)))
+        world.regions_in_use.max(if has(Extra::Tokyo) { 2 } else { 1 })
     };
-    for station in world
-        .places()
-        .filter(|station| [view.focus, view.follow].contains(&Some(station.subject())))
-    {
-        regions = regions.max(region_of(station) + 1);
+    for node in world.places() {
+        if [view.focus, view.follow].contains(&Some(node.subject())) {
+            regions = regions.max(region_of(node) + 1);
+        }
     }
     if world.settings.rate > 0 && world.settings.has_edges() {
-        Shot::Shelves
+        Framing::Shelves
     } else if has(Extra::Cities)
         || regions > 2
         || world.settings.rate > 0
         || world.settings.is_shielded()
     {
-        Shot::World
+        Framing::World
     } else if has(Extra::Distance) || regions > 1 || !world.settings.has_edges() {
-        Shot::East { regions }
+        Framing::East { regions }
     } else {
-        Shot::CloseUp
+        Framing::CloseUp
     }
 }
 
 fn draw_stage(sketch: &mut Sketch, stage: &Stage) {
-    match stage.layout.shot {
-        Shot::CloseUp => sketch.ocean(stage.layout.sea),
+    match stage.layout.framing {
+        Framing::CloseUp => sketch.ocean(stage.layout.sea),
         _ => atlas::draw(sketch, stage.layout.sheet, stage.layout.sea),
     }
     messages::draw_wires(sketch, stage);
@@ -149,11 +153,11 @@ fn draw_stage(sketch: &mut Sketch, stage: &Stage) {
     messages::draw(sketch, stage);
 }
 
-fn region_of(station: Station) -> u32 {
-    match station {
-        Station::User(user) => home_of(user),
-        Station::Edge(region) => region,
-        Station::Shield | Station::Origin => 0,
+fn region_of(node: Node) -> u32 {
+    match node {
+        Node::User(user) => home_of(user),
+        Node::Edge(region) => region,
+        Node::Shield | Node::Origin => 0,
     }
 }
 
@@ -162,7 +166,7 @@ fn region_colour(region: u32) -> Token {
 }
 
 /// The number of visitors in a run that has only crowds.
-fn crowd(world: &World) -> u32 {
+fn crowd_size(world: &World) -> u32 {
     if world.settings.rate == 0 && world.trips.is_empty() {
         world.totals.begun.max(world.crowd_unanswered)
     } else {
@@ -172,12 +176,11 @@ fn crowd(world: &World) -> u32 {
 
 /// The request that the latest action has made, once it has its answer. A page for the wrong user
 /// goes first.
-fn answered(world: &World) -> Option<(Visit, Outcome)> {
+fn latest_answer(world: &World) -> Option<(Visit, Outcome)> {
     let trip = world.trips.last().filter(|trip| trip.visit.began >= world.last_action)?;
     let is_leak = |trip: &&Trip| {
-        trip.outcome
-            .and_then(|it| it.content)
-            .is_some_and(|it| it.audience != trip.visit.wanted.audience)
+        let content = trip.outcome.and_then(|outcome| outcome.content);
+        content.is_some_and(|content| content.audience != trip.visit.wanted.audience)
     };
     let trip = world.trips.iter().rfind(is_leak).unwrap_or(trip);
     Some((trip.visit, trip.outcome?))
@@ -204,7 +207,8 @@ fn time_left(entry: &Entry, at: Micros) -> (f32, String) {
             seconds @ 0..=172_800 => format!("{} h", seconds.div_ceil(3_600)),
             seconds => format!("{} days", seconds.div_ceil(86_400)),
         };
-        ((left as f32 / entry.terms.lifetime.max(1) as f32).min(1.0), words + " left")
+        let share = (left as f32 / entry.terms.lifetime.max(1) as f32).min(1.0);
+        (share, words + " left")
     }
 }
 

@@ -1,20 +1,21 @@
-//! The note: what the latest action did, or why the latest request ended as it did.
+//! Draws the picture's one sentence of explanation, with a line to the place that it is about. It
+//! says what the latest action did, or why the latest request ended as it did.
 
-use super::{Shot, Stage, Station, answered, crowd};
+use super::{Framing, Node, Stage, crowd_size, latest_answer};
 use crate::world::{Outcome, Source, Visit, World};
 use explainer::Tone;
 use sketch::{Area, Em, Place, Point, Sketch, Text};
 
 const WIDEST_NOTE: Em = Em(14.5);
 
-fn words(world: &World, visit: Visit, outcome: Outcome) -> &'static str {
+fn explanation(world: &World, visit: Visit, outcome: Outcome) -> &'static str {
     let is_foreign =
         outcome.content.is_some_and(|content| content.audience != visit.wanted.audience);
     match outcome.source {
-        Source::Fresh(Station::User(_)) | Source::Stale(Station::User(_)) if outcome.is_wrong => {
+        Source::Fresh(Node::User(_)) | Source::Stale(Node::User(_)) if outcome.is_wrong => {
             "This browser reuses its own old copy."
         }
-        Source::Fresh(Station::User(_)) | Source::Stale(Station::User(_)) => {
+        Source::Fresh(Node::User(_)) | Source::Stale(Node::User(_)) => {
             "This browser uses its own copy."
         }
         Source::Fresh(_) if is_foreign => "This page belongs to somebody else.",
@@ -26,7 +27,7 @@ fn words(world: &World, visit: Visit, outcome: Outcome) -> &'static str {
         Source::Origin if world.settings.is_versioned => "A new name is a miss in every cache.",
         Source::Origin => "A miss: this edge had to fetch the file.",
         Source::Confirmed => "304 means “not changed”: the copy stays.",
-        Source::Refused(_) => outcome.source.words().1,
+        Source::Refused(_) => outcome.source.wording().sentence,
         Source::Rescued(_) => "The stale copy steps in.",
         Source::Unreachable => "The origin cannot be reached.",
     }
@@ -34,28 +35,35 @@ fn words(world: &World, visit: Visit, outcome: Outcome) -> &'static str {
 
 pub fn draw(sketch: &mut Sketch, Stage { world, layout, .. }: &Stage) {
     let origin = layout.origin.right_middle();
-    if crowd(world) > 0 && world.totals.origin_requests > 0 {
-        let words =
-            format!("{} of {} requests came here.", world.totals.origin_requests, crowd(world));
+    if crowd_size(world) > 0 && world.totals.origin_requests > 0 {
+        let words = format!(
+            "{} of {} requests came here.",
+            world.totals.origin_requests,
+            crowd_size(world)
+        );
         return write_on_map(sketch, layout.note, &words, origin);
     }
-    if layout.shot == Shot::Shelves
-        || (layout.shot == Shot::World && (world.settings.has_edges() || answered(world).is_none()))
-    {
+
+    let has_no_room_to_point = match layout.framing {
+        Framing::Shelves => true,
+        Framing::World => world.settings.has_edges() || latest_answer(world).is_none(),
+        Framing::CloseUp | Framing::East { .. } => false,
+    };
+    if has_no_room_to_point {
         return draw_latest_event(sketch, world, layout.note);
     }
-    let Some((visit, outcome)) =
-        answered(world).filter(|it| layout.shows(Station::User(it.0.user)))
-    else {
+    let Some((visit, outcome)) = latest_answer(world) else { return };
+    if !layout.shows(Node::User(visit.user)) {
         return;
-    };
-    let words = words(world, visit, outcome);
+    }
+
+    let words = explanation(world, visit, outcome);
     let source = outcome.source.place(world, visit);
     let user = layout.user(visit.user, visit.region);
     let region = layout.region(visit.region);
-    let is_at_user = source == Station::User(visit.user);
-    match layout.shot {
-        Shot::CloseUp => {
+    let is_at_user = source == Node::User(visit.user);
+    match layout.framing {
+        Framing::CloseUp => {
             let subject = if is_at_user || outcome.is_wrong || world.settings.is_versioned {
                 user
             } else {
@@ -63,26 +71,23 @@ pub fn draw(sketch: &mut Sketch, Stage { world, layout, .. }: &Stage) {
             };
             sketch.note(layout.note, Text::note(words), subject.bottom_middle())
         }
-        Shot::East { .. } | Shot::World
-            if source == Station::Origin && !world.settings.has_edges() =>
+        Framing::East { .. } | Framing::World
+            if source == Node::Origin && !world.settings.has_edges() =>
         {
             write_on_map(sketch, layout.note, words, origin)
         }
-        Shot::East { .. } if visit.region == 0 => {
+        // A note about Sydney goes into the sea to the left of its users.
+        Framing::East { .. } if visit.region == 0 => {
             let room = Area::between(layout.sea.bottom_left(), region.ground.top_left())
                 .padded(sketch.em, 0.0);
             let target = if is_at_user { user.left_middle() } else { region.edge.bottom_middle() };
             write_on_map(sketch, room.moved(0.0, -sketch.space.medium), words, target);
         }
-        Shot::East { .. } => {
-            write_on_map(
-                sketch,
-                layout.note,
-                words,
-                if is_at_user { user } else { region.edge }.point(0.15, 0.12),
-            );
+        Framing::East { .. } => {
+            let subject = if is_at_user { user } else { region.edge };
+            write_on_map(sketch, layout.note, words, subject.point(0.15, 0.12));
         }
-        Shot::World | Shot::Shelves => {}
+        Framing::World | Framing::Shelves => {}
     }
 }
 

@@ -1,4 +1,5 @@
-//! The answers so far by the popularity of their file, as hits and misses.
+//! Draws a bar chart of the responses so far, with misses stacked on hits. Each bar is a group of
+//! files by their rank in popularity: 1, 2–3, 4–7 and so on.
 
 use crate::world::World;
 use draw::scene::Token;

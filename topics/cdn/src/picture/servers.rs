@@ -1,10 +1,15 @@
-//! The origin, and the edges and the shield with what they hold.
+//! Draws the servers. The origin is a card with a rack, next to its current file, its shield or a
+//! pile of the requests that it works on. An edge is a map pin that holds its latest copies. With
+//! steady traffic (`Framing::Shelves`), an edge is a card with a cell for each copy instead.
 
-use super::{Shot, Stage, Station, answered, colour, crowd, draw_file, region_colour, time_left};
-use crate::model::Entry;
+use super::{
+    Framing, Node, Stage, colour, crowd_size, draw_file, latest_answer, region_colour, time_left,
+};
+use crate::model::{Cache, Entry};
 use crate::site::{self, Content, REGIONS};
-use crate::world::Source;
+use crate::world::{Source, Visit};
 use draw::scene::Token;
+use sim::Micros;
 use sketch::sizes::{CARD_CORNER, DOT_RADIUS, HAIRLINE, MEDIUM, PILL_HEIGHT, THIN};
 use sketch::{Area, Look, Path, Place, Point, Sketch, Style, Text, Track, faded};
 
@@ -20,19 +25,24 @@ const SHIELD: [(f32, f32); 7] =
 
 pub fn draw(sketch: &mut Sketch, stage: &Stage) {
     draw_origin(sketch, stage);
-    for region in
-        (0..REGIONS.len() as u32).filter(|region| stage.layout.shows(Station::Edge(*region)))
+    for region in (0..REGIONS.len() as u32).filter(|region| stage.layout.shows(Node::Edge(*region)))
     {
         draw_city(sketch, stage, region);
     }
 }
 
+fn is_fresh(entry: &Entry, at: Micros) -> bool {
+    let (share_left, _) = time_left(entry, at);
+    share_left > 0.0
+}
+
 fn draw_origin(sketch: &mut Sketch, Stage { world, layout, .. }: &Stage) {
     let frame = Style::filled(Token::Card).outlined(Token::Ink, THIN);
-    let is_close = layout.shot == Shot::CloseUp;
-    sketch.hit_area(layout.origin, Station::Origin.subject(), &Station::Origin.name());
+    let is_close = layout.framing == Framing::CloseUp;
+    sketch.hit_area(layout.origin, Node::Origin.subject(), &Node::Origin.name());
     sketch.rect(layout.origin, CARD_CORNER * sketch.em, frame);
     sketch.keep_clear(layout.origin);
+
     let gap = sketch.space.small + THIN;
     let [body, mut title] = layout.origin.inset(gap).rows(0.0, [Track::rest(), sketch.lines(1)]);
     let halves =
@@ -40,6 +50,7 @@ fn draw_origin(sketch: &mut Sketch, Stage { world, layout, .. }: &Stage) {
     let beside = halves.cell(0);
     let rack = halves.cell(1).fitted(1.1);
     if !is_close {
+        // On the map, the card is a speech bubble that points at Frankfurt.
         let root = Area::around(
             Point { y: layout.origin.bottom() - HAIRLINE, ..layout.frankfurt },
             sketch.em,
@@ -49,31 +60,24 @@ fn draw_origin(sketch: &mut Sketch, Stage { world, layout, .. }: &Stage) {
         sketch.circle(layout.frankfurt, DOT_RADIUS * sketch.em, Style::filled(Token::Ink));
     }
     sketch.server(rack, if world.is_origin_down { Look::Down } else { Look::Plain });
+
     if world.settings.is_shielded() {
         let shield = beside.fitted(0.9);
         let outline = Path::in_area(shield, &SHIELD).line_to(shield.point(0.0, 0.15)).close();
         let dots = world.shield.waiting().max(world.shield.entries().len());
-        sketch.hit_area(shield, Station::Shield.subject(), &Station::Shield.name());
+        sketch.hit_area(shield, Node::Shield.subject(), &Node::Shield.name());
         sketch.path(&outline, frame);
         sketch.pile(shield.scaled(0.5), dots, REGIONS.len(), DOT_RADIUS * sketch.em, Token::Blue);
         sketch.arrow(shield.right_middle(), rack.left_middle(), Style::line(Token::Ink, THIN));
         sketch.label(Text::name("Shield").small(), Place::inside(title.column(0, 2)));
         title = title.column(1, 2);
-    } else if (crowd(world) > 0 || world.crowd_unanswered > 0) && world.building > 0 {
+    } else if (crowd_size(world) > 0 || world.crowd_unanswered > 0) && world.building > 0 {
         sketch.pile(beside, world.building as usize, FULL_PILE, DOT_RADIUS * sketch.em, Token::Ink);
     } else {
-        let audience = world
-            .trips
-            .iter()
-            .rfind(|it| it.outcome.is_some())
-            .map_or(0, |it| it.visit.wanted.audience);
-        draw_file(
-            sketch,
-            beside,
-            &world.settings,
-            Content { file: 1, version: world.version, audience },
-            true,
-        );
+        let last_answered = world.trips.iter().rfind(|trip| trip.outcome.is_some());
+        let audience = last_answered.map_or(0, |trip| trip.visit.wanted.audience);
+        let content = Content { file: 1, version: world.version, audience };
+        draw_file(sketch, beside, &world.settings, content, true);
     }
     sketch.label(
         Text::name("Origin").small().then(Text::soft("Frankfurt").optional()),
@@ -81,28 +85,33 @@ fn draw_origin(sketch: &mut Sketch, Stage { world, layout, .. }: &Stage) {
     );
 }
 
+/// A cache's own order changes with every hit, so its copies are drawn in the order of popularity
+/// and version, which is that of their bodies.
+fn sorted_entries(cache: &Cache<Visit>) -> Vec<&Entry> {
+    let entries: Vec<&Entry> = cache.entries().collect();
+    let bodies: Vec<u64> = entries.iter().map(|entry| entry.response.body).collect();
+    let order = sim::order::sorted_indices(&bodies);
+    order.into_iter().filter_map(|index| entries.get(index as usize).copied()).collect()
+}
+
+/// A region's edge, or only a dot with the city's name if there is no CDN.
 fn draw_city(sketch: &mut Sketch, stage: &Stage, region: u32) {
-    let station = Station::Edge(region);
+    let node = Node::Edge(region);
     let area = stage.layout.region(region).edge;
     let ground = stage.layout.region(region).ground;
     let city = site::region(region).name;
     let colour = region_colour(region);
-    let Some(cache) = stage.world.cache(station).filter(|_| stage.world.settings.has_edges())
-    else {
+    if !stage.world.settings.has_edges() {
         sketch.circle(area.bottom_middle(), DOT_RADIUS * sketch.em, Style::filled(colour));
         let place = Place::left_of(ground).or(Place::below(ground));
         return sketch.label(Text::name(city).small().ink(colour).optional_if(region > 0), place);
-    };
-    // The cache's own order changes with every hit, so the copies stand in the order of popularity
-    // and version.
-    let all: Vec<&Entry> = cache.entries().collect();
-    let bodies: Vec<u64> = all.iter().map(|entry| entry.response.body).collect();
-    let order = sim::order::sorted_indices(&bodies);
-    let entries: Vec<&Entry> =
-        order.into_iter().filter_map(|index| all.get(index as usize).copied()).collect();
+    }
+
+    let Some(cache) = stage.world.cache(node) else { return };
+    let entries = sorted_entries(cache);
     let name = Text::name(&format!("{city} edge")).or(city).small().ink(colour);
-    sketch.hit_area(area, station.subject(), &station.name());
-    if stage.layout.shot == Shot::Shelves {
+    sketch.hit_area(area, node.subject(), &node.name());
+    if stage.layout.framing == Framing::Shelves {
         let [title, shelf] =
             area.inset(sketch.space.small).rows(0.0, [sketch.lines(1), Track::rest()]);
         sketch.rect(
@@ -113,22 +122,26 @@ fn draw_city(sketch: &mut Sketch, stage: &Stage, region: u32) {
         sketch.label(name, Place::inside(title));
         return draw_cells(sketch, stage, shelf, &entries);
     }
+
+    // A pin has room for two copies.
     let latest = entries.get(entries.len().saturating_sub(2)..).unwrap_or_default();
     draw_pin(sketch, stage, area, colour, latest);
     sketch.keep_clear(area);
-    let has_served_old = answered(stage.world)
-        .is_some_and(|(_, it)| it.is_wrong && it.source == Source::Fresh(station));
-    if let Some(entry) = latest
-        .last()
-        .filter(|_| has_served_old && region == 1 && matches!(stage.layout.shot, Shot::East { .. }))
+    let has_served_old = latest_answer(stage.world)
+        .is_some_and(|(_, outcome)| outcome.is_wrong && outcome.source == Source::Fresh(node));
+    let is_tokyo_in_east = region == 1 && matches!(stage.layout.framing, Framing::East { .. });
+    if has_served_old
+        && is_tokyo_in_east
+        && let Some(entry) = latest.last()
     {
         draw_stopwatch(sketch, stage, entry, region);
     }
-    if stage.layout.shot != Shot::CloseUp {
+
+    if stage.layout.framing != Framing::CloseUp {
         let short = Text::name(city).small().ink(colour);
-        let (name, first) = match stage.layout.shot {
-            Shot::East { regions: 1 } => (name, Place::above(area)),
-            Shot::East { .. } if region > 0 => (short, Place::right_of(area.top_part(area.w))),
+        let (name, first) = match stage.layout.framing {
+            Framing::East { regions: 1 } => (name, Place::above(area)),
+            Framing::East { .. } if region > 0 => (short, Place::right_of(area.top_part(area.w))),
             _ => (short.optional_if(region > 1), Place::above(area)),
         };
         return sketch.label(
@@ -194,7 +207,8 @@ fn describe_copies(sketch: &mut Sketch, stage: &Stage, area: Area, name: Text, l
                 }
                 _ => name,
             };
-            name.over(Text::new(&file)).over(Text::soft(&time_left(entry, stage.at).1))
+            let (_, left) = time_left(entry, stage.at);
+            name.over(Text::new(&file)).over(Text::soft(&left))
         }
     };
     sketch.label(text, Place::right_of(area.top_part(area.w).grown(sketch.space.small)));
@@ -206,7 +220,7 @@ fn draw_pin(sketch: &mut Sketch, stage: &Stage, area: Area, ink: Token, entries:
     let settings = &stage.world.settings;
     let head = area.top_part(area.w);
     let radius = WINDOW * head.w / 2.0;
-    let is_close = stage.layout.shot == Shot::CloseUp;
+    let is_close = stage.layout.framing == Framing::CloseUp;
     sketch.path(
         &Path::default().arc(head, -0.365, 0.365).line_to(area.bottom_middle()).close(),
         Style::filled(ink),
@@ -219,7 +233,7 @@ fn draw_pin(sketch: &mut Sketch, stage: &Stage, area: Area, ink: Token, entries:
     match entries.last() {
         None => sketch.server(head.scaled(0.56), Look::Tinted(ink)),
         Some(entry) if is_close => {
-            let left = time_left(entry, stage.at).0;
+            let (left, _) = time_left(entry, stage.at);
             sketch.sector(head.middle(), 0.9 * radius..radius, 0.0..1.0, Token::Wash.into());
             sketch.sector(
                 head.middle(),
@@ -230,15 +244,10 @@ fn draw_pin(sketch: &mut Sketch, stage: &Stage, area: Area, ink: Token, entries:
         }
         Some(_) => {}
     }
+
     let shelf = head.scaled(if is_close && entries.len() == 1 { 0.52 } else { 0.62 });
     for (room, entry) in shelf.grid(entries.len().max(1), 1, MEDIUM).cells().zip(entries) {
-        draw_file(
-            sketch,
-            room,
-            settings,
-            Content::of(&entry.response),
-            time_left(entry, stage.at).0 > 0.0,
-        );
+        draw_file(sketch, room, settings, Content::of(&entry.response), is_fresh(entry, stage.at));
     }
 }
 
@@ -250,16 +259,12 @@ fn draw_cells(sketch: &mut Sketch, stage: &Stage, area: Area, entries: &[&Entry]
     } else {
         settings.capacity.min(settings.files.max(FEWEST_CELLS))
     };
-    for (seat, entry) in
-        area.packed((seats as usize).max(entries.len()), CELL_ASPECT, 0.0).cells().zip(entries)
-    {
+    let grid = area.packed((seats as usize).max(entries.len()), CELL_ASPECT, 0.0);
+    for (seat, entry) in grid.cells().zip(entries) {
         let content = Content::of(&entry.response);
         let colour = colour(settings, content);
-        let look = if time_left(entry, stage.at).0 > 0.0 {
-            Look::Solid(colour)
-        } else {
-            Look::Tinted(colour)
-        };
+        let look =
+            if is_fresh(entry, stage.at) { Look::Solid(colour) } else { Look::Tinted(colour) };
         sketch.card(seat.scaled(0.8), HAIRLINE, look);
         if seat.h > PILL_HEIGHT * sketch.em {
             let words =

@@ -1,5 +1,6 @@
-//! The latest requests of named users, each as a bar of its round trips. A crowd has its longest
-//! wait, or a funnel.
+//! Draws the chart below the map. Each of the latest requests of named users (a *trip*) is a bar,
+//! divided into its phases. After a traffic spike, the chart instead shows the longest wait, or a
+//! funnel of how many requests have reached the origin.
 
 use crate::site::{self, EDGE_ROUND_TRIP, SHIELD_ROUND_TRIP};
 use crate::world::{Phase, Trip, World};
@@ -18,7 +19,7 @@ const WIDEST_RESULT: Em = Em(8.0);
 const BAR_TO_RESULT: f32 = 4.0;
 
 /// A phase's colour, and its long and its short name.
-pub fn look(phase: Phase) -> (Token, &'static str, &'static str) {
+pub fn appearance(phase: Phase) -> (Token, &'static str, &'static str) {
     match phase {
         Phase::Tcp => (Token::Blue, "connect (TCP)", "connect"),
         Phase::Tls => (Token::Pink, "encrypt (TLS)", "encrypt"),
@@ -37,15 +38,17 @@ pub fn draw(sketch: &mut Sketch, world: &World, now: Micros, area: Area) {
     let count = world.trips.len().clamp(1, MOST_ROWS);
     let rows = area.grid(1, count, sketch.space.small);
     let trips = world.trips.iter().skip(world.trips.len().saturating_sub(count));
-    // The scale is that of the longest way, so that it stands still while a request runs.
+
+    // The scale fits the slowest path, so that it does not change while a request runs.
     let far = site::region(0).round_trip;
-    let way = if world.settings.has_edges() {
+    let slowest_path = if world.settings.has_edges() {
         3 * EDGE_ROUND_TRIP + far + SHIELD_ROUND_TRIP
     } else {
         3 * far
     };
     let duration = |trip: &Trip| end_of(trip, now) - trip.visit.began;
-    let span = trips.clone().map(duration).fold(way + world.settings.work.micros(), Micros::max);
+    let span =
+        trips.clone().map(duration).fold(slowest_path + world.settings.work.micros(), Micros::max);
     for (row, trip) in rows.cells().zip(trips) {
         draw_trip(sketch, row.flattened_to(PILL_HEIGHT * sketch.em), trip, now, span);
     }
@@ -55,6 +58,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, now: Micros, area: Area) {
 pub fn draw_funnel(sketch: &mut Sketch, world: &World, area: Area) {
     let asked = world.totals.begun;
     let reached = world.totals.origin_requests;
+    // How far each side of the funnel moves in: the fewer get through, the narrower it becomes.
     let neck = 0.25 * (1.0 - (reached as f32 / asked.max(1) as f32).min(1.0));
     let upper =
         Path::at(area.top_left()).line_to(area.point(0.4, 0.0)).sweep_to(area.point(0.5, neck));
@@ -66,6 +70,8 @@ pub fn draw_funnel(sketch: &mut Sketch, world: &World, area: Area) {
         &spout.sweep_to(area.point(0.4, 1.0)).line_to(area.bottom_left()).close(),
         Style::filled(Token::Wash),
     );
+
+    // Each half has a block of dots, one for each request, and their number.
     let (mouth, spout) = area.split_left(0.47 * area.w);
     for (half, count, words) in [(mouth, asked, "requests"), (spout, reached, "at the origin")] {
         let (dots, rest) = half.inset(sketch.space.small).split_left(area.w / 5.0);
@@ -127,7 +133,7 @@ fn draw_trip(sketch: &mut Sketch, row: Area, trip: &Trip, now: Micros, span: Mic
     {
         let bar = scale.during(*from, until.min(end), plot);
         let bar = Area { w: (bar.w - HAIRLINE).max(HAIRLINE), ..bar };
-        let (colour, long, short) = look(*phase);
+        let (colour, long, short) = appearance(*phase);
         let (long, short) = if is_returning { ("and back", "back") } else { (long, short) };
         is_returning |= *phase == Phase::Working;
         sketch.rect(bar, CELL_CORNER * sketch.em, Style::filled(colour));
@@ -135,7 +141,7 @@ fn draw_trip(sketch: &mut Sketch, row: Area, trip: &Trip, now: Micros, span: Mic
         sketch.label(text, Place::inside(bar.padded(sketch.space.tiny, 0.0)));
     }
     if let Some(outcome) = trip.outcome {
-        let source = Text::soft(outcome.source.words().0).optional();
+        let source = Text::soft(outcome.source.wording().label).optional();
         let time = Text::name(&milliseconds(end - trip.visit.began)).small();
         let bar_end = scale.point(end, row);
         sketch.label(

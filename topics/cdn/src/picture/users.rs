@@ -1,6 +1,7 @@
-//! The people: crowds, and the named users with their last answers.
+//! Draws the users. On the map, a named user is a figure beside the last response, and a traffic
+//! spike is a fan of figures below each city. In the close-up, a named user is a browser window.
 
-use super::{FILE_ASPECT, Shot, Stage, Station, crowd, draw_file, region_colour, time_left};
+use super::{FILE_ASPECT, Framing, Node, Stage, crowd_size, draw_file, region_colour, time_left};
 use crate::model::Entry;
 use crate::settings::Action;
 use crate::site::{self, Content, NAMED_USERS, REGIONS};
@@ -10,23 +11,24 @@ use explainer::words::milliseconds;
 use sketch::sizes::{BADGE_RADIUS, CARD_CORNER, HAIRLINE, LINE_HEIGHT, PILL_HEIGHT, THICK, THIN};
 use sketch::{Area, Place, Sketch, Style, Text, WIRE, tint};
 
-/// How many people stand in each row of a crowd.
+/// How many people are in each row of a crowd.
 const CROWD_ROWS: [u8; 6] = [4, 6, 7, 8, 12, 13];
 /// The angle that a crowd takes up, in turns.
 const FAN: f32 = 0.27;
 
 pub fn draw(sketch: &mut Sketch, stage: &Stage) {
-    let visitors = crowd(stage.world) as usize / REGIONS.len();
-    for user in (0..NAMED_USERS).filter(|user| stage.layout.shows(Station::User(*user))) {
-        let station = Station::User(user);
+    let visitors = crowd_size(stage.world) as usize / REGIONS.len();
+    for user in (0..NAMED_USERS).filter(|user| stage.layout.shows(Node::User(*user))) {
+        let node = Node::User(user);
         let region = site::home_of(user);
         let area = stage.layout.user(user, region);
-        sketch.hit_area(area, station.subject(), &station.name());
-        if stage.layout.shot == Shot::CloseUp {
+        sketch.hit_area(area, node.subject(), &node.name());
+        if stage.layout.framing == Framing::CloseUp {
             draw_browser(sketch, stage, area, user);
         } else if visitors == 0 {
             draw_person(sketch, stage, area, user);
         } else if user.is_multiple_of(2) {
+            // A region has two named users, and the crowd takes the place of both.
             draw_crowd(sketch, stage, region, visitors);
         }
         let handle = area.row(0, 3);
@@ -59,13 +61,13 @@ fn draw_person(sketch: &mut Sketch, stage: &Stage, area: Area, user: u32) {
         .iter()
         .rfind(|trip| trip.visit.user == user)
         .and_then(|trip| trip.outcome);
-    let (letter, figure, answer) = if stage.layout.shot == Shot::Shelves {
+    let (letter, figure, answer) = if stage.layout.framing == Framing::Shelves {
         let (letter, rest) =
             area.narrowed_to(area.w.min(sketch.em + 2.0 * area.h)).split_left(sketch.em);
         (letter, rest.column(0, 2), rest.column(1, 2))
     } else {
-        let (figure, letter) =
-            if outcome.is_some() { area.column(0, 2) } else { area }.split_bottom(sketch.em);
+        let column = if outcome.is_some() { area.column(0, 2) } else { area };
+        let (figure, letter) = column.split_bottom(sketch.em);
         (letter, figure, area.column(1, 2))
     };
     sketch.label(Text::name(site::user_name(user)).small().ink(colour), Place::at(letter.middle()));
@@ -75,6 +77,7 @@ fn draw_person(sketch: &mut Sketch, stage: &Stage, area: Area, user: u32) {
     }
 }
 
+/// The file that a user has got, or the status of the error. A wrong file has a badge.
 fn draw_answer(sketch: &mut Sketch, stage: &Stage, area: Area, outcome: Outcome, is_fresh: bool) {
     match outcome.content {
         Some(content) => draw_file(sketch, area, &stage.world.settings, content, is_fresh),
@@ -98,8 +101,9 @@ fn draw_browser(sketch: &mut Sketch, stage: &Stage, area: Area, user: u32) {
     let Some((trip, outcome)) = trip.and_then(|trip| Some((trip, trip.outcome?))) else {
         let figure = area.row(0, 2).moved(0.0, sketch.space.medium);
         sketch.person(figure.middle(), figure.h, Token::Green);
-        return sketch.label(Text::name(&Station::User(user).name()).small(), Place::below(figure));
+        return sketch.label(Text::name(&Node::User(user).name()).small(), Place::below(figure));
     };
+
     let (ink, width) = if outcome.is_wrong { (Token::Red, THICK) } else { (Token::Soft, THIN) };
     let (bar, page) = area.split_top(PILL_HEIGHT * sketch.em + sketch.space.small);
     let (face, title) = bar.split_left(bar.h + sketch.space.small);
@@ -110,8 +114,9 @@ fn draw_browser(sketch: &mut Sketch, stage: &Stage, area: Area, user: u32) {
         Text::name(&format!("{}’s browser", site::user_name(user))).small(),
         Place::left_in(title),
     );
+
     let is_shown = |entry: &&Entry| Some(Content::of(&entry.response)) == outcome.content;
-    let copy = world.cache(Station::User(user)).and_then(|cache| cache.entries().find(is_shown));
+    let copy = world.cache(Node::User(user)).and_then(|cache| cache.entries().find(is_shown));
     let (share, left) = copy.map_or((1.0, "not kept".into()), |entry| time_left(entry, stage.at));
     let (file, words) = page.split_left(0.42 * page.w);
     draw_answer(sketch, stage, file.inset(LINE_HEIGHT * sketch.em / 2.0), outcome, share > 0.0);

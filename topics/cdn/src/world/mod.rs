@@ -1,14 +1,19 @@
 //! Browsers, edges, the shield and the origin in simulated time.
+//!
+//! A request goes from a user's browser to the *edge*, the CDN's cache in the user's region, then
+//! to the *shield*, an optional cache that all edges share, and at last to the origin server. Any
+//! cache on the way may answer it. `network` moves the messages, and `outcome` keeps the results.
 
 mod network;
 mod outcome;
 
-pub use outcome::{CURRENT, LOAD, OWN, Outcome, Source, Totals, Trip};
+pub use outcome::{Invariant, Outcome, Source, Totals, Trip};
 
 use crate::import;
 use crate::model::{Cache, Request, Response, Rules, Sharing, SignedLink};
 use crate::settings::{Action, Settings, Software};
 use crate::site::{self, Content, NAMED_USERS, REGIONS};
+use crate::subjects::SubjectKind;
 use draw::scene::Subject;
 use explainer::report::Violations;
 use explainer::{Event, Simulation, Tone};
@@ -33,16 +38,13 @@ pub enum Place {
 }
 
 impl Place {
-    pub const KINDS: [&str; 4] = ["user", "edge", "shield", "origin"];
-
     pub fn subject(self) -> Subject {
-        let (kind, index) = match self {
-            Place::User(user) => ("user", user),
-            Place::Edge(region) => ("edge", region),
-            Place::Shield => ("shield", 0),
-            Place::Origin => ("origin", 0),
-        };
-        Subject { kind, id: index + 1 }
+        match self {
+            Place::User(user) => SubjectKind::User.subject(user + 1),
+            Place::Edge(region) => SubjectKind::Edge.subject(region + 1),
+            Place::Shield => SubjectKind::Shield.subject(1),
+            Place::Origin => SubjectKind::Origin.subject(1),
+        }
     }
 
     pub fn name(self) -> String {
@@ -65,6 +67,16 @@ pub struct Visit {
     /// What the origin would have answered when the visit began.
     pub wanted: Content,
     pub is_in_crowd: bool,
+}
+
+/// Who makes a request.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Requester {
+    NamedUser(u32),
+    /// One of the steady stream of visitors, who each come once.
+    Visitor,
+    /// A visitor in a traffic spike.
+    CrowdMember,
 }
 
 /// What a request's time is spent on.
@@ -95,6 +107,7 @@ pub struct Message {
     pub payload: Payload,
 }
 
+/// Something that is scheduled to happen.
 #[derive(Clone, Hash)]
 pub enum Due {
     Message(Message),
@@ -104,6 +117,7 @@ pub enum Due {
     CrowdMember {
         region: u32,
     },
+    /// It is time for another caption about the steady traffic.
     Summary,
 }
 
@@ -125,8 +139,9 @@ pub struct World {
     /// How many requests the origin is working on.
     pub building: u32,
     pub events: Vec<Event>,
-    pub violations: Violations,
+    pub violations: Violations<Invariant>,
     pub last_action: Micros,
+    /// How many requests of traffic spikes still await their response.
     pub crowd_unanswered: u32,
     chance: Stream,
     popularity: zipf::IntegerTable,
@@ -169,7 +184,9 @@ impl Simulation for World {
             popularity: zipf::IntegerTable::new(settings.files, settings.skew.fraction()),
         };
         if settings.is_pushed() {
-            (0..REGIONS.len() as u32).for_each(|region| world.receive_upload(0, region, 1));
+            for region in 0..REGIONS.len() as u32 {
+                world.receive_upload(0, region, world.version);
+            }
         }
         if settings.rate > 0 {
             world.await_visitor(0);
@@ -190,7 +207,7 @@ impl Simulation for World {
                 Due::Message(message) => self.deliver(at, message),
                 Due::Built(visit, request) => self.finish_building(at, visit, &request),
                 Due::NextVisitor => self.admit_visitor(at),
-                Due::CrowdMember { region } => self.begin(at, None, region, 1, true),
+                Due::CrowdMember { region } => self.begin(at, Requester::CrowdMember, region, 1),
                 Due::Summary => self.summarise(at),
             }
         }
@@ -200,8 +217,9 @@ impl Simulation for World {
         // Even a request that waits at every cache on its way, and is then sent again, has ended by
         // then.
         let longest_request = 4 * self.settings.work.micros() + 2 * SECOND;
-        longest_request
-            + if self.settings.rate > 0 { END.max(self.last_action) } else { self.last_action }
+        let last_request =
+            if self.settings.rate > 0 { END.max(self.last_action) } else { self.last_action };
+        last_request + longest_request
     }
 
     fn events(&self) -> &[Event] {
@@ -209,8 +227,10 @@ impl Simulation for World {
     }
 
     fn played_until(&self) -> Option<Micros> {
+        if self.settings.rate == 0 {
+            return None;
+        }
         Some((self.last_action + PLAYED_AFTER_ACTION).min(self.settled()))
-            .filter(|_| self.settings.rate > 0)
     }
 }
 
@@ -225,14 +245,14 @@ impl World {
     fn admit_visitor(&mut self, at: Micros) {
         let region = self.chance.below(REGIONS.len() as u32);
         let file = self.popularity.key(self.chance.unit()) as u16 + 1;
-        self.begin(at, None, region, file, false);
+        self.begin(at, Requester::Visitor, region, file);
         self.await_visitor(at);
     }
 
     /// All places that the settings provide for.
     pub fn places(&self) -> impl Iterator<Item = Place> {
-        let edges =
-            (0..REGIONS.len() as u32).map(Place::Edge).filter(|_| self.settings.has_edges());
+        let edge_count = if self.settings.has_edges() { REGIONS.len() as u32 } else { 0 };
+        let edges = (0..edge_count).map(Place::Edge);
         let shield = self.settings.is_shielded().then_some(Place::Shield);
         (0..NAMED_USERS).map(Place::User).chain(edges).chain(shield).chain([Place::Origin])
     }

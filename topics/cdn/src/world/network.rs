@@ -1,6 +1,7 @@
-//! The way of a request from cache to cache, and of its response back.
+//! Carries a request *upstream*, from cache to cache towards the origin, and its response back
+//! *downstream*. Each cache of the model decides what to do with it, and this module does that.
 
-use super::{Due, Message, Payload, Phase, Place, Source, Visit, World};
+use super::{Due, Message, Payload, Phase, Place, Requester, Source, Visit, World};
 use crate::actions::SECRET;
 use crate::model::{BAD_GATEWAY, Decision, NOT_MODIFIED, OK, Refusal, Request, Response, Time};
 use crate::settings::Page;
@@ -40,21 +41,18 @@ impl World {
     }
 
     /// Starts the request of a named user, or of a new visitor.
-    pub fn begin(
-        &mut self,
-        at: Micros,
-        named: Option<u32>,
-        region: u32,
-        file: u16,
-        is_in_crowd: bool,
-    ) {
+    pub fn begin(&mut self, at: Micros, requester: Requester, region: u32, file: u16) {
         self.totals.begun += 1;
         self.regions_in_use = self.regions_in_use.max(region + 1);
         let id = self.totals.begun;
-        let user = named.unwrap_or(NAMED_USERS + id);
+        let user = match requester {
+            Requester::NamedUser(user) => user,
+            Requester::Visitor | Requester::CrowdMember => NAMED_USERS + id,
+        };
+        let is_in_crowd = requester == Requester::CrowdMember;
         let wanted = Content::for_user(&self.settings, file, self.version, user);
         let visit = Visit { id, user, region, began: at, wanted, is_in_crowd };
-        if named.is_some() {
+        if let Requester::NamedUser(_) = requester {
             self.start_trip(visit);
         }
         self.ask(at, Place::User(user), visit, site::request(&self.settings, wanted, user));
@@ -83,7 +81,11 @@ impl World {
             Payload::Response(visit, response, source) => {
                 self.complete(at, to, visit, response, source)
             }
-            Payload::Purge => self.cache_mut(to).into_iter().for_each(|cache| cache.purge("/")),
+            Payload::Purge => {
+                if let Some(cache) = self.cache_mut(to) {
+                    cache.purge("/");
+                }
+            }
             Payload::Upload { version } => self.receive_upload(at, region, version),
         }
     }
@@ -96,6 +98,7 @@ impl World {
         self.link.as_ref().ok_or(Refusal::Unsigned)?.check(SECRET, at / SECOND)
     }
 
+    /// Gives a request to the cache at `place`. A visitor's browser has none, and just forwards it.
     fn ask(&mut self, at: Micros, place: Place, visit: Visit, request: Request) {
         let decision = match self.cache_mut(place) {
             Some(cache) => cache.request(visit, request, at as Time),
@@ -122,7 +125,7 @@ impl World {
                 }
             }
             Decision::Forward(request) => self.forward(at, place, visit, request),
-            Decision::Wait => self.mark(visit, at, Phase::Upstream),
+            Decision::Wait => self.mark_phase(visit, at, Phase::Upstream),
         }
     }
 
@@ -133,16 +136,17 @@ impl World {
         let mut left = at;
         if let Place::User(_) = from {
             for handshake in [Phase::Tcp, Phase::Tls] {
-                self.mark(visit, left, handshake);
+                self.mark_phase(visit, left, handshake);
                 left += self.round_trip(from, to, visit.region);
             }
-            self.mark(visit, left, Phase::Request);
+            self.mark_phase(visit, left, Phase::Request);
         } else {
-            self.mark(visit, at, Phase::Upstream);
+            self.mark_phase(visit, at, Phase::Upstream);
         }
         self.send(left, from, to, visit.region, Payload::Request(visit, request));
     }
 
+    /// Sends a response one step downstream, or ends the visit if it has reached the user.
     fn answer(
         &mut self,
         at: Micros,
@@ -161,14 +165,13 @@ impl World {
             Place::Edge(_) => self.totals.edge_kb += body_kb,
             _ => {}
         }
-        self.mark(
-            visit,
-            at,
-            if matches!(to, Place::User(_)) { Phase::Request } else { Phase::Upstream },
-        );
+        let phase = if matches!(to, Place::User(_)) { Phase::Request } else { Phase::Upstream };
+        self.mark_phase(visit, at, phase);
         self.send(at, from, to, visit.region, Payload::Response(visit, response, source));
     }
 
+    /// Gives a response from upstream to the cache at `place`, and resumes the requests that have
+    /// waited for it.
     fn complete(
         &mut self,
         at: Micros,
@@ -181,7 +184,8 @@ impl World {
             return self.answer(at, place, visit, response, source);
         };
         let has_failed = source == Source::Unreachable;
-        let completion = cache.complete(&visit, (!has_failed).then_some(response), at as Time);
+        let outcome = if has_failed { None } else { Some(response) };
+        let completion = cache.complete(&visit, outcome, at as Time);
         if let Some(response) = completion.response {
             let source = if has_failed && response.status != BAD_GATEWAY {
                 Source::Rescued(place)
@@ -195,10 +199,11 @@ impl World {
         }
     }
 
+    /// The origin begins to work on a response.
     fn start_building(&mut self, at: Micros, visit: Visit, request: Request) {
         self.building += 1;
         self.count_origin_request(at);
-        self.mark(visit, at, Phase::Working);
+        self.mark_phase(visit, at, Phase::Working);
         self.agenda.schedule(at + self.settings.work.micros(), Due::Built(visit, request));
     }
 

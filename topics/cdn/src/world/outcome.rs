@@ -4,25 +4,29 @@ use super::{Due, END, Phase, Place, SUMMARY_INTERVAL, Visit, World};
 use crate::model::{OK, Refusal, Response};
 use crate::site::{Content, NAMED_USERS, user_name};
 use explainer::Tone;
-use explainer::report::Claim;
 use explainer::words::{capitalised, count, milliseconds};
 use sim::Micros;
 
-pub const OWN: Claim = Claim::new(
-    "own",
-    "Nobody gets a page that was made for somebody else",
-    "Somebody got a page that was made for somebody else",
-);
-pub const CURRENT: Claim = Claim::new(
-    "current",
-    "Nobody gets an old version after a deploy",
-    "Somebody got an old version after a deploy",
-);
-pub const LOAD: Claim = Claim::new(
-    "load",
-    "The origin never works on more than 30 requests at once",
-    "The origin worked on more than 30 requests at once",
-);
+explainer::checks! {
+    pub enum Invariant {
+        OwnPage = (
+            "own",
+            "Nobody gets a page that was made for somebody else",
+            "Somebody got a page that was made for somebody else",
+        ),
+        Current = (
+            "current",
+            "Nobody gets an old version after a deploy",
+            "Somebody got an old version after a deploy",
+        ),
+        Load = (
+            "load",
+            "The origin never works on more than 30 requests at once",
+            "The origin worked on more than 30 requests at once",
+        ),
+    }
+}
+
 const MOST_AT_ORIGIN: u32 = 30;
 /// How many trips are kept, apart from each user's last.
 const RECENT_TRIPS: usize = 4;
@@ -44,6 +48,14 @@ pub enum Source {
     Rescued(Place),
     /// The origin is down, and no cache may answer for it.
     Unreachable,
+}
+
+/// How a source is described.
+pub struct Wording {
+    /// A few words for the picture.
+    pub label: &'static str,
+    /// For the caption.
+    pub sentence: &'static str,
 }
 
 impl Source {
@@ -68,9 +80,8 @@ impl Source {
         }
     }
 
-    /// A few words for the picture, and a sentence for the caption.
-    pub fn words(self) -> (&'static str, &'static str) {
-        match self {
+    pub fn wording(self) -> Wording {
+        let (label, sentence) = match self {
             Source::Fresh(Place::User(_)) => {
                 ("browser cache", "The browser had a fresh copy, and asked nobody.")
             }
@@ -100,7 +111,8 @@ impl Source {
             Source::Refused(Refusal::WrongSignature) => {
                 ("bad signature", "The signature does not fit the URL.")
             }
-        }
+        };
+        Wording { label, sentence }
     }
 }
 
@@ -120,7 +132,7 @@ pub struct Trip {
     pub visit: Visit,
     /// When each phase begins.
     pub phases: Vec<(Micros, Phase)>,
-    /// Whether a stale copy has been served, so that the user does not wait for the further way.
+    /// Whether a stale copy has been served, so that the user does not wait for later phases.
     is_served: bool,
     pub outcome: Option<Outcome>,
 }
@@ -136,9 +148,12 @@ pub struct Totals {
     pub begun: u32,
     pub all: Tally,
     pub by_rank: [Tally; RANK_GROUPS],
+    /// The sum of all latencies.
     pub waited: Micros,
     pub longest_wait: Micros,
+    /// Responses with an old version.
     pub outdated: u32,
+    /// Responses that were made for somebody else.
     pub misdelivered: u32,
     pub origin_requests: u32,
     pub most_at_origin: u32,
@@ -153,6 +168,8 @@ impl World {
 
     pub(super) fn start_trip(&mut self, visit: Visit) {
         self.trips.push(Trip { visit, phases: Vec::new(), is_served: false, outcome: None });
+
+        // Forget the oldest trip that is neither recent nor its user's last.
         let is_superseded = |index: &usize| match self.trips.get(*index..) {
             Some([trip, later @ ..]) => {
                 later.iter().any(|other| other.visit.user == trip.visit.user)
@@ -169,7 +186,8 @@ impl World {
         self.trips.iter_mut().find(|trip| trip.visit.id == visit.id)
     }
 
-    pub(super) fn mark(&mut self, visit: Visit, at: Micros, phase: Phase) {
+    /// Notes that a named user's request enters a phase.
+    pub(super) fn mark_phase(&mut self, visit: Visit, at: Micros, phase: Phase) {
         if let Some(trip) = self.trip_mut(visit).filter(|trip| !trip.is_served)
             && trip.phases.last().is_none_or(|(_, last)| *last != phase)
         {
@@ -186,12 +204,10 @@ impl World {
     pub(super) fn count_origin_request(&mut self, at: Micros) {
         self.totals.origin_requests += 1;
         self.totals.most_at_origin = self.totals.most_at_origin.max(self.building);
-        if self.building > MOST_AT_ORIGIN && self.violations.holds(LOAD) {
-            self.violations.add(
-                LOAD,
-                at,
-                format!("[The origin](origin-1) works on {} requests.", self.building),
-            );
+        if self.building > MOST_AT_ORIGIN && !self.violations.contains(Invariant::Load) {
+            self.violations.add_with(Invariant::Load, at, || {
+                format!("[The origin](origin-1) works on {} requests.", self.building)
+            });
         }
     }
 
@@ -202,7 +218,9 @@ impl World {
         let group = totals.by_rank.get_mut(visit.wanted.file.max(1).ilog2() as usize);
         for tally in group.into_iter().chain([&mut totals.all]) {
             tally.answers += 1;
-            tally.hits += u32::from(source.is_hit());
+            if source.is_hit() {
+                tally.hits += 1;
+            }
         }
         totals.waited += waited;
         totals.longest_wait = totals.longest_wait.max(waited);
@@ -219,7 +237,13 @@ impl World {
             let head =
                 format!("{} gets {what} after {}", user_name(visit.user), milliseconds(waited));
             let tone = if is_wrong { Tone::Bad } else { Tone::Plain };
-            self.report(at, tone, head, source.words().1.into(), Some(Place::User(visit.user)));
+            self.report(
+                at,
+                tone,
+                head,
+                source.wording().sentence.into(),
+                Some(Place::User(visit.user)),
+            );
         }
         if visit.is_in_crowd {
             self.crowd_unanswered -= 1;
@@ -243,41 +267,38 @@ impl World {
     fn check(&mut self, at: Micros, visit: Visit, content: Content) -> bool {
         let is_foreign = content.audience != visit.wanted.audience;
         let is_old = content.version < visit.wanted.version;
-        self.totals.misdelivered += u32::from(is_foreign);
-        self.totals.outdated += u32::from(is_old);
-        let who = || capitalised(user_name(visit.user));
-        if is_foreign && self.violations.holds(OWN) {
-            let what = content.in_words(&self.settings);
-            self.violations.add(
-                OWN,
-                at,
-                format!("{} got {what}, which a cache had stored for somebody else.", who()),
-            );
+        if is_foreign {
+            self.totals.misdelivered += 1;
         }
-        if is_old && self.violations.holds(CURRENT) {
+        if is_old {
+            self.totals.outdated += 1;
+        }
+        let who = || capitalised(user_name(visit.user));
+        if is_foreign && !self.violations.contains(Invariant::OwnPage) {
+            let what = content.in_words(&self.settings);
+            self.violations.add_with(Invariant::OwnPage, at, || {
+                format!("{} got {what}, which a cache had stored for somebody else.", who())
+            });
+        }
+        if is_old && !self.violations.contains(Invariant::Current) {
             let old = content.version;
             let new = visit.wanted.version;
-            self.violations.add(
-                CURRENT,
-                at,
-                format!("{} got version {old} while the origin had version {new}.", who()),
-            );
+            self.violations.add_with(Invariant::Current, at, || {
+                format!("{} got version {old} while the origin had version {new}.", who())
+            });
         }
         is_foreign || is_old
     }
 
+    /// Adds a caption about the steady traffic, unless it is there already or another one is recent.
     pub(super) fn summarise(&mut self, at: Micros) {
-        let text = match self.settings.has_edges() {
-            true => "An edge answers what it holds, and fetches the rest from the origin.",
-            false => {
-                "Every request crosses the world three times: for TCP, for TLS, and for the file."
-            }
+        let text = if self.settings.has_edges() {
+            "An edge answers what it holds, and fetches the rest from the origin."
+        } else {
+            "Every request crosses the world three times: for TCP, for TLS, and for the file."
         };
-        if self
-            .events
-            .last()
-            .is_none_or(|event| event.text != text && event.at + SUMMARY_INTERVAL <= at)
-        {
+        let last = self.events.last();
+        if last.is_none_or(|event| event.text != text && event.at + SUMMARY_INTERVAL <= at) {
             self.report(at, Tone::Minor, "Visitors keep coming".into(), text.into(), None);
         }
         if at < END {
