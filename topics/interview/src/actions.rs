@@ -1,4 +1,5 @@
-//! The reader's actions and their buttons.
+//! The actions that links and lessons can play in an interview, such as asking a question. The
+//! reader's own clicks go through the form instead (`form::commands`).
 
 use crate::model::decisions::Pick;
 use crate::model::estimates::{self, Quantity};
@@ -20,12 +21,12 @@ impl Actions for World {
                 let question = Question::read(key, self.record.format)?;
                 Rc::make_mut(&mut self.record).ask(question)?;
                 self.arriving = Some((question, at));
-                self.tell_state(at);
+                self.add_caption(at);
             }
             (Action::HandIn, Some(Step::Estimate)) => {
                 Rc::make_mut(&mut self.record).seen = self.record.seen.max(Seen::Estimates);
                 self.handed_in_at = Some(at);
-                self.tell_state(at);
+                self.add_caption(at);
             }
             (Action::Times(key, factor), Some(Step::Estimate)) => {
                 self.multiply(at, key, *factor)?
@@ -45,18 +46,19 @@ impl Actions for World {
     }
 
     fn action_buttons(&self) -> Vec<ActionButton<Action>> {
-        self.facts
-            .is_none()
-            .then(|| ActionButton::new("Show the next problem", Action::Next, 'n'))
-            .into_iter()
-            .collect()
+        if self.facts.is_some() {
+            return Vec::new();
+        }
+        vec![ActionButton::new("Show the next problem", Action::Next, 'n')]
     }
 }
 
 impl World {
+    /// Multiplies the reader's estimate of the quantity `key` by a factor.
     fn multiply(&mut self, at: Micros, key: &str, factor: u32) -> Result<(), String> {
         let quantity = named(key, &Quantity::ALL, Quantity::key)?;
-        let estimate = self.estimates.get(quantity as usize).filter(|it| it.value().is_some());
+        let estimate =
+            self.estimates.get(quantity as usize).filter(|estimate| estimate.value().is_some());
         let (estimate, facts) =
             estimate.zip(self.facts.as_ref()).ok_or("estimate this quantity first")?;
         if factor != 1 {
@@ -68,7 +70,7 @@ impl World {
             self.estimates = estimates::judge(&sheet, facts).into();
             Rc::make_mut(&mut self.record).sheet = sheet;
         }
-        self.tell_state(at);
+        self.add_caption(at);
         Ok(())
     }
 
@@ -82,7 +84,7 @@ impl World {
         match (action, record.step) {
             (Action::Try(key), Step::Decide) => record.trying = Some(Pick::read(key)?),
             (Action::Suppose(key), Step::Decide) => {
-                facts.cases[record.matter as usize] =
+                facts.cases[record.decision_kind as usize] =
                     named(key, &[0, 1], |case| ["first", "second"][case])?
             }
             (Action::Set(part, option, value), _) => {

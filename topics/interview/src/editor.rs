@@ -1,7 +1,7 @@
 //! The text that the reader edits: the sheet of estimates until it is handed in, and then the
 //! design.
 
-use crate::import::{Data, MOST_SHEET_BYTES, within_limit};
+use crate::import::{Data, MAX_SHEET_BYTES, within_limit};
 use crate::run;
 use crate::settings::Settings;
 use crate::world::World;
@@ -10,10 +10,11 @@ use estimate::Sheet;
 
 use explainer::{Calculator, Note, Page, ParseError, Table};
 
+/// The sheet of estimates, with the result or the error of each line.
 fn sheet_page(text: &str) -> Page {
     let mut notes = vec![Note::default(); text.split('\n').count()];
     if let (Err(why), Some(first)) =
-        (within_limit(text, MOST_SHEET_BYTES, "a sheet"), notes.first_mut())
+        (within_limit(text, MAX_SHEET_BYTES, "a sheet"), notes.first_mut())
     {
         first.error = Some(ParseError { from: 0, to: 0, why });
     } else {
@@ -38,11 +39,17 @@ fn design_page(run: &workbench::Run) -> Page {
     let mut page = workbench::page(run);
     let typed = model::read(run.text()).design;
     let is_overruled = |number: usize, line: &str| {
-        let mut parts =
-            typed.parts.iter().zip(&run.written().parts).filter(|(part, _)| part.line == number);
-        let word = line.split_whitespace().next().unwrap_or_default();
-        parts.any(|(part, given)| part.options.iter().any(|(key, value)| given.get(*key) != *value))
-            || ["goal", "fault"].iter().any(|it| it.eq_ignore_ascii_case(word))
+        let first_word = line.split_whitespace().next().unwrap_or_default();
+        if first_word.eq_ignore_ascii_case("goal") || first_word.eq_ignore_ascii_case("fault") {
+            return true;
+        }
+        // `run.written()` has the same parts as the text, with the problem's options imposed on
+        // them.
+        let mut parts = typed.parts.iter().zip(&run.written().parts);
+        parts.any(|(part, imposed)| {
+            part.line == number
+                && part.options.iter().any(|(key, value)| imposed.get(*key) != *value)
+        })
     };
     for (number, (line, note)) in run.text().split('\n').zip(&mut page.notes).enumerate() {
         if is_overruled(number, line) {
@@ -80,9 +87,10 @@ impl Calculator<World> for TextEditor {
     }
 
     fn write(&self, _settings: &Settings, data: &mut Data, text: &str) {
-        match data.record.has_handed_in() {
-            true => data.record.set_design(text),
-            false => data.record.sheet = text.into(),
+        if data.record.has_handed_in() {
+            data.record.set_design(text);
+        } else {
+            data.record.sheet = text.into();
         }
     }
 

@@ -1,20 +1,26 @@
-//! The record of an interview as the parts of a link. `README.md` describes the format.
+//! Stores the record of an interview in a link, and reads it back. `README.md` describes the
+//! format. A link looks like this:
+//!
+//! ```text
+//! interview?record=2&problem=chat&step=break&asked=users,peak:estimates&api=b&guess1=few:late
+//! ```
 
-use crate::model::decisions::{Matter, Pick};
+use crate::model::decisions::{DecisionKind, Pick};
 use crate::model::named;
 use crate::model::problem::Problem;
 use crate::model::question::Question;
 use crate::model::record::{Choice, Format, LAST_VARIANT, Prediction, Record, Seen, Step};
 use crate::model::trial::{Harm, Trial};
-use designer::model::MOST_BYTES as MOST_DESIGN_BYTES;
+use designer::model::MOST_BYTES as MAX_DESIGN_BYTES;
 use explainer::OwnData;
 
-pub const MOST_SHEET_BYTES: usize = 2_000;
+pub const MAX_SHEET_BYTES: usize = 2_000;
 
 /// For each of `Trial::ALL`, the key of its prediction and that of the earlier design which it was
 /// about.
 const TRIAL_KEYS: [(&str, &str); 4] =
     [("guess1", "design1"), ("guess2", "design2"), ("guess3", "design3"), ("guess4", "design4")];
+/// The keys of a link, besides those of the decisions and `TRIAL_KEYS`.
 const KEYS: [&str; 16] = [
     "record", "problem", "variant", "step", "clock", "since", "spent", "asked", "sheet", "seen",
     "design", "changed", "trial", "demo", "decision", "try",
@@ -36,14 +42,14 @@ impl Data {
 }
 
 /// Whether a text is short enough for the link.
-pub fn within_limit(text: &str, most_bytes: usize, what: &str) -> Result<(), String> {
-    match text.len() <= most_bytes {
-        true => Ok(()),
-        false => Err(format!(
-            "{what} can have at most {most_bytes} bytes, and this one has {}; shorten it",
-            text.len()
-        )),
+pub fn within_limit(text: &str, max_bytes: usize, what: &str) -> Result<(), String> {
+    let length = text.len();
+    if length > max_bytes {
+        return Err(format!(
+            "{what} can have at most {max_bytes} bytes, and this one has {length}; shorten it"
+        ));
     }
+    Ok(())
 }
 
 pub fn read_variant(text: &str) -> Result<u32, String> {
@@ -55,8 +61,10 @@ fn read_seen(key: &str) -> Result<Seen, String> {
     named(key, &Seen::ALL, Seen::key)
 }
 
+/// Reads a list such as `users,peak:estimates`: each question, with what the reader had seen when
+/// they asked it.
 fn read_asked(text: &str, format: Format) -> Result<Vec<(Question, Seen)>, String> {
-    let most = Question::most(format);
+    let most = Question::max_asked(format);
     let mut asked: Vec<(Question, Seen)> = Vec::new();
     for entry in text.split(',').filter(|entry| !entry.is_empty()) {
         let (question, seen) = entry.split_once(':').unwrap_or((entry, Seen::Nothing.key()));
@@ -69,6 +77,7 @@ fn read_asked(text: &str, format: Format) -> Result<Vec<(Question, Seen)>, Strin
     Ok(asked)
 }
 
+/// Reads the seconds of each timed step, such as `300,240,400,900,600`.
 fn read_spent(text: &str, format: Format) -> Option<[u32; 5]> {
     let mut spent = [0; 5];
     let mut numbers = text.split(',');
@@ -78,13 +87,13 @@ fn read_spent(text: &str, format: Format) -> Option<[u32; 5]> {
     numbers.next().is_none().then_some(spent)
 }
 
-/// A prediction or a choice without its mark, and whether it was late.
+/// Splits `few:late` into the key of a prediction or a choice, and whether it was made too late.
 fn read_late(value: &str) -> (&str, bool) {
     value.strip_suffix(":late").map_or((value, false), |key| (key, true))
 }
 
 fn write_late(key: &str, is_late: bool) -> String {
-    [key, if is_late { ":late" } else { "" }].concat()
+    if is_late { format!("{key}:late") } else { key.into() }
 }
 
 /// The format decides how questions, steps and times are read, so it cannot change after them.
@@ -97,9 +106,10 @@ fn set_format(record: &mut Record, format: Format) -> Result<(), String> {
     Ok(())
 }
 
+/// Reads one `key=value` of a link into the record.
 fn read_part(record: &mut Record, key: &str, value: &str) -> Result<(), String> {
     let design =
-        || within_limit(value, MOST_DESIGN_BYTES, "a design").map(|()| Some(value.to_string()));
+        || within_limit(value, MAX_DESIGN_BYTES, "a design").map(|()| Some(value.to_string()));
     match key {
         "record" => {
             let least = record.problem.map_or(Format::First, Problem::since);
@@ -125,21 +135,21 @@ fn read_part(record: &mut Record, key: &str, value: &str) -> Result<(), String> 
         }
         "asked" => record.asked = read_asked(value, record.format)?,
         "sheet" => {
-            record.sheet =
-                within_limit(value, MOST_SHEET_BYTES, "a sheet").map(|()| value.into())?
+            record.sheet = within_limit(value, MAX_SHEET_BYTES, "a sheet").map(|()| value.into())?
         }
         "seen" => record.seen = read_seen(value)?,
         "design" => record.design = design()?,
+        // These two flags have only one valid value.
         "changed" => record.has_changed_after_report = named(value, &[true], |_| "late")?,
         "demo" => record.is_demonstration = named(value, &[true], |_| "on")?,
         "trial" => record.trial = Trial::read(value)?,
-        "decision" => record.matter = Matter::read(value)?,
+        "decision" => record.decision_kind = DecisionKind::read(value)?,
         "try" => record.trying = Some(Pick::read(value)?),
         _ => {}
     }
-    if let Ok(matter) = Matter::read(key) {
+    if let Ok(decision_kind) = DecisionKind::read(key) {
         let (pick, is_late) = read_late(value);
-        record.choices[matter as usize] = Some(Choice { pick: Pick::read(pick)?, is_late });
+        record.choices[decision_kind as usize] = Some(Choice { pick: Pick::read(pick)?, is_late });
     }
     for ((guess_key, design_key), prediction) in TRIAL_KEYS.into_iter().zip(&mut record.predictions)
     {
@@ -156,53 +166,96 @@ fn read_part(record: &mut Record, key: &str, value: &str) -> Result<(), String> 
     Ok(())
 }
 
+fn write_asked(asked: &[(Question, Seen)]) -> String {
+    let entry = |(question, seen): &(Question, Seen)| match seen {
+        Seen::Nothing => question.key().to_string(),
+        seen => format!("{}:{}", question.key(), seen.key()),
+    };
+    let entries: Vec<_> = asked.iter().map(entry).collect();
+    entries.join(",")
+}
+
+/// The keys and values of a record's link. What is as in a new record is left out.
+fn write_parts(record: &Record) -> Vec<(&'static str, String)> {
+    let usual = Record::default();
+    let mut parts = Vec::new();
+    let mut add = |key: &'static str, value: &str| parts.push((key, value.to_string()));
+
+    add("record", record.format.key());
+    if let Some(problem) = record.problem {
+        add("problem", problem.profile().key);
+    }
+    if record.variant != usual.variant {
+        add("variant", &record.variant.to_string());
+    }
+    if record.step != usual.step {
+        add("step", record.step.key());
+    }
+
+    if !record.shows_clock {
+        add("clock", "off");
+    }
+    if record.since_s > 0 {
+        add("since", &record.since_s.to_string());
+    }
+    if record.total_s() > 0 {
+        let times: Vec<_> = record.times().map(|(_, spent)| spent.to_string()).collect();
+        add("spent", &times.join(","));
+    }
+
+    if !record.asked.is_empty() {
+        add("asked", &write_asked(&record.asked));
+    }
+    if !record.sheet.is_empty() {
+        add("sheet", &record.sheet);
+    }
+    if record.seen != usual.seen {
+        add("seen", record.seen.key());
+    }
+    if let Some(design) = &record.design {
+        add("design", design);
+    }
+    if record.has_changed_after_report {
+        add("changed", "late");
+    }
+
+    if record.trial != usual.trial {
+        add("trial", record.trial.key());
+    }
+    if record.is_demonstration {
+        add("demo", "on");
+    }
+    if record.decision_kind != usual.decision_kind {
+        add("decision", record.decision_kind.key());
+    }
+    if let Some(pick) = record.trying {
+        add("try", pick.key());
+    }
+
+    for ((guess_key, design_key), prediction) in TRIAL_KEYS.into_iter().zip(&record.predictions) {
+        let Some(Prediction { harm, earlier_design, is_late }) = prediction else { continue };
+        add(guess_key, &write_late(harm.key(), *is_late));
+        if let Some(design) = earlier_design {
+            add(design_key, design);
+        }
+    }
+    for decision_kind in DecisionKind::ALL {
+        if let Some(choice) = record.choice(decision_kind) {
+            add(decision_kind.key(), &write_late(choice.pick.key(), choice.is_late));
+        }
+    }
+    parts
+}
+
 impl OwnData for Data {
     fn to_link(&self) -> (Vec<(&'static str, String)>, Option<String>) {
-        let record = &self.record;
-        let usual = Record::default();
-        if *record == usual {
+        if self.record == Record::default() {
             return (Vec::new(), None);
         }
-        let asked = record.asked.iter().map(|(question, seen)| match seen {
-            Seen::Nothing => question.key().to_string(),
-            seen => format!("{}:{}", question.key(), seen.key()),
-        });
-        let values: [Option<String>; KEYS.len()] = [
-            Some(record.format.key().into()),
-            record.problem.map(|problem| problem.profile().key.into()),
-            (record.variant != usual.variant).then(|| record.variant.to_string()),
-            (record.step != usual.step).then(|| record.step.key().into()),
-            (!record.shows_clock).then(|| "off".into()),
-            (record.since_s > 0).then(|| record.since_s.to_string()),
-            (record.total_s() > 0)
-                .then(|| record.times().map(|it| it.1.to_string()).collect::<Vec<_>>().join(",")),
-            (!record.asked.is_empty()).then(|| asked.into_iter().collect::<Vec<_>>().join(",")),
-            (!record.sheet.is_empty()).then(|| record.sheet.clone()),
-            (record.seen != usual.seen).then(|| record.seen.key().into()),
-            record.design.clone(),
-            record.has_changed_after_report.then(|| "late".into()),
-            (record.trial != usual.trial).then(|| record.trial.key().into()),
-            record.is_demonstration.then(|| "on".into()),
-            (record.matter != usual.matter).then(|| record.matter.key().into()),
-            record.trying.map(|pick| pick.key().into()),
-        ];
-        let mut parts: Vec<_> =
-            KEYS.into_iter().zip(values).filter_map(|(key, value)| Some((key, value?))).collect();
-        for ((guess_key, design_key), prediction) in TRIAL_KEYS.into_iter().zip(&record.predictions)
-        {
-            let Some(Prediction { harm, earlier_design, is_late }) = prediction else { continue };
-            parts.push((guess_key, write_late(harm.key(), *is_late)));
-            parts.extend(earlier_design.clone().map(|design| (design_key, design)));
-        }
-        for matter in Matter::ALL {
-            parts.extend(
-                record
-                    .choice(matter)
-                    .map(|it| (matter.key(), write_late(it.pick.key(), it.is_late))),
-            );
-        }
+
+        let mut parts = write_parts(&self.record);
         let fits = |(key, text): &(&str, String)| {
-            text.len() <= if *key == "sheet" { MOST_SHEET_BYTES } else { MOST_DESIGN_BYTES }
+            text.len() <= if *key == "sheet" { MAX_SHEET_BYTES } else { MAX_DESIGN_BYTES }
         };
         let left_out =
             (!parts.iter().all(fits)).then(|| "your text, which is too long for a link".into());
@@ -224,7 +277,7 @@ impl OwnData for Data {
             }
         }
         let is_known = KEYS.contains(&key)
-            || Matter::read(key).is_ok()
+            || DecisionKind::read(key).is_ok()
             || TRIAL_KEYS.iter().any(|(guess, design)| [*guess, *design].contains(&key));
         is_known.then(|| read_part(&mut self.record, key, value))
     }

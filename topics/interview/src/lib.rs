@@ -75,11 +75,11 @@ impl Explainer for World {
             ("Estimates with units", "#/capacity"),
             ("From one server to millions of users", "#/scale-out"),
         ];
-        let doors = self.run.iter().flat_map(|run| run.live.related());
+        let of_parts = self.run.iter().flat_map(|run| run.live.related());
         links
             .into_iter()
             .map(|(text, link)| RelatedLink::Link(text.into(), link.into()))
-            .chain(doors)
+            .chain(of_parts)
             .collect()
     }
 }

@@ -41,7 +41,8 @@ impl Run {
     }
 
     pub fn of_approach(record: &Record, facts: &Facts, pick: Pick) -> Run {
-        let live = workbench::Run::new(&record.matter.design(facts, pick), None, decisions::SEED);
+        let live =
+            workbench::Run::new(&record.decision_kind.design(facts, pick), None, decisions::SEED);
         Run { live, objections: Rc::default(), trial: None }
     }
 

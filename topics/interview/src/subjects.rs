@@ -1,4 +1,5 @@
-//! The things that the reader can point at, click or drag, and the picture in words.
+//! The objects in the picture (its *subjects*): their names and states, the picture in words, and
+//! what clicking or dragging them does.
 
 use crate::model::problem::Problem;
 use crate::model::question::Question;
@@ -14,7 +15,16 @@ use explainer::{Drawn, Gesture, Strokes, Subjects, View};
 use sim::Micros;
 use sketch::{Point, Sketch};
 
-pub struct Thing {
+explainer::subject_kinds! {
+    pub enum SubjectKind {
+        Problem = "problem",
+        Answer = "answer",
+        Estimate = "estimate",
+    }
+}
+
+/// A subject with its name and its state in words.
+pub struct DescribedSubject {
     pub subject: Subject,
     pub name: String,
     pub state: String,
@@ -22,32 +32,32 @@ pub struct Thing {
 
 impl Subjects for World {
     const KINDS: &'static [&'static str] = &[
-        "problem",
-        "answer",
-        "estimate",
-        workbench::KINDS[0],
-        workbench::KINDS[1],
-        workbench::KINDS[2],
-        workbench::KINDS[3],
+        SubjectKind::Problem.key(),
+        SubjectKind::Answer.key(),
+        SubjectKind::Estimate.key(),
+        workbench::SubjectKind::Part.key(),
+        workbench::SubjectKind::Request.key(),
+        workbench::SubjectKind::Note.key(),
+        workbench::SubjectKind::Wire.key(),
     ];
 
     fn followable(&self) -> Vec<Subject> {
         let parts = self.run.iter().flat_map(|run| run.live.followable());
-        all(self).iter().map(|thing| thing.subject).chain(parts).collect()
+        all(self).iter().map(|described| described.subject).chain(parts).collect()
     }
 
     fn name(&self, subject: Subject) -> Option<String> {
-        self.run.as_ref().map_or_else(
-            || find(self, subject).map(|thing| thing.name),
-            |run| run.live.name(subject),
-        )
+        match &self.run {
+            Some(run) => run.live.name(subject),
+            None => Some(find(self, subject)?.name),
+        }
     }
 
     fn state(&self, subject: Subject) -> Option<String> {
-        self.run.as_ref().map_or_else(
-            || find(self, subject).map(|thing| thing.state),
-            |run| run.live.state(subject),
-        )
+        match &self.run {
+            Some(run) => run.live.state(subject),
+            None => Some(find(self, subject)?.state),
+        }
     }
 
     fn describe(&self, _at: Micros) -> String {
@@ -79,39 +89,48 @@ impl Subjects for World {
             };
             format!("{}: {}, {verdict}.", estimate.quantity.label(), estimate.result())
         });
-        format!(
-            "Four logarithmic scales show the estimates. {}",
-            lines.into_iter().collect::<Vec<_>>().join(" ")
-        )
+        let lines: Vec<_> = lines.collect();
+        format!("Four logarithmic scales show the estimates. {}", lines.join(" "))
     }
 }
 
-/// Without the parts of the design, which its run knows.
-pub fn all(world: &World) -> Vec<Thing> {
-    let thing = |subject, name: &str, state: String| Thing { subject, name: name.into(), state };
+/// The subjects of the current step. The parts of a design are left to its run.
+pub fn all(world: &World) -> Vec<DescribedSubject> {
+    let describe =
+        |subject, name: &str, state: String| DescribedSubject { subject, name: name.into(), state };
     let Some(facts) = &world.facts else {
-        let card =
-            |it: Problem| thing(problem_subject(it), it.profile().title, "can be chosen".into());
+        let card = |problem: Problem| {
+            describe(problem_subject(problem), problem.profile().title, "can be chosen".into())
+        };
         return Problem::ALL.map(card).into();
     };
-    match world.record.step {
-        Step::Ask | Step::Estimate | Step::Decide if world.run.is_none() => {
-            let asked =
-                Question::useful(facts.format).filter(|question| world.record.has_asked(*question));
-            let note = |it: Question| {
-                thing(question_subject(it), &it.words(facts.problem), it.answer(facts))
-            };
-            let scales = world.estimates.iter().filter(|_| world.record.step == Step::Estimate);
-            let scales = scales
-                .map(|it| thing(quantity_subject(it.quantity), it.quantity.label(), it.result()));
-            asked.map(note).chain(scales).collect()
-        }
-        _ => Vec::new(),
+    let step = world.record.step;
+    if world.run.is_some() || !matches!(step, Step::Ask | Step::Estimate | Step::Decide) {
+        return Vec::new();
     }
+
+    let mut subjects = Vec::new();
+    for question in Question::useful(facts.format) {
+        if world.record.has_asked(question) {
+            let name = question.words(facts.problem);
+            subjects.push(describe(question_subject(question), &name, question.answer(facts)));
+        }
+    }
+    if step == Step::Estimate {
+        for estimate in world.estimates.iter() {
+            let quantity = estimate.quantity;
+            subjects.push(describe(
+                quantity_subject(quantity),
+                quantity.label(),
+                estimate.result(),
+            ));
+        }
+    }
+    subjects
 }
 
-pub fn find(world: &World, subject: Subject) -> Option<Thing> {
-    all(world).into_iter().find(|thing| thing.subject == subject)
+pub fn find(world: &World, subject: Subject) -> Option<DescribedSubject> {
+    all(world).into_iter().find(|described| described.subject == subject)
 }
 
 fn problem_at(view: &View, point: Point) -> Option<Problem> {
@@ -123,6 +142,7 @@ fn problem_at(view: &View, point: Point) -> Option<Problem> {
         .map(|(problem, _)| problem)
 }
 
+/// Clicks on the cards of the problems, and drags on the board while the reader builds.
 pub struct Pointer;
 
 impl Strokes<World> for Pointer {
@@ -136,12 +156,13 @@ impl Strokes<World> for Pointer {
         let point = Point::from(point);
         match world.step() {
             None => problem_at(view, point).map(|_| Gesture::Click),
-            Some(step) => workbench::gesture(
-                &world.run.as_ref().filter(|_| step == Step::Build)?.live,
+            Some(Step::Build) => workbench::gesture(
+                &world.run.as_ref()?.live,
                 view,
                 running::shown(&world.record),
                 point,
             ),
+            Some(_) => None,
         }
     }
 
@@ -159,11 +180,12 @@ impl Strokes<World> for Pointer {
                 let problem = problem_at(view, from).ok_or("")?;
                 Ok(Drawn::Command(Command::new(&format!("start/{}", problem.profile().key), "")))
             }
-            Some(step) => {
-                let run = world.run.as_ref().filter(|_| step == Step::Build).ok_or("")?;
+            Some(Step::Build) => {
+                let run = world.run.as_ref().ok_or("")?;
                 workbench::stroke(&run.live, view, running::shown(&world.record), from, to)
                     .map(Drawn::Command)
             }
+            Some(_) => Err(""),
         }
     }
 

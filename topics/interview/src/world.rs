@@ -1,4 +1,7 @@
 //! One step of an interview in simulated time, and the events that become its captions.
+//!
+//! A new [`World`] is built from the record whenever the reader changes that. Depending on the
+//! step, it has a run of a design, a report, or neither.
 
 use crate::import::Data;
 use crate::model::estimates::{self, Estimate, Grade, Quantity};
@@ -9,6 +12,7 @@ use crate::model::record::{Record, Step};
 use crate::model::report::Report;
 use crate::run::Run;
 use crate::settings::{Action, Settings};
+use crate::subjects::SubjectKind;
 use designer::workbench;
 use draw::scene::Subject;
 use explainer::{Event, Simulation, Tone};
@@ -35,12 +39,14 @@ pub struct World {
     pub ended: Option<Rc<workbench::Run>>,
     /// Only in the last step.
     pub report: Option<Rc<Report>>,
+    /// The problem whose card is highlighted while the reader chooses.
     pub spotlight: Problem,
+    /// When the spotlight moves on to the next problem.
     next_turn: Micros,
     /// The latest question of this run, and when it was asked.
     pub arriving: Option<(Question, Micros)>,
     pub handed_in_at: Option<Micros>,
-    /// Unless the design runs, which has its own.
+    /// The captions, unless a design runs, which has its own.
     events: Vec<Event>,
     /// Once the run of a decision is over: its events, with the verdict in place of the last
     /// second's summary.
@@ -57,15 +63,15 @@ impl Hash for World {
 }
 
 pub fn problem_subject(problem: Problem) -> Subject {
-    Subject { kind: "problem", id: problem as u32 + 1 }
+    SubjectKind::Problem.subject(problem as u32 + 1)
 }
 
 pub fn question_subject(question: Question) -> Subject {
-    Subject { kind: "answer", id: question as u32 + 1 }
+    SubjectKind::Answer.subject(question as u32 + 1)
 }
 
 pub fn quantity_subject(quantity: Quantity) -> Subject {
-    Subject { kind: "estimate", id: quantity as u32 + 1 }
+    SubjectKind::Estimate.subject(quantity as u32 + 1)
 }
 
 impl Simulation for World {
@@ -113,14 +119,26 @@ impl Simulation for World {
 
 impl World {
     pub fn of(record: &Record, facts: Option<Facts>) -> World {
-        let in_steps = |steps: &[Step]| facts.as_ref().filter(|_| steps.contains(&record.step));
-        let run = in_steps(&[Step::Build, Step::Break]).map(|facts| Run::new(record, facts));
-        let ended = run.clone().filter(|run| run.trial.is_none()).map(|mut run| {
-            run.advance(run.live.end());
-            Rc::new(run.live)
-        });
-        let run =
-            run.or_else(|| Some(Run::of_approach(record, facts.as_ref()?, record.shown_pick()?)));
+        let mut run = None;
+        let mut ended = None;
+        let mut report = None;
+        if let Some(facts) = &facts {
+            match record.step {
+                Step::Ask | Step::Estimate => {}
+                Step::Decide => {
+                    run = record.shown_pick().map(|pick| Run::of_approach(record, facts, pick))
+                }
+                Step::Build => {
+                    let start = Run::new(record, facts);
+                    let mut finished = start.clone();
+                    finished.advance(finished.live.end());
+                    run = Some(start);
+                    ended = Some(Rc::new(finished.live));
+                }
+                Step::Break => run = Some(Run::new(record, facts)),
+                Step::Report => report = Some(Rc::new(Report::new(record, facts))),
+            }
+        }
         let mut world = World {
             record: Rc::new(record.clone()),
             estimates: facts
@@ -129,7 +147,7 @@ impl World {
                 .collect(),
             run,
             ended,
-            report: in_steps(&[Step::Report]).map(|facts| Rc::new(Report::new(record, facts))),
+            report,
             facts,
             spotlight: Problem::Shortener,
             next_turn: TURN,
@@ -138,7 +156,7 @@ impl World {
             events: Vec::new(),
             concluded: None,
         };
-        world.tell_state(0);
+        world.add_caption(0);
         world
     }
 
@@ -147,34 +165,43 @@ impl World {
         self.facts.as_ref().map(|_| self.record.step)
     }
 
+    /// The question that the speech bubbles show, in the step “Ask”.
     pub fn latest_question(&self) -> Option<Question> {
-        self.arriving
-            .map(|it| it.0)
-            .or(self.record.asked.last().map(|it| it.0))
-            .filter(|_| self.record.step == Step::Ask)
+        if self.record.step != Step::Ask {
+            return None;
+        }
+        match self.arriving {
+            Some((question, _)) => Some(question),
+            None => self.record.questions().last(),
+        }
     }
 
+    /// Moves the spotlight to the next problem.
     pub fn turn(&mut self, at: Micros) {
         self.spotlight = Problem::ALL[(self.spotlight as usize + 1) % Problem::ALL.len()];
         self.next_turn = at + TURN;
-        self.tell_state(at);
+        self.add_caption(at);
     }
 
-    pub fn tell_state(&mut self, at: Micros) {
+    /// Adds a caption that describes the present state.
+    pub fn add_caption(&mut self, at: Micros) {
         let (head, text) = self.caption();
         self.events.push(Event { at, head, text, tone: Tone::Plain, subject: None });
     }
 
-    /// `None` unless the reader has made a choice, because the moral would give a lesson's task
-    /// away.
+    /// The events of a decision's finished run, ending with its verdict. `None` unless the reader
+    /// has made a choice, because the moral would give a lesson's task away.
     fn events_with_verdict(&self) -> Option<Rc<[Event]>> {
-        self.record.shown_pick().and(self.record.choice(self.record.matter))?;
+        let has_chosen = self.record.choice(self.record.decision_kind).is_some();
+        if self.record.step != Step::Decide || !has_chosen {
+            return None;
+        }
         let (run, facts) = self.run.as_ref().zip(self.facts.as_ref())?;
         let verdict = run.verdict(facts)?;
         let last = Event {
             at: run.live.end(),
             head: verdict.headline(),
-            text: self.record.matter.decision(facts.problem).moral.into(),
+            text: self.record.decision_kind.decision(facts.problem).moral.into(),
             tone: if verdict.works() { Tone::Plain } else { Tone::Bad },
             subject: None,
         };
@@ -191,29 +218,36 @@ impl World {
         format!("Good estimates: {good} of {}", self.estimates.len())
     }
 
+    /// The heading and the text of the present state's caption.
     fn caption(&self) -> (String, String) {
         let profile = self.record.problem.unwrap_or(self.spotlight).profile();
-        match (&self.facts, self.step(), self.latest_question(), &self.report) {
-            (.., Some(report)) => ("Your report".into(), report.summary()),
-            (Some(facts), Some(Step::Ask), Some(question), ..) => (
-                "The interviewer answers".into(),
-                format!("{} “{}”", question.words(facts.problem), question.answer(facts)),
-            ),
-            (_, Some(Step::Estimate), ..) if self.record.has_handed_in() => {
+        let introduction = || (profile.title.into(), profile.prompt.into());
+        if let Some(report) = &self.report {
+            return ("Your report".into(), report.summary());
+        }
+        let Some(facts) = &self.facts else { return introduction() };
+        if let Some(question) = self.latest_question() {
+            let exchange =
+                format!("{} “{}”", question.words(facts.problem), question.answer(facts));
+            return ("The interviewer answers".into(), exchange);
+        }
+
+        match self.record.step {
+            Step::Estimate if self.record.has_handed_in() => {
                 let text =
                     "An estimate is good within a factor of 3 to each side of the true value.";
                 (self.verdict_on_estimates(), text.into())
             }
-            (_, Some(Step::Estimate), ..) => {
+            Step::Estimate => {
                 let text = "Each tick on a scale is ten times the one before. The true values \
                             appear when you hand in.";
                 ("You estimate".into(), text.into())
             }
-            (Some(facts), Some(Step::Decide), ..) => {
-                let decision = self.record.matter.decision(facts.problem);
+            Step::Decide => {
+                let decision = self.record.decision_kind.decision(facts.problem);
                 (decision.title.into(), decision.given.into())
             }
-            _ => (profile.title.into(), profile.prompt.into()),
+            _ => introduction(),
         }
     }
 }

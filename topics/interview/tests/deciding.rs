@@ -1,8 +1,8 @@
-//! Every approach to every decision, under both answers.
+//! Runs every approach to every decision, under both answers that the interviewer may give.
 
 use super::judging::latest;
 use explainer::Simulation;
-use interview::model::decisions::{Matter, Pick};
+use interview::model::decisions::{DecisionKind, Pick};
 use interview::model::facts::Facts;
 use interview::model::problem::Problem;
 use interview::model::record::{Format, Record, Step};
@@ -14,7 +14,7 @@ fn the_run_of_a_choice_ends_with_its_verdict_and_moral() {
         format: Format::LATEST,
         problem: Some(Problem::Tickets),
         step: Step::Decide,
-        matter: Matter::Dive,
+        decision_kind: DecisionKind::Dive,
         ..Record::default()
     };
     for (pick, head) in [(Pick::A, "Double bookings"), (Pick::B, "It meets its goals")] {
@@ -24,39 +24,50 @@ fn the_run_of_a_choice_ends_with_its_verdict_and_moral() {
         world.advance(world.played_until().unwrap());
         let last = world.events().last().unwrap();
         assert!(last.head.starts_with(head), "{}", last.head);
-        assert_eq!(last.text, Matter::Dive.decision(Problem::Tickets).moral);
+        assert_eq!(last.text, DecisionKind::Dive.decision(Problem::Tickets).moral);
     }
+}
+
+/// Whether each approach to a decision works. Adds the verdicts to `table`, and any problem in the
+/// text of a design to `wrong`.
+fn try_approaches(
+    facts: &Facts,
+    decision_kind: DecisionKind,
+    table: &mut String,
+    wrong: &mut Vec<String>,
+) -> [bool; 3] {
+    let title = decision_kind.decision(facts.problem).title;
+    *table += &format!("{}\n", decision_kind.case(facts).answer);
+    Pick::ALL.map(|pick| {
+        for problem in designer::model::read(&decision_kind.design(facts, pick)).problems {
+            wrong.push(format!("{title} {pick:?}: {}", problem.sentence));
+        }
+        let verdict = decision_kind.judge(facts, pick);
+        let name = decision_kind.approach(facts.problem, pick).name;
+        *table += &format!("    {name} | {}\n", verdict.headline());
+        verdict.works()
+    })
 }
 
 #[test]
 fn each_decision_can_go_right_and_wrong_and_depends_on_its_answer() {
     let mut table = String::new();
     let mut wrong = Vec::new();
-    for (problem, matter) in
-        Problem::ALL.into_iter().flat_map(|it| Matter::ALL.map(|matter| (it, matter)))
-    {
-        let title = matter.decision(problem).title;
-        table += &format!("# {title}\n");
-        let works = [0, 1].map(|case| {
-            let facts = Facts { cases: [case; 3], ..latest(problem, 1) };
-            table += &format!("{}\n", matter.case(&facts).answer);
-            Pick::ALL.map(|pick| {
-                let problems = designer::model::read(&matter.design(&facts, pick)).problems;
-                wrong
-                    .extend(problems.iter().map(|it| format!("{title} {pick:?}: {}", it.sentence)));
-                let verdict = matter.judge(&facts, pick);
-                table += &format!(
-                    "    {} | {}\n",
-                    matter.approach(problem, pick).name,
-                    verdict.headline()
-                );
-                verdict.works()
-            })
-        });
-        if works[0] == works[1]
-            || works.iter().any(|it| !it.contains(&true) || !it.contains(&false))
-        {
-            wrong.push(format!("{title} {works:?}"));
+    for problem in Problem::ALL {
+        for decision_kind in DecisionKind::ALL {
+            let title = decision_kind.decision(problem).title;
+            table += &format!("# {title}\n");
+            let works = [0, 1].map(|case| {
+                let facts = Facts { cases: [case; 3], ..latest(problem, 1) };
+                try_approaches(&facts, decision_kind, &mut table, &mut wrong)
+            });
+
+            let depends_on_answer = works[0] != works[1];
+            let has_right_and_wrong =
+                works.iter().all(|case| case.contains(&true) && case.contains(&false));
+            if !depends_on_answer || !has_right_and_wrong {
+                wrong.push(format!("{title} {works:?}"));
+            }
         }
     }
     testkit::files::assert_approved(

@@ -1,4 +1,5 @@
-//! Problems, estimates and goals, without the form.
+//! Tests of how estimates and designs are judged, without the form. Most designs are the reference
+//! design of a problem with one change to its text.
 
 use designer::model::Standing;
 use interview::model::advice::{for_goal, for_overload, for_problem, for_trial};
@@ -13,14 +14,20 @@ use interview::model::report::Report;
 use interview::model::trial::{self, Trial};
 use std::collections::BTreeSet;
 
-/// `VARIANTS=500 cargo test -p interview reference_design` tries more, and `PROBLEM=video` only of
-/// that problem.
+/// The variants to test. `VARIANTS=500 cargo test -p interview reference_design` tries more, and
+/// `PROBLEM=video` only those of that problem.
 fn variants() -> std::ops::RangeInclusive<u32> {
     1..=std::env::var("VARIANTS").ok().and_then(|text| text.parse().ok()).unwrap_or(2)
 }
 
+/// The requirements of a variant, in the latest format.
 pub fn latest(problem: Problem, variant: u32) -> Facts {
     Facts::new(problem, variant, Format::LATEST)
+}
+
+/// The requirements of the first variant of a problem that satisfies a condition.
+fn first_variant(problem: Problem, fits: impl Fn(&Facts) -> bool) -> Facts {
+    (1..).map(|variant| latest(problem, variant)).find(fits).unwrap()
 }
 
 fn report(facts: &Facts, design: Option<String>) -> Report {
@@ -36,22 +43,24 @@ fn report(facts: &Facts, design: Option<String>) -> Report {
     )
 }
 
-/// Leaves out the tenfold load, which is the longest run and has no goal.
+/// The findings for the goals that a design misses. It skips the tenfold load, which is the longest
+/// run and has no goal.
 fn misses(facts: &Facts, design: &str) -> Vec<Finding> {
     let peak = trial::run(facts, design, None);
-    let run = |it: Trial| {
-        if it == Trial::Tenfold { peak.clone() } else { trial::run(facts, design, Some(it)) }
+    let run = |kind: Trial| {
+        if kind == Trial::Tenfold { peak.clone() } else { trial::run(facts, design, Some(kind)) }
     };
     let runs = Runs { trials: Trial::ALL.map(run), peak };
     let findings = Goal::all(facts).into_iter().map(|goal| goal.judge(facts, &runs));
     findings.filter(|finding| finding.standing == Some(Standing::Misses)).collect()
 }
 
+/// The goals that the report does not count as met.
 fn missed(facts: &Facts, design: &str) -> Vec<Goal> {
     let findings = report(facts, Some(design.into())).findings;
     findings
         .into_iter()
-        .filter(|finding| finding.standing.is_none_or(|it| it == Standing::Misses))
+        .filter(|finding| finding.standing.is_none_or(|standing| standing == Standing::Misses))
         .map(|finding| finding.goal)
         .collect()
 }
@@ -65,7 +74,7 @@ fn the_reference_design_meets_every_goal_and_the_empty_one_none() {
     let usual = Problem::ALL
         .into_iter()
         .filter(is_wanted)
-        .flat_map(|problem| variants().map(move |it| (problem, it)));
+        .flat_map(|problem| variants().map(move |variant| (problem, variant)));
     let bytes = |variant: &u32| Quantity::Bandwidth.truth(&latest(Problem::Video, *variant)) as u64;
     let heaviest_video = (1..200).max_by_key(bytes).unwrap();
     // Many writes on few shards, a hot key without a cache, and full networks.
@@ -93,7 +102,7 @@ fn the_reference_design_meets_every_goal_and_the_empty_one_none() {
 #[test]
 fn each_goal_can_be_missed_by_itself() {
     let is_strict = |facts: &Facts| !facts.may_be_stale && facts.peak_reads() < 1_500;
-    let chat = (1..).map(|variant| latest(Problem::Chat, variant)).find(is_strict).unwrap();
+    let chat = first_variant(Problem::Chat, is_strict);
     let changed = |facts: &Facts, from: &str, to: &str| {
         missed(facts, &reference::text(facts).replace(from, to))
     };
@@ -106,7 +115,8 @@ fn each_goal_can_be_missed_by_itself() {
     assert!(changed(&chat, "replicas=2", "replicas=0").contains(&Goal::Failures));
 
     let notifications = latest(Problem::Notifications, 1);
-    let direct = "users: clients -> lb\nlb: balancer -> app\napp: service machines=4 -> db, provider\n\
+    let direct = "users: clients -> lb\nlb: balancer -> app\n\
+                  app: service machines=4 -> db, provider\n\
                   db: database replicas=2 shards=2 commit=sync\nprovider: outside";
     assert!(missed(&notifications, direct).contains(&Goal::Latency));
     let without_provider = direct.replace(", provider", "");
@@ -123,8 +133,7 @@ fn few_writes_do_not_make_asynchronous_replication_durable() {
 
 #[test]
 fn a_text_cannot_lower_its_load() {
-    let facts =
-        (1..).map(|it| latest(Problem::Shortener, it)).find(|it| it.peak_reads() > 5_000).unwrap();
+    let facts = first_variant(Problem::Shortener, |facts| facts.peak_reads() > 5_000);
     let cheat = "users: clients rate=1/s -> app\n\
                  app: service slots=9999 -> db\n\
                  db: database\n\
@@ -134,30 +143,31 @@ fn a_text_cannot_lower_its_load() {
 
 #[test]
 fn variants_differ_in_every_answer_that_has_a_choice() {
-    for (problem, question) in Problem::ALL
-        .into_iter()
-        .flat_map(|it| Question::useful(Format::LATEST).map(move |q| (it, q)))
-    {
-        let answers: BTreeSet<_> =
-            (1..60).map(|variant| question.answer(&latest(problem, variant))).collect();
-        let least = if question == Question::Popularity {
-            1
-        } else {
-            question.options(problem.profile()).len()
-        };
-        assert!(answers.len() >= least, "{problem:?} {question:?}: {answers:?}");
+    for problem in Problem::ALL {
+        for question in Question::useful(Format::LATEST) {
+            let answers: BTreeSet<_> =
+                (1..60).map(|variant| question.answer(&latest(problem, variant))).collect();
+            // Different skews can have the same answer in words.
+            let least = if question == Question::Popularity {
+                1
+            } else {
+                question.options(problem.profile()).len()
+            };
+            assert!(answers.len() >= least, "{problem:?} {question:?}: {answers:?}");
+        }
     }
 }
 
 /// The shown calculation goes through the engine of sheets, and the true value does not.
 #[test]
 fn the_shown_calculations_give_the_true_values() {
-    for facts in
-        Problem::ALL.into_iter().flat_map(|problem| (1..=50).map(move |it| latest(problem, it)))
+    for facts in Problem::ALL
+        .into_iter()
+        .flat_map(|problem| (1..=50).map(move |variant| latest(problem, variant)))
     {
-        let sheet = Quantity::ALL
-            .iter()
-            .fold(String::new(), |sheet, it| with_line(&sheet, *it, &it.working(&facts)));
+        let sheet = Quantity::ALL.iter().fold(String::new(), |sheet, quantity| {
+            with_line(&sheet, *quantity, &quantity.working(&facts))
+        });
         for estimate in judge(&sheet, &facts) {
             assert!(
                 estimate.grade() == Grade::Good && estimate.factor().unwrap() < 1.000_001,
@@ -220,7 +230,7 @@ fn estimates_are_judged_by_magnitude_and_unit() {
                 reads = writes * 30\n\
                 storage = writes * 1 kB * 5 years\n\
                 bandwidth = reads * 1 kB";
-    assert_eq!(judge(bare, &facts).map(|it| it.verdict()), ["within 5%"; 4]);
+    assert_eq!(judge(bare, &facts).map(|estimate| estimate.verdict()), ["within 5%"; 4]);
     assert_eq!(
         [0.5787, 11_574.0, 999.7, 2.5e9].map(rounded),
         ["0.579", "11,600", "1,000", "2.5\u{a0}billion"]
@@ -238,7 +248,8 @@ fn every_suggested_lesson_exists_under_its_title() {
         lessons.extend(Trial::ALL.map(|trial| for_trial(trial, problem, None)));
         lessons.push(for_problem(problem));
     }
-    let asked: Vec<_> = Question::useful(Format::LATEST).map(|it| (it, Seen::Nothing)).collect();
+    let asked: Vec<_> =
+        Question::useful(Format::LATEST).map(|question| (question, Seen::Nothing)).collect();
     for (sheet, asked) in [("", Vec::new()), ("storage = 1 kB", asked)] {
         let report =
             Report::new(&Record { sheet: sheet.into(), asked, ..Record::default() }, &strict);
@@ -277,10 +288,10 @@ fn no_seat_is_sold_twice_and_no_card_charged_twice() {
         (Problem::Tickets, Goal::SoldOnce, " guard=lock"),
         (Problem::Payments, Goal::ChargedOnce, " idempotent=on"),
     ] {
-        let busy = (1..).map(|it| latest(problem, it)).find(|it| it.peak_writes() > 50).unwrap();
+        let busy = first_variant(problem, |facts| facts.peak_writes() > 50);
         let (standing, measured) = under_special(&busy, goal, cure, "");
         assert!(standing == Standing::Misses && measured.ends_with("twice"), "{measured}");
-        let quiet = (1..).map(|it| latest(problem, it)).find(|it| it.peak_reads() < 200).unwrap();
+        let quiet = first_variant(problem, |facts| facts.peak_reads() < 200);
         assert_eq!(
             missed(&quiet, &reference::text(&quiet).replace(cure, "").replace(" retries=1", "")),
             [goal]
@@ -290,8 +301,7 @@ fn no_seat_is_sold_twice_and_no_card_charged_twice() {
 
 #[test]
 fn a_growing_backlog_never_passes() {
-    let facts =
-        (1..).map(|it| latest(Problem::Video, it)).find(|it| it.peak_writes() == 7).unwrap();
+    let facts = first_variant(Problem::Video, |facts| facts.peak_writes() == 7);
     let (standing, measured) =
         under_special(&facts, Goal::Failures, "workers machines=5", "workers machines=2");
     assert!(standing == Standing::Misses && measured.starts_with("none; backlog of"), "{measured}");
@@ -305,8 +315,7 @@ fn a_growing_backlog_never_passes() {
 
 #[test]
 fn a_result_near_its_limit_is_too_close_to_call() {
-    let sampled =
-        (1..).map(|it| latest(Problem::Shortener, it)).find(|it| it.peak_reads() > 5_000).unwrap();
+    let sampled = first_variant(Problem::Shortener, |facts| facts.peak_reads() > 5_000);
     let run = |facts: &Facts| trial::run(facts, &reference::text(facts), None);
     let mut outcome = run(&sampled);
     for (percent, standing) in

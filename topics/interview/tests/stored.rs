@@ -1,5 +1,7 @@
-//! Interviews of format 1. `format_1.txt` was written by the last version that had no other, and is
-//! never approved anew.
+//! Tests that interviews which were saved in format 1 still open as they were.
+//!
+//! `format_1.txt` has a block for each: its link's query, and then a line for each question with
+//! its answer. It was written by the last version that had no other format, and is never updated.
 
 use explainer::form::Control;
 use interview::model::facts::Facts;
@@ -21,7 +23,7 @@ fn a_stored_interview_has_the_same_questions_and_answers() {
             let form = player.form().unwrap();
             assert!(form.commands().iter().all(|command| command.key != "step/decide"));
             let Some(Control::Menu(menu)) =
-                form.controls.iter().find(|it| matches!(it, Control::Menu(_)))
+                form.controls.iter().find(|control| matches!(control, Control::Menu(_)))
             else {
                 panic!("{query} has no questions")
             };

@@ -1,4 +1,5 @@
-//! Whole interviews, through the controls that the form offers.
+//! Tests of whole interviews. A [`Candidate`] presses the controls of the form by their keys, such
+//! as `ask/users`, and reads the form back as text.
 
 use super::judging::latest;
 use super::runs;
@@ -16,6 +17,7 @@ use testkit::steps::assert_legible;
 /// One server and one database, so that each crash is an outage.
 const FRAGILE: &str = "users: clients -> app\napp: service machines=1 -> db\ndb: database\n";
 
+/// A reader in an interview, with a clock that the test advances by hand.
 struct Candidate {
     player: Box<dyn Player>,
     clock_s: u64,
@@ -26,18 +28,20 @@ impl Candidate {
         Candidate { player: runs::run(link), clock_s: 1_800_000_000 }
     }
 
-    fn action_buttons(&self, key: &str) -> bool {
+    fn has_control(&self, key: &str) -> bool {
         self.player.form().unwrap().commands().iter().any(|command| command.key == key)
     }
 
+    /// Sends a command, whether or not the form has a control for it.
     fn try_to(&mut self, key: &str, value: &str) -> Result<(), String> {
         self.player
             .command(&Command { clock_s: self.clock_s, ..Command::new(key, value) })
             .map(drop)
     }
 
+    /// Sends a command for which the form must have a control.
     fn enter(&mut self, key: &str, value: &str) {
-        assert!(self.action_buttons(key), "the form does not offer {key}:\n{}", self.page());
+        assert!(self.has_control(key), "the form does not offer {key}:\n{}", self.page());
         self.try_to(key, value).unwrap();
     }
 
@@ -45,6 +49,7 @@ impl Candidate {
         keys.iter().for_each(|key| self.enter(key, ""));
     }
 
+    /// Plays the run to its end, and returns the share of failed requests as it is shown.
     fn watch(&mut self) -> String {
         self.player.seek(self.player.end());
         self.player.readouts().into_iter().find(|readout| readout.key == "failed").unwrap().text
@@ -54,20 +59,20 @@ impl Candidate {
         link::write(&self.player.link()).replacen("#/", "", 1)
     }
 
-    /// The form's words, with the mood of each.
+    /// The form as text. Words that are not plain have their style in front, as in `[Bad] missed`.
     fn page(&self) -> String {
         let words = |words: &Words| {
             format!("[{:?}] {}", words.text_style, words.text).replace("[Plain] ", "")
         };
         let cell = |cell: &Cell| match cell {
-            Cell::Words(it) => words(it),
-            Cell::Links(links) => links.iter().map(|link| link.1.clone()).collect(),
+            Cell::Words(text) => words(text),
+            Cell::Links(links) => links.iter().map(|(_, url)| url.clone()).collect(),
             Cell::Button(button) => button.label.clone(),
         };
         let row = |row: &Vec<Cell>| row.iter().map(cell).collect::<Vec<_>>().join(" | ") + "\n";
         let line = |control: &Control| match control {
             Control::Title(text) | Control::Heading(text) => format!("# {text}\n"),
-            Control::Text(it) => words(it) + "\n",
+            Control::Text(text) => words(text) + "\n",
             Control::Table { rows, .. } => rows.iter().map(row).collect(),
             _ => String::new(),
         };
@@ -102,12 +107,14 @@ fn an_interview_of_format_1_ends_in_its_released_report() {
     you.clock_s += 200;
     you.press(&["hand-in", "step/ask", "ask/peak"]);
     you.clock_s += 30;
+    // Build a fragile design, and predict its server crash wrongly.
     you.press(&["step/build"]);
     you.player.set_text(FRAGILE);
     you.clock_s += 600;
     you.press(&["on/break", "predict/few"]);
     let fragile = you.watch();
     you.assert_says(&[&format!("[Bad] You predicted under 1%, and {fragile} failed.")]);
+    // Mend the design, and predict its database crash rightly.
     you.press(&["on/build"]);
     you.player.set_text(&reference::text(&facts));
     you.clock_s += 120;
@@ -163,7 +170,7 @@ fn the_picture_takes_clicks_and_drags() {
 }
 
 #[test]
-fn a_field_warns_of_a_slip_in_its_unit() {
+fn a_field_warns_of_a_mistake_in_its_unit() {
     let mut you = Candidate::new("interview?problem=feed&step=estimate&asked=users,size,budget");
     you.enter("estimate/reads", "5000");
     you.enter("estimate/storage", "8Tb");
@@ -177,11 +184,12 @@ fn a_field_warns_of_a_slip_in_its_unit() {
 }
 
 #[test]
-fn runs_and_lessons_name_the_part_that_gave_way() {
+fn runs_and_lessons_name_the_part_that_was_overloaded() {
     let mut you = Candidate::new(
         "interview?problem=tickets&variant=23&asked=failures&step=break&trial=database",
     );
-    let design = "users: clients -> lb\nlb: balancer -> app\napp: service machines=4 -> db, pay\n\
+    let design = "users: clients -> lb\nlb: balancer -> app\n\
+                  app: service machines=4 -> db, pay\n\
                   db: database replicas=1 commit=sync\npay: outside";
     you.player.set_text(design);
     you.press(&["predict/some"]);
@@ -241,8 +249,9 @@ fn the_interviewer_has_time_for_only_some_questions() {
     let mut you = Candidate::new("interview?problem=chat");
     let answered = Question::ALL
         .iter()
-        .filter(|it| you.try_to(&format!("ask/{}", it.key()), "").is_ok())
+        .filter(|question| you.try_to(&format!("ask/{}", question.key()), "").is_ok())
         .count();
+    // Format 1 has 12 useful questions, and time for two more.
     assert_eq!(answered, 14);
     you.press(&["another"]);
     assert!(
@@ -251,7 +260,7 @@ fn the_interviewer_has_time_for_only_some_questions() {
 }
 
 #[test]
-fn nothing_is_given_away() {
+fn true_values_unasked_goals_and_faults_stay_hidden_until_their_time() {
     let facts = latest(Problem::Feed, 1);
     let shown = |you: &mut Candidate| {
         let scene = you.player.scene(&View { parts: Parts::ALL, ..View::sized(802.0, 586.0) });
@@ -279,7 +288,7 @@ fn every_step_of_every_problem_can_be_drawn_and_built_with_buttons() {
             "interview?record=2&problem={}&asked=users,reads,budget,api,keys,dive",
             problem.profile().key
         ));
-        let look = |you: &mut Candidate| {
+        let assert_drawn_legibly = |you: &mut Candidate| {
             you.player.seek(you.player.end());
             for (width, height) in
                 [(320.0, 240.0), (390.0, 282.0), (620.0, 500.0), (1_240.0, 800.0)]
@@ -303,20 +312,17 @@ fn every_step_of_every_problem_can_be_drawn_and_built_with_buttons() {
             "on/build",
         ] {
             you.press(&[key]);
-            look(&mut you);
+            assert_drawn_legibly(&mut you);
         }
         let commands = you.player.form().unwrap().commands();
-        you.press(&[&commands
-            .iter()
-            .find(|command| command.key.ends_with("add/service"))
-            .unwrap()
-            .key]);
+        let add = commands.iter().find(|command| command.key.ends_with("add/service")).unwrap();
+        you.press(&[&add.key]);
         assert!(you.player.annotated_text().text.contains("service"));
         you.player.set_text(&reference::text(&latest(problem, 1)));
         you.press(&["step/break", &format!("trial/{}", Trial::Special.key()), "predict/some"]);
-        look(&mut you);
+        assert_drawn_legibly(&mut you);
         you.press(&["step/report"]);
-        look(&mut you);
+        assert_drawn_legibly(&mut you);
     }
 }
 

@@ -1,7 +1,10 @@
-//! What each control of the form does to the record.
+//! Carries out the commands of the form's controls, by changing the record of the interview.
+//!
+//! A command's key is a verb and an argument, such as `ask/users` or `step/build`. Most commands
+//! are valid only in one step. The returned `Effect` tells the page how to restart the picture.
 
-use crate::import::{Data, MOST_SHEET_BYTES, read_variant, within_limit};
-use crate::model::decisions::{Matter, Pick};
+use crate::import::{Data, MAX_SHEET_BYTES, read_variant, within_limit};
+use crate::model::decisions::{DecisionKind, Pick};
 use crate::model::estimates::{Quantity, with_line};
 use crate::model::named;
 use crate::model::problem::Problem;
@@ -35,6 +38,7 @@ fn play_with(action: &Action) -> Effect {
     play(&format!("0s:{}", action.to_link()))
 }
 
+/// Plays the run from its start, and scrolls to the picture.
 fn watch() -> Effect {
     Effect { reveal: Reveal::Picture, ..play("") }
 }
@@ -43,10 +47,12 @@ fn unknown() -> String {
     "this step has no such control; use those that the form shows".into()
 }
 
+/// The verb and the argument of a command.
 fn split(command: &Command) -> (&str, &str) {
     command.key.split_once('/').unwrap_or((&command.key, ""))
 }
 
+/// Carries out a command of the page on which the reader chooses a problem.
 fn choose(record: &mut Record, command: &Command) -> Result<Effect, String> {
     match split(command) {
         ("start", key) => {
@@ -68,13 +74,14 @@ fn choose(record: &mut Record, command: &Command) -> Result<Effect, String> {
     Ok(Effect::default())
 }
 
+/// Carries out a command during an interview. `follow` is the selected object in the picture.
 fn take_step(
     record: &mut Record,
     world: &World,
     command: &Command,
     follow: Option<Subject>,
 ) -> Result<Effect, String> {
-    let sheet_fits = within_limit(&record.sheet, MOST_SHEET_BYTES, "a sheet");
+    let sheet_fits = within_limit(&record.sheet, MAX_SHEET_BYTES, "a sheet");
     match (split(command), record.step) {
         (("step" | "on", key), _) => {
             sheet_fits?;
@@ -98,12 +105,9 @@ fn take_step(
             return Ok(play_with(&Action::Ask(key.into())));
         }
         (("estimate", key), Step::Estimate) if !record.has_handed_in() => {
-            record.sheet = with_line(
-                &record.sheet,
-                named(key, &Quantity::ALL, Quantity::key)?,
-                &command.value,
-            );
-            within_limit(&record.sheet, MOST_SHEET_BYTES, "a sheet")?;
+            let quantity = named(key, &Quantity::ALL, Quantity::key)?;
+            record.sheet = with_line(&record.sheet, quantity, &command.value);
+            within_limit(&record.sheet, MAX_SHEET_BYTES, "a sheet")?;
             return Ok(Effect::default());
         }
         (("hand-in", ""), Step::Estimate) => {
@@ -112,7 +116,8 @@ fn take_step(
             return Ok(play_with(&Action::HandIn));
         }
         (("decision" | "next", key), Step::Decide) => {
-            (record.matter, record.trying) = (Matter::read(key)?, None)
+            record.decision_kind = DecisionKind::read(key)?;
+            record.trying = None;
         }
         (("pick", key), Step::Decide) => {
             record.pick(Pick::read(key)?);

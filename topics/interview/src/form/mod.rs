@@ -1,4 +1,5 @@
-//! The form that leads through an interview.
+//! The form that leads through an interview. It has a title, a tab for each step, a clock, and the
+//! page of the current step.
 
 mod commands;
 mod decisions;
@@ -33,21 +34,11 @@ impl Workbench<World> for InterviewForm {
         };
         let step = world.record.step;
         let mut controls = head(world, facts);
-        controls.extend(match (&world.run, &world.ended, &world.report) {
-            (run, ..) if step == Step::Decide => {
-                decisions::decide(&world.record, facts, run.as_ref())
-            }
-            (Some(run), Some(ended), _) => trials::build(&world.record, facts, run, ended, follow),
-            (Some(run), ..) => trials::predict(&world.record, facts, run),
-            (.., Some(report)) => report::controls(&world.record, facts, report),
-            _ if step == Step::Ask => steps::ask(&world.record, facts),
-            _ => steps::estimate(world, facts),
-        });
-        let board = world
-            .run
-            .as_ref()
-            .filter(|_| step == Step::Build)
-            .map(|run| workbench::board(&run.live, follow));
+        controls.extend(page(world, facts, follow));
+        let board = match &world.run {
+            Some(run) if step == Step::Build => Some(workbench::board(&run.live, follow)),
+            _ => None,
+        };
         Form {
             room: if world.run.is_some() { Room::Beside } else { Room::Leading },
             controls,
@@ -70,11 +61,32 @@ impl Workbench<World> for InterviewForm {
     }
 }
 
+/// The controls of the current step.
+fn page(world: &World, facts: &Facts, follow: Option<Subject>) -> Vec<Control> {
+    let record = &world.record;
+    if record.step == Step::Decide {
+        return decisions::decide(record, facts, world.run.as_ref());
+    }
+    if let Some(run) = &world.run {
+        // Only the step “Build” computes its run to the end in advance.
+        return match &world.ended {
+            Some(ended) => trials::build(record, facts, run, ended, follow),
+            None => trials::predict(record, facts, run),
+        };
+    }
+    if let Some(report) = &world.report {
+        return report::controls(record, facts, report);
+    }
+    if record.step == Step::Ask { steps::ask(record, facts) } else { steps::estimate(world, facts) }
+}
+
+/// The title, the tabs and the clock.
 fn head(world: &World, facts: &Facts) -> Vec<Control> {
     let present = world.record.step;
     let steps =
         Step::all(facts.format).map(|step| go_to(step, step.title()).switch(step == present));
-    let page = if present == Step::Decide { world.record.matter.title() } else { present.title() };
+    let page =
+        if present == Step::Decide { world.record.decision_kind.title() } else { present.title() };
     let mut controls = vec![
         Control::Title(format!("{}: {page}", facts.problem.profile().title)),
         Control::Buttons(steps.collect()),
@@ -104,7 +116,7 @@ fn table(head: &[&str], rows: Vec<Vec<explainer::form::Cell>>) -> Control {
     Control::Table { head: head.iter().map(|title| title.to_string()).collect(), rows }
 }
 
-/// The mood and the words for what was measured.
+/// The style and the text for a measured result, depending on whether it meets its goal.
 fn marked(standing: Standing, measured: &str) -> (TextStyle, String) {
     match standing {
         Standing::Meets => (TextStyle::Good, measured.into()),

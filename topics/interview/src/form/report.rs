@@ -1,4 +1,5 @@
-//! The report, as it is read and printed.
+//! The written report at the end of an interview. It has a section for each step, mostly a table,
+//! and can be printed.
 
 use super::{decisions, marked, start_anew, table};
 use crate::model::advice::{Advice, advice};
@@ -49,7 +50,7 @@ pub fn controls(record: &Record, facts: &Facts, report: &Report) -> Vec<Control>
 
 fn questions(record: &Record, facts: &Facts, report: &Report) -> Vec<Control> {
     let row = |question: Question| {
-        let state = match record.asked.iter().find(|it| it.0 == question).map(|it| it.1) {
+        let state = match record.seen_when_asked(question) {
             None => TextStyle::Bad.cell("missed"),
             Some(Seen::Report) => TextStyle::Bad.cell("asked only after the report"),
             Some(Seen::Estimates) if is_factor(question) => {
@@ -73,12 +74,9 @@ fn questions(record: &Record, facts: &Facts, report: &Report) -> Vec<Control> {
         ));
     }
     if !report.of_little_use.is_empty() {
-        let words = report
-            .of_little_use
-            .iter()
-            .map(|question| question.words(facts.problem))
-            .collect::<Vec<_>>()
-            .join(" ");
+        let asked = report.of_little_use.iter();
+        let words: Vec<_> = asked.map(|question| question.words(facts.problem)).collect();
+        let words = words.join(" ");
         controls.push(
             TextStyle::Doubtful
                 .text(&format!("You also asked these, which fix no requirement: {words}")),
@@ -101,16 +99,17 @@ pub fn estimates(record: &Record, estimates: &[Estimate], facts: &Facts) -> Vec<
             text_style.cell(&estimate.verdict()),
         ]
     };
-    let workings = estimates
-        .iter()
-        .map(|it| format!("{} = {}", it.quantity.key(), it.quantity.working(facts)));
+    let working = |estimate: &Estimate| {
+        format!("{} = {}", estimate.quantity.key(), estimate.quantity.working(facts))
+    };
+    let workings: Vec<_> = estimates.iter().map(working).collect();
     let mut controls = vec![
         table(&["Quantity", "You", "True", "Difference"], estimates.iter().map(row).collect()),
         TextStyle::Soft.text(
             "A good estimate has the right unit, and is within a factor of 3. The true values \
              come from:",
         ),
-        TextStyle::Code.text(&workings.into_iter().collect::<Vec<_>>().join("\n")),
+        TextStyle::Code.text(&workings.join("\n")),
     ];
     if !record.sheet.trim().is_empty() {
         controls.extend([
@@ -124,10 +123,10 @@ pub fn estimates(record: &Record, estimates: &[Estimate], facts: &Facts) -> Vec<
 fn goals(record: &Record, facts: &Facts, report: &Report) -> Vec<Control> {
     let rows = report.findings.iter().map(|finding| {
         let remark = if report.is_unasked(finding.goal) { " (you did not ask)" } else { "" };
-        let (text_style, measured) =
-            finding.standing.map_or((TextStyle::Soft, finding.measured.clone()), |it| {
-                marked(it, &finding.measured)
-            });
+        let (text_style, measured) = match finding.standing {
+            Some(standing) => marked(standing, &finding.measured),
+            None => (TextStyle::Soft, finding.measured.clone()),
+        };
         vec![
             TextStyle::Plain.cell(&(finding.goal.demand(facts) + remark)),
             text_style.cell(&measured),
@@ -145,42 +144,48 @@ fn goals(record: &Record, facts: &Facts, report: &Report) -> Vec<Control> {
     controls
 }
 
-fn predictions(facts: &Facts, report: &Report) -> Vec<Control> {
+/// What the reader predicted for a trial, in green if it was right and in red if not.
+fn predicted(result: &TrialResult) -> Cell {
+    let Some(prediction) = &result.prediction else { return TextStyle::Soft.cell("no prediction") };
+    let range = prediction.harm.range();
+    match result.was_right() {
+        Some(true) => TextStyle::Good.cell(range),
+        Some(false) => TextStyle::Bad.cell(range),
+        None if prediction.is_late => TextStyle::Soft.cell(&format!("{range}, made too late")),
+        None => TextStyle::Soft.cell(range),
+    }
+}
+
+/// How many requests failed in a trial, and why. If the design has changed since the prediction,
+/// it gives both results.
+fn what_happened(result: &TrialResult) -> String {
     let failed =
         |outcome: &Option<Outcome>| outcome.as_ref().map_or("not run".into(), Outcome::failed);
+    let has_changed =
+        result.prediction.as_ref().is_some_and(|prediction| prediction.earlier_design.is_some());
+
+    let mut text = failed(&result.watched);
+    if has_changed {
+        text += " with the design at that time";
+    }
+    if let Some(outcome) = &result.watched
+        && outcome.cause.is_some()
+    {
+        text += &format!(". {}", outcome.why());
+    }
+    if has_changed {
+        let earlier = text.trim_end_matches('.');
+        text = format!("{earlier}. With your final design: {}", failed(&result.last));
+    }
+    text
+}
+
+fn predictions(facts: &Facts, report: &Report) -> Vec<Control> {
     let row = |result: &TrialResult| {
-        let predicted = match (&result.prediction, result.was_right()) {
-            (None, _) => TextStyle::Soft.cell("no prediction"),
-            (Some(it), None) if it.is_late => {
-                TextStyle::Soft.cell(&format!("{}, made too late", it.harm.range()))
-            }
-            (Some(it), None) => TextStyle::Soft.cell(it.harm.range()),
-            (Some(it), Some(is_right)) => {
-                if is_right { TextStyle::Good } else { TextStyle::Bad }.cell(it.harm.range())
-            }
-        };
-        let mut run = failed(&result.watched);
-        let has_changed = result
-            .prediction
-            .as_ref()
-            .is_some_and(|prediction| prediction.earlier_design.is_some());
-        if has_changed {
-            run += " with the design at that time";
-        }
-        if let Some(outcome) = result.watched.as_ref().filter(|outcome| outcome.cause.is_some()) {
-            run += &format!(". {}", outcome.why());
-        }
-        if has_changed {
-            run = format!(
-                "{}. With your final design: {}",
-                run.trim_end_matches('.'),
-                failed(&result.last)
-            );
-        }
         vec![
-            TextStyle::Plain.cell(result.trial.words(facts.problem).0),
-            predicted,
-            TextStyle::Plain.cell(&run),
+            TextStyle::Plain.cell(result.trial.name(facts.problem)),
+            predicted(result),
+            TextStyle::Plain.cell(&what_happened(result)),
         ]
     };
     vec![
@@ -214,10 +219,10 @@ fn time(record: &Record) -> Vec<Control> {
     rows.push(row("In all", record.total_s(), LENGTH_S));
     let mut controls = vec![table(&["Step", "You took", "We suggest"], rows)];
     let overtime = record.total_s().saturating_sub(LENGTH_S);
-    controls
-        .extend((overtime > 0).then(|| {
-            TextStyle::Doubtful.text(&format!("You were {} over.", time_taken(overtime)))
-        }));
+    if overtime > 0 {
+        controls
+            .push(TextStyle::Doubtful.text(&format!("You were {} over.", time_taken(overtime))));
+    }
     controls
 }
 

@@ -1,4 +1,4 @@
-//! The pages for choosing a problem, asking and estimating.
+//! The form's pages for choosing a problem, and for the steps “Ask” and “Estimate”.
 
 use super::{go_on, report, start_anew};
 use crate::model::estimates::{Estimate, Guess};
@@ -40,15 +40,14 @@ pub fn choose(record: &Record) -> Vec<Control> {
 
 pub fn ask(record: &Record, facts: &Facts) -> Vec<Control> {
     let profile = facts.problem.profile();
-    let most = Question::most(facts.format);
+    let max_questions = Question::max_asked(facts.format);
     let button = |question: Question| {
         let key = format!("ask/{}", question.key());
         let words = question.words(facts.problem);
-        match record.has_asked(question) {
-            true => {
-                Button::new(&key, &format!("{words} “{}”", question.answer(facts))).switch(true)
-            }
-            false => Button::new(&key, &words),
+        if record.has_asked(question) {
+            Button::new(&key, &format!("{words} “{}”", question.answer(facts))).switch(true)
+        } else {
+            Button::new(&key, &words)
         }
     };
     let mut buttons = vec![go_on(Step::Estimate, "Go on to the estimates")];
@@ -56,13 +55,14 @@ pub fn ask(record: &Record, facts: &Facts) -> Vec<Control> {
     vec![
         TextStyle::Strong.text(&format!("“{}”", profile.prompt)),
         TextStyle::Plain.text(&format!(
-            "That is all you are told. There is time for {most} questions, and not all of these \
-             are useful. A requirement holds even if you do not ask for it."
+            "That is all you are told. There is time for {max_questions} questions, and not all \
+             of these are useful. A requirement holds even if you do not ask for it."
         )),
         Control::Menu(Question::menu(facts).into_iter().map(button).collect()),
         TextStyle::Soft.text(&format!(
-            "Questions asked: {} of at most {most}. You can come back and ask more. Going past \
-             “Estimate” hands in your estimates, and opening “Report” ends the interview.",
+            "Questions asked: {} of at most {max_questions}. You can come back and ask more. \
+             Going past “Estimate” hands in your estimates, and opening “Report” ends the \
+             interview.",
             record.asked.len()
         )),
         Control::Buttons(buttons),
@@ -81,15 +81,18 @@ pub fn estimate(world: &World, facts: &Facts) -> Vec<Control> {
         }]));
         return controls;
     }
-    let known = known(world, facts, &is_factor);
-    let unknown = Question::useful(facts.format).filter(|question| is_factor(*question)).count()
-        - known.len();
+    // Remind the reader of the answers that the estimates need, and say how many they lack.
+    let answers = known(world, facts, &is_factor);
+    let needed = Question::useful(facts.format).filter(|question| is_factor(*question)).count();
+    let unknown = needed - answers.len();
     let mut controls = vec![TextStyle::Plain.text(
         "Type a number or a calculation with units, such as “3 million * 4/day” or “writes * 7”. \
          Within a factor of 3 is good. The tab “Text” has the whole sheet, with room for more \
          lines.",
     )];
-    controls.extend((!known.is_empty()).then(|| TextStyle::Strong.text(&(known.join("; ") + "."))));
+    if !answers.is_empty() {
+        controls.push(TextStyle::Strong.text(&(answers.join("; ") + ".")));
+    }
     if unknown > 0 {
         let words = format!(
             "You lack {} for these estimates. You can go back and ask.",

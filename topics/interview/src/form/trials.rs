@@ -1,9 +1,10 @@
-//! The pages for building the design, and for predicting how it breaks.
+//! The form's pages for the steps “Build” and “Break”. In “Break”, the reader predicts how many
+//! requests a fault will fail, and then watches that run, which is called a *trial*.
 
 use super::{go_on, marked};
 use crate::model::facts::Facts;
 use crate::model::goals::Goal;
-use crate::model::record::{Record, Seen, Step};
+use crate::model::record::{Prediction, Record, Seen, Step};
 use crate::model::trial::{Harm, Outcome, Trial};
 use crate::run::Run;
 use designer::model::{Standing, Unit};
@@ -11,6 +12,7 @@ use designer::workbench;
 use draw::scene::Subject;
 use explainer::form::{Button, Control, TextStyle};
 
+/// The goals that the reader has asked for, or that go without saying.
 fn known_goals(record: &Record, facts: &Facts) -> impl Iterator<Item = Goal> {
     Goal::all(facts)
         .into_iter()
@@ -22,7 +24,8 @@ fn verdict(demand: &str, (standing, measured): (Standing, String)) -> Control {
     text_style.text(&format!("{demand}: {}.", measured.trim_end_matches('.')))
 }
 
-/// `ended` is the same run at its end, so that the form stays as it is while the run plays.
+/// The page “Build”. `ended` is the same run at its end, so that the form does not change while the
+/// run plays.
 pub fn build(
     record: &Record,
     facts: &Facts,
@@ -41,12 +44,12 @@ pub fn build(
     controls.push(Control::Heading("The goals that you know".into()));
     let peak = Outcome::of(ended.engine());
     for goal in known_goals(record, facts) {
-        let result = match goal {
-            Goal::Job if !run.objections.is_empty() => {
-                Some((Standing::Misses, run.objections.join(" ")))
-            }
-            _ if run.objections.is_empty() => goal.judge_at_peak(facts, &peak),
-            _ => None,
+        let result = if run.objections.is_empty() {
+            goal.judge_at_peak(facts, &peak)
+        } else if goal == Goal::Job {
+            Some((Standing::Misses, run.objections.join(" ")))
+        } else {
+            None
         };
         controls.push(match result {
             Some(result) => verdict(&goal.demand(facts), result),
@@ -59,6 +62,7 @@ pub fn build(
     controls
 }
 
+/// The page “Break”: a tab for each trial, and either the request for a prediction or its result.
 pub fn predict(record: &Record, facts: &Facts, run: &Run) -> Vec<Control> {
     if let Some(objection) = run.objections.first() {
         return vec![
@@ -66,65 +70,80 @@ pub fn predict(record: &Record, facts: &Facts, run: &Run) -> Vec<Control> {
             Control::Buttons(vec![go_on(Step::Build, "Go back to build")]),
         ];
     }
-    let choose = |trial: Trial, label: &str| Button::new(&format!("trial/{}", trial.key()), label);
-    let trials = Trial::ALL
-        .map(|trial| choose(trial, trial.words(facts.problem).0).switch(trial == record.trial));
+
+    let tab = |trial: Trial| {
+        Button::new(&format!("trial/{}", trial.key()), trial.name(facts.problem))
+            .switch(trial == record.trial)
+    };
     let (name, story) = record.trial.words(facts.problem);
     let mut controls = vec![
-        Control::Buttons(trials.into()),
+        Control::Buttons(Trial::ALL.map(tab).into()),
         Control::Heading(name.into()),
         TextStyle::Plain.text(&format!("{story} This begins 2 s into a run of 10 s at the peak.")),
     ];
     let Some(prediction) = record.prediction(record.trial) else {
-        let button = |harm: Harm| {
-            let label =
-                format!("{} fail: {}", explainer::words::capitalised(harm.key()), harm.range());
-            Button::new(&format!("predict/{}", harm.key()), &label)
-        };
-        controls.push(TextStyle::Strong.text("How many of the run’s requests will fail?"));
-        controls.push(Control::Menu(Harm::ALL.map(button).into()));
-        controls.push(TextStyle::Soft.text(match record.seen() {
-            Seen::Report => {
-                "Your answer starts the run. It does not count, because you have seen the report."
-            }
-            _ => "Your answer starts the run.",
-        }));
+        controls.extend(ask_for_prediction(record));
         return controls;
     };
-    let predicted = prediction.harm.range();
-    let failed = Unit::Share.show(run.failed());
-    controls.push(match (run.is_over(), &prediction.earlier_design) {
-        (false, None) => TextStyle::Plain
-            .text(&format!("You predicted {predicted}. So far, {failed} have failed…")),
-        (false, Some(_)) => {
-            TextStyle::Plain.text(&format!("With the changed design, {failed} have failed so far…"))
-        }
-        (true, Some(_)) => TextStyle::Plain.text(&format!(
-            "With the changed design, {failed} failed. Your prediction is still judged by the \
-             design that it was about."
-        )),
-        (true, None) => {
-            let is_right = prediction.harm.fits(&run.totals());
-            let remark = if is_right && Harm::of(&run.totals()) != prediction.harm {
-                " That is near enough."
-            } else {
-                ""
-            };
-            let text_style = if is_right { TextStyle::Good } else { TextStyle::Bad };
-            text_style.text(&format!("You predicted {predicted}, and {failed} failed.{remark}"))
-        }
-    });
+
+    controls.push(compare(prediction, run));
     let next = match Trial::ALL.into_iter().find(|trial| record.prediction(*trial).is_none()) {
         Some(trial) => Button::new(&format!("next/{}", trial.key()), "Next prediction").primary(),
         None => go_on(Step::Report, "Finish, and see the report"),
     };
     let mend = Button::new("on/build", "Mend the design");
     controls.push(Control::Buttons(vec![next, Button::new("again", "Watch again"), mend]));
-    // Below the buttons, so that they do not move when the run ends.
+
+    // The findings go below the buttons, so that those do not move when the run ends.
     if run.is_over() {
         controls.extend(findings(record, facts, &Outcome::of(run.live.engine())));
     }
     controls
+}
+
+fn ask_for_prediction(record: &Record) -> [Control; 3] {
+    let button = |harm: Harm| {
+        let label = format!("{} fail: {}", explainer::words::capitalised(harm.key()), harm.range());
+        Button::new(&format!("predict/{}", harm.key()), &label)
+    };
+    let hint = match record.seen() {
+        Seen::Report => {
+            "Your answer starts the run. It does not count, because you have seen the report."
+        }
+        _ => "Your answer starts the run.",
+    };
+    [
+        TextStyle::Strong.text("How many of the run’s requests will fail?"),
+        Control::Menu(Harm::ALL.map(button).into()),
+        TextStyle::Soft.text(hint),
+    ]
+}
+
+/// A sentence that compares a prediction with the run so far.
+fn compare(prediction: &Prediction, run: &Run) -> Control {
+    let predicted = prediction.harm.range();
+    let failed = Unit::Share.show(run.failed());
+    let has_changed = prediction.earlier_design.is_some();
+    if !run.is_over() {
+        return TextStyle::Plain.text(&if has_changed {
+            format!("With the changed design, {failed} have failed so far…")
+        } else {
+            format!("You predicted {predicted}. So far, {failed} have failed…")
+        });
+    }
+    if has_changed {
+        return TextStyle::Plain.text(&format!(
+            "With the changed design, {failed} failed. Your prediction is still judged by the \
+             design that it was about."
+        ));
+    }
+
+    let totals = run.totals();
+    let is_right = prediction.harm.fits(&totals);
+    let is_only_near = is_right && Harm::of(&totals) != prediction.harm;
+    let remark = if is_only_near { " That is near enough." } else { "" };
+    let style = if is_right { TextStyle::Good } else { TextStyle::Bad };
+    style.text(&format!("You predicted {predicted}, and {failed} failed.{remark}"))
 }
 
 /// Why a trial went as it did, and whether it met the goals that the reader knows.

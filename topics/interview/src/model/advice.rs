@@ -1,6 +1,6 @@
-//! The lessons to take next, chosen from what went wrong.
+//! Chooses the lessons that the report recommends, from what went wrong in the interview.
 
-use super::decisions::Matter;
+use super::decisions::DecisionKind;
 use super::estimates::{Grade, Guess};
 use super::goals::Goal;
 use super::problem::Problem;
@@ -8,7 +8,7 @@ use super::report::Report;
 use super::trial::{Cause, Trial};
 use designer::model::{Kind, Standing};
 
-const MOST_LESSONS: usize = 6;
+const MAX_LESSONS: usize = 6;
 
 /// A lesson's title, and its link.
 pub type Lesson = (&'static str, &'static str);
@@ -73,8 +73,8 @@ pub fn for_overload(kind: Kind) -> Lesson {
     }
 }
 
-/// For a goal that was missed in the run without a fault, or whose lesson does not depend on the
-/// run.
+/// The lesson for a missed goal. `cause` is the part that was in trouble in the run without a
+/// fault.
 pub fn for_goal(goal: Goal, cause: Option<&Cause>) -> Lesson {
     match (goal, cause) {
         (Goal::Freshness, _) => ("Stale reads and lost writes", "#/design?lesson=copies.1"),
@@ -90,6 +90,7 @@ pub fn for_goal(goal: Goal, cause: Option<&Cause>) -> Lesson {
     }
 }
 
+/// The lesson for a fault that the design did not survive, or that the reader predicted wrongly.
 pub fn for_trial(trial: Trial, problem: Problem, cause: Option<&Cause>) -> Lesson {
     let overloaded =
         cause.filter(|cause| cause.is_overloaded).map(|cause| for_overload(cause.kind));
@@ -111,80 +112,96 @@ pub fn for_trial(trial: Trial, problem: Problem, cause: Option<&Cause>) -> Lesso
     }
 }
 
-/// Missed goals come first, and the problem's own lesson last. A lesson has all the reasons that
-/// lead to it.
+/// The lessons to take next. Those for missed goals come first, and the problem's own lesson last.
 pub fn advice(report: &Report, problem: Problem) -> Vec<Advice> {
-    let mut all: Vec<Advice> = Vec::new();
-    let mut add = |lesson: Lesson, reason: String| match all
-        .iter_mut()
-        .find(|earlier| earlier.lesson == lesson)
-    {
-        Some(earlier) if earlier.reason.contains(&reason) => {}
-        Some(earlier) => earlier.reason += &format!(" {reason}"),
-        None => all.push(Advice { lesson, reason }),
-    };
-    let cause_in =
-        |trial: Option<Trial>| report.runs.as_ref().and_then(|runs| runs.of(trial).cause.as_ref());
-    let is_missed = |goal: Goal| {
-        report.findings.iter().any(|it| it.goal == goal && it.standing == Some(Standing::Misses))
-    };
-    for finding in
-        report.findings.iter().filter(|finding| finding.standing == Some(Standing::Misses))
-    {
-        let lesson = match (finding.goal, finding.trial) {
-            // No fault is to blame if the design fails without one too.
-            (Goal::Failures, Some(trial)) if !is_missed(Goal::Peak) => {
-                for_trial(trial, problem, cause_in(Some(trial)))
-            }
-            (goal, _) => for_goal(goal, cause_in(None)),
-        };
-        add(
-            lesson,
-            format!(
-                "“{}” was missed: {}.",
-                finding.goal.names()[0],
-                finding.measured.trim_end_matches('.')
-            ),
-        );
-    }
+    let mut list = AdviceList::default();
+    list.add_for_goals(report, problem);
     if !report.missed.is_empty() {
-        add(ASKING, format!("You missed {} of the useful questions.", report.missed.len()));
+        list.add(ASKING, format!("You missed {} of the useful questions.", report.missed.len()));
     }
-    for estimate in report.estimates.iter().filter(|estimate| estimate.grade() != Grade::Good) {
-        let reason = format!("{}: {}.", estimate.quantity.label(), estimate.verdict());
-        match estimate.guess {
-            Guess::Missing => add(ESTIMATING, "Not every quantity has an estimate.".into()),
-            Guess::Value(_) if !report.could_calculate(estimate.quantity) => {
-                add(ASKING, "You estimated without all the numbers.".into());
-            }
-            Guess::Value(_) => add(STORAGE, reason),
-            _ => add(ESTIMATING, reason),
-        }
-    }
-    for result in &report.decisions {
-        let lesson = if result.matter == Matter::Dive { DIVING } else { DECIDING };
-        match result.works() {
-            Some(true) => {}
-            Some(false) => add(
-                lesson,
-                format!("Your choice under “{}” missed its goals.", result.matter.title()),
-            ),
-            None => add(DECIDING, "Not every decision has a choice that counts.".into()),
-        }
-    }
-    for result in &report.trials {
-        let cause = result.watched.as_ref().and_then(|outcome| outcome.cause.as_ref());
-        let reason = format!("“{}” did not go as you predicted.", result.trial.words(problem).0);
-        match result.was_right() {
-            Some(true) => {}
-            Some(false) => add(for_trial(result.trial, problem, cause), reason),
-            None => add(BREAKING, "Not every run has a prediction that counts.".into()),
-        }
-    }
-    all.truncate(MOST_LESSONS - 1);
-    all.push(Advice {
+    list.add_for_estimates(report);
+    list.add_for_decisions(report);
+    list.add_for_predictions(report, problem);
+
+    let AdviceList(mut advice) = list;
+    advice.truncate(MAX_LESSONS - 1);
+    advice.push(Advice {
         lesson: for_problem(problem),
         reason: "It goes deeper into this problem.".into(),
     });
-    all
+    advice
+}
+
+/// Each lesson appears once, with all the reasons that lead to it.
+#[derive(Default)]
+struct AdviceList(Vec<Advice>);
+
+impl AdviceList {
+    fn add(&mut self, lesson: Lesson, reason: String) {
+        match self.0.iter_mut().find(|earlier| earlier.lesson == lesson) {
+            Some(earlier) if earlier.reason.contains(&reason) => {}
+            Some(earlier) => earlier.reason += &format!(" {reason}"),
+            None => self.0.push(Advice { lesson, reason }),
+        }
+    }
+
+    fn add_for_goals(&mut self, report: &Report, problem: Problem) {
+        let cause_in = |trial: Option<Trial>| report.runs.as_ref()?.of(trial).cause.as_ref();
+        let missed =
+            || report.findings.iter().filter(|finding| finding.standing == Some(Standing::Misses));
+        let fails_without_fault = missed().any(|finding| finding.goal == Goal::Peak);
+        for finding in missed() {
+            let lesson = match (finding.goal, finding.trial) {
+                (Goal::Failures, Some(trial)) if !fails_without_fault => {
+                    for_trial(trial, problem, cause_in(Some(trial)))
+                }
+                (goal, _) => for_goal(goal, cause_in(None)),
+            };
+            let [name, _] = finding.goal.names();
+            let measured = finding.measured.trim_end_matches('.');
+            self.add(lesson, format!("“{name}” was missed: {measured}."));
+        }
+    }
+
+    fn add_for_estimates(&mut self, report: &Report) {
+        for estimate in report.estimates.iter().filter(|estimate| estimate.grade() != Grade::Good) {
+            let reason = format!("{}: {}.", estimate.quantity.label(), estimate.verdict());
+            match estimate.guess {
+                Guess::Missing => {
+                    self.add(ESTIMATING, "Not every quantity has an estimate.".into())
+                }
+                Guess::Value(_) if !report.could_calculate(estimate.quantity) => {
+                    self.add(ASKING, "You estimated without all the numbers.".into());
+                }
+                Guess::Value(_) => self.add(STORAGE, reason),
+                Guess::Unreadable(_) | Guess::WrongUnit(_) => self.add(ESTIMATING, reason),
+            }
+        }
+    }
+
+    fn add_for_decisions(&mut self, report: &Report) {
+        for result in &report.decisions {
+            let lesson = if result.decision_kind == DecisionKind::Dive { DIVING } else { DECIDING };
+            let title = result.decision_kind.title();
+            match result.works() {
+                Some(true) => {}
+                Some(false) => {
+                    self.add(lesson, format!("Your choice under “{title}” missed its goals."))
+                }
+                None => self.add(DECIDING, "Not every decision has a choice that counts.".into()),
+            }
+        }
+    }
+
+    fn add_for_predictions(&mut self, report: &Report, problem: Problem) {
+        for result in &report.trials {
+            let cause = result.watched.as_ref().and_then(|outcome| outcome.cause.as_ref());
+            let reason = format!("“{}” did not go as you predicted.", result.trial.name(problem));
+            match result.was_right() {
+                Some(true) => {}
+                Some(false) => self.add(for_trial(result.trial, problem, cause), reason),
+                None => self.add(BREAKING, "Not every run has a prediction that counts.".into()),
+            }
+        }
+    }
 }

@@ -1,4 +1,8 @@
-//! The quantities that the reader estimates, and how a sheet is judged.
+//! The four quantities that the reader estimates, and how their estimates are judged.
+//!
+//! The reader writes a *sheet* with lines such as `writes = 3 million * 4/day`, which the crate
+//! `estimate` evaluates with units. An estimate is good if it has the right kind of unit and is
+//! within a factor of about 3 of the true value.
 
 use super::facts::Facts;
 use estimate::{Base, Dim, Sheet};
@@ -26,37 +30,49 @@ impl Quantity {
 
     /// The name of its line in the sheet.
     pub fn key(self) -> &'static str {
-        ["writes", "reads", "storage", "bandwidth"][self as usize]
+        match self {
+            Quantity::Writes => "writes",
+            Quantity::Reads => "reads",
+            Quantity::Storage => "storage",
+            Quantity::Bandwidth => "bandwidth",
+        }
     }
 
     pub fn label(self) -> &'static str {
-        ["Writes, on average", "Reads, at the peak", "Storage, one copy", "Bandwidth of peak reads"]
-            [self as usize]
+        match self {
+            Quantity::Writes => "Writes, on average",
+            Quantity::Reads => "Reads, at the peak",
+            Quantity::Storage => "Storage, one copy",
+            Quantity::Bandwidth => "Bandwidth of peak reads",
+        }
     }
 
-    /// The label of its field. It names the second, so a rate needs no unit of time.
+    /// The label of its input field. It says “a second”, so the reader may leave out that unit.
     pub fn field_label(self) -> &'static str {
-        [
-            "Writes a second, on average",
-            "Reads a second, at the peak",
-            self.label(),
-            "Data read a second, at the peak",
-        ][self as usize]
+        match self {
+            Quantity::Writes => "Writes a second, on average",
+            Quantity::Reads => "Reads a second, at the peak",
+            Quantity::Storage => self.label(),
+            Quantity::Bandwidth => "Data read a second, at the peak",
+        }
     }
 
     /// The kind of unit that it has, in words.
     pub fn unit_words(self) -> &'static str {
-        [
-            "a rate, such as 50/s",
-            "a rate, such as 50/s",
-            "bytes, such as 5 GB",
-            "a data rate, such as 5 MB/s",
-        ][self as usize]
+        match self {
+            Quantity::Writes | Quantity::Reads => "a rate, such as 50/s",
+            Quantity::Storage => "bytes, such as 5 GB",
+            Quantity::Bandwidth => "a data rate, such as 5 MB/s",
+        }
     }
 
     /// The exponents of data and of time in its unit.
     fn exponents(self) -> (i16, i16) {
-        [(0, -1), (0, -1), (1, 0), (1, -1)][self as usize]
+        match self {
+            Quantity::Writes | Quantity::Reads => (0, -1),
+            Quantity::Storage => (1, 0),
+            Quantity::Bandwidth => (1, -1),
+        }
     }
 
     /// The true value, in bytes and seconds.
@@ -102,9 +118,9 @@ impl Quantity {
     fn fits(self, dim: &Dim) -> bool {
         let nouns = dim.parts().iter().filter(|(base, _)| matches!(base, Base::Thing(_)));
         let has_money = dim.exponent(&Base::Dollar) != 0 || dim.exponent(&Base::Euro) != 0;
-        (dim.exponent(&Base::Data), dim.exponent(&Base::Time)) == self.exponents()
-            && nouns.map(|(_, exponent)| i32::from(*exponent)).sum::<i32>() >= 0
-            && !has_money
+        let divides_by_noun = nouns.map(|(_, exponent)| i32::from(*exponent)).sum::<i32>() < 0;
+        let exponents = (dim.exponent(&Base::Data), dim.exponent(&Base::Time));
+        exponents == self.exponents() && !divides_by_noun && !has_money
     }
 }
 
@@ -122,10 +138,8 @@ pub fn rounded(value: f64) -> String {
     let value = value / size;
     let decimals = 2 - libm::floor(libm::log10(value)) as i32;
     let step = libm::pow(10.0, f64::from(-decimals));
-    decimal::with_thousands_separators(&decimal::trimmed(
-        libm::round(value / step) * step,
-        decimals.max(0) as u32,
-    )) + word
+    let digits = decimal::trimmed(libm::round(value / step) * step, decimals.max(0) as u32);
+    decimal::with_thousands_separators(&digits) + word
 }
 
 /// “1.2”, “25.9”, “1,830”.
@@ -173,6 +187,7 @@ fn line_of(sheet: &Sheet, quantity: Quantity) -> Option<usize> {
     sheet.lines.iter().position(|line| line.name.as_ref().is_some_and(has_name))
 }
 
+/// Evaluates the line `index` of a sheet as an estimate of a quantity.
 fn guess(sheet: &Sheet, index: usize, quantity: Quantity) -> Guess {
     let line = sheet.lines.get(index).filter(|line| !line.calculation().trim().is_empty());
     let outcome = match line.and_then(|line| line.outcome.as_ref()) {
@@ -204,26 +219,34 @@ fn with_implied_units(sheet: &str) -> String {
     ];
     let mut text = sheet.to_string();
     for (said, meant) in MEANINGS {
-        let mut pieces = text.split(said);
-        let mut changed = pieces.next().unwrap_or_default().to_string();
-        for rest in pieces {
-            let is_digit = |letter: char| letter.is_ascii_digit() || letter == '.' || letter == ',';
-            let goes_on = changed.ends_with(is_digit) || rest.starts_with(is_digit);
-            let has_unit = rest
-                .trim_start_matches(' ')
-                .starts_with(|it: char| it.is_alphabetic() && it != 'x');
-            changed +=
-                if said.starts_with(is_digit) && (goes_on || has_unit) { said } else { meant };
-            changed += rest;
-        }
-        text = changed;
+        text = replace_phrase(&text, said, meant);
     }
     text
 }
 
+/// Replaces `said` with `meant`. A number is left alone where it is part of a longer number, or has
+/// a unit already.
+fn replace_phrase(text: &str, said: &str, meant: &str) -> String {
+    let is_in_number = |letter: char| letter.is_ascii_digit() || letter == '.' || letter == ',';
+    // An x means “times”.
+    let begins_unit = |letter: char| letter.is_alphabetic() && letter != 'x';
+    let is_number = said.starts_with(is_in_number);
+
+    let mut pieces = text.split(said);
+    let mut changed = pieces.next().unwrap_or_default().to_string();
+    for rest in pieces {
+        let is_longer = changed.ends_with(is_in_number) || rest.starts_with(is_in_number);
+        let has_unit = rest.trim_start_matches(' ').starts_with(begins_unit);
+        changed += if is_number && (is_longer || has_unit) { said } else { meant };
+        changed += rest;
+    }
+    changed
+}
+
 /// The sheet with “/s” after each rate that lacks only that. Later lines can then build on it.
 fn with_seconds(text: &str) -> Sheet {
-    let (mut text, mut sheet) = (text.to_string(), Sheet::read(text));
+    let mut sheet = Sheet::read(text);
+    let mut text = text.to_string();
     for quantity in [Quantity::Writes, Quantity::Reads, Quantity::Bandwidth] {
         let lacks_unit =
             |index: &usize| matches!(guess(&sheet, *index, quantity), Guess::WrongUnit(_));
@@ -239,7 +262,8 @@ fn with_seconds(text: &str) -> Sheet {
     sheet
 }
 
-/// A line counts as it is typed. Only if that gives no fitting unit, its implied units are tried.
+/// The estimates in a sheet. A line counts as it is typed. Only if that gives no fitting unit are
+/// the implied units tried.
 pub fn judge(text: &str, facts: &Facts) -> [Estimate; 4] {
     let sheet = Sheet::read(text);
     let implied = with_implied_units(text);
@@ -281,22 +305,20 @@ impl Estimate {
         self.value().map(|value| (value / self.truth).max(self.truth / value))
     }
 
-    fn is_near(&self) -> bool {
-        self.factor().is_some_and(|factor| factor <= GOOD_FACTOR)
-    }
-
     /// Whether it has a unit such as “kb”, which is bits, but is often typed for bytes.
     pub fn has_small_b(&self) -> bool {
         self.typed
-            .split(|it: char| !it.is_alphabetic())
+            .split(|letter: char| !letter.is_alphabetic())
             .any(|word| ["kb", "Kb", "Mb", "Gb", "Tb", "Pb"].contains(&word))
     }
 
     pub fn grade(&self) -> Grade {
-        match (&self.guess, self.factor()) {
-            (Guess::Missing, _) => Grade::Missing,
-            _ if self.is_near() => Grade::Good,
-            (_, Some(factor)) if factor <= ROUGH_FACTOR => Grade::Rough,
+        if self.guess == Guess::Missing {
+            return Grade::Missing;
+        }
+        match self.factor() {
+            Some(factor) if factor <= GOOD_FACTOR => Grade::Good,
+            Some(factor) if factor <= ROUGH_FACTOR => Grade::Rough,
             _ => Grade::Wrong,
         }
     }
@@ -320,12 +342,11 @@ impl Estimate {
             Guess::Value(value) => value,
         };
         let factor = self.factor().unwrap_or(1.0);
-        let times = shown_factor(factor);
-        match factor < 1.05 {
-            true => "within 5%".into(),
-            false => {
-                format!("{times}\u{a0}× too {}", if value > self.truth { "high" } else { "low" })
-            }
+        if factor < 1.05 {
+            return "within 5%".into();
         }
+        let times = shown_factor(factor);
+        let direction = if value > self.truth { "high" } else { "low" };
+        format!("{times}\u{a0}× too {direction}")
     }
 }

@@ -1,6 +1,8 @@
 //! The requirements of one variant of a problem. They hold whether the reader asks for them or not.
+//!
+//! The variant's number seeds the draw of each answer from the lists in the problem's `Profile`.
 
-use super::decisions::Matter;
+use super::decisions::DecisionKind;
 use super::estimates::Quantity;
 use super::problem::Problem;
 use super::question::Question;
@@ -16,7 +18,7 @@ pub struct Facts {
     pub problem: Problem,
     pub variant: u32,
     pub format: Format,
-    /// For each of `Matter::ALL`, which of its cases holds.
+    /// For each of `DecisionKind::ALL`, which of its cases holds.
     pub cases: [usize; 3],
     pub daily_users: u64,
     pub daily_writes_per_100_users: u64,
@@ -38,14 +40,14 @@ impl Facts {
         let profile = problem.profile();
         let draw = |question: Question| {
             let options = question.options(profile);
-            let mut chance = stream(variant.into(), &format!("{}/{}", profile.key, question.key()));
-            options.get(chance.below(options.len() as u32) as usize).copied().unwrap_or_default()
+            let mut random = stream(variant.into(), &format!("{}/{}", profile.key, question.key()));
+            options.get(random.below(options.len() as u32) as usize).copied().unwrap_or_default()
         };
         let mut facts = Facts {
             problem,
             variant,
             format,
-            cases: Matter::ALL.map(|matter| draw(matter.question()) as usize),
+            cases: DecisionKind::ALL.map(|decision_kind| draw(decision_kind.question()) as usize),
             daily_users: draw(Question::Users),
             daily_writes_per_100_users: draw(Question::Writes),
             daily_reads_per_user: draw(Question::Reads),
@@ -59,8 +61,9 @@ impl Facts {
             may_lose_writes: draw(Question::Durability) == 1,
             machines: 0,
         };
-        facts.machines =
-            (reference::machines(&facts) * (100 + draw(Question::Budget))).div_ceil(100);
+        // The budget is what the reference design needs, and some per cent more.
+        let spare_percent = draw(Question::Budget);
+        facts.machines = (reference::machines(&facts) * (100 + spare_percent)).div_ceil(100);
         facts
     }
 
@@ -93,7 +96,7 @@ impl Facts {
 
     /// The factor between the largest and the smallest value that a quantity can still have, given
     /// which answers are known.
-    pub fn doubt(&self, quantity: Quantity, is_known: &dyn Fn(Question) -> bool) -> f64 {
+    pub fn remaining_factor(&self, quantity: Quantity, is_known: &dyn Fn(Question) -> bool) -> f64 {
         let span = |question: &Question| {
             let options = question.options(self.problem.profile()).iter();
             *options.clone().max().unwrap_or(&1) as f64 / *options.min().unwrap_or(&1) as f64

@@ -1,4 +1,8 @@
-//! What a design must achieve, and whether its runs do.
+//! The goals that the reader's design must meet, and whether its runs do.
+//!
+//! Some goals are judged by the run at peak load, and the others by the worst of that run and the
+//! three with a fault (the *trials*). A judgement is a `Standing` (meets, too close to call,
+//! misses) with a text for what was measured.
 
 use super::facts::Facts;
 use super::problem::Problem;
@@ -11,9 +15,12 @@ use sim::MS;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Goal {
+    /// Reads and writes reach the parts that the problem needs.
     Job,
+    /// It carries the peak load.
     Peak,
     Latency,
+    /// Few requests fail under a fault.
     Failures,
     Freshness,
     Durability,
@@ -30,6 +37,7 @@ pub struct Runs {
     pub trials: [Outcome; 4],
 }
 
+/// The judgement of one goal.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Finding {
     pub goal: Goal,
@@ -44,12 +52,14 @@ pub struct Finding {
 /// close to call.
 const MARGIN_PERCENT: u64 = 10;
 
-/// How a figure stands, given the engine's doubts about a sampled run.
+/// Whether a metric meets its goal, unless the engine says that a sampled run cannot decide it.
 fn standing(outcome: &Outcome, metric: Metric, is_met: bool) -> Standing {
-    match outcome.goals.iter().any(|it| it.goal.metric == metric && it.is_close) {
-        true => Standing::TooClose,
-        false if is_met => Standing::Meets,
-        false => Standing::Misses,
+    if outcome.goals.iter().any(|result| result.goal.metric == metric && result.is_close) {
+        Standing::TooClose
+    } else if is_met {
+        Standing::Meets
+    } else {
+        Standing::Misses
     }
 }
 
@@ -72,8 +82,8 @@ fn longest_backlog(facts: &Facts) -> u64 {
     facts.peak_writes().max(10)
 }
 
-/// The goals for one run and the budget, as far as the reader knows them, for the controls and
-/// picture of the design.
+/// The goals of one run as the engine needs them, and the budget of machines, as far as the reader
+/// has asked for them. `trial` is `None` for the run without a fault.
 pub fn known(
     facts: &Facts,
     trial: Option<Trial>,
@@ -82,25 +92,32 @@ pub fn known(
     let is_known =
         |goal: Goal| Goal::all(facts).contains(&goal) && goal.question().is_none_or(has_asked);
     let is_fault = trial.is_some_and(|trial| Trial::FAULTS.contains(&trial));
-    let limits = [
-        (trial.is_none(), Metric::Errors, USUAL_ERRORS),
-        (is_fault && is_known(Goal::Failures), Metric::Errors, facts.failed_percent * WHOLE / 100),
-        (trial.is_none() && is_known(Goal::Latency), Metric::P99, facts.p99_ms * MS),
-        (true, Metric::Backlog, longest_backlog(facts)),
-        (is_known(Goal::Freshness), Metric::Stale, 0),
-        (is_known(Goal::Durability), Metric::Lost, 0),
-        (is_known(Goal::SoldOnce), Metric::Clashes, 0),
-        (is_known(Goal::ChargedOnce), Metric::Duplicates, 0),
-    ];
-    let goals = limits
-        .into_iter()
-        .filter(|it| it.0)
-        .map(|(_, metric, most)| model::Goal { metric, most })
-        .collect();
+    let mut goals = Vec::new();
+    let mut limit = |metric, most| goals.push(model::Goal { metric, most });
+    if trial.is_none() {
+        limit(Metric::Errors, USUAL_ERRORS);
+        if is_known(Goal::Latency) {
+            limit(Metric::P99, facts.p99_ms * MS);
+        }
+    } else if is_fault && is_known(Goal::Failures) {
+        limit(Metric::Errors, facts.failed_percent * WHOLE / 100);
+    }
+    limit(Metric::Backlog, longest_backlog(facts));
+    for (goal, forbidden) in [
+        (Goal::Freshness, Metric::Stale),
+        (Goal::Durability, Metric::Lost),
+        (Goal::SoldOnce, Metric::Clashes),
+        (Goal::ChargedOnce, Metric::Duplicates),
+    ] {
+        if is_known(goal) {
+            limit(forbidden, 0);
+        }
+    }
     (goals, if is_known(Goal::Budget) { facts.machines } else { u64::MAX })
 }
 
 impl Runs {
+    /// The run of a trial, or for `None` the run without a fault.
     pub fn of(&self, trial: Option<Trial>) -> &Outcome {
         trial.map_or(&self.peak, |trial| &self.trials[trial as usize])
     }
@@ -113,13 +130,17 @@ impl Goal {
     /// The goals of a variant.
     pub fn all(facts: &Facts) -> Vec<Goal> {
         let mut goals = vec![Goal::Job, Goal::Peak, Goal::Latency, Goal::Failures];
-        goals.extend((!facts.may_be_stale).then_some(Goal::Freshness));
-        goals.extend((!facts.may_lose_writes).then_some(Goal::Durability));
-        goals.extend(match (facts.problem, facts.format) {
-            (Problem::Tickets, Format::Second) => Some(Goal::SoldOnce),
-            (Problem::Payments, _) => Some(Goal::ChargedOnce),
-            _ => None,
-        });
+        if !facts.may_be_stale {
+            goals.push(Goal::Freshness);
+        }
+        if !facts.may_lose_writes {
+            goals.push(Goal::Durability);
+        }
+        match (facts.problem, facts.format) {
+            (Problem::Tickets, Format::Second) => goals.push(Goal::SoldOnce),
+            (Problem::Payments, _) => goals.push(Goal::ChargedOnce),
+            _ => {}
+        }
         goals.push(Goal::Budget);
         goals
     }
@@ -151,6 +172,7 @@ impl Goal {
         }
     }
 
+    /// What the goal asks for, in a sentence.
     pub fn demand(self, facts: &Facts) -> String {
         match self {
             Goal::Job => "Reads and writes reach the parts that they need".into(),
@@ -222,20 +244,24 @@ impl Goal {
     /// For a goal that must hold under faults: its figure in one run, and the most that is allowed.
     fn under_fault(self, facts: &Facts, outcome: &Outcome) -> (u64, u64) {
         let figures = &outcome.figures;
+        // A design that avoided the damage only by luck counts as having done it once.
+        let or_risk =
+            |damage: u64, is_at_risk: bool| if is_at_risk { damage.max(1) } else { damage };
         match self {
             Goal::Freshness => (figures.stale, 0),
-            Goal::Durability => (figures.lost.max(outcome.has_risked_writes.into()), 0),
-            Goal::SoldOnce => (figures.clashes.max(outcome.has_risked_clashes.into()), 0),
-            Goal::ChargedOnce => (figures.duplicates.max(outcome.has_risked_duplicates.into()), 0),
+            Goal::Durability => (or_risk(figures.lost, outcome.has_risked_writes), 0),
+            Goal::SoldOnce => (or_risk(figures.clashes, outcome.has_risked_clashes), 0),
+            Goal::ChargedOnce => (or_risk(figures.duplicates, outcome.has_risked_duplicates), 0),
             _ => (figures.get(Metric::Errors), facts.failed_percent * WHOLE / 100),
         }
     }
 
-    /// Whether one run meets a goal of `Goal::UNDER_FAULTS`, and what it measured.
-    pub fn judge_under_fault(self, facts: &Facts, outcome: &Outcome) -> (Standing, String) {
-        let (value, most) = self.under_fault(facts, outcome);
-        let measured = match self {
-            _ if value == 0 => "none".into(),
+    /// Describes the `value` that `under_fault` has measured.
+    fn describe_damage(self, outcome: &Outcome, value: u64) -> String {
+        if value == 0 {
+            return "none".into();
+        }
+        match self {
             Goal::Freshness => count(value as usize, "stale read"),
             Goal::Durability if outcome.figures.lost == 0 => {
                 "at risk (replication is async, although this run lost none)".into()
@@ -250,7 +276,13 @@ impl Goal {
             }
             Goal::ChargedOnce => count(value as usize, "write") + " done twice",
             _ => Unit::Share.show(value),
-        };
+        }
+    }
+
+    /// Whether one run meets a goal of `Goal::UNDER_FAULTS`, and what it measured.
+    pub fn judge_under_fault(self, facts: &Facts, outcome: &Outcome) -> (Standing, String) {
+        let (value, most) = self.under_fault(facts, outcome);
+        let measured = self.describe_damage(outcome, value);
         if self != Goal::Failures {
             return (if value <= most { Standing::Meets } else { Standing::Misses }, measured);
         }
@@ -276,19 +308,24 @@ impl Goal {
         if let Some((standing, measured)) = self.judge_at_peak(facts, &runs.peak) {
             return Finding { goal: self, standing: Some(standing), measured, trial: None };
         }
-        let figure = |trial: Option<Trial>| {
-            (
-                self.judge_under_fault(facts, runs.of(trial)).0,
-                self.under_fault(facts, runs.of(trial)).0,
-            )
+        // Find the worst run. Of equally bad ones, the earliest counts, starting with that without
+        // a fault.
+        let badness = |trial: Option<Trial>| {
+            let (standing, _) = self.judge_under_fault(facts, runs.of(trial));
+            let (value, _) = self.under_fault(facts, runs.of(trial));
+            (standing, value)
         };
-        let worse =
-            |worst, trial| if figure(Some(trial)) > figure(worst) { Some(trial) } else { worst };
-        let trial = Trial::FAULTS.into_iter().fold(None, worse);
+        let mut trial = None;
+        for fault in Trial::FAULTS {
+            if badness(Some(fault)) > badness(trial) {
+                trial = Some(fault);
+            }
+        }
+
         let (standing, mut measured) = self.judge_under_fault(facts, runs.of(trial));
-        if figure(trial) > (Standing::Meets, 0) {
-            measured +=
-                &format!(" (“{}”)", trial.map_or("No fault", |trial| trial.words(facts.problem).0));
+        if badness(trial) > (Standing::Meets, 0) {
+            let name = trial.map_or("No fault", |trial| trial.name(facts.problem));
+            measured += &format!(" (“{name}”)");
         }
         Finding { goal: self, standing: Some(standing), measured, trial }
     }

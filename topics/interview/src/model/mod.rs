@@ -1,4 +1,21 @@
-//! The problems, the record of an interview, and how it is judged.
+//! A system design interview that a program can judge.
+//!
+//! The problem: practising such an interview alone gives no feedback. Here the reader picks a
+//! [`problem`], asks [`question`]s from a menu to learn its requirements ([`facts`]), makes
+//! [`estimates`], takes three [`decisions`], builds a design, and predicts how it breaks
+//! ([`trial`]). The design really runs, in the engine of the crate `designer`, so the [`report`]
+//! compares it with its [`goals`] and not with a model answer.
+//!
+//! Invariants:
+//!
+//! - All that the reader has done is in a [`record`], which fits into a link. The report is
+//!   computed from that alone.
+//! - The requirements follow from the problem and the variant's number, whether the reader asks for
+//!   them or not.
+//! - What the reader does after the page has shown the answer is marked as late.
+//!
+//! Unlike in a real interview, questions come from a menu and answers from short lists, and nothing
+//! judges how the reader talks.
 
 pub mod advice;
 pub mod decisions;
@@ -18,9 +35,9 @@ pub(crate) fn named<T: Copy>(
     all: &[T],
     key_of: fn(T) -> &'static str,
 ) -> Result<T, String> {
-    let keys = || all.iter().map(|it| key_of(*it)).collect::<Vec<_>>().join(", ");
-    all.iter()
-        .copied()
-        .find(|it| key_of(*it) == key)
-        .ok_or_else(|| format!("write one of {}", keys()))
+    if let Some(found) = all.iter().find(|value| key_of(**value) == key) {
+        return Ok(*found);
+    }
+    let keys: Vec<_> = all.iter().map(|value| key_of(*value)).collect();
+    Err(format!("write one of {}", keys.join(", ")))
 }

@@ -1,4 +1,5 @@
-//! The problems, each with the answers that its interviewer may give.
+//! The problems that an interview can pose, each with the answers that its interviewer may give. A
+//! variant of a problem draws one value from each list.
 
 use super::record::Format;
 

@@ -1,6 +1,7 @@
-//! What the reader can ask, and what the interviewer answers.
+//! The questions that the reader can ask, and the interviewer's answers. A *useful* question fixes
+//! a requirement, and its answer goes on the whiteboard. The others only cost time.
 
-use super::decisions::{Matter, own};
+use super::decisions::{DecisionKind, content_of};
 use super::estimates::{bytes, rounded};
 use super::facts::Facts;
 use super::problem::{Problem, Profile};
@@ -50,8 +51,12 @@ impl Theme {
     pub const ALL: [Theme; 3] = [Theme::Load, Theme::Data, Theme::Goals];
 
     pub fn title(self, format: Format) -> &'static str {
-        ["Load", if format == Format::First { "Data" } else { "Data and use" }, "Goals"]
-            [self as usize]
+        match self {
+            Theme::Load => "Load",
+            Theme::Data if format == Format::First => "Data",
+            Theme::Data => "Data and use",
+            Theme::Goals => "Goals",
+        }
     }
 
     pub fn questions(self, format: Format) -> impl Iterator<Item = Question> {
@@ -88,33 +93,33 @@ impl Question {
         SecondAside,
     ];
 
+    /// Its name in links.
     pub fn key(self) -> &'static str {
-        const KEYS: [&str; 23] = [
-            "users",
-            "writes",
-            "reads",
-            "peak",
-            "size",
-            "retention",
-            "popularity",
-            "latency",
-            "failures",
-            "freshness",
-            "durability",
-            "budget",
-            "language",
-            "cloud",
-            "containers",
-            "format",
-            "team",
-            "solution",
-            "api",
-            "keys",
-            "dive",
-            "aside1",
-            "aside2",
-        ];
-        KEYS[self as usize]
+        match self {
+            Users => "users",
+            Writes => "writes",
+            Reads => "reads",
+            Peak => "peak",
+            Size => "size",
+            Retention => "retention",
+            Popularity => "popularity",
+            Latency => "latency",
+            Failures => "failures",
+            Freshness => "freshness",
+            Durability => "durability",
+            Budget => "budget",
+            Language => "language",
+            Cloud => "cloud",
+            Containers => "containers",
+            Encoding => "format",
+            Team => "team",
+            Solution => "solution",
+            Api => "api",
+            Keys => "keys",
+            Dive => "dive",
+            FirstAside => "aside1",
+            SecondAside => "aside2",
+        }
     }
 
     pub fn read(key: &str, format: Format) -> Result<Question, String> {
@@ -142,7 +147,7 @@ impl Question {
     }
 
     /// How many of them the reader may ask.
-    pub fn most(format: Format) -> usize {
+    pub fn max_asked(format: Format) -> usize {
         Question::useful(format).count() + SPARE_QUESTIONS
     }
 
@@ -153,14 +158,16 @@ impl Question {
 
     /// All questions, in an order that does not tell which of them matter.
     pub fn menu(facts: &Facts) -> Vec<Question> {
-        let (mut menu, mut chance) =
-            (Question::all(facts.format).collect::<Vec<_>>(), stream(facts.variant.into(), "menu"));
+        // A Fisher–Yates shuffle.
+        let mut menu: Vec<_> = Question::all(facts.format).collect();
+        let mut random = stream(facts.variant.into(), "menu");
         for last in 1..menu.len() {
-            menu.swap(last, chance.below(last as u32 + 1) as usize);
+            menu.swap(last, random.below(last as u32 + 1) as usize);
         }
         menu
     }
 
+    /// The question as the reader asks it.
     pub fn words(self, problem: Problem) -> String {
         let Profile { item, user_writes, user_reads, .. } = problem.profile();
         match self {
@@ -182,11 +189,11 @@ impl Question {
             Encoding => "Should the API use JSON or a binary format?".into(),
             Team => "How is the team organised?".into(),
             Solution => "Which database would you choose?".into(),
-            Api => Matter::Api.decision(problem).question.into(),
-            Keys => Matter::Keys.decision(problem).question.into(),
-            Dive => Matter::Dive.decision(problem).question.into(),
-            FirstAside => own(problem).asides[0].into(),
-            SecondAside => own(problem).asides[1].into(),
+            Api => DecisionKind::Api.decision(problem).question.into(),
+            Keys => DecisionKind::Keys.decision(problem).question.into(),
+            Dive => DecisionKind::Dive.decision(problem).question.into(),
+            FirstAside => content_of(problem).asides[0].into(),
+            SecondAside => content_of(problem).asides[1].into(),
         }
     }
 
@@ -224,9 +231,9 @@ impl Question {
             Encoding => "Either will do.".into(),
             Team | SecondAside => "That does not matter today.".into(),
             Solution => "That is what I want to hear from you.".into(),
-            Api => Matter::Api.case(facts).answer.into(),
-            Keys => Matter::Keys.case(facts).answer.into(),
-            Dive => Matter::Dive.case(facts).answer.into(),
+            Api => DecisionKind::Api.case(facts).answer.into(),
+            Keys => DecisionKind::Keys.case(facts).answer.into(),
+            Dive => DecisionKind::Dive.case(facts).answer.into(),
         }
     }
 
@@ -237,8 +244,12 @@ impl Question {
         let either = |is_first: bool, first: &str, second: &str| {
             if is_first { first } else { second }.to_string()
         };
-        let own_note =
-            |it: Matter| (it.case(facts).note.into(), it.decision(facts.problem).note_label.into());
+        let decision_note = |decision_kind: DecisionKind| {
+            (
+                decision_kind.case(facts).note.into(),
+                decision_kind.decision(facts.problem).note_label.into(),
+            )
+        };
         match self {
             Users => (rounded(facts.daily_users as f64), "users a day".into()),
             Writes if facts.daily_writes_per_100_users == 100 => {
@@ -267,9 +278,9 @@ impl Question {
                 either(facts.may_lose_writes, "are allowed", "are forbidden"),
             ),
             Budget => (format!("{} machines", facts.machines), "at most".into()),
-            Api => own_note(Matter::Api),
-            Keys => own_note(Matter::Keys),
-            Dive => own_note(Matter::Dive),
+            Api => decision_note(DecisionKind::Api),
+            Keys => decision_note(DecisionKind::Keys),
+            Dive => decision_note(DecisionKind::Dive),
             Language | Cloud | Containers | Encoding | Team | Solution | FirstAside
             | SecondAside => Default::default(),
         }

@@ -1,6 +1,7 @@
-//! What the reader has done in one interview. The report is computed from this alone.
+//! The [`Record`] of what the reader has done in one interview. It is stored in the link, and the
+//! report is computed from it alone. Fields that end in `_s` are seconds of real time.
 
-use super::decisions::{Matter, Pick};
+use super::decisions::{DecisionKind, Pick};
 use super::facts::Facts;
 use super::problem::Problem;
 use super::question::Question;
@@ -54,19 +55,36 @@ impl Step {
     }
 
     pub fn key(self) -> &'static str {
-        ["ask", "estimate", "decide", "build", "break", "report"][self as usize]
+        match self {
+            Step::Ask => "ask",
+            Step::Estimate => "estimate",
+            Step::Decide => "decide",
+            Step::Build => "build",
+            Step::Break => "break",
+            Step::Report => "report",
+        }
     }
 
     pub fn title(self) -> &'static str {
-        ["Ask", "Estimate", "Decide", "Build", "Break", "Report"][self as usize]
+        match self {
+            Step::Ask => "Ask",
+            Step::Estimate => "Estimate",
+            Step::Decide => "Decide",
+            Step::Build => "Build",
+            Step::Break => "Break",
+            Step::Report => "Report",
+        }
     }
 
     /// Our suggestion for dividing the 45 minutes.
     pub fn planned_minutes(self, format: Format) -> u64 {
-        match format {
-            Format::First => [7, 6, 0, 20, 12, 0][self as usize],
-            Format::Second => [6, 6, 9, 15, 9, 0][self as usize],
-        }
+        // In the order of the steps. The first format has no step “Decide”, and the report is not
+        // timed.
+        let minutes = match format {
+            Format::First => [7, 6, 0, 20, 12, 0],
+            Format::Second => [6, 6, 9, 15, 9, 0],
+        };
+        minutes[self as usize]
     }
 
     pub fn read(key: &str, format: Format) -> Result<Step, String> {
@@ -89,7 +107,11 @@ impl Seen {
     pub const ALL: [Seen; 3] = [Seen::Nothing, Seen::Estimates, Seen::Report];
 
     pub fn key(self) -> &'static str {
-        ["nothing", "estimates", "report"][self as usize]
+        match self {
+            Seen::Nothing => "nothing",
+            Seen::Estimates => "estimates",
+            Seen::Report => "report",
+        }
     }
 }
 
@@ -124,6 +146,7 @@ pub struct Record {
     pub spent_s: [u32; 5],
     /// In their order, each with what the reader had seen by then.
     pub asked: Vec<(Question, Seen)>,
+    /// The text of the estimates.
     pub sheet: String,
     pub seen: Seen,
     /// `None` until the reader has changed the design with which they start.
@@ -136,8 +159,8 @@ pub struct Record {
     /// For each of `Trial::ALL`.
     pub predictions: [Option<Prediction>; 4],
     /// The decision that `Step::Decide` shows.
-    pub matter: Matter,
-    /// For each of `Matter::ALL`.
+    pub decision_kind: DecisionKind,
+    /// For each of `DecisionKind::ALL`.
     pub choices: [Option<Choice>; 3],
     /// The approach that runs in place of the chosen one.
     pub trying: Option<Pick>,
@@ -162,7 +185,7 @@ impl Default for Record {
             trial: Trial::Service,
             is_demonstration: false,
             predictions: Default::default(),
-            matter: Matter::Api,
+            decision_kind: DecisionKind::Api,
             choices: [None; 3],
             trying: None,
         }
@@ -181,8 +204,10 @@ impl Record {
 
     /// What the reader has seen, including what the present step shows.
     pub fn seen(&self) -> Seen {
+        if self.problem.is_none() {
+            return self.seen;
+        }
         self.seen.max(match self.step {
-            _ if self.problem.is_none() => Seen::Nothing,
             Step::Ask | Step::Estimate => Seen::Nothing,
             Step::Decide | Step::Build | Step::Break => Seen::Estimates,
             Step::Report => Seen::Report,
@@ -194,7 +219,17 @@ impl Record {
     }
 
     pub fn has_asked(&self, question: Question) -> bool {
-        self.asked.iter().any(|(asked, _)| *asked == question)
+        self.seen_when_asked(question).is_some()
+    }
+
+    /// What the reader had seen when they asked a question, or `None` if they have not asked it.
+    pub fn seen_when_asked(&self, question: Question) -> Option<Seen> {
+        self.asked.iter().find(|(asked, _)| *asked == question).map(|(_, seen)| *seen)
+    }
+
+    /// The questions so far, in the order in which they were asked.
+    pub fn questions(&self) -> impl Iterator<Item = Question> {
+        self.asked.iter().map(|(question, _)| *question)
     }
 
     pub fn ask(&mut self, question: Question) -> Result<(), String> {
@@ -202,11 +237,13 @@ impl Record {
             return Ok(());
         }
 
-        if Matter::ALL.into_iter().any(|it| it.question() == question && self.choice(it).is_some())
-        {
+        let is_decided = |decision_kind: DecisionKind| {
+            decision_kind.question() == question && self.choice(decision_kind).is_some()
+        };
+        if DecisionKind::ALL.into_iter().any(is_decided) {
             return Err("you have decided without this answer; the step “Decide” shows it".into());
         }
-        let most = Question::most(self.format);
+        let most = Question::max_asked(self.format);
         if self.asked.len() >= most {
             return Err(format!(
                 "the interviewer has time for {most} questions; go on with what you know"
@@ -221,30 +258,33 @@ impl Record {
         Step::timed(self.format).map(|step| (step, self.spent_s[step as usize]))
     }
 
-    pub fn choice(&self, matter: Matter) -> Option<Choice> {
-        self.choices[matter as usize]
+    pub fn choice(&self, decision_kind: DecisionKind) -> Option<Choice> {
+        self.choices[decision_kind as usize]
     }
 
     /// The approach whose run the present step shows.
     pub fn shown_pick(&self) -> Option<Pick> {
-        self.trying
-            .or(self.choice(self.matter).map(|choice| choice.pick))
-            .filter(|_| self.step == Step::Decide)
+        if self.step != Step::Decide {
+            return None;
+        }
+        self.trying.or(self.choice(self.decision_kind).map(|choice| choice.pick))
     }
 
     /// Runs an approach to the present decision. Only the first one counts.
     pub fn pick(&mut self, pick: Pick) {
         let is_late = self.seen() == Seen::Report || self.trying.is_some();
-        let first = self.choices[self.matter as usize].get_or_insert(Choice { pick, is_late });
+        let first =
+            self.choices[self.decision_kind as usize].get_or_insert(Choice { pick, is_late });
         self.trying = (first.pick != pick).then_some(pick);
     }
 
     /// Ends the present step at this moment of the reader's clock, and begins another.
     pub fn go_to(&mut self, step: Step, clock_s: u64) {
-        if let Some(spent) = self.spent_s.get_mut(self.step as usize).filter(|_| self.since_s > 0) {
-            *spent = spent.saturating_add(
-                u32::try_from(clock_s.saturating_sub(self.since_s)).unwrap_or(u32::MAX),
-            );
+        if self.since_s > 0
+            && let Some(spent) = self.spent_s.get_mut(self.step as usize)
+        {
+            let elapsed = u32::try_from(clock_s.saturating_sub(self.since_s)).unwrap_or(u32::MAX);
+            *spent = spent.saturating_add(elapsed);
         }
         self.seen = self.seen();
         self.step = step;

@@ -1,5 +1,7 @@
-//! One design that meets all goals, sized by rules of thumb. The budget of machines is derived from
-//! it.
+//! The reference design of each problem: one that meets all goals, sized by rules of thumb. The
+//! budget of machines is derived from it, and the report shows it for comparison.
+//!
+//! Saved reports depend on these numbers, so they must not change.
 
 use super::facts::Facts;
 use super::problem::Problem;
@@ -20,75 +22,129 @@ pub fn start(facts: &Facts) -> String {
     format!("design {}\n{}\n", facts.format.key(), clients_line(facts))
 }
 
+/// The kinds of parts that the design has besides a balancer, a service and a database.
+#[derive(Clone, Copy)]
+struct Extras {
+    has_cdn: bool,
+    has_cache: bool,
+    has_queue: bool,
+}
+
+impl Extras {
+    fn of(facts: &Facts) -> Extras {
+        let has_cdn = matches!(facts.problem, Problem::Photos | Problem::Video);
+        Extras {
+            has_cdn,
+            has_cache: facts.has_hot_keys() && facts.may_be_stale && !has_cdn,
+            has_queue: matches!(
+                facts.problem,
+                Problem::Feed | Problem::Notifications | Problem::Video
+            ),
+        }
+    }
+}
+
+/// The text of the reference design.
 pub fn text(facts: &Facts) -> String {
+    let problem = facts.problem;
+    let extras = Extras::of(facts);
+    let Extras { has_cdn, has_cache, has_queue } = extras;
+
+    // A CDN is assumed to answer half of the reads.
+    let served =
+        facts.peak_writes() + if has_cdn { facts.peak_reads() / 2 } else { facts.peak_reads() };
+    // Clips fill the network of a server before its processor, and that of a balancer just as soon.
+    let is_video = problem == Problem::Video;
+    let per_server =
+        if is_video { BYTES_PER_SERVER / facts.item_bytes } else { REQUESTS_PER_SERVER };
+    let servers = served.div_ceil(per_server);
+    let balancers = if is_video { servers.max(2) } else { 2 };
+
+    let entrance = if has_cdn { "cdn" } else { "balancer" };
+    let mut lines = vec![format!("{} -> {entrance}", start(facts).trim_end())];
+    if has_cdn {
+        lines.push("cdn: cdn -> balancer".into());
+    }
+    lines.push(format!("balancer: balancer machines={balancers} -> app"));
+    lines.push(service_line(problem, extras, servers + 1));
+    if has_cache {
+        lines.push("cache: cache machines=2".into());
+    }
+    lines.push(database_line(facts, extras));
+    if has_queue {
+        lines.push("queue: queue -> workers".into());
+        lines.push(workers_line(facts));
+    }
+    if has_cdn {
+        lines.push("files: store".into());
+    }
+    match problem {
+        Problem::Notifications | Problem::Tickets => lines.push("provider: outside".into()),
+        Problem::Payments => lines.push("provider: outside idempotent=on".into()),
+        _ => {}
+    }
+    lines.join("\n") + "\n"
+}
+
+fn service_line(problem: Problem, extras: Extras, machines: u64) -> String {
+    let mut targets = Vec::new();
+    if extras.has_cache {
+        targets.push("cache");
+    }
+    targets.push("db");
+    if extras.has_queue {
+        targets.push("queue");
+    }
+    if extras.has_cdn {
+        targets.push("files");
+    }
+    if matches!(problem, Problem::Tickets | Problem::Payments) {
+        targets.push("provider");
+    }
+    format!("app: service machines={machines} -> {}", targets.join(", "))
+}
+
+fn database_line(facts: &Facts, extras: Extras) -> String {
     let reads = facts.peak_reads();
     let writes = facts.peak_writes();
-    let problem = facts.problem;
-    let has_cdn = matches!(problem, Problem::Photos | Problem::Video);
-    let has_cache = facts.has_hot_keys() && facts.may_be_stale && !has_cdn;
-    let has_queue = matches!(problem, Problem::Feed | Problem::Notifications | Problem::Video);
-    let served = writes + if has_cdn { reads / 2 } else { reads };
-    let database_reads = if has_cache || has_cdn { reads / 2 } else { reads };
-    let shards = (database_reads * WRITES_PER_SHARD / READS_PER_SHARD + writes)
-        .div_ceil(WRITES_PER_SHARD)
-        .max(1);
+
+    // Enough shards for the load, with the reads counted as the writes that would take as long.
+    let database_reads = if extras.has_cache || extras.has_cdn { reads / 2 } else { reads };
+    let load_in_writes = database_reads * WRITES_PER_SHARD / READS_PER_SHARD + writes;
+    let shards_for_load = load_in_writes.div_ceil(WRITES_PER_SHARD).max(1);
     // When the primary of the only shard crashes, about 22% of a run's writes and 4% of its reads
-    // fail.
-    let shards =
-        shards.max((22 * writes + 4 * reads).div_ceil((reads + writes) * facts.failed_percent));
+    // fail. More shards divide that.
+    let shards_for_crash =
+        (22 * writes + 4 * reads).div_ceil((reads + writes) * facts.failed_percent);
+    let shards = shards_for_load.max(shards_for_crash);
+
     // Without a cache, the copies of one shard answer all reads of a hot key.
-    let is_hot = matches!(problem, Problem::Feed | Problem::Tickets) && !has_cache;
+    let is_hot = matches!(facts.problem, Problem::Feed | Problem::Tickets) && !extras.has_cache;
     let hot_reads = if is_hot { reads / 2 + reads / (2 * shards) } else { 0 };
     let replicas = hot_reads.div_ceil(READS_PER_COPY).max(3) - 1;
-    let commit = if facts.may_be_stale && facts.may_lose_writes { "" } else { " commit=sync" };
 
-    let idempotent = if problem == Problem::Payments { " idempotent=on" } else { "" };
-    let guard = if problem == Problem::Tickets && facts.format > Format::First {
-        " guard=lock"
-    } else {
-        ""
-    };
-    let (per_server, workers) = match problem {
-        Problem::Video => {
-            (BYTES_PER_SERVER / facts.item_bytes, writes.div_ceil(CLIPS_PER_WORKER).max(1) + 1)
-        }
-        _ => (REQUESTS_PER_SERVER, writes.div_ceil(MESSAGES_PER_WORKER).max(1)),
-    };
-
-    let mut lines = vec![format!(
-        "{} -> {}",
-        start(facts).trim_end(),
-        if has_cdn { "cdn" } else { "balancer" }
-    )];
-    lines.extend(has_cdn.then(|| "cdn: cdn -> balancer".into()));
-    // Clips fill the network of a balancer just as that of a server.
-    let balancers = if problem == Problem::Video { served.div_ceil(per_server).max(2) } else { 2 };
-    lines.push(format!("balancer: balancer machines={balancers} -> app"));
-    let targets = [
-        (has_cache, "cache"),
-        (true, "db"),
-        (has_queue, "queue"),
-        (has_cdn, "files"),
-        (matches!(problem, Problem::Tickets | Problem::Payments), "provider"),
-    ];
-    let targets =
-        targets.into_iter().filter(|it| it.0).map(|it| it.1).collect::<Vec<_>>().join(", ");
-    lines.push(format!("app: service machines={} -> {targets}", served.div_ceil(per_server) + 1));
-    lines.extend(has_cache.then(|| "cache: cache machines=2".into()));
-    lines.push(format!(
-        "db: database replicas={replicas} shards={shards}{commit}{guard}{idempotent}"
-    ));
-    if has_queue {
-        let targets = if problem == Problem::Notifications { "db, provider" } else { "db" };
-        lines.push("queue: queue -> workers".into());
-        lines.push(format!("workers: workers machines={workers} -> {targets}"));
+    let mut line = format!("db: database replicas={replicas} shards={shards}");
+    if !facts.may_be_stale || !facts.may_lose_writes {
+        line += " commit=sync";
     }
-    lines.extend(has_cdn.then(|| "files: store".into()));
-    lines.extend(
-        matches!(problem, Problem::Notifications | Problem::Tickets | Problem::Payments)
-            .then(|| format!("provider: outside{idempotent}")),
-    );
-    lines.join("\n") + "\n"
+    if facts.problem == Problem::Tickets && facts.format > Format::First {
+        line += " guard=lock";
+    }
+    if facts.problem == Problem::Payments {
+        line += " idempotent=on";
+    }
+    line
+}
+
+fn workers_line(facts: &Facts) -> String {
+    let writes = facts.peak_writes();
+    let machines = match facts.problem {
+        // This problem's own fault crashes one encoder, so it has a spare.
+        Problem::Video => writes.div_ceil(CLIPS_PER_WORKER).max(1) + 1,
+        _ => writes.div_ceil(MESSAGES_PER_WORKER).max(1),
+    };
+    let targets = if facts.problem == Problem::Notifications { "db, provider" } else { "db" };
+    format!("workers: workers machines={machines} -> {targets}")
 }
 
 pub fn machines(facts: &Facts) -> u64 {

@@ -1,7 +1,8 @@
-//! The judgement of an interview. It is computed from the record, with a run of each design that it
-//! names.
+//! The [`Report`] on an interview: which questions were asked, how good the estimates were, and
+//! whether the decisions, the design and the predictions held. It is computed from the record, by
+//! running each design that the record contains.
 
-use super::decisions::{Matter, Verdict};
+use super::decisions::{DecisionKind, Verdict};
 use super::estimates::{self, Estimate, Grade, Quantity};
 use super::facts::{Facts, needs};
 use super::goals::{Finding, Goal, Runs};
@@ -10,6 +11,7 @@ use super::record::{Choice, Format, Prediction, Record, Seen};
 use super::trial::{self, Outcome, Trial};
 use designer::model::Standing;
 
+/// The report's list of what it cannot judge.
 pub fn not_judged(format: Format) -> [&'static str; 5] {
     let [choices, bytes] = match format {
         Format::First => [
@@ -48,6 +50,7 @@ pub struct Report {
     pub runs: Option<Runs>,
 }
 
+/// A run with a fault, and the reader's prediction for it.
 #[derive(Clone, Debug)]
 pub struct TrialResult {
     pub trial: Trial,
@@ -60,6 +63,21 @@ pub struct TrialResult {
 }
 
 impl TrialResult {
+    /// `runs` are those of the final design, if it can be run.
+    fn new(record: &Record, facts: &Facts, runs: Option<&Runs>, trial: Trial) -> TrialResult {
+        let prediction = record.prediction(trial).cloned();
+        let last = runs.map(|runs| runs.of(Some(trial)).clone());
+        let earlier_design =
+            prediction.as_ref().and_then(|prediction| prediction.earlier_design.as_ref());
+        let watched = match earlier_design {
+            None => last.clone(),
+            Some(design) if trial::objections(facts, design).is_empty() => {
+                Some(trial::run(facts, design, Some(trial)))
+            }
+            Some(_) => None,
+        };
+        TrialResult { trial, prediction, watched, last }
+    }
     /// `None` if there is no prediction that counts.
     pub fn was_right(&self) -> Option<bool> {
         let prediction = self.prediction.as_ref().filter(|prediction| !prediction.is_late)?;
@@ -69,7 +87,7 @@ impl TrialResult {
 
 #[derive(Clone, Debug)]
 pub struct DecisionResult {
-    pub matter: Matter,
+    pub decision_kind: DecisionKind,
     pub chosen: Option<(Choice, Verdict)>,
 }
 
@@ -91,19 +109,7 @@ impl Report {
             peak: trial::run(facts, &text, None),
             trials: Trial::ALL.map(|trial| trial::run(facts, &text, Some(trial))),
         });
-        let trials = Trial::ALL.map(|trial| {
-            let prediction = record.prediction(trial).cloned();
-            let last = runs.as_ref().map(|runs| runs.of(Some(trial)).clone());
-            let watched =
-                match prediction.as_ref().and_then(|prediction| prediction.earlier_design.as_ref())
-                {
-                    Some(earlier) => trial::objections(facts, earlier)
-                        .is_empty()
-                        .then(|| trial::run(facts, earlier, Some(trial))),
-                    None => last.clone(),
-                };
-            TrialResult { trial, prediction, watched, last }
-        });
+        let trials = Trial::ALL.map(|trial| TrialResult::new(record, facts, runs.as_ref(), trial));
         let finding = |goal: Goal| match &runs {
             Some(runs) => goal.judge(facts, runs),
             None if goal == Goal::Job => Finding {
@@ -119,26 +125,27 @@ impl Report {
             question.theme().is_some() && *seen < Seen::Report
         };
         let asked: Vec<_> = record.asked.iter().copied().filter(counts).collect();
-        let decide = |matter: Matter| DecisionResult {
-            matter,
-            chosen: record.choice(matter).map(|choice| (choice, matter.judge(facts, choice.pick))),
+        let is_missed = |question: &Question| asked.iter().all(|(other, _)| other != question);
+        let missed = Question::useful(facts.format).filter(is_missed).collect();
+        let of_little_use =
+            record.questions().filter(|question| question.theme().is_none()).collect();
+
+        let decide = |decision_kind: DecisionKind| DecisionResult {
+            decision_kind,
+            chosen: record
+                .choice(decision_kind)
+                .map(|choice| (choice, decision_kind.judge(facts, choice.pick))),
         };
+        let decisions = match facts.format {
+            Format::First => Vec::new(),
+            Format::Second => DecisionKind::ALL.map(decide).into(),
+        };
+
         Report {
-            decisions: Matter::ALL
-                .into_iter()
-                .filter(|_| facts.format > Format::First)
-                .map(decide)
-                .collect(),
-            missed: Question::useful(facts.format)
-                .filter(|question| asked.iter().all(|it| it.0 != *question))
-                .collect(),
+            decisions,
+            missed,
             asked,
-            of_little_use: record
-                .asked
-                .iter()
-                .map(|it| it.0)
-                .filter(|question| question.theme().is_none())
-                .collect(),
+            of_little_use,
             estimates: estimates::judge(&record.sheet, facts),
             trials,
             objections,
@@ -203,7 +210,7 @@ impl Report {
     }
 }
 
-/// “40 s”, “12 min 5 s”, “3 h 20 min”.
+/// A duration in words: “40 s”, “12 min 5 s”, “3 h 20 min”.
 pub fn time_taken(seconds: u64) -> String {
     let hours = seconds / 3_600;
     let minutes = seconds / 60 % 60;

@@ -1,4 +1,6 @@
-//! The runs of the reader's design: at the peak, under three faults, and under a tenfold load.
+//! Runs the reader's design: at the peak load, and in four *trials*, which are three faults and a
+//! tenfold load. It also sets the load and the hardware of each problem, as a `Brief` of the crate
+//! `designer`.
 
 use super::facts::Facts;
 use super::goals;
@@ -31,11 +33,21 @@ impl Trial {
     pub const FAULTS: [Trial; 3] = [Trial::Service, Trial::Database, Trial::Special];
 
     pub fn key(self) -> &'static str {
-        ["service", "database", "special", "tenfold"][self as usize]
+        match self {
+            Trial::Service => "service",
+            Trial::Database => "database",
+            Trial::Special => "special",
+            Trial::Tenfold => "tenfold",
+        }
     }
 
     pub fn read(key: &str) -> Result<Trial, String> {
         super::named(key, &Trial::ALL, Trial::key)
+    }
+
+    pub fn name(self, problem: Problem) -> &'static str {
+        let (name, _) = self.words(problem);
+        name
     }
 
     /// Its name, and what happens.
@@ -72,7 +84,7 @@ impl Trial {
         }
     }
 
-    /// Its target is a kind of part.
+    /// The fault of this trial. Its target is a kind of part, so that it fits any design.
     fn fault(self, problem: Problem) -> Fault {
         let all = |kind: Kind| Target { name: kind.word().into(), machine: None };
         let first = |kind: Kind| Target { machine: Some(0), ..all(kind) };
@@ -109,7 +121,11 @@ impl Harm {
     pub const BORDERS: [u64; 2] = [WHOLE / 100, WHOLE / 2];
 
     pub fn key(self) -> &'static str {
-        ["few", "some", "most"][self as usize]
+        match self {
+            Harm::Few => "few",
+            Harm::Some => "some",
+            Harm::Most => "most",
+        }
     }
 
     pub fn read(key: &str) -> Result<Harm, String> {
@@ -117,15 +133,23 @@ impl Harm {
     }
 
     pub fn range(self) -> &'static str {
-        ["under 1%", "1% to 50%", "50% or more"][self as usize]
+        match self {
+            Harm::Few => "under 1%",
+            Harm::Some => "1% to 50%",
+            Harm::Most => "50% or more",
+        }
     }
 
     /// Whether a run bears this prediction out. Near a border, where chance decides, both sides are
     /// right.
     pub fn fits(self, figures: &Figures) -> bool {
-        const TOLERATED_PER_MILLE: [(u64, u64); 3] = [(0, 20), (5, 600), (400, 1_000)];
-        let (least, most) = TOLERATED_PER_MILLE[self as usize];
-        (least * WHOLE / 1_000..=most * WHOLE / 1_000).contains(&figures.get(Metric::Errors))
+        const PER_MILLE: u64 = WHOLE / 1_000;
+        let failed = figures.get(Metric::Errors);
+        match self {
+            Harm::Few => failed <= 20 * PER_MILLE,
+            Harm::Some => (5 * PER_MILLE..=600 * PER_MILLE).contains(&failed),
+            Harm::Most => (400 * PER_MILLE..=WHOLE).contains(&failed),
+        }
     }
 
     pub fn of(figures: &Figures) -> Harm {
@@ -134,17 +158,17 @@ impl Harm {
     }
 }
 
-/// The line of the clients, with the load at the peak.
+/// The line of a design's text for the clients, with the load at the peak.
 pub fn clients_line(facts: &Facts) -> String {
     let rate = facts.peak_reads() + facts.peak_writes();
     let writes = sim::decimal::trimmed(100.0 * facts.peak_writes() as f64 / rate as f64, 2);
-    let own = match (facts.problem, facts.format) {
+    let options = match (facts.problem, facts.format) {
         (Problem::Photos, Format::Second) => " data=immutable".into(),
         (Problem::Video, _) => format!(" data=immutable size={}kB", facts.item_bytes / 1_000),
         (Problem::Payments, _) => " retries=1".into(),
         _ => String::new(),
     };
-    format!("users: clients rate={rate}/s writes={writes}%{own}")
+    format!("users: clients rate={rate}/s writes={writes}%{options}")
 }
 
 /// The load, the hardware and the parts that a problem needs, and the fault of a trial. It has no
@@ -165,6 +189,7 @@ pub fn brief(facts: &Facts, trial: Option<Trial>) -> Brief {
         "{} skew={skew} distance={distance_ms}ms\n{hardware}",
         clients_line(facts)
     ));
+    // The kinds of parts that all reads or all writes must reach.
     let read = (Op::Read, Kind::Database);
     let write = (Op::Write, Kind::Database);
     let needs: &[(Op, Kind)] = match facts.problem {
@@ -186,10 +211,11 @@ pub fn brief(facts: &Facts, trial: Option<Trial>) -> Brief {
 /// Why the design in a text cannot be judged. Empty if it can.
 pub fn objections(facts: &Facts, text: &str) -> Vec<String> {
     let reading = model::read(text);
-    match reading.can_run() {
-        true => brief(facts, None).objections(&reading.design),
-        false => reading.problems.into_iter().filter(|it| it.stops).map(|it| it.sentence).collect(),
+    if reading.can_run() {
+        return brief(facts, None).objections(&reading.design);
     }
+    let errors = reading.problems.into_iter().filter(|problem| problem.stops);
+    errors.map(|problem| problem.sentence).collect()
 }
 
 /// How a run went.
@@ -220,27 +246,34 @@ pub struct Cause {
     pub sentence: String,
 }
 
-impl Outcome {
+impl Cause {
     /// Trouble that lasts to the end explains more than the worst second, which is usually that of
     /// the crash itself.
+    fn of(engine: &Engine, figures: &Figures) -> Option<Cause> {
+        let lasting = engine.bottleneck().filter(|bottleneck| bottleneck.is_trouble);
+        let has_passed = lasting.is_none();
+        if has_passed && figures.get(Metric::Errors) <= USUAL_ERRORS {
+            return None;
+        }
+
+        let worst =
+            lasting.or_else(|| engine.worst_bottleneck()).filter(|worst| worst.is_trouble)?;
+        let is_running =
+            engine.machines(worst.part).iter().any(|machine| machine.health != Health::Crashed);
+        Some(Cause {
+            kind: engine.design().parts.get(worst.part)?.kind,
+            is_overloaded: is_running && worst.load > WHOLE,
+            has_passed,
+            sentence: worst.sentence,
+        })
+    }
+}
+
+impl Outcome {
     pub fn of(engine: &Engine) -> Outcome {
         let figures = engine.totals();
-        let lasting = engine.bottleneck().filter(|it| it.is_trouble);
-        let has_passed = lasting.is_none();
-        let is_harmful = !has_passed || figures.get(Metric::Errors) > USUAL_ERRORS;
-        let trouble =
-            lasting.or_else(|| engine.worst_bottleneck()).filter(|it| it.is_trouble && is_harmful);
-        let cause = trouble.and_then(|it| {
-            let kind = engine.design().parts.get(it.part)?.kind;
-            let is_running =
-                engine.machines(it.part).iter().any(|machine| machine.health != Health::Crashed);
-            Some(Cause {
-                kind,
-                is_overloaded: is_running && it.load > WHOLE,
-                has_passed,
-                sentence: it.sentence,
-            })
-        });
+        let cause = Cause::of(engine, &figures);
+
         let has_risked_writes = engine.design().parts.iter().enumerate().any(|(index, part)| {
             let is_async = part.kind == Kind::Database
                 && part.get(Key::Replicas) > 0
@@ -271,10 +304,9 @@ impl Outcome {
 
     /// Why requests failed or waited. Empty without a cause.
     pub fn why(&self) -> String {
-        let tell = |it: &Cause| {
-            [if it.has_passed { "For a while: " } else { "At the end: " }, &it.sentence].concat()
-        };
-        self.cause.as_ref().map(tell).unwrap_or_default()
+        let Some(cause) = &self.cause else { return String::new() };
+        let when = if cause.has_passed { "For a while" } else { "At the end" };
+        format!("{when}: {}", cause.sentence)
     }
 }
 

@@ -1,4 +1,10 @@
-//! An estimate against the shape of its true value: the rush of reads, and the disks of the years.
+//! Close-ups of two estimates, which show what it would mean to build for them.
+//!
+//! - Peak reads: a bar chart of a spike in traffic. The estimate is a line, and the users above it
+//!   are red.
+//! - Storage: a disk for each month that data is kept. The estimate fills them from the first.
+//!
+//! `shown` is how far the true value has been revealed, from 0 to 1.
 
 use crate::model::estimates::Estimate;
 use crate::model::facts::Facts;
@@ -8,8 +14,8 @@ use draw::scene::Token;
 use sketch::sizes::{MEDIUM, PILL_HEIGHT, THIN};
 use sketch::{Area, Look, Path, Place, Sketch, Style, Text, Track, tint};
 
-/// A typical rush, in per cent of its way from the average to the peak.
-const RUSH: [u8; 20] = [0, 0, 12, 55, 100, 90, 78, 66, 54, 44, 35, 27, 21, 15, 11, 8, 5, 3, 1, 0];
+/// The heights of the bars of a typical spike: 0 is the average load, and 100 the peak.
+const SPIKE: [u8; 20] = [0, 0, 12, 55, 100, 90, 78, 66, 54, 44, 35, 27, 21, 15, 11, 8, 5, 3, 1, 0];
 const PEAK_BAR: usize = 4;
 const MONTHS: usize = 12;
 /// An estimate of at least this share of the true value covers it.
@@ -21,7 +27,7 @@ fn covered(estimate: &Estimate) -> f32 {
     (estimate.value().unwrap_or(0.0) / estimate.truth) as f32
 }
 
-/// The true value after its name, at the right of a row.
+/// Writes the true value after its name, at the right of a row. It is “?” until it is revealed.
 fn write_truth(sketch: &mut Sketch, row: Area, name: &str, estimate: &Estimate, shown: f32) {
     let value = if shown > 0.0 { estimate.quantity.shown(estimate.truth) } else { "?".into() };
     let text = Text::new(name).then(Text::name(&value).scaled(VALUE_SCALE));
@@ -33,31 +39,36 @@ fn write_truth(sketch: &mut Sketch, row: Area, name: &str, estimate: &Estimate, 
     sketch.label(text, Place::at(place.middle()));
 }
 
-/// `shown` is how far the true value has appeared, from 0 to 1.
-pub fn draw_rush(sketch: &mut Sketch, area: Area, estimate: &Estimate, facts: &Facts, shown: f32) {
+/// A bar full of people. It is blue up to the `level` of the estimate, and red above.
+fn draw_bar(sketch: &mut Sketch, bar: Area, height: f32, level: f32) {
+    sketch.rect(bar.bottom_part(height * bar.h), THIN, Style::filled(tint(Token::Red)));
+    sketch.rect(bar.bottom_part(height.min(level) * bar.h), THIN, Style::filled(Token::Blue));
+
+    let people = (height * bar.h / bar.w.max(1.0) - 0.3) as usize;
+    for person in 0..people {
+        let above = (person as f32 + 0.85) * bar.w;
+        let colour = if above < level * bar.h { Token::Card } else { Token::Red };
+        sketch.person(bar.bottom_middle().up(above), 0.7 * bar.w, colour);
+    }
+}
+
+/// Draws the estimate of peak reads against a spike.
+pub fn draw_spike(sketch: &mut Sketch, area: Area, estimate: &Estimate, facts: &Facts, shown: f32) {
     let [note, plot, foot] =
         area.rows(sketch.space.medium, [sketch.note_row(2), Track::rest(), sketch.lines(1)]);
-    let plot = plot.split_top(sketch.space.medium).1;
+    let (_, plot) = plot.split_top(sketch.space.medium);
+
+    // Heights are shares of the plot, whose top is the higher of the estimate and the true peak.
     let covered = covered(estimate);
     let peak = 1.0 / covered.max(1.0);
     let average = 1.0 / facts.peak_factor as f32;
-    // Line and bars start in the middle, where their height tells nothing.
+    // Line and bars start in the middle, where their height gives nothing away.
     let level = lerp(0.5, covered * peak, shown);
-    let height_of = |rush: u8| lerp(0.5, peak * lerp(average, 1.0, f32::from(rush) / 100.0), shown);
-    let bars = plot.grid(RUSH.len(), 1, sketch.space.tiny);
-    for (bar, rush) in bars.cells().zip(RUSH) {
-        let height = height_of(rush);
-        sketch.rect(bar.bottom_part(height * bar.h), THIN, Style::filled(tint(Token::Red)));
-        sketch.rect(bar.bottom_part(height.min(level) * bar.h), THIN, Style::filled(Token::Blue));
-        let people = (height * bar.h / bar.w.max(1.0) - 0.3) as usize;
-        for person in 0..people {
-            let above = (person as f32 + 0.85) * bar.w;
-            sketch.person(
-                bar.bottom_middle().up(above),
-                0.7 * bar.w,
-                if above < level * bar.h { Token::Card } else { Token::Red },
-            );
-        }
+    let height_of =
+        |spike: u8| lerp(0.5, peak * lerp(average, 1.0, f32::from(spike) / 100.0), shown);
+    let bars = plot.grid(SPIKE.len(), 1, sketch.space.tiny);
+    for (bar, spike) in bars.cells().zip(SPIKE) {
+        draw_bar(sketch, bar, height_of(spike), level);
     }
     sketch.line(plot.bottom_left(), plot.bottom_right(), Style::line(Token::Soft, THIN));
     sketch.line(
@@ -65,12 +76,9 @@ pub fn draw_rush(sketch: &mut Sketch, area: Area, estimate: &Estimate, facts: &F
         plot.point(1.0, 1.0 - level),
         Style::line(Token::Blue, MEDIUM),
     );
-    let lead = if shown > 0.0 && (covered / average - 1.0).abs() < 1.0 - ENOUGH {
-        "Your estimate, the average: "
-    } else {
-        "Your estimate: "
-    };
-    let yours = Text::name(&[lead, &estimate.result()].concat()).ink(Token::Blue);
+    let is_the_average = shown > 0.0 && (covered / average - 1.0).abs() < 1.0 - ENOUGH;
+    let lead = if is_the_average { "Your estimate, the average" } else { "Your estimate" };
+    let yours = Text::name(&format!("{lead}: {}", estimate.result())).ink(Token::Blue);
     sketch.label(yours, Place::left_in(foot));
     sketch.label(Text::soft("time →").optional(), Place::right_in(foot));
     if shown >= 1.0 {
@@ -88,14 +96,15 @@ pub fn draw_rush(sketch: &mut Sketch, area: Area, estimate: &Estimate, facts: &F
         shown,
     );
     if shown >= 1.0 {
-        let words = match covered >= ENOUGH {
-            true => "Built for your estimate, the design carries the whole spike.",
-            false => "Built for your estimate, the design turns these users away.",
+        let words = if covered >= ENOUGH {
+            "Built for your estimate, the design carries the whole spike."
+        } else {
+            "Built for your estimate, the design turns these users away."
         };
         sketch.note(
             note,
             Text::note(words),
-            bars.cell(PEAK_BAR - 1).point(0.5, 1.0 - height_of(RUSH[PEAK_BAR - 1])),
+            bars.cell(PEAK_BAR - 1).point(0.5, 1.0 - height_of(SPIKE[PEAK_BAR - 1])),
         );
     }
 }
@@ -107,11 +116,13 @@ pub fn draw_years(sketch: &mut Sketch, area: Area, estimate: &Estimate, facts: &
     let [names, shelves] = shelves
         .columns(sketch.space.small, [sketch.column_for(&[Text::soft("year 10")]), Track::rest()]);
     let years = facts.years_kept as usize;
-    let disks = shelves.split_top(sketch.space.small).1.grid(MONTHS, years, sketch.space.small);
+    let (_, shelves) = shelves.split_top(sketch.space.small);
+    let disks = shelves.grid(MONTHS, years, sketch.space.small);
     let disk = |month: usize| disks.cell(month).flattened_to(1.6 * disks.cell(month).w);
-    let counted = shown * covered(estimate) * (MONTHS * years) as f32;
+    // How many months of data the estimate has room for.
+    let months_covered = shown * covered(estimate) * (MONTHS * years) as f32;
     for month in 0..MONTHS * years {
-        let share = counted - month as f32;
+        let share = months_covered - month as f32;
         sketch.database(
             disk(month),
             if share >= ENOUGH { Look::Solid(Token::Blue) } else { Look::Tinted(Token::Pink) },
@@ -130,10 +141,12 @@ pub fn draw_years(sketch: &mut Sketch, area: Area, estimate: &Estimate, facts: &
     sketch.label(Text::soft("each disk: a month"), Place::left_in(foot));
     write_truth(sketch, foot, "in all:", estimate, shown);
     if shown >= 1.0 {
-        let reach = match () {
-            _ if covered(estimate) >= ENOUGH => "all of the years.",
-            _ if counted < ENOUGH => "only the blue part of the first month.",
-            _ => "only the blue months.",
+        let reach = if covered(estimate) >= ENOUGH {
+            "all of the years."
+        } else if months_covered < ENOUGH {
+            "only the blue part of the first month."
+        } else {
+            "only the blue months."
         };
         let words = format!("Your estimate of {} holds {reach}", estimate.result());
         sketch.note(note, Text::note(&words), disk(0).top_middle());

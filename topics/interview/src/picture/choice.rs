@@ -1,6 +1,10 @@
-//! The problems as cards that move, above the steps of an interview.
+//! The picture in which the reader chooses a problem: nine cards, each with a small looping
+//! animation (its *motif*), above a bar that divides the 45 minutes into steps.
+//!
+//! Each motif has a function, which draws into `stage` at the time `seconds`. Its numbers are
+//! shares of the stage's width and height, chosen by eye.
 
-use super::part;
+use super::sub_area;
 use crate::model::problem::Problem;
 use crate::model::record::{Format, Step};
 use crate::world::{World, problem_subject};
@@ -37,7 +41,7 @@ pub fn layout(sketch: &Sketch) -> (Grid, [Area; 3]) {
     ];
     let [cards, title, bar, purposes] = sketch.stage().rows(sketch.space.small, tracks);
 
-    let cards = cards.split_bottom(sketch.space.small).0;
+    let (cards, _) = cards.split_bottom(sketch.space.small);
     (
         cards.grid(CARDS_IN_A_ROW, Problem::ALL.len() / CARDS_IN_A_ROW, sketch.space.medium),
         [title, bar, purposes],
@@ -72,8 +76,17 @@ fn draw_card(sketch: &mut Sketch, card: Area, problem: Problem, is_chosen: bool,
     let scale = (card.w / (TITLE_WIDTH * sketch.em)).min(TITLE_SCALE);
     sketch.label(Text::name(title).scaled(scale).shrinking(), Place::inside(card.in_row(name)));
     let stage = room.flattened_to(room.w / MOTIF_SHAPE.start).narrowed_to(room.h * MOTIF_SHAPE.end);
-    let motif = [shortener, feed, chat, notifications, photos, tickets, payments, rides, video]
-        [problem as usize];
+    let motif = match problem {
+        Problem::Shortener => shortener,
+        Problem::Feed => feed,
+        Problem::Chat => chat,
+        Problem::Notifications => notifications,
+        Problem::Photos => photos,
+        Problem::Tickets => tickets,
+        Problem::Payments => payments,
+        Problem::Rides => rides,
+        Problem::Video => video,
+    };
     motif(sketch, stage, seconds, colour);
 }
 
@@ -105,8 +118,8 @@ fn draw_steps(sketch: &mut Sketch, [title, bar, purposes]: [Area; 3]) {
     }
 }
 
-/// A card with a line of text on it.
-fn slip(sketch: &mut Sketch, area: Area, colour: Token) {
+/// A rounded strip with a stroke that suggests a line of text.
+fn text_strip(sketch: &mut Sketch, area: Area, colour: Token) {
     sketch.rect(area, 0.3 * area.h, Look::Tinted(colour).style());
     let line = area.padded(area.h / 2.0, 0.0);
     if area.h > CORNER_PX && !line.is_empty() {
@@ -118,18 +131,19 @@ fn slip(sketch: &mut Sketch, area: Area, colour: Token) {
     }
 }
 
+/// Four users click a short link, which points to a long one.
 fn shortener(sketch: &mut Sketch, stage: Area, seconds: f32, colour: Token) {
-    let long = part(stage, 0.0..1.0, 0.02..0.22);
-    let short = part(stage, 0.36..0.64, 0.42..0.62);
-    slip(sketch, long, colour);
+    let long = sub_area(stage, 0.0..1.0, 0.02..0.22);
+    let short = sub_area(stage, 0.36..0.64, 0.42..0.62);
+    text_strip(sketch, long, colour);
     sketch.arrow(short.top_middle(), long.bottom_middle(), Style::line(colour, MEDIUM));
     for user in 0..4 {
         let home = stage.point(0.11 + 0.26 * user as f32, 0.9);
         let from = home.up(0.12 * stage.h);
         sketch.line(from, short.middle(), Style::line(WIRE, HAIRLINE));
         sketch.person(home, 0.2 * stage.h, Token::Soft);
-        let way = (0.7 * seconds + 0.37 * user as f32).fract();
-        sketch.circle(from.along(short.middle(), way), 0.035 * stage.h, Style::filled(colour));
+        let progress = (0.7 * seconds + 0.37 * user as f32).fract();
+        sketch.circle(from.along(short.middle(), progress), 0.035 * stage.h, Style::filled(colour));
     }
     sketch.rect(short, 0.3 * short.h, Style::filled(colour));
     sketch.label(
@@ -138,17 +152,18 @@ fn shortener(sketch: &mut Sketch, stage: Area, seconds: f32, colour: Token) {
     );
 }
 
+/// An author's posts travel into the feeds of three followers.
 fn feed(sketch: &mut Sketch, stage: Area, seconds: f32, colour: Token) {
     let author = stage.point(0.08, 0.5);
     sketch.person(author, 0.26 * stage.h, colour);
     for follower in 0..3 {
-        let row = part(stage, 0.46..1.0, 0.0..1.0).row(follower, 3).inset(0.035 * stage.h);
+        let row = sub_area(stage, 0.46..1.0, 0.0..1.0).row(follower, 3).inset(0.035 * stage.h);
         let route = Path::at(stage.point(0.19, 0.5)).sweep_to(row.left_middle());
         sketch.wire(&route);
-        let way = 0.6 * seconds + 0.12 * (2 - follower) as f32;
-        sketch.circle(route.point_at(way.fract()), 0.04 * stage.h, Style::filled(colour));
+        let progress = 0.6 * seconds + 0.12 * (2 - follower) as f32;
+        sketch.circle(route.point_at(progress.fract()), 0.04 * stage.h, Style::filled(colour));
         sketch.rect(row, CORNER_PX, Look::Plain.style());
-        for post in 0..=(way as usize + follower) % 4 {
+        for post in 0..=(progress as usize + follower) % 4 {
             let look = if post == 0 { Look::Solid(colour) } else { Look::Tinted(colour) };
             sketch.rect(
                 row.inset(2.0).column(post, 4).inset(0.02 * stage.h),
@@ -159,6 +174,7 @@ fn feed(sketch: &mut Sketch, stage: Area, seconds: f32, colour: Token) {
     }
 }
 
+/// Messages between two people scroll upwards.
 fn chat(sketch: &mut Sketch, stage: Area, seconds: f32, colour: Token) {
     const ROWS: usize = 4;
     const MESSAGES_A_SECOND: f32 = 0.8;
@@ -169,38 +185,39 @@ fn chat(sketch: &mut Sketch, stage: Area, seconds: f32, colour: Token) {
     for row in 0..=ROWS {
         let top = ((row as f32 - slide) / ROWS as f32).max(0.0);
         let bottom = ((row as f32 + 0.8 - slide) / ROWS as f32).min(1.0);
+        // Each message has one of four widths, and keeps it while it scrolls.
         let width = 0.3 + 0.07 * ((sent + row) * 7 % 4) as f32;
         let is_own = (sent + row).is_multiple_of(2);
         let (span, ink) =
             if is_own { (0.81 - width..0.81, colour) } else { (0.19..0.19 + width, Token::Soft) };
         if bottom > top {
-            slip(sketch, part(stage, span, top..bottom), ink);
+            text_strip(sketch, sub_area(stage, span, top..bottom), ink);
         }
     }
 }
 
+/// A server sends to four phones, on each of which a banner then appears.
 fn notifications(sketch: &mut Sketch, stage: Area, seconds: f32, colour: Token) {
-    let server = part(stage, 0.38..0.62, 0.0..0.3);
+    let server = sub_area(stage, 0.38..0.62, 0.0..0.3);
     for phone in 0..4 {
-        let body = part(stage, 0.0..1.0, 0.56..1.0).column(phone, 4);
+        let body = sub_area(stage, 0.0..1.0, 0.56..1.0).column(phone, 4);
         let body = body.narrowed_to((0.6 * body.h).min(0.8 * body.w));
         let route = Path::at(server.bottom_middle()).sweep_upright_to(body.top_middle());
         sketch.wire(&route);
         sketch.rect(body, 0.2 * body.w, Look::Plain.style());
-        match 2.0 * (0.45 * seconds + 0.31 * phone as f32).fract() {
-            way if way < 1.0 => {
-                sketch.circle(route.point_at(way), 0.04 * stage.h, Style::filled(colour))
-            }
-            _ => sketch.rect(
-                part(body, 0.14..0.86, 0.14..0.38),
-                CORNER_PX / 2.0,
-                Style::filled(colour),
-            ),
+        // The notification travels in the first half of a cycle, and is shown in the second.
+        let progress = 2.0 * (0.45 * seconds + 0.31 * phone as f32).fract();
+        if progress < 1.0 {
+            sketch.circle(route.point_at(progress), 0.04 * stage.h, Style::filled(colour));
+        } else {
+            let banner = sub_area(body, 0.14..0.86, 0.14..0.38);
+            sketch.rect(banner, CORNER_PX / 2.0, Style::filled(colour));
         }
     }
     sketch.server(server, Look::Tinted(colour));
 }
 
+/// A gallery fills with six pictures, one after the other.
 fn photos(sketch: &mut Sketch, stage: Area, seconds: f32, colour: Token) {
     let filled = (3.0 + 0.9 * seconds) % 7.0;
     for photo in 0..6 {
@@ -224,14 +241,16 @@ fn photos(sketch: &mut Sketch, stage: Area, seconds: f32, colour: Token) {
     }
 }
 
+/// The seats of a hall are sold in a scattered order.
 fn tickets(sketch: &mut Sketch, stage: Area, seconds: f32, colour: Token) {
     const COLUMNS: usize = 7;
     const SEATS: usize = 4 * COLUMNS;
-    sketch.rect(part(stage, 0.2..0.8, 0.0..0.1), CORNER_PX, Look::Plain.style());
+    sketch.rect(sub_area(stage, 0.2..0.8, 0.0..0.1), CORNER_PX, Look::Plain.style());
     let sold = (9 + (3.0 * seconds) as usize) % (SEATS + 4);
     for seat in 0..SEATS {
-        let place =
-            part(stage, 0.0..1.0, 0.2..1.0).row(seat / COLUMNS, 4).column(seat % COLUMNS, COLUMNS);
+        let place = sub_area(stage, 0.0..1.0, 0.2..1.0)
+            .row(seat / COLUMNS, 4)
+            .column(seat % COLUMNS, COLUMNS);
         // 11 and the number of seats have no common factor, so every seat has a turn of its own.
         let look = if seat * 11 % SEATS < sold { Look::Solid(colour) } else { Look::Plain };
         sketch.rect(place.inset(0.13 * place.shorter_side()), 0.2 * place.h, look.style());
@@ -240,8 +259,8 @@ fn tickets(sketch: &mut Sketch, stage: Area, seconds: f32, colour: Token) {
 
 pub fn draw_credit_card(sketch: &mut Sketch, card: Area, colour: Token) {
     sketch.rect(card, CORNER_PX, Look::Tinted(colour).style());
-    sketch.rect(part(card, 0.0..1.0, 0.22..0.42), 0.0, Style::filled(colour));
-    sketch.rect(part(card, 0.1..0.28, 0.58..0.82), CORNER_PX / 2.0, Style::filled(Token::Gold));
+    sketch.rect(sub_area(card, 0.0..1.0, 0.22..0.42), 0.0, Style::filled(colour));
+    sketch.rect(sub_area(card, 0.1..0.28, 0.58..0.82), CORNER_PX / 2.0, Style::filled(Token::Gold));
 }
 
 pub fn draw_bank(sketch: &mut Sketch, bank: Area, colour: Token) {
@@ -251,21 +270,23 @@ pub fn draw_bank(sketch: &mut Sketch, bank: Area, colour: Token) {
     );
     for pillar in [1, 3, 5] {
         sketch.rect(
-            part(bank, 0.0..1.0, 0.36..0.84).column(pillar, 7),
+            sub_area(bank, 0.0..1.0, 0.36..0.84).column(pillar, 7),
             0.0,
             Look::Tinted(colour).style(),
         );
     }
-    sketch.rect(part(bank, 0.0..1.0, 0.9..1.0), 0.0, Style::filled(colour));
+    sketch.rect(sub_area(bank, 0.0..1.0, 0.9..1.0), 0.0, Style::filled(colour));
 }
 
+/// A coin travels from a card to a bank.
 fn payments(sketch: &mut Sketch, stage: Area, seconds: f32, colour: Token) {
-    draw_credit_card(sketch, part(stage, 0.0..0.34, 0.36..0.72), colour);
-    draw_bank(sketch, part(stage, 0.62..1.0, 0.15..0.85), colour);
+    draw_credit_card(sketch, sub_area(stage, 0.0..0.34, 0.36..0.72), colour);
+    draw_bank(sketch, sub_area(stage, 0.62..1.0, 0.15..0.85), colour);
     let coin = stage.point(lerp(0.39, 0.61, (0.7 * seconds).fract()), 0.54);
     sketch.circle(coin, 0.06 * stage.h, Style::filled(Token::Gold));
 }
 
+/// A car drives through city blocks to a rider.
 fn rides(sketch: &mut Sketch, stage: Area, seconds: f32, colour: Token) {
     for block in 0..12 {
         let place = stage.row(block / 4, 3).column(block % 4, 4).inset(0.05 * stage.h);
@@ -280,9 +301,10 @@ fn rides(sketch: &mut Sketch, stage: Area, seconds: f32, colour: Token) {
     sketch.rect(car, CORNER_PX, Style::filled(colour));
 }
 
+/// A player whose segments load one by one.
 fn video(sketch: &mut Sketch, stage: Area, seconds: f32, colour: Token) {
     const SEGMENTS: usize = 8;
-    let screen = part(stage, 0.0..1.0, 0.0..0.78);
+    let screen = sub_area(stage, 0.0..1.0, 0.0..0.78);
     sketch.rect(screen, CORNER_PX, Look::Tinted(colour).style());
     sketch.path(
         &Path::in_area(screen, &[(0.4, 0.27), (0.64, 0.5), (0.4, 0.73)]).close(),
@@ -294,7 +316,7 @@ fn video(sketch: &mut Sketch, stage: Area, seconds: f32, colour: Token) {
         } else {
             Look::Plain
         };
-        let place = part(stage, 0.0..1.0, 0.85..1.0).column(segment, SEGMENTS);
+        let place = sub_area(stage, 0.0..1.0, 0.85..1.0).column(segment, SEGMENTS);
         sketch.rect(place.inset(0.015 * stage.h), CORNER_PX / 2.0, look.style());
     }
 }

@@ -1,4 +1,5 @@
-//! A dot for each write of a run, in a heap for each second. It shows damage that causes no error.
+//! A strip with a heap of dots for each second of a run, one dot for each write. Red dots are
+//! *mishaps*: damage that causes no error, such as a seat that is sold twice.
 
 use crate::model::decisions::Mishap;
 use designer::model::Engine;
@@ -23,7 +24,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, engine: &Engine, mishap: Mishap) {
 
     let seconds = engine.seconds().iter().map(|second| &second.figures);
     let counts: Vec<_> =
-        seconds.map(|it| (it.get(mishap.metric), mishap.sound_writes(it))).collect();
+        seconds.map(|figures| (figures.get(mishap.metric), mishap.sound_writes(figures))).collect();
     let places = counts.iter().map(|(damaged, sound)| damaged + sound).fold(LEAST_PLACES, u64::max);
     let heaps = plot.grid((engine.design().length() / SECOND) as usize, 1, sketch.space.small);
     for heap in heaps.cells() {

@@ -1,10 +1,11 @@
-//! Each step has its own picture.
+//! Chooses the picture of the current step: the cards of the problems, the whiteboard, the scales
+//! of the estimates, the running design, or the report.
 
 mod amounts;
 pub mod choice;
 mod dives;
-mod glance;
 mod mishaps;
+mod report;
 pub mod running;
 mod scales;
 mod whiteboard;
@@ -36,7 +37,7 @@ impl Drawing for World {
                 running::draw(&mut sketch, &self.record, facts, run, at, view)
             }
             (Some(facts), _, Some(report)) => {
-                glance::draw(&mut sketch, &self.record, report, facts.problem)
+                report::draw(&mut sketch, &self.record, report, facts.problem)
             }
             (Some(facts), ..) if self.record.step != Step::Estimate => {
                 whiteboard::draw(&mut sketch, self, facts, at)
@@ -48,7 +49,7 @@ impl Drawing for World {
 }
 
 /// The part of a stage between these shares of its width and height.
-fn part(stage: Area, across: Range<f32>, down: Range<f32>) -> Area {
+fn sub_area(stage: Area, across: Range<f32>, down: Range<f32>) -> Area {
     Area::between(stage.point(across.start, down.start), stage.point(across.end, down.end))
 }
 

@@ -1,7 +1,7 @@
-//! The running design. In a trial, a band above it names the fault, and shows how many requests
-//! have failed.
+//! The picture of a running design. In a trial, a band above it names the fault, and a meter shows
+//! how many requests have failed. In a decision, the band names the approach and gives its verdict.
 
-use super::glance::harm_place;
+use super::report::harm_place;
 use super::{Extra, dives, mishaps};
 use crate::model::decisions::{Mishap, Pick, Verdict};
 use crate::model::facts::Facts;
@@ -19,9 +19,9 @@ use sketch::{Area, Em, Look, Path, Place, Sketch, Style, Text, Track};
 const POINTER_WIDTH: Em = Em(0.9);
 const POINTER_HEIGHT: Em = Em(0.6);
 /// A lower design needs the room of the main figures.
-const LEAST_WITH_FIGURES: Em = Em(17.0);
+const MIN_HEIGHT_FOR_FIGURES: Em = Em(17.0);
 /// In a lower area, a deep dive shows the parts of its design.
-const LEAST_FOR_CLOSE_UP: Em = Em(18.0);
+const MIN_HEIGHT_FOR_CLOSE_UP: Em = Em(18.0);
 /// The share of the height that the dots of a mishap get.
 const MISHAPS_SHARE: f32 = 0.19;
 
@@ -42,9 +42,9 @@ pub fn draw(
     if record.shown_pick().is_some() {
         return draw_decision(sketch, record, facts, run, at, view);
     }
-    let Some(trial) = run.trial.filter(|_| run.objections.is_empty() && !record.is_demonstration)
-    else {
-        return workbench::draw(sketch, stage, &run.live, at, view, shown(record));
+    let trial = match run.trial {
+        Some(trial) if run.objections.is_empty() && !record.is_demonstration => trial,
+        _ => return workbench::draw(sketch, stage, &run.live, at, view, shown(record)),
     };
     let tracks = [
         sketch.lines(1),
@@ -52,14 +52,16 @@ pub fn draw(
         Track::fixed(POINTER_HEIGHT * sketch.em + sketch.space.small),
         Track::rest(),
     ];
-    let [title, gauge, _, design] = stage.rows(sketch.space.tiny, tracks);
+    let [title, meter, _, design] = stage.rows(sketch.space.tiny, tracks);
     let failed = (record.has_fault(trial) && at >= FAULT_AT).then(|| run.failed());
     draw_title(sketch, title, facts, trial, failed);
-    draw_gauge(sketch, gauge, record.prediction(trial).map(|prediction| prediction.harm), failed);
-    let figures = design.h >= LEAST_WITH_FIGURES * sketch.em;
+    draw_meter(sketch, meter, record.prediction(trial).map(|prediction| prediction.harm), failed);
+    let figures = design.h >= MIN_HEIGHT_FOR_FIGURES * sketch.em;
     workbench::draw(sketch, design, &run.live, at, view, Shown { figures, ..shown(record) });
 }
 
+/// From the top: the approach, its verdict, its illustration or design, and perhaps a strip of its
+/// mishaps.
 fn draw_decision(
     sketch: &mut Sketch,
     record: &Record,
@@ -71,16 +73,23 @@ fn draw_decision(
     let Some(pick) = record.shown_pick() else { return };
     let stage = sketch.stage();
     let engine = run.live.engine();
-    // A followed request needs the room for its waterfall.
+    // A followed request needs the room for its waterfall, so there is no illustration or strip
+    // then.
     let has_room = run.live.trace(view.follow).is_none();
-    let close_up = dives::picture(facts.problem, record.matter, pick).filter(|_| has_room);
-    let least = LEAST_FOR_CLOSE_UP * sketch.em;
-    let close_up = close_up.filter(|_| stage.h >= least);
-    let mishap =
-        Mishap::of(facts.problem, run.live.design()).filter(|_| has_room && close_up.is_none());
+    let least = MIN_HEIGHT_FOR_CLOSE_UP * sketch.em;
+    let close_up = if has_room && stage.h >= least {
+        dives::picture(facts.problem, record.decision_kind, pick)
+    } else {
+        None
+    };
+    let mishap = if has_room && close_up.is_none() {
+        Mishap::of(facts.problem, run.live.design())
+    } else {
+        None
+    };
     let (line, design) = match close_up {
         Some(_) => (
-            sketch.lines(1).optional().only_if(record.choice(record.matter).is_some()),
+            sketch.lines(1).optional().only_if(record.choice(record.decision_kind).is_some()),
             Track::rest().at_least(least),
         ),
         None => (sketch.lines(1), Track::rest()),
@@ -99,37 +108,21 @@ fn draw_decision(
     if !result.is_empty() {
         draw_verdict(sketch, result, run.verdict(facts));
     }
-    match close_up {
-        Some(draw) => {
-            let notes_guard = view.parts.has(Extra::NoteGuard);
-            draw(
-                sketch,
-                design,
-                dives::Dive {
-                    engine,
-                    at,
-                    pick,
-                    case: facts.cases[record.matter as usize],
-                    notes_guard,
-                },
-            )
-        }
-        None => workbench::draw(
-            sketch,
-            design,
-            &run.live,
-            at,
-            view,
-            Shown { figures: false, chart: false, ..Shown::USUAL },
-        ),
+    if let Some(draw_close_up) = close_up {
+        let shows_locking = view.parts.has(Extra::NoteGuard);
+        let case = facts.cases[record.decision_kind as usize];
+        draw_close_up(sketch, design, dives::Dive { engine, at, pick, case, shows_locking });
+    } else {
+        let shown = Shown { figures: false, chart: false, ..Shown::USUAL };
+        workbench::draw(sketch, design, &run.live, at, view, shown);
     }
 }
 
 /// The approach that runs, and the interviewer's answer under which it does.
 fn draw_choice(sketch: &mut Sketch, row: Area, record: &Record, facts: &Facts, pick: Pick) {
-    let name = Text::name(record.matter.approach(facts.problem, pick).name);
+    let name = Text::name(record.decision_kind.approach(facts.problem, pick).name);
     let (_, rest) = row.split_left(sketch.width_of(&name) + sketch.space.large);
-    let (value, label) = record.matter.question().note(facts);
+    let (value, label) = record.decision_kind.question().note(facts);
     sketch.label(name, Place::left_in(row));
     sketch
         .label(Text::new(&format!("{value} {label}")).or(&value).optional(), Place::right_in(rest));
@@ -147,7 +140,8 @@ fn draw_verdict(sketch: &mut Sketch, row: Area, verdict: Option<Verdict>) {
     sketch.label(text.shrinking(), Place::inside(row));
 }
 
-/// `failed` is `None` before the fault.
+/// Names the trial, with the share of failed requests in millionths. `failed` is `None` before the
+/// fault.
 fn draw_title(sketch: &mut Sketch, row: Area, facts: &Facts, trial: Trial, failed: Option<u64>) {
     let (name, _) = trial.words(facts.problem);
     let Some(failed) = failed.map(|failed| Unit::Share.show(failed)) else {
@@ -163,17 +157,18 @@ fn draw_title(sketch: &mut Sketch, row: Area, facts: &Facts, trial: Trial, faile
 }
 
 /// The three outcomes side by side, with a pointer at the share of requests that have failed.
-fn draw_gauge(sketch: &mut Sketch, area: Area, predicted: Option<Harm>, failed: Option<u64>) {
+fn draw_meter(sketch: &mut Sketch, area: Area, predicted: Option<Harm>, failed: Option<u64>) {
     for (harm, zone) in
         Harm::ALL.into_iter().zip(area.grid(Harm::ALL.len(), 1, sketch.space.tiny).cells())
     {
-        let (style, lead) = match predicted == Some(harm) {
-            true => (Look::Tinted(Token::Blue).style(), "you predicted "),
-            false => (Style::filled(Token::Wash), ""),
+        let (style, lead) = if predicted == Some(harm) {
+            (Look::Tinted(Token::Blue).style(), "you predicted ")
+        } else {
+            (Style::filled(Token::Wash), "")
         };
         sketch.rect(zone, CELL_CORNER * sketch.em, style);
         sketch.label(
-            Text::new(&[lead, harm.range()].concat()).or(harm.range()).small(),
+            Text::new(&format!("{lead}{}", harm.range())).or(harm.range()).small(),
             Place::inside(zone),
         );
     }

@@ -1,5 +1,8 @@
-//! The reader's estimates on logarithmic scales. The true values join them once the sheet is handed
-//! in.
+//! The picture of the step “Estimate”: the interviewer's answers on sticky notes, and below them a
+//! logarithmic scale for each quantity, with the reader's estimate as a dot.
+//!
+//! The true values appear once the estimates are handed in. `shown` is `None` until then, and runs
+//! from 0 to 1 while they appear.
 
 use super::amounts;
 use super::whiteboard::draw_sticky;
@@ -14,8 +17,8 @@ use sketch::sizes::{CARD_CORNER, CELL_CORNER, HAIRLINE, THICK, THIN};
 use sketch::{Area, Em, Look, Path, Place, Point, Sketch, Style, Text, Track, WIRE, tint};
 
 const STICKY_HEIGHT: Em = Em(3.4);
-/// In a narrower picture, the answers stand in two rows.
-const LEAST_FOR_ONE_ROW: Em = Em(50.0);
+/// In a narrower picture, the answers take two rows.
+const MIN_WIDTH_FOR_ONE_ROW: Em = Em(50.0);
 /// The height that the scales keep, before the answers get any.
 const LEAST_UNDER_ANSWERS: Em = Em(19.5);
 const HIGHEST_SCALE: Em = Em(6.4);
@@ -37,7 +40,7 @@ pub fn colour(grade: Grade) -> Token {
 }
 
 /// The powers of ten at the ends of a quantity's scale, and the labels of every third power. They
-/// are the same for every problem, so that they tell nothing.
+/// are the same for every problem, so that they give nothing away.
 fn scale(quantity: Quantity) -> (i32, i32, &'static [&'static str]) {
     match quantity {
         Quantity::Writes | Quantity::Reads => {
@@ -62,7 +65,7 @@ pub fn draw(
         world.handed_in_at.map_or(1.0, |since| ease(between(at, since, since + ANSWER_TIME)));
     let shown = world.record.has_handed_in().then_some(shown);
     if let Some(estimate) =
-        world.estimates.iter().find(|it| Some(quantity_subject(it.quantity)) == follow)
+        world.estimates.iter().find(|estimate| Some(quantity_subject(estimate.quantity)) == follow)
     {
         return draw_followed(
             sketch,
@@ -73,7 +76,7 @@ pub fn draw(
             shown,
         );
     }
-    let rows = if stage.w < LEAST_FOR_ONE_ROW * em { 2 } else { 1 };
+    let rows = if stage.w < MIN_WIDTH_FOR_ONE_ROW * em { 2 } else { 1 };
     let answers = Track::fixed(STICKY_HEIGHT * em * rows as f32).optional();
     let [answers, scales] = stage
         .rows(sketch.space.medium, [answers, Track::rest().at_least(LEAST_UNDER_ANSWERS * em)]);
@@ -106,7 +109,8 @@ fn draw_answers(sketch: &mut Sketch, area: Area, rows: usize, world: &World, fac
     }
 }
 
-/// The disks would give the years away, unless `knows_years`.
+/// Draws the selected estimate large. The disks of storage would give away how long data is kept,
+/// so they need `knows_years`.
 fn draw_followed(
     sketch: &mut Sketch,
     area: Area,
@@ -118,7 +122,7 @@ fn draw_followed(
     let quantity = estimate.quantity;
     match (quantity, estimate.value()) {
         (Quantity::Reads, Some(_)) => {
-            amounts::draw_rush(sketch, area, estimate, facts, shown.unwrap_or(0.0))
+            amounts::draw_spike(sketch, area, estimate, facts, shown.unwrap_or(0.0))
         }
         (Quantity::Storage, Some(_)) if knows_years => {
             amounts::draw_years(sketch, area, estimate, facts, shown.unwrap_or(0.0))
@@ -183,6 +187,7 @@ fn draw_scale(sketch: &mut Sketch, area: Area, estimate: &Estimate, shown: Optio
         sketch.label(Text::soft(words).optional(), Place::at(in_row(place(power.into()), ticks)));
     }
 
+    // The estimate is a disc, and the true value a diamond.
     let mut labels = Vec::new();
     let radius = track.h / 2.0;
     if let Some(guess) = estimate.value().map(|value| place(libm::log10(value))) {
@@ -244,10 +249,12 @@ fn write_apart(sketch: &mut Sketch, row: Area, labels: Vec<(Point, Text)>, scale
     if let [first, second] = &mut areas[..]
         && first.overlaps(*second)
     {
+        // Put them side by side, centred on where they were.
         let both =
             Area::around(first.union(*second).middle(), first.w + second.w, row.h).moved_into(row);
+        let [(first_point, _), (second_point, _)] = [&labels[0], &labels[1]];
         let [left, right] =
-            if labels[0].0.x <= labels[1].0.x { [first, second] } else { [second, first] };
+            if first_point.x <= second_point.x { [first, second] } else { [second, first] };
         (*left, *right) = both.split_left(left.w);
     }
     for ((_, text), area) in labels.into_iter().zip(areas) {

@@ -1,5 +1,6 @@
-//! The whiteboard, which fills with the answers that fix a requirement, and how much is still
-//! unknown.
+//! The picture of the step “Ask”. From the top: the reader and the interviewer with speech bubbles;
+//! racks of servers that show how uncertain the load still is; and a sticky note for each useful
+//! answer so far.
 
 use super::note_row;
 use crate::model::estimates::Quantity;
@@ -8,10 +9,11 @@ use crate::model::question::{Question, Theme};
 use crate::model::record::Step;
 use crate::world::{ANSWER_TIME, World, question_subject};
 use draw::motion::{between, ease, lerp};
-use draw::scene::Token;
+use draw::scene::{Ink, Token};
 use sim::Micros;
 use sketch::sizes::{LINE_HEIGHT, MARK_ARM, THIN};
 use sketch::{Area, Em, Look, Path, Place, Size, Sketch, Style, Text, Track, faded};
+use std::ops::Range;
 
 const LOWEST_TALK: Em = Em(5.6);
 const HIGHEST_TALK: Em = Em(6.4);
@@ -29,7 +31,11 @@ const LARGEST_VALUE: f32 = 1.45;
 const STICKY_CORNER: Em = Em(0.35);
 
 pub fn colour(theme: Theme) -> Token {
-    [Token::Blue, Token::Pink, Token::Orange][theme as usize]
+    match theme {
+        Theme::Load => Token::Blue,
+        Theme::Data => Token::Pink,
+        Theme::Goals => Token::Orange,
+    }
 }
 
 /// The two speakers, the servers that are still in doubt, and the answers so far, which take their
@@ -37,7 +43,7 @@ pub fn colour(theme: Theme) -> Token {
 pub fn draw(sketch: &mut Sketch, world: &World, facts: &Facts, at: Micros) {
     let em = sketch.em;
     let answers: Vec<_> =
-        world.record.asked.iter().map(|it| it.0).filter(|it| it.theme().is_some()).collect();
+        world.record.questions().filter(|question| question.theme().is_some()).collect();
     let columns = if sketch.size == Size::Phone || answers.len() <= 6 {
         answers.len().clamp(1, 3)
     } else {
@@ -45,7 +51,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, facts: &Facts, at: Micros) {
     };
     let rows = answers.len().div_ceil(columns);
     let talk = Track::content(LOWEST_TALK * em, HIGHEST_TALK * em).optional();
-    // A single answer already stands in its bubble.
+    // A single answer is already shown in its bubble.
     let is_repeated = answers.len() == 1 && answers.last().copied() == world.latest_question();
     let board = Track::content(LOWEST_STICKY * em * rows as f32, STICKY_HEIGHT * em * rows as f32);
     let tracks = [
@@ -58,7 +64,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, facts: &Facts, at: Micros) {
         draw_talk(sketch, world, facts, talk);
     }
     if !doubt.is_empty() {
-        draw_doubt(sketch, doubt, world, facts, at);
+        draw_uncertainty(sketch, doubt, world, facts, at);
     }
     if !board.is_empty() {
         for (question, place) in
@@ -106,11 +112,17 @@ enum Speaker {
 
 impl Speaker {
     fn name(self) -> Text {
-        Text::name(["You", "Interviewer"][self as usize])
+        match self {
+            Speaker::You => Text::name("You"),
+            Speaker::Interviewer => Text::name("Interviewer"),
+        }
     }
 
     fn colour(self) -> Token {
-        [Token::Blue, Token::Soft][self as usize]
+        match self {
+            Speaker::You => Token::Blue,
+            Speaker::Interviewer => Token::Soft,
+        }
     }
 }
 
@@ -132,7 +144,7 @@ fn draw_talk(sketch: &mut Sketch, world: &World, facts: &Facts, area: Area) {
         }
     }
     let prompt = match world.record.step {
-        Step::Decide => world.record.matter.decision(facts.problem).title,
+        Step::Decide => world.record.decision_kind.decision(facts.problem).title,
         _ => facts.problem.profile().prompt,
     };
     let [asked, answered] = bubbles.rows(sketch.space.small, [Track::rest(); 2]);
@@ -165,7 +177,11 @@ fn draw_talk(sketch: &mut Sketch, world: &World, facts: &Facts, area: Area) {
 
 fn draw_bubble(sketch: &mut Sketch, area: Area, words: &str, speaker: Speaker) {
     let arm = MARK_ARM * sketch.em;
-    let root = area.point(speaker as u8 as f32, 0.5);
+    let side = match speaker {
+        Speaker::You => 0.0,
+        Speaker::Interviewer => 1.0,
+    };
+    let root = area.point(side, 0.5);
     let tail =
         Path::through([root.up(arm), root.towards(area.middle(), -2.0 * arm), root.down(arm)]);
     sketch.path(&tail.close(), Style::filled(speaker.colour()));
@@ -190,19 +206,30 @@ fn load_range(facts: &Facts, is_known: &dyn Fn(Question) -> bool) -> [f32; 2] {
         (Question::Peak, facts.peak_factor),
     ];
     let mut least = 1.0;
-    for (question, value) in factors.into_iter().filter(|it| is_known(it.0)) {
-        least *= value as f32
-            / *question.options(facts.problem.profile()).iter().min().unwrap_or(&1) as f32;
+    for (question, value) in factors.into_iter().filter(|(question, _)| is_known(*question)) {
+        let lowest = *question.options(facts.problem.profile()).iter().min().unwrap_or(&1);
+        least *= value as f32 / lowest as f32;
     }
-    [least, least * facts.doubt(Quantity::Reads, is_known) as f32]
+    [least, least * facts.remaining_factor(Quantity::Reads, is_known) as f32]
 }
 
-/// A server for each multiple of the lightest load. True rates would give the estimate away.
-fn draw_doubt(sketch: &mut Sketch, area: Area, world: &World, facts: &Facts, at: Micros) {
-    let [note, room, names] = area
-        .split_top(sketch.space.medium)
-        .1
-        .rows(sketch.space.medium, [note_row(sketch), Track::rest(), sketch.lines(1)]);
+/// Servers that are drawn alike.
+struct ServerGroup {
+    servers: Range<usize>,
+    fill: Ink,
+    label: &'static str,
+    label_colour: Token,
+    /// Where the label goes, from 0 on the left to 1 on the right.
+    label_position: f32,
+}
+
+/// Draws a server for each multiple of the problem's lightest load: those that are surely needed,
+/// those in doubt, and those that the answers have ruled out. Rates would give the estimate away.
+fn draw_uncertainty(sketch: &mut Sketch, area: Area, world: &World, facts: &Facts, at: Micros) {
+    let (_, area) = area.split_top(sketch.space.medium);
+    let [note, room, names] =
+        area.rows(sketch.space.medium, [note_row(sketch), Track::rest(), sketch.lines(1)]);
+    // While the latest answer arrives, the range moves from what it was before.
     let arrived =
         world.arriving.map_or(1.0, |(_, since)| ease(between(at, since, since + ANSWER_TIME)));
     let latest = world.arriving.map(|(question, _)| question);
@@ -210,41 +237,46 @@ fn draw_doubt(sketch: &mut Sketch, area: Area, world: &World, facts: &Facts, at:
         load_range(facts, &|question| world.record.has_asked(question) && Some(question) != latest);
     let after = load_range(facts, &|question| world.record.has_asked(question));
     let [least, most] = [0, 1].map(|end| (lerp(before[end], after[end], arrived) + 0.5) as usize);
-    let all = (facts.doubt(Quantity::Reads, &|_| false) + 0.5) as usize;
+    let all = (facts.remaining_factor(Quantity::Reads, &|_| false) + 0.5) as usize;
 
-    let racks =
-        room.split_top(sketch.space.small).1.grid(all.div_ceil(SERVER_ROWS), 1, sketch.space.large);
+    let (_, room) = room.split_top(sketch.space.small);
+    let racks = room.grid(all.div_ceil(SERVER_ROWS), 1, sketch.space.large);
     for (index, rack) in racks.cells().enumerate() {
         let frame = if index * SERVER_ROWS < most { Token::Soft } else { Token::Line };
         sketch.rect(rack, sketch.space.small, Style::line(frame, THIN));
     }
     let groups = [
-        (0..least, Token::Blue.into(), Token::Blue, "needed", 0.0),
-        (
-            least..most,
-            faded(Token::Orange),
-            Token::Orange,
-            "in doubt",
-            if most < all { 0.33 } else { 0.5 },
-        ),
-        (most..all, Token::Wash.into(), Token::Soft, "ruled out", 1.0),
+        ServerGroup {
+            servers: 0..least,
+            fill: Token::Blue.into(),
+            label: "needed",
+            label_colour: Token::Blue,
+            label_position: 0.0,
+        },
+        ServerGroup {
+            servers: least..most,
+            fill: faded(Token::Orange),
+            label: "in doubt",
+            label_colour: Token::Orange,
+            label_position: if most < all { 0.33 } else { 0.5 },
+        },
+        ServerGroup {
+            servers: most..all,
+            fill: Token::Wash.into(),
+            label: "ruled out",
+            label_colour: Token::Soft,
+            label_position: 1.0,
+        },
     ];
-    for (servers, fill, ink, words, across) in groups.into_iter().filter(|it| !it.0.is_empty()) {
-        sketch.label(
-            Text::name(&format!("{} {words}", servers.len())).ink(ink),
-            Place::aligned_in(names, across, 0.5).or(Place::inside(names)),
-        );
-        for server in servers {
-            let rack = racks.cell(server / SERVER_ROWS).inset(sketch.space.tiny + THIN);
-            let slot = rack.row(SERVER_ROWS - 1 - server % SERVER_ROWS, SERVER_ROWS);
-            sketch.rect(slot.padded(0.0, slot.h / 10.0), THIN, Style::filled(fill));
-            sketch.circle(
-                slot.point(0.15, 0.5),
-                slot.shorter_side() / 7.0,
-                Style::filled(Token::Card),
-            );
+    for group in groups.into_iter().filter(|group| !group.servers.is_empty()) {
+        let label = Text::name(&format!("{} {}", group.servers.len(), group.label));
+        let place = Place::aligned_in(names, group.label_position, 0.5).or(Place::inside(names));
+        sketch.label(label.ink(group.label_colour), place);
+        for server in group.servers {
+            draw_server(sketch, racks.cell(server / SERVER_ROWS), server % SERVER_ROWS, group.fill);
         }
     }
+
     let range = if least == most { format!("{most}") } else { format!("{least} to {most}") };
     let words = format!("If the lightest load needs one server, yours may need {range}.");
     sketch.note(
@@ -252,4 +284,11 @@ fn draw_doubt(sketch: &mut Sketch, area: Area, world: &World, facts: &Facts, at:
         Text::note(&words),
         racks.cell((least + most).saturating_sub(1) / 2 / SERVER_ROWS).top_middle(),
     );
+}
+
+/// Draws a server in a rack. `level` counts from the bottom.
+fn draw_server(sketch: &mut Sketch, rack: Area, level: usize, fill: Ink) {
+    let slot = rack.inset(sketch.space.tiny + THIN).row(SERVER_ROWS - 1 - level, SERVER_ROWS);
+    sketch.rect(slot.padded(0.0, slot.h / 10.0), THIN, Style::filled(fill));
+    sketch.circle(slot.point(0.15, 0.5), slot.shorter_side() / 7.0, Style::filled(Token::Card));
 }

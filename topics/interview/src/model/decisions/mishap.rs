@@ -1,4 +1,5 @@
-//! Damage that is done while every request succeeds, in the words of a problem.
+//! A *mishap* is damage that is done although every request succeeds, such as a seat that is sold
+//! twice. This names it in the terms of each problem.
 
 use crate::model::problem::Problem;
 use designer::model::{Design, Figures, Metric};
@@ -14,29 +15,36 @@ pub struct Mishap {
 }
 
 impl Mishap {
-    /// `None` unless one of the design's goals forbids it.
+    /// The mishap of a problem, or `None` if it has none or no goal of the design forbids it.
     pub fn of(problem: Problem, design: &Design) -> Option<Mishap> {
-        let (metric, sound, damaged, label) = match problem {
-            Problem::Tickets => {
-                (Metric::Clashes, "seat was free", "seat was taken", "Double bookings")
-            }
-            Problem::Rides => {
-                (Metric::Clashes, "car was free", "car was taken", "Riders sent to a taken car")
-            }
-            Problem::Payments => {
-                (Metric::Duplicates, "a payment", "charged again", "Double charges")
-            }
-            Problem::Chat => {
-                (Metric::Duplicates, "a message", "stored again", "Messages stored again")
-            }
+        let mishap = match problem {
+            Problem::Tickets => Mishap {
+                metric: Metric::Clashes,
+                sound: "seat was free",
+                damaged: "seat was taken",
+                label: "Double bookings",
+            },
+            Problem::Rides => Mishap {
+                metric: Metric::Clashes,
+                sound: "car was free",
+                damaged: "car was taken",
+                label: "Riders sent to a taken car",
+            },
+            Problem::Payments => Mishap {
+                metric: Metric::Duplicates,
+                sound: "a payment",
+                damaged: "charged again",
+                label: "Double charges",
+            },
+            Problem::Chat => Mishap {
+                metric: Metric::Duplicates,
+                sound: "a message",
+                damaged: "stored again",
+                label: "Messages stored again",
+            },
             _ => return None,
         };
-        design.goals.iter().any(|goal| goal.metric == metric).then_some(Mishap {
-            metric,
-            sound,
-            damaged,
-            label,
-        })
+        design.goals.iter().any(|goal| goal.metric == mishap.metric).then_some(mishap)
     }
 
     /// The confirmed writes that did no damage. A clash is one of the confirmed writes, while a

@@ -1,9 +1,11 @@
-//! What each problem has of its own: a choice of API, a choice of keys and a deep dive. Each
-//! depends on one answer of the interviewer, and is judged by the run of a small design. No
-//! approach is marked as the right one.
+//! The three design decisions of each problem: its API, its keys, and a deep dive.
 //!
-//! Stored interviews name cases and approaches by their places, so their order and numbers must not
-//! change.
+//! A [`Decision`] offers three [`Approach`]es. Which of them work depends on one answer of the
+//! interviewer, of which there are two [`Case`]s. No approach is marked as the right one: the
+//! picked one is inserted into a small design (the [`Rig`]), and the run of that design judges it.
+//!
+//! Stored interviews refer to cases and approaches by their positions, so their order and numbers
+//! must not change.
 
 mod chat;
 mod feed;
@@ -26,37 +28,47 @@ use designer::model::{self, Engine, GoalResult, Metric, Standing};
 /// All variants share it, so that chance never decides between two readers who chose alike.
 pub const SEED: u64 = 1;
 
+/// Which of a problem's three decisions is meant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Matter {
+pub enum DecisionKind {
     Api,
     Keys,
     Dive,
 }
 
-impl Matter {
-    pub const ALL: [Matter; 3] = [Matter::Api, Matter::Keys, Matter::Dive];
+impl DecisionKind {
+    pub const ALL: [DecisionKind; 3] = [DecisionKind::Api, DecisionKind::Keys, DecisionKind::Dive];
 
     pub fn key(self) -> &'static str {
         self.question().key()
     }
 
-    pub fn read(key: &str) -> Result<Matter, String> {
-        super::named(key, &Matter::ALL, Matter::key)
+    pub fn read(key: &str) -> Result<DecisionKind, String> {
+        super::named(key, &DecisionKind::ALL, DecisionKind::key)
     }
 
     pub fn title(self) -> &'static str {
-        ["API", "Keys", "Deep dive"][self as usize]
+        match self {
+            DecisionKind::Api => "API",
+            DecisionKind::Keys => "Keys",
+            DecisionKind::Dive => "Deep dive",
+        }
     }
 
     /// The question on whose answer it depends.
     pub fn question(self) -> Question {
-        [Question::Api, Question::Keys, Question::Dive][self as usize]
+        match self {
+            DecisionKind::Api => Question::Api,
+            DecisionKind::Keys => Question::Keys,
+            DecisionKind::Dive => Question::Dive,
+        }
     }
 
     pub fn decision(self, problem: Problem) -> &'static Decision {
-        &own(problem).decisions[self as usize]
+        &content_of(problem).decisions[self as usize]
     }
 
+    /// The answer that the interviewer gives in this variant.
     pub fn case(self, facts: &Facts) -> &'static Case {
         &self.decision(facts.problem).cases[facts.cases[self as usize]]
     }
@@ -108,6 +120,7 @@ impl Pick {
     }
 }
 
+/// Whether the run of an approach has met its goals.
 #[derive(Clone, Debug)]
 pub struct Verdict {
     missed: Vec<GoalResult>,
@@ -140,7 +153,7 @@ impl Verdict {
 
     /// The first goal that is missed, in a few words.
     pub fn headline(&self) -> String {
-        self.missed.first().map_or("It meets its goals".into(), |it| self.describe(it))
+        self.missed.first().map_or("It meets its goals".into(), |result| self.describe(result))
     }
 
     fn describe(&self, missed: &GoalResult) -> String {
@@ -155,29 +168,31 @@ impl Verdict {
     }
 
     pub fn sentence(&self) -> String {
-        let missed: Vec<_> = self.missed.iter().map(|it| self.describe(it)).collect();
-        (if self.works() { self.headline() } else { missed.join(". ") }) + "."
+        let missed: Vec<_> = self.missed.iter().map(|result| self.describe(result)).collect();
+        let text = if self.works() { self.headline() } else { missed.join(". ") };
+        text + "."
     }
 }
 
-pub struct Own {
-    /// For each of `Matter::ALL`.
+/// What is specific to one problem.
+pub struct ProblemContent {
+    /// For each of `DecisionKind::ALL`.
     decisions: [Decision; 3],
     /// Questions that sound specific, but fix no requirement.
     pub asides: [&'static str; 2],
 }
 
-pub fn own(problem: Problem) -> &'static Own {
+pub fn content_of(problem: Problem) -> &'static ProblemContent {
     match problem {
-        Problem::Shortener => &shortener::OWN,
-        Problem::Feed => &feed::OWN,
-        Problem::Chat => &chat::OWN,
-        Problem::Notifications => &notifications::OWN,
-        Problem::Photos => &photos::OWN,
-        Problem::Tickets => &tickets::OWN,
-        Problem::Payments => &payments::OWN,
-        Problem::Rides => &rides::OWN,
-        Problem::Video => &video::OWN,
+        Problem::Shortener => &shortener::CONTENT,
+        Problem::Feed => &feed::CONTENT,
+        Problem::Chat => &chat::CONTENT,
+        Problem::Notifications => &notifications::CONTENT,
+        Problem::Photos => &photos::CONTENT,
+        Problem::Tickets => &tickets::CONTENT,
+        Problem::Payments => &payments::CONTENT,
+        Problem::Rides => &rides::CONTENT,
+        Problem::Video => &video::CONTENT,
     }
 }
 
@@ -197,6 +212,7 @@ pub struct Decision {
 
 /// The small system in which the approaches are tried.
 pub struct Rig {
+    /// What the reader is told about it.
     pub words: &'static str,
     /// A design with `SHORTHANDS`, in which `{}` stands for the text of an approach.
     text: &'static str,
@@ -205,6 +221,7 @@ pub struct Rig {
 /// One answer that the interviewer may give.
 pub struct Case {
     pub answer: &'static str,
+    /// The answer in a few words, for the whiteboard.
     pub note: &'static str,
     /// They replace `$1` and `$2` in the design.
     values: &'static [&'static str],
@@ -213,9 +230,11 @@ pub struct Case {
 pub struct Approach {
     pub name: &'static str,
     pub words: &'static str,
+    /// The piece of a design that replaces `{}` in the rig.
     text: &'static str,
 }
 
+/// Abbreviations in the texts of rigs and approaches, with what they stand for.
 const SHORTHANDS: [(&str, &str); 3] = [
     ("; ", "\n"),
     ("readers", "clients writes=0% skew=0"),

@@ -1,8 +1,14 @@
-//! The questions and decisions of the photo service.
+//! The three decisions of the photo service: its API, its keys and a deep dive.
+//!
+//! Each approach is judged by running a small design. That is the `text` of the `rig`, with the
+//! approach's `text` in place of `{}`, and the `values` of the interviewer's answer (a `Case`) in
+//! place of `$1` and `$2`. In these texts, `; ` separates lines, and `readers` and `writers` are
+//! clients that only read or only write. `effort=4` makes a request four times as costly, and
+//! `keys=1` sends all requests to one row and so to one shard.
 
 use super::*;
 
-pub const OWN: Own = Own {
+pub const CONTENT: ProblemContent = ProblemContent {
     decisions: [API, KEYS, DIVE],
     asides: ["Which filters do we offer?", "Is the gallery a grid or a list?"],
 };

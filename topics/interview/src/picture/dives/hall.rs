@@ -1,6 +1,7 @@
-//! A concert hall, whose seats show the share of the run's sales that went wrong.
+//! Draws a concert hall from above: a stage, and four curved rows of seats. The share of red seats
+//! is the share of the run's sales in which a seat was sold twice. Angles are in turns.
 
-use crate::picture::part;
+use crate::picture::sub_area;
 use designer::model::Figures;
 use draw::scene::Token;
 use sketch::sizes::{HAIRLINE, THIN};
@@ -12,16 +13,16 @@ const OPENING: f32 = 0.19;
 /// Each row's distance from the stage as a share of the hall's radius, and its seats.
 const ROWS: [(f32, u64); 4] = [(0.44, 7), (0.59, 9), (0.74, 13), (0.89, 15)];
 const SEATS: u64 = 44;
-/// The middle of the last row.
+/// The seat that is shown enlarged: the middle of the last row.
 const CLOSE_UP_SEAT: u64 = 36;
-/// It has no common factor with `SEATS`, so it scatters them.
+/// Multiplying by this shuffles the seats, because it has no common factor with `SEATS`.
 const STRIDE: u64 = 19;
 /// Sizes, as shares of the hall's radius.
 const SEAT_SIZE: f32 = 0.112;
 const STAGE_SIZE: f32 = 0.32;
 
-/// The share `filled` of the seats is sold. Returns the place of the seat in the close-up, which it
-/// leaves empty.
+/// Draws the hall with the share `filled` of its seats sold. It leaves out `CLOSE_UP_SEAT`, and
+/// returns its place.
 pub fn draw(sketch: &mut Sketch, area: Area, totals: &Figures, filled: f32) -> Area {
     let area = area.fitted(ASPECT);
     let centre = area.bottom_middle();
@@ -33,8 +34,10 @@ pub fn draw(sketch: &mut Sketch, area: Area, totals: &Figures, filled: f32) -> A
     sketch.path(&walls.close(), Style::line(Token::Line, THIN));
     let boards = Path::at(stage.left_middle()).arc(stage, -0.25, 0.25).close();
     sketch.path(&boards, Style::filled(Token::Wash).outlined(Token::Soft, HAIRLINE));
-    sketch
-        .label(Text::soft("stage").optional(), Place::inside(part(stage, 0.15..0.85, 0.15..0.48)));
+    sketch.label(
+        Text::soft("stage").optional(),
+        Place::inside(sub_area(stage, 0.15..0.85, 0.15..0.48)),
+    );
 
     if totals.clashes > 0 {
         sketch.label(
@@ -50,21 +53,29 @@ pub fn draw(sketch: &mut Sketch, area: Area, totals: &Figures, filled: f32) -> A
             let turn = 0.96 * OPENING * ((2 * place + 1) as f32 / count as f32 - 1.0);
             let chair =
                 Area::of_disc(centre.on_circle(distance * radius, turn), SEAT_SIZE * radius / 2.0);
-            let style = match seat * STRIDE % SEATS * totals.writes < SEATS * totals.clashes {
-                _ if seat as f32 >= filled * SEATS as f32 => {
-                    Style::line(faded(Token::Soft), HAIRLINE)
-                }
-                true => Style::filled(Token::Red),
-                false => Style::filled(faded(Token::Soft)),
-            };
-            match seat {
-                CLOSE_UP_SEAT => close_up = chair,
-                _ => draw_seat(sketch, chair, turn, [style; 2]),
+            if seat == CLOSE_UP_SEAT {
+                close_up = chair;
+            } else {
+                draw_seat(sketch, chair, turn, [seat_style(seat, totals, filled); 2]);
             }
             seat += 1;
         }
     }
     close_up
+}
+
+fn seat_style(seat: u64, totals: &Figures, filled: f32) -> Style {
+    let is_free = seat as f32 >= filled * SEATS as f32;
+    // This is `shuffled / SEATS < clashes / writes`, without a division.
+    let shuffled = seat * STRIDE % SEATS;
+    let is_sold_twice = shuffled * totals.writes < SEATS * totals.clashes;
+    if is_free {
+        Style::line(faded(Token::Soft), HAIRLINE)
+    } else if is_sold_twice {
+        Style::filled(Token::Red)
+    } else {
+        Style::filled(faded(Token::Soft))
+    }
 }
 
 /// An armchair, with a style for its left and its right half.

@@ -1,11 +1,12 @@
-//! The decisions that have a picture of their own, in place of their design's parts.
+//! Three decisions have an illustration of their own, which replaces the picture of their design: a
+//! seat that is sold twice, a payment that is retried, and a spike of video uploads.
 
 mod charges;
 mod clips;
 mod hall;
 mod seats;
 
-use crate::model::decisions::{Matter, Pick};
+use crate::model::decisions::{DecisionKind, Pick};
 use crate::model::problem::Problem;
 use designer::model::{Engine, Part};
 use designer::workbench::part_subject;
@@ -24,17 +25,18 @@ pub struct Dive<'a> {
     pub pick: Pick,
     /// Which of the interviewer's two answers holds.
     pub case: usize,
-    /// Whether a step is about the guard on a row.
-    pub notes_guard: bool,
+    /// Whether a lesson asks to show the kind of row locking in place of the hall.
+    pub shows_locking: bool,
 }
 
 pub type Picture = fn(&mut Sketch, Area, Dive);
 
-pub fn picture(problem: Problem, matter: Matter, pick: Pick) -> Option<Picture> {
-    match (problem, matter, pick) {
-        (Problem::Tickets, Matter::Dive, _) => Some(seats::draw),
-        (Problem::Payments, Matter::Api, Pick::A | Pick::B) => Some(charges::draw),
-        (Problem::Video, Matter::Dive, Pick::B | Pick::C) => Some(clips::draw),
+/// The function that draws the illustration of an approach, if it has one.
+pub fn picture(problem: Problem, decision_kind: DecisionKind, pick: Pick) -> Option<Picture> {
+    match (problem, decision_kind, pick) {
+        (Problem::Tickets, DecisionKind::Dive, _) => Some(seats::draw),
+        (Problem::Payments, DecisionKind::Api, Pick::A | Pick::B) => Some(charges::draw),
+        (Problem::Video, DecisionKind::Dive, Pick::B | Pick::C) => Some(clips::draw),
         _ => None,
     }
 }
@@ -44,7 +46,7 @@ fn progress(at: Micros) -> f32 {
     between(at, 0, CLOSE_UP_TIME)
 }
 
-/// Lets an area stand for the design's part with this name, and returns that part.
+/// Lets the reader point at an area as the design's part with this name, and returns that part.
 fn mark_part<'a>(
     sketch: &mut Sketch,
     area: Area,

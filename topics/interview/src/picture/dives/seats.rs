@@ -1,14 +1,22 @@
-//! Two buyers who want the same seat: their tickets, the hall, and the seat's row over time.
+//! The picture of two buyers, Ann and Ben, who race for the same seat. From the top: their tickets
+//! beside the enlarged seat, the concert hall, and a timeline of their checks and writes. The
+//! result depends on how the database guards the seat's row: not at all, by a lock, or by a version
+//! check.
+//!
+//! `now` and the other times are shares of the animation, from 0 to 1. `side` is 0 for Ann and 1
+//! for Ben.
 
 use super::hall::{self, draw_seat};
 use super::{Dive, mark_part, progress};
-use crate::picture::{note_row, part};
+use crate::picture::{note_row, sub_area};
 use designer::model::choices::Guard;
 use draw::scene::Token;
 use sketch::sizes::{DOT_RADIUS, HAIRLINE, MEDIUM, THICK, THIN};
 use sketch::{Area, Em, Look, Path, Place, Shackle, Sketch, Style, Text, Track, tint};
 
-const BUYERS: [(&str, Token); 2] = [("Ann", Token::Blue), ("Ben", Token::Orange)];
+const ANN: Token = Token::Blue;
+const BEN: Token = Token::Orange;
+const BUYERS: [(&str, Token); 2] = [("Ann", ANN), ("Ben", BEN)];
 /// When each buyer checks, and how much later the write comes, as shares of the close-up.
 const CHECKS: [f32; 2] = [0.03, 0.27];
 const HOLD: f32 = 0.44;
@@ -26,9 +34,10 @@ struct Outcome {
     /// When Ben's read of the row takes place.
     reads_at: f32,
     ticket: &'static str,
-    /// The row's state before Ann's write, and Ben's deed.
+    /// The label of the seat between Ben's check and Ann's write.
     meanwhile: &'static str,
-    deed: &'static str,
+    /// The label of Ben's line in the timeline.
+    label: &'static str,
     note: &'static str,
 }
 
@@ -37,7 +46,7 @@ fn outcome(guard: Guard) -> Outcome {
         reads_at: CHECKS[1],
         ticket: "Seat 9",
         meanwhile: "still looks free",
-        deed: "Ben checks",
+        label: "Ben checks",
         note: "One seat, two tickets: Ben’s check came before Ann’s write.",
     };
     match guard {
@@ -51,23 +60,25 @@ fn outcome(guard: Guard) -> Outcome {
             reads_at: SOLD_AT,
             ticket: "Seat 10",
             meanwhile: "locked by Ann",
-            deed: "Ben waits",
+            label: "Ben waits",
             note: "Ben waits for Ann’s lock, and then gets the next seat.",
         },
     }
 }
 
-pub fn draw(sketch: &mut Sketch, area: Area, Dive { engine, at, notes_guard, .. }: Dive) {
+pub fn draw(sketch: &mut Sketch, area: Area, Dive { engine, at, shows_locking, .. }: Dive) {
     let note = note_row(sketch);
-    let hall = Track::share(if notes_guard { 0.7 } else { 1.3 }).at_least(LEAST_HALL * sketch.em);
-    let race = Track::share(if notes_guard { 0.9 } else { 0.1 }).at_least(RACE_HEIGHT * sketch.em);
+    let hall = Track::share(if shows_locking { 0.7 } else { 1.3 }).at_least(LEAST_HALL * sketch.em);
+    let race =
+        Track::share(if shows_locking { 0.9 } else { 0.1 }).at_least(RACE_HEIGHT * sketch.em);
     let [note, top, hall, race] = area.rows(sketch.space.medium, [note, Track::rest(), hall, race]);
-    let top = top.split_top(sketch.space.small + THICK).1;
+    let (_, top) = top.split_top(sketch.space.small + THICK);
     let guard = mark_part(sketch, race, engine, "db").map_or(Guard::None, |db| db.chosen());
     let outcome = outcome(guard);
     let now = progress(at);
     let is_done = now >= outcome.reads_at + HOLD;
     let lens = top.narrowed_to(0.27 * top.w).fitted(1.0);
+    // Each buyer gets a ticket once their write is done.
     let tickets = [(now >= SOLD_AT).then_some("Seat 9"), is_done.then_some(outcome.ticket)];
     for (index, ((name, colour), ticket)) in BUYERS.into_iter().zip(tickets).enumerate() {
         let side = index as f32;
@@ -76,7 +87,8 @@ pub fn draw(sketch: &mut Sketch, area: Area, Dive { engine, at, notes_guard, .. 
         let is_valid = ticket.is_some() && (index == 0 || guard != Guard::Version);
         let look = if is_valid { Look::Tinted(colour) } else { Look::Ghost(colour) };
         draw_ticket(sketch, place, side, look, ticket.unwrap_or("?"));
-        if is_valid && ticket == tickets[0] {
+        let is_for_contested_seat = is_valid && ticket == tickets[0];
+        if is_for_contested_seat {
             let from = place.point(1.0 - side, 0.5);
             let to = lens.point(side, 0.5);
             sketch.arrow(from.along(to, 0.12), from.along(to, 0.88), Style::line(colour, THICK));
@@ -88,12 +100,12 @@ pub fn draw(sketch: &mut Sketch, area: Area, Dive { engine, at, notes_guard, .. 
         sketch.label(Text::name(name), Place::below(buyer));
     }
 
-    let first = if now >= SOLD_AT { BUYERS[0].1 } else { Token::Soft };
-    let owners = [first, if is_done && guard == Guard::None { BUYERS[1].1 } else { first }];
-    let seat = (!notes_guard)
+    let first = if now >= SOLD_AT { ANN } else { Token::Soft };
+    let owners = [first, if is_done && guard == Guard::None { BEN } else { first }];
+    let seat = (!shows_locking)
         .then(|| hall::draw(sketch, hall.narrowed_to(0.66 * hall.w), &engine.totals(), now));
     draw_lens(sketch, lens, seat, owners);
-    if notes_guard {
+    if shows_locking {
         draw_guard(sketch, hall, guard);
     }
     draw_race(sketch, race, guard, now);
@@ -144,6 +156,7 @@ fn draw_ticket(sketch: &mut Sketch, area: Area, side: f32, look: Look, words: &s
         &tilted(Path::at(at(0.26, 0.14)).line_to(at(0.26, 0.86))),
         Style::line(colour, HAIRLINE).dashed(),
     );
+    // The bar code on the stub.
     for (bar, width) in
         [THIN, THICK, HAIRLINE, THICK, THICK, HAIRLINE, MEDIUM, THICK].into_iter().enumerate()
     {
@@ -172,48 +185,78 @@ fn draw_race(sketch: &mut Sketch, area: Area, guard: Guard, now: f32) {
             Look::Plain,
             Text::new(if now >= CHECKS[1] { outcome.meanwhile } else { "free" }),
         ),
-        (SOLD_AT..resold_at, Look::Solid(BUYERS[0].1), Text::name("sold to Ann").or("sold")),
-        (resold_at..1.0, Look::Solid(BUYERS[1].1), Text::name("sold to Ben").or("resold")),
+        (SOLD_AT..resold_at, Look::Solid(ANN), Text::name("sold to Ann").or("sold")),
+        (resold_at..1.0, Look::Solid(BEN), Text::name("sold to Ben").or("resold")),
     ];
     for (span, look, text) in
         states.into_iter().filter(|(span, ..)| span.start <= now && span.start < 1.0)
     {
-        sketch.labelled_bar(part(bar, span, 0.0..1.0), look, text.optional());
+        sketch.labelled_bar(sub_area(bar, span, 0.0..1.0), look, text.optional());
     }
-    let lanes = [(CHECKS[0], CHECKS[0], "Ann checks"), (CHECKS[1], outcome.reads_at, outcome.deed)];
-    for (index, ((comes, reads, deed), (_, colour))) in lanes.into_iter().zip(BUYERS).enumerate() {
-        if now < comes {
-            continue;
-        }
-        let side = index as f32;
-        let writes = reads + HOLD;
-        let style = Style::line(colour, THICK);
-        let at = |time: f32| area.point(time.min(now), 0.1 + 0.8 * side);
-        sketch.line(at(comes), at(reads), Style::line(colour, MEDIUM).dashed());
-        if now >= reads {
-            sketch.path(
-                &Path::at(bar.point(reads, side)).line_to(at(reads)).line_to(at(writes)),
-                style,
-            );
-        }
-        let dot = Area::of_disc(at(comes), DOT_RADIUS * sketch.em + THIN);
-        sketch.circle(
-            dot.middle(),
-            dot.w / 2.0,
-            Style::filled(Token::Card).outlined(colour, MEDIUM),
-        );
-        sketch.label(Text::new(deed).ink(colour), Place::left_of(dot));
-        match (index, guard) {
-            _ if now < writes => {}
-            (1, Guard::Version) => sketch.cross(at(writes).right(dot.w), dot.w / 2.0),
-            (1, Guard::Lock) => sketch.tick(at(writes).right(dot.w), dot.w / 2.0),
-            _ => {
-                sketch.arrow(at(writes), bar.point(writes, side), style);
-                sketch.label(
-                    Text::new("writes").ink(colour),
-                    Place::starting_at(at(writes).right(dot.w)),
-                );
-            }
+    let ann =
+        Lane { arrives: CHECKS[0], reads: CHECKS[0], label: "Ann checks", colour: ANN, side: 0.0 };
+    let ben = Lane {
+        arrives: CHECKS[1],
+        reads: outcome.reads_at,
+        label: outcome.label,
+        colour: BEN,
+        side: 1.0,
+    };
+    let bens_end = match guard {
+        Guard::None => LaneEnd::Writes,
+        Guard::Version => LaneEnd::Fails,
+        Guard::Lock => LaneEnd::TakesAnotherSeat,
+    };
+    draw_lane(sketch, area, &ann, LaneEnd::Writes, now);
+    draw_lane(sketch, area, &ben, bens_end, now);
+}
+
+/// One buyer's line in the timeline.
+struct Lane {
+    arrives: f32,
+    /// When the buyer reads the seat's row. That is later if they wait for a lock.
+    reads: f32,
+    label: &'static str,
+    colour: Token,
+    side: f32,
+}
+
+enum LaneEnd {
+    Writes,
+    Fails,
+    TakesAnotherSeat,
+}
+
+fn draw_lane(sketch: &mut Sketch, area: Area, lane: &Lane, end: LaneEnd, now: f32) {
+    let Lane { arrives, reads, label, colour, side } = *lane;
+    if now < arrives {
+        return;
+    }
+    let bar = area.row(1, 3);
+    let writes = reads + HOLD;
+    let style = Style::line(colour, THICK);
+    let at = |time: f32| area.point(time.min(now), 0.1 + 0.8 * side);
+
+    // The line is dashed while the buyer waits, and solid from the read to the write.
+    sketch.line(at(arrives), at(reads), Style::line(colour, MEDIUM).dashed());
+    if now >= reads {
+        let path = Path::at(bar.point(reads, side)).line_to(at(reads)).line_to(at(writes));
+        sketch.path(&path, style);
+    }
+    let dot = Area::of_disc(at(arrives), DOT_RADIUS * sketch.em + THIN);
+    sketch.circle(dot.middle(), dot.w / 2.0, Style::filled(Token::Card).outlined(colour, MEDIUM));
+    sketch.label(Text::new(label).ink(colour), Place::left_of(dot));
+    if now < writes {
+        return;
+    }
+
+    let after_end = at(writes).right(dot.w);
+    match end {
+        LaneEnd::Fails => sketch.cross(after_end, dot.w / 2.0),
+        LaneEnd::TakesAnotherSeat => sketch.tick(after_end, dot.w / 2.0),
+        LaneEnd::Writes => {
+            sketch.arrow(at(writes), bar.point(writes, side), style);
+            sketch.label(Text::new("writes").ink(colour), Place::starting_at(after_end));
         }
     }
 }

@@ -1,4 +1,6 @@
-//! The report at a glance: a panel for each step, and the time that each took.
+//! The picture of the report. It has four panels, each with a score: questions and estimates above,
+//! goals and predictions below. Between them is a row for the decisions, and at the bottom a bar of
+//! the time that each step took.
 
 use super::{scales, whiteboard};
 use crate::model::estimates::GOOD_FACTOR;
@@ -16,7 +18,7 @@ use sketch::sizes::{
 use sketch::{Area, Em, Key, Look, Place, Sketch, Style, Text, Track, WIRE, tint};
 
 /// A lower picture leaves the decisions to the written report.
-const LEAST_WITH_DECISIONS: Em = Em(24.0);
+const MIN_HEIGHT_FOR_DECISIONS: Em = Em(24.0);
 const HIGHEST_TIME: Em = Em(4.0);
 /// The width of the predictions with the whole names of their trials, and the most that they take
 /// of the picture.
@@ -33,7 +35,7 @@ pub fn draw(sketch: &mut Sketch, record: &Record, report: &Report, problem: Prob
     let em = sketch.em;
     let gap = sketch.space.small;
     let time = Track::rest().at_least(ICON * em).at_most(HIGHEST_TIME * em);
-    let has_room = sketch.stage().h >= LEAST_WITH_DECISIONS * em;
+    let has_room = sketch.stage().h >= MIN_HEIGHT_FOR_DECISIONS * em;
     let decisions = sketch.lines(1).only_if(has_room && !report.decisions.is_empty());
     let [upper, decisions, lower, time] =
         sketch.stage().rows(gap, [Track::share(4.4), decisions, Track::share(4.0), time]);
@@ -44,20 +46,20 @@ pub fn draw(sketch: &mut Sketch, record: &Record, report: &Report, problem: Prob
     let wider = Track::rest().at_least((PREDICTIONS_WIDTH * em).min(PREDICTIONS_SHARE * lower.w));
     let [goals, predictions] = lower.columns(gap, [Track::rest(), wider]);
 
-    let scores = report.scores();
+    let [asked, estimated, met, predicted] = report.scores();
     let questions =
-        draw_panel(sketch, questions, Text::name("Useful questions asked").or("Asked"), &scores[0]);
+        draw_panel(sketch, questions, Text::name("Useful questions asked").or("Asked"), &asked);
     draw_questions(sketch, questions, report, record.format);
     let estimates =
-        draw_panel(sketch, estimates, Text::name("Good estimates").or("Estimates"), &scores[1]);
+        draw_panel(sketch, estimates, Text::name("Good estimates").or("Estimates"), &estimated);
     draw_estimates(sketch, estimates, report);
-    let goals = draw_panel(sketch, goals, Text::name("Goals met").or("Goals"), &scores[2]);
+    let goals = draw_panel(sketch, goals, Text::name("Goals met").or("Goals"), &met);
     draw_goals(sketch, goals, report);
     let predictions = draw_panel(
         sketch,
         predictions,
         Text::name("Right predictions").or("Predictions"),
-        &scores[3],
+        &predicted,
     );
     draw_predictions(sketch, predictions, report, problem);
     draw_time(sketch, time, record);
@@ -93,11 +95,12 @@ fn draw_decisions(sketch: &mut Sketch, row: Area, report: &Report) {
         sketch.labelled_bar(
             cell,
             look,
-            Text::new(&format!("{}: {words}", result.matter.title())).or(words).small(),
+            Text::new(&format!("{}: {words}", result.decision_kind.title())).or(words).small(),
         );
     }
 }
 
+/// A cell for each useful question, which is hollow and red if it was missed.
 fn draw_questions(sketch: &mut Sketch, area: Area, report: &Report, format: Format) {
     let columns = if format == Format::First && area.w < 3.0 * (NARROWEST_QUESTION * sketch.em) {
         2
@@ -107,9 +110,10 @@ fn draw_questions(sketch: &mut Sketch, area: Area, report: &Report, format: Form
     let grid = area.grid(columns, Question::useful(format).count() / columns, sketch.space.small);
     for (index, question) in Question::useful(format).enumerate() {
         let place = grid.at(index / grid.rows, index % grid.rows);
-        let look = match report.missed.contains(&question) {
-            true => Look::Ghost(Token::Red),
-            false => Look::Tinted(question.theme().map_or(Token::Soft, whiteboard::colour)),
+        let look = if report.missed.contains(&question) {
+            Look::Ghost(Token::Red)
+        } else {
+            Look::Tinted(question.theme().map_or(Token::Soft, whiteboard::colour))
         };
         sketch.rect(place, CELL_CORNER * sketch.em, look.style());
         let short = question.key().chars().take(3).collect::<String>() + ".";
@@ -146,6 +150,8 @@ fn draw_table(sketch: &mut Sketch, area: Area, names: Vec<Text>) -> Table {
     }
 }
 
+/// A logarithmic scale for each estimate, with the true value in the middle and a dot for the
+/// estimate.
 fn draw_estimates(sketch: &mut Sketch, area: Area, report: &Report) {
     /// The scale reaches this many powers of ten to each side of the truth.
     const REACH: f64 = 2.0;
@@ -176,6 +182,7 @@ fn draw_estimates(sketch: &mut Sketch, area: Area, report: &Report) {
     sketch.label(Text::soft("100 × high").or("high"), Place::right_in(high));
 }
 
+/// A tick or a cross for each goal, with its name and what was measured.
 fn draw_goals(sketch: &mut Sketch, area: Area, report: &Report) {
     let count = report.findings.len();
     let arm = MARK_ARM * sketch.em;
@@ -196,15 +203,15 @@ fn draw_goals(sketch: &mut Sketch, area: Area, report: &Report) {
         let [name, short] = finding.goal.names();
         let (_, rest) = words.split_left(sketch.width_of(&Text::new(name)) + sketch.space.medium);
         sketch.label(Text::new(name).or(short).shrinking(), Place::left_in(words));
-        let measured = finding
-            .measured
-            .split(" (")
-            .next()
-            .filter(|_| finding.goal.question().is_some())
-            .unwrap_or("");
-        let remark = match report.is_unasked(finding.goal) {
-            true => Text::soft(&format!("{measured}, not asked")).or("not asked"),
-            false => Text::soft(measured),
+        // Only goals that the reader could ask about show their figure, without any remark in
+        // brackets.
+        let has_figure = finding.goal.question().is_some();
+        let measured =
+            if has_figure { finding.measured.split(" (").next().unwrap_or("") } else { "" };
+        let remark = if report.is_unasked(finding.goal) {
+            Text::soft(&format!("{measured}, not asked")).or("not asked")
+        } else {
+            Text::soft(measured)
         };
         sketch.label(remark.optional(), Place::right_in(rest));
     }
@@ -212,7 +219,7 @@ fn draw_goals(sketch: &mut Sketch, area: Area, report: &Report) {
 
 /// Where a share of failed requests lies on a scale with equal room for each `Harm`, from 0 to 1.
 pub fn harm_place(failed: u64) -> f32 {
-    /// The share of a zone that is used, so that no mark stands on a border.
+    /// The share of a zone that is used, so that no mark lies on a border.
     const USED: f32 = 0.76;
     let borders = [0, Harm::BORDERS[0], Harm::BORDERS[1], WHOLE];
     let zone = Harm::BORDERS.iter().filter(|border| failed >= **border).count();
@@ -221,6 +228,8 @@ pub fn harm_place(failed: u64) -> f32 {
     (zone as f32 + 0.5 + USED * (within - 0.5)) / Harm::ALL.len() as f32
 }
 
+/// A row for each trial with three zones of harm. The predicted zone is coloured, and a dot shows
+/// the run's result.
 fn draw_predictions(sketch: &mut Sketch, area: Area, report: &Report, problem: Problem) {
     let names = report.trials.iter().map(|result| Text::new(result.trial.words(problem).0).small());
     let table = draw_table(sketch, area, names.collect());
@@ -250,14 +259,16 @@ fn draw_predictions(sketch: &mut Sketch, area: Area, report: &Report, problem: P
             sketch.label(Text::new(&Unit::Share.show(failed)).small().optional(), place);
         }
     }
+    // Name the zones. The middle one is left out if it does not fit.
     let width = table.under_scales.w / Harm::ALL.len() as f32 - sketch.space.small;
     let verb = if sketch.width_of(&Text::soft("some fail")) <= width { " fail" } else { "" };
     for harm in Harm::ALL {
-        let text = Text::soft(&[harm.key(), verb].concat());
+        let text = Text::soft(&format!("{}{verb}", harm.key()));
         let place = Place::at(zone(table.under_scales, harm).middle());
-        match harm == Harm::ALL[1] {
-            true => sketch.label(text.optional(), place.within(width)),
-            false => sketch.label(text, place),
+        if harm == Harm::Some {
+            sketch.label(text.optional(), place.within(width));
+        } else {
+            sketch.label(text, place);
         }
     }
     let keys = vec![
@@ -267,8 +278,8 @@ fn draw_predictions(sketch: &mut Sketch, area: Area, report: &Report, problem: P
     sketch.legend(table.under_names, keys);
 }
 
-/// The time that each step took. Its words stand above the bar if there is room, and else before
-/// it.
+/// A bar of the time that each step took. Its caption goes above it if there is room, and else to
+/// its left.
 fn draw_time(sketch: &mut Sketch, area: Area, record: &Record) {
     let total = record.total_s();
     let words = if total == 0 {
