@@ -1,4 +1,5 @@
-//! The reader's actions. The first three buttons keep their places, whatever happens.
+//! The reader's actions and their buttons. The first three buttons keep their places, whatever
+//! happens.
 
 use crate::settings::{MOST_USERS, Setting};
 use crate::stages::{STAGES, Stage};
@@ -26,8 +27,7 @@ impl Actions for World {
 
     fn action_buttons(&self) -> Vec<ActionButton<Action>> {
         let system = &self.system;
-        let stops = || STAGES.iter().filter_map(|stage| self.users_for(stage)).chain([MOST_USERS]);
-        let grow = match stops().filter(|users| *users > system.users).min() {
+        let grow = match self.milestones().filter(|users| *users > system.users).min() {
             Some(users) => ActionButton::new("Grow to the next limit", Action::Users(users), 'g'),
             None => ActionButton::new("Halve the users", Action::Users(system.users / 2), 'g'),
         };
@@ -39,59 +39,60 @@ impl Actions for World {
             0 => ActionButton::new("Let a celebrity post", Action::Hot(20), 'h'),
             _ => ActionButton::new("Spread the hot key", Action::Hot(0), 'h'),
         };
-        let mut offers = vec![grow, crash_or_repair, celebrity];
-        if let Some(stage) = self.missing().find(|stage| self.may_add(stage).is_ok()) {
-            offers.push(ActionButton::new(
-                &format!("Add {}", stage.name),
-                Action::Add(stage.key.into()),
-                'a',
-            ));
-        }
+        let mut buttons = vec![grow, crash_or_repair, celebrity];
 
-        let mut offer_for = |component, label: &str, act| {
-            offers.push(ActionButton {
-                label: label.into(),
-                act,
-                subject: Some(subject(component)),
-                key: None,
-            });
+        if let Some(stage) = self.missing().find(|stage| self.may_add(stage).is_ok()) {
+            let label = format!("Add {}", stage.name);
+            buttons.push(ActionButton::new(&label, Action::Add(stage.key.into()), 'a'));
+        }
+        buttons.extend(self.component_buttons());
+
+        buttons.push(if system.machine_size == LARGEST_MACHINE {
+            ActionButton::new("Use small machines", Action::Resize(1), 'b')
+        } else {
+            let larger = (4 * system.machine_size).min(LARGEST_MACHINE);
+            ActionButton::new("Buy larger machines", Action::Resize(larger), 'b')
+        });
+        if self.may_fail(Failure::Site).is_ok() {
+            buttons.push(ActionButton::new("Crash the data centre", Failure::Site.action(), 'd'));
+        }
+        buttons
+    }
+}
+
+impl World {
+    /// The numbers of users at which the system needs another part, and the highest number.
+    fn milestones(&self) -> impl Iterator<Item = u32> {
+        STAGES.iter().filter_map(|stage| self.users_for(stage)).chain([MOST_USERS])
+    }
+
+    /// The buttons that belong to one component of the picture.
+    fn component_buttons(&self) -> Vec<ActionButton<Action>> {
+        let mut buttons = Vec::new();
+        let mut add = |component, label: &str, act| {
+            let subject = Some(subject(component));
+            buttons.push(ActionButton { label: label.into(), act, subject, key: None });
         };
-        for (failure, component, label) in [
-            (Failure::Web, Component::Web, "Crash a web server"),
-            (Failure::Cache, Component::Cache, "Empty the cache"),
-        ] {
-            if self.may_fail(failure).is_ok() {
-                offer_for(component, label, failure.action());
-            }
+
+        if self.may_fail(Failure::Web).is_ok() {
+            add(Component::Web, "Crash a web server", Failure::Web.action());
+        }
+        if self.may_fail(Failure::Cache).is_ok() {
+            add(Component::Cache, "Empty the cache", Failure::Cache.action());
         }
         // A store cannot bring back the sessions of a server that has already crashed.
         if let Some(store) = Stage::of(Component::Sessions)
-            && system.has(Component::Balancer)
-            && system.failure.is_none()
+            && self.system.has(Component::Balancer)
+            && self.system.failure.is_none()
             && self.may_add(store).is_ok()
             && !store.is_needed(&self.estimate)
         {
-            offer_for(Component::Web, "Add a session store", Action::Add(store.key.into()));
+            add(Component::Web, "Add a session store", Action::Add(store.key.into()));
         }
-        for users in stops() {
-            offer_for(
-                Component::Users,
-                &format!("Go to {}", users_in_words(users)),
-                Action::Users(users),
-            );
+        for users in self.milestones() {
+            let label = format!("Go to {}", users_in_words(users));
+            add(Component::Users, &label, Action::Users(users));
         }
-
-        offers.push(match system.machine_size {
-            LARGEST_MACHINE => ActionButton::new("Use small machines", Action::Resize(1), 'b'),
-            size => ActionButton::new(
-                "Buy larger machines",
-                Action::Resize((4 * size).min(LARGEST_MACHINE)),
-                'b',
-            ),
-        });
-        if self.may_fail(Failure::Site).is_ok() {
-            offers.push(ActionButton::new("Crash the data centre", Failure::Site.action(), 'd'));
-        }
-        offers
+        buttons
     }
 }

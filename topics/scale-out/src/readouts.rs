@@ -1,20 +1,25 @@
-//! The readouts and checks.
+//! The numbers and checks that the page shows beside the picture. Names such as `"web_load"` are
+//! lines of the sheet (see `crate::sheet`).
 
 use crate::world::World;
-use explainer::report::Claim;
+
 use explainer::{Check, Ranked, Readout, Readouts, Verdict};
 
-const CAPACITY: Claim = Claim::new("capacity", "No part is overloaded", "A part is overloaded");
-const AVAILABLE: Claim = Claim::new(
-    "available",
-    "Every request finds a running machine",
-    "Some requests find no running machine",
-);
-const SESSIONS: Claim = Claim::new(
-    "sessions",
-    "The crash of a web server logs nobody out",
-    "The crash of a web server logged users out",
-);
+explainer::checks! {
+    pub enum Invariant {
+        Capacity = ("capacity", "No part is overloaded", "A part is overloaded"),
+        Available = (
+            "available",
+            "Every request finds a running machine",
+            "Some requests find no running machine",
+        ),
+        Sessions = (
+            "sessions",
+            "The crash of a web server logs nobody out",
+            "The crash of a web server logged users out",
+        ),
+    }
+}
 
 impl Readouts for World {
     const RANKING: &'static [Ranked] = &[
@@ -36,13 +41,8 @@ impl Readouts for World {
         let percent = |key, share: f64, label| whole(key, 100.0 * share, "%", label);
         // A rate has three digits, as in the picture and the captions.
         let rate = |key, rate: f64, label| {
-            Readout::number(
-                key,
-                Some(estimate::number::to_digits(rate, 3)),
-                (rate < 100.0).into(),
-                "",
-                label,
-            )
+            let decimals = if rate < 100.0 { 1 } else { 0 };
+            Readout::number(key, Some(estimate::number::to_digits(rate, 3)), decimals, "", label)
         };
         vec![
             rate("requests", value("requests"), "requests a second at the peak"),
@@ -68,16 +68,29 @@ impl Readouts for World {
         ]
     }
 
+    /// The checks describe the present state, so they hold again after a repair.
     fn checks(&self) -> Vec<Check> {
         let since = self.events.last().map_or(0, |event| event.at);
-        let check = |claim: Claim, why: Option<String>| {
-            claim.judged(why.map_or(Verdict::Holds, |why| Verdict::Broken(since, why)))
+        let check = |invariant: &Invariant| {
+            invariant.judged(match self.violation(*invariant) {
+                Some(why) => Verdict::Broken(since, why),
+                None => Verdict::Holds,
+            })
         };
-        let lost = || "The crashed web server had the only copy of its users’ sessions.".into();
-        vec![
-            check(CAPACITY, self.overload()),
-            check(AVAILABLE, (self.unreachable() > 0.0).then(|| self.status_sentence())),
-            check(SESSIONS, (self.logged_out() > 0.0).then(lost)),
-        ]
+        Invariant::ALL.iter().map(check).collect()
+    }
+}
+
+impl World {
+    /// Why a check fails at present, or `None` if it holds.
+    fn violation(&self, invariant: Invariant) -> Option<String> {
+        match invariant {
+            Invariant::Capacity => self.overload(),
+            Invariant::Available if self.unreachable() > 0.0 => Some(self.status_sentence()),
+            Invariant::Sessions if self.logged_out() > 0.0 => {
+                Some("The crashed web server had the only copy of its users’ sessions.".into())
+            }
+            Invariant::Available | Invariant::Sessions => None,
+        }
     }
 }

@@ -15,14 +15,22 @@ explainer::choice! {
 explainer::settings! {
     pub struct Settings {
         /// How many people use the site each day.
-        #[setting("users", "Daily users", Kind::log(1, MOST_USERS as i64).measuring(Measure::DailyCount))]
+        #[setting(
+            "users",
+            "Daily users",
+            Kind::log(1, MOST_USERS as i64).measuring(Measure::DailyCount)
+        )]
         users: u32 = 1_000_000,
         /// Whether new parts, such as a cache, are added automatically as the number of users
         /// grows. If you add them yourself, you see which part is overloaded first.
         #[setting("growth", "New parts during the run")]
         growth: Growth = Growth::Automatic,
         /// How many requests one user sends to the web servers in a day.
-        #[setting("requests", "Requests per user and day", Kind::log(1, 10_000).measuring(Measure::DailyCount))]
+        #[setting(
+            "requests",
+            "Requests per user and day",
+            Kind::log(1, 10_000).measuring(Measure::DailyCount)
+        )]
         requests_per_user: u32 = 100,
         /// The traffic in the busiest hour, as a multiple of the day’s average traffic.
         #[setting("peak", "Peak factor", Kind::linear(1, 20).with_unit("×"))]
@@ -38,10 +46,18 @@ explainer::settings! {
         #[setting("writes", "Requests that write", Kind::linear(1, 100))]
         write_share: Percent = 10,
         /// How many reads one database machine answers in a second.
-        #[setting("read-limit", "Read capacity of a database machine", Kind::log(100, 500_000).with_unit("/s"))]
+        #[setting(
+            "read-limit",
+            "Read capacity of a database machine",
+            Kind::log(100, 500_000).with_unit("/s")
+        )]
         read_capacity: u32 = 5_000,
         /// How many writes one database machine commits in a second.
-        #[setting("write-limit", "Write capacity of a database machine", Kind::log(100, 100_000).with_unit("/s"))]
+        #[setting(
+            "write-limit",
+            "Write capacity of a database machine",
+            Kind::log(100, 100_000).with_unit("/s")
+        )]
         write_capacity: u32 = 2_000,
         /// The largest number of read replicas that you will run for one primary database. If the
         /// reads need more, the system gets a cache.
@@ -61,11 +77,19 @@ explainer::settings! {
         files_per_request_kb: u32 = 50,
         /// How many gigabits a second the data centre can send to users. If static files need more,
         /// the system gets a CDN.
-        #[setting("uplink", "Internet bandwidth of the site", Kind::log(1, 400).with_unit(" Gbit/s"))]
+        #[setting(
+            "uplink",
+            "Internet bandwidth of the site",
+            Kind::log(1, 400).with_unit(" Gbit/s")
+        )]
         uplink_gbit: u32 = 1,
         /// How many days a web server runs until it crashes or is replaced. If more than one server
         /// a day restarts, sessions move to a shared store.
-        #[setting("uptime", "Time between restarts of a web server", Kind::log(2, 1_000).with_unit(" days"))]
+        #[setting(
+            "uptime",
+            "Time between restarts of a web server",
+            Kind::log(2, 1_000).with_unit(" days")
+        )]
         uptime_days: u32 = 40,
         /// The percentage of requests that start a job such as resizing a photo. A machine finishes
         /// four such jobs a second.

@@ -1,6 +1,10 @@
-//! Fills the settings and the state of the system into a sheet, which the capacity explainer's
-//! engine computes. `needs.txt` decides which parts are needed; `machines.txt` sizes the parts that
-//! are built.
+//! Computes all the numbers of the system with a *sheet*: a text of named calculations with units,
+//! which the crate `estimate` evaluates. Other modules look results up by the name of their line,
+//! such as `"web_load"`.
+//!
+//! The sheet has two templates, whose `{placeholders}` are filled with the settings and the
+//! system's state. `needs.txt` decides which parts are needed, and `machines.txt` sizes the parts
+//! that are built.
 
 use crate::settings::{Setting, Settings};
 use crate::stages::STAGES;
@@ -15,6 +19,7 @@ const JOBS_PER_SECOND: u32 = 4;
 const MACHINE_CAPACITIES: &[Setting] =
     &[Setting::WebCapacity, Setting::ReadCapacity, Setting::WriteCapacity, Setting::DiskTb];
 
+/// The evaluated sheet.
 pub struct Estimate {
     /// The first half of the sheet: the assumptions, and the need for each part.
     pub needs: String,
@@ -26,7 +31,7 @@ pub struct Estimate {
 impl Estimate {
     pub fn of(settings: &Settings, system: &System) -> Estimate {
         let setting = |key: &str| {
-            let Some(index) = Settings::SCHEMA.iter().position(|knob| knob.key == key) else {
+            let Some(index) = Settings::SCHEMA.iter().position(|spec| spec.key == key) else {
                 return 0;
             };
             let factor = if Settings::SCHEMA[index].is_among(MACHINE_CAPACITIES) {
@@ -42,8 +47,9 @@ impl Estimate {
             _ => setting(key).to_string(),
         });
         let machines = substitute(include_str!("machines.txt"), &|_| state_lines(system));
-        let sheet = Sheet::read(&[needs.as_str(), &machines].concat());
-        let named = |i: usize| Some((sheet.lines[i].name.clone()?, sheet.outcome(i)?.value));
+        let sheet = Sheet::read(&format!("{needs}{machines}"));
+        let named =
+            |index: usize| Some((sheet.lines[index].name.clone()?, sheet.outcome(index)?.value));
         Estimate { values: (0..sheet.lines.len()).filter_map(named).collect(), needs }
     }
 
@@ -56,14 +62,19 @@ impl Estimate {
     /// names it.
     pub fn fill_template(&self, text: &str) -> String {
         substitute(text, &|line| {
+            let is_share = ["_need", "_load", "_ratio"].iter().any(|end| line.ends_with(end));
+            // The unit in which the value is shown, with its size in bytes and seconds.
             let (size, unit) = match line {
                 "traffic" | "uplink" => (125e6, " Gbit/s"),
                 "stored" | "disk" => (1e12, " TB"),
                 "uptime" => (86_400.0, " days"),
-                _ if ["_need", "_load", "_ratio"].iter().any(|end| line.ends_with(end)) => {
-                    (0.01, "%")
+                _ => {
+                    if is_share {
+                        (0.01, "%")
+                    } else {
+                        (1.0, "")
+                    }
                 }
-                _ => (1.0, ""),
             };
             rounded(self.value(line) / size) + unit
         })
@@ -75,6 +86,7 @@ pub fn rounded(value: f64) -> String {
     number::words(number::to_digits(value, 3))
 }
 
+/// The lines that tell the sheet which parts are built and which have failed, as 0 or 1.
 fn state_lines(system: &System) -> String {
     let mut lines = String::new();
     for stage in &STAGES {
@@ -91,6 +103,7 @@ fn state_lines(system: &System) -> String {
     lines + &format!("hot_share = {}%\n", system.hot_percent)
 }
 
+/// Replaces each `{name}` in a template.
 fn substitute(template: &str, value_of: &dyn Fn(&str) -> String) -> String {
     let mut text = String::new();
     for piece in template.split('{') {

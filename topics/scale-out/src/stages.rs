@@ -1,4 +1,5 @@
-//! The stages by which the system grows, each with the limit that forces it.
+//! The stages by which the system grows. Each adds a component, once a load in the sheet (see
+//! `crate::sheet`) exceeds its limit.
 
 use crate::sheet::Estimate;
 use explainer::map::Component;
@@ -7,7 +8,7 @@ pub struct Stage {
     pub adds: Component,
     /// The stage's name in actions and in the lines of the sheet: `cache_need`, `has_cache`.
     pub key: &'static str,
-    /// What the system gets, as it stands in a sentence.
+    /// What the system gets, worded for use in a sentence.
     pub name: &'static str,
     /// The limit that was reached. `{line}` is the value of a line of the sheet.
     reason: &'static str,
@@ -118,11 +119,12 @@ impl Stage {
         estimate.value("users") / self.load_ratio(estimate)
     }
 
+    /// Why the stage is needed, with the sheet's numbers filled in.
     pub fn reason(&self, estimate: &Estimate) -> String {
-        let binds = |line: &str| estimate.value(line) >= estimate.value("functions_need");
-        let bottleneck = if binds("by_writes") {
+        let is_limiting = |line: &str| estimate.value(line) >= estimate.value("functions_need");
+        let bottleneck = if is_limiting("by_writes") {
             "There are {writes} writes a second, and one machine commits {write_limit}."
-        } else if binds("by_data") {
+        } else if is_limiting("by_data") {
             "The data has {stored}, and one machine holds {disk}."
         } else {
             "The cache misses {misses} reads a second; a database answers {group_limit}."

@@ -1,4 +1,5 @@
-//! What the picture says about each component.
+//! Names and descriptions of the system's components, for tooltips and screen readers. Strings such
+//! as `"machines"` are lines of the sheet (see `crate::sheet`).
 
 use crate::sheet::rounded;
 use crate::world::{Failure, World};
@@ -9,8 +10,14 @@ use explainer::map::Component::{self, *};
 use explainer::words::count;
 use sim::Micros;
 
+explainer::subject_kinds! {
+    pub enum SubjectKind {
+        Part = "part",
+    }
+}
+
 impl Subjects for World {
-    const KINDS: &'static [&'static str] = &["part"];
+    const KINDS: &'static [&'static str] = SubjectKind::KEYS;
 
     fn followable(&self) -> Vec<Subject> {
         COMPONENTS
@@ -31,7 +38,8 @@ impl Subjects for World {
 
     fn describe(&self, _at: Micros) -> String {
         let parts = self.followable().into_iter().filter_map(|subject| self.about(subject));
-        parts.chain([self.status_sentence()]).collect::<Vec<_>>().join(" ")
+        let sentences: Vec<_> = parts.chain([self.status_sentence()]).collect();
+        sentences.join(" ")
     }
 }
 
@@ -66,27 +74,35 @@ impl World {
 
     /// Whether no machine of a component is running.
     pub fn is_down(&self, component: Component) -> bool {
-        match self.system.failure {
-            Some(Failure::Site) => ![Dns, Users, Cdn, SecondSite, Monitoring].contains(&component),
-            _ if self.unreachable() < 1.0 => false,
-            _ if !self.system.has(Database) => [Web, Database].contains(&component),
-            Some(Failure::Web) => component == Web,
-            _ => component == Database,
+        if self.system.failure == Some(Failure::Site) {
+            return ![Dns, Users, Cdn, SecondSite, Monitoring].contains(&component);
+        }
+        if self.unreachable() < 1.0 {
+            return false;
+        }
+
+        let shares_one_machine = !self.system.has(Database);
+        if shares_one_machine {
+            component == Web || component == Database
+        } else if self.system.failure == Some(Failure::Web) {
+            component == Web
+        } else {
+            component == Database
         }
     }
 
     /// What has failed in a component, in a word or two.
     pub fn failure_label(&self, component: Component) -> Option<&'static str> {
-        match (self.system.failure?, component) {
-            _ if self.is_down(component) => Some("down"),
+        let failure = self.system.failure?;
+        if self.is_down(component) {
+            return Some("down");
+        }
+        match (failure, component) {
             (Failure::Web, Web) | (Failure::Database, Database) => Some("1 crashed"),
             (Failure::Cache, Cache) => Some("empty"),
             _ => None,
         }
     }
-}
-
-impl World {
     fn component_of(&self, wanted: Subject) -> Option<Component> {
         COMPONENTS
             .into_iter()
@@ -95,5 +111,5 @@ impl World {
 }
 
 pub fn subject(component: Component) -> Subject {
-    Subject { kind: "part", id: component as u32 + 1 }
+    SubjectKind::Part.subject(component as u32 + 1)
 }

@@ -1,6 +1,9 @@
 //! The system at one moment, and the actions that change it.
+//!
+//! Nothing happens by itself. Each action changes the [`System`], evaluates the sheet of loads
+//! again (see `crate::sheet`), and logs one event.
 
-use crate::settings::{MOST_USERS, Settings};
+use crate::settings::{Growth, MOST_USERS, Settings};
 use crate::sheet::{Estimate, rounded};
 use crate::stages::{STAGES, Stage};
 use crate::subjects;
@@ -83,10 +86,18 @@ pub struct System {
     pub machine_size: u32,
 }
 
+fn bit_of(stage: &Stage) -> u16 {
+    1 << stage.adds as u16
+}
+
 impl System {
     /// Whether a component is built. For the database: whether it has a machine of its own.
     pub fn has(&self, component: Component) -> bool {
-        Stage::of(component).is_none_or(|stage| self.built >> stage.adds as u16 & 1 == 1)
+        Stage::of(component).is_none_or(|stage| self.built & bit_of(stage) != 0)
+    }
+
+    fn build(&mut self, stage: &Stage) {
+        self.built |= bit_of(stage);
     }
 
     /// Whether a component is in the picture.
@@ -95,8 +106,7 @@ impl System {
     }
 }
 
-/// The system as it was before the latest action. The picture moves from it, and keeps a trail of
-/// it.
+/// The system as it was before the latest action. The picture animates the change from it.
 #[derive(Clone)]
 pub struct Before {
     pub system: System,
@@ -143,7 +153,8 @@ impl Simulation for World {
             before: None,
             events: Rc::default(),
         };
-        world.grow(0, true);
+        // Even with manual growth, the system starts with all that its users need.
+        world.grow(0, Growth::Automatic);
         world
     }
 
@@ -160,73 +171,72 @@ impl Simulation for World {
 
 impl World {
     pub fn apply(&mut self, at: Micros, action: &Action) -> Result<(), String> {
-        let (head, newest) = match action {
+        let mut newest = None;
+        let head = match action {
             Action::Users(users) => {
                 self.system.users = within(*users, 1..=MOST_USERS, "the number of users")?;
                 self.compute();
-                self.grow(at, self.settings.adds_parts());
+                self.grow(at, self.settings.growth);
                 return Ok(());
             }
             Action::Add(key) => {
-                let stage = STAGES.iter().find(|stage| stage.key == key).ok_or_else(|| {
-                    format!(
-                        "name one of these parts: {}",
-                        STAGES.each_ref().map(|stage| stage.key).join(", ")
-                    )
-                })?;
+                let stage = find_stage(key)?;
                 self.may_add(stage)?;
-                self.system.built |= 1 << stage.adds as u16;
-                (format!("The system gets {}.", stage.name), Some(stage.adds))
+                self.system.build(stage);
+                newest = Some(stage.adds);
+                format!("The system gets {}.", stage.name)
             }
-            Action::Crash(key) => {
-                let known = Failure::ALL.into_iter().find(|failure| failure.key() == key);
-                let failure = known.ok_or("name what fails: web, database, cache or site")?;
-                self.may_fail(failure)?;
-                self.system.failure = Some(failure);
-                let is_only_machine = !self.system.has(Component::Database)
-                    && matches!(failure, Failure::Web | Failure::Database);
-                (
-                    if is_only_machine {
-                        "The only machine crashes.".into()
-                    } else {
-                        format!("{}.", failure.name())
-                    },
-                    None,
-                )
-            }
+            Action::Crash(key) => self.crash(key)?,
             Action::Repair => {
-                self.system
-                    .failure
-                    .take()
-                    .ok_or("nothing has failed, so there is nothing to repair")?;
-                ("The failure is repaired.".into(), None)
+                if self.system.failure.take().is_none() {
+                    return Err("nothing has failed, so there is nothing to repair".into());
+                }
+                "The failure is repaired.".into()
             }
             Action::Hot(percent) => {
                 self.system.hot_percent =
                     within(*percent, 0..=100, "the percentage of writes to one row")?;
                 match percent {
-                    0 => ("Writes are spread evenly again.".into(), None),
-                    _ => (format!("One row gets {percent}% of all writes."), None),
+                    0 => "Writes are spread evenly again.".into(),
+                    _ => format!("One row gets {percent}% of all writes."),
                 }
             }
             Action::Resize(size) => {
                 self.system.machine_size =
                     within(*size, 1..=LARGEST_MACHINE, "the size of a machine")?;
                 match *size {
-                    1 => ("Machines have their first size again.".into(), None),
+                    1 => "Machines have their first size again.".into(),
                     LARGEST_MACHINE => {
-                        (format!("The largest machine on sale: {size} times the capacity."), None)
+                        format!("The largest machine on sale: {size} times the capacity.")
                     }
-                    _ => (format!("A larger machine: {size} times the capacity."), None),
+                    _ => format!("A larger machine: {size} times the capacity."),
                 }
             }
         };
+
         self.newest = newest;
         self.compute();
         self.log(at, head, self.status_sentence());
         Ok(())
     }
 
+    /// Causes the failure with this key, and returns the heading of its event.
+    fn crash(&mut self, key: &str) -> Result<String, String> {
+        let failure = Failure::ALL.into_iter().find(|failure| failure.key() == key);
+        let failure = failure.ok_or("name what fails: web, database, cache or site")?;
+        self.may_fail(failure)?;
+        self.system.failure = Some(failure);
+
+        let is_only_machine = !self.system.has(Component::Database)
+            && matches!(failure, Failure::Web | Failure::Database);
+        Ok(if is_only_machine {
+            "The only machine crashes.".into()
+        } else {
+            format!("{}.", failure.name())
+        })
+    }
+
+    /// Checks that a stage is not built yet, and that the stage which it needs is.
     pub fn may_add(&self, stage: &Stage) -> Result<(), String> {
         if self.system.has(stage.adds) {
             return Err(format!("the system already has {}; choose another part", stage.name));
@@ -247,17 +257,16 @@ impl World {
     }
 
     pub fn may_fail(&self, failure: Failure) -> Result<(), &'static str> {
-        match failure {
-            _ if self.system.failure.is_some() => {
-                Err("only one part can fail at a time; repair the failed one first")
-            }
-            Failure::Cache if !self.system.has(Component::Cache) => {
-                Err("the system has no cache; add one first")
-            }
-            _ => Ok(()),
+        if self.system.failure.is_some() {
+            return Err("only one part can fail at a time; repair the failed one first");
         }
+        if failure == Failure::Cache && !self.system.has(Component::Cache) {
+            return Err("the system has no cache; add one first");
+        }
+        Ok(())
     }
 
+    /// Evaluates the sheet for the present system.
     fn compute(&mut self) {
         self.estimate = Rc::new(Estimate::of(&self.settings, &self.system));
     }
@@ -269,16 +278,25 @@ impl World {
             .filter(|stage| stage.is_needed(&self.estimate) && !self.system.has(stage.adds))
     }
 
-    /// Logs an event for the current number of users. If `builds` is set, first adds the components
-    /// that they need.
-    fn grow(&mut self, at: Micros, builds: bool) {
-        let added: Vec<&Stage> = self.missing().filter(|_| builds).collect();
-        added.iter().for_each(|stage| self.system.built |= 1 << stage.adds as u16);
+    /// Logs an event for the current number of users. With automatic growth, it first adds the
+    /// components that they need.
+    fn grow(&mut self, at: Micros, growth: Growth) {
+        let added: Vec<&Stage> = match growth {
+            Growth::Automatic => self.missing().collect(),
+            Growth::Manual => Vec::new(),
+        };
+        for stage in &added {
+            self.system.build(stage);
+        }
         self.compute();
-        let latest = added
-            .into_iter()
-            .min_by(|a, b| a.load_ratio(&self.estimate).total_cmp(&b.load_ratio(&self.estimate)));
-        let latest = latest.filter(|_| self.settings.adds_parts());
+
+        // The event names the stage whose limit was passed last, which is the one least exceeded.
+        let latest = if self.settings.adds_parts() {
+            let ratio = |stage: &Stage| stage.load_ratio(&self.estimate);
+            added.into_iter().min_by(|a, b| ratio(a).total_cmp(&ratio(b)))
+        } else {
+            None
+        };
         self.newest = latest.map(|stage| stage.adds);
         let users = users_in_words(self.system.users);
         let (head, text) = match latest {
@@ -335,11 +353,8 @@ impl World {
         ];
         let (line, name) =
             parts.into_iter().find(|(line, _)| self.estimate.value(line) > 1.0 + 1e-9)?;
-        Some(
-            self.estimate.fill_template(&format!(
-                "{name} is overloaded: it needs {{{line}}} of its capacity."
-            )),
-        )
+        let template = format!("{name} is overloaded: it needs {{{line}}} of its capacity.");
+        Some(self.estimate.fill_template(&template))
     }
 
     /// How the system copes, in a sentence.
@@ -351,7 +366,10 @@ impl World {
                 percent(self.unreachable())
             );
         }
-        self.overload().unwrap_or_else(|| match self.system.failure {
+        if let Some(overload) = self.overload() {
+            return overload;
+        }
+        match self.system.failure {
             Some(Failure::Web) if self.logged_out() > 0.0 => {
                 format!(
                     "The site stays up, but {}% of the users lose their session.",
@@ -363,18 +381,21 @@ impl World {
             }
             Some(Failure::Database) => "A replica is promoted, and takes the writes.".into(),
             Some(Failure::Site) => "DNS sends all users to the second data centre.".into(),
-            // With manual growth, finding the limit is the reader's task.
-            _ if self.system.built == 0 && self.settings.adds_parts() => {
-                let most = rounded(STAGES[0].threshold(&self.estimate));
-                format!(
-                    "One machine runs the web server and the database. It is enough for {most} \
-                     daily users."
-                )
-            }
-            _ => self
-                .estimate
-                .fill_template("Every part copes with the peak of {requests} requests a second."),
-        })
+            Some(Failure::Cache) | None => self.calm_sentence(),
+        }
+    }
+
+    fn calm_sentence(&self) -> String {
+        // With manual growth, finding the limit is the reader's task.
+        if self.system.built == 0 && self.settings.adds_parts() {
+            let most = rounded(STAGES[0].threshold(&self.estimate));
+            return format!(
+                "One machine runs the web server and the database. It is enough for {most} daily \
+         users."
+            );
+        }
+        self.estimate
+            .fill_template("Every part copes with the peak of {requests} requests a second.")
     }
 
     /// The first round number of users that needs a stage. `None`: the stage is never needed within
@@ -384,9 +405,17 @@ impl World {
         // that are shown.
         let least = Some(stage.threshold(&self.estimate) * 1.01)
             .filter(|users| *users < f64::from(MOST_USERS))?;
+        // Round up to two significant digits.
         let step = number::ten((number::magnitude(least) - 1).max(0));
         Some((libm::ceil(least / step) * step) as u32)
     }
+}
+
+fn find_stage(key: &str) -> Result<&'static Stage, String> {
+    STAGES.iter().find(|stage| stage.key == key).ok_or_else(|| {
+        let keys = STAGES.each_ref().map(|stage| stage.key).join(", ");
+        format!("name one of these parts: {keys}")
+    })
 }
 
 pub fn users_in_words(users: u32) -> String {

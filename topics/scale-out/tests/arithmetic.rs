@@ -1,4 +1,4 @@
-//! The sheet of the scale-out explainer, compared with plain arithmetic.
+//! Compares the results of the topic's sheet with plain arithmetic, and tests what failures do.
 
 use super::runs::{broken, run, value_of};
 use explainer::{Readouts, SettingsSchema, Simulation};
@@ -12,15 +12,24 @@ fn parts_come_in_the_usual_order_at_their_limits() {
     // their slow jobs.
     let requests = 100.0 * 3.0 / 86_400.0;
     let web = requests / 100.0 + requests * 0.01 / 4.0;
+    // For each stage, the users at which it is needed: a limit divided by one user's share of it.
     let expected = [
+        // One machine for web server and database, at 20 reads a request and 5,000 a second.
         1.0 / (web + requests * 20.0 / 5e3),
+        // One web server.
         1.0 / web,
+        // The reads of one database, and of a primary with five replicas.
         5e3 / (requests * 20.0),
         6.0 * 5e3 / (requests * 20.0),
+        // A link of 1 Gbit/s, at 50 kB a request.
         1e9 / (requests * 50e3 * 8.0),
+        // 40 servers, of which one restarts each day.
         40.0 / web,
+        // 10 machines for jobs that are idle at average traffic.
         10.0 / (requests * 0.01 / 4.0 * 2.0 / 3.0),
+        // A million distant users, who are 30% of all.
         1e6 / 0.3,
+        // The writes of one database, and of one for each of four features.
         2e3 / (requests * 0.1),
         4.0 * 2e3 / (requests * 0.1),
     ];
@@ -44,10 +53,9 @@ fn other_assumptions_give_another_order() {
         0,
         &(),
     );
-    assert_eq!(
-        STAGES.iter().filter(|it| world.system.has(it.adds)).map(|it| it.key).collect::<Vec<_>>(),
-        ["cdn"]
-    );
+    let built = STAGES.iter().filter(|stage| world.system.has(stage.adds));
+    let keys: Vec<_> = built.map(|stage| stage.key).collect();
+    assert_eq!(keys, ["cdn"]);
 }
 
 #[test]
@@ -67,18 +75,24 @@ fn a_failure_hurts_until_its_part_is_built() {
 #[test]
 fn a_system_that_is_down_shows_no_load() {
     let readouts = run("scale-out?users=20000&do=1s:crash(web)").readouts();
-    let missing: Vec<&str> =
-        readouts.iter().filter(|one| one.value.is_none()).map(|one| one.key).collect();
+    let missing: Vec<&str> = readouts
+        .iter()
+        .filter(|readout| readout.value.is_none())
+        .map(|readout| readout.key)
+        .collect();
     assert_eq!(missing, ["web", "database", "reads", "link"]);
 }
 
 proptest! {
     #[test]
-    fn with_any_assumptions_the_built_system_copes(shares in prop::collection::vec(-0.2..1.2f64, Settings::SCHEMA.len())) {
+    fn with_any_assumptions_the_built_system_copes(
+        shares in prop::collection::vec(-0.2..1.2f64, Settings::SCHEMA.len()),
+    ) {
+        // Spread each setting logarithmically over its range, and a little beyond its ends.
         let mut settings = Settings::new();
-        for (i, (knob, share)) in Settings::SCHEMA.iter().zip(shares).enumerate() {
-            let (min, max) = knob.range();
-            settings.set(i, min - 1 + libm::pow((max - min + 1) as f64, share) as i64);
+        for (index, (spec, share)) in Settings::SCHEMA.iter().zip(shares).enumerate() {
+            let (min, max) = spec.range();
+            settings.set(index, min - 1 + libm::pow((max - min + 1) as f64, share) as i64);
         }
         let world = World::new(&settings, 0, &());
         prop_assert_eq!(world.overload(), None, "{:?}", settings);

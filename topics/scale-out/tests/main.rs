@@ -1,4 +1,4 @@
-//! The laws, and this topic's own tests.
+//! The test suite that all topics share, and this topic's own tests.
 #![cfg(test)]
 
 mod arithmetic;

@@ -1,4 +1,5 @@
-//! What the picture shows.
+//! Tests of what the picture shows. A scene is given by a link's query, the optional parts that are
+//! shown, and a size in pixels.
 
 use draw::scene::{Scene, Shape, Token};
 use explainer::{Drawing, Parts, View};
@@ -21,10 +22,11 @@ fn words(scene: &Scene) -> String {
         Shape::Text { text, .. } => Some(text.replace('\u{a0}', " ")),
         _ => None,
     });
-    texts.into_iter().collect::<Vec<_>>().join(" ")
+    let texts: Vec<_> = texts.collect();
+    texts.join(" ")
 }
 
-/// The number of tiles in all fields of blue machines.
+/// The number of tiles in all fields of blue machines. Each row of tiles is one dashed line.
 fn tiles(scene: &Scene) -> u32 {
     let of_row = |shape: &Shape| match shape {
         Shape::Line { x1, x2, stroke, .. } if stroke.ink.token == Token::Blue => {
@@ -83,9 +85,10 @@ fn extreme_systems_fit_with_any_parts() {
         "users=100000000&requests=10000&peak=20&writes=100&jobs=100&do=1s:hot(100)&t=2s",
         "users=100000000&reads=200&hits=0&replicas=15&do=1s:resize(16);2s:crash(site)&t=4s",
     ] {
+        // Each bit of `chosen` says whether one of the optional parts is shown.
         for chosen in testkit::tier::sample(0..1 << keys.len()) {
             let parts: Vec<_> = (0..keys.len())
-                .filter(|index| chosen >> index & 1 == 1)
+                .filter(|index| (chosen >> index) & 1 == 1)
                 .map(|index| keys[index])
                 .collect();
             for room in [DESK, PHONE, (838.0, 384.0), (320.0, 640.0)] {
@@ -105,7 +108,7 @@ fn the_note_names_the_latest_action() {
 }
 
 #[test]
-fn the_slider_has_the_last_word_on_the_users() {
+fn moving_the_slider_overrides_an_action_that_set_the_users() {
     let (mut player, _) = open(&scale_out::REGISTRATION, "do=1s:users(5000000)&t=2");
     assert_eq!(player.present_values(), [Setting::Users.to(5_000_000)]);
     let index = player.schema().iter().position(|spec| spec.is(Setting::Users)).unwrap();
@@ -118,7 +121,7 @@ fn a_session_store_is_offered_once_and_not_after_the_crash() {
     for (script, wanted) in [("", 1), ("&do=0s:add(sessions)", 0), ("&do=0s:crash(web)", 0)] {
         let (player, _) = open(&scale_out::REGISTRATION, &format!("users=60000{script}"));
         assert_eq!(
-            player.action_buttons().iter().filter(|it| it.act == "add(sessions)").count(),
+            player.action_buttons().iter().filter(|button| button.act == "add(sessions)").count(),
             wanted,
             "{script}"
         );

@@ -1,4 +1,5 @@
-//! The cache, which stands in the stream of reads.
+//! Draws the cache: a square of entries in the stream of reads, between the web servers and the
+//! databases.
 
 use super::databases::Plan;
 use super::labels::{alarming_if, down};
@@ -23,7 +24,8 @@ const PADDING: f32 = 0.12;
 const ENTRY_SHARE: f32 = 0.78;
 
 impl Picture<'_> {
-    /// A close-up of a new cache leaves out the writes.
+    /// Whether the picture is a close-up of a cache that has just been added. It then leaves out
+    /// the writes.
     pub(super) fn is_about_cache(&self) -> bool {
         self.layout.is_zoomed() && self.world.newest == Some(Component::Cache)
     }
@@ -39,17 +41,18 @@ impl Picture<'_> {
                 w.min(column.h),
             );
         }
+        // It is level with the end of the reads, but stays below the axis and inside the column.
         let y = plan.reads_inlet.y.max(self.layout.axis + h / 2.0).min(column.bottom() - h / 2.0);
         Area::around(Point { y, ..column.point(MIDDLE_X, 0.0) }, w, h)
     }
 
-    pub(super) fn cache(&mut self, plan: &Plan) {
+    pub(super) fn draw_cache(&mut self, plan: &Plan) {
         if !self.has(Component::Cache) {
             return;
         }
         let area = self.cache_area(plan);
         let column = self.layout.queries;
-        self.thing(Component::Cache, self.with_caption(area));
+        self.mark_subject(Component::Cache, self.with_caption(area));
         let hits = self.world.settings.hit_ratio.0;
         let (outline, detail) = if self.has_failed(Failure::Cache) {
             (Token::Red, alarming_if(true, Text::soft("empty")))
@@ -66,14 +69,12 @@ impl Picture<'_> {
             self.sketch.rect(cell.scaled(ENTRY_SHARE), HAIRLINE, entry);
         }
         self.failure_handle(area, Failure::Cache, "Empty the cache");
-        self.set_spot(
-            Component::Cache,
-            if self.layout.is_zoomed() {
-                area.top_middle()
-            } else {
-                column.in_row(area).right_middle()
-            },
-        );
+        let note_target = if self.layout.is_zoomed() {
+            area.top_middle()
+        } else {
+            column.in_row(area).right_middle()
+        };
+        self.set_note_target(Component::Cache, note_target);
 
         let room = if self.is_about_cache() {
             area.w + self.em

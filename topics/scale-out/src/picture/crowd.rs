@@ -1,4 +1,5 @@
-//! The users, as a crowd that grows with their number.
+//! Draws the users as a round crowd that grows with their number. Its figures are spread like the
+//! seeds of a sunflower. They are people while there are few, and dots after that.
 
 use super::labels::alarming_if;
 use super::{CELEBRITY, Extra, Picture, REQUESTS};
@@ -27,7 +28,7 @@ const FIGURE_SHARE: f32 = 1.12;
 const DOT_SHARE: f32 = 0.47;
 /// The celebrity's radius, as a share of the crowd's.
 const CELEBRITY_SHARE: f32 = 0.36;
-/// For these rates, a third digit would be false precision.
+/// Rates in this range are rounded to whole numbers, since a third digit would be false precision.
 const WHOLE_RATES: std::ops::Range<f32> = 10.0..100.0;
 const ZOOMED_SCALE: f32 = 1.38;
 const LOGGED_OUT: Ink = Ink::with_alpha(Token::Soft, 80);
@@ -60,7 +61,9 @@ impl Crowd {
         let turn = (figure as f32 * GOLDEN_ANGLE).fract();
         let distance = (self.radius - self.figure_size() / 2.0)
             * ((figure as f32 + 0.5) / self.figures as f32).sqrt();
-        (if self.figures == 1 { self.centre } else { self.centre.on_circle(distance, turn) }, turn)
+        let place =
+            if self.figures == 1 { self.centre } else { self.centre.on_circle(distance, turn) };
+        (place, turn)
     }
 
     fn figure_size(&self) -> f32 {
@@ -69,29 +72,31 @@ impl Crowd {
 }
 
 impl Picture<'_> {
+    /// The crowd on the continent of the first data centre.
     pub(super) fn near_crowd(&self) -> Crowd {
         let room = self.layout.on_axis(self.layout.users);
-        let crowd = Crowd::new(room, self.moving("users"));
+        let crowd = Crowd::new(room, self.animated("users"));
         let scale = if self.layout.is_zoomed() { ZOOMED_SCALE } else { 1.0 };
         Crowd { radius: (scale * crowd.radius).min(room.shorter_side() / 2.0), ..crowd }
     }
 
-    pub(super) fn near_users(&mut self) {
+    pub(super) fn draw_near_users(&mut self) {
         let crowd = self.near_crowd();
         let disc = Area::of_disc(crowd.centre, crowd.radius);
         let badge = BADGE_RADIUS * self.em;
-        self.thing(Component::Users, self.with_caption(disc));
+        self.mark_subject(Component::Users, self.with_caption(disc));
         let logged_out =
             if self.layout.shows(Extra::Sessions) { self.world.logged_out() as f32 } else { 0.0 };
-        self.crowd(&crowd, self.session_groups(), logged_out);
+        self.draw_crowd(&crowd, self.session_groups(), logged_out);
 
         if self.world.system.hot_percent > 0 {
-            self.celebrity(crowd.centre, (CELEBRITY_SHARE * crowd.radius).max(badge));
+            self.draw_celebrity(crowd.centre, (CELEBRITY_SHARE * crowd.radius).max(badge));
         }
-        self.users_caption(disc.bottom_middle(), logged_out);
+        self.draw_users_caption(disc.bottom_middle(), logged_out);
     }
 
-    fn users_caption(&mut self, top: Point, logged_out: f32) {
+    /// The number of users, and their requests a second or the share that is logged out.
+    fn draw_users_caption(&mut self, top: Point, logged_out: f32) {
         let layout = &self.layout;
         // The stream of distant users passes on the right.
         let right = if layout.shows(Extra::Ocean) {
@@ -114,7 +119,7 @@ impl Picture<'_> {
             let long = if WHOLE_RATES.contains(&rate) {
                 grouped(rate.round() as i64)
             } else {
-                self.number("requests")
+                self.format_value("requests")
             };
             let short = abbreviated(rate);
             let words =
@@ -125,31 +130,43 @@ impl Picture<'_> {
     }
 
     /// Draws a crowd in `groups` sectors of different colours. The share `faded` of it is grey.
-    pub(super) fn crowd(&mut self, crowd: &Crowd, groups: usize, faded: f32) {
-        const MOST_PERSONS: usize = 140;
+    pub(super) fn draw_crowd(&mut self, crowd: &Crowd, groups: usize, faded: f32) {
+        const MAX_PERSONS: usize = 140;
         const SMALLEST_PERSON_PX: f32 = 5.0;
         let size = crowd.figure_size();
-        let ink_at = |turn: f32| match groups {
-            _ if turn < faded => LOGGED_OUT,
-            0 | 1 => REQUESTS.into(),
-            _ => hue((turn * groups as f32) as usize).into(),
+        let ink_at = |turn: f32| -> Ink {
+            if turn < faded {
+                LOGGED_OUT
+            } else if groups <= 1 {
+                REQUESTS.into()
+            } else {
+                hue((turn * groups as f32) as usize).into()
+            }
         };
         let places = (0..crowd.figures).map(|figure| crowd.place(figure));
-        if crowd.figures <= MOST_PERSONS && size >= SMALLEST_PERSON_PX {
-            return places.for_each(|(at, turn)| self.sketch.person(at, size, ink_at(turn)));
+        if crowd.figures <= MAX_PERSONS && size >= SMALLEST_PERSON_PX {
+            for (at, turn) in places {
+                self.sketch.person(at, size, ink_at(turn));
+            }
+            return;
         }
-        let places: Vec<_> = places.into_iter().collect();
+
+        // All dots of one colour are a single shape.
+        let places: Vec<_> = places.collect();
         for ink in (0..groups.max(1)).map(|group| hue(group).into()).chain([LOGGED_OUT]) {
-            let own = places.iter().filter(|(_, turn)| ink_at(*turn) == ink).map(|(at, _)| *at);
-            self.sketch.dots(own, DOT_SHARE * size, ink);
+            let dots = places.iter().filter(|(_, turn)| ink_at(*turn) == ink).map(|(at, _)| *at);
+            self.sketch.dots(dots, DOT_SHARE * size, ink);
         }
     }
 
     /// A star on a disc.
-    pub(super) fn celebrity(&mut self, centre: Point, radius: f32) {
+    pub(super) fn draw_celebrity(&mut self, centre: Point, radius: f32) {
         self.sketch.circle(centre, radius, Style::filled(CELEBRITY).outlined(Token::Card, THIN));
-        let corner =
-            |index: usize| centre.on_circle(radius * [0.68, 0.29][index % 2], index as f32 / 10.0);
+        // The star's ten corners alternate between its tips and its notches.
+        let corner = |index: usize| {
+            let reach = if index.is_multiple_of(2) { 0.68 } else { 0.29 };
+            centre.on_circle(radius * reach, index as f32 / 10.0)
+        };
         self.sketch.path(&Path::through((0..10).map(corner)).close(), Style::filled(Token::Card));
     }
 }

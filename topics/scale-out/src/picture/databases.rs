@@ -1,5 +1,8 @@
-//! The databases. Primaries stand in a row, each filled by its load, and their replicas hang below
-//! them.
+//! Draws the databases as cylinders that their load fills. The primaries form a row, with their
+//! replicas below them. Load above the limit piles up on top of a primary.
+//!
+//! Strings such as `"primaries"` name lines of the sheet (see `crate::sheet`). `"followers"` is the
+//! number of replicas of each primary.
 
 use super::labels::{down, is_over};
 use super::machines::{Field, Machine};
@@ -32,15 +35,15 @@ const REPLICA_SHARE: f32 = 0.8;
 const TIER_GAP: Em = Em(2.2);
 const TIER_GAP_SHARE: f32 = 0.1;
 /// More replicas of one primary get narrower, but no lower.
-const MOST_SQUARE_REPLICAS: f32 = 5.0;
+const MAX_SQUARE_REPLICAS: f32 = 5.0;
 /// Where the streams enter a primary that has replicas, as shares of its height.
 const WRITES_Y: f32 = 0.4;
 const READS_Y: f32 = 0.8;
-/// Where a primary above its replicas stands in a close-up, as a share of the height.
+/// In a close-up with replicas: where the bottom of the primary is, as a share of the height.
 const ZOOMED_FOOT: f32 = 0.58;
 const STAR_RADIUS: Em = Em(0.7);
 
-/// Where the databases stand.
+/// Where the databases are drawn, and where the streams enter them.
 pub struct Plan {
     /// The row of primaries. It has one column for each, or as many as fit.
     primaries: Area,
@@ -75,29 +78,34 @@ impl Picture<'_> {
     pub(super) fn database_plan(&self) -> Plan {
         let room = self.layout.databases;
         let columns =
-            self.moving_count("primaries").min((room.w / NARROWEST_COLUMN_PX) as usize).max(1);
+            self.animated_count("primaries").min((room.w / NARROWEST_COLUMN_PX) as usize).max(1);
+        // A tiered layout has a row for replicas below the primaries.
         let is_tiered = self.has(Component::Replicas) || self.layout.shows(Extra::Data);
         let h = (self.primary_height(is_tiered, columns) * self.growth()).min(room.h / 2.0);
         let aspect = if columns == 1 { SINGLE_ASPECT } else { FLATTEST_PRIMARY };
         let w = (h * aspect * columns as f32).min(room.w - self.sketch.space.small);
-        let centre = match self.layout.is_zoomed() {
-            true if self.has(Component::Replicas) => room.point(0.5, ZOOMED_FOOT).up(h / 2.0),
-            true => room.bottom_middle().up(h / 2.0),
-            false => self.layout.axis_in(room).up(if is_tiered { h / 2.0 } else { 0.0 }),
+        let centre = if !self.layout.is_zoomed() {
+            self.layout.axis_in(room).up(if is_tiered { h / 2.0 } else { 0.0 })
+        } else if self.has(Component::Replicas) {
+            room.point(0.5, ZOOMED_FOOT).up(h / 2.0)
+        } else {
+            room.bottom_middle().up(h / 2.0)
         };
         let primaries = Area::around(centre, w, h);
 
         let top = primaries.bottom() + (TIER_GAP_SHARE * room.h).min(TIER_GAP * self.em);
         let below = room.bottom_part(room.bottom() - top);
-        let followers = self.moving_count("followers") as f32;
+        let followers = self.animated_count("followers") as f32;
         let replicas = if columns == 1 {
-            let side = w.min(below.h).min(room.w / followers.clamp(1.0, MOST_SQUARE_REPLICAS));
+            let side = w.min(below.h).min(room.w / followers.clamp(1.0, MAX_SQUARE_REPLICAS));
             below.top_part(side).narrowed_to(side * followers)
         } else {
             below
                 .top_part(REPLICA_SHARE * h.min(2.0 * w / columns as f32) * followers)
                 .narrowed_to(w)
         };
+        // With replicas, most reads go to them. Without, both streams enter the primary side by
+        // side.
         let widths = self.query_widths();
         let primary_reads_inlet = (followers > 0.0).then(|| primaries.point(0.0, READS_Y));
         let [writes_inlet, reads_inlet] = match primary_reads_inlet {
@@ -119,37 +127,44 @@ impl Picture<'_> {
     /// The height of a primary of the smallest size. In a tier, it leaves room for the load that
     /// may pile up on it.
     fn primary_height(&self, is_tiered: bool, columns: usize) -> f32 {
-        /// The tallest load, as a multiple of the height; the least height; and its greatest share
-        /// of the room.
-        const FEW: (f32, Em, f32) = (3.45, Em(2.6), 0.32);
-        const MANY: (f32, Em, f32) = (4.3, Em(1.8), 0.2);
+        struct Limits {
+            /// The highest load that must fit above the axis, as a multiple of the height.
+            tallest_load: f32,
+            least_height: Em,
+            /// The share of the room that `least_height` may take.
+            room_share: f32,
+        }
+        const FEW: Limits = Limits { tallest_load: 3.45, least_height: Em(2.6), room_share: 0.32 };
+        const MANY: Limits = Limits { tallest_load: 4.3, least_height: Em(1.8), room_share: 0.2 };
+        /// The most height of a primary without replicas, as shares of the room's width and height.
         const ALONE_TO_WIDTH: f32 = 0.55;
         const ALONE_TO_HEIGHT: f32 = 0.45;
         let room = self.layout.databases;
         if self.layout.is_zoomed() {
             let foot = if self.has(Component::Replicas) { ZOOMED_FOOT } else { 1.0 };
-            let load = self.moving("database_load").clamp(1.0, FEW.0);
+            let load = self.animated("database_load").clamp(1.0, FEW.tallest_load);
             return ((foot * room.h - self.em) / load).min(ALONE_TO_WIDTH * room.w);
         }
         if !is_tiered {
             return (ALONE_TO_WIDTH * room.w).min(ALONE_TO_HEIGHT * room.h);
         }
-        let (tallest_load, least, share) = if columns <= FEATURES.len() { FEW } else { MANY };
-        ((self.layout.axis - self.highest_overflow()) / tallest_load)
-            .max((least * self.em).min(share * room.h))
+        let limits = if columns <= FEATURES.len() { FEW } else { MANY };
+        let least = (limits.least_height * self.em).min(limits.room_share * room.h);
+        ((self.layout.axis - self.highest_overflow()) / limits.tallest_load).max(least)
     }
 
     fn highest_overflow(&self) -> f32 {
         self.layout.site.y + self.em
     }
 
-    /// The line of the sheet with the load of all databases but the busiest. Beside a hot shard, it
-    /// is their writes.
+    /// The sheet's line for the load of all databases but the busiest. Beside a hot shard, it is
+    /// their load from writes, so that the two can be compared.
     pub(super) fn other_load_line(&self) -> &'static str {
-        if self.is_hot_row_too_much() { "other_write_load" } else { "other_load" }
+        if self.is_hot_row_overloaded() { "other_write_load" } else { "other_load" }
     }
 
-    pub(super) fn is_hot_row_too_much(&self) -> bool {
+    /// Whether a celebrity's row overloads one of several databases with its writes.
+    pub(super) fn is_hot_row_overloaded(&self) -> bool {
         let is_limit = self.value("write_load") >= self.value("database_load");
         self.world.system.hot_percent > 0
             && self.value("primaries") > 1.0
@@ -176,30 +191,30 @@ impl Picture<'_> {
         }
     }
 
-    pub(super) fn databases(&mut self, plan: &Plan) {
+    pub(super) fn draw_databases(&mut self, plan: &Plan) {
         if !self.has(Component::Database) {
             return;
         }
         let has_replicas = self.has(Component::Replicas);
         let lowest = if has_replicas { plan.replicas } else { plan.primaries };
         let caption = self.with_caption(self.layout.databases.in_row(lowest.bottom_part(0.0)));
-        self.thing(Component::Database, caption);
+        self.mark_subject(Component::Database, caption);
         for component in [Component::Database, Component::Functions, Component::Shards] {
             if self.has(component) {
-                self.thing(component, plan.primaries);
+                self.mark_subject(component, plan.primaries);
             }
         }
         if has_replicas {
-            self.thing(Component::Replicas, plan.replicas);
+            self.mark_subject(Component::Replicas, plan.replicas);
             if plan.columns == 1 {
-                self.replicas_in_a_row(plan)
+                self.draw_replicas_in_a_row(plan)
             } else {
-                self.replicas_in_columns(plan)
+                self.draw_replicas_in_columns(plan)
             }
         }
-        self.primaries(plan);
+        self.draw_primaries(plan);
         if has_replicas && plan.columns > 1 && !self.layout.is_overview {
-            self.split_names(plan);
+            self.draw_split_names(plan);
         }
         // The badges of a crash reach below the cylinders.
         let gap =
@@ -212,7 +227,7 @@ impl Picture<'_> {
         );
     }
 
-    fn primaries(&mut self, plan: &Plan) {
+    fn draw_primaries(&mut self, plan: &Plan) {
         let is_down = self.world.is_down(Component::Database);
         let has_crown = plan.columns == 1 && self.has(Component::Replicas);
         let has_crash = self.has_failed(Failure::Database);
@@ -224,63 +239,64 @@ impl Picture<'_> {
             if has_crash && !has_crown && column == plan.busiest() {
                 machine.load = None;
             }
-            self.cylinder(area, machine);
-            let overflow = self.overflow(area, machine, self.highest_overflow());
+            self.draw_cylinder(area, machine);
+            let overflow = self.draw_overflow(area, machine, self.highest_overflow());
             if column == plan.busiest() {
                 excess = overflow;
             }
         }
         if has_crown && !is_down {
-            self.crown_on(busiest);
+            self.draw_crown_on(busiest);
         }
         if has_crash && has_crown {
-            self.replaced_primary(busiest);
+            self.draw_replaced_primary(busiest);
         } else if has_crash && !self.holds_badge(busiest) {
             self.sketch.failure_badge(busiest.middle(), BADGE_RADIUS * self.em);
         }
-        let spot = self.busiest_load(excess);
-        if !(is_down || (self.layout.is_zoomed() && excess.is_empty())) {
+        let note_target = self.draw_busiest_load(excess);
+        let is_calm_close_up = self.layout.is_zoomed() && excess.is_empty();
+        if !is_down && !is_calm_close_up {
             let right_edge = self.layout.site.right() - self.sketch.space.small;
-            self.limit_line(plan.primaries, right_edge, Text::soft("limit").optional());
+            self.draw_limit_line(plan.primaries, right_edge, Text::soft("limit").optional());
         }
         self.failure_handle(busiest, Failure::Database, "Crash a database");
-        self.set_spot(Component::Database, spot);
+        self.set_note_target(Component::Database, note_target);
     }
 
-    fn crown_on(&mut self, cylinder: Area) {
+    fn draw_crown_on(&mut self, cylinder: Area) {
         let centre = cylinder.point(0.5, 0.62);
         self.sketch.circle(centre, 0.24 * cylinder.w, Style::filled(Token::Card));
         self.sketch.crown(centre, 0.32 * cylinder.w, WRITES);
     }
 
-    /// The crashed primary stands beside the replica that has taken its place.
-    fn replaced_primary(&mut self, successor: Area) {
+    /// Draws the crashed primary beside the replica that has taken its place.
+    fn draw_replaced_primary(&mut self, successor: Area) {
         const SIZE: f32 = 0.7;
         let corner = successor.bottom_right().right(self.sketch.space.small);
         let side = (SIZE * successor.w)
             .min(self.layout.databases.right() - corner.x)
             .max(NARROWEST_COLUMN_PX);
-        self.cylinder(
+        self.draw_cylinder(
             Area::between(corner, corner.moved(side, -side)),
             Machine { colour: REQUESTS, load: None },
         );
     }
 
-    /// Marks the busiest primary, on which `excess` stands: with its load, and the celebrity's star
-    /// if it has the hot row. Returns the point for a note.
-    fn busiest_load(&mut self, excess: Area) -> Point {
+    /// Labels the busiest primary with its load, and with the celebrity's star if it has the hot
+    /// row. `excess` is the pile on top of it. Returns the point for a note.
+    fn draw_busiest_load(&mut self, excess: Area) -> Point {
         let load = Text::name(&whole_percent(self.value("database_load")));
         if self.world.system.hot_percent > 0 {
             let star = Area::of_disc(excess.top_middle(), STAR_RADIUS * self.em);
-            self.celebrity(star.middle(), star.w / 2.0);
-            if self.is_hot_row_too_much() {
+            self.draw_celebrity(star.middle(), star.w / 2.0);
+            if self.is_hot_row_overloaded() {
                 self.sketch
                     .label(load.ink(Token::Red), Place::left_of(star.union(excess).in_row(star)));
             }
             return star.top_middle();
         }
         if !excess.is_empty() && !self.layout.is_zoomed() {
-            // The ends are left to the tear and to the line of the limit.
+            // Keep clear of the break mark at the top and of the limit's line at the bottom.
             let room = excess.padded(self.sketch.space.tiny, self.em / 2.0).bottom_part(self.em);
             self.sketch.label(load.ink(Token::Red.text_on()).optional(), Place::inside(room));
         }
@@ -288,7 +304,7 @@ impl Picture<'_> {
     }
 
     /// How the data is split, on the lines between the primaries and their replicas.
-    fn split_names(&mut self, plan: &Plan) {
+    fn draw_split_names(&mut self, plan: &Plan) {
         let gap = Area::between(plan.primaries.bottom_left(), plan.replicas.top_right());
         if self.has(Component::Shards) {
             return self
@@ -309,9 +325,9 @@ impl Picture<'_> {
 
     /// The replicas of the only primary. After a crash, the first one has moved up into the
     /// primary's place.
-    fn replicas_in_a_row(&mut self, plan: &Plan) {
+    fn draw_replicas_in_a_row(&mut self, plan: &Plan) {
         let machine = self.database_machine(plan, 0);
-        let followers = self.moving_count("followers");
+        let followers = self.animated_count("followers");
         let from = plan.primaries.bottom_middle();
         for index in 0..followers {
             let area = plan.replica(index, followers);
@@ -325,20 +341,21 @@ impl Picture<'_> {
                 continue;
             }
             let route = Path::at(from).sweep_upright_to(area.top_middle());
-            self.stream_if(
+            self.draw_stream_if(
                 machine.load.is_some(),
                 &route,
                 self.query_widths().writes / followers.max(2) as f32,
                 WRITES,
             );
-            self.cylinder(area, machine);
+            self.draw_cylinder(area, machine);
         }
-        self.set_spot(Component::Replicas, plan.primaries.top_middle());
+        self.set_note_target(Component::Replicas, plan.primaries.top_middle());
     }
 
-    fn replicas_in_columns(&mut self, plan: &Plan) {
-        const MOST_CYLINDERS: usize = 80;
-        let grid = plan.replicas.grid(plan.columns, self.moving_count("followers"), 0.0);
+    /// The replicas of several primaries, in a column under each.
+    fn draw_replicas_in_columns(&mut self, plan: &Plan) {
+        const MAX_CYLINDERS: usize = 80;
+        let grid = plan.replicas.grid(plan.columns, self.animated_count("followers"), 0.0);
         let field = Field { grid, count: grid.rows * grid.columns };
         let mut copies = Path::default();
         for column in 0..plan.columns {
@@ -348,12 +365,12 @@ impl Picture<'_> {
         }
         let colour = if self.world.is_down(Component::Database) { Token::Line } else { WRITES };
         self.sketch.path(&copies, Style::line(faded(colour), THIN));
-        if field.count > MOST_CYLINDERS {
-            self.tiles(field, self.database_machine(plan, 0));
+        if field.count > MAX_CYLINDERS {
+            self.draw_tiles(field, self.database_machine(plan, 0));
         } else {
             for (index, cell) in field.cells().enumerate() {
                 let area = cell.narrowed_to(FLATTEST_REPLICA * cell.h).scaled(CYLINDER_SHARE);
-                self.cylinder(area, self.database_machine(plan, index % plan.columns));
+                self.draw_cylinder(area, self.database_machine(plan, index % plan.columns));
             }
         }
         if self.has_failed(Failure::Database) {
@@ -365,17 +382,18 @@ impl Picture<'_> {
             );
             self.sketch.crown(promoted, STAR_RADIUS * self.em, WRITES);
         }
-        self.set_spot(Component::Replicas, plan.replicas.top_right());
+        self.set_note_target(Component::Replicas, plan.replicas.top_right());
     }
 
     fn database_name(&self) -> Text {
-        let replicas = self.value("replicas") as usize;
-        let replicas = count(
-            replicas.saturating_sub(usize::from(self.has_failed(Failure::Database))),
-            "replica",
-        );
+        let mut replicas = self.value("replicas") as usize;
+        if self.has_failed(Failure::Database) {
+            // One of them has become a primary.
+            replicas = replicas.saturating_sub(1);
+        }
+        let replicas = count(replicas, "replica");
         let has_replicas = self.has(Component::Replicas);
-        let primaries = self.whole("primaries");
+        let primaries = self.format_count("primaries");
         let several = |what: &str| {
             let short = format!("{primaries} {what}");
             if has_replicas {
@@ -403,7 +421,7 @@ impl Picture<'_> {
             down()
         } else if self.world.is_down(Component::Web) {
             Text::soft("running, but idle").or("idle")
-        } else if self.is_hot_row_too_much() {
+        } else if self.is_hot_row_overloaded() {
             let others = format!("others: {}", whole_percent(self.value("other_write_load")));
             Text::soft(&format!("the {others} load from writes"))
                 .or(&format!("the {others}"))

@@ -1,5 +1,8 @@
-//! Static files. They reach the users through the data centre's internet link, which is a neck in
-//! their stream, or from a CDN.
+//! Draws the static files, in the row above the main one. They flow leftwards from a photo icon to
+//! the users, through the data centre's internet link or from a CDN.
+//!
+//! The link is a pipe whose inner width (its *bore*) stands for its bandwidth. A stream that is
+//! wider jams in front of it.
 
 use super::labels::is_over;
 use super::machines::EXCESS;
@@ -26,10 +29,10 @@ const SIGN_TO_BORE: f32 = 1.5;
 const WIDEST_DELIVERY: f32 = 1.6;
 /// Where a jam has its full width, as a share of the way from the link to the files.
 const SHOULDER: f32 = 0.3;
-const MOST_CDN_SERVERS: usize = 3;
+const MAX_CDN_SERVERS: usize = 3;
 
 impl Picture<'_> {
-    pub(super) fn static_files(&mut self) {
+    pub(super) fn draw_static_files(&mut self) {
         if !self.layout.shows(Extra::Files) {
             return;
         }
@@ -51,7 +54,7 @@ impl Picture<'_> {
         let width_of = |load: f32| {
             (bore * load).min(STREAM_TO_ROW * row.h).min(STREAM_TO_USERS * users.w).max(THINNEST)
         };
-        let wanted = width_of(self.moving("link_load"));
+        let wanted = width_of(self.animated("link_load"));
         let flows = !self.world.is_down(Component::Web);
         let crowd = self.near_crowd().disc().top_middle();
 
@@ -59,22 +62,22 @@ impl Picture<'_> {
             let cdn = users
                 .padded(space.small, 0.0)
                 .flattened_to((SIGN_TO_ROW * row.h).min(BORE_TO_USERS * users.w));
-            let delivered = width_of(self.moving("cdn_need").min(WIDEST_DELIVERY));
-            self.stream_if(
+            let delivered = width_of(self.animated("cdn_need").min(WIDEST_DELIVERY));
+            self.draw_stream_if(
                 flows,
                 &Path::through([origin.left_middle(), cdn.right_middle()]),
                 wanted.min(bore),
                 FILES,
             );
-            self.stream(&Path::through([cdn.bottom_middle(), crowd]), delivered, FILES);
-            self.cdn(cdn);
+            self.draw_stream(&Path::through([cdn.bottom_middle(), crowd]), delivered, FILES);
+            self.draw_cdn(cdn);
         } else {
             let route = Path::rounded(&[origin.left_middle(), users.middle(), crowd], space.huge);
-            self.stream_if(flows, &route, wanted.min(bore), FILES);
-            self.set_spot(Component::Cdn, link.top_right());
+            self.draw_stream_if(flows, &route, wanted.min(bore), FILES);
+            self.set_note_target(Component::Cdn, link.top_right());
         }
         if flows && wanted > bore {
-            self.jam(
+            self.draw_jam(
                 link,
                 Area::between(
                     link.right_middle().up(wanted / 2.0),
@@ -82,13 +85,14 @@ impl Picture<'_> {
                 ),
             );
         }
-        self.internet_link(link);
-        self.picture_file(origin);
+        self.draw_internet_link(link);
+        self.draw_picture_file(origin);
         if !self.layout.is_overview {
             let traffic = self.world.estimate.fill_template("{traffic}");
-            let detail = match self.has(Component::Cdn) {
-                true => Text::soft("the originals"),
-                false => Text::soft(&format!("{traffic} of downloads")).or(&traffic),
+            let detail = if self.has(Component::Cdn) {
+                Text::soft("the originals")
+            } else {
+                Text::soft(&format!("{traffic} of downloads")).or(&traffic)
             };
             let beside = row.right_part(row.right() - origin.right()).padded(space.medium, 0.0);
             self.caption_in(beside, Text::name("Static files"), detail);
@@ -97,14 +101,20 @@ impl Picture<'_> {
 
     /// The files that do not fit through the link: the stream is as wide as they need, and narrows
     /// into the link.
-    fn jam(&mut self, link: Area, jam: Area) {
-        let top = [jam.top_right(), jam.point(SHOULDER, 0.0), link.top_right()];
-        let bottom = [link.bottom_right(), jam.point(SHOULDER, 1.0), jam.bottom_right()];
-        self.sketch.path(&Path::through([top, bottom].concat()).close(), Style::filled(EXCESS));
+    fn draw_jam(&mut self, link: Area, jam: Area) {
+        let outline = [
+            jam.top_right(),
+            jam.point(SHOULDER, 0.0),
+            link.top_right(),
+            link.bottom_right(),
+            jam.point(SHOULDER, 1.0),
+            jam.bottom_right(),
+        ];
+        self.sketch.path(&Path::through(outline).close(), Style::filled(EXCESS));
     }
 
     /// The two walls of the link, which are as far apart as its bandwidth allows.
-    fn internet_link(&mut self, link: Area) {
+    fn draw_internet_link(&mut self, link: Area) {
         let load = self.value("link_load");
         let walls = link.padded(0.0, -HAIRLINE);
         let style = Style::line(if is_over(load) { Token::Red } else { Token::Soft }, THICK);
@@ -137,7 +147,7 @@ impl Picture<'_> {
     }
 
     /// A photo of a mountain, as the sign of static files.
-    fn picture_file(&mut self, area: Area) {
+    fn draw_picture_file(&mut self, area: Area) {
         let colour = if self.world.is_down(Component::Web) { Token::Line } else { FILES };
         self.sketch.rect(area, 0.12 * area.w, Style::filled(Token::Card).outlined(colour, THIN));
         let mountains = [(0.12, 0.84), (0.38, 0.42), (0.56, 0.68), (0.68, 0.55), (0.88, 0.84)];
@@ -146,9 +156,9 @@ impl Picture<'_> {
     }
 
     /// Servers near the users, each with copies of the files.
-    fn cdn(&mut self, area: Area) {
+    fn draw_cdn(&mut self, area: Area) {
         let space = self.sketch.space;
-        self.thing(Component::Cdn, area);
+        self.mark_subject(Component::Cdn, area);
         self.sketch.rect(
             area,
             CARD_CORNER * self.em,
@@ -159,9 +169,9 @@ impl Picture<'_> {
         let [name, servers] = area.inset(space.small + space.tiny).columns(space.small, tracks);
         self.sketch.label(words, Place::at(name.middle()));
         let count = libm::ceilf(servers.w / servers.h.max(1.0)) as usize;
-        for cell in servers.grid(count.min(MOST_CDN_SERVERS), 1, space.tiny).cells() {
+        for cell in servers.grid(count.min(MAX_CDN_SERVERS), 1, space.tiny).cells() {
             self.sketch.server(cell.fitted(1.0), Look::Tinted(FILES));
         }
-        self.set_spot(Component::Cdn, area.top_middle());
+        self.set_note_target(Component::Cdn, area.top_middle());
     }
 }

@@ -1,4 +1,6 @@
-//! Slow jobs: the queue, the machines that work on it, and the day over which the jobs arrive.
+//! Draws the slow jobs, in the row below the web servers: a queue with envelopes, and the machines
+//! that do the jobs as gears. A close-up adds a chart of a day's jobs, which shows how the queue
+//! moves work from the peak into the quiet hours.
 
 use super::machines::{Field, Machine};
 use super::{Extra, JOBS, Picture};
@@ -16,7 +18,7 @@ const QUEUE_SHARE: f32 = 0.4;
 const QUEUE_HEIGHT: f32 = 2.6;
 const STREAM_WIDTH: f32 = 0.35;
 
-const MOST_ENVELOPES: usize = 12;
+const MAX_ENVELOPES: usize = 12;
 /// An envelope's width, as a share of the queue's height.
 const ENVELOPE_SHARE: f32 = 0.84;
 const ENVELOPE_ASPECT: f32 = 1.35;
@@ -36,6 +38,8 @@ const WAITING_JOBS: Ink = Ink::with_alpha(JOBS, 70);
 /// over the day is 1 divided by the peak factor.
 fn demand(time: f32, peak: f32) -> f32 {
     const ROOT_OF_PI: f32 = 1.77;
+    // The area under the bell is its height × `spread` × √π, which makes up the rest of the
+    // average.
     let floor = (0.3 / peak).max(2.0 / peak - 1.0);
     let spread = ((1.0 / peak - floor) / (1.0 - floor).max(0.01) / ROOT_OF_PI).max(0.02);
     let from_peak = (time - PEAK_TIME) / spread;
@@ -43,86 +47,88 @@ fn demand(time: f32, peak: f32) -> f32 {
 }
 
 impl Picture<'_> {
-    pub(super) fn slow_jobs(&mut self, web: Area) {
+    pub(super) fn draw_slow_jobs(&mut self, web: Area) {
         if !self.layout.shows(Extra::Jobs) {
             return;
         }
         let space = self.sketch.space;
         let is_close_up = !self.layout.is_overview;
         let has_queue = self.has(Component::Queue);
-        let row = self
-            .layout
-            .web
-            .union(self.layout.databases)
-            .in_row(self.layout.jobs.inset(space.small));
+        let columns = self.layout.web.union(self.layout.databases);
+        let row = columns.in_row(self.layout.jobs.inset(space.small));
         if !is_close_up && !has_queue {
-            return self.empty_place(Component::Queue, self.layout.web.in_row(row));
+            return self.draw_empty_place(Component::Queue, self.layout.web.in_row(row));
         }
+
+        // Without a queue, web servers do the jobs, and there must be enough of them for the peak.
         let at_peak = libm::ceilf(self.value("for_jobs")) as usize;
         let working = if has_queue { self.value("workers") as usize } else { at_peak };
-        let name = match has_queue {
-            true => Text::name(&count(working, "worker")).or(&self.whole("workers")),
-            false => {
-                Text::name(&format!("{working} of the web servers")).or(&count(working, "server"))
-            }
+        let name = if has_queue {
+            Text::name(&count(working, "worker")).or(&self.format_count("workers"))
+        } else {
+            Text::name(&format!("{working} of the web servers")).or(&count(working, "server"))
         };
 
-        // Close up, the names stand under the things. In an overview, they stand in the same line.
-        let [things, _] = row.rows(0.0, [Track::rest(), self.sketch.lines(2).only_if(is_close_up)]);
-        let beside = Track::fixed(self.sketch.width_of(&name)).only_if(!is_close_up);
-        let queue = Track::share(QUEUE_SHARE).at_least(if is_close_up {
-            0.0
-        } else {
-            self.named_queue_width()
-        });
-        let [queue, room, beside] =
-            things.columns(space.medium, [queue, Track::share(1.0 - QUEUE_SHARE), beside]);
-        let h = (QUEUE_HEIGHT * self.layout.unit)
-            .min(queue.h - space.medium)
-            .max(LINE_HEIGHT * self.em);
-        let queue = Area::around(queue.middle(), queue.w - space.medium, h);
+        let [queue, room, beside] = self.divide_job_row(row, &name);
         let shown = if is_close_up { at_peak.max(working) } else { working };
         let field = Field::new(room, shown, 1.0, LARGEST_GEAR * self.em);
 
         let flows = !self.world.is_down(Component::Web) && working > 0;
         let workers = field.grid.area.left_middle();
-        self.stream_from_web(web, if has_queue { queue.left_middle() } else { workers }, flows);
+        self.draw_stream_from_web(
+            web,
+            if has_queue { queue.left_middle() } else { workers },
+            flows,
+        );
         if has_queue {
-            self.stream_if(
-                flows,
-                &Path::through([queue.right_middle(), workers]),
-                STREAM_WIDTH * self.layout.unit,
-                JOBS,
-            );
-            self.queue(queue);
+            let to_workers = Path::through([queue.right_middle(), workers]);
+            self.draw_stream_if(flows, &to_workers, STREAM_WIDTH * self.layout.unit, JOBS);
+            self.draw_queue(queue);
         }
-        self.workers(field, working);
+        self.draw_workers(field, working);
+
         if !is_close_up {
-            return self.sketch.label(
-                name.shrinking(),
-                Place::starting_at(beside.left_middle()).within(beside.w),
-            );
+            let place = Place::starting_at(beside.left_middle()).within(beside.w);
+            return self.sketch.label(name.shrinking(), place);
         }
-        let detail = match has_queue {
-            true => Text::soft("do slow jobs all day").or("all day"),
-            false => Text::soft("do slow jobs at the peak").or("do slow jobs"),
+        let detail = if has_queue {
+            Text::soft("do slow jobs all day").or("all day")
+        } else {
+            Text::soft("do slow jobs at the peak").or("do slow jobs")
         };
         self.caption_under(field.grid.area.bottom_middle(), room.w, name, detail);
-        let day = self
-            .layout
-            .users
-            .union(self.layout.internet)
-            .in_row(self.layout.jobs.union(self.layout.footer));
-        self.day_of_jobs(day.left_part(day.w - space.small), working);
+
+        let left_of_site = self.layout.users.union(self.layout.internet);
+        let day = left_of_site.in_row(self.layout.jobs.union(self.layout.footer));
+        self.draw_day_of_jobs(day.left_part(day.w - space.small), working);
+    }
+
+    /// The areas of the queue, of the workers, and of the workers' `name` beside them. In a
+    /// close-up, the last is empty, because names go below.
+    fn divide_job_row(&self, row: Area, name: &Text) -> [Area; 3] {
+        let gap = self.sketch.space.medium;
+        let is_close_up = !self.layout.is_overview;
+        let [row, _] = row.rows(0.0, [Track::rest(), self.sketch.lines(2).only_if(is_close_up)]);
+
+        let least_queue = if is_close_up { 0.0 } else { self.named_queue_width() };
+        let tracks = [
+            Track::share(QUEUE_SHARE).at_least(least_queue),
+            Track::share(1.0 - QUEUE_SHARE),
+            Track::fixed(self.sketch.width_of(name)).only_if(!is_close_up),
+        ];
+        let [queue, workers, beside] = row.columns(gap, tracks);
+        let height =
+            (QUEUE_HEIGHT * self.layout.unit).min(queue.h - gap).max(LINE_HEIGHT * self.em);
+        [Area::around(queue.middle(), queue.w - gap, height), workers, beside]
     }
 
     /// The stream leaves the web servers on their left, and passes their caption.
-    fn stream_from_web(&mut self, web: Area, end: Point, flows: bool) {
+    fn draw_stream_from_web(&mut self, web: Area, end: Point, flows: bool) {
         let width = STREAM_WIDTH * self.layout.unit;
         let start = web.bottom_left().up(width);
         let x = self.layout.web.x - self.em / 2.0;
         let route = Path::rounded(&[start, Point { x, ..start }, Point { x, ..end }, end], self.em);
-        self.stream_if(flows, &route, width, JOBS);
+        self.draw_stream_if(flows, &route, width, JOBS);
     }
 
     /// The width of a queue that holds its name and one job.
@@ -130,8 +136,8 @@ impl Picture<'_> {
         self.sketch.width_of(&queue_name()) + ICON * self.em + self.sketch.space.large
     }
 
-    fn queue(&mut self, area: Area) {
-        self.thing(Component::Queue, area);
+    fn draw_queue(&mut self, area: Area) {
+        self.mark_subject(Component::Queue, area);
         self.sketch.pipe(&Path::through([area.left_middle(), area.right_middle()]), area.h);
         let mut waiting = area;
         if self.layout.is_overview {
@@ -139,14 +145,14 @@ impl Picture<'_> {
             (name, waiting) =
                 area.split_left(self.sketch.width_of(&queue_name()) + self.sketch.space.medium);
             self.sketch.label(queue_name(), Place::inside(name));
-            self.set_spot(Component::Queue, area.top_right());
+            self.set_note_target(Component::Queue, area.top_right());
         } else {
             self.sketch.label(queue_name().scaled(1.0), Place::below(area));
-            self.set_spot(Component::Queue, area.bottom_right());
+            self.set_note_target(Component::Queue, area.bottom_right());
         }
         let look =
             if self.world.is_down(Component::Queue) { Look::Down } else { Look::Tinted(JOBS) };
-        let jobs = ((waiting.w / area.h.max(1.0)) as usize).min(MOST_ENVELOPES);
+        let jobs = ((waiting.w / area.h.max(1.0)) as usize).min(MAX_ENVELOPES);
         for cell in (0..jobs).map(|index| waiting.column(index, jobs)) {
             self.sketch.envelope(
                 cell.narrowed_to(ENVELOPE_SHARE * area.h).fitted(ENVELOPE_ASPECT),
@@ -158,18 +164,22 @@ impl Picture<'_> {
 
     /// The first `working` cells are turning gears. The others are machines that the queue has
     /// saved.
-    fn workers(&mut self, field: Field, working: usize) {
-        const MOST_GEARS: usize = 24;
+    fn draw_workers(&mut self, field: Field, working: usize) {
+        const MAX_GEARS: usize = 24;
         const SMALLEST_GEAR_PX: f32 = 10.5;
         const TURN: u64 = 12 * SECOND;
         if self.has(Component::Workers) {
-            self.thing(Component::Workers, field.grid.area);
+            self.mark_subject(Component::Workers, field.grid.area);
         }
-        self.set_spot(Component::Workers, field.grid.at(0, field.grid.rows - 1).left_middle());
+        self.set_note_target(
+            Component::Workers,
+            field.grid.at(0, field.grid.rows - 1).left_middle(),
+        );
         let is_down = self.world.is_down(Component::Web);
-        if field.count > MOST_GEARS || field.grid.cell(0).w < SMALLEST_GEAR_PX {
+        if field.count > MAX_GEARS || field.grid.cell(0).w < SMALLEST_GEAR_PX {
             let busy = Field { count: working.min(field.count), ..field };
-            return self.tiles(busy, Machine { colour: JOBS, load: (!is_down).then_some(1.0) });
+            return self
+                .draw_tiles(busy, Machine { colour: JOBS, load: (!is_down).then_some(1.0) });
         }
         for (index, cell) in field.cells().enumerate() {
             if index < working && !is_down {
@@ -189,7 +199,7 @@ impl Picture<'_> {
 
     /// A day’s jobs as a hill, and the machines as a line. Jobs above the line wait, and fill the
     /// quiet hours.
-    fn day_of_jobs(&mut self, area: Area, machines: usize) {
+    fn draw_day_of_jobs(&mut self, area: Area, machines: usize) {
         const STEPS: u32 = 40;
         let line_of_text = self.sketch.lines(1);
         let [key, plot, axis] =
@@ -197,6 +207,8 @@ impl Picture<'_> {
         if plot.h < self.em || machines == 0 {
             return;
         }
+        // With a queue, the machines need only handle the average. The line sinks there when it is
+        // added.
         let peak = self.value("peak");
         let has_queue = self.has(Component::Queue);
         let was_queued =
@@ -213,7 +225,7 @@ impl Picture<'_> {
         if has_queue {
             self.sketch.rect(served, 0.0, Style::filled(tint(JOBS)));
             self.sketch.path(&hill_between(capacity, 1.0), Style::filled(WAITING_JOBS));
-            self.wait_arrow(plot, served);
+            self.draw_wait_arrow(plot, served);
         }
         self.sketch.path(&hill_between(0.0, capacity), Style::filled(DONE_JOBS));
         let limit = Style::line(Token::Ink, THIN).dashed();
@@ -229,7 +241,7 @@ impl Picture<'_> {
     }
 
     /// An arrow from the top of the hill into the quiet hours.
-    fn wait_arrow(&mut self, plot: Area, served: Area) {
+    fn draw_wait_arrow(&mut self, plot: Area, served: Area) {
         self.sketch.arrow(
             plot.point(0.5, 0.45),
             served.point(0.85, 0.45),

@@ -1,4 +1,5 @@
-//! The words under and beside things.
+//! The captions of the picture's components. A caption is a name with a line of detail, such as
+//! “Cache” above “95% hits”. A parameter `line` names a line of the sheet (see `crate::sheet`).
 
 use super::Picture;
 use crate::sheet::rounded;
@@ -15,11 +16,12 @@ const LINE_PITCH: Em = Em(1.2);
 const WIDEST_EMPTY_PLACE: Em = Em(11.0);
 const HIGHEST_EMPTY_PLACE: Em = Em(1.8);
 
+/// Whether a load exceeds 100% by more than a rounding error.
 pub fn is_over(load: f32) -> bool {
     load > 1.0 + 1e-6
 }
 
-/// A detail that is red if it tells of something wrong.
+/// Makes a detail bold and red if it reports something wrong.
 pub fn alarming_if(is_alarm: bool, detail: Text) -> Text {
     if is_alarm { detail.bold().ink(Token::Red) } else { detail }
 }
@@ -28,15 +30,15 @@ impl Picture<'_> {
     /// A name and a detail under a point, each at most `room` wide.
     pub(super) fn caption_under(&mut self, top: Point, room: f32, name: Text, detail: Text) {
         let second = top.down(LINE_PITCH * self.em);
-        // On a phone, captions stand close to each other.
+        // On a phone, captions are close to each other.
         let name = if self.sketch.size == Size::Phone { name.small() } else { name.shrinking() };
         self.sketch.label(name, Place::below(top).within(room));
         self.sketch.label(detail, Place::below(second).within(room));
     }
 
-    /// A thing with the room for its caption.
-    pub(super) fn with_caption(&self, thing: Area) -> Area {
-        Area { h: thing.h + self.layout.captions.h, ..thing }
+    /// The area of a component, extended by the room for its caption.
+    pub(super) fn with_caption(&self, area: Area) -> Area {
+        Area { h: area.h + self.layout.captions.h, ..area }
     }
 
     /// A name and a detail from the left edge of an area. A low area gets only the name.
@@ -51,35 +53,37 @@ impl Picture<'_> {
         );
     }
 
-    /// The detail that tells a load. Its longest wording also tells what the load was before the
-    /// latest action.
+    /// A detail such as “64% load”. If the latest action has changed the load much, it adds the old
+    /// one.
     pub(super) fn load_detail(&self, line: &str) -> Text {
         const NOTABLE_CHANGE: f32 = 0.15;
-        let now = whole_percent(self.value(line));
-        let plain = format!("{now} load");
-        let text = match (self.value(line) - self.value_before(line)).abs() > NOTABLE_CHANGE
-            && !self.layout.is_zoomed()
-        {
-            true => Text::soft(&format!("{plain}, was {}", whole_percent(self.value_before(line))))
-                .or(&plain),
-            false => Text::soft(&plain),
+        let load = self.value(line);
+        let before = self.value_before(line);
+        let percent = whole_percent(load);
+        let plain = format!("{percent} load");
+
+        let shows_change = (load - before).abs() > NOTABLE_CHANGE && !self.layout.is_zoomed();
+        let text = if shows_change {
+            Text::soft(&format!("{plain}, was {}", whole_percent(before))).or(&plain)
+        } else {
+            Text::soft(&plain)
         };
-        alarming_if(is_over(self.value(line)), text.or(&now))
+        alarming_if(is_over(load), text.or(&percent))
     }
 
     /// A number of the sheet, with three digits.
-    pub(super) fn number(&self, line: &str) -> String {
+    pub(super) fn format_value(&self, line: &str) -> String {
         rounded(self.world.estimate.value(line))
     }
 
     /// A whole number of the sheet, with all its digits.
-    pub(super) fn whole(&self, line: &str) -> String {
+    pub(super) fn format_count(&self, line: &str) -> String {
         grouped(self.world.estimate.value(line) as i64)
     }
 
     /// Marks the place of a component that is not built yet, if the reader looks at the whole
     /// system.
-    pub(super) fn empty_place(&mut self, component: Component, room: Area) {
+    pub(super) fn draw_empty_place(&mut self, component: Component, room: Area) {
         if !self.layout.is_overview {
             return;
         }
@@ -99,7 +103,7 @@ impl Picture<'_> {
     }
 }
 
-/// The detail of a thing that has failed.
+/// The detail of a component that has failed.
 pub fn down() -> Text {
     alarming_if(true, Text::soft("down"))
 }

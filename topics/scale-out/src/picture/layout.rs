@@ -1,5 +1,10 @@
-//! Divides the room. The layout of the whole site depends only on the view, so it stands still
-//! while the system grows.
+//! Divides the picture into rows and columns. The layout of the whole site depends only on the
+//! view, so nothing moves while the system grows.
+//!
+//! From the top, the rows are: a note, static files and sessions, the main row with its captions,
+//! slow jobs, the data centre's footer, the ocean, the distant continent, and a ruler of limits.
+//! Most can be switched off; these optional parts are the `Extra`s. In the main row, requests flow
+//! from left to right along the *axis*.
 
 use super::Extra;
 use crate::subjects::subject;
@@ -16,7 +21,8 @@ const LOWEST_OVERVIEW: Em = Em(24.0);
 const RULER_HEIGHT: Em = Em(3.3);
 /// From this width on, a note fits into one line.
 const ONE_LINE_NOTE: Em = Em(52.0);
-/// The least height for each unit of a row's weight. The footer of an overview gives way to it.
+/// In an overview: the least height of a row for each unit of its weight. The footer is dropped to
+/// keep that.
 const LEAST_PER_WEIGHT: Em = Em(0.68);
 const MAIN_WEIGHT: f32 = 10.0;
 /// Where requests flow, as a share of the main row's height.
@@ -26,7 +32,7 @@ const UNITS_ACROSS: f32 = 56.0;
 const UNITS_DOWN: f32 = 16.0;
 const SMALLEST_UNIT: Em = Em(0.4);
 
-/// The stretch of a request's way that fills the picture.
+/// Which stretch of a request's path fills the picture.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Zoom {
     WholeSite,
@@ -44,17 +50,24 @@ impl Zoom {
     fn of(parts: Parts, world: &World) -> Zoom {
         let shows = |part| parts.has(part);
         let has = |component| world.system.has(component);
-        match (shows(Extra::Data), shows(Extra::Sessions)) {
-            _ if !shows(Extra::Zoom)
-                || [Extra::Files, Extra::Jobs, Extra::Ocean].into_iter().any(shows) =>
-            {
-                Zoom::WholeSite
-            }
-            (true, false) if has(Component::Shards) => Zoom::Shards,
-            (true, false) if has(Component::Database) => Zoom::Data,
-            (false, true) if has(Component::Balancer) => Zoom::Servers,
-            (false, false) if !has(Component::Database) && !has(Component::Cache) => Zoom::Machine,
-            _ => Zoom::WholeSite,
+        let needs_whole_site = [Extra::Files, Extra::Jobs, Extra::Ocean].into_iter().any(shows);
+        if !shows(Extra::Zoom) || needs_whole_site {
+            return Zoom::WholeSite;
+        }
+
+        let only_data = shows(Extra::Data) && !shows(Extra::Sessions);
+        let only_sessions = shows(Extra::Sessions) && !shows(Extra::Data);
+        let neither = !shows(Extra::Data) && !shows(Extra::Sessions);
+        if only_data && has(Component::Shards) {
+            Zoom::Shards
+        } else if only_data && has(Component::Database) {
+            Zoom::Data
+        } else if only_sessions && has(Component::Balancer) {
+            Zoom::Servers
+        } else if neither && !has(Component::Database) && !has(Component::Cache) {
+            Zoom::Machine
+        } else {
+            Zoom::WholeSite
         }
     }
 }
@@ -62,7 +75,7 @@ impl Zoom {
 pub struct Layout {
     pub zoom: Zoom,
     parts: Parts,
-    /// Whether so many parts are shown that none of them is the subject.
+    /// Whether more than two optional parts are shown. None of them then gets a close-up.
     pub is_overview: bool,
     pub note: Area,
     /// The first data centre.
@@ -89,7 +102,7 @@ pub struct Layout {
     pub unit: f32,
 }
 
-/// The parts that the view asks for, and the part that the highlighted thing is in.
+/// The optional parts that the view asks for, and the one that contains the highlighted component.
 fn wanted_parts(view: &View) -> Parts {
     let homes = [
         (Component::Sessions, Extra::Sessions),
@@ -121,72 +134,89 @@ fn column_weights(size: Size, close_up: Option<Extra>) -> [f32; 6] {
     }
 }
 
-impl Layout {
-    pub fn of(sketch: &Sketch, view: &View, world: &World) -> Layout {
-        let em = sketch.em;
-        let parts = wanted_parts(view);
-        let shows = |part| parts.has(part);
-        let zoom = Zoom::of(parts, world);
-        let is_whole = zoom == Zoom::WholeSite;
-        let is_overview = [Extra::Sessions, Extra::Files, Extra::Jobs, Extra::Ocean]
-            .into_iter()
-            .filter(|part| shows(*part))
-            .count()
-            > 2;
-        let room = sketch.frame().flattened_to(TALLEST * sketch.frame().w).inset(if is_whole {
-            sketch.space.small
-        } else {
-            sketch.space.large
-        });
+/// Which optional parts the picture shows, and how closely.
+#[derive(Clone, Copy)]
+struct Framing {
+    parts: Parts,
+    zoom: Zoom,
+    is_overview: bool,
+}
 
-        // A note about the lower rows stands below them, so that its line does not cross the main
+impl Framing {
+    fn of(view: &View, world: &World) -> Framing {
+        let parts = wanted_parts(view);
+        let optional = [Extra::Sessions, Extra::Files, Extra::Jobs, Extra::Ocean];
+        let shown = optional.into_iter().filter(|part| parts.has(*part)).count();
+        Framing { parts, zoom: Zoom::of(parts, world), is_overview: shown > 2 }
+    }
+
+    fn is_whole(self) -> bool {
+        self.zoom == Zoom::WholeSite
+    }
+
+    /// Divides the whole picture into the note, the system and the ruler of limits.
+    fn bands(self, sketch: &Sketch) -> [Area; 3] {
+        let em = sketch.em;
+        let margin = if self.is_whole() { sketch.space.small } else { sketch.space.large };
+        let room = sketch.frame().flattened_to(TALLEST * sketch.frame().w).inset(margin);
+
+        // A note about the lower rows goes below them, so that its line does not cross the main
         // row.
-        let is_note_below = (shows(Extra::Trips) || shows(Extra::Jobs)) && !is_overview;
-        let note = sketch.note_row(if sketch.size == Size::Post && room.w > ONE_LINE_NOTE * em {
-            1
-        } else {
-            2
-        });
-        let gap = if !is_whole {
+        let is_note_below =
+            (self.parts.has(Extra::Trips) || self.parts.has(Extra::Jobs)) && !self.is_overview;
+        let fits_one_line = sketch.size == Size::Post && room.w > ONE_LINE_NOTE * em;
+        let note = sketch.note_row(if fits_one_line { 1 } else { 2 });
+        let gap = if !self.is_whole() {
             em
         } else if is_note_below {
             sketch.space.medium
         } else {
             sketch.space.small
         };
-        let [above, room, below] = room
-            .rows(gap, [note.only_if(!is_note_below), Track::rest(), note.only_if(is_note_below)]);
-        let system = Track::rest().at_least(if is_overview { LOWEST_OVERVIEW * em } else { 0.0 });
-        let [system, limits] = room.rows(
-            0.0,
-            [system, Track::fixed(RULER_HEIGHT * em).optional().only_if(shows(Extra::Limits))],
-        );
+        let tracks = [note.only_if(!is_note_below), Track::rest(), note.only_if(is_note_below)];
+        let [above, room, below] = room.rows(gap, tracks);
 
-        let weight = |part, close_up: f32, overview: f32| match is_overview {
-            _ if !shows(part) || !is_whole => 0.0,
-            true => overview,
-            false => close_up,
+        let system =
+            Track::rest().at_least(if self.is_overview { LOWEST_OVERVIEW * em } else { 0.0 });
+        let limits =
+            Track::fixed(RULER_HEIGHT * em).optional().only_if(self.parts.has(Extra::Limits));
+        let [system, limits] = room.rows(0.0, [system, limits]);
+        [if is_note_below { below } else { above }, system, limits]
+    }
+
+    /// The rows of the system, from the top.
+    fn row_tracks(self, sketch: &Sketch) -> [Track; 7] {
+        let em = sketch.em;
+        // The weight of an optional part's row, in a close-up or in an overview.
+        let weight = |part, close_up: f32, overview: f32| {
+            if !self.parts.has(part) || !self.is_whole() {
+                0.0
+            } else if self.is_overview {
+                overview
+            } else {
+                close_up
+            }
         };
-        let least = if is_overview { LEAST_PER_WEIGHT * em } else { 0.0 };
+        let least = if self.is_overview { LEAST_PER_WEIGHT * em } else { 0.0 };
         let row = |weight: f32| Track::share(weight).at_least(weight * least);
-        let [upper, main, captions, jobs, footer, ocean, continent] = system.rows(
-            0.0,
-            [
-                row(weight(Extra::Files, 7.5, 3.2).max(weight(Extra::Sessions, 2.4, 3.2))),
-                row(MAIN_WEIGHT),
-                Track::fixed(2.0 * (LINE_HEIGHT * em) + sketch.space.small),
-                row(weight(Extra::Jobs, 8.0, 3.0)),
-                Track::fixed(PILL_HEIGHT * em).optional().only_if(is_whole),
-                row(weight(Extra::Trips, 10.0, 4.0).max(weight(Extra::Ocean, 3.5, 1.6))),
-                row(weight(Extra::Ocean, 7.0, 3.4)),
-            ],
-        );
 
-        let close_up = [Extra::Data, Extra::Files, Extra::Sessions]
-            .into_iter()
-            .find(|part| shows(*part) && (*part == Extra::Data || !is_overview));
-        let columns = match zoom {
-            Zoom::WholeSite => column_weights(sketch.size, close_up),
+        let upper = row(weight(Extra::Files, 7.5, 3.2).max(weight(Extra::Sessions, 2.4, 3.2)));
+        let captions = Track::fixed(2.0 * (LINE_HEIGHT * em) + sketch.space.small);
+        let jobs = row(weight(Extra::Jobs, 8.0, 3.0));
+        let footer = Track::fixed(PILL_HEIGHT * em).optional().only_if(self.is_whole());
+        let ocean = row(weight(Extra::Trips, 10.0, 4.0).max(weight(Extra::Ocean, 3.5, 1.6)));
+        let continent = row(weight(Extra::Ocean, 7.0, 3.4));
+        [upper, row(MAIN_WEIGHT), captions, jobs, footer, ocean, continent]
+    }
+
+    /// The weights of the main row's columns: users, internet, balancer, web, queries and
+    /// databases.
+    fn columns(self, size: Size, world: &World) -> [f32; 6] {
+        let is_close_up =
+            |part: &Extra| self.parts.has(*part) && (*part == Extra::Data || !self.is_overview);
+        let close_up = [Extra::Data, Extra::Files, Extra::Sessions].into_iter().find(is_close_up);
+        match self.zoom {
+            Zoom::WholeSite => column_weights(size, close_up),
             Zoom::Machine => [9.0, 2.5, 0.0, 16.5, 0.0, 0.0],
             Zoom::Servers if world.system.has(Component::Sessions) => {
                 [9.0, 0.0, 5.6, 7.6, 1.2, 4.6]
@@ -194,16 +224,32 @@ impl Layout {
             Zoom::Servers => [11.5, 0.0, 6.5, 10.0, 0.0, 0.0],
             Zoom::Data => [0.0, 0.0, 0.0, 6.5, 8.5, 13.0],
             Zoom::Shards => [0.0, 0.0, 0.0, 5.0, 5.0, 18.0],
-        };
+        }
+    }
+}
+
+impl Layout {
+    pub fn of(sketch: &Sketch, view: &View, world: &World) -> Layout {
+        let framing = Framing::of(view, world);
+        let Framing { parts, zoom, is_overview } = framing;
+        let is_whole = framing.is_whole();
+
+        let [note, system, limits] = framing.bands(sketch);
+        let [upper, main, captions, jobs, footer, ocean, continent] =
+            system.rows(0.0, framing.row_tracks(sketch));
+        let columns = framing.columns(sketch.size, world).map(Track::share);
         let [users, internet, balancer, web, queries, databases] =
-            main.left_part(main.w - sketch.space.medium).columns(0.0, columns.map(Track::share));
-        let shore = if shows(Extra::Ocean) { sketch.space.tiny } else { 0.0 };
+            main.left_part(main.w - sketch.space.medium).columns(0.0, columns);
+
+        let shore = if parts.has(Extra::Ocean) { sketch.space.tiny } else { 0.0 };
         let site = Area::between(Point::new(balancer.x, upper.y), footer.bottom_right().up(shore));
+        let units_across = if is_whole { UNITS_ACROSS } else { UNITS_ACROSS / 2.0 };
+        let unit = (main.w / units_across).min(main.h / UNITS_DOWN).max(SMALLEST_UNIT * sketch.em);
         Layout {
             zoom,
             parts,
             is_overview,
-            note: if is_note_below { below } else { above },
+            note,
             site,
             upper,
             users,
@@ -219,9 +265,7 @@ impl Layout {
             ocean,
             continent,
             limits,
-            unit: (main.w / if is_whole { UNITS_ACROSS } else { UNITS_ACROSS / 2.0 })
-                .min(main.h / UNITS_DOWN)
-                .max(SMALLEST_UNIT * em),
+            unit,
         }
     }
 

@@ -1,5 +1,5 @@
-//! Machines. One machine is a vessel that its load fills, and that overflows at its limit. Many
-//! machines are a field.
+//! Draws machines. A single machine fills from the bottom with its load, and load above its limit
+//! piles up on top of it in red. Many machines are a [`Field`]: a grid of racks or small tiles.
 
 use super::labels::is_over;
 use super::{Picture, REQUESTS};
@@ -9,8 +9,9 @@ use draw::scene::{Ink, Stroke, Token};
 use sketch::sizes::{CELL_CORNER, HAIRLINE, LINE_HEIGHT, MARK_ARM, THICK, THIN};
 use sketch::{Area, Em, Grid, Look, Path, Place, Point, Style, Text, tint};
 
-/// The opacity of the load in a vessel, and of machines that are too small to be vessels.
+/// The opacity of the load inside a machine.
 const LIQUID_ALPHA: u8 = 125;
+/// The opacity of machines that are too small to show their load as a level.
 const TILE_ALPHA: u8 = 200;
 /// What does not fit into a machine or a link.
 pub const EXCESS: Ink = Ink::with_alpha(Token::Red, 205);
@@ -60,6 +61,7 @@ impl Field {
         while width > NARROWEST_PX && columns_at(width) * rows_at(width) < count {
             width *= SHRINK_STEP;
         }
+        // Make the rows about equally full.
         let most_columns = columns_at(width).max(1);
         let count = count.min(most_columns * rows_at(width).max(1)).max(1);
         let rows = count.div_ceil(most_columns);
@@ -95,18 +97,18 @@ fn liquid_in_cylinder(area: Area, share: f32) -> Path {
 }
 
 impl Picture<'_> {
-    /// The size of each machine, on its way from before the latest action.
-    pub(super) fn moving_size(&self) -> f32 {
+    /// The capacity of each machine, animated from what it was before the latest action.
+    pub(super) fn animated_size(&self) -> f32 {
         let before = self.world.before.as_ref().map_or(&self.world.system, |before| &before.system);
         lerp(before.machine_size as f32, self.world.system.machine_size as f32, self.progress)
     }
 
     /// The side of each machine, as a multiple of the smallest machine's side.
     pub(super) fn growth(&self) -> f32 {
-        side_share(self.moving_size()) / side_share(1.0)
+        side_share(self.animated_size()) / side_share(1.0)
     }
 
-    pub(super) fn rack(&mut self, area: Area, machine: Machine) {
+    pub(super) fn draw_rack(&mut self, area: Area, machine: Machine) {
         let inside = area.inset(THIN);
         let corner = CELL_CORNER * self.em;
         self.sketch.rect(inside, corner, Style::filled(Token::Card));
@@ -121,16 +123,15 @@ impl Picture<'_> {
         cylinder.w >= LINE_HEIGHT * self.em
     }
 
-    pub(super) fn cylinder(&mut self, area: Area, machine: Machine) {
+    /// Draws a database machine. One that is too small for a cylinder becomes a rectangle.
+    pub(super) fn draw_cylinder(&mut self, area: Area, machine: Machine) {
         const NARROWEST_CYLINDER_PX: f32 = 8.0;
         if area.shorter_side() < NARROWEST_CYLINDER_PX
             || (machine.load.is_none() && !self.holds_badge(area))
         {
-            self.sketch.rect(
-                area,
-                THIN,
-                Style::filled(machine.load.map_or(Token::Line.into(), |_| tint(machine.colour))),
-            );
+            let ground =
+                if machine.load.is_some() { tint(machine.colour) } else { Token::Line.into() };
+            self.sketch.rect(area, THIN, Style::filled(ground));
             let level = Style::filled(Ink::with_alpha(machine.shown_colour(), TILE_ALPHA));
             return self.sketch.rect(machine.level(area), THIN, level);
         }
@@ -141,9 +142,9 @@ impl Picture<'_> {
     }
 
     /// Draws the load that does not fit into a machine as a column on top of it, to the same scale.
-    /// A column that would rise above `highest` is torn off. Returns the column, which has no
-    /// height if the machine copes.
-    pub(super) fn overflow(&mut self, area: Area, machine: Machine, highest: f32) -> Area {
+    /// A column that would rise above `highest` is cut off, with a break mark. Returns the column,
+    /// which has no height if the machine copes.
+    pub(super) fn draw_overflow(&mut self, area: Area, machine: Machine, highest: f32) -> Area {
         let Some(load) = machine.load.filter(|load| is_over(*load)) else {
             return area.top_part(0.0);
         };
@@ -151,7 +152,7 @@ impl Picture<'_> {
         let h = wanted.min(area.y - highest).max(0.0);
         let column = Area { y: area.y - h, h, ..area };
         if self.layout.is_zoomed() {
-            self.waiting_requests(column);
+            self.draw_waiting_requests(column);
             return column;
         }
         self.sketch.rect(column, CELL_CORNER * self.em, Style::filled(EXCESS));
@@ -163,7 +164,7 @@ impl Picture<'_> {
     }
 
     /// Close up, the excess is a pile of the dots that flow in the streams.
-    fn waiting_requests(&mut self, pile: Area) {
+    fn draw_waiting_requests(&mut self, pile: Area) {
         const PITCH: Em = Em(0.7);
         let pitch = PITCH * self.em;
         self.sketch.rect(pile, CELL_CORNER * self.em, Style::filled(tint(Token::Red)));
@@ -173,9 +174,9 @@ impl Picture<'_> {
         self.sketch.dots(cells.map(Area::middle).collect::<Vec<_>>(), pitch / 3.0, Token::Red);
     }
 
-    /// The dashed line at which machines are full, along the top of an area. Its word stands beside
-    /// or above its end.
-    pub(super) fn limit_line(&mut self, area: Area, right_edge: f32, word: Text) {
+    /// Draws the dashed line at which machines are full, along the top of an area, with a label
+    /// beside or above its end.
+    pub(super) fn draw_limit_line(&mut self, area: Area, right_edge: f32, word: Text) {
         let overhang = MARK_ARM * self.em;
         let end = Point::new((area.right() + overhang).min(right_edge), area.y);
         self.sketch.line(
@@ -189,13 +190,15 @@ impl Picture<'_> {
 
     /// Many machines as small tiles. Each row is one dashed line, so thousands of machines cost
     /// some dozen shapes.
-    pub(super) fn tiles(&mut self, Field { grid, count }: Field, machine: Machine) {
+    pub(super) fn draw_tiles(&mut self, Field { grid, count }: Field, machine: Machine) {
         const TILE_SHARE: f32 = 0.72;
         let cell = grid.cell(0);
         let gap = cell.w * (1.0 - TILE_SHARE);
-        let ink = machine
-            .load
-            .map_or(Token::Line.into(), |_| Ink::with_alpha(machine.shown_colour(), TILE_ALPHA));
+        let ink = if machine.load.is_some() {
+            Ink::with_alpha(machine.shown_colour(), TILE_ALPHA)
+        } else {
+            Token::Line.into()
+        };
         let stroke = Stroke::dashed(ink, cell.h * TILE_SHARE, cell.w * TILE_SHARE, gap);
         for row in 0..grid.rows {
             let tiles = count.saturating_sub(row * grid.columns).min(grid.columns);
@@ -207,6 +210,6 @@ impl Picture<'_> {
 
     /// A machine whose load is a line of the sheet.
     pub(super) fn machine(&self, line: &str, is_down: bool) -> Machine {
-        Machine { colour: REQUESTS, load: (!is_down).then(|| self.moving(line)) }
+        Machine { colour: REQUESTS, load: (!is_down).then(|| self.animated(line)) }
     }
 }

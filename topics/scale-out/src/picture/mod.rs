@@ -1,6 +1,9 @@
 //! The picture. Requests flow from a crowd on the left through a data centre to its databases on
 //! the right. Every quantity is a shape: users are a crowd, traffic is the width of a stream, and
 //! load is a level against a limit.
+//!
+//! Each submodule adds methods to [`Picture`] for one part of it. They read their numbers from the
+//! *sheet* (see `crate::sheet`) by the name of a line, as in `self.value("web_load")`.
 
 mod cache;
 mod crowd;
@@ -47,60 +50,61 @@ struct Picture<'a> {
     at: Micros,
     /// The time since the latest event.
     age: Micros,
-    /// How far the shapes have come from `World::before`, from 0 to 1.
+    /// How far the animation from `World::before` has come, from 0 to 1.
     progress: f32,
     /// For each of `COMPONENTS` that has been drawn: where the line of a note about it ends.
-    spots: [Option<Point>; COMPONENTS.len()],
+    note_targets: [Option<Point>; COMPONENTS.len()],
 }
 
 impl Picture<'_> {
-    /// Streams come before the things in which they end, and important labels before the others.
+    /// Draws streams before the components that cover their ends, and important labels before the
+    /// others.
     fn draw(&mut self) {
         let web = self.web_area();
         match self.layout.zoom {
-            Zoom::WholeSite => self.whole_site(web),
+            Zoom::WholeSite => self.draw_whole_site(web),
             Zoom::Machine | Zoom::Servers => {
-                self.request_streams(web);
-                self.session_store(web);
-                self.web_servers(web);
-                self.near_users();
-                self.balancer();
+                self.draw_request_streams(web);
+                self.draw_session_store(web);
+                self.draw_web_servers(web);
+                self.draw_near_users();
+                self.draw_balancer();
             }
             Zoom::Data => {
                 let databases = self.database_plan();
-                self.query_streams(web, &databases);
-                self.cache(&databases);
-                self.databases(&databases);
-                self.web_servers(web);
-                self.query_rates(&databases);
+                self.draw_query_streams(web, &databases);
+                self.draw_cache(&databases);
+                self.draw_databases(&databases);
+                self.draw_web_servers(web);
+                self.draw_query_rates(&databases);
             }
             Zoom::Shards => {
-                self.shards(web);
-                self.web_servers(web);
+                self.draw_shards(web);
+                self.draw_web_servers(web);
             }
         }
-        self.limits();
-        self.note();
+        self.draw_limits();
+        self.draw_note();
     }
 
-    fn whole_site(&mut self, web: Area) {
+    fn draw_whole_site(&mut self, web: Area) {
         let databases = self.database_plan();
-        self.ocean();
-        self.data_centre();
-        self.request_streams(web);
-        self.query_streams(web, &databases);
-        self.static_files();
-        self.slow_jobs(web);
-        self.session_store(web);
-        self.cache(&databases);
-        self.databases(&databases);
-        self.web_servers(web);
-        self.near_users();
-        self.balancer();
-        self.dns();
-        self.distant_continent();
-        self.query_rates(&databases);
-        self.data_centre_footer();
+        self.draw_ocean();
+        self.draw_data_centre();
+        self.draw_request_streams(web);
+        self.draw_query_streams(web, &databases);
+        self.draw_static_files();
+        self.draw_slow_jobs(web);
+        self.draw_session_store(web);
+        self.draw_cache(&databases);
+        self.draw_databases(&databases);
+        self.draw_web_servers(web);
+        self.draw_near_users();
+        self.draw_balancer();
+        self.draw_dns();
+        self.draw_distant_continent();
+        self.draw_query_rates(&databases);
+        self.draw_data_centre_footer();
     }
 
     fn has(&self, component: Component) -> bool {
@@ -111,6 +115,7 @@ impl Picture<'_> {
         self.world.system.failure == Some(failure)
     }
 
+    /// The value of a line of the sheet.
     fn value(&self, line: &str) -> f32 {
         self.world.estimate.value(line) as f32
     }
@@ -123,19 +128,19 @@ impl Picture<'_> {
             .value(line) as f32
     }
 
-    /// A value of the sheet on its way from before the latest action. Shapes use it; words tell the
-    /// new value at once.
-    fn moving(&self, line: &str) -> f32 {
+    /// A value of the sheet, animated from what it was before the latest action. Shapes use this,
+    /// while labels show the new value at once.
+    fn animated(&self, line: &str) -> f32 {
         lerp(self.value_before(line), self.value(line), self.progress)
     }
 
-    /// A number of machines, on its way like `moving`.
-    fn moving_count(&self, line: &str) -> usize {
-        libm::roundf(self.moving(line)) as usize
+    /// A number of machines, animated in the same way.
+    fn animated_count(&self, line: &str) -> usize {
+        libm::roundf(self.animated(line)) as usize
     }
 
     /// Lets the reader point at a component. Call it before the component is drawn.
-    fn thing(&mut self, component: Component, area: Area) {
+    fn mark_subject(&mut self, component: Component, area: Area) {
         self.sketch.hit_area(area, subjects::subject(component), &self.description(component));
     }
 
@@ -143,7 +148,7 @@ impl Picture<'_> {
         format!("{}: {}", component.names()[0], self.world.detail(component))
     }
 
-    /// Makes an area the handle that causes a failure, or repairs it.
+    /// Makes a click on an area cause a failure, or repair it.
     fn failure_handle(&mut self, area: Area, failure: Failure, label: &str) {
         if self.has_failed(failure) {
             self.sketch.handle(area, "Repair the failure", &Action::Repair);
@@ -152,8 +157,9 @@ impl Picture<'_> {
         }
     }
 
-    fn set_spot(&mut self, component: Component, at: Point) {
-        self.spots[component as usize] = Some(at);
+    /// Records where a note about this component should point.
+    fn set_note_target(&mut self, component: Component, at: Point) {
+        self.note_targets[component as usize] = Some(at);
     }
 }
 
@@ -188,7 +194,7 @@ impl Drawing for World {
             at,
             age,
             progress,
-            spots: Default::default(),
+            note_targets: Default::default(),
         };
         picture.draw();
         picture.sketch.finish()

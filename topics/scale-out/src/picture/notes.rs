@@ -1,4 +1,8 @@
-//! The one note of the picture: about what has failed, else the bottleneck, else what has changed.
+//! Chooses the picture's one *note*: a sentence with a line to the component that it is about. In
+//! order of priority, it describes a failure, a bottleneck, the latest change, or the part that is
+//! shown close up.
+//!
+//! Strings such as `"database_load"` name lines of the sheet (see `crate::sheet`).
 
 use super::labels::is_over;
 use super::ocean::ALL_TRIPS_WATCHED;
@@ -13,7 +17,7 @@ use sketch::Text;
 type Note = (Component, String);
 
 impl Picture<'_> {
-    pub(super) fn note(&mut self) {
+    pub(super) fn draw_note(&mut self) {
         let notes = [
             self.failure_note(),
             self.bottleneck_note(),
@@ -21,13 +25,17 @@ impl Picture<'_> {
             self.calm_note(),
             self.data_note(),
         ];
-        let with_spot = |(component, words): Note| Some((self.spots[component as usize]?, words));
-        let Some((spot, words)) = notes.into_iter().flatten().find_map(with_spot) else { return };
+        // Take the first note whose component is in the picture.
+        let with_target =
+            |(component, words): Note| Some((self.note_targets[component as usize]?, words));
+        let Some((note_target, words)) = notes.into_iter().flatten().find_map(with_target) else {
+            return;
+        };
         let text = match self.latest_action() {
             Some(action) => Text::note(&format!("{action} {words}")).or(&words),
             None => Text::note(&words),
         };
-        self.sketch.note(self.layout.note, text, spot);
+        self.sketch.note(self.layout.note, text, note_target);
     }
 
     /// Names the latest action, unless the rest of the note is sure to be about it.
@@ -52,7 +60,7 @@ impl Picture<'_> {
         }
     }
 
-    /// Where a note about the distant users points: at their round trips if the note stands below
+    /// Where a note about the distant users points: at their round trips if the note is below
     /// them.
     fn distance_subject(&self) -> Component {
         if self.layout.shows(Extra::Trips) && !self.layout.is_overview { SecondSite } else { Dns }
@@ -60,15 +68,19 @@ impl Picture<'_> {
 
     fn failure_note(&self) -> Option<Note> {
         let load = whole_percent(self.value("database_load"));
+        let failure = self.world.system.failure?;
         let is_one_machine = !self.has(Database);
-        Some(match self.world.system.failure? {
+        if failure != Failure::Site && is_one_machine && self.world.unreachable() > 0.0 {
+            let words = "However large it is, one machine is a single point of failure.";
+            return Some((Web, words.into()));
+        }
+
+        Some(match failure {
             Failure::Site if self.has(SecondSite) => {
                 (Dns, "DNS sends everybody across the ocean, to the second data centre.".into())
             }
             Failure::Site => (Dns, "DNS knows no other address. Every request fails.".into()),
-            _ if is_one_machine && self.world.unreachable() > 0.0 => {
-                (Web, "However large it is, one machine is a single point of failure.".into())
-            }
+
             Failure::Web if !self.has(Balancer) => {
                 (Web, "The only web server is down. Every request fails.".into())
             }
@@ -85,7 +97,7 @@ impl Picture<'_> {
             Failure::Database if !self.has(Replicas) => {
                 (Database, "This database has no replica that could take over.".into())
             }
-            Failure::Database if self.is_hot_row_too_much() => (
+            Failure::Database if self.is_hot_row_overloaded() => (
                 Database,
                 format!("A replica is the new primary, and the hot key loads it to {load}."),
             ),
@@ -115,17 +127,18 @@ impl Picture<'_> {
             });
         }
         if let Some(load) = over("database_load") {
-            let binds = |line| self.value(line) >= self.value("database_load");
-            let words = if self.is_hot_row_too_much() {
+            // The load of a database is the highest of those from writes, reads and data.
+            let is_limiting = |line| self.value(line) >= self.value("database_load");
+            let words = if self.is_hot_row_overloaded() {
                 let share = self.world.system.hot_percent;
                 format!("Likes pile up here: one row gets {share}% of all writes.")
-            } else if binds("write_load") && self.has(Replicas) {
+            } else if is_limiting("write_load") && self.has(Replicas) {
                 "Writes pile up. Replicas cannot help: each must repeat them all.".into()
-            } else if binds("write_load") {
+            } else if is_limiting("write_load") {
                 format!("Writes need {load} of a database machine.")
-            } else if binds("read_load") && !self.has(Replicas) {
+            } else if is_limiting("read_load") && !self.has(Replicas) {
                 "Reads pile up: the web servers ask too much of one database.".into()
-            } else if binds("read_load") {
+            } else if is_limiting("read_load") {
                 format!("Even with replicas, the reads need {load} of each machine.")
             } else {
                 format!("The data needs {load} of a machine’s disk.")
@@ -148,7 +161,7 @@ impl Picture<'_> {
                 Balancer,
                 format!(
                     "The load balancer spreads the requests over {} servers.",
-                    self.whole("web_servers")
+                    self.format_count("web_servers")
                 ),
             ),
             Replicas => (
@@ -160,7 +173,7 @@ impl Picture<'_> {
                 format!(
                     "The cache answers {}% of the reads. Only {} a second get past.",
                     self.world.settings.hit_ratio.0,
-                    self.number("database_reads")
+                    self.format_value("database_reads")
                 ),
             ),
             Cdn => {
@@ -189,9 +202,10 @@ impl Picture<'_> {
                 ),
             ))
         } else if shows(Extra::Trips) && !self.has(SecondSite) {
-            let words = match self.age < ALL_TRIPS_WATCHED {
-                true => "Each round trip crosses the ocean twice.",
-                false => "The browser has waited for three round trips, one after the other.",
+            let words = if self.age < ALL_TRIPS_WATCHED {
+                "Each round trip crosses the ocean twice."
+            } else {
+                "The browser has waited for three round trips, one after the other."
             };
             Some((SecondSite, words.into()))
         } else if shows(Extra::Ocean) && self.has(SecondSite) {
@@ -213,8 +227,9 @@ impl Picture<'_> {
         }
     }
 
+    /// The fallback: a note on how the data is stored.
     fn data_note(&self) -> Option<Note> {
-        let primaries = self.whole("primaries");
+        let primaries = self.format_count("primaries");
         let words = match self.world.system.hot_percent {
             0 if self.has(Shards) => {
                 format!("Each shard has its own users, so {primaries} machines share the writes.")

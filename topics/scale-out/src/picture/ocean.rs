@@ -1,4 +1,7 @@
-//! The ocean, the users beyond it, their round trips, and the second data centre.
+//! Draws the bottom of the picture: an ocean, and beyond it the distant users and the second data
+//! centre. A zigzag can show the round trips that a distant browser needs for its first page.
+//!
+//! Strings such as `"far_users"` name lines of the sheet (see `crate::sheet`).
 
 use super::crowd::Crowd;
 use super::machines::{Field, Machine};
@@ -14,12 +17,12 @@ use sketch::{Area, Em, Path, Place, Point, Style, Text, Track};
 
 /// What a browser exchanges before it has its first page.
 const TRIPS: [&str; 3] = ["TCP", "TLS", "page"];
-/// The round trip across the ocean in seconds, as in `machines.txt`, and how long the reader
-/// watches it.
+/// The round trip across the ocean in seconds, as in `machines.txt`.
 const OCEAN_TRIP: f32 = 0.15;
+/// How long the animation of that round trip takes.
 const OCEAN_TRIP_WATCHED: Micros = 900 * MS;
 pub const ALL_TRIPS_WATCHED: Micros = TRIPS.len() as Micros * OCEAN_TRIP_WATCHED;
-/// A smaller difference in seconds is none.
+/// Times in seconds that differ by less than this count as equal.
 const NO_TIME: f32 = 0.001;
 
 /// The room for the short round trips, and its greatest share of the continent.
@@ -38,7 +41,7 @@ const WIDEST_INFLOW: f32 = 0.42;
 const WIDEST_SITE_NAME: Em = Em(13.0);
 const LARGEST_SERVER: Em = Em(1.2);
 const LARGEST_DATABASE: Em = Em(2.4);
-const MOST_CYLINDERS: usize = 24;
+const MAX_CYLINDERS: usize = 24;
 /// A cylinder's size, as a share of its cell's.
 const CYLINDER_SHARE: f32 = 0.84;
 /// Where a note points at the second data centre, as a share of its width.
@@ -49,7 +52,7 @@ fn trip_time(seconds: f32) -> String {
 }
 
 impl Picture<'_> {
-    pub(super) fn ocean(&mut self) {
+    pub(super) fn draw_ocean(&mut self) {
         if self.layout.shows(Extra::Ocean) {
             let area = self.layout.ocean;
             self.sketch.ocean(area);
@@ -64,13 +67,9 @@ impl Picture<'_> {
     fn continent_row(&self) -> Area {
         let continent = self.layout.continent;
         let for_trips = (SHORE_SHARE * continent.h).min(SHORE * self.em);
-        continent
-            .split_top(if self.layout.shows(Extra::Trips) {
-                for_trips
-            } else {
-                self.sketch.space.tiny
-            })
-            .1
+        let gap = if self.layout.shows(Extra::Trips) { for_trips } else { self.sketch.space.tiny };
+        let (_, row) = continent.split_top(gap);
+        row
     }
 
     fn second_site_area(&self) -> Area {
@@ -80,27 +79,28 @@ impl Picture<'_> {
     fn far_crowd(&self) -> Crowd {
         let column = self.layout.users.in_row(self.continent_row());
         let side = column.h.min(FAR_CROWD_SHARE * column.w).min(column.w - FAR_CAPTION * self.em);
-        Crowd::new(column.right_part(side), self.moving("far_users"))
+        Crowd::new(column.right_part(side), self.animated("far_users"))
     }
 
-    /// The streams of distant users, of everybody while the first data centre is down, and of
-    /// writes between the two.
-    pub(super) fn ocean_streams(&mut self, all_requests: f32) {
+    /// Draws the streams of distant users, of everybody while the first data centre is down, and of
+    /// writes between the two. `all_requests` is the width of the stream of all requests.
+    pub(super) fn draw_ocean_streams(&mut self, all_requests: f32) {
         let site = self.second_site_area();
         let far_share = self.value("far_users") / self.value("users");
         let bounded = |width: f32| width.max(THINNEST).min(WIDEST_INFLOW * site.h);
         let width = bounded(all_requests * far_share);
         let start = self.far_crowd().disc().right_middle();
         let fork = self.layout.axis_in(self.layout.internet);
+        // Without a second data centre, distant requests cross the ocean and join the main stream.
         if !self.has(Component::SecondSite) {
             let route = Path::rounded(
                 &[start, Point { x: fork.x, ..start }, fork.down(all_requests / 2.0)],
                 self.em,
             );
             let colour = if self.world.unreachable() >= 1.0 { Token::Red } else { REQUESTS };
-            return self.stream_if(self.value("far_users") >= 0.5, &route, width, colour);
+            return self.draw_stream_if(self.value("far_users") >= 0.5, &route, width, colour);
         }
-        self.stream_if(
+        self.draw_stream_if(
             far_share > 0.0,
             &Path::through([start, site.left_middle()]),
             width,
@@ -116,23 +116,23 @@ impl Picture<'_> {
                 Point { x: fork.x, ..inlet },
                 inlet,
             ];
-            self.stream(&Path::rounded(&corners, LINE_HEIGHT * self.em), near, REQUESTS);
+            self.draw_stream(&Path::rounded(&corners, LINE_HEIGHT * self.em), near, REQUESTS);
         }
-        self.writes_across(site, !is_diverted);
+        self.draw_writes_across(site, !is_diverted);
     }
 
     /// The writes that each data centre sends to the other.
-    fn writes_across(&mut self, site: Area, flows: bool) {
+    fn draw_writes_across(&mut self, site: Area, flows: bool) {
         let lane = (self.query_widths().writes / 2.0).min(BADGE_RADIUS * self.em);
         let here = self.layout.site.bottom_right().left(self.sketch.space.large);
         let lanes = Area::between(here, Point::new(here.x - lane - THICK, site.y));
-        self.stream_if(
+        self.draw_stream_if(
             flows,
             &Path::through([lanes.top_right(), lanes.bottom_right()]),
             lane,
             WRITES,
         );
-        self.stream_if(
+        self.draw_stream_if(
             flows,
             &Path::through([lanes.bottom_left(), lanes.top_left()]),
             lane,
@@ -144,14 +144,14 @@ impl Picture<'_> {
         }
     }
 
-    pub(super) fn distant_continent(&mut self) {
+    pub(super) fn draw_distant_continent(&mut self) {
         if !self.layout.shows(Extra::Ocean) {
             return;
         }
         let crowd = self.far_crowd();
         let far_users = self.value("far_users");
         if far_users >= 0.5 {
-            self.crowd(&crowd, 1, 0.0);
+            self.draw_crowd(&crowd, 1, 0.0);
         }
         let row = self
             .continent_row()
@@ -164,20 +164,20 @@ impl Picture<'_> {
             detail,
         );
         if self.has(Component::SecondSite) {
-            self.second_site(self.second_site_area());
+            self.draw_second_site(self.second_site_area());
         } else {
-            self.empty_place(Component::SecondSite, self.second_site_area());
+            self.draw_empty_place(Component::SecondSite, self.second_site_area());
         }
         if self.layout.shows(Extra::Trips) {
-            self.round_trips();
+            self.draw_round_trips();
         }
     }
 
     /// A full copy of the first data centre, in small.
-    fn second_site(&mut self, area: Area) {
+    fn draw_second_site(&mut self, area: Area) {
         let space = self.sketch.space;
-        self.site_ground(area, false);
-        self.thing(Component::SecondSite, area);
+        self.draw_site_ground(area, false);
+        self.mark_subject(Component::SecondSite, area);
         let tracks = [
             Track::share(3.0).at_most(WIDEST_SITE_NAME * self.em),
             Track::share(2.0),
@@ -189,21 +189,21 @@ impl Picture<'_> {
         self.caption_in(caption, name, Text::soft("a full copy of the first").or("a full copy"));
 
         let machine = Machine { colour: REQUESTS, load: Some(self.value("other_load").min(1.0)) };
-        self.tiles(
-            Field::new(web, self.moving_count("web_servers"), 1.0, LARGEST_SERVER * self.em),
+        self.draw_tiles(
+            Field::new(web, self.animated_count("web_servers"), 1.0, LARGEST_SERVER * self.em),
             machine,
         );
-        let count = self.moving_count("primaries") + self.moving_count("replicas");
+        let count = self.animated_count("primaries") + self.animated_count("replicas");
         let field = Field::new(databases, count, 1.0, LARGEST_DATABASE * self.em);
-        if field.count > MOST_CYLINDERS {
-            return self.tiles(field, machine);
+        if field.count > MAX_CYLINDERS {
+            return self.draw_tiles(field, machine);
         }
-        field.cells().for_each(|cell| self.cylinder(cell.scaled(CYLINDER_SHARE), machine));
+        field.cells().for_each(|cell| self.draw_cylinder(cell.scaled(CYLINDER_SHARE), machine));
     }
 
-    /// The round trips of a distant browser, as a zigzag in which time runs to the right. The trips
-    /// from before the latest action stay as a trail.
-    fn round_trips(&mut self) {
+    /// Draws the round trips of a distant browser, as a zigzag in which time runs to the right. The
+    /// trips from before the latest action stay as a dashed line.
+    fn draw_round_trips(&mut self) {
         let wait = self.value("far_wait");
         let wait_before = self.value_before("far_wait");
         let size = LINE_HEIGHT * self.em;
@@ -212,7 +212,7 @@ impl Picture<'_> {
         self.sketch.person(browser, size, Token::Ink);
         let has_changed = (wait - wait_before).abs() > NO_TIME;
         if has_changed {
-            self.zigzag(start, wait_before, wait_before, Token::Soft);
+            self.draw_zigzag(start, wait_before, wait_before, Token::Soft);
         }
         let is_playing = has_changed || self.world.before.is_none();
         let elapsed = if is_playing {
@@ -220,17 +220,17 @@ impl Picture<'_> {
         } else {
             wait
         };
-        self.zigzag(start, wait, elapsed.min(wait), REQUESTS);
-        let spot = if self.has(Component::SecondSite) {
+        self.draw_zigzag(start, wait, elapsed.min(wait), REQUESTS);
+        let note_target = if self.has(Component::SecondSite) {
             self.second_site_area().point(NOTE_X, 1.0)
         } else {
             start
         };
-        self.set_spot(Component::SecondSite, spot);
+        self.set_note_target(Component::SecondSite, note_target);
     }
 
     /// Draws the first `elapsed` seconds of three round trips that take `wait` seconds.
-    fn zigzag(&mut self, start: Point, wait: f32, elapsed: f32, colour: Token) {
+    fn draw_zigzag(&mut self, start: Point, wait: f32, elapsed: f32, colour: Token) {
         let site = self.layout.site;
         let trip = wait / TRIPS.len() as f32;
         let crosses_ocean = trip > OCEAN_TRIP / 2.0;
@@ -238,8 +238,10 @@ impl Picture<'_> {
             (site.right() - start.x - TOTAL_WIDTH * self.em - self.sketch.space.huge).max(self.em);
         let trip_width = ocean_trips_width / TRIPS.len() as f32 * trip / OCEAN_TRIP;
         let server = if crosses_ocean { site.bottom() } else { self.second_site_area().y };
+        // Each trip has two legs: from the browser to the server, and back.
         let corner = |leg: usize| {
-            Point::new(start.x + trip_width * leg as f32 / 2.0, [start.y, server][leg % 2])
+            let y = if leg.is_multiple_of(2) { start.y } else { server };
+            Point::new(start.x + trip_width * leg as f32 / 2.0, y)
         };
         let legs_done = 2.0 * elapsed / trip;
         let style = if colour == Token::Soft {
@@ -257,7 +259,7 @@ impl Picture<'_> {
                 self.sketch.line(from, end, style)
             }
         }
-        // The words of a trip stand in the lower, wider half of its triangle.
+        // The label of a trip goes in the lower, wider half of its triangle.
         for (index, name) in TRIPS.into_iter().enumerate() {
             if crosses_ocean && legs_done > (2 * index + 1) as f32 {
                 let triangle =

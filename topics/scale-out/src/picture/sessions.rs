@@ -1,7 +1,7 @@
-//! Login sessions, as keys in the colours of their users: in the memory of each web server, or in a
-//! shared store.
+//! Draws login sessions as keys in the colours of their users: on each web server that keeps them
+//! in memory, or in a shared store.
 
-use super::web::MOST_IN_A_COLUMN;
+use super::web::MAX_IN_A_COLUMN;
 use super::{Extra, Picture};
 use crate::world::Failure;
 use draw::scene::Token;
@@ -22,12 +22,12 @@ impl Picture<'_> {
     /// How many groups of users have a colour of their own: one group for each of a few web
     /// servers.
     pub(super) fn session_groups(&self) -> usize {
-        let servers = self.moving_count("web_servers");
-        if self.layout.shows(Extra::Sessions) && servers <= MOST_IN_A_COLUMN { servers } else { 1 }
+        let servers = self.animated_count("web_servers");
+        if self.layout.shows(Extra::Sessions) && servers <= MAX_IN_A_COLUMN { servers } else { 1 }
     }
 
     /// The sessions on a web server. `None`: they are lost with the server.
-    pub(super) fn session_in_memory(&mut self, rack: Area, colour: Option<Token>) {
+    pub(super) fn draw_session_in_memory(&mut self, rack: Area, colour: Option<Token>) {
         let radius = (RING_SHARE * rack.h).min(LARGEST_RING * self.em);
         let at = rack.right_middle().left(self.sketch.space.tiny);
         let ring = Style::filled(Token::Card).outlined(colour.unwrap_or(Token::Red), THIN);
@@ -35,16 +35,37 @@ impl Picture<'_> {
         self.sketch.key(at, KEY_TO_RING * radius, colour.unwrap_or(Token::Line));
     }
 
-    pub(super) fn session_store(&mut self, web: Area) {
-        const KEYS: usize = 4;
+    /// The keys in the shared store: one for each group of users, or a few if there is only one
+    /// group.
+    fn draw_stored_keys(&mut self, store: Area) {
+        const KEYS_OF_ONE_GROUP: usize = 4;
+        let gap = self.sketch.space.small;
+        let groups = self.session_groups();
+        let count = if groups > 1 { groups } else { KEYS_OF_ONE_GROUP };
+        let inside = store.padded(gap, 0.0);
+        let keys = if self.layout.is_zoomed() {
+            inside.inset(gap).grid(1, count, 0.0)
+        } else {
+            inside.grid(count, 1, gap)
+        };
+
+        let is_down = self.world.is_down(Component::Sessions);
+        for (index, cell) in keys.cells().enumerate() {
+            let colour = if is_down { Token::Line } else { hue(index % groups.max(1)) };
+            self.sketch.key(cell.middle(), cell.shorter_side(), colour);
+        }
+    }
+
+    pub(super) fn draw_session_store(&mut self, web: Area) {
         if !self.layout.shows(Extra::Sessions) {
             return;
         }
         let space = self.sketch.space;
         let (_, room) = self.layout.web.in_row(self.layout.upper).split_top(space.small);
         if !self.has(Component::Sessions) {
-            return self.empty_place(Component::Sessions, room);
+            return self.draw_empty_place(Component::Sessions, room);
         }
+        // In a close-up, the store is upright beside the servers. Otherwise it lies above them.
         let is_beside = self.layout.is_zoomed();
         let store = if is_beside {
             self.layout.databases.scaled(STORE_SHARE).fitted(1.0 / STORE_ASPECT)
@@ -52,7 +73,7 @@ impl Picture<'_> {
             room.narrowed_to(STORE_SHARE * room.w).fitted(STORE_ASPECT)
         };
         if is_beside {
-            let crashed = usize::from(self.has_failed(Failure::Web));
+            let crashed = if self.has_failed(Failure::Web) { 1 } else { 0 };
             for server in self.web_field().cells().skip(crashed) {
                 self.sketch.wire(
                     &Path::at(server.right_middle().left(space.small))
@@ -62,29 +83,14 @@ impl Picture<'_> {
         } else {
             self.sketch.line(store.bottom_middle(), web.top_middle(), Style::line(WIRE, MEDIUM));
         }
-        self.thing(Component::Sessions, store);
+        self.mark_subject(Component::Sessions, store);
         self.sketch.rect(
             store,
             store.shorter_side() / STORE_ASPECT,
             Style::filled(Token::Card).outlined(Token::Soft, THIN),
         );
-        let groups = self.session_groups();
-        let count = if groups > 1 { groups } else { KEYS };
-        let inside = store.padded(space.small, 0.0);
-        let keys = if is_beside {
-            inside.inset(space.small).grid(1, count, 0.0)
-        } else {
-            inside.grid(count, 1, space.small)
-        };
-        for (index, cell) in keys.cells().enumerate() {
-            let colour = if self.world.is_down(Component::Sessions) {
-                Token::Line
-            } else {
-                hue(index % groups.max(1))
-            };
-            self.sketch.key(cell.middle(), cell.shorter_side(), colour);
-        }
-        self.set_spot(Component::Sessions, store.top_middle());
+        self.draw_stored_keys(store);
+        self.set_note_target(Component::Sessions, store.top_middle());
         if is_beside {
             let place = Place::below(store).within(self.layout.databases.w + self.em);
             return self.sketch.label(Text::name("Session store").small().wrapping(), place);

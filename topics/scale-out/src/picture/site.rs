@@ -1,4 +1,5 @@
-//! The data centre around the machines, and the way into it: DNS and the load balancer.
+//! Draws the outline of the data centre, and the path into it: DNS as a signpost, and the load
+//! balancer as a disc.
 
 use super::labels::alarming_if;
 use super::{Extra, Picture, REQUESTS};
@@ -20,7 +21,7 @@ const BALANCER_UNITS: f32 = 1.4;
 const BALANCER_TO_STREAM: f32 = 0.65;
 
 impl Picture<'_> {
-    pub(super) fn site_ground(&mut self, area: Area, is_down: bool) {
+    pub(super) fn draw_site_ground(&mut self, area: Area, is_down: bool) {
         let ground = Style::filled(faded(Token::Wash));
         let style = if is_down {
             ground.outlined(Token::Red, MEDIUM).dashed()
@@ -30,12 +31,13 @@ impl Picture<'_> {
         self.sketch.rect(area, CARD_CORNER * self.em, style);
     }
 
-    pub(super) fn data_centre(&mut self) {
-        self.site_ground(self.layout.site, self.has_failed(Failure::Site));
+    pub(super) fn draw_data_centre(&mut self) {
+        self.draw_site_ground(self.layout.site, self.has_failed(Failure::Site));
     }
 
-    /// The name of the data centre, and the monitoring with its pulse.
-    pub(super) fn data_centre_footer(&mut self) {
+    /// The name of the data centre on the left, and on the right the monitoring with a heartbeat
+    /// icon.
+    pub(super) fn draw_data_centre_footer(&mut self) {
         let space = self.sketch.space;
         let footer = self.layout.footer.padded(space.medium, space.tiny).moved(0.0, -space.tiny);
         if footer.is_empty() {
@@ -74,12 +76,13 @@ impl Picture<'_> {
 
     /// DNS is a signpost beside the stream of requests. It points to the data centre that the users
     /// go to.
-    pub(super) fn dns(&mut self) {
+    pub(super) fn draw_dns(&mut self) {
         let column = self.layout.internet;
         let w = BOARD_WIDTH * self.em;
         let h = BOARD_HEIGHT * self.em;
         let x = column.middle().x.min(column.right() - w / 2.0 - self.sketch.space.small);
         let foot = Point::new(x, self.layout.axis - self.requests_width() / 2.0);
+        // The post is taller where the board would otherwise touch the crowd.
         let crowd = self.near_crowd().disc();
         let clear_of_crowd = if crowd.right() > x - w / 2.0 {
             foot.y - crowd.y - self.sketch.space.medium
@@ -89,7 +92,7 @@ impl Picture<'_> {
         let post = clear_of_crowd.max(POST_UNITS * self.layout.unit);
         let board = self.sketch.inside(Area::around(foot.up(post + h / 2.0), w, h));
 
-        self.thing(Component::Dns, board);
+        self.mark_subject(Component::Dns, board);
         let points_down = [(0.0, 0.0), (0.92, 0.0), (0.92, 1.0), (POST_X, 1.5), (0.0, 1.0)];
         let points_right = [(0.0, 0.0), (0.84, 0.0), (1.0, 0.5), (0.84, 1.0), (0.0, 1.0)];
         let is_diverted = self.has_failed(Failure::Site) && self.has(Component::SecondSite);
@@ -99,11 +102,11 @@ impl Picture<'_> {
         self.sketch.line(joint, Point { x: joint.x, ..foot }, Style::line(WIRE, MEDIUM));
         self.sketch.path(&outline, Style::filled(Token::Card).outlined(Token::Soft, THIN));
         self.sketch.label(Text::name("DNS").small(), Place::at(board.point(POST_X, 0.5)));
-        self.set_spot(Component::Dns, board.point(POST_X, 0.0));
+        self.set_note_target(Component::Dns, board.point(POST_X, 0.0));
     }
 
     /// The load balancer: a disc with a fork.
-    pub(super) fn balancer(&mut self) {
+    pub(super) fn draw_balancer(&mut self) {
         if !self.has(Component::Balancer) {
             return;
         }
@@ -113,11 +116,11 @@ impl Picture<'_> {
         let radius =
             (BALANCER_TO_STREAM * stream).max(BALANCER_UNITS * self.layout.unit).min(widest);
         let disc = Area::of_disc(self.layout.axis_in(column), radius);
-        self.thing(Component::Balancer, disc);
+        self.mark_subject(Component::Balancer, disc);
         let colour = if self.world.is_down(Component::Balancer) { Token::Line } else { REQUESTS };
         self.sketch.circle(disc.middle(), radius, Style::filled(colour));
-        self.fork_sign(disc);
-        self.set_spot(Component::Balancer, disc.top_middle());
+        self.draw_fork_sign(disc);
+        self.set_note_target(Component::Balancer, disc.top_middle());
 
         // The stream of slow jobs passes on the right.
         let room = if self.layout.shows(Extra::Jobs) { column.w - self.em } else { column.w };
@@ -126,7 +129,7 @@ impl Picture<'_> {
         self.sketch.label(name, place.within(room.max(ICON * self.em)));
     }
 
-    fn fork_sign(&mut self, disc: Area) {
+    fn draw_fork_sign(&mut self, disc: Area) {
         let mut fork = Path::in_area(disc, &[(0.16, 0.5), (0.84, 0.5)]);
         for y in [0.26, 0.74] {
             fork = fork.jump_to(disc.point(0.3, 0.5)).sweep_to(disc.point(0.76, y));

@@ -1,9 +1,12 @@
-//! The web servers: one machine that also runs the database, a few racks, or a field of thousands.
+//! Draws the web servers. At first there is one machine that also runs the database. Later there
+//! are a few racks behind a load balancer, and in the end a field of thousands of tiles.
+//!
+//! Strings such as `"web_servers"` name lines of the sheet (see `crate::sheet`).
 
 use super::labels::down;
 use super::layout::Zoom;
 use super::machines::{Field, Machine, extent, side_share};
-use super::streams::{THINNEST, WATER_ALPHA};
+use super::streams::{STREAM_ALPHA, THINNEST};
 use super::{Extra, Picture, REQUESTS};
 use crate::world::{Failure, LARGEST_MACHINE};
 use draw::scene::{Ink, Token};
@@ -11,11 +14,11 @@ use explainer::map::Component;
 use sketch::sizes::{BADGE_RADIUS, HAIRLINE, LINE_HEIGHT, MEDIUM};
 use sketch::{Area, Em, Look, Path, Place, Point, Style, Text, Track, WIRE, hue};
 
-/// Up to this many servers stand in one column, and each has a stream of its own.
-pub const MOST_IN_A_COLUMN: usize = 5;
-const MOST_RACKS: usize = 30;
+/// Up to this many servers are drawn in one column, and each has a stream of its own.
+pub const MAX_IN_A_COLUMN: usize = 5;
+const MAX_RACKS: usize = 30;
 /// In a close-up the column is narrow, and more tiles would shimmer.
-const MOST_ZOOMED: usize = 120;
+const MAX_ZOOMED_SERVERS: usize = 120;
 const RACK_ASPECT: f32 = 1.1;
 const FLATTEST_RACK: f32 = 1.5;
 const LOWEST_RACK: Em = Em(1.2);
@@ -63,13 +66,15 @@ impl Picture<'_> {
         )
     }
 
+    /// The grid of the web servers: a column if they are few, and otherwise a block that grows with
+    /// their number.
     pub(super) fn web_field(&self) -> Field {
         let room = self.layout.on_axis(self.layout.web).inset(self.layout.unit / 2.0);
-        let most = if self.layout.is_zoomed() { MOST_ZOOMED } else { usize::MAX };
-        let count = self.moving_count("web_servers").min(most).max(1);
+        let most = if self.layout.is_zoomed() { MAX_ZOOMED_SERVERS } else { usize::MAX };
+        let count = self.animated_count("web_servers").min(most).max(1);
         let widest = room.w * (SMALL_RACK * self.growth()).min(LARGE_RACK);
         let height_of_each = room.h / count as f32;
-        if count <= MOST_IN_A_COLUMN && height_of_each >= LOWEST_RACK * self.em {
+        if count <= MAX_IN_A_COLUMN && height_of_each >= LOWEST_RACK * self.em {
             let w = widest.min(FLATTEST_RACK * height_of_each).min(RACK_TO_HEIGHT * room.h);
             let area = room.narrowed_to(w).flattened_to(w / RACK_ASPECT * count as f32);
             return Field { grid: area.grid(1, count, 0.0), count };
@@ -94,13 +99,10 @@ impl Picture<'_> {
     /// The area that streams enter and leave.
     pub(super) fn web_area(&self) -> Area {
         if !self.has(Component::Database) {
-            return self.machine_of_size(self.moving_size());
+            return self.machine_of_size(self.animated_size());
         }
-        self.web_field().grid.area.grown(if self.has(Component::Balancer) {
-            self.corner()
-        } else {
-            0.0
-        })
+        let padding = if self.has(Component::Balancer) { self.corner() } else { 0.0 };
+        self.web_field().grid.area.grown(padding)
     }
 
     /// The corner radius of a machine or a pool, and the padding of a pool.
@@ -108,40 +110,42 @@ impl Picture<'_> {
         self.layout.unit / 2.0
     }
 
-    pub(super) fn web_servers(&mut self, area: Area) {
-        self.thing(Component::Web, self.with_caption(area));
+    pub(super) fn draw_web_servers(&mut self, area: Area) {
+        self.mark_subject(Component::Web, self.with_caption(area));
         let is_down = self.world.is_down(Component::Web);
         let machine = self.machine("web_load", is_down);
         let detail = if is_down { down() } else { self.load_detail("web_load") };
         if !self.has(Component::Database) {
-            return self.only_machine(area, machine, detail);
+            return self.draw_only_machine(area, machine, detail);
         }
         let name = if self.has(Component::Balancer) {
-            self.server_pool(area, machine);
+            self.draw_server_pool(area, machine);
             self.pool_name()
         } else {
-            self.rack(area, machine);
-            self.top_of_web_machine(area, machine, self.layout.queries.middle().x);
+            self.draw_rack(area, machine);
+            self.draw_top_of_web_machine(area, machine, self.layout.queries.middle().x);
             Text::name("Web server").or("Web")
         };
         self.failure_handle(area, Failure::Web, "Crash a web server");
-        let overhang = if self.has(Component::Cache) && !self.layout.is_zoomed() {
-            OVERHANG_BESIDE_CACHE
-        } else {
-            OVERHANG
-        } * self.em;
+        let is_beside_cache = self.has(Component::Cache) && !self.layout.is_zoomed();
+        let overhang = if is_beside_cache { OVERHANG_BESIDE_CACHE } else { OVERHANG };
         let [name, detail] = match self.layout.zoom {
             Zoom::Data | Zoom::Shards if self.has(Component::Balancer) => {
-                [Text::name(&self.whole("web_servers")), Text::soft("web servers")]
+                [Text::name(&self.format_count("web_servers")), Text::soft("web servers")]
             }
             _ => [name, detail],
         };
-        self.caption_under(area.bottom_middle(), self.layout.web.w + overhang, name, detail);
+        self.caption_under(
+            area.bottom_middle(),
+            self.layout.web.w + overhang * self.em,
+            name,
+            detail,
+        );
     }
 
     /// The number of running servers.
     fn pool_name(&self) -> Text {
-        let mut number = self.whole("web_servers");
+        let mut number = self.format_count("web_servers");
         if self.has_failed(Failure::Web) {
             number =
                 format!("{} of {number}", explainer::grouped(self.value("web_servers") as i64 - 1));
@@ -152,25 +156,25 @@ impl Picture<'_> {
             .or(&number)
     }
 
-    fn top_of_web_machine(&mut self, area: Area, machine: Machine, right_edge: f32) {
-        let excess = self.overflow(area, machine, self.layout.web.y + self.sketch.space.medium);
+    /// Draws the load that piles up on a single machine, and the line of its limit.
+    fn draw_top_of_web_machine(&mut self, area: Area, machine: Machine, right_edge: f32) {
+        let excess =
+            self.draw_overflow(area, machine, self.layout.web.y + self.sketch.space.medium);
         let is_at_ceiling =
             self.world.system.machine_size == LARGEST_MACHINE && !self.has(Component::Database);
-        if machine.load.is_some()
-            && !is_at_ceiling
-            && (excess.is_empty() || !self.layout.is_zoomed())
-        {
-            self.limit_line(
+        let has_pile_close_up = !excess.is_empty() && self.layout.is_zoomed();
+        if machine.load.is_some() && !is_at_ceiling && !has_pile_close_up {
+            self.draw_limit_line(
                 area,
                 right_edge,
                 Text::soft("limit").optional_if(self.layout.is_overview),
             );
         }
-        self.set_spot(Component::Web, excess.top_middle());
+        self.set_note_target(Component::Web, excess.top_middle());
     }
 
     /// The machine that runs both the web server and the database.
-    fn only_machine(&mut self, area: Area, machine: Machine, detail: Text) {
+    fn draw_only_machine(&mut self, area: Area, machine: Machine, detail: Text) {
         let largest = self.largest_machine();
         let first = self.machine_of_size(1.0);
         self.sketch.rect(area, self.corner(), Style::filled(Token::Card));
@@ -178,9 +182,13 @@ impl Picture<'_> {
             self.sketch.rect(machine.level(area), self.corner(), machine.fill());
         }
         self.sketch.rect(area, self.corner(), Style { fill: None, ..machine.look().style() });
-        self.top_of_web_machine(area, machine, self.layout.site.right() - self.sketch.space.tiny);
+        self.draw_top_of_web_machine(
+            area,
+            machine,
+            self.layout.site.right() - self.sketch.space.tiny,
+        );
         // The programs keep their size, so that a larger machine has more room around them.
-        let programs = self.programs(first.inset(self.sketch.space.tiny), machine);
+        let programs = self.draw_programs(first.inset(self.sketch.space.tiny), machine);
 
         let room = self.layout.web.union(self.layout.databases).narrowed_to(2.0 * largest.w).w;
         match self.world.system.machine_size {
@@ -191,8 +199,8 @@ impl Picture<'_> {
                 detail,
             ),
             size => {
-                self.first_machine(first, programs);
-                self.ceiling(largest, area);
+                self.draw_first_machine(first, programs);
+                self.draw_ceiling(largest, area);
                 let name = Text::name(&format!("One machine, {size} times the capacity"))
                     .or(&format!("One machine, {size}× capacity"))
                     .or(&format!("{size}× machine"));
@@ -202,14 +210,14 @@ impl Picture<'_> {
     }
 
     /// The signs of the web server and the database, side by side. Returns their row.
-    fn programs(&mut self, area: Area, machine: Machine) -> Area {
+    fn draw_programs(&mut self, area: Area, machine: Machine) -> Area {
         let look = if machine.load.is_some() { Look::Plain } else { Look::Down };
         let sign = Track::rest().at_most(PROGRAM_SHARE * area.w / 2.0);
         let padded = area.padded(0.0, self.sketch.space.tiny);
         let [signs, names] = padded.rows(self.sketch.space.tiny, [sign, self.sketch.lines(1)]);
         let [server, database] = [0, 1].map(|index| signs.column(index, 2).fitted(1.0));
         self.sketch.server(server, look);
-        self.thing(Component::Database, database);
+        self.mark_subject(Component::Database, database);
         self.sketch.database(database, look, "");
         for (index, name) in [Text::new("web server").or("web"), Text::new("database").or("DB")]
             .into_iter()
@@ -221,8 +229,8 @@ impl Picture<'_> {
         signs
     }
 
-    /// The outline of the first machine, as a trail.
-    fn first_machine(&mut self, first: Area, programs: Area) {
+    /// The dashed outline of the first machine, for comparison with a larger one.
+    fn draw_first_machine(&mut self, first: Area, programs: Area) {
         self.sketch.rect(
             first.grown(self.sketch.space.medium),
             self.corner(),
@@ -234,7 +242,7 @@ impl Picture<'_> {
     }
 
     /// The top of the largest machine, and its outline while there is room to grow.
-    fn ceiling(&mut self, largest: Area, machine: Area) {
+    fn draw_ceiling(&mut self, largest: Area, machine: Area) {
         if machine.w < largest.w {
             self.sketch.rect(largest, self.corner(), Style::line(Token::Ink, MEDIUM).dashed());
         }
@@ -244,7 +252,7 @@ impl Picture<'_> {
     }
 
     /// The servers behind the load balancer.
-    fn server_pool(&mut self, area: Area, machine: Machine) {
+    fn draw_server_pool(&mut self, area: Area, machine: Machine) {
         let field = self.web_field();
         if self.layout.zoom != Zoom::Servers {
             self.sketch.rect(
@@ -253,36 +261,36 @@ impl Picture<'_> {
                 Style::filled(Token::Card).outlined(WIRE, HAIRLINE),
             );
         }
-        self.set_spot(Component::Web, field.grid.cell(0).point(0.5, RACK_MARGIN));
+        self.set_note_target(Component::Web, field.grid.cell(0).point(0.5, RACK_MARGIN));
         let has_crash = self.has_failed(Failure::Web);
         if machine.load.is_some() && !matches!(self.layout.zoom, Zoom::Data | Zoom::Shards) {
-            self.fan_out(area, field, has_crash);
+            self.draw_fan_out(area, field, has_crash);
         }
         let first = field.grid.cell(0);
-        if field.count > MOST_RACKS
-            || first.w < self.em
-            || (self.layout.is_zoomed() && self.has(Component::Cache))
-        {
-            self.tiles(field, machine);
+        let is_too_small_for_racks = field.count > MAX_RACKS || first.w < self.em;
+        let is_cache_close_up = self.layout.is_zoomed() && self.has(Component::Cache);
+        if is_too_small_for_racks || is_cache_close_up {
+            self.draw_tiles(field, machine);
             if has_crash {
                 self.sketch.failure_badge(first.middle(), BADGE_RADIUS * self.em);
             }
             return;
         }
+        // The first server is the one that crashes.
         let has_own_users = self.session_groups() > 1 && !self.has(Component::Sessions);
         for (index, cell) in field.cells().enumerate() {
             let colour = if has_own_users { hue(index) } else { REQUESTS };
-            let load = machine.load.filter(|_| !(has_crash && index == 0));
+            let load = if has_crash && index == 0 { None } else { machine.load };
             let rack = cell.inset(RACK_MARGIN * cell.h);
-            self.rack(rack, Machine { colour, load });
+            self.draw_rack(rack, Machine { colour, load });
             if has_own_users {
-                self.session_in_memory(rack, load.map(|_| colour));
+                self.draw_session_in_memory(rack, load.is_some().then_some(colour));
             }
         }
     }
 
     /// The streams from the load balancer: one for each server of a column, or a funnel into many.
-    fn fan_out(&mut self, pool: Area, field: Field, has_crash: bool) {
+    fn draw_fan_out(&mut self, pool: Area, field: Field, has_crash: bool) {
         let from = self.layout.axis_in(self.layout.balancer);
         let neck = Point { x: self.layout.balancer.point(NECK_X, 0.0).x, ..from };
         let width = self.requests_width();
@@ -290,7 +298,7 @@ impl Picture<'_> {
             for (index, cell) in field.cells().enumerate() {
                 let route = Path::through([from, neck])
                     .sweep_to(cell.inset(RACK_MARGIN * cell.h).left_middle());
-                self.stream_if(
+                self.draw_stream_if(
                     !(has_crash && index == 0),
                     &route,
                     (width / field.count as f32).max(THINNEST),
@@ -307,6 +315,6 @@ impl Picture<'_> {
             .line_to(mouth.bottom_left())
             .sweep_to(spout.bottom_right())
             .line_to(spout.bottom_left());
-        self.sketch.path(&funnel.close(), Style::filled(Ink::with_alpha(REQUESTS, WATER_ALPHA)));
+        self.sketch.path(&funnel.close(), Style::filled(Ink::with_alpha(REQUESTS, STREAM_ALPHA)));
     }
 }
