@@ -41,10 +41,10 @@ fn words(findings: &[Finding]) -> String {
 
 /// The operations of a trace in order, such as “get a”.
 fn operations(text: &str) -> Vec<String> {
-    let (trace, bad, _) = trace_of(MOST, text.as_bytes());
-    assert!(bad.is_empty(), "{bad:?}");
+    let (trace, complaints, _) = trace_of(MOST, text.as_bytes());
+    assert!(complaints.is_empty(), "{complaints:?}");
     let Some(trace) = trace else { return Vec::new() };
-    let one = |request: &u32| {
+    let op_and_key = |request: &u32| {
         let (op, key) = decoded(*request);
         assert!(key < trace.keys);
         let word = match op {
@@ -54,7 +54,7 @@ fn operations(text: &str) -> Vec<String> {
         };
         format!("{word} {}", trace.name(key).expect("a name"))
     };
-    trace.requests.iter().map(one).collect()
+    trace.requests.iter().map(op_and_key).collect()
 }
 
 /// Writes each `(seconds, command and arguments)` as a line of `redis-cli monitor`.
@@ -67,8 +67,8 @@ fn monitor(lines: &[(f64, &str)]) -> String {
 
 /// Reads a trace that has no faulty lines, and returns the key of each request, in order.
 fn keys(text: &str) -> Vec<String> {
-    let (trace, bad, _) = trace_of(MOST, text.as_bytes());
-    assert!(bad.is_empty(), "{bad:?}");
+    let (trace, complaints, _) = trace_of(MOST, text.as_bytes());
+    assert!(complaints.is_empty(), "{complaints:?}");
     let Some(trace) = trace else { return Vec::new() };
     assert!(trace.requests.iter().all(|key| *key < trace.keys));
     trace.requests.iter().map(|key| trace.name(*key).expect("a name")).collect()
@@ -76,14 +76,14 @@ fn keys(text: &str) -> Vec<String> {
 
 /// Finishes the analysis of a trace. Returns its answer as text and as a picture.
 fn complete_answer(imported: paste::Answer) -> (String, Scene) {
-    let mut inquiry = imported.result.expect("read").inquiry.expect("a question");
+    let mut analysis = imported.result.expect("read").inquiry.expect("a question");
     let mut last = 0.0;
-    while inquiry.step() {
-        assert!((last..=1.0).contains(&inquiry.progress()), "{last} then {}", inquiry.progress());
-        last = inquiry.progress();
+    while analysis.step() {
+        assert!((last..=1.0).contains(&analysis.progress()), "{last} then {}", analysis.progress());
+        last = analysis.progress();
     }
-    assert_eq!(inquiry.progress(), 1.0);
-    (words(&inquiry.findings()), inquiry.scene(360.0))
+    assert_eq!(analysis.progress(), 1.0);
+    (words(&analysis.findings()), analysis.scene(360.0))
 }
 
 #[test]
@@ -104,7 +104,7 @@ fn the_example_reads_without_complaint() {
 }
 
 #[test]
-fn a_key_per_line_whatever_it_looks_like() {
+fn each_line_is_a_key_if_no_other_format_fits() {
     assert_eq!(keys("a\nb\n\na\r\nuser:1 x\n \n€"), ["a", "b", "a", "user:1 x", "€"]);
     assert_eq!(keys("17\n18\n17"), ["17", "18", "17"]);
     // These lines do not begin with a time. So they are not rows of a table, but keys that contain
@@ -113,9 +113,9 @@ fn a_key_per_line_whatever_it_looks_like() {
     assert_eq!(keys("OK\nOK\nfine"), ["OK", "OK", "fine"]);
     assert_eq!(keys("OK"), ["OK"]);
     assert_eq!(keys(""), [""; 0]);
-    let (trace, bad, said) = trace_of(MOST, b"\n \r\n");
-    assert!(trace.is_none() && bad.is_empty());
-    assert!(said.starts_with("No requests were found"), "{said}");
+    let (trace, complaints, summary) = trace_of(MOST, b"\n \r\n");
+    assert!(trace.is_none() && complaints.is_empty());
+    assert!(summary.starts_with("No requests were found"), "{summary}");
 }
 
 #[test]
@@ -151,31 +151,36 @@ fn tables_with_and_without_names_of_columns() {
 
 #[test]
 fn writes_count_as_requests_if_there_are_no_reads() {
-    let (trace, bad, said) = trace_of(MOST, b"1,a,5,set\n2,b,5,set\n3,a,5,del\n4,a,5,set\n");
-    assert!(bad.is_empty());
+    let (trace, complaints, summary) =
+        trace_of(MOST, b"1,a,5,set\n2,b,5,set\n3,a,5,del\n4,a,5,set\n");
+    assert!(complaints.is_empty());
     let trace = trace.expect("a trace");
     let all: Vec<(Op, u32)> = trace.requests.iter().map(|one| decoded(*one)).collect();
     assert_eq!(all, [(Op::Read, 0), (Op::Read, 1), (Op::Delete, 0), (Op::Read, 0)]);
     assert_eq!(trace.reads, 3);
     assert!(
-        said.contains("3 writes for 2 keys")
-            && said.contains("writes count as requests. Not counted as hits or misses: 1 deletion"),
-        "{said}"
+        summary.contains("3 writes for 2 keys")
+            && summary
+                .contains("writes count as requests. Not counted as hits or misses: 1 deletion"),
+        "{summary}"
     );
-    let (trace, _, said) = trace_of(MOST, b"1,a,5,set\n2,b,5,set\n3,c,5,get\n4,a,5,set\n");
+    let (trace, _, summary) = trace_of(MOST, b"1,a,5,set\n2,b,5,set\n3,c,5,get\n4,a,5,set\n");
     assert_eq!(trace.map(|trace| (trace.reads, trace.keys, trace.requests.len())), Some((1, 3, 4)));
-    assert!(said.contains("1 read for 3 keys") && said.contains("3 writes."), "{said}");
+    assert!(summary.contains("1 read for 3 keys") && summary.contains("3 writes."), "{summary}");
 }
 
 /// A deleted or expired key misses when it is read again. A written key hits.
 #[test]
 fn redis_commands_change_the_cache() {
+    // Returns the number of reads, the misses of a cache that holds every key, and the summary.
     let missed = |lines: &[(f64, &str)]| {
-        let (trace, bad, said) = trace_of(MOST, monitor(lines).as_bytes());
-        assert!(bad.is_empty(), "{bad:?}");
+        let (trace, complaints, summary) = trace_of(MOST, monitor(lines).as_bytes());
+        assert!(complaints.is_empty(), "{complaints:?}");
         let mut answer = Answer::new(trace.expect("a trace"));
         while answer.step() {}
         let last = answer.curves.sizes().len() - 1;
+
+        // With room for every key, all 13 policies miss only where no cache could hit.
         for line in 0..13 {
             let ratio = answer.curves.ratio(line, last).expect("computed");
             assert!(
@@ -184,12 +189,12 @@ fn redis_commands_change_the_cache() {
                     < 1e-9
             );
         }
-        (answer.popularity.requests, answer.curves.compulsory(), said)
+        (answer.popularity.requests, answer.curves.compulsory(), summary)
     };
-    let (reads, misses, said) =
+    let (reads, misses, summary) =
         missed(&[(0.0, "GET a"), (1.0, "GET a"), (2.0, "DEL a b"), (3.0, "GET a")]);
     assert_eq!((reads, misses), (3, 2));
-    assert!(said.contains("3 reads for 1 key, ") && said.contains("1 deletion"), "{said}");
+    assert!(summary.contains("3 reads for 1 key, ") && summary.contains("1 deletion"), "{summary}");
     let (reads, misses, _) = missed(&[
         (0.0, "SET a 1"),
         (1.0, "GET a"),
@@ -200,7 +205,7 @@ fn redis_commands_change_the_cache() {
     assert_eq!((reads, misses), (2, 0));
     // At 10 s, keys a, e and f have expired. EXPIRE gave b more time, PERSIST removed the time
     // limit of c, and d was set again without a time limit.
-    let (reads, misses, said) = missed(&[
+    let (reads, misses, summary) = missed(&[
         (0.0, "SET a 1 EX 5"),
         (0.1, "SETEX b 5 1"),
         (0.2, "SET c 1 PX 5000"),
@@ -215,10 +220,11 @@ fn redis_commands_change_the_cache() {
         (10.0, "MGET a b c d e f"),
     ]);
     assert_eq!((reads, misses), (8, 4), "e at 1.3 s, then a, e and f at 10 s");
-    assert!(said.contains("3 expired keys"), "{said}");
+    assert!(summary.contains("3 expired keys"), "{summary}");
+
     let (reads, misses, _) = missed(&[(0.0, "SET a 1"), (1.0, "EXPIRE a -1"), (2.0, "GET a")]);
     assert_eq!((reads, misses), (1, 1));
-    let (reads, misses, said) = missed(&[
+    let (reads, misses, summary) = missed(&[
         (0.0, "MSET a 1 b 2"),
         (1.0, "MGET a b"),
         (2.0, "FLUSHALL ASYNC"),
@@ -226,7 +232,7 @@ fn redis_commands_change_the_cache() {
         (4.0, "GET b"),
     ]);
     assert_eq!((reads, misses), (4, 2));
-    assert!(said.contains("2 deletions"), "{said}");
+    assert!(summary.contains("2 deletions"), "{summary}");
 }
 
 #[test]
@@ -236,8 +242,8 @@ fn a_flushed_database_leaves_the_others_alone() {
                 1700000000.3 [1 a:1] \"FLUSHDB\"\n\
                 1700000000.4 [0 a:1] \"GET\" \"a\"\n\
                 1700000000.5 [1 a:1] \"GET\" \"a\"\n";
-    let (trace, bad, _) = trace_of(MOST, text.as_bytes());
-    assert!(bad.is_empty());
+    let (trace, complaints, _) = trace_of(MOST, text.as_bytes());
+    assert!(complaints.is_empty());
     let all: Vec<(Op, u32)> =
         trace.expect("a trace").requests.iter().map(|one| decoded(*one)).collect();
     assert_eq!(
@@ -270,6 +276,7 @@ fn commands_with_several_keys() {
 
 #[test]
 fn binary_data_is_refused() {
+    // Pseudo-random bytes.
     let mut state = 7u64;
     let noise: Vec<u8> = (0..200_000)
         .map(|_| {
@@ -290,6 +297,7 @@ fn binary_data_is_refused() {
 
 #[test]
 fn short_traces_have_short_answers() {
+    // A trace, a phrase that the answer must have, and one that it must not have.
     for (text, has, not) in [
         ("a\na\nb\nc", "Of 3 keys, 2 are requested only once.", "tenth"),
         ("a", "All reads are for one key, “a”.", "Most requested"),
@@ -320,11 +328,11 @@ fn output_of_redis_cli_monitor() {
 +1700000001.200001 "exists" "old"
 1700000002.000001 (db 2) "get" "older"
 "#;
-    let (trace, bad, said) = trace_of(MOST, text.as_bytes());
-    assert!(bad.is_empty(), "{bad:?}");
+    let (trace, complaints, summary) = trace_of(MOST, text.as_bytes());
+    assert!(complaints.is_empty(), "{complaints:?}");
     let trace = trace.expect("a trace");
-    let one = |request: &u32| Some((decoded(*request).0, trace.name(decoded(*request).1)?));
-    let all: Vec<(Op, String)> = trace.requests.iter().filter_map(one).collect();
+    let op_and_key = |request: &u32| Some((decoded(*request).0, trace.name(decoded(*request).1)?));
+    let all: Vec<(Op, String)> = trace.requests.iter().filter_map(op_and_key).collect();
     let expected = [
         "user:1",
         "a \"quoted\" key\\€",
@@ -344,6 +352,8 @@ fn output_of_redis_cli_monitor() {
         "old",
         "older",
     ];
+
+    // Request 7 is the SET, and 13 and 14 are the DEL.
     let op = |at: usize| match at {
         7 => Op::Write,
         13 | 14 => Op::Delete,
@@ -355,8 +365,8 @@ fn output_of_redis_cli_monitor() {
     assert_ne!(trace.requests[0], trace.requests[2], "another database has other keys");
     assert_eq!(trace.requests[0], trace.requests[3]);
     assert!((trace.seconds.expect("a time") - 2.0).abs() < 1e-6);
-    assert!(said.contains("1 write,") && said.contains("2 deletions"), "{said}");
-    assert!(said.contains("2 keyless commands"), "{said}");
+    assert!(summary.contains("1 write,") && summary.contains("2 deletions"), "{summary}");
+    assert!(summary.contains("2 keyless commands"), "{summary}");
 }
 
 #[test]
@@ -377,6 +387,8 @@ fn bad_lines_are_counted_and_shown_and_the_rest_is_kept() {
     assert!(
         why[0].contains("the key") && why[1].contains("column") && why[2].contains("“frobnicate”")
     );
+
+    // Only 20 rejected lines are listed, and the others are counted.
     let many: String = (0..50).map(|i| format!("{i},\n")).chain(["9,x\n".into()]).collect();
     let imported = read(&format!("time,key\n{many}"));
     assert_eq!((imported.text.rejected().lines.len(), imported.text.rejected().more), (20, 30));
@@ -396,16 +408,19 @@ fn bad_lines_are_counted_and_shown_and_the_rest_is_kept() {
 #[test]
 fn requests_beyond_the_limit_are_left_out_with_a_message() {
     let text: String = (0..50).map(|i| format!("k{}\n", i % 7)).collect();
-    let (trace, _, said) = trace_of(30, text.as_bytes());
+    let (trace, _, summary) = trace_of(30, text.as_bytes());
     assert_eq!(trace.map(|trace| trace.requests.len()), Some(30));
     assert!(
-        said.contains("Only the first 30 requests are kept, and the rest was not read"),
-        "{said}"
+        summary.contains("Only the first 30 requests are kept, and the rest was not read"),
+        "{summary}"
     );
     let text: String = (0..50).map(|i| format!("{i},k{},set\n", i % 7)).collect();
-    let (trace, _, said) = trace_of(30, text.as_bytes());
+    let (trace, _, summary) = trace_of(30, text.as_bytes());
     assert_eq!(trace.map(|trace| trace.requests.len()), Some(30));
-    assert!(said.contains("30 writes") && said.contains("the rest was not read"), "{said}");
+    assert!(
+        summary.contains("30 writes") && summary.contains("the rest was not read"),
+        "{summary}"
+    );
     // If a limit in bytes cuts the input in the middle of a line, this line is left out as well.
     const SMALL: Import = Import { most_bytes: 1_000_002, ..IMPORTS[0] };
     let found = paste::read(&SMALL, "product:12345678901\n".repeat(60_000).as_bytes());
@@ -450,7 +465,7 @@ fn the_answer_agrees_with_simulated_caches() {
 /// Checks that a picture has a usable height and that all shapes are inside it.
 fn assert_shapes_inside(scene: &Scene) {
     assert!(scene.height > 300.0 && scene.height < 3_000.0);
-    assert_eq!(scene.left_out().next().map(|it| it.words), None, "{} wide", scene.width);
+    assert_eq!(scene.left_out().next().map(|label| label.words), None, "{} wide", scene.width);
     for shape in scene.shapes() {
         let (x0, y0, x1, y1) = shape.bounds();
         assert!(
@@ -462,6 +477,7 @@ fn assert_shapes_inside(scene: &Scene) {
 
 #[test]
 fn the_picture_fits_every_width() {
+    // Keys with very different popularity, a single key, and keys with sizes.
     let skewed: String = (0..30_000u32)
         .map(|i| format!("item-{}\n", i.wrapping_mul(2_654_435_761) >> (12 + i % 19)))
         .collect();
@@ -470,26 +486,36 @@ fn the_picture_fits_every_width() {
         (0..900).map(|i| format!("{i},k{},{}\n", i * i % 31, 100 + i % 9)).collect();
     for text in [IMPORTS[0].example, &skewed, &one, &sized, "a", "a\nb"] {
         let imported = read(text);
-        let mut inquiry = imported.result.expect("read").inquiry.expect("a question");
-        while inquiry.step() {}
+        let mut analysis = imported.result.expect("read").inquiry.expect("a question");
+        while analysis.step() {}
         for width in [10.0, 280.0, 320.0, 360.0, 619.0, 620.0, 815.0, 5_000.0] {
-            assert_shapes_inside(&inquiry.scene(width));
+            assert_shapes_inside(&analysis.scene(width));
         }
-        assert!(!words(&inquiry.findings()).is_empty());
+        assert!(!words(&analysis.findings()).is_empty());
     }
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: testkit::tier::count(300), ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig {
+        cases: testkit::tier::count(300),
+        ..ProptestConfig::default()
+    })]
 
     #[test]
-    fn any_cut_into_pieces_reads_the_same(cuts in prop::collection::vec(0usize..9_000, 0..6), which in 0usize..3) {
-        let table = "time,key,size,op\n1,a,10,get\n2,\"b,\"\"c\"\"\",20,get\nbad\n3,a,1,set\n".repeat(20);
+    fn any_cut_into_pieces_reads_the_same(
+        cuts in prop::collection::vec(0usize..9_000, 0..6),
+        which in 0usize..3,
+    ) {
+        let rows = "time,key,size,op\n1,a,10,get\n2,\"b,\"\"c\"\"\",20,get\nbad\n3,a,1,set\n";
+        let table = rows.repeat(20);
         let text = [IMPORTS[0].example, &table, "a\r\nb\r\na\n\nc"][which].as_bytes();
-        let mut cuts: Vec<usize> = cuts.into_iter().map(|cut| cut.min(text.len())).chain([0, text.len()]).collect();
+        let mut cuts: Vec<usize> = cuts.into_iter().map(|cut| cut.min(text.len())).collect();
+        cuts.extend([0, text.len()]);
         cuts.sort_unstable();
         let pieces: Vec<&[u8]> = cuts.windows(2).map(|pair| &text[pair[0]..pair[1]]).collect();
-        let (whole, parts) = (read_in(&[text]), read_in(&pieces));
+
+let whole = read_in(&[text]);
+        let parts = read_in(&pieces);
         prop_assert_eq!(whole.words(), parts.words());
         prop_assert_eq!(whole.text.rejected().lines, parts.text.rejected().lines);
     }
@@ -497,15 +523,17 @@ proptest! {
     #[test]
     fn nothing_makes_it_panic(lines in prop::collection::vec(prop_oneof![
         "\\PC{0,30}",
-        "[0-9]{1,3}\\.[0-9]{1,3} [\\[(\"](db )?[0-9a-z .:]{0,9}[\\])]? ?\"?[a-zA-Z]{1,6}\"?( \"[a-z0-9\\\\x\"]{0,5}\"?){0,5}",
+        // Damaged lines of `redis-cli monitor`, and damaged rows of a table.
+        "[0-9]{1,3}\\.[0-9]{1,3} [\\[(\"](db )?[0-9a-z .:]{0,9}[\\])]? ?\
+         \"?[a-zA-Z]{1,6}\"?( \"[a-z0-9\\\\x\"]{0,5}\"?){0,5}",
         "[0-9.]{0,4},[a-z\"]{0,4},[0-9e.-]{0,5},(get|set|del|x)?",
         Just("time,key,size,op".to_string()),
     ], 0..30)) {
         let imported = read(&lines.join("\n"));
-        if let Some(mut inquiry) = imported.result.ok().and_then(|it| it.inquiry) {
-            while inquiry.step() {}
-            assert_shapes_inside(&inquiry.scene(360.0));
-            prop_assert!(!words(&inquiry.findings()).is_empty());
+        if let Some(mut analysis) = imported.result.ok().and_then(|imported| imported.inquiry) {
+            while analysis.step() {}
+            assert_shapes_inside(&analysis.scene(360.0));
+            prop_assert!(!words(&analysis.findings()).is_empty());
         }
     }
 

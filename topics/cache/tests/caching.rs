@@ -1,6 +1,8 @@
 //! Compares the eviction policies with reference implementations (libCacheSim 0.3.5, cachetools
-//! 8.0.1):
-//! each hit and each evicted key on short traces, the number of misses on long ones.
+//! 8.0.1): each hit and each evicted key on short traces, and the number of misses on long ones.
+//!
+//! The recorded results are nested by trace, capacity and policy. `runs::agrees` registers a passed
+//! comparison for the documentation.
 
 use super::runs;
 use crate::model::{Cache, EvictionReason, Key, Optimal, Policy, next_uses};
@@ -8,6 +10,7 @@ use serde_json::Value;
 use sha2::{Digest, Sha256};
 use testkit::Json;
 
+/// Loads `tests/truth/NAME.json`.
 macro_rules! truth {
     ($name:literal) => {
         serde_json::from_str::<Value>(include_str!(concat!("truth/", $name, ".json"))).expect($name)
@@ -43,6 +46,7 @@ fn misses(policy: Policy, capacity: u64, seed: u64, trace: &[Key]) -> u64 {
     trace.iter().filter(|key| !cache.request(**key)).count() as u64
 }
 
+/// For each request, whether it hits under Bélády's optimal policy.
 fn optimal_hits(capacity: u64, trace: &[Key]) -> Vec<bool> {
     let mut cache = Optimal::new(trace.len(), capacity);
     next_uses(trace).into_iter().zip(0..).map(|(next, at)| cache.request(at, next)).collect()
@@ -58,8 +62,39 @@ fn the_traces_are_the_ones_that_were_run() {
     }
 }
 
+/// Replays a trace, and compares each hit and each evicted key with the recording. Returns the
+/// number of evicted keys.
+fn assert_each_request(
+    policy: Policy,
+    capacity: u64,
+    trace: &[Key],
+    expected: &Value,
+    what: &str,
+) -> usize {
+    let recorded_hits = expected.text("hits").as_bytes();
+    let mut cache = Cache::new(policy, capacity, 1);
+    let mut victims = 0;
+    for (index, key) in trace.iter().enumerate() {
+        let mut evicted: Vec<(Key, EvictionReason)> = Vec::new();
+        let hit = cache.hit(*key);
+        assert_eq!(hit, recorded_hits[index] == b'H', "{what}: request {index}");
+        if !hit {
+            assert!(cache.insert(*key, 1, &mut evicted));
+        }
+        assert!(cache.len() as u64 <= capacity && cache.used() == cache.len() as u64);
+
+        let mut gone: Vec<u64> = evicted.iter().map(|(key, _)| u64::from(*key)).collect();
+        let mut wanted = expected["evicted"].list_of::<u64>(index);
+        gone.sort_unstable();
+        wanted.sort_unstable();
+        assert_eq!(gone, wanted, "{what}: victims of request {index}");
+        victims += gone.len();
+    }
+    victims
+}
+
 #[test]
-fn hit_by_hit_and_victim_by_victim() {
+fn short_traces_have_the_same_hits_and_evictions() {
     let mut sequences = 0;
     let mut victims = 0;
     for (name, capacities) in truth!("cache_short_sequences").object("results") {
@@ -76,23 +111,8 @@ fn hit_by_hit_and_victim_by_victim() {
                 }
                 let Some(policy) = policy_named(policy_name) else { continue };
                 sequences += 1;
-                let mut cache = Cache::new(policy, capacity, 1);
-                let mut out: Vec<(Key, EvictionReason)> = Vec::new();
-                for (i, key) in trace.iter().enumerate() {
-                    out.clear();
-                    let hit = cache.hit(*key);
-                    assert_eq!(hit, wanted[i], "{what}: request {i}");
-                    if !hit {
-                        assert!(cache.insert(*key, 1, &mut out));
-                    }
-                    assert!(cache.len() as u64 <= capacity && cache.used() == cache.len() as u64);
-                    let mut gone: Vec<u64> = out.iter().map(|victim| victim.0.into()).collect();
-                    gone.sort_unstable();
-                    let mut wanted = expected["evicted"].list_of::<u64>(i);
-                    wanted.sort_unstable();
-                    assert_eq!(gone, wanted, "{what}: victims of request {i}");
-                    victims += gone.len();
-                }
+                victims += assert_each_request(policy, capacity, &trace, expected, &what);
+
                 // The function `Cache::request` does not report evicted keys, but it must lead to
                 // the recorded number of misses, too.
                 let all = misses(policy, capacity, 1, &trace);
@@ -109,7 +129,7 @@ fn hit_by_hit_and_victim_by_victim() {
 }
 
 #[test]
-fn as_many_misses_on_long_traces() {
+fn long_traces_have_the_same_number_of_misses() {
     let mut compared = 0;
     for (name, capacities) in truth!("cache_miss_counts").object("results") {
         let trace = trace(name);

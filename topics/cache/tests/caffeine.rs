@@ -1,4 +1,6 @@
-//! Replays what `recorder/record.py` has recorded from Caffeine.
+//! Compares the model with what `recorder/record.py` has recorded from the Java library Caffeine:
+//! the hit ratio of W-TinyLFU on generated workloads, and the number of loads with single flight.
+//! `runs::agrees` registers a passed comparison for the documentation.
 
 use super::runs;
 use crate::model::{Cache, Key, Policy};
@@ -26,6 +28,7 @@ impl Generator {
     }
 }
 
+/// The size of each key's value: 1 if the capacity counts entries, or else 32 bytes to 8 KiB.
 fn sizes(workload: &Value) -> Vec<u32> {
     const SMALLEST_BYTES: u64 = 32;
     const SIZE_DOUBLINGS: u64 = 8;
@@ -39,6 +42,7 @@ fn sizes(workload: &Value) -> Vec<u32> {
     lowest.into_iter().map(|size| (size + chance.below(size)) as u32).collect()
 }
 
+/// The sequence of keys that a workload requests.
 fn requests(workload: &Value) -> Vec<Key> {
     const HOT_SPOT_PARTS: u64 = 5;
     const TOP_KEY_WEIGHT: f64 = 1e7;
@@ -47,6 +51,8 @@ fn requests(workload: &Value) -> Vec<Key> {
     let length = workload.u64("length");
     let hot_keys = keys / HOT_SPOT_PARTS;
     let mut chance = Generator(workload.u64("seed"));
+
+    // The running totals of the keys' weights under Zipf's law.
     let mut total = 0;
     let bounds: Vec<_> = (1..=keys)
         .map(|rank| {
@@ -54,10 +60,12 @@ fn requests(workload: &Value) -> Vec<Key> {
             total
         })
         .collect();
+
     let mut key = |index: u64| match pattern {
         "uniform" => chance.below(keys),
         "loop" => index,
         "scan" if index % 2 == 1 => index / 2,
+        // A fifth of the keys gets four fifths of the requests, and moves on five times.
         "hotspot" => {
             let first = index * HOT_SPOT_PARTS / length * hot_keys;
             if chance.below(HOT_SPOT_PARTS) == 0 {
@@ -110,10 +118,12 @@ fn difference(workload: &Value, tolerance: f64) -> Option<String> {
     let checksum: u64 =
         requests.iter().map(|key| u64::from(*key) * u64::from(sizes[*key as usize])).sum();
     assert_eq!(checksum, workload.u64("checksum"), "Caffeine got other requests: {workload}");
+
     let real_hits = workload.list_of::<u32>("hits");
     let caches = (0..real_hits.len() as u64)
         .map(|seed| Cache::new(Policy::TinyLfu, workload.u64("capacity"), seed));
     let our_hits: Vec<_> = caches.map(|cache| count_hits(cache, &sizes, &requests)).collect();
+
     let ours = HitRatio::of(&our_hits, requests.len());
     let real = HitRatio::of(&real_hits, requests.len());
     let noise = STANDARD_ERRORS * libm::hypot(ours.standard_error, real.standard_error);
@@ -149,8 +159,8 @@ fn hit_ratios_are_as_recorded() {
     );
 }
 
-/// This is no agreement, so it is not counted. It limits the difference that `META.simplified`
-/// describes.
+/// Larger caches are known to differ from Caffeine, as `META.simplified` says, so this is not
+/// registered as an agreement. It only limits the difference.
 #[test]
 fn larger_caches_differ_from_the_recorded_ones_within_a_limit() {
     const LIMIT: f64 = 0.1;
@@ -176,7 +186,7 @@ fn single_flight_loads_as_often_as_recorded() {
             "cache?read=ahead&flight=single&rule=tinylfu&rate=0&warm=0&ttl={}&ahead={}&do={}&t=300",
             script.u32("ttl"),
             script.u32("ahead"),
-            bursts.into_iter().collect::<Vec<_>>().join(";")
+            bursts.collect::<Vec<_>>().join(";")
         );
         assert_eq!(runs::value_of(&link, "db-reads"), script.f64("loads"), "{link}");
     }

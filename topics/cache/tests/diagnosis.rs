@@ -1,4 +1,5 @@
-//! Pasted errors and configurations.
+//! Tests the import of pasted errors and configurations of caches. For each known error,
+//! `errors.tsv` names a simulation run that reproduces it.
 
 use crate::REGISTRATION;
 use testkit::pastes::errors;
@@ -11,6 +12,7 @@ fn every_error_is_produced_by_its_run() {
 
 #[test]
 fn settings_are_taken_however_they_are_written() {
+    // A pasted configuration, and the settings that it becomes.
     let cases = [
         (
             "Caffeine.newBuilder().maximumSize(1_000).expireAfterWrite(10, TimeUnit.MINUTES)\n\
@@ -33,27 +35,29 @@ fn settings_are_taken_however_they_are_written() {
         ),
         ("maxmemory-policy noeviction", "product=redis"),
     ];
-    let results =
-        cases.map(|(text, expected)| (text, expected, errors::taken(&REGISTRATION, text)));
-    assert_eq!(
-        results.into_iter().filter(|(_, expected, taken)| expected != taken).collect::<Vec<_>>(),
-        []
-    );
+    for (text, expected) in cases {
+        assert_eq!(errors::taken(&REGISTRATION, text), expected, "{text}");
+    }
     for (text, _) in cases.iter().filter(|(_, expected)| !expected.is_empty()).take(3) {
         assert!(errors::produces(&REGISTRATION, text, ""), "the run of “{text}” does not open");
     }
 }
 
+/// A remedy is a suggested change of settings, and its recipe says how to make it in the product.
 #[test]
 fn a_real_cache_is_offered_only_remedies_with_a_recipe() {
     for product in ["unknown", "redis", "caffeine", "spring-redis", "spring-caffeine", "nginx"] {
         let link = link::parse(&format!("#/cache?product={product}&write=set&ttl=600000")).0;
         let plan = crate::faults::plan(&*(REGISTRATION.entry.open)(&link).0).unwrap();
-        let remedies: Vec<_> = plan.guarantees.iter().flat_map(|it| &it.remedies).collect();
+        let remedies: Vec<_> =
+            plan.guarantees.iter().flat_map(|guarantee| &guarantee.remedies).collect();
         assert!(!remedies.is_empty());
         // The bound is 100 ms, and such a time to live would switch the cache off.
         let is_sound = |name: &str| !name.contains("leases") && !name.contains("TTL");
-        assert!(remedies.iter().all(|it| it.recipe.is_some() && is_sound(&it.name)), "{product}");
+        assert!(
+            remedies.iter().all(|remedy| remedy.recipe.is_some() && is_sound(&remedy.name)),
+            "{product}"
+        );
     }
 }
 

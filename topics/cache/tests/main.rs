@@ -1,4 +1,5 @@
-//! The laws, and this topic's own tests. `src/lib.rs` includes this module.
+//! The test suite that all topics share, and this topic's own tests. `src/lib.rs` includes this
+//! module.
 
 mod cache_import;
 mod caching;
@@ -14,6 +15,7 @@ testkit::suite!(
     features: [agreement, imports, own_names, pastes, real_names, recordings, studies, summary]
 );
 
+/// Whether the invariant `check` has to hold in a random run with these settings and actions.
 fn must_hold(facts: &RunFacts, check: &str) -> bool {
     match check {
         "capacity" => true,

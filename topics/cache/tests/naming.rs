@@ -1,4 +1,5 @@
-//! An author's names and plain things, beyond the first lesson, which a law covers.
+//! Tests custom names for clients, caches and keys, and the plain style that replaces the shop
+//! example. The test suite that all topics share covers only the first lesson.
 
 use draw::scene::Shape;
 use explainer::snapshots::Screen;
@@ -8,8 +9,8 @@ use explainer::{Parts, View};
 fn events_keep_the_case_of_names_and_named_keys_have_versions() {
     let run = "#/cache?rate=0&do=0:write(1,1);0.1s:read(2,1);0.2s:expire(1);0.3s:crash(1)&t=0.4";
     let names = "names.clients=api-1&names.cache=redis&names.database=pg&names.keys=user:42";
-    let (player, bad) = (crate::ENTRY.open)(&link::parse(&[run, names].join("&")).0);
-    assert!(bad.is_empty(), "{bad:?}");
+    let (player, complaints) = (crate::ENTRY.open)(&link::parse(&[run, names].join("&")).0);
+    assert!(complaints.is_empty(), "{complaints:?}");
     let heads: Vec<_> = player.events().iter().map(|event| event.head.as_str()).collect();
     for head in
         ["pg commits v2 for user:42", "api-2 reads user:42", "user:42 expires", "redis crashes"]
@@ -19,7 +20,7 @@ fn events_keep_the_case_of_names_and_named_keys_have_versions() {
 }
 
 #[test]
-fn no_step_mentions_the_shop_among_plain_things() {
+fn no_lesson_step_mentions_the_shop_in_the_plain_style() {
     for step in (crate::ENTRY.lessons)().iter().flat_map(|lesson| lesson.steps.iter()) {
         let mut link = link::Link { at: Some(step.end()), ..step.link() };
         link.parts.push(("picture.things".into(), "plain".into()));
@@ -27,13 +28,17 @@ fn no_step_mentions_the_shop_among_plain_things() {
         let view = View { parts: Parts::named(player.parts(), step.parts), ..Screen::DESK.view() };
         let mut texts = vec![player.describe()];
         for scene in [Some(player.scene(&view)), player.diagram(&view)].into_iter().flatten() {
-            texts.extend(scene.shapes().filter_map(|it| {
-                if let Shape::Text { text, .. } = it { Some(text.clone()) } else { None }
+            texts.extend(scene.shapes().filter_map(|shape| {
+                if let Shape::Text { text, .. } = shape { Some(text.clone()) } else { None }
             }));
         }
-        texts.extend(player.events().iter().map(|it| format!("{} {}", it.head, it.text)));
-        texts.extend(player.readouts().iter().map(|it| format!("{} {}", it.text, it.label)));
-        texts.extend(player.action_buttons().into_iter().map(|it| it.label));
+        texts.extend(
+            player.events().iter().map(|finding| format!("{} {}", finding.head, finding.text)),
+        );
+        texts.extend(
+            player.readouts().iter().map(|readout| format!("{} {}", readout.text, readout.label)),
+        );
+        texts.extend(player.action_buttons().into_iter().map(|button| button.label));
         for word in player.shop_words().iter().chain(&["Ann", "Ben"]) {
             assert_eq!(texts.iter().find(|text| text.contains(word)), None);
         }

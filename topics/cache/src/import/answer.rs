@@ -1,5 +1,9 @@
 //! Analyses an imported request trace: key popularity, working set, miss-ratio curves for every
 //! eviction policy, and the cache sizes needed for target hit ratios.
+//!
+//! The work is done in small steps, so that the page stays responsive: first the reads of each key
+//! are counted, and then the trace is replayed at several cache sizes. A `line` is the index of one
+//! policy's curve, and `OPTIMAL` is that of Bélády's optimum.
 
 use super::trace::Trace;
 use crate::model::curves::{Curves, LINES, OPTIMAL, line_name};
@@ -69,15 +73,18 @@ impl Answer {
         if to < self.trace.requests.len() {
             return;
         }
+
         let counts = std::mem::take(&mut self.counts);
         self.popularity = Popularity::of(&counts);
         let enough =
             self.popularity.keys >= MIN_ZIPF_KEYS && self.popularity.requests >= MIN_ZIPF_REQUESTS;
         self.zipf = if enough { self.popularity.zipf() } else { None };
-        for (key, count) in counts.iter().enumerate().filter(|one| *one.1 > 0) {
-            if self.top.len() < NAMED_KEYS || self.top.last().is_some_and(|last| last.1 < *count) {
-                let at = self.top.partition_point(|other| other.1 >= *count);
-                self.top.insert(at, (key as Key, *count));
+
+        for (key, &count) in counts.iter().enumerate().filter(|(_, count)| **count > 0) {
+            let beats_last = self.top.last().is_some_and(|(_, last)| *last < count);
+            if self.top.len() < NAMED_KEYS || beats_last {
+                let at = self.top.partition_point(|(_, other)| *other >= count);
+                self.top.insert(at, (key as Key, count));
                 self.top.truncate(NAMED_KEYS);
             }
         }
@@ -94,9 +101,13 @@ impl Answer {
         let Some(before) = at.checked_sub(1) else { return Some(size) };
         let high = missed(before)?;
         let low = missed(at)?;
+
         let share = (high - (1.0 - hits)) / (high - low);
-        let less = sizes[before] as f64;
-        Some(libm::ceil(libm::exp(libm::log(less) + libm::log(size / less) * share)).min(size))
+        let smaller_size = sizes[before] as f64;
+        Some(
+            libm::ceil(libm::exp(libm::log(smaller_size) + libm::log(size / smaller_size) * share))
+                .min(size),
+        )
     }
 
     /// The hit ratio of a policy at a number of entries, interpolated on a logarithmic scale
@@ -113,8 +124,8 @@ impl Answer {
         hits(before) + (hits(at) - hits(before)) * share.clamp(0.0, 1.0)
     }
 
-    /// The policy that reaches the hit ratio `hits` with the smallest cache, and that cache's size
-    /// in entries.
+    /// The line of the policy that reaches the hit ratio `hits` with the smallest cache, and that
+    /// cache's size in entries.
     pub fn best(&self, hits: f64) -> Option<(usize, f64)> {
         let needs =
             (0..OPTIMAL).filter_map(|line| Some((line, self.entries_for_hit_ratio(line, hits)?)));
@@ -130,29 +141,31 @@ impl Answer {
     /// A clause that explains the trace's compulsory misses, which no cache can avoid.
     pub fn compulsory(&self) -> String {
         let share = percent_number(1.0 - self.max_hit_ratio());
-        match self.replayed() {
-            true => format!("for {share}% of the reads, the key is new or was deleted"),
-            false => format!("{share}% of the requests are the first for their key"),
+        if self.has_writes() {
+            format!("for {share}% of the reads, the key is new or was deleted")
+        } else {
+            format!("{share}% of the requests are the first for their key")
         }
     }
 
     /// Whether the trace also has writes or deletions.
-    pub fn replayed(&self) -> bool {
+    pub fn has_writes(&self) -> bool {
         self.trace.reads < self.trace.requests.len() as u64
     }
 
     /// The cache size at which LRU is farthest from the optimum.
-    pub fn cut(&self) -> f64 {
+    pub fn size_with_widest_gap(&self) -> f64 {
         let lru = lru();
-        let apart = |i: usize| Some(self.curves.ratio(lru, i)? - self.curves.ratio(OPTIMAL, i)?);
+        let gap = |i: usize| Some(self.curves.ratio(lru, i)? - self.curves.ratio(OPTIMAL, i)?);
         let sizes = self.curves.sizes();
-        let far = |i: &usize| apart(*i).unwrap_or(0.0);
-        let at = (0..sizes.len()).max_by(|a, b| far(a).total_cmp(&far(b))).unwrap_or(0);
+        let gap_or_zero = |i: &usize| gap(*i).unwrap_or(0.0);
+        let at =
+            (0..sizes.len()).max_by(|a, b| gap_or_zero(a).total_cmp(&gap_or_zero(b))).unwrap_or(0);
         sizes.get(at).map_or(1.0, |size| *size as f64)
     }
 
     /// A sentence about how well Zipf's law fits. Empty if the trace is too short for that.
-    pub fn fit(&self) -> String {
+    pub fn zipf_sentence(&self) -> String {
         let Some(zipf) = self.zipf else {
             return String::new();
         };
@@ -197,13 +210,12 @@ impl Answer {
             let share = percent_number(self.popularity.share(keys.div_ceil(10)));
             format!("A tenth of the keys get {share}% of the requests;")
         };
-        let once = match self
-            .popularity
-            .groups
-            .last()
-            .filter(|group| group.0 == 1)
-            .map_or(0, |group| group.1)
-        {
+        // The last group has the keys with the fewest requests.
+        let keys_read_once = match self.popularity.groups.last() {
+            Some(&(1, keys)) => keys,
+            _ => 0,
+        };
+        let once = match keys_read_once {
             0 => "none is".into(),
             1 => "one is".into(),
             n if u64::from(n) == keys => "each is".into(),
@@ -251,13 +263,17 @@ impl ImportAnalysis for Answer {
     }
 }
 
+/// The hit ratio of a trace that was too long to replay while it was being read.
 fn late_hit_ratio(answer: &Answer) -> Option<Finding> {
     let trace = &answer.trace;
-    (!trace.is_quickly_replayed())
-        .then(|| trace.headline(answer.hits_at(lru(), trace.headline_size() as f64)))
+    if trace.is_quickly_replayed() {
+        return None;
+    }
+    Some(trace.headline(answer.hits_at(lru(), trace.headline_size() as f64)))
 }
 
 fn needed_size(answer: &Answer) -> Option<Finding> {
+    // `Err` is the sentence for a hit ratio that cannot be reached.
     let sentence = |hits: f64| {
         let share = words::percent(hits);
         let Some(((best, least), of_lru)) =
@@ -296,16 +312,12 @@ fn working_set(answer: &Answer) -> Option<Finding> {
     let (window, mean) =
         sets.iter().rev().find(|(window, _)| window * 2 <= answer.popularity.requests)?;
     let head = format!(
-        "{} requests in a row are for {} on average.",
+        "{} requests in a row are for {} different keys on average.",
         grouped(*window as i64),
-        keys(*mean)
+        figure(*mean)
     );
-    Some(Finding::limit(head + &answer.fit()))
+    Some(Finding::limit(head + &answer.zipf_sentence()))
 }
 
-/// Formats a mean key count, such as “312 different keys”.
-pub fn keys(mean: f64) -> String {
-    format!("{} different keys", figure(mean))
-}
-
+// The optimum is the last line, so `0..OPTIMAL` are the real policies.
 const _: () = assert!(LINES == OPTIMAL + 1);

@@ -1,4 +1,7 @@
 //! What the commands of Redis do with their keys, according to `COMMAND INFO` of Redis 7.2.
+//!
+//! This turns a command such as `SET user:1 Ann EX 60` into effects on a cache: a write of
+//! `user:1`, and an expiry in 60 seconds.
 
 use super::trace::KeyState;
 use crate::model::trace::Op;
@@ -125,6 +128,7 @@ const COMMANDS: &[Commands] = &[
     (Kind::FlushAll, KeyPosition::All, " flushall "),
 ];
 
+/// What a command does, and which of its arguments are keys.
 pub type Usage = (Kind, KeyPosition);
 
 /// `None`: the command has no keys, or is unknown.
@@ -133,7 +137,7 @@ pub fn usage(name: &str) -> Option<Usage> {
     COMMANDS.iter().find(|(.., all)| all.contains(&word)).map(|(kind, at, _)| (*kind, *at))
 }
 
-/// Reads the word of any cache or of HTTP. A request without one is a read.
+/// Interprets an operation's name in any cache's log, or an HTTP method. An empty name is a read.
 pub fn operation_named(word: &str) -> Option<Op> {
     match Operation::within(word) {
         Some(Operation::Read) => Some(Op::Read),
@@ -143,7 +147,7 @@ pub fn operation_named(word: &str) -> Option<Op> {
     }
 }
 
-/// Its words are slices of a line, with their escapes.
+/// One command. Its words are slices of the pasted line, and still have their escapes.
 #[derive(Default)]
 pub struct Command<'a> {
     /// A Unix time, or 0.
@@ -154,13 +158,15 @@ pub struct Command<'a> {
 }
 
 impl<'a> Command<'a> {
-    /// The arguments that are keys. With `Pairs`, the values stand between them.
+    /// The arguments that are keys. With `Pairs`, the values are between them.
     pub fn keys(&self, position: KeyPosition) -> &[&'a str] {
         let words = &self.arguments;
         let all = self.arguments.len();
+        // The keys whose number is the argument `at`.
         let counted = |at: usize| {
-            at + 1
-                ..(at + 1).saturating_add(words.get(at).and_then(|it| it.parse().ok()).unwrap_or(0))
+            let count = words.get(at).and_then(|word| word.parse().ok()).unwrap_or(0);
+            let first = at + 1;
+            first..first.saturating_add(count)
         };
         let range = match position {
             KeyPosition::First => 0..1,
@@ -198,6 +204,7 @@ impl<'a> Command<'a> {
             (Kind::Copy | Kind::Move, keys) => (&keys[..1], keys.get(1)),
             (_, keys) => (keys, None),
         };
+
         let effects: &[Effect] = match kind {
             Kind::Read | Kind::Store | Kind::Copy => &[READ],
             Kind::Write => &[WRITE],
@@ -214,6 +221,7 @@ impl<'a> Command<'a> {
             Kind::Persist => &[FOREVER],
             Kind::FlushDb | Kind::FlushAll => &[],
         };
+
         let step = if position == KeyPosition::Pairs { 2 } else { 1 };
         sources.iter().step_by(step).try_for_each(|key| apply(key, effects))?;
         destination.map_or(Ok(()), |key| apply(key, &[WRITE, FOREVER]))
@@ -227,13 +235,9 @@ impl<'a> Command<'a> {
     ) -> bool {
         let has = |option| position == KeyPosition::First && self.option(2, option).is_some();
         let mut states = self.keys(position).iter().step_by(2).map(|key| state_of(key));
+        let is_named = |name: &str| self.name.eq_ignore_ascii_case(name);
         match kind {
-            Kind::Set
-                if has("NX")
-                    || ["setnx", "msetnx"]
-                        .iter()
-                        .any(|name| self.name.eq_ignore_ascii_case(name)) =>
-            {
+            Kind::Set if has("NX") || is_named("setnx") || is_named("msetnx") => {
                 states.any(|state| matches!(state, KeyState::Written { .. }))
             }
             Kind::Set if has("XX") => states.any(|state| matches!(state, KeyState::Removed)),
@@ -265,6 +269,7 @@ impl<'a> Command<'a> {
         self.arguments.get(range).unwrap_or_default()
     }
 
+    /// The index of the option `name`, among the arguments from index `from` on.
     fn option(&self, from: usize, name: &str) -> Option<usize> {
         (from..self.arguments.len()).find(|at| self.arguments[*at].eq_ignore_ascii_case(name))
     }
@@ -277,8 +282,8 @@ impl<'a> Command<'a> {
         Ok(Effect::Expiry(Some(self.expiry(self.name, 1).ok_or("a time to live was expected")?)))
     }
 
-    /// A command or option that begins with P takes milliseconds. One that ends in AT takes a Unix
-    /// time.
+    /// Converts an argument to a Unix time, by the command or option `word` that it belongs to. One
+    /// that begins with P takes milliseconds, and one that ends in AT takes a Unix time.
     fn expiry(&self, word: &str, argument: usize) -> Option<f64> {
         let unit = if word.starts_with(['p', 'P']) { 1e-3 } else { 1.0 };
         let origin = if word.ends_with(['t', 'T']) { 0.0 } else { self.seconds };

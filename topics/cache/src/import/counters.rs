@@ -1,5 +1,6 @@
-//! Refuses counters of a cache, such as memcached's `stats` or `INFO` of Redis, and gives their hit
-//! ratio.
+//! Recognises pasted counters of a cache, such as memcached's `stats` or `INFO` of Redis. They
+//! cannot be replayed like requests, so they are refused, with a message that says what they do
+//! show: the hit ratio, the use of memory, and evictions.
 
 use super::format::MAX_LINES;
 use explainer::words::{count, number, percent};
@@ -8,7 +9,8 @@ const PASTE_REQUESTS: &str = "To see other cache sizes and eviction policies, pa
                               from “redis-cli monitor”, “varnishncsa”, or memcached’s “watch \
                               fetchers mutations”. MONITOR can halve Redis’s throughput, so run \
                               it for seconds only.";
-const TELLING_NAMES: [&str; 8] = [
+/// Names that only the counters of a cache have.
+const TYPICAL_NAMES: [&str; 8] = [
     "get_hits",
     "get_misses",
     "keyspace_hits",
@@ -31,24 +33,20 @@ fn counter(line: &str) -> Option<(&str, &str)> {
     };
     let name =
         name.trim_start_matches("MAIN.").trim_start_matches("redis_").trim_end_matches("_total");
-    Some((
-        name,
-        rest.split_whitespace()
-            .next()
-            .filter(|value| value.bytes().all(|byte| byte.is_ascii_digit()))?,
-    ))
+    let value = rest.split_whitespace().next()?;
+    value.bytes().all(|byte| byte.is_ascii_digit()).then_some((name, value))
 }
 
-fn telling_name(name: &str) -> Option<&str> {
-    TELLING_NAMES.into_iter().find(|known| name.ends_with(known))
+fn typical_name(name: &str) -> Option<&str> {
+    TYPICAL_NAMES.into_iter().find(|known| name.ends_with(known))
 }
 
 pub fn are_counters(lines: &[&str]) -> bool {
-    let is_telling = |line: &&str| {
+    let is_typical = |line: &&str| {
         line.starts_with("redis_version:")
-            || counter(line).and_then(|it| telling_name(it.0)).is_some()
+            || counter(line).and_then(|(name, _)| typical_name(name)).is_some()
     };
-    lines.iter().take(MAX_LINES).any(is_telling)
+    lines.iter().take(MAX_LINES).any(is_typical)
         || lines.iter().filter(|line| line.starts_with("STAT ")).count() * 2 > lines.len()
 }
 
@@ -58,14 +56,15 @@ pub fn refusal(lines: &[&str]) -> String {
     format!("These are counters of a cache, not its requests. {facts}{PASTE_REQUESTS}")
 }
 
+/// The value of the last counter that has one of these names.
 fn last_value(lines: &[&str], names: &[&str]) -> Option<u64> {
-    lines
-        .iter()
-        .filter_map(|line| counter(line))
-        .rfind(|(name, _)| names.contains(name))?
-        .1
-        .parse()
-        .ok()
+    last_matching(lines, |name| names.contains(&name))
+}
+
+fn last_matching(lines: &[&str], is_wanted: impl Fn(&str) -> bool) -> Option<u64> {
+    let mut counters = lines.iter().filter_map(|line| counter(line));
+    let (_, value) = counters.rfind(|(name, _)| is_wanted(name))?;
+    value.parse().ok()
 }
 
 fn memory(lines: &[&str]) -> Option<String> {
@@ -85,12 +84,7 @@ fn evictions(lines: &[&str]) -> Option<String> {
 
 fn hit_ratio(lines: &[&str]) -> Option<String> {
     let last = |kind: &str| {
-        let mut counters = lines.iter().filter_map(|line| counter(line));
-        counters
-            .rfind(|(name, _)| telling_name(name).is_some_and(|name| name.contains(kind)))?
-            .1
-            .parse::<u64>()
-            .ok()
+        last_matching(lines, |name| typical_name(name).is_some_and(|name| name.contains(kind)))
     };
     let hits = last("_hit")?;
     let reads = hits.checked_add(last("_miss")?).filter(|reads| *reads > 0)?;

@@ -1,5 +1,8 @@
 //! Imports a request trace pasted by the user, and computes its hit ratio for every cache size and
 //! eviction policy.
+//!
+//! `format` recognises the paste, `read` turns its lines into a `trace`, `rules` reports what
+//! stands out at once, and `answer` replays it. `products` is a second import, for configurations.
 
 pub mod answer;
 mod commands;

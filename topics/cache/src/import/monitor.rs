@@ -8,10 +8,13 @@ use sim::decimal;
 use std::borrow::Cow;
 
 const UNCLOSED: &str = "a closing quotation mark is missing";
-/// How many letters a log may put before a line.
+/// How many characters a log may put before a line.
 const LONGEST_PREFIX: usize = 200;
 
-/// The time and the client may be empty.
+/// A Unix time has at least this many digits before the point.
+const UNIX_TIME_DIGITS: usize = 9;
+
+/// The parts of a line. The time and the client may be empty. `words` is the command in quotes.
 #[derive(Default)]
 struct Parts<'a> {
     time: &'a str,
@@ -30,14 +33,16 @@ fn split_time(text: &str) -> Option<(&str, &str)> {
 
 /// Whether a line starts with a Unix time and a client.
 pub fn begins(line: &str) -> bool {
-    split_time(line)
-        .is_some_and(|(time, rest)| time.find('.') > Some(8) && rest.starts_with(['[', '(', '"']))
+    split_time(line).is_some_and(|(time, rest)| {
+        time.find('.') >= Some(UNIX_TIME_DIGITS) && rest.starts_with(['[', '(', '"'])
+    })
 }
 
-pub fn is_one(line: &str) -> bool {
+pub fn is_monitor_line(line: &str) -> bool {
     parts(line).is_some()
 }
 
+/// Splits a line. It may lack the time and the client, or follow a log's prefix.
 fn parts(line: &str) -> Option<Parts<'_>> {
     if line.starts_with('"') {
         let (name, rest) = quoted(line)?;
@@ -51,6 +56,7 @@ fn parts(line: &str) -> Option<Parts<'_>> {
         .or_else(|| borders.find_map(|(at, _)| from_time(&line[at + 1..])))
 }
 
+/// Splits a text that begins with the time.
 fn from_time(text: &str) -> Option<Parts<'_>> {
     let (time, words) = split_time(text).filter(|(time, _)| time.find('.') == time.rfind('.'))?;
     let rest = if words.starts_with('"') {
@@ -61,6 +67,7 @@ fn from_time(text: &str) -> Option<Parts<'_>> {
     Some(Parts { time, ..rest })
 }
 
+/// Splits a text that begins with the client: `[0 10.0.0.1:50000] "GET" …`.
 fn from_client(text: &str) -> Option<Parts<'_>> {
     let (client, words) = text.split_at(text.find('"')?);
     let inside = client
@@ -71,6 +78,7 @@ fn from_client(text: &str) -> Option<Parts<'_>> {
     Some(Parts { time: "", client, database: inside.split(' ').next()?.parse().ok()?, words })
 }
 
+/// Parses a line, and labels its time and client in the pasted text.
 pub fn command(line: Line<'_>) -> Result<Command<'_>, String> {
     let Parts { time, client, database, words } =
         parts(line.text).ok_or("a line of redis-cli monitor was expected")?;
@@ -80,16 +88,20 @@ pub fn command(line: Line<'_>) -> Result<Command<'_>, String> {
         arguments.push(word);
         rest = after;
     }
+
+    // A line that is cut off can still be used if all that matters is its first key.
     let needs_no_more =
         |usage| matches!(usage, (Kind::Read | Kind::Write | Kind::SetFor, KeyPosition::First));
     if rest.starts_with(" \"") && (arguments.is_empty() || !usage(name).is_none_or(needs_no_more)) {
         return Err(UNCLOSED.into());
     }
+
     line.mark(time, "time");
     line.mark(client, "sender");
     Ok(Command { seconds: decimal::parse(time).unwrap_or(0.0), database, name, arguments })
 }
 
+/// The bytes that a quoted word stands for, with escapes such as `\x00` and `\n` resolved.
 pub fn unescaped(word: &str) -> Cow<'_, [u8]> {
     if !word.contains('\\') {
         return word.as_bytes().into();

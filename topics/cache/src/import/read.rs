@@ -1,4 +1,6 @@
-//! Reads the lines of a trace in any format.
+//! Reads the lines of a pasted request trace, in whichever `Format` was recognised, into
+//! `Requests`. `mark` labels a piece of the paste for the user, `skip` says why a line is ignored,
+//! and an `Err` rejects the line.
 
 use super::commands::{Command, operation_named, usage};
 use super::format::{Format, command_of};
@@ -31,6 +33,7 @@ impl TraceReader {
         })
     }
 
+    /// Reads a line of `redis-cli monitor`.
     fn monitored(&mut self, line: Line) -> Result<(), String> {
         if line.text == "OK" {
             line.skip("the reply to MONITOR");
@@ -39,8 +42,10 @@ impl TraceReader {
         self.requests.add_command(&monitor::command(line)?, line)
     }
 
+    /// Reads a command that was joined from several wrapped lines.
     fn unwrapped(&mut self, text: &Text, command: &str) {
-        // Each word is looked for in the first line, which is slow in a long one.
+        // To be labelled, each word is searched for in the first of those lines. That would be slow
+        // in a very long one.
         let first = text.line(self.wrapped_line).filter(|line| line.text.len() <= WIDEST_TERMINAL);
         let line = first.unwrap_or(Line::new(text, self.wrapped_line, ""));
         self.monitored(line.with_text(command)).unwrap_or_else(|why| line.reject(why));
@@ -63,13 +68,15 @@ impl TraceReader {
         )
     }
 
-    /// There is no trace if no command has a key.
+    /// Ends the reading. Returns the report for the user, and the trace unless no command had a
+    /// key.
     pub fn conclude(mut self, text: &Text) -> Result<(Imported, Option<Trace>), String> {
         if let Format::Monitor(Some(wrapped)) = &mut self.format
             && let Some(last) = wrapped.finish()
         {
             self.unwrapped(text, &last);
         }
+
         let mut requests = self.requests;
         if requests.builder.reads == 0 && requests.builder.writes > 0 {
             requests.has_only_writes = true;
@@ -78,6 +85,7 @@ impl TraceReader {
         if requests.builder.reads == 0 && requests.commands.is_empty() {
             return Err("No requests were found: paste rows or lines that each have a key.".into());
         }
+
         let seconds =
             requests.period.map(|(first, last)| last - first).filter(|seconds| *seconds > 0.0);
         let trace = Trace::new(&mut requests.builder, seconds);
@@ -97,8 +105,10 @@ impl TraceReader {
 
 impl Rows for TraceReader {
     fn line(&mut self, line: Line) -> Result<(), String> {
+        if line.text.trim_ascii().is_empty() {
+            return Ok(());
+        }
         match &mut self.format {
-            _ if line.text.trim_ascii().is_empty() => {}
             Format::Monitor(None) => self.monitored(line)?,
             Format::Monitor(Some(wrapped)) => {
                 line.mark(line.text, "wrapped command");

@@ -1,4 +1,8 @@
-//! The facts of a trace: its requests, and what stood out while they were read.
+//! Collects the requests of a trace while it is read, with counts of what the rules in `rules.rs`
+//! need: the commands, and the hits and misses that the log itself reports.
+//!
+//! A `Span` is a place in the pasted text. `line.mark` labels a word for the user and returns its
+//! place.
 
 use super::commands::{Command, Effect, KeyPosition, Kind, Usage, usage};
 use super::monitor::unescaped;
@@ -10,7 +14,7 @@ const MOST_KEY_BYTES: usize = 64 << 10;
 const MOST_COMMANDS: usize = 256;
 const MOST_SPANS: usize = 200;
 
-/// How often something occurs, and where it first does.
+/// How often something occurs, and its first places in the paste.
 #[derive(Default)]
 pub struct Tally {
     pub count: u64,
@@ -20,10 +24,13 @@ pub struct Tally {
 impl Tally {
     pub fn add(&mut self, at: Span) {
         self.count += 1;
-        self.first.extend((self.first.len() < MOST_SPANS).then_some(at));
+        if self.first.len() < MOST_SPANS {
+            self.first.push(at);
+        }
     }
 }
 
+/// The calls of one Redis command.
 pub struct Calls {
     /// In capitals.
     pub name: String,
@@ -38,10 +45,12 @@ pub struct Requests {
     pub most: usize,
     /// The database of the current command, if these are commands of Redis.
     pub database: Option<u64>,
+    /// Whether requests were left out because of `most`.
     pub has_more: bool,
     pub has_only_writes: bool,
     pub commands: Vec<Calls>,
     pub keyless_commands: u64,
+    /// Conditional writes, such as `SET … NX`, whose condition is known to have failed.
     pub declined_commands: u64,
     pub logged_hits: Tally,
     pub logged_misses: Tally,
@@ -87,6 +96,7 @@ pub fn outcome(line: &str) -> Option<(&str, bool)> {
 }
 
 impl Requests {
+    /// Counts the hit or miss that a line of a log reports, if any.
     pub fn add_outcome(&mut self, line: Line) {
         let Some((word, is_hit)) = outcome(line.text) else { return };
         let outcomes = if is_hit { &mut self.logged_hits } else { &mut self.logged_misses };
@@ -115,8 +125,10 @@ impl Requests {
         } else if op == Op::Delete {
             builder.delete(name, database);
         } else {
-            let key = builder.take(op, name, self.database, size);
-            builder.spans.extend((builder.spans.len() < MOST_SPANS).then(|| (key, at())));
+            let key = builder.add_request(op, name, self.database, size);
+            if builder.spans.len() < MOST_SPANS {
+                builder.spans.push((key, at()));
+            }
         }
         Ok(())
     }
@@ -130,21 +142,22 @@ impl Requests {
         let Command { seconds, database, name, .. } = *command;
         self.database = Some(database);
         if seconds > 0.0 {
-            self.period = Some(
-                self.period.map_or((seconds, seconds), |(first, last)| (first, seconds.max(last))),
-            );
+            let (first, last) = self.period.unwrap_or((seconds, seconds));
+            self.period = Some((first, seconds.max(last)));
         }
-        self.builder.pass(seconds);
+        self.builder.expire_until(seconds);
+
+        // Some commands have an explanation of their own in `fields.tsv`.
         let is_explained = line.paste.end_of_marks().is_none() && line.paste.field(name).is_some();
-        match self.count_call(name, line.mark(name, if is_explained { name } else { "operation" }))
-        {
+        let at = line.mark(name, if is_explained { name } else { "operation" });
+        match self.count_call(name, at) {
             None => self.keyless_commands += 1,
             // Some subcommands have no key, such as OBJECT HELP.
             Some((_, KeyPosition::Second)) if command.arguments.len() < 2 => {
                 self.keyless_commands += 1
             }
-            Some((Kind::FlushDb, _)) => self.builder.empty(Some(database)),
-            Some((Kind::FlushAll, _)) => self.builder.empty(None),
+            Some((Kind::FlushDb, _)) => self.builder.flush(Some(database)),
+            Some((Kind::FlushAll, _)) => self.builder.flush(None),
             Some(usage)
                 if command
                     .is_declined(usage, |key| self.builder.state(&unescaped(key), database)) =>
@@ -155,13 +168,14 @@ impl Requests {
                 command.run(usage, |key, effects| {
                     self.apply(&unescaped(key), database, effects, line.mark(key, "key"))
                 })?;
-                command
-                    .expiry_words(usage)
-                    .iter()
-                    .for_each(|word| _ = line.mark(word, "time to live"));
+                for word in command.expiry_words(usage) {
+                    line.mark(word, "time to live");
+                }
             }
         }
-        self.builder.pass(seconds);
+
+        // The command may have set an expiry that has already passed.
+        self.builder.expire_until(seconds);
         Ok(())
     }
 
@@ -174,13 +188,14 @@ impl Requests {
     ) -> Result<(), String> {
         for effect in effects {
             match *effect {
-                Effect::Expiry(seconds) => self.builder.expires(name, database, seconds),
+                Effect::Expiry(seconds) => self.builder.set_expiry(name, database, seconds),
                 Effect::Request(op) => self.add(op, name, None, || at)?,
             }
         }
         Ok(())
     }
 
+    /// Counts a call of the command `name`, and returns how that command uses its keys.
     fn count_call(&mut self, name: &str, at: Span) -> Option<Usage> {
         if let Some(calls) =
             self.commands.iter_mut().find(|calls| calls.name.eq_ignore_ascii_case(name))

@@ -1,4 +1,5 @@
-//! What can be said of a trace before every policy has replayed it.
+//! The rules that judge a pasted request trace right after it is read, before the slow replay with
+//! every eviction policy. Each returns a *finding* for the user if it applies.
 
 use super::Trace;
 use super::format::Format;
@@ -10,6 +11,9 @@ use std::collections::BTreeSet;
 
 /// Fewer requests or keys show no pattern.
 const FEW: u64 = 4;
+
+const CLOUDFRONT_QUERY_STRINGS: &str =
+    "https://docs.aws.amazon.com/AmazonCloudFront/latest/DeveloperGuide/QueryStringParameters.html";
 
 pub struct Facts {
     pub requests: Requests,
@@ -32,6 +36,7 @@ pub const RULES: &[Rule<Facts>] = &[
     other_requests,
 ];
 
+/// The calls of the first of these Redis commands to occur in the trace.
 fn calls<'a>(facts: &'a Facts, names: &[&str]) -> Option<&'a Calls> {
     facts.requests.commands.iter().find(|calls| names.contains(&&*calls.name))
 }
@@ -62,26 +67,37 @@ fn varying_queries(Facts { trace, .. }: &Facts) -> Option<Finding> {
     let paths: Vec<_> =
         names.filter_map(|name| Some(name.split_once('?')?.0.to_string())).collect();
     let keys = paths.len() as u64;
-    let paths = paths.into_iter().collect::<BTreeSet<_>>().len() as u64;
-    (keys >= FEW * paths && keys * 2 > trace.reads).then(|| {
-        Finding::risk("Query strings split the requests over many keys.")
-            .because(format!("{} have only {}.", count(keys, "key"), count(paths, "path")))
-            .check("Look up in the application which parameters change the response, or control access to it.")
-            .decision(
-                "Whether to leave a parameter out of the cache key.",
-                "If it selects content, names a user or signs the URL, people get wrong or private responses.",
-                "https://docs.aws.amazon.com/AmazonCloudFront/latest/DeveloperGuide/QueryStringParameters.html",
-            )
-            .on_field("key")
-    })
+    let distinct_paths: BTreeSet<_> = paths.into_iter().collect();
+    let paths = distinct_paths.len() as u64;
+    if keys < FEW * paths || keys * 2 <= trace.reads {
+        return None;
+    }
+
+    let finding = Finding::risk("Query strings split the requests over many keys.")
+        .because(format!("{} have only {}.", count(keys, "key"), count(paths, "path")))
+        .check(
+            "Look up in the application which parameters change the response, or control access \
+             to it.",
+        );
+    let finding = finding.decision(
+        "Whether to leave a parameter out of the cache key.",
+        "If it selects content, names a user or signs the URL, people get wrong or private \
+         responses.",
+        CLOUDFRONT_QUERY_STRINGS,
+    );
+    Some(finding.on_field("key"))
 }
 
+/// Compares the misses that the log reports with those that no cache could avoid.
 fn logged_outcomes(Facts { requests, trace, .. }: &Facts) -> Option<Finding> {
     let hits = requests.logged_hits.count;
     let misses = requests.logged_misses.count;
     let logged =
         format!("The log reports {} among {}", count(hits, "hit"), count(hits + misses, "read"));
-    if misses <= u64::from(trace.keys) + requests.builder.deleted + hits / 10 {
+
+    // Each key misses at first and after a deletion. A tenth of the hits is allowed on top.
+    let expected_misses = u64::from(trace.keys) + requests.builder.deleted + hits / 10;
+    if misses <= expected_misses {
         return (hits + misses > 0).then(|| Finding::note(logged + ".").on_field("cache status"));
     }
     let finding = Finding::risk("Your cache misses keys that it has seen before.")
@@ -97,21 +113,24 @@ fn logged_outcomes(Facts { requests, trace, .. }: &Facts) -> Option<Finding> {
     Some(finding.on(requests.logged_misses.first.clone()))
 }
 
+/// Warns if the application fills other keys than it reads, so that it can never hit.
 fn writes_other_keys(facts: &Facts) -> Option<Finding> {
     let fills = calls(facts, &["SET", "SETEX"])?.tally.count;
-    let mut last = vec![None; facts.trace.keys as usize];
+    let mut first_op = vec![None; facts.trace.keys as usize];
     let mut requests = facts
         .trace
         .requests
         .iter()
         .map(|request| decoded(*request))
         .filter(|(op, _)| *op != Op::Delete);
-    let are_apart = requests.all(|(op, key)| *last[key as usize].get_or_insert(op) == op);
-    (are_apart && fills > 1 && !facts.requests.has_only_writes).then(|| {
-        let check = "`redis-cli INFO stats` shows whether keyspace_misses rises. If so, compare \
-                     the keys’ prefixes, their encoding and the database’s number.";
-        Finding::risk("No key is both written and read here.").check(check).on_field("key")
-    })
+    let are_apart = requests.all(|(op, key)| *first_op[key as usize].get_or_insert(op) == op);
+    if !are_apart || fills <= 1 || facts.requests.has_only_writes {
+        return None;
+    }
+
+    let check = "`redis-cli INFO stats` shows whether keyspace_misses rises. If so, compare \
+                 the keys’ prefixes, their encoding and the database’s number.";
+    Some(Finding::risk("No key is both written and read here.").check(check).on_field("key"))
 }
 
 fn hit_ratio(Facts { trace, .. }: &Facts) -> Option<Finding> {
@@ -138,8 +157,8 @@ fn busiest_command(Facts { requests, trace, .. }: &Facts) -> Option<Finding> {
         percent(tally.count as f64 / all as f64),
         count(all, "call")
     );
-    ((tally.count >= FEW && name != "GET") || trace.reads == 0)
-        .then(|| Finding::note(head).because(reason).on(tally.first.clone()))
+    let is_notable = (tally.count >= FEW && name != "GET") || trace.reads == 0;
+    is_notable.then(|| Finding::note(head).because(reason).on(tally.first.clone()))
 }
 
 fn left_out(Facts { requests, .. }: &Facts) -> Option<Finding> {
@@ -150,6 +169,7 @@ fn left_out(Facts { requests, .. }: &Facts) -> Option<Finding> {
     requests.has_more.then(|| Finding::note(head))
 }
 
+/// Reports what the reader of a table or log had to leave out.
 fn shortfall(facts: &Facts) -> Option<Finding> {
     if let Format::Tabular(tabular) = &facts.format { tabular.records.shortfall() } else { None }
 }
@@ -172,8 +192,9 @@ fn other_requests(facts: &Facts) -> Option<Finding> {
     ];
     let others: Vec<_> =
         all.into_iter().filter(|(n, _)| *n > 0).map(|(n, noun)| count(n, noun)).collect();
+    if others.is_empty() {
+        return None;
+    }
     let finding = Finding::limit(format!("Not counted as hits or misses: {}.", listed(&others)));
-    (!others.is_empty()).then(|| {
-        finding.because("A write puts its key in the cache; deletion and expiry take it out.")
-    })
+    Some(finding.because("A write puts its key in the cache; deletion and expiry take it out."))
 }

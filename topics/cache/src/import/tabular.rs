@@ -1,4 +1,7 @@
 //! Reads the key, the size and the operation of each request in a log, a table or JSON.
+//!
+//! The first lines are split into a `Sample` of fields, from which the role of each field is
+//! guessed. A `Picker` lets the user override each guess.
 
 use super::commands::operation_named;
 use super::format::MAX_LINES;
@@ -47,15 +50,16 @@ fn has_totals(sample: &Sample, key: &Field) -> bool {
     let has_rates = sample.fields.iter().any(|field| {
         field.is_numeric() && find::is_rate(field) && names::has_word(&field.name, "requests")
     });
-    has_rates
-        || (sample.len() > 1
-            && key.distinct() == sample.len()
-            && (sample.fields.iter().any(is_count) || find::totals(sample).is_some())
-            && sample.named("opcount").is_none()
-            && !sample.fields.iter().any(|field| TIME.fits(&field.name)))
+    let has_unique_keys = sample.len() > 1 && key.distinct() == sample.len();
+    let has_counts = || sample.fields.iter().any(is_count) || find::totals(sample).is_some();
+    // A time, or CacheLib's count of repeats, shows that the rows are requests after all.
+    let is_trace = sample.named("opcount").is_some()
+        || sample.fields.iter().any(|field| TIME.fits(&field.name));
+    has_rates || (has_unique_keys && has_counts() && !is_trace)
 }
 
 impl Tabular {
+    /// Decides which fields have the key, the size and the operation.
     pub fn open(all: &Sample, text: &Text) -> Result<Tabular, String> {
         let mut picker = Picker::new(all, text);
         let filter = match (Filter::for_requests(all, "http_reqs"), find::key(all).key) {
@@ -64,6 +68,7 @@ impl Tabular {
             (filter, _) => filter,
         };
         let (sample, filter) = picker.filter(all, filter);
+
         let found = find::key(&sample);
         // One document with a field such as `name` is a configuration or a message.
         let is_document = |key: &&Field| {
@@ -79,6 +84,8 @@ impl Tabular {
         if has_totals(&sample, key) {
             return Err(COUNTS.into());
         }
+
+        // Picks the field for a role other than the key's.
         let mut optional = |role, guess: Option<&Field>| {
             let guess = Guess::sure(guess.filter(|field| field.place != key.place));
             let field =
@@ -99,6 +106,7 @@ impl Tabular {
             is_table: matches!(sample.layout.format, Format::Table(_))
                 && matches!(key.place, Place::Column(_)),
         };
+
         let has_outcomes =
             text.lines().take(MAX_LINES).filter_map(|line| outcome(line.text)).count() > 1;
         Ok(Tabular { records: Records::new(&sample.layout, picker.roles()), fields, has_outcomes })
@@ -114,13 +122,30 @@ impl Tabular {
     }
 }
 
+/// The operation with this name. `last` remembers the previous name and its operation, so that a
+/// repeated name is not looked up again.
+fn op_named(name: &str, last: &mut (String, Op)) -> Result<Op, String> {
+    let (last_name, last_op) = last;
+    if name != last_name {
+        let unknown =
+            || format!("“{}” is not an operation such as get or set", shortened(name, 30));
+        *last_op = operation_named(name).ok_or_else(unknown)?;
+        last_name.replace_range(.., name);
+    }
+    Ok(*last_op)
+}
+
 impl Fields {
     fn read(&mut self, row: &Row, requests: &mut Requests) -> Result<(), String> {
         if !self.filter.keeps(row) {
             return Ok(());
         }
-        let key = match row.find(&self.key) {
-            _ if row.is_total(Some(&self.key)) => "",
+        let cell = row.find(&self.key);
+        if row.is_total(Some(&self.key)) {
+            row.skip("not a request for a key");
+            return Ok(());
+        }
+        let key = match cell {
             None if self.is_table => {
                 return Err("this row ends before the column with the key".into());
             }
@@ -131,25 +156,20 @@ impl Fields {
             row.skip("not a request for a key");
             return Ok(());
         }
+
         let size = size_of(row.get(self.size.as_ref()));
         let repeats =
             self.repeats.as_ref().and_then(|place| size_of(row.find(place)?)).unwrap_or(1);
         for key in std::iter::once(key).chain(row.further(&self.key)) {
             // nginx logs a whole request line as one field: `GET /a HTTP/1.1`.
-            let request = key
-                .starts_with(|c: char| c.is_ascii_uppercase())
-                .then(|| log::request(key))
-                .flatten();
-            let (key, operation) = request
-                .map_or((key, row.get(self.operation.as_ref())), |it| (it.target, it.method));
-            if operation != self.last_operation.0 {
-                let unknown = || {
-                    format!("“{}” is not an operation such as get or set", shortened(operation, 30))
-                };
-                self.last_operation.1 = operation_named(operation).ok_or_else(unknown)?;
-                self.last_operation.0.replace_range(.., operation);
-            }
-            let op = self.last_operation.1;
+            let may_be_request_line = key.starts_with(|c: char| c.is_ascii_uppercase());
+            let (key, operation) = if may_be_request_line && let Some(request) = log::request(key) {
+                (request.target, request.method)
+            } else {
+                (key, row.get(self.operation.as_ref()))
+            };
+
+            let op = op_named(operation, &mut self.last_operation)?;
             for _ in 0..repeats {
                 requests.add(op, key.as_bytes(), size, || row.span(&self.key))?;
                 if requests.has_more || op == Op::Delete {

@@ -1,5 +1,8 @@
 //! An imported trace: a sequence of requests by numeric key ID, plus key names and sizes where
 //! available.
+//!
+//! [`TraceBuilder`] numbers the keys as they appear, and turns expiries and flushes into deletions
+//! of single keys. A `space` is the number of a Redis database.
 
 use crate::model::trace::{Op, Replay, coded, decoded};
 use crate::model::{Cache, Interner, Key, Policy};
@@ -17,7 +20,7 @@ use std::rc::Rc;
 const MAX_NAMES: usize = 1 << 16;
 /// At most this many bytes of a key's name are kept.
 const MAX_NAME_LENGTH: usize = 48;
-/// A name is shown only up to one of these.
+/// A key's name is cut off after any of these, since a secret may follow. “eyj” begins a JWT.
 const BEFORE_SECRETS: [&str; 6] = ["token=", "token:", "password=", "secret=", "key=", "eyj"];
 
 /// What a trace proves about a key in the real cache. A read proves nothing, because its reply is
@@ -43,7 +46,7 @@ pub struct TraceBuilder {
     pub deleted: u64,
     /// The number of keys that have expired.
     pub expired: u64,
-    /// Where the keys of the first requests stood.
+    /// Where the keys of the first requests are in the paste.
     pub spans: Vec<(Key, Span)>,
     names: Vec<String>,
     /// The latest known size of each key; empty if none is known.
@@ -55,7 +58,7 @@ pub struct TraceBuilder {
     /// For each database of Redis, the keys that were added since the database was last emptied.
     spaces: BTreeMap<u64, Vec<Key>>,
     /// When each key expires, in µs.
-    until: Vec<u64>,
+    expires_at: Vec<u64>,
     /// A min-heap of expiry timestamps. It may contain outdated entries for keys whose expiry has
     /// since changed.
     due: BinaryHeap<Reverse<(u64, Key)>>,
@@ -72,6 +75,7 @@ fn entry<T: Clone>(list: &mut Vec<T>, key: Key, filler: T) -> &mut T {
     &mut list[key as usize]
 }
 
+/// A key's name as it is shown: shortened, and without secrets.
 fn shown(name: &[u8]) -> String {
     let text = String::from_utf8_lossy(name.get(..MAX_NAME_LENGTH).unwrap_or(name))
         .replace(char::is_control, "");
@@ -85,21 +89,33 @@ fn shown(name: &[u8]) -> String {
 
 impl TraceBuilder {
     /// Adds a read or write of a key. Only Redis has a database (`space`), which can be emptied.
-    pub fn take(&mut self, op: Op, name: &[u8], space: Option<u64>, size: Option<u32>) -> Key {
+    pub fn add_request(
+        &mut self,
+        op: Op,
+        name: &[u8],
+        space: Option<u64>,
+        size: Option<u32>,
+    ) -> Key {
         let key = self.keys.key(name, space.unwrap_or(0));
         self.requests.push(coded(op, key));
-        *(if op == Op::Read { &mut self.reads } else { &mut self.writes }) += 1;
+        if op == Op::Read {
+            self.reads += 1;
+        } else {
+            self.writes += 1;
+        }
         if op == Op::Write {
             *entry(&mut self.exists, key, None) = Some(true);
         }
-        let lived = std::mem::replace(entry(&mut self.live, key, false), true);
+        let was_live = std::mem::replace(entry(&mut self.live, key, false), true);
         if key as usize == self.names.len() && self.names.len() < MAX_NAMES {
             self.names.push(shown(name));
         }
         if let Some(size) = size {
             *entry(&mut self.sizes, key, UNKNOWN) = size;
         }
-        if let Some(space) = space.filter(|_| !lived) {
+        if let Some(space) = space
+            && !was_live
+        {
             self.spaces.entry(space).or_default().push(key);
         }
         key
@@ -108,7 +124,7 @@ impl TraceBuilder {
     pub fn state(&self, name: &[u8], space: u64) -> KeyState {
         let Some(key) = self.keys.known(name, space) else { return KeyState::Unknown };
         let expiry =
-            self.until.get(key as usize).filter(|at| **at != NEVER).map(|at| *at as f64 / 1e6);
+            self.expires_at.get(key as usize).filter(|at| **at != NEVER).map(|at| *at as f64 / 1e6);
         match self.exists.get(key as usize).copied().flatten() {
             Some(true) => KeyState::Written { expiry },
             Some(false) => KeyState::Removed,
@@ -117,14 +133,14 @@ impl TraceBuilder {
     }
 
     /// Removes a key. Returns `false` if it did not exist.
-    fn drop(&mut self, key: Key) -> bool {
+    fn remove(&mut self, key: Key) -> bool {
         let Some(live) = self.live.get_mut(key as usize).filter(|live| **live) else {
             return false;
         };
         *live = false;
         *entry(&mut self.exists, key, None) = Some(false);
-        if let Some(until) = self.until.get_mut(key as usize) {
-            *until = NEVER;
+        if let Some(expires_at) = self.expires_at.get_mut(key as usize) {
+            *expires_at = NEVER;
         }
         self.requests.push(coded(Op::Delete, key));
         true
@@ -132,22 +148,29 @@ impl TraceBuilder {
 
     /// Adds a deletion, unless the key did not exist.
     pub fn delete(&mut self, name: &[u8], space: u64) {
-        let known = self.keys.known(name, space);
-        self.deleted += u64::from(known.is_some_and(|key| self.drop(key)));
+        if let Some(key) = self.keys.known(name, space)
+            && self.remove(key)
+        {
+            self.deleted += 1;
+        }
     }
 
     /// Deletes all keys of a database; `None`: of all databases.
-    pub fn empty(&mut self, space: Option<u64>) {
+    pub fn flush(&mut self, space: Option<u64>) {
         let gone = match space {
             Some(space) => self.spaces.remove(&space).unwrap_or_default(),
             None => take(&mut self.spaces).into_values().flatten().collect(),
         };
-        self.deleted += gone.into_iter().filter(|key| self.drop(*key)).count() as u64;
+        for key in gone {
+            if self.remove(key) {
+                self.deleted += 1;
+            }
+        }
     }
 
     /// Sets when a key expires, in seconds; `None`: never.
-    pub fn expires(&mut self, name: &[u8], space: u64, at: Option<f64>) {
-        if at.is_none() && self.until.is_empty() {
+    pub fn set_expiry(&mut self, name: &[u8], space: u64, at: Option<f64>) {
+        if at.is_none() && self.expires_at.is_empty() {
             return;
         }
         let Some(key) =
@@ -156,22 +179,27 @@ impl TraceBuilder {
             return;
         };
         let at = at.map(|at| (at * 1e6).clamp(0.0, 1e18) as u64);
-        *entry(&mut self.until, key, NEVER) = at.unwrap_or(NEVER);
-        self.due.extend(at.map(|at| Reverse((at, key))));
+        *entry(&mut self.expires_at, key, NEVER) = at.unwrap_or(NEVER);
+        if let Some(at) = at {
+            self.due.push(Reverse((at, key)));
+        }
     }
 
     /// Deletes the keys that have expired by the timestamp `now`, in seconds.
-    pub fn pass(&mut self, now: f64) {
+    pub fn expire_until(&mut self, now: f64) {
         let now = (now * 1e6).clamp(0.0, 1e18) as u64;
-        while let Some(Reverse((at, key))) = self.due.peek().copied().filter(|due| due.0.0 <= now) {
+        while let Some(&Reverse((at, key))) = self.due.peek()
+            && at <= now
+        {
             self.due.pop();
-            if self.until.get(key as usize) == Some(&at) {
-                self.expired += u64::from(self.drop(key));
+            let is_current = self.expires_at.get(key as usize) == Some(&at);
+            if is_current && self.remove(key) {
+                self.expired += 1;
             }
         }
     }
 
-    /// Turns writes into reads, for a trace without any reads.
+    /// Turns writes into reads, for a trace without any reads. A read is encoded as its bare key.
     pub fn writes_as_reads(&mut self) {
         for request in &mut self.requests {
             if let (Op::Write, key) = decoded(*request) {
@@ -237,6 +265,7 @@ impl Trace {
         1.0 - misses / self.reads.max(1) as f64
     }
 
+    /// The finding that states the hit ratio `hits` of an LRU cache of `headline_size` entries.
     pub fn headline(&self, hits: f64) -> Finding {
         let share = match hits * 100.0 {
             share if (1.0..=99.0).contains(&share) => fixed(libm::round(share), 0),

@@ -8,9 +8,9 @@ pub struct Wrapped {
     /// The terminal width in characters. This equals the width in bytes, because Redis escapes
     /// multi-byte characters.
     width: usize,
-    /// The current command, as reassembled so far. `part` is the length of its latest line.
+    /// The current command, as reassembled so far. `last_length` is the length of its latest line.
     command: String,
-    part: usize,
+    last_length: usize,
 }
 
 impl Wrapped {
@@ -27,13 +27,13 @@ impl Wrapped {
             _ => false,
         };
         let mut commands = lines.chunk_by(|_, next| !monitor::begins(next));
-        commands.any(is_wrapped).then(|| Wrapped { width, command: String::new(), part: 0 })
+        commands.any(is_wrapped).then(|| Wrapped { width, command: String::new(), last_length: 0 })
     }
 
     /// Adds a line. If the line starts a new command, returns the completed previous command.
     pub fn take(&mut self, line: &str) -> Option<String> {
         let line = line.trim_ascii_end();
-        let previous_length = std::mem::replace(&mut self.part, line.len());
+        let previous_length = std::mem::replace(&mut self.last_length, line.len());
         if self.command.is_empty() || monitor::begins(line) {
             return Some(std::mem::replace(&mut self.command, line.into()))
                 .filter(|before| !before.is_empty());

@@ -1,6 +1,9 @@
-//! The sentences that follow a request, or another action of the user, to its result.
+//! Writes the picture's note, a sentence above the scene, when it is about something that the user
+//! has done: a request, a burst of reads, or a fault such as emptying the cache.
+//!
+//! Actions number keys and clients from 1, and the world numbers them from 0.
 
-use super::{Picture, note};
+use super::{Picture, sentences};
 use crate::naming::NOTE_LETTERS;
 use crate::settings::Action;
 use crate::types::{ClientId, EntryState, OpKind, Outcome, Phase, Request};
@@ -25,7 +28,7 @@ pub fn fault(picture: &Picture) -> Option<String> {
             let since = world.after_expiry(key - 1);
             let expired =
                 format!("{} expired, {since}.", world.naming.brief_key_capitalised(key - 1));
-            note::stampede(picture, key - 1).unwrap_or(expired)
+            sentences::stampede(picture, key - 1).unwrap_or(expired)
         }
         Action::Pause(client, _) => {
             let until = world.clients.get(client as usize - 1)?.pause?.until;
@@ -49,26 +52,27 @@ pub fn fault(picture: &Picture) -> Option<String> {
 
 /// The progress or the result of several reads of one key.
 pub fn burst(world: &World, reads: &[&Request]) -> Option<String> {
-    let counted = |test: fn(&Request) -> bool| reads.iter().filter(|it| test(it)).count();
-    let all =
-        format!("{} of {}", count(reads.len(), "read"), world.naming.brief_key(reads.first()?.key));
+    let counted = |test: fn(&Request) -> bool| reads.iter().filter(|read| test(read)).count();
+    let key = world.naming.brief_key(reads.first()?.key);
+    let all = format!("{} of {key}", count(reads.len(), "read"));
+
+    let waits_for_database =
+        |read: &Request| read.is_open() && read.outcome.is_some_and(|outcome| !outcome.is_hit());
     let unanswered = [
-        (
-            counted(|it| it.is_open() && it.outcome.is_some_and(|it| !it.is_hit())),
-            "still waiting for the database",
-        ),
+        (counted(waits_for_database), "still waiting for the database"),
         (counted(Request::is_open), "under way"),
-        (counted(|it| it.outcome == Some(Outcome::Failed)), "failed"),
+        (counted(|read| read.outcome == Some(Outcome::Failed)), "failed"),
     ];
     if let Some((many, state)) = unanswered.into_iter().find(|(many, _)| *many > 0) {
         return Some(format!("{all}: {} {state}.", number(many)));
     }
-    let hits = count(counted(|it| it.outcome == Some(Outcome::Hit)), "hit");
-    let stale = match reads.iter().filter(|it| world.is_stale(it)).count() {
+
+    let hits = count(counted(|read| read.outcome == Some(Outcome::Hit)), "hit");
+    let stale = match reads.iter().filter(|read| world.is_stale(read)).count() {
         0 => String::new(),
         stale => format!(", and {} got a stale {}", number(stale), world.naming.value_noun()),
     };
-    let slowest = duration(reads.iter().filter_map(|it| it.latency()).max()?);
+    let slowest = duration(reads.iter().filter_map(|read| read.latency()).max()?);
     Some(format!("{all}: {hits}{stale}. The slowest took {slowest}."))
 }
 
@@ -76,8 +80,10 @@ pub fn burst(world: &World, reads: &[&Request]) -> Option<String> {
 pub fn result(world: &World, request: &Request) -> Option<String> {
     let who = world.naming.client_within(request.client, NOTE_LETTERS);
     let took = duration(request.latency()?);
+    if world.is_absent(request.key) {
+        return None;
+    }
     let how = match request.outcome? {
-        _ if world.is_absent(request.key) => return None,
         Outcome::Failed => return None,
         Outcome::Written => return Some(format!("{who}’s write took {took}.")),
         Outcome::Hit => "A hit: ",
@@ -87,66 +93,85 @@ pub fn result(world: &World, request: &Request) -> Option<String> {
     Some(format!("{how}{who} got {}.", world.naming.value(request.key, request.version)))
 }
 
+/// What a request is waiting for, or how it has ended.
 pub fn story(world: &World, request: &Request) -> String {
+    let who = world.naming.client_within(request.client, NOTE_LETTERS);
+    if request.outcome == Some(Outcome::Failed) {
+        let cause = if world.db.up { "" } else { " The database is down." };
+        return format!("{who}’s request has failed.{cause}");
+    }
+    match request.latency() {
+        Some(latency) => finished(world, request, &who, &duration(latency)),
+        None => in_progress(world, request, &who),
+    }
+}
+
+/// In the shop example, a write raises a price.
+fn is_writing(world: &World, request: &Request, who: &str) -> String {
+    let writes = if world.naming.is_plain { "writes" } else { "raises" };
+    format!("{who} {writes} {}.", world.naming.value_of(request.key))
+}
+
+fn finished(world: &World, request: &Request, who: &str, took: &str) -> String {
     let naming = &world.naming;
-    let who = naming.client_within(request.client, NOTE_LETTERS);
     let what = naming.brief_key_capitalised(request.key);
     let value = naming.value_of(request.key);
-    let version = naming.value(request.key, request.version);
-    let [writes, wrote] = if naming.is_plain { ["writes", "wrote"] } else { ["raises", "raised"] };
-    let is_paused =
-        world.clients.get(usize::from(request.client)).is_some_and(|it| it.pause.is_some());
-    let took = request.latency().map(duration);
-    match (request.outcome, took) {
-        (Some(Outcome::Failed), _) if !world.db.up => {
-            format!("{who}’s request has failed. The database is down.")
-        }
-        (Some(Outcome::Failed), _) => format!("{who}’s request has failed."),
-        (_, None) if is_paused => format!("{who} is paused, so the request has to wait."),
-        (_, None) if world.db.waiting.iter().any(|job| job.message.request == Some(request.id)) => {
-            format!("{who}’s request waits in the database’s queue.")
-        }
-        (Some(Outcome::Written), Some(took)) => {
-            format!("{who} {wrote} {value}, and waited {took}.")
-        }
-        _ if request.kind == OpKind::Write => format!("{who} {writes} {value}."),
-        (_, Some(_)) if world.is_absent(request.key) => {
-            format!("{who} learns that there is no such {}.", naming.key_noun())
-        }
-        (_, Some(took)) if world.is_stale(request) => {
-            format!("{who} waited {took} for {value}, and got the stale {version}.")
-        }
-        (Some(Outcome::Hit), Some(_)) if world.settings().is_local() => {
+
+    if request.outcome == Some(Outcome::Written) {
+        let wrote = if naming.is_plain { "wrote" } else { "raised" };
+        return format!("{who} {wrote} {value}, and waited {took}.");
+    }
+    if request.kind == OpKind::Write {
+        return is_writing(world, request, who);
+    }
+    if world.is_absent(request.key) {
+        return format!("{who} learns that there is no such {}.", naming.key_noun());
+    }
+    if world.is_stale(request) {
+        let version = naming.value(request.key, request.version);
+        return format!("{who} waited {took} for {value}, and got the stale {version}.");
+    }
+
+    match request.outcome {
+        Some(Outcome::Hit) if world.settings().is_local() => {
             format!("{what} was a hit in {who}’s local cache, with no network trip.")
         }
-        (Some(Outcome::Hit), Some(took)) => {
-            format!("{what} was a cache hit, so {who} waited only {took}.")
-        }
-        (Some(Outcome::Miss), Some(took)) => {
-            format!("{what} was a cache miss, so {who} waited {took}.")
-        }
-        (Some(Outcome::Direct), Some(took)) => {
-            format!("Without a cache, {who} waited {took} for {value}.")
-        }
-        (_, Some(took)) => format!("{who} waited {took} for {value}."),
-        (outcome, None) if request.phase == Phase::Waiting || outcome == Some(Outcome::Shared) => {
-            format!("{who} waits while another read loads {value}.")
-        }
-        (Some(Outcome::Miss), None) => {
-            let why = match world
-                .entry_changes_of(request.key)
-                .find(|it| Some(it.node) == world.cache_for(request))
-                .map(|it| it.state)
-            {
+        Some(Outcome::Hit) => format!("{what} was a cache hit, so {who} waited only {took}."),
+        Some(Outcome::Miss) => format!("{what} was a cache miss, so {who} waited {took}."),
+        Some(Outcome::Direct) => format!("Without a cache, {who} waited {took} for {value}."),
+        _ => format!("{who} waited {took} for {value}."),
+    }
+}
+
+fn in_progress(world: &World, request: &Request, who: &str) -> String {
+    let client = world.clients.get(usize::from(request.client));
+    if client.is_some_and(|client| client.pause.is_some()) {
+        return format!("{who} is paused, so the request has to wait.");
+    }
+    if world.db.waiting.iter().any(|job| job.message.request == Some(request.id)) {
+        return format!("{who}’s request waits in the database’s queue.");
+    }
+    if request.kind == OpKind::Write {
+        return is_writing(world, request, who);
+    }
+
+    let value = world.naming.value_of(request.key);
+    if request.phase == Phase::Waiting || request.outcome == Some(Outcome::Shared) {
+        return format!("{who} waits while another read loads {value}.");
+    }
+    match request.outcome {
+        Some(Outcome::Miss) => {
+            let mut changes = world.entry_changes_of(request.key);
+            let latest = changes.find(|change| Some(change.node) == world.cache_for(request));
+            let why = match latest.map(|change| change.state) {
                 Some(EntryState::Evicted) => "was evicted",
                 Some(EntryState::Expired) => "has expired",
                 _ => "was not cached",
             };
+            let what = world.naming.brief_key_capitalised(request.key);
             format!("{what} {why}, so {who} waits for the database.")
         }
-        (Some(Outcome::Direct), None) => {
-            format!("Without a cache, {who} asks the database for {value}.")
-        }
+        Some(Outcome::Direct) => format!("Without a cache, {who} asks the database for {value}."),
         _ => format!("{who} asks for {value}."),
     }
 }

@@ -1,7 +1,8 @@
-//! Draws the analysis of an imported trace: miss-ratio curves, key popularity with a Zipf fit, and
-//! two small tables.
+//! Draws the analysis of an imported trace, from top to bottom: miss-ratio curves, key popularity
+//! with a Zipf fit, and two small tables. Lengths are in pixels, and each function that draws a
+//! block returns the y below it.
 
-use crate::import::answer::{Answer, WANTED, entries, keys, lru};
+use crate::import::answer::{Answer, WANTED, entries, lru};
 use crate::model::curves::{OPTIMAL, line_name};
 use crate::readouts::miss_ratios;
 use crate::subjects::SubjectKind;
@@ -22,10 +23,13 @@ const EDGE: f32 = 12.0;
 const ROW: f32 = 19.0;
 /// The minimum picture width for showing the two tables side by side instead of stacked.
 const WIDE: f32 = 620.0;
+/// The width of a wide letter, for estimating how many fit into a line.
 const WIDE_LETTER: f32 = 10.0;
 const NARROW_TABLE: f32 = 440.0;
 /// Where the columns of the best policy, LRU and the optimum end, as shares of the table's width.
 const COLUMN_ENDS: [f32; 3] = [0.58, 0.79, 1.0];
+/// The bottom of the popularity chart, a little below one request.
+const LOWEST_COUNT: f64 = 0.7;
 /// The popularity chart has about this many dots at most.
 const MAX_DOTS: usize = 160;
 
@@ -33,62 +37,63 @@ pub fn scene(answer: &Answer, width: f32) -> Scene {
     let width = width.clamp(280.0, 900.0);
     let mut sketch = Sketch::new(&View::sized(width, ENDLESS));
     let mut charts = Scene::default();
-    let mut y = head(&mut sketch, EDGE, EDGE, "Misses by cache size");
+
+    let mut y = draw_heading(&mut sketch, EDGE, EDGE, "Misses by cache size");
     let (x_axis, y_axis) = miss_ratios::axes(u64::from(answer.trace.keys));
-    let tall = if width < WIDE { 380.0 } else { 320.0 };
-    let rect = (EDGE, y, width - EDGE, y + tall);
+    let height = if width < WIDE { 380.0 } else { 320.0 };
+    let rect = (EDGE, y, width - EDGE, y + height);
     curves::draw(
         Rc::make_mut(&mut charts.base),
         rect,
         &x_axis,
         &y_axis,
-        answer.cut(),
+        answer.size_with_widest_gap(),
         &miss_ratios::lines(&answer.curves, None),
     );
-    let replayed = match answer.replayed() {
-        true => {
-            " Only reads count as misses. Writes put their keys in the cache, and deletions and \
-             expiry remove keys."
-        }
-        false => "",
+    let replayed = if answer.has_writes() {
+        " Only reads count as misses. Writes put their keys in the cache, and deletions and \
+         expiry remove keys."
+    } else {
+        ""
     };
-    let said = format!(
+    let text = format!(
         "Each eviction policy handles the whole trace, beginning with an empty cache, with \
          entries of equal size.{replayed} Bélády’s optimum knows the future. The list shows the \
          misses at the size where LRU is farthest from the optimum."
     );
-    y = paragraph(&mut sketch, &said, (EDGE, y + tall + 4.0), width - 2.0 * EDGE);
+    y = paragraph(&mut sketch, &text, (EDGE, y + height + 4.0), width - 2.0 * EDGE);
 
-    y = head(&mut sketch, EDGE, y + 14.0, "How popular the keys are");
-    let tall = if width < WIDE { 210.0 } else { 240.0 };
-    popularity(&mut sketch, &mut charts, answer, (EDGE, y, width - EDGE, y + tall));
+    y = draw_heading(&mut sketch, EDGE, y + 14.0, "How popular the keys are");
+    let height = if width < WIDE { 210.0 } else { 240.0 };
+    draw_popularity(&mut sketch, &mut charts, answer, (EDGE, y, width - EDGE, y + height));
     let how = match answer.zipf {
         Some(_) => " The exponent is the maximum-likelihood estimate for the counted ranks.",
         None => "",
     };
-    let said = format!("{}.{}{how}", answer.popular(), answer.fit());
-    y = paragraph(&mut sketch, &said, (EDGE, y + tall + 4.0), width - 2.0 * EDGE) + 14.0;
+    let text = format!("{}.{}{how}", answer.popular(), answer.zipf_sentence());
+    y = paragraph(&mut sketch, &text, (EDGE, y + height + 4.0), width - 2.0 * EDGE) + 14.0;
 
     let half = if width < WIDE { width - 2.0 * EDGE } else { (width - 2.0 * EDGE) * 0.6 - 14.0 };
-    let one = enough(&mut sketch, answer, (EDGE, y), half);
-    let (left, top) = if width < WIDE { (EDGE, one + 14.0) } else { (EDGE + half + 28.0, y) };
-    let other = working(&mut sketch, answer, (left, top), width - EDGE - left);
+    let first_bottom = draw_needed_sizes(&mut sketch, answer, (EDGE, y), half);
+    let (left, top) =
+        if width < WIDE { (EDGE, first_bottom + 14.0) } else { (EDGE + half + 28.0, y) };
+    let second_bottom = draw_working_sets(&mut sketch, answer, (left, top), width - EDGE - left);
     Scene {
         width,
-        height: libm::ceilf(one.max(other) + EDGE),
+        height: libm::ceilf(first_bottom.max(second_bottom) + EDGE),
         base: charts.base,
         ..sketch.finish()
     }
 }
 
 /// Draws a heading and returns the y coordinate below it.
-fn head(sketch: &mut Sketch, x: f32, y: f32, text: &str) -> f32 {
+fn draw_heading(sketch: &mut Sketch, x: f32, y: f32, text: &str) -> f32 {
     sketch.label(Text::name(text), Place::starting_at(Point::new(x, y + ROW / 2.0)));
     y + 26.0
 }
 
 /// Draws the number of requests by rank, with logarithmic axes, and Zipf's law as a line.
-fn popularity(
+fn draw_popularity(
     sketch: &mut Sketch,
     charts: &mut Scene,
     answer: &Answer,
@@ -96,7 +101,7 @@ fn popularity(
 ) {
     let popularity = &answer.popularity;
     let corners = popularity.rank_frequency_points();
-    let most = corners.first().map_or(1, |corner| corner.1);
+    let most = corners.first().map_or(1, |(_, count)| *count);
     let ranks = popularity.keys.max(2) as f64;
     // Keys with equally many requests form a step of the curve. Only the first and the last key of
     // each visible step get a dot, so that the dots can be told apart.
@@ -111,8 +116,9 @@ fn popularity(
             dots.push((x, y));
         }
     }
-    let law = |rank: f64| answer.zipf.map(|zipf| zipf.expected(rank, popularity));
-    let top = law(1.0).unwrap_or(1.0).max(f64::from(most));
+
+    let zipf_count = |rank: f64| answer.zipf.map(|zipf| zipf.expected(rank, popularity));
+    let top = zipf_count(1.0).unwrap_or(1.0).max(f64::from(most));
     let x = Axis {
         label: "rank of the key".into(),
         log: true,
@@ -123,19 +129,21 @@ fn popularity(
     let y = Axis {
         label: "requests for the key".into(),
         log: true,
-        min: 0.7,
+        min: LOWEST_COUNT,
         max: top * 1.3,
         ticks: Vec::new(),
     };
     let Some(plot) = curves::axes(Rc::make_mut(&mut charts.base), rect, &x, &y, 0.0) else {
         return;
     };
+
     let place = |rank, count| Point::from(plot.place(rank, count));
     if let Some(zipf) = answer.zipf {
-        let points =
-            (0..=60).map(|i| libm::exp(libm::log(ranks) * f64::from(i) / 60.0)).filter_map(
-                |rank| law(rank).filter(|count| *count >= 0.7).map(|count| place(rank, count)),
-            );
+        let ranks = (0..=60).map(|step| libm::exp(libm::log(ranks) * f64::from(step) / 60.0));
+        let points = ranks.filter_map(|rank| {
+            let count = zipf_count(rank)?;
+            (count >= LOWEST_COUNT).then(|| place(rank, count))
+        });
         let line = Path::through(points);
         sketch.path(&line, Style::line(Token::Orange, MEDIUM).dashed());
         let label = Text::name(&format!("Zipf, exponent {}", fixed(zipf.exponent, 2)))
@@ -148,7 +156,7 @@ fn popularity(
         );
     }
     sketch.path(
-        &Path::through(dots.iter().map(|dot| place(dot.0, dot.1))),
+        &Path::through(dots.iter().map(|&(rank, count)| place(rank, count))),
         Style::line(Token::Blue, THIN),
     );
     for (rank, count) in dots {
@@ -180,8 +188,13 @@ fn row(
 
 /// Draws a table that says how many entries a cache needs for a hit ratio: with the best policy,
 /// with LRU, and with the optimum.
-fn enough(sketch: &mut Sketch, answer: &Answer, (left, top): (f32, f32), width: f32) -> f32 {
-    let mut y = head(sketch, left, top, "Entries needed for a hit ratio");
+fn draw_needed_sizes(
+    sketch: &mut Sketch,
+    answer: &Answer,
+    (left, top): (f32, f32),
+    width: f32,
+) -> f32 {
+    let mut y = draw_heading(sketch, left, top, "Entries needed for a hit ratio");
     let cells = |texts: [Text; 3]| COLUMN_ENDS.into_iter().zip(texts).collect::<Vec<_>>();
     y = row(
         sketch,
@@ -190,6 +203,8 @@ fn enough(sketch: &mut Sketch, answer: &Answer, (left, top): (f32, f32), width: 
         Text::soft("hits"),
         cells(["best policy", "LRU", line_name(OPTIMAL)].map(Text::soft)),
     );
+
+    // A row for each target that can be reached, and one for the highest possible hit ratio.
     let figure = |n: Option<f64>| n.map_or("–".to_string(), entries);
     let most = answer.max_hit_ratio();
     let reached = WANTED.into_iter().filter(|hits| *hits < most).chain([most]);
@@ -203,7 +218,7 @@ fn enough(sketch: &mut Sketch, answer: &Answer, (left, top): (f32, f32), width: 
             let all = n >= f64::from(answer.trace.keys);
             format!("{} {}", if all { "any policy" } else { line_name(line) }, entries(n))
         };
-        let said = answer.best(hits).map_or("–".into(), named);
+        let text = answer.best(hits).map_or("–".into(), named);
         let [lru, optimum] = [lru(), OPTIMAL]
             .map(|line| Text::new(&figure(answer.entries_for_hit_ratio(line, hits))));
         y = row(
@@ -211,9 +226,10 @@ fn enough(sketch: &mut Sketch, answer: &Answer, (left, top): (f32, f32), width: 
             (left, y),
             width,
             Text::name(&share),
-            cells([Text::name(&said), lru, optimum]),
+            cells([Text::name(&text), lru, optimum]),
         );
     }
+
     let mut note = format!(
         "Sizes between the computed ones are interpolated. A higher hit ratio is impossible: {}.",
         answer.compulsory()
@@ -229,26 +245,30 @@ fn enough(sketch: &mut Sketch, answer: &Answer, (left, top): (f32, f32), width: 
 }
 
 /// Draws the working-set table: the number of distinct keys per window of consecutive requests.
-fn working(sketch: &mut Sketch, answer: &Answer, (left, top): (f32, f32), width: f32) -> f32 {
-    let mut y = head(sketch, left, top, "Keys in use at a time");
+fn draw_working_sets(
+    sketch: &mut Sketch,
+    answer: &Answer,
+    (left, top): (f32, f32),
+    width: f32,
+) -> f32 {
+    let mut y = draw_heading(sketch, left, top, "Keys in use at a time");
     let mean = Text::soft("different keys, mean").or("keys, mean");
     y = row(sketch, (left, y), width, Text::soft("requests in a row"), vec![(1.0, mean)]);
-    let all = (answer.popularity.requests, answer.popularity.keys as f64);
+    let all_requests = answer.popularity.requests;
+    let whole_trace = (all_requests, answer.popularity.keys as f64);
     let means = answer.curves.working().means();
-    for (window, mean) in means.into_iter().filter(|(window, _)| *window < all.0).chain([all]) {
-        let name = if window == all.0 {
-            format!("all {}", grouped(window as i64))
-        } else {
-            grouped(window as i64)
-        };
-        let said = keys(mean).replace(" different keys", "");
-        y = row(sketch, (left, y), width, Text::new(&name), vec![(1.0, Text::name(&said))]);
+    let shorter = means.into_iter().filter(|(window, _)| *window < all_requests);
+    for (window, mean) in shorter.chain([whole_trace]) {
+        let length = grouped(window as i64);
+        let name = if window == all_requests { format!("all {length}") } else { length };
+        let keys = Text::name(&draw::chart::figure(mean));
+        y = row(sketch, (left, y), width, Text::new(&name), vec![(1.0, keys)]);
     }
     match answer.trace.seconds {
         Some(seconds) => {
             let rate = answer.popularity.requests as f64 / seconds;
-            let said = format!("{} requests per second on average.", draw::chart::figure(rate));
-            paragraph(sketch, &said, (left, y + 2.0), width)
+            let text = format!("{} requests per second on average.", draw::chart::figure(rate));
+            paragraph(sketch, &text, (left, y + 2.0), width)
         }
         None => y,
     }

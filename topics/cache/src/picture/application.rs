@@ -1,5 +1,5 @@
-//! The application: a person or a server for each client, with the product that they asked for and
-//! the price that they got.
+//! Draws the application: a box with a column for each client. A client is a person or a server.
+//! Above it are the key (a product) that it has asked for, and the value (a price) that it got.
 
 use super::Picture;
 use super::pieces::{self, GROUND};
@@ -20,7 +20,7 @@ const FILTER_HEIGHT: Em = Em(1.2);
 /// More clients than this are drawn as servers.
 const MOST_NAMED: usize = 5;
 const MOST_BITS: u64 = 600;
-/// From this many waiting or answered requests on, a client has a crowd.
+/// From this many waiting or answered requests on, a crowd is drawn in place of a single request.
 const LEAST_CROWD: usize = 3;
 
 pub fn draw(sketch: &mut Sketch, picture: &Picture) {
@@ -28,16 +28,17 @@ pub fn draw(sketch: &mut Sketch, picture: &Picture) {
     let area = layout.application;
     let em = sketch.em;
     sketch.rect(area, CARD_CORNER * em, Style::filled(GROUND).outlined(Token::Soft, MEDIUM));
-    let sign = Track::share(0.3).at_least(ICON * em).at_most(SIGN_HEIGHT * em).optional();
-    let [people, sign] = area.rows(0.0, [Track::rest().at_least(LEAST_PEOPLE_HEIGHT * em), sign]);
-    if !sign.is_empty() {
-        sketch.line(sign.top_left(), sign.top_right(), Style::line(Token::Line, HAIRLINE));
-        let row = sign.padded(sketch.space.medium, sketch.space.small);
+    let title = Track::share(0.3).at_least(ICON * em).at_most(SIGN_HEIGHT * em).optional();
+    let [people, title] = area.rows(0.0, [Track::rest().at_least(LEAST_PEOPLE_HEIGHT * em), title]);
+    if !title.is_empty() {
+        sketch.line(title.top_left(), title.top_right(), Style::line(Token::Line, HAIRLINE));
+        let row = title.padded(sketch.space.medium, sketch.space.small);
         let [icon, name] =
             row.columns(sketch.space.medium, [Track::fixed(ICON * em), Track::rest()]);
         sketch.server(icon, Look::Plain);
-        sketch.label(Text::name("Application").or("App"), Place::left_in(name.in_row(sign)));
+        sketch.label(Text::name("Application").or("App"), Place::left_in(name.in_row(title)));
     }
+
     for (client, id) in world.clients.iter().zip(0..) {
         draw_client(
             sketch,
@@ -65,32 +66,44 @@ pub fn draw_client(
     let is_named = world.clients.len() <= MOST_NAMED || world.naming.has_named_clients();
     // A server with a local cache has the name in its heading.
     let has_caption = is_named && !world.settings().is_local();
-    let [wish, body, name] =
+    let [request_area, body, name] =
         area.rows(0.0, [Track::share(1.15), Track::rest(), sketch.lines(1).only_if(has_caption)]);
     sketch.hit_area(area, subjects::client(id), &world.naming.client(id));
+
+    // Requests that are at the database are drawn there.
     let jobs = world.db.serving.iter().chain(&world.db.waiting);
-    let away = jobs
+    let at_database = jobs
         .filter_map(|job| world.request(job.message.request?))
-        .filter(|it| it.client == id)
+        .filter(|request| request.client == id)
         .count();
-    let waiting = (client.open_requests as usize).saturating_sub(away);
+    let waiting = (client.open_requests as usize).saturating_sub(at_database);
     let size = 0.92 * body.shorter_side();
-    match is_named {
-        true => pieces::client(sketch, world, body.middle(), size, colour),
-        false => pieces::machine(sketch, body.middle(), size, colour),
+    if is_named {
+        pieces::client(sketch, world, body.middle(), size, colour);
+    } else {
+        pieces::machine(sketch, body.middle(), size, colour);
     }
-    let answered = request.map_or(0, |it| picture.answered_like(it));
+
+    let answered = request.map_or(0, |request| picture.answered_like(request));
     let (crowd, crowd_colour) =
         if waiting > answered { (waiting, Token::Soft) } else { (answered, colour) };
-    if crowd >= LEAST_CROWD && !(picture.hides_workload && picture.own.len() == 1) {
-        pieces::crowd(sketch, wish.padded(sketch.space.tiny, 0.0), crowd, sketch.em, crowd_colour);
+    let follows_one_request = picture.hides_workload && picture.own.len() == 1;
+    if crowd >= LEAST_CROWD && !follows_one_request {
+        pieces::crowd(
+            sketch,
+            request_area.padded(sketch.space.tiny, 0.0),
+            crowd,
+            sketch.em,
+            crowd_colour,
+        );
     } else if let Some(request) = request {
-        draw_request(sketch, picture, request, wish.padded(0.0, sketch.space.tiny));
+        draw_request(sketch, picture, request, request_area.padded(0.0, sketch.space.tiny));
     }
+
     if client.pause.is_some() {
         sketch.pause_badge(body.fitted(1.0).right_middle(), BADGE_RADIUS * sketch.em);
     }
-    if request.is_some_and(|it| world.has_unread_answer(it)) {
+    if request.is_some_and(|request| world.has_unread_answer(request)) {
         sketch.label(Text::tag("answer waits", Look::Plain).optional(), Place::above(area));
     }
     if has_caption {
@@ -103,6 +116,7 @@ pub fn draw_client(
     }
 }
 
+/// Draws the requested key, and beside it the answer if there is one and it fits.
 fn draw_request(
     sketch: &mut Sketch,
     Picture { world, .. }: &Picture,

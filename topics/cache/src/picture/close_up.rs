@@ -1,5 +1,6 @@
-//! The cache alone, for steps about what it holds: bestsellers, a scan, a loop, or entries that
-//! expire together.
+//! Draws the cache alone, for lesson steps about what it holds: the most popular keys
+//! (*bestsellers*), a scan, a loop, or entries that expire together. A note is at the top. If the
+//! keys are read in a loop, they are drawn in a ring to the left of the cache.
 
 use super::{Extra, Picture, Shelved, foot, gestures, pieces, shelf};
 use crate::settings::KeyPattern;
@@ -26,8 +27,10 @@ pub fn has_loop(world: &World) -> bool {
 }
 
 pub fn is_bestseller(world: &World, key: KeyId) -> bool {
+    if world.is_absent(key) {
+        return false;
+    }
     match world.settings().key_pattern {
-        _ if world.is_absent(key) => false,
         KeyPattern::Zipf | KeyPattern::Scan => key < BESTSELLERS,
         KeyPattern::HotSpot => {
             let (first, last) = world.hot_spot();
@@ -55,6 +58,7 @@ pub fn scene(world: &World, at: Micros, view: &View) -> Scene {
     sketch.finish()
 }
 
+/// Draws the keys in a ring of arrows, with a pointer to the one that is read next.
 fn draw_loop(sketch: &mut Sketch, Picture { world, layout, recent, .. }: &Picture) {
     let room = layout.cycle.fitted(1.0);
     let size = IN_LOOP * room.w;
@@ -66,7 +70,9 @@ fn draw_loop(sketch: &mut Sketch, Picture { world, layout, recent, .. }: &Pictur
         sketch.arrow_along(&onward, Style::line(WIRE, MEDIUM));
         pieces::bubble(sketch, world, key, Area::around(place(key), size, size), Token::Line);
     }
-    let next = place(recent.iter().find(|it| !it.is_open()).map_or(0, |latest| latest.key + 1));
+
+    let next =
+        place(recent.iter().find(|request| !request.is_open()).map_or(0, |latest| latest.key + 1));
     let style = Style::line(Token::Ink, THICK);
     sketch.circle(next, size / 2.0, style);
     sketch.arrow(ring.middle(), next.towards(ring.middle(), size / 2.0 + THICK), style);
@@ -81,12 +87,12 @@ fn note(picture: &Picture, shelved: &[Shelved]) -> String {
             format!("The loop reads {} in turn.", count(world.setup.keys, world.naming.key_noun()))
         })
     } else if picture.has(Extra::Bestsellers) {
-        let held = shelved.iter().filter(|it| is_bestseller(world, it.key)).count();
+        let held = shelved.iter().filter(|placed| is_bestseller(world, placed.key)).count();
         let all = (0..world.setup.keys).filter(|key| is_bestseller(world, *key)).count();
         let popular = if world.naming.is_plain { "hottest keys" } else { "bestsellers" };
         format!("The cache holds {held} of the {all} {popular}, marked with a crown.")
     } else if world.settings().key_pattern == KeyPattern::Scan {
-        let scanned = shelved.iter().filter(|it| picture.is_from_scan(it.key)).count();
+        let scanned = shelved.iter().filter(|placed| picture.is_from_scan(placed.key)).count();
         format!(
             "The scan’s {}s, in grey, take {scanned} of {}.",
             world.naming.key_noun(),
@@ -97,10 +103,14 @@ fn note(picture: &Picture, shelved: &[Shelved]) -> String {
     }
 }
 
+/// Says how soon the loop needs the key that was evicted last.
 fn loop_note(Picture { world, recent, .. }: &Picture) -> Option<String> {
-    let victim =
-        world.tally(world.node(0)?).victims.back().filter(|it| world.entry(it.key).is_none())?.key;
-    let when = match steps_between(world, recent.iter().find(|it| !it.is_open())?.key, victim) {
+    let victim = world.tally(world.node(0)?).victims.back()?.key;
+    if world.entry(victim).is_some() {
+        return None;
+    }
+    let latest_read = recent.iter().find(|request| !request.is_open())?;
+    let when = match steps_between(world, latest_read.key, victim) {
         0 => "now".into(),
         1 => "next".into(),
         reads => format!("only after {}", count(reads - 1, "other read")),
@@ -113,7 +123,7 @@ fn loop_note(Picture { world, recent, .. }: &Picture) -> Option<String> {
 
 fn expiry_note(world: &World, shelved: &[Shelved]) -> String {
     let held = entries(shelved.len() as u64);
-    let expiries = shelved.iter().filter_map(|it| world.entry(it.key)?.expires);
+    let expiries = shelved.iter().filter_map(|placed| world.entry(placed.key)?.expires);
     match expiries.clone().min().zip(expiries.max()) {
         Some((first, last)) if first < last => {
             format!(

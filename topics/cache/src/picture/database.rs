@@ -1,4 +1,7 @@
-//! The database, with all products and the prices that matter now.
+//! Draws the database as a cylinder. Inside, each key (a product) has a row with its value (a
+//! price). If there are too many, only two rows that matter now are shown, with small symbols of
+//! the other keys, the *stock*, between them. Rings at the bottom can show the operations in
+//! progress.
 
 use super::pieces::{self, GROUND, Plate};
 use super::{Extra, Picture, key_of, road};
@@ -15,13 +18,14 @@ const ROW_HEIGHT: Em = Em(2.5);
 const LEAST_ROW_HEIGHT: Em = Em(1.6);
 const LARGEST_PRODUCT: Em = Em(1.7);
 const LEAST_STOCK_CELL: Em = Em(1.0);
-/// A version's part of a row. A plain key's name gets the rest.
+/// The share of a row for the value, if the key is shown by its name, which gets the rest.
 const VERSION_SHARE: f32 = 0.27;
 /// An author's name may be this many times as wide as the database.
 const NAME_REACH: f32 = 1.3;
 const STOCK_ALPHA: u8 = 130;
 
-/// Returns the row of `outdated`, a product that has another price in the cache.
+/// Draws the database, and returns the row of `outdated`, a key that has another value in the
+/// cache.
 pub fn draw(sketch: &mut Sketch, picture: &Picture, outdated: Option<KeyId>) -> Area {
     let world = picture.world;
     let em = sketch.em;
@@ -30,6 +34,7 @@ pub fn draw(sketch: &mut Sketch, picture: &Picture, outdated: Option<KeyId>) -> 
         sketch.cross(inside.middle(), inside.shorter_side() / 4.0);
         return inside;
     }
+
     let row = Track::fixed((ROW_HEIGHT * em).min(inside.h / 3.0));
     let has_slots = picture.has(Extra::Slots);
     let [stock, busy, slots] = inside
@@ -37,25 +42,33 @@ pub fn draw(sketch: &mut Sketch, picture: &Picture, outdated: Option<KeyId>) -> 
     if has_slots {
         draw_slots(sketch, picture, busy, slots);
     }
-    let asked = road::latest_errand(picture).map(|it| (it.key, road::colour_of(it)));
-    let light = |key| match world.entry(key) {
+
+    // The key that the database was last asked for, and the colour of that request.
+    let asked =
+        road::latest_to_database(picture).map(|message| (message.key, road::colour_of(message)));
+    let asked_key = asked.map(|(key, _)| key);
+    let highlight = |key| match world.entry(key) {
         Some(entry) if Some(key) == outdated => {
-            Some(world.stale_since(entry).map_or(pieces::WRITE, |_| Token::Red))
+            Some(if world.stale_since(entry).is_some() { Token::Red } else { pieces::WRITE })
         }
-        _ => asked.filter(|it| it.0 == key).map(|it| it.1),
+        _ => asked.filter(|(asked_key, _)| *asked_key == key).map(|(_, colour)| colour),
     };
+
     let keys = world.setup.keys;
     if keys as f32 * (LEAST_ROW_HEIGHT * em) <= stock.h {
         let row_of =
             |key: KeyId| stock.row(key as usize, keys as usize).flattened_to(ROW_HEIGHT * em);
-        (0..keys).for_each(|key| draw_row(sketch, picture, row_of(key), key, light(key)));
+        (0..keys).for_each(|key| draw_row(sketch, picture, row_of(key), key, highlight(key)));
         return row_of(outdated.unwrap_or(0));
     }
-    let lit = picture.view.follow.and_then(|subject| key_of(world, subject));
-    let own = picture.own.first().map(|it| it.key).filter(|_| picture.hides_workload);
-    let first = outdated.or(lit).or(own).unwrap_or(0);
-    let second =
-        asked.map(|it| it.0).filter(|key| *key != first).unwrap_or(KeyId::from(first == 0));
+
+    // Not every key can have a row, so choose two.
+    let followed = picture.view.follow.and_then(|subject| key_of(world, subject));
+    let users_request = if picture.hides_workload { picture.own.first() } else { None };
+    let first = outdated.or(followed).or(users_request.map(|request| request.key)).unwrap_or(0);
+    let any_other = if first == 0 { 1 } else { 0 };
+    let second = asked_key.filter(|key| *key != first).unwrap_or(any_other);
+
     let is_bare = sketch.size == Size::Phone && !has_slots && !picture.has(Extra::Order);
     let others = Track::rest().at_least(em).optional().only_if(!is_bare);
     let row = if is_bare { Track::rest().at_most(ROW_HEIGHT * em) } else { row };
@@ -64,37 +77,38 @@ pub fn draw(sketch: &mut Sketch, picture: &Picture, outdated: Option<KeyId>) -> 
     if !others.is_empty() {
         draw_stock(sketch, picture, others);
     }
-    draw_row(sketch, picture, upper, first, light(first));
+    draw_row(sketch, picture, upper, first, highlight(first));
     if !lower.is_empty() {
-        draw_row(sketch, picture, lower, second, light(second));
+        draw_row(sketch, picture, lower, second, highlight(second));
     }
     upper
 }
 
-/// Returns the room inside it.
+/// Draws the empty cylinder under its name and state, and returns the area inside it.
 fn draw_drum(sketch: &mut Sketch, Picture { world, layout, .. }: &Picture) -> Area {
     let [name, drum] = layout.database.rows(sketch.space.tiny, [sketch.lines(1), Track::rest()]);
-    let state = match world.db.slowdown {
-        _ if !world.db.up => Text::soft("is down").ink(Token::Red),
-        1 => Text::soft(&format!("holds all {}", number(world.setup.keys)))
-            .or(&format!("holds {}", number(world.setup.keys))),
-        factor => Text::soft(&format!("{factor}× as slow")).or("slow").ink(Token::Red),
+    let slowdown = world.db.slowdown;
+    let state = if !world.db.up {
+        Text::soft("is down").ink(Token::Red)
+    } else if slowdown == 1 {
+        let keys = number(world.setup.keys);
+        Text::soft(&format!("holds all {keys}")).or(&format!("holds {keys}"))
+    } else {
+        Text::soft(&format!("{slowdown}× as slow")).or("slow").ink(Token::Red)
     };
+
     sketch.hit_area(drum, subjects::DB, &world.naming.database());
-    match world
-        .naming
-        .custom_database
-        .small_form(sketch, 0, NAME_REACH * name.w)
-        .map(|own| Text::name(&own).small())
-    {
-        Some(own) if sketch.width_of(&own) > name.w => {
-            sketch.label(own.on_patch(), Place::ending_at(name.right_middle()))
+    let custom_name = world.naming.custom_database.small_form(sketch, 0, NAME_REACH * name.w);
+    match custom_name.map(|words| Text::name(&words).small()) {
+        Some(long) if sketch.width_of(&long) > name.w => {
+            sketch.label(long.on_patch(), Place::ending_at(name.right_middle()))
         }
-        own => sketch.label(
-            own.unwrap_or(Text::name("Database")).then(state.optional()),
-            Place::inside(name),
-        ),
+        custom => {
+            let title = custom.unwrap_or(Text::name("Database"));
+            sketch.label(title.then(state.optional()), Place::inside(name));
+        }
     }
+
     let lid = drum.top_part((drum.w / 5.0).min(drum.h / 9.0));
     let body =
         Path::default().arc(lid, -0.25, 0.25).arc(drum.bottom_part(lid.h), 0.25, 0.75).close();
@@ -103,17 +117,22 @@ fn draw_drum(sketch: &mut Sketch, Picture { world, layout, .. }: &Picture) -> Ar
         &Path::default().arc(lid, 0.0, 1.0),
         Style::filled(Token::Wash).outlined(Token::Soft, MEDIUM),
     );
-    drum.split_top(lid.h)
-        .1
-        .split_bottom(lid.h / 3.0)
-        .0
-        .padded(sketch.space.medium, sketch.space.small)
+
+    let (_, under_lid) = drum.split_top(lid.h);
+    let (inside, _) = under_lid.split_bottom(lid.h / 3.0);
+    inside.padded(sketch.space.medium, sketch.space.small)
 }
 
-fn draw_row(sketch: &mut Sketch, picture: &Picture, row: Area, key: KeyId, light: Option<Token>) {
+fn draw_row(
+    sketch: &mut Sketch,
+    picture: &Picture,
+    row: Area,
+    key: KeyId,
+    highlight: Option<Token>,
+) {
     let world = picture.world;
     sketch.hit_area(row, subjects::key(key), &world.naming.key(key));
-    if let Some(colour) = light {
+    if let Some(colour) = highlight {
         sketch.rect(
             row,
             CARD_CORNER * sketch.em,
@@ -131,12 +150,14 @@ fn draw_row(sketch: &mut Sketch, picture: &Picture, row: Area, key: KeyId, light
         Some(plate) => plate.draw(sketch),
         None => pieces::product(sketch, world, key, shape.middle(), 0.85 * shape.shorter_side()),
     }
-    let look = if light == Some(Token::Red) {
+    let look = if highlight == Some(Token::Red) {
         Look::Solid(pieces::WRITE)
     } else {
         pieces::price_look(world, version)
     };
     pieces::tag(sketch, world, price, &pieces::price(world, key, version), look);
+
+    // A click on the key reads it, and one on the value writes it.
     pieces::read_handle(sketch, picture, shape.fitted(1.0), key);
     if picture.offered.contains(&key) && !world.is_absent(key) {
         let act = Action::Write(world.clients.len().min(2) as u32, key + 1);
@@ -148,7 +169,7 @@ fn draw_row(sketch: &mut Sketch, picture: &Picture, row: Area, key: KeyId, light
     }
 }
 
-/// As many of the products as have room.
+/// Draws the symbols of as many keys as fit.
 fn draw_stock(sketch: &mut Sketch, picture: &Picture, area: Area) {
     let step = LEAST_STOCK_CELL * sketch.em;
     let keys = picture.world.setup.keys.min((area.w / step) as u32 * (area.h / step) as u32);

@@ -1,5 +1,8 @@
-//! The products on a shelf, each with its time to live, its price, and what the eviction policy
-//! remembers about it.
+//! Draws the entries of a cache as products on a shelf. Each is a disc with the key's symbol, a
+//! ring for its time to live, and a mark for what the eviction policy remembers about it. If the
+//! shelf has a *board* along its front, the value is there as a price tag.
+//!
+//! A *ghost* list has keys that the policy remembers, but that are no longer cached.
 
 use super::pieces::{self, IN_RING, Plate, WRITE};
 use super::shelf::Section;
@@ -19,11 +22,12 @@ use sketch::{Area, Em, Look, Place, Sketch, Style, Text, faded, hue, tint};
 const IN_CELL: f32 = 0.88;
 /// The size of a bestseller's badge, as a share of its product's.
 const BADGE_IN_DISC: f32 = 0.38;
-/// Several rows of narrower cells have records without names.
+/// In a shelf of several rows, a narrower cell has no room for a key's name.
 const NAMED_WIDTH: Em = Em(3.5);
 /// In a narrower cell, a count is a bar.
 const NUMBERED_WIDTH: Em = Em(4.6);
 
+/// Draws one list of the policy, and adds each cached key with its place to `shelved`.
 pub fn draw(
     sketch: &mut Sketch,
     picture: &Picture,
@@ -40,18 +44,13 @@ pub fn draw(
         }
         return draw_dots(sketch, picture, node, section);
     }
+
     let disc_in = |cell: Area| {
         let standing = if board.is_some() { cell.bottom_part(cell.shorter_side()) } else { cell };
         standing.fitted(1.0).scaled(IN_CELL)
     };
-    for row in cells
-        .chunk_by(|one, next| one.y == next.y)
-        .rev()
-        .skip(1)
-        .filter(|row| row.len() > 2 && !list.ghost)
-    {
-        let plank = row.iter().copied().reduce(Area::union).unwrap_or_default();
-        sketch.line(plank.bottom_left(), plank.bottom_right(), Style::line(Token::Line, MEDIUM));
+    if !list.ghost {
+        draw_planks(sketch, cells);
     }
     for free in cells.iter().skip(list.entries.len()).map(|cell| disc_in(*cell)) {
         sketch.circle(
@@ -60,6 +59,7 @@ pub fn draw(
             Style::filled(Token::Card).outlined(Token::Line, THIN).dashed(),
         );
     }
+
     let count = |mark| if let Mark::Count(count) = mark { count } else { 0 };
     let most = list.entries.iter().fold(1, |most, it| count(it.mark).max(most));
     let (from, progress) = latest_move(picture, node, section).unwrap_or((0, 1.0));
@@ -77,91 +77,128 @@ pub fn draw(
             );
             continue;
         };
-        let before = match index {
+
+        // Where the entry was before the latest move.
+        let before = if index > from {
+            *cell
+        } else if index > 0 {
+            cells[index - 1]
+        } else if picture.world.naming.has_named_keys() {
             // Cards would hide each other in passing, so this one grows in the gap that the others
             // leave.
-            0 if picture.world.naming.has_named_keys() => cell.left_part(0.0),
-            0 if from < list.entries.len() => cells[from],
-            0 => cell.scaled(0.0),
-            _ if index <= from => cells[index - 1],
-            _ => *cell,
+            cell.left_part(0.0)
+        } else if from < list.entries.len() {
+            cells[from]
+        } else {
+            cell.scaled(0.0)
         };
         let cell = before.blended(*cell, progress);
         shelved.push(Shelved { key, cell });
         let is_overtaking = index == 0 && from > 0 && progress < 1.0;
         let disc = disc_in(cell);
-        let front = board.filter(|_| !is_overtaking).map(|board| cell.in_row(board));
+        let front = if is_overtaking { None } else { board.map(|board| cell.in_row(board)) };
         sketch.hit_area(
             front.map_or(cell, |front| front.union(disc)),
             subjects::key(key),
             &picture.world.naming.key(key),
         );
-        let plate = Plate::fitting(sketch, picture.world, key, cell.in_row(disc).padded(THIN, 0.0))
-            .filter(|_| board.is_some() || cell.w >= NAMED_WIDTH * sketch.em);
+
+        let plate = if board.is_some() || cell.w >= NAMED_WIDTH * sketch.em {
+            Plate::fitting(sketch, picture.world, key, cell.in_row(disc).padded(THIN, 0.0))
+        } else {
+            None
+        };
         draw_product(sketch, picture, node, key, entry, disc, plate);
-        draw_mark(
-            sketch,
-            listed.mark,
-            most,
-            board.is_some() && cell.w >= NUMBERED_WIDTH * sketch.em,
-            disc,
-        );
+        let is_numbered = board.is_some() && cell.w >= NUMBERED_WIDTH * sketch.em;
+        draw_mark(sketch, listed.mark, most, is_numbered, disc);
         if let Some(front) = front {
-            let look = match picture.world.stale_since(entry) {
-                Some(_) => Look::Tinted(Token::Red),
-                None if node.is_dirty(key) => Look::Solid(WRITE),
-                None if is_hit(picture, node, key) => Look::Tinted(pieces::HIT),
-                None => pieces::price_look(picture.world, entry.version),
-            };
-            pieces::tag(
-                sketch,
-                picture.world,
-                front.inset(1.0),
-                &pieces::price(picture.world, key, entry.version),
-                look,
-            );
-            // These actions do not say whose cache is meant.
-            if picture.world.settings().is_local() {
-                continue;
-            }
-            if entry.expires.is_some() && picture.offered.contains(&key) {
-                sketch.handle(disc, "Let it expire", &Action::Expire(key + 1));
-            }
-            pieces::read_handle(sketch, picture, disc.scaled(0.5), key);
+            draw_price(sketch, picture, node, key, entry, front);
+            add_handles(sketch, picture, key, entry, disc);
         }
     }
 }
 
-/// The index from which the first product is coming to the front, and how far it has come. A new
-/// product comes from beyond the last index.
+/// Draws a line under each row of cells but the last.
+fn draw_planks(sketch: &mut Sketch, cells: &[Area]) {
+    let rows = cells.chunk_by(|cell, next| cell.y == next.y);
+    for row in rows.rev().skip(1).filter(|row| row.len() > 2) {
+        let plank = row.iter().copied().reduce(Area::union).unwrap_or_default();
+        sketch.line(plank.bottom_left(), plank.bottom_right(), Style::line(Token::Line, MEDIUM));
+    }
+}
+
+fn draw_price(
+    sketch: &mut Sketch,
+    picture: &Picture,
+    node: &Node,
+    key: KeyId,
+    entry: &Entry,
+    area: Area,
+) {
+    let world = picture.world;
+    let look = if world.stale_since(entry).is_some() {
+        Look::Tinted(Token::Red)
+    } else if node.is_dirty(key) {
+        Look::Solid(WRITE)
+    } else if is_hit(picture, node, key) {
+        Look::Tinted(pieces::HIT)
+    } else {
+        pieces::price_look(world, entry.version)
+    };
+    pieces::tag(sketch, world, area.inset(1.0), &pieces::price(world, key, entry.version), look);
+}
+
+/// Lets the user click on an entry to read it, or on its ring to make it expire.
+fn add_handles(sketch: &mut Sketch, picture: &Picture, key: KeyId, entry: &Entry, disc: Area) {
+    // With local caches, these actions would not say whose cache is meant.
+    if picture.world.settings().is_local() {
+        return;
+    }
+    if entry.expires.is_some() && picture.offered.contains(&key) {
+        sketch.handle(disc, "Let it expire", &Action::Expire(key + 1));
+    }
+    pieces::read_handle(sketch, picture, disc.scaled(0.5), key);
+}
+
+/// The index from which the first entry is moving to the front, and how far it has come, from 0 to
+/// 1. A new entry comes from beyond the last index.
 fn latest_move(
     picture: &Picture,
     node: &Node,
     Section { list, board, .. }: &Section,
 ) -> Option<(usize, f32)> {
-    let key = list.entries.first().filter(|_| board.is_some() && picture.has(Extra::Order))?.key;
+    if board.is_none() || !picture.has(Extra::Order) {
+        return None;
+    }
+    let key = list.entries.first()?.key;
     // Playback is about to rest on the user's result, and must not freeze another product halfway.
     let is_about_to_rest =
         picture.world.settings().rate > 0 && picture.world.shown_action().is_some();
     if is_about_to_rest
-        && picture.recent.iter().find(|it| it.key == key).is_none_or(|it| !it.is_from_user)
+        && picture
+            .recent
+            .iter()
+            .find(|request| request.key == key)
+            .is_none_or(|request| !request.is_from_user)
     {
         return None;
     }
+
     let entry = node.entry(key)?;
     let last_use = |entry| picture.world.usage(entry).last_used;
     let progress = |since| ease(between(picture.at, since, since + GLIDE));
     match node.cache.rule() {
         Policy::Lru if last_use(entry) > entry.stored_at => {
+            // The entry was behind all those that have been used since its previous use.
             let mut hits = picture
                 .recent
                 .iter()
-                .filter(|it| it.key == key && it.outcome == Some(Outcome::Hit));
+                .filter(|request| request.key == key && request.outcome == Some(Outcome::Hit));
             let before = hits
                 .nth(1)
-                .map_or(0, |it| it.began + picture.world.settings().delay_to_cache())
+                .map_or(0, |request| request.began + picture.world.settings().delay_to_cache())
                 .max(entry.stored_at);
-            let others = list.entries.iter().skip(1).filter_map(|it| node.entry(it.key));
+            let others = list.entries.iter().skip(1).filter_map(|listed| node.entry(listed.key));
             Some((
                 others.filter(|other| last_use(other) > before).count(),
                 progress(last_use(entry)),
@@ -174,20 +211,24 @@ fn latest_move(
     }
 }
 
+/// Whether a request in the picture has hit this key in this node.
 fn is_hit(picture: &Picture, node: &Node, key: KeyId) -> bool {
     let world = picture.world;
     let asks_node = |request| {
         world
             .cache_for(request)
             .and_then(|id| world.node(id))
-            .is_some_and(|it| std::ptr::eq(it, node))
+            .is_some_and(|other| std::ptr::eq(other, node))
     };
-    picture.trips.iter().any(|it| {
-        it.request.key == key && it.request.outcome == Some(Outcome::Hit) && asks_node(it.request)
+    picture.trips.iter().any(|trip| {
+        trip.request.key == key
+            && trip.request.outcome == Some(Outcome::Hit)
+            && asks_node(trip.request)
     })
 }
 
-fn alarm(picture: &Picture, node: &Node, key: KeyId) -> Option<Token> {
+/// The colour that marks a stale entry, or one whose write has not reached the database.
+fn warning_colour(picture: &Picture, node: &Node, key: KeyId) -> Option<Token> {
     if picture.world.stale_since(node.entry(key)?).is_some() {
         Some(Token::Red)
     } else if node.is_dirty(key) {
@@ -208,9 +249,9 @@ fn draw_product(
 ) {
     let middle = disc.middle();
     let radius = disc.w / 2.0;
-    let alarm = alarm(picture, node, key);
+    let warning_colour = warning_colour(picture, node, key);
     sketch.circle(middle, radius, Style::filled(Token::Card));
-    if let Some(colour) = alarm.or(is_hit(picture, node, key).then_some(pieces::HIT)) {
+    if let Some(colour) = warning_colour.or(is_hit(picture, node, key).then_some(pieces::HIT)) {
         sketch.circle(middle, radius / IN_CELL, Style::filled(tint(colour)));
     }
     if let Some(expires) = entry.expires {
@@ -220,17 +261,20 @@ fn draw_product(
             expires - entry.stored_at
         };
         let left = between(expires.saturating_sub(picture.at), 0, life);
-        sketch.timer_ring(middle, radius, left, alarm.unwrap_or(Token::Soft));
-    } else if let Some(colour) = alarm {
+        sketch.timer_ring(middle, radius, left, warning_colour.unwrap_or(Token::Soft));
+    } else if let Some(colour) = warning_colour {
         sketch.circle(middle, radius, Style::line(colour, MEDIUM).dashed());
     }
-    let size = disc.w * if entry.expires.is_some() || alarm.is_some() { IN_RING } else { 0.78 };
+
+    let size =
+        disc.w * if entry.expires.is_some() || warning_colour.is_some() { IN_RING } else { 0.78 };
     match (plate, picture.is_from_scan(key)) {
         (Some(plate), true) => plate.greyed().draw(sketch),
         (Some(plate), false) => plate.draw(sketch),
         (None, true) => pieces::sign(sketch, picture.world, key, middle, size, faded(Token::Soft)),
         (None, false) => pieces::product(sketch, picture.world, key, middle, size),
     }
+
     if picture.has(Extra::Bestsellers) && close_up::is_bestseller(picture.world, key) {
         let badge = disc.point(0.12, 0.12);
         sketch.circle(
@@ -263,10 +307,10 @@ fn draw_mark(sketch: &mut Sketch, mark: Mark, most: u32, is_numbered: bool, disc
             );
         }
         Mark::Count(count) => {
-            let gauge = disc.right_part(thickness).moved(thickness / 2.0, 0.0);
-            sketch.rect(gauge, 0.0, Style::filled(Token::Line));
+            let bar = disc.right_part(thickness).moved(thickness / 2.0, 0.0);
+            sketch.rect(bar, 0.0, Style::filled(Token::Line));
             sketch.rect(
-                gauge.bottom_part(gauge.h * count as f32 / most as f32),
+                bar.bottom_part(bar.h * count as f32 / most as f32),
                 0.0,
                 Style::filled(Token::Soft),
             );
@@ -283,14 +327,13 @@ fn draw_dots(
 ) {
     let radius = cells.first().map_or(0.0, |cell| IN_CELL * cell.shorter_side() / 2.0);
     let colour_at = |index: usize| match list.entries.get(index) {
-        Some(it) if !list.ghost => {
-            alarm(picture, node, it.key).unwrap_or(picture.world.naming.colour(it.key))
-        }
+        Some(listed) if !list.ghost => warning_colour(picture, node, listed.key)
+            .unwrap_or(picture.world.naming.colour(listed.key)),
         _ => Token::Line,
     };
     let colours: Vec<_> = (0..cells.len()).map(colour_at).collect();
     for colour in (0..HUES).map(hue).chain([Token::Line, Token::Red]) {
-        let alike = cells.iter().zip(&colours).filter(|(_, it)| **it == colour);
+        let alike = cells.iter().zip(&colours).filter(|(_, other)| **other == colour);
         sketch.dots(alike.map(|(cell, _)| cell.middle()), radius, colour);
     }
 }

@@ -1,5 +1,7 @@
-//! The Bloom filter from close by: the bits of an unknown key that it stops, and those of a false
-//! positive.
+//! Draws a close-up of the Bloom filter. Its bits are a strip at the bottom. Above it, two keys
+//! that do not exist are looked up: on the left one that the filter stops, and on the right a false
+//! positive. Arrows lead from each key to enlarged copies of the bits that it hashes to (its
+//! *probes*).
 
 use super::pieces;
 use crate::model::Bloom;
@@ -42,6 +44,7 @@ pub fn scene(world: &World, filter: &Bloom, view: &View) -> Scene {
         Text::name("Bloom filter").ink(Token::Blue).then(Text::soft(&size).optional()),
         Place::left_in(name),
     );
+
     for (index, passes) in [false, true].into_iter().enumerate() {
         let [verdict, key, probes] = [verdict, key, probes].map(|row| row.column(index, 2));
         // Lines cross least if a key's bits lie under its half of the picture.
@@ -65,6 +68,7 @@ pub fn scene(world: &World, filter: &Bloom, view: &View) -> Scene {
             }
         }
     }
+
     let words = match world.stats().filtered + world.stats().false_positives {
         0 => format!("An unknown {noun} passes if real {noun}s have set all its bits."),
         all => format!(
@@ -98,7 +102,8 @@ fn positions_of(world: &World, key: KeyId) -> Vec<u64> {
     (0..own.bits()).filter(|bit| own.is_set(*bit)).collect()
 }
 
-/// An unknown key over its enlarged bits. A bit that is set shows a product that has set it.
+/// Draws an unknown key above its enlarged bits. A bit that is set shows a real key that has set
+/// it.
 fn draw_lookup(sketch: &mut Sketch, world: &World, filter: &Bloom, unknown: KeyId, rows: &Rows) {
     let (verdict, reason, colour) = if filter.may_have(unknown) {
         ("false positive", "others set all its bits", Token::Red)
@@ -110,6 +115,7 @@ fn draw_lookup(sketch: &mut Sketch, world: &World, filter: &Bloom, unknown: KeyI
         Place::inside(rows.verdict),
     );
     pieces::bubble(sketch, world, unknown, rows.key, colour);
+
     let positions = positions_of(world, unknown);
     let style = Style::line(colour, THIN);
     for (index, bit) in positions.iter().copied().enumerate() {

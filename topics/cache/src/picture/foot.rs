@@ -1,4 +1,6 @@
-//! The optional strips under the picture, which sum up the run so far.
+//! Draws the optional strips under the main picture, which sum up the run so far: the steps of a
+//! write, the hit ratio, the latest reads, the times of a hit and a miss, the database's load over
+//! time, and a legend.
 
 use super::Picture;
 use super::pieces::{self, HIT, MISS, WRITE};
@@ -42,6 +44,7 @@ fn bar(sketch: &mut Sketch, row: Area, style: Style) {
     sketch.rect(row.flattened_to(BAR_HEIGHT * sketch.em), CELL_CORNER * sketch.em, style);
 }
 
+/// Draws a bar divided into hits and misses, between the hit ratio and the number of loads.
 fn draw_hit_ratio(sketch: &mut Sketch, Picture { world, .. }: &Picture, area: Area) {
     let [ratio_name, loads_name] =
         [RATIO_WIDTH, NAME_WIDTH].map(|width| Track::fixed(width * sketch.em));
@@ -61,6 +64,7 @@ fn draw_hit_ratio(sketch: &mut Sketch, Picture { world, .. }: &Picture, area: Ar
         sketch
             .label(words.on_patch().optional(), Place::at(bypassing.middle()).within(bypassing.w));
     }
+
     let Some(ratio) = world.hit_ratio() else {
         return sketch.label(Text::soft("no hit or miss yet"), Place::left_in(left));
     };
@@ -71,16 +75,13 @@ fn draw_hit_ratio(sketch: &mut Sketch, Picture { world, .. }: &Picture, area: Ar
         let words = Text::soft(&format!("{} failed", number(stats.failed_misses))).ink(Token::Red);
         sketch.label(words.on_patch().optional(), Place::at(misses.middle()).within(misses.w));
     }
-    let words = match asked {
-        ..LEAST_READS_FOR_SHARE => Text::name(&format!("{} of {asked}", count(stats.hits, "hit"))),
-        _ => {
-            let share = percent_number(ratio) + "% hits of ";
-            Text::name(&[&*share, &number(asked)].concat()).or(&[
-                &*share,
-                &abbreviated(asked as f64),
-            ]
-            .concat())
-        }
+
+    let words = if asked < LEAST_READS_FOR_SHARE {
+        Text::name(&format!("{} of {asked}", count(stats.hits, "hit")))
+    } else {
+        let share = percent_number(ratio);
+        let of = |total: String| format!("{share}% hits of {total}");
+        Text::name(&of(number(asked))).or(&of(abbreviated(asked as f64)))
     };
     sketch.label(words.small().ink(HIT), Place::left_in(left));
 }
@@ -90,24 +91,23 @@ fn draw_reads(sketch: &mut Sketch, picture: &Picture, area: Area) {
     let (name, row) = area.split_left(NAME_WIDTH * sketch.em);
     sketch.label(Text::soft("latest reads"), Place::left_in(name));
     let places = (row.w / (READ_WIDTH * sketch.em).max(area.h)) as usize;
-    let reads: Vec<_> =
-        picture.recent.iter().copied().filter(|it| it.kind == OpKind::Read).take(places).collect();
+    let reads: Vec<_> = picture
+        .recent
+        .iter()
+        .copied()
+        .filter(|message| message.kind == OpKind::Read)
+        .take(places)
+        .collect();
     let arm = MARK_ARM * sketch.em;
     for (index, read) in reads.into_iter().rev().enumerate() {
         let (shape, result) = row.column(index, places).split_bottom(2.0 * arm);
-        match read.is_in_scan {
-            true => pieces::sign(
-                sketch,
-                picture.world,
-                read.key,
-                shape.middle(),
-                0.85 * shape.h,
-                faded(Token::Soft),
-            ),
-            false => {
-                pieces::product(sketch, picture.world, read.key, shape.middle(), 0.85 * shape.h)
-            }
+        let size = 0.85 * shape.h;
+        if read.is_in_scan {
+            pieces::sign(sketch, picture.world, read.key, shape.middle(), size, faded(Token::Soft));
+        } else {
+            pieces::product(sketch, picture.world, read.key, shape.middle(), size);
         }
+
         let cross = sketch::Path::default().with_cross(result.middle(), 0.7 * arm);
         match read.outcome {
             None => {}
@@ -118,7 +118,8 @@ fn draw_reads(sketch: &mut Sketch, picture: &Picture, area: Area) {
     }
 }
 
-/// The write strategy, which would otherwise show only during a write.
+/// Draws the steps of the write strategy as a chain of cards. Steps after “ok” happen in the
+/// background.
 fn draw_write_steps(sketch: &mut Sketch, Picture { world, .. }: &Picture, area: Area) {
     const DATABASE: (&str, Look) = ("database", Look::Tinted(WRITE));
     const CACHE: (&str, Look) = ("cache", Look::Tinted(WRITE));
@@ -133,14 +134,14 @@ fn draw_write_steps(sketch: &mut Sketch, Picture { world, .. }: &Picture, area: 
         WriteStrategy::Through => &[CACHE, DATABASE, OK],
         WriteStrategy::Back => &[CACHE, OK, ("database later", Look::Ghost(WRITE))],
     };
+
     let em = sketch.em;
     let (name, mut rest) = area.split_left((NAME_WIDTH * em).min(area.w / 8.0));
     sketch.label(
         Text::name("each write").or("write").small().ink(WRITE).optional(),
         Place::left_in(name),
     );
-    let broadcast =
-        Some(&("broadcast", Look::Ghost(WRITE))).filter(|_| world.settings().broadcasts());
+    let broadcast = world.settings().broadcasts().then_some(&("broadcast", Look::Ghost(WRITE)));
     for (index, (words, look)) in steps.iter().chain(broadcast).enumerate() {
         let text = Text::new(words).small();
         let (gap, after) = rest.split_left(if index == 0 { 0.0 } else { em });
@@ -159,6 +160,8 @@ fn draw_times(sketch: &mut Sketch, Picture { world, .. }: &Picture, area: Area) 
     let stats = world.stats();
     let is_cached = !world.nodes.is_empty();
     let (names, bars) = area.split_left(NAME_WIDTH * sketch.em);
+
+    // The round trip to the cache.
     let hop = if is_cached { world.settings().cache_round_trip.micros() } else { 0 };
     let miss = if is_cached {
         stats.miss_time.checked_div(stats.misses)
@@ -168,16 +171,19 @@ fn draw_times(sketch: &mut Sketch, Picture { world, .. }: &Picture, area: Area) 
     let hit = stats.hit_time.checked_div(stats.hits);
     let longest =
         miss.unwrap_or(hop + world.database_read_ms() as u64 * MS).max(hit.unwrap_or(0)) + hop / 2;
+
     let width = |time: u64| bars.w * time as f32 / longest.max(TIME_SCALE) as f32;
     let name = |sketch: &mut Sketch, row: usize, what: &str, time: u64, colour: Token| {
         let time = milliseconds(time);
-        let text = Text::name(&[what, &time].concat()).or(&time).small().ink(colour);
+        let text = Text::name(&format!("{what}{time}")).or(&time).small().ink(colour);
         sketch.label(text, Place::left_in(names.row(row, 3)));
     };
     if let Some(hit) = hit {
         name(sketch, 0, "hit ", hit, HIT);
         bar(sketch, bars.row(0, 3).left_part(width(hit)), Style::filled(HIT));
     }
+
+    // The bar of a miss has a part for each step, with captions below.
     let Some(miss) = miss else { return };
     name(sketch, 1, if is_cached { "miss " } else { "read " }, miss, MISS);
     if miss != hop + world.database_read_ms() as u64 * MS {
@@ -213,12 +219,17 @@ fn draw_history(sketch: &mut Sketch, Picture { world, .. }: &Picture, area: Area
     let latest = samples.from(samples.len().saturating_sub(MOST_SAMPLES));
     let per_second = SECOND as f64 / interval as f64;
     let values: Vec<_> = latest
-        .map(|it| (it.at.saturating_sub(interval), f64::from(it.db_operations) * per_second))
+        .map(|sample| {
+            (sample.at.saturating_sub(interval), f64::from(sample.db_operations) * per_second)
+        })
         .collect();
     let chart = TimeChart {
         title: "database operations a second",
-        from: values.first().map_or(0, |it| it.0),
-        to: world.settings().workload_length().max(samples.last().map_or(interval, |it| it.at)),
+        from: values.first().map_or(0, |(at, _)| *at),
+        to: world
+            .settings()
+            .workload_length()
+            .max(samples.last().map_or(interval, |sample| sample.at)),
         series: &[Series { label: "", colour: MISS, is_filled: true, values: &values }],
         least_top: f64::from(2 * world.settings().rate).min(1_000.0),
         limit: None,

@@ -1,6 +1,9 @@
-//! What the reader drags or clicks: the shelf's edge sets the capacity, the crash moves along the
-//! time, the warning about a short run applies its remedy, and a row of the steady state sets the
-//! time to live.
+//! Interprets the user's drags and clicks on the picture:
+//!
+//! - Dragging the right edge of the cache sets its capacity.
+//! - In the comparison of write strategies, dragging the crash moves it along the time axis.
+//! - A click on the warning that the run is too short applies the suggested change.
+//! - In the steady-state table, a click on a row sets the time to live.
 
 use super::layout::Layout;
 use super::short_run::Shortfall;
@@ -16,12 +19,14 @@ use sketch::{Area, Look, Place, Point, Sketch, Style, Text};
 
 pub struct Drags;
 
+/// Whether the cache can be resized by dragging its edge.
 pub(super) fn has_edge(world: &World) -> bool {
     world.nodes.len() == 1
         && !world.settings().is_local()
         && world.settings().capacity_unit == CapacityUnit::Entries
 }
 
+/// The capacity after the edge is dragged by `pixels`, in proportion to the shelf's width.
 fn dragged_capacity(world: &World, shelf: Area, pixels: f32) -> i64 {
     ((world.capacity as f32 * (1.0 + pixels / shelf.w) + 0.5) as i64).clamp(1, MAX_CAPACITY)
 }
@@ -57,6 +62,7 @@ impl Strokes<World> for Drags {
             return Some(Gesture::Click);
         }
         let sketch = Sketch::new(view);
+
         let reach = ICON * sketch.em;
         let grip = if world.settings().compares_writes {
             let scale = strategies::scale(&sketch, world);
@@ -66,8 +72,11 @@ impl Strokes<World> for Drags {
                 view.height,
             )
         } else {
-            let drop = has_edge(world).then(|| Layout::new(&sketch, world, view).drop)?;
-            drop.left_part(reach).grown(sketch.space.small)
+            if !has_edge(world) {
+                return None;
+            }
+            let right_of_shelves = Layout::new(&sketch, world, view).drop;
+            right_of_shelves.left_part(reach).grown(sketch.space.small)
         };
         grip.contains(point.into()).then_some(Gesture::Drag)
     }
@@ -80,6 +89,7 @@ impl Strokes<World> for Drags {
         from: (f32, f32),
         to: (f32, f32),
     ) -> Result<Drawn<Action>, &'static str> {
+        // An empty error means that the stroke is ignored without a message.
         self.gesture(world, at, view, from).ok_or("")?;
         if let Some(ttl) = clicked_ttl(world, view, from) {
             return Ok(Drawn::Set(vec![Setting::Ttl.to(ttl)]));
@@ -119,6 +129,7 @@ impl Strokes<World> for Drags {
     }
 }
 
+/// During a drag, outlines the size that the cache would get.
 pub(super) fn draw_dragged_edge(
     sketch: &mut Sketch,
     Picture { world, view, layout, .. }: &Picture,

@@ -1,4 +1,9 @@
-//! One product over time: who reads and writes it, and which price the cache and the database have.
+//! Draws one key over time, as horizontal lanes: the clients at the top, then the cache, the
+//! replica and the database.
+//!
+//! A client's lane has a line for each request. The other lanes have a *band* for each value (a
+//! price) that they held, and arrows between the lanes are messages. The world lists changes from
+//! the newest to the oldest, so bands are drawn from right to left.
 
 use super::pieces::{self, WRITE};
 use super::road;
@@ -18,7 +23,7 @@ use sketch::sizes::{
 use sketch::{Area, Look, Place, Point, Sketch, Style, Text, TimeScale, WIRE, faded};
 
 const SEARCHED_REQUESTS: usize = 4_000;
-/// Of requests, and of prices in each lane.
+/// The limit on the requests that are drawn, and on the values in each lane.
 const MOST_SHOWN: usize = 300;
 /// With more requests than this, answers are left out.
 const MOST_DETAILED: usize = 10;
@@ -52,27 +57,24 @@ struct Tag {
 impl Lanes<'_> {
     pub fn draw(&self, sketch: &mut Sketch) {
         let latest = self.world.requests.iter().rev().take(SEARCHED_REQUESTS);
-        let shown = latest
-            .filter(|it| it.key == self.key && it.ended.is_none_or(|end| end > self.scale.from));
+        let shown = latest.filter(|request| {
+            request.key == self.key && request.ended.is_none_or(|end| end > self.scale.from)
+        });
         let requests: Vec<_> = shown.take(MOST_SHOWN).collect();
         let is_detailed = self.shows_messages && requests.len() <= MOST_DETAILED;
-        for row in self
-            .clients
-            .iter()
-            .chain([&self.cache, &self.replica, &self.database])
-            .filter(|row| !row.is_empty())
-        {
-            let future = self.scale.during(
-                if self.clients.contains(row) { 0 } else { self.at },
-                self.scale.to,
-                *row,
-            );
+
+        // A thin line marks a client's whole lane, and the future of the other lanes.
+        let rows = self.clients.iter().chain([&self.cache, &self.replica, &self.database]);
+        for row in rows.filter(|row| !row.is_empty()) {
+            let from = if self.clients.contains(row) { 0 } else { self.at };
+            let line = self.scale.during(from, self.scale.to, *row);
             sketch.line(
-                future.left_middle(),
-                future.right_middle(),
+                line.left_middle(),
+                line.right_middle(),
                 Style::line(Token::Line, HAIRLINE),
             );
         }
+
         let mut tags = Vec::new();
         self.draw_database(sketch, &mut tags);
         if !self.replica.is_empty() {
@@ -83,6 +85,7 @@ impl Lanes<'_> {
         if self.shows_messages && requests.len() <= MOST_WITH_MESSAGES {
             self.draw_messages(sketch);
         }
+
         for Tag { band, words, look } in tags {
             if self.is_sparse {
                 if look != Look::Plain {
@@ -118,71 +121,68 @@ impl Lanes<'_> {
     fn draw_cache(&self, sketch: &mut Sketch, tags: &mut Vec<Tag>) {
         let node = self.world.home(self.key).and_then(|home| self.world.node(home));
         let mut until = node.filter(|node| !node.up).map_or(self.at, |node| node.since);
-        let empty = Style::line(WIRE, HAIRLINE).dashed();
+
         for change in self.world.entry_changes_of(self.key).take(MOST_SHOWN) {
-            let band =
-                self.scale.during(change.at, std::mem::replace(&mut until, change.at), self.cache);
+            let band = self.scale.during(change.at, until, self.cache);
+            until = change.at;
+            let is_write_back = matches!(change.state, EntryState::Stored(_, Origin::Write))
+                && self.world.settings().write == WriteStrategy::Back;
+            if band.is_empty() {
+                continue;
+            }
+
+            if is_write_back {
+                sketch.rect(band, CELL_CORNER * sketch.em, Style::line(WRITE, THIN).dashed());
+            }
+            if self.is_sparse {
+                if is_write_back {
+                    draw_only_in_cache(sketch, band);
+                }
+                continue;
+            }
+
             let (version, look, suffix) = match change.state {
-                _ if band.is_empty() => continue,
-                EntryState::Stored(version, Origin::Write)
-                    if self.world.settings().write == WriteStrategy::Back =>
-                {
-                    sketch.rect(band, CELL_CORNER * sketch.em, Style::line(WRITE, THIN).dashed());
-                    if self.is_sparse {
-                        sketch.rect(
-                            band.inset(HAIRLINE),
-                            CELL_CORNER * sketch.em,
-                            Style::filled(Token::Card),
-                        );
-                        let words = Text::new("only in cache").small().optional();
-                        sketch.label(words, Place::left_in(band.padded(sketch.space.medium, 0.0)));
-                        continue;
-                    }
+                EntryState::Stored(version, _) if is_write_back => {
                     (version, Look::Solid(WRITE), ", dirty")
                 }
-                _ if self.is_sparse => continue,
                 EntryState::Stale(version) => (version, Look::Tinted(Token::Red), ", stale"),
                 EntryState::Stored(version, _) | EntryState::Clean(version) => {
                     (version, pieces::price_look(self.world, version), "")
                 }
+                EntryState::Lost => continue,
                 gone => {
                     let word = match gone {
                         EntryState::Evicted => "evicted",
                         EntryState::Expired => "expired",
-                        EntryState::Lost => continue,
                         _ => "deleted",
                     };
-                    sketch.rect(band, CELL_CORNER * sketch.em, empty);
-                    sketch.label(
-                        Text::soft(word).optional(),
-                        Place::at(band.middle()).within(band.w),
-                    );
+                    draw_gap(sketch, band, word);
                     continue;
                 }
             };
             let price = pieces::price(self.world, self.key, version);
-            let long = [&price, suffix].concat();
+            let long = format!("{price}{suffix}");
             let words =
                 if sketch.price_tag_at(band.middle(), &long).w < band.w { long } else { price };
             tags.push(draw_band(sketch, Tag { band, words, look }));
         }
+
+        // The time before the key was first cached, unless the older changes were cut off.
         let before = self.scale.during(0, until, self.cache);
         if !before.is_empty() && self.world.entry_changes_of(self.key).nth(MOST_SHOWN).is_none() {
-            sketch.rect(before, CELL_CORNER * sketch.em, empty);
-            sketch.label(
-                Text::soft("not there").optional(),
-                Place::at(before.middle()).within(before.w),
-            );
+            draw_gap(sketch, before, "not there");
         }
     }
 
     fn draw_database(&self, sketch: &mut Sketch, tags: &mut Vec<Tag>) {
         let mut until = self.at;
         let lag = self.world.settings().replica_lag.micros();
-        let commits = self.world.commits_of(self.key).map(|it| (it.at, it.version));
+        let commits = self.world.commits_of(self.key).map(|commit| (commit.at, commit.version));
+
+        // Version 0 is there from the start.
         for (since, version) in commits.chain([(0, 0)]).take(MOST_SHOWN) {
-            let band =
-                self.scale.during(since, std::mem::replace(&mut until, since), self.database);
+            let band = self.scale.during(since, until, self.database);
+            until = since;
             let words = pieces::price(self.world, self.key, version);
             tags.push(draw_band(
                 sketch,
@@ -205,19 +205,24 @@ impl Lanes<'_> {
     fn draw_replica(&self, sketch: &mut Sketch, tags: &mut Vec<Tag>) {
         let lag = self.world.settings().replica_lag.micros();
         let mut until = self.at;
-        let arrivals = self.world.commits_of(self.key).map(|it| (it.at + lag, it.version));
+        let arrivals =
+            self.world.commits_of(self.key).map(|commit| (commit.at + lag, commit.version));
         for (since, version) in
-            arrivals.filter(|it| it.0 <= self.at).chain([(0, 0)]).take(MOST_SHOWN)
+            arrivals.filter(|(arrives, _)| *arrives <= self.at).chain([(0, 0)]).take(MOST_SHOWN)
         {
-            let band = self.scale.during(since, std::mem::replace(&mut until, since), self.replica);
+            let band = self.scale.during(since, until, self.replica);
+            until = since;
             let words = pieces::price(self.world, self.key, version);
             tags.push(draw_band(
                 sketch,
                 Tag { band, words, look: pieces::price_look(self.world, version) },
             ));
         }
-        for commit in
-            self.world.commits_of(self.key).take(MOST_DETAILED).filter(|it| self.scale.shows(it.at))
+        for commit in self
+            .world
+            .commits_of(self.key)
+            .take(MOST_DETAILED)
+            .filter(|commit| self.scale.shows(commit.at))
         {
             let now = self.at.min(commit.at + lag).min(self.scale.to);
             let from = Point::new(self.scale.x(commit.at), self.database.y);
@@ -239,24 +244,31 @@ impl Lanes<'_> {
     fn draw_lease(&self, sketch: &mut Sketch, miss: &Message, messages: &[&Message]) {
         let Party::Client(holder) = miss.to else { return };
         let latest = self.at.min(miss.sent + self.world.lease_time());
-        let cancels = |it: &Message| matches!(it.kind, Kind::Delete | Kind::Invalidate);
-        let mut later = messages.iter().filter(|it| it.arrives > miss.sent && it.arrives <= latest);
-        let end = later.find(|it| {
-            cancels(it) || (it.kind == Kind::Set && [0, miss.token].contains(&it.token))
+
+        // The lease ends with a delete, with its holder's set, or with a set that needs no lease
+        // (token 0).
+        let cancels = |message: &Message| matches!(message.kind, Kind::Delete | Kind::Invalidate);
+        let mut later = messages
+            .iter()
+            .filter(|message| message.arrives > miss.sent && message.arrives <= latest);
+        let end = later.find(|message| {
+            cancels(message)
+                || (message.kind == Kind::Set && [0, miss.token].contains(&message.token))
         });
+
         let row = Area {
             y: self.cache.bottom() + sketch.space.tiny,
             h: LINE_HEIGHT * sketch.em,
             ..self.cache
         };
-        let bar = self.scale.during(miss.sent, end.map_or(latest, |it| it.arrives), row);
+        let bar = self.scale.during(miss.sent, end.map_or(latest, |message| message.arrives), row);
         sketch.card(bar, CELL_CORNER * sketch.em, Look::Tinted(Token::Blue));
         let name = Text::name(&format!("{}’s lease", self.world.naming.client(holder))).or("lease");
         sketch.label(
             name.small().on_patch().optional(),
             Place::inside(bar.padded(sketch.space.medium, 0.0)),
         );
-        if end.is_some_and(|it| cancels(it)) {
+        if end.is_some_and(|message| cancels(message)) {
             sketch.cross(bar.right_middle(), MARK_ARM * sketch.em);
             let words = Text::name("cancelled").small().ink(Token::Red).on_patch();
             sketch.label(words.optional(), Place::starting_at(bar.right_middle().right(sketch.em)));
@@ -278,7 +290,11 @@ impl Lanes<'_> {
         );
         sketch.line(wait.left_middle(), wait.right_middle(), Style::line(colour, THICK));
         sketch.circle(wait.left_middle(), DOT_RADIUS * sketch.em, Style::filled(colour));
-        let Some(took) = request.latency().filter(|_| is_detailed) else { return };
+
+        let Some(took) = request.latency() else { return };
+        if !is_detailed {
+            return;
+        }
         let text = match request.outcome {
             Some(Outcome::Failed) => Text::tag("error", Look::Solid(colour)),
             Some(Outcome::Written) => {
@@ -295,26 +311,34 @@ impl Lanes<'_> {
         );
     }
 
+    /// Draws the messages about the key, hatching while the database works, and leases.
     fn draw_messages(&self, sketch: &mut Sketch) {
-        let is_about_key = |it: &Message| {
-            it.key == self.key || it.batch.iter().any(|all| all.iter().any(|one| one.0 == self.key))
+        let is_about_key = |message: &Message| {
+            let mut batch = message.batch.iter().flat_map(|writes| writes.iter());
+            message.key == self.key || batch.any(|write| write.0 == self.key)
         };
-        let all = self.world.messages().iter().map(|it| &**it);
+        let all = self.world.messages().iter().map(|message| &**message);
         let messages: Vec<_> =
-            all.filter(|it| is_about_key(it) && self.scale.shows(it.sent)).collect();
+            all.filter(|message| is_about_key(message) && self.scale.shows(message.sent)).collect();
         for (index, message) in messages.iter().enumerate() {
             let request = message.request.and_then(|id| self.world.request(id));
-            let next = messages.iter().skip(index + 1).find(|it| it.request == message.request);
-            let until =
-                next.map(|it| it.sent).or(request.and_then(|it| it.ended)).unwrap_or(self.at);
+            let next =
+                messages.iter().skip(index + 1).find(|later| later.request == message.request);
+            let until = next
+                .map(|message| message.sent)
+                .or(request.and_then(|request| request.ended))
+                .unwrap_or(self.at);
             if message.to == Party::Db {
                 let answer = messages
                     .iter()
                     .skip(index)
-                    .find(|it| it.request == message.request && it.from == Party::Db);
+                    .find(|later| later.request == message.request && later.from == Party::Db);
                 let row = self.row_for(message, Party::Db);
-                let work =
-                    self.scale.during(message.arrives, answer.map_or(self.at, |it| it.sent), row);
+                let work = self.scale.during(
+                    message.arrives,
+                    answer.map_or(self.at, |message| message.sent),
+                    row,
+                );
                 sketch.hatch(
                     work,
                     sketch.em / 2.0,
@@ -343,18 +367,17 @@ impl Lanes<'_> {
     fn draw_delay(&self, sketch: &mut Sketch, answer: &Message, until: Micros) {
         let delay = self.scale.during(answer.arrives, until, self.row(answer.to));
         sketch.card(delay, CELL_CORNER * sketch.em, Look::Ghost(Token::Soft));
-        let text = match answer.carries_value() {
-            true => Text::soft(&format!(
-                "paused, holds {}",
-                pieces::price(self.world, self.key, answer.version)
-            ))
-            .or("paused"),
-            false => Text::soft("waits"),
+        let text = if answer.carries_value() {
+            let price = pieces::price(self.world, self.key, answer.version);
+            Text::soft(&format!("paused, holds {price}")).or("paused")
+        } else {
+            Text::soft("waits")
         };
         sketch.label(text.on_patch().optional(), Place::inside(delay.padded(THICK, 0.0)));
     }
 
     fn draw_arrow(&self, sketch: &mut Sketch, message: &Message, colour: Token) {
+        // An arrow ends in the middle of a client's lane, or at the nearer edge of any other lane.
         let end = |party: Party, other: Party, at: Micros| {
             let row = self.row_for(message, party);
             let edge = if self.row(other).y < row.y { row.y } else { row.bottom() };
@@ -365,10 +388,11 @@ impl Lanes<'_> {
         };
         let from = end(message.from, message.to, message.sent);
         let to = end(message.to, message.from, message.arrives);
+
         let is_revoked = message
             .request
             .and_then(|id| self.world.request(id))
-            .is_some_and(|it| it.is_lease_revoked);
+            .is_some_and(|request| request.is_lease_revoked);
         let price = pieces::price(self.world, self.key, message.version);
         let words = match message.kind {
             Kind::Set if is_revoked && self.at >= message.arrives => format!("{price} refused"),
@@ -380,15 +404,31 @@ impl Lanes<'_> {
         let style =
             if words.is_empty() { Style::line(colour, THIN) } else { Style::line(colour, MEDIUM) };
         sketch.arrow(from, from.along(to, message.progress(self.at)), style);
+
+        // The label goes beside the arrow's lower end.
         let text = Text::name(&words).small().ink(colour).on_patch().optional();
         let lower = if from.y > to.y { from } else { to };
         let beside = Area::around(lower.up(sketch.em / 2.0 + THICK), sketch.em / 2.0, 0.0);
-        let [left, right] = [Place::left_of(beside), Place::right_of(beside)];
+        let left = Place::left_of(beside);
+        let right = Place::right_of(beside);
         let near = if message.kind == Kind::Delete { left.or(right) } else { right.or(left) };
         sketch.label(text, near.or(Place::right_of(beside.moved(0.0, -sketch.em))));
     }
 }
 
+fn draw_only_in_cache(sketch: &mut Sketch, band: Area) {
+    sketch.rect(band.inset(HAIRLINE), CELL_CORNER * sketch.em, Style::filled(Token::Card));
+    let words = Text::new("only in cache").small().optional();
+    sketch.label(words, Place::left_in(band.padded(sketch.space.medium, 0.0)));
+}
+
+/// Outlines a time in which the cache does not have the key.
+fn draw_gap(sketch: &mut Sketch, band: Area, why: &str) {
+    sketch.rect(band, CELL_CORNER * sketch.em, Style::line(WIRE, HAIRLINE).dashed());
+    sketch.label(Text::soft(why).optional(), Place::at(band.middle()).within(band.w));
+}
+
+/// Draws the background of a tag's band, and passes the tag on.
 fn draw_band(sketch: &mut Sketch, tag: Tag) -> Tag {
     let ink = if tag.look == Look::Plain {
         Token::Line.into()

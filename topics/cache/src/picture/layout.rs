@@ -1,4 +1,17 @@
-//! Where the shelf, the application, the road and the database stand.
+//! Computes where the parts of the main picture go:
+//!
+//! ```text
+//! head
+//! shelves (the cache)     drop   database
+//! ways         mismatch
+//! application  crowd
+//!              road
+//! strips: counters, reads, times, …
+//! ```
+//!
+//! The *ways* are the paths between the application and the cache, and the *road* is the path to
+//! the database. The *note* is a sentence about the frame. `Em` lengths are multiples of the font
+//! size, and a `Track` is the size of a row, which is left out if `optional` and there is no room.
 
 use super::short_run::{self, Shortfall};
 use super::{Extra, Form, close_up};
@@ -10,7 +23,8 @@ use sketch::sizes::PILL_HEIGHT;
 use sketch::{Area, Em, Size, Sketch, Text, TimeChart, Track};
 
 const LEAST_BODY: Em = Em(12.0);
-/// The bars of the times give way before the products in their order get small.
+/// The least height of the main part if it shows the eviction order. The strip of times is dropped
+/// before the entries get smaller.
 const ROOMY_BODY: Em = Em(19.0);
 const HISTORY_HEIGHT: Em = Em(8.0);
 const TIMES_HEIGHT: Em = Em(3.9);
@@ -28,7 +42,7 @@ const LEAST_HEIGHT_WITH_NOTE: Em = Em(21.5);
 const MISMATCH_HEIGHT: Em = Em(4.0);
 /// From this width on, a note needs only one line.
 const WIDE: Em = Em(52.0);
-/// More products than this stand in several rows.
+/// More entries than this are drawn in several rows.
 const LONGEST_ROW: u64 = 12;
 const CLOSE_UP_READS_HEIGHT: Em = Em(3.2);
 const HIGHEST_CLOSE_UP: Em = Em(24.0);
@@ -59,8 +73,9 @@ pub struct Layout {
     /// Between the shelves and the application.
     pub ways: Area,
     pub application: Area,
+    /// For the line between a cached value and a different one in the database.
     pub mismatch: Area,
-    /// Where the database's queue stands.
+    /// Where the database's queue is drawn.
     pub crowd: Area,
     pub road: Area,
     pub database: Area,
@@ -98,6 +113,7 @@ impl Layout {
                 Track::share(1.6).only_if(view.parts.has(Extra::History)),
             ],
         );
+
         let has_loop = close_up::has_loop(world);
         let [cycle, cache] =
             body.columns(sketch.space.large, [Track::share(0.65).only_if(has_loop), Track::rest()]);
@@ -122,6 +138,7 @@ impl Layout {
         }
     }
 
+    /// The usual picture, with the application, the cache and the database.
     fn of_shop(sketch: &Sketch, world: &World, view: &View) -> Layout {
         let em = sketch.em;
         let space = sketch.space;
@@ -131,6 +148,8 @@ impl Layout {
         let has = |part| view.parts.has(part);
         let is_phone = sketch.size == Size::Phone;
         let is_local = world.settings().is_local();
+
+        // Otherwise the note can use the space between the application and the database.
         let needs_middle = is_local
             || nodes != 1
             || clients > 4
@@ -139,43 +158,37 @@ impl Layout {
             || world.setup.bloom.is_some();
         let is_note_on_top = sketch.size != Size::Desk || needs_middle || has(Extra::Victim);
         let is_squeezed = is_phone && has(Extra::History) && stage.h < LEAST_HEIGHT_WITH_NOTE * em;
-        // An author's figure without totals is true of its moment, however long the time to live
-        // is.
+
+        // A figure with custom names and without totals shows only one moment, so it needs no
+        // warning that nothing expires during the run.
         let is_authors = world.naming.is_plain || world.naming.has_named_machines();
         let needs_expiry =
             !is_authors || [Extra::Counters, Extra::Reads, Extra::History].into_iter().any(has);
-        let shortfall = Shortfall::of(world).filter(|it| *it != Shortfall::Expiry || needs_expiry);
-        // A warning that a button has caused must not move the picture.
+        let shortfall =
+            Shortfall::of(world).filter(|kind| *kind != Shortfall::Expiry || needs_expiry);
+
+        // A warning that a button has caused must not move the picture, so it replaces strips.
         let warns_at_foot = has(Extra::Times) && matches!(shortfall, Some(Shortfall::Fault(_)));
-        let [short_run, top, body, write_steps, counters, reads, times, history, legend] = stage
-            .rows(
-                space.medium,
-                [
-                    short_run::track(sketch)
-                        .only_if(shortfall.is_some() && !warns_at_foot)
-                        .optional(),
-                    sketch
-                        .note_row(if stage.w < WIDE * em { 2 } else { 1 })
-                        .only_if(is_note_on_top && !is_squeezed),
-                    Track::rest().at_least(
-                        if has(Extra::Order) && has(Extra::Times) {
-                            ROOMY_BODY
-                        } else {
-                            LEAST_BODY
-                        } * em,
-                    ),
-                    Track::fixed(PILL_HEIGHT * em).only_if(has(Extra::WriteSteps)).optional(),
-                    sketch.lines(1).only_if(has(Extra::Counters) && nodes > 0).optional(),
-                    Track::fixed(READS_HEIGHT * em).only_if(has(Extra::Reads)).optional(),
-                    Track::fixed(TIMES_HEIGHT * em).only_if(has(Extra::Times)).optional(),
-                    Track::share(0.36)
-                        .at_least(TimeChart::LEAST_HEIGHT * em)
-                        .at_most(HISTORY_HEIGHT * em)
-                        .only_if(has(Extra::History))
-                        .optional(),
-                    sketch.lines(1).only_if(has(Extra::Legend)).optional(),
-                ],
-            );
+
+        let note_lines = if stage.w < WIDE * em { 2 } else { 1 };
+        let least_body =
+            if has(Extra::Order) && has(Extra::Times) { ROOMY_BODY } else { LEAST_BODY };
+        let chart =
+            Track::share(0.36).at_least(TimeChart::LEAST_HEIGHT * em).at_most(HISTORY_HEIGHT * em);
+        let tracks = [
+            short_run::track(sketch).only_if(shortfall.is_some() && !warns_at_foot).optional(),
+            sketch.note_row(note_lines).only_if(is_note_on_top && !is_squeezed),
+            Track::rest().at_least(least_body * em),
+            Track::fixed(PILL_HEIGHT * em).only_if(has(Extra::WriteSteps)).optional(),
+            sketch.lines(1).only_if(has(Extra::Counters) && nodes > 0).optional(),
+            Track::fixed(READS_HEIGHT * em).only_if(has(Extra::Reads)).optional(),
+            Track::fixed(TIMES_HEIGHT * em).only_if(has(Extra::Times)).optional(),
+            chart.only_if(has(Extra::History)).optional(),
+            sketch.lines(1).only_if(has(Extra::Legend)).optional(),
+        ];
+        let [short_run, top, body, write_steps, counters, reads, times, history, legend] =
+            stage.rows(space.medium, tracks);
+
         let nothing = Area::default();
         let [short_run, write_steps, times] = if warns_at_foot {
             [if times.is_empty() { write_steps } else { times }, nothing, nothing]
@@ -203,6 +216,7 @@ impl Layout {
         }
     }
 
+    /// Divides `body` among servers that each have a local cache, the road, and the database.
     fn with_servers(self, sketch: &Sketch, world: &World, body: Area) -> Layout {
         let (left, database) = body.split_right(body.w * database_share(sketch, world));
         let (shelves, road) = left.split_right(
@@ -211,6 +225,7 @@ impl Layout {
         Layout { shelves, road, database, ..self }
     }
 
+    /// Divides `body` among a shared cache, the application, the road and the database.
     fn with_shop(
         self,
         sketch: &Sketch,
@@ -224,10 +239,12 @@ impl Layout {
         let Layout { clients, nodes, .. } = self;
         let is_phone = sketch.size == Size::Phone;
         let is_high = world.capacity > LONGEST_ROW || world.settings().eviction == Eviction::Clock;
-        let highest_shelf = match world.capacity {
-            _ if is_high => body.h,
-            ..=MOST_LARGE_PRODUCTS => HIGHEST_SHELF * em,
-            _ => HIGHEST_LOW_SHELF * em,
+        let highest_shelf = if is_high {
+            body.h
+        } else if world.capacity <= MOST_LARGE_PRODUCTS {
+            HIGHEST_SHELF * em
+        } else {
+            HIGHEST_LOW_SHELF * em
         };
         let body = body.flattened_to(
             body.h.min(em + highest_shelf + LONGEST_WAY * em + HIGHEST_APPLICATION * em),
@@ -246,6 +263,8 @@ impl Layout {
         let (left, right) = body.split_right(body.w * database_share(sketch, world));
         let upper = if is_phone { body } else { left.split_right(space.large).0 };
         let (shelves, drop) = upper.in_row(shelves).split_right(DROP_WIDTH * body.w);
+
+        // The application's share of the width to the left of the database.
         let share = match clients {
             ..=2 if !is_phone => 0.36,
             3 if !is_phone => 0.42,
@@ -258,6 +277,8 @@ impl Layout {
             share
         };
         let (near, middle) = left.in_row(ways.union(floor)).split_left(share * left.w);
+
+        // Between the application and the database.
         let (mismatch, below) = middle.split_top(
             (MISMATCH_HEIGHT * em).min(middle.h / if is_note_on_top { 5.0 } else { 4.2 }),
         );

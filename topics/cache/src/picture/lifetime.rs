@@ -1,4 +1,6 @@
-//! What ends a stale stretch in a product's lanes: the time to live, a delete, or the change log.
+//! Adds to a key's lanes (`lanes.rs`) how long its cache entry was stale, and what ended that: the
+//! time to live, a delete, or the change log. The stale time is shaded, and a bracket shows the
+//! time to live.
 
 use super::lanes::Lanes;
 use super::pieces::WRITE;
@@ -11,15 +13,17 @@ use sim::Micros;
 use sketch::sizes::{CELL_CORNER, LINE_HEIGHT, THIN};
 use sketch::{Area, FAULT_SHADE, Look, Path, Place, Sketch, Style, Text, TimeScale};
 
-/// Of changes to the entry, and of commits.
+/// The limit on the changes to the entry that are drawn, and on the commits.
 const MOST_SHOWN: usize = 24;
 
-/// Drawn under the lanes.
+/// Draws behind the lanes, and so has to be called before them.
 pub fn draw(sketch: &mut Sketch, lanes: &Lanes) {
     let Lanes { world, key, at, scale, cache, database, .. } = *lanes;
     let settings = world.settings();
     let line = LINE_HEIGHT * sketch.em;
     let mut until = at;
+
+    // The changes come from the newest to the oldest, so an expiry comes before its store.
     let mut has_expired = false;
     for change in world.entry_changes_of(key).take(MOST_SHOWN) {
         match change.state {
@@ -42,11 +46,11 @@ pub fn draw(sketch: &mut Sketch, lanes: &Lanes) {
         }
         until = change.at;
     }
-    for commit in world
-        .commits_of(key)
-        .take(MOST_SHOWN)
-        .filter(|_| settings.write == WriteStrategy::ChangeLog)
-    {
+
+    if settings.write != WriteStrategy::ChangeLog {
+        return;
+    }
+    for commit in world.commits_of(key).take(MOST_SHOWN) {
         let row = Area { y: database.y - line, h: line, ..database };
         let lag =
             scale.during(commit.at, at.min(commit.at + settings.change_log_lag.micros()), row);
@@ -58,7 +62,7 @@ pub fn draw(sketch: &mut Sketch, lanes: &Lanes) {
     }
 }
 
-/// A life that ends beyond the axis has an arrow in place of its end.
+/// Draws a bracket over an entry's time to live, with an arrow if it ends beyond the axis.
 fn draw_bracket(sketch: &mut Sketch, scale: TimeScale, row: Area, stored: Micros, ttl: Micros) {
     let life = scale.during(stored, stored + ttl, row);
     if life.is_empty() {
@@ -84,10 +88,12 @@ pub fn note(world: &World, key: KeyId) -> Option<String> {
 
 /// Whose price the cache has refused, because a write had cancelled the lease.
 fn refusal(world: &World, key: KeyId) -> Option<String> {
+    if world.stats().refused_sets == 0 {
+        return None;
+    }
     let mut latest = world.requests.iter().rev().take(MOST_SHOWN);
     let read = latest
-        .find(|it| it.key == key && it.is_lease_revoked && !it.is_open())
-        .filter(|_| world.stats().refused_sets > 0)?;
+        .find(|request| request.key == key && request.is_lease_revoked && !request.is_open())?;
     Some(format!(
         "{}’s lease was cancelled, so the cache refused the old {}.",
         world.naming.client(read.client),
@@ -97,6 +103,7 @@ fn refusal(world: &World, key: KeyId) -> Option<String> {
 
 /// How long the latest stale stretch lasted, and what ended it. `None` until it has ended.
 fn stale_stretch(world: &World, key: KeyId) -> Option<String> {
+    // The changes come newest first, so the one just before a stale state is what ended it.
     let mut end = None;
     for change in world.entry_changes_of(key).take(MOST_SHOWN) {
         if !matches!(change.state, EntryState::Stale(_)) {

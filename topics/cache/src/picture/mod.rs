@@ -1,5 +1,10 @@
-//! The main picture: the cache is a shelf right above the application, and the database lies at the
-//! end of a long road.
+//! The main picture, which draws a cache as a shop. Keys are *products* and their values are
+//! *prices*. The cache is a *shelf* right above the application, joined to it by short *ways*, and
+//! the database is at the end of a long *road*.
+//!
+//! [`Form`] chooses between this picture and its alternatives. `layout` places the parts, and each
+//! of the other modules draws one. The *workload* is the random requests, as opposed to the user's
+//! own.
 
 mod action_note;
 pub mod analysis;
@@ -16,6 +21,7 @@ mod lifetime;
 mod note;
 mod pieces;
 mod road;
+mod sentences;
 mod servers;
 mod shelf;
 mod short_run;
@@ -84,13 +90,20 @@ enum Form<'a> {
 
 impl<'a> Form<'a> {
     fn of(world: &'a World, view: &View) -> Form<'a> {
-        match (&world.setup.steady_state, &world.setup.bloom) {
-            (Some(state), _) => Form::SteadyState(state),
-            _ if world.settings().compares_writes => Form::Strategies,
-            _ if world.settings().is_local() => Form::Servers,
-            (_, Some(bloom)) if view.parts.has(Extra::Filter) => Form::Filter(bloom),
-            _ if view.parts.has(Extra::CloseUp) && world.nodes.len() == 1 => Form::CloseUp,
-            _ => Form::Shop,
+        if let Some(state) = &world.setup.steady_state {
+            Form::SteadyState(state)
+        } else if world.settings().compares_writes {
+            Form::Strategies
+        } else if world.settings().is_local() {
+            Form::Servers
+        } else if let Some(bloom) = &world.setup.bloom
+            && view.parts.has(Extra::Filter)
+        {
+            Form::Filter(bloom)
+        } else if view.parts.has(Extra::CloseUp) && world.nodes.len() == 1 {
+            Form::CloseUp
+        } else {
+            Form::Shop
         }
     }
 }
@@ -112,8 +125,8 @@ impl Drawing for World {
 
     fn still_until(&self, at: Micros) -> Micros {
         let moves = self.settings().compares_writes
-            || self.messages().iter().rev().any(|it| at <= it.arrives + GLIDE)
-            || self.entry_changes().last().is_some_and(|it| at <= it.at + GLIDE)
+            || self.messages().iter().rev().any(|message| at <= message.arrives + GLIDE)
+            || self.entry_changes().last().is_some_and(|change| at <= change.at + GLIDE)
             || !self.db.serving.is_empty()
             || (!self.settings().ttl.is_zero()
                 && self.nodes.iter().any(|node| node.entry_count > 0))
@@ -127,18 +140,22 @@ fn shop_scene(world: &World, at: Micros, view: &View) -> Scene {
     let picture = Picture::new(&sketch, world, at, view);
     let shelved = shelf::draw(&mut sketch, &picture);
     let outdated = picture.outdated(&shelved);
-    let row = database::draw(&mut sketch, &picture, outdated.map(|it| it.key));
+    let row = database::draw(&mut sketch, &picture, outdated.map(|placed| placed.key));
     application::draw(&mut sketch, &picture);
     road::draw(&mut sketch, &picture);
     ways::draw(&mut sketch, &picture, &shelved);
-    let mismatch = outdated.map(|it| (it.key, note::draw_mismatch(&mut sketch, &picture, it, row)));
+    let mismatch = outdated
+        .map(|placed| (placed.key, note::draw_mismatch(&mut sketch, &picture, placed, row)));
     short_run::draw(&mut sketch, &picture);
     foot::draw(&mut sketch, &picture);
     note::draw(&mut sketch, &picture, &shelved, mismatch);
     gestures::draw_dragged_edge(&mut sketch, &picture);
 
-    let dots = shelved.iter().filter(|it| pieces::is_dot(it.cell));
-    let at: Vec<_> = dots.map(|it| (it.cell.middle().x, it.cell.middle().y, it.key + 1)).collect();
+    // Entries that are only dots have no hit areas, so the scene lists their positions.
+    let dots = shelved.iter().filter(|placed| pieces::is_dot(placed.cell));
+    let at: Vec<_> = dots
+        .map(|placed| (placed.cell.middle().x, placed.cell.middle().y, placed.key + 1))
+        .collect();
     Scene {
         picks: (!at.is_empty()).then(|| Rc::new(Picks { kind: SubjectKind::Key.key(), at })),
         ..sketch.finish()
@@ -155,11 +172,11 @@ struct Picture<'a> {
     recent: Vec<&'a Request>,
     /// The requests of the user's action, the newest first.
     own: Vec<&'a Request>,
-    /// Whether the workload's requests step back, so that the user can follow their own.
+    /// Whether the workload's requests are hidden or faint, so that the user can follow their own.
     hides_workload: bool,
     /// At most one for each client, the newest first.
     trips: Vec<Trip<'a>>,
-    /// The keys for which there are buttons, and so handles.
+    /// The keys that have buttons, and so can also be clicked in the picture.
     offered: Vec<KeyId>,
 }
 
@@ -169,7 +186,7 @@ struct Trip<'a> {
     messages: Vec<&'a Message>,
 }
 
-/// Where a product stands on a shelf.
+/// Where a key is drawn on a shelf.
 #[derive(Clone, Copy)]
 struct Shelved {
     key: KeyId,
@@ -180,18 +197,26 @@ impl<'a> Picture<'a> {
     fn new(sketch: &Sketch, world: &'a World, at: Micros, view: &'a View) -> Picture<'a> {
         let recent: Vec<_> = world.requests.iter().rev().take(RECENT_REQUESTS).collect();
         let lit = view.lit().and_then(|subject| request_of(world, subject));
+
         let mut trips: Vec<Trip> = Vec::new();
         let own = world.shown_requests();
         let hides_workload = !own.is_empty() && world.settings().workload_length() > 0;
         let drawn = if hides_workload { &own } else { &recent };
         for request in lit.into_iter().chain(drawn.iter().copied()) {
             if trips.iter().all(|trip| trip.request.client != request.client) {
-                let since = world.messages().iter().rev().take_while(|it| it.sent >= request.began);
-                let messages =
-                    since.filter(|it| it.request == Some(request.id)).map(|it| &**it).collect();
+                let since = world
+                    .messages()
+                    .iter()
+                    .rev()
+                    .take_while(|message| message.sent >= request.began);
+                let messages = since
+                    .filter(|message| message.request == Some(request.id))
+                    .map(|message| &**message)
+                    .collect();
                 trips.push(Trip { request, messages });
             }
         }
+
         let layout = Layout::new(sketch, world, view);
         Picture {
             world,
@@ -210,7 +235,8 @@ impl<'a> Picture<'a> {
         self.view.parts.has(part)
     }
 
-    /// Whether the note stands above the shelf, and the cache's name makes way for its line.
+    /// Whether the note is above the shelf, and the cache's name is moved aside for the note's
+    /// line.
     fn is_open_above(&self) -> bool {
         self.view.note == NotePlace::Inside
             && self.layout.note.y < self.layout.shelves.y
@@ -219,6 +245,7 @@ impl<'a> Picture<'a> {
             && !self.has(Extra::Order)
     }
 
+    /// Whether requests come slowly enough to be followed one by one.
     fn is_calm(&self) -> bool {
         self.world.settings().rate <= CALM_RATE
     }
@@ -230,31 +257,35 @@ impl<'a> Picture<'a> {
     /// How many of the user's requests have ended at the same client, and in the same way, as this
     /// one.
     fn answered_like(&self, request: &Request) -> usize {
-        let result = |it: &Request| (it.client, it.outcome, self.world.is_stale(it));
-        self.own.iter().filter(|it| !it.is_open() && result(it) == result(request)).count()
+        let result = |read: &Request| (read.client, read.outcome, self.world.is_stale(read));
+        self.own.iter().filter(|other| !other.is_open() && result(other) == result(request)).count()
     }
 
-    /// Whether a request had ended before the user's action, so that its badges could be taken for
-    /// that action's. A step about a write keeps that write.
+    /// Whether a request had ended before the user's action, so that its labels could be mistaken
+    /// for that action's. In a lesson step about a write, that write never counts as earlier.
     fn is_earlier(&self, request: &Request) -> bool {
         if self.has(Extra::Write) && request.kind == OpKind::Write {
             return false;
         }
-        self.world.shown_action().is_some_and(|it| {
-            request.id < it.requests.start && request.ended.is_some_and(|end| end <= it.at)
+        self.world.shown_action().is_some_and(|action| {
+            request.id < action.requests.start && request.ended.is_some_and(|end| end <= action.at)
         })
     }
 
-    /// Whether a message belongs to the workload while that steps back.
+    /// Whether a message belongs to the workload while that is hidden.
     fn is_background(&self, message: &Message) -> bool {
         self.hides_workload
-            && message.request.is_some_and(|id| self.own.iter().all(|it| it.id != id))
+            && message.request.is_some_and(|id| self.own.iter().all(|request| request.id != id))
     }
 
     /// Whether a scan has put this product on the shelf, and nobody has read it since.
     fn is_from_scan(&self, key: KeyId) -> bool {
         self.world.entry(key).is_some_and(|entry| self.world.usage(entry).hits == 0)
-            && self.recent.iter().find(|it| it.key == key).is_some_and(|it| it.is_in_scan)
+            && self
+                .recent
+                .iter()
+                .find(|request| request.key == key)
+                .is_some_and(|request| request.is_in_scan)
     }
 
     /// A product whose price on the shelf is not that in the database: the user's, or else the most
@@ -263,12 +294,12 @@ impl<'a> Picture<'a> {
         let differs = |key| {
             self.world.entry(key).is_some_and(|entry| entry.version != self.world.row(key).version)
         };
-        let is_own = |key| self.own.first().is_some_and(|it| it.key == key);
+        let is_own = |key| self.own.first().is_some_and(|request| request.key == key);
         let shown = shelved
             .iter()
             .copied()
-            .filter(|it| differs(it.key) && (is_own(it.key) || !self.hides_workload));
-        shown.min_by_key(|it| (!is_own(it.key), it.key))
+            .filter(|placed| differs(placed.key) && (is_own(placed.key) || !self.hides_workload));
+        shown.min_by_key(|placed| (!is_own(placed.key), placed.key))
     }
 }
 

@@ -1,4 +1,7 @@
 //! Colours and small shapes that several parts of the pictures share.
+//!
+//! By default, the example is a shop: clients are people, keys are products, and values are prices.
+//! With `Naming::is_plain`, they are drawn as machines, records and plain cards.
 
 use super::Picture;
 use crate::settings::Action;
@@ -11,7 +14,7 @@ use sketch::{Area, Em, Look, Path, Place, Point, Product, Sketch, Style, Text};
 pub const HIT: Token = Token::Green;
 pub const MISS: Token = Token::Pink;
 pub const WRITE: Token = Token::Orange;
-/// The ground of the application, the database and panels.
+/// The background of the application, the database and panels.
 pub const GROUND: Ink = Ink::with_alpha(Token::Wash, 110);
 /// Room for two digits, so that neighbouring prices look alike.
 const LEAST_TAG_ROOM: Em = Em(3.0);
@@ -20,10 +23,13 @@ const SMALLEST_SHAPE_PX: f32 = 9.0;
 pub const IN_RING: f32 = 0.62;
 
 pub fn colour_of(world: &World, request: &Request) -> Token {
+    if world.is_stale(request) || request.outcome == Some(Outcome::Failed) {
+        return Token::Red;
+    }
+    if request.kind == OpKind::Write {
+        return WRITE;
+    }
     match request.outcome {
-        _ if world.is_stale(request) => Token::Red,
-        Some(Outcome::Failed) => Token::Red,
-        _ if request.kind == OpKind::Write => WRITE,
         Some(Outcome::Hit) => HIT,
         None | Some(Outcome::Filtered) => Token::Soft,
         _ => MISS,
@@ -35,7 +41,7 @@ pub fn is_dot(cell: Area) -> bool {
     cell.shorter_side() < SMALLEST_SHAPE_PX
 }
 
-/// A key's product, or among plain things a record.
+/// Draws a key's symbol: a product, or a record if the naming is plain.
 pub fn sign(
     sketch: &mut Sketch,
     world: &World,
@@ -51,7 +57,7 @@ pub fn sign(
     }
 }
 
-/// A person, or among plain things a machine.
+/// Draws a client as a person, or as a machine if the naming is plain.
 pub fn client(sketch: &mut Sketch, world: &World, middle: Point, size: f32, colour: Token) {
     if !world.naming.is_plain {
         sketch.person(middle, size, colour);
@@ -64,8 +70,8 @@ pub fn machine(sketch: &mut Sketch, middle: Point, size: f32, colour: Token) {
     sketch.server(Area::around(middle, 0.8 * size, size), Look::Tinted(colour));
 }
 
-/// A plain key's name on a card. Records differ only in colour, so it stands in for one wherever it
-/// fits.
+/// A key's name on a card. In the plain naming, records differ only in colour, so this replaces the
+/// symbol wherever it fits.
 pub struct Plate {
     name: Text,
     area: Area,
@@ -73,6 +79,7 @@ pub struct Plate {
 }
 
 impl Plate {
+    /// The plate with the longest form of the key's name that fits into `room`, if any does.
     pub fn fitting(sketch: &Sketch, world: &World, key: KeyId, room: Area) -> Option<Plate> {
         if !world.naming.is_plain || world.is_absent(key) || room.h < sketch.em {
             return None;
@@ -105,6 +112,7 @@ pub fn product(sketch: &mut Sketch, world: &World, key: KeyId, middle: Point, si
     if !world.is_absent(key) {
         return sign(sketch, world, key, middle, size, world.naming.colour(key));
     }
+
     let square = Area::around(middle, size, size);
     let hook = Path::default().arc(
         Area::between(square.point(0.28, 0.08), square.point(0.72, 0.5)),
@@ -115,6 +123,7 @@ pub fn product(sketch: &mut Sketch, world: &World, key: KeyId, middle: Point, si
     sketch.circle(square.point(0.5, 0.9), THIN, Style::filled(Token::Ink));
 }
 
+/// Draws a key's symbol in a circle.
 pub fn bubble(sketch: &mut Sketch, world: &World, key: KeyId, room: Area, colour: Token) {
     sketch.circle(
         room.middle(),
@@ -136,16 +145,18 @@ pub fn price_look(world: &World, version: Version) -> Look {
 
 /// A price tag in the middle of a room. In a narrow room only its words remain, if they fit.
 pub fn tag(sketch: &mut Sketch, world: &World, room: Area, words: &str, look: Look) {
+    if room.h < sketch.em {
+        return;
+    }
     let area = sketch.price_tag_at(room.middle(), words);
-    if world.naming.is_plain
-        && sketch.width_of(&Text::name(words)) + sketch.space.small <= room.w
-        && room.h >= sketch.em
-    {
+    let text_width = sketch.width_of(&Text::name(words));
+
+    if world.naming.is_plain && text_width + sketch.space.small <= room.w {
         let area = Area::around(room.middle(), room.w.min(area.w), room.h.min(area.h));
         card(sketch, area, Text::name(words).small().ink(look.text()), look);
-    } else if area.w.max(LEAST_TAG_ROOM * sketch.em) <= room.w && room.h >= sketch.em {
+    } else if area.w.max(LEAST_TAG_ROOM * sketch.em) <= room.w {
         sketch.price_tag(area.flattened_to(room.h.min(area.h)), words, look);
-    } else if sketch.width_of(&Text::name(words)) <= room.w && room.h >= sketch.em {
+    } else if text_width <= room.w {
         sketch.label(
             Text::name(words).small().ink(look.colour()).optional(),
             Place::at(room.middle()),
@@ -167,6 +178,7 @@ fn crowd_step(area: Area, count: usize, largest: f32) -> f32 {
     step
 }
 
+/// The top of the rightmost column of the crowd that [`crowd`] draws.
 pub fn top_of_crowd(area: Area, count: usize, largest: f32) -> Point {
     let step = crowd_step(area, count, largest);
     let rows = count.div_ceil(((area.w / step) as usize).max(1));
@@ -188,6 +200,7 @@ pub fn crowd(sketch: &mut Sketch, area: Area, count: usize, largest: f32, colour
     }
 }
 
+/// Makes a click on `area` read the key.
 pub fn read_handle(sketch: &mut Sketch, picture: &Picture, area: Area, key: KeyId) {
     if picture.offered.contains(&key) {
         sketch.handle(

@@ -1,5 +1,6 @@
-//! Local caches: each application server is a box with its user, its own shelf, and its own road to
-//! the database.
+//! The picture for local caches. The application servers are boxes, one above the other. Each has
+//! its user at the left, its own cache (a shelf) at the right, and its own road to the database. If
+//! deletes are broadcast, a channel at the far left joins the servers.
 
 use super::pieces::{self, GROUND, WRITE};
 use super::{Picture, Shelved, application, database, foot, note, road, shelf, short_run};
@@ -19,7 +20,7 @@ const BROADCAST_WIDTH: Em = Em(1.4);
 const USER_WIDTH: Em = Em(6.5);
 const USER_WIDTH_ON_PHONE: Em = Em(5.4);
 const LOOKUP_WIDTH: Em = Em(3.2);
-/// On a lower road, a badge would cover the products.
+/// A lower road has no room for a label beside the keys that travel on it.
 const LABELLED_ROAD: Em = Em(5.0);
 const LEAST_SHELF: Em = Em(2.4);
 
@@ -34,6 +35,7 @@ pub fn scene(world: &World, at: Micros, view: &View) -> Scene {
         .cells()
         .map(|cell| cell.flattened_to(cell.h.min(HIGHEST_SERVER * sketch.em)))
         .collect();
+
     let mut shelved = Vec::new();
     for (server, id) in servers.iter().zip(0..) {
         draw_server(&mut sketch, &picture, id, *server, &mut shelved);
@@ -42,7 +44,8 @@ pub fn scene(world: &World, at: Micros, view: &View) -> Scene {
     if world.settings().broadcasts() {
         draw_broadcasts(&mut sketch, &picture, channel, &servers);
     }
-    let outdated = picture.outdated(&shelved).map(|it| it.key);
+
+    let outdated = picture.outdated(&shelved).map(|placed| placed.key);
     let row = database::draw(&mut sketch, &picture, outdated);
     short_run::draw(&mut sketch, &picture);
     foot::draw(&mut sketch, &picture);
@@ -68,6 +71,7 @@ fn draw_server(
         CARD_CORNER * em,
         Style::filled(GROUND).outlined(if is_stale { Token::Red } else { Token::Soft }, MEDIUM),
     );
+
     let is_phone = sketch.size == Size::Phone;
     let user = Track::fixed(if is_phone { USER_WIDTH_ON_PHONE } else { USER_WIDTH } * em);
     let [head, body] = area
@@ -79,6 +83,7 @@ fn draw_server(
     sketch.hit_area(cache, subjects::node(id), &world.naming.cache(id));
     shelf::draw_node(sketch, picture, node, cache, shelved);
 
+    // The heading: whose server it is, and the state of its cache.
     let owner = world.naming.client(id);
     let name = if world.naming.is_plain {
         Text::name(&owner)
@@ -86,22 +91,27 @@ fn draw_server(
         Text::name(&format!("{owner}’s server"))
     };
     sketch.label(name.small().optional(), Place::left_in(head));
-    let state =
-        if world.in_flight(*at).any(|it| it.kind == Kind::Invalidate && it.to == Party::Node(id)) {
-            Text::name("a delete is on its way").or("delete coming").small().ink(WRITE)
-        } else if is_stale {
-            Text::name("local cache with a stale copy").or("stale copy").small().ink(Token::Red)
-        } else {
-            world
-                .naming
-                .custom_caches
-                .label(sketch, id.into(), cache.w)
-                .unwrap_or(Text::soft("local cache"))
-        };
+    let state = if world
+        .in_flight(*at)
+        .any(|message| message.kind == Kind::Invalidate && message.to == Party::Node(id))
+    {
+        Text::name("a delete is on its way").or("delete coming").small().ink(WRITE)
+    } else if is_stale {
+        Text::name("local cache with a stale copy").or("stale copy").small().ink(Token::Red)
+    } else {
+        world
+            .naming
+            .custom_caches
+            .label(sketch, id.into(), cache.w)
+            .unwrap_or(Text::soft("local cache"))
+    };
     sketch.label(state.optional(), Place::right_in(cache.in_row(head)));
 
-    let request = picture.trip_of(id).map(|trip| trip.request).filter(|it| !picture.is_earlier(it));
-    if let Some(hit) = request.filter(|it| it.outcome == Some(Outcome::Hit) && !is_phone) {
+    // An arrow from the cache to the user shows a hit.
+    let request =
+        picture.trip_of(id).map(|trip| trip.request).filter(|request| !picture.is_earlier(request));
+    if let Some(hit) = request.filter(|request| request.outcome == Some(Outcome::Hit) && !is_phone)
+    {
         let colour = pieces::colour_of(world, hit);
         sketch.arrow(lookup.point(0.9, 0.6), lookup.point(0.0, 0.6), Style::line(colour, THICK));
         let word =
@@ -116,16 +126,18 @@ fn draw_road(sketch: &mut Sketch, picture: &Picture, id: ClientId, area: Area) {
     let end = area.right_middle().left(THICK);
     sketch.rect(area.padded(MEDIUM, 0.0).flattened_to(sketch.em), 0.0, Style::filled(Token::Wash));
     let trip = picture.trip_of(id).filter(|trip| !picture.is_earlier(trip.request));
-    if let Some(errand) = trip.and_then(|trip| trip.latest(&[Kind::Query, Kind::Write])) {
-        let colour = road::colour_of(errand);
+    if let Some(message) = trip.and_then(|trip| trip.latest(&[Kind::Query, Kind::Write])) {
+        let colour = road::colour_of(message);
         sketch.arrow(start, end, Style::line(colour, THICK));
         if area.h >= LABELLED_ROAD * sketch.em {
             sketch.label(
-                Text::tag(road::purpose(world, errand), Look::Solid(colour)).optional(),
+                Text::tag(road::purpose(world, message), Look::Solid(colour)).optional(),
                 Place::inside(area.row(0, 2)),
             );
         }
     }
+
+    // A query travels there and back while the database works on it. A write only travels there.
     let is_ours = |from| [Party::Client(id), Party::Node(id)].contains(&from);
     let jobs = world
         .db
@@ -137,6 +149,7 @@ fn draw_road(sketch: &mut Sketch, picture: &Picture, id: ClientId, area: Area) {
         let share = if job.message.kind == Kind::Query { 2.0 * done.min(1.0 - done) } else { done };
         road::draw_traveller(sketch, picture, &job.message, start.along(end, share));
     }
+
     let waiting = world.db.waiting.iter().filter(|job| is_ours(job.message.from)).count();
     if waiting > 0 {
         sketch.label(
@@ -162,11 +175,14 @@ fn draw_broadcasts(
             radius,
         )
     };
+
     for id in 1..servers.len() as ClientId {
         sketch.path(&route(0, id), Style::line(Token::Line, THICK));
     }
-    for delete in
-        world.in_flight(*at).filter(|it| it.kind == Kind::Invalidate).take(road::MOST_TRAVELLERS)
+    for delete in world
+        .in_flight(*at)
+        .filter(|message| message.kind == Kind::Invalidate)
+        .take(road::MOST_TRAVELLERS)
     {
         if let (Party::Client(from), Party::Node(to)) = (delete.from, delete.to)
             && from != to

@@ -1,4 +1,5 @@
-//! The warning that the workload ends before a consequence can show, with a button that helps.
+//! Detects that the workload (the random requests) ends before the effect of a setting or a fault
+//! can show, and draws a warning about that with a button that changes the settings.
 
 use super::Picture;
 use crate::settings::{Setting, Settings, WriteStrategy};
@@ -13,8 +14,8 @@ use sketch::{Em, Place, Size, Sketch, Style, Text, Track, tint};
 
 /// From this width on, the warning needs only one line.
 const WIDE: Em = Em(52.0);
-/// A workload must last as long as this many misses to show what they do. The remedy gives it the
-/// larger number.
+/// The workload must last at least this many times as long as a miss. The button makes it last
+/// `AMPLE_MISSES` times as long.
 const LEAST_MISSES: Micros = 3;
 const AMPLE_MISSES: Micros = 20;
 
@@ -24,9 +25,11 @@ pub enum Shortfall {
     /// A node or the database has gone down, come back or been emptied at this moment, after the
     /// last request.
     Fault(Micros),
+    /// A single miss takes a large part of the workload's time.
     Misses,
     /// The replica or the change log is this far behind.
     Lag(Micros),
+    /// No entry expires before the end.
     Expiry,
 }
 
@@ -35,23 +38,27 @@ impl Shortfall {
         let settings = world.settings();
         let length = settings.workload_length();
         let can_grow = settings.rate > 0 && length == settings.duration.micros();
+
+        // The time of the latest fault.
         let emptied = world
             .entry_changes()
             .last()
-            .filter(|it| it.state == EntryState::Emptied)
-            .map(|it| it.at);
+            .filter(|change| change.state == EntryState::Emptied)
+            .map(|change| change.at);
         let fault = world
             .nodes
             .iter()
             .map(|node| node.since)
             .chain(emptied)
             .fold(world.db.since, Micros::max);
+
         let log_lag = if settings.write_strategy() == WriteStrategy::ChangeLog {
             settings.change_log_lag.micros()
         } else {
             0
         };
         let lag = log_lag.max(settings.replica_lag.micros());
+
         if can_grow && fault >= length {
             Some(Shortfall::Fault(fault))
         } else if can_grow && length < LEAST_MISSES * settings.miss_time() {
@@ -65,6 +72,7 @@ impl Shortfall {
         }
     }
 
+    /// The change of a setting that the warning's button makes.
     pub fn remedy(self, settings: &Settings) -> Assignment {
         let from = match self {
             Shortfall::Expiry => return Setting::IsSteady.to(true),
@@ -98,9 +106,10 @@ pub fn track(sketch: &Sketch) -> Track {
 }
 
 pub fn draw(sketch: &mut Sketch, Picture { world, layout, .. }: &Picture) {
-    let Some(shortfall) = Shortfall::of(world).filter(|_| !layout.short_run.is_empty()) else {
+    let Some(shortfall) = Shortfall::of(world) else { return };
+    if layout.short_run.is_empty() {
         return;
-    };
+    }
     sketch.rect(layout.short_run, CELL_CORNER * sketch.em, Style::filled(tint(Token::Orange)));
     let name = match shortfall {
         Shortfall::Expiry if sketch.size == Size::Phone => "Steady state",

@@ -1,5 +1,6 @@
-//! The steady state: a bar of stale reads, fresh hits and misses for each of several times to live,
-//! and for a few keys.
+//! Draws the steady state, which is what the cache does in the long run, as computed by a formula.
+//! Under a few lines of text are two tables: one with a row for each of several times to live, and
+//! one for a few single keys. Each row has a bar of stale reads, fresh hits and misses.
 
 use super::Extra;
 use super::pieces::{self, HIT, MISS};
@@ -18,9 +19,9 @@ const HIGHEST_LONE_ROW: Em = Em(4.4);
 const NAME_WIDTH: Em = Em(17.0);
 const NARROW_NAME_WIDTH: Em = Em(5.6);
 const NUMBER_WIDTH: Em = Em(4.8);
-const RIVAL_WIDTH: Em = Em(11.5);
-/// From this width on, the table has a column for the other way to write.
-const RIVAL_FROM: Em = Em(55.0);
+const ALTERNATIVE_WIDTH: Em = Em(11.5);
+/// From this width on, the table has a column for an alternative write strategy.
+const ALTERNATIVE_FROM: Em = Em(55.0);
 /// A bar's height, as a share of its row.
 const BAR_IN_ROW: f32 = 0.62;
 
@@ -83,27 +84,27 @@ pub fn ttl_rows(
     state: &SteadyState,
     detail: Detail,
 ) -> Vec<(Option<Micros>, Area)> {
-    let table = bands(sketch, state, detail)[3];
+    let [_, _, _, table, _] = bands(sketch, state, detail);
     state
         .by_ttl
         .iter()
         .zip(1..)
-        .map(|(it, index)| (it.ttl, table.row(index, state.by_ttl.len() + 1)))
+        .map(|(sample, index)| (sample.ttl, table.row(index, state.by_ttl.len() + 1)))
         .collect()
 }
 
-/// The name, the bar, the share of stale reads, their age, the share of misses, and the share of
-/// stale reads under the other way to write. A narrow picture lacks the last, and a phone also the
-/// age.
+/// The columns of a row: the name, the bar, the share of stale reads, their age, the share of
+/// misses, and the share of stale reads under the alternative write strategy. A narrow picture
+/// lacks the last, and a phone also the age.
 fn columns(sketch: &Sketch, row: Area, detail: Detail) -> [Area; 6] {
     let is_narrow = sketch.size == Size::Phone || detail == Detail::Bars;
     let name = Track::fixed(if is_narrow { NARROW_NAME_WIDTH } else { NAME_WIDTH } * sketch.em);
     let number = Track::fixed(NUMBER_WIDTH * sketch.em);
-    let rival = Track::fixed(RIVAL_WIDTH * sketch.em)
-        .only_if(!is_narrow && row.w >= RIVAL_FROM * sketch.em);
+    let alternative = Track::fixed(ALTERNATIVE_WIDTH * sketch.em)
+        .only_if(!is_narrow && row.w >= ALTERNATIVE_FROM * sketch.em);
     row.padded(sketch.space.small, 0.0).columns(
         sketch.space.small,
-        [name, Track::rest(), number, number.only_if(!is_narrow), number, rival],
+        [name, Track::rest(), number, number.only_if(!is_narrow), number, alternative],
     )
 }
 
@@ -124,6 +125,7 @@ fn draw(sketch: &mut Sketch, world: &World, state: &SteadyState, detail: Detail)
         sketch.label(comparison(state), Place::left_in(compared));
         sketch.label(assumptions(state), Place::left_in(small_print));
     }
+
     draw_head(sketch, by_ttl.row(0, state.by_ttl.len() + 1), state, detail);
     for ((ttl, row), sample) in ttl_rows(sketch, state, detail).into_iter().zip(&state.by_ttl) {
         if ttl == chosen {
@@ -134,15 +136,16 @@ fn draw(sketch: &mut Sketch, world: &World, state: &SteadyState, detail: Detail)
             );
         }
         let name = draw_reads(sketch, row, &sample.reads, detail);
-        let [.., rival] = columns(sketch, row, detail);
-        if !rival.is_empty() {
+        let [.., alternative] = columns(sketch, row, detail);
+        if !alternative.is_empty() {
             sketch.label(
                 Text::new(&share(sample.alternative_stale_share)).small(),
-                Place::right_in(rival),
+                Place::right_in(alternative),
             );
         }
         sketch.label(Text::name(&ttl_name(ttl)), Place::left_in(name));
     }
+
     if by_key.is_empty() {
         return;
     }
@@ -178,7 +181,7 @@ fn ttl_name(ttl: Option<Micros>) -> String {
 }
 
 fn draw_head(sketch: &mut Sketch, row: Area, state: &SteadyState, detail: Detail) {
-    let [name, bar, stale, age, misses, rival] = columns(sketch, row, detail);
+    let [name, bar, stale, age, misses, alternative] = columns(sketch, row, detail);
     sketch.label(Text::soft("time to live").or("TTL"), Place::left_in(name));
     sketch.legend(
         bar,
@@ -192,15 +195,15 @@ fn draw_head(sketch: &mut Sketch, row: Area, state: &SteadyState, detail: Detail
         sketch.label(Text::soft("mean age").or("age"), Place::right_in(age));
     }
     sketch.label(Text::soft("misses").ink(MISS), Place::right_in(misses));
-    if !rival.is_empty() {
+    if !alternative.is_empty() {
         sketch.label(
             Text::soft(&format!("stale {}", state.alternative_name())),
-            Place::right_in(rival),
+            Place::right_in(alternative),
         );
     }
 }
 
-/// Returns the room for the row's name.
+/// Draws a row's bar and numbers, and returns the area for its name.
 fn draw_reads(sketch: &mut Sketch, row: Area, reads: &Reads, detail: Detail) -> Area {
     let [name, bar, stale, age, misses, _] = columns(sketch, row, detail);
     let bar = bar.flattened_to(BAR_IN_ROW * row.h);

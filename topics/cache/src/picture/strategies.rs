@@ -1,5 +1,9 @@
-//! One write under three strategies. Each panel is a small run of its own, with this run's times,
-//! its first write of the mug, and its crash.
+//! Compares one write under three strategies, in three panels above one another with a common time
+//! axis. Each panel has lanes for the writer, the cache and the database, and the final value in
+//! the database at its right. A draggable line marks the moment at which the cache crashes.
+//!
+//! Each panel is a small simulation of its own, with this run's delays, its first write of the
+//! first key (the mug), and its crash.
 
 use super::lanes::Lanes;
 use super::pieces::{self, GROUND};
@@ -13,7 +17,9 @@ use draw::scene::{Ink, Scene, Token};
 use explainer::{Millis, SettingsSchema, Simulation, View};
 use sim::{MS, Micros};
 use sketch::sizes::{CARD_CORNER, ICON, THIN};
-use sketch::{Area, Em, Look, Path, Place, Size, Sketch, Style, Text, TimeScale, Track, faded};
+use sketch::{
+    Area, Em, Look, Path, Place, Point, Size, Sketch, Style, Text, TimeScale, Track, faded,
+};
 
 const MUG: KeyId = 0;
 const PANELS: [(WriteStrategy, &str); 3] = [
@@ -27,14 +33,19 @@ const BAND_HEIGHT: Em = Em(1.6);
 const LOSS_GROUND: Ink = Ink::with_alpha(Token::Red, 14);
 
 fn first_write(world: &World) -> Option<&Request> {
-    world.requests.iter().take(RECENT_REQUESTS).find(|it| it.kind == OpKind::Write && it.key == MUG)
+    world
+        .requests
+        .iter()
+        .take(RECENT_REQUESTS)
+        .find(|message| message.kind == OpKind::Write && message.key == MUG)
 }
 
 pub fn crash_time(world: &World) -> Option<Micros> {
     let planned = world.settings().crash_at;
-    (!planned.is_zero())
-        .then(|| planned.micros())
-        .or(world.node(0).filter(|node| !node.up).map(|node| node.since))
+    if !planned.is_zero() {
+        return Some(planned.micros());
+    }
+    world.node(0).filter(|node| !node.up).map(|node| node.since)
 }
 
 /// Whether an action would change the panels.
@@ -56,19 +67,18 @@ fn rows(sketch: &Sketch) -> [Area; 2] {
 /// The columns of the icons, the names, the time and the results.
 fn columns(sketch: &Sketch, world: &World) -> [Area; 4] {
     let [icons, names] = [ICON, timeline::name_width(sketch, world, NAME_WIDTH)]
-        .map(|it| Track::fixed(it * sketch.em).only_if(sketch.size == Size::Desk));
+        .map(|width| Track::fixed(width * sketch.em).only_if(sketch.size == Size::Desk));
     let tracks = [icons, names, Track::rest(), Track::fixed(RESULT_WIDTH * sketch.em)];
-    rows(sketch)[1].padded(sketch.space.medium, 0.0).columns(sketch.space.medium, tracks)
+    let [_, panels] = rows(sketch);
+    panels.padded(sketch.space.medium, 0.0).columns(sketch.space.medium, tracks)
 }
 
+/// The time axis, from shortly before the write until after a write-back cache has flushed.
 pub fn scale(sketch: &Sketch, world: &World) -> TimeScale {
     let miss = world.settings().miss_time();
-    let from = first_write(world).map_or(0, |it| it.began.saturating_sub(miss / 4));
-    TimeScale {
-        plot: columns(sketch, world)[2],
-        from,
-        to: from + world.settings().write_back_delay.micros() + miss * 3 / 2,
-    }
+    let from = first_write(world).map_or(0, |request| request.began.saturating_sub(miss / 4));
+    let [_, _, plot, _] = columns(sketch, world);
+    TimeScale { plot, from, to: from + world.settings().write_back_delay.micros() + miss * 3 / 2 }
 }
 
 /// The whole millisecond at which a crash lands if it is dropped here.
@@ -78,6 +88,7 @@ pub fn moment_at(scale: TimeScale, x: f32) -> Micros {
     ((at + MS / 2) / MS).clamp(1, MAX_CRASH_MS as Micros) * MS
 }
 
+/// Simulates the write with one strategy, up to `until`.
 fn replay(world: &World, write: WriteStrategy, crash: Option<Micros>, until: Micros) -> World {
     let Settings {
         operation_time, cache_round_trip, database_round_trip, write_back_delay, ..
@@ -110,7 +121,7 @@ pub fn scene(world: &World, at: Micros, view: &View) -> Scene {
     let [head, panels] = rows(&sketch);
     let scale = scale(&sketch, world);
     let crash = view.drag.map(|drag| moment_at(scale, drag.to.0)).or(crash_time(world));
-    let writer = first_write(world).map_or(0, |it| it.client);
+    let writer = first_write(world).map_or(0, |request| request.client);
     let who = &world.naming.client_within(writer, NOTE_LETTERS);
     for ((strategy, name), panel) in
         PANELS.into_iter().zip(panels.grid(1, PANELS.len(), sketch.space.small).cells())
@@ -124,6 +135,7 @@ pub fn scene(world: &World, at: Micros, view: &View) -> Scene {
             scale,
         );
     }
+
     if let Some(crash) = crash.filter(|crash| scale.shows(*crash)) {
         let top = scale.point(crash, head);
         sketch.label(Text::name("‹ the cache crashes ›").small().ink(Token::Red), Place::at(top));
@@ -134,24 +146,42 @@ pub fn scene(world: &World, at: Micros, view: &View) -> Scene {
             Style::line(Token::Red, THIN).dashed(),
         );
     }
-    let change = format!("{} to {}", world.naming.value(MUG, 0), world.naming.value(MUG, 1));
-    let title = match first_write(world) {
-        Some(_) if world.naming.is_plain => {
-            Text::name(&format!("{who} updates {} from {change}", world.naming.key(MUG)))
-                .or(&format!("{who} writes {}", world.naming.value(MUG, 1)))
-                .or(&change)
-        }
-        Some(_) => Text::name(&format!("{who} raises the price from {change}"))
-            .or(&format!("{who} writes {}", world.naming.value(MUG, 1))),
-        None => Text::soft(if world.naming.is_plain {
+
+    sketch.label(title(world, who).optional(), Place::left_in(head));
+    sketch.time_axis(scale);
+    sketch.finish()
+}
+
+fn title(world: &World, who: &str) -> Text {
+    let naming = &world.naming;
+    if first_write(world).is_none() {
+        return Text::soft(if naming.is_plain {
             "Nobody has written yet"
         } else {
             "Nobody has written the mug’s price yet"
-        }),
+        });
+    }
+
+    let new = naming.value(MUG, 1);
+    let change = format!("{} to {new}", naming.value(MUG, 0));
+    let short = format!("{who} writes {new}");
+    if naming.is_plain {
+        Text::name(&format!("{who} updates {} from {change}", naming.key(MUG)))
+            .or(&short)
+            .or(&change)
+    } else {
+        Text::name(&format!("{who} raises the price from {change}")).or(&short)
+    }
+}
+
+/// Draws a red star with eight points.
+fn draw_crash(sketch: &mut Sketch, middle: Point, lane_height: f32) {
+    const CORNERS: u32 = 16;
+    let corner = |index: u32| {
+        let radius = if index.is_multiple_of(2) { 0.55 } else { 0.3 };
+        middle.on_circle(lane_height * radius, index as f32 / CORNERS as f32)
     };
-    sketch.label(title.optional(), Place::left_in(head));
-    sketch.time_axis(scale);
-    sketch.finish()
+    sketch.path(&Path::through((0..CORNERS).map(corner)).close(), Style::filled(Token::Red));
 }
 
 fn draw_panel(
@@ -170,6 +200,8 @@ fn draw_panel(
     sketch.rect(panel, CARD_CORNER * sketch.em, frame);
     let inside = panel.padded(sketch.space.medium, sketch.space.small + THIN);
     let [icons, names, plot, result] = columns(sketch, run).map(|column| column.in_row(inside));
+
+    // A narrow panel is sparse: it has no icons, and the cache and the database share a lane.
     let band = Track::share(2.5).at_most(BAND_HEIGHT * sketch.em);
     let gap = Track::rest();
     let is_sparse = icons.is_empty();
@@ -194,6 +226,8 @@ fn draw_panel(
     }
     draw_result(sketch, run, result);
     sketch.label(Text::name(name), Place::aligned_in(inside, 0.0, 0.0));
+
+    // Only the first panel names its lanes.
     if run.settings().write == PANELS[0].0 && !is_sparse {
         for (party, row) in
             [(Party::Client(writer), client), (Party::Node(0), cache), (Party::Db, database)]
@@ -220,14 +254,10 @@ fn draw_panel(
     if let Some(node) =
         run.node(0).filter(|node| !node.up && (!is_sparse || run.stats().lost_writes > 0))
     {
-        const POINTS: u32 = 16;
-        let middle = scale.point(node.since, cache);
-        let corner = |index: u32| {
-            middle
-                .on_circle(cache.h * [0.55, 0.3][index as usize % 2], index as f32 / POINTS as f32)
-        };
-        sketch.path(&Path::through((0..POINTS).map(corner)).close(), Style::filled(Token::Red));
+        draw_crash(sketch, scale.point(node.since, cache), cache.h);
     }
+
+    // The write is acknowledged, but not in the database.
     if run.history(MUG).acked > run.row(MUG).version && !is_sparse {
         let verb = if run.stats().lost_writes > 0 { "never comes" } else { "is not done" };
         let words = Text::note(&format!("{who} has an ok, but the flush {verb}."))
@@ -256,11 +286,11 @@ fn draw_result(sketch: &mut Sketch, run: &World, area: Area) {
 }
 
 fn verdict(run: &World) -> Text {
-    match run.row(MUG).version {
-        _ if run.stats().lost_writes > 0 => {
-            Text::name(&format!("{} is lost", run.naming.value(MUG, 1))).or("lost").ink(Token::Red)
-        }
-        0 => Text::new(""),
-        _ => Text::name("safe").ink(Token::Green),
+    if run.stats().lost_writes > 0 {
+        Text::name(&format!("{} is lost", run.naming.value(MUG, 1))).or("lost").ink(Token::Red)
+    } else if run.row(MUG).version == 0 {
+        Text::new("")
+    } else {
+        Text::name("safe").ink(Token::Green)
     }
 }

@@ -16,7 +16,7 @@ use sim::MS;
 pub fn world(settings: &[(&str, &str)], actions: &[(u64, Action)], until: u64) -> World {
     let mut all = <Settings as SettingsSchema>::new();
     for (key, value) in settings {
-        let i = Settings::SCHEMA.iter().position(|knob| knob.key == *key).expect("a setting");
+        let i = Settings::SCHEMA.iter().position(|spec| spec.key == *key).expect("a setting");
         all.set(
             i,
             Settings::SCHEMA[i].read(value).unwrap_or_else(|_| panic!("{key} takes {value}")),
@@ -48,9 +48,9 @@ pub fn fault(scene: &Scene) -> Option<String> {
         if *size < 13.0 {
             return Some(format!("“{text}” is too small"));
         }
-        for (other, b) in &texts {
-            let across = x1.min(b.2) - x0.max(b.0);
-            let down = y1.min(b.3) - y0.max(b.1);
+        for &(other, (left, top, right, bottom)) in &texts {
+            let across = x1.min(right) - x0.max(left);
+            let down = y1.min(bottom) - y0.max(top);
             if across >= 1.5 && down >= 3.0 {
                 return Some(format!("“{text}” lies on “{other}”"));
             }
@@ -71,6 +71,8 @@ const SIZES: [(f32, f32); 8] = [
     (2_000.0, 420.0),
 ];
 
+/// All faults of the main picture and the timeline, at several sizes and with several things in
+/// focus. `what` names the run in the messages.
 fn faults(world: &World, what: &str) -> Vec<String> {
     let mut all = Vec::new();
     let large = [(1_280.0, 700.0, 18.0), (1_600.0, 900.0, 22.0), (500.0, 700.0, 22.0)];
@@ -107,7 +109,7 @@ fn assert_no_faults(faults: Vec<String>) {
 }
 
 #[test]
-fn every_rule_at_every_size_is_in_its_frame_and_apart() {
+fn every_policy_at_every_size_stays_in_the_frame_without_overlaps() {
     let mut all = Vec::new();
     for (rule, _) in testkit::tier::sample(Eviction::OPTIONS) {
         for (capacity, nodes) in [("1", "1"), ("8", "1"), ("3", "4"), ("60", "2"), ("4000", "1")] {
@@ -123,7 +125,7 @@ fn every_rule_at_every_size_is_in_its_frame_and_apart() {
 }
 
 #[test]
-fn local_caches_are_in_their_frame_and_apart() {
+fn local_caches_stay_in_the_frame_without_overlaps() {
     for (clients, capacity, rule) in [("1", "1", "clock"), ("3", "8", "arc"), ("8", "400", "lru")] {
         let settings = [
             ("place", "broadcast"),
@@ -137,7 +139,7 @@ fn local_caches_are_in_their_frame_and_apart() {
 }
 
 #[test]
-fn every_strategy_is_in_its_frame_and_apart() {
+fn every_strategy_stays_in_the_frame_without_overlaps() {
     let mut all = Vec::new();
     for read in ["none", "aside", "through", "ahead"] {
         for write in testkit::tier::sample(["around", "delete", "set", "log", "through", "back"]) {
@@ -174,7 +176,7 @@ fn every_strategy_is_in_its_frame_and_apart() {
 }
 
 #[test]
-fn crowds_are_in_their_frame_and_apart() {
+fn crowds_stay_in_the_frame_without_overlaps() {
     let mut all = Vec::new();
     for (slots, unit, rate) in
         [("1", "bytes", "5000"), ("16", "entries", "3000"), ("100", "bytes", "5000")]
@@ -200,7 +202,7 @@ fn crowds_are_in_their_frame_and_apart() {
 /// Minimal runs (one key, one client, one entry or no requests) must render at every width and give
 /// valid numbers.
 #[test]
-fn empty_and_single_everything_is_drawn() {
+fn minimal_runs_are_drawn_at_every_width() {
     let mut all = Vec::new();
     let single =
         [("keys", "1"), ("capacity", "1"), ("clients", "1"), ("slots", "1"), ("warm", "0")];
@@ -221,7 +223,7 @@ fn empty_and_single_everything_is_drawn() {
                 let what = format!("{read}, {rate}/s, {writes}% writes, at {until} ms");
                 all.extend(faults(&world, &what));
                 assert!(
-                    world.readouts().iter().all(|it| it.value.is_none_or(f64::is_finite)),
+                    world.readouts().iter().all(|readout| readout.value.is_none_or(f64::is_finite)),
                     "{what}"
                 );
                 for width in (160..2_000).step_by(173) {
@@ -255,7 +257,7 @@ fn everything_in_the_picture_can_be_pointed_at() {
             };
             let mut found =
                 areas.flat_map(points).filter_map(|at| scene.hit(at.x, at.y, 0.0)?.subject);
-            assert!(found.any(|it| it == subject), "{subject:?} at {width}");
+            assert!(found.any(|hit| hit == subject), "{subject:?} at {width}");
         }
         // Every cache entry must be reachable by hit testing.
         let held: Vec<Subject> =
@@ -305,11 +307,12 @@ fn a_stale_set_is_seen() {
     }
 }
 
+/// Whether the picture's text contains these words.
 pub fn says(scene: &Scene, words: &str) -> bool {
-    let texts = scene
-        .shapes()
-        .filter_map(|it| if let Shape::Text { text, .. } = it { Some(&**text) } else { None });
-    texts.into_iter().collect::<Vec<_>>().join(" ").contains(words)
+    let texts = scene.shapes().filter_map(|shape| {
+        if let Shape::Text { text, .. } = shape { Some(&**text) } else { None }
+    });
+    texts.collect::<Vec<_>>().join(" ").contains(words)
 }
 
 fn desk() -> View {
@@ -341,13 +344,15 @@ fn a_hit_reaches_the_product_that_it_reads() {
     let picture = super::Picture::new(&sketch, &world, world.now, &view);
     let shelved = shelf::draw(&mut Sketch::new(&view), &picture);
     ways::draw(&mut sketch, &picture, &shelved);
-    let reach = sketch.finish().shapes().map(|it| it.bounds().2).fold(0.0, f32::max);
+
+    // The rightmost point of the arrows is under the first key, which FIFO has left in last place.
+    let reach = sketch.finish().shapes().map(|shape| shape.bounds().2).fold(0.0, f32::max);
     let mug = shelved[2];
     assert!(mug.key == 0 && (mug.cell.middle().x..mug.cell.right()).contains(&reach), "{reach}");
 }
 
 #[test]
-fn no_way_runs_into_the_cross_of_a_miss() {
+fn no_arrow_runs_into_the_cross_of_a_miss() {
     use draw::legible::straight_pieces;
     let mut crosses_seen = 0;
     for query in
@@ -370,8 +375,10 @@ fn no_way_runs_into_the_cross_of_a_miss() {
                 let Shape::Path { segs, stroke: Some(stroke), .. } = shape else { continue };
                 let pieces: Vec<_> = straight_pieces(segs)
                     .into_iter()
-                    .map(|it| it.map(sketch::Point::from))
+                    .map(|ends| ends.map(sketch::Point::from))
                     .collect();
+
+                // A cross is a path of two pieces that do not join.
                 match pieces[..] {
                     [[from, to], [other, _]] if to != other => crosses.push(from.along(to, 0.5)),
                     _ if stroke.dash.is_none() => lines.extend(pieces),
@@ -379,6 +386,7 @@ fn no_way_runs_into_the_cross_of_a_miss() {
                 }
             }
             crosses_seen += crosses.len();
+
             for cross in crosses {
                 let points = lines
                     .iter()
@@ -399,9 +407,9 @@ fn a_click_on_a_row_of_the_steady_state_chooses_its_time_to_live() {
     let world = world(&[("steady", "on"), ("ttl", "60000")], &[], 0);
     let view = desk();
     let scene = world.scene(0, &view, &mut ());
-    let hour = scene
-        .shapes()
-        .find(|it| matches!(it, Shape::Text { text, .. } if text.replace('\u{a0}', " ") == "1 h"));
+    let hour = scene.shapes().find(
+        |shape| matches!(shape, Shape::Text { text, .. } if text.replace('\u{a0}', " ") == "1 h"),
+    );
     let (left, top, _, bottom) = hour.expect("a row").bounds();
     let point = (left, top.midpoint(bottom));
     assert_eq!(
@@ -416,9 +424,10 @@ fn a_price_glides_with_its_product() {
     let reads = [(1, 1), (2, 2), (40, 1)].map(|(at, key)| (at, Action::Read(1, key)));
     let [before, gliding, after] = [40, 42, 50].map(|until| {
         let scene = world(&settings, &reads, until).scene(until * MS, &desk(), &mut ());
-        let shirts =
-            scene.shapes().filter(|it| matches!(it, Shape::Text { text, .. } if &**text == "$12"));
-        shirts.map(|it| it.bounds().0).fold(f32::MAX, f32::min)
+        let shirts = scene
+            .shapes()
+            .filter(|shape| matches!(shape, Shape::Text { text, .. } if &**text == "$12"));
+        shirts.map(|shape| shape.bounds().0).fold(f32::MAX, f32::min)
     });
     assert!(before < gliding && gliding < after, "{before}, {gliding}, {after}");
 }
@@ -442,6 +451,7 @@ fn dragging_the_edge_sets_the_capacity_that_its_preview_shows() {
 
 #[test]
 fn the_three_lanes_lose_a_write_exactly_when_the_run_does() {
+    // The cache crashes before the write, between the write and its flush, or after the flush.
     for (crash, lost) in [("2", 0), ("33", 1), ("40", 0)] {
         let settings =
             [("lanes", "on"), ("rate", "0"), ("write", "back"), ("flush", "30"), ("crash", crash)];
@@ -453,6 +463,8 @@ fn the_three_lanes_lose_a_write_exactly_when_the_run_does() {
             "{crash}"
         );
         assert_no_faults(faults(&world, crash));
+
+        // The crash can be dragged.
         let scale = strategies::scale(&Sketch::new(&desk()), &world);
         let [from, to] = [world.settings().crash_at.micros(), 50 * MS]
             .map(|at| scale.point(at, scale.plot).into());
@@ -472,11 +484,12 @@ fn no_check_fails_in_the_first_view() {
     assert!(player.checks().iter().all(|check| check.verdict == Verdict::Holds));
 }
 
-/// Simulates a user session with random settings and a random choice of the available actions.
-fn random_run(knobs: &[(u8, u16)], acts: &[(u8, u16)]) -> Box<dyn Player> {
+/// Simulates a user session. `settings` has pairs of a setting and its value, and `acts` pairs of a
+/// time to wait and a button, all as random numbers.
+fn random_run(settings: &[(u8, u16)], acts: &[(u8, u16)]) -> Box<dyn Player> {
     let (link, _) = link::parse("#/cache");
     let mut player = (crate::ENTRY.open)(&link).0;
-    for (which, value) in knobs {
+    for (which, value) in settings {
         let schema = player.schema();
         let which = usize::from(*which) % schema.len();
         let (min, max) = schema[which].range();
@@ -484,11 +497,11 @@ fn random_run(knobs: &[(u8, u16)], acts: &[(u8, u16)]) -> Box<dyn Player> {
         player.set_setting(which, min + i64::from(*value) % (max - min + 1));
     }
     for (wait, pick) in acts {
-        let offers = player.action_buttons();
-        if offers.is_empty() {
+        let buttons = player.action_buttons();
+        if buttons.is_empty() {
             break;
         }
-        let act = offers[usize::from(*pick) % offers.len()].act.clone();
+        let act = buttons[usize::from(*pick) % buttons.len()].act.clone();
         player.seek(player.now() + Micros::from(*wait) * MS / 3);
         let _ = player.act(&act);
     }
@@ -496,16 +509,20 @@ fn random_run(knobs: &[(u8, u16)], acts: &[(u8, u16)]) -> Box<dyn Player> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 12, max_shrink_iters: 40, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig {
+        cases: 12,
+        max_shrink_iters: 40,
+        ..ProptestConfig::default()
+    })]
 
     #[test]
     fn pictures_keep_their_frame_and_their_words_apart(
-        knobs in prop::collection::vec((any::<u8>(), any::<u16>()), 0..10),
+        settings in prop::collection::vec((any::<u8>(), any::<u16>()), 0..10),
         acts in prop::collection::vec((any::<u8>(), any::<u16>()), 0..8),
         then in 0u64..300,
         pick in any::<u16>(),
     ) {
-        let mut player = random_run(&knobs, &acts);
+        let mut player = random_run(&settings, &acts);
         player.seek(player.now() + then * MS / 2);
         let all = player.followable();
         for (width, height) in [(300.0, 420.0), (815.0, 560.0), (1_240.0, 800.0)] {

@@ -1,4 +1,6 @@
-//! The second picture: the lanes of one product, in full or as a strip under the play bar.
+//! The topic's second picture: one key over time, with lanes for the clients, the cache and the
+//! database (see `lanes.rs`). It is drawn either in full, with a note and all messages, or as a
+//! thin strip under the play bar.
 
 use super::lanes::Lanes;
 use super::{Extra, key_of, lifetime, pieces};
@@ -61,6 +63,7 @@ impl Diagram<World> for KeyTimeline {
     }
 }
 
+/// Draws the whole run on the play bar's time axis, which has these `gutters` at its sides.
 fn draw_strip(
     sketch: &mut Sketch,
     world: &World,
@@ -84,6 +87,7 @@ fn draw_strip(
             Place::right_in(names.in_row(row)),
         );
     }
+
     let scale = TimeScale { plot, from: 0, to: end.max(at).max(1) };
     Lanes {
         world,
@@ -113,8 +117,8 @@ fn draw_in_full(sketch: &mut Sketch, world: &World, key: KeyId, at: Micros, view
         sketch.hit_area(shape, subjects::key(key), &world.naming.key(key));
         pieces::product(sketch, world, key, shape.middle(), shape.shorter_side());
     }
-    let words =
-        lifetime::note(world, key).filter(|_| shows_lifetime).unwrap_or_else(|| state(world, key));
+    let about_lifetime = if shows_lifetime { lifetime::note(world, key) } else { None };
+    let words = about_lifetime.unwrap_or_else(|| state(world, key));
     sketch.label(Text::note(&words), Place::left_in(note));
 
     let icon = icon.only_if(sketch.size != Size::Phone);
@@ -123,8 +127,12 @@ fn draw_in_full(sketch: &mut Sketch, world: &World, key: KeyId, at: Micros, view
         [icon, Track::fixed(name_width(sketch, world, NAME_WIDTH) * em), Track::rest()],
     );
     let has_replica = !world.settings().replica_lag.is_zero();
-    let count = world.clients.len() + 1 + world.nodes.len().min(1) + usize::from(has_replica);
+    let cache_lanes = world.nodes.len().min(1);
+    let database_lanes = if has_replica { 2 } else { 1 };
+    let count = world.clients.len() + cache_lanes + database_lanes;
     let mut index = 0;
+
+    // Names the next lane, and returns the areas for its band and its icon.
     let mut lane = |sketch: &mut Sketch, name: &str, subject| {
         let row = plot.row(index, count);
         let band = row.flattened_to((BAND_HEIGHT * em).min(0.5 * row.h));
@@ -150,9 +158,11 @@ fn draw_in_full(sketch: &mut Sketch, world: &World, key: KeyId, at: Micros, view
     let (database, drum) = lane(sketch, &name_of(sketch, Party::Db), subjects::DB);
     draw_icons(sketch, world, key, shelf, drum);
 
+    // The axis follows the present, but stops a while after the last message.
     let miss = world.settings().miss_time();
-    let last =
-        at.min(world.messages().back().map_or(0, |it| it.arrives) + LONGEST_WINDOW * miss / 2);
+    let last = at.min(
+        world.messages().back().map_or(0, |message| message.arrives) + LONGEST_WINDOW * miss / 2,
+    );
     let to = (last + miss / 2).max(SHORTEST_WINDOW * miss);
     let scale = TimeScale { plot, from: to.saturating_sub(LONGEST_WINDOW * miss), to };
     sketch.line(plot.bottom_left(), plot.bottom_right(), Style::line(WIRE, HAIRLINE));
@@ -177,14 +187,16 @@ fn draw_in_full(sketch: &mut Sketch, world: &World, key: KeyId, at: Micros, view
 
 /// The column for the names of lanes, which is wider for an author's names.
 pub(super) fn name_width(sketch: &Sketch, world: &World, usual: Em) -> Em {
+    if !world.naming.has_named_machines() {
+        return usual;
+    }
     match sketch.size {
-        _ if !world.naming.has_named_machines() => usual,
         Size::Phone => OWN_NAME_WIDTH_ON_PHONE,
         _ => OWN_NAME_WIDTH,
     }
 }
 
-/// The signs of the cache's lane and of the database's.
+/// Draws the icons of the cache's lane and of the database's. An empty area gets none.
 pub(super) fn draw_icons(sketch: &mut Sketch, world: &World, key: KeyId, shelf: Area, drum: Area) {
     if !shelf.is_empty() {
         let (above, plank) = shelf.split_bottom(shelf.h / 6.0);
@@ -196,11 +208,15 @@ pub(super) fn draw_icons(sketch: &mut Sketch, world: &World, key: KeyId, shelf: 
     }
 }
 
+/// A sentence about the key's value in the database and in the cache.
 fn state(world: &World, key: KeyId) -> String {
     let name = world.naming.brief_key_capitalised(key);
+    if world.is_absent(key) {
+        return format!("{name} does not exist.");
+    }
+
     let stored = world.row(key).version;
     let cached = match world.entry(key) {
-        _ if world.is_absent(key) => return format!("{name} does not exist."),
         None => "and is not in the cache".into(),
         Some(entry) if entry.version == stored => "and the cache agrees".into(),
         Some(entry) => format!("but the cache says {}", world.naming.value(key, entry.version)),

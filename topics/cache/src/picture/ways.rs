@@ -1,5 +1,9 @@
-//! The short ways between each client and the shelf. They stay as a trail until the client's next
-//! request.
+//! Draws the *ways*: the short arrows between each client and the cache (a shelf) above it. They
+//! stay until the client's next request.
+//!
+//! A way has two lanes. The left one carries the request up. The right one carries the answer down,
+//! or a later store or delete up. A miss is a *dead end*: a dashed left lane that ends in a cross.
+//! A `Trip` is a request with its messages.
 
 use super::{Picture, Shelved, Trip, pieces};
 use crate::types::{Message, MessageKind as Kind, Outcome, Request};
@@ -16,29 +20,29 @@ const LABELLED_HEIGHT: Em = Em(3.3);
 /// aside, in its arms.
 const CROSS_CLEARANCE: f32 = 2.8;
 const MOST_SHIFT: u8 = 30;
+/// The messages that a client sends to the cache.
 const VISITS: &[Kind] = &[Kind::Get, Kind::Put, Kind::Set, Kind::Delete];
 const REFUSALS: &[Kind] = &[Kind::Miss, Kind::Wait, Kind::Refused];
 /// The last message between a client and the shelf.
 const ENDS: &[Kind] = &[Kind::Value, Kind::Accepted, Kind::Set, Kind::Delete];
 
 impl Trip<'_> {
+    /// The newest message of one of these kinds.
     pub fn latest(&self, kinds: &[Kind]) -> Option<&Message> {
-        self.messages.iter().copied().find(|it| kinds.contains(&it.kind))
+        self.messages.iter().copied().find(|message| kinds.contains(&message.kind))
     }
 
     /// The message to the cache that comes before the database.
     fn opening_visit(&self) -> Option<&Message> {
-        self.latest(&[Kind::Get, Kind::Put]).or(self
-            .messages
-            .last()
-            .copied()
-            .filter(|it| it.kind == Kind::Delete))
+        let first_message = self.messages.last().copied();
+        let early_delete = first_message.filter(|message| message.kind == Kind::Delete);
+        self.latest(&[Kind::Get, Kind::Put]).or(early_delete)
     }
 
     /// The number of the step in which this request goes to the database, if it does.
     pub fn road_step(&self) -> Option<u32> {
-        self.latest(&[Kind::Query, Kind::Write])
-            .map(|_| 1 + u32::from(self.opening_visit().is_some()))
+        self.latest(&[Kind::Query, Kind::Write])?;
+        Some(if self.opening_visit().is_some() { 2 } else { 1 })
     }
 }
 
@@ -66,10 +70,13 @@ pub fn draw(sketch: &mut Sketch, picture: &Picture, shelved: &[Shelved]) {
 /// Where a trip runs between its client and the shelf.
 struct Route<'a> {
     trip: &'a Trip<'a>,
-    /// Where its product stands, if it is on the shelf.
+    /// Where its key is drawn, if it is on the shelf.
     cell: Option<Area>,
+    /// The space above the client.
     column: Area,
+    /// The lanes start at the bottom corners of this area…
     feet: Area,
+    /// …and end at the top corners of this one.
     heads: Area,
 }
 
@@ -80,7 +87,8 @@ impl<'a> Route<'a> {
         trip: &'a Trip<'a>,
         shelved: &[Shelved],
     ) -> Route<'a> {
-        let cell = shelved.iter().find(|it| it.key == trip.request.key).map(|it| it.cell);
+        let cell =
+            shelved.iter().find(|placed| placed.key == trip.request.key).map(|placed| placed.cell);
         let column = picture
             .layout
             .client(trip.request.client)
@@ -94,11 +102,17 @@ impl<'a> Route<'a> {
         Route { trip, cell, column, feet, heads: heads(picture, trip.request, cell, feet) }
     }
 
+    /// The number of the step to the database. A hit has none, even if it starts a refresh.
+    fn database_step(&self) -> Option<u32> {
+        if self.trip.request.outcome == Some(Outcome::Hit) { None } else { self.trip.road_step() }
+    }
+
     fn is_refused(&self) -> bool {
         self.trip.latest(REFUSALS).is_some()
     }
 
-    /// What may be drawn besides a dead end, as points that lie about the width of a cross apart.
+    /// Points along this route's arrows, about the width of a cross apart. Crosses have to avoid
+    /// them.
     fn outline(&self, sketch: &Sketch) -> Vec<Point> {
         let [first, last] = [0.0, 1.0].map(|side| lane(self.feet, self.heads, side));
         let corners = match self.trip.latest(ENDS) {
@@ -133,21 +147,20 @@ fn cross_of(sketch: &Sketch, [.., head]: &[Point; 4]) -> Point {
     head.down(1.5 * (MARK_ARM * sketch.em))
 }
 
-/// Where a request meets the shelf: under its product's `cell`, beside the other clients who want
-/// that product. It goes straight up while it misses, and through a Bloom filter.
+/// Where a request meets the shelf: under its key's `cell`, beside the other clients who want that
+/// key. It goes straight up instead while it misses, or if there is a Bloom filter.
 fn heads(picture: &Picture, request: &Request, cell: Option<Area>, feet: Area) -> Area {
     let Picture { world, layout, trips, .. } = picture;
-    let home =
-        world.home(request.key).filter(|_| world.nodes.len() > 1).map(|home| layout.shelf(home));
+    let is_sharded = world.nodes.len() > 1;
+    let home = if is_sharded { world.home(request.key).map(|id| layout.shelf(id)) } else { None };
     let is_missing = request.is_open() && request.outcome == Some(Outcome::Miss);
-    let cell = cell.filter(|_| !is_missing && world.setup.bloom.is_none());
+    let cell = if is_missing || world.setup.bloom.is_some() { None } else { cell };
     let Some(goal) = cell.or(home) else { return feet };
+
     let visits = |trip: &Trip| trip.request.id == request.id || trip.latest(VISITS).is_some();
-    let rivals = trips.iter().filter(|it| it.request.key == request.key && visits(it));
-    let place = goal.column(
-        rivals.clone().filter(|it| it.request.client < request.client).count(),
-        rivals.count(),
-    );
+    let same_key = trips.iter().filter(|trip| trip.request.key == request.key && visits(trip));
+    let to_the_left = same_key.clone().filter(|trip| trip.request.client < request.client).count();
+    let place = goal.column(to_the_left, same_key.count());
     place.narrowed_to(if picture.is_calm() { feet.w.min(place.w / 2.0) } else { 0.0 }).in_row(feet)
 }
 
@@ -174,7 +187,7 @@ fn draw_arrow(sketch: &mut Sketch, corners: &[Point], share: f32, style: Style) 
 }
 
 fn draw_trip(sketch: &mut Sketch, picture: &Picture, route: &Route, dead_end: Option<[Point; 4]>) {
-    let &Route { trip, cell, column, feet, heads } = route;
+    let &Route { trip, cell, feet, heads, .. } = route;
     let Picture { world, at, .. } = picture;
     let request = trip.request;
     let first = lane(feet, heads, 0.0);
@@ -186,18 +199,21 @@ fn draw_trip(sketch: &mut Sketch, picture: &Picture, route: &Route, dead_end: Op
     let ask = trip.latest(&[Kind::Get, Kind::Put]);
     let refusal = trip.latest(REFUSALS);
     let end = trip.latest(ENDS);
-    let road_step = trip.road_step().filter(|_| request.outcome != Some(Outcome::Hit));
+    let road_step = route.database_step();
 
-    let has_product_left =
-        cell.is_none() && end.is_some_and(|it| it.kind != Kind::Delete && it.arrives < *at);
+    let has_product_left = cell.is_none()
+        && end.is_some_and(|message| message.kind != Kind::Delete && message.arrives < *at);
     // In a rush, a cross would look wrong once somebody else has put the product on the shelf.
     let is_overtaken = !picture.is_calm() && cell.is_some() && refusal.is_some() && end.is_none();
     if has_product_left || is_overtaken {
         return;
-    } else if request.outcome == Some(Outcome::Filtered) {
-        let below_filter = feet.split_top(feet.h.midpoint(sketch.em)).1;
+    }
+    if request.outcome == Some(Outcome::Filtered) {
+        let (_, below_filter) = feet.split_top(feet.h.midpoint(sketch.em));
         return draw_dead_end(sketch, lane(below_filter, below_filter, 0.5), Token::Blue);
-    } else if let Some(answer) = end.filter(|it| it.is_reply() && road_step.is_none()) {
+    }
+
+    if let Some(answer) = end.filter(|message| message.is_reply() && road_step.is_none()) {
         // Many loops would tangle, so a busy run shows only the answers.
         let both = [first, back];
         let corners = if picture.is_calm() { both.as_flattened() } else { &back };
@@ -218,25 +234,18 @@ fn draw_trip(sketch: &mut Sketch, picture: &Picture, route: &Route, dead_end: Op
         }
     }
 
-    if picture.is_earlier(request) {
-        return;
+    if !picture.is_earlier(request) {
+        draw_labels(sketch, picture, route, colour);
     }
-    let ends_in_arrowhead = road_step.is_some() && end.is_some_and(|it| it.is_reply());
-    let middle =
-        |[foot, ..]: [Point; 4]| foot.up(if ends_in_arrowhead { 0.36 } else { 0.24 } * feet.h);
-    if let Some(step) = road_step.filter(|_| are_numbered(sketch, picture)) {
-        let end_step = if ask.is_none() && trip.opening_visit().is_some() { 1 } else { step + 1 };
-        for (_, way, number) in
-            [(ask, first, 1), (end, last, end_step)].into_iter().filter(|it| it.0.is_some())
-        {
-            sketch.label(
-                Text::tag(&number.to_string(), Look::Solid(colour)).optional(),
-                Place::at(middle(way)),
-            );
-        }
+}
+
+/// One word for the latest thing that has happened between a client and the cache.
+fn word_for(picture: &Picture, trip: &Trip) -> &'static str {
+    let request = trip.request;
+    if picture.world.is_stale(request) {
+        return "stale";
     }
-    let word = match end.or(refusal).map(|it| it.kind) {
-        _ if world.is_stale(request) => "stale",
+    match trip.latest(ENDS).or(trip.latest(REFUSALS)).map(|message| message.kind) {
         Some(Kind::Value) if request.outcome == Some(Outcome::Hit) => "hit",
         Some(Kind::Accepted) => "ok",
         Some(Kind::Set) => "store",
@@ -244,12 +253,44 @@ fn draw_trip(sketch: &mut Sketch, picture: &Picture, route: &Route, dead_end: Op
         Some(Kind::Wait) => "wait",
         Some(Kind::Miss) if request.lease_token != 0 => "lease",
         _ => "",
-    };
+    }
+}
+
+/// Numbers the steps of a request on its lanes, and writes a word beside the right lane.
+fn draw_labels(sketch: &mut Sketch, picture: &Picture, route: &Route, colour: Token) {
+    let &Route { trip, column, feet, heads, .. } = route;
+    let world = picture.world;
+    let request = trip.request;
+    let last = lane(feet, heads, 1.0);
+    let has_asked = trip.latest(&[Kind::Get, Kind::Put]).is_some();
+    let end = trip.latest(ENDS);
+    let ends_in_arrowhead = route.database_step().is_some() && end.is_some_and(Message::is_reply);
+    let middle =
+        |[foot, ..]: [Point; 4]| foot.up(if ends_in_arrowhead { 0.36 } else { 0.24 } * feet.h);
+
+    if let Some(step) = route.database_step()
+        && are_numbered(sketch, picture)
+    {
+        let mut draw_number = |lane, number: u32| {
+            let tag = Text::tag(&number.to_string(), Look::Solid(colour));
+            sketch.label(tag.optional(), Place::at(middle(lane)));
+        };
+        if has_asked {
+            draw_number(lane(feet, heads, 0.0), 1);
+        }
+        if end.is_some() {
+            let deletes_first = !has_asked && trip.opening_visit().is_some();
+            draw_number(last, if deletes_first { 1 } else { step + 1 });
+        }
+    }
+
+    let word = word_for(picture, trip);
+    // If the next client says “stale” too, once is enough.
     let is_said_next_door = world.is_stale(request)
         && picture.own.len() < 2
         && picture
             .trip_of(request.client + 1)
-            .is_some_and(|it| world.is_stale(it.request) && !picture.is_earlier(it.request));
+            .is_some_and(|trip| world.is_stale(trip.request) && !picture.is_earlier(trip.request));
     if !is_said_next_door && column.w >= LABELLED_WIDTH * sketch.em && world.setup.bloom.is_none() {
         let beside = Place::right_of(middle(last).right(THICK))
             .or(Place::right_of(Area::of_disc(middle(last), feet.w / 2.0)));

@@ -1,4 +1,6 @@
-//! What follows from a configuration, by its pasted values.
+//! The rules that judge a pasted cache configuration, using the values as they were pasted. Each
+//! returns a *finding* for the user if it applies. A `Statement` is one option that the parser
+//! found.
 
 use super::signs::{OWN_EXPIRY, SYNC, USE_STALE, WEIGHT};
 use super::{POLICY, POOL_TIMEOUT, REFRESH};
@@ -24,6 +26,7 @@ fn last<'a>(configuration: &'a Configuration, name: &str) -> Option<&'a Statemen
     Statement::last(&configuration.statements, name)
 }
 
+/// Warns if only options are set that look like a time to live, but do not limit staleness.
 fn no_expiry(configuration: &Configuration) -> Option<Finding> {
     let has = |name| last(configuration, name).is_some();
     if has("expireAfterWrite") || has(OWN_EXPIRY) || configuration.pasted(Setting::Ttl) > Some(0) {
@@ -47,10 +50,15 @@ fn no_expiry(configuration: &Configuration) -> Option<Finding> {
     Some(finding.because(reason).lesson("cache/ttl.1").on([statement.at]))
 }
 
+/// Warns that caches inside each server's process can disagree.
 fn local_copies(configuration: &Configuration) -> Option<Finding> {
+    if !configuration.settings.is_local() {
+        return None;
+    }
+
     let at = configuration
         .place_of(Setting::Ttl.key())
-        .or(configuration.statements.first().map(|it| it.at))?;
+        .or(configuration.statements.first().map(|statement| statement.at))?;
     let how_long = match configuration.pasted(Setting::Ttl).filter(|ms| *ms > 0) {
         Some(ms) => format!("for {}", rounded_time(ms as f64 * MS as f64)),
         None => "until it is reloaded or removed".into(),
@@ -59,7 +67,7 @@ fn local_copies(configuration: &Configuration) -> Option<Finding> {
         "Each server has its own cache, and can serve an old value {how_long}."
     ))
     .because("A write, and the eviction that goes with it, reach only the writer’s own process.");
-    configuration.settings.is_local().then(|| finding.on([at]))
+    Some(finding.on([at]))
 }
 
 fn no_size(configuration: &Configuration) -> Option<Finding> {

@@ -1,4 +1,9 @@
-//! The configurations of Redis, Caffeine, Spring's caches, nginx's proxy cache and HikariCP.
+//! Imports pasted configurations of Redis, Caffeine, Spring's caches, nginx's proxy cache and
+//! HikariCP.
+//!
+//! `parsers::diagnosis` does the reading, and [`CACHES`] describes the products to it. The paste is
+//! split into `Statement`s, such as `expireAfterWrite=10s`. `convert` turns each into a
+//! `Conversion`: settings of the simulation, or the reason why there are none.
 
 mod findings;
 mod signs;
@@ -8,6 +13,7 @@ use crate::settings::{
     Eviction, Loads, MAX_CAPACITY, MINUTE_MS, Placement, Product, ReadStrategy, Setting, Settings,
     WriteStrategy,
 };
+use explainer::Assignment;
 use explainer::own_data::{Fit, Import, Reading, Text};
 use parsers::clients::Clients;
 use parsers::configuration::{
@@ -48,7 +54,7 @@ const CACHES: diagnosis::Product<Settings> = diagnosis::Product {
         find: |lines, _| signs::find(lines),
     },
     clients: Some(Clients {
-        detect: |text| product(text.as_str()).map(|it| Setting::Product.to(it)),
+        detect: |text| product(text.as_str()).map(|found| Setting::Product.to(found)),
         unknown: || Setting::Product.to(Product::Unknown),
     }),
     replication: &[],
@@ -75,15 +81,16 @@ const SPELLINGS: &[&str] = &[
     "proxy_cache_lock fastcgi_cache_lock",
 ];
 
-/// Redis's INFO names the policy, too, and has a topic of its own. Its one line beside an error is
-/// no such report.
+/// How sure it is that the text is for this import. The output of Redis's INFO also names the
+/// policy, but belongs to another topic, unless it is just that line beside an OOM error.
 fn fit(text: &str) -> Fit {
     let is_info =
         text.contains("used_memory") || (text.contains("maxmemory_policy:") && !text.contains(OOM));
     CACHES.fit(text).only_if(!is_info)
 }
 
-/// A pasted eviction policy replaces the stock explanation of an OOM error.
+/// Reads the paste. If it has an OOM error and an eviction policy, the error's general explanation
+/// is replaced by one for that policy.
 fn read(text: &Text) -> Result<Reading, String> {
     let mut reading = CACHES.read(text)?;
     let lines: BTreeSet<_> =
@@ -92,7 +99,7 @@ fn read(text: &Text) -> Result<Reading, String> {
         && let Some(oom) = imported
             .findings
             .iter_mut()
-            .find(|it| it.head.starts_with("Redis has reached maxmemory"))
+            .find(|finding| finding.head.starts_with("Redis has reached maxmemory"))
         && let Some(cause) =
             findings::cause_of_oom(&CACHES.configuration(text, Version::After, &lines))
     {
@@ -108,8 +115,7 @@ fn convert(statement: &Statement, all: &[Statement], settings: &Settings) -> Opt
         || seconds_as_millis(value.split_whitespace().next_back()?).map(|ms| Setting::Ttl.to(ms));
     let has = |name| Statement::last(all, name).is_some();
     let write = |strategy: WriteStrategy| Conversion::Exact(vec![Setting::Write.to(strategy)]);
-    // Only Caffeine and Guava have these names, and both are always within one process.
-    let local = |assignment| vec![assignment, Setting::Placement.to(Placement::Local)];
+
     Some(match statement.name {
         PRODUCT => Conversion::Exact(vec![Setting::Product.to(settings.product)]),
         SPRING_TYPE => match value.to_ascii_lowercase().as_str() {
@@ -166,21 +172,7 @@ fn convert(statement: &Statement, all: &[Statement], settings: &Settings) -> Opt
             |ms| Conversion::Exact(vec![Setting::Ttl.to(ms)]),
         ),
         "expireAfterAccess" => unused("an entry that is read often enough never reaches it"),
-        REFRESH => {
-            let age = statement.millis()?;
-            match Statement::last(all, "expireAfterWrite").map(Statement::millis) {
-                Some(Some(ttl)) if ttl > age => {
-                    let threshold = (100.0 * (ttl - age) as f64 / ttl as f64).round() as i64;
-                    Conversion::Exact(vec![Setting::RefreshThreshold.to(threshold)])
-                }
-                Some(_) => unused("the simulator needs a longer expireAfterWrite with it"),
-                None => Conversion::Approximate(
-                    local(Setting::Ttl.to(0)),
-                    "it refreshes only before an expiry, so it shows a cache whose refreshes fail"
-                        .into(),
-                ),
-            }
-        }
+        REFRESH => convert_refresh(statement.millis()?, all),
         "EXPIRE" => Conversion::of(lifetime()),
         "proxy_cache_valid" if is_for_success(value, all) => {
             Conversion::Exact(vec![lifetime()?, Setting::Read.to(ReadStrategy::Through)])
@@ -193,6 +185,28 @@ fn convert(statement: &Statement, all: &[Statement], settings: &Settings) -> Opt
         }))),
         _ => return None,
     })
+}
+
+/// Adds that the cache is local. This is for options that only Caffeine and Guava have, since both
+/// are always within one process.
+fn local(assignment: Assignment) -> Vec<Assignment> {
+    vec![assignment, Setting::Placement.to(Placement::Local)]
+}
+
+/// Converts Caffeine's `refreshAfterWrite` of `age` ms to the per cent of the time to live that is
+/// left at a refresh.
+fn convert_refresh(age: i64, all: &[Statement]) -> Conversion {
+    let Some(expiry) = Statement::last(all, "expireAfterWrite") else {
+        let why = "it refreshes only before an expiry, so it shows a cache whose refreshes fail";
+        return Conversion::Approximate(local(Setting::Ttl.to(0)), why.into());
+    };
+    match expiry.millis() {
+        Some(ttl) if ttl > age => {
+            let threshold = (100.0 * (ttl - age) as f64 / ttl as f64).round() as i64;
+            Conversion::Exact(vec![Setting::RefreshThreshold.to(threshold)])
+        }
+        _ => Conversion::Unused("the simulator needs a longer expireAfterWrite with it".into()),
+    }
 }
 
 /// Converts Redis's `maxmemory-policy` to the nearest policy of the simulator.
@@ -212,14 +226,17 @@ fn convert_eviction_policy(statement: &Statement) -> Option<Conversion> {
 
 /// Whether the arguments of a `proxy_cache_valid` apply to status 200.
 fn is_for_success(arguments: &str, all: &[Statement]) -> bool {
-    let names_it =
-        |it: &str| !it.contains([' ', '\t']) || it.split_whitespace().any(|status| status == "200");
-    names_it(arguments)
-        || (arguments.starts_with("any")
-            && !all.iter().any(|it| it.name == "proxy_cache_valid" && names_it(&it.value)))
+    // A time without a list of statuses applies to 200, too.
+    let covers_200 = |arguments: &str| {
+        !arguments.contains([' ', '\t']) || arguments.split_whitespace().any(|word| word == "200")
+    };
+    let has_own_directive =
+        all.iter().any(|other| other.name == "proxy_cache_valid" && covers_200(&other.value));
+    covers_200(arguments) || (arguments.starts_with("any") && !has_own_directive)
 }
 
-/// The run is long enough for entries to expire, and its traffic light enough for that.
+/// The query of the link to the run that shows a configuration. The run is long enough for entries
+/// to expire, and its rate is lowered to keep the number of requests the same.
 fn script(configuration: &Configuration<Settings>) -> String {
     const REQUESTS: u64 = 10_000;
     let settings = &configuration.settings;

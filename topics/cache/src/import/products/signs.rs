@@ -1,5 +1,7 @@
-//! Finds the product, and the things in code and configurations that decide a guarantee without
-//! being a setting.
+//! Searches pasted code and configurations for the cache product, and for features that change what
+//! the cache guarantees without being a setting, such as `@CacheEvict`.
+//!
+//! Each hit is a `Found` whose name is one of the constants below. The user sees these names.
 
 use crate::settings::Product;
 use parsers::configuration::{CodeLine, Found};
@@ -16,7 +18,7 @@ pub const WRITE_BEHIND: &str = "write-behind";
 pub const PERSISTENCE: &str = "Redis persistence";
 pub const WEIGHT: &str = "maximumWeight";
 
-/// Each statement, with its phrases in lower case and without spaces.
+/// The name of each feature, with the phrases that reveal it, in lower case and without spaces.
 const SIGNS: &[(&str, &[&str])] = &[
     (
         PRODUCT,
@@ -71,10 +73,11 @@ pub fn product(text: &str) -> Option<Product> {
         has(&["spring.cache", "spring_cache", "@cache", "cachemanager", "rediscacheconfiguration"])
             || (has(&["spring:"]) && has(&["cache:"]));
     let is_chosen = |name: &str| has(&[&format!("type={name}"), &format!("type:{name}")]);
-    let [caffeine, redis] = match ["caffeine", "redis"].map(is_chosen) {
-        [false, false] => [has(&["caffeine"]), has(&["redis", "valkey", "maxmemory"])],
-        chosen => chosen,
-    };
+
+    // An explicit `spring.cache.type` outweighs other mentions of a product.
+    let has_type = is_chosen("caffeine") || is_chosen("redis");
+    let caffeine = if has_type { is_chosen("caffeine") } else { has(&["caffeine"]) };
+    let redis = if has_type { is_chosen("redis") } else { has(&["redis", "valkey", "maxmemory"]) };
     match (caffeine, redis, has(&["proxy_cache", "fastcgi_cache"])) {
         (true, false, false) => {
             Some(if is_spring { Product::SpringCaffeine } else { Product::Caffeine })
