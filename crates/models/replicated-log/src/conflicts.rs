@@ -1,10 +1,15 @@
 //! Conflict resolution for two leaders that both accept writes to the same key.
+//!
+//! Each write carries a version vector: how many writes of each leader its own leader had seen. One
+//! write replaces another if its vector includes that write. If neither includes the other, they
+//! are concurrent, and a [`Resolution`] decides what a read returns.
 
 use super::{Entry, Replica};
 use std::rc::Rc;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Resolution {
+    /// The write with the latest wall-clock time wins.
     LastWriterWins,
     /// The value is a set, and each write adds an element.
     Merge,
@@ -13,10 +18,12 @@ pub enum Resolution {
 }
 
 impl Entry {
+    /// Which leader accepted this write: 0 or 1, its index in a version vector.
     fn origin(&self) -> usize {
         usize::from(self.epoch.leader % 2)
     }
 
+    /// Whether the version vector `version` includes this write.
     fn is_known_in(&self, version: [u32; 2]) -> bool {
         self.version[self.origin()] <= version[self.origin()]
     }
@@ -34,11 +41,13 @@ pub fn version(log: &[Entry]) -> [u32; 2] {
 
 /// The values that no causally later write has overwritten. Two values mean a conflict.
 pub fn siblings(log: &[Entry]) -> Vec<u32> {
-    let both = latest(log);
+    let latest_writes = latest(log);
     let is_replaced = |entry: &Entry| {
-        both[1 - entry.origin()].is_some_and(|other| entry.is_known_in(other.version))
+        let of_other_leader = latest_writes[1 - entry.origin()];
+        of_other_leader.is_some_and(|other| entry.is_known_in(other.version))
     };
-    both.into_iter()
+    latest_writes
+        .into_iter()
         .flatten()
         .filter(|entry| !is_replaced(entry))
         .map(|entry| entry.value)
@@ -52,7 +61,7 @@ pub fn resolve(log: &[Entry], resolution: Resolution) -> Vec<u32> {
     match resolution {
         Resolution::LastWriterWins => {
             let last = log.iter().max_by_key(|entry| (entry.timestamp, entry.value));
-            last.map(|entry| entry.value).into_iter().collect::<Vec<_>>()
+            last.map(|entry| entry.value).into_iter().collect()
         }
         Resolution::Merge => of_leader(0).chain(of_leader(1)).map(|entry| entry.value).collect(),
         Resolution::Ask => siblings(log),

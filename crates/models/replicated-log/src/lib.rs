@@ -1,5 +1,17 @@
-//! A database server in leader-follower replication: its log, and when it acknowledges a write. It
-//! reads no clock: the caller reports disk flushes and replayed entries.
+//! One database server in leader-follower replication: its log, and when it acknowledges a write.
+//!
+//! A leader appends each write to its log, and followers copy that log. If the leader acknowledges
+//! a write before any follower has it, a failover can lose the write. If it waits for followers,
+//! the write takes longer. [`Commit`] chooses how long it waits, as PostgreSQL and MySQL do.
+//!
+//! Every stage of a write (flushed, confirmed by a follower, acknowledged, visible to reads) is
+//! reached in log order. So a [`Replica`] stores each stage as a number: how many entries from the
+//! start of the log have reached it. A follower discards entries only when it follows a new leader
+//! that lacks them, or when it crashes before it has flushed them.
+//!
+//! Unlike a real server, a replica holds a single key, and has no clock, disk or network. The
+//! caller carries the messages, and reports disk flushes and replayed entries. [`conflicts`] adds
+//! replication with two leaders.
 
 pub mod conflicts;
 
@@ -10,11 +22,17 @@ use std::rc::Rc;
 /// MySQL's `rpl_semi_sync_source_wait_point` (manual 8.4, section 19.4.10.2).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Commit {
+    /// Nothing, not even its own disk.
     Off,
+    /// The flush to its own disk.
     Local,
+    /// Followers have received the write.
     RemoteWrite,
+    /// Followers have flushed the write to their disks.
     On,
+    /// Followers have made the write visible to reads.
     RemoteApply,
+    /// Followers have received the write. Nobody can read it on the leader before then.
     AfterSync,
     /// Like `AfterSync`, but other clients can read the write while its own client waits.
     AfterCommit,
@@ -72,8 +90,9 @@ pub struct Replica {
 pub const MOST_SERVERS: usize = 5;
 
 impl Replica {
-    /// The server after its machine has crashed. A leader counts all that is on its disk as
-    /// committed, even if no follower has confirmed it (PostgreSQL manual 15, section 27.2.8.4).
+    /// The server after its machine has crashed, which loses the entries that were not flushed. A
+    /// leader counts everything on its disk as committed, even if no follower has confirmed it
+    /// (PostgreSQL manual 15, section 27.2.8.4).
     pub fn restarted(&self) -> Replica {
         let mut replica = self.clone();
         replica.truncate(self.flushed);
@@ -83,16 +102,17 @@ impl Replica {
         replica
     }
 
+    /// Becomes the leader of `epoch`, with the whole log counted as flushed and acknowledged.
     pub fn lead(&mut self, epoch: Epoch) {
         let log = self.log.clone();
-        let all = self.log.len();
+        let length = log.len();
         *self = Replica {
             is_leader: true,
             epoch,
             log,
-            flushed: all,
-            applied: all,
-            acknowledged: all,
+            flushed: length,
+            applied: length,
+            acknowledged: length,
             ..Replica::default()
         };
     }
@@ -103,6 +123,7 @@ impl Replica {
         self.applied = self.applied.min(len);
     }
 
+    /// For a leader: appends a client's write to the log.
     pub fn write(&mut self, value: u32, timestamp: u64) {
         let mut version = conflicts::version(&self.log);
         version[usize::from(self.epoch.leader % 2)] += 1;
@@ -112,14 +133,18 @@ impl Replica {
     /// Copies the leader's log. Returns how many local entries were discarded because a new leader
     /// does not have them.
     pub fn copy_leader_log(&mut self, epoch: Epoch, log: &[Entry]) -> usize {
-        let had = self.log.len();
+        let length_before = self.log.len();
         if epoch != self.epoch {
-            self.truncate(self.log.iter().zip(log).take_while(|(own, other)| own == other).count());
+            let common_prefix =
+                self.log.iter().zip(log).take_while(|(ours, theirs)| ours == theirs).count();
+            self.truncate(common_prefix);
         }
+
         let kept = self.log.len();
-        Rc::make_mut(&mut self.log).extend_from_slice(log.get(kept..).unwrap_or_default());
+        let missing = log.get(kept..).unwrap_or_default();
+        Rc::make_mut(&mut self.log).extend_from_slice(missing);
         self.epoch = epoch;
-        had - kept
+        length_before - kept
     }
 
     /// How many log entries this follower can confirm to the leader under the `commit` mode.
@@ -134,40 +159,51 @@ impl Replica {
         }
     }
 
+    /// For a leader: records that `follower` has confirmed the first `entries` entries.
     pub fn confirm(&mut self, follower: usize, entries: usize) {
-        if let Some(known) = self.confirmed.get_mut(follower) {
-            *known = (*known).max(entries as u32);
+        if let Some(confirmed) = self.confirmed.get_mut(follower) {
+            *confirmed = (*confirmed).max(entries as u32);
         }
     }
 
     /// Stops counting what a follower has confirmed.
     pub fn forget(&mut self, follower: usize) {
-        if let Some(known) = self.confirmed.get_mut(follower) {
-            *known = 0;
+        if let Some(confirmed) = self.confirmed.get_mut(follower) {
+            *confirmed = 0;
         }
     }
 
     /// Acknowledges the entries that now satisfy the `commit` mode, and returns them. `quorum` is
     /// how many followers must confirm an entry.
     pub fn acknowledge(&mut self, commit: Commit, quorum: usize) -> &[Entry] {
-        let is_confirmed = |entries: &u32| {
-            self.confirmed.iter().filter(|other| *other >= entries).count() >= quorum
-        };
-        let most_confirmed = self.confirmed.into_iter().filter(is_confirmed).max().unwrap_or(0);
-        let confirmed = self.flushed.min(most_confirmed as usize);
-        if confirmed == self.flushed {
+        let confirmed = self.flushed.min(self.confirmed_by_quorum(quorum));
+        let have_followers_caught_up = confirmed == self.flushed;
+        if have_followers_caught_up {
             self.has_fallen_back = false;
         }
+
+        let ready = if commit == Commit::Off {
+            self.log.len()
+        } else if commit == Commit::Local || quorum == 0 || self.has_fallen_back {
+            self.flushed
+        } else {
+            confirmed
+        };
         let before = self.acknowledged;
-        self.acknowledged = before.max(match commit {
-            Commit::Off => self.log.len(),
-            _ if commit == Commit::Local || quorum == 0 || self.has_fallen_back => self.flushed,
-            _ => confirmed,
-        });
+        self.acknowledged = before.max(ready);
         self.applied = if commit == Commit::AfterCommit { self.flushed } else { self.acknowledged };
         self.log.get(before..self.acknowledged).unwrap_or_default()
     }
 
+    /// The largest number of entries that at least `quorum` followers have confirmed.
+    fn confirmed_by_quorum(&self, quorum: usize) -> usize {
+        let has_quorum = |entries: &u32| {
+            self.confirmed.iter().filter(|confirmed| *confirmed >= entries).count() >= quorum
+        };
+        self.confirmed.into_iter().filter(has_quorum).max().unwrap_or(0) as usize
+    }
+
+    /// The entries that are visible to reads.
     pub fn readable(&self) -> &[Entry] {
         self.log.get(..self.applied).unwrap_or_default()
     }
