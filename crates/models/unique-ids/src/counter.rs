@@ -1,4 +1,5 @@
-//! Ids that are counted: by each database for itself, or by a server for all.
+//! Ids that come from a counter: each database's own `AUTO_INCREMENT` column, or a ticket server
+//! that hands out blocks of ids.
 
 use std::ops::Range;
 
@@ -10,9 +11,11 @@ struct Series {
 }
 
 impl Series {
+    /// 1, 2, 3, …
     const ALL: Series = Series { step: 1, offset: 1 };
 
-    /// `None` if the id would not be below `u64::MAX`.
+    /// The smallest id of the series that is at least `floor`. `None` if it would not be below
+    /// `u64::MAX`.
     fn least_from(self, floor: u64) -> Option<u64> {
         let steps = floor.saturating_sub(self.offset).div_ceil(self.step);
         steps.checked_mul(self.step)?.checked_add(self.offset).filter(|id| *id < u64::MAX)
@@ -41,10 +44,9 @@ impl AutoIncrement {
     /// The same table with other settings.
     pub fn with_series(&self, step: u16, offset: u16) -> AutoIncrement {
         let step = u64::from(step.max(1));
-        AutoIncrement {
-            series: Series { step, offset: (u64::from(offset) + step - 1) % step + 1 },
-            ..*self
-        }
+        // Brings the offset into `1..=step`.
+        let offset = (u64::from(offset) + step - 1) % step + 1;
+        AutoIncrement { series: Series { step, offset }, ..*self }
     }
 
     pub fn offset(&self) -> u64 {
@@ -69,12 +71,14 @@ impl AutoIncrement {
 
     /// Stores a row that already has an id.
     pub fn insert(&mut self, id: u64) {
-        self.floor =
-            self.floor.max(self.last_series.least_from(id.saturating_add(1)).unwrap_or(u64::MAX));
+        // A floor of `u64::MAX` means that the ids are used up.
+        let next = self.last_series.least_from(id.saturating_add(1)).unwrap_or(u64::MAX);
+        self.floor = self.floor.max(next);
     }
 }
 
-/// A database that only counts. Each of its tickets stands for a block of ids.
+/// A database that only counts. Each number that it counts is a ticket for a block of ids: ticket 1
+/// is for the ids from 1 to `block_size`, and so on.
 #[derive(Clone, Debug, Hash)]
 pub struct TicketServer {
     tickets: AutoIncrement,
@@ -97,8 +101,10 @@ impl TicketServer {
         Some(end - self.block_size..end)
     }
 
+    /// Hands out the next block. `None` if the ids are used up.
     pub fn take(&mut self) -> Option<Range<u64>> {
         let block = self.upcoming()?;
-        self.tickets.generate().map(|_| block)
+        self.tickets.generate()?;
+        Some(block)
     }
 }

@@ -1,4 +1,4 @@
-//! An id as people write it, and its fields.
+//! Parses and prints an id of any supported kind, and says which of its bits mean what.
 
 use super::{Layout, object_id, ulid, uuid};
 
@@ -12,6 +12,7 @@ pub enum Id {
     Object(u128),
 }
 
+/// What a group of bits in an id is used for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Role {
     Unused,
@@ -21,7 +22,7 @@ pub enum Role {
     Random,
     /// A UUID's version, or its variant.
     Version,
-    /// Bits whose meaning the id does not tell, such as a hash.
+    /// Bits of unknown meaning, such as a hash.
     Opaque,
 }
 
@@ -40,36 +41,56 @@ impl Layout {
     }
 }
 
+fn is_digits(text: &str) -> bool {
+    !text.is_empty() && text.bytes().all(|letter| letter.is_ascii_digit())
+}
+
+/// Removes the braces and the `urn:uuid:` that a UUID may be written with.
+fn without_uuid_wrapper(text: &str) -> &str {
+    let in_braces = text.strip_prefix('{').and_then(|rest| rest.strip_suffix('}'));
+    let text = in_braces.unwrap_or(text);
+    text.strip_prefix("urn:uuid:").unwrap_or(text)
+}
+
+/// The error message for a text in lower case that is no id.
+fn why_unreadable(text: &str) -> &'static str {
+    if text.split_once("e+").is_some_and(|(_, exponent)| is_digits(exponent)) {
+        "this number has an exponent, so its last digits are lost; export the ids as text"
+    } else if text.split(['.', ',']).all(is_digits) {
+        "this number has a point or a comma; export the ids as text, in plain digits"
+    } else if text.strip_prefix('-').is_some_and(is_digits) {
+        "this number is negative; write the id as an unsigned number"
+    } else {
+        "expected a number in plain digits, a UUID, a ULID or an ObjectId"
+    }
+}
+
 impl Id {
     /// Reads a decimal number, a UUID, a ULID or an ObjectId. The error says what is wrong.
     pub fn parse(text: &str) -> Result<Id, &'static str> {
-        let is_digits =
-            |text: &str| !text.is_empty() && text.bytes().all(|letter| letter.is_ascii_digit());
-        let lower = text.to_ascii_lowercase();
-        let bare =
-            lower.strip_prefix('{').and_then(|rest| rest.strip_suffix('}')).unwrap_or(&lower);
-        let object = object_id::parse(text).map(Id::Object);
+        let object_id = object_id::parse(text).map(Id::Object);
         if is_digits(text) {
-            text.parse().ok().map(Id::Number).or(object).ok_or("this number has more than 64 bits")
-        } else if let Some(object) = object {
-            Ok(object)
-        } else if let Some(uuid) = uuid::parse(bare.strip_prefix("urn:uuid:").unwrap_or(bare)) {
-            Ok(Id::Uuid(uuid))
-        } else if text.len() == ulid::LENGTH
-            && text.bytes().all(|letter| letter.is_ascii_alphanumeric())
-        {
-            ulid::parse(text)
-                .map(Id::Ulid)
-                .ok_or("a ULID begins with a digit from 0 to 7, and has no I, L, O or U")
-        } else if lower.split_once("e+").is_some_and(|(_, exponent)| is_digits(exponent)) {
-            Err("this number has an exponent, so its last digits are lost; export the ids as text")
-        } else if text.split(['.', ',']).all(is_digits) {
-            Err("this number has a point or a comma; export the ids as text, in plain digits")
-        } else if text.strip_prefix('-').is_some_and(is_digits) {
-            Err("this number is negative; write the id as an unsigned number")
-        } else {
-            Err("expected a number in plain digits, a UUID, a ULID or an ObjectId")
+            // An ObjectId can happen to consist of decimal digits alone.
+            let number = text.parse().ok().map(Id::Number);
+            return number.or(object_id).ok_or("this number has more than 64 bits");
         }
+        if let Some(object_id) = object_id {
+            return Ok(object_id);
+        }
+
+        let lowercase = text.to_ascii_lowercase();
+        if let Some(uuid) = uuid::parse(without_uuid_wrapper(&lowercase)) {
+            return Ok(Id::Uuid(uuid));
+        }
+
+        let looks_like_ulid =
+            text.len() == ulid::LENGTH && text.bytes().all(|letter| letter.is_ascii_alphanumeric());
+        if looks_like_ulid {
+            return ulid::parse(text)
+                .map(Id::Ulid)
+                .ok_or("a ULID begins with a digit from 0 to 7, and has no I, L, O or U");
+        }
+        Err(why_unreadable(&lowercase))
     }
 
     pub fn text(self) -> String {
@@ -101,6 +122,8 @@ impl Id {
     /// The fields, the most significant first. `layout` is that of a number.
     pub fn fields(self, layout: &Layout) -> Vec<Field> {
         use Role::{Machine, Opaque, Random, Sequence, Time, Version};
+
+        // A UUID has 48 bits, the version, 12 more bits, the variant, and the remaining 62.
         let around_version = |first, second, rest: &[Field]| {
             [&[(first, 48), (Version, 4), (second, 12), (Version, 2)], rest].concat()
         };

@@ -1,5 +1,18 @@
-//! Generators of unique ids, and what their ids contain. They read no clock and draw no random
-//! numbers: the caller passes both in.
+//! Generators of unique ids, and parsers that show what an id contains.
+//!
+//! Many machines must hand out ids that never repeat, preferably without asking each other. There
+//! are three approaches:
+//!
+//! - Count. [`AutoIncrement`] and [`TicketServer`] give each server a separate series of numbers.
+//! - Combine the time, a machine number and a sequence number, as [`Snowflake`] does. These ids are
+//!   unique as long as no two machines share a number, and no machine uses the same sequence number
+//!   twice for one millisecond.
+//! - Draw so many random bits that a repeat is unlikely ([`uuid`], [`ulid`]). [`birthday`] computes
+//!   how unlikely.
+//!
+//! Unlike real generators, these read no clock, draw no random numbers and never sleep. The caller
+//! passes in the time and the random bits, and gets a [`Refusal`] where a real one would wait or
+//! fail.
 //!
 //! ```text
 //! let mut generator = Snowflake::new(Layout::TWITTER, 378);
@@ -49,7 +62,11 @@ pub fn low_bits(value: u128, bits: u32) -> u128 {
     value & !u128::MAX.unbounded_shl(bits)
 }
 
-/// The time field of a UUIDv7 or a ULID, in its place.
+/// A UUIDv7 or a ULID with only its time field set, which is the top 48 bits.
 fn time_prefix(unix_ms: u64) -> Result<u128, Refusal> {
-    if unix_ms >> 48 == 0 { Ok(u128::from(unix_ms) << 80) } else { Err(Refusal::TimeOutOfRange) }
+    const TIME_BITS: u32 = 48;
+    if unix_ms >> TIME_BITS != 0 {
+        return Err(Refusal::TimeOutOfRange);
+    }
+    Ok(u128::from(unix_ms) << (u128::BITS - TIME_BITS))
 }

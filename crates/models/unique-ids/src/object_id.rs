@@ -11,7 +11,10 @@ const LENGTH: usize = 24;
 /// Reads 24 hexadecimal digits.
 pub fn parse(text: &str) -> Option<u128> {
     let is_hex = text.len() == LENGTH && text.bytes().all(|digit| digit.is_ascii_hexdigit());
-    u128::from_str_radix(text, 16).ok().filter(|_| is_hex)
+    if !is_hex {
+        return None;
+    }
+    u128::from_str_radix(text, 16).ok()
 }
 
 pub fn text(id: u128) -> String {
@@ -22,6 +25,7 @@ pub fn unix_ms(id: u128) -> i64 {
     low_bits(id >> (PROCESS_BITS + COUNTER_BITS), TIME_BITS) as i64 * 1_000
 }
 
+/// The random value of the process that made the id.
 pub fn process(id: u128) -> u64 {
     low_bits(id >> COUNTER_BITS, PROCESS_BITS) as u64
 }

@@ -11,6 +11,7 @@ pub struct Layout {
     pub epoch_ms: u64,
 }
 
+/// The values of an id's three fields.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Parts {
     pub unix_ms: u64,
@@ -75,6 +76,8 @@ impl Layout {
         self.epoch_ms.saturating_add(low_bits(u128::MAX, self.time_bits) as u64)
     }
 
+    /// Packs the parts into an id, with the time in the highest bits and the sequence in the
+    /// lowest.
     pub fn compose(&self, Parts { unix_ms, machine, sequence }: Parts) -> Result<u64, Refusal> {
         if !(self.epoch_ms..=self.last_ms()).contains(&unix_ms) {
             Err(Refusal::TimeOutOfRange)
@@ -83,12 +86,14 @@ impl Layout {
         } else if sequence >= self.ids_per_ms() {
             Err(Refusal::UsedUp)
         } else {
-            Ok(((unix_ms - self.epoch_ms) << self.machine_bits | machine) << self.sequence_bits
-                | sequence)
+            let time = unix_ms - self.epoch_ms;
+            let time_and_machine = (time << self.machine_bits) | machine;
+            Ok((time_and_machine << self.sequence_bits) | sequence)
         }
     }
 
-    /// All bits above the machine field count as time, also those beyond the layout's width.
+    /// Unpacks an id. All bits above the machine field count as time, even those beyond the
+    /// layout's width.
     pub fn split(&self, id: u64) -> Parts {
         let above_sequence = id >> self.sequence_bits;
         Parts {
@@ -105,7 +110,7 @@ pub enum Overflow {
     /// The caller has to wait for the next millisecond. Each millisecond begins with the sequence
     /// at 0.
     Wait,
-    /// The sequence goes on at 0. It takes no notice of the milliseconds.
+    /// The sequence wraps around to 0. It is not reset in a new millisecond.
     Wrap,
 }
 
@@ -126,6 +131,7 @@ pub struct Snowflake {
     pub machine: u64,
     pub overflow: Overflow,
     pub rollback: Rollback,
+    /// The parts of the last id that was generated.
     last: Option<Parts>,
 }
 
@@ -156,11 +162,13 @@ impl Snowflake {
             Rollback::Refuse | Rollback::Ignore => clock_ms,
             Rollback::Hold => clock_ms.max(last_ms),
         };
+
         let sequence = match (self.last, self.overflow) {
             (Some(last), Overflow::Wrap) => (last.sequence + 1) % self.layout.ids_per_ms(),
             (Some(last), Overflow::Wait) if unix_ms == last_ms => last.sequence + 1,
             _ => 0,
         };
+
         let parts = Parts { unix_ms, machine: self.machine, sequence };
         let id = self.layout.compose(parts)?;
         self.last = Some(parts);

@@ -4,6 +4,7 @@ use super::{Order, Refusal, low_bits, time_prefix};
 
 pub const RANDOM_BITS: u32 = 80;
 pub const LENGTH: usize = 26;
+const BITS_PER_LETTER: usize = 5;
 /// Crockford's base 32.
 const ALPHABET: &[u8; 32] = b"0123456789ABCDEFGHJKMNPQRSTVWXYZ";
 
@@ -12,25 +13,29 @@ pub fn unix_ms(ulid: u128) -> u64 {
 }
 
 pub fn text(ulid: u128) -> String {
-    (0..LENGTH)
-        .rev()
-        .map(|place| char::from(ALPHABET[(ulid >> (5 * place)) as usize % 32]))
-        .collect()
+    let letter_at = |place: usize| {
+        let digit = (ulid >> (BITS_PER_LETTER * place)) as usize % ALPHABET.len();
+        char::from(ALPHABET[digit])
+    };
+    (0..LENGTH).rev().map(letter_at).collect()
 }
 
-/// Reads either case. `None` also if the text holds more than 128 bits.
+/// Reads upper or lower case. `None` if the text is no ULID.
 pub fn parse(text: &str) -> Option<u128> {
+    // 26 letters hold 130 bits, so the first letter may use only three of its five.
     if text.len() != LENGTH || text.as_bytes().first()? > &b'7' {
         return None;
     }
-    text.bytes().try_fold(0, |ulid: u128, letter| {
-        Some(
-            ulid << 5
-                | ALPHABET.iter().position(|known| *known == letter.to_ascii_uppercase())? as u128,
-        )
-    })
+
+    let mut ulid = 0;
+    for letter in text.bytes() {
+        let digit = ALPHABET.iter().position(|valid| *valid == letter.to_ascii_uppercase())?;
+        ulid = (ulid << BITS_PER_LETTER) | digit as u128;
+    }
+    Some(ulid)
 }
 
+/// A generator of ULIDs.
 #[derive(Clone, Debug, Hash)]
 pub struct Ulid {
     order: Order,
@@ -42,15 +47,18 @@ impl Ulid {
         Ulid { order, last: None }
     }
 
-    /// Uses the lowest 80 bits of `random`, unless it adds 1 to the last id.
+    /// Makes an id from the time and the lowest 80 bits of `random`. A monotonic generator whose
+    /// clock has not advanced adds 1 to its last id instead, unless that would carry into the time.
     pub fn generate(&mut self, clock_ms: u64, random: u128) -> Result<u128, Refusal> {
-        let ulid = match self
-            .last
-            .filter(|last| self.order == Order::Monotonic && clock_ms <= unix_ms(*last))
-        {
-            Some(last) if last.trailing_ones() >= RANDOM_BITS => return Err(Refusal::UsedUp),
-            Some(last) => last + 1,
-            None => time_prefix(clock_ms)? | low_bits(random, RANDOM_BITS),
+        let ulid = match self.last {
+            Some(last) if self.order == Order::Monotonic && clock_ms <= unix_ms(last) => {
+                let is_random_part_full = last.trailing_ones() >= RANDOM_BITS;
+                if is_random_part_full {
+                    return Err(Refusal::UsedUp);
+                }
+                last + 1
+            }
+            _ => time_prefix(clock_ms)? | low_bits(random, RANDOM_BITS),
         };
         self.last = Some(ulid);
         Ok(ulid)
