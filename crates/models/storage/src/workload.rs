@@ -1,4 +1,4 @@
-//! The operations that an engine is given: made from a seed, or the reader's own.
+//! The operations that a storage engine runs: generated from a seed, or pasted by the user.
 
 use sim::random::{Stream, stream};
 use std::rc::Rc;
@@ -71,10 +71,12 @@ impl Mix {
     }
 }
 
-/// A list of operations that is made as it is read. A clone goes on from the same place.
+/// An iterator over operations, which generates them on demand. A clone continues from the same
+/// place.
 #[derive(Clone, Hash)]
 pub struct Workload {
     source: Source,
+    /// How many operations have been returned.
     done: u32,
 }
 
@@ -93,11 +95,13 @@ struct Generator {
     written: u32,
 }
 
-/// The reader's own operations. The list is shared, and hashed only once.
+/// The operations that the user has pasted. Clones share the list, and it is hashed only once.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct OwnOperations {
     list: Rc<Vec<Operation>>,
+    /// Every key is below this number.
     key_range: u64,
+    /// The hash of `list`.
     digest: u64,
 }
 
@@ -124,7 +128,7 @@ impl std::hash::Hash for OwnOperations {
 }
 
 impl Workload {
-    /// The reader's own operations if there are any, and otherwise those of the mix.
+    /// The user's operations if there are any, and otherwise operations generated from `mix`.
     pub fn new(mix: Mix, seed: u64, own: &OwnOperations) -> Workload {
         if !own.is_empty() {
             return Workload { source: Source::Own(own.clone()), done: 0 };
@@ -138,8 +142,8 @@ impl Workload {
         }
     }
 
-    /// From now on, these shares of the generated operations read and delete, such as after a table
-    /// has been loaded.
+    /// Changes the shares of reads and deletes among the remaining generated operations, for
+    /// example after a table has been loaded.
     pub fn set_shares(&mut self, reads_percent: u32, deletes_percent: u32) {
         if let Source::Generated(generator) = &mut self.source {
             generator.mix = Mix { reads_percent, deletes_percent, ..generator.mix };
@@ -150,12 +154,13 @@ impl Workload {
         self.done
     }
 
+    /// How many operations remain.
     pub fn left(&self) -> u32 {
-        let all = match &self.source {
+        let total = match &self.source {
             Source::Generated(generator) => generator.mix.operations,
             Source::Own(own) => own.list.len() as u32,
         };
-        all.saturating_sub(self.done)
+        total.saturating_sub(self.done)
     }
 
     /// Every key is below this number.
@@ -171,7 +176,9 @@ impl Iterator for Workload {
     type Item = Operation;
 
     fn next(&mut self) -> Option<Operation> {
-        self.left().checked_sub(1)?;
+        if self.left() == 0 {
+            return None;
+        }
         let operation = match &mut self.source {
             Source::Generated(generator) => generator.next(),
             Source::Own(own) => *own.list.get(self.done as usize)?,
@@ -184,20 +191,23 @@ impl Iterator for Workload {
 impl Generator {
     fn next(&mut self) -> Operation {
         let Mix { keys, reads_percent, deletes_percent, overwrites_percent, .. } = self.mix;
+        // Every operation draws both numbers, whether or not it uses them.
         let roll = self.random.below(100);
         let earlier = self.random.below(self.written);
-        let reads_or_deletes = reads_percent.saturating_add(deletes_percent);
+
+        // The rolls from 0 to 99 are divided into reads, deletes, overwrites and new keys.
+        let end_of_deletes = reads_percent.saturating_add(deletes_percent);
+        let end_of_overwrites = end_of_deletes.saturating_add(overwrites_percent);
         if self.written > 0 {
             if roll < reads_percent {
                 return Operation::Get(self.key(earlier));
-            } else if roll < reads_or_deletes {
+            } else if roll < end_of_deletes {
                 return Operation::Delete(self.key(earlier));
-            } else if roll < reads_or_deletes.saturating_add(overwrites_percent)
-                || self.written == keys
-            {
+            } else if roll < end_of_overwrites || self.written == keys {
                 return Operation::Put(self.key(earlier));
             }
         }
+
         self.written += 1;
         Operation::Put(self.key(self.written - 1))
     }
@@ -210,37 +220,42 @@ impl Generator {
             KeyOrder::Descending => keys - 1 - nth,
             KeyOrder::Random => shuffled(nth, keys, self.shuffle_seed),
             KeyOrder::Uuid7 => {
-                let together = (keys / FEWEST_MILLISECONDS).clamp(2, KEYS_PER_MILLISECOND);
-                let first = nth - nth % together;
-                first
-                    + shuffled(
-                        nth - first,
-                        together.min(keys - first),
-                        self.shuffle_seed ^ mixed(first.into()),
-                    )
+                // Milliseconds ascend, and the keys within each are shuffled.
+                let per_millisecond = (keys / FEWEST_MILLISECONDS).clamp(2, KEYS_PER_MILLISECOND);
+                let first = nth - nth % per_millisecond;
+                let count = per_millisecond.min(keys - first);
+                let seed = self.shuffle_seed ^ mixed(first.into());
+                first + shuffled(nth - first, count, seed)
             }
         };
         key.into()
     }
 }
 
-/// The number at a place in a random order of `0..count`, without storing that order: a Feistel
-/// network permutes the next power of four, and is applied again until the result is in range.
+/// The number at index `place` in a random permutation of `0..count`, without storing the
+/// permutation.
+///
+/// A Feistel network permutes the numbers below the next power of four: it splits a number into two
+/// halves of bits, and in each round swaps them and XORs one with a hash of the other. It is
+/// applied again until the result is below `count` (cycle walking).
 pub fn shuffled(place: u32, count: u32, seed: u64) -> u32 {
     const ROUNDS: u64 = 6;
     if place >= count {
         return place;
     }
-    let half_bits = (u32::BITS - (count - 1).leading_zeros()).div_ceil(2).max(2);
+
+    let bits_needed = u32::BITS - (count - 1).leading_zeros();
+    let half_bits = bits_needed.div_ceil(2).max(2);
     let mask = (1u64 << half_bits) - 1;
     let mut value = u64::from(place);
     loop {
         let mut left = value >> half_bits;
         let mut right = value & mask;
         for round in 0..ROUNDS {
-            (left, right) = (right, left ^ (mixed(seed.wrapping_add(round << 32 | right)) & mask));
+            let hash = mixed(seed.wrapping_add((round << 32) | right));
+            (left, right) = (right, left ^ (hash & mask));
         }
-        value = left << half_bits | right;
+        value = (left << half_bits) | right;
         if value < u64::from(count) {
             return value as u32;
         }
@@ -249,9 +264,9 @@ pub fn shuffled(place: u32, count: u32, seed: u64) -> u32 {
 
 /// The finaliser of SplitMix64: each bit of the result depends on all bits of the value.
 fn mixed(value: u64) -> u64 {
-    let value = (value ^ value >> 30).wrapping_mul(0xbf58_476d_1ce4_e5b9);
-    let value = (value ^ value >> 27).wrapping_mul(0x94d0_49bb_1331_11eb);
-    value ^ value >> 31
+    let value = (value ^ (value >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
+    let value = (value ^ (value >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
+    value ^ (value >> 31)
 }
 
 #[cfg(test)]
@@ -289,10 +304,9 @@ mod tests {
     #[test]
     fn keys_by_time_are_out_of_order_only_within_a_millisecond() {
         let keys = keys(KeyOrder::Uuid7, 1_000, 1);
-        assert!(
-            !keys.is_sorted()
-                && keys.iter().map(|key| key / u64::from(KEYS_PER_MILLISECOND)).is_sorted()
-        );
+        let milliseconds = keys.iter().map(|key| key / u64::from(KEYS_PER_MILLISECOND));
+        assert!(!keys.is_sorted());
+        assert!(milliseconds.is_sorted());
     }
 
     #[test]
@@ -314,10 +328,9 @@ mod tests {
             }
             assert!(written.contains(&operation.key()));
         }
-        assert!(
-            (2_850..3_150).contains(&reads) && (900..1_100).contains(&deletes),
-            "{reads} {deletes}"
-        );
+
+        assert!((2_850..3_150).contains(&reads), "{reads} reads");
+        assert!((900..1_100).contains(&deletes), "{deletes} deletes");
         assert_eq!(written.len(), 500);
     }
 

@@ -1,4 +1,5 @@
-//! Turns keys of any kind into numbers in the same order.
+//! Collects the parsed operations, and turns their keys (numbers, UUIDs or any text) into integers
+//! in the same order.
 
 use super::rules::{RULES, Workload, Writes};
 use super::{KEY_LIMIT, MOST_OPERATIONS};
@@ -8,10 +9,11 @@ use explainer::words::count;
 use parsers::records::Operation as Kind;
 
 const LONGEST_KEY: usize = 1_024;
-/// If at least this share of all keys is a number, the others are taken for mistakes, such as a
+/// If at least this share of all keys are numbers, the others are taken for mistakes, such as a
 /// header.
-const MOSTLY: f64 = 0.8;
+const MIN_NUMERIC_SHARE: f64 = 0.8;
 
+/// The operations that have been parsed so far, with their keys as text.
 #[derive(Default)]
 pub struct Collected {
     operations: Vec<(Kind, Box<str>)>,
@@ -26,20 +28,24 @@ pub struct Collected {
 pub enum Keys {
     /// Whole numbers below `KEY_LIMIT`, which are kept.
     Small,
+    /// Other numbers, which are replaced by their ranks in numeric order.
     Numbers,
+    /// Any text, which is replaced by its rank in byte order.
     Text,
 }
 
-/// A decimal number, as something that sorts as the number does, however many digits it has.
-fn number(text: &str) -> Option<(i128, u64)> {
+/// Parses a decimal number into a pair that sorts as the number does, without a float's rounding:
+/// its floor, and the rest in units of 10⁻¹⁸. So −1.25 is −2 and 0.75.
+fn parse_number(text: &str) -> Option<(i128, u64)> {
     const FRACTION_DIGITS: u32 = 18;
     let (whole, fraction) = text.split_once('.').unwrap_or((text, "0"));
     let scale = 10u64.pow(FRACTION_DIGITS.checked_sub(fraction.len() as u32)?);
     let whole = whole.parse::<i128>().ok()?;
     let fraction = fraction.parse::<u64>().ok()? * scale;
-    match text.starts_with('-') && fraction > 0 {
-        true => Some((whole.checked_sub(1)?, 10u64.pow(FRACTION_DIGITS) - fraction)),
-        false => Some((whole, fraction)),
+    if text.starts_with('-') && fraction > 0 {
+        Some((whole.checked_sub(1)?, 10u64.pow(FRACTION_DIGITS) - fraction))
+    } else {
+        Some((whole, fraction))
     }
 }
 
@@ -60,17 +66,21 @@ impl Collected {
                         export it again"
                 .into());
         }
-        match self.operations.len() < MOST_OPERATIONS {
-            true => self.operations.push((kind, key.into())),
-            false => self.has_more = true,
+
+        if self.operations.len() < MOST_OPERATIONS {
+            self.operations.push((kind, key.into()));
+        } else {
+            self.has_more = true;
         }
         Ok(())
     }
 
+    /// Returns the operations with integer keys, and the findings about them.
     pub fn finish(mut self) -> Result<Imported, String> {
         if self.operations.is_empty() {
             return Err("No keys were found.".into());
         }
+
         let dropped = self.drop_words_among_numbers();
         let keys = self.kind_of_keys();
         let (ranks, distinct) = self.ranks(keys);
@@ -84,37 +94,39 @@ impl Collected {
                 Kind::Delete => Operation::Delete(rank),
             })
             .collect();
+
         let writes = Writes::of(&ranked, distinct);
-        let summary = contents(&ranked, distinct);
+        let summary = summarise(&ranked, distinct);
         let list = if keys == Keys::Small {
-            let own_key = |(operation, (_, key)): (&Operation, &(Kind, Box<str>))| {
-                operation.with_key(number(key).map_or(0, |(whole, _)| whole as u64))
+            let with_original_key = |(operation, (_, key)): (&Operation, &(Kind, Box<str>))| {
+                operation.with_key(parse_number(key).map_or(0, |(whole, _)| whole as u64))
             };
-            ranked.iter().zip(&self.operations).map(own_key).collect()
+            ranked.iter().zip(&self.operations).map(with_original_key).collect()
         } else {
             ranked
         };
+
         let workload =
             Workload { writes, keys, dropped, header: self.header, has_more: self.has_more };
         Ok(Imported::new("Your keys", summary, judge(&workload, RULES))
             .playing(OwnOperations::new(list), Vec::new()))
     }
 
-    /// Leaves out the few words among numbers, which would make all keys sort as text. Returns one,
-    /// and their count.
+    /// Removes the few words among numbers, which would make all keys sort as text. Returns the
+    /// first of those words, and how many there were.
     fn drop_words_among_numbers(&mut self) -> Option<(String, usize)> {
-        let mut words = self.operations.iter().filter(|(_, key)| number(key).is_none());
+        let mut words = self.operations.iter().filter(|(_, key)| parse_number(key).is_none());
         let example = link::shorten(&words.next()?.1);
         let dropped = 1 + words.count();
-        if (dropped as f64) > (1.0 - MOSTLY) * self.operations.len() as f64 {
+        if (dropped as f64) > (1.0 - MIN_NUMERIC_SHARE) * self.operations.len() as f64 {
             return None;
         }
-        self.operations.retain(|(_, key)| number(key).is_some());
+        self.operations.retain(|(_, key)| parse_number(key).is_some());
         Some((example, dropped))
     }
 
     fn kind_of_keys(&self) -> Keys {
-        let numbers = || self.operations.iter().map(|(_, key)| number(key));
+        let numbers = || self.operations.iter().map(|(_, key)| parse_number(key));
         let is_small =
             |(whole, fraction)| fraction == 0 && (0..i128::from(KEY_LIMIT)).contains(&whole);
         if numbers().all(|number| number.is_some_and(is_small)) {
@@ -128,29 +140,38 @@ impl Collected {
 
     /// The rank of each operation's key, from 1, and the number of different keys.
     fn ranks(&self, keys: Keys) -> (Vec<u64>, usize) {
-        let sortable = |key| if keys == Keys::Text { (None, key) } else { (number(key), "") };
-        let mut sorted: Vec<_> =
+        // Each key is compared as a number or as text. The other half of the pair is constant.
+        let sortable = |key| if keys == Keys::Text { (None, key) } else { (parse_number(key), "") };
+        let mut sorted: Vec<(_, usize)> =
             self.operations.iter().map(|(_, key)| sortable(key)).zip(0..).collect();
         sorted.sort_unstable();
+
         let mut ranks = vec![0; sorted.len()];
         let mut distinct = 0;
-        for equal in sorted.chunk_by(|one, other| one.0 == other.0) {
+        for same_key in sorted.chunk_by(|(key, _), (next_key, _)| key == next_key) {
             distinct += 1;
-            equal.iter().for_each(|(_, place): &(_, usize)| ranks[*place] = distinct as u64);
+            for (_, index) in same_key {
+                ranks[*index] = distinct as u64;
+            }
         }
         (ranks, distinct)
     }
 }
 
-fn contents(ranked: &[Operation], distinct: usize) -> String {
+/// A summary such as “9 writes, 4 reads of 7 keys”.
+fn summarise(ranked: &[Operation], distinct: usize) -> String {
     let kinds = [
         (Operation::Put(0), "write"),
         (Operation::Get(0), "read"),
         (Operation::Delete(0), "delete"),
     ];
-    let counts =
-        kinds.map(|(kind, name)| (ranked.iter().filter(|it| it.with_key(0) == kind).count(), name));
-    let named: Vec<_> =
-        counts.iter().filter(|(n, _)| *n > 0).map(|(n, name)| count(*n, name)).collect();
-    format!("{} of {}", named.join(", "), count(distinct, "key"))
+    let mut counts = Vec::new();
+    for (kind, name) in kinds {
+        // With the same key, two operations are equal if they are of the same kind.
+        let of_kind = ranked.iter().filter(|operation| operation.with_key(0) == kind).count();
+        if of_kind > 0 {
+            counts.push(count(of_kind, name));
+        }
+    }
+    format!("{} of {}", counts.join(", "), count(distinct, "key"))
 }

@@ -1,5 +1,11 @@
-//! Recognises a list of keys, a list of commands or a table, and finds the key and the operation in
-//! each line.
+//! Parses pasted text into operations. It recognises three shapes, and finds the key and the
+//! operation in each line:
+//!
+//! ```text
+//! keys      commands      records (a table, JSON or a log)
+//! 31        put 31        op,key
+//! 5         get 31        write,31
+//! ```
 
 use super::collect::Collected;
 use explainer::own_data::{Fit, Imported, Line, Reading, Rows, Text};
@@ -13,6 +19,7 @@ use parsers::records::{
 
 /// How many lines decide the format.
 const EXAMINED_LINES: usize = 200;
+/// The advice at the end of an error message.
 const NEEDED: &str =
     "Paste one key per line, commands such as “put 31”, or a table with a column of keys.";
 
@@ -25,6 +32,7 @@ enum Shape {
     Records(Box<Table>),
 }
 
+/// How to read records: where their key and their operation are.
 struct Table {
     records: Records,
     key: Place,
@@ -40,23 +48,31 @@ struct Parser {
     collected: Collected,
 }
 
+/// How likely it is that a text is meant for this import, judging by its first lines.
 pub fn fit(sample: &Sample, lines: &[&str]) -> Fit {
-    let are_most =
-        |holds: fn(&str) -> bool| lines.iter().filter(|line| holds(line)).count() * 2 > lines.len();
-    let has_key = row_key(sample).is_some();
-    let are_commands = are_most(|line| {
-        command(line).is_some() && !is_sql(line) && records::log::request(line).is_none()
+    let are_commands = are_most(lines, |line| {
+        parse_command(line).is_some() && !is_sql(line) && records::log::request(line).is_none()
     });
     if are_commands || (sample.named("key").is_some() && find::key(sample).operation.is_some()) {
         return Fit::Likely;
     }
-    let is_list = sample.layout.format == Format::Log
-        && are_most(|line| !bare_key(line).contains(char::is_whitespace));
+
+    let has_key = row_key(sample).is_some();
+    let is_list = sample.layout.format == Format::Log && are_most(lines, is_one_word);
     Fit::Possible.only_if(sample.len() > 1 && (has_key || is_list || sample.fields.len() == 1))
 }
 
-/// A field with a name such as “key” or “id”, or else the first one such as `order_id` whose values
-/// all differ.
+/// Whether `holds` is true of more than half of the lines.
+fn are_most(lines: &[&str], holds: fn(&str) -> bool) -> bool {
+    lines.iter().filter(|line| holds(line)).count() * 2 > lines.len()
+}
+
+fn is_one_word(line: &str) -> bool {
+    !bare_key(line).contains(char::is_whitespace)
+}
+
+/// The field that identifies a row: one with a name such as “key” or “id”, or else the first one
+/// such as `order_id` whose values all differ.
 fn row_key<'s>(sample: &'s Sample) -> Option<&'s Field> {
     let is_primary = |field: &&Field| {
         names::has_word(&field.name, "id uuid guid")
@@ -68,98 +84,111 @@ fn row_key<'s>(sample: &'s Sample) -> Option<&'s Field> {
     if find::key(sample).operation.is_some() {
         return named;
     }
-    // `api_key` and `customer.id` belong to something else than the row.
+
+    // `api_key` and `customer.id` identify something other than the row.
     let is_own = |field: &&Field| {
         names::words(&field.name).len() == 1 || ROW_KEY.rank(&field.name) < ROW_KEY.rank("id")
     };
     named.filter(is_own).or(sample.fields.iter().find(is_primary)).or(named)
 }
 
+/// Chooses the parser for a text, or says why it cannot be read.
 pub fn read(text: &Text) -> Result<Reading, String> {
+    let shape = detect_shape(text)?;
+    Ok(Reading::Rows(Box::new(Parser { shape, collected: Collected::default() })))
+}
+
+fn detect_shape(text: &Text) -> Result<Shape, String> {
     let lines = records::first_lines(text)?;
-    let first: Vec<_> =
+    let examined: Vec<_> =
         lines.iter().copied().filter(|line| !is_comment(line)).take(EXAMINED_LINES).collect();
-    let are_most =
-        |holds: fn(&str) -> bool| first.iter().filter(|line| holds(line)).count() * 2 > first.len();
     let sample = Sample::of(&lines);
-    let mut picker = Picker::new(&sample, text);
-    let reading =
-        |shape| Ok(Reading::Rows(Box::new(Parser { shape, collected: Collected::default() })));
-    let is_printed = sample.layout.format.is_printed();
-    if !is_printed && first.iter().any(|line| is_sql(line)) {
+    let picker = Picker::new(&sample, text);
+    let format = &sample.layout.format;
+    // A table as a program such as a database client prints it.
+    let is_printed = format.is_printed();
+
+    if !is_printed && examined.iter().any(|line| is_sql(line)) {
         return Err(format!(
             "These are SQL statements, in which the key has no fixed place. {NEEDED}"
         ));
-    } else if are_most(is_monitored) {
+    }
+    if are_most(&examined, is_redis_monitor_line) {
         return Err(format!(
             "This is what “redis-cli monitor” prints; the caching explainer reads it. {NEEDED}"
         ));
-    } else if !is_printed
-        && are_most(|line| command(line).is_some())
-        && sample.layout.format.header().len() < 2
-    {
-        return reading(Shape::Commands);
     }
-    if first.is_empty() && lines.iter().any(|line| records::is_margin(line)) {
+    if !is_printed
+        && are_most(&examined, |line| parse_command(line).is_some())
+        && format.header().len() < 2
+    {
+        return Ok(Shape::Commands);
+    }
+    if examined.is_empty() && lines.iter().any(|line| records::is_margin(line)) {
         return Err(format!(
             "Only replies were found, and commands after a prompt are not read. {NEEDED}"
         ));
     }
-    let is_list = match &sample.layout.format {
-        _ if is_printed => false,
-        Format::Log => are_most(|line| !bare_key(line).contains(char::is_whitespace)),
-        // The first of some keys is no header.
-        format => {
-            matches!(format.header(), [name] if !ROW_KEY.fits(name) && !names::is_known(name) && !are_numbers(&sample))
-        }
-    };
-    if first.is_empty() || is_list {
-        return reading(Shape::Keys { has_header: has_header(&first) });
+
+    let is_list = !is_printed && is_list_of_keys(&sample, &examined);
+    if examined.is_empty() || is_list {
+        return Ok(Shape::Keys { has_header: has_header(&examined) });
     }
-    let found = find::key(&sample);
-    let guess = match row_key(&sample) {
-        Some(key) => Guess::sure(Some(key)),
-        None if (found.key.is_none()
-            || (is_printed && sample.layout.format.header().is_empty()))
-            && matches!(sample.layout.format, Format::Table(_)) =>
-        {
-            Guess::asking_if(
-                sample.fields.len() > 1,
-                sample.fields.first(),
-                "Is the first column the key?",
-            )
-        }
-        None => Guess::asking_if(
-            found.is_doubtful
-                || (sample.fields.len() > 1
-                    && found.key.is_some_and(|key| {
-                        !key.name.is_empty() && !names::KEY.fits_well(&key.name)
-                    })),
-            found.key,
-            "No column has a name such as “key” or “id”. Is this one the key?",
-        ),
-    };
-    let Some(key) = picker.field("key", &sample, guess) else {
-        return Err(format!("No keys were recognised in this text. {NEEDED}"));
-    };
+    Ok(Shape::Records(Box::new(Table::new(&sample, picker)?)))
+}
+
+fn is_list_of_keys(sample: &Sample, lines: &[&str]) -> bool {
+    if sample.layout.format == Format::Log {
+        return are_most(lines, is_one_word);
+    }
+    // What looks like the header of a single column may be just the first key.
+    let [name] = sample.layout.format.header() else { return false };
+    !ROW_KEY.fits(name) && !names::is_known(name) && !are_numbers(sample)
+}
+
+/// Guesses which field holds the keys, with a question for the user if that is uncertain.
+fn guess_key<'s>(sample: &'s Sample) -> Guess<Option<&'s Field>> {
+    if let Some(key) = row_key(sample) {
+        return Guess::sure(Some(key));
+    }
+
+    let found = find::key(sample);
+    let format = &sample.layout.format;
+    let has_several_fields = sample.fields.len() > 1;
+    let is_printed_without_header = format.is_printed() && format.header().is_empty();
+    if matches!(format, Format::Table(_)) && (found.key.is_none() || is_printed_without_header) {
+        return Guess::asking_if(
+            has_several_fields,
+            sample.fields.first(),
+            "Is the first column the key?",
+        );
+    }
+
+    let has_unusual_name = |key: &Field| !key.name.is_empty() && !names::KEY.fits_well(&key.name);
+    Guess::asking_if(
+        found.is_doubtful || (has_several_fields && found.key.is_some_and(has_unusual_name)),
+        found.key,
+        "No column has a name such as “key” or “id”. Is this one the key?",
+    )
+}
+
+/// Guesses which field other than `key` holds the operations.
+fn guess_operation<'s>(sample: &'s Sample, key: &Field) -> Guess<Option<&'s Field>> {
     // In a column that is named for operations, an unknown one is a mistake, and not a write.
     let names_operations = |field: &Field| {
         OPERATION.fits_well(&field.name)
             || field.is_mostly(|value| Operation::within(value).is_some())
     };
-    let operation = found.operation.or_else(|| sample.best(&OPERATION, names_operations));
-    let operation = Guess::sure(operation.filter(|field| field.place != key.place));
     let operation =
-        if sample.fields.len() > 1 { picker.field("operation", &sample, operation) } else { None };
-    reading(Shape::Records(Box::new(Table {
-        records: Records::new(&sample.layout, picker.roles()),
-        key: key.place.clone(),
-        operation: operation.map(|field| field.place.clone()),
-        needs_key: sample.layout.format != Format::Log,
-        is_grouped: key.filled().all(|it| Notation::whole(it).is_some())
-            && key.filled().any(|it| it.len() <= 3)
-            && key.filled().any(|it| it.parse::<u64>().is_err()),
-    })))
+        find::key(sample).operation.or_else(|| sample.best(&OPERATION, names_operations));
+    Guess::sure(operation.filter(|field| field.place != key.place))
+}
+
+/// Whether the keys are whole numbers of which the large ones have separators: `950`, `12.400`.
+fn has_thousands_separators(key: &Field) -> bool {
+    key.filled().all(|value| Notation::whole(value).is_some())
+        && key.filled().any(|value| value.len() <= 3)
+        && key.filled().any(|value| value.parse::<u64>().is_err())
 }
 
 /// Whether the first line of a list is a name such as `order_id`, or the only line without digits.
@@ -189,8 +218,9 @@ fn is_sql(line: &str) -> bool {
         || (start.starts_with("update ") && has(" set "))
 }
 
-/// `1339518083.107412 [0 127.0.0.1:60866] "set" "a" "1"`
-fn is_monitored(line: &str) -> bool {
+/// Whether a line is from `redis-cli monitor`: `1339518083.107412 [0 127.0.0.1:60866] "set" "a"
+/// "1"`.
+fn is_redis_monitor_line(line: &str) -> bool {
     let is_time = |text: &str| text.bytes().all(|byte| byte.is_ascii_digit() || byte == b'.');
     line.split_once(" [").is_some_and(|(time, rest)| is_time(time) && rest.contains("] \""))
 }
@@ -205,7 +235,7 @@ struct Command<'a> {
 }
 
 impl Command<'_> {
-    /// Whether more keys may follow the first. After a write's key stands its value.
+    /// Whether the command names more than one key. What follows the key of a write is its value.
     fn has_more_keys(&self) -> bool {
         let words = self.rest.split([' ', '\t', ',', ')']).filter(|word| !word.is_empty()).count();
         match self.operation {
@@ -215,55 +245,80 @@ impl Command<'_> {
     }
 }
 
-fn command(line: &str) -> Option<Command<'_>> {
+fn parse_command(line: &str) -> Option<Command<'_>> {
     let line = bare_key(line).trim_end_matches(';');
     let (name, values) = line.split_once([' ', '\t', '('])?;
     let is_call = line.get(name.len()..)?.starts_with('(');
     let values = values.trim_ascii_start();
-    let (key, rest) = match values.chars().next()? {
-        quote @ ('"' | '\'') => values.get(1..)?.split_once(quote)?,
-        _ if is_call => values.split_once([',', ')'])?,
-        _ => values
-            .split_once([' ', '\t'])
-            .map_or((values, ""), |(key, rest)| (key.trim_end_matches(','), rest)),
+
+    let first_letter = values.chars().next()?;
+    let (key, rest) = if matches!(first_letter, '"' | '\'') {
+        values.get(1..)?.split_once(first_letter)?
+    } else if is_call {
+        values.split_once([',', ')'])?
+    } else if let Some((key, rest)) = values.split_once([' ', '\t']) {
+        (key.trim_end_matches(','), rest)
+    } else {
+        (values, "")
     };
     // “Add some salt and pepper.” is no command.
     let is_prose = rest.ends_with('.') && !values.contains(|c: char| c.is_ascii_digit());
-    Some(Command {
-        name,
-        operation: Operation::named(name).filter(|_| !is_prose)?,
-        key: key.trim_ascii(),
-        rest,
-    })
+    if is_prose {
+        return None;
+    }
+    Some(Command { name, operation: Operation::named(name)?, key: key.trim_ascii(), rest })
 }
 
 impl Table {
+    /// `picker` lets the user's choice of fields override the guesses.
+    fn new(sample: &Sample, mut picker: Picker) -> Result<Table, String> {
+        let Some(key) = picker.field("key", sample, guess_key(sample)) else {
+            return Err(format!("No keys were recognised in this text. {NEEDED}"));
+        };
+        let operation = if sample.fields.len() > 1 {
+            picker.field("operation", sample, guess_operation(sample, key))
+        } else {
+            None
+        };
+        Ok(Table {
+            records: Records::new(&sample.layout, picker.roles()),
+            key: key.place.clone(),
+            operation: operation.map(|field| field.place.clone()),
+            needs_key: sample.layout.format != Format::Log,
+            is_grouped: has_thousands_separators(key),
+        })
+    }
     fn line(&mut self, line: Line, collected: &mut Collected) -> Result<(), String> {
         let Table { records, key, operation, needs_key, is_grouped } = self;
         records.line(line, &mut |row: &Row| {
             let Some(key) = row.find(key).filter(|key| !is_missing(key)) else {
                 return if *needs_key { Err("the key is missing".into()) } else { Ok(()) };
             };
-            let named = operation.as_ref().map(|place| row.get(Some(place)));
-            let unknown =
-                |name| format!("“{}” is not an operation such as put, get or del", shorten(name));
-            let operation = named
-                .map(|name| Operation::within(name).ok_or_else(|| unknown(name)))
-                .transpose()?;
-            let number =
-                is_grouped.then(|| Notation::whole(key)).flatten().map(|number| number.to_string());
-            collected.add(operation.unwrap_or(Operation::Write), number.as_deref().unwrap_or(key))
+
+            let operation = match operation {
+                Some(place) => parse_operation(row.get(Some(place)))?,
+                None => Operation::Write,
+            };
+            let number = if *is_grouped { Notation::whole(key) } else { None };
+            match number {
+                Some(number) => collected.add(operation, &number.to_string()),
+                None => collected.add(operation, key),
+            }
         })
     }
 }
 
+fn parse_operation(name: &str) -> Result<Operation, String> {
+    Operation::within(name)
+        .ok_or_else(|| format!("“{}” is not an operation such as put, get or del", shorten(name)))
+}
+
 impl Rows for Parser {
     fn line(&mut self, line: Line) -> Result<(), String> {
+        let is_remark = || line.text.trim_ascii().is_empty() || is_comment(line.text);
         match &mut self.shape {
             Shape::Records(table) => table.line(line, &mut self.collected)?,
-            _ if line.text.trim_ascii().is_empty() || is_comment(line.text) => {
-                line.skip("a remark")
-            }
+            Shape::Keys { .. } | Shape::Commands if is_remark() => line.skip("a remark"),
             Shape::Keys { has_header: has_header @ true } => {
                 *has_header = false;
                 line.paste.mark_heading(line.whole(), "key");
@@ -276,7 +331,7 @@ impl Rows for Parser {
             }
             Shape::Commands => {
                 let command =
-                    command(line.text).ok_or("put, get or del and a key were expected")?;
+                    parse_command(line.text).ok_or("put, get or del and a key were expected")?;
                 if command.has_more_keys() {
                     return Err("only one key was expected; write a command for each".into());
                 }

@@ -1,3 +1,6 @@
+//! Tests of pasting keys and operations. Results are compared in the form that a link has:
+//! `7.g7.d7` is a put, a get and a delete of key 7.
+
 use super::*;
 use parsers::paste::{self, Answer};
 
@@ -9,9 +12,8 @@ fn import(text: &str) -> Answer {
 fn operations(text: &str) -> String {
     let imported = import(text);
     assert_eq!(imported.text.rejected().lines, [], "{text}");
-    write(
-        imported.result.expect(text).data.expect(text).downcast::<OwnOperations>().unwrap().list(),
-    )
+    let data = imported.result.expect(text).data.expect(text);
+    encode(data.downcast::<OwnOperations>().unwrap().list())
 }
 
 #[test]
@@ -35,7 +37,7 @@ fn lists_commands_and_tables_give_the_same_keys() {
 }
 
 #[test]
-fn reads_and_deletes_are_told_from_writes() {
+fn reads_and_deletes_are_distinguished_from_writes() {
     for text in [
         "put 7\nget 7\ndel 7\nget 2\n",
         "PUT\t7\tx\nGET\t7\nDELETE\t7\nGET\t2\n",
@@ -54,25 +56,32 @@ fn other_keys_are_numbered_in_their_order() {
     assert_eq!(operations("put \"a b\" 1\nget \"a b\"\nput a 2\n"), "2.g2.1");
     assert_eq!(operations("1773480000000000001\n1773480000000000000\n999\n"), "3.2.1");
     assert_eq!(operations("-1.5\n-1\n-0.5\n0.25\n0.3\n-2\n"), "2.3.4.5.6.1");
-    let uuids = "f47ac10b-58cc-4372-a567-0e02b2c3d479\n0190163d-8694-739b-aea5-966c26f8ad91\n9b2e1c52-7a1d-4c1e-9f00-3b1f6d2a8e11\n";
+    let uuids = "f47ac10b-58cc-4372-a567-0e02b2c3d479\n\
+                 0190163d-8694-739b-aea5-966c26f8ad91\n\
+                 9b2e1c52-7a1d-4c1e-9f00-3b1f6d2a8e11\n";
     assert_eq!(operations(uuids), "3.1.2");
     assert_eq!(operations(&format!("uuid\n{uuids}")), "3.1.2");
 }
 
 #[test]
 fn the_first_sentence_says_where_the_writes_land() {
-    let said = |keys: &mut dyn Iterator<Item = u32>| {
-        import(&keys.map(|key| format!("{key}\n")).collect::<String>()).findings()[0].words()
+    let first_finding = |keys: &mut dyn Iterator<Item = u32>| {
+        let text: String = keys.map(|key| format!("{key}\n")).collect();
+        import(&text).findings()[0].words()
     };
-    assert!(said(&mut (0..500).map(|key| key * 7)).starts_with("Your keys ascend. 100"));
-    assert!(said(&mut (0..500).map(|key| key ^ 3)).starts_with("Your keys ascend"));
-    assert!(said(&mut (0..500).rev()).starts_with("Your keys descend"));
-    assert!(said(&mut (0..500).map(|key| key * 193 % 500)).starts_with("Your keys are scattered"));
-    assert!(said(&mut (0..500).map(|key| key % 50)).starts_with("90% of your writes"));
+    assert!(first_finding(&mut (0..500).map(|key| key * 7)).starts_with("Your keys ascend. 100"));
+    // Reversed within each group of four, which is still nearly ascending.
+    assert!(first_finding(&mut (0..500).map(|key| key ^ 3)).starts_with("Your keys ascend"));
+    assert!(first_finding(&mut (0..500).rev()).starts_with("Your keys descend"));
+    assert!(
+        first_finding(&mut (0..500).map(|key| key * 193 % 500))
+            .starts_with("Your keys are scattered")
+    );
+    assert!(first_finding(&mut (0..500).map(|key| key % 50)).starts_with("90% of your writes"));
 }
 
 #[test]
-fn what_is_no_list_of_keys_is_refused_with_its_cause() {
+fn other_text_is_refused_with_a_reason() {
     for (text, cause) in [
         ("UPDATE t SET a = 1;\nDELETE FROM t WHERE a = 2;\n", "SQL"),
         ("1339518083.107412 [0 127.0.0.1:60866] \"set\" \"a\" \"1\"\n", "redis-cli monitor"),
@@ -84,17 +93,20 @@ fn what_is_no_list_of_keys_is_refused_with_its_cause() {
 }
 
 #[test]
-fn a_line_that_is_left_out_is_named() {
-    assert_eq!(
-        import("put 1\nscan 1 9\nput 2\n").text.rejected().lines,
-        [(2, "put, get or del and a key were expected".into())]
-    );
-    assert_eq!(
-        import("put 4\ndel 4 5 6\nMSET a 1 b 2\nget(4, 5)\n").text.rejected().lines.len(),
-        3
-    );
-    assert_eq!(import("op,key\nschreiben,1\nlesen,1\nput,2\n").text.rejected().lines.len(), 2);
-    assert!(import("1.77348E+18\n1.77348E+18\n").text.rejected().lines[0].1.contains("rounded"));
+fn lines_that_are_left_out_are_reported() {
+    let rejected = |text: &str| import(text).text.rejected().lines.clone();
+
+    let unknown_command = rejected("put 1\nscan 1 9\nput 2\n");
+    assert_eq!(unknown_command, [(2, "put, get or del and a key were expected".into())]);
+
+    let several_keys = rejected("put 4\ndel 4 5 6\nMSET a 1 b 2\nget(4, 5)\n");
+    assert_eq!(several_keys.len(), 3);
+
+    let unknown_operations = rejected("op,key\nschreiben,1\nlesen,1\nput,2\n");
+    assert_eq!(unknown_operations.len(), 2);
+
+    let (_, reason) = &rejected("1.77348E+18\n1.77348E+18\n")[0];
+    assert!(reason.contains("rounded"));
     assert!(import("1\n2\n3\n4\nn/a\n5\n6\n7\n").words().contains("“n/a” is left out"));
 }
 

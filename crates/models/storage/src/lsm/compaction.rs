@@ -1,4 +1,7 @@
-//! Compactions: tables are merged into new ones, and deleted only when those are complete.
+//! Plans and runs compactions, which merge tables into new ones and drop outdated entries.
+//!
+//! `begin_compaction` computes the whole result at once. `continue_compaction` only counts the
+//! progress, and `finish_compaction` replaces the inputs with the result.
 
 use super::merge::Merge;
 use super::strategy::{self, Plan, Reason, Summary, leveled, size_tiered, time_window};
@@ -37,7 +40,7 @@ impl Compaction {
         total_size(&self.outputs)
     }
 
-    /// How many entries it has written.
+    /// How many entries it has written. Writing is taken to advance in proportion to reading.
     pub fn written(&self) -> u64 {
         (self.output_size() * self.read).checked_div(self.to_read).unwrap_or(0)
     }
@@ -97,6 +100,7 @@ impl Lsm {
         }
     }
 
+    /// How many days a tombstone or an expired entry is kept at least.
     fn grace_days(&self) -> u16 {
         match self.config.purge {
             Purge::AfterDays(days) => days,
@@ -104,8 +108,8 @@ impl Lsm {
         }
     }
 
-    /// A table that is worth rewriting alone: much of it can be dropped, it is a day old, and it
-    /// overlaps no other.
+    /// Plans to rewrite one table alone, if much of it can be dropped, it is at least a day old,
+    /// and it overlaps no other.
     fn stale_table(&self) -> Option<Plan> {
         let last_day = self.today.checked_sub(self.grace_days())?;
         let is_worth_it = |table: &Rc<Table>| {
@@ -118,6 +122,7 @@ impl Lsm {
                 && table.stale_on.is_some_and(|day| day <= last_day)
                 && !self.tables.iter().any(overlaps)
         };
+
         let index = self.tables.iter().rposition(is_worth_it)?;
         Some(Plan {
             reason: Reason::Tombstones,
@@ -126,6 +131,7 @@ impl Lsm {
         })
     }
 
+    /// Plans to delete the tables in which every entry has outlived its TTL and the grace period.
     fn expired_tables(&self, tables: &[Summary]) -> Option<Plan> {
         let last_day =
             self.today.checked_sub(self.config.ttl_days?)?.checked_sub(self.grace_days())?;
@@ -135,12 +141,10 @@ impl Lsm {
 
     /// A compaction of all tables, as an operator may order it. There is none while one runs.
     pub fn major_compaction(&self) -> Option<Plan> {
-        let deepest = self
-            .tables
-            .iter()
-            .map(|table| table.level)
-            .max()
-            .filter(|_| self.compaction.is_none())?;
+        if self.compaction.is_some() {
+            return None;
+        }
+        let deepest = self.tables.iter().map(|table| table.level).max()?;
         let level = if self.config.strategy == Strategy::Leveled { deepest.max(1) } else { 0 };
         Some(Plan { reason: Reason::Major, inputs: (0..self.tables.len()).collect(), level })
     }
@@ -151,17 +155,22 @@ impl Lsm {
             plan.inputs.iter().filter_map(|index| self.tables.get(*index).cloned()).collect();
         let is_outside = |table: &&Rc<Table>| inputs.iter().all(|input| input.id != table.id);
         let others: Vec<_> = self.tables.iter().filter(is_outside).cloned().collect();
+
+        // Expired tables are deleted without being read.
         let merged = if plan.reason == Reason::Expired { &[] } else { inputs.as_slice() };
         let to_read = total_size(merged);
+        // In level 0 the result is one table. In deeper levels, tables have a fixed size.
         let table_size =
             if plan.level == 0 { to_read as usize } else { self.config.memtable_entries as usize };
+
         let mut outputs = Vec::new();
         let mut kept = Vec::with_capacity(table_size);
         let mut purged = 0;
         for entry in Merge::new(merged.iter().map(|table| table.entries())) {
-            match self.can_purge(&entry, &others) {
-                true => purged += 1,
-                false => kept.push(entry),
+            if self.can_purge(&entry, &others) {
+                purged += 1;
+            } else {
+                kept.push(entry);
             }
             if plan.level > 0 && kept.len() >= table_size {
                 let full = std::mem::replace(&mut kept, Vec::with_capacity(table_size));
@@ -170,21 +179,26 @@ impl Lsm {
         }
         kept.shrink_to_fit();
         outputs.extend(self.new_table(plan.level, kept));
+
         let Plan { reason, level, .. } = *plan;
         self.compaction =
             Some(Compaction { reason, inputs, outputs, level, purged, to_read, read: 0 });
     }
 
+    /// Whether a compaction may drop `entry`. A tombstone or an expired entry must stay while it
+    /// may hide an older value, in the memtable or in the tables outside the compaction (`others`).
     fn can_purge(&self, entry: &Entry, others: &[Rc<Table>]) -> bool {
         if self.is_value(entry) {
             return false;
         }
         let Purge::AfterDays(grace_days) = self.config.purge else { return true };
-        let may_be_older = |table: &Rc<Table>| {
+
+        let may_hold_older_value = |table: &Rc<Table>| {
             table.oldest_version < entry.version && table.may_contain(entry.key)
         };
-        self.today.saturating_sub(entry.day) >= grace_days
-            && !others.iter().any(may_be_older)
+        let is_past_grace = self.today.saturating_sub(entry.day) >= grace_days;
+        is_past_grace
+            && !others.iter().any(may_hold_older_value)
             && self.memtable.get(&entry.key).is_none_or(|other| other.version > entry.version)
     }
 
@@ -196,7 +210,7 @@ impl Lsm {
         compaction.read += read;
         self.counters.compaction_entries_read += read;
         self.counters.compaction_entries_written += compaction.written() - written_before;
-        self.note_peak();
+        self.update_peak_disk_entries();
         read
     }
 
@@ -213,7 +227,11 @@ impl Lsm {
                 self.counters.compaction_blocks_read += input.blocks() as u64;
             }
         }
-        compaction.outputs.iter().for_each(|output| self.add_table(output.clone()));
+        for output in &compaction.outputs {
+            self.add_table(output.clone());
+        }
+
+        // The next compaction of this level continues after the last key of this one.
         if let (Reason::Level(level), Some(last)) = (compaction.reason, compaction.outputs.last()) {
             let levels = self.last_compacted_keys.len().max(level as usize + 1);
             self.last_compacted_keys.resize(levels, None);

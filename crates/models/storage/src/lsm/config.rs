@@ -14,7 +14,7 @@ pub enum Purge {
     /// Once it is this many days old, and nothing outside the compaction may hold an older value of
     /// its key.
     AfterDays(u16),
-    /// Without any test. This is a bug, by which deleted values return.
+    /// Without any check. This is a deliberate bug, which makes deleted values return.
     AtOnce,
 }
 
@@ -33,6 +33,7 @@ pub struct Config {
     pub min_threshold: u32,
     /// How many times larger each level may be than the one before it.
     pub fanout: u32,
+    /// The length of a window, for time-window compaction.
     pub window_days: u16,
     /// After how many days every value expires.
     pub ttl_days: Option<u16>,
@@ -60,6 +61,7 @@ impl Default for Config {
 }
 
 impl Config {
+    /// How many blocks this many entries fill.
     pub fn blocks(&self, entries: u64) -> u64 {
         entries.div_ceil(u64::from(self.block_entries.max(1)))
     }
@@ -84,10 +86,11 @@ pub struct Counters {
     pub flushes: u64,
     pub compactions: u64,
     pub gets: u64,
-    /// The tables that gets have asked, whether or not a Bloom filter then saved the read.
+    /// The tables that gets have consulted, whether or not a Bloom filter then saved the read.
     pub get_tables_asked: u64,
-    /// No block is cached.
+    /// The blocks that gets have read from disk. No block is cached.
     pub get_blocks_read: u64,
+    /// How often a Bloom filter let a get read a block that lacked the key.
     pub false_positives: u64,
     /// The most entries that tables have taken at once, with the output of a compaction beside its
     /// input.

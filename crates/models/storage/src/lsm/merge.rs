@@ -1,4 +1,4 @@
-//! The merge of sorted runs, which compactions and range reads share.
+//! Merges runs (slices of entries in key order) into one sequence, for compactions and range reads.
 
 use super::Entry;
 
@@ -11,10 +11,13 @@ pub(super) struct Merge<'a> {
 impl<'a> Merge<'a> {
     pub fn new(runs: impl IntoIterator<Item = &'a [Entry]>) -> Merge<'a> {
         let mut merge = Merge { runs: Vec::new() };
-        runs.into_iter().for_each(|run| merge.insert(run));
+        for run in runs {
+            merge.insert(run);
+        }
         merge
     }
 
+    /// Adds a run at its place in `runs`, unless it is empty.
     fn insert(&mut self, run: &'a [Entry]) {
         let Some(head) = run.first() else { return };
         let place = self
@@ -23,9 +26,10 @@ impl<'a> Merge<'a> {
         self.runs.insert(place, run);
     }
 
+    /// Removes and returns the entry with the smallest key of all runs, if it `is_wanted`.
     fn take_if(&mut self, is_wanted: impl Fn(&Entry) -> bool) -> Option<Entry> {
-        let (head, rest) =
-            self.runs.pop_if(|run| run.first().is_some_and(&is_wanted))?.split_first()?;
+        let run = self.runs.pop_if(|run| run.first().is_some_and(&is_wanted))?;
+        let (head, rest) = run.split_first()?;
         self.insert(rest);
         Some(*head)
     }
@@ -36,9 +40,9 @@ impl Iterator for Merge<'_> {
 
     fn next(&mut self) -> Option<Entry> {
         let mut newest = self.take_if(|_| true)?;
-        while let Some(rival) = self.take_if(|entry| entry.key == newest.key) {
-            if rival.version > newest.version {
-                newest = rival;
+        while let Some(same_key) = self.take_if(|entry| entry.key == newest.key) {
+            if same_key.version > newest.version {
+                newest = same_key;
             }
         }
         Some(newest)

@@ -1,4 +1,18 @@
-//! A log-structured merge tree: a log, a memtable, and sorted tables that compactions merge.
+//! A log-structured merge tree (LSM tree): a storage engine that never changes data in place.
+//!
+//! A write is appended to a log, to survive a crash, and stored in the memtable, a sorted map in
+//! memory. A full memtable is flushed to disk as a sorted table. A delete is a write too, of a
+//! marker called a tombstone. So a key can have entries in many tables, and the one with the
+//! highest version counts. Compactions merge tables and drop the outdated entries, which keeps
+//! reads fast at the price of writing entries again.
+//!
+//! Tables never change, and a compaction's inputs are replaced only when it is complete. A
+//! tombstone is kept while an older value of its key may exist elsewhere. So a read returns the
+//! latest write, unless the [`Config`] purges carelessly or a crash loses writes that were not
+//! synced.
+//!
+//! The compaction strategies are Cassandra's. Unlike in a real engine, entries have one size and
+//! hold no value besides their version, no block is cached, and only one compaction runs at a time.
 //!
 //! Call `put`, `delete` and `get`, and `maintain` after each write. `counters` has the cost. To
 //! spread the same work over time, use `flush`, `next_compaction`, `begin_compaction`,
@@ -35,8 +49,11 @@ pub struct Lsm {
     /// How many gets each table has answered.
     table_reads: Vec<u32>,
     compaction: Option<Compaction>,
+    /// For each level, the key at which its last leveled compaction ended.
     last_compacted_keys: Vec<Option<u64>>,
+    /// The version of the latest `put` or `delete`.
     last_version: u32,
+    /// The id of the newest table.
     last_table: u32,
     today: u16,
     counters: Counters,
@@ -88,14 +105,14 @@ impl Lsm {
             }
         }
         self.counters.writes += 1;
-        self.remember(entry);
+        self.insert_into_memtable(entry);
     }
 
-    fn remember(&mut self, entry: Entry) {
+    fn insert_into_memtable(&mut self, entry: Entry) {
         self.writes_since_flush = self.writes_since_flush.saturating_add(1);
-        let known = Rc::make_mut(&mut self.memtable).entry(entry.key).or_insert(entry);
-        if entry.version > known.version {
-            *known = entry;
+        let stored = Rc::make_mut(&mut self.memtable).entry(entry.key).or_insert(entry);
+        if entry.version > stored.version {
+            *stored = entry;
         }
     }
 
@@ -116,7 +133,7 @@ impl Lsm {
         }
     }
 
-    /// An overwrite counts too, because it takes room in the log.
+    /// Whether a flush is due. An overwrite counts too, because it takes room in the log.
     pub fn is_memtable_full(&self) -> bool {
         self.writes_since_flush >= self.config.memtable_entries
     }
@@ -132,11 +149,11 @@ impl Lsm {
         self.counters.flushes += 1;
         self.counters.entries_flushed += table.size();
         self.add_table(table.clone());
-        self.note_peak();
+        self.update_peak_disk_entries();
         Some(table)
     }
 
-    /// A power failure. It takes the memtable, the end of the log that was not synced, and a
+    /// A power failure. It loses the memtable, the end of the log that was not synced, and a
     /// running compaction. Call `replay_log` next.
     pub fn crash(&mut self) {
         Rc::make_mut(&mut self.log).truncate(self.synced);
@@ -149,34 +166,35 @@ impl Lsm {
     pub fn replay_log(&mut self) {
         self.memtable = Rc::default();
         self.writes_since_flush = 0;
-        self.log.clone().iter().for_each(|entry| self.remember(*entry));
+        let log = Rc::clone(&self.log);
+        for entry in log.iter() {
+            self.insert_into_memtable(*entry);
+        }
     }
 
     pub fn pass_days(&mut self, days: u16) {
         self.today = self.today.saturating_add(days);
     }
 
+    /// Builds a table with the next id, without adding it to the tree. `None` if there are no
+    /// entries.
     fn new_table(&mut self, level: u32, entries: Vec<Entry>) -> Option<Rc<Table>> {
-        let table = Table::new(
-            self.last_table.saturating_add(1),
-            level,
-            entries,
-            &self.config,
-            self.today,
-        )?;
+        let id = self.last_table.saturating_add(1);
+        let table = Table::new(id, level, entries, &self.config, self.today)?;
         self.last_table = table.id;
         Some(Rc::new(table))
     }
 
     fn add_table(&mut self, table: Rc<Table>) {
-        let rank = |table: &Table| (table.level, std::cmp::Reverse(table.newest_version));
-        let place = self.tables.partition_point(|other| rank(other) < rank(&table));
+        let read_order = |table: &Table| (table.level, std::cmp::Reverse(table.newest_version));
+
+        let place = self.tables.partition_point(|other| read_order(other) < read_order(&table));
         self.counters.blocks_written += table.blocks() as u64;
         self.tables.insert(place, table);
         self.table_reads.insert(place, 0);
     }
 
-    fn note_peak(&mut self) {
+    fn update_peak_disk_entries(&mut self) {
         self.counters.peak_disk_entries = self.counters.peak_disk_entries.max(self.disk_entries());
     }
 
@@ -234,20 +252,22 @@ impl Lsm {
     pub fn unshared_bytes(&self, earlier: &Lsm) -> usize {
         const TABLE_ENTRY_BYTES: usize = 20;
         const MEMTABLE_ENTRY_BYTES: usize = 72;
+
         let outputs = self.compaction.iter().flat_map(|compaction| &compaction.outputs);
         let new_tables =
             self.tables.iter().chain(outputs).filter(|table| table.id > earlier.last_table);
         let in_tables: usize = new_tables
             .map(|table| size_of::<Table>() + table.entries().len() * TABLE_ENTRY_BYTES)
             .sum();
-        let in_memory = if Rc::ptr_eq(&self.memtable, &earlier.memtable) {
+
+        let shares_memtable = Rc::ptr_eq(&self.memtable, &earlier.memtable);
+        let in_memtable = if shares_memtable {
             0
         } else {
-            self.writes_since_flush as usize
+            self.writes_since_flush as usize * MEMTABLE_ENTRY_BYTES
         };
-        size_of::<Lsm>()
-            + self.tables.len() * size_of::<u128>()
-            + in_tables
-            + in_memory * MEMTABLE_ENTRY_BYTES
+
+        let in_table_lists = self.tables.len() * size_of::<u128>();
+        size_of::<Lsm>() + in_table_lists + in_tables + in_memtable
     }
 }

@@ -1,4 +1,5 @@
-//! The read path.
+//! Reads from an LSM tree: `get` for one key and `scan` for a range. Both report the work that they
+//! did, so that it can be counted and drawn.
 
 use super::merge::Merge;
 use super::{Entry, Lsm};
@@ -18,13 +19,14 @@ pub enum Answer {
     },
 }
 
+/// One table that a get has consulted, by its id, and the result.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Probe {
     pub table: u32,
     pub answer: Answer,
 }
 
-/// The way of one get.
+/// The steps and the result of one get.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Lookup {
     pub key: u64,
@@ -60,29 +62,34 @@ impl Lsm {
         let mut newest = in_memtable;
         let mut probes = Vec::new();
         for (table, reads) in self.tables.iter().zip(&mut self.table_reads) {
-            if !table.covers(key)
-                || newest.is_some_and(|found| found.version >= table.newest_version)
-            {
+            let is_too_old = newest.is_some_and(|found| found.version >= table.newest_version);
+            if !table.covers(key) || is_too_old {
                 continue;
             }
             if !table.may_contain(key) {
                 probes.push(Probe { table: table.id, answer: Answer::Filtered });
                 continue;
             }
+
             let block = table.block_of(key);
             let answer = match table.block(block).iter().find(|entry| entry.key == key) {
                 Some(&entry) => {
                     *reads = reads.saturating_add(1);
-                    newest = newest.filter(|found| found.version > entry.version).or(Some(entry));
+                    if newest.is_none_or(|found| found.version <= entry.version) {
+                        newest = Some(entry);
+                    }
                     Answer::Found { block: block as u32, entry }
                 }
                 None => {
-                    self.counters.false_positives += u64::from(table.has_filter());
+                    if table.has_filter() {
+                        self.counters.false_positives += 1;
+                    }
                     Answer::Missing { block: block as u32 }
                 }
             };
             probes.push(Probe { table: table.id, answer });
         }
+
         let value = newest.filter(|entry| self.is_value(entry)).map(|entry| entry.version);
         let lookup = Lookup { key, in_memtable, probes, newest, value };
         self.counters.gets += 1;
@@ -97,11 +104,14 @@ impl Lsm {
         let in_memory: Vec<_> = self.memtable.range(from..).map(|(_, entry)| *entry).collect();
         let runs =
             self.tables.iter().map(|table| table.starting_at(from)).chain([in_memory.as_slice()]);
+
         let mut tombstones = 0;
-        let found = Merge::new(runs).find(|entry| {
-            tombstones += u32::from(!self.is_value(entry));
-            self.is_value(entry)
-        });
-        Scan { from, found, tombstones }
+        for entry in Merge::new(runs) {
+            if self.is_value(&entry) {
+                return Scan { from, found: Some(entry), tombstones };
+            }
+            tombstones += 1;
+        }
+        Scan { from, found: None, tombstones }
     }
 }

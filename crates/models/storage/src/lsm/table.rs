@@ -10,8 +10,8 @@ use std::ops::Range;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Entry {
     pub key: u64,
-    /// The number of the write, from 1. It stands for the value too. Of two entries for a key, the
-    /// higher one counts.
+    /// The number of the write, from 1, which also serves as its value. Of two entries for a key,
+    /// the one with the higher version counts.
     pub version: u32,
     /// The day of the write.
     pub day: u16,
@@ -49,7 +49,7 @@ pub struct Table {
     entries: Vec<Entry>,
     block_entries: usize,
     bloom_bits_per_key: u32,
-    /// Filling a filter takes longer than a merge, so it waits for the first question.
+    /// The Bloom filter. Filling it takes longer than a merge, so that waits until its first use.
     bloom: OnceCell<Bloom>,
 }
 
@@ -92,6 +92,7 @@ impl Table {
         self.bloom_bits_per_key > 0
     }
 
+    /// Whether `key` lies between the table's first and last key.
     pub fn covers(&self, key: u64) -> bool {
         (self.first_key..=self.last_key).contains(&key)
     }
@@ -101,24 +102,25 @@ impl Table {
             let mut bloom =
                 Bloom::new(Shape::with_bits_per_key(self.size(), self.bloom_bits_per_key));
             for entry in &self.entries {
-                filter_positions(bloom.shape(), entry.key)
-                    .for_each(|position| bloom.set(position, true));
+                for position in filter_positions(bloom.shape(), entry.key) {
+                    bloom.set(position, true);
+                }
             }
             bloom
         };
         self.has_filter().then(|| self.bloom.get_or_init(filled))
     }
 
-    /// What can be known about a key without reading the disk.
+    /// False if the key range or the Bloom filter rules the key out, which takes no disk read.
     pub fn may_contain(&self, key: u64) -> bool {
         self.covers(key) && self.filter_bits(key).all(|is_set| is_set)
     }
 
     /// The bits that the Bloom filter tests for a key. There are none without a filter.
     pub fn filter_bits(&self, key: u64) -> impl Iterator<Item = bool> {
-        self.bloom()
-            .into_iter()
-            .flat_map(move |bloom| filter_positions(bloom.shape(), key).map(|at| bloom.is_set(at)))
+        self.bloom().into_iter().flat_map(move |bloom| {
+            filter_positions(bloom.shape(), key).map(|position| bloom.is_set(position))
+        })
     }
 
     pub fn blocks(&self) -> usize {
@@ -132,46 +134,55 @@ impl Table {
 
     /// The answer of the sparse index: the last block whose first key is not above `key`.
     pub fn block_of(&self, key: u64) -> usize {
-        self.entries.partition_point(|entry| entry.key <= key).saturating_sub(1)
-            / self.block_entries
+        let entries_up_to_key = self.entries.partition_point(|entry| entry.key <= key);
+        entries_up_to_key.saturating_sub(1) / self.block_entries
     }
 
     /// The entries whose keys are in a range.
     pub fn within(&self, keys: Range<u64>) -> &[Entry] {
         let rest = self.starting_at(keys.start);
-        rest.split_at(rest.partition_point(|entry| entry.key < keys.end)).0
+        let end = rest.partition_point(|entry| entry.key < keys.end);
+        &rest[..end]
     }
 
+    /// The entries whose keys are at least `key`.
     pub(super) fn starting_at(&self, key: u64) -> &[Entry] {
-        self.entries.split_at(self.entries.partition_point(|entry| entry.key < key)).1
+        let start = self.entries.partition_point(|entry| entry.key < key);
+        &self.entries[start..]
     }
 }
 
-/// The bits of a key in a filter. All come from one hash, because a large run fills filters with
-/// millions of keys.
+/// The positions of a key's bits in a Bloom filter. For speed, all are derived from one hash,
+/// because a large simulation fills filters with millions of keys.
 fn filter_positions(shape: Shape, key: u64) -> impl Iterator<Item = u32> {
     const MULTIPLIER: u64 = 0x9e37_79b9_7f4a_7c15;
     let mut hash = Family::Murmur3.hash(&key.to_le_bytes(), 0);
     (0..shape.hashes()).map(move |_| {
         hash = hash.wrapping_mul(MULTIPLIER);
+        // Scales the upper 32 bits of the hash to `0..shape.bits()`, without a division.
         (((hash >> 32) * u64::from(shape.bits())) >> 32) as u32
     })
 }
 
+/// The day by which more than a fifth of the entries are tombstones or have expired, if ever.
 fn stale_on(entries: &[Entry], config: &Config) -> Option<u16> {
     /// Cassandra's `tombstone_threshold` is 0.2.
     const STALE_SHARE: usize = 5;
-    let death = |entry: &Entry| {
+    let day_of_death = |entry: &Entry| {
         if entry.is_tombstone { Some(entry.day) } else { entry.day.checked_add(config.ttl_days?) }
     };
-    let days: Vec<_> = entries.iter().filter_map(death).map(u64::from).collect();
-    let needed = entries.len() / STALE_SHARE;
-    days.get(needed)?;
-    let index = *sim::order::sorted_indices(&days).get(needed)?;
+    let days: Vec<_> = entries.iter().filter_map(day_of_death).map(u64::from).collect();
+
+    // The answer is the day on which one more entry dies than is tolerated.
+    let tolerated = entries.len() / STALE_SHARE;
+    if days.len() <= tolerated {
+        return None;
+    }
+    let index = *sim::order::sorted_indices(&days).get(tolerated)?;
     days.get(index as usize).map(|day| *day as u16)
 }
 
-/// A table never changes, so its description stands for its entries.
+/// A table never changes, so it is enough to hash its description and not its entries.
 impl Hash for Table {
     fn hash<H: Hasher>(&self, state: &mut H) {
         (self.id, self.level, self.size(), self.first_key, self.last_key).hash(state);

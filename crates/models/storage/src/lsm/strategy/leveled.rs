@@ -1,5 +1,6 @@
-//! Leveled compaction (LCS): from level 1 on, the tables of a level do not overlap, and a level
-//! that is over its target passes one table on.
+//! Leveled compaction (LCS). Flushed tables arrive in level 0, where their keys may overlap. From
+//! level 1 on, the tables of a level do not overlap, and each level may be `fanout` times as large
+//! as the one before. A level that exceeds its target size merges one table into the next level.
 
 use super::{
     Listed, MOST_INPUTS, Plan, Reason, Summary, listed, plan, size_tiered, sorted, total_size,
@@ -7,6 +8,7 @@ use super::{
 
 /// A level is due when its score is above this.
 const DUE_SCORE: f64 = 1.001;
+/// The target size of level 0, in tables.
 const LEVEL_ZERO_TABLES: u64 = 4;
 
 #[derive(Clone, Copy, Debug)]
@@ -41,9 +43,12 @@ pub fn next(
     match (1..=deepest).rev().find(|level| score(tables, *level, options) > DUE_SCORE) {
         Some(level) => {
             let last_key = last_compacted_keys.get(level as usize).copied().flatten();
-            relieve_level_zero(tables, options).or_else(|| pass_on(tables, level, last_key))
+            compact_within_level_zero(tables, options)
+                .or_else(|| move_one_table_down(tables, level, last_key))
         }
-        None => empty_level_zero(tables, options).or_else(|| relieve_level_zero(tables, options)),
+        None => {
+            empty_level_zero(tables, options).or_else(|| compact_within_level_zero(tables, options))
+        }
     }
 }
 
@@ -52,8 +57,11 @@ fn in_level(tables: &[Summary], level: u32) -> Vec<Listed<'_>> {
 }
 
 /// Size-tiered compaction within a level 0 that has fallen far behind.
-fn relieve_level_zero(tables: &[Summary], options: &Options) -> Option<Plan> {
-    let waiting = Some(in_level(tables, 0)).filter(|waiting| waiting.len() > MOST_INPUTS)?;
+fn compact_within_level_zero(tables: &[Summary], options: &Options) -> Option<Plan> {
+    let waiting = in_level(tables, 0);
+    if waiting.len() <= MOST_INPUTS {
+        return None;
+    }
     let min_table_size = options.min_table_size;
     size_tiered::next_among(
         &waiting,
@@ -61,34 +69,39 @@ fn relieve_level_zero(tables: &[Summary], options: &Options) -> Option<Plan> {
     )
 }
 
-/// The tables of a level take turns, in key order.
-fn pass_on(tables: &[Summary], level: u32, last_key: Option<u64>) -> Option<Plan> {
-    let by_key = sorted(&in_level(tables, level), |table| table.keys.0);
+/// Merges one table of `level` into the next level. The tables take turns in key order, so it is
+/// the first one after `last_key`, or else the very first.
+fn move_one_table_down(tables: &[Summary], level: u32, last_key: Option<u64>) -> Option<Plan> {
+    let by_key = sorted(&in_level(tables, level), |table| table.first_key());
     let chosen =
-        by_key.iter().find(|(_, table)| Some(table.keys.0) > last_key).or(by_key.first())?;
+        by_key.iter().find(|(_, table)| Some(table.first_key()) > last_key).or(by_key.first())?;
     into_next_level(tables, vec![*chosen], level)
 }
 
+/// Merges the oldest tables of level 0 into level 1, or with each other if together they are no
+/// larger than one table.
 fn empty_level_zero(tables: &[Summary], options: &Options) -> Option<Plan> {
-    let mut oldest = sorted(&in_level(tables, 0), |table| u64::from(table.versions.1));
+    let mut oldest = sorted(&in_level(tables, 0), |table| u64::from(table.newest_version()));
     oldest.truncate(MOST_INPUTS);
-    let chosen = match total_size(&oldest) > options.table_size {
-        true => into_next_level(tables, oldest, 0)?,
-        false => plan(Reason::SmallLevelZero, &oldest, 0),
+    let chosen = if total_size(&oldest) > options.table_size {
+        into_next_level(tables, oldest, 0)?
+    } else {
+        plan(Reason::SmallLevelZero, &oldest, 0)
     };
     (chosen.inputs.len() >= 2).then_some(chosen)
 }
 
-/// Adds the tables of the next level that lie between the first and the last key of the inputs.
+/// Plans to merge `inputs` with those tables of the next level that overlap their range of keys.
 fn into_next_level<'a>(
     tables: &'a [Summary],
     mut inputs: Vec<Listed<'a>>,
     level: u32,
 ) -> Option<Plan> {
-    let first = inputs.iter().map(|(_, table)| table.keys.0).min()?;
-    let last = inputs.iter().map(|(_, table)| table.keys.1).max()?;
+    let first = inputs.iter().map(|(_, table)| table.first_key()).min()?;
+    let last = inputs.iter().map(|(_, table)| table.last_key()).max()?;
     let next_level = level.checked_add(1)?;
-    inputs
-        .extend(listed(tables, |table| table.level == next_level && table.overlaps((first, last))));
+    let overlapping =
+        listed(tables, |table| table.level == next_level && table.overlaps((first, last)));
+    inputs.extend(overlapping);
     Some(plan(Reason::Level(level), &inputs, next_level))
 }

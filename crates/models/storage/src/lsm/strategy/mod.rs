@@ -1,5 +1,5 @@
-//! Cassandra's rules for choosing the next compaction. They see only a summary of each table, and
-//! sizes have any unit.
+//! Cassandra's rules for choosing the next compaction. They see only a [`Summary`] of each table,
+//! and return a [`Plan`]. Sizes may be in any unit.
 
 pub mod leveled;
 pub mod size_tiered;
@@ -8,21 +8,40 @@ pub mod time_window;
 /// A compaction takes at most this many tables of a bucket, of a window or of level 0.
 pub const MOST_INPUTS: usize = 32;
 
+/// What a strategy knows about a table.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Summary {
     pub size: u64,
     pub level: u32,
     /// The first and the last key.
     pub keys: (u64, u64),
-    /// The oldest and the newest write.
+    /// The versions of the oldest and the newest write.
     pub versions: (u32, u32),
+    /// The day of the newest write.
     pub newest_day: u16,
+    /// How many gets the table has answered, divided by its size.
     pub reads_per_key: f64,
 }
 
 impl Summary {
+    fn first_key(&self) -> u64 {
+        self.keys.0
+    }
+
+    fn last_key(&self) -> u64 {
+        self.keys.1
+    }
+
+    fn oldest_version(&self) -> u32 {
+        self.versions.0
+    }
+
+    fn newest_version(&self) -> u32 {
+        self.versions.1
+    }
+
     fn overlaps(&self, (first, last): (u64, u64)) -> bool {
-        self.keys.0 <= last && first <= self.keys.1
+        self.first_key() <= last && first <= self.last_key()
     }
 }
 
@@ -45,6 +64,7 @@ pub enum Reason {
     Major,
 }
 
+/// The compaction that a strategy has chosen.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Plan {
     pub reason: Reason,
@@ -57,11 +77,12 @@ pub struct Plan {
 /// A table, and its position in the list of all tables.
 type Listed<'a> = (usize, &'a Summary);
 
+/// The wanted tables, each with its position.
 fn listed(tables: &[Summary], is_wanted: impl Fn(&Summary) -> bool) -> Vec<Listed<'_>> {
     tables.iter().enumerate().filter(|(_, table)| is_wanted(table)).collect()
 }
 
-/// The sort is stable.
+/// The tables in ascending order of `key`. The sort is stable.
 fn sorted<'a>(tables: &[Listed<'a>], key: fn(&Summary) -> u64) -> Vec<Listed<'a>> {
     let keys: Vec<_> = tables.iter().map(|(_, table)| key(table)).collect();
     sim::order::sorted_indices(&keys).into_iter().map(|index| tables[index as usize]).collect()

@@ -1,4 +1,5 @@
-//! Size-tiered compaction (STCS): tables of a similar size are merged into one.
+//! Size-tiered compaction (STCS): tables of a similar size form a bucket, and a bucket with enough
+//! tables is merged into one table.
 
 use super::{Listed, Plan, Reason, Summary, listed, plan, positions, sorted, total_size};
 
@@ -6,7 +7,9 @@ use super::{Listed, Plan, Reason, Summary, listed, plan, positions, sorted, tota
 pub struct Options {
     /// All tables below this size count as similar.
     pub min_table_size: u64,
+    /// The fewest tables that one compaction merges.
     pub min_threshold: usize,
+    /// The most tables that one compaction merges.
     pub max_threshold: usize,
 }
 
@@ -22,41 +25,45 @@ pub fn next(tables: &[Summary], options: &Options) -> Option<Plan> {
     next_among(&listed(tables, |_| true), options)
 }
 
-/// Sizes only rise, so a table can join no bucket but the latest.
+/// Sorts the tables into buckets. A table joins a bucket if it is less than 1.5 times the bucket's
+/// average size. Tables are taken from the smallest up, so only the latest bucket can fit.
 fn group<'a>(tables: &[Listed<'a>], min_table_size: u64) -> Vec<Vec<Listed<'a>>> {
     let mut buckets: Vec<Vec<Listed>> = Vec::new();
     let mut average = 0;
-    for table in sorted(tables, |table| table.size) {
-        let size = u128::from(table.1.size);
-        let is_similar = 2 * size < 3 * average || table.1.size < min_table_size;
-        match buckets.last_mut().filter(|_| is_similar) {
-            Some(bucket) => {
+    for (position, table) in sorted(tables, |table| table.size) {
+        let size = u128::from(table.size);
+        let is_similar = 2 * size < 3 * average || table.size < min_table_size;
+        match buckets.last_mut() {
+            Some(bucket) if is_similar => {
                 // Cassandra rounds the average down each time that a table joins.
                 let members = bucket.len() as u128;
                 average = (members * average + size) / (members + 1);
-                bucket.push(table);
+                bucket.push((position, table));
             }
-            None => {
+            _ => {
                 average = size;
-                buckets.push(vec![table]);
+                buckets.push(vec![(position, table)]);
             }
         }
     }
     buckets
 }
 
-/// The bucket with the most reads for each key wins, and among equals the one with the largest
+/// Chooses the bucket with the most reads per key, and among equals the one with the largest
 /// tables.
 pub(super) fn next_among(tables: &[Listed], options: &Options) -> Option<Plan> {
     let mut best: Option<((f64, u64), Vec<Listed>)> = None;
     for bucket in group(tables, options.min_table_size) {
+        // Inverting the bits of the sort key puts the most-read table first.
         let mut hottest = sorted(&bucket, |table| !sim::order::sort_key(table.reads_per_key));
         hottest.truncate(options.max_threshold);
         if hottest.len() < options.min_threshold.max(1) {
             continue;
         }
+
         let reads = hottest.iter().map(|(_, table)| table.reads_per_key).sum();
-        let rank = (reads, total_size(&hottest) / hottest.len() as u64);
+        let average_size = total_size(&hottest) / hottest.len() as u64;
+        let rank = (reads, average_size);
         if best.as_ref().is_none_or(|(best_rank, _)| rank > *best_rank) {
             best = Some((rank, hottest));
         }

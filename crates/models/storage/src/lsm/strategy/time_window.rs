@@ -8,12 +8,14 @@ pub fn window_of(newest_day: u16, window_days: u16) -> u16 {
     newest_day / window_days.max(1)
 }
 
-/// The newest window is size-tiered. Each older one becomes one table.
+/// Chooses the newest window that needs a compaction. The current window is compacted by size
+/// tiers, and each older one is merged into one table.
 pub fn next(tables: &[Summary], window_days: u16, options: &size_tiered::Options) -> Option<Plan> {
     let windows = || tables.iter().map(|table| window_of(table.newest_day, window_days));
     let newest = windows().max()?;
-    let mut newest_first =
-        std::iter::successors(Some(newest), |later| windows().filter(|it| it < later).max());
+    let mut newest_first = std::iter::successors(Some(newest), |later| {
+        windows().filter(|window| window < later).max()
+    });
     newest_first.find_map(|window| {
         let members = listed(tables, |table| window_of(table.newest_day, window_days) == window);
         if window == newest {
@@ -25,13 +27,16 @@ pub fn next(tables: &[Summary], window_days: u16, options: &size_tiered::Options
     })
 }
 
-/// The tables with no write after `last_day`. Such a table stays while it may hide an older entry
-/// in a table that has not expired, or in the memtable.
+/// Plans to delete the tables with no write after `last_day`. Such a table must stay while it may
+/// hide an older entry in a table that has not expired, or in the memtable. `oldest_in_memtable` is
+/// a version.
 pub fn expired(tables: &[Summary], last_day: u16, oldest_in_memtable: Option<u32>) -> Option<Plan> {
     let mut old = listed(tables, |table| table.newest_day <= last_day);
     let overlaps_old = |table: &&Summary| old.iter().any(|(_, other)| table.overlaps(other.keys));
     let staying = tables.iter().filter(|table| table.newest_day > last_day).filter(overlaps_old);
-    let oldest_staying = staying.map(|table| table.versions.0).chain(oldest_in_memtable).min();
-    old.retain(|(_, table)| oldest_staying.is_none_or(|oldest| table.versions.1 < oldest));
+    let oldest_staying =
+        staying.map(|table| table.oldest_version()).chain(oldest_in_memtable).min();
+
+    old.retain(|(_, table)| oldest_staying.is_none_or(|oldest| table.newest_version() < oldest));
     (!old.is_empty()).then(|| plan(Reason::Expired, &old, 0))
 }
