@@ -75,7 +75,7 @@ impl Actions for Rules {
                 let action = Action::Move(number.into(), u32::from(replica) + 1);
                 let button =
                     world.node_offer(replica, &format!("Move client {number} to @"), action, 'm');
-                buttons.push(ActionButton { key: None, ..offer });
+                buttons.push(ActionButton { key: None, ..button });
             }
         }
         buttons
