@@ -142,7 +142,11 @@ explainer::settings! {
         #[setting("clients", "Clients", Kind::log(100, 2_000))]
         clients: u32 = 1_200,
         /// How many clients the new server can accept in each second. It refuses the rest.
-        #[setting("capacity", "Handshakes a second", Kind::log(100, 2_000).measuring(Measure::PerSecond))]
+        #[setting(
+            "capacity",
+            "Handshakes a second",
+            Kind::log(100, 2_000).measuring(Measure::PerSecond)
+        )]
         capacity: u32 = 200,
         /// When a client tries again. The random wait is up to 5 s; that limit doubles after each
         /// refusal, up to 40 s.
@@ -242,9 +246,12 @@ impl SettingRules for Settings {
         let is_too_many = self.matters(Setting::Syscall)
             && self.syscall == Syscall::Select
             && self.connections > 1_024;
+        if !is_too_many {
+            return Vec::new();
+        }
         let warning =
             "select cannot watch descriptors from 1,024 up. poll can, and also checks every one.";
-        is_too_many.then(|| (Setting::Syscall, warning.into())).into_iter().collect()
+        vec![(Setting::Syscall, warning.into())]
     }
 }
 

@@ -1,6 +1,6 @@
 //! The things that the reader can follow, and the picture in words.
 
-use crate::stage::Thing;
+use crate::stage::Followable;
 use crate::world::{self, World};
 use draw::scene::Subject;
 use explainer::Subjects;
@@ -18,30 +18,34 @@ impl Subjects for World {
     const KINDS: &'static [&'static str] = SubjectKind::KEYS;
 
     fn followable(&self) -> Vec<Subject> {
-        self.stage.things(self.now()).iter().map(|thing| thing.subject).collect()
+        self.stage.followables(self.now()).iter().map(|followable| followable.subject).collect()
     }
 
     fn name(&self, subject: Subject) -> Option<String> {
-        thing(self, subject).map(|thing| thing.name)
+        followable(self, subject).map(|followable| followable.name)
     }
 
     fn state(&self, subject: Subject) -> Option<String> {
-        thing(self, subject).map(|thing| thing.state)
+        followable(self, subject).map(|followable| followable.state)
     }
 
     fn describe(&self, at: Micros) -> String {
-        let things = self.stage.things(world::moment(at));
-        if things.is_empty() {
+        let followables = self.stage.followables(world::moment(at));
+        if followables.is_empty() {
             return "No tab is open.".into();
         }
-        things
+        let sentences: Vec<String> = followables
             .iter()
-            .map(|thing| format!("{}: {}.", thing.name, thing.state))
-            .collect::<Vec<_>>()
-            .join(" ")
+            .map(|followable| format!("{}: {}.", followable.name, followable.state))
+            .collect();
+        sentences.join(" ")
     }
 }
 
-fn thing(world: &World, subject: Subject) -> Option<Thing> {
-    world.stage.things(world.now()).into_iter().find(|thing| thing.subject == subject)
+fn followable(world: &World, subject: Subject) -> Option<Followable> {
+    world
+        .stage
+        .followables(world.now())
+        .into_iter()
+        .find(|followable| followable.subject == subject)
 }

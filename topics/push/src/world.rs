@@ -1,4 +1,5 @@
-//! A stage in simulated time, and the captions so far.
+//! Moves through a run in simulated time. The `Stage` has computed the whole run in advance, so
+//! advancing only copies the captions that are due to the log.
 
 use crate::import;
 use crate::model::Ms;
@@ -29,6 +30,7 @@ impl Hash for World {
     }
 }
 
+/// A time in the models' unit, and at most the end of the run.
 pub fn moment(at: Micros) -> Ms {
     (at / MS).min(END.into()) as Ms
 }

@@ -1,4 +1,7 @@
-//! What a browser makes of a stream's lines.
+//! Collects the body of a pasted event stream, as a browser's `EventSource` would read it.
+//!
+//! A body is lines such as `id: 41` and `data: {"price":102.5}`. An empty line ends an event.
+//! Every value keeps its place in the paste, so that a finding can point at it.
 
 use crate::model::event_source::{self, EventSource};
 use crate::settings::{LARGEST_PAYLOAD, RETRY_MS, Setting};
@@ -13,7 +16,9 @@ pub struct Block<'a> {
     pub name: Option<Located<&'a str>>,
     pub id: Option<Located<&'a str>>,
     pub data: Vec<Located<&'a str>>,
+    /// Whether `id` or `event` occurs twice, which suggests two events that have run together.
     pub repeats_field: bool,
+    /// The data lines joined, as the page receives them.
     pub payload: String,
     pub is_heartbeat: bool,
 }
@@ -21,16 +26,21 @@ pub struct Block<'a> {
 #[derive(Default)]
 pub struct Body<'a> {
     source: EventSource,
+    /// The block that is being read.
     open: Block<'a>,
     pub events: Vec<Block<'a>>,
+    /// The lines that a browser ignores.
     pub ignored: Vec<Located<&'a str>>,
+    /// The `event:` lines of blocks without data, which a browser drops.
     pub names_without_data: Vec<Located<&'a str>>,
     pub comments: usize,
     /// Heartbeat events, with or without data.
     pub pings: usize,
+    /// Whether the last event lacks its empty line.
     pub is_unfinished: bool,
 }
 
+/// Whether a name or payload is a heartbeat, such as `ping` or `{"type":"ping","at":17}`.
 fn is_heartbeat(text: &str) -> bool {
     let first_member = text.split(',').next().unwrap_or_default();
     let letters = first_member
@@ -41,22 +51,26 @@ fn is_heartbeat(text: &str) -> bool {
     HEARTBEATS.contains(&letters.trim_start_matches("type").trim_start_matches("event"))
 }
 
+/// Whether a payload is JSON that reports an error.
 pub fn is_error(data: &str) -> bool {
     let json = data.replace([' ', '\n'], "");
-    let begins_so = [r#"{"error":{"#, r#"{"error":""#, r#"{"type":"error""#]
+    let begins_with_error = [r#"{"error":{"#, r#"{"error":""#, r#"{"type":"error""#]
         .iter()
         .any(|start| json.starts_with(start));
-    let has_member =
+    let error_is_empty = json.starts_with(r#"{"error":"""#);
+    let has_error_object =
         [r#""error":{"code""#, r#""error":{"message""#].iter().any(|member| json.contains(member));
-    (begins_so && !json.starts_with(r#"{"error":"""#)) || has_member
+    (begins_with_error && !error_is_empty) || has_error_object
 }
 
+/// Whether a line is a complete JSON object, or the `[DONE]` with which many APIs end a stream.
 pub fn is_whole_message(line: &str) -> bool {
     (line.starts_with('{') && line.trim_end().ends_with('}')) || line.trim() == "[DONE]"
 }
 
 impl Block<'_> {
-    pub fn cells(&self) -> impl Iterator<Item = Span> {
+    /// Where the data lines are in the paste.
+    pub fn data_spans(&self) -> impl Iterator<Item = Span> {
         self.data.iter().map(|line| line.at)
     }
 }
@@ -71,7 +85,8 @@ impl<'a> Body<'a> {
 
         // The model would copy a long id into every later event.
         if field == "id" && !value.contains('\0') {
-            self.open.repeats_field |= self.open.id.replace(located(field)).is_some();
+            self.open.repeats_field |= self.open.id.is_some();
+            self.open.id = Some(located(field));
             return;
         }
 
@@ -79,9 +94,12 @@ impl<'a> Body<'a> {
             (event_source::Line::Ignored, _) => self.ignore(line),
             (_, "data") => self.open.data.push(located(field)),
             (_, "event") => {
-                self.open.repeats_field |= self.open.name.replace(located(field)).is_some()
+                self.open.repeats_field |= self.open.name.is_some();
+                self.open.name = Some(located(field));
             }
-            (_, "retry") => _ = line.mark(line.text, field),
+            (_, "retry") => {
+                line.mark(line.text, field);
+            }
             _ => {
                 line.mark(line.text, "Comment");
                 self.comments += 1;
@@ -101,12 +119,14 @@ impl<'a> Body<'a> {
         let is_ping = block.name.is_some_and(|name| is_heartbeat(name.value));
         if let event_source::Line::End(Some(event)) = self.source.line("") {
             let is_heartbeat = is_ping || is_heartbeat(&event.data);
-            self.pings += usize::from(is_heartbeat);
+            if is_heartbeat {
+                self.pings += 1;
+            }
             self.events.push(Block { is_heartbeat, payload: event.data, ..block });
         } else if is_ping {
             self.pings += 1;
-        } else {
-            self.names_without_data.extend(block.name.filter(|name| !name.value.is_empty()));
+        } else if let Some(name) = block.name.filter(|name| !name.value.is_empty()) {
+            self.names_without_data.push(name);
         }
     }
 
@@ -136,22 +156,25 @@ impl<'a> Body<'a> {
         bytes.checked_div(self.events.len()).unwrap_or(0) as i64
     }
 
-    /// The time that the stream asks for, and the nearest that the lanes allow.
+    /// The reconnection time that the stream asks for, and the nearest that the settings allow.
     pub fn retry_ms(&self) -> Option<(u64, u64)> {
-        self.source
-            .retry_ms
-            .map(|wanted| (wanted, wanted.clamp(RETRY_MS.0 as u64, RETRY_MS.1 as u64)))
+        let wanted = self.source.retry_ms?;
+        let (shortest, longest) = RETRY_MS;
+        Some((wanted, wanted.clamp(shortest as u64, longest as u64)))
     }
 
+    /// The settings that make the simulation behave like this stream.
     pub fn settings(&self) -> Vec<(&'static str, String)> {
         let resume = if self.has_ids() { "on" } else { "off" };
         let payload = self.mean_bytes().clamp(1, LARGEST_PAYLOAD);
-        let mut set = vec![
+        let mut settings = vec![
             (Setting::Show.key(), "lanes".into()),
             (Setting::Payload.key(), payload.to_string()),
             (Setting::Resume.key(), resume.into()),
         ];
-        set.extend(self.retry_ms().map(|(_, retry)| (Setting::Retry.key(), retry.to_string())));
-        set
+        if let Some((_, allowed)) = self.retry_ms() {
+            settings.push((Setting::Retry.key(), allowed.to_string()));
+        }
+        settings
     }
 }

@@ -1,4 +1,5 @@
-//! The status and the headers before a stream.
+//! Reads the HTTP head that may precede a pasted event stream: the request line, the status line
+//! (`HTTP/2 200`) and the headers of both request and response.
 
 use super::is_stream_line;
 use explainer::own_data::Line;
@@ -15,6 +16,7 @@ const FIRST_HEADERS: [&str; 6] = [
     "access-control-allow-origin",
 ];
 
+/// Whose headers are being read.
 #[derive(Clone, Copy, Default, PartialEq)]
 enum Place {
     #[default]
@@ -46,14 +48,17 @@ fn request_method(line: &str) -> Option<&'static str> {
 }
 
 impl Head {
-    /// Reads a line if it belongs to the head of a request or a response.
-    pub fn takes(&mut self, whole: Line) -> bool {
+    /// Reads a line if it belongs to the head of a request or a response, and returns whether it
+    /// did.
+    pub fn try_read(&mut self, whole: Line) -> bool {
         let line = whole.text.trim();
-        let (name, value) =
-            line.strip_prefix(':').unwrap_or(line).split_once(':').unwrap_or_default();
+        // HTTP/2's pseudo-headers, such as `:status: 200`, begin with a colon.
+        let header = line.strip_prefix(':').unwrap_or(line);
+        let (name, value) = header.split_once(':').unwrap_or_default();
         let name = name.to_ascii_lowercase();
-        let labelled =
-            http::status_in(value).filter(|_| ["status", "status code"].contains(&&*name));
+        let names_status = name == "status" || name == "status code";
+        let labelled_status = if names_status { http::status_in(value) } else { None };
+
         if let Some(status) = http::status_line(line) {
             whole.mark(line, "Status");
             self.earlier_error =
@@ -70,16 +75,18 @@ impl Head {
             self.place = Place::Outside;
             return false;
         } else if line.is_empty() {
-            return std::mem::take(&mut self.place) != Place::Outside;
+            let ends_head = self.is_open();
+            self.place = Place::Outside;
+            return ends_head;
         } else if line.starts_with(EVENT_STREAM) {
             // Chrome copies a header's name and its value on separate lines.
             self.response.insert("content-type".into(), line.into());
             whole.mark(line, "Content-Type");
-        } else if labelled.is_some() && self.status.is_none() {
-            self.status = labelled;
+        } else if labelled_status.is_some() && self.status.is_none() {
+            self.status = labelled_status;
             self.place = Place::Response;
             whole.mark(line, "Status");
-        } else if http::is_header_name(&name) && self.takes_header(name.clone(), value.trim()) {
+        } else if http::is_header_name(&name) && self.try_add_header(name.clone(), value.trim()) {
             whole.mark(line, &name);
         } else {
             return false;
@@ -87,11 +94,11 @@ impl Head {
         true
     }
 
-    fn takes_header(&mut self, name: String, value: &str) -> bool {
-        if self.place == Place::Outside
-            && FIRST_HEADERS.contains(&&*name)
-            && !self.response.contains_key("content-type")
-        {
+    /// Returns false if the header belongs to neither a request nor a response.
+    fn try_add_header(&mut self, name: String, value: &str) -> bool {
+        let begins_response =
+            FIRST_HEADERS.contains(&name.as_str()) && !self.response.contains_key("content-type");
+        if self.place == Place::Outside && begins_response {
             self.place = Place::Response;
         }
 
@@ -102,7 +109,7 @@ impl Head {
         };
         headers
             .entry(name)
-            .and_modify(|known| known.extend([", ", value]))
+            .and_modify(|earlier| earlier.extend([", ", value]))
             .or_insert_with(|| value.into());
         true
     }
@@ -128,7 +135,9 @@ impl Head {
 
     /// Of several types, a browser takes the last.
     pub fn media_type(&self) -> Option<&str> {
-        Some(self.response.get("content-type")?.rsplit(',').next()?.split(';').next()?.trim())
+        let last_type = self.response.get("content-type")?.rsplit(',').next()?;
+        let without_parameters = last_type.split(';').next()?;
+        Some(without_parameters.trim())
     }
 
     pub fn has_other_type(&self) -> bool {
@@ -142,6 +151,6 @@ impl Head {
 
     /// A header of the response in lower case, or nothing.
     pub fn value(&self, name: &str) -> String {
-        self.response.get(name).map(|it| it.to_ascii_lowercase()).unwrap_or_default()
+        self.response.get(name).map(|value| value.to_ascii_lowercase()).unwrap_or_default()
     }
 }

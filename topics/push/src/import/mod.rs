@@ -1,5 +1,7 @@
-//! Reads an event stream as a browser would, and sets the lanes up with its ids, its retry time and
-//! its events' size.
+//! Reads a pasted stream of server-sent events, as `curl -N`, `-i` or `-v` prints it.
+//!
+//! `head` reads the status and headers, `body` the events, and `rules` diagnoses both. The
+//! simulation then runs with the stream's use of ids, its retry time and its events' size.
 
 mod body;
 mod head;
@@ -16,7 +18,7 @@ use parsers::margin::Margin;
 
 const LONGEST_QUOTE: usize = 100;
 /// How curl's error begins when its own `--max-time` or a closed pipe has ended the stream.
-const OWN_ENDS: [&str; 2] = ["(28) Operation", "(23)"];
+const ENDED_BY_CURL: [&str; 2] = ["(28) Operation", "(23)"];
 /// How the line ends in which `curl -v` logs a complete response.
 const COMPLETE: &str = "left intact";
 /// Parts of the lines in which `curl -v` logs a broken stream.
@@ -57,6 +59,7 @@ fn is_stream_line(line: &str) -> bool {
         && !line.starts_with(":status")
 }
 
+/// How sure it is that a pasted text is an event stream.
 fn fit(text: &str) -> Fit {
     if !http::concerns_event_stream(text) {
         return Fit::No;
@@ -70,13 +73,12 @@ fn fit(text: &str) -> Fit {
     // YAML has `data:` too, but without a value or among other keys. Keys such as `data:17` have no
     // blank lines.
     let has_data = |start| {
-        lines().any(|line| line.strip_prefix(start).is_some_and(|it| !it.trim().is_empty()))
+        lines().any(|line| line.strip_prefix(start).is_some_and(|value| !value.trim().is_empty()))
     };
     let has_gaps = text.trim().lines().any(str::is_empty);
     let has_events = has_data("data: ") || has_data("data:{") || (has_data("data:") && has_gaps);
-    if lines().any(|line| http::status_line(line).is_some())
-        || (has_events && lines().all(is_stream_line))
-    {
+    let has_status = lines().any(|line| http::status_line(line).is_some());
+    if has_status || (has_events && lines().all(is_stream_line)) {
         Fit::Certain
     } else {
         Fit::Likely.only_if(has_events || text.contains(http::EVENT_STREAM))
@@ -96,11 +98,11 @@ fn read(text: &Text) -> Result<Reading, String> {
             .into());
     }
 
-    if !stream.has_begun()
+    let has_nothing_to_diagnose = !stream.has_begun()
         && head.method.is_none()
         && stream.curls_error.is_none()
-        && body.names_without_data.is_empty()
-    {
+        && body.names_without_data.is_empty();
+    if has_nothing_to_diagnose {
         return Err(refusal(&rules::cause_of_silence(&stream)));
     }
 
@@ -109,11 +111,10 @@ fn read(text: &Text) -> Result<Reading, String> {
         let size = count(body.mean_bytes(), "byte");
         imported.summary =
             format!("{} with {size} of data on average", count(body.events.len(), "event"));
+        let has_status_and_type = head.status.is_some() && head.media_type().is_some();
         imported = imported
             .playing(EventStream, body.settings())
-            .checked_for(
-                head.status.and(head.media_type()).map(|_| "a wrong status or Content-Type"),
-            )
+            .checked_for(has_status_and_type.then_some("a wrong status or Content-Type"))
             .checked_for([
                 "events that run together",
                 "lines that a browser ignores",
@@ -122,11 +123,13 @@ fn read(text: &Text) -> Result<Reading, String> {
             .checked_for(body.has_ids().then_some("repeated or falling ids"));
     } else if head.status.is_some() && !http::concerns_event_stream(text.as_str()) {
         // It is an ordinary response, which the page offers to another topic.
-        return Err(imported.findings.iter().map(refusal).collect::<Vec<_>>().join(" "));
+        let reasons: Vec<String> = imported.findings.iter().map(refusal).collect();
+        return Err(reasons.join(" "));
     }
     Ok(Reading::Done(imported))
 }
 
+/// All that a paste says about one request and its response.
 #[derive(Default)]
 struct Stream<'a> {
     head: Head,
@@ -134,7 +137,9 @@ struct Stream<'a> {
     /// Whether the text is from `curl -v`, whose log can stand anywhere.
     is_verbose: bool,
     curls_error: Option<String>,
+    /// Where another response begins, at which reading stops.
     second_response: Option<Span>,
+    /// Whether curl has logged that the server completed the response.
     has_ended: bool,
     /// Whether the line before was part of a command that goes on.
     is_in_command: bool,
@@ -142,6 +147,7 @@ struct Stream<'a> {
     is_raw: bool,
 }
 
+/// Whether a line is a heading or a sentence that a person wrote above the paste.
 fn is_prose(line: &str) -> bool {
     line.starts_with("# ")
         || (line.starts_with(char::is_uppercase)
@@ -154,9 +160,9 @@ impl<'a> Stream<'a> {
         let mut stream = Stream::default();
         let mut margin = Margin::default();
         for line in text.lines() {
-            stream.read(line.with_text(
-                margin.strip(line.text, |rest| http::is_of_head(rest) || is_stream_line(rest)),
-            ));
+            let unindented =
+                margin.strip(line.text, |rest| http::is_of_head(rest) || is_stream_line(rest));
+            stream.read(line.with_text(unindented));
             if stream.second_response.is_some() {
                 break;
             }
@@ -174,32 +180,21 @@ impl<'a> Stream<'a> {
     fn read(&mut self, line: Line<'a>) {
         let printed = if self.is_in_command { Printed::Remark } else { Printed::of(line.text) };
         self.is_in_command = printed == Printed::Remark && line.text.trim_end().ends_with('\\');
+
+        // Text that has lost its `data:` can look like curl's log, as a list in Markdown does.
+        let only_resembles_log =
+            !self.is_verbose && self.body.is_in_event() && line.text.starts_with(['*', '>', '<']);
         match printed {
-            Printed::Failure(error)
-                if self.has_begun() && OWN_ENDS.iter().any(|start| error.starts_with(start)) =>
-            {
-                self.has_ended = false
+            Printed::Failure(error) => {
+                let curl_ended_it = ENDED_BY_CURL.iter().any(|start| error.starts_with(start));
+                if self.has_begun() && curl_ended_it {
+                    self.has_ended = false;
+                } else {
+                    self.fail(line, error);
+                }
             }
-            Printed::Failure(error) => self.fail(line, error),
-            // The lines that somebody has left out include the end of the event.
-            Printed::Plain(text)
-                if http::is_ellipsis(text) && !text.contains(char::is_alphanumeric) =>
-            {
-                self.body.end_block()
-            }
-            Printed::Plain(text) if text.trim() == "^C" => {}
-            // curl warns that the compressed body is binary.
-            Printed::Plain(text) if self.head.is_compressed() && text.starts_with("Warning: ") => {
-                line.mark(text, "Content-Encoding");
-            }
-            Printed::Plain(text) => self.read_message(line.with_text(text)),
-            // Text that has lost its `data:` can look like curl's log, as a list in Markdown does.
-            _ if !self.is_verbose
-                && self.body.is_in_event()
-                && line.text.starts_with(['*', '>', '<']) =>
-            {
-                self.read_message(line)
-            }
+            Printed::Plain(text) => self.read_plain(line, text),
+            _ if only_resembles_log => self.read_message(line),
             Printed::Sent(text) | Printed::Received(text) => {
                 self.is_verbose = true;
                 self.read_message(line.with_text(text));
@@ -215,11 +210,27 @@ impl<'a> Stream<'a> {
         }
     }
 
+    /// Reads `text`, the content of a line that is no part of curl's log.
+    fn read_plain(&mut self, line: Line<'a>, text: &'a str) {
+        let is_omission = http::is_ellipsis(text) && !text.contains(char::is_alphanumeric);
+        let is_interrupt = text.trim() == "^C";
+        if is_omission {
+            // The lines that somebody has left out include the end of the event.
+            self.body.end_block();
+        } else if self.head.is_compressed() && text.starts_with("Warning: ") {
+            // curl warns that the compressed body is binary.
+            line.mark(text, "Content-Encoding");
+        } else if !is_interrupt {
+            self.read_message(line.with_text(text));
+        }
+    }
+
     fn fail(&mut self, line: Line, error: &str) {
         line.mark(line.text, "Error of curl");
         self.curls_error = Some(quoted(error.trim_start_matches(['*', ' '])));
     }
 
+    /// Reads a line of the HTTP exchange itself, into the head or the body.
     fn read_message(&mut self, line: Line<'a>) {
         let begins_head =
             http::status_line(line.text).is_some() || http::request_line(line.text).is_some();
@@ -234,13 +245,19 @@ impl<'a> Stream<'a> {
         }
 
         let may_be_head = begins_head || self.head.is_open() || !self.body.has_data();
-        if (may_be_head && self.head.takes(line)) || (!self.has_begun() && is_prose(line.text)) {
+        if may_be_head && self.head.try_read(line) {
             return;
         }
+        if !self.has_begun() && is_prose(line.text) {
+            return;
+        }
+
         let is_chunked = self.head.response.contains_key("transfer-encoding");
-        self.is_raw |=
-            is_chunked && !self.body.has_data() && u16::from_str_radix(line.text, 16).is_ok();
+        let is_chunk_size = u16::from_str_radix(line.text, 16).is_ok();
+        self.is_raw |= is_chunked && is_chunk_size && !self.body.has_data();
         // A carriage return alone also ends a line.
-        line.text.split('\r').for_each(|part| self.body.read(line.with_text(part)));
+        for piece in line.text.split('\r') {
+            self.body.read(line.with_text(piece));
+        }
     }
 }

@@ -1,4 +1,7 @@
-//! Why a page gets no events, gets them late, or loses some.
+//! Diagnoses a pasted event stream: why a page gets no events, gets them late, or loses some.
+//!
+//! Each rule looks for one problem, and returns a finding or `None`. A finding is a fault, a risk,
+//! a note or a limit of the diagnosis. `on` and `on_field` say which lines it highlights.
 
 use super::body::{Block, is_error, is_whole_message};
 use super::{Stream, quoted};
@@ -14,11 +17,29 @@ const SERVER_LOG: &str = "The server’s log for this request may name the cause
 const RAW_LINES: &str =
     "`curl -sN URL | cat -e` shows the lines as they are sent, with $ at the end of each.";
 
-#[rustfmt::skip]
 pub const RULES: &[fn(&Stream) -> Option<Finding>] = &[
-    wrong_status, wrong_type, wrong_origin, broke_off, second_response, written_line_ends, joined_events, reported_error,
-    unusable_data, ignored_lines, name_without_data, held_back, no_events, cached, named_events, unfinished, resuming,
-    ends_and_repeats, retry, earlier_error, unjudged, size_in_lanes,
+    wrong_status,
+    wrong_type,
+    wrong_origin,
+    broke_off,
+    second_response,
+    written_line_ends,
+    joined_events,
+    reported_error,
+    unusable_data,
+    ignored_lines,
+    name_without_data,
+    held_back,
+    no_events,
+    cached,
+    named_events,
+    unfinished,
+    resuming,
+    ends_and_repeats,
+    retry,
+    earlier_error,
+    unjudged,
+    size_in_lanes,
 ];
 
 fn wrong_status(Stream { head, .. }: &Stream) -> Option<Finding> {
@@ -49,9 +70,11 @@ fn wrong_status(Stream { head, .. }: &Stream) -> Option<Finding> {
 }
 
 fn wrong_type(Stream { head, .. }: &Stream) -> Option<Finding> {
+    if !head.is_stream() || head.response.is_empty() {
+        return None;
+    }
     let refusal = Finding::fault("EventSource refuses this response, and does not reconnect.");
     let finding = match head.media_type() {
-        _ if !head.is_stream() || head.response.is_empty() => return None,
         None if head.status.is_some() => {
             refusal.because("Content-Type is missing.").on_field("Status")
         }
@@ -72,10 +95,13 @@ fn wrong_origin(Stream { head, .. }: &Stream) -> Option<Finding> {
     let finding = if allowed == "*" && head.value("access-control-allow-credentials") == "true" {
         Finding::risk("A page from another origin that uses withCredentials gets no event.")
     } else {
-        let origin =
-            head.request.get("origin").filter(|_| head.is_present() && head.is_stream())?;
-        let is_own = origin.rsplit('/').next() == head.request.get("host").map(String::as_str);
-        if is_own || allowed == "*" || allowed == *origin {
+        if !head.is_present() || !head.is_stream() {
+            return None;
+        }
+        let origin = head.request.get("origin")?;
+        let host = head.request.get("host").map(String::as_str);
+        let is_same_origin = origin.rsplit('/').next() == host;
+        if is_same_origin || allowed == "*" || allowed == *origin {
             return None;
         }
         Finding::fault(format!("A page from {} gets no event (CORS).", quoted(origin)))
@@ -92,17 +118,14 @@ fn wrong_origin(Stream { head, .. }: &Stream) -> Option<Finding> {
 }
 
 fn broke_off(stream: &Stream) -> Option<Finding> {
+    let error = stream.curls_error.as_ref()?;
     let finding = if stream.has_begun() {
         Finding::fault("The stream broke off.")
             .check("If `time curl -N URL` always ends after the same time, a timeout is the cause.")
     } else {
         Finding::fault("The request failed.").check("`curl -vN URL` shows at which step.")
     };
-    Some(
-        finding
-            .because(format!("Your curl says {}.", stream.curls_error.as_ref()?))
-            .on_field("Error of curl"),
-    )
+    Some(finding.because(format!("Your curl says {error}.")).on_field("Error of curl"))
 }
 
 fn second_response(stream: &Stream) -> Option<Finding> {
@@ -111,19 +134,23 @@ fn second_response(stream: &Stream) -> Option<Finding> {
     Some(finding.because("The paste has two requests, or the server has sent its headers twice."))
 }
 
+/// Finds events on one line, because the server omits line ends or writes them as `\n`.
 fn written_line_ends(Stream { body, .. }: &Stream) -> Option<Finding> {
-    let is_glued = |it: &str| {
-        (it.contains("\\ndata:") && !is_whole_message(it))
-            || it.contains("}data:")
-            || it.ends_with("}\\n\\n")
+    let holds_several_events = |text: &str| {
+        (text.contains("\\ndata:") && !is_whole_message(text))
+            || text.contains("}data:")
+            || text.ends_with("}\\n\\n")
     };
-    let last = body.data().last().filter(|line| body.is_unfinished && line.value.ends_with("\\n"));
-    let line =
-        body.data().chain(&body.names_without_data).find(|line| is_glued(line.value)).or(last)?;
+    let unfinished_last_line =
+        body.data().last().filter(|line| body.is_unfinished && line.value.ends_with("\\n"));
+    let mut lines = body.data().chain(&body.names_without_data);
+    let line = lines.find(|line| holds_several_events(line.value)).or(unfinished_last_line)?;
+
     let finding = Finding::fault("A browser cannot tell the events apart.").on([line.at]);
     Some(finding.because("Line ends are missing or written out as \\n.").check(RAW_LINES))
 }
 
+/// Finds events that lack the empty line between them, so that a browser takes them for one.
 fn joined_events(Stream { body, .. }: &Stream) -> Option<Finding> {
     let is_joined = |Block { payload, repeats_field, .. }: &&Block| {
         let is_document =
@@ -138,15 +165,15 @@ fn joined_events(Stream { body, .. }: &Stream) -> Option<Finding> {
     let joined: Vec<_> = body
         .events
         .iter()
-        .filter(|it| it.data.len() > 1)
+        .filter(|event| event.data.len() > 1)
         .filter(is_joined)
-        .flat_map(Block::cells)
+        .flat_map(Block::data_spans)
         .collect();
     if joined.is_empty() {
         let only =
             body.events.first().filter(|only| only.data.len() > 1 && body.events.len() == 1)?;
         return Some(
-            Finding::note("A browser joins all data lines to one event.").on(only.cells()),
+            Finding::note("A browser joins all data lines to one event.").on(only.data_spans()),
         );
     }
 
@@ -165,16 +192,17 @@ fn joined_events(Stream { body, .. }: &Stream) -> Option<Finding> {
 
 fn reported_error(Stream { body, .. }: &Stream) -> Option<Finding> {
     let is_failure = |name: &str| name.ends_with("error") || name.ends_with("failed");
-    let event = body
-        .messages()
-        .find(|it| it.name.is_some_and(|name| is_failure(name.value)) || is_error(&it.payload))?;
-    let finding = Finding::fault("The server reports an error in the stream.").on(event.cells());
+    let event = body.messages().find(|event| {
+        event.name.is_some_and(|name| is_failure(name.value)) || is_error(&event.payload)
+    })?;
+    let finding =
+        Finding::fault("The server reports an error in the stream.").on(event.data_spans());
     Some(finding.because(format!("It says {}.", quoted(&event.payload))).check(SERVER_LOG))
 }
 
 fn unusable_data(Stream { body, .. }: &Stream) -> Option<Finding> {
     let beginning = |starts: &[&str]| {
-        body.data().find(|it| starts.iter().any(|start| it.value.starts_with(start)))
+        body.data().find(|line| starts.iter().any(|start| line.value.starts_with(start)))
     };
     if let Some(line) = beginning(&["data: ", "data:{", "event: "]) {
         let finding = Finding::fault("The events are wrapped twice.")
@@ -195,12 +223,17 @@ fn unusable_data(Stream { body, .. }: &Stream) -> Option<Finding> {
     let is_empty = body
         .data()
         .all(|line| ["", "[DONE]", "[object Object]", "undefined"].contains(&line.value));
-    let finding = Finding::fault("The events have no content.").check(SERVER_LOG);
-    (is_empty && body.has_data()).then(|| finding.on_field("data"))
+    if !is_empty || !body.has_data() {
+        return None;
+    }
+    Some(Finding::fault("The events have no content.").check(SERVER_LOG).on_field("data"))
 }
 
 fn ignored_lines(Stream { head, body, .. }: &Stream) -> Option<Finding> {
-    let remedy = match body.ignored.first().filter(|_| head.is_stream() && body.has_data())?.value {
+    if !head.is_stream() || !body.has_data() {
+        return None;
+    }
+    let remedy = match body.ignored.first()?.value {
         line if line.starts_with("retry:") => "Write the milliseconds of retry as digits only.",
         line if line.trim().is_empty() => {
             "Remove the spaces from the empty line, so that it ends the event."
@@ -235,23 +268,24 @@ fn name_without_data(Stream { body, .. }: &Stream) -> Option<Finding> {
     )))
 }
 
+/// Finds headers which show that something buffers the events.
 fn held_back(Stream { head, body, .. }: &Stream) -> Option<Finding> {
-    let is_whole = head.response.contains_key("content-length")
+    if !head.is_stream() || head.has_other_type() {
+        return None;
+    }
+    let was_complete = head.response.contains_key("content-length")
         && (head.may_be_get() || body.events.len() != 1);
-    let (field, reason) = match head.media_type() {
-        _ if !head.is_stream() => return None,
-        Some(_) if head.has_other_type() => return None,
-        _ if head.is_compressed() => {
-            ("Content-Encoding", "shows a compressor, which collects them unless it is flushed")
-        }
-        _ if is_whole => (
+    let (field, reason) = if head.is_compressed() {
+        ("Content-Encoding", "shows a compressor, which collects them unless it is flushed")
+    } else if was_complete {
+        (
             "Content-Length",
             "shows that the body was complete before it was sent, so the stream also ends",
-        ),
-        _ if head.value("x-accel-buffering") == "yes" => {
-            ("X-Accel-Buffering", "lets nginx hold them back")
-        }
-        _ => return None,
+        )
+    } else if head.value("x-accel-buffering") == "yes" {
+        ("X-Accel-Buffering", "lets nginx hold them back")
+    } else {
+        return None;
     };
 
     let finding = Finding::risk("The events may arrive late, and all at once.")
@@ -267,13 +301,18 @@ fn held_back(Stream { head, body, .. }: &Stream) -> Option<Finding> {
 fn no_events(stream: &Stream) -> Option<Finding> {
     let is_asked = stream.head.is_present() || stream.head.method.is_some();
     let is_silent = stream.body.messages().next().is_none() && (is_asked || stream.body.has_data());
-    (is_silent && stream.head.is_stream() && !stream.head.has_other_type())
-        .then(|| cause_of_silence(stream))
+    if !is_silent || !stream.head.is_stream() || stream.head.has_other_type() {
+        return None;
+    }
+    Some(cause_of_silence(stream))
 }
 
+/// The likeliest reason why a paste has no event.
 pub fn cause_of_silence(Stream { head, body, has_ended, curls_error, .. }: &Stream) -> Finding {
     let is_logged = |line: &str| {
-        ["'data:", "\"data:", "\\ndata:", "] data:", ": data:"].iter().any(|it| line.contains(it))
+        ["'data:", "\"data:", "\\ndata:", "] data:", ": data:"]
+            .iter()
+            .any(|sign| line.contains(sign))
     };
     let needs_data = "An event needs a line that begins with “data:”.";
     let finding = if head.method.is_some() && !head.is_present() {
@@ -303,12 +342,15 @@ pub fn cause_of_silence(Stream { head, body, has_ended, curls_error, .. }: &Stre
 }
 
 fn cached(Stream { head, .. }: &Stream) -> Option<Finding> {
+    if !head.is_stream() {
+        return None;
+    }
     let policy = head.value("cache-control");
     let has_lifetime = policy.split("age=").skip(1).any(|seconds| !seconds.starts_with('0'));
     let is_reusable = has_lifetime && !policy.contains("no-cache") && !policy.contains("no-store");
     let hit =
         ["x-cache", "cf-cache-status"].into_iter().find(|name| head.value(name).contains("hit"));
-    let field = hit.or(is_reusable.then_some("Cache-Control")).filter(|_| head.is_stream())?;
+    let field = hit.or(is_reusable.then_some("Cache-Control"))?;
     Some(
         Finding::risk("A cache may replay old events.")
             .remedy("Add no-cache to Cache-Control for this route.")
@@ -320,68 +362,77 @@ fn is_smaller_number(id: &str, other: &str) -> bool {
     matches!((id.parse::<u64>(), other.parse::<u64>()), (Ok(id), Ok(other)) if id < other)
 }
 
+/// Judges whether the ids let a browser resume after a break, without losing or repeating events.
 fn resuming(Stream { head, body, .. }: &Stream) -> Option<Finding> {
+    if !body.has_data() || !head.is_stream() {
+        return None;
+    }
+    if !body.has_ids() {
+        let reason = "No event has an id, so a reconnecting browser cannot say what it has missed.";
+        return Some(Finding::note("Events during a break would be lost.").because(reason));
+    }
+
     let ids: Vec<_> = body.messages().filter_map(|event| event.id).collect();
-    let last = head.request.get("last-event-id");
-    let without = body.messages().count() - ids.len();
+    if let Some(last) = head.request.get("last-event-id")
+        && let Some(id) =
+            ids.iter().find(|id| id.value == last || is_smaller_number(id.value, last))
+    {
+        let fault =
+            "The server did not resume after Last-Event-ID, so a browser gets events twice.";
+        let check =
+            "The application’s log of request headers shows whether Last-Event-ID reaches it.";
+        return Some(Finding::fault(fault).check(check).on([id.at]));
+    }
+    if let Some(id) = body.events.iter().filter_map(|event| event.id).find(|id| id.value.is_empty())
+    {
+        let risk = "After an empty id, a browser reconnects without Last-Event-ID.";
+        return Some(Finding::risk(risk).on([id.at]));
+    }
     let mut seen = BTreeSet::new();
-    Some(if !body.has_data() || !head.is_stream() {
+    if let Some(id) = ids.iter().find(|id| !seen.insert(id.value)) {
+        let risk = "An id is used more than once, so it cannot tell a server where to resume.";
+        return Some(Finding::risk(risk).on([id.at]));
+    }
+    let falling = ids.windows(2).find(|pair| is_smaller_number(pair[1].value, pair[0].value));
+    if let Some([_, id]) = falling {
+        let risk = "The ids do not rise, so a resuming server may repeat or skip events.";
+        return Some(Finding::risk(risk).on([id.at]));
+    }
+
+    let without_id = body.messages().count() - ids.len();
+    if without_id > 0 {
+        let events = count(without_id, "event");
+        let note = format!("A resuming server may repeat or skip {events} without an id.");
+        return Some(Finding::note(note));
+    }
+    if ids.is_empty() || body.events.iter().any(|event| event.repeats_field) {
         return None;
-    } else if !body.has_ids() {
-        Finding::note("Events during a break would be lost.")
-            .because("No event has an id, so a reconnecting browser cannot say what it has missed.")
-    } else if let Some(id) = last.and_then(|last| {
-        ids.iter().find(|id| id.value == last || is_smaller_number(id.value, last))
-    }) {
-        Finding::fault(
-            "The server did not resume after Last-Event-ID, so a browser gets events twice.",
-        )
-        .check("The application’s log of request headers shows whether Last-Event-ID reaches it.")
-        .on([id.at])
-    } else if let Some(id) =
-        body.events.iter().filter_map(|event| event.id).find(|id| id.value.is_empty())
-    {
-        Finding::risk("After an empty id, a browser reconnects without Last-Event-ID.").on([id.at])
-    } else if let Some(id) = ids.iter().find(|id| !seen.insert(id.value)) {
-        Finding::risk("An id is used more than once, so it cannot tell a server where to resume.")
-            .on([id.at])
-    } else if let Some([_, id]) =
-        ids.windows(2).find(|pair| is_smaller_number(pair[1].value, pair[0].value))
-    {
-        Finding::risk("The ids do not rise, so a resuming server may repeat or skip events.")
-            .on([id.at])
-    } else if without > 0 {
-        Finding::note(format!(
-            "A resuming server may repeat or skip {} without an id.",
-            count(without, "event")
-        ))
-    } else if ids.is_empty() || body.events.iter().any(|event| event.repeats_field) {
-        return None;
-    } else {
-        Finding::note("Each message has a new id, from which a server can resume.").on_field("id")
-    })
+    }
+    Some(Finding::note("Each message has a new id, from which a server can resume.").on_field("id"))
 }
 
 fn named_events(Stream { head, body, .. }: &Stream) -> Option<Finding> {
-    let names = body
+    let names: BTreeSet<&str> = body
         .messages()
         .filter_map(|event| event.name)
-        .filter(|name| !["", "message"].contains(&name.value));
-    let names: Vec<_> = names
-        .map(|it| it.value)
-        .collect::<BTreeSet<_>>()
-        .into_iter()
-        .take(MOST_NAMES)
-        .map(quoted)
+        .map(|name| name.value)
+        .filter(|name| !["", "message"].contains(name))
         .collect();
-    let finding = Finding::note("Named events do not reach onmessage.").on_field("event");
-    let advice = format!("Use addEventListener for names such as {}.", listed(&names));
-    (!names.is_empty() && head.may_be_get()).then(|| finding.remedy(advice))
+    if names.is_empty() || !head.may_be_get() {
+        return None;
+    }
+
+    let examples: Vec<_> = names.into_iter().take(MOST_NAMES).map(quoted).collect();
+    let advice = format!("Use addEventListener for names such as {}.", listed(&examples));
+    Some(Finding::note("Named events do not reach onmessage.").on_field("event").remedy(advice))
 }
 
 fn unfinished(Stream { body, .. }: &Stream) -> Option<Finding> {
-    let last = body.events.last().filter(|_| body.is_unfinished)?;
-    let finding = Finding::note("No empty line follows the last event.").on(last.cells());
+    if !body.is_unfinished {
+        return None;
+    }
+    let last = body.events.last()?;
+    let finding = Finding::note("No empty line follows the last event.").on(last.data_spans());
     Some(
         finding
             .because("A browser delivers it only after one. Copying may have removed that line."),
@@ -396,11 +447,14 @@ fn ends_and_repeats(Stream { head, body, has_ended, curls_error, .. }: &Stream) 
             "Your own code has to read this stream. A retry may repeat the request’s effect.",
         ));
     }
-    let finding = Finding::risk("The response has ended, so EventSource asks again.")
-        .on_field("End of the response");
-    (*has_ended && body.has_data() && curls_error.is_none()).then(|| {
-        finding.remedy("If the stream is meant to end, call close() after the last event.")
-    })
+    if !has_ended || !body.has_data() || curls_error.is_some() {
+        return None;
+    }
+    Some(
+        Finding::risk("The response has ended, so EventSource asks again.")
+            .on_field("End of the response")
+            .remedy("If the stream is meant to end, call close() after the last event."),
+    )
 }
 
 fn retry(stream: &Stream) -> Option<Finding> {
@@ -423,6 +477,7 @@ fn earlier_error(Stream { head, .. }: &Stream) -> Option<Finding> {
     )
 }
 
+/// Says what the paste does not show, so that no finding is not taken for "all is well".
 fn unjudged(Stream { head, body, .. }: &Stream) -> Option<Finding> {
     let words = match (head.status, head.media_type()) {
         (Some(_), None) if head.response.is_empty() => {

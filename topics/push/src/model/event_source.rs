@@ -1,5 +1,6 @@
 //! How a browser reads an event stream, by the HTML standard's section on server-sent events.
 
+/// An event as the page receives it.
 #[derive(Debug, PartialEq)]
 pub struct Dispatched {
     pub kind: String,
@@ -60,6 +61,7 @@ impl EventSource {
         self.last_event_id.clone_from(&self.id);
         let kind = std::mem::take(&mut self.kind);
         let mut data = std::mem::take(&mut self.data);
+        // Removes the last line end. A block without data is no event.
         data.pop()?;
         let kind = if kind.is_empty() { "message".into() } else { kind };
         Some(Dispatched { kind, data, last_event_id: self.last_event_id.clone() })

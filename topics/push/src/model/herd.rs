@@ -1,4 +1,7 @@
-//! The clients of a server that is replaced, on their way to the new one.
+//! A thundering herd: when a server is replaced, all its clients reconnect to the new one.
+//!
+//! The new server accepts a limited number of handshakes in each second. A refused client waits and
+//! tries again. With a fixed wait the clients return in waves; a random wait spreads them out.
 
 use super::Ms;
 use sim::random::Stream;
@@ -44,6 +47,7 @@ impl Herd {
             None => 1 + random.below(FIRST_WINDOW << refusals.min(MOST_DOUBLINGS)),
         };
         let mut clients = Vec::new();
+        // Each client's next attempt, the earliest first.
         let mut due = BinaryHeap::new();
         for index in 0..rules.clients {
             let dropped =
@@ -71,14 +75,17 @@ impl Herd {
         Herd { clients }
     }
 
+    /// When the last client is accepted.
     pub fn all_back(&self) -> Ms {
         self.clients.iter().map(|client| client.accepted).max().unwrap_or(0)
     }
 
+    /// How many clients are on the new server.
     pub fn back(&self, now: Ms) -> usize {
         self.clients.iter().filter(|client| client.accepted <= now).count()
     }
 
+    /// How many clients are on neither server.
     pub fn away(&self, now: Ms) -> usize {
         self.clients
             .iter()
@@ -95,11 +102,9 @@ impl Herd {
         let second = |at: Ms| (at / 1_000) as usize;
         let mut tries = vec![Tries::default(); second(now.min(self.all_back())) + 1];
         for client in &self.clients {
-            client
-                .refusals
-                .iter()
-                .filter(|at| **at <= now)
-                .for_each(|at| tries[second(*at)].refused += 1);
+            for refusal in client.refusals.iter().filter(|at| **at <= now) {
+                tries[second(*refusal)].refused += 1;
+            }
             if client.accepted <= now {
                 tries[second(client.accepted)].accepted += 1;
             }

@@ -1,4 +1,8 @@
 //! Five ways to bring the same events from a server to a client.
+//!
+//! A [`Script`] says when events happen and when the client is offline. [`Lane::run`] plays it with
+//! one [`Way`], and records every message, every connection and what became of each event. The
+//! picture draws each such record as one lane.
 
 use super::{Ms, wire};
 use std::ops::Range;
@@ -60,6 +64,7 @@ impl Script {
     }
 }
 
+/// What a message carries.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Cargo {
     /// A request, with the id of the last event that the client has, if it names one.
@@ -73,10 +78,12 @@ pub enum Cargo {
     Acknowledgement,
 }
 
+/// A message between the client and the server, in either direction.
 #[derive(Clone, Debug)]
 pub struct Flight {
     pub cargo: Cargo,
     pub sent: Ms,
+    /// When its connection broke, if that was before it arrived.
     pub lost: Option<Ms>,
     pub bytes: u32,
 }
@@ -124,7 +131,9 @@ impl Lane {
         let lane = Lane { way, flights: Vec::new(), connections: Vec::new(), outcomes: Vec::new() };
         let mut run = Run { lane, rules, script, seen: 0, breaks: Ms::MAX };
         if way == Way::Webhook {
-            (0..script.happened(script.end)).for_each(|event| run.post(event));
+            for event in 0..script.happened(script.end) {
+                run.post(event);
+            }
             return run.lane;
         }
         let mut at = 0;
@@ -157,15 +166,18 @@ impl Lane {
     }
 
     pub fn mean_delay(&self, script: &Script, now: Ms) -> Option<Ms> {
-        let delays = self
-            .outcomes_until(now, Fate::Delivered)
-            .filter_map(|it| Some(it.at - script.time_of(it.event)?));
-        let (sum, count) =
-            delays.fold((0, 0), |(sum, count), delay| (sum + u64::from(delay), count + 1));
-        sum.checked_div(count).map(|mean| mean as Ms)
+        let mut total = 0;
+        let mut count = 0;
+        for outcome in self.outcomes_until(now, Fate::Delivered) {
+            let Some(happened) = script.time_of(outcome.event) else { continue };
+            total += u64::from(outcome.at - happened);
+            count += 1;
+        }
+        total.checked_div(count).map(|mean| mean as Ms)
     }
 }
 
+/// A lane while it is being computed, one connection after another.
 struct Run<'a> {
     lane: Lane,
     rules: Rules,
@@ -183,12 +195,14 @@ impl Run<'_> {
         let rules = self.rules;
         self.breaks = self.script.next_break(at);
         let resumes = rules.resumes || way == Way::Poll;
-        let after = Some(self.seen).filter(|seen| resumes && *seen > 0);
+        // The id of the last event that the client has, if it names one.
+        let after = if resumes && self.seen > 0 { Some(self.seen) } else { None };
         let bytes = match way {
             Way::Sse => wire::sse_request(rules.header_bytes, after),
             Way::WebSocket => wire::ws_request(rules.header_bytes, after.unwrap_or(0)),
             _ => wire::poll_request(rules.header_bytes, after.unwrap_or(0)),
         };
+
         let (until, ending) = match self.send(Cargo::Request(after), at, bytes) {
             None => (self.breaks, Ending::Broken),
             Some(arrived) => {
@@ -203,6 +217,7 @@ impl Run<'_> {
             }
         };
         self.lane.connections.push(Connection { open: at..until, ending });
+
         match (way, ending) {
             (Way::Poll, _) => until.max(at + rules.poll_interval),
             (_, Ending::Answered) => until,
@@ -213,9 +228,10 @@ impl Run<'_> {
     /// Returns when the message arrives, unless it is lost.
     fn send(&mut self, cargo: Cargo, sent: Ms, bytes: u32) -> Option<Ms> {
         let arrives = sent + self.rules.latency;
-        let lost = Some(self.breaks).filter(|breaks| *breaks < arrives || *breaks == sent);
+        let is_lost = self.breaks < arrives || self.breaks == sent;
+        let lost = is_lost.then_some(self.breaks);
         self.lane.flights.push(Flight { cargo, sent, lost, bytes });
-        lost.is_none().then_some(arrives)
+        if is_lost { None } else { Some(arrives) }
     }
 
     fn send_events(&mut self, events: Range<u32>, sent: Ms, bytes: u32) -> Option<Ms> {
@@ -225,6 +241,7 @@ impl Run<'_> {
         Some(at)
     }
 
+    /// Without resuming, the events from before a request arrives are missed.
     fn pass_over_old_events(&mut self, at: Ms) {
         let old = self.script.events.partition_point(|event| *event < at) as u32;
         self.lane.outcomes.extend((self.seen..old).map(|event| Outcome {
@@ -249,32 +266,36 @@ impl Run<'_> {
         }
     }
 
+    /// Answers a poll, after holding it if it is a long one. Returns when and how it ends.
     fn answer(&mut self, arrived: Ms) -> (Ms, Ending) {
         let hold = if self.lane.way == Way::LongPoll { self.rules.hold } else { 0 };
-        let at = self.script.time_of(self.seen).unwrap_or(Ms::MAX).clamp(arrived, arrived + hold);
+        let next_event = self.script.time_of(self.seen).unwrap_or(Ms::MAX);
+        let at = next_event.clamp(arrived, arrived + hold);
         if let Some(ending) = self.ending_in_silence(arrived, at) {
             return ending;
         }
         let events = self.seen..self.script.happened(at).max(self.seen);
         let bytes = wire::poll_answer(events.len() as u32, self.rules.payload_bytes);
-        self.send_events(events, at, bytes)
-            .map_or((self.breaks, Ending::Broken), |at| (at, Ending::Answered))
+        match self.send_events(events, at, bytes) {
+            Some(received) => (received, Ending::Answered),
+            None => (self.breaks, Ending::Broken),
+        }
     }
 
+    /// Writes events and heartbeats to an SSE stream or a WebSocket. Returns when and how it ends.
     fn stream(&mut self, arrived: Ms) -> (Ms, Ending) {
         let is_sse = self.lane.way == Way::Sse;
         let rules = self.rules;
-        self.send(
-            Cargo::Accept,
-            arrived,
-            if is_sse { wire::sse_accept(rules.retry) } else { wire::ws_accept() },
-        );
+        let accept_bytes = if is_sse { wire::sse_accept(rules.retry) } else { wire::ws_accept() };
+        self.send(Cargo::Accept, arrived, accept_bytes);
+
         let mut last_write = arrived;
         let mut event = self.seen;
         while last_write <= self.script.end {
             let event_at = self.script.time_of(event).unwrap_or(Ms::MAX).max(last_write);
-            let at = event_at
-                .min(rules.heartbeat.map_or(Ms::MAX, |silence| last_write + silence.max(1)));
+            let heartbeat_at =
+                rules.heartbeat.map_or(Ms::MAX, |silence| last_write + silence.max(1));
+            let at = event_at.min(heartbeat_at);
             if let Some(ending) = self.ending_in_silence(last_write, at) {
                 return ending;
             }
@@ -288,11 +309,8 @@ impl Run<'_> {
                 self.send_events(event..event + 1, at, bytes);
                 event += 1;
             } else {
-                self.send(
-                    Cargo::Heartbeat,
-                    at,
-                    if is_sse { wire::sse_heartbeat() } else { wire::ws_heartbeat() },
-                );
+                let bytes = if is_sse { wire::sse_heartbeat() } else { wire::ws_heartbeat() };
+                self.send(Cargo::Heartbeat, at, bytes);
             }
             last_write = at;
         }
@@ -306,23 +324,20 @@ impl Run<'_> {
         let mut fate = Fate::Delivered;
         while at <= self.script.end {
             self.breaks = self.script.next_break(at);
-            let arrived = self.send(
-                Cargo::Events(event..event + 1),
-                at,
-                wire::webhook_request(self.rules.payload_bytes),
-            );
-            if let Some(at) = arrived {
-                self.lane.outcomes.push(Outcome { event, at, fate });
+            let bytes = wire::webhook_request(self.rules.payload_bytes);
+            if let Some(arrived) = self.send(Cargo::Events(event..event + 1), at, bytes) {
+                self.lane.outcomes.push(Outcome { event, at: arrived, fate });
+                // If the acknowledgement is lost, the next attempt delivers a duplicate.
                 fate = Fate::DeliveredAgain;
-            }
 
-            if let Some(done) =
-                arrived.and_then(|at| self.send(Cargo::Acknowledgement, at, wire::webhook_answer()))
-            {
-                return self
-                    .lane
-                    .connections
-                    .push(Connection { open: at..done, ending: Ending::Answered });
+                let acknowledged =
+                    self.send(Cargo::Acknowledgement, arrived, wire::webhook_answer());
+                if let Some(done) = acknowledged {
+                    self.lane
+                        .connections
+                        .push(Connection { open: at..done, ending: Ending::Answered });
+                    return;
+                }
             }
 
             self.lane

@@ -38,7 +38,7 @@ impl Pool {
     pub fn close(&mut self, tab: u32) -> Option<u32> {
         self.waiting.retain(|waiting| *waiting != tab);
         let slot = self.slots.iter_mut().find(|slot| **slot == Some(tab))?;
-        *slot = (!self.waiting.is_empty()).then(|| self.waiting.remove(0));
+        *slot = if self.waiting.is_empty() { None } else { Some(self.waiting.remove(0)) };
         *slot
     }
 

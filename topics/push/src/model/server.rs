@@ -54,23 +54,25 @@ impl Schedule {
     }
 }
 
-/// The unread messages of each connection, as indices.
-fn inboxes(messages: &[Message]) -> Vec<VecDeque<usize>> {
+/// An empty queue for each connection, for the indices of its unread messages.
+fn empty_inboxes(messages: &[Message]) -> Vec<VecDeque<usize>> {
     let connections = messages.iter().map(|message| usize::from(message.connection) + 1).max();
     vec![VecDeque::new(); connections.unwrap_or(0)]
 }
 
 /// A thread that waits for a slow call gives up the core. `messages` are in order of time.
 pub fn threads(messages: &[Message]) -> Schedule {
-    let mut inboxes = inboxes(messages);
+    let mut inboxes = empty_inboxes(messages);
     for (index, message) in messages.iter().enumerate() {
         inboxes[usize::from(message.connection)].push_back(index);
     }
 
     let mut handled = vec![Handled::default(); messages.len()];
+    // When each thread, and the one core, is free again.
     let mut thread_free = vec![0; inboxes.len()];
     let mut core_free = 0;
     loop {
+        // Of each connection's oldest message, the one whose thread can run first gets the core.
         let heads = inboxes
             .iter()
             .zip(&thread_free)
@@ -79,6 +81,7 @@ pub fn threads(messages: &[Message]) -> Schedule {
         let Some((ready, index)) = runnable.min() else {
             return Schedule { handled, wakeups: Vec::new() };
         };
+
         let message = messages[index];
         let began = ready.max(core_free);
         core_free = began + message.work;
@@ -94,10 +97,12 @@ pub fn threads(messages: &[Message]) -> Schedule {
 pub fn event_loop(messages: &[Message], readiness: Readiness, awaits: bool) -> Schedule {
     let mut schedule =
         Schedule { handled: vec![Handled::default(); messages.len()], wakeups: Vec::new() };
-    let mut inboxes = inboxes(messages);
+    let mut inboxes = empty_inboxes(messages);
     let mut upcoming = messages.iter().enumerate().peekable();
     let mut now = 0;
+    // The connections with unread messages, in the order in which they became ready.
     let mut ready = Vec::new();
+    // When each awaited call ends, and the index of its message.
     let mut calls = Vec::<(Ms, usize)>::new();
     loop {
         while let Some((index, message)) = upcoming.next_if(|(_, message)| message.at <= now) {
@@ -120,6 +125,7 @@ pub fn event_loop(messages: &[Message], readiness: Readiness, awaits: bool) -> S
 
         let ended: Vec<_> = calls.extract_if(.., |(ends, _)| *ends <= now).collect();
         if batch.is_empty() && ended.is_empty() {
+            // Nothing is ready, so the loop sleeps until the next message or the end of a call.
             let next_message = upcoming.peek().map(|(_, message)| message.at);
             let Some(next) = calls.iter().map(|(ends, _)| *ends).chain(next_message).min() else {
                 return schedule;

@@ -73,9 +73,9 @@ pub fn sse_heartbeat() -> u32 {
 
 pub fn ws_request(common: u32, after: u32) -> u32 {
     const KEY_IN_BASE64: u32 = 24;
-    let offer = "Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: \r\n";
+    let button = "Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: \r\n";
     let extensions = "Sec-WebSocket-Extensions: permessage-deflate; client_max_window_bits\r\n";
-    head(&[GET_AFTER, UPGRADE, PRAGMA, NO_CACHE, offer, extensions])
+    head(&[GET_AFTER, UPGRADE, PRAGMA, NO_CACHE, button, extensions])
         + KEY_IN_BASE64
         + digits(after)
         + common

@@ -1,8 +1,10 @@
-//! Each client is a dot, which moves from the old server through a wait to the new one, or bounces
-//! off it.
+//! Draws a deploy as three panels ("rooms"): the clients on the old server, the disconnected ones,
+//! and those on the new server. Each client is a dot with a fixed seat in every room. It moves from
+//! left to right, or bounces off the new server. A bar chart of the attempts is below.
 
 use super::{Extra, SHORT_NOTE, note_and_stage, panel, progress, write_note};
 use crate::model::Ms;
+use crate::model::herd::Client;
 use crate::stage::deploy::{Deploy, SERVER};
 use crate::stage::{micros, seconds};
 use draw::scene::Token;
@@ -31,7 +33,7 @@ struct Seats {
     old: Grid,
     waiting: Grid,
     new: Grid,
-    door: Point,
+    entrance: Point,
 }
 
 pub fn draw(sketch: &mut Sketch, view: &View, deploy: &Deploy, now: Ms) {
@@ -79,25 +81,26 @@ pub fn draw(sketch: &mut Sketch, view: &View, deploy: &Deploy, now: Ms) {
             back,
             clients,
         ),
-        door: new_rack.left_middle(),
+        entrance: new_rack.left_middle(),
     };
     draw_clients(sketch, deploy, since, &seats);
     if has_chart {
         draw_tries(sketch, deploy, since, chart);
     }
 
-    let refusals = deploy.herd.clients.iter().filter(|it| {
-        since.is_some_and(|since| {
-            since < it.accepted && it.refusals.first().is_some_and(|at| *at <= since)
-        })
-    });
-    let words = match refusals.count() {
-        _ if back == clients => {
-            format!("All clients are back after {}.", seconds(deploy.herd.all_back()))
-        }
-        _ if old == clients => "All clients are on the old server.".into(),
-        0 => "Clients wait, and then try the new server.".into(),
-        refused => format!("Waiting after a refusal: {}.", count(refused, "client")),
+    let is_waiting_after_refusal = |client: &&Client| {
+        let Some(since) = since else { return false };
+        since < client.accepted && client.refusals.first().is_some_and(|at| *at <= since)
+    };
+    let refused = deploy.herd.clients.iter().filter(is_waiting_after_refusal).count();
+    let words = if back == clients {
+        format!("All clients are back after {}.", seconds(deploy.herd.all_back()))
+    } else if old == clients {
+        "All clients are on the old server.".into()
+    } else if refused == 0 {
+        "Clients wait, and then try the new server.".into()
+    } else {
+        format!("Waiting after a refusal: {}.", count(refused, "client"))
     };
     write_note(sketch, note, &words);
 }
@@ -112,6 +115,7 @@ fn draw_room(sketch: &mut Sketch, area: Area, name: Text, present: usize, all: u
     floor.packed(all, 1.0, 0.0)
 }
 
+/// `since` is the time since the deploy began, or `None` before it.
 fn draw_clients(sketch: &mut Sketch, deploy: &Deploy, since: Option<Ms>, seats: &Seats) {
     let [mut on_old, mut waiting, mut refused, mut on_new] = [const { Vec::new() }; 4];
     for (index, client) in deploy.herd.clients.iter().enumerate() {
@@ -123,7 +127,7 @@ fn draw_clients(sketch: &mut Sketch, deploy: &Deploy, since: Option<Ms>, seats: 
         let moved =
             |from: Point, to, began: Ms| from.along(to, progress(since, began, began + MOVE));
         if since >= client.accepted {
-            on_new.push(moved(seats.door, seats.new.cell(index).middle(), client.accepted));
+            on_new.push(moved(seats.entrance, seats.new.cell(index).middle(), client.accepted));
             continue;
         }
 
@@ -132,13 +136,15 @@ fn draw_clients(sketch: &mut Sketch, deploy: &Deploy, since: Option<Ms>, seats: 
             client.refusals.iter().copied().find(|at| *at > since).unwrap_or(client.accepted);
         let last_refusal = client.refusals.iter().copied().rfind(|at| *at <= since);
         let crowd = if last_refusal.is_some() { &mut refused } else { &mut waiting };
-        crowd.push(match last_refusal {
-            _ if since + MOVE / 2 > next_try => {
-                seat.along(seats.door, progress(since + MOVE / 2, next_try, next_try + MOVE / 2))
-            }
-            Some(at) => moved(seats.door, seat, at),
-            None => moved(old_seat, seat, client.dropped),
-        });
+        let is_about_to_try = since + MOVE / 2 > next_try;
+        let position = if is_about_to_try {
+            seat.along(seats.entrance, progress(since + MOVE / 2, next_try, next_try + MOVE / 2))
+        } else if let Some(refused_at) = last_refusal {
+            moved(seats.entrance, seat, refused_at)
+        } else {
+            moved(old_seat, seat, client.dropped)
+        };
+        crowd.push(position);
     }
 
     let radius = (DOT_SHARE * seats.old.cell(0).shorter_side()).max(SMALLEST_DOT_PX);
@@ -177,20 +183,20 @@ fn draw_tries(sketch: &mut Sketch, deploy: &Deploy, since: Option<Ms>, area: Are
     let columns = tries.len().max(LEAST_SECONDS);
     // The scale is that of the whole deploy, so that it stays still while the bars come.
     let whole = deploy.herd.per_second(deploy.herd.all_back());
-    let highest = whole.iter().map(|it| it.accepted + it.refused).fold(capacity, u32::max);
+    let highest = whole.iter().map(|tries| tries.accepted + tries.refused).fold(capacity, u32::max);
     let height = |count: u32| plot.h * count as f32 / highest as f32;
-    for (second, it) in tries.iter().enumerate().filter(|(_, it)| it.accepted > 0) {
-        let all = it.accepted + it.refused;
+    for (second, tries) in tries.iter().enumerate().filter(|(_, tries)| tries.accepted > 0) {
+        let total = tries.accepted + tries.refused;
         let column = plot.column(second, columns);
-        let bar = column.left_part(BAR_SHARE * column.w).bottom_part(height(all));
-        sketch.rect(bar.bottom_part(height(it.accepted)), 0.0, accepted);
-        sketch.rect(bar.top_part(height(it.refused)), 0.0, refused);
+        let bar = column.left_part(BAR_SHARE * column.w).bottom_part(height(total));
+        sketch.rect(bar.bottom_part(height(tries.accepted)), 0.0, accepted);
+        sketch.rect(bar.top_part(height(tries.refused)), 0.0, refused);
         // The limit has its own number, and only a second with refusals may take its neighbours'
         // room.
-        if all != capacity {
-            let room = if it.refused > 0 { plot.w } else { column.w - sketch.space.medium };
+        if total != capacity {
+            let room = if tries.refused > 0 { plot.w } else { column.w - sketch.space.medium };
             sketch.label(
-                Text::soft(&number(all as usize)).optional(),
+                Text::soft(&number(total as usize)).optional(),
                 Place::above(bar).within(room),
             );
         }

@@ -25,14 +25,17 @@ pub fn draw(sketch: &mut Sketch, room: &Room, now: Ms) {
     let [top, servers, sockets, phones] =
         stage.rows(0.0, [top.only_if(room.broker.is_some()), servers, sockets, phones]);
     let [ann, bob, cem] = [0, 1, 2]
-        .map(|it| phones.column(it, 3).narrowed_to((PHONE_WIDTH * em).min(phones.w / 4.0)));
+        .map(|index| phones.column(index, 3).narrowed_to((PHONE_WIDTH * em).min(phones.w / 4.0)));
     let [first, second] = [ann.union(bob), cem]
-        .map(|it| it.in_row(servers).narrowed_to(servers.h.min(stage.w / 6.0)));
+        .map(|clients| clients.in_row(servers).narrowed_to(servers.h.min(stage.w / 6.0)));
     let broker =
         first.union(second).in_row(top).narrowed_to(BROKER_WIDTH * em).top_part(BROKER_HEIGHT * em);
+
     let rising = |from: Point, to: Point| Path::rounded(&[from, Point { y: to.y, ..from }, to], em);
     let falling =
         |from: Point, to: Point| Path::rounded(&[from, Point { y: from.y, ..to }, to], em);
+    // Ann to server 1, server 1 to Bob, server 2 to Cem, server 1 to the broker, and the broker to
+    // server 2. `draw_traffic` relies on this order.
     let routes = [
         rising(ann.top_middle(), first.left_middle()),
         falling(first.right_middle(), bob.top_middle()),
@@ -48,12 +51,8 @@ pub fn draw(sketch: &mut Sketch, room: &Room, now: Ms) {
         Place::left_of(cem.in_row(sockets).narrowed_to(PIPE * em + MEDIUM)),
     );
     if let Some(kind) = room.broker {
-        draw_broker(
-            sketch,
-            broker,
-            kind,
-            journeys.iter().filter(|it| it.published() <= now).count(),
-        );
+        let published = journeys.iter().filter(|journey| journey.published() <= now).count();
+        draw_broker(sketch, broker, kind, published);
         for (words, server) in [("publish", first), ("deliver", second)] {
             sketch.label(
                 Text::soft(words),
@@ -69,10 +68,13 @@ pub fn draw(sketch: &mut Sketch, room: &Room, now: Ms) {
         (journey.published() <= now).then_some(MESSAGE)
     });
     draw_chat(sketch, cem, "Cem", &journeys, &|journey| {
-        journey
-            .is_relayed(now)
-            .then_some(MESSAGE)
-            .or(journey.is_missed(now).then_some(Look::Ghost(Token::Red)))
+        if journey.is_relayed(now) {
+            Some(MESSAGE)
+        } else if journey.is_missed(now) {
+            Some(Look::Ghost(Token::Red))
+        } else {
+            None
+        }
     });
     if let Some(words) = note_words(room, &journeys, now) {
         sketch.note(
@@ -93,14 +95,16 @@ fn draw_traffic(
 ) {
     let subscription = if room.is_cut(now) { Token::Red } else { Token::Orange };
     let colours = [Token::Green, Token::Green, Token::Green, Token::Orange, subscription];
-    for (route, colour) in
-        routes.iter().zip(colours).filter(|it| it.1 == Token::Green || room.broker.is_some())
-    {
-        signs::pipes(sketch, &[(route, PIPE * sketch.em)], colour);
+    for (route, colour) in routes.iter().zip(colours) {
+        let is_websocket = colour == Token::Green;
+        if is_websocket || room.broker.is_some() {
+            signs::pipes(sketch, &[(route, PIPE * sketch.em)], colour);
+        }
     }
 
     for (number, journey) in (1..).zip(journeys) {
         let passed_on = Some(journey.sent + HOP);
+        // When the message enters each of the routes, if it does.
         let departures = [
             Some(journey.sent),
             passed_on,

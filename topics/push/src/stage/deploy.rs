@@ -1,6 +1,7 @@
-//! A server is replaced, and all its clients reconnect.
+//! The scene in which a server is replaced and all its clients reconnect: its action, captions,
+//! check and readouts. `model::herd` computes the reconnections.
 
-use super::{Acted, Stage, Thing, caption, duration, in_other_scene, micros, millis, seconds};
+use super::{Acted, Followable, Stage, caption, duration, in_other_scene, micros, millis, seconds};
 use crate::model::Ms;
 use crate::model::herd::{Herd, Rules};
 use crate::readouts::Invariant;
@@ -39,6 +40,7 @@ impl Deploy {
         Deploy { settings: settings.clone(), seed, rules, began, herd, first_refusal }
     }
 
+    /// The time since the deploy began, or `None` before it.
     pub fn since(&self, now: Ms) -> Option<Ms> {
         now.checked_sub(self.began)
     }
@@ -67,8 +69,8 @@ impl Stage for Deploy {
         let mut next = Deploy::new(&self.settings, self.seed, at);
         next.first_refusal =
             self.first_refusal.filter(|refusal| *refusal <= at).or(next.first_refusal);
-        let told = next.opening();
-        Ok((Rc::new(next), told))
+        let announcement = next.opening();
+        Ok((Rc::new(next), announcement))
     }
 
     fn captions(&self) -> Vec<Event> {
@@ -80,12 +82,15 @@ impl Stage for Deploy {
             "It accepts at most {} handshakes in a second.",
             number(self.rules.capacity as usize)
         );
-        let refusal = self.herd.first_refusal();
-        captions.extend(
-            refusal.map(|at| {
-                caption(self.began + at, Tone::Bad, "The new server refuses clients", why)
-            }),
-        );
+        if let Some(at) = self.herd.first_refusal() {
+            captions.push(caption(
+                self.began + at,
+                Tone::Bad,
+                "The new server refuses clients",
+                why,
+            ));
+        }
+
         let took = self.herd.all_back();
         let last_refusal =
             self.herd.clients.iter().filter_map(|client| client.refusals.last()).max();
@@ -107,7 +112,7 @@ impl Stage for Deploy {
         self.began + self.herd.all_back() + 1_000
     }
 
-    fn things(&self, now: Ms) -> Vec<Thing> {
+    fn followables(&self, now: Ms) -> Vec<Followable> {
         let (back, away) =
             self.since(now).map_or((0, 0), |since| (self.herd.back(since), self.herd.away(since)));
         let state = format!(
@@ -116,7 +121,7 @@ impl Stage for Deploy {
             number(self.herd.clients.len()),
             number(away)
         );
-        vec![Thing { subject: SERVER, name: "The new server".into(), state }]
+        vec![Followable { subject: SERVER, name: "The new server".into(), state }]
     }
 
     fn checks(&self, now: Ms) -> Vec<Check> {

@@ -1,7 +1,8 @@
-//! The same events on one lane for each way.
+//! The scene that delivers the same events in several ways (polling, SSE and so on), one lane for
+//! each: its actions, captions, checks and readouts. `model::lane` computes the lanes.
 
 use super::{
-    Acted, END, Stage, Thing, caption, duration, in_other_scene, micros, millis, random_times,
+    Acted, END, Followable, Stage, caption, duration, in_other_scene, micros, millis, random_times,
     seconds,
 };
 use crate::model::Ms;
@@ -37,14 +38,24 @@ pub fn subject(way: Way) -> Subject {
     SubjectKind::Lane.subject(way as u32 + 1)
 }
 
-/// The keys of a lane's figures, and its name in their labels.
-fn readout_names(way: Way) -> ([&'static str; 3], &'static str) {
+/// The keys of a lane's readouts: its delay, its requests and its bytes.
+fn readout_keys(way: Way) -> [&'static str; 3] {
     match way {
-        Way::Poll => (["poll-delay", "poll-requests", "poll-bytes"], "short polling"),
-        Way::LongPoll => (["long-delay", "long-requests", "long-bytes"], "long polling"),
-        Way::Sse => (["sse-delay", "sse-requests", "sse-bytes"], "SSE"),
-        Way::WebSocket => (["ws-delay", "ws-requests", "ws-bytes"], "WebSocket"),
-        Way::Webhook => (["hook-delay", "hook-requests", "hook-bytes"], "webhook"),
+        Way::Poll => ["poll-delay", "poll-requests", "poll-bytes"],
+        Way::LongPoll => ["long-delay", "long-requests", "long-bytes"],
+        Way::Sse => ["sse-delay", "sse-requests", "sse-bytes"],
+        Way::WebSocket => ["ws-delay", "ws-requests", "ws-bytes"],
+        Way::Webhook => ["hook-delay", "hook-requests", "hook-bytes"],
+    }
+}
+
+fn name_in_sentence(way: Way) -> &'static str {
+    match way {
+        Way::Poll => "short polling",
+        Way::LongPoll => "long polling",
+        Way::Sse => "SSE",
+        Way::WebSocket => "WebSocket",
+        Way::Webhook => "webhook",
     }
 }
 
@@ -77,9 +88,9 @@ impl Lanes {
         outcome.at - self.script.time_of(outcome.event).unwrap_or(outcome.at)
     }
 
-    pub fn tell(&self, way: Way, outcome: &Outcome) -> String {
+    pub fn describe_outcome(&self, way: Way, outcome: &Outcome) -> String {
         let event = outcome.event + 1;
-        let way = readout_names(way).1;
+        let way = name_in_sentence(way);
         match outcome.fate {
             Fate::Delivered => {
                 format!("Event {event} arrived by {way} after {}.", seconds(self.delay(outcome)))
@@ -89,7 +100,7 @@ impl Lanes {
         }
     }
 
-    pub fn tell_timeout(&self) -> String {
+    pub fn describe_timeout(&self) -> String {
         format!(
             "The proxy hung up after {} of silence.",
             duration(self.rules.idle_timeout.unwrap_or(0))
@@ -97,7 +108,7 @@ impl Lanes {
     }
 
     /// With several lanes, a caption for each prompt delivery would bury all other captions.
-    fn is_told_together(&self, outcome: &Outcome) -> bool {
+    fn shares_a_caption(&self, outcome: &Outcome) -> bool {
         self.lanes.len() > 1
             && outcome.fate == Fate::Delivered
             && self.delay(outcome) == self.rules.latency
@@ -107,8 +118,8 @@ impl Lanes {
     fn prompt_captions(&self, captions: &mut Vec<Event>) {
         let mut ways = vec![Vec::new(); self.script.events.len()];
         for lane in &self.lanes {
-            for outcome in lane.outcomes.iter().filter(|outcome| self.is_told_together(outcome)) {
-                ways[outcome.event as usize].push(readout_names(lane.way).1);
+            for outcome in lane.outcomes.iter().filter(|outcome| self.shares_a_caption(outcome)) {
+                ways[outcome.event as usize].push(name_in_sentence(lane.way));
             }
         }
 
@@ -131,12 +142,17 @@ impl Lanes {
         let about = |event| Event { subject: Some(subject(lane.way)), ..event };
         for outcome in &lane.outcomes {
             let (tone, head) = match outcome.fate {
-                Fate::Delivered if self.is_told_together(outcome) => continue,
+                Fate::Delivered if self.shares_a_caption(outcome) => continue,
                 Fate::Delivered => (Tone::Plain, "The client has an event"),
                 Fate::DeliveredAgain => (Tone::Warn, "A duplicate"),
                 Fate::Missed => (Tone::Bad, "An event is missed"),
             };
-            captions.push(about(caption(outcome.at, tone, head, self.tell(lane.way, outcome))));
+            captions.push(about(caption(
+                outcome.at,
+                tone,
+                head,
+                self.describe_outcome(lane.way, outcome),
+            )));
         }
 
         if let Some(flight) = lane.flights.iter().find(|flight| flight.cargo == Cargo::Heartbeat) {
@@ -153,8 +169,8 @@ impl Lanes {
         }
 
         let is_empty = |cargo: &Cargo| matches!(cargo, Cargo::Events(events) if events.is_empty());
-        if let Some(flight) =
-            lane.flights.iter().find(|it| lane.way == Way::LongPoll && is_empty(&it.cargo))
+        if lane.way == Way::LongPoll
+            && let Some(flight) = lane.flights.iter().find(|flight| is_empty(&flight.cargo))
         {
             let text =
                 format!("The server holds a long poll for at most {}.", duration(self.rules.hold));
@@ -166,7 +182,7 @@ impl Lanes {
                 at,
                 Tone::Warn,
                 format!("{} is cut off", name(lane.way)),
-                self.tell_timeout(),
+                self.describe_timeout(),
             )));
         }
     }
@@ -188,7 +204,7 @@ fn event_caption(at: Ms, number: u32) -> Event {
 impl Stage for Lanes {
     fn after(&self, at: Ms, action: Action) -> Acted {
         let mut script = self.script.clone();
-        let told = match action {
+        let announcement = match action {
             Action::Event => {
                 let earlier = script.happened(at);
                 script.events.insert(earlier as usize, at);
@@ -209,7 +225,7 @@ impl Stage for Lanes {
             }
             _ => return in_other_scene(action),
         };
-        Ok((Rc::new(Lanes::of(&self.settings, script)), told))
+        Ok((Rc::new(Lanes::of(&self.settings, script)), announcement))
     }
 
     fn captions(&self) -> Vec<Event> {
@@ -229,21 +245,23 @@ impl Stage for Lanes {
         };
         captions.extend(self.script.outages.iter().map(|outage| back(outage.end)));
         self.prompt_captions(&mut captions);
-        self.lanes.iter().for_each(|lane| self.lane_captions(lane, &mut captions));
+        for lane in &self.lanes {
+            self.lane_captions(lane, &mut captions);
+        }
         captions
     }
 
-    fn things(&self, now: Ms) -> Vec<Thing> {
-        let thing = |lane: &Lane| {
+    fn followables(&self, now: Ms) -> Vec<Followable> {
+        let followable = |lane: &Lane| {
             let delivered = count(lane.outcomes_until(now, Fate::Delivered).count(), "event");
             let state = format!(
                 "{delivered} delivered with {} and {}",
                 count(lane.requests(now), "request"),
                 bytes(lane.bytes(now))
             );
-            Thing { subject: subject(lane.way), name: name(lane.way).into(), state }
+            Followable { subject: subject(lane.way), name: name(lane.way).into(), state }
         };
-        self.lanes.iter().map(thing).collect()
+        self.lanes.iter().map(followable).collect()
     }
 
     fn checks(&self, now: Ms) -> Vec<Check> {
@@ -254,51 +272,67 @@ impl Stage for Lanes {
             let found = self
                 .lanes
                 .iter()
-                .flat_map(|lane| lane.outcomes_until(now, fate).map(|it| (lane.way, it)));
+                .flat_map(|lane| lane.outcomes_until(now, fate).map(|outcome| (lane.way, outcome)));
             if let Some((way, outcome)) = found.min_by_key(|(_, outcome)| outcome.at) {
-                violations.add_with(claim, micros(outcome.at), || self.tell(way, outcome));
+                violations
+                    .add_with(claim, micros(outcome.at), || self.describe_outcome(way, outcome));
             }
         }
 
         if let Some(at) = self.lanes.iter().flat_map(|lane| lane.idle_timeouts(now)).min() {
-            violations.add_with(Invariant::Open, micros(at), || self.tell_timeout());
+            violations.add_with(Invariant::Open, micros(at), || self.describe_timeout());
         }
-        let has_webhook = self.lanes.iter().any(|lane| lane.way == Way::Webhook);
-        let applicable = [
-            Some(Invariant::Complete),
-            has_webhook.then_some(Invariant::Once),
-            self.rules.idle_timeout.map(|_| Invariant::Open),
-        ];
-        violations.check_each(&applicable.into_iter().flatten().collect::<Vec<_>>())
+
+        let mut applicable = vec![Invariant::Complete];
+        if self.lanes.iter().any(|lane| lane.way == Way::Webhook) {
+            applicable.push(Invariant::Once);
+        }
+        if self.rules.idle_timeout.is_some() {
+            applicable.push(Invariant::Open);
+        }
+        violations.check_each(&applicable)
     }
 
     fn readouts(&self, now: Ms) -> Vec<Readout> {
-        let mut all = Vec::new();
+        let mut readouts = Vec::new();
         // The picture has these figures for every lane, so the list beside it keeps to the delays
-        // if there are many.
+        // if there are many. A readout without a label is not listed.
         let label = |words: String| if self.lanes.len() > 3 { String::new() } else { words };
         for lane in &self.lanes {
-            let ([delay, requests, bytes], way) = readout_names(lane.way);
+            let [delay, requests, bytes] = readout_keys(lane.way);
+            let way = name_in_sentence(lane.way);
             let mean = lane.mean_delay(&self.script, now).map(micros);
-            all.push(Readout::seconds(delay, mean, &format!("mean latency by {way}")));
-            all.push(Readout::count(
+            readouts.push(Readout::seconds(delay, mean, &format!("mean latency by {way}")));
+            readouts.push(Readout::count(
                 requests,
                 lane.requests(now),
                 &label(format!("requests by {way}")),
             ));
-            all.push(super::size_readout(bytes, lane.bytes(now), &label(format!("sent by {way}"))));
+            readouts.push(super::size_readout(
+                bytes,
+                lane.bytes(now),
+                &label(format!("sent by {way}")),
+            ));
         }
 
-        all.push(Readout::count("missed", self.total(now, Fate::Missed), "events were missed"));
+        readouts.push(Readout::count(
+            "missed",
+            self.total(now, Fate::Missed),
+            "events were missed",
+        ));
         let arrivals = self.total(now, Fate::Delivered) + self.total(now, Fate::DeliveredAgain);
-        all.push(Readout::count("arrivals", arrivals, &label("times an event has arrived".into())));
+        readouts.push(Readout::count(
+            "arrivals",
+            arrivals,
+            &label("times an event has arrived".into()),
+        ));
         let closed = self.lanes.iter().flat_map(|lane| lane.idle_timeouts(now)).count();
-        all.push(Readout::count(
+        readouts.push(Readout::count(
             "closed",
             closed,
             self.rules.idle_timeout.map_or("", |_| "connections were closed by the proxy"),
         ));
-        all
+        readouts
     }
 
     fn action_buttons(&self, _now: Ms) -> Vec<ActionButton<Action>> {

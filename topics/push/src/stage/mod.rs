@@ -22,13 +22,15 @@ pub const END: Ms = 300_000;
 /// A new stage, and the caption of the action that made it.
 pub type Acted = Result<(Rc<dyn Stage>, Event), String>;
 
-pub struct Thing {
+/// Something in the picture that the reader can follow, with its state in words.
+pub struct Followable {
     pub subject: Subject,
     pub name: String,
     pub state: String,
 }
 
 pub trait Stage {
+    /// The run that results if the reader acts at a moment, or why the action is impossible.
     fn after(&self, at: Ms, action: Action) -> Acted;
     /// The captions of the whole run, in any order. The first is at time 0.
     fn captions(&self) -> Vec<Event>;
@@ -36,7 +38,7 @@ pub trait Stage {
     fn settled(&self) -> Ms {
         END
     }
-    fn things(&self, now: Ms) -> Vec<Thing>;
+    fn followables(&self, now: Ms) -> Vec<Followable>;
     fn checks(&self, now: Ms) -> Vec<Check>;
     fn readouts(&self, now: Ms) -> Vec<Readout>;
     fn action_buttons(&self, now: Ms) -> Vec<ActionButton<Action>>;
@@ -90,8 +92,8 @@ fn in_other_scene(action: Action) -> Acted {
     Err(format!("this action belongs to another scene; set show={show}"))
 }
 
-/// Random moments with this mean gap, which is at least a quarter of the mean so that they can be
-/// told apart.
+/// Random moments until the end of the run, or none if `mean_gap` is 0. Each gap is at least a
+/// quarter of the mean, so that the moments can be told apart.
 fn random_times(random: &mut sim::random::Stream, mean_gap: Ms) -> Vec<Ms> {
     let next = |at: &Ms| Some(at + mean_gap / 4 + random.below(mean_gap * 3 / 2));
     std::iter::successors(Some(0), next)

@@ -1,6 +1,6 @@
 //! A chat room on two servers. Ann and Bob are connected to the first, and Cem to the second.
 
-use super::{Acted, Stage, Thing, caption, duration, in_other_scene, micros};
+use super::{Acted, Followable, Stage, caption, duration, in_other_scene, micros};
 use crate::model::Ms;
 use crate::model::relay::{Broker, HOP, Journey};
 use crate::readouts::Invariant;
@@ -15,7 +15,7 @@ use std::ops::Range;
 use std::rc::Rc;
 
 const FIRST_MESSAGE: Ms = 500;
-const OFFERED_OUTAGE: Ms = 5_000;
+const BUTTON_OUTAGE: Ms = 5_000;
 const LONGEST_OUTAGE: Ms = 60_000;
 
 #[derive(Clone)]
@@ -133,15 +133,15 @@ impl Stage for Room {
         ends.chain(self.outages.iter().map(|outage| outage.end)).max().unwrap_or(0) + HOP
     }
 
-    fn things(&self, now: Ms) -> Vec<Thing> {
+    fn followables(&self, now: Ms) -> Vec<Followable> {
         let second =
             if self.is_cut(now) { "is cut off from the broker" } else { "holds Cem’s WebSocket" };
-        let thing = |id, state: &str| Thing {
+        let followable = |id, state: &str| Followable {
             subject: subject(id),
             name: format!("Server {id}"),
             state: state.into(),
         };
-        vec![thing(1, "holds the WebSockets of Ann and Bob"), thing(2, second)]
+        vec![followable(1, "holds the WebSockets of Ann and Bob"), followable(2, second)]
     }
 
     fn checks(&self, now: Ms) -> Vec<Check> {
@@ -167,11 +167,11 @@ impl Stage for Room {
     }
 
     fn action_buttons(&self, now: Ms) -> Vec<ActionButton<Action>> {
-        let mut offers = vec![ActionButton::new("Send as Ann", Action::Say, 'e')];
+        let mut buttons = vec![ActionButton::new("Send as Ann", Action::Say, 'e')];
         if self.broker.is_some() && !self.is_cut(now) {
-            offers.push(ActionButton::new("Cut server 2 off", Action::Cut(OFFERED_OUTAGE), 'c'));
+            buttons.push(ActionButton::new("Cut server 2 off", Action::Cut(BUTTON_OUTAGE), 'c'));
         }
-        offers
+        buttons
     }
 
     fn draw(&self, sketch: &mut Sketch, _view: &View, now: Ms) {

@@ -1,7 +1,8 @@
-//! The same messages in a server with threads and in one with an event loop.
+//! The scene that sends the same messages to a server with threads and to one with an event loop:
+//! its actions, captions, check and readouts. `model::server` computes both schedules.
 
 use super::{
-    Acted, Stage, Thing, caption, duration, in_other_scene, micros, random_times, size_readout,
+    Acted, Followable, Stage, caption, duration, in_other_scene, micros, random_times, size_readout,
 };
 use crate::model::Ms;
 use crate::model::server::{self, Handled, Message, Readiness, Schedule};
@@ -103,8 +104,8 @@ impl Server {
             .unwrap_or(0)
     }
 
-    /// The first moment at which a message waits for the blocking call of another connection, with
-    /// both connections.
+    /// The first moment at which a message waits for the blocking call of another connection. After
+    /// the moment come the connection that waits and the one that blocks.
     fn first_stall(&self, now: Ms) -> Option<(Ms, u8, u8)> {
         let (_, schedule) =
             self.designs.iter().find(|(kind, _)| *kind == Kind::Loop && !self.settings.awaits)?;
@@ -118,7 +119,7 @@ impl Server {
             Some((other.at.max(blocked.began + slow.work), other.connection, slow.connection))
         };
         self.arrived(schedule, now)
-            .filter(|(it, _)| it.call > 0)
+            .filter(|(message, _)| message.call > 0)
             .filter_map(stall)
             .min()
             .filter(|(at, ..)| *at <= now)
@@ -128,7 +129,7 @@ impl Server {
 impl Stage for Server {
     fn after(&self, at: Ms, action: Action) -> Acted {
         let message = |connection, call| Message { at, connection, work: WORK, call };
-        let (added, told) = match action {
+        let (added, announcement) = match action {
             Action::Slow(number) if (1..=BUSY.into()).contains(&number) => {
                 let head = format!("{} sends a slow message", letter(number as u8 - 1));
                 let text = format!("Its handler makes a call that takes {}.", duration(SLOW_CALL));
@@ -136,19 +137,19 @@ impl Stage for Server {
             }
             Action::Slow(number) => return Err(no_such("busy connection", number, BUSY.into())),
             Action::Burst => {
-                let told = caption(
+                let announcement = caption(
                     at,
                     Tone::Plain,
                     "All busy connections send at once",
                     "One core handles them in turn.",
                 );
-                ((0..BUSY).rev().map(|connection| message(connection, 0)).collect(), told)
+                ((0..BUSY).rev().map(|connection| message(connection, 0)).collect(), announcement)
             }
             _ => return in_other_scene(action),
         };
         let (past, future) =
             self.messages.split_at(self.messages.partition_point(|message| message.at <= at));
-        Ok((Rc::new(Server::of(&self.settings, [past, &added, future].concat())), told))
+        Ok((Rc::new(Server::of(&self.settings, [past, &added, future].concat())), announcement))
     }
 
     fn captions(&self) -> Vec<Event> {
@@ -161,7 +162,7 @@ impl Stage for Server {
         )];
         for (kind, schedule) in &self.designs {
             for (message, handled) in
-                self.messages.iter().zip(&schedule.handled).filter(|(it, _)| it.call > 0)
+                self.messages.iter().zip(&schedule.handled).filter(|(message, _)| message.call > 0)
             {
                 let text = if *kind == Kind::Threads {
                     "Its thread goes on."
@@ -175,17 +176,17 @@ impl Stage for Server {
         captions
     }
 
-    fn things(&self, now: Ms) -> Vec<Thing> {
-        let thing = |(kind, schedule): &(Kind, Schedule)| {
+    fn followables(&self, now: Ms) -> Vec<Followable> {
+        let followable = |(kind, schedule): &(Kind, Schedule)| {
             let (threads, sockets) = self.memory(*kind);
             let state = format!(
                 "uses {}, with {} waiting",
                 bytes(threads + sockets),
                 count(self.waiting(schedule, now), "message")
             );
-            Thing { subject: kind.subject(), name: kind.name().into(), state }
+            Followable { subject: kind.subject(), name: kind.name().into(), state }
         };
-        self.designs.iter().map(thing).collect()
+        self.designs.iter().map(followable).collect()
     }
 
     fn checks(&self, now: Ms) -> Vec<Check> {
@@ -202,7 +203,7 @@ impl Stage for Server {
     }
 
     fn readouts(&self, now: Ms) -> Vec<Readout> {
-        let mut all = Vec::new();
+        let mut readouts = Vec::new();
         for (kind, schedule) in &self.designs {
             let (memory, wait, design) = match kind {
                 Kind::Threads => ("threads-memory", "threads-wait", "threads"),
@@ -210,23 +211,31 @@ impl Stage for Server {
             };
             let (threads, sockets) = self.memory(*kind);
             let longest = micros(self.longest_wait(schedule, now));
-            all.push(size_readout(memory, threads + sockets, &format!("of memory with {design}")));
-            all.push(Readout::seconds(wait, Some(longest), &format!("longest wait with {design}")));
+            readouts.push(size_readout(
+                memory,
+                threads + sockets,
+                &format!("of memory with {design}"),
+            ));
+            readouts.push(Readout::seconds(
+                wait,
+                Some(longest),
+                &format!("longest wait with {design}"),
+            ));
             if *kind == Kind::Loop {
                 let checks = schedule.checks(self.readiness, self.settings.connections, now);
-                all.push(Readout::count(
+                readouts.push(Readout::count(
                     "checked",
                     checks as usize,
                     "checks of a connection so far",
                 ));
-                all.push(Readout::count(
+                readouts.push(Readout::count(
                     "waiting",
                     self.waiting(schedule, now),
                     "messages wait for the event loop",
                 ));
             }
         }
-        all
+        readouts
     }
 
     fn action_buttons(&self, _now: Ms) -> Vec<ActionButton<Action>> {

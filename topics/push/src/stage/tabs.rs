@@ -1,6 +1,6 @@
 //! The tabs of one browser, each of which wants a stream from the same host.
 
-use super::{Acted, Stage, Thing, caption, in_other_scene, micros};
+use super::{Acted, Followable, Stage, caption, in_other_scene, micros};
 use crate::model::Ms;
 use crate::model::pool::{HTTP1_CONNECTIONS, Pool, Transport};
 use crate::readouts::Invariant;
@@ -26,11 +26,14 @@ pub struct Browser {
     pub tabs: Vec<u32>,
     pub pool: Pool,
     pub link: TabLink,
+    /// How many tabs have ever been opened.
     opened: u32,
 }
 
 impl Browser {
+    /// Opens or closes a tab, and returns the caption for that.
     fn change(&mut self, at: Ms, change: Change) -> Event {
+        // `served` is the tab whose access to events changes as a result.
         let (tab, verb, served) = match change {
             Change::Open if self.tabs.len() == MOST_TABS => {
                 return caption(at, Tone::Minor, "No further tab opens", "The picture is full.");
@@ -46,7 +49,10 @@ impl Browser {
             Change::Close(tab) => {
                 self.tabs.retain(|open| *open != tab);
                 let mut heir = self.pool.close(tab);
-                if let Some(&first) = self.tabs.first().filter(|_| self.pool.streams() == 0) {
+                // If the tab held the stream that all share, the oldest tab opens a new one.
+                if self.pool.streams() == 0
+                    && let Some(&first) = self.tabs.first()
+                {
                     self.pool.open(first);
                     heir = Some(first);
                 }
@@ -76,6 +82,7 @@ impl Browser {
     }
 }
 
+/// A whole run: the browser before any tab is open, and the changes in order of time.
 pub struct Tabs {
     first: Browser,
     changes: Vec<(Ms, Change)>,
@@ -138,14 +145,14 @@ impl Stage for Tabs {
         self.changes.last().map_or(0, |(at, _)| at + 2 * TAB_GAP)
     }
 
-    fn things(&self, now: Ms) -> Vec<Thing> {
+    fn followables(&self, now: Ms) -> Vec<Followable> {
         let browser = self.browser(now);
-        let thing = |&tab| Thing {
+        let followable = |&tab| Followable {
             subject: subject(tab),
             name: format!("Tab {tab}"),
             state: browser.state(tab).into(),
         };
-        browser.tabs.iter().map(thing).collect()
+        browser.tabs.iter().map(followable).collect()
     }
 
     fn checks(&self, now: Ms) -> Vec<Check> {
@@ -176,14 +183,14 @@ impl Stage for Tabs {
     fn action_buttons(&self, now: Ms) -> Vec<ActionButton<Action>> {
         let tabs = self.browser(now).tabs;
         let close = |label, tab: &u32, key| ActionButton::new(label, Action::Close(*tab), key);
-        let mut offers = Vec::new();
+        let mut buttons = Vec::new();
         if tabs.len() < MOST_TABS {
-            offers.push(ActionButton::new("Open a tab", Action::Open, 'o'));
+            buttons.push(ActionButton::new("Open a tab", Action::Open, 'o'));
         }
-        offers.extend(tabs.first().map(|tab| close("Close the oldest tab", tab, 'c')));
-        offers
+        buttons.extend(tabs.first().map(|tab| close("Close the oldest tab", tab, 'c')));
+        buttons
             .extend(tabs.iter().map(|tab| close("Close this tab", tab, 'x').about(subject(*tab))));
-        offers
+        buttons
     }
 
     fn draw(&self, sketch: &mut Sketch, _view: &View, now: Ms) {

@@ -1,5 +1,5 @@
-//! Events, drawn as footballs: when they happen, how long they wait on the server, and what becomes
-//! of them.
+//! Draws a lane's events. They are the goals of a football match, so each is a ball: on the
+//! server's line where it happens, and then on its way to the client's line.
 
 use super::Canvas;
 use super::layout::Flow;
@@ -24,14 +24,15 @@ impl Canvas<'_> {
             let outcome = self.lane.outcomes.iter().find(|outcome| outcome.event == event);
             let centre = self.point(at, 0.0);
             let mut colour = goal_colour(event);
-            if outcome.is_none_or(|it| it.fate != Fate::Missed) {
-                let leaves = outcome.map_or(self.now, |it| it.at - self.stage.rules.latency);
+            if outcome.is_none_or(|outcome| outcome.fate != Fate::Missed) {
+                let leaves =
+                    outcome.map_or(self.now, |outcome| outcome.at - self.stage.rules.latency);
                 self.sketch.line(
                     centre,
                     self.plan.point(self.outlet(leaves.min(self.now)), 0.0),
                     Style::line(colour, 2.0 * THICK),
                 );
-            } else if outcome.is_some_and(|it| it.at <= self.now) {
+            } else if outcome.is_some_and(|missed| missed.at <= self.now) {
                 colour = Token::Red;
                 let ghost = Style::filled(Token::Card).outlined(colour, MEDIUM).dashed();
                 // Upright lanes are short, so the ring stands beside the line, clear of the next
@@ -48,8 +49,11 @@ impl Canvas<'_> {
     pub(super) fn draw_flights(&mut self) {
         let radius = self.plan.radius;
         let width = self.pipe_width();
+        // Only the first empty answer is labelled.
         let mut empty = Some(Text::soft("empty"));
-        let mut queue = (0, 0.0);
+        // When the previous ball was sent, and how far it is behind the tip of its message.
+        let mut previous_sent = 0;
+        let mut distance_behind = 0.0;
         for flight in &self.lane.flights {
             if !self.shows(flight.sent) {
                 continue;
@@ -79,16 +83,14 @@ impl Canvas<'_> {
                     }
 
                     for event in events.clone() {
-                        queue = (
-                            flight.sent,
-                            if queue.0 == flight.sent {
-                                queue.1 + 2.0 * radius + THICK
-                            } else {
-                                0.0
-                            },
-                        );
+                        distance_behind = if previous_sent == flight.sent {
+                            distance_behind + 2.0 * radius + THICK
+                        } else {
+                            0.0
+                        };
+                        previous_sent = flight.sent;
 
-                        let ball = tip.towards(start, queue.1.min(tip.distance_to(start)));
+                        let ball = tip.towards(start, distance_behind.min(tip.distance_to(start)));
                         if !matches!(self.lane.way, Way::Poll | Way::LongPoll) {
                             self.sketch.arrow(
                                 start,

@@ -1,4 +1,5 @@
-//! Where a lane and its parts stand. On a phone, one or two lanes stand upright.
+//! Lays out one lane: two parallel timelines, the server's and the client's, with a picture of each
+//! at their beginning. Time runs to the right, but downwards for one or two lanes on a phone.
 
 use sketch::sizes::LINE_HEIGHT;
 use sketch::{Area, Em, Point, Size, Sketch, Track};
@@ -40,25 +41,29 @@ pub struct Plan {
     start: Point,
     /// The length of the lines before the first moment.
     pub lead: f32,
+    /// The length of the time that is shown.
     pub length: f32,
+    /// The distance from the server's line to the client's.
     pub depth: f32,
     /// The radius of a ball.
     pub radius: f32,
+    /// Whether this is the only lane.
     pub is_alone: bool,
 }
 
 impl Plan {
+    /// Lays out the lane at `index` among `count` lanes.
     pub fn new(sketch: &Sketch, index: usize, count: usize) -> Plan {
         let is_upright = sketch.size == Size::Phone && count <= MOST_IN_DETAIL;
         let plan = if is_upright {
             Plan::upright(sketch, index, count)
         } else {
-            Plan::level(sketch, index, count)
+            Plan::horizontal(sketch, index, count)
         };
         Plan { is_alone: count == 1, ..plan }
     }
 
-    fn level(sketch: &Sketch, index: usize, count: usize) -> Plan {
+    fn horizontal(sketch: &Sketch, index: usize, count: usize) -> Plan {
         let em = sketch.em;
         let has_details = count <= MOST_IN_DETAIL;
         let [note_height, ends, lead, radius] = if has_details {
@@ -67,19 +72,25 @@ impl Plan {
             [Em(0.0), Em(0.0), SHORT_LEAD, SMALL_BALL]
         };
         let radius = radius * em;
+
+        // The lanes share the height equally, and the last one also has the note.
         let (lanes, axis) = sketch.stage().split_bottom(em);
-        let mut whole = lanes.split_bottom(note_height * em).0.row(index, count);
+        let (shared, _) = lanes.split_bottom(note_height * em);
+        let mut whole = shared.row(index, count);
         let note_height = if index + 1 == count { note_height * em } else { 0.0 };
         whole.h += note_height;
+
         let (title, rest) = whole.split_top(LINE_HEIGHT * em);
-        let (note, rest) = rest.split_top(note_height);
-        let rest = if has_details {
-            rest.split_bottom(LINE_HEIGHT * em).0.padded(0.0, sketch.space.small)
-        } else {
-            rest
-        };
+        let (note, mut rest) = rest.split_top(note_height);
+        if has_details {
+            let (above_remarks, _) = rest.split_bottom(LINE_HEIGHT * em);
+            rest = above_remarks.padded(0.0, sketch.space.small);
+        }
+
         let (ends, band) = rest.split_left(ends * em);
-        let band = band.split_left(lead * em).1.split_right(em).0.padded(0.0, radius);
+        let (_, band) = band.split_left(lead * em);
+        let (band, _) = band.split_right(em);
+        let band = band.padded(0.0, radius);
         let height = (END_HEIGHT * em).min(ends.h / 2.8);
         Plan {
             whole,
@@ -111,6 +122,7 @@ impl Plan {
             1 => (lanes.in_row(title), ends.split_left(REMARK_WIDTH * em).1, LONE_BALL * em),
             _ => (title, ends, SMALL_BALL * em),
         };
+
         let server = ends.right_part(SMALL_END_WIDTH * em);
         let client = ends.left_part(server.w);
         let lead = SHORT_LEAD * em;
@@ -134,6 +146,7 @@ impl Plan {
         }
     }
 
+    /// The point at a distance `along` the time, and `depth` from the server's line.
     pub fn point(&self, along: f32, depth: f32) -> Point {
         match self.flow {
             Flow::Right => self.start.moved(along, depth),

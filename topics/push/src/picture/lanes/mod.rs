@@ -1,5 +1,7 @@
-//! One lane for each way: the server's line, the client's, and between them the pipes through which
-//! goals travel.
+//! Draws one lane for each way of delivering events, such as polling or a WebSocket.
+//!
+//! A lane has the server's timeline and the client's. Connections between them are pipes, and the
+//! events are the goals of a football match, which travel through the pipes as balls.
 
 mod events;
 mod layout;
@@ -43,6 +45,7 @@ struct Canvas<'a> {
 }
 
 pub fn draw(sketch: &mut Sketch, stage: &Lanes, view: &View, now: Ms) {
+    // These parts take something away, so "all parts" does not include them.
     let has = |part| view.parts != Parts::ALL && view.parts.has(part);
     let is_shown = |lane: &&Lane| match lane.way {
         Way::Poll | Way::Sse => true,
@@ -117,6 +120,7 @@ impl Canvas<'_> {
         }
     }
 
+    /// How far along the lane a moment is, in pixels.
     fn along(&self, at: Ms) -> f32 {
         self.plan.length * super::progress(at.min(self.now), self.from, self.from + self.span)
     }
@@ -129,9 +133,9 @@ impl Canvas<'_> {
     /// Where a message leaves the server. What a new stream sends at once stands beside that
     /// stream's request.
     fn outlet(&self, sent: Ms) -> f32 {
-        let stream =
-            self.lane.connections.iter().find(|it| self.is_stream() && it.open.contains(&sent));
-        let reopened = stream.map(|it| it.open.start).filter(|start| *start > self.from);
+        let mut connections = self.lane.connections.iter();
+        let stream = connections.find(|stream| self.is_stream() && stream.open.contains(&sent));
+        let reopened = stream.map(|stream| stream.open.start).filter(|start| *start > self.from);
         let earliest = reopened.map_or(0.0, |at| {
             self.along(at + self.stage.rules.latency) + PITCH * self.pipe_width()
         });

@@ -52,11 +52,14 @@ impl Canvas<'_> {
         }
     }
 
+    /// One pipe: from the client to the server (the inlet), along the server's line while the
+    /// connection is open, and back with a poll's answer. A stream has an outlet for each event.
     fn draw_connection(&mut self, Connection { open, ending }: &Connection) {
         let plan = self.plan;
         let width = self.pipe_width();
         let latency = self.stage.rules.latency;
         if open.is_empty() {
+            // The client is offline, so the attempt fails at once.
             self.sketch.arrow(
                 self.point(open.start, 1.0),
                 self.point(open.start, 0.84),
@@ -78,9 +81,10 @@ impl Canvas<'_> {
         let top = width / 2.0;
         let mut outlets: Option<Path> = None;
         let mut answer = None;
-        for flight in
-            self.lane.flights.iter().filter(|it| open.contains(&it.sent) && self.shows(it.sent))
-        {
+        for flight in &self.lane.flights {
+            if !open.contains(&flight.sent) || !self.shows(flight.sent) {
+                continue;
+            }
             let Cargo::Events(events) = &flight.cargo else { continue };
             let along = self.outlet(flight.sent);
             let ends = [top, top + self.travelled(flight) * (plan.depth - top)]
@@ -94,6 +98,7 @@ impl Canvas<'_> {
             }
         }
 
+        // The pipe grows from its foot at the client while the request travels.
         let risen = progress(self.now.min(open.end), open.start, arrives);
         let bend = plan.point(inlet, top + (1.0 - risen) * (plan.depth - top));
         let foot = if arrives < self.from { bend } else { plan.point(inlet, plan.depth) };
@@ -106,7 +111,9 @@ impl Canvas<'_> {
         self.draw_pipe(&route, outlets, colour);
         if width >= NARROWEST_PIPE_PX {
             self.draw_chevrons([foot, bend], 0.0, colour);
-            answer.into_iter().for_each(|leg| self.draw_chevrons(leg, 0.5, colour));
+            if let Some(way_back) = answer {
+                self.draw_chevrons(way_back, 0.5, colour);
+            }
         }
 
         match ending {
@@ -118,14 +125,14 @@ impl Canvas<'_> {
 
     fn draw_pipe(&mut self, route: &Path, outlets: Option<Path>, colour: Token) {
         let width = self.pipe_width();
-        match outlets.filter(|_| OUTLET * width >= NARROWEST_PIPE_PX) {
-            Some(outlets) => {
+        match outlets {
+            Some(outlets) if OUTLET * width >= NARROWEST_PIPE_PX => {
                 signs::pipes(self.sketch, &[(&outlets, OUTLET * width), (route, width)], colour)
             }
-            None if width >= NARROWEST_PIPE_PX || self.is_stream() => {
+            _ if width >= NARROWEST_PIPE_PX || self.is_stream() => {
                 signs::pipes(self.sketch, &[(route, width)], colour)
             }
-            None => {
+            _ => {
                 let ink = if colour == Token::Soft { faded(colour) } else { colour.into() };
                 self.sketch.path(route, Style::line(ink, (width / 2.0).max(THIN)));
             }
@@ -134,9 +141,11 @@ impl Canvas<'_> {
 
     /// `turn` is 0 on the way to the server, and 0.5 on the way back.
     fn draw_chevrons(&mut self, [from, to]: [Point; 2], turn: f32, colour: Token) {
-        for share in
-            [0.33, 0.67].into_iter().filter(|_| from.distance_to(to) > self.plan.depth / 2.0)
-        {
+        let has_room = from.distance_to(to) > self.plan.depth / 2.0;
+        if !has_room {
+            return;
+        }
+        for share in [0.33, 0.67] {
             self.sketch.chevron(
                 from.along(to, share),
                 self.pipe_width() / 4.0,
@@ -150,12 +159,14 @@ impl Canvas<'_> {
     pub(super) fn draw_next_poll(&mut self) {
         let plan = self.plan;
         let interval = self.stage.rules.poll_interval;
-        let next = self.lane.connections.iter().map(|it| it.open.start).find(|at| *at > self.now);
-        let Some(next) =
-            next.filter(|at| self.lane.way == Way::Poll && plan.is_alone && *at <= self.span)
-        else {
+        if self.lane.way != Way::Poll || !plan.is_alone {
+            return;
+        }
+        let mut polls = self.lane.connections.iter().map(|poll| poll.open.start);
+        let Some(next) = polls.find(|at| *at > self.now).filter(|at| *at <= self.span) else {
             return;
         };
+
         let along = plan.length * progress(next, 0, self.span);
         let last = self.along(next.saturating_sub(interval) + self.stage.rules.latency)
             + self.pipe_width();
@@ -172,14 +183,16 @@ impl Canvas<'_> {
 
     /// Where the pipe of a request enters: at its arrival, but clear of the proxy's last cut.
     fn inlet_after_cut(&self, arrives: Ms) -> f32 {
-        let previous = self.lane.connections.iter().rfind(|it| it.open.end < arrives);
-        let cut = previous.filter(|it| it.ending == Ending::IdleTimeout && self.shows(it.open.end));
+        let previous = self.lane.connections.iter().rfind(|earlier| earlier.open.end < arrives);
+        let cut =
+            previous.filter(|cut| cut.ending == Ending::IdleTimeout && self.shows(cut.open.end));
         let along = self.along(arrives);
         cut.map_or(along, |cut| {
             (self.along(cut.open.end) + self.pipe_width()).min(self.plan.length).max(along)
         })
     }
 
+    /// A zigzag tear in the pipe, with scissors, where the proxy closes the connection.
     fn draw_cut(&mut self, at: Ms) {
         let plan = self.plan;
         let width = self.pipe_width();
@@ -189,8 +202,8 @@ impl Canvas<'_> {
             plan.point(along, -MEDIUM),
             plan.point(along + width / 2.0, width + MEDIUM),
         );
-        let tear = [0u8, 1, 2, 3, 4].map(|it| {
-            plan.point(along + f32::from(it % 2) * width / 3.0, f32::from(it) * width / 4.0)
+        let tear = [0u8, 1, 2, 3, 4].map(|corner| {
+            plan.point(along + f32::from(corner % 2) * width / 3.0, f32::from(corner) * width / 4.0)
         });
         self.sketch.rect(gap, 0.0, Style::filled(Token::Card));
         self.sketch.path(&Path::through(tear), Style::line(Token::Red, 2.0 * THIN));
@@ -207,11 +220,11 @@ impl Canvas<'_> {
     pub(super) fn draw_silences(&mut self) {
         let lane = self.lane;
         let plan = self.plan;
-        let Some(timeout) =
-            self.stage.rules.idle_timeout.filter(|_| Ways::Held.list().contains(&lane.way))
-        else {
+        let Some(timeout) = self.stage.rules.idle_timeout else { return };
+        if !Ways::Held.list().contains(&lane.way) {
             return;
-        };
+        }
+
         let limit = |along| plan.point(along, LIMIT * plan.depth);
         self.sketch.line(
             limit(-plan.lead),
@@ -231,15 +244,18 @@ impl Canvas<'_> {
         self.remark(plan.length / 6.0, Text::name("idle timer").small().ink(Token::Orange));
         let mut flights = lane.flights.iter().peekable();
         while let Some(flight) = flights.next() {
-            let from = match flight.cargo {
-                Cargo::Request(_) => flight.sent + self.stage.rules.latency,
-                _ if lane.way == Way::LongPoll => continue,
-                _ => flight.sent,
+            // The timer starts when a request arrives, and again when the server writes to a stream.
+            let from = if matches!(flight.cargo, Cargo::Request(_)) {
+                flight.sent + self.stage.rules.latency
+            } else if lane.way == Way::LongPoll {
+                continue;
+            } else {
+                flight.sent
             };
-            let connection = lane
-                .connections
-                .get(lane.connections.partition_point(|it| it.open.end <= flight.sent));
-            let closed = connection.map_or(from, |it| it.open.end);
+            let ended_before =
+                lane.connections.partition_point(|past| past.open.end <= flight.sent);
+            let closed =
+                lane.connections.get(ended_before).map_or(from, |current| current.open.end);
             let until = flights.peek().map_or(Ms::MAX, |next| next.sent).min(closed).min(self.now);
             let shown = from.max(self.from);
             if shown < until {

@@ -1,4 +1,5 @@
-//! A lane's title, its two ends, and the note.
+//! The text in a lane: its title, the server and the browser at its ends, and the note that explains
+//! the latest moment. The events are the goals of a football match, whose score the browser shows.
 
 use super::{Canvas, Flow};
 use crate::model::Ms;
@@ -80,12 +81,12 @@ impl Canvas<'_> {
 
     /// The words about the worst or slowest delivery, and the moment of its goal.
     fn about_goals(&self) -> Option<(String, Ms)> {
-        let shown = self
-            .lane
-            .outcomes
-            .iter()
-            .filter(|it| it.at <= self.now && self.shows(it.at - self.stage.delay(it)));
-        let outcome = shown.max_by_key(|it| (it.fate != Fate::Delivered, self.stage.delay(it)))?;
+        let shown = self.lane.outcomes.iter().filter(|outcome| {
+            outcome.at <= self.now && self.shows(outcome.at - self.stage.delay(outcome))
+        });
+        let outcome = shown
+            .max_by_key(|outcome| (outcome.fate != Fate::Delivered, self.stage.delay(outcome)))?;
+
         let delay = self.stage.delay(outcome);
         let wait = delay.saturating_sub(self.stage.rules.latency);
         let words = match (outcome.fate, self.lane.way) {
@@ -108,7 +109,7 @@ impl Canvas<'_> {
             .lane
             .connections
             .iter()
-            .rfind(|it| it.ending == Ending::IdleTimeout && self.shows(it.open.end));
+            .rfind(|cut| cut.ending == Ending::IdleTimeout && self.shows(cut.open.end));
         if let Some(cut) = cut {
             let tear = self.plan.point(self.along(cut.open.end), 0.0);
             return Some(("Idle timeout: the proxy disconnects.".into(), tear));
@@ -121,7 +122,7 @@ impl Canvas<'_> {
             .lane
             .flights
             .iter()
-            .rfind(|it| it.cargo == Cargo::Heartbeat && self.shows(it.sent))?;
+            .rfind(|flight| flight.cargo == Cargo::Heartbeat && self.shows(flight.sent))?;
         Some((
             "Each heartbeat restarts the timer.".into(),
             self.plan.point(self.along(beat.sent), 0.0),
@@ -130,7 +131,10 @@ impl Canvas<'_> {
 
     pub(super) fn write_note(&mut self) {
         let band = self.plan.note;
-        let Some((words, target)) = self.note().filter(|_| !band.is_empty()) else { return };
+        if band.is_empty() {
+            return;
+        }
+        let Some((words, target)) = self.note() else { return };
         if self.plan.flow == Flow::Right {
             return self.sketch.note(band, Text::note(&words), target);
         }

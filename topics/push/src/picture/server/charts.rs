@@ -1,4 +1,5 @@
-//! The charts beside a design: its memory, and how long its messages have waited.
+//! The two charts beside a server design (threads or an event loop): a stacked bar of its memory,
+//! and how long its recent messages have waited.
 
 use super::Design;
 use crate::model::Ms;
@@ -26,7 +27,8 @@ impl Design<'_> {
             Place::left_in(title),
         );
 
-        let most = (self.server.memory(Kind::Threads).0 + sockets) as f32;
+        let (most_for_threads, _) = self.server.memory(Kind::Threads);
+        let most = (most_for_threads + sockets) as f32;
         let height = |bytes: u64| (plot.h * bytes as f32 / most).max(HAIRLINE);
         let (above, low) = plot.split_bottom(height(sockets));
         let high = above.bottom_part(height(threads));

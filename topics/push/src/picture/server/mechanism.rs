@@ -1,8 +1,10 @@
-//! The connections with their waiting messages, over the threads or the loop.
+//! Draws how a server design works. The busy connections are lettered circles in a row, each with
+//! its waiting messages below it, and the idle ones are dots at the right. At the bottom is either
+//! a gear and a stack for each thread, or the one gear of the event loop.
 
-use super::Design;
+use super::{Design, Job};
 use crate::model::Ms;
-use crate::model::server::{Handled, Message, Readiness};
+use crate::model::server::Readiness;
 use crate::picture::progress;
 use crate::stage::server::{BUSY, Kind, letter};
 use draw::scene::{Ink, Token};
@@ -51,9 +53,6 @@ const LARGEST_LETTER: f32 = 1.55;
 const TURNS_PER_MESSAGE: f32 = 0.2;
 const AWAITED_RADIUS: Em = Em(0.85);
 const MOST_AWAITED: usize = 3;
-
-/// A message whose handler has begun, and whether that is in its slow call.
-type Job<'a> = (&'a Message, &'a Handled, bool);
 
 fn radius_in(square: Area) -> f32 {
     RADIUS_SHARE * square.shorter_side()
@@ -108,7 +107,7 @@ impl Design<'_> {
             };
             sketch.wire(&Path::through([socket.middle(), end]));
             if has_threads {
-                let job = self.in_hand().find(|(it, ..)| it.connection == connection);
+                let job = self.jobs().find(|job| job.message.connection == connection);
                 self.draw_thread(sketch, column.in_row(middle), job);
                 let stack = column.in_row(bottom).narrowed_to(2.0 * radius_in(socket));
                 sketch.rect(stack, CELL_CORNER * sketch.em, STACK.style());
@@ -136,14 +135,15 @@ impl Design<'_> {
         }
     }
 
+    /// The legend's entry: for a thread's stack, or for the mark on checked connections.
     fn key(&self) -> Key<'static> {
+        if self.kind == Kind::Threads {
+            return Key::square(Text::soft("stack").optional(), STACK.style());
+        }
         let call = match self.server.readiness {
-            _ if self.kind == Kind::Threads => {
-                return Key::square(Text::soft("stack").optional(), STACK.style());
-            }
             Readiness::Scan if self.server.settings.connections > MOST_SELECTED => "poll",
             Readiness::Scan => "select",
-            _ => "epoll",
+            Readiness::ReadyList => "epoll",
         };
         Key::square(Text::soft(&format!("checked by {call}")).or(call), Style::filled(CHECKED))
     }
@@ -191,7 +191,9 @@ impl Design<'_> {
     fn draw_inbox(&self, sketch: &mut Sketch, area: Area, connection: u8) {
         let waiting: Vec<_> = self
             .arrived()
-            .filter(|(it, handled)| it.connection == connection && handled.began > self.now)
+            .filter(|(message, handled)| {
+                message.connection == connection && handled.began > self.now
+            })
             .collect();
         let height = (area.h / waiting.len().max(2) as f32).min(area.w / ENVELOPE_ASPECT);
         for (index, (message, _)) in waiting.iter().enumerate() {
@@ -206,7 +208,7 @@ impl Design<'_> {
         let centre = square.middle();
         let radius = radius_in(square);
         sketch.circle(centre, GEAR_BODY * radius, Style::filled(Token::Card));
-        let Some((message, handled, is_in_call)) = job else {
+        let Some(Job { message, handled, is_in_call }) = job else {
             return sketch.gear(centre, radius, 0.0, Look::Plain);
         };
         let scale = (LETTER_TO_GEAR * radius / sketch.em).min(LARGEST_LETTER);
@@ -236,19 +238,19 @@ impl Design<'_> {
 
     /// The loop's one thread, with its state on the left and the calls that it awaits on the right.
     fn draw_loop(&self, sketch: &mut Sketch, square: Area) {
-        let is_awaited = |(.., is_in_call): &Job| *is_in_call && self.awaits();
-        let job = self.in_hand().find(|job| !is_awaited(job));
+        let is_awaited = |job: &Job| job.is_in_call && self.awaits();
+        let job = self.jobs().find(|job| !is_awaited(job));
         self.draw_thread(sketch, square, job);
         let state = match job {
             None => Text::soft("sleeps"),
-            Some((.., true)) => Text::soft("blocked").ink(Token::Red).bold(),
+            Some(Job { is_in_call: true, .. }) => Text::soft("blocked").ink(Token::Red).bold(),
             Some(_) => Text::soft("works"),
         };
         sketch.label(state, Place::left_of(square));
 
         let radius = AWAITED_RADIUS * sketch.em;
         let mut last = None;
-        for (message, handled, _) in self.in_hand().filter(is_awaited).take(MOST_AWAITED) {
+        for Job { message, handled, .. } in self.jobs().filter(is_awaited).take(MOST_AWAITED) {
             let centre = last.unwrap_or(square).right_middle().right(sketch.space.medium + radius);
             let called = handled.began + message.work;
             sketch.timer_ring(

@@ -16,6 +16,16 @@ const LONGEST_NOTE: Em = Em(36.0);
 /// The width of the mechanism, as a multiple of the charts beside it.
 const MECHANISM_TO_CHARTS: f32 = 2.5;
 
+/// A message whose handler has begun and not yet answered.
+#[derive(Clone, Copy)]
+struct Job<'a> {
+    message: &'a Message,
+    handled: &'a Handled,
+    /// Whether the handler has finished computing, and waits for its slow call.
+    is_in_call: bool,
+}
+
+/// One server design, threads or an event loop, at the moment that is drawn.
 struct Design<'a> {
     server: &'a Server,
     kind: Kind,
@@ -24,7 +34,8 @@ struct Design<'a> {
 }
 
 pub fn draw(sketch: &mut Sketch, view: &View, server: &Server, now: Ms) {
-    let [has_memory, has_waits] = [Extra::Memory, Extra::Waits].map(|part| view.parts.has(part));
+    let has_memory = view.parts.has(Extra::Memory);
+    let has_waits = view.parts.has(Extra::Waits);
     let space = sketch.space;
     let [note, stage] = note_and_stage(sketch, LONGEST_NOTE);
     let panels = stage.grid(1, server.designs.len(), space.small);
@@ -34,8 +45,8 @@ pub fn draw(sketch: &mut Sketch, view: &View, server: &Server, now: Ms) {
             [Track::share(MECHANISM_TO_CHARTS), Track::rest().only_if(has_memory || has_waits)];
         let [mechanism, charts] =
             area.padded(space.medium, space.small).columns(space.medium, tracks);
-        let [memory, waits] =
-            charts.rows(space.small, [has_memory, has_waits].map(|it| Track::rest().only_if(it)));
+        let chart_rows = [Track::rest().only_if(has_memory), Track::rest().only_if(has_waits)];
+        let [memory, waits] = charts.rows(space.small, chart_rows);
 
         let design = Design { server, kind: *kind, schedule, now };
         panel(sketch, area);
@@ -57,13 +68,15 @@ impl Design<'_> {
         self.server.arrived(self.schedule, self.now)
     }
 
-    /// The messages whose handlers have begun and not yet answered, with whether they are in their
-    /// slow call.
-    fn in_hand(&self) -> impl Iterator<Item = (&Message, &Handled, bool)> {
+    fn jobs(&self) -> impl Iterator<Item = Job<'_>> {
         let begun = self
             .arrived()
             .filter(|(_, handled)| (handled.began..handled.answered).contains(&self.now));
-        begun.map(|(message, handled)| (message, handled, self.now >= handled.began + message.work))
+        begun.map(|(message, handled)| Job {
+            message,
+            handled,
+            is_in_call: self.now >= handled.began + message.work,
+        })
     }
 
     fn awaits(&self) -> bool {
@@ -82,10 +95,7 @@ impl Design<'_> {
     }
 
     fn note(&self) -> String {
-        let slow = self
-            .in_hand()
-            .find(|(.., is_in_call)| *is_in_call)
-            .map(|(message, ..)| letter(message.connection));
+        let slow = self.jobs().find(|job| job.is_in_call).map(|job| letter(job.message.connection));
         match (self.kind, slow) {
             (Kind::Threads, Some(slow)) => {
                 format!("{slow}’s thread is blocked. The other threads go on.")
