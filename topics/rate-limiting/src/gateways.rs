@@ -1,5 +1,9 @@
 //! The gateways that enforce the rate limit: their counters, their responses, and statistics on
 //! admitted requests.
+//!
+//! Each request goes to a random gateway, which asks a *counter*: the limiter's state for one
+//! client, kept in that gateway or in a shared store. A *client* is what the limit applies to: a
+//! user, an IP address or the whole site. Each decision is recorded as a `Verdict` for the picture.
 
 use crate::model::{Decision, Limiter};
 use crate::settings::{
@@ -7,23 +11,27 @@ use crate::settings::{
 };
 use crate::trail::{Refusal, Trail, Verdict};
 use explainer::Tone;
-use explainer::report::Claim;
+
 use explainer::words::count;
 use flow::{Outcome, Pattern, Place, Request, Simulation, System};
 use sim::time::label;
 use sim::{CowVec, MS, Micros, SECOND};
 use std::collections::VecDeque;
 
-pub const LIMIT: Claim = Claim::new(
-    "limit",
-    "No stretch as long as the window lets more pass than the limit, plus a full bucket",
-    "More requests passed in one window’s time than the limit allows",
-);
-pub const FAIR: Claim = Claim::new(
-    "fair",
-    "A user who keeps to the limit is never refused",
-    "A user who kept to the limit was refused",
-);
+explainer::checks! {
+    pub enum Invariant {
+        Limit = (
+            "limit",
+            "No stretch as long as the window lets more pass than the limit, plus a full bucket",
+            "More requests passed in one window’s time than the limit allows",
+        ),
+        Fair = (
+            "fair",
+            "A user who keeps to the limit is never refused",
+            "A user who kept to the limit was refused",
+        ),
+    }
+}
 
 /// The backend service that the gateways protect. Lower gate numbers are the gateways.
 pub const SERVICE: Place = Place::Gate(MOST_GATEWAYS);
@@ -47,6 +55,7 @@ flow::timers! {
 #[derive(Clone, Default, Hash)]
 pub struct Counter {
     pub limiter: Limiter,
+    /// For a concurrency limit, the number of requests in progress.
     under_way: u64,
 }
 
@@ -71,7 +80,9 @@ impl SlidingWindowLog {
 pub struct AdmissionStats {
     /// The recently admitted requests of each client.
     passed: CowVec<SlidingWindowLog>,
+    /// The recently sent requests of each user.
     sent: CowVec<SlidingWindowLog>,
+    /// The most requests of one client that have passed within one window.
     pub peak: usize,
     /// How many requests were refused although their user had never exceeded the limit.
     pub unfair: usize,
@@ -129,23 +140,21 @@ impl Simulation for Gateways {
         } else {
             "Further requests are refused."
         };
-        let tide = if settings.pattern == Pattern::Daily {
+        let traffic = if settings.pattern == Pattern::Daily {
             " Traffic rises and falls every 24 s."
         } else {
             ""
         };
         let head = format!("The limit is {} {period}.", count(settings.limit, "request"));
-        system.log_event(Tone::Plain, &head, &[text, tide].concat());
+        system.log_event(Tone::Plain, &head, &format!("{text}{traffic}"));
         Gateways::with(settings)
     }
 
     fn arrive(&mut self, system: &mut System, request: Request) {
         let gateway = system.random.below(self.settings.gateways as u32) as usize;
-        let most_sent = self
-            .record
-            .sent
-            .entry(request.user.into())
-            .add(system.now, self.settings.window.micros());
+        let sent = self.record.sent.entry(request.user.into());
+        let most_sent = sent.add(system.now, self.settings.window.micros());
+
         let index = self.settings.counter_index(self.settings.client_of(request.user), gateway);
         let wasted_refill = self.wasted_refill(index, system.now);
         let (decision, left) = self.decide(system, request, index);
@@ -161,6 +170,7 @@ impl Simulation for Gateways {
             refusal: None,
         };
         system.hop(request, Place::Clients, Place::Gate(gateway));
+
         let wait = match decision {
             Decision::Pass(delay) => {
                 self.record.passed_by_gateway[gateway] += 1;
@@ -176,6 +186,7 @@ impl Simulation for Gateways {
             Decision::Refuse(wait) => wait,
             Decision::Never => 0,
         };
+
         let is_unfair = self.check_fairness(system, user, most_sent);
         // The tag of a refused request is its `Retry-After`, in whole seconds.
         let retry_after = wait.div_ceil(SECOND * NANOS_PER_MICRO) as u32;
@@ -276,15 +287,13 @@ impl Gateways {
 
     /// See `Verdict::wasted_refill`.
     fn wasted_refill(&self, index: usize, now: Micros) -> Option<u8> {
-        let rule =
-            self.settings.rule().filter(|_| self.settings.limiter == LimiterKind::TokenBucket)?;
+        if self.settings.limiter != LimiterKind::TokenBucket {
+            return None;
+        }
+        let rule = self.settings.rule()?;
         let unused = Counter::default();
-        let surplus = self
-            .counters
-            .get(index)
-            .unwrap_or(&unused)
-            .limiter
-            .surplus(rule, now * NANOS_PER_MICRO);
+        let counter = self.counters.get(index).unwrap_or(&unused);
+        let surplus = counter.limiter.surplus(rule, now * NANOS_PER_MICRO);
         (surplus >= 0.0).then(|| (surplus.fract() * 100.0) as u8)
     }
 
@@ -296,6 +305,8 @@ impl Gateways {
         let now = system.now * NANOS_PER_MICRO;
         match settings.rule() {
             Some(rule) if settings.has_race() => {
+                // The gateway decides on a copy, and writes it back later. Until then, other
+                // gateways read the old value.
                 let mut copy = counter.limiter.clone();
                 let decision = copy.decide(rule, now, 1);
                 let left = copy.allowance(rule, now) as usize;
@@ -309,6 +320,7 @@ impl Gateways {
                 counter.limiter.decide(rule, now, 1),
                 counter.limiter.allowance(rule, now) as usize,
             ),
+            // A concurrency limit has no rule.
             None if counter.under_way < settings.share(settings.limit) => {
                 counter.under_way += 1;
                 system.set_timer(
@@ -336,7 +348,7 @@ impl Gateways {
         let is_unfair = settings.rule().is_some() && most_sent <= allowed;
         if is_unfair {
             self.record.unfair += 1;
-            system.violate(FAIR, || {
+            system.violate(Invariant::Fair, || {
                 format!(
                     "User {} is refused, and has sent only {most_sent} in any window.",
                     u32::from(user) + 1
@@ -382,7 +394,7 @@ impl Gateways {
         self.record.peak = self.record.peak.max(count);
         self.trail.add_passed(now, request.user);
         if settings.rule().is_some() && count > settings.allowed_per_window() {
-            system.violate(LIMIT, || {
+            system.violate(Invariant::Limit, || {
                 format!(
                     "{count} requests of one client pass from {} to {}.",
                     label(first, SECOND),

@@ -1,4 +1,7 @@
 //! The rate limiting explainer, built on the request simulator in `flow`.
+//!
+//! The algorithms are in [`model`]. `gateways` applies them to requests, `trail` keeps the recent
+//! decisions, and `picture` draws both. `import` reads an nginx configuration.
 
 mod actions;
 mod gateways;

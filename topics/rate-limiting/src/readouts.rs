@@ -1,6 +1,6 @@
 //! The readouts and checks.
 
-use crate::gateways::{FAIR, Gateways, LIMIT};
+use crate::gateways::{Gateways, Invariant};
 use crate::settings::LimiterKind;
 use explainer::report::Claim;
 use explainer::{Ranked, Readout};
@@ -18,7 +18,7 @@ impl Readouts for Gateways {
         Ranked::lower_is_better("memory", "memory per client"),
     ];
 
-    const CHECKS: &'static [Claim] = &[LIMIT, FAIR];
+    const CHECKS: &'static [Claim] = Invariant::CLAIMS;
     const HAS_STATIONS: bool = false;
 
     fn readouts(&self, _system: &System) -> Vec<Readout> {
@@ -27,8 +27,8 @@ impl Readouts for Gateways {
         let peak_label =
             format!("is the most that one client got through in {} s", settings.window.0);
         let bytes = BYTES_PER_NUMBER * settings.rule().map_or(1, |rule| rule.numbers_stored());
-        // 1 if the latest request passed, and 0 if it was refused. A lesson's rule lights its lines
-        // by this.
+        // 1 if the latest request passed, and 0 if it was refused. A lesson uses it to highlight
+        // a line of its pseudocode.
         let latest_passed =
             trail.verdicts_since(0).next().map(|verdict| f64::from(verdict.refusal.is_none()));
         vec![

@@ -1,4 +1,4 @@
-//! The things that the reader can follow, and the picture in words.
+//! The objects that the reader can follow, and the picture in words.
 
 use crate::gateways::{Gateways, SERVICE, STORE};
 use crate::settings::LimiterKind;
@@ -7,25 +7,39 @@ use explainer::grouped;
 use explainer::settings::Choice;
 use flow::{Place, SubjectInfo, Subjects, System};
 
+explainer::subject_kinds! {
+    /// The first three are those of `flow`, and the others are groups of marks.
+    enum SubjectKind {
+        Server = "server",
+        Gate = "gate",
+        Clients = "clients",
+        Tokens = "tokens",
+        Requests = "requests",
+        Passed = "passed",
+        Refused = "refused",
+    }
+}
+
 /// All marks of one meaning and colour, wherever they are in the picture.
 #[derive(Clone, Copy)]
 pub struct MarkGroup {
-    kind: &'static str,
+    kind: SubjectKind,
     name: &'static str,
     pub colour: Token,
 }
 
-pub const TOKENS: MarkGroup = MarkGroup { kind: "tokens", name: "Tokens", colour: Token::Orange };
+pub const TOKENS: MarkGroup =
+    MarkGroup { kind: SubjectKind::Tokens, name: "Tokens", colour: Token::Orange };
 pub const REQUESTS: MarkGroup =
-    MarkGroup { kind: "requests", name: "Requests", colour: Token::Blue };
+    MarkGroup { kind: SubjectKind::Requests, name: "Requests", colour: Token::Blue };
 pub const PASSED: MarkGroup =
-    MarkGroup { kind: "passed", name: "Passed requests", colour: Token::Green };
+    MarkGroup { kind: SubjectKind::Passed, name: "Passed requests", colour: Token::Green };
 pub const REFUSED: MarkGroup =
-    MarkGroup { kind: "refused", name: "Refused requests", colour: Token::Red };
+    MarkGroup { kind: SubjectKind::Refused, name: "Refused requests", colour: Token::Red };
 
 impl MarkGroup {
     pub fn subject(self) -> Subject {
-        Subject { kind: self.kind, id: 1 }
+        self.kind.subject(1)
     }
 
     fn subject_info(self, state: String) -> SubjectInfo {
@@ -39,15 +53,15 @@ impl MarkGroup {
 }
 
 impl Subjects for Gateways {
-    const KINDS: &'static [&'static str] =
-        &["server", "gate", "clients", TOKENS.kind, REQUESTS.kind, PASSED.kind, REFUSED.kind];
+    const KINDS: &'static [&'static str] = SubjectKind::KEYS;
 
     fn subjects(&self, system: &System) -> Vec<SubjectInfo> {
         let Gateways { settings, record, .. } = self;
         let total = system.stats.total;
         let left = self.remaining(0, system.now) as u32;
         let counted = |count: u32, what: &str| format!("{} {what}", grouped(count.into()));
-        let mut things =
+
+        let mut subjects =
             vec![SubjectInfo::new(Place::Clients, "Users", &counted(total.sent, "sent"))];
         for (index, passed) in record.passed_by_gateway.iter().enumerate().take(settings.gateways) {
             let name = if settings.gateways == 1 {
@@ -55,21 +69,26 @@ impl Subjects for Gateways {
             } else {
                 format!("Gateway {}", index + 1)
             };
-            things.push(SubjectInfo::new(Place::Gate(index), &name, &counted(*passed, "passed")));
+            subjects.push(SubjectInfo::new(Place::Gate(index), &name, &counted(*passed, "passed")));
         }
         if settings.gateways > 1 && settings.shares_counters() {
-            things.push(SubjectInfo::new(STORE, "Shared counter", &counted(left, "more may pass")));
+            subjects.push(SubjectInfo::new(
+                STORE,
+                "Shared counter",
+                &counted(left, "more may pass"),
+            ));
         }
-        things.push(SubjectInfo::new(SERVICE, "Server", &counted(total.good, "passed")));
+        subjects.push(SubjectInfo::new(SERVICE, "Server", &counted(total.good, "passed")));
+
         if settings.limiter == LimiterKind::TokenBucket {
-            things.push(TOKENS.subject_info(counted(left, "left")));
+            subjects.push(TOKENS.subject_info(counted(left, "left")));
         }
         for (group, count) in
             [(REQUESTS, total.sent), (PASSED, total.good), (REFUSED, total.refused)]
         {
-            things.push(group.subject_info(counted(count, "so far")));
+            subjects.push(group.subject_info(counted(count, "so far")));
         }
-        things
+        subjects
     }
 
     fn lane_name(&self) -> String {

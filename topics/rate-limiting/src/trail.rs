@@ -1,4 +1,7 @@
 //! The recent past, kept for the picture. No decision depends on it.
+//!
+//! The `Trail` has the latest decisions one by one (`Verdict`), and for a longer time the number of
+//! passed and refused requests in each tick of 100 ms (`Track`).
 
 use flow::TICK;
 use sim::{CowVec, Micros};
@@ -42,7 +45,7 @@ pub struct Batch {
     pub count: u32,
 }
 
-/// The moments at which requests met the same fate.
+/// The moments at which requests passed, or those at which they were refused.
 #[derive(Clone, Default, Hash)]
 pub struct Marks {
     /// How many there were in the whole run.
@@ -105,10 +108,9 @@ impl Trail {
         let has_too_many = self.verdicts.len() > MOST_VERDICTS;
         self.verdicts.drop_front_if(|_| has_too_many);
         if verdict.refusal.is_some() {
+            let row = usize::from(verdict.user).min(TRACKED_USERS);
             self.everyone.refused.add(verdict.at, self.kept_for);
-            self.by_user[usize::from(verdict.user).min(TRACKED_USERS)]
-                .refused
-                .add(verdict.at, self.kept_for);
+            self.by_user[row].refused.add(verdict.at, self.kept_for);
         }
     }
 

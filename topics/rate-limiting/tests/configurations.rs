@@ -1,4 +1,7 @@
-//! What a pasted `limit_req` makes of a burst.
+//! Tests that a pasted nginx `limit_req` treats a burst as nginx does.
+//!
+//! `value_of(link, key)` plays the run of a link and returns a readout; `good` counts the requests
+//! that have passed. In a link, `do=1s:burst(30)` sends 30 requests at 1 s, and `t` is the time.
 
 use super::runs::{run, value_of};
 use parsers::paste::Paste;
@@ -16,16 +19,15 @@ fn a_burst_passes_waits_and_is_refused_as_in_nginx() {
         ("burst=4 delay=9", [5.0, 5.0, 5.0]),
     ] {
         for rate in ["2r/s", "120r/m"] {
-            let mut paste = Paste::new(REGISTRATION.imports, 0);
-            paste.push(
-                format!(
-                    "limit_req_zone $remote_addr zone=a:1m rate={rate};\n\
-                     limit_req zone=a {options};"
-                )
-                .as_bytes(),
+            let configuration = format!(
+                "limit_req_zone $remote_addr zone=a:1m rate={rate};\nlimit_req zone=a {options};"
             );
+            let mut paste = Paste::new(REGISTRATION.imports, 0);
+            paste.push(configuration.as_bytes());
             let mut player = run("rate-limiting");
             assert_eq!(player.use_imported_data(paste.finish().result.unwrap()), []);
+
+            // Play a burst with the settings that the paste has made.
             let parts: String =
                 player.link().parts.iter().map(|(key, value)| format!("{key}={value}&")).collect();
             let good = |time| {
@@ -49,12 +51,9 @@ fn all_users_of_a_site_share_one_limit() {
 
 #[test]
 fn no_figure_about_servers_is_shown() {
-    let labels = run("rate-limiting")
-        .readouts()
-        .into_iter()
-        .map(|readout| readout.label)
-        .collect::<Vec<_>>()
-        .join("\n");
+    let readouts = run("rate-limiting").readouts();
+    let labels: Vec<_> = readouts.into_iter().map(|readout| readout.label).collect();
+    let labels = labels.join("\n");
     assert!(
         labels.contains("goodput") && !labels.contains("utilisation") && !labels.contains("Little"),
         "{labels}"

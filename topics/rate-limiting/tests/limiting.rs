@@ -1,4 +1,8 @@
 //! Compares the rate limiters with the recorded decisions of five libraries.
+//!
+//! `vectors` and `truth` load recordings, and `agrees` reports a comparison that has passed. The
+//! last tests play links: `value_of(link, "good")` is the number of requests that have passed, and
+//! `do=1s:burst(1);1.2s:forget` sends a request at 1 s and wipes the counters at 1.2 s.
 
 use super::runs::{agrees, truth, value_of, vectors};
 use rate_limiting::model::{Algorithm, Decision, Limiter, Rule};
@@ -23,6 +27,7 @@ fn rule(algorithm: Algorithm, config: &Value) -> Rule {
 
 #[test]
 fn decisions_and_waits_are_those_of_governor_limits_and_flexible() {
+    // The recorded waits are in `unit` nanoseconds, and may differ by `tolerance` of those.
     for (file, algorithm, unit, tolerance, what) in [
         (
             "gcra_governor",
@@ -54,20 +59,22 @@ fn decisions_and_waits_are_those_of_governor_limits_and_flexible() {
             let rule = rule(algorithm, vector);
             let mut limiter = Limiter::default();
             for row in vector.list("rows") {
+                // A row is [time in ms, cost, outcome, remaining allowance or wait].
                 let now = row.u64(0) * MS;
                 let cost = row.u64(1);
+                let outcome = &row[2];
                 let decision = limiter.decide(rule, now, cost);
                 let is_same = match decision {
                     Decision::Pass(_) => {
-                        row[2] == "allow"
-                            && row[3]
-                                .as_f64()
-                                .is_none_or(|left| left == limiter.remaining(rule, now))
+                        let remaining = limiter.remaining(rule, now);
+                        outcome == "allow" && row[3].as_f64().is_none_or(|left| left == remaining)
                     }
                     Decision::Refuse(wait) => {
-                        row[2] == "deny" && wait.div_ceil(unit).abs_diff(row.u64(3)) <= tolerance
+                        outcome == "deny" && wait.div_ceil(unit).abs_diff(row.u64(3)) <= tolerance
                     }
-                    Decision::Never => row[2] == if rule.counts_refused { "deny" } else { "never" },
+                    Decision::Never => {
+                        outcome == if rule.counts_refused { "deny" } else { "never" }
+                    }
                 };
                 assert!(is_same, "{file}, {rule:?}: {decision:?}, not {row}");
             }
@@ -93,12 +100,10 @@ fn decisions_are_those_of_pyrate_and_limits() {
             let rule = rule(algorithm, &case["config"]);
             let mut limiter = Limiter::default();
             let recorded = &case["decisions"][name];
+            // `allow` has a 1 for each request that passed. A request is [time in ms, cost].
             for (nth, mark) in recorded.text("allow").chars().enumerate() {
-                let decision = limiter.decide(
-                    rule,
-                    case["requests"][nth].u64(0) * MS,
-                    case["requests"][nth].u64(1),
-                );
+                let request = &case["requests"][nth];
+                let decision = limiter.decide(rule, request.u64(0) * MS, request.u64(1));
                 assert_eq!(decision == Decision::Pass(0), mark == '1', "{name} {rule:?} {nth}");
                 if let (Decision::Refuse(wait), Some(ms)) =
                     (decision, recorded["retry_after_ms"][nth].as_u64())
@@ -119,6 +124,7 @@ fn decisions_are_those_of_pyrate_and_limits() {
 fn the_token_bucket_is_that_of_go() {
     let vectors = vectors("token_bucket_xtimerate");
     for vector in &vectors {
+        // A window of 100 s makes the fractional rates whole numbers.
         let limit = (vector.f64("rate_per_s") * 100.0).round() as u64;
         let burst = vector.u64("burst");
         let mut limiter = Limiter::default();
@@ -158,6 +164,8 @@ fn the_token_bucket_is_that_of_go() {
 
 #[test]
 fn own_times_in_a_link_are_played_with_their_users() {
+    // User 1 sends three requests at 0.5 s, of which two fit into the bucket, and one at 3.5 s.
+    // User 2 sends one at 0.5 s.
     let link = "rate-limiting?burst=2&own-times=500.0.0.0_1.3000";
     assert_eq!(["good", "refused"].map(|key| value_of(link, key)), [4.0, 1.0]);
 }

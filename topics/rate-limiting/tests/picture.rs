@@ -1,4 +1,8 @@
-//! What the picture shows.
+//! Tests of the picture's shapes and texts.
+//!
+//! Each run is given as the query of a link. `arrivals=none` turns the regular traffic off,
+//! `do=1s:burst(8)` sends 8 requests at 1 s, and `t` is the moment that is drawn. By default, a
+//! token bucket holds 5 tokens, and the limit is 10 requests in 5 s.
 
 use super::runs::{run, value_of};
 use draw::scene::{Ink, Scene, Shape, Token};
@@ -31,17 +35,19 @@ fn assert_says(query: &str, words: &str) {
 fn each_request_takes_a_coin_out_of_the_bucket() {
     let coins = |query: &str| {
         let orange = Some(Ink::from(Token::Orange));
-        scene(query)
-            .shapes()
-            .filter(|shape| matches!(shape, Shape::Circle { fill, r, .. } if *fill == orange && *r > 20.0))
-            .count()
+        // The coins in the pipe are smaller than those in the bucket.
+        let is_coin_in_bucket = |shape: &&Shape| match shape {
+            Shape::Circle { fill, r, .. } => *fill == orange && *r > 20.0,
+            _ => false,
+        };
+        scene(query).shapes().filter(is_coin_in_bucket).count()
     };
     let left = [2, 3, 9].map(|burst| coins(&format!("arrivals=none&do=1s:burst({burst})&t=1.1")));
     assert_eq!(left, [3, 2, 0]);
 }
 
 #[test]
-fn every_word_that_points_lights_something_in_its_step() {
+fn every_linked_word_of_a_lesson_highlights_something_in_its_step() {
     for at in steps(&rate_limiting::REGISTRATION) {
         let mut player = at.ended();
         let labels = at.step.controls.iter().map(|control| control.label.as_str());
@@ -59,7 +65,7 @@ fn every_word_that_points_lights_something_in_its_step() {
 }
 
 #[test]
-fn a_rule_can_follow_the_latest_decision() {
+fn a_readout_says_whether_the_latest_request_passed() {
     let after = |burst| {
         value_of(
             &format!("rate-limiting?arrivals=none&do=1s:burst({burst})&t=1.1"),
@@ -86,7 +92,7 @@ fn the_sliding_counter_shows_its_estimate() {
 }
 
 #[test]
-fn the_shared_counter_stands_still_until_the_writes_arrive() {
+fn the_shared_counter_is_unchanged_until_the_writes_arrive() {
     let race =
         "gateways=10&algorithm=sliding-log&arrivals=none&counter=racy&store=500&do=1s:burst(30)";
     assert_says(&format!("{race}&t=1.2"), "0 of 10 Shared counter");
@@ -125,6 +131,7 @@ fn every_algorithm_fits_every_layout_with_few_shapes() {
         "beside=all&rate=50",
         "beside=leaky-queue&arrivals=bursts",
     ];
+    // The width and height of the picture, and the size of its text.
     let rooms = [
         (300.0, 220.0, 14.0),
         (390.0, 354.0, 14.0),

@@ -86,14 +86,13 @@ fn files() -> Vec<(String, String)> {
 #[test]
 fn every_log_and_table_has_its_right_answer() {
     let configurations = ["haproxy-backend", "nginx-limit-req", "nginx-upstream"];
-    for (name, text) in
-        files().into_iter().filter(|file| !configurations.contains(&file.0.as_str()))
-    {
+    for (name, text) in files() {
+        if configurations.contains(&name.as_str()) {
+            continue;
+        }
         let answer = said(&text, &[]);
-        let is_right = match (
-            OTHER_ANSWERS.iter().find(|other| other.0 == name),
-            busiest_client(&name, &text),
-        ) {
+        let other_answer = OTHER_ANSWERS.iter().find(|(file, _)| *file == name);
+        let is_right = match (other_answer, busiest_client(&name, &text)) {
             (Some((_, start)), _) => answer.starts_with(start),
             (None, Some(client)) => {
                 answer.starts_with(THREE_USERS) && answer.contains(&format!("one: {client}."))
@@ -101,13 +100,15 @@ fn every_log_and_table_has_its_right_answer() {
             (None, None) => answer.starts_with(ONE_USER),
         };
         assert!(name != "excel-no-seconds" || answer.contains("The times have no seconds"));
+        // A finding that begins with “Line” reports a row that could not be read.
         assert!(is_right && !answer.contains("\nLine "), "{name}: {answer}");
     }
 }
 
 #[test]
-fn no_cut_makes_the_reader_panic() {
+fn a_truncated_file_gets_an_answer_without_a_panic() {
     for (name, text) in files() {
+        // Prefixes and suffixes of up to 300 bytes.
         let end = text.len().min(300);
         let start = text.len().saturating_sub(300);
         let cuts =
@@ -128,6 +129,7 @@ fn no_cut_makes_the_reader_panic() {
 fn a_choice_overrules_a_guess_and_ends_its_question() {
     let text =
         "when,ip,tenant\n03/04/2026 23:59:59.9,192.0.2.1,a\n04/04/2026 00:00:00.1,192.0.2.2,a\n";
+    // A line of the report that begins with “?” is a question about a guess.
     let guessed = said(text, &[]);
     assert!(
         guessed.starts_with("2 requests from 2 users. The busiest second has 2 ")
@@ -142,7 +144,7 @@ fn a_choice_overrules_a_guess_and_ends_its_question() {
 }
 
 #[test]
-fn a_configuration_is_named() {
+fn a_pasted_configuration_is_refused_with_the_name_of_its_product() {
     for (text, name) in [
         ("upstream app {\n    server 192.0.2.11:8080 weight=3;\n}\n", "nginx"),
         (

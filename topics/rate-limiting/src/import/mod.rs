@@ -1,4 +1,11 @@
-//! Turns a `limit_req` or `limit_conn` of nginx into settings.
+//! Turns a `limit_req` or `limit_conn` of nginx into settings. For example:
+//!
+//! ```text
+//! limit_req_zone $binary_remote_addr zone=api:10m rate=5r/s;
+//! limit_req zone=api burst=12 delay=8;
+//! ```
+//!
+//! The run simulates the first limit. The findings of `rules` are about all of them.
 
 mod rules;
 
@@ -7,7 +14,7 @@ use explainer::grouped;
 use explainer::own_data::{Finding, Fit, Import, Imported, InputMode, Reading, Text, judge};
 use explainer::settings::Choice;
 use explainer::words::count;
-use parsers::proxy::{self, Configuration, LimitKind, Product, listed};
+use parsers::proxy::{self, Configuration, Limit, LimitKind, Product, listed};
 
 pub const CONFIGURATION: Import = Import {
     key: "limit-req",
@@ -27,9 +34,12 @@ pub const CONFIGURATION: Import = Import {
 /// The largest limit and the largest bucket of the settings.
 const MOST: u32 = 1_000;
 
+/// The run that simulates one limit.
 #[derive(Default)]
 struct Translation {
+    /// The keys and values of its settings.
     set: Vec<(&'static str, String)>,
+    /// How it differs from the configuration.
     sentences: Vec<String>,
 }
 
@@ -41,38 +51,13 @@ fn read(text: &Text) -> Result<Reading, String> {
             Product::Haproxy => ", and only the limits of nginx can be run here",
         }));
     };
-    let mut run = Translation::default();
-    match limit.kind {
-        LimitKind::Rate { requests, per_seconds, burst, undelayed } => {
-            run.bucket(burst, undelayed);
-            run.rate(requests, per_seconds);
-        }
-        LimitKind::Connections(most) => {
-            run.set(Setting::Limiter, LimiterKind::Concurrency.word());
-            let most = run.set_at_most(Setting::Limit, "limit", most);
-            run.set(Setting::ServiceTime, 1_000);
-            run.traffic(most, 1);
-        }
+    let mut run = Translation::of(limit);
+    if !others.is_empty() {
+        let zones = listed(others.iter().map(|other| other.zone.as_str()));
+        let others = count(others.len(), "other");
+        run.sentences.push(format!("The run has one limit, and leaves out {others} ({zones})"));
     }
-    run.set(
-        Setting::Scope,
-        if rules::is_for_site(limit) { Scope::Site } else { Scope::User }.word(),
-    );
-    run.set(Setting::Gateways, 1);
-    let remarks = [
-        (!rules::is_for_site(limit)).then(|| "In the run, each user has a key of their own".into()),
-        (limit.status != 429).then(|| {
-            format!("nginx refuses with status {}, where the run shows 429", limit.status)
-        }),
-        (!others.is_empty()).then(|| {
-            let zones = listed(others.iter().map(|other| other.zone.as_str()));
-            format!(
-                "The run has one limit, and leaves out {} ({zones})",
-                count(others.len(), "other")
-            )
-        }),
-    ];
-    run.sentences.extend(remarks.into_iter().flatten());
+
     configuration.reject_mistakes(text);
     let mut findings = judge(&configuration.limits[..], rules::RULES);
     findings.extend(proxy::logged_error(text));
@@ -87,6 +72,35 @@ fn read(text: &Text) -> Result<Reading, String> {
 }
 
 impl Translation {
+    fn of(limit: &Limit) -> Translation {
+        let mut run = Translation::default();
+        match limit.kind {
+            LimitKind::Rate { requests, per_seconds, burst, undelayed } => {
+                run.bucket(burst, undelayed);
+                run.rate(requests, per_seconds);
+            }
+            LimitKind::Connections(most) => {
+                run.set(Setting::Limiter, LimiterKind::Concurrency.word());
+                let most = run.set_at_most(Setting::Limit, "limit", most);
+                run.set(Setting::ServiceTime, 1_000);
+                run.traffic(most, 1);
+            }
+        }
+
+        if rules::is_for_site(limit) {
+            run.set(Setting::Scope, Scope::Site.word());
+        } else {
+            run.set(Setting::Scope, Scope::User.word());
+            run.sentences.push("In the run, each user has a key of their own".into());
+        }
+        run.set(Setting::Gateways, 1);
+        if limit.status != 429 {
+            let status = limit.status;
+            run.sentences
+                .push(format!("nginx refuses with status {status}, where the run shows 429"));
+        }
+        run
+    }
     fn set(&mut self, setting: Setting, value: impl ToString) {
         self.set.push((setting.key(), value.to_string()));
     }

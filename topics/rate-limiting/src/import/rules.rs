@@ -1,4 +1,7 @@
-//! Why a limit of nginx refuses too much, or nothing.
+//! Findings about pasted nginx limits: why one may refuse too much, or nothing at all.
+//!
+//! Each rule is a function that returns one `Finding` or none. A finding has a headline, a reason
+//! (`because`), a way to verify it (`check`), and the spans of the paste that it highlights (`on`).
 
 use explainer::grouped;
 use explainer::own_data::{Finding, Rule, Text};
@@ -26,33 +29,31 @@ pub fn is_for_site(limit: &Limit) -> bool {
     !limit.key.contains('$') || SITE_KEYS.contains(&limit.key.as_str())
 }
 
-/// Names and lights the limits of which a finding holds, if there are any.
+/// Adds the names and spans of the limits for which a finding holds, if there are any.
 fn about(limits: &[Limit], holds: fn(&Limit) -> bool, finding: Finding) -> Option<Finding> {
     let found: Vec<_> = limits.iter().filter(|limit| holds(limit)).collect();
-    let reason = format!(
-        "Zone {}: {}",
-        listed(found.iter().map(|limit| limit.zone.as_str())),
-        finding.reason
-    );
-    (!found.is_empty())
-        .then(|| finding.because(reason).on(found.iter().flat_map(|it| [it.zone_at, it.at])))
+    if found.is_empty() {
+        return None;
+    }
+    let zones = listed(found.iter().map(|limit| limit.zone.as_str()));
+    let reason = format!("Zone {zones}: {}", finding.reason);
+    Some(finding.because(reason).on(found.iter().flat_map(|limit| [limit.zone_at, limit.at])))
 }
 
 /// The limits know only the last definition of a zone, so this reads the text.
 pub fn conflicting_zones(text: &Text) -> Option<Finding> {
     let (blocks, _) = nginx_blocks(text.as_str());
     let directives = blocks.iter().flat_map(|block| &block.directives);
-    let mut known = BTreeMap::new();
-    let cells = directives
-        .filter(|it| matches!(it.word(0), "limit_req_zone" | "limit_conn_zone"))
-        .find_map(|zone| {
-            let name =
-                zone.words.iter().find_map(|word| word.strip_prefix("zone=")?.split(':').next())?;
-            known
-                .insert(name, zone)
-                .filter(|other| other.words != zone.words)
-                .map(|other| [other.at, zone.at])
-        })?;
+    let mut zones = directives
+        .filter(|directive| matches!(directive.word(0), "limit_req_zone" | "limit_conn_zone"));
+    let mut by_name = BTreeMap::new();
+    let cells = zones.find_map(|zone| {
+        let name =
+            zone.words.iter().find_map(|word| word.strip_prefix("zone=")?.split(':').next())?;
+        let earlier = by_name.insert(name, zone)?;
+        (earlier.words != zone.words).then_some([earlier.at, zone.at])
+    })?;
+
     let finding = Finding::risk("Two different zones have the same name.")
         .because("Only one of them is judged here.");
     Some(

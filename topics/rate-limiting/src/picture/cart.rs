@@ -1,4 +1,5 @@
-//! Requests on the road. Those of one tick travel in one cart, with a piece of cargo for each.
+//! Draws requests as a cart on the road from the user to the server. Requests that arrive within
+//! the same 100 ms share a cart, which has one piece of cargo for each.
 
 use super::marks::{self, user_colour};
 use crate::settings::LimiterKind;
@@ -22,7 +23,7 @@ const LABEL_HEIGHT: Em = Em(1.2);
 #[derive(Clone, Copy)]
 pub enum Cargo {
     Tokens,
-    /// Room for a token.
+    /// Outlines of the tokens that the requests still need.
     NoTokens,
     Drops,
     Requests,
@@ -89,10 +90,12 @@ impl Cart {
         const LOWEST_ROW: f32 = 0.7;
         const ROW_PITCH: f32 = 1.7;
         let colour = self.look.colour();
+        // The heap is a triangle. Find the shortest bottom row with which it holds all pieces.
         let base = (1..WIDEST_BASE)
             .find(|base| base * (base + 1) / 2 >= self.count)
             .unwrap_or(WIDEST_BASE);
-        let radius = HEAP_SHARE * width / if self.count > 2 { base + 1 } else { 2 } as f32 / 2.0;
+        let pieces_across = if self.count > 2 { base + 1 } else { 2 };
+        let radius = HEAP_SHARE * width / pieces_across as f32 / 2.0;
         let places = (0..base).flat_map(|row| (0..base - row).map(move |place| (row, place)));
         for (row, place) in places.take(self.count as usize) {
             let across = (2 * place + row + 1) as f32 - base as f32;

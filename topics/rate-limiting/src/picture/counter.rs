@@ -1,4 +1,5 @@
-//! One counter at the present moment, in the units of the picture.
+//! One counter at the present moment, in the units of the picture. A *counter* is a limiter's state
+//! for one client, and a *verdict* is its decision on one request.
 
 use super::Lane;
 use crate::model::Limiter;

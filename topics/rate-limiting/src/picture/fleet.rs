@@ -1,5 +1,9 @@
 //! The layout for several gateways. From the top down: their counters, the gateways with their
 //! latest verdicts, and the user and the server.
+//!
+//! A *counter* is the limiter's state: either one for each gateway, or one in a shared store. A
+//! *verdict* is the decision on one request, and is drawn as a *ticket*: a green disc or a red
+//! cross. Between the user and the server, a bar compares what has passed with the limit.
 
 use super::counter::CounterView;
 use super::marks::{self, TOKEN_COLOUR, bold_number, user_colour};
@@ -25,7 +29,7 @@ const MOST_GATEWAYS_WITH_NUMBERS: usize = 6;
 const LOWEST_FLEET: Em = Em(26.0);
 const HIGHEST_GATEWAY: Em = Em(10.0);
 const WIDEST_GATEWAY: Em = Em(10.0);
-/// The user, the gauge and the server.
+/// The *ground* is the bottom row, with the user, the bar and the server.
 const LOWEST_GROUND: Em = Em(3.5);
 const HIGHEST_GROUND: Em = Em(4.8);
 const LONGEST_WIRES: Em = Em(4.2);
@@ -66,13 +70,16 @@ pub fn draw(sketch: &mut Sketch, area: Area, lane: &Lane, parts: Parts, users: u
         title.then(verb("allow", Token::Green)).then(verb("or refuse", Token::Red)),
         Place::inside(name),
     );
-    let counter = match lane.topic.settings.shares_counters() {
-        true => fleet.draw_store(sketch, counters),
-        false => fleet.draw_own_counters(sketch, counters),
+
+    let counter = if lane.topic.settings.shares_counters() {
+        fleet.draw_store(sketch, counters)
+    } else {
+        fleet.draw_own_counters(sketch, counters)
     };
     for gateway in 0..fleet.verdicts.len() {
         fleet.draw_gateway(sketch, gateway);
     }
+
     let note = notes::about_gateways(&fleet.counter);
     let target = match note.target {
         Target::Gateway(gateway) => fleet.own_counter_frame(sketch, counters, gateway).top_middle(),
@@ -81,8 +88,8 @@ pub fn draw(sketch: &mut Sketch, area: Area, lane: &Lane, parts: Parts, users: u
     sketch.note(band, Text::note(&note.words), target);
 }
 
-/// How many of its latest verdicts a gateway shows. A long row of counters leaves attention for
-/// only one.
+/// How many of its latest verdicts a gateway shows. Under many separate counters it shows only one,
+/// so that the picture stays readable.
 fn tickets(lane: &Lane) -> usize {
     let settings = &lane.topic.settings;
     if settings.shares_counters() || settings.gateways <= MOST_GATEWAYS_WITH_NUMBERS {
@@ -96,13 +103,11 @@ impl<'a> Fleet<'a> {
     fn new(lane: &'a Lane, row: Area) -> Fleet<'a> {
         let settings = &lane.topic.settings;
         let mut verdicts = vec![Vec::new(); settings.gateways];
-        let recent = lane
-            .topic
-            .trail
-            .verdicts_since(lane.system.now.saturating_sub(settings.window.micros()));
+        let window_start = lane.system.now.saturating_sub(settings.window.micros());
+        let recent = lane.topic.trail.verdicts_since(window_start);
         for verdict in recent.filter(|verdict| settings.client_of(verdict.user) == 0) {
-            if let Some(list) =
-                verdicts.get_mut(verdict.gateway).filter(|list| list.len() < tickets(lane))
+            if let Some(list) = verdicts.get_mut(verdict.gateway)
+                && list.len() < tickets(lane)
             {
                 list.push(*verdict);
             }
@@ -131,7 +136,7 @@ impl<'a> Fleet<'a> {
         }
     }
 
-    /// A rack above a ticket for each verdict.
+    /// A server icon above a ticket for each verdict.
     fn draw_gateway(&self, sketch: &mut Sketch, gateway: usize) {
         let card = self
             .column(gateway)
@@ -189,12 +194,12 @@ impl<'a> Fleet<'a> {
             .in_row(area)
             .padded(sketch.space.tiny, 0.0)
             .narrowed_to(WIDEST * em);
-        column.split_bottom(sketch.space.large).0.bottom_part(height)
+        let (above_wire, _) = column.split_bottom(sketch.space.large);
+        above_wire.bottom_part(height)
     }
 
-    /// Returns a point on the first counter.
+    /// Draws a framed counter above each gateway. Returns a point on the first one.
     fn draw_own_counters(&self, sketch: &mut Sketch, area: Area) -> Point {
-        const NARROWEST_READING: Em = Em(3.0);
         const NARROWEST_MECHANISM: Em = Em(9.0);
         for gateway in 0..self.verdicts.len() {
             let counter = CounterView::new(self.lane, 0, gateway);
@@ -213,28 +218,37 @@ impl<'a> Fleet<'a> {
             );
             if inner.w >= NARROWEST_MECHANISM * sketch.em {
                 mechanism::draw(sketch, inner, &counter);
-                continue;
-            }
-            let reading = counter.reading_at(counter.left);
-            let has_reading = inner.w >= NARROWEST_READING * sketch.em;
-            let [heading, slots] =
-                inner.rows(0.0, [sketch.lines(1).only_if(has_reading), Track::rest()]);
-            let is_tokens = counter.settings.limiter == LimiterKind::TokenBucket;
-            let colour = if is_tokens { TOKEN_COLOUR } else { user_colour(0) };
-            if is_tokens {
-                glow::draw(sketch, slots, TOKENS);
-            }
-            marks::slots(sketch, slots, counter.capacity, reading, colour.into());
-            if has_reading && self.lane.system.stats.total.sent > 0 {
-                let [reading, capacity] =
-                    [reading, counter.capacity].map(|number| grouped(number as i64));
-                let text = Text::name(&format!("{reading} of {capacity}"))
-                    .or(&format!("{reading}/{capacity}"));
-                let text = text.or(&reading).small().ink(mechanism::count_colour(&counter));
-                sketch.label(text, Place::inside(heading));
+            } else {
+                self.draw_narrow_counter(sketch, inner, &counter);
             }
         }
         self.own_counter_frame(sketch, area, 0).top_middle()
+    }
+
+    /// A counter as a column of slots, under its number if there is room.
+    fn draw_narrow_counter(&self, sketch: &mut Sketch, area: Area, counter: &CounterView) {
+        const NARROWEST_READING: Em = Em(3.0);
+        let reading = counter.reading_at(counter.left);
+        let has_reading = area.w >= NARROWEST_READING * sketch.em;
+        let [heading, slots] =
+            area.rows(0.0, [sketch.lines(1).only_if(has_reading), Track::rest()]);
+
+        let is_tokens = counter.settings.limiter == LimiterKind::TokenBucket;
+        let colour = if is_tokens { TOKEN_COLOUR } else { user_colour(0) };
+        if is_tokens {
+            glow::draw(sketch, slots, TOKENS);
+        }
+        marks::slots(sketch, slots, counter.capacity, reading, colour.into());
+
+        if has_reading && self.lane.system.stats.total.sent > 0 {
+            let reading = grouped(reading as i64);
+            let capacity = grouped(counter.capacity as i64);
+            let text = Text::name(&format!("{reading} of {capacity}"))
+                .or(&format!("{reading}/{capacity}"))
+                .or(&reading);
+            sketch
+                .label(text.small().ink(mechanism::count_colour(counter)), Place::inside(heading));
+        }
     }
 
     /// The shared counter with its count, and the gateways' calls to it. Returns a point on it.
@@ -278,10 +292,13 @@ impl<'a> Fleet<'a> {
             let socket = sockets.column(gateway, self.verdicts.len()).bottom_middle();
             let route = Path::at(self.column(gateway).top_middle()).sweep_upright_to(socket);
             self.draw_wire(sketch, &route, gateway);
-            let way = self.latest(gateway).and_then(|verdict| self.write_progress(verdict));
-            if let Some(way) = way.filter(|way| is_racy && *way < 1.0) {
+            if is_racy
+                && let Some(verdict) = self.latest(gateway)
+                && let Some(progress) = self.write_progress(verdict)
+                && progress < 1.0
+            {
                 sketch.circle(
-                    route.point_at(way),
+                    route.point_at(progress),
                     DOT_RADIUS * sketch.em,
                     Style::filled(user_colour(0)),
                 );
@@ -304,8 +321,10 @@ impl<'a> Fleet<'a> {
         let Some(verdict) = self.verdicts.iter().flatten().max_by_key(|verdict| verdict.at) else {
             return;
         };
-        let [read, written] = [verdict.left + usize::from(verdict.refusal.is_none()), verdict.left]
-            .map(|left| grouped(self.counter.reading_at(left) as i64));
+        let left_before = if verdict.refusal.is_none() { verdict.left + 1 } else { verdict.left };
+        let read = grouped(self.counter.reading_at(left_before) as i64);
+        let written = grouped(self.counter.reading_at(verdict.left) as i64);
+
         let colour = user_colour(0);
         let [upper, lower] =
             area.rows(sketch.space.small, [Track::fixed(PILL_HEIGHT * sketch.em); 2]);
@@ -313,8 +332,8 @@ impl<'a> Fleet<'a> {
             Text::tag(&format!("read {read}"), Look::Tinted(colour)),
             Place::starting_at(upper.left_middle()),
         );
-        if let Some(way) = self.write_progress(verdict) {
-            let look = if way < 1.0 { Look::Ghost(colour) } else { Look::Solid(colour) };
+        if let Some(progress) = self.write_progress(verdict) {
+            let look = if progress < 1.0 { Look::Ghost(colour) } else { Look::Solid(colour) };
             sketch.label(
                 Text::tag(&format!("write {written}"), look),
                 Place::starting_at(lower.left_middle()),
@@ -322,13 +341,13 @@ impl<'a> Fleet<'a> {
         }
     }
 
-    /// The user, with a wire to each gateway, the gauge, and the server.
+    /// The user, with a wire to each gateway, the bar of passed requests, and the server.
     fn draw_ground(&self, sketch: &mut Sketch, wires: Area, ground: Area, user_name: &str) {
         const LARGEST_USER: Em = Em(3.4);
         let size = ground.h.min(LARGEST_USER * sketch.em);
         let server_name = Text::name("Server").small();
         let server = Track::fixed(size.max(sketch.width_of(&server_name)));
-        let [name, user, gauge, server] = ground.columns(
+        let [name, user, bar, server] = ground.columns(
             sketch.space.medium,
             [Track::rest(), Track::fixed(size), Track::share(2.6), server],
         );
@@ -344,9 +363,9 @@ impl<'a> Fleet<'a> {
         }
         marks::user(sketch, user.middle(), size, 0);
         sketch.label(Text::name(user_name).small().wrapping(), Place::right_in(name.in_row(user)));
-        self.draw_gauge(
+        self.draw_passed_bar(
             sketch,
-            gauge.top_part(size + sketch.space.small).padded(sketch.space.medium, 0.0),
+            bar.top_part(size + sketch.space.small).padded(sketch.space.medium, 0.0),
         );
         sketch.arrow(
             rack.in_row(wires).top_middle(),
@@ -360,17 +379,17 @@ impl<'a> Fleet<'a> {
 
     /// How many of the user's requests have reached the server in the last window, against the
     /// limit.
-    fn draw_gauge(&self, sketch: &mut Sketch, area: Area) {
+    fn draw_passed_bar(&self, sketch: &mut Sketch, area: Area) {
         /// The length of the bar for a shared counter, in limits.
         const SHARED_REACH: usize = 4;
         let settings = self.counter.settings;
         let (passed, _) = self.lane.topic.passed_in_window(0, self.counter.now);
         let allowed =
             if settings.rule().is_some() { settings.allowed_per_window() } else { passed.max(1) };
-        let most = passed.max(
-            allowed * if settings.shares_counters() { SHARED_REACH } else { settings.gateways },
-        );
+        let reach = if settings.shares_counters() { SHARED_REACH } else { settings.gateways };
+        let most = passed.max(allowed * reach);
         let colour = if passed > allowed { Token::Red } else { Token::Green };
+
         let line = Track::share(2.0).at_least(sketch.em);
         let [above, bar, below] = area.rows(THICK, [line, Track::share(1.2), line]);
         let window = settings.window.0;
@@ -380,6 +399,8 @@ impl<'a> Fleet<'a> {
         glow::draw(sketch, above.union(bar), PASSED);
         sketch.meter(bar, passed as f32 / most as f32, colour);
         sketch.label(bold_number(passed, colour).then(words), Place::left_in(above));
+
+        // Mark the limit on the bar.
         if settings.rule().is_some() {
             let mark = bar.point(allowed as f32 / most as f32, 0.0);
             sketch.line(mark.up(THIN), mark.down(bar.h + THICK), Style::line(Token::Ink, MEDIUM));

@@ -1,4 +1,5 @@
-//! The glow behind a group of marks while the reader points at its word.
+//! The highlight behind a group of marks, such as all tokens, while the reader points at the word
+//! for it in a lesson.
 
 use crate::subjects::MarkGroup;
 use draw::scene::Ink;
@@ -7,7 +8,7 @@ use sketch::{Area, Sketch, Style};
 
 const ALPHA: u8 = 64;
 
-/// `None` unless the group is lit.
+/// `None` unless the group is highlighted.
 pub fn ink(sketch: &Sketch, group: MarkGroup) -> Option<Ink> {
     sketch.is_lit(group.subject()).then(|| Ink::with_alpha(group.colour, ALPHA))
 }

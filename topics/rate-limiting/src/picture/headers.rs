@@ -23,6 +23,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, lane: &Lane) {
         sketch.rect(area, corner, Style::line(Token::Line, THIN).dashed());
         return sketch.label(Text::soft("The next refusal appears here."), Place::inside(area));
     };
+
     let settings = &lane.topic.settings;
     let wait = refusal.retry_after;
     let limit = settings.limit;
@@ -46,11 +47,12 @@ pub fn draw(sketch: &mut Sketch, area: Area, lane: &Lane) {
             ),
         },
     ];
+
     sketch.rect(area, corner, Style::filled(Token::Wash).outlined(Token::Red, THIN));
     let inner = area.padded(sketch.space.large, sketch.space.small);
     for (index, (header, meaning)) in lines.into_iter().enumerate() {
         let row = inner.row(index, LINES);
-        let meanings = row.split_left(MEANINGS_AT * row.w).1;
+        let (_, meanings) = row.split_left(MEANINGS_AT * row.w);
         sketch.label(header.small(), Place::left_in(row));
         sketch.label(Text::soft(&meaning).optional(), Place::left_in(meanings));
     }

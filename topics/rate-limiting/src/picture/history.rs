@@ -1,5 +1,6 @@
 //! What became of the requests over time: passed ones are dots above a line, refused ones crosses
-//! below it.
+//! below it. Such a timeline is a *track*, and requests that are close in time are stacked in a
+//! *column*. Above the track, a step chart may show the *level*: how many requests were allowed.
 
 use super::marks::{self, TOKEN_COLOUR, bold_number, user_colour};
 use super::{Extra, Lane, glow};
@@ -43,8 +44,10 @@ fn mark_pitch(sketch: &Sketch) -> f32 {
 /// Joins the batches that would be drawn on top of each other.
 fn columns(sketch: &Sketch, scale: TimeScale, marks: &Marks) -> Vec<Batch> {
     let ticks = ((scale.to - scale.from) / TICK) as f32;
-    let length = TICK
-        * (CLOSEST * mark_pitch(sketch) * ticks / scale.plot.w.max(1.0)).ceil().max(1.0) as Micros;
+    let ticks_per_column =
+        (CLOSEST * mark_pitch(sketch) * ticks / scale.plot.w.max(1.0)).ceil().max(1.0);
+    let length = TICK * ticks_per_column as Micros;
+
     let mut columns: Vec<Batch> = Vec::new();
     for batch in marks.since(scale.from) {
         match columns.last_mut().filter(|column| column.at / length == batch.at / length) {
@@ -59,7 +62,11 @@ fn columns(sketch: &Sketch, scale: TimeScale, marks: &Marks) -> Vec<Batch> {
 /// scale.
 pub fn tallest(sketch: &Sketch, scale: TimeScale, tracks: &[&trail::Track]) -> u32 {
     let marks = tracks.iter().flat_map(|track| [&track.passed, &track.refused]);
-    marks.flat_map(|marks| columns(sketch, scale, marks)).map(|it| it.count).max().unwrap_or(1)
+    marks
+        .flat_map(|marks| columns(sketch, scale, marks))
+        .map(|column| column.count)
+        .max()
+        .unwrap_or(1)
 }
 
 /// Writes “now” and round moments under a plot.
@@ -72,17 +79,18 @@ pub fn draw_axis(sketch: &mut Sketch, lane: &Lane, plot: Area) {
     sketch.time_axis(scale);
 }
 
-/// Draws the optional parts at the bottom of an area, as far as they leave it `needed`. Returns the
-/// rest.
+/// Draws the optional parts at the bottom of an area, if the height `needed` is left above them.
+/// Returns the area above them.
 pub fn draw_below(sketch: &mut Sketch, area: Area, needed: Em, lane: &Lane, parts: Parts) -> Area {
     let em = sketch.em;
     let has_track = parts.has(Extra::History);
     let has_level = parts.has(Extra::Level);
     let axis = LINE_HEIGHT * em;
-    let least = axis + if has_track { LOWEST_TRACK } else { LEVEL_HEIGHT } * em;
-    let most = axis
-        + if has_track { HIGHEST_TRACK * em } else { 0.0 }
-        + if has_level { LEVEL_HEIGHT * em } else { 0.0 };
+    let lowest_part = if has_track { LOWEST_TRACK } else { LEVEL_HEIGHT };
+    let highest_track = if has_track { HIGHEST_TRACK * em } else { 0.0 };
+    let level_height = if has_level { LEVEL_HEIGHT * em } else { 0.0 };
+    let least = axis + lowest_part * em;
+    let most = axis + highest_track + level_height;
     let history =
         Track::share(0.25).at_least(least).at_most(most).optional().only_if(has_track || has_level);
     let [rest, history] =
@@ -90,7 +98,8 @@ pub fn draw_below(sketch: &mut Sketch, area: Area, needed: Em, lane: &Lane, part
     if history.is_empty() {
         return rest;
     }
-    // Where both parts would crowd the mechanism, the track wins.
+
+    // If there is no room for both parts, the level is left out.
     let level = Track::fixed(LEVEL_HEIGHT * em).only_if(has_level);
     let level = if has_track { level.optional() } else { level };
     let track = Track::rest().at_least(LOWEST_TRACK * em).only_if(has_track);
@@ -119,11 +128,12 @@ pub fn draw_below(sketch: &mut Sketch, area: Area, needed: Em, lane: &Lane, part
         let refused = total(&everyone.refused, Token::Red).then(Text::soft("refused"));
         sketch.label(passed.over(refused), Place::starting_at(labels.in_row(track).left_middle()));
     }
-    draw_axis(sketch, lane, plot.split_bottom(axis).0);
+    let (above_axis, _) = plot.split_bottom(axis);
+    draw_axis(sketch, lane, above_axis);
     rest
 }
 
-/// How many requests have met a fate in the whole run.
+/// How many requests have passed, or were refused, in the whole run.
 pub fn total(marks: &Marks, colour: Token) -> Text {
     bold_number(marks.total as usize, if marks.total == 0 { Token::Soft } else { colour }).small()
 }
@@ -184,6 +194,7 @@ fn draw_columns(
     let pitch = mark_pitch(sketch).min(half).max(0.0);
     let radius = RADIUS_SHARE * pitch;
     let step = ((half - pitch) / (tallest.max(2) - 1) as f32).min(pitch).max(0.0);
+
     let mut singles = Vec::new();
     let mut bars = Path::default();
     for &Batch { at, count } in columns {
@@ -195,6 +206,7 @@ fn draw_columns(
             bars = bars.jump_to(fate.off_line(first, -radius)).line_to(end);
         }
     }
+
     sketch.path(&bars, Style::line(fate.colour(), CLOSEST * 2.0 * radius));
     if fate == Fate::Passed {
         return sketch.dots(singles, radius, fate.colour());
@@ -204,29 +216,31 @@ fn draw_columns(
     sketch.path(&crosses, Style::line(fate.colour(), THIN));
 }
 
-/// Writes the size of each burst that stands alone.
+/// Writes the size of each burst that has no other column near it.
 fn number_columns(sketch: &mut Sketch, scale: TimeScale, columns: &[Batch], fate: Fate) {
     const SMALLEST_BURST: u32 = 3;
     const FAR_APART: Micros = 4 * TICK;
     let pitch = mark_pitch(sketch);
     let on_line = |at| scale.point(at, scale.plot);
     let height = (scale.plot.h / 2.0).min(LINE_HEIGHT * sketch.em + pitch / 2.0);
-    for (index, column) in
-        columns.iter().enumerate().filter(|(_, column)| column.count >= SMALLEST_BURST)
-    {
-        let before = index.checked_sub(1).and_then(|before| columns.get(before)).map(|it| it.at);
-        let after = columns.get(index + 1).map(|it| it.at);
-        if [before, after].into_iter().flatten().all(|other| other.abs_diff(column.at) > FAR_APART)
+    for (index, column) in columns.iter().enumerate() {
+        let before = columns[..index].last().map(|previous| previous.at);
+        let after = columns.get(index + 1).map(|next| next.at);
+        let is_far = |other: Micros| other.abs_diff(column.at) > FAR_APART;
+        if column.count < SMALLEST_BURST || !before.is_none_or(is_far) || !after.is_none_or(is_far)
         {
-            let room = |until| {
-                Area::between(on_line(column.at), fate.off_line(on_line(until), height))
-                    .padded(pitch, 0.0)
-            };
-            let place = Place::right_in(room(before.unwrap_or(scale.from)))
-                .or(Place::left_in(room(after.unwrap_or(scale.to))));
-            sketch
-                .label(bold_number(column.count as usize, fate.colour()).small().optional(), place);
+            continue;
         }
+
+        // The number goes to the left of the column, or else to its right.
+        let room_until = |until| {
+            Area::between(on_line(column.at), fate.off_line(on_line(until), height))
+                .padded(pitch, 0.0)
+        };
+        let left = Place::right_in(room_until(before.unwrap_or(scale.from)));
+        let right = Place::left_in(room_until(after.unwrap_or(scale.to)));
+        let number = bold_number(column.count as usize, fate.colour()).small().optional();
+        sketch.label(number, left.or(right));
     }
 }
 
@@ -246,8 +260,7 @@ fn draw_window_edges(sketch: &mut Sketch, scale: TimeScale, lane: &Lane) {
     }
 }
 
-/// If the only refusals are those of one burst, and its client obeys them: the time that they told
-/// it to wait.
+/// Marks the time of `Retry-After`, if the only refusals are those of one burst and clients wait.
 fn draw_retry_wait(sketch: &mut Sketch, scale: TimeScale, lane: &Lane, track: &trail::Track) {
     if lane.topic.settings.reaction != Reaction::Wait
         || track.refused.since(scale.from).count() != 1
@@ -263,11 +276,8 @@ fn draw_retry_wait(sketch: &mut Sketch, scale: TimeScale, lane: &Lane, track: &t
         let wait =
             scale.during(at, at + Micros::from(refusal.retry_after) * SECOND, scale.plot.row(1, 2));
         let text = Text::soft(&format!("Retry-After: {} s", refusal.retry_after));
-        marks::dimension(
-            sketch,
-            wait.split_left(mark_pitch(sketch)).1,
-            text.or(&format!("{} s", refusal.retry_after)),
-        );
+        let (_, after_marks) = wait.split_left(mark_pitch(sketch));
+        marks::dimension(sketch, after_marks, text.or(&format!("{} s", refusal.retry_after)));
     }
 }
 
@@ -280,6 +290,7 @@ fn draw_level(sketch: &mut Sketch, labels: Area, plot: Area, lane: &Lane) {
     let y = |level: f64| {
         plot.bottom() - plot.h * (level.floor() as f32 / settings.capacity() as f32).clamp(0.0, 1.0)
     };
+
     let mut levels = lane.system.levels(scale.from);
     levels.push((now, latest));
     let mut height = y(levels.first().map_or(latest, |(_, level)| *level));
@@ -295,6 +306,7 @@ fn draw_level(sketch: &mut Sketch, labels: Area, plot: Area, lane: &Lane) {
     let line = line.line_to(Point::new(scale.x(now), height));
     let under =
         line.clone().line_to(Point::new(scale.x(now), plot.bottom())).line_to(plot.bottom_left());
+
     let colour =
         if settings.limiter == LimiterKind::TokenBucket { TOKEN_COLOUR } else { user_colour(0) };
     sketch.line(plot.bottom_left(), plot.bottom_right(), Style::line(Token::Line, HAIRLINE));
@@ -305,6 +317,7 @@ fn draw_level(sketch: &mut Sketch, labels: Area, plot: Area, lane: &Lane) {
         now,
         Style::line(Token::Ink, HAIRLINE),
     );
+
     sketch.label(Text::soft(name), Place::starting_at(labels.left_middle()));
     sketch.label(
         Text::soft(&grouped(settings.capacity() as i64)).optional(),

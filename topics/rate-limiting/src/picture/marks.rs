@@ -14,7 +14,7 @@ pub const MOST_PLACES: usize = 60;
 /// From the middle of a place to that of the next, in radii.
 const PITCH: f32 = 2.4;
 
-/// Orange, green and red are left out, because they stand for tokens, passed requests and refused
+/// Orange, green and red are left out, because they mean tokens, passed requests and refused
 /// requests.
 pub fn user_colour(user: usize) -> Token {
     const COLOURS: [Token; TRACKED_USERS] = [Token::Blue, Token::Pink, Token::Sky, Token::Gold];
@@ -77,16 +77,19 @@ pub fn grid(
     let merit = |columns| {
         pitch_with(columns) * if count.is_multiple_of(columns) { MERIT_OF_EQUAL_ROWS } else { 1.0 }
     };
-    let columns = (1..=count)
-        .fold(1, |best, columns| if merit(columns) > merit(best) { columns } else { best });
+    let mut columns = 1;
+    for candidate in 2..=count {
+        if merit(candidate) > merit(columns) {
+            columns = candidate;
+        }
+    }
+
     let rows = count.div_ceil(columns);
     let pitch = pitch_with(columns).min(PITCH * largest_radius);
-    let block = Area::around(area.middle(), pitch * columns as f32, pitch * rows as f32)
-        .grid(columns, rows, 0.0);
-    (
-        (0..count).map(move |place| block.at(place % columns, rows - 1 - place / columns).middle()),
-        pitch / PITCH,
-    )
+    let block = Area::around(area.middle(), pitch * columns as f32, pitch * rows as f32);
+    let cells = block.grid(columns, rows, 0.0);
+    let centre = move |place: usize| cells.at(place % columns, rows - 1 - place / columns).middle();
+    ((0..count).map(centre), pitch / PITCH)
 }
 
 /// A place for each request that a counter allows, of which `filled` are taken.

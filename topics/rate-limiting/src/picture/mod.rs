@@ -1,5 +1,10 @@
 //! The picture. The settings choose one of its layouts, and each layout draws counters with
 //! `mechanism`.
+//!
+//! - `stage`: one large limiter above a road from the user to the server, or two side by side.
+//! - `users`: a row for each of several users.
+//! - `fleet`: several gateways.
+//! - `rows`: a row for each *lane*, which is one of the algorithms that are compared.
 
 mod cart;
 mod counter;

@@ -1,11 +1,14 @@
 //! The sentence that says what is happening. The most remarkable of the recent events wins.
+//!
+//! Each `about_…` function looks for one kind of event among the recent *verdicts*, which are the
+//! limiter's decisions on requests. A *counter* is the limiter's state for one client.
 
 use super::Lane;
 use super::counter::CounterView;
 use super::marks::user_name;
 use super::road::REFUSAL_SHOWN;
 use crate::settings::{Counters, LimiterKind, Reaction};
-use crate::trail::Verdict;
+use crate::trail::{Refusal, Verdict};
 use explainer::words::{count, duration, number};
 use flow::{ACTION_TOLD_FOR, Pattern};
 use sim::{Micros, SECOND};
@@ -43,8 +46,8 @@ fn about_burst(lane: &Lane) -> Option<Note> {
     };
     let latest = sent_since(since).next()?.at;
     let burst = || sent_since(since).filter(|verdict| verdict.at == latest);
-    let words = match (burst().count(), burst().filter(|verdict| verdict.refusal.is_some()).count())
-    {
+    let refused = burst().filter(|verdict| verdict.refusal.is_some()).count();
+    let words = match (burst().count(), refused) {
         (1, 0) => "The extra request was within the allowance, so it got in.".into(),
         (1, _) => "The extra request was refused: the allowance was used up.".into(),
         (sent, refused) => {
@@ -62,7 +65,10 @@ fn about_action(lane: &Lane) -> Option<Note> {
 }
 
 fn about_lost_counters(lane: &Lane) -> Option<Note> {
-    lane.topic.trail.counters_lost_at.filter(|at| at + ACTION_TOLD_FOR > lane.system.now)?;
+    let lost_at = lane.topic.trail.counters_lost_at?;
+    if lane.system.now >= lost_at + ACTION_TOLD_FOR {
+        return None;
+    }
     Some(at_counter("The counters were wiped, so the whole allowance was free again."))
 }
 
@@ -75,6 +81,7 @@ pub fn about_counter(counter: &CounterView) -> Note {
         .unwrap_or_else(|| at_counter(how_it_works(counter)))
 }
 
+/// Points out that a fixed window has let at least 1.5 times its limit pass around a boundary.
 fn about_window_edge(counter: &CounterView) -> Option<Note> {
     let settings = counter.settings;
     let (passed, stretch) =
@@ -98,10 +105,10 @@ fn about_window_edge(counter: &CounterView) -> Option<Note> {
 }
 
 fn about_retries(counter: &CounterView) -> Option<Note> {
-    let latest = counter
-        .verdicts(REFUSAL_SHOWN)
-        .next()
-        .filter(|_| counter.settings.reaction == Reaction::Wait)?;
+    if counter.settings.reaction != Reaction::Wait {
+        return None;
+    }
+    let latest = counter.verdicts(REFUSAL_SHOWN).next()?;
     let words = "The refused requests waited as they were told. Now there is room, and they pass.";
     (latest.retries > 0 && latest.refusal.is_none()).then(|| at_counter(words))
 }
@@ -184,9 +191,10 @@ fn how_it_works(counter: &CounterView) -> String {
     }
 }
 
-fn latest_refusal(lane: &Lane, is_unfair: bool) -> Option<&Verdict> {
+/// The latest recent refusal for which `matches` holds.
+fn latest_refusal(lane: &Lane, matches: fn(Refusal) -> bool) -> Option<&Verdict> {
     let mut recent = lane.topic.trail.verdicts_since(lane.system.now.saturating_sub(REFUSAL_SHOWN));
-    recent.find(|verdict| verdict.refusal.is_some_and(|refusal| refusal.is_unfair == is_unfair))
+    recent.find(|verdict| verdict.refusal.is_some_and(matches))
 }
 
 /// What an algorithm keeps for each client.
@@ -200,38 +208,29 @@ pub fn counter_name(limiter: LimiterKind) -> &'static str {
 
 /// For several users. `group` names those who share a counter, such as “IP address”.
 pub fn about_users(lane: &Lane, group: Option<&str>) -> Note {
-    let at_refusal = |verdict: &Verdict, words| Note {
-        words,
-        target: Target::Refusal(verdict.user.into(), verdict.at),
-    };
     if let Some(note) = about_action(lane) {
         return note;
     }
-    match (group, latest_refusal(lane, true), latest_refusal(lane, false)) {
-        (Some(group), Some(verdict), _) => {
-            let name = user_name(verdict.user.into());
-            at_refusal(
-                verdict,
-                format!(
-                    "{name} keeps to the limit, but is refused: others used up the {group}’s \
-                     allowance."
-                ),
-            )
-        }
-        (Some(group), ..) => {
-            at_counter(format!("The limiter cannot tell the users of one {group} apart."))
-        }
-        (None, _, Some(verdict)) if verdict.user == 0 => {
-            let name = user_name(verdict.user.into());
-            at_counter(format!(
-                "{name} sends too much, and is refused. That costs the others nothing."
-            ))
-        }
-        (None, ..) => at_counter(format!(
-            "Each user has a {} of their own.",
-            counter_name(lane.topic.settings.limiter)
-        )),
+    if let Some(group) = group {
+        let Some(verdict) = latest_refusal(lane, |refusal| refusal.is_unfair) else {
+            return at_counter(format!("The limiter cannot tell the users of one {group} apart."));
+        };
+        let name = user_name(verdict.user.into());
+        let words = format!(
+            "{name} keeps to the limit, but is refused: others used up the {group}’s allowance."
+        );
+        return Note { words, target: Target::Refusal(verdict.user.into(), verdict.at) };
     }
+
+    let deserved = latest_refusal(lane, |refusal| !refusal.is_unfair);
+    if deserved.is_some_and(|verdict| verdict.user == 0) {
+        let name = user_name(0);
+        return at_counter(format!(
+            "{name} sends too much, and is refused. That costs the others nothing."
+        ));
+    }
+    let counter = counter_name(lane.topic.settings.limiter);
+    at_counter(format!("Each user has a {counter} of their own."))
 }
 
 /// For several gateways.
@@ -242,7 +241,8 @@ pub fn about_gateways(counter: &CounterView) -> Note {
     }
     let (passed, _) = lane.topic.passed_in_window(0, counter.now);
     let is_exceeded = settings.rule().is_some() && passed > settings.allowed_per_window();
-    let [passed, capacity] = [passed, counter.capacity].map(number);
+    let passed = number(passed);
+    let capacity = number(counter.capacity);
     match settings.counters {
         Counters::Local if is_exceeded => at_counter(format!(
             "No gateway knows of the others. Together they have let {passed} pass."
@@ -250,7 +250,7 @@ pub fn about_gateways(counter: &CounterView) -> Note {
         Counters::Local => {
             at_counter("Each gateway counts for itself, and allows the whole limit.")
         }
-        Counters::Split => match latest_refusal(lane, true) {
+        Counters::Split => match latest_refusal(lane, |refusal| refusal.is_unfair) {
             Some(&Verdict { gateway, .. }) => {
                 let words = format!(
                     "Gateway {} had used up its share, and refused a user who keeps to the limit.",
@@ -282,23 +282,26 @@ fn about_race(counter: &CounterView) -> Note {
         ))
     };
     let Some(latest) = passed().next() else { return general() };
-    let rivals =
+    // The requests that have read the same count, because none had written it back yet.
+    let racing =
         passed().filter(|other| other.left == latest.left && other.at + delay > latest.at).count();
-    let [read, written] =
-        [latest.left + 1, latest.left].map(|left| number(counter.reading_at(left)));
-    let requests = if rivals == 2 {
+    if racing < 2 {
+        return general();
+    }
+
+    let read = number(counter.reading_at(latest.left + 1));
+    let written = number(counter.reading_at(latest.left));
+    let requests = if racing == 2 {
         "Two requests".into()
     } else {
-        format!("All {} requests", number(rivals))
+        format!("All {} requests", number(racing))
     };
-    match rivals {
-        0 | 1 => general(),
-        _ if counter.now < latest.at + delay => {
-            at_counter(format!("{requests} have read {read}, and no write has arrived yet."))
-        }
-        _ => at_counter(format!(
+    if counter.now < latest.at + delay {
+        at_counter(format!("{requests} have read {read}, and no write has arrived yet."))
+    } else {
+        at_counter(format!(
             "{requests} read {read} and wrote back {written}, so they count as one."
-        )),
+        ))
     }
 }
 
@@ -314,7 +317,8 @@ pub fn about_lanes(lanes: &[Lane]) -> (Text, usize) {
         let text = Text::note("All these limiters have the same limit, and get the same requests.");
         return (text.or("All have the same limit and the same requests."), 0);
     }
-    let [low, high] = [fewest, most].map(|index| number(passed(&index)));
+    let low = number(passed(&fewest));
+    let high = number(passed(&most));
     let text = Text::note(&format!(
         "The same requests and the same limit, yet between {low} and {high} have passed."
     ));

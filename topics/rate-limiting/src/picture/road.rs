@@ -1,5 +1,6 @@
-//! The road from a user to the server. Requests are carts, and the limiter works the barrier in the
-//! middle.
+//! Draws the road from a user, on the left, to the server, on the right. Requests travel on it as
+//! carts. In the middle (the *gate*), the limiter opens or closes a barrier, from which refused
+//! carts bounce back. The line of text under the road is its *verge*.
 
 use super::World;
 use super::cart::{Cargo, Cart};
@@ -33,7 +34,7 @@ const MOST_CARTS_PER_SECOND: u64 = 20;
 const USUAL_PASSES_PER_SECOND: f32 = 3.0;
 const LOWEST_ROAD: Em = Em(4.2);
 const HIGHEST_ROAD: Em = Em(7.4);
-/// The user and the server.
+/// The size of the user and of the server, at the ends of the road.
 const SMALLEST_END: Em = Em(2.4);
 
 pub struct Road {
@@ -72,6 +73,7 @@ impl Road {
         let end = Track::fixed((END * above.h).max(SMALLEST_END * sketch.em));
         let [user, way, server] = above.columns(sketch.space.medium, [end, Track::rest(), end]);
         let [user, server] = [user, server].map(|end| end.bottom_part(end.w).fitted(1.0));
+
         // Where requests follow each other closely, the carts are smaller and come faster.
         let is_manual = counter.settings.pattern == Pattern::Manual;
         let rate =
@@ -87,15 +89,9 @@ impl Road {
         let half = (way.w - unit) / 2.0;
         let approach = time_for(half, rate);
         let departure = time_for(half - unit, rate.min(USUAL_PASSES_PER_SECOND));
-        Road {
-            way,
-            user,
-            server,
-            verge: verge.split_top(sketch.space.small).1,
-            unit,
-            approach,
-            departure,
-        }
+
+        let (_, verge) = verge.split_top(sketch.space.small);
+        Road { way, user, server, verge, unit, approach, departure }
     }
 
     /// A point so many carts to the right of the gate, and so many above the surface.
@@ -130,13 +126,12 @@ impl Road {
         self.draw_glows(sketch);
         sketch.line(start, self.way.bottom_right(), Style::line(WIRE, MEDIUM));
         self.draw_ends(sketch, counter);
+
         let mut carts = Vec::new();
-        let refused = track
-            .refused
-            .since(counter.now.saturating_sub(BOUNCE))
-            .next_back()
-            .filter(|_| has_barrier);
+        let mut refused = None;
         if has_barrier {
+            refused = track.refused.since(counter.now.saturating_sub(BOUNCE)).next_back();
+            // The barrier stays open until a cart has got past it, unless another one hits it.
             let is_clearing = track.passed.count_since(counter.now.saturating_sub(DASH)) > 0;
             let is_bouncing = refused.is_some_and(|batch| batch.at + BOUNCE / 2 > counter.now);
             self.draw_barrier(sketch, counter.left == 0 && (is_bouncing || !is_clearing));
@@ -151,6 +146,8 @@ impl Road {
         }
         carts.extend(self.leaving(sketch, counter, &track.passed));
         carts.extend(refused.map(|batch| self.bouncing(counter, batch)));
+
+        // A cart has no label if a later one is drawn over it.
         for (index, cart) in carts.iter().enumerate() {
             const CLEAR_OF_LABEL: f32 = 0.85;
             let is_covered = carts[index + 1..]
@@ -161,7 +158,8 @@ impl Road {
         self.draw_verge(sketch, counter);
     }
 
-    /// Lights stretches of the road, so that a word points somewhere even while no cart is there.
+    /// Highlights the stretch of the road for the kind of request that the reader points at in a
+    /// lesson, even while no cart is there.
     fn draw_glows(&self, sketch: &mut Sketch) {
         let barrier = Point { y: self.way.y, ..self.barrier_top() };
         glow::draw(sketch, Area::between(self.way.bottom_left(), barrier), REQUESTS);
@@ -224,8 +222,8 @@ impl Road {
         upcoming(world, counter, self.approach).into_iter().rev().map(cart).collect()
     }
 
-    /// Nobody knows of a burst sent by hand before it arrives, so an arrow shows afterwards where
-    /// it came from.
+    /// A burst that the reader sends, or a retry, cannot be shown on its way before it arrives. So
+    /// an arrow shows afterwards where it came from.
     fn draw_sudden_arrival(&self, sketch: &mut Sketch, counter: &CounterView) {
         let Some(latest) = counter.verdicts(SECOND).find(|verdict| verdict.is_sudden) else {
             return;
@@ -260,6 +258,7 @@ impl Road {
             );
             return Vec::new();
         }
+
         // A cart dashes past the barrier, which may close behind it.
         let dash = if settings.limiter == LimiterKind::LeakyQueue { 0.0 } else { self.unit };
         let end = self.way.right() - self.unit / 2.0 - dash;
@@ -318,11 +317,13 @@ fn draw_waiting_retries(sketch: &mut Sketch, area: Area, counter: &CounterView, 
         [Track::rest().at_least(area.w / 3.0), sketch.column_for(std::slice::from_ref(&text))];
     let [rings, words] = area.columns(sketch.space.small, tracks);
     sketch.label(text, Place::right_in(words));
+
     let radius = BADGE_RADIUS * sketch.em;
     let pitch = 2.0 * radius + sketch.space.tiny;
     let shown =
         counter.lane.system.planned_retries().take(MOST_RINGS.min((rings.w / pitch) as usize));
     for (nth, (at, request)) in shown.enumerate() {
+        // The tag is `Retry-After` in seconds, and the client adds up to 1 s of jitter.
         let longest = (Micros::from(request.tag) + 1) * SECOND;
         let left = at.saturating_sub(counter.now) as f32 / longest as f32;
         sketch.timer_ring(
@@ -340,11 +341,10 @@ fn draw_stream(sketch: &mut Sketch, area: Area, per_second: u32, now: Micros, co
     const MOST_ROWS: u32 = 8;
     const STEP: Micros = TRAVEL / COLUMNS as Micros;
     const DOT_SHARE: f32 = 0.45;
-    let Some(rows) =
-        per_second.checked_ilog(3).map(|power| power.saturating_sub(1).clamp(1, MOST_ROWS))
-    else {
-        return;
-    };
+    let Some(power_of_three) = per_second.checked_ilog(3) else { return };
+    let rows = power_of_three.saturating_sub(1).clamp(1, MOST_ROWS);
+
+    // Every second row is offset by half a column.
     let pitch = area.h / (MOST_ROWS + 1) as f32;
     let phase = (now % STEP) as f32 / STEP as f32;
     let place = |dot: u32| {
@@ -361,9 +361,8 @@ fn draw_stream(sketch: &mut Sketch, area: Area, per_second: u32, now: Micros, co
 fn upcoming(world: &World, counter: &CounterView, span: Micros) -> Vec<Batch> {
     const MOST_REQUESTS: usize = 150;
     let mut batches: Vec<Batch> = Vec::new();
-    for request in
-        world.upcoming(span, MOST_REQUESTS).iter().filter(|it| usize::from(it.user) == counter.user)
-    {
+    let requests = world.upcoming(span, MOST_REQUESTS);
+    for request in requests.iter().filter(|request| usize::from(request.user) == counter.user) {
         match batches.last_mut().filter(|batch| batch.at / TICK == request.born / TICK) {
             Some(batch) => batch.count += 1,
             None => batches.push(Batch { at: request.born, count: 1 }),

@@ -1,5 +1,6 @@
-//! The layout with a row for each algorithm: a small mechanism, and beside it its requests over
-//! time.
+//! The layout with a row for each of the algorithms that are compared (the *lanes*). On the left is
+//! a small drawing of the algorithm (its *mechanism*). On the right is its *track*: a timeline of
+//! passed and refused requests.
 
 use super::counter::CounterView;
 use super::{Lane, history, mechanism, notes};
@@ -15,7 +16,7 @@ pub const HIGHEST_TRACK: Em = Em(9.0);
 const LOWEST_PLOT: Em = Em(2.0);
 /// Beside the title of a narrower track, the totals have no words.
 const NARROWEST_WITH_WORDS: Em = Em(21.5);
-/// In a narrower track, the totals stand under the title.
+/// In a narrower track, the totals are under the title.
 const NARROWEST_WITH_ONE_LINE: Em = Em(12.5);
 
 fn short_name(limiter: LimiterKind) -> &'static str {
@@ -45,6 +46,7 @@ pub fn draw_titled_track(
     let second = line.optional().only_if(area.w < NARROWEST_WITH_ONE_LINE * em);
     let plot = Track::rest().at_least((LOWEST_PLOT * em).min(area.h / 2.0));
     let [mut first, second, plot] = area.rows(0.0, [line, second, plot]);
+
     if !track.is_empty() {
         let words =
             |words| Text::soft(if area.w >= NARROWEST_WITH_WORDS * em { words } else { "" });
@@ -55,11 +57,11 @@ pub fn draw_titled_track(
             ),
             Key::cross(history::total(&track.refused, Token::Red).then(words("refused"))),
         ];
-        let totals = if second.is_empty() { first } else { second }
-            .right_part(sketch.width_of_legend(&keys));
+        let row = if second.is_empty() { first } else { second };
+        let totals = row.right_part(sketch.width_of_legend(&keys));
         sketch.legend(totals, keys);
         if second.is_empty() {
-            first = first.split_right(totals.w).0;
+            (first, _) = first.split_right(totals.w);
         }
     }
     sketch.label(title, Place::left_in(first));
@@ -70,7 +72,7 @@ pub fn draw_titled_track(
 pub fn draw_lanes(sketch: &mut Sketch, area: Area, lanes: &[Lane], users: usize) {
     let Some(first) = lanes.first() else { return };
     let space = sketch.space;
-    // With two lanes, the note is about the lower one, so it stands below.
+    // With two lanes, the note is about the lower one, so it goes below.
     let is_pair = lanes.len() == 2;
     let [above, body, below] = area.rows(
         space.medium,
@@ -82,23 +84,22 @@ pub fn draw_lanes(sketch: &mut Sketch, area: Area, lanes: &[Lane], users: usize)
     );
     let (body, foot) = body.split_bottom(LINE_HEIGHT * sketch.em);
     let mechanisms = Track::share(if is_pair { 1.3 } else { 0.6 });
-    let [mechanisms, tracks] =
-        body.split_right(space.medium).0.columns(space.large, [mechanisms, Track::rest()]);
+    let (without_margin, _) = body.split_right(space.medium);
+    let [mechanisms, tracks] = without_margin.columns(space.large, [mechanisms, Track::rest()]);
     let all: Vec<_> = lanes.iter().map(|lane| &lane.topic.trail.everyone).collect();
     let tallest = history::tallest(sketch, history::scale(first, tracks), &all);
-    let (note, subject) = notes::about_lanes(lanes);
+    let (note, noted_lane) = notes::about_lanes(lanes);
 
     sketch.hit_area(mechanisms.row(0, lanes.len()), flow::Place::Gate(0).subject(), "Limiter");
     let mut target = area.middle();
-    for (index, (lane, row)) in
-        lanes.iter().zip(body.grid(1, lanes.len(), space.medium).cells()).enumerate()
-    {
+    let rows = body.grid(1, lanes.len(), space.medium);
+    for (index, (lane, row)) in lanes.iter().zip(rows.cells()).enumerate() {
         let limiter = lane.topic.settings.limiter;
         let title = Text::name(limiter.label()).or(short_name(limiter)).small();
         let track = tracks.in_row(row).flattened_to(HIGHEST_TRACK * sketch.em);
         draw_titled_track(sketch, track, lane, &lane.topic.trail.everyone, title, tallest);
         let joints = mechanism::draw(sketch, mechanisms.in_row(row), &CounterView::first(lane));
-        if index == subject {
+        if index == noted_lane {
             target = if is_pair {
                 joints.outlet
             } else {
@@ -107,11 +108,15 @@ pub fn draw_lanes(sketch: &mut Sketch, area: Area, lanes: &[Lane], users: usize)
         }
     }
     history::draw_axis(sketch, first, tracks);
+
+    // If there are several counters, say which one the mechanisms show.
     let settings = &first.topic.settings;
-    let whose = match (users > 1, settings.gateways > 1 && !settings.shares_counters()) {
-        (_, true) => Text::soft("User 1 at gateway 1").or("User 1 at G1"),
-        (true, false) => Text::soft("counters of User 1"),
-        (false, false) => Text::soft(""),
+    let whose = if settings.gateways > 1 && !settings.shares_counters() {
+        Text::soft("User 1 at gateway 1").or("User 1 at G1")
+    } else if users > 1 {
+        Text::soft("counters of User 1")
+    } else {
+        Text::soft("")
     };
     sketch.label(whose, Place::inside(mechanisms.in_row(foot)));
     sketch.note(if is_pair { below } else { above }, note, target);

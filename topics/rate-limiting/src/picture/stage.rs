@@ -1,4 +1,6 @@
-//! The layout for one user at one gateway: the mechanism is large, and stands above the road.
+//! The layout for one user at one gateway. From the top down: a note that says what is happening,
+//! a large drawing of the algorithm (its *mechanism*), the road on which requests travel to the
+//! server, and their history. A *pail* is the drawing of either bucket algorithm.
 
 use super::counter::CounterView;
 use super::marks::{self, bold_number, user_colour};
@@ -54,6 +56,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, world: &World, parts: Parts, users:
     if users > 1 {
         draw_neighbour(sketch, above_road, lane);
     }
+
     let note = notes::about_counter(&counter);
     let text = Text::note(&note.words);
     if is_note_beside {
@@ -65,6 +68,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, world: &World, parts: Parts, users:
     }
 }
 
+/// The area for a note at the lower left of a bucket.
 fn room_beside_pail(
     sketch: &Sketch,
     area: Area,
@@ -73,13 +77,14 @@ fn room_beside_pail(
     note: &Text,
 ) -> Area {
     let pail = Pail::new(area, counter.capacity, sketch.em);
-    let has_riser = counter.settings.limiter == LimiterKind::LeakyQueue;
-    let left = if has_riser { road.above_user().x + pail.pipe_width } else { area.x };
+    // A leaky bucket's pipe rises from the user.
+    let has_pipe = counter.settings.limiter == LimiterKind::LeakyQueue;
+    let left = if has_pipe { road.above_user().x + pail.pipe_width } else { area.x };
     let room = Area::between(
         Point { x: left, ..area.top_left() },
         Point { x: pail.body.x, ..area.bottom_left() },
     );
-    let room = room.split_bottom(sketch.space.medium).0;
+    let (room, _) = room.split_bottom(sketch.space.medium);
     room.bottom_part(sketch.height_of(note, room.w).min(room.h / 2.0))
 }
 
@@ -91,7 +96,7 @@ pub fn draw_two(sketch: &mut Sketch, area: Area, world: &World) {
     let tracks = Track::share(0.3).at_most(HIGHEST_TRACK * sketch.em);
     let [band, titles, limiters, tracks] =
         area.rows(space.medium, [notes::row(sketch, area), sketch.lines(1), Track::rest(), tracks]);
-    let tracks = tracks.split_bottom(LINE_HEIGHT * sketch.em).0;
+    let (tracks, _) = tracks.split_bottom(LINE_HEIGHT * sketch.em);
     let columns = area.grid(2, 1, space.huge);
     let all: Vec<_> = world.lanes.iter().map(|lane| &lane.topic.trail.everyone).collect();
     let tallest = history::tallest(sketch, history::scale(world.first(), columns.cell(0)), &all);
@@ -107,6 +112,7 @@ pub fn draw_two(sketch: &mut Sketch, area: Area, world: &World) {
         let joints =
             draw_limiter(sketch, column.in_row(limiters), world, &CounterView::first(lane)).joints;
         target = joints.target_from_above(limiter);
+
         let track = &lane.topic.trail.everyone;
         let plot = rows::draw_titled_track(
             sketch,
@@ -118,9 +124,11 @@ pub fn draw_two(sketch: &mut Sketch, area: Area, world: &World) {
         );
         history::draw_axis(sketch, lane, plot);
     }
-    sketch.note(band, notes::about_lanes(&world.lanes).0, target);
+    let (note, _) = notes::about_lanes(&world.lanes);
+    sketch.note(band, note, target);
 }
 
+/// Where the parts of a limiter were drawn.
 struct Limiter {
     above_road: Area,
     road: Road,
@@ -132,15 +140,19 @@ fn draw_limiter(sketch: &mut Sketch, area: Area, world: &World, counter: &Counte
     let limiter = counter.settings.limiter;
     let [above_road, road] = area.rows(0.0, [Track::rest(), Road::row(sketch, area.w)]);
     let road = Road::new(sketch, road, counter);
-    let hanging =
-        above_road.split_bottom(sketch.space.large).0.bottom_part(HIGHEST_MECHANISM * sketch.em);
+    let (above_gap, _) = above_road.split_bottom(sketch.space.large);
+    let hanging = above_gap.bottom_part(HIGHEST_MECHANISM * sketch.em);
     let area = if mechanism::is_pail(limiter) { above_road } else { hanging };
 
     sketch.hit_area(area, flow::Place::Gate(0).subject(), "Limiter");
-    let inflow = (limiter == LimiterKind::LeakyQueue)
-        .then(|| mechanism::inlet(sketch, area, counter, road.above_user()));
+    let inflow = if limiter == LimiterKind::LeakyQueue {
+        Some(mechanism::inlet(sketch, area, counter, road.above_user()))
+    } else {
+        None
+    };
     let joints = mechanism::draw(sketch, area, counter);
     if !mechanism::is_pail(limiter) {
+        // A line from the mechanism to the barrier that it controls.
         let from = joints.outlet;
         let to = road.barrier_top();
         let y = from.y.midpoint(to.y) - sketch.space.tiny;
@@ -165,6 +177,7 @@ fn draw_neighbour(sketch: &mut Sketch, area: Area, lane: &Lane) {
     let text = Text::name(&marks::user_name(1));
     let [person, name] =
         name.columns(sketch.space.small, [sketch.lines(1), Track::fixed(sketch.width_of(&text))]);
+
     mechanism::draw_bare(sketch, bucket, &counter);
     sketch.person(person.middle(), person.h, user_colour(1));
     sketch.label(text, Place::left_in(name));

@@ -1,5 +1,5 @@
 //! The layout with a row for each user: the user, a counter that may be shared, and the requests
-//! over time.
+//! over time (the user's *track*). A *counter* is the limiter's state for one client.
 
 use super::counter::CounterView;
 use super::marks::{self, user_colour};
@@ -43,6 +43,7 @@ fn group_name(scope: Scope) -> Option<&'static str> {
     }
 }
 
+/// The three columns of the layout, and its rows.
 struct Users<'a> {
     lane: &'a Lane,
     people: Area,
@@ -54,7 +55,8 @@ struct Users<'a> {
 pub fn draw(sketch: &mut Sketch, area: Area, lane: &Lane, count: usize) {
     let space = sketch.space;
     let [band, body] = area.rows(space.medium, [notes::row(sketch, area), Track::rest()]);
-    let body = body.split_bottom(LINE_HEIGHT * sketch.em).0.split_right(space.medium).0;
+    let (above_axis, _) = body.split_bottom(LINE_HEIGHT * sketch.em);
+    let (body, _) = above_axis.split_right(space.medium);
     let [people, counters, tracks] = body.columns(space.huge, [1.0, 6.3, 8.0].map(Track::share));
     let users = Users { lane, people, counters, tracks, rows: body.grid(1, count, space.medium) };
     let scale = history::scale(lane, tracks);
@@ -84,6 +86,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, lane: &Lane, count: usize) {
     sketch.note(band, Text::note(&note.words), target);
 }
 
+/// One user, or three small figures for all the others.
 fn draw_person(sketch: &mut Sketch, square: Area, user: usize) {
     if user < TRACKED_USERS {
         return marks::user(sketch, square.middle(), square.w, user);
@@ -100,7 +103,8 @@ impl Users<'_> {
         let count = self.rows.rows;
         let client = |user: usize| self.lane.topic.settings.client_of(user as u16);
         let mut first_top = self.counters.top_middle();
-        for first in (0..count).filter(|user| *user == 0 || client(*user) != client(user - 1)) {
+        let begins_group = |user: &usize| *user == 0 || client(*user) != client(user - 1);
+        for first in (0..count).filter(begins_group) {
             let last = (first..count)
                 .take_while(|user| client(*user) == client(first))
                 .last()
@@ -108,7 +112,9 @@ impl Users<'_> {
             let rows = self.rows.cell(first).union(self.rows.cell(last));
             let card =
                 self.counters.in_row(rows).flattened_to(MOST_HEIGHT_PER_WIDTH * self.counters.w);
-            (first..=last).for_each(|user| self.draw_wires(sketch, user, card));
+            for user in first..=last {
+                self.draw_wires(sketch, user, card);
+            }
             let top = self.draw_counter(sketch, card, first);
             if first == 0 {
                 first_top = top;
@@ -126,12 +132,16 @@ impl Users<'_> {
                 .label(Text::soft("counters of their own").or("own counters"), Place::inside(card));
             return card.top_middle();
         }
+
         let group = group_name(settings.scope);
         let heading = sketch.lines(1).optional().only_if(group.is_some());
         let counter = Track::rest().at_least(LOWEST_COUNTER * sketch.em);
         let [heading, counter] = card.inset(sketch.space.small).rows(0.0, [heading, counter]);
         let top = mechanism::draw(sketch, counter, &CounterView::new(self.lane, first_user, 0)).top;
-        let Some(group) = group.filter(|_| !heading.is_empty()) else { return top };
+        let Some(group) = group else { return top };
+        if heading.is_empty() {
+            return top;
+        }
         let text =
             Text::name(&format!("One {group}, one {}", notes::counter_name(settings.limiter)));
         sketch.label(text.or(&format!("One {group}")).small(), Place::inside(heading));

@@ -1,4 +1,5 @@
-//! A time axis along which “now” moves to the right. Near the end it stays, and the axis scrolls.
+//! A time axis along which “now” moves to the right. Near the end it stays, and the axis scrolls
+//! under it like a conveyor belt. The window algorithms are drawn on it.
 
 use super::Detail;
 use crate::picture::counter::CounterView;
@@ -48,7 +49,7 @@ impl Belt {
         Belt { area, below, now_x, window_width, now, window, detail }
     }
 
-    /// It may lie outside the belt.
+    /// The x of a moment. It may lie outside the belt.
     pub fn x(&self, at: Micros) -> f32 {
         self.now_x + self.window_width * ((at as f64 - self.now as f64) / self.window as f64) as f32
     }
@@ -78,6 +79,7 @@ impl Belt {
         now.down(self.below.h)
     }
 
+    /// Labels the boundaries between windows with their times.
     fn draw_edges(&self, sketch: &mut Sketch) {
         const CLEAR_OF_NOW: Em = Em(2.5);
         let current = self.now / self.window;

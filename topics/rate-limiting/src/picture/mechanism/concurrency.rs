@@ -1,4 +1,5 @@
-//! A slot for each request that may be in progress, with the time that its request still needs.
+//! Draws a concurrency limit as a box with a slot for each request that may be in progress. A ring
+//! around a taken slot shows the time that its request still needs.
 
 use super::{Detail, Joints, WIDEST_BOX, box_margin, current_box, heading_scale, reading};
 use crate::gateways::Timer;
@@ -23,6 +24,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, counter: &CounterView, detail: Deta
         inner = rest;
         sketch.label(reading(counter, scale), Place::inside(heading));
     }
+
     let (mut places, radius) =
         marks::grid(inner, counter.capacity.min(MOST_PLACES), LARGEST_SLOT * em);
     if counter.capacity > MOST_PLACES || radius < SMALLEST_WITH_TIMER_PX {
@@ -48,22 +50,19 @@ pub fn draw(sketch: &mut Sketch, area: Area, counter: &CounterView, detail: Deta
 /// The share of its work that each request has left, and its user's colour. The oldest request is
 /// the first.
 fn requests_in_progress(counter: &CounterView) -> Vec<(f32, Token)> {
-    let timers = counter.lane.system.timers();
-    let own = timers.filter(|(_, timer, request)| {
-        matches!(timer, Timer::FreeSlot) && request.tag as usize == counter.index
-    });
-    let own = own.filter(|(_, _, request)| counter.lane.topic.holds_slot(request));
-    let own: Vec<_> = own.map(|(ends, _, request)| (ends, request)).collect();
-    let attempts: Vec<_> =
-        own.iter().map(|(_, request)| sim::order::sort_key(request.attempt.into())).collect();
-    let in_order =
-        sim::order::sorted_indices(&attempts).into_iter().map(|index| own[index as usize]);
-    in_order
-        .map(|(ends, request)| {
-            (
-                ends.saturating_sub(counter.now) as f32 / request.work.max(1) as f32,
-                user_colour(request.user.into()),
-            )
-        })
+    let mut attempts = Vec::new();
+    let mut requests = Vec::new();
+    for (ends, timer, request) in counter.lane.system.timers() {
+        let is_of_counter =
+            matches!(timer, Timer::FreeSlot) && request.tag as usize == counter.index;
+        if is_of_counter && counter.lane.topic.holds_slot(&request) {
+            let share_left = ends.saturating_sub(counter.now) as f32 / request.work.max(1) as f32;
+            attempts.push(sim::order::sort_key(request.attempt.into()));
+            requests.push((share_left, user_colour(request.user.into())));
+        }
+    }
+    sim::order::sorted_indices(&attempts)
+        .into_iter()
+        .map(|index| requests[index as usize])
         .collect()
 }

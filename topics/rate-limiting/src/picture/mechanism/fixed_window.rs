@@ -1,4 +1,5 @@
-//! Windows with a counter each.
+//! Draws the fixed-window algorithms. A window is a box with its count at the top, a slot for each
+//! allowed request, and a remark at the bottom.
 
 use super::belt::{Belt, Stops};
 use super::{Detail, Joints, WIDEST_BOX, box_margin, count_colour, current_box, heading_scale};
@@ -60,6 +61,7 @@ pub fn draw_aligned(
         Window { frame: frame_of(1.0), age: Age::ToCome, count: 0, remark }
             .draw(sketch, counter, detail);
     }
+
     let outlet = belt.draw_axis(sketch);
     let has_just_begun = has_previous && belt.now_x - start < belt.window_width / 4.0;
     let focus = if has_just_begun {
@@ -92,6 +94,7 @@ pub fn draw_from_first_request(
             Place::inside(timer.scaled(0.8)),
         );
     }
+
     let window = match count {
         0 => Window { frame, age: Age::ToCome, count, remark: Text::soft("not started") },
         _ => Window {
@@ -148,16 +151,19 @@ impl Window {
             sketch.label(text, Place::inside(frame.in_row(heading)));
         }
         let ink = Ink::with_alpha(user_colour(counter.user), if is_over { 130 } else { 255 });
-        let slots = burst_area(slots, counter, age).filter(|_| is_labelled).unwrap_or(slots);
+        let slots =
+            if is_labelled { burst_area(slots, counter, age).unwrap_or(slots) } else { slots };
         marks::slots(sketch, slots, counter.capacity, count as usize, ink);
     }
 }
 
-/// Requests that are sent by hand stand where the first of them came in its window.
+/// If a window begins with requests that the reader has sent, their slots are drawn at the time at
+/// which they came. That shows how two bursts can meet at a boundary.
 fn burst_area(slots: Area, counter: &CounterView, age: Age) -> Option<Area> {
     const WIDTH_SHARE: f32 = 0.55;
     let window = counter.window();
-    let index = (counter.now / window).checked_sub((age == Age::Over).into())?;
+    let current = counter.now / window;
+    let index = if age == Age::Over { current.checked_sub(1)? } else { current };
     let first =
         counter.verdicts(2 * window).filter(|verdict| verdict.at / window == index).last()?;
     let middle = slots.point((first.at % window) as f32 / window as f32, 0.5);

@@ -1,5 +1,6 @@
-//! Each request books a stretch of the future, and the present eats it up. The only number stored
-//! is its end.
+//! Draws GCRA (the generic cell rate algorithm) as a bar that begins now and reaches into the
+//! future. Each request books one block of it, and the blocks slide out to the left as time passes.
+//! A flag marks their end, which is the only number stored. The red line on the right is the limit.
 
 use super::{Detail, Joints, reading};
 use crate::picture::counter::CounterView;
@@ -23,8 +24,8 @@ pub fn draw(sketch: &mut Sketch, area: Area, counter: &CounterView, detail: Deta
     let flag = Track::rest().at_most(HIGHEST_FLAG * em);
     let [above, flag, track, overhang, below] =
         whole.rows(0.0, [words, flag, Track::share(2.8), Track::share(0.3), words]);
-    let booked = counter.deadline().saturating_sub(counter.now) as f32 / counter.interval() as f32;
-    let booked = track.left_part(track.w * booked / counter.capacity as f32);
+    let blocks = counter.deadline().saturating_sub(counter.now) as f32 / counter.interval() as f32;
+    let booked = track.left_part(track.w * blocks / counter.capacity as f32);
     let pole = booked.in_row(flag).top_right();
 
     sketch.rect(track, CELL_CORNER * em, Style::filled(Token::Wash));
@@ -32,6 +33,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, counter: &CounterView, detail: Deta
     let ends = track.padded(0.0, -overhang.h);
     sketch.line(ends.top_left(), ends.bottom_left(), Style::line(Token::Ink, MEDIUM));
     sketch.line(ends.top_right(), ends.bottom_right(), Style::line(Token::Red, MEDIUM).dashed());
+
     sketch.line(pole, booked.bottom_right(), Style::line(Token::Ink, MEDIUM));
     let cloth = Area {
         x: pole.x,
@@ -46,6 +48,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, counter: &CounterView, detail: Deta
     if detail == Detail::Bare {
         return Joints { outlet: track.bottom_middle(), focus: pole, top: pole };
     }
+
     let stored = Text::name(&format!("tokens back at {}", seconds(counter.deadline()))).small();
     let over_flag =
         sketch.area_of(&stored, Point { x: pole.x, ..above.middle() }).moved_into(above);

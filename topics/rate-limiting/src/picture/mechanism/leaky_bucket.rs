@@ -1,4 +1,5 @@
-//! Requests pour into a bucket, wait there, and leak out of its hole at an even pace.
+//! Draws the leaky bucket: requests pour into a bucket, wait there, and leak out of its hole at an
+//! even pace.
 
 use super::pail::{Pail, Pipe};
 use super::{Detail, Joints};
@@ -46,6 +47,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, counter: &CounterView, detail: Deta
 
 /// The next drop swells in the hole until its time has come.
 fn draw_swelling_drop(sketch: &mut Sketch, pail: &Pail, counter: &CounterView) {
+    // The fraction of the interval that has passed since the last request left.
     let ripeness = (counter.surplus - counter.surplus.floor()) as f32;
     let radius = pail.body.h * lerp(0.03, 0.075, ripeness);
     marks::drop(sketch, pail.spout.up(radius / 3.0), radius, user_colour(counter.user));

@@ -1,4 +1,7 @@
 //! How each algorithm works, drawn for one counter in an area of any size.
+//!
+//! A *counter* is the limiter's state for one client, and its *reading* is the number that it
+//! holds, such as “7 of 10”. The drawing of an algorithm is its *mechanism*.
 
 mod belt;
 mod concurrency;
@@ -36,9 +39,9 @@ pub enum Detail {
 /// The points of a mechanism to which other things are joined.
 #[derive(Clone, Copy)]
 pub struct Joints {
-    /// The lower end, from which it works the barrier.
+    /// The lower end, from which a line leads to the barrier on the road.
     pub outlet: Point,
-    /// Where the decisive thing happens.
+    /// What a note about the mechanism points at.
     pub focus: Point,
     /// A point of its outline that a line from above reaches without crossing anything.
     pub top: Point,
@@ -88,7 +91,8 @@ fn draw_with(sketch: &mut Sketch, area: Area, counter: &CounterView, detail: Det
     draw(sketch, area, counter, detail)
 }
 
-/// Whether the mechanism is a bucket, which stands on the road and leaves room on both sides.
+/// Whether the mechanism is a bucket, which is drawn directly above the road and leaves room on
+/// both sides.
 pub fn is_pail(limiter: LimiterKind) -> bool {
     matches!(limiter, LimiterKind::TokenBucket | LimiterKind::LeakyQueue)
 }
@@ -101,7 +105,8 @@ pub fn count_colour(counter: &CounterView) -> Token {
 /// The counter's reading, such as “7 of 10”, with a number that is up to `scale` times as large as
 /// ordinary text.
 pub fn reading(counter: &CounterView, scale: f32) -> Text {
-    reading_with(counter, scale, Text::soft(&counter.reading().1).optional())
+    let (_, words) = counter.reading();
+    reading_with(counter, scale, Text::soft(&words).optional())
 }
 
 fn reading_with(counter: &CounterView, scale: f32, words: Text) -> Text {

@@ -1,4 +1,8 @@
 //! The bucket and the pipe above it, which the token bucket and the leaky bucket share.
+//!
+//! The pipe comes from the left and ends in a *tap* above the bucket. The bucket narrows from its
+//! *rim* to its floor, which has a *spout*. It has a round *place* for each token or drop, and the
+//! dashed line above the top row is its *brim*. The *pitch* is the distance between two places.
 
 use super::{Detail, NARROWEST_LABELLED, reading_with};
 use crate::picture::counter::CounterView;
@@ -26,7 +30,7 @@ const LARGEST_PITCH: f32 = 0.33;
 const SMALLEST_PITCH_PX: f32 = 3.5;
 const MOST_NESTED: usize = 18;
 
-/// The way to the tap.
+/// The pipe that leads to the tap.
 pub struct Pipe {
     pub route: Path,
     pub width: f32,
@@ -77,6 +81,7 @@ impl Pail {
         let height = width / ASPECT;
         let spout = area.bottom_middle();
         let body = Area::around(spout.up(SPOUT_LENGTH * height + height / 2.0), width, height);
+
         let tap = Point::new(
             spout.x,
             (body.y - TAP_OVER_RIM * height).max(area.y + SHORTEST_DROP * pipe_width),
@@ -85,6 +90,7 @@ impl Pail {
         let inlet_x = area.x.max(pipe_width / 2.0 + 1.0);
         let inlet =
             Point::new(inlet_x, (tap.y - LONGEST_DROP * pipe_width).max(area.y + pipe_width / 2.0));
+
         let brim = body.y + BRIM_UNDER_RIM * height;
         let mut pail = Pail {
             body,
@@ -128,6 +134,7 @@ impl Pail {
                 pitch *= NEXT_SMALLER;
                 continue;
             }
+
             let mut places = Vec::new();
             for row in 0..rows {
                 let length = row_length(row).min(self.capacity - places.len());
@@ -147,6 +154,7 @@ impl Pail {
         self.places.get(index).copied().unwrap_or(Point::new(self.spout.x, self.level(index + 1)))
     }
 
+    /// The y up to which this many things fill the bucket, if they are too small to draw singly.
     fn level(&self, count: usize) -> f32 {
         lerp(self.body.bottom(), self.brim, (count as f32 / self.capacity as f32).min(1.0))
     }
@@ -168,6 +176,7 @@ impl Pail {
         let body = self.body;
         let outline =
             Style::line(Token::Ink, (body.h / HEIGHT_PER_WIDTH_OF_LINE).clamp(THIN, THICK));
+        // `side` is −1 for the left wall, and 1 for the right.
         let wall = |side: f32| {
             let at = |width: f32, down: f32| body.point(0.5 + side * width / 2.0, down);
             [at(1.0, 0.0), at(TAPER, 1.0), at(hole, 1.0), at(hole, 1.0 + SPOUT_LENGTH)]
@@ -175,6 +184,7 @@ impl Pail {
         let left = wall(-1.0);
         let mut right = wall(1.0);
         right.reverse();
+
         let corner = CORNER * body.h;
         sketch.path(
             &Path::rounded(&[left, right].concat(), corner).close(),
@@ -262,7 +272,7 @@ impl Pail {
         self.body.point(1.0, 0.0)
     }
 
-    /// The way of something that does not fit any more, over the right side of the rim.
+    /// The path of a token or drop that does not fit any more, over the right side of the rim.
     pub fn spill_route(&self, area: Area) -> Path {
         let start = self.body.top_middle();
         let beyond = self.body.point(1.3, -0.02);

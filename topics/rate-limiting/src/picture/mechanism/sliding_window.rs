@@ -1,5 +1,6 @@
-//! A window that slides along a time axis. Each request in it takes a row, so a full window reaches
-//! its top.
+//! Draws the sliding window log and the sliding window counter. A box (`Pane`) slides along a time
+//! axis (`Belt`), with its right edge at the present. Each request in it is a dot in a row of its
+//! own, so a full window reaches its top.
 
 use super::belt::{Belt, Stops};
 use super::{Detail, Joints, current_box, reading_with};
@@ -104,6 +105,8 @@ pub fn draw_log(sketch: &mut Sketch, area: Area, counter: &CounterView, detail: 
     );
     let outlet = belt.draw_axis(sketch);
 
+    // The log has only timestamps. The matching verdicts say whose they are, and whether they were
+    // refused. Both are walked from the newest.
     let is_logged =
         |verdict: &&Verdict| verdict.refusal.is_none() || counter.settings.counts_refused;
     let mut verdicts = counter.verdicts(2 * counter.window()).filter(is_logged).peekable();
@@ -143,7 +146,7 @@ fn draw_stamp(
     }
 }
 
-/// The time stands in a gap of the row's rule, left of its dot as long as the window has room
+/// Writes a time in a gap of the row's line, left of its dot as long as the window has room
 /// there.
 fn write_timestamp(sketch: &mut Sketch, pane: &Pane, dot: Point, words: &str) {
     let text = Text::soft(words).optional();
@@ -169,6 +172,7 @@ fn draw_dropped_stamps(
     let mut last_x = f32::MAX;
     for verdict in verdicts.take(pane.capacity.min(MOST_STAMPS / 4) * 2) {
         let x = belt.x(verdict.at);
+        // Stack outlines that would overlap.
         row = if last_x - x < pane.radius { row + 1 } else { 0 };
         last_x = x;
         if x - pane.radius >= belt.area.x && x < pane.frame.x {
@@ -191,13 +195,17 @@ pub fn draw_counter(
     let boxes = Track::share(0.16).at_least(least).at_most(line + sketch.space.medium);
     let [above, boxes] = belt.area.rows(HAIRLINE, [Track::rest(), boxes]);
     let pane = Pane::new(sketch, &belt, above, counter, detail);
+
     let (previous, current) = counter.limiter.window_counts();
+    // The boundary between the previous and the current fixed window.
     let edge = belt.x(counter.deadline()) - belt.window_width;
+    // How much of the previous window the sliding one still covers.
     let overlap = counter.deadline().saturating_sub(counter.now);
     let weighted = previous * overlap / counter.window();
     let colour = user_colour(counter.user);
-    let [previous_count, current_count, weighted_count] =
-        [previous, current, weighted].map(|it| grouped(it as i64));
+    let previous_count = grouped(previous as i64);
+    let current_count = grouped(current as i64);
+    let weighted_count = grouped(weighted as i64);
 
     let limit = format!("of {}", grouped(counter.capacity as i64));
     let sum = format!("{weighted_count} + {current_count}");
@@ -211,6 +219,8 @@ pub fn draw_counter(
     let focus = Point::new(edge, pane.frame.y);
     sketch.line(focus, Point::new(edge, boxes.y), Style::line(Token::Soft, THIN).dashed());
 
+    // Dots: grey for requests that no longer count, pale for the rest of the previous window, and
+    // solid for the current one.
     let left_behind = (previous - weighted) as usize;
     let sample =
         |count: u64| (0..count as usize).step_by((count as usize).div_ceil(MOST_STAMPS).max(1));
@@ -229,6 +239,7 @@ pub fn draw_counter(
         colour,
     );
 
+    // A labelled box on the axis for each fixed window.
     let share = format!("{previous_count} × {}%", (overlap * 100).div_ceil(counter.window()));
     let windows =
         [(edge - belt.window_width, "previous", share, 36), (edge, "current", current_count, 84)];

@@ -1,4 +1,5 @@
-//! Tokens come down a pipe and drip into a bucket. What does not fit spills.
+//! Draws the token bucket: tokens come down a pipe and drip into a bucket. What does not fit
+//! spills.
 
 use super::pail::{Pail, Pipe};
 use super::{Detail, Joints};
@@ -38,6 +39,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, counter: &CounterView, detail: Deta
         marks::coin(sketch, at, pail.radius, 255)
     });
     pail.label(sketch, area, counter, detail);
+
     if counter.interval() < FASTEST_DRIP {
         draw_stream(sketch, &pail, &pipe, counter);
     } else {
@@ -59,6 +61,7 @@ fn drip_phase(counter: &CounterView) -> f32 {
     let phase = (counter.surplus - counter.surplus.floor()) as f32;
     // When a request finds the bucket full, the refill begins anew. The tokens in the pipe then
     // change their pace for one interval, so that they do not jump.
+    // (`wasted_refill` is how far the next token had come by then, in per cent.)
     let head_start =
         match counter.verdicts(counter.interval() - 1).find_map(|verdict| verdict.wasted_refill) {
             Some(percent @ ..=50) => f32::from(percent) / 100.0,
@@ -73,6 +76,7 @@ fn landing(pail: &Pail, counter: &CounterView) -> Point {
     if counter.used() == 0 { pail.body.top_middle() } else { pail.place(counter.left) }
 }
 
+/// Single tokens: some in the pipe, and perhaps one that falls from the tap.
 fn draw_drips(sketch: &mut Sketch, pail: &Pail, pipe: &Pipe, counter: &CounterView) {
     /// As a share of the time between two tokens.
     const LONGEST_FALL: f32 = 0.45;
@@ -96,6 +100,7 @@ fn draw_drips(sketch: &mut Sketch, pail: &Pail, pipe: &Pipe, counter: &CounterVi
     }
 }
 
+/// A stream of small tokens, for a rate that is too high to follow each.
 fn draw_stream(sketch: &mut Sketch, pail: &Pail, pipe: &Pipe, counter: &CounterView) {
     const IN_PIPE: u32 = 24;
     const FALLING: u32 = 6;
@@ -113,6 +118,7 @@ fn draw_stream(sketch: &mut Sketch, pail: &Pail, pipe: &Pipe, counter: &CounterV
     );
 }
 
+/// A token that bounces off the full bucket, and fades.
 fn draw_spill(sketch: &mut Sketch, pail: &Pail, pipe: &Pipe, area: Area, counter: &CounterView) {
     const FLIGHT: Micros = 500 * MS;
     const LAST_ALPHA: f32 = 70.0;
@@ -128,7 +134,7 @@ fn draw_spill(sketch: &mut Sketch, pail: &Pail, pipe: &Pipe, area: Area, counter
     }
 }
 
-/// The rate under the pipe. Beside a large bucket, the time between two tokens stands above it.
+/// The rate under the pipe. Beside a large bucket, the time between two tokens is shown above it.
 fn label_refill(sketch: &mut Sketch, pail: &Pail, area: Area, counter: &CounterView) {
     const NARROWEST_WITH_INTERVAL: Em = Em(13.0);
     const LOWEST_WITH_INTERVAL: Em = Em(8.0);
@@ -145,7 +151,7 @@ fn label_refill(sketch: &mut Sketch, pail: &Pail, area: Area, counter: &CounterV
         let spacing = (pail.tap.x - pail.inlet.x + pail.tap.y - pail.inlet.y) / TOKENS_IN_PIPE;
         let row = Area { x: area.x + em, w: spacing, ..room.top_part(em) };
         marks::dimension(sketch, row, Text::soft(&duration(interval)).optional());
-        room = room.split_top(line + sketch.space.small).1;
+        (_, room) = room.split_top(line + sketch.space.small);
     }
     let rate = if interval <= SECOND {
         let tokens = decimal::trimmed(SECOND as f64 / interval as f64, 1);
