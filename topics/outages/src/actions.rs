@@ -1,4 +1,4 @@
-//! The reader's actions and their buttons.
+//! The reader's actions and their buttons. All of them come from `designer`, which runs the design.
 
 use crate::settings::Settings;
 use crate::world::World;

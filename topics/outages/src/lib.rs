@@ -1,4 +1,7 @@
 //! Outages, replayed: incidents from public post-mortems, as designs for the engine of `designer`.
+//!
+//! `model` writes the chosen incident as the text of a design, and `world` runs it. `picture` has
+//! one drawing for each incident.
 
 mod actions;
 mod listing;
@@ -20,7 +23,8 @@ impl Explainer for World {
         slug: "outages",
         title: "Outages, replayed",
         question: "How does a small fault become hours of outage, and what ends it?",
-        claim: "The trigger is often small. The system’s own reaction spreads the outage, and keeps it going.",
+        claim: "The trigger is often small. The system’s own reaction spreads the outage, and \
+                keeps it going.",
         pace: SECOND,
         first: "t=2.5&play=1",
         opening: "t=6",
@@ -55,21 +59,28 @@ impl Explainer for World {
             },
         ],
         simplified: &[
-            "All rates, sizes and times are ours, chosen so that one mechanism of each outage shows within seconds. \
-             No run is compared with a company’s measurements. The engine is that of “Your own design”.",
-            "The pictures estimate what the engine does not count: each zone’s threads, each cache machine’s content, the \
-             answers of Slack’s database, and the retries in a queue.",
-            "Twilio: the real balances were lost and read-only, and each use of an account set off a new charge. Here \
-             the database is down, and a top-up is retried. The order of the calls stands for Twilio’s safeguards.",
-            "EBS: the zone is simply 100 times slower. The storm of copying that made it so is left out.",
-            "DynamoDB: a spike of one second stands for the network fault, and retries have a limit. Customers’ requests \
-             are left out. A pause alone ends our storm, while Amazon also had to add capacity.",
-            "Slack: the cache machines are emptied at once, all keys are equally popular, and one machine stands for \
-             all shards. The throttle ends at once, and requests that it holds back do not count as failed.",
-            "GitHub: there is one replica, all requests are writes, and users reach the east during the partition. Eight \
-             threads stand for whatever kept the real apps from coping with the distance. The restore is left out.",
-            "Netflix: one load balancer stands for the few that failed among hundreds. Our servers keep no data. The \
-             overloaded west is what an unprepared evacuation would do, and did not happen that night.",
+            "All rates, sizes and times are ours, chosen so that one mechanism of each outage \
+             shows within seconds. No run is compared with a company’s measurements. The engine is \
+             that of “Your own design”.",
+            "The pictures estimate what the engine does not count: each zone’s threads, each cache \
+             machine’s content, the answers of Slack’s database, and the retries in a queue.",
+            "Twilio: the real balances were lost and read-only, and each use of an account set off \
+             a new charge. Here the database is down, and a top-up is retried. The order of the \
+             calls stands for Twilio’s safeguards.",
+            "EBS: the zone is simply 100 times slower. The storm of copying that made it so is \
+             left out.",
+            "DynamoDB: a spike of one second stands for the network fault, and retries have a \
+             limit. Customers’ requests are left out. A pause alone ends our storm, while Amazon \
+             also had to add capacity.",
+            "Slack: the cache machines are emptied at once, all keys are equally popular, and one \
+             machine stands for all shards. The throttle ends at once, and requests that it holds \
+             back do not count as failed.",
+            "GitHub: there is one replica, all requests are writes, and users reach the east \
+             during the partition. Eight threads stand for whatever kept the real apps from coping \
+             with the distance. The restore is left out.",
+            "Netflix: one load balancer stands for the few that failed among hundreds. Our servers \
+             keep no data. The overloaded west is what an unprepared evacuation would do, and did \
+             not happen that night.",
         ],
         agreement: include_str!("../agreement.txt"),
         corrections: &[],

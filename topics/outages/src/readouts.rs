@@ -1,40 +1,40 @@
-//! The readouts and checks.
+//! The metrics and invariant checks that the page shows beside the picture. Four metrics are the
+//! same for every incident, and most incidents add one about their mechanism.
 
 use crate::settings::Incident;
 use crate::world::{Outcome, World};
 use designer::model::{Figures, Metric, WHOLE};
-use explainer::report::{Claim, Violations};
+use explainer::report::Violations;
 use explainer::{Check, Ranked, Readout, Readouts};
 use sim::{Micros, SECOND};
 
-const RECOVERS: Claim = Claim::new(
-    "recovers",
-    "The outage is over when the replay ends",
-    "The outage goes on when the replay ends",
-);
-const ONCE: Claim =
-    Claim::new("once", "No top-up is charged twice", "A top-up was charged more than once");
-const KEPT: Claim = Claim::new(
-    "kept",
-    "The primary has every confirmed write",
-    "The primary lacks a confirmed write",
-);
+explainer::checks! {
+    pub enum Invariant {
+        Recovers = (
+            "recovers",
+            "The outage is over when the replay ends",
+            "The outage goes on when the replay ends"
+        ),
+        ChargedOnce = ("once", "No top-up is charged twice", "A top-up was charged more than once"),
+        WritesKept = (
+            "kept",
+            "The primary has every confirmed write",
+            "The primary lacks a confirmed write"
+        ),
+    }
+}
 
-/// A second belongs to the outage if more of its requests fail.
+/// A second belongs to the outage if more than this share of its requests fail.
 const TOLERATED_PERCENT: f64 = 5.0;
 
 fn is_outage(outcome: &Outcome) -> bool {
     outcome.failed_percent().is_some_and(|percent| percent > TOLERATED_PERCENT)
 }
 
-fn share(key: &'static str, millionths: Option<u64>, decimals: u32, label: &str) -> Readout {
-    Readout::number(
-        key,
-        millionths.map(|it| 100.0 * it as f64 / WHOLE as f64),
-        decimals,
-        "%",
-        label,
-    )
+/// A readout in per cent, of a share that the engine gives in millionths.
+fn percentage(key: &'static str, millionths: Option<u64>, decimals: u32, label: &str) -> Readout {
+    let percent = millionths.map(|millionths| 100.0 * millionths as f64 / WHOLE as f64);
+    Readout::number(key, percent, decimals, "%", label)
 }
 
 impl Readouts for World {
@@ -50,96 +50,89 @@ impl Readouts for World {
     ];
 
     fn readouts(&self) -> Vec<Readout> {
-        let engine = self.run.engine();
         let script = self.incident.script();
         let outcomes = self.outcomes();
-        let totals =
-            self.run.design().find(script.clients).map(|clients| engine.totals_of(clients));
-        let whose = if self.incident == Incident::Ebs {
+        let failing_now = outcomes.last().and_then(|outcome| outcome.failed_percent());
+        let outage_seconds = outcomes.iter().filter(|outcome| is_outage(outcome)).count() as f64;
+        let clients = self.run.design().find(script.clients);
+        let errors = clients.map(|part| self.run.engine().totals_of(part).get(Metric::Errors));
+        let load = self.recent(script.focus).map(|figures| figures.load);
+
+        let of_requests = if self.incident == Incident::Ebs {
             "of the requests of users-b"
         } else {
             "of the requests"
         };
-        let failing = outcomes.last().and_then(|it| it.failed_percent());
-        let outage = outcomes.iter().filter(|it| is_outage(it)).count();
-        let load = self.recent(script.focus).map(|it| it.load);
+        let failing_label = format!("{of_requests} failed in the last second");
+        let outage_label = "in which over 5% of the requests failed";
+
         let mut readouts = vec![
-            Readout::number(
-                "failing",
-                failing,
-                0,
-                "%",
-                &format!("{whose} failed in the last second"),
-            ),
-            share(
-                "errors",
-                totals.map(|it| it.get(Metric::Errors)),
-                1,
-                &format!("{whose} so far have failed"),
-            ),
-            Readout::number(
-                "outage",
-                Some(outage as f64),
-                0,
-                "s",
-                "in which over 5% of the requests failed",
-            ),
-            share("load", load, 0, &format!("load on {}", script.focus)),
+            Readout::number("failing", failing_now, 0, "%", &failing_label),
+            percentage("errors", errors, 1, &format!("{of_requests} so far have failed")),
+            Readout::number("outage", Some(outage_seconds), 0, "s", outage_label),
+            percentage("load", load, 0, &format!("load on {}", script.focus)),
         ];
-        readouts.extend(match self.incident {
-            Incident::Twilio => {
-                let charges = self.top_ups().last().map(|it| it.charges as f64);
-                Some(Readout::number(
-                    "charges",
-                    charges,
-                    0,
-                    "",
-                    "card charges for the latest top-up",
-                ))
-            }
-            Incident::Ebs => {
-                Some(Readout::count("busy", self.threads().used as usize, "threads are in use"))
-            }
-            Incident::DynamoDb => {
-                Some(Readout::seconds("wait", Some(self.wait()), "of waiting in the queue"))
-            }
-            Incident::Slack => {
-                let hits = self.recent("cache").and_then(|it| it.hit_ratio());
-                Some(share("hits", hits, 0, "of the reads hit the cache"))
-            }
-            Incident::GitHub => Some(Readout::count(
-                "stranded",
-                engine.totals().lost as usize,
-                "confirmed writes are unreplicated",
-            )),
-            Incident::Netflix => None,
-        });
+        readouts.extend(self.mechanism_readout());
         readouts
     }
 
     fn checks(&self) -> Vec<Check> {
         let mut violations = Violations::default();
+
         let length = self.incident.script().length;
-        if self.outcomes().get((length / SECOND) as usize - 1).is_some_and(is_outage) {
-            violations.add(RECOVERS, length, "Over 5% of the requests still fail.".into());
+        let last_second = (length / SECOND) as usize - 1;
+        if self.outcomes().get(last_second).is_some_and(is_outage) {
+            let why = "Over 5% of the requests still fail.";
+            violations.add_with(Invariant::Recovers, length, || why.into());
         }
-        if let Some(at) = self.end_of_first_second(|it| it.duplicates > 0) {
-            violations.add(ONCE, at, "A retry has charged a card again.".into());
+        if let Some(at) = self.end_of_first_second_with(|figures| figures.duplicates > 0) {
+            let why = "A retry has charged a card again.";
+            violations.add_with(Invariant::ChargedOnce, at, || why.into());
         }
-        if let Some(at) = self.end_of_first_second(|it| it.lost > 0) {
-            violations.add(KEPT, at, "A replica has taken over without the latest writes.".into());
+        if let Some(at) = self.end_of_first_second_with(|figures| figures.lost > 0) {
+            let why = "A replica has taken over without the latest writes.";
+            violations.add_with(Invariant::WritesKept, at, || why.into());
         }
-        violations.checks(match self.incident {
-            Incident::Twilio => &[ONCE],
-            Incident::GitHub => &[RECOVERS, KEPT],
-            _ => &[RECOVERS],
+
+        violations.check_each(match self.incident {
+            Incident::Twilio => &[Invariant::ChargedOnce],
+            Incident::GitHub => &[Invariant::Recovers, Invariant::WritesKept],
+            _ => &[Invariant::Recovers],
         })
     }
 }
 
 impl World {
-    fn end_of_first_second(&self, fits: fn(&Figures) -> bool) -> Option<Micros> {
-        let index = self.run.engine().seconds().iter().position(|second| fits(&second.figures))?;
+    /// The readout that only this incident has, if any.
+    fn mechanism_readout(&self) -> Option<Readout> {
+        let readout = match self.incident {
+            Incident::Twilio => {
+                let charges = self.top_ups().last().map(|top_up| top_up.charges as f64);
+                Readout::number("charges", charges, 0, "", "card charges for the latest top-up")
+            }
+            Incident::Ebs => {
+                Readout::count("busy", self.threads().used as usize, "threads are in use")
+            }
+            Incident::DynamoDb => {
+                Readout::seconds("wait", Some(self.wait()), "of waiting in the queue")
+            }
+            Incident::Slack => {
+                let hits = self.recent("cache").and_then(|figures| figures.hit_ratio());
+                percentage("hits", hits, 0, "of the reads hit the cache")
+            }
+            Incident::GitHub => {
+                let lost = self.run.engine().totals().lost as usize;
+                Readout::count("stranded", lost, "confirmed writes are unreplicated")
+            }
+            Incident::Netflix => return None,
+        };
+        Some(readout)
+    }
+
+    /// The end of the first second whose figures meet a condition.
+    fn end_of_first_second_with(&self, condition: fn(&Figures) -> bool) -> Option<Micros> {
+        let seconds = self.run.engine().seconds();
+        let index = seconds.iter().position(|second| condition(&second.figures))?;
         Some((index as u64 + 1) * SECOND)
     }
 }

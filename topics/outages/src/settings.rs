@@ -125,7 +125,7 @@ impl SettingRules for Settings {
     }
 
     fn matters(&self, setting: Setting) -> bool {
-        let own: &[Setting] = match self.incident {
+        let of_incident: &[Setting] = match self.incident {
             Incident::Twilio => &[Setting::First, Setting::Retries, Setting::Backoff],
             Incident::Ebs => {
                 &[Setting::Threads, Setting::TimeoutMs, Setting::Bulkhead, Setting::SwitchesOff]
@@ -147,6 +147,6 @@ impl SettingRules for Settings {
             Incident::Netflix if self.regions == 1 => &[Setting::Regions, Setting::Spare],
             Incident::Netflix => &[Setting::Regions, Setting::Spare, Setting::Autoscales],
         };
-        setting == Setting::Incident || own.contains(&setting)
+        setting == Setting::Incident || of_incident.contains(&setting)
     }
 }

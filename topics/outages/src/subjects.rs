@@ -1,4 +1,5 @@
-//! The things that the reader can follow, and the picture in words.
+//! What the reader can select and follow, which `designer` supplies, and the description of the
+//! picture for screen readers.
 
 use crate::settings::Incident;
 use crate::world::World;
@@ -24,12 +25,13 @@ impl Subjects for World {
     }
 
     fn describe(&self, _at: Micros) -> String {
-        format!("{} {}", self.run.describe(), self.close_up_in_words())
+        format!("{} {}", self.run.describe(), self.describe_mechanism())
     }
 }
 
 impl World {
-    fn close_up_in_words(&self) -> String {
+    /// One sentence about what this incident's picture shows.
+    fn describe_mechanism(&self) -> String {
         match self.incident {
             Incident::Twilio => match self.top_ups().last() {
                 Some(latest) => {
@@ -45,10 +47,8 @@ impl World {
             }
             Incident::GitHub => {
                 let network = if self.is_cut() { "partitioned" } else { "connected" };
-                format!(
-                    "The primary is in the {}, and the network is {network}.",
-                    self.primary_region().word()
-                )
+                let region = self.primary_region().word();
+                format!("The primary is in the {region}, and the network is {network}.")
             }
             Incident::Netflix => "Each region has its own load balancer and servers.".into(),
         }

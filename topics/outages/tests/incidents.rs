@@ -1,4 +1,5 @@
-//! On several seeds, each incident happens, its cures work, and the tempting ones do not.
+//! On several seeds, each incident happens, its real cures work, and those that only seem
+//! plausible do not.
 
 use super::runs;
 use explainer::SettingsSchema;
@@ -8,10 +9,14 @@ use std::ops::RangeInclusive;
 
 type Bounds = RangeInclusive<f64>;
 
-const NONE: Bounds = 0.0..=0.0;
+const ZERO: Bounds = 0.0..=0.0;
 const NEARLY_ALL: Bounds = 95.0..=100.0;
 
-/// Each case has further settings, a readout, and its bounds at the end.
+/// `replay` is the part of a link that chooses the incident and the time. Each case adds settings
+/// to the link, and names a readout and the bounds that it must be within, on four seeds.
+///
+/// The readout `failing` is the percentage of failed requests in the last second, `errors` is that
+/// of the whole run, and `outage` counts the seconds in which over 5% failed.
 fn assert_cases(replay: &str, cases: &[(&str, &str, Bounds)]) {
     let mut wrong = Vec::new();
     for (settings, readout, bounds) in cases {
@@ -28,7 +33,7 @@ fn assert_cases(replay: &str, cases: &[(&str, &str, Bounds)]) {
 #[test]
 fn every_system_is_healthy_until_its_trigger() {
     for incident in ["twilio", "ebs", "dynamodb", "slack", "github", "netflix"] {
-        assert_cases(&format!("incident={incident}&t=2.9"), &[("", "errors", NONE)]);
+        assert_cases(&format!("incident={incident}&t=2.9"), &[("", "errors", ZERO)]);
     }
 }
 
@@ -40,7 +45,7 @@ fn twilio_charges_for_nothing_unless_the_balance_comes_first() {
             ("", "charges", 4.0..=4.0),
             ("backoff=on", "charges", 4.0..=4.0),
             ("retries=0", "charges", 1.0..=1.0),
-            ("first=balances", "charges", NONE),
+            ("first=balances", "charges", ZERO),
         ],
     );
 }
@@ -53,17 +58,17 @@ fn a_stuck_zone_takes_the_healthy_one_down_however_many_threads_there_are() {
             ("", "failing", NEARLY_ALL),
             ("", "busy", 60.0..=60.0),
             ("threads=240", "failing", NEARLY_ALL),
-            ("switch-off=on", "failing", NONE),
+            ("switch-off=on", "failing", ZERO),
             ("timeout=500", "errors", 0.0..=0.2),
             ("timeout=100", "errors", 10.0..=17.0),
-            ("bulkhead=25", "errors", NONE),
+            ("bulkhead=25", "errors", ZERO),
             ("bulkhead=5", "errors", 30.0..=60.0),
         ],
     );
 }
 
 #[test]
-fn dynamodb_s_retries_outlast_the_rush_until_a_pause_empties_the_queue() {
+fn dynamodb_retries_outlast_the_spike_until_a_pause_empties_the_queue() {
     assert_cases(
         "incident=dynamodb&t=18",
         &[
@@ -71,15 +76,15 @@ fn dynamodb_s_retries_outlast_the_rush_until_a_pause_empties_the_queue() {
             ("backoff=on", "failing", NEARLY_ALL),
             ("retries=1", "failing", NEARLY_ALL),
             ("pause=1", "failing", NEARLY_ALL),
-            ("pause=4", "failing", NONE),
-            ("retries=0", "failing", NONE),
-            ("metadata=3", "errors", NONE),
+            ("pause=4", "failing", ZERO),
+            ("retries=0", "failing", ZERO),
+            ("metadata=3", "errors", ZERO),
         ],
     );
 }
 
 #[test]
-fn slack_s_cache_refills_only_while_the_database_answers_in_time() {
+fn the_slack_cache_refills_only_while_the_database_answers_in_time() {
     assert_cases(
         "incident=slack&t=22",
         &[
@@ -87,27 +92,27 @@ fn slack_s_cache_refills_only_while_the_database_answers_in_time() {
             ("web=6", "failing", 50.0..=75.0),
             ("admit=60", "failing", 50.0..=75.0),
             ("admit=0", "failing", 30.0..=75.0),
-            ("admit=20", "failing", NONE),
-            ("emptied=1", "outage", NONE),
-            ("lean=on", "outage", NONE),
-            ("replicas=2", "outage", NONE),
+            ("admit=20", "failing", ZERO),
+            ("emptied=1", "outage", ZERO),
+            ("lean=on", "outage", ZERO),
+            ("replicas=2", "outage", ZERO),
         ],
     );
 }
 
 #[test]
-fn github_s_failover_does_the_harm_and_not_the_cut() {
+fn at_github_the_failover_does_the_harm_and_not_the_partition() {
     assert_cases(
         "incident=github&t=12",
         &[
             ("", "stranded", 340.0..=480.0),
             ("", "failing", 35.0..=60.0),
-            ("app-threads=32", "failing", NONE),
+            ("app-threads=32", "failing", ZERO),
             ("app-threads=32", "stranded", 340.0..=480.0),
-            ("sync=on", "stranded", NONE),
+            ("sync=on", "stranded", ZERO),
             ("sync=on&app-threads=32", "errors", 25.0..=50.0),
-            ("promote=same-region", "stranded", NONE),
-            ("promote=same-region", "errors", NONE),
+            ("promote=same-region", "stranded", ZERO),
+            ("promote=same-region", "errors", ZERO),
             ("promote=same-region&do=8s:crash(database)", "failing", NEARLY_ALL),
         ],
     );
@@ -132,10 +137,13 @@ fn netflix_needs_a_second_region_whose_servers_already_run() {
 fn each_chapter_links_to_its_design_in_the_studio() {
     use Incident::*;
     let lessons = (outages::ENTRY.lessons)();
+    let in_order_of_lessons = [Twilio, Ebs, Slack, GitHub, DynamoDb, Netflix];
+
     let mut missing = Vec::new();
-    for (lesson, incident) in lessons.iter().zip([Twilio, Ebs, Slack, GitHub, DynamoDb, Netflix]) {
+    for (lesson, incident) in lessons.iter().zip(in_order_of_lessons) {
         let text = design(&Settings { incident, regions: 2, ..Settings::new() });
-        assert_eq!(designer::model::read(&text).problems.first().map(|it| &it.sentence), None);
+        let problems = designer::model::read(&text).problems;
+        assert_eq!(problems.first().map(|problem| &problem.sentence), None);
         let link = studio_link(&text);
         if !lesson.steps.iter().any(|step| step.text.contains(&format!("({link})"))) {
             missing.push(format!("{} lacks {link}", lesson.slug));

@@ -1,5 +1,9 @@
-//! The users of two zones pass through one pool of threads. A busy thread has the colour of the
-//! zone that it waits for.
+//! The picture of the EBS outage, in which two zones share one pool of threads.
+//!
+//! Zone-a is on the left and zone-b on the right, each with its users at the top and its disks at
+//! the bottom. The control service's pool lies between them, as a grid with a cell for each thread.
+//! A busy thread has the colour of the zone that it waits for. A *bulkhead*, which limits the
+//! threads that one zone may hold, is a wall through the grid.
 
 use super::replay::{Edges, Replay};
 use crate::model::TRIGGER;
@@ -11,29 +15,29 @@ use sketch::sizes::{CARD_CORNER, CELL_CORNER, HAIRLINE, THICK};
 use sketch::{Area, Look, Path, Place, Point, Sketch, Style, Text, Track, faded};
 
 struct Zone {
+    /// The names of the zone's store and of its clients in the design.
     name: &'static str,
     users: &'static str,
     colour: Token,
+    /// Where the users and the disks are drawn.
     crowd: Edges,
     disks: Edges,
 }
 
-const ZONES: [Zone; 2] = [
-    Zone {
-        name: "zone-a",
-        users: "users-a",
-        colour: Token::Orange,
-        crowd: [2, 7, 34, 16],
-        disks: [0, 70, 36, 89],
-    },
-    Zone {
-        name: "zone-b",
-        users: "users-b",
-        colour: Token::Blue,
-        crowd: [66, 7, 98, 16],
-        disks: [64, 70, 100, 89],
-    },
-];
+const ZONE_A: Zone = Zone {
+    name: "zone-a",
+    users: "users-a",
+    colour: Token::Orange,
+    crowd: [2, 7, 34, 16],
+    disks: [0, 70, 36, 89],
+};
+const ZONE_B: Zone = Zone {
+    name: "zone-b",
+    users: "users-b",
+    colour: Token::Blue,
+    crowd: [66, 7, 98, 16],
+    disks: [64, 70, 100, 89],
+};
 const POOL: Edges = [0, 24, 100, 61];
 const NOTE: Edges = [0, 93, 100, 100];
 /// The room between the zones, through which the note's line can pass.
@@ -43,92 +47,124 @@ const ROWS: usize = 5;
 const THREADS_PER_BLOCK: usize = 120;
 const DISKS: usize = 4;
 
+/// How many of the pool's threads wait for each zone.
+#[derive(Clone, Copy)]
+struct Usage {
+    for_a: usize,
+    for_b: usize,
+    /// The size of the pool, including free threads.
+    total: usize,
+}
+
+impl Usage {
+    /// The engine counts only the sum of the busy threads, so their split is an estimate.
+    fn of(replay: &Replay) -> Usage {
+        let threads = replay.world.threads();
+        let busy = threads.used;
+        let bulkhead = replay.world.option("control", Key::Pool);
+
+        // A zone's busy slots, in units of `1 / WHOLE`.
+        let work_of = |zone: &Zone| {
+            replay.figures(zone.name).load * replay.world.option(zone.name, Key::Slots)
+        };
+        let work_a = work_of(&ZONE_A);
+        let work_b = work_of(&ZONE_B);
+
+        let is_stuck = replay.is(ZONE_A.name, Health::Slow) && replay.at >= TRIGGER + SECOND;
+        let for_a = if !is_stuck {
+            busy * work_a / (work_a + work_b).max(1)
+        } else if bulkhead > 0 {
+            busy.min(bulkhead)
+        } else {
+            // The stuck zone holds every busy thread that zone-b is not serving.
+            busy.saturating_sub(work_b / WHOLE)
+        };
+        Usage { for_a: for_a as usize, for_b: (busy - for_a) as usize, total: threads.all as usize }
+    }
+}
+
 pub fn draw(sketch: &mut Sketch, replay: &Replay) {
     let pool = replay.place(POOL);
-    let all = replay.world.threads().all as usize;
-    let held = held_threads(replay);
-    let cells = pool.inset(sketch.space.small);
-    let [width_a, width_b] = held.map(|threads| cells.w * threads as f32 / all.max(1) as f32);
-    for (zone, span) in ZONES.iter().zip([cells.left_part(width_a), cells.right_part(width_b)]) {
-        calls(sketch, span.in_row(pool), replay.place(zone.disks), zone.colour);
-        users_and_disks(sketch, replay, zone, pool);
+    let grid = pool.inset(sketch.space.small);
+    let usage = Usage::of(replay);
+
+    let width_of = |threads: usize| grid.w * threads as f32 / usage.total.max(1) as f32;
+    let held_by_a = grid.left_part(width_of(usage.for_a));
+    let held_by_b = grid.right_part(width_of(usage.for_b));
+    for (zone, held) in [(&ZONE_A, held_by_a), (&ZONE_B, held_by_b)] {
+        call_band(sketch, held.in_row(pool), replay.place(zone.disks), zone.colour);
+        users(sketch, replay, zone, pool);
+        disks(sketch, replay, zone);
     }
+
     replay.part(sketch, pool, "control");
     sketch.card(pool, CARD_CORNER * sketch.em, replay.look("control", Look::Plain));
     sketch.label(
-        Text::name("Control").then(Text::soft(&count(all, "thread"))),
+        Text::name("Control").then(Text::soft(&count(usage.total, "thread"))),
         Place::above(pool.grown(sketch.space.small)),
     );
-    threads(sketch, cells, all, held);
+    threads(sketch, grid, usage);
+    bulkhead_and_note(sketch, replay, grid, usage);
+}
 
+/// The note says what limits the threads. If that is a bulkhead, its wall is drawn too.
+fn bulkhead_and_note(sketch: &mut Sketch, replay: &Replay, grid: Area, usage: Usage) {
+    let Usage { for_a, for_b, total } = usage;
     let limit = replay.world.option("control", Key::Pool) as usize;
-    let (words, target) = if (1..all).contains(&limit) {
-        (
-            format!("The bulkhead stops a zone at {}.", count(limit, "thread")),
-            wall(sketch, cells, limit, all),
-        )
-    } else if held[0] >= all {
-        ("Every thread waits for zone-a.".into(), pool.point(0.42, 1.08))
+    let has_bulkhead = (1..total).contains(&limit);
+
+    let (text, target) = if has_bulkhead {
+        let foot_of_wall = bulkhead_wall(sketch, grid, limit, total);
+        (format!("The bulkhead stops a zone at {}.", count(limit, "thread")), foot_of_wall)
+    } else if for_a >= total {
+        ("Every thread waits for zone-a.".into(), replay.place(POOL).point(0.42, 1.08))
     } else {
-        (
-            format!("{} of {all} threads are free.", all.saturating_sub(held[0] + held[1])),
-            cells.point(0.54, 0.99),
-        )
+        let free = total.saturating_sub(for_a + for_b);
+        (format!("{free} of {total} threads are free."), grid.point(0.54, 0.99))
     };
-    replay.note(
-        sketch,
-        replay.place(NOTE),
-        &words,
-        replay.place(PASSAGE).contains(target).then_some(target),
-    );
+
+    let is_reachable = replay.place(PASSAGE).contains(target);
+    replay.note(sketch, replay.place(NOTE), &text, is_reachable.then_some(target));
 }
 
-/// The threads that wait for each zone. The engine counts only their sum, so the zones' work
-/// divides it.
-fn held_threads(replay: &Replay) -> [usize; 2] {
-    let used = replay.world.threads().used;
-    let limit = replay.world.option("control", Key::Pool);
-    let [work_a, work_b] = ZONES
-        .map(|zone| replay.figures(zone.name).load * replay.world.option(zone.name, Key::Slots));
-    let for_a = match replay.is("zone-a", Health::Slow) && replay.at >= TRIGGER + SECOND {
-        true if limit > 0 => used.min(limit),
-        true => used.saturating_sub(work_b / WHOLE),
-        false => used * work_a / (work_a + work_b).max(1),
-    };
-    [for_a as usize, (used - for_a) as usize]
-}
-
-/// A band from the threads that wait for a zone to that zone.
-fn calls(sketch: &mut Sketch, threads: Area, zone: Area, colour: Token) {
-    let mouth = zone.narrowed_to(threads.w / 4.0);
+/// A band that narrows from the threads that wait for a zone down to that zone.
+fn call_band(sketch: &mut Sketch, threads: Area, zone: Area, colour: Token) {
+    let lower_end = zone.narrowed_to(threads.w / 4.0);
     let band = Path::at(threads.bottom_left())
-        .sweep_upright_to(mouth.top_left())
-        .line_to(mouth.top_right());
-    sketch
-        .path(&band.sweep_upright_to(threads.bottom_right()).close(), Style::filled(faded(colour)));
+        .sweep_upright_to(lower_end.top_left())
+        .line_to(lower_end.top_right())
+        .sweep_upright_to(threads.bottom_right())
+        .close();
+    sketch.path(&band, Style::filled(faded(colour)));
 }
 
-fn users_and_disks(sketch: &mut Sketch, replay: &Replay, zone: &Zone, pool: Area) {
+/// A zone's users, with their name above them and an arrow down to the pool.
+fn users(sketch: &mut Sketch, replay: &Replay, zone: &Zone, pool: Area) {
     let crowd = replay.place(zone.crowd);
-    let ground = replay.place(zone.disks);
-    let way = Area::between(crowd.bottom_left(), pool.top_right()).padded(0.0, sketch.space.small);
-    sketch.arrow(
-        crowd.in_row(way).top_middle(),
-        crowd.in_row(way).bottom_middle(),
-        Style::line(zone.colour, THICK),
-    );
+    let gap = Area::between(crowd.bottom_left(), pool.top_right()).padded(0.0, sketch.space.small);
+    let arrow = crowd.in_row(gap);
+    sketch.arrow(arrow.top_middle(), arrow.bottom_middle(), Style::line(zone.colour, THICK));
+
     replay.crowd(sketch, crowd, zone.users, zone.colour);
     let title = crowd.in_row(replay.area.top_part(crowd.y - replay.area.y));
     sketch.label(Text::name(zone.users).ink(zone.colour), Place::at(title.point(0.5, 0.4)));
+}
 
-    let (state, look) = match replay.world.machines(zone.name).first().map(|it| it.health) {
+/// A card with a zone's disks, and its name and state below them.
+fn disks(sketch: &mut Sketch, replay: &Replay, zone: &Zone) {
+    let health = replay.world.machines(zone.name).first().map(|machine| machine.health);
+    let (state, look) = match health {
         Some(Health::Slow) => ("stuck", Look::Solid(Token::Red)),
         Some(Health::Crashed) => ("off", Look::Ghost(Token::Soft)),
         _ => ("healthy", Look::Tinted(zone.colour)),
     };
-    replay.part(sketch, ground, zone.name);
-    sketch.card(ground, CARD_CORNER * sketch.em, Look::Tinted(zone.colour));
-    let inside = ground.split_top(sketch.space.small).1.inset(sketch.space.tiny);
+
+    let card = replay.place(zone.disks);
+    replay.part(sketch, card, zone.name);
+    sketch.card(card, CARD_CORNER * sketch.em, Look::Tinted(zone.colour));
+
+    let (_top_margin, content) = card.split_top(sketch.space.small);
+    let inside = content.inset(sketch.space.tiny);
     let [disks, caption] = inside.rows(sketch.space.tiny, [Track::rest(), sketch.lines(1)]);
     for disk in 0..DISKS {
         sketch.database(
@@ -140,35 +176,43 @@ fn users_and_disks(sketch: &mut Sketch, replay: &Replay, zone: &Zone, pool: Area
     sketch.label(Text::name(zone.name).then(Text::new(state)), Place::inside(caption));
 }
 
-fn cell(cells: Area, thread: usize, all: usize) -> Area {
-    let rows = ROWS * all.div_ceil(THREADS_PER_BLOCK).max(1);
-    cells.column(thread / rows, all.div_ceil(rows)).row(thread % rows, rows)
+/// The cell of one of `total` threads. They are numbered down each column, from the left.
+fn cell_of(grid: Area, thread: usize, total: usize) -> Area {
+    let rows = ROWS * total.div_ceil(THREADS_PER_BLOCK).max(1);
+    grid.column(thread / rows, total.div_ceil(rows)).row(thread % rows, rows)
 }
 
-fn threads(sketch: &mut Sketch, cells: Area, all: usize, [for_a, for_b]: [usize; 2]) {
-    for thread in 0..all {
-        let seat = cell(cells, thread, all).scaled(0.86);
-        if thread < for_a || thread + for_b >= all {
-            let colour = ZONES[usize::from(thread >= for_a)].colour;
-            sketch.rect(seat, CELL_CORNER * sketch.em, Style::filled(colour));
-            sketch.person(seat.middle(), seat.scaled(0.68).shorter_side(), Token::Card);
+/// Zone-a's threads fill the grid from the left, and zone-b's from the right.
+fn threads(sketch: &mut Sketch, grid: Area, usage: Usage) {
+    let corner = CELL_CORNER * sketch.em;
+    for thread in 0..usage.total {
+        let cell = cell_of(grid, thread, usage.total).scaled(0.86);
+        let waits_for_a = thread < usage.for_a;
+        let waits_for_b = thread + usage.for_b >= usage.total;
+
+        if waits_for_a || waits_for_b {
+            let colour = if waits_for_a { ZONE_A.colour } else { ZONE_B.colour };
+            sketch.rect(cell, corner, Style::filled(colour));
+            sketch.person(cell.middle(), cell.scaled(0.68).shorter_side(), Token::Card);
         } else {
-            sketch.rect(
-                seat,
-                CELL_CORNER * sketch.em,
-                Style::filled(Token::Card).outlined(Token::Line, HAIRLINE),
-            );
+            sketch.rect(cell, corner, Style::filled(Token::Card).outlined(Token::Line, HAIRLINE));
         }
     }
 }
 
-/// The bulkhead, behind the last thread that zone-a may hold. Returns its lower end.
-fn wall(sketch: &mut Sketch, cells: Area, limit: usize, all: usize) -> Point {
-    let next = cell(cells, limit, all);
-    let column = next.in_row(cells.grown(sketch.space.small));
-    let upper = match next.y > cells.y {
-        false => Path::at(column.top_left()),
-        true => Path::at(column.top_right()).line_to(next.top_right()).line_to(next.top_left()),
+/// Draws a wall after the last thread that zone-a may hold. Returns the wall's lower end.
+fn bulkhead_wall(sketch: &mut Sketch, grid: Area, limit: usize, total: usize) -> Point {
+    let first_beyond = cell_of(grid, limit, total);
+    let column = first_beyond.in_row(grid.grown(sketch.space.small));
+
+    // If the limit falls in the middle of a column, the wall has a step there.
+    let has_step = first_beyond.y > grid.y;
+    let upper = if has_step {
+        Path::at(column.top_right())
+            .line_to(first_beyond.top_right())
+            .line_to(first_beyond.top_left())
+    } else {
+        Path::at(column.top_left())
     };
     sketch.path(&upper.line_to(column.bottom_left()), Style::line(Token::Ink, 2.0 * THICK));
     column.bottom_left()

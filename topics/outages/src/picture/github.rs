@@ -1,4 +1,8 @@
-//! A database on each coast, filled with its writes. The primary wears the crown.
+//! The picture of GitHub's network partition, on a map of the United States.
+//!
+//! Each coast has a database, and a cable joins the two. A crown marks the primary. The dots in a
+//! database are its writes: blue ones are in both, red ones only in the east, and green ones only
+//! in the west. The app is at the bottom right, and sends its writes to the primary.
 
 use super::replay::{BEND, Edges, Replay, share, within};
 use crate::model::TRIGGER;
@@ -14,18 +18,24 @@ use sketch::{Area, Em, Look, Path, Place, Point, Size, Sketch, Style, Text, fade
 const MAP: Edges = [0, 0, 100, 90];
 const WEST: Edges = [0, 15, 35, 73];
 const EAST: Edges = [65, 15, 100, 73];
+/// The line along which the network is partitioned.
 const CUT: Edges = [47, 16, 47, 75];
 const APP: Edges = [77, 79, 88, 89];
 const NOTE: Edges = [0, 93, 100, 100];
-/// Within a database.
+
+// These three are in per cent of a database.
 const CROWN: Edges = [28, 0, 72, 0];
 const CONTENT: Edges = [7, 25, 93, 80];
 const NAME: Edges = [0, 84, 100, 93];
+
 const WIDEST_DATABASE: Em = Em(12.0);
+/// How far down a database's side the cable is attached.
 const CABLE_HEIGHT_SHARE: f32 = 0.18;
+/// A database holds a grid of dots with this many columns and rows.
 const COLUMNS: usize = 10;
 const ROWS: usize = 8;
 const FEWEST_WRITES_PER_DOT: u64 = 10;
+/// The calls a second at which a stream is widest.
 const MOST_CALLS: u64 = 600;
 
 /// The confirmed writes, by where they are.
@@ -39,14 +49,21 @@ impl Writes {
     fn of(world: &World) -> Writes {
         let totals = world.run.engine().totals();
         let seconds = world.run.engine().seconds();
-        let in_first = |count: usize| seconds.iter().take(count).map(|it| it.figures.writes).sum();
-        let failover = seconds.iter().position(|it| it.figures.lost > 0);
-        let by_east = failover.map_or(totals.writes, |second| in_first(second + 1));
-        let only_east = match world.primary_region() {
-            Region::East if world.is_cut() => {
-                by_east.saturating_sub(in_first((TRIGGER / SECOND) as usize))
-            }
-            _ => totals.lost,
+        let writes_in_first = |count: usize| -> u64 {
+            seconds.iter().take(count).map(|second| second.figures.writes).sum()
+        };
+
+        // The east confirmed all writes up to the failover, at which the engine counts some as
+        // lost.
+        let failover = seconds.iter().position(|second| second.figures.lost > 0);
+        let by_east = failover.map_or(totals.writes, |second| writes_in_first(second + 1));
+
+        // Before the failover nothing is lost yet, but no write since the cut has reached the west.
+        let only_east = if world.primary_region() == Region::East && world.is_cut() {
+            let before_cut = writes_in_first((TRIGGER / SECOND) as usize);
+            by_east.saturating_sub(before_cut)
+        } else {
+            totals.lost
         };
         Writes {
             on_both: by_east.saturating_sub(only_east),
@@ -61,55 +78,48 @@ pub fn draw(sketch: &mut Sketch, replay: &Replay) {
     if sketch.size != Size::Phone {
         map(sketch, replay.place(MAP));
     }
-    let [west, east] =
-        [WEST, EAST].map(|edges| replay.place(edges).narrowed_to(WIDEST_DATABASE * sketch.em));
-    let writes = Writes::of(world);
-    let has_moved = world.primary_region() == Region::West;
-    let cable = network(
-        sketch,
-        replay,
-        east.point(0.0, CABLE_HEIGHT_SHARE),
-        west.point(1.0, CABLE_HEIGHT_SHARE),
-    );
-    let detour = app(sketch, replay, if has_moved { west } else { east });
-    replay.part(sketch, if has_moved { west } else { east }, "database");
+
+    let west = replay.place(WEST).narrowed_to(WIDEST_DATABASE * sketch.em);
+    let east = replay.place(EAST).narrowed_to(WIDEST_DATABASE * sketch.em);
+    let has_failed_over = world.primary_region() == Region::West;
+    let primary = if has_failed_over { west } else { east };
+
+    let east_end = east.point(0.0, CABLE_HEIGHT_SHARE);
+    let west_end = west.point(1.0, CABLE_HEIGHT_SHARE);
+    let on_cable = cable(sketch, replay, east_end, west_end);
+    let on_detour = app(sketch, replay, primary);
+
+    replay.part(sketch, primary, "database");
     let machines = world.machines("database");
-    for (machine, (region, drum)) in
-        machines.iter().zip([(Region::East, east), (Region::West, west)])
-    {
-        database(sketch, drum, machine, region, world.primary_region());
+    let sites = [(Region::East, east), (Region::West, west)];
+    for (machine, (region, area)) in machines.iter().zip(sites) {
+        database(sketch, area, machine, region, world.primary_region());
     }
-    let stranded = contents(sketch, [east, west], &writes);
-    if has_moved {
-        failover(sketch, replay, east, west);
+
+    let writes = Writes::of(world);
+    let bracket = write_dots(sketch, east, west, &writes);
+    if has_failed_over {
+        failover_arrow(sketch, replay, east, west);
     }
-    if detour.is_some() && writes.only_east > 0 {
-        sketch.label(Text::soft("unreplicated").ink(Token::Red), Place::left_of(stranded));
+    if on_detour.is_some() && writes.only_east > 0 {
+        sketch.label(Text::soft("unreplicated").ink(Token::Red), Place::left_of(bracket));
     }
-    let (words, target) = if detour.is_some() {
-        ("Every write now crosses the continent.".into(), detour.map(|it| it.down(sketch.em / 2.0)))
+
+    let primary_machine = if has_failed_over { machines.get(1) } else { machines.first() };
+    let is_primary_down = primary_machine.is_some_and(|machine| machine.health == Health::Crashed);
+    let (text, target) = if let Some(point) = on_detour {
+        ("Every write now crosses the continent.".into(), point.down(sketch.em / 2.0))
     } else if writes.only_east > 0 {
-        (
-            format!("{} never left the east.", count(writes.only_east, "confirmed write")),
-            Some(stranded.bottom_left()),
-        )
-    } else if machines.get(usize::from(has_moved)).is_some_and(|it| it.health == Health::Crashed) {
-        (
-            "The primary is down, so writes fail.".into(),
-            Some(if has_moved { west } else { east }.point(0.1, 0.96)),
-        )
+        let unreplicated = count(writes.only_east, "confirmed write");
+        (format!("{unreplicated} never left the east."), bracket.bottom_left())
+    } else if is_primary_down {
+        ("The primary is down, so writes fail.".into(), primary.point(0.1, 0.96))
+    } else if world.is_cut() {
+        ("No write crosses the partition.".into(), on_cable)
     } else {
-        (
-            if world.is_cut() {
-                "No write crosses the partition."
-            } else {
-                "Each write is replicated to the west."
-            }
-            .into(),
-            Some(cable),
-        )
+        ("Each write is replicated to the west.".into(), on_cable)
     };
-    replay.note(sketch, replay.place(NOTE), &words, target);
+    replay.note(sketch, replay.place(NOTE), &text, Some(target));
 }
 
 fn map(sketch: &mut Sketch, area: Area) {
@@ -118,13 +128,16 @@ fn map(sketch: &mut Sketch, area: Area) {
     sketch.path(&Path::in_area(area, &border).close(), Style::filled(Token::Wash));
 }
 
-/// The cable between the coasts. Returns a point on it.
-fn network(sketch: &mut Sketch, replay: &Replay, east: Point, west: Point) -> Point {
+/// Draws the cable between the coasts: torn, replicating, or idle after the failover. Returns a
+/// point on it.
+fn cable(sketch: &mut Sketch, replay: &Replay, east: Point, west: Point) -> Point {
     let style = Style::line(Token::Soft, 2.0 * MEDIUM);
     if replay.world.is_cut() {
         let cut = replay.place(CUT);
         sketch.line(cut.top_left(), cut.bottom_left(), Style::line(Token::Card, sketch.em));
         sketch.zigzag(cut.top_left(), cut.bottom_left());
+
+        // One loose end curls up, and the other down.
         for (start, droop) in [(east, -sketch.em), (west, sketch.em)] {
             let end = Point::new(cut.x, start.y).towards(start, sketch.em);
             sketch.path(
@@ -146,38 +159,50 @@ fn network(sketch: &mut Sketch, replay: &Replay, east: Point, west: Point) -> Po
     east.along(west, 0.15)
 }
 
-/// The app and its writes. Returns a point on their way if they cross the continent.
+/// Draws the app, its users and its writes. If the writes take the detour to the west, returns a
+/// point on it.
 fn app(sketch: &mut Sketch, replay: &Replay, primary: Area) -> Option<Point> {
     let rack = replay.place(APP).fitted(1.1);
-    let users = replay.figures("users");
-    let strength = share(users.answered, MOST_CALLS);
-    let is_far = replay.world.primary_region() == Region::West;
-    let corner = primary.in_row(rack).middle();
-    let detour = (is_far && !replay.world.is_cut()).then(|| corner.along(rack.middle(), 0.5));
-    if let Some(middle) = detour {
-        let route =
-            Path::rounded(&[rack.left_middle(), corner, primary.bottom_middle()], BEND * sketch.em);
-        replay.stream(sketch, &route, strength, Token::Green);
-        let delay =
-            Text::name(&format!("+{}", milliseconds(Region::East.round_trip(Region::West))));
-        let failing =
-            Text::name(&format!("{}% fail", replay.failing("users", 100))).ink(Token::Red);
-        let words = if users.refused > 0 { delay.over(failing) } else { delay };
-        sketch.label(words, Place::above(middle.up(sketch.em)));
+    let strength = share(replay.figures("users").answered, MOST_CALLS);
+    let has_failed_over = replay.world.primary_region() == Region::West;
+
+    let on_detour = if has_failed_over && !replay.world.is_cut() {
+        Some(detour(sketch, replay, rack, primary, strength))
     } else {
         let route = Path::at(rack.top_middle()).line_to(replay.place(EAST).bottom_middle());
-        replay.stream(sketch, &route, if is_far { 0.0 } else { strength }, Token::Blue);
-    }
+        replay.stream(sketch, &route, if has_failed_over { 0.0 } else { strength }, Token::Blue);
+        None
+    };
+
     replay.part(sketch, rack.moved(rack.w, 0.0), "users");
     sketch.person(rack.middle().right(rack.w), rack.h / 1.5, Token::Soft);
     replay.racks(sketch, rack, "app");
-    sketch.label(
-        Text::name("App"),
-        Place::left_of(rack.point(0.0, if detour.is_some() { -0.1 } else { 0.5 })),
-    );
-    detour
+
+    // The detour leaves the rack on its left, so the name moves up.
+    let name_height = if on_detour.is_some() { -0.1 } else { 0.5 };
+    sketch.label(Text::name("App"), Place::left_of(rack.point(0.0, name_height)));
+    on_detour
 }
 
+/// Draws the writes from the app across the continent, with what that costs. Returns the middle of
+/// their level stretch.
+fn detour(sketch: &mut Sketch, replay: &Replay, app: Area, primary: Area, strength: f32) -> Point {
+    let corner = primary.in_row(app).middle();
+    let middle = corner.along(app.middle(), 0.5);
+    let corners = [app.left_middle(), corner, primary.bottom_middle()];
+    replay.stream(sketch, &Path::rounded(&corners, BEND * sketch.em), strength, Token::Green);
+
+    let round_trip = milliseconds(Region::East.round_trip(Region::West));
+    let mut cost = Text::name(&format!("+{round_trip}"));
+    if replay.figures("users").refused > 0 {
+        let percent = replay.failing("users", 100);
+        cost = cost.over(Text::name(&format!("{percent}% fail")).ink(Token::Red));
+    }
+    sketch.label(cost, Place::above(middle.up(sketch.em)));
+    middle
+}
+
+/// An empty drum with its name and role. The old primary keeps a grey crown.
 fn database(
     sketch: &mut Sketch,
     drum: Area,
@@ -192,6 +217,7 @@ fn database(
         .close();
     sketch.path(&body, Style::filled(Token::Card).outlined(Token::Soft, MEDIUM));
     sketch.path(&Path::default().arc(lid, 0.0, 1.0), Look::Plain.style());
+
     let crown = within(drum, CROWN);
     let mut name = Text::name(if region == Region::East { "East" } else { "West" });
     if region == primary {
@@ -203,66 +229,70 @@ fn database(
     } else {
         name = name.then(Text::soft("replica"));
     }
+
     if machine.health == Health::Crashed {
         sketch.failure_badge(lid.point(0.85, 0.5), sketch.em);
     }
     sketch.label(name, Place::at(within(drum, NAME).middle()).within(drum.w - sketch.space.small));
 }
 
-/// The writes in both databases, as dots. A ring is a write that only the other has. Returns where
-/// the stranded ones are.
-fn contents(sketch: &mut Sketch, drums: [Area; 2], writes: &Writes) -> Area {
-    let all = writes.on_both + writes.only_east + writes.only_west;
-    let per_dot = all.div_ceil((ROWS * COLUMNS) as u64).max(FEWEST_WRITES_PER_DOT);
-    let [shared, by_east, dots] =
-        [writes.on_both, all - writes.only_west, all].map(|it| (it / per_dot) as usize);
-    let place = |drum, dot: usize| {
-        within(drum, CONTENT)
-            .row((ROWS - 1).saturating_sub(dot / COLUMNS), ROWS)
-            .column(dot % COLUMNS, COLUMNS)
-    };
-    let rows = place(drums[0], shared).union(place(drums[0], by_east.saturating_sub(1)));
-    let bracket = drums[0].in_row(rows).left_part(sketch.em / 2.0).moved(-sketch.em, 0.0);
-    if by_east > shared {
-        sketch.path(
-            &Path::in_area(bracket, &[(1.0, 0.0), (0.0, 0.0), (0.0, 1.0), (1.0, 1.0)]),
-            Style::line(Token::Red, THICK),
-        );
+/// Draws the writes in both databases as dots, the oldest at the bottom. A ring is a write that
+/// only the other database has. Returns the area of the bracket beside the unreplicated writes.
+fn write_dots(sketch: &mut Sketch, east: Area, west: Area, writes: &Writes) -> Area {
+    let total = writes.on_both + writes.only_east + writes.only_west;
+    let writes_per_dot = total.div_ceil((ROWS * COLUMNS) as u64).max(FEWEST_WRITES_PER_DOT);
+    let dots_for = |writes: u64| (writes / writes_per_dot) as usize;
+
+    // The writes on both come first, then those only in the east, then those only in the west.
+    let shared_end = dots_for(writes.on_both);
+    let east_end = dots_for(total - writes.only_west);
+
+    let unreplicated = cell_of(east, shared_end).union(cell_of(east, east_end.saturating_sub(1)));
+    let bracket = east.in_row(unreplicated).left_part(sketch.em / 2.0).moved(-sketch.em, 0.0);
+    if east_end > shared_end {
+        let shape = Path::in_area(bracket, &[(1.0, 0.0), (0.0, 0.0), (0.0, 1.0), (1.0, 1.0)]);
+        sketch.path(&shape, Style::line(Token::Red, THICK));
         if sketch.size != Size::Phone {
-            sketch.label(
-                Text::soft("missing").ink(Token::Red),
-                Place::right_of(drums[1].in_row(rows)),
-            );
+            let place = Place::right_of(west.in_row(unreplicated));
+            sketch.label(Text::soft("missing").ink(Token::Red), place);
         }
     }
-    for dot in 0..dots {
-        let (colour, holders) = match dot {
-            _ if dot < shared => (Token::Blue, [true, true]),
-            _ if dot < by_east => (Token::Red, [true, false]),
-            _ => (Token::Green, [false, true]),
+
+    let ring = |colour: Token| Style::line(faded(colour), HAIRLINE);
+    for dot in 0..dots_for(total) {
+        let (in_east, in_west) = if dot < shared_end {
+            let shared = Style::filled(faded(Token::Blue));
+            (shared, shared)
+        } else if dot < east_end {
+            (Style::filled(Token::Red), ring(Token::Red))
+        } else {
+            (ring(Token::Green), Style::filled(Token::Green))
         };
-        for (drum, is_held) in drums.into_iter().zip(holders) {
-            let ink = if dot < shared { faded(colour) } else { colour.into() };
-            let style =
-                if is_held { Style::filled(ink) } else { Style::line(faded(colour), HAIRLINE) };
-            let cell = place(drum, dot);
+        for (drum, style) in [(east, in_east), (west, in_west)] {
+            let cell = cell_of(drum, dot);
             sketch.circle(cell.middle(), cell.shorter_side() / 2.5, style);
         }
     }
     bracket
 }
 
-/// The crown's flight.
-fn failover(sketch: &mut Sketch, replay: &Replay, east: Area, west: Area) {
+/// The cell of a dot in a database, which fills row by row from the bottom.
+fn cell_of(drum: Area, dot: usize) -> Area {
+    let row = (ROWS - 1).saturating_sub(dot / COLUMNS);
+    within(drum, CONTENT).row(row, ROWS).column(dot % COLUMNS, COLUMNS)
+}
+
+/// A dashed arrow that arches from the old primary to the new one.
+fn failover_arrow(sketch: &mut Sketch, replay: &Replay, east: Area, west: Area) {
     let from = east.point(0.22, -0.08);
     let to = west.point(0.78, -0.08);
     let top = replay.area.top_middle();
-    let flight = Path::at(from).curve_to(
+    let arch = Path::at(from).curve_to(
         Point::new(from.along(to, 0.25).x, top.y),
         Point::new(from.along(to, 0.75).x, top.y),
         to,
     );
-    sketch.arrow_along(&flight, Style::line(Token::Blue, THICK).dashed());
+    sketch.arrow_along(&arch, Style::line(Token::Blue, THICK).dashed());
     sketch.label(Text::name("failover").ink(Token::Blue), Place::below(top.down(sketch.em)));
 }
 

@@ -1,4 +1,5 @@
-//! Each incident has a picture of its own mechanism. Below it stand the requests of each second.
+//! The picture. Each incident has a module that draws its mechanism, with the helpers in `replay`.
+//! Below that, `history` charts the requests of each second.
 
 mod dynamodb;
 mod ebs;
@@ -34,10 +35,12 @@ impl Drawing for World {
     fn scene(&self, at: Micros, view: &View, _view_cache: &mut ()) -> Scene {
         let mut sketch = Sketch::new(view);
         let has = |part| view.parts.has(part);
-        let strip = Track::fixed(HISTORY_HEIGHT * sketch.em)
-            .only_if(has(Extra::History) && sketch.size != Size::Phone);
-        let [area, strip] = sketch.stage().rows(sketch.space.medium, [Track::rest(), strip]);
-        let draw = match self.incident {
+        let shows_history = has(Extra::History) && sketch.size != Size::Phone;
+        let history_row = Track::fixed(HISTORY_HEIGHT * sketch.em).only_if(shows_history);
+        let [area, history_area] =
+            sketch.stage().rows(sketch.space.medium, [Track::rest(), history_row]);
+
+        let draw_incident = match self.incident {
             Incident::Twilio => twilio::draw,
             Incident::Ebs => ebs::draw,
             Incident::DynamoDb => dynamodb::draw,
@@ -45,13 +48,17 @@ impl Drawing for World {
             Incident::GitHub => github::draw,
             Incident::Netflix => netflix::draw,
         };
-        let subject = if has(Extra::Task) { Note::Task } else { Note::Result };
-        draw(
-            &mut sketch,
-            &Replay { world: self, at, area, note: has(Extra::CloseUp).then_some(subject) },
-        );
-        if !strip.is_empty() {
-            history::draw(&mut sketch, strip, self);
+        let note = if !has(Extra::CloseUp) {
+            None
+        } else if has(Extra::Task) {
+            Some(Note::Task)
+        } else {
+            Some(Note::Result)
+        };
+        draw_incident(&mut sketch, &Replay { world: self, at, area, note });
+
+        if !history_area.is_empty() {
+            history::draw(&mut sketch, history_area, self);
         }
         sketch.finish()
     }

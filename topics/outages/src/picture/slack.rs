@@ -1,5 +1,9 @@
-//! A loop: misses leave the cache and heap up over the database, whose answers refill the cache if
-//! they beat the timeout.
+//! The picture of Slack's cold cache, as a clockwise loop.
+//!
+//! Users read through the web servers from the cache, at the top. Its misses flow down the right
+//! side into a funnel, which is the database's queue. The database's responses flow along the
+//! bottom and up the left side to a barrier, the timeout. If they come in time, the barrier is open
+//! and they refill the cache.
 
 use super::replay::{BEND, Edges, Note, Replay, machine_look, rate, share, within};
 use designer::model::{Health, Key, Trouble, WHOLE};
@@ -11,120 +15,143 @@ use sketch::{Area, Em, Look, Path, Place, Point, Sketch, Style, Text, faded, tin
 const USERS: Edges = [0, 0, 26, 8];
 const WEB: Edges = [35, 0, 42, 8];
 const CACHE: Edges = [15, 14, 70, 46];
-/// The middle of the streams.
+/// The centre line of the streams runs along this rectangle.
 const LOOP: Edges = [8, 27, 86, 90];
 const MISSES: Edges = [74, 5, 100, 19];
 const FUNNEL: Edges = [73, 48, 99, 82];
 const DATABASE: Edges = [73, 80, 99, 100];
 const NOTE: Edges = [24, 68, 74, 85];
 const REFILLS: Edges = [11, 47, 60, 54];
-/// How far down the loop's left side the timeout stands.
+
+/// How far down the loop's left side the timeout's barrier is.
 const GATE_SHARE: f32 = 0.54;
 const GATE_RADIUS: Em = Em(1.8);
 const NOTE_WIDTH: Em = Em(16.0);
+/// The funnel's lowest row holds one dot, and each further row one more.
 const FUNNEL_ROWS: usize = 14;
+const FUNNEL_DOTS: usize = FUNNEL_ROWS * (FUNNEL_ROWS + 1) / 2;
 /// A cache machine has this many rows of conversations, and as many columns.
 const SHELVES: usize = 4;
+/// The calls a second at which a stream is widest.
 const MOST_CALLS: u64 = 250;
 
 pub fn draw(sketch: &mut Sketch, replay: &Replay) {
-    let [cache, round, funnel] = [CACHE, LOOP, FUNNEL].map(|edges| replay.place(edges));
+    let cache = replay.place(CACHE);
     let misses = replay.figures("database").calls;
-    let route = [cache.in_row(round).top_right(), round.top_right(), funnel.top_middle()];
-    replay.stream(
-        sketch,
-        &Path::rounded(&route, BEND * sketch.em),
-        share(misses, MOST_CALLS),
-        Token::Orange,
-    );
-    let words = Text::name(&format!("{misses} {}", if misses == 1 { "miss" } else { "misses" }))
-        .small()
-        .ink(Token::Orange)
-        .over(Text::soft("a second"));
-    sketch.label(words, Place::aligned_in(replay.place(MISSES), 0.5, 1.0));
-    readers(sketch, replay, cache);
+
+    miss_stream(sketch, replay, misses);
+    users_and_web_servers(sketch, replay, cache);
     caches(sketch, replay, cache);
-    answers(sketch, replay, round, misses);
+    responses(sketch, replay, misses);
     databases(sketch, replay);
-    heap(sketch, replay, funnel);
+    queue_funnel(sketch, replay);
 }
 
-fn readers(sketch: &mut Sketch, replay: &Replay, cache: Area) {
+/// The stream from the cache into the funnel. `misses` is their number in the last second.
+fn miss_stream(sketch: &mut Sketch, replay: &Replay, misses: u64) {
+    let loop_area = replay.place(LOOP);
+    let corners = [
+        replay.place(CACHE).in_row(loop_area).top_right(),
+        loop_area.top_right(),
+        replay.place(FUNNEL).top_middle(),
+    ];
+    let route = Path::rounded(&corners, BEND * sketch.em);
+    replay.stream(sketch, &route, share(misses, MOST_CALLS), Token::Orange);
+
+    let noun = if misses == 1 { "miss" } else { "misses" };
+    let count = Text::name(&format!("{misses} {noun}")).small().ink(Token::Orange);
+    let place = Place::aligned_in(replay.place(MISSES), 0.5, 1.0);
+    sketch.label(count.over(Text::soft("a second")), place);
+}
+
+fn users_and_web_servers(sketch: &mut Sketch, replay: &Replay, cache: Area) {
     let users = replay.place(USERS);
-    let web = replay.place(WEB);
-    let gap = sketch.space.small;
-    let web = Area { w: web.w * (replay.world.machines("web").len() + 1) as f32 / 2.0, ..web };
     replay.crowd(sketch, users, "users", Token::Soft);
+
+    // Each further server adds half of the first one's width.
+    let one_server = replay.place(WEB);
+    let servers = replay.world.machines("web").len();
+    let web = Area { w: one_server.w * (servers + 1) as f32 / 2.0, ..one_server };
     replay.racks(sketch, web, "web");
+
+    let gap = sketch.space.small;
     let style = Style::line(Token::Soft, MEDIUM);
     sketch.arrow(users.right_middle().right(gap), web.left_middle().left(gap), style);
     sketch.arrow(web.bottom_middle(), web.in_row(cache).top_middle(), style);
     sketch.label(Text::name("Web"), Place::right_of(web));
 }
 
-/// The way from the database through the timeout to the cache.
-fn answers(sketch: &mut Sketch, replay: &Replay, round: Area, misses: u64) {
+/// The streams from the database through the timeout to the cache, and the note about them.
+fn responses(sketch: &mut Sketch, replay: &Replay, misses: u64) {
+    // The engine does not count the database's responses, so these rates are estimates.
     let world = replay.world;
-    let running =
-        world.machines("database").iter().filter(|it| it.health != Health::Crashed).count() as u64;
-    let capacity = running * world.option("database", Key::Slots) * SECOND
-        / world.option("database", Key::Work).max(1);
+    let slots = replay.running("database") * world.option("database", Key::Slots);
+    let capacity = slots * SECOND / world.option("database", Key::Work).max(1);
     let is_late = world.wait() > world.option("web", Key::Timeout);
-    let answers = if is_late { capacity } else { misses.min(capacity) };
-    let refills = if is_late { 0 } else { answers };
-    let gate = round.point(0.0, GATE_SHARE);
-    let before = [replay.place(DATABASE).in_row(round).bottom_left(), round.bottom_left(), gate];
-    let after = [gate, round.top_left(), replay.place(CACHE).in_row(round).top_left()];
-    for (route, count) in [(before, answers), (after, refills)] {
-        replay.stream(
-            sketch,
-            &Path::rounded(&route, BEND * sketch.em),
-            share(count, MOST_CALLS),
-            Token::Green,
-        );
+    let responses = if is_late { capacity } else { misses.min(capacity) };
+    let refills = if is_late { 0 } else { responses };
+
+    let loop_area = replay.place(LOOP);
+    let gate = loop_area.point(0.0, GATE_SHARE);
+    let at_database = replay.place(DATABASE).in_row(loop_area).bottom_left();
+    let at_cache = replay.place(CACHE).in_row(loop_area).top_left();
+    let to_gate = [at_database, loop_area.bottom_left(), gate];
+    let from_gate = [gate, loop_area.top_left(), at_cache];
+    for (corners, count) in [(to_gate, responses), (from_gate, refills)] {
+        let route = Path::rounded(&corners, BEND * sketch.em);
+        replay.stream(sketch, &route, share(count, MOST_CALLS), Token::Green);
     }
-    let below = round.point(0.45, 1.0).down(ICON * sketch.em);
-    sketch.label(rate(answers, "responses", Token::Green), Place::at(below));
+
+    let below_loop = loop_area.point(0.45, 1.0).down(ICON * sketch.em);
+    sketch.label(rate(responses, "responses", Token::Green), Place::at(below_loop));
     if is_late {
         sketch.label(Text::soft("no refills"), Place::left_in(replay.place(REFILLS)));
     }
-    timeout(sketch, gate, is_late);
-    note(sketch, replay, gate, is_late, refills);
-}
+    timeout_barrier(sketch, gate, is_late);
 
-fn note(sketch: &mut Sketch, replay: &Replay, gate: Point, is_late: bool, refills: u64) {
-    let words = match refills {
-        _ if is_late => "Responses come too late to refill the cache.",
-        0 => "No response is on its way to the cache.",
-        _ => "Responses come in time, and refill the cache.",
-    };
-    if replay.note == Some(Note::Task) {
-        let words = if is_late {
-            "The cache cannot fill while misses pile up."
-        } else {
-            "With a short queue, the cache can fill."
-        };
-        replay.note(sketch, replay.place(NOTE), words, Some(replay.place(CACHE).point(0.6, 1.0)));
-    } else if replay.note.is_some() {
-        let target = gate.on_circle(GATE_RADIUS * sketch.em, 0.39);
-        sketch.label_then(
-            Text::note(words),
-            Place::left_in(replay.place(NOTE).left_part(NOTE_WIDTH * sketch.em)),
-            move |sketch, area| {
-                if let Some(area) = area {
-                    sketch.note_line(area.left_middle().left(sketch.space.small), target);
-                }
-            },
-        );
+    match replay.note {
+        Some(Note::Task) => note_on_cache(sketch, replay, is_late),
+        Some(Note::Result) => note_on_barrier(sketch, replay, gate, is_late, refills),
+        None => {}
     }
 }
 
-/// A barrier on a stopwatch. While it is closed, answers bounce off it.
-fn timeout(sketch: &mut Sketch, gate: Point, is_closed: bool) {
+fn note_on_cache(sketch: &mut Sketch, replay: &Replay, is_late: bool) {
+    let text = if is_late {
+        "The cache cannot fill while misses pile up."
+    } else {
+        "With a short queue, the cache can fill."
+    };
+    replay.note(sketch, replay.place(NOTE), text, Some(replay.place(CACHE).point(0.6, 1.0)));
+}
+
+fn note_on_barrier(sketch: &mut Sketch, replay: &Replay, gate: Point, is_late: bool, refills: u64) {
+    let text = if is_late {
+        "Responses come too late to refill the cache."
+    } else if refills == 0 {
+        "No response is on its way to the cache."
+    } else {
+        "Responses come in time, and refill the cache."
+    };
+
+    // The line starts at the text's left end, which is known only once the label has been placed.
+    let place = Place::left_in(replay.place(NOTE).left_part(NOTE_WIDTH * sketch.em));
+    let target = gate.on_circle(GATE_RADIUS * sketch.em, 0.39);
+    sketch.label_then(Text::note(text), place, move |sketch, placed| {
+        if let Some(area) = placed {
+            sketch.note_line(area.left_middle().left(sketch.space.small), target);
+        }
+    });
+}
+
+/// A striped barrier whose hinge is a stopwatch. While it is closed, responses bounce off it.
+fn timeout_barrier(sketch: &mut Sketch, gate: Point, is_closed: bool) {
     let radius = GATE_RADIUS * sketch.em;
     let colour = if is_closed { Token::Red } else { Token::Green };
     sketch.circle(gate, radius, Style::filled(Token::Card));
     sketch.circle(gate, radius, Style::filled(tint(colour)));
+
+    // The arm lies across the stream or is raised. Its angle is in turns, clockwise from the top.
     let watch = Area::of_disc(gate.right(radius), ICON * sketch.em / 2.0);
     let hinge = watch.middle();
     let tip = hinge.on_circle(1.9 * radius, if is_closed { 0.75 } else { 0.93 });
@@ -136,82 +163,83 @@ fn timeout(sketch: &mut Sketch, gate: Point, is_closed: bool) {
             Style::line(Token::Card, 2.0 * MEDIUM),
         );
     }
+
+    let hands = Path::in_area(watch, &[(0.5, 0.22), (0.5, 0.5), (0.7, 0.62)]);
     sketch.circle(hinge, watch.w / 2.0, Style::filled(Token::Card).outlined(colour, THICK));
-    sketch.path(
-        &Path::in_area(watch, &[(0.5, 0.22), (0.5, 0.5), (0.7, 0.62)]),
-        Style::line(colour, MEDIUM),
-    );
+    sketch.path(&hands, Style::line(colour, MEDIUM));
     sketch.label(Text::name("timeout").ink(colour), Place::right_of(watch));
-    let answers: &[(f32, f32)] =
+
+    // Three responses fall back, or one passes. Their offsets from the gate are in radii.
+    let offsets: &[(f32, f32)] =
         if is_closed { &[(-0.1, 0.55), (-0.75, 1.15), (-0.85, 1.95)] } else { &[(0.0, 0.0)] };
-    for (right, down) in answers {
-        bubble(
-            sketch,
-            Area::of_disc(gate.moved(right * radius, down * radius), radius / 3.5),
-            Style::filled(colour),
-        );
+    for (right, down) in offsets {
+        let centre = gate.moved(right * radius, down * radius);
+        bubble(sketch, Area::of_disc(centre, radius / 3.5), Style::filled(colour));
     }
 }
 
-/// A conversation.
+/// A speech bubble, the symbol of a conversation's data.
 fn bubble(sketch: &mut Sketch, area: Area, style: Style) {
     const OVAL: Edges = [0, 5, 100, 80];
-    sketch.path(
-        &Path::default()
-            .arc(within(area, OVAL), -0.36, 0.54)
-            .line_to(area.point(0.08, 0.98))
-            .close(),
-        style,
-    );
+    let tail = area.point(0.08, 0.98);
+    let outline = Path::default().arc(within(area, OVAL), -0.36, 0.54).line_to(tail).close();
+    sketch.path(&outline, style);
 }
 
-/// The engine tells only how full the whole cache is, so the emptied machines share what is
-/// missing.
+/// A card with the cache's machines.
 fn caches(sketch: &mut Sketch, replay: &Replay, area: Area) {
-    const GROUPS: u32 = 15;
-    let run = &replay.world.run;
     let machines = replay.world.machines("cache");
-    let groups = run
-        .design()
-        .find("cache")
-        .map(|part| run.engine().key_groups(part, GROUPS))
-        .unwrap_or_default();
-    let held = share(groups.iter().map(|it| it.held).sum(), u64::from(GROUPS) * WHOLE);
-    let faults = run.faults();
-    let is_emptied = |index: &usize| {
-        faults.iter().any(|fault| match &fault.trouble {
-            Trouble::Empty(it) | Trouble::Crash(it) => {
-                fault.at <= replay.at
-                    && it.name == "cache"
-                    && it.machine.is_none_or(|machine| machine == *index)
-            }
-            _ => false,
-        })
-    };
-    let emptied = (0..machines.len()).filter(is_emptied).count();
+    let held = share_of_keys_cached(replay);
+
+    // The engine reports only how full the whole cache is, so the emptied machines share what is
+    // missing.
+    let emptied = (0..machines.len()).filter(|&index| was_emptied(replay, index)).count();
     let refilled = 1.0 - (1.0 - held) * machines.len() as f32 / emptied.max(1) as f32;
+
     replay.part(sketch, area, "cache");
     sketch.card(area, CARD_CORNER * sketch.em, Look::Plain);
     let (title, row) = area.inset(CARD_CORNER * sketch.em / 2.0).split_top(ICON * sketch.em);
     let state = Text::soft(&format!("{}% full", (100.0 * held).round() as u32));
     sketch.label(Text::name("Cache").then(state), Place::inside(title));
-    for (index, (machine, place)) in
-        machines.iter().zip(row.grid(machines.len(), 1, sketch.space.small).cells()).enumerate()
-    {
-        match machine.health {
-            Health::Crashed => sketch.server(place, Look::Down),
-            _ => cache_machine(sketch, place, if is_emptied(&index) { refilled } else { 1.0 }),
+
+    let grid = row.grid(machines.len(), 1, sketch.space.small);
+    for (index, (machine, place)) in machines.iter().zip(grid.cells()).enumerate() {
+        if machine.health == Health::Crashed {
+            sketch.server(place, Look::Down);
+        } else {
+            cache_machine(sketch, place, if was_emptied(replay, index) { refilled } else { 1.0 });
         }
     }
 }
 
+/// From 0 to 1. The engine reports it for groups of keys, and this is their mean.
+fn share_of_keys_cached(replay: &Replay) -> f32 {
+    const GROUPS: u32 = 15;
+    let run = &replay.world.run;
+    let Some(cache) = run.design().find("cache") else { return 0.0 };
+    let held = run.engine().key_groups(cache, GROUPS).iter().map(|group| group.held).sum();
+    share(held, u64::from(GROUPS) * WHOLE)
+}
+
+/// Whether a fault has emptied or crashed this cache machine so far.
+fn was_emptied(replay: &Replay, index: usize) -> bool {
+    replay.world.run.faults().iter().any(|fault| {
+        let (Trouble::Empty(target) | Trouble::Crash(target)) = &fault.trouble else {
+            return false;
+        };
+        let hits_machine = target.machine.is_none_or(|machine| machine == index);
+        fault.at <= replay.at && target.name == "cache" && hits_machine
+    })
+}
+
+/// A grid of conversations, of which the share `held` is green and the rest are outlines.
 fn cache_machine(sketch: &mut Sketch, area: Area, held: f32) {
     let outline = if held < 0.5 { Token::Red } else { Token::Soft };
     sketch.rect(area, CELL_CORNER * sketch.em, Style::filled(Token::Card).outlined(outline, THIN));
+
     let missing = ((1.0 - held) * (SHELVES * SHELVES) as f32).round() as usize;
-    for (index, place) in
-        area.inset(sketch.space.small).grid(SHELVES, SHELVES, sketch.space.tiny).cells().enumerate()
-    {
+    let grid = area.inset(sketch.space.small).grid(SHELVES, SHELVES, sketch.space.tiny);
+    for (index, place) in grid.cells().enumerate() {
         let style = if index < missing {
             Style::line(faded(Token::Soft), HAIRLINE)
         } else {
@@ -221,7 +249,7 @@ fn cache_machine(sketch: &mut Sketch, area: Area, held: f32) {
     }
 }
 
-/// The replicas stand behind the primary.
+/// The primary is drawn last, so that it covers most of its replicas.
 fn databases(sketch: &mut Sketch, replay: &Replay) {
     let area = replay.place(DATABASE);
     replay.part(sketch, area, "database");
@@ -235,28 +263,28 @@ fn databases(sketch: &mut Sketch, replay: &Replay) {
     sketch.label(Text::name("Database"), Place::at(area.point(0.5, 0.66)));
 }
 
-/// The database's queue, in a funnel.
-fn heap(sketch: &mut Sketch, replay: &Replay, room: Area) {
-    let machines = replay.world.machines("database");
+/// The database's queue, as dots that fill a funnel from the bottom.
+fn queue_funnel(sketch: &mut Sketch, replay: &Replay) {
+    let room = replay.place(FUNNEL);
     let funnel = room.narrowed_to(room.h * 1.2);
-    let waiting = machines.iter().map(|it| it.waiting).sum();
-    let filled =
-        share(waiting, replay.world.option("database", Key::Queue) * machines.len() as u64);
-    let mut left = (filled * (FUNNEL_ROWS * (FUNNEL_ROWS + 1) / 2) as f32).ceil() as usize;
-    let step = funnel.w / (FUNNEL_ROWS + 2) as f32;
     let bowl = Path::in_area(funnel, &[(0.0, 0.0), (0.43, 0.92), (0.57, 0.92), (1.0, 0.0)]).close();
     sketch.path(&bowl, Style::filled(Token::Wash));
+
+    let machines = replay.world.machines("database");
+    let waiting = machines.iter().map(|machine| machine.waiting).sum();
+    let capacity = replay.world.option("database", Key::Queue) * machines.len() as u64;
+    let mut dots_left = (share(waiting, capacity) * FUNNEL_DOTS as f32).ceil() as usize;
+    let step = funnel.w / (FUNNEL_ROWS + 2) as f32;
     for row in 1..=FUNNEL_ROWS {
         let layer = funnel.row(FUNNEL_ROWS - row, FUNNEL_ROWS + 1).narrowed_to(step * row as f32);
-        for dot in 0..row.min(left) {
-            sketch.circle(
-                layer.column(dot, row).middle(),
-                step / 2.3,
-                Style::filled(Token::Orange),
-            );
+        for dot in 0..row.min(dots_left) {
+            let centre = layer.column(dot, row).middle();
+            sketch.circle(centre, step / 2.3, Style::filled(Token::Orange));
         }
-        left = left.saturating_sub(row);
+        dots_left = dots_left.saturating_sub(row);
     }
+
+    // The left wall, and the right one.
     for (rim, neck) in [(0.0, 0.43), (1.0, 0.57)] {
         sketch.path(
             &Path::in_area(funnel, &[(rim, 0.0), (neck, 0.92), (neck, 1.05)]),
