@@ -12,6 +12,7 @@ use sim::{Micros, SECOND};
 
 /// After a change, the run plays until the caches have followed, but at most this many seconds.
 const LONGEST_PLAY: u32 = 3_700;
+/// The seconds for which it plays on after that.
 const AFTERMATH: u32 = 10;
 
 const LOW_TTL: u32 = 10;
@@ -49,51 +50,52 @@ impl Actions for World {
         let ask = |(name, (number, key)): (&model::Name, (u32, char))| {
             ActionButton::new(&format!("Look up {}", first_label(name)), Action::Ask(number), key)
         };
+
+        // The first name's lookup is the first button. The others follow the changes.
         let mut lookups =
             self.site.names.iter().zip([(1, 'w'), (2, 'i'), (3, 'o'), (4, 'e')]).map(ask);
-        let mut offers: Vec<_> = lookups.next().into_iter().collect();
-        offers.push(match settings.routing {
-            _ if !authority.exists => ActionButton::new("Create the record", Action::Create, 'm'),
-            Routing::Simple => ActionButton::new("Move the site", Action::Move, 'm'),
-            Routing::Weighted if authority.weight < 100 => {
-                ActionButton::new("Send all to B", Action::Weight(100), 'm')
+        let mut buttons: Vec<_> = lookups.next().into_iter().collect();
+        buttons.push(if authority.exists {
+            match settings.routing {
+                Routing::Simple => ActionButton::new("Move the site", Action::Move, 'm'),
+                Routing::Weighted if authority.weight < 100 => {
+                    ActionButton::new("Send all to B", Action::Weight(100), 'm')
+                }
+                Routing::Weighted => ActionButton::new("Send all to A", Action::Weight(0), 'm'),
+                Routing::Geo | Routing::Failover => crash(Server::A),
             }
-            Routing::Weighted => ActionButton::new("Send all to A", Action::Weight(0), 'm'),
-            Routing::Geo | Routing::Failover => crash(Server::A),
+        } else {
+            ActionButton::new("Create the record", Action::Create, 'm')
         });
-        offers.push(ActionButton::new(
+        buttons.push(ActionButton::new(
             if authority.is_down() { "End the outage" } else { "Name servers fail" },
             Action::Outage,
             'u',
         ));
         let ttl = if authority.ttl == LOW_TTL { 30 * LOW_TTL } else { LOW_TTL };
-        offers.push(ActionButton::new(
+        buttons.push(ActionButton::new(
             &format!("Set the TTL to {}", span(ttl)),
             Action::Ttl(ttl),
             't',
         ));
-        offers.extend(lookups);
+        buttons.extend(lookups);
+
+        // The remaining buttons belong to objects in the picture: servers and cache entries.
         for server in Server::BOTH {
-            let offer = crash(server);
-            if offers.iter().all(|other| other.act != offer.act) {
-                offers.push(offer.about(subjects::server(server)));
+            let button = crash(server);
+            if buttons.iter().all(|other| other.act != button.act) {
+                buttons.push(button.about(subjects::server(server)));
             }
         }
         let now = clock(self.history.len().saturating_sub(1) as Micros * SECOND);
-        for (index, _) in self
-            .resolver
-            .cache
-            .entries()
-            .iter()
-            .enumerate()
-            .filter(|(_, entry)| entry.is_fresh(now))
-        {
-            offers.push(
-                ActionButton::new("Let it expire", Action::Expire(index as u32 + 1), 'x')
-                    .about(subjects::entry(index)),
-            );
+        for (index, entry) in self.resolver.cache.entries().iter().enumerate() {
+            if entry.is_fresh(now) {
+                let expire =
+                    ActionButton::new("Let it expire", Action::Expire(index as u32 + 1), 'x');
+                buttons.push(expire.about(subjects::entry(index)));
+            }
         }
-        offers
+        buttons
     }
 
     fn latest(_settings: &Settings) -> Micros {
@@ -117,14 +119,12 @@ impl World {
             Action::Outage => self.toggle_outage(at),
             Action::Crash(number) => self.crash(at, number)?,
         }
+
+        // Play until the health checks have noticed the change, and all cached answers have expired.
         let now = clock(at);
-        let cached = self
-            .fleet
-            .members
-            .iter()
-            .map(|member| member.expires.saturating_sub(now))
-            .max()
-            .unwrap_or(0);
+        let seconds_left =
+            self.fleet.members.iter().map(|member| member.expires.saturating_sub(now));
+        let cached = seconds_left.max().unwrap_or(0);
         let is_checked = matches!(action, Action::Crash(_)) && self.settings.has_health_checks();
         let noticing =
             if is_checked { self.settings.interval.0 as u32 * self.settings.threshold } else { 0 };
@@ -214,8 +214,9 @@ impl World {
             );
         }
         self.authority.weight = within(weight, 0..=100, "the weight in percent")?;
-        self.change = (!Server::BOTH.iter().all(|it| self.authority.hands_out(*it)))
-            .then(|| Change::new(at, "change"));
+        // There is a change to wait for only if one server should now get no traffic.
+        let uses_both = Server::BOTH.iter().all(|server| self.authority.hands_out(*server));
+        self.change = if uses_both { None } else { Some(Change::new(at, "change")) };
         let text = "Each resolver keeps its answer until the TTL runs out.".into();
         self.report(at, Tone::Plain, format!("Server B now has a weight of {weight}%"), text);
         Ok(())
@@ -237,6 +238,7 @@ impl World {
         }
     }
 
+    /// Crashes a web server, or starts it if it is down.
     fn crash(&mut self, at: Micros, number: u32) -> Result<(), String> {
         let server = Server::numbered(number)
             .ok_or_else(|| no_such("server", number, Server::BOTH.len()))?;

@@ -23,7 +23,8 @@ impl Explainer for World {
     const META: Meta = Meta {
         slug: "dns",
         title: "DNS",
-        question: "How does a name become an address, and why does a change take so long to arrive?",
+        question: "How does a name become an address, and why does a change take so long to \
+                   arrive?",
         claim: "Nothing is pushed: each resolver caches an answer until its TTL is over.",
         pace: 3 * SECOND,
         first: "do=0:move;2s:ask(1)&t=9s&play=1",
@@ -55,14 +56,22 @@ impl Explainer for World {
             },
         ],
         simplified: &[
-            "The client’s messages take 2 s each, so that you can watch them. Its wait at real speed assumes round trips of 5 ms to the resolver and 30 ms to a name server.",
-            "Only resolvers cache. Browsers, operating systems and open connections keep an address longer.",
-            "A zone’s name servers act as one, and fail at once. Real ones often time out, and are tried several times.",
-            "The resolver sends the whole name to every server. Many send only the part that a server needs (QNAME minimisation). There is no DNSSEC and no prefetching.",
-            "Routing and health checks follow Route 53’s manual, with one checker in place of many. They are not compared with a running system.",
-            "A flattened alias is a fixed copy of its target’s record. Real name servers look the target up again and again.",
-            "Stale answers “at once” are what Unbound’s serve-expired did by default before 1.23. Since then, it asks first.",
-            "All other resolvers have equally many clients. In an outage, each asks again at most every 6 s. They stop after 4,000 s.",
+            "The client’s messages take 2 s each, so that you can watch them. Its wait at real \
+             speed assumes round trips of 5 ms to the resolver and 30 ms to a name server.",
+            "Only resolvers cache. Browsers, operating systems and open connections keep an \
+             address longer.",
+            "A zone’s name servers act as one, and fail at once. Real ones often time out, and are \
+             tried several times.",
+            "The resolver sends the whole name to every server. Many send only the part that a \
+             server needs (QNAME minimisation). There is no DNSSEC and no prefetching.",
+            "Routing and health checks follow Route 53’s manual, with one checker in place of \
+             many. They are not compared with a running system.",
+            "A flattened alias is a fixed copy of its target’s record. Real name servers look the \
+             target up again and again.",
+            "Stale answers “at once” are what Unbound’s serve-expired did by default before 1.23. \
+             Since then, it asks first.",
+            "All other resolvers have equally many clients. In an outage, each asks again at most \
+             every 6 s. They stop after 4,000 s.",
         ],
         agreement: include_str!("../agreement.txt"),
         corrections: &[],

@@ -1,4 +1,5 @@
-//! The readouts, the checks and the chart.
+//! The numbers that the page shows beside the picture, the invariants that it checks, and a chart
+//! of the load on the name servers against the TTL.
 
 use crate::model::{Policy, Question, Resolver};
 use crate::settings::{Routing, Settings};
@@ -31,7 +32,7 @@ impl Readouts for World {
             Readout::count(key, count, if applies { label } else { "" })
         };
         let seconds = |key, time: Option<Micros>, label| {
-            Readout::number(key, time.map(|it| it as f64 / SECOND as f64), 0, "s", label)
+            Readout::number(key, time.map(|micros| micros as f64 / SECOND as f64), 0, "s", label)
         };
         let walk = self.walk.as_ref().filter(|walk| walk.is_delivered);
         let has_failed = !self.outages.is_empty();
@@ -42,9 +43,13 @@ impl Readouts for World {
         vec![
             count("a", fleet.giving(Gives::Address(Server::A)), true, "resolvers giving server A"),
             count("b", fleet.giving(Gives::Address(Server::B)), true, "resolvers giving server B"),
-            seconds("took", self.change.and_then(|it| it.took), "until the last wrong answer"),
+            seconds(
+                "took",
+                self.change.and_then(|change| change.took),
+                "until the last wrong answer",
+            ),
             Readout::number("load", self.load(), 1, "", "queries per second at the name servers"),
-            Readout::number("questions", walk.map(|it| it.awaited() as f64), 0, "", "")
+            Readout::number("questions", walk.map(|walk| walk.awaited() as f64), 0, "", "")
                 .labelled("queries in the client’s lookup"),
             Readout::ms("wait", walk.map(|walk| walk.real_wait()), "for that lookup at real speed"),
             // The TTL that the client gets.
@@ -64,13 +69,13 @@ impl Readouts for World {
             ),
             count(
                 "far",
-                fleet.count(|it| it.sends_far()),
+                fleet.count(|member| member.sends_far()),
                 settings.routing == Routing::Geo,
                 "resolvers giving the far server",
             ),
             seconds(
                 "noticed",
-                self.change.and_then(|it| it.noticed),
+                self.change.and_then(|change| change.noticed),
                 if is_checked { "until the crash was noticed" } else { "" },
             ),
         ]
@@ -103,7 +108,7 @@ impl Readouts for World {
     }
 
     fn checks(&self) -> Vec<Check> {
-        self.violations.checks(self.claims())
+        self.violations.check_each(self.invariants())
     }
 
     fn charts(&self) -> Vec<Chart> {
@@ -138,10 +143,13 @@ fn measured_load(settings: &Settings, seed: u64, ttl: u32) -> f64 {
     let mut questions = 0;
     for _ in 0..MEASURED_REFRESHES {
         let ask = |question: &Question| {
-            questions += u32::from(question.zone == authority.zone);
+            if question.zone == authority.zone {
+                questions += 1;
+            }
             authority.reply(question, Server::A, &mut chance)
         };
         now += resolver.resolve(&site.name, now, ask).ttl() + 1;
+        // Wait for the next client, who comes with a chance of one in `gap` in each second.
         while chance.below(settings.gap.0 as u32) != 0 {
             now += 1;
         }

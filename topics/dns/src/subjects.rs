@@ -1,4 +1,4 @@
-//! The things that the reader can follow, and the picture in words.
+//! Names and descriptions of the objects in the picture, for tooltips and screen readers.
 
 use crate::model::Entry;
 use crate::picture;
@@ -8,8 +8,16 @@ use draw::scene::{Subject, Token};
 use explainer::Subjects;
 use sim::Micros;
 
+explainer::subject_kinds! {
+    pub enum SubjectKind {
+        Zone = "zone",
+        Entry = "entry",
+        Server = "server",
+    }
+}
+
 impl Subjects for World {
-    const KINDS: &'static [&'static str] = &["zone", "entry", "server"];
+    const KINDS: &'static [&'static str] = SubjectKind::KEYS;
 
     fn followable(&self) -> Vec<Subject> {
         let entries = (0..self.resolver.cache.entries().len()).map(entry);
@@ -28,31 +36,38 @@ impl Subjects for World {
     fn describe(&self, _at: Micros) -> String {
         let mut text =
             String::from("A client, its resolver’s cache, and the tree of name servers.");
-        text.extend(
-            self.followable().into_iter().filter_map(|it| Some(format!(" {}", self.about(it)?))),
-        );
-        text.extend(picture::census(self).into_iter().map(|group| format!(" {}.", group.long)));
-        text.extend(self.events.last().map(|event| format!(" {}. {}", event.head, event.text)));
+        for about in self.followable().into_iter().filter_map(|subject| self.about(subject)) {
+            text += &format!(" {about}");
+        }
+        for group in picture::groups_by_answer(self) {
+            text += &format!(" {}.", group.long);
+        }
+        if let Some(event) = self.events.last() {
+            text += &format!(" {}. {}", event.head, event.text);
+        }
         text
     }
 
     fn ink(&self, subject: Subject) -> Option<Token> {
-        Server::numbered(subject.id).filter(|_| subject.kind == "server").map(picture::colour)
+        if !SubjectKind::Server.includes(subject) {
+            return None;
+        }
+        Server::numbered(subject.id).map(picture::colour)
     }
 }
 
 pub fn zone(world: &World, name: &str) -> Subject {
     let index =
         world.authority.zones.zones.iter().position(|zone| *zone.name == *name).unwrap_or(0);
-    Subject { kind: "zone", id: index as u32 + 1 }
+    SubjectKind::Zone.subject(index as u32 + 1)
 }
 
 pub fn entry(index: usize) -> Subject {
-    Subject { kind: "entry", id: index as u32 + 1 }
+    SubjectKind::Entry.subject(index as u32 + 1)
 }
 
 pub fn server(server: Server) -> Subject {
-    Subject { kind: "server", id: server.number() }
+    SubjectKind::Server.subject(server.number())
 }
 
 pub fn entry_name(entry: &Entry) -> String {
@@ -67,25 +82,22 @@ pub fn server_name(server: Server) -> String {
     format!("Server {}", server.letter())
 }
 
-/// A thing's name and its state.
+/// An object's name and its state.
 pub fn describe(world: &World, subject: Subject) -> Option<(String, String)> {
     let index = subject.id.checked_sub(1)? as usize;
     let state = |is_down: bool| if is_down { "down" } else { "running" }.to_string();
-    match subject.kind {
-        "zone" => world
-            .authority
-            .zones
-            .zones
-            .get(index)
-            .map(|zone| (zone_title(&zone.name), state(zone.is_down))),
-        "entry" => world
-            .resolver
-            .cache
-            .entries()
-            .get(index)
-            .map(|it| (entry_name(it), value(&it.data).to_string())),
-        "server" => Server::numbered(subject.id)
-            .map(|it| (server_name(it), state(world.authority.host(it).is_down))),
-        _ => None,
-    }
+    Some(match SubjectKind::of(subject)? {
+        SubjectKind::Zone => {
+            let zone = world.authority.zones.zones.get(index)?;
+            (zone_title(&zone.name), state(zone.is_down))
+        }
+        SubjectKind::Entry => {
+            let entry = world.resolver.cache.entries().get(index)?;
+            (entry_name(entry), value(&entry.data).to_string())
+        }
+        SubjectKind::Server => {
+            let server = Server::numbered(subject.id)?;
+            (server_name(server), state(world.authority.host(server).is_down))
+        }
+    })
 }

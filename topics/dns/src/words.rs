@@ -45,5 +45,5 @@ pub fn outcome(answer: &Answer) -> String {
         Some(Data::Missing) => "NXDOMAIN",
         Some(data) => value(data),
     };
-    [what, stale].concat()
+    format!("{what}{stale}")
 }

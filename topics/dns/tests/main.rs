@@ -1,10 +1,11 @@
-//! The laws, and this topic's own tests.
+//! The test suite that every topic must pass, and this topic's own tests. A run is given as its
+//! link: settings, then actions as `do=time:action;…`, and the second `t` at which it is read.
 #![cfg(test)]
 
-use explainer::{Actions, Simulation};
 mod recorded;
 
 use dns::REGISTRATION;
+use explainer::{Actions, Simulation};
 use testkit::facts::RunFacts;
 
 testkit::suite!(
@@ -56,10 +57,9 @@ fn the_primary_is_given_if_both_servers_are_unhealthy() {
 fn the_load_agrees_with_the_theory() {
     for (ttl, gap) in [(10, 1), (30, 20), (5, 60)] {
         let load = runs::value_of(&format!("dns?resolvers=1000&ttl={ttl}&gap={gap}&t=240"), "load");
-        assert!(
-            (load * f64::from(ttl + gap) / 1_000.0 - 1.0).abs() < 0.1,
-            "{load} for {ttl} and {gap}"
-        );
+        // Each resolver asks once in a TTL plus the wait for its next client.
+        let share_of_theory = load * f64::from(ttl + gap) / 1_000.0;
+        assert!((share_of_theory - 1.0).abs() < 0.1, "{load} for {ttl} and {gap}");
     }
 }
 
@@ -68,6 +68,7 @@ fn an_expired_referral_is_fetched_again() {
     let questions = |expired: &str| {
         runs::value_of(&format!("dns?do=0:ask(1);20s:{expired};21s:ask(2)&t=50"), "questions")
     };
+    // The first lookup has cached the referral to org (1), that to example.org (2), and www (3).
     assert_eq!(
         [questions("expire(3)"), questions("expire(2)"), questions("expire(1)")],
         [1.0, 2.0, 3.0]
@@ -79,6 +80,7 @@ fn the_readers_zones_and_aliases_travel_in_a_link() {
     let records =
         "b.example.com 900 NS ns,example.com 900 NS ns,a.b.example.com 60 CNAME c.example.net";
     let link = format!("dns?dig={}&do=0:ask(1)&t=60", records.replace(' ', "%20"));
+    // Four zones lead to the alias, and three to its target.
     assert_eq!(runs::value_of(&link, "questions"), 4.0 + 3.0);
 }
 
@@ -104,17 +106,24 @@ fn a_flattened_alias_has_its_targets_ttl_and_needs_no_second_search() {
         let link = format!("dns?flatten=on&do=0:ask(1);30s:ask({name})&t=55");
         ["questions", "left"].map(|key| runs::value_of(&link, key))
     };
-    assert_eq!([3, 4].map(lookup), [[4.0, 20.0], [1.0, 20.0]]);
+    let alias = 3;
+    let flattened_alias = 4;
+    assert_eq!(lookup(alias), [4.0, 20.0]);
+    assert_eq!(lookup(flattened_alias), [1.0, 20.0]);
 }
 
 #[test]
-fn failed_validation_is_not_sent_to_a_trace() {
+fn the_advice_for_a_dnssec_failure_does_not_suggest_a_trace() {
+    // The extended errors 5 to 12 are about DNSSEC. Older versions of dig print them in hexadecimal.
     for line in
         (5..=12).flat_map(|code| [format!("; EDE: {code}"), format!("; OPT=15: 00 {code:02x}")])
     {
         let text = format!(";; ->>HEADER<<- opcode: QUERY, status: SERVFAIL, id: 1\n{line}");
-        let told = parsers::paste::read(&dns::REGISTRATION.imports[0], text.as_bytes()).words();
-        assert!(told.contains("DNSSEC validation failed") && !told.contains("+trace"), "{told}");
+        let answer = parsers::paste::read(&dns::REGISTRATION.imports[0], text.as_bytes()).words();
+        assert!(
+            answer.contains("DNSSEC validation failed") && !answer.contains("+trace"),
+            "{answer}"
+        );
     }
 }
 

@@ -1,4 +1,5 @@
-//! Replays what Unbound answered to `recorder/record.py`.
+//! Compares the model with the resolver Unbound, whose answers `recorder/record.py` has recorded.
+//! A *schedule* has zones and a list of steps, each either a lookup or a change of the zones.
 
 use super::runs;
 use dns::model::{Answer, Data, Policy, Record, Resolver, Stale, Zone, Zones};
@@ -12,10 +13,10 @@ fn set_up(schedule: &Value) -> (Resolver, Zones) {
         "on-failure" => Stale::OnFailure,
         other => panic!("no policy {other}"),
     };
-    let zone = |it: &Value| Zone {
-        name: it.text(0).into(),
-        referral_ttl: it.u32(1),
-        negative_ttl: it.u32(2),
+    let zone = |row: &Value| Zone {
+        name: row.text(0).into(),
+        referral_ttl: row.u32(1),
+        negative_ttl: row.u32(2),
         is_down: false,
     };
     let zones =
@@ -48,7 +49,8 @@ fn written(answer: &Answer) -> Value {
         Data::Address(value) | Data::Alias(value) => json!([**value, record.ttl]),
         _ => json!(["", record.ttl]),
     };
-    json!([status, Vec::from_iter(answer.chain.iter().map(record))])
+    let records: Vec<_> = answer.chain.iter().map(record).collect();
+    json!([status, records])
 }
 
 #[test]
@@ -63,7 +65,7 @@ fn lookups_get_the_recorded_answers_from_the_recorded_servers() {
         let compared = |questions: &[Value]| -> Vec<Value> {
             questions
                 .iter()
-                .filter(|it| !has_outages || it.text(0).contains('.'))
+                .filter(|question| !has_outages || question.text(0).contains('.'))
                 .cloned()
                 .collect()
         };

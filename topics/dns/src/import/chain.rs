@@ -1,4 +1,7 @@
-//! The way from a name through its aliases to its records, and the run that shows it.
+//! Follows a name through its aliases (CNAME records) to its records, in the output of one lookup.
+//! From that *chain* come the zones and the settings of a run that simulates the same name.
+//!
+//! A *denial* is a reply that the name or the record does not exist. It has an SOA record.
 
 use super::dig::{Content, Entry, Output};
 use crate::model::{Data, Name, Record, Zone, Zones, is_within};
@@ -14,6 +17,7 @@ const MOST_LEVELS: usize = 5;
 #[derive(Clone, Copy, PartialEq)]
 pub enum End {
     Records,
+    /// The name does not exist (NXDOMAIN).
     Missing,
     /// The name has no record of this type. Without a status, the whole name may be missing.
     Empty,
@@ -25,9 +29,12 @@ pub enum End {
 
 pub struct Chain<'a> {
     output: &'a Output,
+    /// The name that was asked for.
     pub name: Name,
     pub aliases: Vec<Record>,
+    /// The name at which the aliases end.
     pub target: Name,
+    /// The record type that was asked for, such as `A`.
     pub kind: &'a str,
     /// The records of `target` that were asked for.
     pub answers: Vec<&'a Entry>,
@@ -44,56 +51,78 @@ impl<'a> Chain<'a> {
         if !name.contains('.') {
             return Err("The name needs at least two labels, such as example.org".into());
         }
-        let (aliases, answers, guessed) = Default::default();
-        let target = name.clone();
-        let zones = vec![zone("", TWO_DAYS)];
-        let mut chain =
-            Chain { output, target, name: name.clone(), kind, aliases, answers, zones, guessed };
+
+        let mut chain = Chain {
+            output,
+            name: name.clone(),
+            aliases: Vec::new(),
+            target: name.clone(),
+            kind,
+            answers: Vec::new(),
+            zones: vec![zone("", TWO_DAYS)],
+            guessed: Vec::new(),
+        };
         chain.add_zones()?;
-        while let Some(Entry { name, ttl, content: Content::Alias(target), .. }) = output
-            .records
-            .iter()
-            .find(|it| it.name == chain.target && matches!(it.content, Content::Alias(_)))
-        {
-            if chain.aliases.len() == MOST_ALIASES || !target.contains('.') {
-                return Err(format!(
-                    "The aliases form a loop, lead to no domain, or are more than {MOST_ALIASES}"
-                ));
-            }
-            chain.aliases.push(Record {
-                name: name.clone(),
-                data: Data::Alias(target.clone()),
-                ttl: *ttl,
-            });
-            chain.target = target.clone();
-            chain.add_zones()?;
-        }
+        chain.follow_aliases()?;
+
         let wants_address = matches!(kind, "A" | "AAAA" | "CNAME");
-        if let Some(other) =
-            output.records.iter().find(|it| wants_address && chain.is_second_lookup(it))
+        if wants_address
+            && let Some(other) = output.records.iter().find(|record| chain.is_second_lookup(record))
         {
             return Err(format!(
                 "This has answers for {name} and for {}. Paste one name at a time",
                 other.name
             ));
         }
-        let is_wanted = |it: &&Entry| match it.content {
+
+        let is_wanted = |record: &&Entry| match record.content {
             Content::Address(_) => wants_address,
-            _ => it.kind == kind && (it.is_answer() || !output.is_missing()),
+            // The SOA record of a denial is no answer, even to a question for SOA.
+            _ => record.kind == kind && (record.is_answer() || !output.is_nxdomain()),
         };
-        chain.answers =
-            output.records.iter().filter(|it| it.name == chain.target).filter(is_wanted).collect();
+        let of_target = output.records.iter().filter(|record| record.name == chain.target);
+        chain.answers = of_target.filter(is_wanted).collect();
         Ok(chain)
     }
 
+    /// Moves `target` along the CNAME records until it has none.
+    fn follow_aliases(&mut self) -> Result<(), String> {
+        let records = &self.output.records;
+        while let Some(alias) = records.iter().find(|record| {
+            record.name == self.target && matches!(record.content, Content::Alias(_))
+        }) && let Content::Alias(target) = &alias.content
+        {
+            if self.aliases.len() == MOST_ALIASES || !target.contains('.') {
+                return Err(format!(
+                    "The aliases form a loop, lead to no domain, or are more than {MOST_ALIASES}"
+                ));
+            }
+            let data = Data::Alias(target.clone());
+            self.aliases.push(Record { name: alias.name.clone(), data, ttl: alias.ttl });
+            self.target = target.clone();
+            self.add_zones()?;
+        }
+        Ok(())
+    }
+
     pub fn end(&self) -> End {
-        let lacks_answers = self.output.answer_count > Some(0) && self.aliases.is_empty();
-        match self.output.start_of_authority() {
-            _ if !self.answers.is_empty() => End::Records,
-            _ if self.output.is_missing() => End::Missing,
-            Some((zone, _)) if is_within(&self.target, zone) && !lacks_answers => End::Empty,
-            _ if !self.aliases.is_empty() => End::Alias,
-            _ => End::Unanswered,
+        if !self.answers.is_empty() {
+            return End::Records;
+        }
+        if self.output.is_nxdomain() {
+            return End::Missing;
+        }
+
+        // If the header counts answers that the paste lacks, an SOA record is no denial.
+        let counts_answers = self.output.answer_count.is_some_and(|count| count > 0);
+        let lacks_answers = counts_answers && self.aliases.is_empty();
+        let soa = self.output.start_of_authority();
+        if !lacks_answers && soa.is_some_and(|(zone, _)| is_within(&self.target, zone)) {
+            End::Empty
+        } else if self.aliases.is_empty() {
+            End::Unanswered
+        } else {
+            End::Alias
         }
     }
 
@@ -103,18 +132,19 @@ impl<'a> Chain<'a> {
         let shown = output
             .records
             .iter()
-            .filter(|it| matches!(&*it.kind, "CNAME" | "DNAME" | "RRSIG"))
+            .filter(|record| matches!(&*record.kind, "CNAME" | "DNAME" | "RRSIG"))
             .count();
         let is_whole =
             output.answer_count.is_some_and(|answers| answers <= shown) && !output.has_flag("tc");
         let kind = output.question.as_ref().map(|(_, kind)| kind).or(output.command.kind.as_ref());
-        let wants_target =
-            kind.map_or(output.command.name.is_some(), |kind| kind != "CNAME" && kind != "ANY");
-        self.end() == End::Alias
-            && is_whole
-            && wants_target
-            && output.has_flag("rd")
-            && output.has_flag("ra")
+        let wants_target = match kind {
+            Some(kind) => kind != "CNAME" && kind != "ANY",
+            // A command without a type asks for an address.
+            None => output.command.name.is_some(),
+        };
+        // The flags mean "recursion desired" and "recursion available".
+        let is_recursive = output.has_flag("rd") && output.has_flag("ra");
+        self.end() == End::Alias && is_whole && wants_target && is_recursive
     }
 
     /// How long the records or their denial may be cached, and the nearest time that the run
@@ -127,10 +157,11 @@ impl<'a> Chain<'a> {
         Some((ttl, ttl.clamp(SHORTEST_TTL, longest)))
     }
 
+    /// Whether a record answers a question about another name than those of this chain.
     /// Without NS records, an address outside the chain cannot be that of a name server.
     fn is_second_lookup(&self, record: &Entry) -> bool {
         let has_name_servers =
-            self.output.records.iter().any(|it| matches!(it.content, Content::NameServer));
+            self.output.records.iter().any(|other| matches!(other.content, Content::NameServer));
         let is_answer = record.kind == "CNAME"
             || (!has_name_servers && matches!(record.content, Content::Address(_)));
         is_answer
@@ -138,50 +169,60 @@ impl<'a> Chain<'a> {
             && self.aliases.iter().all(|alias| alias.name != record.name)
     }
 
+    /// The TTL of the referral to a zone, if an NS or SOA record shows that this name is a zone.
+    fn shown_referral_ttl(&self, name: &str) -> Option<u32> {
+        let mut records = self.output.records.iter().filter(|record| *record.name == *name);
+        records.find_map(|record| match record.content {
+            Content::NameServer => Some(record.ttl),
+            Content::Soa(_) => Some(HOUR),
+            _ => None,
+        })
+    }
+
     /// Adds the zones above `target`. If the output shows no domain, the last two labels are taken
     /// for one.
     fn add_zones(&mut self) -> Result<(), String> {
+        // For example `org`, `example.org` and `www.example.org`.
         let target = self.target.clone();
-        let shown = |name: &str| {
-            let is_top = |it: &&Entry| {
-                *it.name == *name && matches!(it.content, Content::NameServer | Content::Start(_))
-            };
-            self.output
-                .records
-                .iter()
-                .find(is_top)
-                .map(|it| if matches!(it.content, Content::NameServer) { it.ttl } else { HOUR })
-        };
-        let below_dots = target.rmatch_indices('.').filter_map(|(dot, _)| target.get(dot + 1..));
-        let suffixes: Vec<_> = below_dots.chain([&*target]).collect();
-        let shows_domain = suffixes.iter().skip(1).any(|suffix| shown(suffix).is_some());
+        let after_dots = target.rmatch_indices('.').filter_map(|(dot, _)| target.get(dot + 1..));
+        let suffixes: Vec<_> = after_dots.chain([&*target]).collect();
+        let shows_domain =
+            suffixes.iter().skip(1).any(|suffix| self.shown_referral_ttl(suffix).is_some());
+
         for (level, suffix) in suffixes.into_iter().enumerate() {
-            let assumed = match level {
-                0 => Some(TWO_DAYS),
-                1 if !shows_domain => Some(HOUR),
-                _ => None,
+            let is_guessed = level == 1 && !shows_domain;
+            let ttl = match self.shown_referral_ttl(suffix) {
+                Some(ttl) => ttl,
+                None if level == 0 => TWO_DAYS,
+                None if is_guessed => HOUR,
+                None => continue,
             };
-            let Some(ttl) = shown(suffix).or(assumed) else { continue };
-            if self.zones.iter().all(|zone| *zone.name != *suffix) {
-                self.guessed.extend((level == 1 && !shows_domain).then(|| suffix.into()));
-                self.zones.push(zone(suffix, ttl));
+            if self.zones.iter().any(|zone| *zone.name == *suffix) {
+                continue;
             }
+            if is_guessed {
+                self.guessed.push(suffix.into());
+            }
+            self.zones.push(zone(suffix, ttl));
         }
-        match self.zones.iter().filter(|zone| is_within(&target, &zone.name)).count() {
-            0..=MOST_LEVELS => Ok(()),
-            _ => Err(format!(
+
+        let levels = self.zones.iter().filter(|zone| is_within(&target, &zone.name)).count();
+        if levels > MOST_LEVELS {
+            return Err(format!(
                 "The way to {target} has more than {MOST_LEVELS} zones, which the picture cannot \
                  show"
-            )),
+            ));
         }
+        Ok(())
     }
 
+    /// The zones, aliases and address for the simulation.
     pub fn site(&self) -> Site {
         let address = match self.answers.first().map(|first| &first.content) {
             Some(Content::Address(first)) => first.clone(),
             _ => FIRST_ADDRESS.into(),
         };
-        // Parents must stand before their children, whichever name has brought them in.
+        // Parents must come before their children, whichever name has brought them in.
         let mut zones: Vec<Zone> = Vec::new();
         for zone in &self.zones {
             let place = zones
@@ -213,7 +254,7 @@ impl<'a> Chain<'a> {
         let aliases = self
             .aliases
             .iter()
-            .map(|it| format!("{} {} CNAME {}", it.name, it.ttl, value(&it.data)));
+            .map(|alias| format!("{} {} CNAME {}", alias.name, alias.ttl, value(&alias.data)));
         zones.chain(aliases).chain([format!("{} 0 A {}", site.target, site.address)]).collect()
     }
 
@@ -221,17 +262,20 @@ impl<'a> Chain<'a> {
         let is_negative = matches!(self.end(), End::Missing | End::Empty);
         let (exists, lifetime) =
             if is_negative { ("off", Setting::NegativeTtl) } else { ("on", Setting::Ttl) };
-        let mut set = vec![(Setting::Exists.key(), exists.into())];
-        set.extend(self.ttl().map(|(_, ttl)| (lifetime.key(), ttl.to_string())));
-        set
+        let mut settings = vec![(Setting::Exists.key(), exists.into())];
+        if let Some((_, allowed_ttl)) = self.ttl() {
+            settings.push((lifetime.key(), allowed_ttl.to_string()));
+        }
+        settings
     }
 
-    /// The parts in which two lookups must be equal to agree.
+    /// The parts in which two lookups must be equal to agree: the target, whether it is
+    /// missing, and the data of its records.
     pub fn result(&self) -> (&str, bool, BTreeSet<&'a str>) {
         (
             &self.target,
             self.end() == End::Missing,
-            self.answers.iter().map(|it| &*it.data).collect(),
+            self.answers.iter().map(|answer| &*answer.data).collect(),
         )
     }
 }

@@ -1,5 +1,13 @@
 //! Reads what `dig`, `drill` and `kdig` print around the records: command, header, question, errors
-//! and statistics.
+//! and statistics. For example:
+//!
+//! ```text
+//! ; <<>> DiG 9.18 <<>> www.example.org
+//! ;; ->>HEADER<<- opcode: QUERY, status: NOERROR, id: 4711
+//! ;; flags: qr rd ra; QUERY: 1, ANSWER: 1
+//! ;www.example.org.   IN  A
+//! ;; Query time: 24 msec
+//! ```
 
 use super::dig::{Output, name, shortened};
 use crate::model::Name;
@@ -55,6 +63,7 @@ pub fn arguments(line: &str) -> Option<&str> {
         return line.rsplit("<<>>").next();
     }
     let (prompt, arguments) = line.split_once("dig ").or_else(|| line.split_once("drill "))?;
+    // The `k` is that of `kdig`.
     let prompt = prompt.trim_end_matches('k').trim();
     (prompt.is_empty() || prompt.ends_with(['$', '#', '%', '>', '~', '❯'])).then_some(arguments)
 }
@@ -62,17 +71,20 @@ pub fn arguments(line: &str) -> Option<&str> {
 /// The name and the type, if the line is a question.
 pub fn question(line: &str) -> Option<(Name, String)> {
     let comment = line.strip_prefix(';')?;
-    let (asked, kind) = match comment.trim_start_matches(';').split_whitespace().collect::<Vec<_>>()
-        [..]
-    {
+    let words: Vec<_> = comment.trim_start_matches(';').split_whitespace().collect();
+    let (asked, kind) = match words[..] {
         [asked, "IN" | "CH", kind] => (asked, kind),
         [asked, kind] if asked.ends_with('.') && !comment.starts_with([';', ' ']) => (asked, kind),
         _ => return None,
     };
     // A URL is kept, so that the answer can name that mistake.
-    let url = (asked.contains([':', '/']) && !asked.starts_with(['[', '<']))
-        .then(|| shortened(asked.trim_end_matches('.')).into());
-    Some((name(asked).ok().or(url)?, shortened(kind)))
+    let is_url = asked.contains([':', '/']) && !asked.starts_with(['[', '<']);
+    let asked = match name(asked) {
+        Ok(name) => name,
+        Err(_) if is_url => shortened(asked.trim_end_matches('.')).into(),
+        Err(_) => return None,
+    };
+    Some((asked, shortened(kind)))
 }
 
 impl Output {
@@ -88,10 +100,12 @@ impl Output {
         };
     }
 
-    /// Reads the line if it is an error of the program. Not all of those are comments.
+    /// Reads the line if it is an error of the program, and returns whether it was. Not all such
+    /// lines are comments.
     pub fn read_error(&mut self, line: &str) -> bool {
         let text = line.trim_start_matches([';', ' ']);
         let has = |parts: &[&str]| parts.iter().any(|part| text.contains(part));
+        // The full phrase is "couldn't get address for", whose apostrophe varies.
         if let Some((_, rest)) = text.split_once("t get address for ") {
             let server = rest.split(':').next().unwrap_or(rest);
             self.unresolved_server = Some(shortened(server.trim_matches(['\'', '‘', '’'])));
@@ -103,7 +117,9 @@ impl Output {
             self.has_bad_referral = true;
         } else if (has(&NETWORK_ERRORS) || has(&NO_SERVER)) && !text.starts_with("EDE") {
             self.has_no_server |= has(&NO_SERVER);
-            if has(&NETWORK_ERRORS) && !(has(&NO_SERVER) && self.network_error.is_some()) {
+            // The closing "no servers could be reached" must not replace a more exact error.
+            let has_better_error = has(&NO_SERVER) && self.network_error.is_some();
+            if has(&NETWORK_ERRORS) && !has_better_error {
                 self.network_error = Some(shortened(text));
             }
         } else {
@@ -112,6 +128,7 @@ impl Output {
         true
     }
 
+    /// Marks a part of a line as this field in the pasted text, and remembers where it is.
     pub fn mark(&mut self, line: Line, part: &str, field: &'static str) {
         self.places.push((field, line.mark(part, field)));
     }
@@ -125,21 +142,25 @@ impl Output {
         if let Some(field) = line.paste.field(label) {
             self.mark(line, text, field.name());
         }
+        if text.contains("HEADER") {
+            let status = after("status:").or(after("rcode:"));
+            line.mark(text, "Header");
+            self.mark(line, status.unwrap_or_default(), "Status");
+            self.status = status.map(shortened);
+            self.has_no_server = false;
+            return;
+        }
+
         match words[..] {
-            _ if text.contains("HEADER") => {
-                let status = after("status:").or(after("rcode:"));
-                line.mark(text, "Header");
-                self.mark(line, status.unwrap_or_default(), "Status");
-                self.status = status.map(shortened);
-                self.has_no_server = false;
-            }
             ["flags:" | "Flags:", ref rest @ ..] => {
                 self.flags = rest
                     .iter()
                     .take_while(|word| !word.ends_with(':'))
                     .map(|flag| shortened(flag))
                     .collect();
-                rest.iter().take(self.flags.len()).for_each(|flag| _ = line.mark(flag, flag));
+                for flag in rest.iter().take(self.flags.len()) {
+                    line.mark(flag, flag);
+                }
                 self.answer_count = after("ANSWER:").and_then(|count| count.parse().ok());
             }
             ["EDE:", code, ..] => {
@@ -147,7 +168,7 @@ impl Output {
             }
             // Older versions print the option's bytes.
             ["OPT=15:", high, low, ..] => {
-                let code = u16::from_str_radix(&[high, low].concat(), 16).ok();
+                let code = u16::from_str_radix(&format!("{high}{low}"), 16).ok();
                 self.add_extended_error(code, &format!("OPT=15: {high} {low}"));
             }
             ["Received", _, "bytes", "from", .., server, "in", _, "ms"] => {
@@ -176,6 +197,7 @@ impl Output {
 
     fn add_extended_error(&mut self, code: Option<u16>, line: &str) {
         if self.extended_errors.len() < MOST_EXTENDED_ERRORS {
+            // An unreadable code counts as 0, which RFC 8914 calls "other error".
             self.extended_errors
                 .push(ExtendedError { code: code.unwrap_or(0), line: shortened(line) });
         }

@@ -1,4 +1,8 @@
-//! Names the cause of a failed lookup.
+//! Names the cause of a failed lookup in the pasted output of `dig`.
+//!
+//! `failure` tries the possible causes in order. Most functions only choose a key, and `cause` looks
+//! its wording up in `causes.tsv`. The flags of a reply are `rd` (recursion desired), `ra` (recursion
+//! available), `cd` (checking disabled) and `tc` (truncated).
 
 use super::dig::{Content, Output};
 use crate::words::zone_name;
@@ -20,11 +24,12 @@ const REFUSALS: [u16; 3] = [18, 20, 21];
 /// The row of `causes.tsv` for a status, a code of RFC 8914, or the name of another cause.
 fn cause(key: &str) -> Option<Finding> {
     let mut rows = include_str!("causes.tsv").lines().filter_map(|row| row.split_once('\t'));
-    let (head, advice) =
-        rows.find(|(keys, _)| keys.split(' ').any(|known| known == key))?.1.split_once('\t')?;
+    let (_, cells) = rows.find(|(keys, _)| keys.split(' ').any(|listed| listed == key))?;
+    let (head, advice) = cells.split_once('\t')?;
     Some(Finding::fault(head).advice_in(advice))
 }
 
+/// The finding for the code of an extended error.
 pub fn meaning(code: u16) -> Option<Finding> {
     let finding = cause(&code.to_string())?;
     if !KEY_ERRORS.contains(&code) {
@@ -38,15 +43,17 @@ pub fn meaning(code: u16) -> Option<Finding> {
     ))
 }
 
+/// Explains the most telling of a reply's extended errors (RFC 8914).
 pub fn extended_cause(output: &Output) -> Option<Finding> {
     // Unreachable name servers also make keys seem missing, and a cached failure hides its cause.
     let codes = output.extended_errors.iter().map(|error| error.code);
     let code = codes.min_by_key(|code| {
-        (*code != UNREACHABLE, *code == CACHED_FAILURE || meaning(*code).is_none())
+        let says_little = *code == CACHED_FAILURE || meaning(*code).is_none();
+        (*code != UNREACHABLE, says_little)
     })?;
-    let lines = listed(
-        &output.extended_errors.iter().map(|error| format!("“{}”", error.line)).collect::<Vec<_>>(),
-    );
+    let quotes: Vec<_> =
+        output.extended_errors.iter().map(|error| format!("“{}”", error.line)).collect();
+    let lines = listed(&quotes);
     let is_answered =
         output.status.as_deref() == Some("NOERROR") && output.first_answer().is_some();
     let finding = match meaning(code) {
@@ -56,22 +63,23 @@ pub fn extended_cause(output: &Output) -> Option<Finding> {
         Some(finding) => finding,
         None => Finding::risk("The server reports an error that is not judged here."),
     };
-    Some(finding.because(format!("The server says {lines}.")).on(output.cells("EDE")))
+    Some(finding.because(format!("The server says {lines}.")).on(output.places_of("EDE")))
 }
 
 /// Where and why a trace has ended without an answer.
 fn broken_trace(output: &Output) -> Option<Finding> {
-    let last_reply = output
-        .replies
-        .last()
-        .filter(|_| output.first_answer().is_none() && output.start_of_authority().is_none())?;
+    if output.first_answer().is_some() || output.start_of_authority().is_some() {
+        return None;
+    }
+    let last_reply = output.replies.last()?;
     let referrals =
         output.records.iter().filter(|record| matches!(record.content, Content::NameServer));
     let mut zones: Vec<_> = referrals.map(|record| zone_name(&record.name)).collect();
     zones.dedup();
     let Some((zone, passed)) = zones.split_last() else {
-        return Some(cause("no-roots")?.on(output.cells("Received")));
+        return Some(cause("no-roots")?.on(output.places_of("Received")));
     };
+
     let is_empty_reply = output
         .replies
         .iter()
@@ -86,7 +94,8 @@ fn broken_trace(output: &Output) -> Option<Finding> {
             "{} replied without records: it does not serve the zone, or a firewall redirects DNS.",
             last_reply.server
         )
-    } else if let Some(server) = output.unresolved_server.as_ref().filter(|_| !output.has_no_server)
+    } else if !output.has_no_server
+        && let Some(server) = &output.unresolved_server
     {
         format!(
             "No address was found for its name server {server}: that name may be wrong, or lack a \
@@ -99,42 +108,47 @@ fn broken_trace(output: &Output) -> Option<Finding> {
     } else {
         "The output ends without an answer, so the paste may be cut off.".into()
     };
+
     let elsewhere =
         "The same trace from another network shows whether yours blocks or redirects port 53.";
     let check = if passed.is_empty() { elsewhere } else { CHECK_DELEGATION };
     let finding =
         Finding::fault(format!("The trace stopped at {zone}.")).because(reason).check(check);
-    Some(finding.on(output.cells("Received").last()).on(output.cells("Error")))
+    Some(finding.on(output.places_of("Received").last()).on(output.places_of("Error")))
 }
 
+/// The reader has asked for something that is no domain name, or for ANY, which servers decline.
 fn wrong_question(output: &Output) -> Option<Finding> {
     let (name, _) = output.asked()?;
+    let reversed_address = name.strip_suffix(".in-addr.arpa");
     let finding = if name.parse::<IpAddr>().is_ok() {
         cause("address-as-name")?
-    } else if name
-        .strip_suffix(".in-addr.arpa")
-        .is_some_and(|it| !it.contains(|sign: char| sign.is_ascii_digit()))
+    } else if reversed_address
+        .is_some_and(|address| !address.contains(|c: char| c.is_ascii_digit()))
     {
         cause("name-as-address")?
     } else if name.contains([':', '/']) && !name.ends_with(".arpa") {
         cause("url")?
-    } else if !name.contains('.') && output.is_missing() {
+    } else if !name.contains('.') && output.is_nxdomain() {
         cause("short-name")?
     } else {
-        let record =
-            output.first_answer().filter(|it| it.kind == "HINFO" && it.data.contains("RFC8482"))?;
+        let record = output.first_answer()?;
+        if record.kind != "HINFO" || !record.data.contains("RFC8482") {
+            return None;
+        }
         cause("any")?.on([record.data_at])
     };
-    Some(finding.on(output.cells("Question")))
+    Some(finding.on(output.places_of("Question")))
 }
 
 pub fn damaged_reply(output: &Output) -> Option<Finding> {
     if output.is_malformed {
-        return Some(cause("malformed")?.on(output.cells("Error")));
+        return Some(cause("malformed")?.on(output.places_of("Error")));
     }
-    Some(
-        cause("truncated").filter(|_| output.has_flag("tc"))?.on_field("tc").lesson("dns/lookup.2"),
-    )
+    if !output.has_flag("tc") {
+        return None;
+    }
+    Some(cause("truncated")?.on_field("tc").lesson("dns/lookup.2"))
 }
 
 fn failed_status(output: &Output) -> Option<Finding> {
@@ -150,26 +164,30 @@ fn failed_status(output: &Output) -> Option<Finding> {
         "SERVFAIL" | "REFUSED" if output.has_flag("ra") && output.lacks_flag("rd") => {
             "no-recursion"
         }
-        "SERVFAIL" | "REFUSED" if output.first_answer().is_some_and(|it| it.kind == "CNAME") => {
+        "SERVFAIL" | "REFUSED"
+            if output.first_answer().is_some_and(|first| first.kind == "CNAME") =>
+        {
             "at-target"
         }
         "SERVFAIL" if output.lacks_flag("ra") => "not-loaded",
         "SERVFAIL" if output.has_flag("cd") => "not-validated",
+        // The table has a row for each usual status.
         word if word.starts_with(char::is_uppercase) && cause(word).is_some() => word,
         _ => "other-status",
     };
     let finding = extended_cause(output).or_else(|| cause(key))?.lesson("dns/outage.1");
     Some(
         Finding { head: format!("{status}: {}", finding.head), ..finding }
-            .on(output.cells("Status")),
+            .on(output.places_of("Status")),
     )
 }
 
 fn no_reply(output: &Output) -> Option<Finding> {
-    let error = output.network_error.as_deref().unwrap_or_default();
-    let key = if output.status.is_some() || !output.records.is_empty() {
+    if output.status.is_some() || !output.records.is_empty() {
         return None;
-    } else if output.unresolved_server.is_some() {
+    }
+    let error = output.network_error.as_deref().unwrap_or_default();
+    let key = if output.unresolved_server.is_some() {
         "unknown-server"
     } else if !output.has_no_server && error.is_empty() {
         return extended_cause(output);
@@ -182,16 +200,16 @@ fn no_reply(output: &Output) -> Option<Finding> {
     } else {
         "silence"
     };
-    Some(cause(key)?.on(output.cells("Error")))
+    Some(cause(key)?.on(output.places_of("Error")))
 }
 
 /// The earliest cause why the lookup has no answer. The later ones would only be its symptoms.
 pub fn failure(output: &Output) -> Option<Finding> {
     let is_blocked = output.extended_errors.iter().any(|error| BLOCKS.contains(&error.code));
     wrong_question(output)
-        .or_else(|| damaged_reply(output).filter(|_| output.records.is_empty()))
+        .or_else(|| if output.records.is_empty() { damaged_reply(output) } else { None })
         .or_else(|| failed_status(output))
-        .or_else(|| extended_cause(output).filter(|_| is_blocked))
+        .or_else(|| if is_blocked { extended_cause(output) } else { None })
         .or_else(|| broken_trace(output))
         .or_else(|| no_reply(output))
 }

@@ -1,4 +1,5 @@
-//! The output of one lookup, and how its records are read.
+//! What `dig` has printed for one lookup (`Output`), and the parser for a record (`Entry`), such as
+//! `www.example.org. 300 IN A 192.0.2.7`: its name, TTL, class, type and data.
 
 use super::comments::{Command, ExtendedError, Reply};
 use crate::model::Name;
@@ -19,7 +20,7 @@ pub enum Content {
     Alias(Name),
     NameServer,
     /// An SOA record, with its MINIMUM field.
-    Start(u32),
+    Soa(u32),
     /// A record of another type, such as a signature.
     Other,
 }
@@ -32,6 +33,7 @@ pub struct Entry {
     pub content: Content,
     /// The text after the type, without its last dot.
     pub data: String,
+    /// Where the TTL and the data are in the pasted text.
     pub ttl_at: Span,
     pub data_at: Span,
 }
@@ -43,6 +45,8 @@ impl Entry {
             return Err(EXPECTED.into());
         };
         let ttl = seconds(ttl).ok_or(EXPECTED)?;
+        let is_type_name =
+            kind.bytes().all(|byte| byte.is_ascii_uppercase() || byte.is_ascii_digit());
         let content = match (*kind, data) {
             ("A" | "AAAA", [address]) => match address.parse::<IpAddr>() {
                 Ok(_) => Content::Address((*address).into()),
@@ -51,18 +55,20 @@ impl Entry {
             },
             ("CNAME", [target]) => Content::Alias(name(target)?),
             ("NS", [_]) => Content::NameServer,
-            ("SOA", [_, _, _, _, _, _, minimum]) => {
-                Content::Start(seconds(minimum).ok_or(EXPECTED)?)
-            }
+            ("SOA", [_, _, _, _, _, _, minimum]) => Content::Soa(seconds(minimum).ok_or(EXPECTED)?),
             ("A" | "AAAA" | "CNAME" | "NS" | "SOA", _) | (_, []) => return Err(EXPECTED.into()),
-            _ if kind.bytes().all(|it| it.is_ascii_uppercase() || it.is_ascii_digit()) => {
-                Content::Other
-            }
+            (_, [_, ..]) if is_type_name => Content::Other,
             _ => return Err(EXPECTED.into()),
         };
-        let data = data.join(" ").trim_end_matches('.').into();
-        let (ttl_at, data_at) = Default::default();
-        Ok(Entry { name: name(owner)?, ttl, kind: shortened(kind), content, data, ttl_at, data_at })
+        Ok(Entry {
+            name: name(owner)?,
+            ttl,
+            kind: shortened(kind),
+            content,
+            data: data.join(" ").trim_end_matches('.').into(),
+            ttl_at: Span::default(),
+            data_at: Span::default(),
+        })
     }
 
     /// Whether the type is none that servers add to explain or to sign a reply.
@@ -93,24 +99,27 @@ pub struct Output {
     pub begins_with_authority: bool,
     pub is_malformed: bool,
     pub replies: Vec<Reply>,
+    /// Whether the program gave up because it could reach no server.
     pub has_no_server: bool,
     /// Why a line that looks like a record could not be read.
     pub broken: Option<String>,
     pub query_ms: Option<u32>,
-    /// Where each field around the records stood.
+    /// Where each field around the records is in the pasted text.
     pub places: Vec<(&'static str, Span)>,
 }
 
+/// A domain name in lower case, without its final dot. The root is the empty name.
 pub fn name(word: &str) -> Result<Name, String> {
     let bare = word.strip_suffix('.').unwrap_or(word);
     let is_label = |label: &str| {
         (1..=63).contains(&label.len())
-            && label.bytes().all(|it| it.is_ascii_alphanumeric() || b"-_*".contains(&it))
+            && label.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_*".contains(&byte))
     };
-    match word == "." || (bare.len() <= LONGEST_NAME && bare.split('.').all(is_label)) {
-        true => Ok(bare.to_ascii_lowercase().into()),
-        false => Err("expected a domain name in ASCII, such as “www.example.org.”".into()),
+    let is_valid = word == "." || (bare.len() <= LONGEST_NAME && bare.split('.').all(is_label));
+    if !is_valid {
+        return Err("expected a domain name in ASCII, such as “www.example.org.”".into());
     }
+    Ok(bare.to_ascii_lowercase().into())
 }
 
 /// Reads `300`, and `5m` or `1h30m` as `+ttlunits` prints them.
@@ -148,7 +157,7 @@ impl Output {
         !self.flags.is_empty() && !self.has_flag(flag)
     }
 
-    pub fn is_missing(&self) -> bool {
+    pub fn is_nxdomain(&self) -> bool {
         self.status.as_deref() == Some("NXDOMAIN")
     }
 
@@ -166,13 +175,12 @@ impl Output {
     /// The first record that answers a question. The addresses of name servers do not, unless they
     /// were asked for.
     pub fn first_answer(&self) -> Option<&Entry> {
+        let is_name_server = |name: &Name| {
+            self.records.iter().any(|ns| ns.kind == "NS" && ns.data.eq_ignore_ascii_case(name))
+        };
         let is_glue = |record: &Entry| {
-            self.is_trace()
-                && self.command.name.as_ref() != Some(&record.name)
-                && self
-                    .records
-                    .iter()
-                    .any(|it| it.kind == "NS" && it.data.eq_ignore_ascii_case(&record.name))
+            let was_asked_for = self.command.name.as_ref() == Some(&record.name);
+            self.is_trace() && !was_asked_for && is_name_server(&record.name)
         };
         self.records.iter().find(|record| record.is_answer() && !is_glue(record))
     }
@@ -180,40 +188,38 @@ impl Output {
     /// The zone of the SOA record, and how long a denial from that zone may be cached (RFC 2308).
     pub fn start_of_authority(&self) -> Option<(&Name, u32)> {
         self.records.iter().find_map(|record| match record.content {
-            Content::Start(minimum) => Some((&record.name, minimum.min(record.ttl))),
+            Content::Soa(minimum) => Some((&record.name, minimum.min(record.ttl))),
             _ => None,
         })
     }
 
     /// The name and the type that were asked for, by the question, the records or the command.
     pub fn asked(&self) -> Option<(&Name, &str)> {
-        if let Some((name, kind)) = self
-            .question
-            .as_ref()
-            .filter(|(_, kind)| kind != "ANY" || self.first_answer().is_none())
+        // For the type ANY, the answer says more than the question.
+        if let Some((name, kind)) = &self.question
+            && (kind != "ANY" || self.first_answer().is_none())
         {
             return Some((name, kind));
         }
         if let Some(first) = self.first_answer() {
-            let mut from_first = self.records.iter().skip_while(|it| it.name != first.name);
-            let end = from_first.find(|it| it.is_answer() && it.kind != "CNAME");
-            return Some((&first.name, end.map_or("A", |it| &it.kind)));
+            let mut from_first = self.records.iter().skip_while(|record| record.name != first.name);
+            let end = from_first.find(|record| record.is_answer() && record.kind != "CNAME");
+            return Some((&first.name, end.map_or("A", |record| &record.kind)));
         }
-        let commanded = self
-            .command
-            .name
-            .as_ref()
-            .map(|name| (name, self.command.kind.as_deref().unwrap_or("A")));
-        let alone = self.records.first().filter(|_| {
-            !self.is_trace()
-                && self.status.is_none()
-                && self.answer_count != Some(0)
-                && !self.begins_with_authority
-        });
-        commanded.or(alone.map(|record| (&record.name, &*record.kind)))
+        if let Some(name) = &self.command.name {
+            return Some((name, self.command.kind.as_deref().unwrap_or("A")));
+        }
+
+        // Bare NS or SOA records were asked for, unless something shows that they are no answer.
+        let is_bare_answer = !self.is_trace()
+            && self.status.is_none()
+            && self.answer_count != Some(0)
+            && !self.begins_with_authority;
+        let first = self.records.first()?;
+        is_bare_answer.then_some((&first.name, &*first.kind))
     }
 
-    pub fn cells(&self, field: &str) -> impl Iterator<Item = Span> {
+    pub fn places_of(&self, field: &str) -> impl Iterator<Item = Span> {
         self.places.iter().filter(move |(known, _)| *known == field).map(|(_, at)| *at)
     }
 
@@ -230,18 +236,16 @@ impl Output {
 
 /// The words of a record, without its comment. A semicolon in quoted text begins none.
 pub fn words(line: &str) -> Vec<&str> {
-    line.split(';')
-        .next()
-        .filter(|data| !data.contains('"'))
-        .unwrap_or(line)
-        .split_whitespace()
-        .collect()
+    let record = match line.split_once(';') {
+        Some((record, _comment)) if !record.contains('"') => record,
+        _ => line,
+    };
+    record.split_whitespace().collect()
 }
 
 /// Whether somebody has hidden an address, as in `10.x.x.x` or `<redacted>`.
 fn is_masked(address: &str) -> bool {
-    !address.ends_with('.')
-        && address.contains(|sign: char| !sign.is_ascii_digit() && !".:".contains(sign))
+    !address.ends_with('.') && address.contains(|c: char| !c.is_ascii_digit() && !".:".contains(c))
 }
 
 pub fn shortened(text: &str) -> String {

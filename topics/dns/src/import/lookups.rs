@@ -1,4 +1,8 @@
 //! Splits a paste into its lookups, and has each of them judged.
+//!
+//! A paste can hold the output of several runs of `dig`, often without their commands and headers.
+//! So the parser starts a new lookup whenever a line cannot belong to the current one, such as a
+//! second header, or a record that contradicts an earlier one.
 
 use super::chain::{Chain, End};
 use super::comments::{arguments, question};
@@ -18,7 +22,10 @@ pub struct Lookup<'a> {
 
 impl<'a> Lookup<'a> {
     fn of(output: &'a Output) -> Lookup<'a> {
-        let chain = output.broken.clone().map_or_else(|| Chain::of(output), Err);
+        let chain = match &output.broken {
+            Some(error) => Err(error.clone()),
+            None => Chain::of(output),
+        };
         Lookup { output, chain, has_failed: diagnosis::failure(output).is_some() }
     }
 
@@ -38,7 +45,7 @@ struct Parser<'a> {
     /// The words of a record whose brackets are still open, as with `+multiline`.
     open: Vec<&'a str>,
     other_program: Option<&'static str>,
-    /// The lines of other programs, and values that stand alone, as with `+short`.
+    /// The lines of other programs, and bare values, as with `+short`.
     uncompared: Vec<Span>,
 }
 
@@ -75,18 +82,20 @@ impl<'a> Parser<'a> {
         if current.is_trace() || current.status.is_some() || record.kind == "RRSIG" {
             return current.is_complete;
         }
-        let is_same_set = |it: &Entry| it.name == record.name && it.kind == record.kind;
+
+        // Name servers that follow an answer are its authority section.
+        let is_same_set = |other: &Entry| other.name == record.name && other.kind == record.kind;
         if matches!(record.content, Content::NameServer) && !earlier.iter().all(is_same_set) {
             return false;
         }
-        // The records of one set stand together, share their TTL and differ in their data. A name
+        // The records of one set are adjacent, share their TTL and differ in their data. A name
         // has one alias.
         let is_apart = self.follows_gap || matches!(record.content, Content::Alias(_));
-        let conflicts = |it: &Entry| {
-            is_same_set(it) && (is_apart || it.ttl != record.ttl || it.data == record.data)
+        let conflicts = |other: &Entry| {
+            is_same_set(other) && (is_apart || other.ttl != record.ttl || other.data == record.data)
         };
         let starts_again = record.is_answer()
-            && earlier.first().is_some_and(|it| it.is_answer() && it.name == record.name);
+            && earlier.first().is_some_and(|first| first.is_answer() && first.name == record.name);
         earlier.iter().any(conflicts) || (self.follows_gap && starts_again)
     }
 
@@ -120,19 +129,19 @@ impl<'a> Parser<'a> {
         if is_open && !words.iter().any(|word| word.contains(')')) {
             return None;
         }
+
         let words = std::mem::take(&mut self.open);
         let program = other_tools::program(line.text);
-        if program.is_some()
-            || (dig::is_bare_value(&words) && line.text.contains(char::is_alphanumeric))
-        {
+        let is_short_form = dig::is_bare_value(&words) && line.text.contains(char::is_alphanumeric);
+        if program.is_some() || is_short_form {
             self.other_program = self.other_program.or(program);
             self.uncompared.push(line.whole());
             return None;
         }
         let record = Entry::of(&words);
-        if let Err(why) = &record
-            && (words.contains(&"IN") || (words.contains(&"CNAME") && words[0].contains('.')))
-        {
+        let looks_like_record =
+            words.contains(&"IN") || (words.contains(&"CNAME") && words[0].contains('.'));
+        if looks_like_record && let Err(why) = &record {
             line.reject(why);
             self.current.broken.get_or_insert_with(|| {
                 format!("The line “{}” cannot be read: {why}", shortened(&words.join(" ")))
@@ -141,6 +150,7 @@ impl<'a> Parser<'a> {
         Some(marked(record.ok()?, &words, line.paste))
     }
 
+    /// The error message for a paste without any lookup.
     fn refusal(&self) -> String {
         match self.other_program {
             Some(program) => other_tools::refusal(program),
@@ -154,6 +164,7 @@ impl<'a> Parser<'a> {
     }
 }
 
+/// Marks the words of a record in the pasted text, and notes where its TTL and its data are.
 fn marked(record: Entry, words: &[&str], text: &Text) -> Entry {
     let [name, ttl, rest @ ..] = words else { return record };
     text.mark(name, "Name");
@@ -172,14 +183,18 @@ fn parse(text: &Text) -> Result<Parser<'_>, String> {
         let bare =
             margin.strip(line.text, |rest| rest.starts_with(";; ") || rest.starts_with("; <<>>"));
         parser.line(line.with_text(bare.trim().trim_start_matches(['\u{feff}', '>', ' '])))?;
-        if parser.done.len() + usize::from(parser.current.has_result()) > MOST_LOOKUPS {
+        let unfinished = if parser.current.has_result() { 1 } else { 0 };
+        if parser.done.len() + unfinished > MOST_LOOKUPS {
             return Err(format!("This has more than {MOST_LOOKUPS} lookups. Paste fewer."));
         }
     }
+
     let last = std::mem::take(&mut parser.current);
     if last.has_result() || (parser.uncompared.is_empty() && diagnosis::failure(&last).is_some()) {
         parser.done.push(last);
-    } else if let Some(why) = last.broken.filter(|_| parser.done.is_empty()) {
+    } else if parser.done.is_empty()
+        && let Some(why) = last.broken
+    {
         return Err(why + ".");
     }
     if parser.done.is_empty() { Err(parser.refusal()) } else { Ok(parser) }
@@ -189,21 +204,20 @@ fn findings(lookups: &[Lookup]) -> Vec<Finding> {
     if let [only] = lookups {
         return judge(only, rules::RULES);
     }
-    let mut all: Vec<_> = rules::comparison(lookups).into_iter().collect();
+    let mut findings: Vec<_> = rules::comparison(lookups).into_iter().collect();
     for (number, lookup) in (1..).zip(lookups) {
-        let server = lookup
-            .output
-            .server
-            .as_ref()
-            .map(|server| format!(", at {server}"))
-            .unwrap_or_default();
-        let own =
-            judge(lookup, rules::RULES).into_iter().filter(|finding| finding.rank != Rank::Limit);
-        all.extend(
-            own.map(|it| Finding { head: format!("Lookup {number}{server}: {}", it.head), ..it }),
-        );
+        let server = match &lookup.output.server {
+            Some(server) => format!(", at {server}"),
+            None => String::new(),
+        };
+        for finding in judge(lookup, rules::RULES) {
+            if finding.rank != Rank::Limit {
+                let head = format!("Lookup {number}{server}: {}", finding.head);
+                findings.push(Finding { head, ..finding });
+            }
+        }
     }
-    all
+    findings
 }
 
 pub fn read(text: &Text) -> Result<Reading, String> {
@@ -211,26 +225,30 @@ pub fn read(text: &Text) -> Result<Reading, String> {
     let lookups: Vec<_> = done.iter().map(Lookup::of).collect();
     let records: usize = done.iter().map(|output| output.records.len()).sum();
     let summary = format!("{} with {}", count(done.len(), "lookup"), count(records, "record"));
+    let all_have_status = done.iter().all(|output| output.status.is_some());
+    let all_have_time = done.iter().all(|output| output.query_ms.is_some());
     let mut imported = Imported::new("Your output of dig", summary, findings(&lookups))
-        .checked_for(done.iter().all(|it| it.status.is_some()).then_some("an error status"))
+        .checked_for(all_have_status.then_some("an error status"))
         .checked_for([
             "an alias beside other records",
             "mistyped targets",
             "addresses that lead nowhere",
         ])
-        .checked_for(done.iter().all(|it| it.query_ms.is_some()).then_some("a slow reply"));
+        .checked_for(all_have_time.then_some("a slow reply"));
     if !uncompared.is_empty() {
         imported.findings.push(
             Finding::note("The lines of +short, nslookup or host are not compared.").on(uncompared),
         );
     }
+
     // The run shows the last lookup that a zone's own server answered, or else the last answered.
-    let answered =
-        (1..).zip(&lookups).filter_map(|(number, it)| Some((number, it.output, it.answer()?)));
+    let answered = (1..)
+        .zip(&lookups)
+        .filter_map(|(number, lookup)| Some((number, lookup.output, lookup.answer()?)));
     if let Some((number, _, chain)) = answered.max_by_key(|(_, output, _)| output.has_flag("aa")) {
-        imported.findings.extend(
-            (done.len() > 1).then(|| Finding::limit(format!("The run shows lookup {number}."))),
-        );
+        if done.len() > 1 {
+            imported.findings.push(Finding::limit(format!("The run shows lookup {number}.")));
+        }
         imported = imported.playing(Pasted::of(chain), chain.settings());
     }
     Ok(Reading::Done(imported))

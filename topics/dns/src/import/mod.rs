@@ -34,6 +34,7 @@ impl Pasted {
     }
 }
 
+/// How sure it is that a text is the output of `dig`.
 fn fit(text: &str) -> Fit {
     let is_record = |line: &str| {
         line.split_whitespace().nth(2) == Some("IN") && Entry::of(&dig::words(line)).is_ok()
@@ -64,7 +65,14 @@ impl OwnData for Pasted {
                lookups are compared. The run then has your zones, aliases and TTLs. A made-up \
                address stands for records such as MX, TXT or NS. Up to 6 aliases, 500 records and \
                1 MB are read.",
-        example: ";; ->>HEADER<<- opcode: QUERY, status: NOERROR, id: 4711\n;; flags: qr rd ra; QUERY: 1, ANSWER: 2, AUTHORITY: 0, ADDITIONAL: 1\n\n;; QUESTION SECTION:\n;app.example.com.\t\tIN\tA\n\n;; ANSWER SECTION:\napp.example.com.\t3600\tIN\tCNAME\tlb.example.net.\nlb.example.net.\t\t45\tIN\tA\t198.51.100.20\n\n;; Query time: 24 msec\n",
+        example: ";; ->>HEADER<<- opcode: QUERY, status: NOERROR, id: 4711\n\
+                  ;; flags: qr rd ra; QUERY: 1, ANSWER: 2, AUTHORITY: 0, ADDITIONAL: 1\n\
+                  \n;; QUESTION SECTION:\n\
+                  ;app.example.com.\t\tIN\tA\n\
+                  \n;; ANSWER SECTION:\n\
+                  app.example.com.\t3600\tIN\tCNAME\tlb.example.net.\n\
+                  lb.example.net.\t\t45\tIN\tA\t198.51.100.20\n\
+                  \n;; Query time: 24 msec\n",
         fit,
         fields: include_str!("fields.tsv"),
         input_mode: InputMode::Whole,
@@ -79,14 +87,11 @@ impl OwnData for Pasted {
     }
 
     fn to_link(&self) -> (Vec<(&'static str, String)>, Option<String>) {
-        (
-            self.site
-                .as_ref()
-                .map(|_| ("dig", self.lines.to_string()))
-                .into_iter()
-                .collect::<Vec<_>>(),
-            None,
-        )
+        let mut parameters = Vec::new();
+        if self.site.is_some() {
+            parameters.push(("dig", self.lines.to_string()));
+        }
+        (parameters, None)
     }
 
     fn read_link(&mut self, key: &str, value: &str) -> Option<Result<(), String>> {

@@ -22,15 +22,19 @@ const OF_HOST: [&str; 7] = [
 /// The program that prints such a line.
 pub fn program(line: &str) -> Option<&'static str> {
     let has = |parts: &[&str]| parts.iter().any(|part| line.contains(part));
-    let address = line
-        .strip_prefix("Address")
-        .and_then(|rest| rest.split_once(':')?.1.trim().split(['#', ' ']).next());
     if has(&OF_HOST) || (line.starts_with("Host ") && line.contains(" not found: ")) {
         Some("host")
+    } else if has(&OF_NSLOOKUP) || address_in(line).is_some() {
+        Some("nslookup")
     } else {
-        (has(&OF_NSLOOKUP) || address.is_some_and(|it| it.parse::<std::net::IpAddr>().is_ok()))
-            .then_some("nslookup")
+        None
     }
+}
+
+/// The address in a line such as `Address: 192.0.2.1#53`.
+fn address_in(line: &str) -> Option<std::net::IpAddr> {
+    let (_, value) = line.strip_prefix("Address")?.split_once(':')?;
+    value.trim().split(['#', ' ']).next()?.parse().ok()
 }
 
 pub fn refusal(program: &str) -> String {

@@ -42,7 +42,7 @@ impl Cache {
         &self.entries
     }
 
-    /// The entry that now stands for an earlier one, whatever its data.
+    /// The present entry with the name and the type of an earlier one, whatever its data.
     pub fn current(&self, earlier: &Entry) -> Option<&Entry> {
         self.entries.iter().find(|entry| entry.has_place_of(earlier))
     }
@@ -62,8 +62,9 @@ impl Cache {
         let above = || {
             self.entries
                 .iter()
-                .filter(|it| it.data == Data::NameServers && is_within(name, &it.name))
+                .filter(|entry| entry.data == Data::NameServers && is_within(name, &entry.name))
         };
+        // These zones all lie on one path, so a longer name is a lower zone.
         let first_expired =
             above().filter(|entry| !entry.is_fresh(now)).map(|entry| entry.name.len()).min();
         let known =

@@ -1,5 +1,13 @@
-//! The algorithm: name servers, and a resolver that walks them and caches what they say. It has no
-//! clock of its own and no picture. Times and TTLs are whole seconds.
+//! DNS turns a name into an address, although no server knows all names.
+//!
+//! The names form a tree of *zones*. A zone's name servers know its own records, and refer to the
+//! servers of the zones below. A *resolver* follows these referrals from the root, and caches each
+//! record for its *TTL* (time to live). Nothing is pushed to a cache, so a changed record takes up
+//! to its TTL to reach all clients. A resolver never uses an expired record, unless its policy
+//! allows stale answers.
+//!
+//! Unlike in real DNS, a zone's servers act as one, every server gets the whole name, and there is
+//! no DNSSEC. The caller passes the time. Times and TTLs are whole seconds.
 
 mod cache;
 mod resolver;

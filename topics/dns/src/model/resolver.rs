@@ -1,5 +1,10 @@
 //! A recursive resolver (RFC 1034, section 5.3.3), with negative caching (RFC 2308) and stale
 //! answers (RFC 8767). Where the RFCs leave a choice, it does what Unbound 1.17 does.
+//!
+//! `begin` starts a `Lookup`. While that has a question, the caller puts it to the zone's servers
+//! and passes the reply to `receive`. An answer is a *chain* of records: any aliases, and then an
+//! address or a *denial*, which says that the name does not exist. The resolver caches both the
+//! single records and the whole answers.
 
 use super::cache::{Cache, Entry};
 use super::zones::{Data, Name, Record, Reply, is_within};
@@ -99,6 +104,7 @@ pub struct Resolver {
     answers: Vec<Remembered>,
     /// The SOA record of each zone that has denied a name. All denials of a zone run out with it.
     denials: Cache,
+    /// Until when the list of root servers is fresh. `None` before the first lookup.
     root_expires: Option<u32>,
 }
 
@@ -133,9 +139,13 @@ impl Resolver {
 
     /// Takes a client's question, and goes as far as the cache allows.
     pub fn begin(&mut self, name: &Name, now: u32) -> Lookup {
-        let asked = name.clone();
-        let chain = Vec::new();
-        let mut lookup = Lookup { asked, question: None, answer: None, chain, expires: u32::MAX };
+        let mut lookup = Lookup {
+            asked: name.clone(),
+            question: None,
+            answer: None,
+            chain: Vec::new(),
+            expires: u32::MAX,
+        };
         if let Some(chain) = self.fresh_chain(name, now) {
             lookup.answer = Some(answer(&chain, Source::Cache, now));
             return lookup;
@@ -150,11 +160,13 @@ impl Resolver {
     /// Takes the reply to the lookup's question.
     pub fn receive(&mut self, lookup: &mut Lookup, reply: Reply, now: u32) {
         let Some(Question { zone, name }) = lookup.question.take() else { return };
+        // A referral must lead down the tree towards the name.
         let is_useful = |record: &Record| match record.data {
             Data::NameServers => record.name.len() > zone.len() && is_within(&name, &record.name),
             _ => record.name == name,
         };
         let Some(record) = reply.filter(is_useful) else { return self.fail(lookup, now) };
+
         let heard = self.entry(record, zone, now);
         let expires = heard.expires;
         let keep_until = if heard.data == Data::NameServers { now } else { lookup.horizon(now) };
@@ -180,12 +192,14 @@ impl Resolver {
         let entry = self.cache.expire(index, now)?.clone();
         if entry.data == Data::Missing {
             let soa = self.denials.entries().iter().position(|soa| soa.name == entry.zone);
-            soa.and_then(|index| self.denials.expire(index, now));
+            if let Some(index) = soa {
+                self.denials.expire(index, now);
+            }
         }
-        for remembered in
-            self.answers.iter_mut().filter(|it| it.chain.iter().any(|link| link.name == entry.name))
-        {
-            remembered.expires = remembered.expires.min(entry.expires);
+        for remembered in &mut self.answers {
+            if remembered.chain.iter().any(|link| link.name == entry.name) {
+                remembered.expires = remembered.expires.min(entry.expires);
+            }
         }
         Some(entry)
     }
@@ -207,13 +221,9 @@ impl Resolver {
     /// Follows the cache from a name, until the answer is whole or a name server must be asked.
     fn follow(&mut self, lookup: &mut Lookup, mut name: Name, source: Source, now: u32) {
         while lookup.chain.len() < LONGEST_CHAIN {
-            let record = || self.cache.record(&name, now).map(|entry| vec![entry.clone()]);
             // A refresh after a stale answer asks for every link of the chain again.
-            let known = lookup
-                .answer
-                .is_none()
-                .then(|| self.fresh_chain(&name, now).or_else(record))
-                .flatten();
+            let is_refresh = lookup.answer.is_some();
+            let known = if is_refresh { None } else { self.cached_links(&name, now) };
             let Some(known) = known else {
                 lookup.question =
                     Some(Question { zone: self.first_zone(&name, now, lookup.horizon(now)), name });
@@ -230,13 +240,18 @@ impl Resolver {
         self.fail(lookup, now);
     }
 
+    /// What the cache has for a name: a whole answer, or else one record.
+    fn cached_links(&self, name: &str, now: u32) -> Option<Vec<Entry>> {
+        self.fresh_chain(name, now).or_else(|| Some(vec![self.cache.record(name, now)?.clone()]))
+    }
+
     /// The zone to ask first. Once a day, the resolver renews its list of root servers, and then
     /// begins at the root.
     fn first_zone(&mut self, name: &str, now: u32, horizon: u32) -> Name {
-        if Some(horizon) <= self.root_expires {
+        if self.root_expires.is_some_and(|expires| horizon <= expires) {
             return self.cache.closest_zone(name, horizon);
         }
-        if self.root_expires < Some(now) {
+        if self.root_expires.is_none_or(|expires| expires < now) {
             self.root_expires = Some(now.saturating_add(LONGEST_TTL));
         }
         Name::default()
@@ -252,8 +267,9 @@ impl Resolver {
 
     fn fail(&mut self, lookup: &mut Lookup, now: u32) {
         let may_be_stale = self.policy.stale != Stale::Never;
-        let stale = may_be_stale.then(|| self.stale_answer(&lookup.asked, now)).flatten();
+        let stale = if may_be_stale { self.stale_answer(&lookup.asked, now) } else { None };
         lookup.answer.get_or_insert(stale.unwrap_or(answer(&[], Source::Servers, now)));
+        // The failure must not replace an answer that can still be served stale.
         if !may_be_stale || self.remembered(&lookup.asked).is_none() {
             self.remember(&lookup.asked, Vec::new(), now.saturating_add(FAILURE_TTL));
         }
@@ -261,17 +277,18 @@ impl Resolver {
 
     /// The last answer for a name, if it has not expired. It is empty after a failure.
     fn fresh_chain(&self, name: &str, now: u32) -> Option<Vec<Entry>> {
-        let chain = self.current_chain(self.remembered(name).filter(|it| now <= it.expires)?)?;
+        let remembered = self.remembered(name).filter(|answer| now <= answer.expires)?;
+        let chain = self.current_chain(remembered)?;
         chain.iter().all(|entry| entry.is_fresh(now)).then_some(chain)
     }
 
     fn stale_answer(&self, name: &str, now: u32) -> Option<Answer> {
-        let old = self.remembered(name).filter(|it| !it.chain.is_empty() && it.expires < now)?;
+        let old = self.remembered(name).filter(|old| !old.chain.is_empty() && old.expires < now)?;
         let chain = self.current_chain(old)?;
         // As measured: after a failure, Unbound gives up a denial that outlasted its SOA record by
         // more than 30 s.
-        let is_outlasted = |it: &Entry| {
-            it.data == Data::Missing && it.expires.saturating_add(STALE_TTL) < old.expires
+        let is_outlasted = |link: &Entry| {
+            link.data == Data::Missing && link.expires.saturating_add(STALE_TTL) < old.expires
         };
         let is_given_up = self.policy.stale == Stale::OnFailure && chain.iter().any(is_outlasted);
         (!is_given_up).then(|| answer(&chain, Source::Stale, now))
@@ -296,7 +313,7 @@ impl Resolver {
     }
 
     fn remembered(&self, name: &str) -> Option<&Remembered> {
-        self.answers.iter().find(|it| *it.asked == *name)
+        self.answers.iter().find(|answer| *answer.asked == *name)
     }
 
     fn remember(&mut self, asked: &Name, chain: Vec<Entry>, expires: u32) {
@@ -308,6 +325,7 @@ impl Resolver {
     }
 }
 
+/// The entry under which `Resolver::denials` keeps the lifetime of a denial.
 fn soa_of(denial: &Entry) -> Entry {
     Entry { name: denial.zone.clone(), ..denial.clone() }
 }

@@ -46,7 +46,7 @@ pub struct Zone {
 
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Zones {
-    /// Each zone stands after its parent.
+    /// Each zone comes after its parent.
     pub zones: Vec<Zone>,
     pub records: Vec<Record>,
 }

@@ -1,6 +1,7 @@
-//! The entries of the resolver's cache, each with a clock for the time that it has left.
+//! Draws the entries of the resolver's cache. Each is a card with the record's text and a clock for
+//! the time that it has left. A click on the clock lets the entry expire.
 
-use super::{Detail, Picture, or_cut, plain, strong};
+use super::{Detail, Picture, or_truncated, plain, strong};
 use crate::model::{Data, Entry};
 use crate::settings::Action;
 use crate::subjects;
@@ -13,6 +14,7 @@ use sketch::{Area, Em, Look, Place, Style, Text, Track, WIRE};
 const LOWEST_UPRIGHT: Em = Em(6.0);
 
 impl Picture<'_> {
+    /// The index of the last entry that is wanted.
     fn find_entry(&self, is_wanted: &dyn Fn(usize, &Entry) -> bool) -> Option<usize> {
         self.world
             .resolver
@@ -35,34 +37,35 @@ impl Picture<'_> {
     /// answer.
     pub(super) fn other_entry(&self, name: &str) -> Option<usize> {
         let is_other = |entry: &Entry| !crate::model::is_within(name, &entry.name);
-        self.find_entry(&|index, entry| {
+        let pointed_at = self.find_entry(&|index, entry| {
             is_other(entry) && self.sketch.is_lit(subjects::entry(index))
-        })
-        .or(self
-            .world
-            .walk
-            .as_ref()
-            .filter(|walk| *walk.name != *name)
-            .and_then(|walk| self.answer_for(&walk.name)))
-        .or(self.find_entry(&|_, entry| is_other(entry) && entry.data != Data::NameServers))
+        });
+        let alias = match &self.world.walk {
+            Some(walk) if *walk.name != *name => self.answer_for(&walk.name),
+            _ => None,
+        };
+        let latest =
+            self.find_entry(&|_, entry| is_other(entry) && entry.data != Data::NameServers);
+        pointed_at.or(alias).or(latest)
     }
 
     /// Draws the entry with this index, or an empty place.
     pub(super) fn draw_entry(&mut self, row: Area, index: Option<usize>) {
         let corner = CELL_CORNER * self.sketch.em;
-        let Some((index, entry)) =
-            index.and_then(|it| Some((it, self.world.resolver.cache.entries().get(it)?)))
+        let entries = self.world.resolver.cache.entries();
+        let Some((index, entry)) = index.and_then(|index| Some((index, entries.get(index)?)))
         else {
             return self.sketch.rect(row, corner, Style::line(WIRE, HAIRLINE).dashed());
         };
+
         let [clock, words] = self.clock_and_words(row);
+        let is_upright = words.y > clock.middle().y;
         self.sketch.hit_area(row, subjects::entry(index), &subjects::entry_name(entry));
         self.sketch.rect(row, corner, Style::filled(Token::Card).outlined(WIRE, HAIRLINE));
-        let place =
-            if words.y > clock.middle().y { Place::inside(words) } else { Place::left_in(words) };
+        let place = if is_upright { Place::inside(words) } else { Place::left_in(words) };
         self.sketch.label(self.entry_text(entry), place);
-        let clock =
-            if words.y > clock.middle().y { self.draw_stopwatch_case(clock) } else { clock };
+
+        let clock = if is_upright { self.draw_stopwatch_case(clock) } else { clock };
         if !entry.is_fresh(self.now) {
             self.sketch.circle(clock.middle(), clock.w / 2.0, Look::Ghost(Token::Red).style());
             return self.sketch.cross(clock.middle(), clock.w / 6.0);
@@ -102,11 +105,11 @@ impl Picture<'_> {
         let space = self.sketch.space;
         let icon =
             Track::fixed(if self.detail == Detail::Full { ICON * em } else { em + space.small });
-        let [clock, words] = match row.h >= LOWEST_UPRIGHT * em {
-            true => row
-                .inset(space.medium)
-                .rows(space.small, [Track::rest().at_most(row.w - em), self.sketch.lines(2)]),
-            false => row.padded(space.small, 0.0).columns(space.small, [icon, Track::rest()]),
+        let [clock, words] = if row.h >= LOWEST_UPRIGHT * em {
+            let tracks = [Track::rest().at_most(row.w - em), self.sketch.lines(2)];
+            row.inset(space.medium).rows(space.small, tracks)
+        } else {
+            row.padded(space.small, 0.0).columns(space.small, [icon, Track::rest()])
         };
         [clock.inset(HAIRLINE).fitted(1.0), words]
     }
@@ -121,16 +124,20 @@ impl Picture<'_> {
         let label = first_label(&entry.name);
         let text = match entry.data {
             Data::NameServers if self.detail == Detail::Bare => {
-                return or_cut(plain(&entry.name), &entry.name);
+                return or_truncated(plain(&entry.name), &entry.name);
             }
             Data::NameServers => {
-                or_cut(plain(&format!("NS of {}", entry.name)).or(&entry.name), &entry.name)
+                or_truncated(plain(&format!("NS of {}", entry.name)).or(&entry.name), &entry.name)
             }
             Data::Alias(_) => {
                 strong(&format!("{label} = {what}")).or(&format!("{label}: CNAME")).or("alias")
             }
-            _ if self.detail == Detail::Bare => or_cut(strong(what), what),
-            _ => or_cut(strong(&format!("{label}: {what}")).or(what), what),
+            Data::Address(_) | Data::Missing if self.detail == Detail::Bare => {
+                or_truncated(strong(what), what)
+            }
+            Data::Address(_) | Data::Missing => {
+                or_truncated(strong(&format!("{label}: {what}")).or(what), what)
+            }
         };
         match entry.data {
             Data::Alias(_) => text,

@@ -1,6 +1,8 @@
-//! The resolver's questions, and the replies, which end at the entries that they fill.
+//! Draws the messages between the resolver's cache on the left and a zone's name servers on the
+//! right: an arrow for the question, and below it one for the reply, which ends at the cache entry
+//! that it fills.
 
-use super::{Detail, Picture, or_cut, plain, strong};
+use super::{Detail, Picture, or_truncated, plain, strong};
 use crate::model::{Data, Reply, Zone};
 use crate::words::value;
 use crate::world::HOP;
@@ -18,7 +20,7 @@ fn reply_text(reply: &Reply) -> Text {
     match &record.data {
         Data::NameServers => plain(&format!("ask {}", record.name)).or("referral"),
         Data::Alias(other) => plain(&format!("see {other}")).or("alias"),
-        data => or_cut(strong(value(data)), value(data)),
+        data => or_truncated(strong(value(data)), value(data)),
     }
 }
 
@@ -31,11 +33,11 @@ impl Picture<'_> {
         );
         let tracks = [question, Track::fixed(BETWEEN_ARROWS * self.sketch.em), line.optional()];
         let [above, arrows, below] = lane.padded(THICK, 0.0).rows(THIN, tracks);
-        let Some(exchange) = walk
-            .exchanges
-            .iter()
-            .rfind(|it| *it.question.name == *name && it.question.zone == zone.name)
-        else {
+
+        let exchange = walk.exchanges.iter().rfind(|exchange| {
+            *exchange.question.name == *name && exchange.question.zone == zone.name
+        });
+        let Some(exchange) = exchange else {
             if walk.is_delivered {
                 self.sketch.line(
                     arrows.left_middle(),
@@ -46,8 +48,10 @@ impl Picture<'_> {
             }
             return;
         };
+
         self.draw_message(arrows.top_left(), arrows.top_right(), exchange.sent, Token::Soft);
         self.sketch.label(Text::soft(&format!("{name}?")).optional(), Place::inside(above));
+
         let Some(reply) = &exchange.reply else { return };
         let ink = reply.as_ref().map_or(Token::Red, |record| self.colour_of(&record.data));
         match reply {

@@ -10,12 +10,10 @@ use sketch::{Area, Place, Style, Track};
 
 /// A resolver that is far from its clients. It is the same one throughout a run.
 pub fn distant_resolver(world: &World) -> Option<&Member> {
-    world
-        .fleet
-        .members
-        .iter()
-        .find(|member| member.is_remote)
-        .filter(|_| world.settings.routing == Routing::Geo)
+    if world.settings.routing != Routing::Geo {
+        return None;
+    }
+    world.fleet.members.iter().find(|member| member.is_remote)
 }
 
 impl Picture<'_> {

@@ -1,10 +1,10 @@
-//! One lookup: the client and its resolver on the left, the name servers on the right, and the
+//! Draws one lookup: the client and its resolver on the left, the name servers on the right, and the
 //! messages between them.
 
-use super::{Picture, note, or_cut, plain, strong};
+use super::{Picture, note, or_truncated, plain, strong};
 use crate::model::Name;
 use crate::words::{outcome, span};
-use crate::world::{Exchange, HOP};
+use crate::world::HOP;
 use draw::scene::Token;
 use sim::SECOND;
 use sketch::sizes::{CARD_CORNER, THIN};
@@ -24,6 +24,7 @@ impl<'a> Picture<'a> {
         let em = self.sketch.em;
         let space = self.sketch.space;
         let name = self.shown_name();
+        // After an alias, the note goes beside the alias's entry, and needs no row of its own.
         let is_alias = self.world.walk.as_ref().is_some_and(|walk| walk.name != *name);
         let [client, arrows, body, _, note] = area.rows(
             0.0,
@@ -38,6 +39,7 @@ impl<'a> Picture<'a> {
         let [cache, lane, tree] = body.columns(0.0, [0.35, 0.35, 0.3].map(Track::share));
         let [head, rows] =
             cache.inset(space.small).rows(space.tiny, [self.sketch.lines(1), Track::rest()]);
+
         self.draw_client(client, arrows);
         self.sketch.rect(
             cache,
@@ -47,17 +49,11 @@ impl<'a> Picture<'a> {
         self.sketch.label(strong("resolver’s cache").or("resolver"), Place::inside(head));
         let first_row = self.draw_levels(rows, lane, tree);
         if is_alias {
-            let beside =
-                lane.union(tree).in_row(head.union(first_row)).split_left(2.0 * space.huge).1;
-            if let Some(text) = action_note {
-                return self.sketch.label(text, Place::left_in(beside));
-            }
-            let text = Text::note(&format!("The alias starts a new search, for {name}."))
-                .or("The alias starts a new search.");
-            self.sketch
-                .note_line(beside.left_middle().left(space.medium), first_row.right_middle());
-            return self.sketch.label(text, Place::left_in(beside));
+            let (_, beside) =
+                lane.union(tree).in_row(head.union(first_row)).split_left(2.0 * space.huge);
+            return self.draw_alias_note(beside, first_row, action_note);
         }
+
         let over_tree =
             if self.other_entry(name).is_some() { first_row.bottom_part(head.h) } else { head };
         self.sketch.label(strong("name servers"), Place::inside(tree.in_row(over_tree)));
@@ -71,20 +67,35 @@ impl<'a> Picture<'a> {
         }
     }
 
-    /// Each zone on the way to the name is level with the entry that its reply fills. Returns the
-    /// first entry.
+    /// The note about the latest action, or else one that points at the alias's entry.
+    fn draw_alias_note(&mut self, area: Area, entry: Area, action_note: Option<Text>) {
+        if let Some(text) = action_note {
+            return self.sketch.label(text, Place::left_in(area));
+        }
+        let name = self.shown_name();
+        let text = Text::note(&format!("The alias starts a new search, for {name}."))
+            .or("The alias starts a new search.");
+        let from = area.left_middle().left(self.sketch.space.medium);
+        self.sketch.note_line(from, entry.right_middle());
+        self.sketch.label(text, Place::left_in(area));
+    }
+
+    /// Draws a row for each zone from the root to the name: the cache entry that its reply fills,
+    /// the messages, and the zone. An entry about another name goes above them. Returns the area of
+    /// the topmost entry.
     fn draw_levels(&mut self, cache: Area, lane: Area, tree: Area) -> Area {
         let name = self.shown_name();
         let zones: Vec<_> = self.world.authority.zones.path(name).collect();
-        let Some((holder, above)) = zones.split_last() else { return cache };
+        let Some((answering, above)) = zones.split_last() else { return cache };
         let above = if self.is_focused { &[] } else { above };
         let other = self.other_entry(name);
-        let first = usize::from(other.is_some());
+        let first = if other.is_some() { 1 } else { 0 };
         let count = first + above.len();
         let last = Track::share(2.0).at_least(LOWEST_LAST_ROW * self.sketch.em);
         let [upper, last] = cache.rows(0.0, [Track::share(count as f32).only_if(count > 0), last]);
         let gap = self.sketch.space.small;
         let row = |index| upper.row(index, count).split_bottom(gap).0;
+
         if other.is_some() {
             self.draw_entry(row(0), other);
         }
@@ -95,16 +106,15 @@ impl<'a> Picture<'a> {
             self.draw_exchange(lane.in_row(row), zone, name);
         }
         self.draw_entry(last, self.answer_for(name));
-        self.draw_holder(tree.in_row(last), holder, name);
-        self.draw_exchange(lane.in_row(last), holder, name);
+        self.draw_answering_zone(tree.in_row(last), answering, name);
+        self.draw_exchange(lane.in_row(last), answering, name);
         if count > 0 { row(0) } else { last }
     }
 
-    /// The name that is being resolved: after an alias, the name that it stands for.
+    /// The name that is being resolved: after an alias, its target.
     fn shown_name(&self) -> &'a Name {
-        let latest = |exchange: &'a Exchange| &exchange.question.name;
-        let walk = self.world.walk.as_ref();
-        walk.map_or(&self.world.site.name, |walk| walk.exchanges.last().map_or(&walk.name, latest))
+        let Some(walk) = &self.world.walk else { return &self.world.site.name };
+        walk.exchanges.last().map_or(&walk.name, |exchange| &exchange.question.name)
     }
 
     fn draw_client(&mut self, row: Area, arrows: Area) {
@@ -114,7 +124,7 @@ impl<'a> Picture<'a> {
         let name = walk.map_or(&self.world.site.name, |walk| &walk.name);
         self.sketch.person(person.middle(), person.h, Token::Soft);
         self.sketch.label(
-            or_cut(plain(&format!("Where is {name}?")), name).over(self.client_status()),
+            or_truncated(plain(&format!("Where is {name}?")), name).over(self.client_status()),
             Place::left_in(words),
         );
         let Some(walk) = walk else { return };
@@ -135,11 +145,12 @@ impl<'a> Picture<'a> {
         };
         let got = outcome(answer);
         let sent = walk.answer.as_ref().map_or(self.at, |(_, sent)| *sent);
-        let long = match (self.at.saturating_sub(sent + HOP) / SECOND) as u32 {
+        let age = (self.at.saturating_sub(sent + HOP) / SECOND) as u32;
+        let long = match age {
             0..RECENT if answer.outcome().is_none() => format!("The client got an error: {got}"),
             0..RECENT => format!("The client got {got}, TTL {}", span(answer.ttl())),
-            age => format!("{got}, {} ago", span(age)),
+            RECENT.. => format!("{got}, {} ago", span(age)),
         };
-        or_cut(strong(&long).or(&format!("got {got}")).or(&got), &got)
+        or_truncated(strong(&long).or(&format!("got {got}")).or(&got), &got)
     }
 }

@@ -10,7 +10,7 @@ mod overview;
 mod tiles;
 mod tree;
 
-pub use tiles::census;
+pub use tiles::groups_by_answer;
 
 use crate::model::Data;
 use crate::world::{Server, World, clock};
@@ -85,8 +85,8 @@ impl Picture<'_> {
         let [lookup, strip] = stage.rows(space.small, [lookup, strip]);
         self.draw_lookup(lookup, note::of_action(self.world, self.at, has_resolvers));
         if has_resolvers {
-            let [census, grid] = strip.rows(space.tiny, [self.sketch.lines(1), Track::rest()]);
-            self.draw_resolvers(grid, census);
+            let [counts, grid] = strip.rows(space.tiny, [self.sketch.lines(1), Track::rest()]);
+            self.draw_resolvers(grid, counts);
         }
     }
 
@@ -101,7 +101,7 @@ impl Picture<'_> {
         }
     }
 
-    /// A disc of which a share is left.
+    /// A pie chart of the share of a TTL that is left.
     fn draw_clock(&mut self, area: Area, left: f32, ink: Token) {
         let radius = area.shorter_side() / 2.0;
         self.sketch.circle(area.middle(), radius, Style::filled(tint(ink)).outlined(ink, HAIRLINE));
@@ -117,8 +117,9 @@ fn strong(words: &str) -> Text {
     plain(words).bold()
 }
 
-/// Adds wordings that cut a name short. The reader's own names and addresses can have any length.
-fn or_cut(text: Text, name: &str) -> Text {
+/// Adds ever shorter forms of a name, for where the text does not fit.
+/// The reader's own names and addresses can have any length.
+fn or_truncated(text: Text, name: &str) -> Text {
     const LETTERS: [usize; 5] = [26, 20, 15, 11, 7];
     let starts = LETTERS
         .iter()

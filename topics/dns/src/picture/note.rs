@@ -1,9 +1,10 @@
-//! The one sentence that says what matters now.
+//! Chooses the picture's one sentence of explanation. It is about the latest action, the client's
+//! lookup (the `Walk`), or the many other resolvers (the `Fleet`).
 
-use crate::model::{Data, Record, Source, Stale};
+use crate::model::{Answer, Data, Record, Source, Stale};
 use crate::settings::{Action, Routing};
 use crate::words::outcome;
-use crate::world::{Gives, STUBBORN_TTL, Server, World};
+use crate::world::{Change, Gives, STUBBORN_TTL, Server, World};
 use sim::{Micros, SECOND};
 use sketch::Text;
 
@@ -25,50 +26,84 @@ pub fn of_action(world: &World, at: Micros, shows_fleet: bool) -> Option<Text> {
     )
 }
 
+/// The note on the client's lookup: on its answer, or else on the latest reply of a name server.
 pub fn of_lookup(world: &World, now: u32) -> Option<&'static str> {
     let Some(walk) = &world.walk else {
         return Some("The resolver knows only the root.");
     };
-    let latest = walk.exchanges.iter().rev().find_map(|exchange| exchange.reply.as_ref());
-    let is_outdated = |data: &Data| match data {
-        Data::Address(address) => {
-            world.authority.server_at(address).is_some_and(|it| !world.authority.hands_out(it))
-        }
-        _ => world.authority.exists,
+    let latest_reply = walk.exchanges.iter().rev().find_map(|exchange| exchange.reply.as_ref());
+    let has_server_failed = latest_reply == Some(&None);
+    if let Some((answer, _)) = &walk.answer
+        && let Some(note) = of_answer(world, answer, has_server_failed, now)
+    {
+        return Some(note);
+    }
+
+    match latest_reply {
+        Some(Some(record)) => Some(match record.data {
+            Data::Missing => "“No such name” is cached, too.",
+            Data::Address(_) => "The answer is cached for its TTL.",
+            Data::Alias(_) => "An alias is no address: the search goes on.",
+            Data::NameServers => "A referral says whom to ask next.",
+        }),
+        None if walk.answer.is_none() => Some(if walk.exchanges.is_empty() {
+            "The client asks its resolver."
+        } else {
+            "No fresh answer: the resolver has to ask."
+        }),
+        _ => None,
+    }
+}
+
+/// The note on an answer, unless it has just come from the name servers.
+fn of_answer(
+    world: &World,
+    answer: &Answer,
+    has_server_failed: bool,
+    now: u32,
+) -> Option<&'static str> {
+    if answer.source == Source::Stale {
+        return Some(if has_server_failed {
+            "An expired address is better than none."
+        } else {
+            "It answered first, and asked afterwards."
+        });
+    }
+    let Some(outcome) = answer.outcome() else {
+        return Some("No fresh entry, and nobody to ask.");
     };
+
     let is_cached = |record: &Record| {
         let mut entries = world.resolver.cache.entries().iter();
         entries.any(|entry| {
             entry.name == record.name && entry.data == record.data && entry.is_fresh(now)
         })
     };
-    let has_expired =
-        walk.answer.as_ref().is_some_and(|(answer, _)| !answer.chain.iter().all(is_cached));
-    let answer = walk.answer.as_ref().map(|(answer, _)| (answer.source, answer.outcome()));
-    let words = match (answer, latest.map(|reply| reply.as_ref().map(|record| &record.data))) {
-        (Some((Source::Stale, _)), Some(None)) => "An expired address is better than none.",
-        (Some((Source::Stale, _)), _) => "It answered first, and asked afterwards.",
-        (Some((_, None)), _) => "No fresh entry, and nobody to ask.",
-        _ if has_expired => match world.settings.stale_policy() {
+    if !answer.chain.iter().all(is_cached) {
+        return Some(match world.settings.stale_policy() {
             Stale::Never => "The next lookup must ask again.",
             _ => "The entry has expired, but is still there.",
-        },
-        (Some((Source::Cache, Some(data))), _) if is_outdated(data) => {
-            "The cache still gives the old answer."
+        });
+    }
+    if answer.source != Source::Cache {
+        return None;
+    }
+
+    let authority = &world.authority;
+    let is_outdated = match outcome {
+        Data::Address(address) => {
+            authority.server_at(address).is_some_and(|server| !authority.hands_out(server))
         }
-        (Some((Source::Cache, _)), _) => "The cache answers, and its clock runs on.",
-        (_, Some(Some(Data::Missing))) => "“No such name” is cached, too.",
-        (_, Some(Some(Data::Address(_)))) => "The answer is cached for its TTL.",
-        (_, Some(Some(Data::Alias(_)))) => "An alias is no address: the search goes on.",
-        (_, Some(Some(Data::NameServers))) => "A referral says whom to ask next.",
-        (None, None) if walk.exchanges.is_empty() => "The client asks its resolver.",
-        (None, None) => "No fresh answer: the resolver has to ask.",
-        _ => return None,
+        _ => authority.exists,
     };
-    Some(words)
+    Some(if is_outdated {
+        "The cache still gives the old answer."
+    } else {
+        "The cache answers, and its clock runs on."
+    })
 }
 
-/// The overview does not draw the client, so its note tells the client's lookup.
+/// The overview does not draw the client, so its note reports the client's lookup.
 pub fn of_overview(world: &World, at: Micros) -> Text {
     let fleet = of_fleet(world, at);
     let (Some((Action::Ask(_), _)), Some(walk)) = (world.latest_action, &world.walk) else {
@@ -83,7 +118,7 @@ pub fn of_overview(world: &World, at: Micros) -> Text {
 
 fn of_fleet(world: &World, at: Micros) -> String {
     let World { fleet, authority, .. } = world;
-    let wrong = fleet.count(|member| world.is_wrong(member));
+
     if authority.is_down() {
         return match (fleet.giving(Gives::Failure), fleet.count(|member| member.is_stale)) {
             (0, 0) => "The name servers are down, and every timer is still running.",
@@ -92,49 +127,45 @@ fn of_fleet(world: &World, at: Micros) -> String {
         }
         .into();
     }
-    match world.change {
-        Some(change) if wrong > 0 => {
-            let since = at.saturating_sub(change.at) / SECOND;
-            let is_dead_end =
-                |server| authority.host(server).is_down && authority.hands_out(server);
-            match Server::BOTH.into_iter().any(is_dead_end) {
-                true => format!(
-                    "{since} s after the {}, the record still names a dead server.",
-                    change.noun
-                ),
-                false if fleet.count(|it| world.is_wrong(it) && it.is_stubborn) == wrong => {
-                    format!(
-                        "These resolvers ignore the TTL, and keep an answer for {STUBBORN_TTL} s."
-                    )
-                }
-                false => {
-                    format!("{since} s after the {}, the old answer is still in use.", change.noun)
-                }
-            }
+    if let Some(change) = world.change {
+        return of_change(world, change, at);
+    }
+    if !authority.exists {
+        return "Each resolver remembers that the name does not exist.".into();
+    }
+
+    match world.settings.routing {
+        Routing::Weighted => {
+            "The name servers draw a server for each resolver, not for each client."
         }
-        Some(change) => match change.took {
-            Some(took) => {
-                format!(
-                    "The last wrong answer came {} s after the {}.",
-                    (took + SECOND / 2) / SECOND,
-                    change.noun
-                )
-            }
-            None => "No resolver has a wrong answer.".into(),
-        },
-        None => match world.settings.routing {
-            _ if !authority.exists => "Each resolver remembers that the name does not exist.",
-            Routing::Weighted => {
-                "The name servers draw a server for each resolver, not for each client."
-            }
-            Routing::Geo if world.settings.sends_subnet => {
-                "With the subnet, even distant resolvers (dots) get the client’s near server."
-            }
-            Routing::Geo => "A dot marks a resolver that stands on the other continent.",
-            Routing::Simple | Routing::Failover => {
-                "Each resolver asks again when its entry expires."
-            }
+        Routing::Geo if world.settings.sends_subnet => {
+            "With the subnet, even distant resolvers (dots) get the client’s near server."
         }
-        .into(),
+        Routing::Geo => "A dot marks a resolver that stands on the other continent.",
+        Routing::Simple | Routing::Failover => "Each resolver asks again when its entry expires.",
+    }
+    .into()
+}
+
+/// How far the resolvers have followed a change of the record, or a crash.
+fn of_change(world: &World, change: Change, at: Micros) -> String {
+    let World { fleet, authority, .. } = world;
+    let noun = change.noun;
+    let wrong = fleet.count(|member| world.is_wrong(member));
+    if wrong == 0 {
+        let Some(took) = change.took else { return "No resolver has a wrong answer.".into() };
+        let seconds = (took + SECOND / 2) / SECOND;
+        return format!("The last wrong answer came {seconds} s after the {noun}.");
+    }
+
+    let since = at.saturating_sub(change.at) / SECOND;
+    let is_dead_end = |server| authority.host(server).is_down && authority.hands_out(server);
+    let stubborn = fleet.count(|member| world.is_wrong(member) && member.is_stubborn);
+    if Server::BOTH.into_iter().any(is_dead_end) {
+        format!("{since} s after the {noun}, the record still names a dead server.")
+    } else if stubborn == wrong {
+        format!("These resolvers ignore the TTL, and keep an answer for {STUBBORN_TTL} s.")
+    } else {
+        format!("{since} s after the {noun}, the old answer is still in use.")
     }
 }

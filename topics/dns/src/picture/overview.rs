@@ -1,7 +1,8 @@
-//! The picture zoomed out: the site's name servers between its two web servers, all resolvers, and
-//! their answers over time.
+//! Draws the picture zoomed out. From top to bottom there are the site's name servers between its
+//! two web servers, streams that show where the resolvers send their clients, a tile for each
+//! resolver, a note, and a chart of the answers over time. A constant `LOWEST_…` is a least height.
 
-use super::{Detail, Picture, RACK_ASPECT, colour, geo, note, or_cut, strong, tiles};
+use super::{Detail, Picture, RACK_ASPECT, colour, geo, note, or_truncated, strong, tiles};
 use crate::settings::{Action, Routing};
 use crate::subjects;
 use crate::words::span;
@@ -13,6 +14,7 @@ use sketch::sizes::{HAIRLINE, THICK};
 use sketch::{Area, Band, Em, Look, Path, Place, Series, Style, Text, TimeChart, Track, WIRE};
 
 const MOST_POINTS: usize = 200;
+/// The chart's time axis grows in these steps, in seconds.
 const CHART_SPANS: [Micros; 9] = [100, 200, 300, 400, 700, 1_000, 1_500, 2_500, 4_000];
 /// The resolvers keep this height, even if the chart has to go.
 const LOWEST_GRID: Em = Em(7.0);
@@ -48,21 +50,27 @@ impl Picture<'_> {
                     .only_if(is_full && !self.is_focused),
             ],
         );
+
+        // A focused picture of an outage leaves out server B, unless the site has moved.
         let has_b = !self.is_focused || self.world.outages.is_empty() || self.world.moved.is_some();
         let [left, middle, right] =
             names.columns(0.0, [Track::rest(), Track::share(1.6), Track::rest().only_if(has_b)]);
         let rack = |words: Area| words.in_row(racks).fitted(RACK_ASPECT);
         if self.world.settings.routing != Routing::Geo {
             self.draw_flows(flows, [left, middle, right].map(rack));
-        } else if let Some(member) = distant.filter(|_| !flows.is_empty()) {
+        } else if !flows.is_empty()
+            && let Some(member) = distant
+        {
             self.draw_geo_query(flows, rack(middle), member);
         }
         self.draw_name_servers(rack(middle), middle);
-        for server in Server::BOTH.into_iter().filter(|it| it.pick(true, has_b)) {
+        let shown: &[Server] = if has_b { &Server::BOTH } else { &[Server::A] };
+        for &server in shown {
             let words = server.pick(left, right);
             self.draw_web_server(rack(words), words, server);
             self.draw_pointer(rack(middle), rack(words), server);
         }
+
         let grid = self.draw_resolvers(grid, counts);
         let text = note::of_overview(self.world, self.at);
         match self.troubled_resolver(grid) {
@@ -76,12 +84,9 @@ impl Picture<'_> {
 
     /// A resolver in the lowest row that has a wrong answer, or none to give.
     fn troubled_resolver(&self, grid: Area) -> Option<Area> {
-        let member = self
-            .world
-            .fleet
-            .members
-            .iter()
-            .find(|it| it.gives == Gives::Failure || self.world.is_wrong(it))?;
+        let mut members = self.world.fleet.members.iter();
+        let member =
+            members.find(|member| member.gives == Gives::Failure || self.world.is_wrong(member))?;
         self.places(grid, member.gives)
             .into_iter()
             .find(|place| place.bottom() + place.h > grid.bottom())
@@ -92,7 +97,7 @@ impl Picture<'_> {
     fn draw_flows(&mut self, band: Area, [a, name_servers, b]: [Area; 3]) {
         let fleet = &self.world.fleet;
         let mut rest = band;
-        for gives in tiles::KINDS.into_iter().filter(|it| fleet.giving(*it) > 0) {
+        for gives in tiles::KINDS.into_iter().filter(|gives| fleet.giving(*gives) > 0) {
             let share = fleet.giving(gives) as f32 / fleet.members.len() as f32;
             let foot;
             (foot, rest) = rest.split_left(share * band.w);
@@ -114,11 +119,12 @@ impl Picture<'_> {
 
     /// An arrow from the name servers to a web server whose address they give.
     fn draw_pointer(&mut self, from: Area, to: Area, server: Server) {
-        let [start, end] =
-            [from.middle().towards(to.middle(), from.w), to.middle().towards(from.middle(), to.w)];
-        match self.world.authority.hands_out(server) && !self.world.authority.is_down() {
-            true => self.sketch.arrow(start, end, Style::line(colour(server), THICK)),
-            false => self.sketch.line(start, end, Style::line(WIRE, HAIRLINE).dashed()),
+        let start = from.middle().towards(to.middle(), from.w);
+        let end = to.middle().towards(from.middle(), to.w);
+        if self.world.authority.hands_out(server) && !self.world.authority.is_down() {
+            self.sketch.arrow(start, end, Style::line(colour(server), THICK));
+        } else {
+            self.sketch.line(start, end, Style::line(WIRE, HAIRLINE).dashed());
         }
     }
 
@@ -131,14 +137,15 @@ impl Picture<'_> {
             &subjects::zone_title(&authority.zone),
         );
         self.sketch.server(rack, if authority.is_down() { Look::Down } else { Look::Plain });
-        let ttl = match world.settings.routing {
-            _ if !authority.exists => {
-                format!("negative TTL {}", span(world.settings.negative_ttl.0 as u32))
-            }
-            Routing::Weighted => format!("{}% to B, TTL {}", authority.weight, span(authority.ttl)),
-            _ => format!("TTL {}", span(authority.ttl)),
+
+        let ttl = if !authority.exists {
+            format!("negative TTL {}", span(world.settings.negative_ttl.0 as u32))
+        } else if world.settings.routing == Routing::Weighted {
+            format!("{}% to B, TTL {}", authority.weight, span(authority.ttl))
+        } else {
+            format!("TTL {}", span(authority.ttl))
         };
-        let load = world.load().filter(|_| !authority.is_down());
+        let load = if authority.is_down() { None } else { world.load() };
         let unit =
             if load.is_some_and(|load| quantity(load) == "1") { "query/s" } else { "queries/s" };
         let with_load =
@@ -162,81 +169,96 @@ impl Picture<'_> {
         self.sketch.handle(rack, &label, &Action::Crash(server.number()));
     }
 
+    /// The line below a web server's name: its role, or what the health checks say.
     fn state(&self, server: Server) -> Text {
         let settings = &self.world.settings;
         let host = self.world.authority.host(server);
-        let of_checks = |noun| format!("{} of {} {noun}failed", host.streak, settings.threshold);
-        match host.streak {
-            _ if settings.routing != Routing::Failover && !host.is_down && host.is_healthy => {
-                match self.world.moved {
-                    _ if settings.routing == Routing::Geo => Text::soft(server.region()),
-                    Some(_) if self.world.authority.hands_out(server) => Text::soft("new address"),
-                    Some(_) => Text::soft("old address"),
-                    None => or_cut(Text::soft(&host.address), &host.address),
-                }
-            }
-            _ if !settings.has_health_checks() => Text::soft("down"),
-            _ if !host.is_healthy => Text::soft("unhealthy"),
-            0 => Text::soft("last check passed").or("check passed"),
-            _ => Text::soft(&of_checks("checks ")).or(&of_checks("")),
+        let is_well = !host.is_down && host.is_healthy;
+        if is_well && settings.routing != Routing::Failover {
+            return self.role(server);
+        }
+
+        if !settings.has_health_checks() {
+            Text::soft("down")
+        } else if !host.is_healthy {
+            Text::soft("unhealthy")
+        } else if host.streak == 0 {
+            Text::soft("last check passed").or("check passed")
+        } else {
+            let failed = format!("{} of {}", host.streak, settings.threshold);
+            Text::soft(&format!("{failed} checks failed")).or(&format!("{failed} failed"))
+        }
+    }
+
+    fn role(&self, server: Server) -> Text {
+        let authority = &self.world.authority;
+        if self.world.settings.routing == Routing::Geo {
+            Text::soft(server.region())
+        } else if self.world.moved.is_some() {
+            Text::soft(if authority.hands_out(server) { "new address" } else { "old address" })
+        } else {
+            let address = &authority.host(server).address;
+            or_truncated(Text::soft(address), address)
         }
     }
 
     fn draw_history(&mut self, area: Area) {
-        let history = &self.world.history;
-        let end = CHART_SPANS
-            .into_iter()
-            .map(|seconds| seconds * SECOND)
-            .find(|end| self.at <= *end)
-            .unwrap_or(self.at);
-        let stride = (end / SECOND) as usize / MOST_POINTS + 1;
-        let values = |count: fn(&Sample) -> u16| -> Vec<(Micros, f64)> {
-            let shown = history
-                .iter()
-                .enumerate()
-                .filter(|(second, _)| second % stride == 0 || second + 1 == history.len());
-            shown
-                .map(|(second, sample)| (second as Micros * SECOND, f64::from(count(sample))))
-                .collect()
-        };
+        let mut ends = CHART_SPANS.into_iter().map(|seconds| seconds * SECOND);
+        let end = ends.find(|end| self.at <= *end).unwrap_or(self.at);
+
+        // A new TTL changes no answer, only the load.
         let world = self.world;
-        if world.change.is_none()
-            && world.outages.is_empty()
-            && u64::from(world.authority.ttl) != world.settings.ttl.0
-        {
-            // A new TTL changes no answer, only the load.
-            let values = values(|sample| sample.questions);
-            let values = values.get(1..).unwrap_or_default();
-            let series = &[Series { label: "load", colour: Token::Green, is_filled: true, values }];
-            let title = "queries per second at the name servers";
-            let chart = TimeChart {
-                title,
-                from: 0,
-                to: end,
-                series,
-                least_top: 10.0,
-                limit: None,
-                bands: &[],
-            };
-            self.sketch.time_chart(area, &chart);
-            return;
+        let has_new_ttl = u64::from(world.authority.ttl) != world.settings.ttl.0;
+        if has_new_ttl && world.change.is_none() && world.outages.is_empty() {
+            self.draw_load_chart(area, end);
+        } else {
+            self.draw_answers_chart(area, end);
         }
-        let trouble = if self.world.outages.is_empty() { Gives::Missing } else { Gives::Failure };
+    }
+
+    /// One number from the history, thinned out for a chart that ends at `end`.
+    fn points(&self, end: Micros, count: fn(&Sample) -> u16) -> Vec<(Micros, f64)> {
+        let history = &self.world.history;
+        let stride = (end / SECOND) as usize / MOST_POINTS + 1;
+        history
+            .iter()
+            .enumerate()
+            .filter(|(second, _)| second % stride == 0 || second + 1 == history.len())
+            .map(|(second, sample)| (second as Micros * SECOND, f64::from(count(sample))))
+            .collect()
+    }
+
+    fn draw_load_chart(&mut self, area: Area, end: Micros) {
+        let points = self.points(end, |sample| sample.questions);
+        let values = points.get(1..).unwrap_or_default();
+        let chart = TimeChart {
+            title: "queries per second at the name servers",
+            from: 0,
+            to: end,
+            series: &[Series { label: "load", colour: Token::Green, is_filled: true, values }],
+            least_top: 10.0,
+            limit: None,
+            bands: &[],
+        };
+        self.sketch.time_chart(area, &chart);
+    }
+
+    /// How many resolvers have given each answer.
+    fn draw_answers_chart(&mut self, area: Area, end: Micros) {
+        let world = self.world;
+        let trouble = if world.outages.is_empty() { Gives::Missing } else { Gives::Failure };
         let lines = [
-            ("server A", colour(Server::A), values(|sample| sample.a)),
-            ("server B", colour(Server::B), values(|sample| sample.b)),
-            ("no address", tiles::ink(trouble), values(|sample| sample.no_address)),
+            ("server A", colour(Server::A), self.points(end, |sample| sample.a)),
+            ("server B", colour(Server::B), self.points(end, |sample| sample.b)),
+            ("no address", tiles::ink(trouble), self.points(end, |sample| sample.no_address)),
         ];
-        let used =
-            lines.iter().filter(|(_, _, values)| values.iter().any(|(_, value)| *value > 0.0));
-        let series: Vec<_> = used
-            .map(|(label, colour, values)| Series {
-                label,
-                colour: *colour,
-                is_filled: true,
-                values,
-            })
-            .collect();
+        let mut series = Vec::new();
+        for (label, colour, values) in &lines {
+            if values.iter().any(|(_, value)| *value > 0.0) {
+                series.push(Series { label, colour: *colour, is_filled: true, values });
+            }
+        }
+
         let band = |(from, until): &(Micros, Option<Micros>)| Band {
             from: *from,
             until: until.unwrap_or(self.at),
@@ -246,7 +268,7 @@ impl Picture<'_> {
         let least_top = f64::from(self.world.settings.resolvers);
         let mark = world
             .change
-            .map(|it| format!("; the dashed line is the {}", it.noun))
+            .map(|change| format!("; the dashed line is the {}", change.noun))
             .unwrap_or_default();
         let chart = TimeChart {
             title: &format!("resolvers, by their answer{mark}"),

@@ -1,4 +1,5 @@
-//! The other resolvers: a clock for each, in the colour of what it tells its clients.
+//! Draws the many other resolvers as a grid of tiles. Each is a clock for the time that its cached
+//! answer has left, in the colour of that answer. A line above counts the resolvers by answer.
 
 use super::{Picture, colour, plain, strong};
 use crate::settings::Routing;
@@ -8,7 +9,7 @@ use explainer::words::{count, number};
 use sketch::sizes::THIN;
 use sketch::{Area, Em, Look, Place, Style, Track};
 
-/// From left to right.
+/// The answers, in the order in which their resolvers are drawn from left to right.
 pub const KINDS: [Gives; 5] = [
     Gives::Address(Server::A),
     Gives::Nothing,
@@ -25,6 +26,7 @@ const LOWEST_BLOCK: Em = Em(3.0);
 /// The resolvers that give the same answer.
 pub struct Group {
     gives: Gives,
+    /// Its label, in two lengths.
     pub long: String,
     short: String,
 }
@@ -38,7 +40,7 @@ pub fn ink(gives: Gives) -> Token {
     }
 }
 
-pub fn census(world: &World) -> Vec<Group> {
+pub fn groups_by_answer(world: &World) -> Vec<Group> {
     let group = |(gives, is_stale): (Gives, bool)| {
         let members =
             world.fleet.count(|member| member.gives == gives && member.is_stale == is_stale);
@@ -59,6 +61,7 @@ pub fn census(world: &World) -> Vec<Group> {
 /// The tile with this index, among `count` that fill an area column by column.
 fn tile(area: Area, index: usize, count: usize) -> Area {
     const FILLED_SHARE: f32 = 0.8;
+    // Enough rows for square cells, or one more if that fills the last column.
     let rows = ((count as f32 * area.h / area.w.max(1.0)).sqrt().round() as usize).max(1);
     let rows = (rows..rows + 2).find(|rows| count.is_multiple_of(*rows)).unwrap_or(rows);
     let cell = area.column(index / rows, count.div_ceil(rows)).row(index % rows, rows);
@@ -66,25 +69,29 @@ fn tile(area: Area, index: usize, count: usize) -> Area {
 }
 
 impl Picture<'_> {
-    /// The place of each resolver with this answer. Equal answers stand together, unless regions
+    /// The place of each resolver with this answer. Equal answers are adjacent, unless regions
     /// matter.
     pub(super) fn places(&self, grid: Area, gives: Gives) -> Vec<Area> {
         let fleet = &self.world.fleet;
-        let all = fleet.members.len();
-        let before: usize =
-            KINDS.into_iter().take_while(|it| *it != gives).map(|it| fleet.giving(it)).sum();
+        let total = fleet.members.len();
+        let earlier_kinds = KINDS.into_iter().take_while(|kind| *kind != gives);
+        let before: usize = earlier_kinds.map(|kind| fleet.giving(kind)).sum();
         let [west, east] = grid.columns(self.sketch.space.huge, [Track::rest(); 2]);
-        let members =
-            fleet.members.iter().enumerate().rev().filter(|(_, member)| member.gives == gives);
-        let place = |(rank, (index, member)): (usize, (usize, &Member))| match self
-            .world
-            .settings
-            .routing
-        {
-            Routing::Geo => tile(member.home.pick(west, east), index / 2, all.div_ceil(2)),
-            _ => tile(grid, before + rank, all),
-        };
-        members.enumerate().map(place).collect()
+
+        let mut places = Vec::new();
+        for (index, member) in fleet.members.iter().enumerate().rev() {
+            if member.gives != gives {
+                continue;
+            }
+            let place = if self.world.settings.routing == Routing::Geo {
+                // The resolvers alternate between the two regions.
+                tile(member.home.pick(west, east), index / 2, total.div_ceil(2))
+            } else {
+                tile(grid, before + places.len(), total)
+            };
+            places.push(place);
+        }
+        places
     }
 
     /// Draws the resolvers under their counts. Returns the area that they fill.
@@ -96,18 +103,18 @@ impl Picture<'_> {
         };
         for gives in KINDS {
             let places = self.places(grid, gives);
-            let Some(size) = places.first().map(|it| it.w) else { continue };
+            let Some(size) = places.first().map(|place| place.w) else { continue };
             if size < SMALLEST_CLOCK * self.sketch.em {
-                self.sketch.dots(places.iter().map(|it| it.middle()), size / 2.0, ink(gives));
+                self.sketch.dots(places.iter().map(|place| place.middle()), size / 2.0, ink(gives));
                 continue;
             }
-            for (member, place) in
-                self.world.fleet.members.iter().rev().filter(|it| it.gives == gives).zip(places)
-            {
+            let members = self.world.fleet.members.iter().rev();
+            for (member, place) in members.filter(|member| member.gives == gives).zip(places) {
                 self.draw_resolver(member, place);
             }
         }
-        let groups = census(self.world);
+
+        let groups = groups_by_answer(self.world);
         for (index, group) in groups.iter().enumerate() {
             let side =
                 if groups.len() > 1 { index as f32 / (groups.len() - 1) as f32 } else { 0.5 };
@@ -121,12 +128,15 @@ impl Picture<'_> {
         grid
     }
 
-    /// With GeoDNS, the tiles stand in two blocks, by the region of their clients. Returns their
+    /// With GeoDNS, the tiles are in two blocks, by the region of their clients. Returns their
     /// room.
     fn draw_regions(&mut self, grid: Area) -> Area {
         let blocks = Track::rest().at_least(LOWEST_BLOCK * self.sketch.em);
         let [heading, blocks] = grid.rows(0.0, [self.sketch.lines(1).optional(), blocks]);
-        for home in Server::BOTH.into_iter().filter(|_| !heading.is_empty()) {
+        if heading.is_empty() {
+            return blocks;
+        }
+        for home in Server::BOTH {
             let text = plain(&format!("clients in {}", home.region())).or(home.region()).on_patch();
             self.sketch.label(text, Place::aligned_in(heading, home.pick(0.0, 1.0), 0.5));
         }

@@ -1,7 +1,7 @@
-//! The tree of name servers. The zones on the way to the name are cards, and the last one shows its
+//! Draws the tree of name servers. The zones on the way to the name are cards, and the last one shows its
 //! record.
 
-use super::{Detail, Picture, RACK_ASPECT, REFERRAL, colour, or_cut, plain, strong};
+use super::{Detail, Picture, RACK_ASPECT, REFERRAL, colour, or_truncated, plain, strong};
 use crate::model::Zone;
 use crate::settings::Routing;
 use crate::subjects;
@@ -33,13 +33,15 @@ impl Picture<'_> {
         );
     }
 
-    /// A zone that refers to others. The branch towards the name is lit.
+    /// A zone that refers to others. The branch towards the name is green; the others are decoration.
     pub(super) fn draw_parent_zone(&mut self, row: Area, zone: &Zone) {
         const LEAVES: [f32; 6] = [0.06, 0.2, 0.34, 0.66, 0.8, 0.94];
         let em = self.sketch.em;
         let (card, twigs) = row.split_top((row.h / 2.0).max(LOWEST_PARENT * em));
         let fork = card.bottom_middle();
-        for share in LEAVES.into_iter().filter(|_| twigs.h > em && self.detail == Detail::Full) {
+        let has_room = twigs.h > em && self.detail == Detail::Full;
+        let leaves: &[f32] = if has_room { &LEAVES } else { &[] };
+        for &share in leaves {
             let leaf = twigs.point(share, 0.75);
             self.sketch.path(&Path::at(fork).sweep_upright_to(leaf), Style::line(WIRE, HAIRLINE));
             self.sketch.circle(
@@ -55,29 +57,32 @@ impl Picture<'_> {
         );
         self.draw_zone_card(card, zone);
         let name = zone_name(&zone.name);
-        self.sketch.label(or_cut(strong(name), name), Place::inside(card));
+        self.sketch.label(or_truncated(strong(name), name), Place::inside(card));
     }
 
     /// The zone that holds the record.
-    pub(super) fn draw_holder(&mut self, card: Area, zone: &Zone, name: &str) {
+    pub(super) fn draw_answering_zone(&mut self, card: Area, zone: &Zone, name: &str) {
         let em = self.sketch.em;
         let World { authority, settings, moved, .. } = self.world;
         let is_site = *authority.target == *name && authority.exists;
+        // Whether the card lists the address of server B, too.
         let has_two = is_site
             && (moved.is_some()
                 || settings.routing != Routing::Simple
                 || self.sketch.is_lit(subjects::server(Server::B)));
         let record = authority.zones.record(name);
-        let ttl = record
-            .map_or(if is_site { authority.ttl } else { settings.negative_ttl.0 as u32 }, |it| {
-                it.ttl
-            });
+        let ttl = match record {
+            Some(record) => record.ttl,
+            None if is_site => authority.ttl,
+            None => settings.negative_ttl.0 as u32,
+        };
         let rack = Track::share(3.0).at_least(ICON * em).at_most(HIGHEST_RACK * em).optional();
         let margin = Track::fixed(self.sketch.space.medium).optional();
         let line = Track::rest().at_least(em + THIN).at_most(ICON * em);
         let [rack, title, first, second, timer, _] = card
             .padded(self.sketch.space.medium, THIN)
             .rows(0.0, [rack, line, line, line.only_if(has_two), line, margin]);
+
         self.draw_zone_card(card, zone);
         if !rack.is_empty() {
             self.sketch.server(
@@ -85,11 +90,12 @@ impl Picture<'_> {
                 if zone.is_down { Look::Down } else { Look::Plain },
             );
         }
-        self.sketch.label(or_cut(strong(zone_name(&zone.name)), &zone.name), Place::inside(title));
+        self.sketch
+            .label(or_truncated(strong(zone_name(&zone.name)), &zone.name), Place::inside(title));
         self.sketch.label(Text::soft(&format!("TTL {}", span(ttl))), Place::inside(timer));
         if !is_site {
-            let what = record.map_or("no record", |it| value(&it.data));
-            return self.sketch.label(or_cut(plain(what), what), Place::inside(first));
+            let what = record.map_or("no record", |record| value(&record.data));
+            return self.sketch.label(or_truncated(plain(what), what), Place::inside(first));
         }
         self.draw_address(first, Server::A);
         if has_two {
@@ -110,13 +116,13 @@ impl Picture<'_> {
         if is_used {
             self.sketch.rect(row, CELL_CORNER * em, Style::filled(tint(colour(server))));
         }
-        let address = or_cut(
+        let address = or_truncated(
             if is_used { strong(&host.address) } else { Text::soft(&host.address) },
             &host.address,
         );
         let place = if dot.is_empty() { Place::inside(words) } else { Place::left_in(words) };
         self.sketch.label_then(address, place, move |sketch, text| {
-            if let Some(text) = text.filter(|_| !is_used) {
+            if !is_used && let Some(text) = text {
                 sketch.line(text.left_middle(), text.right_middle(), Style::line(STRIKE, THIN));
             }
         });

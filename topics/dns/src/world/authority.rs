@@ -5,7 +5,7 @@ use crate::settings::{Routing, Settings};
 use crate::site::{FIRST_ADDRESS, SECOND_ADDRESS, Site};
 use sim::random::Stream;
 
-/// A web server. With GeoDNS, A stands in Europe and B in America.
+/// A web server. With GeoDNS, A is in Europe and B in America.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Server {
     A,
@@ -59,6 +59,7 @@ pub struct Authority {
     routing: Routing,
     pub exists: bool,
     pub ttl: u32,
+    /// The percentage of answers that name server B under weighted routing.
     pub weight: u32,
     /// The server that a record with one address names.
     pub primary: Server,
@@ -119,7 +120,8 @@ impl Authority {
     /// Checks a server once. Returns whether its status has changed.
     pub fn check_health(&mut self, server: Server, threshold: u32) -> bool {
         let host = self.host_mut(server);
-        host.streak = if host.is_down == host.is_healthy { host.streak + 1 } else { 0 };
+        let has_passed = !host.is_down;
+        host.streak = if has_passed != host.is_healthy { host.streak + 1 } else { 0 };
         let changes = host.streak >= threshold;
         if changes {
             host.is_healthy = !host.is_healthy;
@@ -132,17 +134,20 @@ impl Authority {
     pub fn hands_out(&self, server: Server) -> bool {
         let is_preferred = |server: Server| match self.routing {
             Routing::Simple | Routing::Failover => server == self.primary,
-            Routing::Weighted => self.weight != server.pick(100, 0),
+            Routing::Weighted if server == Server::A => self.weight != 100,
+            Routing::Weighted => self.weight != 0,
             Routing::Geo => true,
         };
-        self.exists
-            && Server::BOTH.into_iter().any(|it| is_preferred(it) && self.or_healthy(it) == server)
+        let leads_here = |first: Server| is_preferred(first) && self.or_fallback(first) == server;
+        self.exists && Server::BOTH.into_iter().any(leads_here)
     }
 
     /// The reply to a question that seems to come from the region of the server `nearest`.
     pub fn reply(&self, question: &Question, nearest: Server, chance: &mut Stream) -> Reply {
         let record = self.zones.reply(&question.zone, &question.name)?;
-        if !self.exists || record.data != Data::Missing || record.name != self.target {
+        // The zones do not hold the site's record. Where they miss it, the routing supplies it.
+        let is_for_site = record.data == Data::Missing && record.name == self.target;
+        if !is_for_site || !self.exists {
             return Some(record);
         }
         let preferred = match self.routing {
@@ -152,14 +157,15 @@ impl Authority {
             Routing::Geo => nearest,
         };
         Some(Record {
-            data: Data::Address(self.host(self.or_healthy(preferred)).address.clone()),
+            data: Data::Address(self.host(self.or_fallback(preferred)).address.clone()),
             ttl: self.ttl,
             ..record
         })
     }
 
+    /// This server, or the other one if only that is healthy.
     /// If both servers are unhealthy, both count as healthy, as in Route 53.
-    fn or_healthy(&self, server: Server) -> Server {
+    fn or_fallback(&self, server: Server) -> Server {
         if !self.host(server).is_healthy && self.host(server.other()).is_healthy {
             server.other()
         } else {

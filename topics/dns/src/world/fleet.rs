@@ -1,4 +1,4 @@
-//! The other resolvers. Each has a cache of its own, and clients that keep asking for the site's
+//! The *fleet*: all resolvers but that of the one client whom the picture follows. Each has a cache of its own, and clients that keep asking for the site's
 //! name.
 
 use super::EPOCH;
@@ -25,8 +25,9 @@ pub struct Member {
     resolver: Resolver,
     /// The server in the region of its clients.
     pub home: Server,
-    /// Whether it stands in the other region.
+    /// Whether it is in the other region.
     pub is_remote: bool,
+    /// Whether it keeps records for at least `STUBBORN_TTL`, whatever their TTL.
     pub is_stubborn: bool,
     pub gives: Gives,
     pub is_stale: bool,
@@ -41,6 +42,7 @@ pub struct Member {
 pub struct Fleet {
     pub members: Vec<Member>,
     name: Name,
+    /// The mean seconds between two queries of one resolver's clients.
     gap: u32,
     sends_subnet: bool,
     clients: Stream,
@@ -49,7 +51,8 @@ pub struct Fleet {
 
 /// Whether the member with this index is among an evenly spread share, in percent.
 fn is_among(index: u32, percent: u64) -> bool {
-    (u64::from(index) + 1) * percent / 100 > u64::from(index) * percent / 100
+    let chosen_among_first = |members: u64| members * percent / 100;
+    chosen_among_first(u64::from(index) + 1) > chosen_among_first(u64::from(index))
 }
 
 impl Fleet {
@@ -78,6 +81,7 @@ impl Fleet {
             clients: stream(seed, "clients"),
             weights: stream(seed, "weights"),
         };
+
         let ttl = if authority.exists { authority.ttl } else { settings.negative_ttl.0 as u32 };
         for index in 0..settings.resolvers {
             let kept =
@@ -113,15 +117,19 @@ impl Fleet {
         self.count(|member| member.gives == gives)
     }
 
+    /// A client asks this resolver. Returns how many questions reach the site's name servers.
     fn ask(&mut self, index: usize, authority: &Authority, now: u32) -> u32 {
         let Some(member) = self.members.get_mut(index) else { return 0 };
         let nearest =
             if member.is_remote && !self.sends_subnet { member.home.other() } else { member.home };
         let mut questions = 0;
         let answer = member.resolver.resolve(&self.name, now, |question| {
-            questions += u32::from(question.zone == authority.zone);
+            if question.zone == authority.zone {
+                questions += 1;
+            }
             authority.reply(question, nearest, &mut self.weights)
         });
+
         member.gives = match answer.outcome() {
             Some(Data::Address(address)) => {
                 authority.server_at(address).map_or(Gives::Failure, Gives::Address)
@@ -133,12 +141,14 @@ impl Fleet {
         if questions > 0 {
             member.asked = now;
         }
-        member.expires = now
-            + match member.has_timer() {
-                true => answer.ttl(),
-                false if authority.is_down() => FAILURE_TTL,
-                false => 0,
-            };
+        let lifetime = if member.has_timer() {
+            answer.ttl()
+        } else if authority.is_down() {
+            FAILURE_TTL
+        } else {
+            0
+        };
+        member.expires = now + lifetime;
         // In each second, a client asks with a chance of one in `gap`.
         member.next_question = member.expires + 1;
         while self.clients.below(self.gap) != 0 {

@@ -1,5 +1,9 @@
 //! The model in simulated time: one client with its resolver, many other resolvers, and the name
 //! servers.
+//!
+//! The client's lookup (`walk`) is simulated message by message. The other resolvers (`fleet`)
+//! advance once a second, and each of their lookups takes no time. `authority` is the site's name
+//! servers.
 
 mod authority;
 mod fleet;
@@ -15,28 +19,32 @@ use crate::settings::{Action, Routing, Settings};
 use crate::site::Site;
 use crate::words::span;
 use derive_where::derive_where;
-use explainer::report::{Claim, Violations};
+use explainer::report::Violations;
 use explainer::words::count;
 use explainer::{Event, Simulation, Tone};
 use sim::random::{Stream, stream};
 use sim::{Micros, SECOND};
 use std::rc::Rc;
 
-pub const CURRENT: Claim = Claim::new(
-    "current",
-    "One TTL after a move, no resolver gives the old address",
-    "A resolver still gave the old address one TTL after a move",
-);
-pub const RESOLVES: Claim = Claim::new(
-    "resolves",
-    "A name that has an address always resolves",
-    "A name with an address did not resolve",
-);
-pub const ALIVE: Claim = Claim::new(
-    "alive",
-    "No resolver sends clients to a server that is down",
-    "A resolver sent clients to a server that was down",
-);
+explainer::checks! {
+    pub enum Invariant {
+        Current = (
+            "current",
+            "One TTL after a move, no resolver gives the old address",
+            "A resolver still gave the old address one TTL after a move",
+        ),
+        Resolves = (
+            "resolves",
+            "A name that has an address always resolves",
+            "A name with an address did not resolve",
+        ),
+        Alive = (
+            "alive",
+            "No resolver sends clients to a server that is down",
+            "A resolver sent clients to a server that was down",
+        ),
+    }
+}
 
 /// The resolvers' clock when the run begins, in seconds. They have filled their caches before.
 const EPOCH: u32 = 100_000;
@@ -108,12 +116,13 @@ pub struct World {
     pub change: Option<Change>,
     /// The moment of the latest move, and the record's TTL at that moment.
     pub moved: Option<(Micros, u32)>,
+    /// When each outage of the name servers began, and when it ended.
     pub outages: Vec<(Micros, Option<Micros>)>,
     pub busy_until: Micros,
     /// When the latest action has had its effect.
     pub played_until: Micros,
     pub events: Vec<Event>,
-    pub violations: Violations,
+    pub violations: Violations<Invariant>,
     pub chance: Stream,
     /// The latest action, and the index of the event that reports it.
     #[derive_where(skip)]
@@ -164,12 +173,14 @@ impl Simulation for World {
 
     fn advance(&mut self, to: Micros) {
         loop {
-            let tick = Some(self.history.len() as Micros * SECOND).filter(|at| *at <= to.min(END));
+            let next_tick = self.history.len() as Micros * SECOND;
             let message = self.walk.as_ref().and_then(|walk| walk.due).filter(|at| *at <= to);
-            match (tick, message) {
-                (Some(tick), _) if message.is_none_or(|at| tick <= at) => self.tick(tick),
-                (_, Some(at)) => self.step_walk(at),
-                _ => return,
+            if next_tick <= to.min(END) && message.is_none_or(|at| next_tick <= at) {
+                self.tick(next_tick);
+            } else if let Some(at) = message {
+                self.step_walk(at);
+            } else {
+                return;
             }
         }
     }
@@ -203,7 +214,7 @@ impl World {
     pub fn load(&self) -> Option<f64> {
         let seconds = self.history.len().saturating_sub(1).min(LOAD_WINDOW);
         let questions: u32 =
-            self.history.iter().rev().take(seconds).map(|it| u32::from(it.questions)).sum();
+            self.history.iter().rev().take(seconds).map(|sample| u32::from(sample.questions)).sum();
         (seconds > 0).then(|| f64::from(questions) / seconds as f64)
     }
 
@@ -224,11 +235,16 @@ impl World {
             }
         }
         self.history.push(sample);
-        self.judge(at, sample);
+        self.check_invariants(at, sample);
+
         if self.fleet.members.iter().any(|member| self.is_wrong(member)) {
+            // In the second of a change, only the time since the change counts.
             self.totals.wrong_time +=
                 self.change.map_or(SECOND, |change| at.saturating_sub(change.at).min(SECOND));
-        } else if let Some(change) = self.change.filter(|it| it.took.is_none()) {
+        } else if let Some(change) = self.change
+            && change.took.is_none()
+        {
+            // The last wrong answer was in the second before this one.
             let took = at.saturating_sub(SECOND).saturating_sub(change.at);
             self.change = Some(Change { took: Some(took), ..change });
             let text =
@@ -243,7 +259,7 @@ impl World {
                 continue;
             }
             let is_healthy = self.authority.host(server).is_healthy;
-            if let Some(change) = self.change.as_mut().filter(|_| !is_healthy) {
+            if !is_healthy && let Some(change) = &mut self.change {
                 change.noticed.get_or_insert(at.saturating_sub(change.at));
             }
             let (status, result) =
@@ -261,48 +277,52 @@ impl World {
         }
     }
 
-    fn judge(&mut self, at: Micros, sample: Sample) {
+    fn check_invariants(&mut self, at: Micros, sample: Sample) {
         let giving = |server: Server| usize::from(server.pick(sample.a, sample.b));
         let resolvers = |number: usize| count(number, "resolver");
+
         let old = giving(self.authority.primary.other());
-        if let Some((_, ttl)) =
-            self.moved.filter(|(moved, ttl)| at > moved + Micros::from(*ttl) * SECOND)
+        if let Some((moved_at, ttl)) = self.moved
+            && at > moved_at + Micros::from(ttl) * SECOND
             && old > 0
-            && self.violations.holds(CURRENT)
+            && !self.violations.contains(Invariant::Current)
         {
             let why = format!(
                 "More than {} after the move, {} still gave the old address.",
                 span(ttl),
                 resolvers(old)
             );
-            self.violations.add(CURRENT, at, why);
+            self.violations.add_with(Invariant::Current, at, || why);
         }
-        if self.authority.exists && sample.no_address > 0 && self.violations.holds(RESOLVES) {
+
+        if self.authority.exists
+            && sample.no_address > 0
+            && !self.violations.contains(Invariant::Resolves)
+        {
             let why = format!(
                 "The record existed, but {} gave no address.",
                 resolvers(sample.no_address.into())
             );
-            self.violations.add(RESOLVES, at, why);
+            self.violations.add_with(Invariant::Resolves, at, || why);
         }
+
         let dead: usize = Server::BOTH
             .into_iter()
-            .filter(|it| self.authority.host(*it).is_down)
+            .filter(|server| self.authority.host(*server).is_down)
             .map(giving)
             .sum();
-        if dead > 0 && self.violations.holds(ALIVE) {
-            self.violations.add(
-                ALIVE,
-                at,
-                format!("A server was down, and {} gave its address.", resolvers(dead)),
-            );
+        if dead > 0 && !self.violations.contains(Invariant::Alive) {
+            self.violations.add_with(Invariant::Alive, at, || {
+                format!("A server was down, and {} gave its address.", resolvers(dead))
+            });
         }
     }
 
-    pub fn claims(&self) -> &'static [Claim] {
+    pub fn invariants(&self) -> &'static [Invariant] {
         if self.settings.routing == Routing::Simple {
-            &[CURRENT, RESOLVES, ALIVE]
+            Invariant::ALL
         } else {
-            &[RESOLVES, ALIVE]
+            &[Invariant::Resolves, Invariant::Alive]
         }
     }
 

@@ -4,6 +4,7 @@ use super::authority::Server;
 use super::{World, clock};
 use crate::model::{Answer, Data, Lookup, Name, Question, Reply, Source};
 use crate::words::{outcome, span, value, zone_name};
+use crate::world::Invariant;
 use explainer::Tone;
 use explainer::words::count;
 use sim::{MS, Micros, SECOND};
@@ -14,6 +15,7 @@ pub const HOP: Micros = 2 * SECOND;
 const TO_RESOLVER: Micros = 5 * MS;
 const TO_NAME_SERVER: Micros = 30 * MS;
 
+/// One question of the resolver to a zone's name servers.
 #[derive(Clone, Hash)]
 pub struct Exchange {
     pub question: Question,
@@ -22,6 +24,7 @@ pub struct Exchange {
     pub reply: Option<Reply>,
 }
 
+/// The client's lookup, as it walks down the tree of name servers.
 #[derive(Clone, Hash)]
 pub struct Walk {
     pub name: Name,
@@ -50,15 +53,18 @@ impl Walk {
     }
 
     pub fn delivered(&self) -> Option<&Answer> {
-        self.answer.as_ref().filter(|_| self.is_delivered).map(|(answer, _)| answer)
+        let (answer, _) = self.answer.as_ref()?;
+        self.is_delivered.then_some(answer)
     }
 
     /// The questions for which the client had to wait.
     pub fn awaited(&self) -> usize {
-        self.exchanges
-            .iter()
-            .filter(|it| self.answer.as_ref().is_none_or(|(_, sent)| it.sent < *sent))
-            .count()
+        match &self.answer {
+            Some((_, answered)) => {
+                self.exchanges.iter().filter(|exchange| exchange.sent < *answered).count()
+            }
+            None => self.exchanges.len(),
+        }
     }
 
     pub fn real_wait(&self) -> Micros {
@@ -73,33 +79,36 @@ impl World {
         walk.due = None;
         let is_answer_due = walk.answer.is_some() && !walk.is_delivered;
         match (&mut walk.lookup, walk.exchanges.last_mut()) {
+            // The client's question reaches the resolver.
             (None, _) => {
                 walk.lookup = Some(self.resolver.begin(&walk.name, clock(at)));
                 send(&mut walk, at);
             }
+            // The resolver's question reaches a name server.
             (Some(_), Some(exchange)) if exchange.reply.is_none() => {
                 exchange.reply =
                     Some(self.authority.reply(&exchange.question, Server::A, &mut self.chance));
                 walk.due = Some(at + HOP);
             }
+            // The reply reaches the resolver.
             (Some(lookup), Some(Exchange { question, reply: Some(reply), .. }))
                 if lookup.question.is_some() =>
             {
                 self.resolver.receive(lookup, reply.clone(), clock(at));
-                self.tell_reply(at, question, reply);
+                self.report_reply(at, question, reply);
                 send(&mut walk, at);
             }
             _ => {}
         }
         if is_answer_due {
             walk.is_delivered = true;
-            self.tell_answer(at, &walk);
+            self.report_answer(at, &walk);
         }
         self.busy_until = self.busy_until.max(walk.due.unwrap_or(at));
         self.walk = Some(walk);
     }
 
-    fn tell_reply(&mut self, at: Micros, question: &Question, reply: &Reply) {
+    fn report_reply(&mut self, at: Micros, question: &Question, reply: &Reply) {
         let zone = zone_name(&question.zone);
         let name = &question.name;
         let Some(record) = reply else {
@@ -127,7 +136,7 @@ impl World {
         self.report(at, Tone::Plain, head, text);
     }
 
-    fn tell_answer(&mut self, at: Micros, walk: &Walk) {
+    fn report_answer(&mut self, at: Micros, walk: &Walk) {
         let Some(answer) = walk.delivered() else { return };
         let text = match answer.source {
             Source::Cache => "The resolver answered from its cache.".into(),
@@ -147,7 +156,7 @@ impl World {
                 outcome(answer),
                 walk.name
             );
-            self.violations.add(super::RESOLVES, at, why);
+            self.violations.add_with(Invariant::Resolves, at, || why);
         }
         self.report(at, tone, format!("The client gets {}", outcome(answer)), text);
     }
