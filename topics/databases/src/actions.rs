@@ -1,4 +1,5 @@
-//! The reader's actions and their buttons.
+//! The user's actions and their buttons: run one query or write on the example site, run a whole
+//! mix of them, or choose a store. Each action adds its animation steps to a `Story`.
 
 use crate::import::next_move;
 use crate::model::{Field, Operation, Post, WORDS};
@@ -36,6 +37,7 @@ impl Actions for Stores {
 
     fn perform(&mut self, action: &Action, story: &mut Story<Stores>) -> Result<(), String> {
         let posts = self.site.posts.len() as u32;
+        // Users count posts from 1, and the model from 0.
         let post = |number: u32| {
             number
                 .checked_sub(1)
@@ -50,11 +52,12 @@ impl Actions for Stores {
             Action::Move(name) => next_move(&self.site, self.user(name)?),
             Action::Total => Operation::Total,
             Action::Word(word) => {
-                let known = WORDS.iter().position(|known| known.eq_ignore_ascii_case(word.trim()));
-                let known = known.ok_or_else(|| {
+                let index =
+                    WORDS.iter().position(|listed| listed.eq_ignore_ascii_case(word.trim()));
+                let index = index.ok_or_else(|| {
                     format!("the posts use only these words: {}", WORDS.join(", "))
                 })?;
-                Operation::Word(known as u32)
+                Operation::Word(index as u32)
             }
             Action::Publish(_) if posts >= MOST_POSTS => {
                 return Err(format!(
@@ -62,27 +65,27 @@ impl Actions for Stores {
                 ));
             }
             Action::Publish(name) => {
-                let mut chance = stream(self.seed.wrapping_add(posts.into()), "new post");
-                Operation::Publish { id: posts, post: Post::random(self.user(name)?, &mut chance) }
+                let mut random = stream(self.seed.wrapping_add(posts.into()), "new post");
+                Operation::Publish { id: posts, post: Post::random(self.user(name)?, &mut random) }
             }
             Action::Tour => {
-                self.tell_tour(story);
+                self.play_tour(story);
                 return Ok(());
             }
-            Action::Mix => return self.tell_mix(story),
-            Action::Choose => return self.tell_choice(self.needs, story),
+            Action::Mix => return self.play_mix(story),
+            Action::Choose => return self.play_choice(self.needs, story),
             Action::Need(question, answer) => {
                 let mut needs = self.needs;
                 needs.set(question, answer)?;
-                return self.tell_choice(needs, story);
+                return self.play_choice(needs, story);
             }
         };
-        self.tell_operation(operation, story);
+        self.play_operation(operation, story);
         Ok(())
     }
 
     fn action_buttons(&self) -> Vec<ActionButton<Action>> {
-        let mut offers = vec![
+        let mut buttons = vec![
             ActionButton::new("Show A’s profile", Action::Profile("A".into()), 'a'),
             ActionButton::new("Add up all likes", Action::Total, 'u'),
             ActionButton::new("Search for “tea”", Action::Word("tea".into()), 't'),
@@ -99,8 +102,10 @@ impl Actions for Stores {
                 key: None,
             },
         ];
+
+        // Each user and each post has buttons of its own.
         for value in subjects::users_and_posts(self) {
-            let buttons = match value.field {
+            let actions = match value.field {
                 Field::Post => vec![
                     ("Show this post", Action::Post(value.number + 1)),
                     ("Like it", Action::Like(value.number + 1)),
@@ -113,13 +118,10 @@ impl Actions for Stores {
                 ],
             };
             let subject = subjects::named_by(value);
-            offers.extend(buttons.into_iter().map(|(label, act)| ActionButton {
-                label: label.into(),
-                act,
-                subject,
-                key: None,
-            }));
+            for (label, act) in actions {
+                buttons.push(ActionButton { label: label.into(), act, subject, key: None });
+            }
         }
-        offers
+        buttons
     }
 }

@@ -1,7 +1,9 @@
-//! The form in which the reader describes a site and gets a store for it, and the table of the
-//! rules of thumb.
+//! The form beside the picture. The user describes a site by its *mix* (how often each query and
+//! write runs) and its needs, and is recommended a store. The rules of thumb are listed below.
+//!
+//! Each control has a key such as `times/post` or `need/size/many`, which comes back in `command`.
 
-use crate::choice::{Contest, Needs, Question, product};
+use crate::choice::{Comparison, Needs, Question, product};
 use crate::import::{MOST_TIMES, Mix, Requirements, Task};
 use crate::model::Layout;
 use crate::rules::{RULES, Rule};
@@ -63,7 +65,10 @@ impl Workbench<steps::World<Stores>> for MixForm {
             Button::new("choose", "Choose a store").primary(),
             Button::new("run", "Run the mix"),
         ]));
-        controls.extend(stores.finished_contest().iter().flat_map(verdict));
+
+        if let Some(comparison) = stores.finished_comparison() {
+            controls.extend(verdict(&comparison));
+        }
         if matches!(stores.activity, Activity::Mix { .. }) {
             controls.push(costs(stores));
             controls.push(TextStyle::Soft.text(&format!(
@@ -72,6 +77,7 @@ impl Workbench<steps::World<Stores>> for MixForm {
                 stores.settings.jump
             )));
         }
+
         controls.push(Control::Heading("Thirty rules of thumb".into()));
         controls.push(TextStyle::Soft.text(
             "The links open a run in which the rule works, and one in which it is not enough.",
@@ -89,7 +95,9 @@ impl Workbench<steps::World<Stores>> for MixForm {
         // The form shows the answers of the run, which an action may have changed.
         context.data.needs = context.world.shown().needs;
         let Requirements { mix, needs } = context.data;
-        let (action, reveal) = match command.key.split('/').collect::<Vec<_>>()[..] {
+
+        let key: Vec<&str> = command.key.split('/').collect();
+        let (action, reveal) = match key[..] {
             ["ready", ready] => {
                 *mix = Mix::read(ready)?;
                 (Action::Choose, Reveal::Picture)
@@ -115,27 +123,33 @@ impl Workbench<steps::World<Stores>> for MixForm {
     }
 }
 
+/// A question, with a button for each answer.
 fn ask(question: Question, needs: Needs) -> [Control; 2] {
     let buttons = question.answers().iter().map(|(word, label)| {
-        Button::new(&["need", question.word(), word].join("/"), label)
+        Button::new(&format!("need/{}/{word}", question.word()), label)
             .switch(needs.answer(question).word == *word)
     });
     [TextStyle::Plain.text(question.in_full()), Control::Buttons(buttons.collect())]
 }
 
-fn verdict(contest: &Contest) -> [Control; 3] {
+/// The chosen store, the reason, and a table of why the others drop out.
+fn verdict(comparison: &Comparison) -> [Control; 3] {
     let rows = Layout::all().filter_map(|layout| {
-        let (_, reason) = contest.exit(layout)?;
+        let (_, reason) = comparison.exit(layout)?;
         Some(vec![
             TextStyle::Plain.cell(&format!("{} ({})", layout.label(), product(layout))),
             TextStyle::Plain.cell(&reason.long),
         ])
     });
     [
-        TextStyle::Good.text(&contest.verdict()),
+        TextStyle::Good.text(&comparison.verdict()),
         TextStyle::Plain.text(
-            format!("The reason: {}. {}", contest.merit().long, contest.advice().join(" "))
-                .trim_end(),
+            format!(
+                "The reason: {}. {}",
+                comparison.winning_reason().long,
+                comparison.advice().join(" ")
+            )
+            .trim_end(),
         ),
         Control::Table {
             head: ["Store", "Why it drops out"].map(String::from).to_vec(),
@@ -144,23 +158,26 @@ fn verdict(contest: &Contest) -> [Control; 3] {
     ]
 }
 
+/// The table of what the mix has cost in each store.
 fn costs(stores: &Stores) -> Control {
     let row = |layout: Layout| {
         let cost = stores.cost(layout, 1.0);
-        let name = match stores.wrong.contains(&layout) {
-            true => TextStyle::Bad.cell(&format!("{}: wrong answers", layout.label())),
-            false => TextStyle::Plain.cell(layout.label()),
+        let name = if stores.wrong.contains(&layout) {
+            TextStyle::Bad.cell(&format!("{}: wrong answers", layout.label()))
+        } else {
+            TextStyle::Plain.cell(layout.label())
         };
-        let figures = [cost.cells, cost.jumps, cost.total(stores.settings.jump)];
-        [name]
-            .into_iter()
-            .chain(figures.map(|figure| TextStyle::Plain.cell(&number(figure as usize))))
-            .collect()
+        let mut cells = vec![name];
+        for figure in [cost.cells, cost.jumps, cost.total(stores.settings.jump)] {
+            cells.push(TextStyle::Plain.cell(&number(figure as usize)));
+        }
+        cells
     };
     let head = ["Layout", "Cells", "Seeks", "Cost"].map(String::from).to_vec();
     Control::Table { head, rows: Layout::EVERY.map(row).to_vec() }
 }
 
+/// A rule of thumb, with links to the lesson steps in which it works and fails.
 fn row(rule: &Rule) -> Vec<Cell> {
     let cell = |run: Option<(&str, &str)>| match run {
         Some((text, step)) => {

@@ -1,4 +1,5 @@
-//! The reader's site: how often each query and write runs, and what else it needs.
+//! The user's description of a site, and how it is stored in a link: its *mix*, which says how
+//! often each kind of query and write (*task*) runs, and its other needs.
 
 use crate::choice::{Needs, Question};
 use crate::model::{CITIES, Operation, Post, Site, WORDS};
@@ -24,7 +25,7 @@ explainer::choice! {
 }
 
 impl Task {
-    /// “20 searches”.
+    /// A number of runs of this task in words, such as “20 searches”.
     pub fn counted(self, times: u32) -> String {
         let (one, many) = match self {
             Task::Publish => ("new post", "new posts"),
@@ -40,28 +41,31 @@ impl Task {
     }
 
     /// An operation of this kind, about a random user, post or word.
-    pub fn random(self, site: &Site, chance: &mut Stream) -> Operation {
+    pub fn random(self, site: &Site, random: &mut Stream) -> Operation {
         let posts = site.posts.len() as u32;
-        let user = chance.below(site.users.len() as u32);
-        let post = chance.below(posts);
+        let user = random.below(site.users.len() as u32);
+        let post = random.below(posts);
         match self {
-            Task::Publish => Operation::Publish { id: posts, post: Post::random(user, chance) },
+            Task::Publish => Operation::Publish { id: posts, post: Post::random(user, random) },
             Task::Like => Operation::Like(post),
             Task::Move => next_move(site, user),
             Task::Post => Operation::Post(post),
             Task::Profile => Operation::Profile(user),
             Task::Friends => Operation::Friends(user),
-            Task::Word => Operation::Word(chance.below(WORDS.len() as u32)),
+            Task::Word => Operation::Word(random.below(WORDS.len() as u32)),
             Task::Total => Operation::Total,
         }
     }
 }
 
+/// The operation by which a user moves to the next city in the list.
 pub fn next_move(site: &Site, user: u32) -> Operation {
-    Operation::Move { user, city: (site.city_of(user).unwrap_or(0) + 1) % CITIES.len() as u32 }
+    let city = site.city_of(user).unwrap_or(0);
+    Operation::Move { user, city: (city + 1) % CITIES.len() as u32 }
 }
 
-/// In a link, `post-20.like-5`. Kinds that are not named do not run.
+/// How often each task runs, in the order of `Task`. A link writes it as `post-20.like-5`, and the
+/// tasks that it does not name do not run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Mix([u32; 8]);
 
@@ -122,22 +126,26 @@ impl OwnData for Requirements {
         let parts: Vec<_> =
             self.mix.tasks().map(|(task, times)| format!("{}-{times}", task.word())).collect();
         let text = if parts.is_empty() { "post-0".into() } else { parts.join(".") };
-        let mut pairs: Vec<_> =
-            (self.mix != Mix::default()).then_some(("mix", text)).into_iter().collect();
-        let changed =
-            Question::all().filter(|it| self.needs.answer(*it) != Needs::default().answer(*it));
-        pairs.extend(
-            changed.map(|question| (question.word(), self.needs.answer(question).word.into())),
-        );
+
+        // Defaults are left out of the link.
+        let mut pairs = Vec::new();
+        if self.mix != Mix::default() {
+            pairs.push(("mix", text));
+        }
+        for question in Question::all() {
+            let answer = self.needs.answer(question);
+            if answer != Needs::default().answer(question) {
+                pairs.push((question.word(), answer.word.into()));
+            }
+        }
         (pairs, None)
     }
 
     fn read_link(&mut self, key: &str, value: &str) -> Option<Result<(), String>> {
-        match key {
-            "mix" => Some(Mix::read(value).map(|mix| self.mix = mix)),
-            _ => Question::all()
-                .any(|question| question.word() == key)
-                .then(|| self.needs.set(key, value)),
+        if key == "mix" {
+            return Some(Mix::read(value).map(|mix| self.mix = mix));
         }
+        let is_question = Question::all().any(|question| question.word() == key);
+        if is_question { Some(self.needs.set(key, value)) } else { None }
     }
 }

@@ -1,4 +1,5 @@
-//! The readouts and checks.
+//! The numbers beside the picture (each layout's costs, and the chosen store), and the check that
+//! all layouts answer alike. A readout with an empty label is not listed, but lessons can use it.
 
 use crate::choice::Question;
 use crate::model::Layout;
@@ -10,16 +11,26 @@ use explainer::words::number;
 use explainer::{KeyResult, Ranked, Readout};
 use steps::{Moment, Readouts};
 
-pub const SAME: Claim =
-    Claim::new("same", "All layouts give the same answer", "The layouts gave different answers");
+explainer::checks! {
+    pub enum Invariant {
+        Same = ("same", "All layouts give the same answer", "The layouts gave different answers"),
+    }
+}
 
 /// The keys of each layout's readouts: cells, jumps, written cells and cost.
 macro_rules! readout_keys {
-    ($($word:literal),*) => { [$([$word, concat!($word, "-jumps"), concat!($word, "-written"), concat!($word, "-cost")]),*] };
+    ($($word:literal),*) => {
+        [$([
+            $word,
+            concat!($word, "-jumps"),
+            concat!($word, "-written"),
+            concat!($word, "-cost"),
+        ]),*]
+    };
 }
 
 impl Readouts for Stores {
-    const CHECKS: &'static [Claim] = &[SAME];
+    const CHECKS: &'static [Claim] = Invariant::CLAIMS;
     const RANKING: &'static [Ranked] = &[
         Ranked::neutral("choice", "chosen store"),
         Ranked::neutral("tables-cost", "last cost: tables"),
@@ -38,6 +49,7 @@ impl Readouts for Stores {
         let progress = moment.progress;
         const KEYS: [[&str; 4]; 7] =
             readout_keys!("tables", "documents", "keys", "wide", "columns", "graph", "search");
+
         let shown = stores.settings.shown();
         let cheapest = stores.cheapest();
         let best = cheapest
@@ -47,6 +59,7 @@ impl Readouts for Stores {
             if cheapest.len() > 1 { "is one of the cheapest" } else { "has the lowest cost" };
         let mut readouts =
             vec![Readout::word("best", best, if shown.len() > 1 { label } else { "" })];
+
         for (layout, [cells, jumps, written, total]) in Layout::EVERY.into_iter().zip(KEYS) {
             let cost = stores.cost(layout, progress);
             // Seven layouts list only their costs.
@@ -63,11 +76,9 @@ impl Readouts for Stores {
                 readouts.push(Readout::count(key, value as usize, &label));
             }
         }
-        readouts.push(Readout::count(
-            "wrong",
-            if stores.is_done { stores.wrong.len() } else { 0 },
-            "layouts gave a wrong answer",
-        ));
+
+        let wrong = if stores.is_done { stores.wrong.len() } else { 0 };
+        readouts.push(Readout::count("wrong", wrong, "layouts gave a wrong answer"));
         readouts.extend(of_choice(stores));
         readouts
     }
@@ -79,11 +90,14 @@ impl Readouts for Stores {
     }
 }
 
+/// The chosen store with its cost and saving, and the answers to the three questions.
 fn of_choice(stores: &Stores) -> Vec<Readout> {
-    let contest = stores.finished_contest();
-    let saving =
-        contest.as_ref().map(|contest| f64::from(contest.saving_percent(contest.winner())));
-    let chosen = contest.map(|contest| (contest.winner(), contest.cost(contest.winner())));
+    let comparison = stores.finished_comparison();
+    let saving = comparison
+        .as_ref()
+        .map(|comparison| f64::from(comparison.saving_percent(comparison.winner())));
+    let chosen =
+        comparison.map(|comparison| (comparison.winner(), comparison.cost(comparison.winner())));
     let label = |words| if stores.round.is_some() || chosen.is_some() { words } else { "" };
     let name =
         chosen.map(|(layout, _)| (f64::from(subjects::layout(layout).id), layout.label().into()));

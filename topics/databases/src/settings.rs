@@ -1,4 +1,4 @@
-//! What the reader can set and do.
+//! What the user can set and do.
 
 use crate::model::{Copies, Indexes, Layout};
 use explainer::{Assignment, Kind, SettingRules};
@@ -64,12 +64,10 @@ explainer::settings! {
 impl Settings {
     /// The layouts in the picture.
     pub fn shown(&self) -> Vec<Layout> {
-        match self.show.layout() {
-            Some(first) => [first]
-                .into_iter()
-                .chain(self.beside.layout().filter(|second| *second != first))
-                .collect(),
-            None => Layout::EVERY.to_vec(),
+        match (self.show.layout(), self.beside.layout()) {
+            (None, _) => Layout::EVERY.to_vec(),
+            (Some(first), Some(second)) if second != first => vec![first, second],
+            (Some(only), _) => vec![only],
         }
     }
 }

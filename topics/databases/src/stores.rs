@@ -1,11 +1,15 @@
-//! The seven stores side by side, and the stories of what runs on them.
+//! The simulation's state: the same site in seven stores, one for each layout.
+//!
+//! An action runs an operation, or a *mix* of many, on all stores at once. It is animated by adding
+//! steps to a `Story`: each call of `story.tell` records the current state, with a caption and a
+//! duration.
 
-use crate::choice::{Contest, Needs, Question, Round};
+use crate::choice::{Comparison, Needs, Question, Round};
 use crate::import::{EMPTY, Mix, Requirements, Task};
 use crate::model::{
-    Cost, Field, Layout, Operation, Place, Shelf, Site, Store, Touch, Trace, Value,
+    Collection, Cost, Field, Layout, Operation, Place, Site, Store, Touch, Trace, Value,
 };
-use crate::readouts::SAME;
+use crate::readouts::Invariant;
 use crate::settings::{Action, Settings};
 use crate::words;
 use explainer::Tone;
@@ -17,6 +21,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 use steps::{Simulation, Step, Story};
 
+/// The durations of the animation's steps.
 const RUNNING: Micros = 2_500 * MS;
 const BATCH: Micros = 700 * MS;
 const TOUR_STOP: Micros = 2_000 * MS;
@@ -38,6 +43,7 @@ pub struct Stores {
     pub activity: Activity,
     /// The layout at which the tour of all layouts has last stopped.
     pub toured: Option<Layout>,
+    /// Whether the activity has run to its end.
     pub is_done: bool,
     /// The layouts that have given a wrong answer in this activity.
     pub wrong: Vec<Layout>,
@@ -55,11 +61,12 @@ pub enum Activity {
 #[derive(Clone, Default, Hash)]
 pub struct Usage {
     pub cost: Cost,
-    pub cells: BTreeMap<Place, Heat>,
+    pub cells: BTreeMap<Place, CellUsage>,
 }
 
+/// How one cell has been used.
 #[derive(Clone, Copy, Default, Hash)]
-pub struct Heat {
+pub struct CellUsage {
     pub times: u32,
     pub is_written: bool,
     pub is_jump: bool,
@@ -69,10 +76,10 @@ impl Usage {
     fn add(&mut self, touches: &[Touch]) {
         self.cost.add(touches);
         for touch in touches {
-            let heat = self.cells.entry(touch.place).or_default();
-            heat.times += 1;
-            heat.is_written |= touch.is_write;
-            heat.is_jump |= touch.is_jump;
+            let usage = self.cells.entry(touch.place).or_default();
+            usage.times += 1;
+            usage.is_written |= touch.is_write;
+            usage.is_jump |= touch.is_jump;
         }
     }
 }
@@ -127,9 +134,13 @@ impl Stores {
         let longest =
             self.settings.shown().into_iter().map(|layout| all(layout).len()).max().unwrap_or(0);
         let so_far = (progress * (longest + 1) as f32) as usize;
-        all(layout).get(..so_far).filter(|_| !self.is_done).unwrap_or(all(layout))
+        match all(layout).get(..so_far) {
+            Some(touched) if !self.is_done => touched,
+            _ => all(layout),
+        }
     }
 
+    /// The cells of a store that have been touched, when this share of the current step has passed.
     pub fn usage(&self, layout: Layout, progress: f32) -> Usage {
         let mut usage = match &self.activity {
             Activity::Mix { usages, .. } => {
@@ -156,16 +167,22 @@ impl Stores {
     /// win.
     pub fn cheapest(&self) -> Vec<Layout> {
         let total = |layout: Layout| self.cost(layout, 1.0).total(self.settings.jump);
+        if !self.is_done {
+            return Vec::new();
+        }
         let mut layouts = self.settings.shown();
-        layouts.retain(|layout| self.is_done && !self.wrong.contains(layout));
+        layouts.retain(|layout| !self.wrong.contains(layout));
         let least = layouts.iter().map(|layout| total(*layout)).min();
         layouts.retain(|layout| Some(total(*layout)) == least);
         layouts
     }
 
     /// The grounds for choosing a store, once the whole mix has run.
-    pub fn contest(&self) -> Option<Contest> {
-        (self.is_done && matches!(self.activity, Activity::Mix { .. })).then(|| Contest {
+    pub fn comparison(&self) -> Option<Comparison> {
+        if !self.is_done || !matches!(self.activity, Activity::Mix { .. }) {
+            return None;
+        }
+        Some(Comparison {
             needs: self.needs,
             mix: self.mix,
             indexes: self.settings.indexes,
@@ -174,24 +191,30 @@ impl Stores {
         })
     }
 
-    /// The same, but not while the picture is still on its way to the choice.
-    pub fn finished_contest(&self) -> Option<Contest> {
-        self.contest().filter(|_| self.round.is_none_or(|round| round == Round::Costs))
+    /// Like `comparison`, but `None` while the animation of the choice has not reached its last
+    /// round.
+    pub fn finished_comparison(&self) -> Option<Comparison> {
+        match self.round {
+            None | Some(Round::Costs) => self.comparison(),
+            Some(Round::Start | Round::Asked(_)) => None,
+        }
     }
 
     /// Whether the activity is a single operation that writes nothing.
     pub fn is_query(&self) -> bool {
-        matches!(&self.activity, Activity::One { operation, answer, .. } if words::answer(*operation, answer).is_some())
+        let Activity::One { operation, answer, .. } = &self.activity else { return false };
+        words::answer(*operation, answer).is_some()
     }
 
     /// Whether a cell is a copy of a city that its author has left.
     pub fn is_stale(&self, place: Place, value: Value) -> bool {
-        let is_copy =
-            value.field == Field::City && matches!(place.shelf, Shelf::Posts | Shelf::CopiedCities);
+        let is_copy = value.field == Field::City
+            && matches!(place.collection, Collection::Posts | Collection::CopiedCities);
         let post = self.site.posts.get(place.record as usize);
         is_copy && post.is_some_and(|post| self.site.city_of(post.author) != Some(value.number))
     }
 
+    /// The number of the user with this letter.
     pub fn user(&self, name: &str) -> Result<u32, String> {
         let users = self.site.users.len() as u32;
         let user = (0..users).find(|user| words::user(*user).eq_ignore_ascii_case(name.trim()));
@@ -213,7 +236,7 @@ impl Stores {
         (answer, traces)
     }
 
-    pub fn tell_operation(&mut self, operation: Operation, story: &mut Story<Stores>) {
+    pub fn play_operation(&mut self, operation: Operation, story: &mut Story<Stores>) {
         self.is_done = false;
         self.wrong = Vec::new();
         self.round = None;
@@ -221,10 +244,11 @@ impl Stores {
         let why = words::disagreement(operation, &answer, &traces);
         self.activity = Activity::One { operation, answer, traces: Rc::new(traces) };
         story.tell(self, step(RUNNING).saying(words::title(operation), words::purpose(operation)));
-        self.tell_result(why, story);
+        self.play_result(why, story);
     }
 
-    pub fn tell_tour(&mut self, story: &mut Story<Stores>) {
+    /// Introduces the layouts one after the other.
+    pub fn play_tour(&mut self, story: &mut Story<Stores>) {
         self.activity = Activity::None;
         self.is_done = false;
         self.wrong = Vec::new();
@@ -235,29 +259,30 @@ impl Stores {
         }
     }
 
-    pub fn tell_mix(&mut self, story: &mut Story<Stores>) -> Result<(), String> {
+    pub fn play_mix(&mut self, story: &mut Story<Stores>) -> Result<(), String> {
         let why = self.run_mix(self.needs, &mut |stores, task| {
             let times = count(stores.mix.times(task) as usize, "time");
             let text = format!("This part of the mix runs {times} in every layout.");
             story.tell(stores, step(BATCH).saying(task.label(), text));
         })?;
-        self.tell_result(why, story);
+        self.play_result(why, story);
         Ok(())
     }
 
-    pub fn tell_choice(&mut self, needs: Needs, story: &mut Story<Stores>) -> Result<(), String> {
+    /// Runs the mix without showing it, and then shows the rounds in which a store is chosen.
+    pub fn play_choice(&mut self, needs: Needs, story: &mut Story<Stores>) -> Result<(), String> {
         if let Some(why) = self.run_mix(needs, &mut |_, _| {})? {
-            story.violate(SAME, why);
+            story.violate(Invariant::Same, why);
         }
         self.is_done = true;
-        let contest = self.contest().ok_or(EMPTY)?;
-        for round in [Round::Start]
-            .into_iter()
-            .chain(Question::all().map(Round::Asked))
-            .chain([Round::Costs])
-        {
+        let comparison = self.comparison().ok_or(EMPTY)?;
+
+        let mut rounds = vec![Round::Start];
+        rounds.extend(Question::all().map(Round::Asked));
+        rounds.push(Round::Costs);
+        for round in rounds {
             self.round = Some(round);
-            let (head, text) = contest.caption(round);
+            let (head, text) = comparison.caption(round);
             story.tell(self, step(ROUND).saying(head, text));
         }
         Ok(())
@@ -278,12 +303,14 @@ impl Stores {
         let mut usages = vec![Usage::default(); Layout::EVERY.len()];
         let mut why = None;
         for (task, times) in mix.tasks() {
-            let mut chance = stream(self.seed, task.word());
+            let mut random = stream(self.seed, task.word());
             for _ in 0..times {
-                let operation = task.random(&self.site, &mut chance);
+                let operation = task.random(&self.site, &mut random);
                 let (answer, traces) = self.run(operation);
                 why = why.or_else(|| words::disagreement(operation, &answer, &traces));
-                usages.iter_mut().zip(&traces).for_each(|(usage, trace)| usage.add(&trace.touches));
+                for (usage, trace) in usages.iter_mut().zip(&traces) {
+                    usage.add(&trace.touches);
+                }
             }
             self.activity = Activity::Mix { task, usages: Rc::new(usages.clone()) };
             after_task(self, task);
@@ -291,11 +318,11 @@ impl Stores {
         Ok(why)
     }
 
-    fn tell_result(&mut self, disagreement: Option<String>, story: &mut Story<Stores>) {
+    fn play_result(&mut self, disagreement: Option<String>, story: &mut Story<Stores>) {
         self.is_done = true;
         let result = match disagreement {
             Some(why) => {
-                story.violate(SAME, why.clone());
+                story.violate(Invariant::Same, why.clone());
                 step(RESULT).saying("The answers differ", why).in_tone(Tone::Bad)
             }
             None => {

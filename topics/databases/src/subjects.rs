@@ -1,4 +1,5 @@
-//! The things that the reader can follow, and the picture in words.
+//! Names and descriptions of the objects in the picture (layouts, users and posts), for tooltips,
+//! the event log and screen readers.
 
 use crate::choice::Round;
 use crate::model::{Field, Layout, Value};
@@ -9,8 +10,16 @@ use explainer::settings::Choice;
 use explainer::words::count;
 use steps::{Moment, SubjectInfo, Subjects};
 
+explainer::subject_kinds! {
+    pub enum SubjectKind {
+        Layout = "layout",
+        User = "user",
+        Post = "post",
+    }
+}
+
 impl Subjects for Stores {
-    const KINDS: &'static [&'static str] = &["layout", "user", "post"];
+    const KINDS: &'static [&'static str] = SubjectKind::KEYS;
 
     fn followable(&self) -> Vec<Subject> {
         const USERS_AND_POSTS: usize = 18;
@@ -20,19 +29,19 @@ impl Subjects for Stores {
 
     fn subject_info(&self, subject: Subject) -> Option<SubjectInfo> {
         let index = subject.id.checked_sub(1)?;
-        let (name, state) = match subject.kind {
-            "layout" => {
+        let (name, state) = match SubjectKind::of(subject) {
+            Some(SubjectKind::Layout) => {
                 let store = self.stores.get(index as usize)?;
                 (
                     store.layout.label().into(),
                     format!("stores {}", count(store.cell_count(), "cell")),
                 )
             }
-            "user" => {
+            Some(SubjectKind::User) => {
                 let city = Field::City.of(self.site.city_of(index)?).label();
                 (format!("User {}", words::user(index)), format!("lives in {city}"))
             }
-            "post" => {
+            Some(SubjectKind::Post) => {
                 let post = self.site.posts.get(index as usize)?;
                 let text = Value::text(post.words).label();
                 let likes = count(post.likes as usize, "like");
@@ -47,12 +56,9 @@ impl Subjects for Stores {
     }
 
     fn describe(moment: &Moment<Stores>) -> String {
-        if let Some((round, contest)) = moment.after.round.zip(moment.after.contest()) {
-            return format!(
-                "{}. {}",
-                contest.caption(round).0,
-                contest.exits_in_words(Round::Start..=round)
-            );
+        if let Some((round, comparison)) = moment.after.round.zip(moment.after.comparison()) {
+            let (heading, _) = comparison.caption(round);
+            return format!("{heading}. {}", comparison.exits_in_words(Round::Start..=round));
         }
         let site = &moment.after.site;
         let users = count(site.users.len(), "user");
@@ -65,14 +71,14 @@ impl Subjects for Stores {
 }
 
 pub fn layout(layout: Layout) -> Subject {
-    Subject { kind: "layout", id: layout as u32 + 1 }
+    SubjectKind::Layout.subject(layout as u32 + 1)
 }
 
 /// The user or the post that a cell names.
 pub fn named_by(value: Value) -> Option<Subject> {
     match value.field {
-        Field::User | Field::Followed => Some(Subject { kind: "user", id: value.number + 1 }),
-        Field::Post => Some(Subject { kind: "post", id: value.number + 1 }),
+        Field::User | Field::Followed => Some(SubjectKind::User.subject(value.number + 1)),
+        Field::Post => Some(SubjectKind::Post.subject(value.number + 1)),
         _ => None,
     }
 }

@@ -78,7 +78,8 @@ pub fn layouts(layouts: &[Layout]) -> String {
 
 /// Says what the stores that are wrong have answered, if any is.
 pub fn disagreement(operation: Operation, right: &[Value], traces: &[Trace]) -> Option<String> {
-    let wrong = answer(operation, &traces.iter().find(|trace| trace.answer != right)?.answer)?;
+    let wrong_trace = traces.iter().find(|trace| trace.answer != right)?;
+    let wrong = answer(operation, &wrong_trace.answer)?;
     let right = answer(operation, right)?;
     Some(format!("A stale copy gives {wrong}. The right answer is {right}."))
 }
@@ -99,7 +100,7 @@ pub fn cost(cost: Cost) -> String {
 /// The caption at the end of an operation or a mix.
 pub fn result(stores: &Stores) -> (String, String) {
     let head = match &stores.activity {
-        _ if stores.is_query() => "The query is answered",
+        Activity::One { .. } if stores.is_query() => "The query is answered",
         Activity::One { .. } => "The write is done",
         _ => "The mix is done",
     };
@@ -119,5 +120,6 @@ pub fn result(stores: &Stores) -> (String, String) {
 pub fn costs(stores: &Stores, progress: f32) -> String {
     let sentence =
         |layout: Layout| format!("{}: {}.", layout.label(), cost(stores.cost(layout, progress)));
-    stores.settings.shown().into_iter().map(sentence).collect::<Vec<_>>().join(" ")
+    let sentences: Vec<String> = stores.settings.shown().into_iter().map(sentence).collect();
+    sentences.join(" ")
 }

@@ -1,26 +1,30 @@
-//! The choice of a store, from the answers and the run.
+//! Tests which store is recommended for a mix of operations and the answers about a site's needs.
 
 use super::runs;
-use crate::choice::{Contest, Fit, Needs, Question, fit};
+use crate::choice::{Comparison, Fit, Needs, Question, fit};
 use crate::import::Mix;
 use crate::model::{Indexes, Layout};
 use explainer::form::Command;
 use explainer::settings::Choice;
 
+/// Mixes as links write them: `like-5` is five likes.
 const PROFILES: &str = "like-5.profile-40";
 const REPORTS: &str = "publish-2.total-20";
 const SEARCHES: &str = "publish-5.like-10.post-30.word-40";
 
+/// The layout that a readout names, counted from 1, at the end of the run with this link.
 fn layout_in(query: &str, readout: &str) -> Layout {
     Layout::EVERY[runs::value_of(&format!("databases?{query}&t=9"), readout) as usize - 1]
 }
 
-fn contest(answers: [&str; 3], costs: [u32; 7]) -> Contest {
+/// A comparison with these answers on size, transactions and consistency, and with these costs in
+/// the order of `Layout::EVERY`.
+fn comparison(answers: [&str; 3], costs: [u32; 7]) -> Comparison {
     let mut needs = Needs::default();
-    Question::all()
-        .zip(answers)
-        .for_each(|(question, answer)| needs.set(question.word(), answer).unwrap());
-    Contest {
+    for (question, answer) in Question::all().zip(answers) {
+        needs.set(question.word(), answer).unwrap();
+    }
+    Comparison {
         needs,
         mix: Mix::read(REPORTS).unwrap(),
         indexes: Indexes::Posts,
@@ -60,6 +64,22 @@ fn each_answer_the_mix_and_the_indexes_can_change_the_choice() {
     }
 }
 
+fn assert_reasons_are_true(comparison: &Comparison) {
+    let winner = comparison.winner();
+    for question in Question::all() {
+        assert!(!matches!(fit(winner, question, comparison.needs), Fit::No(_)));
+    }
+    for other in Layout::all().filter(|layout| *layout != winner) {
+        let (_, reason) = comparison.exit(other).unwrap();
+        match reason.short.as_str() {
+            "costs more" => assert!(comparison.cost(other) > comparison.cost(winner)),
+            "no cheaper" => assert_eq!(comparison.cost(other), comparison.cost(winner)),
+            // “saves only …” and “saving not needed” are reasons only against the tables.
+            reason => assert!(!reason.starts_with("sav") || winner == Layout::Tables),
+        }
+    }
+}
+
 #[test]
 fn the_winner_meets_every_need_and_each_other_store_has_a_true_reason() {
     for size in ["small", "full", "many"] {
@@ -69,28 +89,18 @@ fn the_winner_meets_every_need_and_each_other_store_has_a_true_reason() {
             for turn in 0..7 {
                 let mut costs = [10, 40, 40, 70, 90, 100, 300];
                 costs.rotate_left(turn);
-                let contest = contest([size, transactions, consistency], costs);
-                let winner = contest.winner();
-                assert!(
-                    Question::all().all(|it| !matches!(fit(winner, it, contest.needs), Fit::No(_)))
-                );
-                for other in Layout::all().filter(|it| *it != winner) {
-                    match contest.exit(other).unwrap().1.short.as_str() {
-                        "costs more" => assert!(contest.cost(other) > contest.cost(winner)),
-                        "no cheaper" => assert_eq!(contest.cost(other), contest.cost(winner)),
-                        reason => assert!(!reason.starts_with("sav") || winner == Layout::Tables),
-                    }
-                }
+                assert_reasons_are_true(&comparison([size, transactions, consistency], costs));
             }
         }
     }
 }
 
 #[test]
-fn a_rival_must_save_half_on_a_full_machine_and_a_quarter_on_many() {
+fn to_beat_the_tables_a_store_must_save_half_on_a_full_machine_and_a_quarter_on_many() {
+    // The tables cost 1,000, and only the cost of the documents varies.
     for (size, most) in [("full", 500), ("many", 750)] {
         let winner = |cost| {
-            contest([size, "no", "lag"], [1000, cost, 1000, 1000, 1000, 1000, 1000]).winner()
+            comparison([size, "no", "lag"], [1000, cost, 1000, 1000, 1000, 1000, 1000]).winner()
         };
         assert_eq!([most, most + 1].map(winner), [Layout::Documents, Layout::Tables]);
     }
@@ -98,13 +108,13 @@ fn a_rival_must_save_half_on_a_full_machine_and_a_quarter_on_many() {
 
 #[test]
 fn the_advice_names_what_the_winner_still_lacks() {
-    let in_memory = contest(["full", "yes", "fresh"], [100, 100, 10, 100, 100, 100, 100]);
+    let in_memory = comparison(["full", "yes", "fresh"], [100, 100, 10, 100, 100, 100, 100]);
     assert!(in_memory.advice().concat().contains("to disk"));
     for (indexes, lacks_index) in [(Indexes::Posts, true), (Indexes::Words, false)] {
-        let site = Contest {
+        let site = Comparison {
             mix: Mix::read(SEARCHES).unwrap(),
             indexes,
-            ..contest(["small", "no", "lag"], [100; 7])
+            ..comparison(["small", "no", "lag"], [100; 7])
         };
         assert_eq!(site.advice().concat().contains("word index"), lacks_index);
     }
@@ -126,7 +136,8 @@ fn the_form_keeps_its_answers_in_the_link_and_names_the_choice() {
         );
     }
     for (key, value) in [("size", "many"), ("transactions", "yes")] {
-        assert!(player.link().parts.iter().any(|part| part.0 == key && part.1 == value), "{key}");
+        let parts = player.link().parts;
+        assert!(parts.iter().any(|(name, stored)| name == key && stored == value), "{key}");
     }
     assert!(player.command(&Command::new("need/size/huge", "")).is_err());
     for action in ["mix", "choose"] {

@@ -1,4 +1,4 @@
-//! The laws, and this topic's own tests. `src/lib.rs` includes this module.
+//! The tests that every topic must pass, and this topic's own. `src/lib.rs` includes this module.
 
 mod choice;
 mod model;
@@ -7,8 +7,13 @@ mod recorded;
 use explainer::form::Command;
 use testkit::facts::RunFacts;
 
-testkit::suite!(walk_steps: 150, must_hold: must_hold, features: [agreement, form, recordings, script]);
+testkit::suite!(
+    walk_steps: 150,
+    must_hold: must_hold,
+    features: [agreement, form, recordings, script]
+);
 
+/// The layouts must agree, unless copies are forgotten and a user may have moved.
 fn must_hold(facts: &RunFacts, _check: &str) -> bool {
     !facts.is("copies", &["forgotten"]) || !facts.did(&["move", "mix", "choose", "need"])
 }
@@ -48,9 +53,11 @@ fn each_rule_of_thumb_leads_to_a_step_that_exists() {
         let (lesson, number) = step.split_once('.').unwrap();
         let mut files = std::fs::read_dir(topics.join(topic).join("lessons"))
             .unwrap()
-            .map(|it| it.unwrap().path());
-        let file =
-            files.find(|it| it.file_stem().unwrap().to_str().unwrap()[3..] == *lesson).expect(link);
+            .map(|entry| entry.unwrap().path());
+        // A lesson's file name begins with a number and a dash, and each step has a heading.
+        let file = files
+            .find(|path| path.file_stem().unwrap().to_str().unwrap()[3..] == *lesson)
+            .expect(link);
         let steps = std::fs::read_to_string(file).unwrap().matches("\n## ").count();
         assert!((1..=steps).contains(&number.parse().unwrap()), "{link}");
     }

@@ -7,10 +7,10 @@ use sim::random::stream;
 
 fn places(store: &Store) -> Vec<Place> {
     let mut places = Vec::new();
-    for (shelf, records) in &store.shelves {
+    for (collection, records) in &store.collections {
         for (record, cells) in (0..).zip(records) {
             places.extend((0..cells.len() as u32).map(|cell| Place {
-                shelf: *shelf,
+                collection: *collection,
                 record,
                 cell,
             }));
@@ -26,25 +26,24 @@ fn writes_are_all_counted_and_leave_a_store_as_if_it_were_built_anew() {
     for (seed, (indexes, copies)) in (0..).zip(options) {
         for layout in Layout::all() {
             let mut site = Site::random(3 + seed as u32, 6, seed);
-            let mut chance = stream(seed, "operations");
+            let mut random = stream(seed, "operations");
             let mut store = Store::new(layout, &site, indexes, copies);
             for _ in 0..80 {
                 let operation =
-                    Task::all().nth(chance.below(8) as usize).unwrap().random(&site, &mut chance);
+                    Task::all().nth(random.below(8) as usize).unwrap().random(&site, &mut random);
                 let before = store.clone();
                 let trace = store.run(operation);
                 assert_eq!(trace.answer, site.run(operation), "{layout:?}: {operation:?}");
                 assert_eq!(
-                    store.shelves,
-                    Store::new(layout, &site, indexes, copies).shelves,
+                    store.collections,
+                    Store::new(layout, &site, indexes, copies).collections,
                     "{layout:?}: {operation:?}"
                 );
-                for place in places(&store)
-                    .into_iter()
-                    .filter(|place| store.value(*place) != before.value(*place))
-                {
+
+                let is_changed = |place: &Place| store.value(*place) != before.value(*place);
+                for place in places(&store).into_iter().filter(is_changed) {
                     assert!(
-                        trace.touches.iter().any(|it| it.place == place && it.is_write),
+                        trace.touches.iter().any(|touch| touch.place == place && touch.is_write),
                         "{layout:?}: {place:?}"
                     );
                 }

@@ -1,14 +1,15 @@
-//! The seven layouts against the answers of real databases.
+//! Compares the seven layouts with recordings of real databases. A recorded call is a list of its
+//! name and arguments, such as `["move", user, city]`.
 
 use super::runs;
 use crate::model::{
-    Copies, Field, Indexes, Layout, Operation, Post, Shelf, Site, Store, Trace, User, WORDS,
+    Collection, Copies, Field, Indexes, Layout, Operation, Post, Site, Store, Trace, User, WORDS,
 };
 use explainer::settings::Choice;
 use testkit::{Json, Value};
 
 fn word(word: &str) -> u32 {
-    WORDS.iter().position(|known| *known == word).expect("a known word") as u32
+    WORDS.iter().position(|listed| *listed == word).expect("a known word") as u32
 }
 
 fn operation(call: &Value) -> Operation {
@@ -43,7 +44,7 @@ fn replay(case: &Value, layout: Layout, copies: Copies) -> Vec<Trace> {
             _ => drop(site.run(operation(call))),
         }
     }
-    let indexes = Indexes::all().find(|it| case["indexes"] == it.word()).unwrap();
+    let indexes = Indexes::all().find(|indexes| case["indexes"] == indexes.word()).unwrap();
     let mut store = Store::new(layout, &site, indexes, copies);
     case.list("operations").iter().map(|call| store.run(operation(call))).collect()
 }
@@ -57,7 +58,7 @@ fn every_layout_gives_the_recorded_answers() {
     let mut queries = 0;
     for case in runs::vectors("stores") {
         for (layout, copies) in
-            Layout::all().flat_map(|it| [(it, Copies::None), (it, Copies::Updated)])
+            Layout::all().flat_map(|layout| [(layout, Copies::None), (layout, Copies::Updated)])
         {
             for (index, trace) in replay(&case, layout, copies).iter().enumerate() {
                 let answer: Vec<_> = trace.answer.iter().map(as_recorded).collect();
@@ -71,8 +72,11 @@ fn every_layout_gives_the_recorded_answers() {
                 }
             }
         }
-        let is_write = |it| {
-            matches!(it, Operation::Publish { .. } | Operation::Like(_) | Operation::Move { .. })
+        let is_write = |operation| {
+            matches!(
+                operation,
+                Operation::Publish { .. } | Operation::Like(_) | Operation::Move { .. }
+            )
         };
         queries += case.list("operations").iter().filter(|call| !is_write(operation(call))).count();
     }
@@ -88,10 +92,9 @@ fn the_tables_visit_the_recorded_number_of_posts() {
     let mut operations = 0;
     for case in runs::vectors("stores") {
         for (index, trace) in replay(&case, Layout::Tables, Copies::None).iter().enumerate() {
-            let keys = trace
-                .touches
-                .iter()
-                .filter(|it| it.place.shelf == Shelf::Posts && it.place.cell == 0);
+            let keys = trace.touches.iter().filter(|touch| {
+                touch.place.collection == Collection::Posts && touch.place.cell == 0
+            });
             let visited = keys.filter(|touch| !touch.is_write).count() as u32;
             assert_eq!(visited, case["visits"].u32(index), "{}", case["operations"][index]);
             operations += 1;

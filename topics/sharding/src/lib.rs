@@ -25,7 +25,8 @@ impl Explainer for World {
         slug: "sharding",
         title: "Sharding",
         question: "How do you split a table over many machines, and which key should decide?",
-        claim: "A good shard key spreads the writes over all machines, and lets most queries ask only one.",
+        claim: "A good shard key spreads the writes over all machines, and lets most queries ask \
+                only one.",
         pace: SECOND,
         first: "queries=mixed&t=4.5s&play=1",
         opening: "queries=mixed&t=8s",
@@ -52,12 +53,17 @@ impl Explainer for World {
             },
         ],
         simplified: &[
-            "Only routing and pruning are compared with a real system. PostgreSQL keeps all partitions on one machine.",
-            "Times are stretched so that you can watch them. Load does not slow a machine down, and no machine fails.",
-            "A whole shard moves row by row. A new boundary, directory entry or number of shards takes effect at once.",
-            "Rows are only added. A rename counts the rows that it would write, and indexes, copies and the view never lag.",
+            "Only routing and pruning are compared with a real system. PostgreSQL keeps all \
+             partitions on one machine.",
+            "Times are stretched so that you can watch them. Load does not slow a machine down, \
+             and no machine fails.",
+            "A whole shard moves row by row. A new boundary, directory entry or number of shards \
+             takes effect at once.",
+            "Rows are only added. A rename counts the rows that it would write, and indexes, \
+             copies and the view never lag.",
             "Only writes use the router’s stale map.",
-            "A range splits only when you add a machine. Bigtable splits a range by itself when it grows too large.",
+            "A range splits only when you add a machine. Bigtable splits a range by itself when it \
+             grows too large.",
             "There are no unique constraints and no transactions, and a shard has no replicas.",
         ],
         agreement: include_str!("../agreement.txt"),

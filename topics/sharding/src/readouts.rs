@@ -1,7 +1,8 @@
 //! The readouts, checks and charts.
 
 use crate::settings::MOST_SHARDS;
-use crate::world::{EVEN, KEPT, ONCE, TARGETED, World, is_hiccup};
+use crate::world::Invariant;
+use crate::world::{World, is_hiccup};
 use draw::chart::{Axis, Chart, Series};
 use draw::scene::Token;
 use explainer::{Check, KeyResult, Ranked, Readout, Readouts};
@@ -78,11 +79,11 @@ impl Readouts for World {
 
     fn checks(&self) -> Vec<Check> {
         let claims: &[_] = if self.table().is_shop() {
-            &[KEPT, ONCE, EVEN, TARGETED]
+            Invariant::ALL
         } else {
-            &[KEPT, ONCE, EVEN]
+            &[Invariant::Kept, Invariant::Once, Invariant::Even]
         };
-        self.violations.checks(claims)
+        self.violations.check_each(claims)
     }
 
     fn charts(&self) -> Vec<Chart> {

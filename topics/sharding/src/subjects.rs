@@ -7,8 +7,15 @@ use explainer::Subjects;
 use explainer::words::count;
 use sim::Micros;
 
+explainer::subject_kinds! {
+    pub enum SubjectKind {
+        Shard = "shard",
+        Machine = "machine",
+    }
+}
+
 impl Subjects for World {
-    const KINDS: &'static [&'static str] = &["shard", "machine"];
+    const KINDS: &'static [&'static str] = SubjectKind::KEYS;
 
     fn followable(&self) -> Vec<Subject> {
         let shards = (0..self.router.shards()).map(world::shard_subject);
@@ -17,7 +24,7 @@ impl Subjects for World {
 
     fn name(&self, subject: Subject) -> Option<String> {
         let index = index(self, subject)?;
-        Some(if subject.kind == "shard" {
+        Some(if SubjectKind::Shard.includes(subject) {
             words::shard_name(self, index)
         } else {
             words::machine_name(index)
@@ -26,7 +33,7 @@ impl Subjects for World {
 
     fn state(&self, subject: Subject) -> Option<String> {
         let index = index(self, subject)?;
-        if subject.kind == "machine" {
+        if SubjectKind::Machine.includes(subject) {
             let speed = if self.is_machine_slow(index) { ", and is slow" } else { "" };
             return Some(format!("has {}{speed}", count(self.shards_on(index).count(), "shard")));
         }
@@ -51,7 +58,7 @@ impl Subjects for World {
 
     fn ink(&self, subject: Subject) -> Option<Token> {
         let index = index(self, subject)?;
-        Some(picture::colour(if subject.kind == "shard" {
+        Some(picture::colour(if SubjectKind::Shard.includes(subject) {
             self.store.machine_of(index)
         } else {
             index
@@ -61,9 +68,9 @@ impl Subjects for World {
 
 /// The index of a shard or a machine, if it exists.
 fn index(world: &World, subject: Subject) -> Option<u32> {
-    let existing = match subject.kind {
-        "shard" => world.router.shards(),
-        "machine" => world.machines(),
+    let existing = match SubjectKind::of(subject) {
+        Some(SubjectKind::Shard) => world.router.shards(),
+        Some(SubjectKind::Machine) => world.machines(),
         _ => 0,
     };
     subject.id.checked_sub(1).filter(|index| *index < existing)

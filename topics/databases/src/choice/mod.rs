@@ -1,5 +1,9 @@
-//! The choice of one store. The site's needs rule stores out, and the costs of its mix decide among
-//! the rest.
+//! Chooses one of the seven kinds of store (*layouts*) for a site, and gives a reason for each that
+//! drops out.
+//!
+//! The choice goes in rounds. First, each question about the site's needs rules some stores out.
+//! Then the measured costs of its *mix* of operations decide among the rest. Tables are the
+//! default, which another store must beat by a margin.
 
 mod needs;
 mod products;
@@ -10,6 +14,7 @@ pub use products::{Fit, Reason, fit, product};
 use crate::import::{Mix, Task};
 use crate::model::{Indexes, Layout};
 use explainer::settings::Choice;
+use std::cmp::Ordering;
 
 /// A column store drops out if a larger share of the mix is about single users or posts. Counting
 /// cells hides what those operations cost in packed columns.
@@ -24,12 +29,13 @@ pub enum Round {
 }
 
 /// The answers and the results of the run, from which the choice follows.
-pub struct Contest {
+pub struct Comparison {
     pub needs: Needs,
     pub mix: Mix,
     pub indexes: Indexes,
-    /// In the order of `Layout::EVERY`.
+    /// The cost of the mix in each store, in the order of `Layout::EVERY`.
     pub costs: [u32; 7],
+    /// The stores that have given a wrong answer.
     pub wrong: Vec<Layout>,
 }
 
@@ -43,11 +49,12 @@ fn least_saving_percent(size: Size) -> Option<u32> {
     }
 }
 
-impl Contest {
+impl Comparison {
     pub fn cost(&self, layout: Layout) -> u32 {
         self.costs.get(layout as usize).copied().unwrap_or(0)
     }
 
+    /// The cheapest store that nothing rules out and that saves enough against the tables.
     pub fn winner(&self) -> Layout {
         let is_in = |layout: &Layout| {
             self.obstacle(*layout).is_none() && self.lack_of_gain(*layout).is_none()
@@ -66,9 +73,9 @@ impl Contest {
         }
         let compared =
             |words: &str, short| Reason::new(&format!("{words} {}", winner.label()), short);
-        let on_cost = match self.lack_of_gain(layout) {
-            _ if self.cost(layout) > self.cost(winner) => compared("costs more than", "costs more"),
-            Some(reason) if self.cost(layout) < self.cost(winner) => reason,
+        let on_cost = match (self.cost(layout).cmp(&self.cost(winner)), self.lack_of_gain(layout)) {
+            (Ordering::Greater, _) => compared("costs more than", "costs more"),
+            (Ordering::Less, Some(too_little_gain)) => too_little_gain,
             _ => compared("no cheaper than", "no cheaper"),
         };
         self.obstacle(layout).or(Some((Round::Costs, on_cost)))
@@ -87,14 +94,17 @@ impl Contest {
                 Reason::new("stale copies gave wrong answers", "wrong answers"),
             ));
         }
+
         let all: u32 = self.mix.tasks().map(|(_, times)| times).sum();
-        let single = all - self.mix.times(Task::Total) - self.mix.times(Task::Word);
-        (layout == Layout::Columns && 100 * single > MOST_SINGLE_PERCENT * all).then(|| {
-            (Round::Costs, Reason::new("made for reports, not single rows", "poor at single rows"))
-        })
+        let on_single_rows = all - self.mix.times(Task::Total) - self.mix.times(Task::Word);
+        if layout == Layout::Columns && 100 * on_single_rows > MOST_SINGLE_PERCENT * all {
+            let reason = Reason::new("made for reports, not single rows", "poor at single rows");
+            return Some((Round::Costs, reason));
+        }
+        None
     }
 
-    /// Why a store is not worth leaving the tables for.
+    /// Why a store does not save enough to replace the tables, if that is so.
     fn lack_of_gain(&self, layout: Layout) -> Option<Reason> {
         if layout == Layout::Tables || self.obstacle(Layout::Tables).is_some() {
             return None;
@@ -102,12 +112,11 @@ impl Contest {
         let saved = self.saving_percent(layout);
         match least_saving_percent(self.needs.size) {
             None => Some(Reason::new("cheaper, but the machine has room", "saving not needed")),
-            Some(least) => (saved < least).then(|| {
-                Reason::new(
-                    &format!("saves {saved}%, but must save {least}%"),
-                    &format!("saves only {saved}%"),
-                )
-            }),
+            Some(least) if saved < least => Some(Reason::new(
+                &format!("saves {saved}%, but must save {least}%"),
+                &format!("saves only {saved}%"),
+            )),
+            Some(_) => None,
         }
     }
 
@@ -118,47 +127,48 @@ impl Contest {
     }
 
     /// Why the winner wins.
-    pub fn merit(&self) -> Reason {
-        match self.winner() {
-            Layout::Tables => Reason::new("ready for new queries, too", "most flexible"),
-            _ if self.obstacle(Layout::Tables).is_some() => {
-                Reason::new("the cheapest that is left", "cheapest left")
-            }
-            winner => {
-                let short = format!("saves {}%", self.saving_percent(winner));
-                Reason::new(&format!("{short} against Tables"), &short)
-            }
+    pub fn winning_reason(&self) -> Reason {
+        let winner = self.winner();
+        if winner == Layout::Tables {
+            Reason::new("ready for new queries, too", "most flexible")
+        } else if self.obstacle(Layout::Tables).is_some() {
+            Reason::new("the cheapest that is left", "cheapest left")
+        } else {
+            let short = format!("saves {}%", self.saving_percent(winner));
+            Reason::new(&format!("{short} against Tables"), &short)
         }
     }
 
-    /// What to mind with the winner, the most urgent first.
+    /// The advice to try an index that the mix would use, if the tables lack one.
+    fn index_advice(&self, winner: Layout) -> Option<&'static str> {
+        let lacks = |task, index| self.mix.times(task) > 0 && self.indexes != index;
+        let lacks_word_index = lacks(Task::Word, Indexes::Words);
+        if winner == Layout::Tables {
+            lacks_word_index.then_some("Add a word index once searches get slow.")
+        } else if self.indexes == Indexes::None {
+            Some("First try the tables with indexes.")
+        } else if lacks_word_index {
+            Some("First try the tables with a word index.")
+        } else if lacks(Task::Total, Indexes::Likes) {
+            Some("First try the tables with an index of likes.")
+        } else {
+            None
+        }
+    }
+
+    /// What to watch out for with the winner, the most urgent first.
     pub fn advice(&self) -> Vec<&'static str> {
         let winner = self.winner();
-        let lacks = |task, index| self.mix.times(task) > 0 && self.indexes != index;
-        let mut advice: Vec<_> = (!self.wrong.is_empty())
-            .then_some("Mend the stale copies, then choose again.")
-            .into_iter()
-            .collect();
-        advice.extend(match winner {
-            Layout::Tables if lacks(Task::Word, Indexes::Words) => {
-                Some("Add a word index once searches get slow.")
+        let mut advice = Vec::new();
+        if !self.wrong.is_empty() {
+            advice.push("Mend the stale copies, then choose again.");
+        }
+        advice.extend(self.index_advice(winner));
+        for question in Question::all() {
+            if let Fit::WithCare(care) = fit(winner, question, self.needs) {
+                advice.push(care);
             }
-            Layout::Tables => None,
-            _ if self.indexes == Indexes::None => Some("First try the tables with indexes."),
-            _ if lacks(Task::Word, Indexes::Words) => {
-                Some("First try the tables with a word index.")
-            }
-            _ if lacks(Task::Total, Indexes::Likes) => {
-                Some("First try the tables with an index of likes.")
-            }
-            _ => None,
-        });
-        advice.extend(Question::all().filter_map(|question| {
-            match fit(winner, question, self.needs) {
-                Fit::WithCare(care) => Some(care),
-                Fit::Yes | Fit::No(_) => None,
-            }
-        }));
+        }
         advice.extend(match winner {
             Layout::Documents => Some("Embed only lists that stay short."),
             Layout::Wide => Some("Plan the partitions around your queries."),
@@ -184,6 +194,7 @@ impl Contest {
         if sentences.is_empty() { "No store drops out.".into() } else { sentences.join(" ") }
     }
 
+    /// The heading and the text of a round in the event log.
     pub fn caption(&self, round: Round) -> (String, String) {
         match round {
             Round::Start => (
@@ -194,7 +205,9 @@ impl Contest {
                 format!("{}: {}", question.label(), self.needs.answer(question).label),
                 self.exits_in_words(round..=round),
             ),
-            Round::Costs => (self.verdict(), format!("The reason: {}.", self.merit().long)),
+            Round::Costs => {
+                (self.verdict(), format!("The reason: {}.", self.winning_reason().long))
+            }
         }
     }
 }

@@ -1,4 +1,4 @@
-//! The three questions about a site, and the reader's answers.
+//! The three questions about a site's needs that can rule a store out, and the user's answers.
 
 use explainer::settings::Choice;
 
@@ -105,6 +105,7 @@ impl Needs {
         }
     }
 
+    /// Sets an answer. Both it and its question are spelled as in links, such as `size` and `many`.
     pub fn set(&mut self, question: &str, answer: &str) -> Result<(), String> {
         match read("question", question)? {
             Question::Size => self.size = read("answer", answer)?,
@@ -115,9 +116,10 @@ impl Needs {
     }
 }
 
+/// The option that links spell as `word`. `what` names it in the error message.
 fn read<C: Choice>(what: &str, word: &str) -> Result<C, String> {
-    let words = || C::all().map(C::word).collect::<Vec<_>>().join(", ");
-    C::all()
-        .find(|it| it.word() == word)
-        .ok_or_else(|| format!("the {what} must be one of these: {}", words()))
+    C::all().find(|option| option.word() == word).ok_or_else(|| {
+        let words: Vec<&str> = C::all().map(C::word).collect();
+        format!("the {what} must be one of these: {}", words.join(", "))
+    })
 }

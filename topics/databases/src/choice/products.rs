@@ -1,4 +1,5 @@
-//! What one well-known product of each kind can do. The topic's README names the manuals.
+//! Whether each kind of store meets a site's needs, judged by one well-known product of that kind.
+//! The topic's README names the manuals.
 
 use super::needs::{Needs, Question, Size};
 use crate::model::Layout;
@@ -38,8 +39,10 @@ pub fn product(layout: Layout) -> &'static str {
 }
 
 pub fn fit(layout: Layout, question: Question, needs: Needs) -> Fit {
+    if !needs.includes(question) {
+        return Fit::Yes;
+    }
     match question {
-        _ if !needs.includes(question) => Fit::Yes,
         Question::Size => for_size(layout, needs.size),
         Question::Transactions => for_transactions(layout, needs.size),
         Question::Consistency => for_fresh_reads(layout, needs.size),

@@ -1,10 +1,10 @@
-//! Documents and wide-column partitions: both keep a user's posts with the user. A document is read
-//! whole. A partition is sorted inside, so one of its rows can be read alone, and a write needs no
-//! read.
+//! Runs operations on documents and on wide-column partitions. Both keep a user's posts in one
+//! record with the user, which is called a *nest* here. A document is read whole. A partition is
+//! sorted inside, so one of its rows can be read alone, and a write needs no read.
 
 use super::run::Run;
 use super::site::{Field, Operation, Value, two_hops};
-use super::store::{Copies, Layout, Shelf};
+use super::store::{Collection, Copies, Layout};
 
 /// The cells of a post in a nest: id, likes and text.
 const ENTRY_CELLS: u32 = 3;
@@ -12,28 +12,29 @@ const ENTRY_CELLS: u32 = 3;
 pub fn run(run: &mut Run, operation: Operation) -> Vec<Value> {
     let mut answer = Vec::new();
     match operation {
-        Operation::Post(id) if run.has(Shelf::Posts) => {
-            answer = run.get(Shelf::Posts, Field::Post.of(id))
+        // With copies, the wide-column store has a second table of whole posts.
+        Operation::Post(id) if run.has(Collection::Posts) => {
+            answer = run.get(Collection::Posts, Field::Post.of(id))
         }
         Operation::Post(id) => {
             if let Some((author, start)) = find(run, id) {
-                let city = run.fields(Shelf::Nests, author, &[Field::City]);
+                let city = run.fields(Collection::Nests, author, &[Field::City]);
                 answer.extend(
                     (start..start + ENTRY_CELLS)
-                        .filter_map(|cell| run.cell(Shelf::Nests, author, cell)),
+                        .filter_map(|cell| run.cell(Collection::Nests, author, cell)),
                 );
+                // The answer has the author after the post's id.
                 answer.insert(answer.len().min(1), Field::User.of(author));
                 answer.extend(city);
             }
         }
         Operation::Profile(user) => {
-            answer = run.get(Shelf::Nests, Field::User.of(user));
+            answer = run.get(Collection::Nests, Field::User.of(user));
             answer.retain(|cell| !matches!(cell.field, Field::User | Field::Followed));
         }
-        Operation::Total => answer
-            .push(Field::Likes.of(Field::Likes.all(&run.scan(Shelf::Nests).concat()).iter().sum())),
+        Operation::Total => answer.push(run.total_likes(Collection::Nests)),
         Operation::Word(word) => {
-            for cells in run.scan(Shelf::Nests).concat().windows(ENTRY_CELLS as usize) {
+            for cells in run.scan(Collection::Nests).concat().windows(ENTRY_CELLS as usize) {
                 if let [id, _, text] = cells
                     && text.has_word(word)
                 {
@@ -42,35 +43,38 @@ pub fn run(run: &mut Run, operation: Operation) -> Vec<Value> {
             }
         }
         Operation::Friends(user) => {
-            let shelf = if run.has(Shelf::Follows) { Shelf::Follows } else { Shelf::Nests };
-            answer =
-                two_hops(user, |user| Field::Followed.all(&run.get(shelf, Field::User.of(user))));
+            let collection =
+                if run.has(Collection::Follows) { Collection::Follows } else { Collection::Nests };
+            answer = two_hops(user, |user| {
+                Field::Followed.all(&run.get(collection, Field::User.of(user)))
+            });
         }
         Operation::Publish { id, post } => {
             open(run, post.author);
-            run.append(Shelf::Nests, post.author, &post.entry(id));
-            if run.has(Shelf::Posts) {
+            run.append(Collection::Nests, post.author, &post.entry(id));
+            if run.has(Collection::Posts) {
                 let city =
-                    Field::City.first(&run.fields(Shelf::Nests, post.author, &[Field::City]));
-                run.insert(Shelf::Posts, &post.row(id, city));
+                    Field::City.first(&run.fields(Collection::Nests, post.author, &[Field::City]));
+                run.insert(Collection::Posts, &post.row(id, city));
             }
         }
         Operation::Like(id) => {
             if let Some((author, start)) = find(run, id) {
-                run.add_like(Shelf::Nests, author, start + 1);
+                let likes_cell = start + 1;
+                run.add_like(Collection::Nests, author, likes_cell);
             }
             if let Some(cell) =
-                run.positions(Shelf::Posts, id, &|cell| cell.field == Field::Likes).first()
+                run.positions(Collection::Posts, id, &|cell| cell.field == Field::Likes).first()
             {
-                run.add_like(Shelf::Posts, id, *cell);
+                run.add_like(Collection::Posts, id, *cell);
             }
         }
         Operation::Move { user, city } => {
             open(run, user);
-            run.set(Shelf::Nests, user, Field::City.of(city));
-            if run.has(Shelf::Posts) && run.copies() == Copies::Updated {
-                for id in Field::Post.all(&run.record(Shelf::Nests, user)) {
-                    run.set(Shelf::Posts, id, Field::City.of(city));
+            run.set(Collection::Nests, user, Field::City.of(city));
+            if run.has(Collection::Posts) && run.copies() == Copies::Updated {
+                for id in Field::Post.all(&run.record(Collection::Nests, user)) {
+                    run.set(Collection::Posts, id, Field::City.of(city));
                 }
             }
         }
@@ -81,21 +85,28 @@ pub fn run(run: &mut Run, operation: Operation) -> Vec<Value> {
 /// Goes to a user's nest: reads the whole document, or the key of the partition.
 fn open(run: &mut Run, user: u32) {
     match run.layout() {
-        Layout::Documents => run.record(Shelf::Nests, user),
-        _ => run.fields(Shelf::Nests, user, &[Field::User]),
+        Layout::Documents => run.record(Collection::Nests, user),
+        _ => run.fields(Collection::Nests, user, &[Field::User]),
     };
 }
 
 /// Opens the nest that holds a post. Returns its author, and where in the nest the post begins.
 fn find(run: &mut Run, id: u32) -> Option<(u32, u32)> {
     let key = Field::Post.of(id);
-    let cells = match [Shelf::ById, Shelf::Posts].into_iter().find(|shelf| run.has(*shelf)) {
-        Some(shelf) => run.get(shelf, key),
+    // Without an index or a table of posts, the nests are scanned until one has the post.
+    let cells = match [Collection::ById, Collection::Posts]
+        .into_iter()
+        .find(|collection| run.has(*collection))
+    {
+        Some(collection) => run.get(collection, key),
         None => run
-            .read_on(Shelf::Nests, 0..run.length(Shelf::Nests), &|nest| nest.contains(&key))
+            .read_on(Collection::Nests, 0..run.length(Collection::Nests), &|nest| {
+                nest.contains(&key)
+            })
             .pop()?,
     };
     let author = Field::User.first(&cells)?;
     open(run, author);
-    Some((author, *run.positions(Shelf::Nests, author, &|cell| cell == key).first()?))
+    let start = *run.positions(Collection::Nests, author, &|cell| cell == key).first()?;
+    Some((author, start))
 }

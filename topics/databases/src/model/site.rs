@@ -1,4 +1,6 @@
-//! The data without a layout, and the operations on it.
+//! The example site's data (users, posts and follows) apart from any storage layout, and the
+//! queries and writes on it. `Site::run` gives the reference answer, as a list of *cells*: single
+//! values that are tagged with their field.
 
 use sim::random::{Stream, stream};
 
@@ -44,6 +46,8 @@ impl Field {
 }
 
 impl Value {
+    /// A text of two words, which are packed into one number as its two digits in base
+    /// `WORD_COUNT`.
     pub fn text(words: [u32; 2]) -> Value {
         Field::Text.of(words[0] * WORD_COUNT + words[1])
     }
@@ -56,7 +60,7 @@ impl Value {
         self.field == Field::Text && self.words().contains(&word)
     }
 
-    /// “A”, “Oslo”, “#7”, “3”, “cat tea”.
+    /// The value as it is shown, such as “A”, “Oslo”, “#7”, “3” or “cat tea”.
     pub fn label(self) -> String {
         let name = |names: &[&'static str], number: u32| {
             names.get(number as usize).copied().unwrap_or("?")
@@ -88,13 +92,11 @@ pub struct Post {
 
 impl Post {
     /// A post without likes.
-    pub fn random(author: u32, chance: &mut Stream) -> Post {
-        let first = chance.below(WORD_COUNT);
-        Post {
-            author,
-            likes: 0,
-            words: [first, (first + 1 + chance.below(WORD_COUNT - 1)) % WORD_COUNT],
-        }
+    pub fn random(author: u32, random: &mut Stream) -> Post {
+        let first = random.below(WORD_COUNT);
+        // The offset makes the second word differ from the first.
+        let second = (first + 1 + random.below(WORD_COUNT - 1)) % WORD_COUNT;
+        Post { author, likes: 0, words: [first, second] }
     }
 
     /// Its id, likes and text: what a profile shows of it.
@@ -105,10 +107,11 @@ impl Post {
     /// Its id, author, likes and text, and perhaps a copy of the author's city.
     pub fn row(&self, id: u32, city: Option<u32>) -> Vec<Value> {
         let [id, likes, text] = self.entry(id);
-        [id, Field::User.of(self.author), likes, text]
-            .into_iter()
-            .chain(city.map(|it| Field::City.of(it)))
-            .collect()
+        let mut row = vec![id, Field::User.of(self.author), likes, text];
+        if let Some(city) = city {
+            row.push(Field::City.of(city));
+        }
+        row
     }
 }
 
@@ -149,6 +152,14 @@ pub(super) fn two_hops(user: u32, mut follows: impl FnMut(u32) -> Vec<u32>) -> V
     found.into_iter().map(|other| Field::User.of(other)).collect()
 }
 
+/// Removes a random element, and returns it.
+fn take_random(from: &mut Vec<u32>, random: &mut Stream) -> Option<u32> {
+    if from.is_empty() {
+        return None;
+    }
+    Some(from.remove(random.below(from.len() as u32) as usize))
+}
+
 #[derive(Clone, Debug, Hash)]
 pub struct Site {
     pub users: Vec<User>,
@@ -158,28 +169,26 @@ pub struct Site {
 impl Site {
     /// Users take turns to write, in a new random order in each round.
     pub fn random(users: u32, posts: u32, seed: u64) -> Site {
-        fn take(from: &mut Vec<u32>, chance: &mut Stream) -> Option<u32> {
-            (!from.is_empty()).then(|| from.remove(chance.below(from.len() as u32) as usize))
-        }
         let mut site = Site { users: Vec::new(), posts: Vec::new() };
-        let mut chance = stream(seed, "users");
+        let mut random = stream(seed, "users");
         for user in 0..users {
             let mut others: Vec<_> = (0..users).filter(|other| *other != user).collect();
             let chosen: Vec<_> =
-                (0..FOLLOWS_EACH).filter_map(|_| take(&mut others, &mut chance)).collect();
+                (0..FOLLOWS_EACH).filter_map(|_| take_random(&mut others, &mut random)).collect();
             let follows = (0..users).filter(|other| chosen.contains(other)).collect();
             site.users.push(User { city: user % CITIES.len() as u32, follows });
         }
-        let mut chance = stream(seed, "posts");
+
+        let mut random = stream(seed, "posts");
         let mut waiting = Vec::new();
         for _ in 0..posts {
             if waiting.is_empty() {
                 waiting.extend(0..users);
             }
-            let Some(author) = take(&mut waiting, &mut chance) else { break };
+            let Some(author) = take_random(&mut waiting, &mut random) else { break };
             site.posts.push(Post {
-                likes: chance.below(MOST_FIRST_LIKES),
-                ..Post::random(author, &mut chance)
+                likes: random.below(MOST_FIRST_LIKES),
+                ..Post::random(author, &mut random)
             });
         }
         site
@@ -189,6 +198,7 @@ impl Site {
         self.users.get(user as usize).map(|user| user.city)
     }
 
+    /// The wanted posts, each with its id.
     pub fn posts_with(
         &self,
         is_wanted: impl Fn(&Post) -> bool,
@@ -201,12 +211,9 @@ impl Site {
         let mut answer = Vec::new();
         match operation {
             Operation::Post(id) => {
-                answer.extend(
-                    self.posts
-                        .get(id as usize)
-                        .iter()
-                        .flat_map(|it| it.row(id, self.city_of(it.author))),
-                );
+                if let Some(post) = self.posts.get(id as usize) {
+                    answer = post.row(id, self.city_of(post.author));
+                }
             }
             Operation::Profile(user) => {
                 answer.extend(self.city_of(user).map(|city| Field::City.of(city)));
@@ -226,15 +233,19 @@ impl Site {
             }
             Operation::Friends(user) => {
                 let follows =
-                    |user: u32| self.users.get(user as usize).map(|it| it.follows.clone());
+                    |user: u32| self.users.get(user as usize).map(|user| user.follows.clone());
                 answer = two_hops(user, |user| follows(user).unwrap_or_default());
             }
             Operation::Publish { post, .. } => self.posts.push(post),
             Operation::Like(id) => {
-                self.posts.get_mut(id as usize).into_iter().for_each(|post| post.likes += 1)
+                if let Some(post) = self.posts.get_mut(id as usize) {
+                    post.likes += 1;
+                }
             }
             Operation::Move { user, city } => {
-                self.users.get_mut(user as usize).into_iter().for_each(|it| it.city = city)
+                if let Some(user) = self.users.get_mut(user as usize) {
+                    user.city = city;
+                }
             }
         }
         answer

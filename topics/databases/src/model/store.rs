@@ -1,4 +1,6 @@
-//! How each layout arranges the site's cells.
+//! How each of the seven layouts arranges the site's data: which collections it has, and which
+//! cells (single values) their records hold. *Copies* are denormalisation: each post repeats its
+//! author's city.
 
 use super::run::{Run, Trace};
 use super::site::{Field, Operation, Site, Value, WORDS};
@@ -49,7 +51,7 @@ impl Layout {
 /// by their first cell, which is their key. Columns and edges have no key, and are found by their
 /// position.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Shelf {
+pub enum Collection {
     Users,
     Posts,
     Follows,
@@ -61,6 +63,7 @@ pub enum Shelf {
     ById,
     /// An index from a word to the posts that contain it.
     ByWord,
+    /// This and the next six are the columns of the column store.
     Cities,
     Authors,
     Likes,
@@ -77,7 +80,7 @@ pub enum Shelf {
 /// Where a cell is. Nothing is deleted and everything new is appended, so a place never changes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Place {
-    pub shelf: Shelf,
+    pub collection: Collection,
     pub record: u32,
     pub cell: u32,
 }
@@ -88,90 +91,118 @@ pub type Records = Vec<Vec<Value>>;
 pub struct Store {
     pub layout: Layout,
     pub copies: Copies,
-    pub shelves: Vec<(Shelf, Records)>,
+    pub collections: Vec<(Collection, Records)>,
 }
 
 impl Store {
     pub fn new(layout: Layout, site: &Site, indexes: Indexes, copies: Copies) -> Store {
-        use Shelf::*;
-        let index = indexes != Indexes::None;
-        let copy = copies != Copies::None;
-        let wanted: &[(Shelf, bool)] = match layout {
-            Layout::Tables => &[
-                (Users, true),
-                (Posts, true),
-                (Follows, true),
-                (ByAuthor, index),
-                (LikesById, indexes == Indexes::Likes),
-            ],
-            Layout::Documents => &[(Nests, true), (ById, index)],
-            Layout::Keys => &[(Users, true), (Posts, true), (ByAuthor, index)],
-            Layout::Wide => {
-                &[(Nests, true), (Follows, true), (Posts, copy), (ById, index && !copy)]
-            }
-            Layout::Columns => &[
-                (Cities, true),
-                (Authors, true),
-                (Likes, true),
-                (Texts, true),
-                (CopiedCities, copy),
-                (Followers, true),
-                (Followed, true),
-            ],
-            Layout::Graph => &[(Users, true), (Posts, true), (Follows, true), (Wrote, true)],
-            Layout::Search => &[(ByWord, true), (ByAuthor, true), (Posts, true), (Users, true)],
-        };
-        let words = (ByWord, indexes == Indexes::Words && layout != Layout::Search);
-        let shelves = wanted.iter().chain([&words]).filter(|(_, is_wanted)| *is_wanted);
-        let has_copies = copy && layout != Layout::Graph;
-        let shelves =
-            shelves.map(|(shelf, _)| (*shelf, fill(*shelf, layout, site, has_copies))).collect();
-        Store { layout, copies, shelves }
+        let has_copies = copies != Copies::None && layout != Layout::Graph;
+        let collections = collections_of(layout, indexes, copies)
+            .into_iter()
+            .map(|collection| (collection, fill(collection, layout, site, has_copies)))
+            .collect();
+        Store { layout, copies, collections }
     }
 
-    pub fn has(&self, shelf: Shelf) -> bool {
-        self.shelves.iter().any(|(known, _)| *known == shelf)
+    pub fn has(&self, collection: Collection) -> bool {
+        self.collections.iter().any(|(listed, _)| *listed == collection)
     }
 
-    pub fn records(&self, shelf: Shelf) -> &[Vec<Value>] {
-        self.shelves.iter().find(|(known, _)| *known == shelf).map_or(&[], |(_, records)| records)
+    pub fn records(&self, collection: Collection) -> &[Vec<Value>] {
+        self.collections
+            .iter()
+            .find(|(listed, _)| *listed == collection)
+            .map_or(&[], |(_, records)| records)
     }
 
     pub fn value(&self, place: Place) -> Option<Value> {
-        self.records(place.shelf).get(place.record as usize)?.get(place.cell as usize).copied()
+        self.records(place.collection).get(place.record as usize)?.get(place.cell as usize).copied()
     }
 
     pub fn cell_count(&self) -> usize {
-        self.shelves.iter().flat_map(|(_, records)| records).map(Vec::len).sum()
+        self.collections.iter().flat_map(|(_, records)| records).map(Vec::len).sum()
     }
 
     /// Carries an operation out. The users and posts that it names must exist.
     pub fn run(&mut self, operation: Operation) -> Trace {
         let layout = self.layout;
-        let has_words = self.has(Shelf::ByWord);
+        let has_words = self.has(Collection::ByWord);
         let mut run = Run::new(self);
         let answer = match (operation, layout) {
             (Operation::Word(word), _) if has_words => {
-                run.get(Shelf::ByWord, Field::Word.of(word)).into_iter().skip(1).collect()
+                // The first cell is the word itself.
+                run.get(Collection::ByWord, Field::Word.of(word)).into_iter().skip(1).collect()
             }
             (_, Layout::Tables | Layout::Keys | Layout::Search) => rows::run(&mut run, operation),
             (_, Layout::Documents | Layout::Wide) => nested::run(&mut run, operation),
             (_, Layout::Columns) => columns::run(&mut run, operation),
             (_, Layout::Graph) => graph::run(&mut run, operation),
         };
+
+        // A new post goes into every index. Writes to those that the store lacks do nothing.
         if let Operation::Publish { id, post } = operation {
-            run.append(Shelf::ByAuthor, post.author, &[Field::Post.of(id)]);
-            run.insert(Shelf::ById, &[Field::Post.of(id), Field::User.of(post.author)]);
-            run.insert(Shelf::LikesById, &[Field::Post.of(id), Field::Likes.of(post.likes)]);
+            run.append(Collection::ByAuthor, post.author, &[Field::Post.of(id)]);
+            run.insert(Collection::ById, &[Field::Post.of(id), Field::User.of(post.author)]);
+            run.insert(Collection::LikesById, &[Field::Post.of(id), Field::Likes.of(post.likes)]);
             for word in post.words {
-                run.append(Shelf::ByWord, word, &[Field::Post.of(id)]);
+                run.append(Collection::ByWord, word, &[Field::Post.of(id)]);
             }
         }
         run.finish(answer)
     }
 }
 
-fn fill(shelf: Shelf, layout: Layout, site: &Site, has_copies: bool) -> Records {
+/// The collections that a layout has with these settings.
+fn collections_of(layout: Layout, indexes: Indexes, copies: Copies) -> Vec<Collection> {
+    use Collection::*;
+    let index = indexes != Indexes::None;
+    let copy = copies != Copies::None;
+
+    // Each collection that the layout can have, and whether it has it.
+    let candidates: &[(Collection, bool)] = match layout {
+        Layout::Tables => &[
+            (Users, true),
+            (Posts, true),
+            (Follows, true),
+            (ByAuthor, index),
+            (LikesById, indexes == Indexes::Likes),
+        ],
+        Layout::Documents => &[(Nests, true), (ById, index)],
+        Layout::Keys => &[(Users, true), (Posts, true), (ByAuthor, index)],
+        Layout::Wide => &[(Nests, true), (Follows, true), (Posts, copy), (ById, index && !copy)],
+        Layout::Columns => &[
+            (Cities, true),
+            (Authors, true),
+            (Likes, true),
+            (Texts, true),
+            (CopiedCities, copy),
+            (Followers, true),
+            (Followed, true),
+        ],
+        Layout::Graph => &[(Users, true), (Posts, true), (Follows, true), (Wrote, true)],
+        Layout::Search => &[(ByWord, true), (ByAuthor, true), (Posts, true), (Users, true)],
+    };
+
+    let present = candidates.iter().filter(|(_, is_present)| *is_present);
+    let mut collections: Vec<Collection> = present.map(|(collection, _)| *collection).collect();
+    if indexes == Indexes::Words && layout != Layout::Search {
+        collections.push(ByWord);
+    }
+    collections
+}
+
+/// The records of a collection. They come from the users, the posts or the words.
+fn fill(collection: Collection, layout: Layout, site: &Site, has_copies: bool) -> Records {
+    if collection == Collection::ByWord {
+        return word_records(site);
+    }
+    let mut records = user_records(collection, layout, site);
+    records.extend(post_records(collection, site, has_copies));
+    records
+}
+
+/// The records that the users give a collection. It is empty for a collection of posts.
+fn user_records(collection: Collection, layout: Layout, site: &Site) -> Records {
     let mut records = Records::new();
     for (id, user) in (0..).zip(&site.users) {
         let key = Field::User.of(id);
@@ -180,49 +211,61 @@ fn fill(shelf: Shelf, layout: Layout, site: &Site, has_copies: bool) -> Records 
         let own = || site.posts_with(|post| post.author == id);
         let ids: Vec<_> = own().map(|(id, _)| Field::Post.of(id)).collect();
         let entries: Vec<_> = own().flat_map(|(id, post)| post.entry(id)).collect();
-        match (shelf, layout) {
-            (Shelf::Users, Layout::Tables | Layout::Graph) => records.push(vec![key, city]),
-            (Shelf::Users, _) => records.push([&[key, city], &*follows].concat()),
-            (Shelf::Follows, Layout::Tables) => {
+        match (collection, layout) {
+            (Collection::Users, Layout::Tables | Layout::Graph) => records.push(vec![key, city]),
+            (Collection::Users, _) => records.push([&[key, city], &*follows].concat()),
+            (Collection::Follows, Layout::Tables) => {
                 records.extend(follows.iter().map(|other| vec![key, *other]))
             }
-            (Shelf::Follows, Layout::Graph) => records.push(follows),
-            (Shelf::Follows, _) => records.push([&[key], &*follows].concat()),
-            (Shelf::Nests, Layout::Documents) => {
+            (Collection::Follows, Layout::Graph) => records.push(follows),
+            (Collection::Follows, _) => records.push([&[key], &*follows].concat()),
+            (Collection::Nests, Layout::Documents) => {
                 records.push([&[key, city], &*follows, &*entries].concat())
             }
-            (Shelf::Nests, _) => records.push([&[key, city], &*entries].concat()),
-            (Shelf::ByAuthor, _) => records.push([&[key], &*ids].concat()),
-            (Shelf::Wrote, _) => records.push(ids),
-            (Shelf::Cities, _) => records.push(vec![city]),
-            (Shelf::Followers, _) => records.extend(follows.iter().map(|_| vec![key])),
-            (Shelf::Followed, _) => records.extend(follows.iter().map(|other| vec![*other])),
+            (Collection::Nests, _) => records.push([&[key, city], &*entries].concat()),
+            (Collection::ByAuthor, _) => records.push([&[key], &*ids].concat()),
+            (Collection::Wrote, _) => records.push(ids),
+            (Collection::Cities, _) => records.push(vec![city]),
+            (Collection::Followers, _) => records.extend(follows.iter().map(|_| vec![key])),
+            (Collection::Followed, _) => records.extend(follows.iter().map(|other| vec![*other])),
             _ => {}
         }
     }
+    records
+}
+
+/// A record for each post, or none if the collection is not one of posts.
+fn post_records(collection: Collection, site: &Site, has_copies: bool) -> Records {
+    let mut records = Records::new();
     for (id, post) in (0..).zip(&site.posts) {
-        let row = post.row(id, site.city_of(post.author).filter(|_| has_copies));
+        let copied_city = if has_copies { site.city_of(post.author) } else { None };
+        let row = post.row(id, copied_city);
         let only = |fields: &[Field]| {
             row.iter().filter(|cell| fields.contains(&cell.field)).copied().collect()
         };
-        records.push(match shelf {
-            Shelf::Posts => row.clone(),
-            Shelf::ById => only(&[Field::Post, Field::User]),
-            Shelf::LikesById => only(&[Field::Post, Field::Likes]),
-            Shelf::Authors => only(&[Field::User]),
-            Shelf::Likes => only(&[Field::Likes]),
-            Shelf::Texts => only(&[Field::Text]),
-            Shelf::CopiedCities => only(&[Field::City]),
+        records.push(match collection {
+            Collection::Posts => row.clone(),
+            Collection::ById => only(&[Field::Post, Field::User]),
+            Collection::LikesById => only(&[Field::Post, Field::Likes]),
+            Collection::Authors => only(&[Field::User]),
+            Collection::Likes => only(&[Field::Likes]),
+            Collection::Texts => only(&[Field::Text]),
+            Collection::CopiedCities => only(&[Field::City]),
             _ => break,
         });
     }
-    if shelf == Shelf::ByWord {
-        for word in 0..WORDS.len() as u32 {
-            let ids = site
-                .posts_with(|post| post.words.contains(&word))
-                .map(|(id, _)| Field::Post.of(id));
-            records.push([Field::Word.of(word)].into_iter().chain(ids).collect());
+    records
+}
+
+/// A record for each word: the word, and the ids of the posts that contain it.
+fn word_records(site: &Site) -> Records {
+    let mut records = Records::new();
+    for word in 0..WORDS.len() as u32 {
+        let mut record = vec![Field::Word.of(word)];
+        for (id, _) in site.posts_with(|post| post.words.contains(&word)) {
+            record.push(Field::Post.of(id));
         }
+        records.push(record);
     }
     records
 }

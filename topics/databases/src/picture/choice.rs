@@ -1,8 +1,9 @@
-//! The choice as a flow chart: each need of the site sends some stores aside. Costs rank those that
-//! are left.
+//! Draws the choice of a store as a flow chart, from the top down. Each question about the site's
+//! needs is a card, with a red arrow to the stores that it rules out. Below, each remaining store
+//! has a row with a cylinder (*drum*) and a bar for its cost. The verdict is at the bottom.
 
 use super::ranking::{NAME_WIDTH, draw_name};
-use crate::choice::{self, Contest, Question, Round};
+use crate::choice::{self, Comparison, Question, Round};
 use crate::model::Layout;
 use crate::subjects;
 use draw::scene::Token;
@@ -15,70 +16,82 @@ const CHOSEN: Token = Token::Green;
 const ARROW_LENGTH: Em = Em(1.9);
 const LARGEST_DRUM: Em = Em(2.8);
 const LOWEST_WITH_PAYMENT: Em = Em(22.0);
-/// In a cell this high, a store stands above its name.
+/// In a cell this high, a store is drawn above its name, and otherwise beside it.
 const HIGH_CELL: Em = Em(4.6);
-/// A question is as high as so many bars.
+/// A question is as high as this many rows of remaining stores.
 const QUESTION_ROWS: f32 = 2.5;
 
-pub fn draw(sketch: &mut Sketch, area: Area, contest: &Contest, round: Round) {
+pub fn draw(sketch: &mut Sketch, area: Area, comparison: &Comparison, round: Round) {
     let advice = sketch.lines(1).only_if(sketch.size != Size::Phone);
     let [mut rest, verdict, advice] =
         area.rows(sketch.space.medium, [Track::rest(), sketch.note_row(1), advice]);
-    let asked =
-        || Question::all().filter(|it| Round::Asked(*it) <= round && contest.needs.includes(*it));
+    let asked = || {
+        Question::all().filter(|question| {
+            Round::Asked(*question) <= round && comparison.needs.includes(*question)
+        })
+    };
+    // A store that loses only on cost keeps its row.
     let is_left = |layout: &Layout| {
-        contest.exit(*layout).is_none_or(|(exit, _)| exit > round || exit == Round::Costs)
+        comparison.exit(*layout).is_none_or(|(exit, _)| exit > round || exit == Round::Costs)
     };
     let left = Layout::all().filter(is_left).count();
+
+    // If the latest question is about transactions, it grows to illustrate them with a payment.
     let has_payment =
         asked().last() == Some(Question::Transactions) && area.h >= LOWEST_WITH_PAYMENT * sketch.em;
-    let weight = |question| match question {
-        _ if !has_payment => 1.0,
-        Question::Transactions => 2.4,
-        _ => 0.9,
+    let weight = |question| match (has_payment, question) {
+        (false, _) => 1.0,
+        (true, Question::Transactions) => 2.4,
+        (true, _) => 0.9,
     };
     let height = rest.h / (asked().map(weight).sum::<f32>() + left as f32 / QUESTION_ROWS);
+
     for question in asked() {
         let (row, below) = rest.split_top(height * weight(question));
-        let aside = draw_question(sketch, row, contest, question, has_payment);
-        draw_ruled_out(sketch, aside, contest, question);
+        let aside = draw_question(sketch, row, comparison, question, has_payment);
+        draw_ruled_out(sketch, aside, comparison, question);
         rest = below;
     }
     for (nth, layout) in Layout::all().filter(is_left).enumerate() {
-        draw_candidate(sketch, rest.row(nth, left), contest, layout, round);
+        draw_candidate(sketch, rest.row(nth, left), comparison, layout, round);
     }
     if round == Round::Costs {
-        let text =
-            Text::note(&contest.verdict())
-                .or(&[contest.winner().label(), &contest.merit().short].join(": "));
+        let short =
+            format!("{}: {}", comparison.winner().label(), comparison.winning_reason().short);
+        let text = Text::note(&comparison.verdict()).or(&short);
         sketch.label(text.ink(CHOSEN).optional(), Place::inside(verdict));
-        let all = contest.advice();
-        let first = |count: usize| all.get(..count).unwrap_or_default().join(" ");
-        let text = (1..all.len())
-            .rev()
-            .fold(Text::soft(&all.join(" ")), |text, count| text.or(&first(count)));
-        sketch.label(text.optional(), Place::inside(advice));
+        draw_advice(sketch, advice, &comparison.advice());
     }
 }
 
-/// Returns the room beside the question.
+/// Writes as many of the sentences as fit, from the first.
+fn draw_advice(sketch: &mut Sketch, area: Area, sentences: &[&str]) {
+    let mut text = Text::soft(&sentences.join(" "));
+    for count in (1..sentences.len()).rev() {
+        text = text.or(&sentences.get(..count).unwrap_or_default().join(" "));
+    }
+    sketch.label(text.optional(), Place::inside(area));
+}
+
+/// Draws a question's card, with a “yes” arrow below it. Returns the room beside the card.
 fn draw_question(
     sketch: &mut Sketch,
     row: Area,
-    contest: &Contest,
+    comparison: &Comparison,
     question: Question,
     has_payment: bool,
 ) -> Area {
     let words = match question {
-        Question::Size if contest.needs.size == choice::Size::Many => "Suits many machines?",
+        Question::Size if comparison.needs.size == choice::Size::Many => "Suits many machines?",
         Question::Size => "Suits one machine?",
         Question::Transactions => "Transactions across users?",
         Question::Consistency => "Strong consistency?",
     };
-    let (body, gap) = row
-        .split_bottom((row.h / if has_payment { 3.0 } else { 4.0 }).min(ARROW_LENGTH * sketch.em));
+    let longest_arrow = if has_payment { row.h / 3.0 } else { row.h / 4.0 };
+    let (body, gap) = row.split_bottom(longest_arrow.min(ARROW_LENGTH * sketch.em));
     let share = if has_payment { 0.38 } else { 0.25 };
     let (card, aside) = body.split_left((NAME_WIDTH * sketch.em + sketch.em).max(share * row.w));
+
     let is_lit = has_payment && question == Question::Transactions;
     sketch.card(
         card,
@@ -95,11 +108,12 @@ fn draw_question(
     if is_lit {
         draw_payment(sketch, payment);
     }
-    let way = card.in_row(gap);
-    sketch.arrow(way.top_middle(), way.bottom_middle(), Style::line(Token::Blue, MEDIUM));
+
+    let arrow = card.in_row(gap);
+    sketch.arrow(arrow.top_middle(), arrow.bottom_middle(), Style::line(Token::Blue, MEDIUM));
     sketch.label(
         Text::soft("yes").ink(Token::Blue).optional(),
-        Place::right_of(way.narrowed_to(sketch.em)),
+        Place::right_of(arrow.narrowed_to(sketch.em)),
     );
     aside
 }
@@ -115,11 +129,11 @@ fn draw_payment(sketch: &mut Sketch, area: Area) {
             Place::inside(seat.in_row(changes)),
         );
     }
-    let way = people.column(1, 3);
+    let arrow = people.column(1, 3);
     let tie = tie.padded(tie.w / 6.0, 0.0);
     let line = Style::line(Token::Ink, MEDIUM);
-    sketch.arrow(way.left_middle(), way.right_middle(), line);
-    sketch.circle(way.point(0.42, 0.5), way.w / 5.0, Style::filled(Token::Orange));
+    sketch.arrow(arrow.left_middle(), arrow.right_middle(), line);
+    sketch.circle(arrow.point(0.42, 0.5), arrow.w / 5.0, Style::filled(Token::Orange));
     sketch.path(
         &Path::through([tie.top_left(), tie.bottom_left(), tie.bottom_right(), tie.top_right()]),
         line,
@@ -127,20 +141,23 @@ fn draw_payment(sketch: &mut Sketch, area: Area) {
     sketch.label(Text::new("both or neither").shrinking(), Place::inside(words));
 }
 
-fn draw_ruled_out(sketch: &mut Sketch, area: Area, contest: &Contest, question: Question) {
+/// Draws a “no” arrow, and the stores that a question rules out, each with its reason.
+fn draw_ruled_out(sketch: &mut Sketch, area: Area, comparison: &Comparison, question: Question) {
     let exit = |layout| {
-        Some((layout, contest.exit(layout).filter(|(exit, _)| *exit == Round::Asked(question))?.1))
+        let (round, reason) = comparison.exit(layout)?;
+        (round == Round::Asked(question)).then_some((layout, reason))
     };
     let count = Layout::all().filter_map(exit).count();
     if count == 0 {
         return;
     }
-    let (way, tray) = area.split_left((ARROW_LENGTH * sketch.em).max(area.w / 10.0));
-    sketch.arrow(way.left_middle(), way.right_middle(), Style::line(Token::Red, MEDIUM));
+    let (arrow, tray) = area.split_left((ARROW_LENGTH * sketch.em).max(area.w / 10.0));
+    sketch.arrow(arrow.left_middle(), arrow.right_middle(), Style::line(Token::Red, MEDIUM));
     sketch.label(
         Text::soft("no").ink(Token::Red).optional(),
-        Place::above(way.middle().up(sketch.space.small)),
+        Place::above(arrow.middle().up(sketch.space.small)),
     );
+
     let grid = tray.inset(sketch.space.small).grid(count.min(2), count.div_ceil(2), 0.0);
     for ((layout, reason), cell) in Layout::all().filter_map(exit).zip(grid.cells()) {
         let is_high = count > 1 && cell.h >= HIGH_CELL * sketch.em;
@@ -152,6 +169,7 @@ fn draw_ruled_out(sketch: &mut Sketch, area: Area, contest: &Contest, question: 
         sketch.hit_area(drum, subjects::layout(layout), layout.label());
         sketch.database(drum.fitted(1.0).scaled(0.8), Look::Tinted(Token::Red), "");
         sketch.cross(drum.fitted(1.0).point(0.5, 0.62), drum.shorter_side() / 8.0);
+
         let name = Text::new(layout.label()).or(layout.word()).shrinking();
         let reason = Text::soft(&reason.long).or(&reason.short).ink(Token::Red).optional();
         let has_reason = count == 1 || sketch.size != Size::Phone;
@@ -162,14 +180,22 @@ fn draw_ruled_out(sketch: &mut Sketch, area: Area, contest: &Contest, question: 
     }
 }
 
-fn draw_candidate(sketch: &mut Sketch, row: Area, contest: &Contest, layout: Layout, round: Round) {
-    let is_chosen = round == Round::Costs && layout == contest.winner();
-    let [ink, colour] = if is_chosen { [CHOSEN; 2] } else { [Token::Ink, Token::Blue] };
+/// Draws a store that is still in the running, and in the last round its cost.
+fn draw_candidate(
+    sketch: &mut Sketch,
+    row: Area,
+    comparison: &Comparison,
+    layout: Layout,
+    round: Round,
+) {
+    let is_chosen = round == Round::Costs && layout == comparison.winner();
+    let ink = if is_chosen { CHOSEN } else { Token::Ink };
+    let colour = if is_chosen { CHOSEN } else { Token::Blue };
     let [lane, after] = draw_name(sketch, row, layout, ink);
     let (drum, room) = lane.split_left(lane.h);
     if round == Round::Costs {
-        let cost = contest.cost(layout);
-        let most = contest.costs.into_iter().fold(1, u32::max);
+        let cost = comparison.cost(layout);
+        let most = comparison.costs.into_iter().fold(1, u32::max);
         let (bar, free) =
             room.padded(0.0, room.h / 6.0).split_left(room.w * cost as f32 / most as f32);
         sketch.rect(
@@ -177,6 +203,7 @@ fn draw_candidate(sketch: &mut Sketch, row: Area, contest: &Contest, layout: Lay
             THIN,
             Style::filled(if is_chosen { colour.into() } else { faded(colour) }),
         );
+
         let cost = number(cost as usize);
         let cells = format!("{cost} cells");
         let text = if is_chosen {

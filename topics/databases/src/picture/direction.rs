@@ -1,4 +1,5 @@
-//! A strip is always laid out from left to right. To stand it upright, x and y are swapped.
+//! A store's strip of tiles is always laid out from left to right. To draw it upright, as on a
+//! phone, x and y are swapped.
 
 use sketch::{Area, Point};
 

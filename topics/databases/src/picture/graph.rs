@@ -3,7 +3,7 @@
 
 use super::cells::{Cell, Painter, State};
 use super::strip::arc;
-use crate::model::Shelf;
+use crate::model::Collection;
 use sketch::sizes::{HAIRLINE, THICK};
 use sketch::{Area, Sketch, Style, Track, WIRE, hue};
 
@@ -11,7 +11,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, painter: &Painter, has_posts: bool)
     let below = |weight| Track::share(weight).only_if(has_posts);
     let [air, users, _, posts] =
         area.rows(0.0, [Track::share(3.0), Track::share(3.0), below(1.0), below(4.0)]);
-    let count = painter.store.records(Shelf::Users).len();
+    let count = painter.store.records(Collection::Users).len();
     let node =
         |user: u32| users.column(user as usize, count).padded(THICK, 0.0).narrowed_to(users.h);
     for user in 0..count as u32 {
@@ -19,23 +19,21 @@ pub fn draw(sketch: &mut Sketch, area: Area, painter: &Painter, has_posts: bool)
             State::Untouched => Style::line(WIRE, HAIRLINE),
             _ => Style::line(hue(user as usize), THICK),
         };
-        for edge in painter.cells(Shelf::Follows, user) {
-            let side = if edge.1.number > user { 0.15 } else { 0.85 };
-            sketch.arrow_along(
-                &arc(node(user).top_middle(), node(edge.1.number).point(side, 0.0), air),
-                style(edge),
-            );
+
+        for edge @ (_, followed) in painter.cells(Collection::Follows, user) {
+            // The arrow ends on the near side of the followed user.
+            let side = if followed.number > user { 0.15 } else { 0.85 };
+            let end = node(followed.number).point(side, 0.0);
+            sketch.arrow_along(&arc(node(user).top_middle(), end, air), style(edge));
         }
-        let wrote = painter.cells(Shelf::Wrote, user);
-        for (nth, edge) in wrote.iter().enumerate().filter(|_| has_posts) {
+
+        let wrote = if has_posts { painter.cells(Collection::Wrote, user) } else { Vec::new() };
+        for (nth, &edge @ (_, post)) in wrote.iter().enumerate() {
             let slot = posts.column(user as usize, count).column(nth, wrote.len());
-            sketch.line(node(user).bottom_middle(), slot.top_middle(), style(*edge));
-            painter.tile(
-                sketch,
-                slot.padded(slot.w / 16.0, 0.0),
-                &painter.cells(Shelf::Posts, edge.1.number),
-            );
+            sketch.line(node(user).bottom_middle(), slot.top_middle(), style(edge));
+            let cells = painter.cells(Collection::Posts, post.number);
+            painter.tile(sketch, slot.padded(slot.w / 16.0, 0.0), &cells);
         }
-        painter.tile(sketch, node(user), &painter.cells(Shelf::Users, user));
+        painter.tile(sketch, node(user), &painter.cells(Collection::Users, user));
     }
 }

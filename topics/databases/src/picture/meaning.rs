@@ -1,46 +1,55 @@
-//! Whose data a cell holds, and whether a query has any use for it.
+//! What the picture needs to know about a store's collections and cells: their captions, whose data
+//! a cell holds, and whether a query has any use for it.
 
-use crate::model::{Field, Layout, Operation, Place, Shelf, Site, Store};
+use crate::model::{Collection, Field, Layout, Operation, Place, Site, Store};
 
-pub fn is_index(shelf: Shelf) -> bool {
-    matches!(shelf, Shelf::ByAuthor | Shelf::ById | Shelf::ByWord | Shelf::LikesById)
+pub fn is_index(collection: Collection) -> bool {
+    matches!(
+        collection,
+        Collection::ByAuthor | Collection::ById | Collection::ByWord | Collection::LikesById
+    )
 }
 
-/// Whether a shelf's records are short, and drawn above each other.
-pub fn is_stacked(shelf: Shelf) -> bool {
-    !matches!(shelf, Shelf::Users | Shelf::Posts | Shelf::Nests)
+/// Whether a collection's records are short, and drawn above each other.
+pub fn is_stacked(collection: Collection) -> bool {
+    !matches!(collection, Collection::Users | Collection::Posts | Collection::Nests)
 }
 
-pub fn heading(layout: Layout, shelf: Shelf) -> &'static str {
-    match shelf {
-        Shelf::Nests if layout == Layout::Documents => "documents, one per user",
-        Shelf::Nests => "partitions, one per user",
-        Shelf::Users => "users",
-        Shelf::Posts => "posts",
-        Shelf::Wrote => "edges",
-        Shelf::Follows | Shelf::Followed => "follows",
-        Shelf::ByAuthor => "author index",
-        Shelf::ById => "id index",
-        Shelf::ByWord => "word index",
-        Shelf::LikesById => "likes index",
-        Shelf::Cities => "cities",
-        Shelf::Authors => "authors",
-        Shelf::Likes => "likes",
-        Shelf::Texts => "texts",
-        Shelf::CopiedCities => "copies",
-        Shelf::Followers => "followers",
+pub fn heading(layout: Layout, collection: Collection) -> &'static str {
+    match collection {
+        Collection::Nests if layout == Layout::Documents => "documents, one per user",
+        Collection::Nests => "partitions, one per user",
+        Collection::Users => "users",
+        Collection::Posts => "posts",
+        Collection::Wrote => "edges",
+        Collection::Follows | Collection::Followed => "follows",
+        Collection::ByAuthor => "author index",
+        Collection::ById => "id index",
+        Collection::ByWord => "word index",
+        Collection::LikesById => "likes index",
+        Collection::Cities => "cities",
+        Collection::Authors => "authors",
+        Collection::Likes => "likes",
+        Collection::Texts => "texts",
+        Collection::CopiedCities => "copies",
+        Collection::Followers => "followers",
     }
 }
 
 /// The post that a cell is a part of, or that it points to.
 pub fn post_of(store: &Store, place: Place) -> Option<u32> {
-    match place.shelf {
-        Shelf::Posts | Shelf::Authors | Shelf::Likes | Shelf::Texts | Shelf::CopiedCities => {
-            Some(place.record)
-        }
-        shelf => {
-            let cells =
-                store.records(shelf).get(place.record as usize)?.get(..=place.cell as usize)?;
+    match place.collection {
+        Collection::Posts
+        | Collection::Authors
+        | Collection::Likes
+        | Collection::Texts
+        | Collection::CopiedCities => Some(place.record),
+        collection => {
+            // Elsewhere, the cells of a post follow its id within a record.
+            let cells = store
+                .records(collection)
+                .get(place.record as usize)?
+                .get(..=place.cell as usize)?;
             cells.iter().rfind(|cell| cell.field == Field::Post).map(|cell| cell.number)
         }
     }
@@ -48,7 +57,10 @@ pub fn post_of(store: &Store, place: Place) -> Option<u32> {
 
 /// Whether a query has read a cell that is neither in its answer nor on the way to it.
 pub fn is_in_vain(site: &Site, store: &Store, operation: Operation, place: Place) -> bool {
-    let Some(value) = store.value(place).filter(|_| !is_index(place.shelf)) else { return false };
+    if is_index(place.collection) {
+        return false;
+    }
+    let Some(value) = store.value(place) else { return false };
     let id = post_of(store, place);
     let post = id.and_then(|id| site.posts.get(id as usize));
     let is_of_user = |user: u32| place.record == user && value.field != Field::Followed;
@@ -58,7 +70,7 @@ pub fn is_in_vain(site: &Site, store: &Store, operation: Operation, place: Place
             site.posts.get(wanted as usize).is_some_and(|post| is_of_user(post.author))
         }
         Operation::Profile(user) => {
-            post.map_or(is_of_user(user), |it| it.author == user && value.field != Field::City)
+            post.map_or(is_of_user(user), |post| post.author == user && value.field != Field::City)
         }
         Operation::Total => value.field == Field::Likes,
         Operation::Word(word) => {

@@ -1,5 +1,8 @@
-//! The picture: a page asks for something, and in each layout a head hops along a strip to fetch
-//! it.
+//! The picture. At the top is the web page that asks for something. Below it, each storage layout
+//! is a *strip* of tiles, along which a reading head hops to fetch the data.
+//!
+//! One or two layouts get a large *lane* each. All seven are shown as small strips, or only as bars
+//! of their costs. While a store is being chosen, a flow chart replaces all of this.
 
 mod cells;
 mod choice;
@@ -29,7 +32,7 @@ use strip::Strip;
 
 const LOWEST_PAGE: Em = Em(1.5);
 const HIGHEST_PAGE: Em = Em(4.0);
-/// The post that the buttons name.
+/// The query whose data is lit while nothing runs: post #5, which the buttons name too.
 const SAMPLE: Operation = Operation::Post(4);
 
 explainer::parts! {
@@ -54,10 +57,11 @@ impl Drawing for Stores {
         let mut sketch = Sketch::new(view);
         let stores = moment.after;
         let stage = sketch.stage();
-        if let Some((round, contest)) = stores.round.zip(stores.contest()) {
-            choice::draw(&mut sketch, stage, &contest, round);
+        if let Some((round, comparison)) = stores.round.zip(stores.comparison()) {
+            choice::draw(&mut sketch, stage, &comparison, round);
             return sketch.finish();
         }
+
         let mut shown = stores.settings.shown();
         if sketch.size == Size::Phone && is_chosen(view, Extra::AloneOnPhone) {
             shown.truncate(1);
@@ -67,30 +71,31 @@ impl Drawing for Stores {
             Track::share(if shown.len() == 1 && sketch.size != Size::Phone { 6.0 } else { 11.0 });
         let [top, body] = stage.rows(sketch.space.medium, [top, body]);
         page::draw(&mut sketch, top, stores);
+
+        let followed =
+            Layout::EVERY.into_iter().find(|layout| view.follow == Some(subjects::layout(*layout)));
         let is_mix_ahead =
             matches!(stores.activity, Activity::None) && stores.mix != Mix::default();
-        match Layout::EVERY
-            .into_iter()
-            .find(|layout| view.follow == Some(subjects::layout(*layout)))
-        {
-            _ if shown.len() <= 2 => draw_lanes(&mut sketch, body, moment, view, &shown),
-            Some(enlarged) => draw_lanes(&mut sketch, body, moment, view, &[enlarged]),
-            None if is_chosen(view, Extra::Costs) && is_mix_ahead => {
-                workload::draw(&mut sketch, body, stores)
-            }
-            None if is_chosen(view, Extra::Costs) => {
-                ranking::draw(&mut sketch, body, moment, !view.parts.hides_note())
-            }
-            None if is_chosen(view, Extra::Pair) => {
-                draw_lanes(&mut sketch, body, moment, view, &[Layout::Documents, Layout::Tables])
-            }
-            None => draw_overview(&mut sketch, body, moment, view),
+        if shown.len() <= 2 {
+            draw_lanes(&mut sketch, body, moment, view, &shown);
+        } else if let Some(followed) = followed {
+            draw_lanes(&mut sketch, body, moment, view, &[followed]);
+        } else if is_chosen(view, Extra::Costs) && is_mix_ahead {
+            workload::draw(&mut sketch, body, stores);
+        } else if is_chosen(view, Extra::Costs) {
+            let marks_best = !view.parts.hides_note();
+            ranking::draw(&mut sketch, body, moment, marks_best);
+        } else if is_chosen(view, Extra::Pair) {
+            draw_lanes(&mut sketch, body, moment, view, &[Layout::Documents, Layout::Tables]);
+        } else {
+            draw_overview(&mut sketch, body, moment, view);
         }
         sketch.finish()
     }
 }
 
-/// Whether a part that hides others is on. A request for everything does not mean it.
+/// Whether an option of the view is switched on by itself. These options hide other things, so
+/// `Parts::ALL`, which asks to see everything, does not count.
 fn is_chosen(view: &View, part: Extra) -> bool {
     view.parts.has(part) && view.parts != Parts::ALL
 }
@@ -117,7 +122,7 @@ fn painter<'a>(
     })
 }
 
-/// The first layout comes last, next to the note about it.
+/// Draws a large lane for each layout. The first comes last, next to the note about it.
 fn draw_lanes(
     sketch: &mut Sketch,
     area: Area,
@@ -130,19 +135,17 @@ fn draw_lanes(
         sketch.space.medium + sketch.space.tiny,
         [Track::rest(), note.only_if(layouts.first() != Some(&Layout::Graph))],
     );
-    let (direction, lanes) = match sketch.size == Size::Phone && !layouts.contains(&Layout::Graph) {
-        true => (Direction::Down, lanes.grid(layouts.len(), 1, 0.0)),
-        false => (Direction::Across, lanes.grid(1, layouts.len(), sketch.space.small)),
+    let is_upright = sketch.size == Size::Phone && !layouts.contains(&Layout::Graph);
+    let (direction, lanes) = if is_upright {
+        (Direction::Down, lanes.grid(layouts.len(), 1, 0.0))
+    } else {
+        (Direction::Across, lanes.grid(1, layouts.len(), sketch.space.small))
     };
+
     for (layout, lane) in layouts.iter().rev().zip(lanes.cells()) {
         if let Some(painter) = painter(moment, view, *layout, direction) {
-            panel::draw(
-                sketch,
-                lane,
-                &painter,
-                view,
-                (layouts.first() == Some(layout) && !note.is_empty()).then_some(note),
-            );
+            let has_note = layouts.first() == Some(layout) && !note.is_empty();
+            panel::draw(sketch, lane, &painter, view, has_note.then_some(note));
         }
     }
 }
@@ -158,7 +161,9 @@ fn draw_overview(sketch: &mut Sketch, area: Area, moment: &Moment<Stores>, view:
             if cheapest.contains(&layout) && !has_answers { Token::Green } else { Token::Ink };
         let [tape, after] =
             ranking::draw_name(sketch, area.row(layout as usize, Layout::EVERY.len()), layout, ink);
-        Strip::new(sketch, tape, &painter, &panel::shelves(&painter, view)).draw(sketch, &painter);
+        Strip::new(sketch, tape, &painter, &panel::collections(&painter, view))
+            .draw(sketch, &painter);
+
         let cost = number(painter.usage.cost.total(stores.settings.jump) as usize);
         let result = match panel::wrong_answer(stores, layout) {
             Some(wrong) => wrong,

@@ -1,4 +1,6 @@
-//! The page at the top: what runs, and the posts that it has found.
+//! Draws the card at the top of the picture, which represents the web page: the user whom the
+//! running operation is about, the operation's title, and then its answer as text or as pictures of
+//! posts.
 
 use super::signs;
 use crate::model::{Field, Operation};
@@ -13,12 +15,15 @@ const MOST_PICTURES: usize = 3;
 const TITLE_SCALE: f32 = 1.2;
 
 pub fn draw(sketch: &mut Sketch, row: Area, stores: &Stores) {
-    let title =
-        if sketch.size == Size::Phone { title(stores) } else { title(stores).scaled(TITLE_SCALE) }
-            .shrinking();
+    let mut title = title(stores);
+    if sketch.size != Size::Phone {
+        title = title.scaled(TITLE_SCALE);
+    }
+    title = title.shrinking();
     let Activity::One { operation, answer, .. } = &stores.activity else {
         return sketch.label(title, Place::left_in(row));
     };
+
     let user = match *operation {
         Operation::Profile(user) | Operation::Friends(user) | Operation::Move { user, .. } => {
             Some(user)
@@ -29,13 +34,17 @@ pub fn draw(sketch: &mut Sketch, row: Area, stores: &Stores) {
         Operation::Total | Operation::Word(_) => None,
     };
     let colour = user.map_or(Token::Soft, |user| hue(user as usize));
+
+    // A few posts are shown as pictures, and any other answer as text.
     let texts = Field::Text.all(answer);
     let pictures = if stores.is_done && texts.len() <= MOST_PICTURES { texts.len() } else { 0 };
-    let title = match words::answer(*operation, answer).filter(|_| stores.is_done && pictures == 0)
+    if stores.is_done
+        && pictures == 0
+        && let Some(found) = words::answer(*operation, answer)
     {
-        Some(found) => title.then(Text::soft(&format!("→ {found}")).optional()),
-        None => title,
-    };
+        title = title.then(Text::soft(&format!("→ {found}")).optional());
+    }
+
     let gap = sketch.space.medium;
     let card = row.left_part(
         (sketch.width_of(&title) + row.h * (1 + pictures) as f32 + 4.0 * gap).min(row.w),
@@ -46,29 +55,23 @@ pub fn draw(sketch: &mut Sketch, row: Area, stores: &Stores) {
     sketch.person(face.middle(), face.h, colour);
     sketch.label(title, Place::inside(words.in_row(card)));
     for (nth, text) in texts.iter().enumerate().take(pictures) {
-        signs::draw(
-            sketch,
-            found.column(nth, pictures),
-            signs::of_word(Field::Text.of(*text).words()[0]),
-            colour,
-        );
+        let [first_word, _] = Field::Text.of(*text).words();
+        signs::draw(sketch, found.column(nth, pictures), signs::of_word(first_word), colour);
     }
 }
 
 fn title(stores: &Stores) -> Text {
     match &stores.activity {
-        Activity::None => Text::name(
-            &[count(stores.site.users.len(), "user"), count(stores.site.posts.len(), "post")]
-                .join(" and "),
-        ),
+        Activity::None => {
+            let users = count(stores.site.users.len(), "user");
+            let posts = count(stores.site.posts.len(), "post");
+            Text::name(&format!("{users} and {posts}"))
+        }
         Activity::One { operation, .. } => Text::name(&words::title(*operation)),
         Activity::Mix { .. } if stores.is_done => {
-            let list = stores
-                .mix
-                .tasks()
-                .map(|(task, times)| task.counted(times))
-                .collect::<Vec<_>>()
-                .join(", ");
+            let tasks: Vec<_> =
+                stores.mix.tasks().map(|(task, times)| task.counted(times)).collect();
+            let list = tasks.join(", ");
             Text::name(&format!("The cost of {list}")).or(&list).or("The cost of the mix")
         }
         Activity::Mix { task, .. } => {

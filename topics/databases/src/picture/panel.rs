@@ -1,10 +1,14 @@
-//! The lane of one layout: its name, its strip, and what the operation has cost in it.
+//! Draws the large view of one storage layout: a cylinder (*drum*) with its name, the *strip* of
+//! tiles that comes out of it, a caption for each collection, and the counts of seeks and cells.
+//!
+//! The strip's area is the `tape`, and the `air` beside it holds the arcs of the reading head. The
+//! strip is horizontal, or upright on a phone.
 
 use super::cells::{GLOW, Painter};
 use super::direction::Direction;
 use super::strip::Strip;
 use super::{Extra, graph, is_chosen, meaning, note};
-use crate::model::{Field, Layout, Shelf};
+use crate::model::{Collection, Field, Layout};
 use crate::stores::{Activity, Stores};
 use crate::subjects;
 use draw::scene::Token;
@@ -22,10 +26,10 @@ const NARROWEST_AIR: Em = Em(3.4);
 const CAPTION_WIDTH: Em = Em(4.2);
 const COUNT_SCALE: f32 = 1.25;
 
-/// The shelves that are drawn: posts and indexes, and whatever else is used.
-pub fn shelves(painter: &Painter, view: &View) -> Vec<Shelf> {
-    use Shelf::*;
-    const ORDER: [Shelf; 16] = [
+/// The collections that are drawn: posts and indexes, and whatever else is used.
+pub fn collections(painter: &Painter, view: &View) -> Vec<Collection> {
+    use Collection::*;
+    const ORDER: [Collection; 16] = [
         Users,
         Follows,
         Wrote,
@@ -43,26 +47,31 @@ pub fn shelves(painter: &Painter, view: &View) -> Vec<Shelf> {
         ByWord,
         LikesById,
     ];
-    let is_shown = |shelf: &Shelf| match shelf {
-        _ if is_chosen(view, Extra::All)
-            || painter.touches().iter().any(|touch| touch.place.shelf == *shelf) =>
-        {
-            true
+    let is_shown = |collection: Collection| {
+        let is_touched = painter.touches().iter().any(|touch| touch.place.collection == collection);
+        if is_touched || is_chosen(view, Extra::All) {
+            return true;
         }
-        _ if is_chosen(view, Extra::Follows) => matches!(shelf, Users | Follows),
-        Users | Cities => painter.touches().is_empty(),
-        Follows | Followers | Followed | Wrote => false,
-        ById => !is_chosen(view, Extra::Lean),
-        _ => true,
+        if is_chosen(view, Extra::Follows) {
+            return matches!(collection, Users | Follows);
+        }
+        match collection {
+            Users | Cities => painter.touches().is_empty(),
+            Follows | Followers | Followed | Wrote => false,
+            ById => !is_chosen(view, Extra::Lean),
+            _ => true,
+        }
     };
+    let mut shown: Vec<Collection> =
+        ORDER.into_iter().filter(|collection| is_shown(*collection)).collect();
+
     // An operation that begins at a post has the posts first, so that its arcs do not run back over
     // each other.
-    let first =
-        painter.touches().first().map(|touch| touch.place.shelf).filter(|shelf| *shelf == Posts);
-    first
-        .into_iter()
-        .chain(ORDER.into_iter().filter(|shelf| is_shown(shelf) && Some(*shelf) != first))
-        .collect()
+    if painter.touches().first().is_some_and(|touch| touch.place.collection == Posts) {
+        shown.retain(|collection| *collection != Posts);
+        shown.insert(0, Posts);
+    }
+    shown
 }
 
 pub fn draw(
@@ -73,7 +82,7 @@ pub fn draw(
     note_band: Option<Area>,
 ) {
     match painter.direction {
-        Direction::Across => draw_lying(sketch, area, painter, view, note_band),
+        Direction::Across => draw_horizontal(sketch, area, painter, view, note_band),
         Direction::Down => draw_upright(sketch, area, painter, view, note_band),
     }
 }
@@ -97,6 +106,7 @@ fn draw_upright(
         captions,
     ];
     let [air, tape, gutter, captions] = body.columns(0.0, tracks);
+
     let drum = tape.in_row(head);
     sketch.rect(
         drum.row(1, 2).union(tape),
@@ -107,14 +117,17 @@ fn draw_upright(
     sketch.database(drum.padded(-sketch.space.tiny, 0.0), Look::Plain, "");
     sketch.label(Text::name(layout.label()).small(), Place::at(drum.point(0.5, 0.67)));
     draw_counts(sketch, air.union(tape).in_row(foot).moved(0.0, sketch.space.small), painter);
+
     let strip = draw_strip(sketch, [air, tape], drum.left_middle(), painter, view);
-    for (shelf, span) in strip.shelves().filter(|_| !captions.is_empty()) {
-        let name = meaning::heading(layout, shelf).rsplit(", ").next().unwrap_or_default();
-        sketch.label(
-            Text::soft(name).wrapping().optional(),
-            Place::left_in(captions.in_row(Direction::Down.area(span)).padded(0.0, -em)),
-        );
+    if !captions.is_empty() {
+        for (collection, span) in strip.collections() {
+            let name = meaning::heading(layout, collection).rsplit(", ").next().unwrap_or_default();
+            let room = captions.in_row(Direction::Down.area(span)).padded(0.0, -em);
+            sketch.label(Text::soft(name).wrapping().optional(), Place::left_in(room));
+        }
     }
+
+    // The note's line runs up the gutter, and then turns to its cell.
     if let Some((band, (words, place))) = note_band.zip(note::of(painter))
         && let Some(slot) = strip.slot_of(place)
     {
@@ -126,7 +139,8 @@ fn draw_upright(
     }
 }
 
-/// The strip, and in the air beside it the way of the head or the work of a mix.
+/// Draws the strip, and beside it the path of the head from `start`, or for a whole mix of
+/// operations the bars of their work.
 fn draw_strip(
     sketch: &mut Sketch,
     [air, tape]: [Area; 2],
@@ -135,22 +149,22 @@ fn draw_strip(
     view: &View,
 ) -> Strip {
     let tape = draw_missing_index(sketch, tape, painter);
-    let strip = Strip::new(sketch, tape, painter, &shelves(painter, view));
+    let strip = Strip::new(sketch, tape, painter, &collections(painter, view));
     let air = painter.direction.area(air);
     strip.draw(sketch, painter);
     match painter.stores.activity {
         Activity::Mix { .. } => {
             strip.draw_work(sketch, painter, air.padded(0.0, sketch.space.small))
         }
-        _ => strip.draw_way(sketch, painter, air, painter.direction.point(start)),
+        _ => strip.draw_head_path(sketch, painter, air, painter.direction.point(start)),
     }
     strip
 }
 
-/// In a mix, tables without an index keep a place for one. Returns the rest of the tape.
+/// During a mix, tables without an index get a placeholder for one. Returns the rest of the tape.
 fn draw_missing_index(sketch: &mut Sketch, tape: Area, painter: &Painter) -> Area {
-    let is_missing =
-        painter.store.layout == Layout::Tables && painter.store.records(Shelf::ByAuthor).is_empty();
+    let is_missing = painter.store.layout == Layout::Tables
+        && painter.store.records(Collection::ByAuthor).is_empty();
     if !is_missing || !matches!(painter.stores.activity, Activity::Mix { .. }) {
         return tape;
     }
@@ -165,7 +179,7 @@ fn draw_missing_index(sketch: &mut Sketch, tape: Area, painter: &Painter) -> Are
     painter.direction.area(rest)
 }
 
-fn draw_lying(
+fn draw_horizontal(
     sketch: &mut Sketch,
     area: Area,
     painter: &Painter,
@@ -173,8 +187,12 @@ fn draw_lying(
     note_band: Option<Area>,
 ) {
     let layout = painter.store.layout;
+    // The graph is drawn as nodes and edges, unless the operation goes through the word index.
     let is_graph = layout == Layout::Graph
-        && painter.touches().first().is_none_or(|it| it.place.shelf != Shelf::ByWord);
+        && painter
+            .touches()
+            .first()
+            .is_none_or(|touch| touch.place.collection != Collection::ByWord);
     let is_wide = sketch.size != Size::Phone && !is_graph;
     let (left, right) =
         area.split_left(if is_wide { DRUM_WIDTH } else { NARROW_DRUM_WIDTH } * sketch.em);
@@ -189,18 +207,14 @@ fn draw_lying(
         if is_graph { left.in_row(head) } else { left.in_row(tape).padded(0.0, -left.w / 8.0) };
     sketch.hit_area(drum.inset(GLOW), subjects::layout(layout), layout.label());
     sketch.database(drum, Look::Plain, "");
-    sketch.label(
-        name.small(),
-        if is_wide {
-            Place::at(drum.middle().down(sketch.space.medium))
-        } else {
-            Place::left_in(if is_graph {
-                head.padded(sketch.space.medium, 0.0)
-            } else {
-                area.in_row(head)
-            })
-        },
-    );
+    let name_place = if is_wide {
+        Place::at(drum.middle().down(sketch.space.medium))
+    } else if is_graph {
+        Place::left_in(head.padded(sketch.space.medium, 0.0))
+    } else {
+        Place::left_in(area.in_row(head))
+    };
+    sketch.label(name.small(), name_place);
     draw_counts(sketch, head, painter);
     if is_graph {
         return graph::draw(sketch, air.union(captions), painter, !is_chosen(view, Extra::Follows));
@@ -211,43 +225,44 @@ fn draw_lying(
     if let Some((band, (words, place))) = note_band.zip(note::of(painter))
         && let Some(slot) = strip.slot_of(place)
     {
-        let at = slot.point(if meaning::is_stacked(place.shelf) { 0.05 } else { 0.5 }, 1.0);
+        let at = slot.point(if meaning::is_stacked(place.collection) { 0.05 } else { 0.5 }, 1.0);
         sketch.note(band, Text::note(&words), at);
         target = Some(at);
     }
     draw_captions(sketch, captions, &strip, layout, target);
 }
 
+/// Writes what the operation has cost so far, such as “2 seeks, 6 cells”.
 fn draw_counts(sketch: &mut Sketch, row: Area, painter: &Painter) {
     let stores = painter.stores;
     let layout = painter.store.layout;
     let cost = painter.usage.cost;
-    let cells = match cost.written {
-        written if written > 0 && !painter.touches().is_empty() => {
-            count(written as usize, "cell") + " written"
-        }
-        _ => count(cost.cells as usize, "cell"),
+    if cost.cells == 0 {
+        return;
+    }
+
+    let is_single_write = cost.written > 0 && !painter.touches().is_empty();
+    let cells = if is_single_write {
+        count(cost.written as usize, "cell") + " written"
+    } else {
+        count(cost.cells as usize, "cell")
     };
     let is_best = stores.settings.shown().len() > 1 && stores.cheapest() == [layout];
     let jumps = count(cost.jumps as usize, "seek");
-    // Between two lying strips, counts without a name could belong to either.
+    // Between two horizontal strips, counts without a name could belong to either.
     let is_stacked =
         matches!(painter.direction, Direction::Across) && stores.settings.shown().len() > 1;
     let needs_name = is_stacked && sketch.size != Size::Phone && layout != Layout::Graph;
     let name = if needs_name { format!("{}: ", layout.label()) } else { String::new() };
     let counts = Text::name(&format!("{name}{jumps}, {cells}")).or(&jumps);
-    let text = wrong_answer(stores, layout).unwrap_or(counts.ink(if is_best {
-        Token::Green
-    } else {
-        Token::Ink
-    }));
-    if cost.cells > 0 {
-        let scale = if sketch.size == Size::Phone { 1.0 } else { COUNT_SCALE };
-        sketch.label(text.scaled(scale).shrinking(), Place::right_in(row));
-    }
+
+    let ink = if is_best { Token::Green } else { Token::Ink };
+    let text = wrong_answer(stores, layout).unwrap_or(counts.ink(ink));
+    let scale = if sketch.size == Size::Phone { 1.0 } else { COUNT_SCALE };
+    sketch.label(text.scaled(scale).shrinking(), Place::right_in(row));
 }
 
-/// The name of each shelf, on the wider side of the note's line.
+/// The name of each collection, on the wider side of the note's line.
 fn draw_captions(
     sketch: &mut Sketch,
     row: Area,
@@ -255,20 +270,27 @@ fn draw_captions(
     layout: Layout,
     line: Option<Point>,
 ) {
-    for (shelf, span) in strip.shelves() {
+    for (collection, span) in strip.collections() {
         let mut room = span.in_row(row).padded(-sketch.space.large, 0.0);
         if let Some(line) = line.filter(|line| (room.x..room.right()).contains(&line.x)) {
             let (left, right) = room.split_left(line.x - room.x);
             room = if left.w > right.w { left } else { right }.padded(sketch.space.small, 0.0);
         }
-        let name = meaning::heading(layout, shelf);
-        let short =
-            if meaning::is_index(shelf) { "index" } else { name.split(',').next().unwrap_or(name) };
+        let name = meaning::heading(layout, collection);
+        let short = if meaning::is_index(collection) {
+            "index"
+        } else {
+            name.split(',').next().unwrap_or(name)
+        };
         sketch.label(Text::soft(name).or(short).optional(), Place::inside(room));
     }
 }
 
+/// The red label of a layout that has answered wrongly.
 pub fn wrong_answer(stores: &Stores, layout: Layout) -> Option<Text> {
+    if !stores.is_done || !stores.wrong.contains(&layout) {
+        return None;
+    }
     let city = match &stores.activity {
         Activity::One { traces, .. } => {
             traces.get(layout as usize).and_then(|trace| Field::City.first(&trace.answer))
@@ -278,6 +300,5 @@ pub fn wrong_answer(stores: &Stores, layout: Layout) -> Option<Text> {
     let words = city.map_or("wrong answers".into(), |city| {
         format!("wrong: says {}", Field::City.of(city).label())
     });
-    (stores.is_done && stores.wrong.contains(&layout))
-        .then(|| Text::name(&words).or("wrong").ink(Token::Red))
+    Some(Text::name(&words).or("wrong").ink(Token::Red))
 }

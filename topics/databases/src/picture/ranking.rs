@@ -1,4 +1,5 @@
-//! The costs of all seven layouts, as bars that roll out of their stores.
+//! Draws the costs of all seven layouts as a bar chart. Each row has the layout's name, a cylinder,
+//! and a bar whose solid part is the cells and whose pale part is the price of the seeks.
 
 use super::cells::GLOW;
 use crate::model::Layout;
@@ -13,7 +14,7 @@ use steps::Moment;
 
 pub const NAME_WIDTH: Em = Em(7.0);
 const NUMBER_WIDTH: Em = Em(3.6);
-/// A fixed scale for a small operation lets the bars be seen to grow.
+/// The chart spans at least this cost, so that the bars of a small operation are seen to grow.
 const LEAST_SCALE: u32 = 20;
 
 /// Names a layout in its row of the list. Returns the room for its picture, and for a number after
@@ -39,7 +40,8 @@ pub fn draw(sketch: &mut Sketch, list: Area, moment: &Moment<Stores>, marks_best
     let cheapest = stores.cheapest();
     for (layout, cost) in costs {
         let is_best = marks_best && cheapest.contains(&layout);
-        let [ink, colour] = if is_best { [Token::Green; 2] } else { [Token::Ink, Token::Blue] };
+        let ink = if is_best { Token::Green } else { Token::Ink };
+        let colour = if is_best { Token::Green } else { Token::Blue };
         let [lane, _] = draw_name(sketch, list.row(layout as usize, costs.len()), layout, ink);
         let (drum, bar) = lane.split_left(lane.h);
         let width = |cells: u32| bar.w * cells as f32 / most as f32;
@@ -51,6 +53,8 @@ pub fn draw(sketch: &mut Sketch, list: Area, moment: &Moment<Stores>, marks_best
         if cost.cells == 0 {
             continue;
         }
+
+        // The first bar explains the two parts.
         if layout == Layout::Tables {
             sketch
                 .label(Text::soft("cells").ink(colour.text_on()).optional(), Place::inside(cells));

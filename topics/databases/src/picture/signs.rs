@@ -4,10 +4,13 @@
 use draw::scene::{Ink, Token};
 use sketch::{Area, Path, Sketch, Style};
 
-/// Lengths are in per cent of a square.
+/// A part of a small drawing. Lengths are in per cent of the square that it fills.
 pub enum Piece {
+    /// A polygon.
     Shape(&'static [(u8, u8)]),
+    /// The centre's x and y, and the radius.
     Disc(u8, u8, u8),
+    /// A disc in the colour of the background.
     Hole(u8, u8, u8),
     /// Left, top, right and bottom.
     Bar(u8, u8, u8, u8),

@@ -1,18 +1,23 @@
-//! A store as one strip of tiles, and the way of the head along it.
+//! Draws a store as one *strip* of tiles, collection after collection, and the path of the reading
+//! head along it.
+//!
+//! A *tile* is one record, or one post inside a user's document or partition (a *nest*). Each
+//! *slot* of the strip holds one tile, or a stack of small ones. Slots that the operation needs are
+//! enlarged. The head jumps between slots in arcs through the `air`, the area above the strip.
 
-use super::cells::{Cell, Painter, shelf_colour};
+use super::cells::{Cell, Painter, collection_colour};
 use super::direction::Direction;
 use super::{meaning, signs};
-use crate::model::{Field, Operation, Place, Shelf};
+use crate::model::{Collection, Field, Operation, Place};
 use crate::stores::Activity;
 use draw::scene::Token;
 use explainer::words::count;
 use sketch::sizes::{CELL_CORNER, HAIRLINE, MEDIUM, THICK, THIN};
 use sketch::{Area, Em, Path, Point, Sketch, Style, Text, WIRE};
 
-/// How many short records stand above each other.
+/// How many tiles a stack holds.
 const STACK: usize = 3;
-/// An upright strip has one side by side for each such width.
+/// In an upright strip, a stack holds one tile for each such width.
 const STACKED_WIDTH: Em = Em(1.9);
 /// What an operation needs gets this width, as long as that takes no more than `MOST_ENLARGED` of
 /// the strip.
@@ -30,6 +35,7 @@ const HEAD_SIZE: Em = Em(1.5);
 
 /// The tiles at one position of the strip.
 struct Slot {
+    /// The place of its first cell.
     first: Place,
     area: Area,
     tiles: Vec<Vec<Cell>>,
@@ -43,7 +49,12 @@ pub struct Strip {
 }
 
 impl Strip {
-    pub fn new(sketch: &Sketch, area: Area, painter: &Painter, shelves: &[Shelf]) -> Strip {
+    pub fn new(
+        sketch: &Sketch,
+        area: Area,
+        painter: &Painter,
+        collections: &[Collection],
+    ) -> Strip {
         let area = painter.direction.area(area);
         let (stack_size, least, legible) = match painter.direction {
             Direction::Across => (STACK, NARROWEST_UNSTACKED, LEGIBLE_WIDTH),
@@ -53,29 +64,26 @@ impl Strip {
                 LEGIBLE_HEIGHT,
             ),
         };
-        let nested = if painter.store.records(Shelf::Nests).is_empty() {
+
+        let nested = if painter.store.records(Collection::Nests).is_empty() {
             0
         } else {
             painter.stores.site.posts.len()
         };
-        let records: usize = shelves.iter().map(|shelf| painter.store.records(*shelf).len()).sum();
+        let records: usize =
+            collections.iter().map(|collection| painter.store.records(*collection).len()).sum();
         let is_crowded = area.w < least * sketch.em * (records + nested) as f32;
         let stacks = |tile: &Vec<Cell>| {
             area.h >= LOWEST_STACKED * sketch.em && can_stack(painter, tile, is_crowded)
         };
+
         let mut slots = Vec::new();
-        for &shelf in shelves {
-            let mut tiles = Vec::new();
-            for record in 0..painter.store.records(shelf).len() as u32 {
-                let cells = painter.cells(shelf, record);
-                tiles.extend(
-                    cells
-                        .chunk_by(|_, next| shelf != Shelf::Nests || next.1.field != Field::Post)
-                        .map(<[Cell]>::to_vec),
-                );
-            }
-            let nest = |tile: &[Cell]| {
-                tile.first().filter(|_| shelf == Shelf::Nests).map(|cell| cell.0.record)
+        for &collection in collections {
+            let tiles = tiles_of(painter, collection);
+            // Neighbours share a stack only within one nest.
+            let nest = |tile: &[Cell]| match tile.first() {
+                Some((place, _)) if collection == Collection::Nests => Some(place.record),
+                _ => None,
             };
             let runs =
                 tiles.chunk_by(|one, next| stacks(one) && stacks(next) && nest(one) == nest(next));
@@ -91,18 +99,21 @@ impl Strip {
         strip
     }
 
+    /// Gives each slot its area. The needed slots get the `legible` width, and the others share the
+    /// rest.
     fn spread(&mut self, sketch: &Sketch, legible: Em) {
         let room =
             self.area.padded(sketch.space.medium, (self.area.h / 12.0).min(sketch.space.medium));
         let gap = (sketch.space.medium + MEDIUM).min(room.w / self.slots.len().max(1) as f32);
-        let width =
-            room.w - gap * self.slots.chunk_by(is_same_group).count().saturating_sub(1) as f32;
+        let gaps = self.slots.chunk_by(is_same_group).count().saturating_sub(1);
+        let width = room.w - gap * gaps as f32;
 
-        let [needed, others] = [true, false]
-            .map(|kind| self.slots.iter().filter(|it| it.is_needed == kind).count() as f32);
+        let needed = self.slots.iter().filter(|slot| slot.is_needed).count() as f32;
+        let others = self.slots.len() as f32 - needed;
         let legible = (legible * sketch.em).min(MOST_ENLARGED * width / needed.max(1.0));
         let large = legible.max(width / (needed + others).max(1.0));
         let small = (width - large * needed) / others.max(1.0);
+
         let mut x = room.x;
         for group in self.slots.chunk_by_mut(is_same_group) {
             for slot in group {
@@ -114,17 +125,20 @@ impl Strip {
         }
     }
 
-    pub fn shelves(&self) -> impl Iterator<Item = (Shelf, Area)> {
-        let shelves = self.slots.chunk_by(|one, next| one.first.shelf == next.first.shelf);
-        shelves.filter_map(|slots| {
-            Some((slots.first()?.first.shelf, slots.first()?.area.union(slots.last()?.area)))
+    /// Each collection, with the area that it takes.
+    pub fn collections(&self) -> impl Iterator<Item = (Collection, Area)> {
+        let collections =
+            self.slots.chunk_by(|one, next| one.first.collection == next.first.collection);
+        collections.filter_map(|slots| {
+            let start = slots.first()?;
+            Some((start.first.collection, start.area.union(slots.last()?.area)))
         })
     }
 
     pub fn slot_of(&self, place: Place) -> Option<Area> {
         self.slots
             .iter()
-            .rfind(|slot| slot.first.shelf == place.shelf && slot.first <= place)
+            .rfind(|slot| slot.first.collection == place.collection && slot.first <= place)
             .map(|slot| slot.area)
     }
 
@@ -135,9 +149,11 @@ impl Strip {
             THIN,
             Style::filled(Token::Wash).outlined(WIRE, HAIRLINE),
         );
+
+        // A frame in the user's colour goes around each nest.
         for group in self.slots.chunk_by(is_same_group) {
             if let Some((user, last)) = group.first().zip(group.last())
-                && user.first.shelf == Shelf::Nests
+                && user.first.collection == Collection::Nests
             {
                 let style = Style::filled(Token::Card)
                     .outlined(sketch::hue(user.first.record as usize), THIN);
@@ -150,8 +166,10 @@ impl Strip {
                 );
             }
         }
+
+        // A line separates two collections.
         for (one, next) in self.slots.iter().zip(self.slots.iter().skip(1)) {
-            if one.first.shelf != next.first.shelf {
+            if one.first.collection != next.first.collection {
                 let border =
                     Area::between(one.area.top_right(), next.area.bottom_left()).in_row(self.area);
                 sketch.line(
@@ -161,26 +179,26 @@ impl Strip {
                 );
             }
         }
+
         for slot in &self.slots {
-            for (cells, area) in slot.tiles.iter().zip(
-                slot.area.grid(1, slot.rows, sketch.space.small.min(slot.area.h / 30.0)).cells(),
-            ) {
+            let stack = slot.area.grid(1, slot.rows, sketch.space.small.min(slot.area.h / 30.0));
+            for (cells, area) in slot.tiles.iter().zip(stack.cells()) {
                 painter.tile(sketch, direction.area(area), cells);
             }
         }
     }
 
-    /// For a mix: a bar over each shelf, as high as the number of cells that were read or written
-    /// there.
+    /// For a mix: a bar over each collection, as high as the number of cells that were read or
+    /// written there.
     pub fn draw_work(&self, sketch: &mut Sketch, painter: &Painter, air: Area) {
         const LEAST_SCALE: u32 = 800;
         let most = painter.usage.cost.cells.max(LEAST_SCALE);
         let is_upright = painter.direction == Direction::Down;
         let room =
             if is_upright { air.h } else { (air.h - sketch.em - sketch.space.medium).max(0.0) };
-        for (shelf, span) in self.shelves() {
-            let work = painter.work_on(shelf);
-            let colour = shelf_colour(shelf);
+        for (collection, span) in self.collections() {
+            let work = painter.work_on(collection);
+            let colour = collection_colour(collection);
             let bar = span
                 .in_row(air)
                 .bottom_part(room * work as f32 / most as f32)
@@ -199,7 +217,7 @@ impl Strip {
 
     /// A numbered arc for each jump so far, a line wherever the head has read on, and the head
     /// itself.
-    pub fn draw_way(&self, sketch: &mut Sketch, painter: &Painter, air: Area, start: Point) {
+    pub fn draw_head_path(&self, sketch: &mut Sketch, painter: &Painter, air: Area, start: Point) {
         let size = (HEAD_SIZE * sketch.em).min(air.h / 2.0);
         let on_screen = |point| painter.direction.point(point);
         let mut head = start;
@@ -208,9 +226,10 @@ impl Strip {
             let Some(slot) = self.slot_of(touch.place) else { continue };
             let to = Point::new(slot.middle().x, air.bottom() - size / 3.0);
             if touch.is_jump {
-                let from = head.right(if to.x < head.x { -size / 2.0 } else { THICK });
-                let arc = arc(from, to.up(size / 3.0), air.split_top(NUMBER_RADIUS * sketch.em).1)
-                    .mapped(&on_screen);
+                let is_backwards = to.x < head.x;
+                let from = head.right(if is_backwards { -size / 2.0 } else { THICK });
+                let (_, below_numbers) = air.split_top(NUMBER_RADIUS * sketch.em);
+                let arc = arc(from, to.up(size / 3.0), below_numbers).mapped(&on_screen);
                 match painter.usage.cost.jumps as usize {
                     0..=MOST_NUMBERED => sketch.arrow_along(&arc, Style::line(Token::Ink, MEDIUM)),
                     _ => sketch.path(&arc, Style::line(Token::Ink, HAIRLINE)),
@@ -221,6 +240,7 @@ impl Strip {
             }
             head = to;
         }
+
         if !tops.is_empty() {
             let sign = if painter.direction == Direction::Down {
                 signs::SIDEWAYS_HEAD
@@ -238,21 +258,33 @@ impl Strip {
     }
 }
 
-/// What an operation reads stands alone, except for the many short records of a scan.
+/// A tile for each record of a collection. A nest is cut before each post.
+fn tiles_of(painter: &Painter, collection: Collection) -> Vec<Vec<Cell>> {
+    let begins_tile =
+        |(_, value): &Cell| collection == Collection::Nests && value.field == Field::Post;
+    let mut tiles = Vec::new();
+    for record in 0..painter.store.records(collection).len() as u32 {
+        let cells = painter.cells(collection, record);
+        tiles.extend(cells.chunk_by(|_, next| !begins_tile(next)).map(<[Cell]>::to_vec));
+    }
+    tiles
+}
+
+/// Whether a tile may share its slot. One that the operation needs may not, except for the many
+/// short records of a scan.
 fn can_stack(painter: &Painter, tile: &[Cell], is_crowded: bool) -> bool {
     let Some((first, _)) = tile.first() else { return false };
     let is_needed = tile.iter().any(|(place, _)| painter.needs(*place));
-    match painter.stores.activity {
-        Activity::One { operation: Operation::Total, .. } if meaning::is_stacked(first.shelf) => {
-            true
-        }
-        _ if is_needed => false,
-        Activity::Mix { .. } => true,
-        _ => {
-            meaning::is_stacked(first.shelf)
-                || (is_crowded && !painter.touches().iter().any(|touch| touch.place == *first))
-        }
+    let is_short = meaning::is_stacked(first.collection);
+    let activity = &painter.stores.activity;
+    if is_short && matches!(activity, Activity::One { operation: Operation::Total, .. }) {
+        return true;
     }
+    if is_needed {
+        return false;
+    }
+    let is_touched = || painter.touches().iter().any(|touch| touch.place == *first);
+    is_short || matches!(activity, Activity::Mix { .. }) || (is_crowded && !is_touched())
 }
 
 /// The jumps are numbered only if all numbers have room.
@@ -272,7 +304,7 @@ fn draw_numbers(sketch: &mut Sketch, tops: &[Point]) {
     }
 }
 
-/// A longer arc rises higher into the air.
+/// The curve of a jump. A longer one rises higher.
 pub fn arc(from: Point, to: Point, air: Area) -> Path {
     const LEAST_RISE: f32 = 0.7;
     /// A curve goes three quarters of the way to its control points.
@@ -280,14 +312,16 @@ pub fn arc(from: Point, to: Point, air: Area) -> Path {
     /// The way back stays below the way there.
     const BACKWARDS: f32 = 0.42;
     const LEAN: f32 = 0.1;
-    let rise = (to.y - air.y).max(0.0)
-        * if to.x < from.x { BACKWARDS } else { 1.0 }
-        * (LEAST_RISE + (to.x - from.x).abs() / air.w.max(1.0)).min(MOST_RISE);
+    let headroom = (to.y - air.y).max(0.0);
+    let direction_factor = if to.x < from.x { BACKWARDS } else { 1.0 };
+    let length_factor = (LEAST_RISE + (to.x - from.x).abs() / air.w.max(1.0)).min(MOST_RISE);
+    let rise = headroom * direction_factor * length_factor;
     let control = |share| Point::new(from.along(to, share).x, (to.y - rise).max(0.0));
     Path::at(from).curve_to(control(LEAN), control(1.0 - LEAN), to)
 }
 
+/// Whether two slots are drawn without a gap: they are in the same collection, and the same nest.
 fn is_same_group(one: &Slot, next: &Slot) -> bool {
-    one.first.shelf == next.first.shelf
-        && (one.first.shelf != Shelf::Nests || one.first.record == next.first.record)
+    one.first.collection == next.first.collection
+        && (one.first.collection != Collection::Nests || one.first.record == next.first.record)
 }

@@ -12,10 +12,11 @@ use crate::import;
 use crate::model::{Audit, MachineId, RowId, ShardId, Store, Written};
 use crate::router::Router;
 use crate::settings::{Action, Index, Method, Products, Queries, Setting, Settings};
+use crate::subjects::SubjectKind;
 use crate::table::Table;
 use crate::words::{self, machine_name};
 use draw::scene::Subject;
-use explainer::report::{Claim, Violations};
+use explainer::report::Violations;
 use explainer::words::{count, no_such, whole_percent};
 use explainer::{Event, SettingRules, Simulation, Tone};
 use sim::random::{Stream, stream};
@@ -24,19 +25,22 @@ use std::collections::VecDeque;
 use std::ops::Range;
 use std::rc::Rc;
 
-pub const KEPT: Claim = Claim::new("kept", "No row is lost in a move", "A row was lost in a move");
-pub const ONCE: Claim =
-    Claim::new("once", "No row is duplicated in a move", "A row was duplicated in a move");
-pub const EVEN: Claim = Claim::new(
-    "even",
-    "No machine takes more than twice its share of the writes",
-    "A machine took more than twice its share of the writes",
-);
-pub const TARGETED: Claim = Claim::new(
-    "targeted",
-    "One shard has all the orders of a user who is looked up",
-    "A user’s orders lie on several shards",
-);
+explainer::checks! {
+    pub enum Invariant {
+        Kept = ("kept", "No row is lost in a move", "A row was lost in a move"),
+        Once = ("once", "No row is duplicated in a move", "A row was duplicated in a move"),
+        Even = (
+            "even",
+            "No machine takes more than twice its share of the writes",
+            "A machine took more than twice its share of the writes",
+        ),
+        Targeted = (
+            "targeted",
+            "One shard has all the orders of a user who is looked up",
+            "A user’s orders lie on several shards",
+        ),
+    }
+}
 
 /// Load and heat are those of this many latest writes.
 pub const RECENT_WRITES: u32 = 80;
@@ -74,7 +78,7 @@ pub struct World {
     pub delayed: u32,
     pub audit: Audit,
     pub events: Vec<Event>,
-    pub violations: Violations,
+    pub violations: Violations<Invariant>,
     pub totals: Totals,
     /// The index of the event about the latest change of a machine or of the map, until a query or
     /// a move begins.
@@ -98,11 +102,11 @@ enum Due {
 }
 
 pub fn shard_subject(shard: ShardId) -> Subject {
-    Subject { kind: "shard", id: shard + 1 }
+    SubjectKind::Shard.subject(shard + 1)
 }
 
 pub fn machine_subject(machine: MachineId) -> Subject {
-    Subject { kind: "machine", id: machine + 1 }
+    SubjectKind::Machine.subject(machine + 1)
 }
 
 /// The index of a thing whose number is counted from 1.
@@ -298,12 +302,12 @@ impl World {
             Written::LeftBehind => self.audit_rows(at),
         }
         if let Some((machine, load)) =
-            self.violations.holds(EVEN).then(|| self.hot_machine()).flatten()
+            !self.violations.contains(Invariant::Even).then(|| self.hot_machine()).flatten()
         {
             let name = machine_name(machine);
             let writes = self.recent_rows().len();
             let why = format!("{name} took {} of the last {writes} writes.", whole_percent(load));
-            self.violations.add(EVEN, at, why);
+            self.violations.add_with(Invariant::Even, at, || why);
             let text = "It takes more than twice its share of the writes.";
             self.report(at, Tone::Warn, format!("{name} is a hotspot"), text.into());
         }
@@ -314,25 +318,23 @@ impl World {
         self.audit = self.store.audit(self.written);
         let found = [
             (
-                KEPT,
+                Invariant::Kept,
                 self.audit.lost.len(),
                 "lost",
                 "The old machine acknowledged writes that the new one does not have.",
             ),
             (
-                ONCE,
+                Invariant::Once,
                 self.audit.doubled.len(),
                 "duplicated",
                 "Some writes were both in the copy and in the log.",
             ),
         ];
         for (claim, rows, fault, cause) in found {
-            if rows > 0 && self.violations.holds(claim) {
-                self.violations.add(
-                    claim,
-                    at,
-                    format!("{cause} At that moment: {} {fault}.", count(rows, "row")),
-                );
+            if rows > 0 && !self.violations.contains(claim) {
+                self.violations.add_with(claim, at, || {
+                    format!("{cause} At that moment: {} {fault}.", count(rows, "row"))
+                });
                 self.report(at, Tone::Bad, format!("Rows are {fault}"), cause.into());
             }
         }

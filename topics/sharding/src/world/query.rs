@@ -1,11 +1,12 @@
 //! A request in time: each round ends when its slowest shard has answered.
 
 use super::plan::Plan;
-use super::{Request, TARGETED, Work, World};
+use super::{Request, Work, World};
 use crate::model::{Phase, ShardId};
 use crate::settings::Queries;
 use crate::table::{PRODUCTS, USERS};
 use crate::words;
+use crate::world::Invariant;
 use explainer::Tone;
 use sim::random::{Stream, stream};
 use sim::{MS, Micros, SECOND};
@@ -105,11 +106,9 @@ impl World {
         let head = words::request(self, query.request);
         let text = words::outcome(self, &query);
         if matches!(query.request, Request::User(_)) && query.shards() > 1 {
-            self.violations.add(
-                TARGETED,
-                at,
-                format!("{head}: {} shards were asked.", query.shards()),
-            );
+            self.violations.add_with(Invariant::Targeted, at, || {
+                format!("{head}: {} shards were asked.", query.shards())
+            });
         }
         self.report(at, query.tone, head, text);
     }
