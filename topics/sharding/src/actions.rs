@@ -1,4 +1,5 @@
-//! The reader's actions and their buttons.
+//! The user's actions and their buttons: send a query or a write, move a shard, change the router's
+//! map, and add or slow down a machine. Actions count from 1, and the model from 0.
 
 use crate::router::Cut;
 use crate::settings::{Action, MOST_MACHINES, Setting};
@@ -33,9 +34,13 @@ impl Actions for World {
         let machines = self.machines();
         let columns = self.table().columns();
         let column = |number| world::index_of("column", number, columns);
-        let in_shop = |what, number, of| match self.table().is_shop() {
-            true => world::index_of(what, number, of).map(|_| number),
-            false => Err(ONLY_THE_KEY.to_string()),
+        // Checks the number of a user or a product, which only the example shop has.
+        let in_shop = |what, number, count| -> Result<u32, String> {
+            if !self.table().is_shop() {
+                return Err(ONLY_THE_KEY.into());
+            }
+            world::index_of(what, number, count)?;
+            Ok(number)
         };
         let request = match action {
             Action::User(user) => Request::User(in_shop("user", user, USERS)?),
@@ -51,11 +56,9 @@ impl Actions for World {
                 Request::Write(self.write(at).ok_or("all rows have been written; go back in time")?)
             }
             Action::Move(shard, machine) => {
-                return self.plan_move(
-                    at,
-                    world::index_of("shard", shard, shards)?,
-                    world::index_of("machine", machine, machines)?,
-                );
+                let shard = world::index_of("shard", shard, shards)?;
+                let machine = world::index_of("machine", machine, machines)?;
+                return self.plan_move(at, shard, machine);
             }
             Action::Border(border, before) => return self.move_border(at, border, column(before)?),
             Action::Assign(key, shard) => {
@@ -75,7 +78,7 @@ impl Actions for World {
         let is_shop = self.table().is_shop();
         let machines = self.machines();
         let planned = self.planned_machines();
-        let mut offers = vec![if is_shop {
+        let mut buttons = vec![if is_shop {
             ActionButton::new("Find a user’s orders", Action::User(CELEBRITY), 'u')
         } else {
             ActionButton::new("Find the first keys", Action::Keys(1, 1), 'u')
@@ -84,30 +87,32 @@ impl Actions for World {
         if machines > 1
             && let Some(machine) = planned.first()
         {
-            offers.push(ActionButton::new(
+            buttons.push(ActionButton::new(
                 "Move a shard",
                 move_to(0, (machine + 1) % machines),
                 'm',
             ));
         }
         if machines < MOST_MACHINES {
-            offers.push(ActionButton::new("Add a machine", Action::Grow, 'a'));
+            buttons.push(ActionButton::new("Add a machine", Action::Grow, 'a'));
         }
         if is_shop {
-            offers.push(ActionButton::new("Find the latest orders", Action::Latest, 'l'));
-            offers.push(ActionButton::new(
+            buttons.push(ActionButton::new("Find the latest orders", Action::Latest, 'l'));
+            buttons.push(ActionButton::new(
                 "Find a product’s orders",
                 Action::Product(PRODUCT),
                 'p',
             ));
-            offers.push(ActionButton::new("Join with products", Action::Join(CELEBRITY), 'j'));
-            offers.push(ActionButton::new("Rename a product", Action::Rename(PRODUCT), 'n'));
+            buttons.push(ActionButton::new("Join with products", Action::Join(CELEBRITY), 'j'));
+            buttons.push(ActionButton::new("Rename a product", Action::Rename(PRODUCT), 'n'));
         }
         if self.written < self.table().rows() {
-            offers.push(ActionButton::new("Write a row", Action::Write, 'w'));
+            buttons.push(ActionButton::new("Write a row", Action::Write, 'w'));
         }
+
+        // The remaining buttons appear when a machine or a shard is selected.
         let mut about = |subject, label: String, act: Action| {
-            offers.push(ActionButton { label, act, subject: Some(subject), key: None })
+            buttons.push(ActionButton { label, act, subject: Some(subject), key: None })
         };
         for machine in 0..machines {
             let label = if self.is_machine_slow(machine) { "Make it fast" } else { "Make it slow" };
@@ -125,7 +130,7 @@ impl Actions for World {
                 about(shard_subject(shard), label.into(), act);
             }
         }
-        offers
+        buttons
     }
 }
 
@@ -135,16 +140,21 @@ fn map_changes(world: &World, shard: u32) -> Vec<(&'static str, Action)> {
     match &world.router.cut {
         Cut::Borders(borders) => {
             let Some(end) = borders.get(shard as usize) else { return Vec::new() };
-            let ends = [("Narrow its range", end.wrapping_sub(1)), ("Widen its range", end + 1)];
-            let possible = ends.into_iter().filter(|(_, end)| columns.contains(end));
-            possible.map(|(label, end)| (label, Action::Border(shard + 1, end + 1))).collect()
+            let mut buttons = Vec::new();
+            for (label, new_end) in
+                [("Narrow its range", end.wrapping_sub(1)), ("Widen its range", end + 1)]
+            {
+                if columns.contains(&new_end) {
+                    buttons.push((label, Action::Border(shard + 1, new_end + 1)));
+                }
+            }
+            buttons
         }
         Cut::Directory(directory) => {
-            let foreign = directory.iter().position(|owner| *owner != shard);
-            foreign
-                .map(|column| ("Give it a key", Action::Assign(column as u32 + 1, shard + 1)))
-                .into_iter()
-                .collect::<Vec<_>>()
+            let Some(foreign) = directory.iter().position(|owner| *owner != shard) else {
+                return Vec::new();
+            };
+            vec![("Give it a key", Action::Assign(foreign as u32 + 1, shard + 1))]
         }
         Cut::Hash | Cut::Function => Vec::new(),
     }

@@ -1,5 +1,8 @@
-//! Sharding: a table of orders is cut into shards that stand on machines, and a router sends each
-//! request to the shards that it needs.
+//! Sharding: a table of orders is split into shards, which are placed on machines, and a router
+//! sends each request to the shards that it needs.
+//!
+//! `model` has routing and the move of a shard, `table` the rows, and `router` the map between
+//! them. `world` runs them in simulated time, and `import` reads a table of the user's own.
 
 mod actions;
 mod import;

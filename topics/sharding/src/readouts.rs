@@ -1,8 +1,9 @@
-//! The readouts, checks and charts.
+//! The numbers beside the picture, the checks, and the chart of how slow responses (*hiccups*) add
+//! up when a query asks many shards. A readout with an empty label is only for lessons.
 
 use crate::settings::MOST_SHARDS;
-use crate::world::Invariant;
-use crate::world::{World, is_hiccup};
+
+use crate::world::{Invariant, World, is_hiccup};
 use draw::chart::{Axis, Chart, Series};
 use draw::scene::Token;
 use explainer::{Check, KeyResult, Ranked, Readout, Readouts};
@@ -23,10 +24,10 @@ impl Readouts for World {
 
     fn readouts(&self) -> Vec<Readout> {
         let percent = |key, share: Option<f64>, label| {
-            Readout::number(key, share.map(|it| 100.0 * it), 0, "%", label)
+            Readout::number(key, share.map(|share| 100.0 * share), 0, "%", label)
         };
         let count = |key, count: Option<usize>, label| {
-            Readout::number(key, count.map(|it| it as f64), 0, "", "").labelled(label)
+            Readout::number(key, count.map(|count| count as f64), 0, "", "").labelled(label)
         };
         let query = self.query.as_ref().filter(|query| query.is_answered);
         let fullest = self.store.shards.iter().map(|shard| shard.rows.len()).max();
@@ -36,7 +37,7 @@ impl Readouts for World {
         vec![
             percent(
                 "busiest",
-                self.busiest().map(|it| it.1),
+                self.busiest().map(|(_, load)| load),
                 "of recent writes go to the busiest machine",
             ),
             percent("fullest", fullest.map(of_table), "of the rows are in the fullest shard"),
@@ -91,12 +92,15 @@ impl Readouts for World {
         if share == 0.0 {
             return Vec::new();
         }
-        let mut chance = sim::random::stream(self.seed, "sampled queries");
+        let mut random = sim::random::stream(self.seed, "sampled queries");
         let mut sampled = |shards: u32| {
-            let slow = (0..SAMPLED_QUERIES)
-                .filter(|_| (0..shards).any(|_| is_hiccup(&mut chance, share)))
-                .count();
-            (f64::from(shards), 100.0 * slow as f64 / f64::from(SAMPLED_QUERIES))
+            let mut slow = 0_u32;
+            for _ in 0..SAMPLED_QUERIES {
+                if (0..shards).any(|_| is_hiccup(&mut random, share)) {
+                    slow += 1;
+                }
+            }
+            (f64::from(shards), 100.0 * f64::from(slow) / f64::from(SAMPLED_QUERIES))
         };
         let theory =
             (1..=MOST_SHARDS).map(|shards| (f64::from(shards), 100.0 * slow_share(self, shards)));
@@ -123,6 +127,7 @@ impl Readouts for World {
 
 /// The share of queries that meet at least one slow answer, if each asks this many shards.
 fn slow_share(world: &World, shards: u32) -> f64 {
-    1.0 - (0..shards)
-        .fold(1.0, |all_quick, _| all_quick * (1.0 - world.settings.hiccups.fraction()))
+    let one_quick = 1.0 - world.settings.hiccups.fraction();
+    let all_quick = (0..shards).fold(1.0, |product, _| product * one_quick);
+    1.0 - all_quick
 }

@@ -1,4 +1,8 @@
 //! The router's map from the keys of a table to shards.
+//!
+//! A key's *rank* is its index among the table's sorted key values, and neighbouring ranks are
+//! grouped into the *columns* of the key space. The *celebrity* is the one user with very many
+//! orders; *salting* appends a suffix to that key, so that a hash spreads its rows.
 
 use crate::model::{Condition, Key, RowId, Scheme, ShardId};
 use crate::settings::Method;
@@ -8,7 +12,8 @@ use std::rc::Rc;
 
 /// The tables that have a shard each if the database is split by function.
 pub const TABLES: [&str; 3] = ["orders", "products", "users"];
-const PRODUCTS_SHARD: ShardId = 1;
+pub const PRODUCTS_SHARD: ShardId = 1;
+pub const USERS_SHARD: ShardId = 2;
 
 /// How the columns of the key space are shared out.
 #[derive(Clone, Debug, Hash)]
@@ -18,6 +23,7 @@ pub enum Cut {
     Hash,
     /// The shard of each column.
     Directory(Vec<ShardId>),
+    /// Each table has a shard of its own.
     Function,
 }
 
@@ -32,10 +38,11 @@ pub struct Router {
     homes: Vec<ShardId>,
 }
 
-/// Borders that give each shard about the same number of rows.
+/// Borders that give each shard about the same number of rows. `counts` has the rows per column.
 pub fn even_borders(counts: &[u32], shards: u32) -> Vec<u32> {
     let total: u32 = counts.iter().sum();
     let rows_before = |column: u32| counts.iter().take(column as usize).sum::<u32>();
+    // The border before which the share of the rows is nearest to `shard / shards`.
     let nearest = |shard: u32| {
         (0..=counts.len() as u32)
             .min_by_key(|column| (rows_before(*column) * shards).abs_diff(total * shard))
@@ -72,17 +79,14 @@ impl Router {
 
     pub fn new(table: Rc<Table>, cut: Cut, shards: u32, salt: u32) -> Router {
         let scheme = match &cut {
-            Cut::Borders(borders) => {
-                Scheme::Range { borders: borders.iter().map(|it| column_key(*it)).collect() }
-            }
+            Cut::Borders(borders) => Scheme::Range {
+                borders: borders.iter().map(|column| column_key(*column)).collect(),
+            },
             Cut::Hash => Scheme::Hash { modulus: shards },
             Cut::Directory(directory) => {
                 let list = |shard| {
-                    (0..)
-                        .zip(directory)
-                        .filter(|it| *it.1 == shard)
-                        .map(|it| column_key(it.0))
-                        .collect()
+                    let own = (0..).zip(directory).filter(|(_, owner)| **owner == shard);
+                    own.map(|(column, _)| column_key(column)).collect()
                 };
                 Scheme::List { lists: (0..shards).map(list).collect(), has_default: false }
             }
@@ -121,6 +125,7 @@ impl Router {
         self.scheme.shards()
     }
 
+    /// The shard that stores a row.
     pub fn home(&self, row: RowId) -> ShardId {
         self.homes.get(row as usize).copied().unwrap_or(0)
     }
@@ -163,8 +168,8 @@ impl Router {
     }
 }
 
-/// Ranges and directories keep a column of the key space together, so its number stands for its
-/// values.
+/// Ranges and directories never split a column of the key space, so they route by its number in
+/// place of the real key.
 fn column_key(column: u32) -> Key {
     Key::Integer(column.into())
 }

@@ -1,4 +1,5 @@
-//! The things that the reader can follow, and the picture in words.
+//! Names and descriptions of the shards and machines, for tooltips, the event log and screen
+//! readers.
 
 use crate::world::{self, World};
 use crate::{picture, words};
@@ -49,10 +50,12 @@ impl Subjects for World {
     fn describe(&self, _at: Micros) -> String {
         let rows = count(self.written as usize, self.table().noun());
         let mut text = format!("A table of {rows}, split by {}.", words::method(self));
-        text.extend(
-            self.followable().into_iter().filter_map(|it| Some(format!(" {}", self.about(it)?))),
-        );
-        text.extend(self.events.last().map(|event| format!(" {}. {}", event.head, event.text)));
+        for about in self.followable().into_iter().filter_map(|subject| self.about(subject)) {
+            text += &format!(" {about}");
+        }
+        if let Some(event) = self.events.last() {
+            text += &format!(" {}. {}", event.head, event.text);
+        }
         text
     }
 
@@ -71,7 +74,7 @@ fn index(world: &World, subject: Subject) -> Option<u32> {
     let existing = match SubjectKind::of(subject) {
         Some(SubjectKind::Shard) => world.router.shards(),
         Some(SubjectKind::Machine) => world.machines(),
-        _ => 0,
+        None => return None,
     };
     subject.id.checked_sub(1).filter(|index| *index < existing)
 }

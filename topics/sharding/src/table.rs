@@ -1,13 +1,18 @@
-//! The rows of a run: a shop's orders, or the reader's own. The first half is loaded, and the rest
-//! arrives as writes.
+//! The rows of a run: a shop's orders, or a table that the user has pasted. The first half is
+//! loaded at the start, and the rest arrives as writes.
+//!
+//! A key's *rank* is its index among the sorted values of the shard key. For drawing and for
+//! placing borders, neighbouring ranks are grouped into the *columns* of the key space.
 
 use crate::model::{Key, RowId};
 use crate::settings::{Method, Settings, ShardKey};
+use explainer::settings::Choice;
 use std::ops::Range;
 
 pub const MOST_ROWS: u32 = 480;
 pub const USERS: u32 = 40;
 pub const PRODUCTS: u32 = 60;
+/// The user who can be made to place a large share of the new orders.
 pub const CELEBRITY: u32 = 17;
 /// The key space is drawn, cut and dragged in at most this many columns.
 const MOST_COLUMNS: u32 = 40;
@@ -38,21 +43,23 @@ pub struct Table {
     pub values: Vec<Value>,
     /// For each row, the index of its value.
     pub ranks: Vec<u32>,
-    /// The other columns of each row. The reader's own table has none.
+    /// The other columns of each row. The user's own table has none.
     pub orders: Vec<Order>,
 }
 
 impl Table {
+    /// The example table: random orders, with the shard key of the settings.
     pub fn shop(settings: &Settings, seed: u64) -> Table {
-        let mut chance = sim::random::stream(seed, "orders");
+        let mut random = sim::random::stream(seed, "orders");
         let mut order = |row| {
-            let user = chance.below(USERS) + 1;
-            let product = chance.below(PRODUCTS) + 1;
+            let user = random.below(USERS) + 1;
+            let product = random.below(PRODUCTS) + 1;
             let is_celebrity =
-                chance.unit() < settings.celebrity.fraction() && row >= MOST_ROWS / 2;
+                random.unit() < settings.celebrity.fraction() && row >= MOST_ROWS / 2;
             Order { user: if is_celebrity { CELEBRITY } else { user }, product }
         };
         let orders: Vec<_> = (0..MOST_ROWS).map(&mut order).collect();
+
         let number = |number: u32, label| Value { key: Key::Integer(number.into()), label };
         let key = if settings.method == Method::Function { ShardKey::User } else { settings.key };
         let (key_name, values, ranks) = match key {
@@ -80,6 +87,11 @@ impl Table {
 
     pub fn is_shop(&self) -> bool {
         !self.orders.is_empty()
+    }
+
+    /// Whether the shard key has this name. That may also hold for a pasted table.
+    pub fn is_keyed_by(&self, key: ShardKey) -> bool {
+        self.key_name == key.word()
     }
 
     /// What one row is called.

@@ -2,6 +2,7 @@
 
 use crate::model::{MachineId, ShardId};
 use crate::router::{Cut, TABLES};
+use crate::settings::ShardKey;
 use crate::world::{Query, Request, World};
 use explainer::words::{capitalised, count, milliseconds};
 
@@ -24,11 +25,14 @@ pub fn shard_name(world: &World, shard: ShardId) -> String {
 /// The name that the picture gives a shard. An uncut table has its own name, and parts on one
 /// machine are partitions.
 pub fn cell_name(world: &World, shard: ShardId) -> String {
-    match world.router.cut {
-        Cut::Function => shard_name(world, shard),
-        _ if world.router.shards() == 1 => "Table".into(),
-        _ if world.machines() == 1 => format!("Partition {}", shard + 1),
-        _ => shard_name(world, shard),
+    if matches!(world.router.cut, Cut::Function) {
+        shard_name(world, shard)
+    } else if world.router.shards() == 1 {
+        "Table".into()
+    } else if world.machines() == 1 {
+        format!("Partition {}", shard + 1)
+    } else {
+        shard_name(world, shard)
     }
 }
 
@@ -69,12 +73,12 @@ pub fn request(world: &World, request: Request) -> String {
             let low = table.ranks_in(first).start;
             let high = table.ranks_in(last).end.saturating_sub(1);
             let rows = format!("{}s with {}", capitalised(table.noun()), table.key_name);
-            match low == high {
-                true => format!("{rows} {}", table.label(low)),
-                false if table.key_name == "user" && table.is_shop() => {
-                    format!("Orders of users {} to {}", table.label(low), table.label(high))
-                }
-                false => format!("{rows} {} to {}", table.label(low), table.label(high)),
+            if low == high {
+                format!("{rows} {}", table.label(low))
+            } else if table.is_shop() && table.is_keyed_by(ShardKey::User) {
+                format!("Orders of users {} to {}", table.label(low), table.label(high))
+            } else {
+                format!("{rows} {} to {}", table.label(low), table.label(high))
             }
         }
     }

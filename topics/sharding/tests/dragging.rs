@@ -1,4 +1,5 @@
-//! What the reader's drags do.
+//! Tests which action a drag in the picture causes. The picture is 800 pixels wide, with two shards
+//! on four machines.
 
 use draw::scene::Shape;
 use explainer::{Drag, Drawing, Drawn, LinkAction, SettingsSchema, Simulation, Strokes, View};
@@ -6,9 +7,11 @@ use sharding::picture::Dragging;
 use sharding::settings::{Method, Settings};
 use sharding::world::World;
 
+/// Heights at which the pointer is over the keys, and over the shards.
 const KEYS_Y: f32 = 150.0;
 const SHARDS_Y: f32 = 430.0;
 
+/// The action that a drag causes, as a link spells it.
 fn drag(method: Method, from: (f32, f32), to: (f32, f32)) -> Option<String> {
     let world =
         World::new(&Settings { method, shards: 2, ..Settings::new() }, 1, &Default::default());
@@ -33,6 +36,8 @@ fn a_drag_in_the_key_space_depends_on_the_method() {
         drag(Method::Directory, (60.0, KEYS_Y), (300.0, SHARDS_Y)).as_deref(),
         Some("assign(3,2)")
     );
+
+    // Of drags that begin every 4 pixels, only those within reach of the one border move it.
     let along_the_keys = (20..780)
         .step_by(4)
         .filter_map(|x| drag(Method::Range, (x as f32, KEYS_Y), (205.0, KEYS_Y)));

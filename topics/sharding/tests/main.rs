@@ -1,13 +1,19 @@
-//! The laws, and this topic's own tests.
+//! The tests that every topic must pass, and this topic's own.
+//!
+//! Runs are given as links: `do=1s:move(2,4)` moves shard 2 to machine 4 after a second.
 #![cfg(test)]
 
+mod dragging;
 mod recorded;
-mod touching;
 
 use sharding::REGISTRATION;
 use testkit::facts::RunFacts;
 
-testkit::suite!(walk_steps: 300, must_hold: must_hold, features: [agreement, imports, pastes, recordings, summary]);
+testkit::suite!(
+    walk_steps: 300,
+    must_hold: must_hold,
+    features: [agreement, imports, pastes, recordings, summary]
+);
 
 /// Whether the model promises a check for a run. The random walk fails if such a check is ever
 /// violated.
@@ -37,10 +43,8 @@ fn only_the_faulty_moves_lose_or_double_rows() {
     ];
     for (settings, expected) in procedures {
         for (seed, method) in (1..=12).zip(["range", "hash", "directory"].iter().cycle()) {
-            let link = format!(
-                "sharding?{settings}&by={method}&writes=16&seed={seed}&do=1s:move(2,4);2s:move(2,\
-                 1)"
-            );
+            let moves = "1s:move(2,4);2s:move(2,1)";
+            let link = format!("sharding?{settings}&by={method}&writes=16&seed={seed}&do={moves}");
             let broken: Vec<_> =
                 runs::broken(&link).into_iter().filter(|check| *check != "even").collect();
             assert_eq!(broken, expected, "{link}");
@@ -99,6 +103,8 @@ fn logical_shards_move_about_the_share_of_the_new_machine() {
             "moved",
         )
     };
+    // From 3 shards to 4, a hash moves three quarters of the rows. Of 12 shards, the fourth machine
+    // takes over a quarter.
     assert!((65.0..85.0).contains(&moved(3)));
     assert!((18.0..32.0).contains(&moved(12)));
 }
@@ -118,7 +124,8 @@ fn parts_are_drawn_as_partitions_until_they_have_several_machines() {
 }
 
 #[test]
-fn the_readers_rows_travel_in_a_link_and_keep_their_order() {
+fn pasted_rows_are_stored_in_a_link_and_keep_their_order() {
+    // The column `id` has the values 0, 5, 10 and so on. `%0A` is a line break.
     let rows: String = (0..24).map(|row| format!("%0A{}", row * 5)).collect();
     let link = format!("sharding?rows=id{rows}");
     assert_eq!(

@@ -1,4 +1,5 @@
-//! One column of the reader's table.
+//! One column of a table that the user has pasted: its values as shard keys, their order, and the
+//! text form in which a link stores them.
 
 use super::FEWEST_ROWS;
 use crate::model::Key;
@@ -17,12 +18,15 @@ pub struct Column {
     pub moments: Vec<u64>,
 }
 
+/// A text as a short label, without control characters.
 pub fn brief(text: &str) -> String {
-    let shown = text
-        .chars()
-        .take(LONGEST_LABEL)
-        .map(|letter| if letter.is_control() { ' ' } else { letter });
-    shown.chain(text.chars().nth(LONGEST_LABEL).map(|_| '…')).collect()
+    let letters = text.chars().take(LONGEST_LABEL);
+    let mut shown: String =
+        letters.map(|letter| if letter.is_control() { ' ' } else { letter }).collect();
+    if text.chars().nth(LONGEST_LABEL).is_some() {
+        shown.push('…');
+    }
+    shown
 }
 
 pub fn label(value: &str) -> String {
@@ -37,10 +41,14 @@ impl Column {
             |value: &str| value.parse::<i64>().ok().filter(|number| number.to_string() == value);
         let are_integers =
             self.values.iter().all(|value| value.is_empty() || integer(value).is_some());
-        let key = |value: &String| match are_integers.then(|| integer(value)).flatten() {
-            _ if value.is_empty() => Key::Null,
-            Some(number) => Key::Integer(number),
-            None => Key::Text(value.clone()),
+        let key = |value: &String| {
+            if value.is_empty() {
+                Key::Null
+            } else if are_integers && let Some(number) = integer(value) {
+                Key::Integer(number)
+            } else {
+                Key::Text(value.clone())
+            }
         };
         self.values.iter().map(key).collect()
     }
@@ -52,6 +60,7 @@ impl Column {
         }
         let magnitude = |key: &Key| match key {
             Key::Null => Some(0),
+            // The distance from the smallest integer is unsigned, and keeps the order.
             Key::Integer(number) => Some(number.abs_diff(i64::MIN)),
             Key::Text(text) => sim::decimal::parse(text).map(sort_key),
         };
@@ -63,10 +72,9 @@ impl Column {
         const ORDERED_SHARE: f64 = 0.9;
         let keys = self.keys();
         let magnitudes = self.magnitudes(&keys);
-        let step = |row: usize| {
-            magnitudes
-                .as_ref()
-                .map_or_else(|| keys[row].cmp(&keys[row - 1]), |it| it[row].cmp(&it[row - 1]))
+        let step = |row: usize| match &magnitudes {
+            Some(magnitudes) => magnitudes[row].cmp(&magnitudes[row - 1]),
+            None => keys[row].cmp(&keys[row - 1]),
         };
         let rises = (1..keys.len()).filter(|row| step(*row).is_gt()).count();
         let falls = (1..keys.len()).filter(|row| step(*row).is_lt()).count();
@@ -85,18 +93,22 @@ impl Column {
         }
     }
 
+    /// A table for the simulation, with this column as its shard key.
     pub fn table(&self) -> Table {
         let keys = self.keys();
         let magnitudes = self.magnitudes(&keys);
-        let order = |row: usize| (magnitudes.as_ref().map(|it| it[row]), &keys[row]);
+        let order =
+            |row: usize| (magnitudes.as_ref().map(|magnitudes| magnitudes[row]), &keys[row]);
         // One row for each value, in the order of the values.
         let mut examples: Vec<usize> = Vec::new();
         for row in 0..keys.len() {
-            if let Err(place) = examples.binary_search_by_key(&order(row), |it| order(*it)) {
+            if let Err(place) =
+                examples.binary_search_by_key(&order(row), |example| order(*example))
+            {
                 examples.insert(place, row);
             }
         }
-        let rank = |row| examples.partition_point(|it| order(*it) < order(row)) as u32;
+        let rank = |row| examples.partition_point(|example| order(*example) < order(row)) as u32;
         Table {
             key_name: self.name.clone(),
             values: examples
@@ -113,34 +125,36 @@ impl Column {
     pub fn to_lines(&self) -> String {
         let mut text = self.name.clone();
         for (row, value) in self.values.iter().enumerate() {
-            text.extend(["\n", value]);
-            text.extend(self.moments.get(row).map(|moment| format!("\t{moment}")));
+            text.push('\n');
+            text += value;
+            if let Some(moment) = self.moments.get(row) {
+                text += &format!("\t{moment}");
+            }
         }
         text
     }
 
+    /// Reads what `to_lines` writes.
     pub fn from_lines(text: &str) -> Result<Column, String> {
         let mut lines = text.split('\n');
         let mut column =
             Column { name: brief(lines.next().unwrap_or_default()), ..Column::default() };
+        let has_moments = text.contains('\t');
         for line in lines {
-            let (value, moment) =
-                line.split_once('\t').map_or((line, None), |(value, moment)| (value, Some(moment)));
+            let (value, moment) = line.split_once('\t').unwrap_or((line, ""));
             column.values.push(value.into());
-            if moment.is_some() || text.contains('\t') {
-                column.moments.push(
-                    moment
-                        .and_then(|it| it.parse().ok())
-                        .ok_or("each row needs a whole number after its tab")?,
-                );
+            if has_moments {
+                let moment =
+                    moment.parse().map_err(|_| "each row needs a whole number after its tab")?;
+                column.moments.push(moment);
             }
         }
-        match column.values.len() < FEWEST_ROWS {
-            true => Err(format!(
-                "write the column’s name and at least {FEWEST_ROWS} rows, each on a line of its \
-                 own"
-            )),
-            false => Ok(column),
+
+        if column.values.len() < FEWEST_ROWS {
+            return Err(format!(
+                "write the column’s name and at least {FEWEST_ROWS} rows, each on a line of its own"
+            ));
         }
+        Ok(column)
     }
 }

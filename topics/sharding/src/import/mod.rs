@@ -1,5 +1,5 @@
-//! The reader's own table. Each column is judged as a shard key, and the run plays the one that is
-//! chosen.
+//! Imports a table that the user pastes. Each column is judged as a shard key, and the simulation
+//! then runs with the chosen one in place of the example shop.
 
 mod column;
 mod reading;
@@ -45,7 +45,23 @@ impl OwnData for Data {
                output of psql, MySQL or mongosh. The number of rows for each value of a key is \
                fine too. Each column is judged as a shard key, and the run plays the one that you \
                choose. Up to 50,000 rows, 20 columns and 16 MB are read.",
-        example: "id,tenant,plan,created\n1,k7,free,2026-03-01\n2,b2,free,2026-03-02\n3,x9,pro,2026-03-03\n4,d4,free,2026-03-04\n5,k7,free,2026-03-05\n6,m1,free,2026-03-06\n7,a5,pro,2026-03-07\n8,t3,free,2026-03-08\n9,b2,free,2026-03-09\n10,q8,free,2026-03-10\n11,f6,free,2026-03-11\n12,x9,pro,2026-03-12\n13,h2,free,2026-03-13\n14,d4,free,2026-03-14\n15,r5,pro,2026-03-15\n16,m1,free,2026-03-16\n",
+        example: "id,tenant,plan,created\n\
+                  1,k7,free,2026-03-01\n\
+                  2,b2,free,2026-03-02\n\
+                  3,x9,pro,2026-03-03\n\
+                  4,d4,free,2026-03-04\n\
+                  5,k7,free,2026-03-05\n\
+                  6,m1,free,2026-03-06\n\
+                  7,a5,pro,2026-03-07\n\
+                  8,t3,free,2026-03-08\n\
+                  9,b2,free,2026-03-09\n\
+                  10,q8,free,2026-03-10\n\
+                  11,f6,free,2026-03-11\n\
+                  12,x9,pro,2026-03-12\n\
+                  13,h2,free,2026-03-13\n\
+                  14,d4,free,2026-03-14\n\
+                  15,r5,pro,2026-03-15\n\
+                  16,m1,free,2026-03-16\n",
         fit: |text| records::fit(text, reading::fit),
         fields: include_str!("fields.tsv"),
         input_mode: InputMode::Rows,
@@ -70,15 +86,14 @@ impl OwnData for Data {
     }
 
     fn read_link(&mut self, key: &str, value: &str) -> Option<Result<(), String>> {
-        (key == "rows").then(|| {
-            if value.len() > LONGEST_IN_LINK {
-                return Err(
-                    "a table in a link may have at most 4,000 bytes; paste it instead".into()
-                );
-            }
-            *self = Data::of(&Column::from_lines(value)?);
-            Ok(())
-        })
+        if key != "rows" {
+            return None;
+        }
+        if value.len() > LONGEST_IN_LINK {
+            let why = "a table in a link may have at most 4,000 bytes; paste it instead";
+            return Some(Err(why.into()));
+        }
+        Some(Column::from_lines(value).map(|column| *self = Data::of(&column)))
     }
 
     fn replaces(&self, setting: &SettingSpec) -> bool {

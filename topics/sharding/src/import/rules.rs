@@ -1,4 +1,5 @@
-//! How well each column would serve as a shard key.
+//! Judges how well each column of a pasted table would serve as a shard key, and words the
+//! findings.
 
 use super::column::{Column, label};
 use crate::model::Scheme;
@@ -19,12 +20,16 @@ const UNEVEN_SHARE: f64 = 1.5 / SHARDS as f64;
 pub enum Verdict {
     /// Many values, each with a few rows.
     Grouping,
+    /// No two rows have the same value.
     Unique,
+    /// The values rise or fall with time.
     Ordered,
+    /// One value has more rows than a shard's fair share.
     HotValue,
     FewValues,
 }
 
+/// A column, judged as a shard key.
 pub struct Candidate {
     pub verdict: Verdict,
     sentence: String,
@@ -41,6 +46,7 @@ impl Candidate {
         Candidate::counted(&column.name, &counts, column.is_ordered())
     }
 
+    /// Judges a column by the number of rows that each of its values has.
     pub fn counted(
         name: &str,
         rows_by_value: &BTreeMap<String, u64>,
@@ -50,10 +56,12 @@ impl Candidate {
             Column { values: rows_by_value.keys().cloned().collect(), ..Column::default() }.keys();
         let mut sizes = [0; SHARDS as usize];
         for (key, rows) in keys.iter().zip(rows_by_value.values()) {
-            sizes[Scheme::Hash { modulus: SHARDS }.route(key).unwrap_or(0) as usize] += rows;
+            let shard = Scheme::Hash { modulus: SHARDS }.route(key).unwrap_or(0);
+            sizes[shard as usize] += rows;
         }
         let total = sizes.iter().sum::<u64>().max(1);
         let fullest = sizes.into_iter().max().unwrap_or(0) as f64 / total as f64;
+
         let hot = rows_by_value
             .iter()
             .max_by_key(|(_, rows)| **rows)
@@ -65,6 +73,7 @@ impl Candidate {
                 label(value)
             )
         });
+
         let values = count(keys.len(), "value");
         let (verdict, words) = if keys.len() < 2 * SHARDS as usize {
             (
@@ -110,11 +119,14 @@ fn other_columns(candidates: &[Candidate]) -> Option<Finding> {
     let others: Vec<_> = candidates
         .iter()
         .skip(1)
-        .map(|it| format!("{} ({}).", it.sentence, whole_percent(it.fullest)))
+        .map(|candidate| format!("{} ({}).", candidate.sentence, whole_percent(candidate.fullest)))
         .collect();
+    if others.is_empty() {
+        return None;
+    }
     let finding =
         Finding::note("Here is each other column as a key, with its fullest shard in brackets.");
-    (!others.is_empty()).then(|| finding.because(others.join(" ")).on_field("column"))
+    Some(finding.because(others.join(" ")).on_field("column"))
 }
 
 fn hashing(_: &[Candidate]) -> Option<Finding> {

@@ -21,12 +21,13 @@ struct Totals {
     seen: usize,
 }
 
+/// Returns a reader for the lines. It guesses that the key is the first other column with a name.
 pub fn open(sample: &Sample, count: &Field, mut picker: Picker) -> Result<Reading, String> {
     let guess = sample
         .fields
         .iter()
-        .filter(|it| it.place != count.place)
-        .min_by_key(|it| it.name.is_empty());
+        .filter(|field| field.place != count.place)
+        .min_by_key(|field| field.name.is_empty());
     let key = picker.field("shard key", sample, Guess::sure(guess)).ok_or(NO_KEY)?;
     Ok(Reading::Rows(Box::new(Totals {
         records: Records::new(&sample.layout, picker.roles()),
@@ -43,7 +44,7 @@ impl Totals {
         self.rows_by_value.values().sum()
     }
 
-    /// Rows for the run, in which each value has its share.
+    /// Rows for the simulation, shuffled, in which each value has its share.
     fn mixed_rows(&self) -> Vec<String> {
         /// A prime above the number of rows, so that its multiples reach each row once.
         const STRIDE: usize = 100_003;
@@ -53,7 +54,9 @@ impl Totals {
         let mut passed = 0;
         for (value, rows) in &self.rows_by_value {
             passed += rows;
-            sorted.resize((passed as f64 / total as f64 * wanted as f64 + 0.5) as usize, value);
+            // Rounding the running total keeps the errors of single values from adding up.
+            let end = (passed as f64 / total as f64 * wanted as f64 + 0.5) as usize;
+            sorted.resize(end, value);
         }
         (0..sorted.len()).map(|row| sorted[row * STRIDE % sorted.len()].clone()).collect()
     }
@@ -68,10 +71,8 @@ impl Rows for Totals {
             let rows = rows.ok_or("the count must be a whole number from 0 to 100 trillion")?;
             self.seen += 1;
             if self.seen <= MOST_ROWS {
-                *self
-                    .rows_by_value
-                    .entry(row.get(Some(&self.key)).replace(char::is_control, " "))
-                    .or_default() += rows;
+                let value = row.get(Some(&self.key)).replace(char::is_control, " ");
+                *self.rows_by_value.entry(value).or_default() += rows;
             }
             Ok(())
         })
@@ -87,11 +88,13 @@ impl Rows for Totals {
                 "These counts add up to fewer than {FEWEST_ROWS} rows, too few to judge a key."
             ));
         }
-        let mut findings =
-            judge(&[Candidate::counted(&self.column.name, &self.rows_by_value, false)][..], RULES);
-        findings.extend(
-            self.has_stopped().then(unread_rows).into_iter().chain(self.records.shortfall()),
-        );
+
+        let candidates = [Candidate::counted(&self.column.name, &self.rows_by_value, false)];
+        let mut findings = judge(&candidates[..], RULES);
+        if self.has_stopped() {
+            findings.push(unread_rows());
+        }
+        findings.extend(self.records.shortfall());
         findings.push(Finding::limit(
             "Counts do not show the order of the writes, so it is not judged, and the run mixes \
              the rows.",

@@ -51,10 +51,11 @@ impl Scheme {
             }
             Scheme::List { lists, has_default } => {
                 let listed = lists.iter().position(|list| list.contains(key));
-                listed.or(has_default.then_some(lists.len())).map(|shard| shard as ShardId)
+                let default = has_default.then_some(lists.len());
+                listed.or(default).map(|shard| shard as ShardId)
             }
             Scheme::Hash { modulus } => {
-                partition_hash(key).checked_rem(u64::from(*modulus)).map(|it| it as ShardId)
+                partition_hash(key).checked_rem(u64::from(*modulus)).map(|shard| shard as ShardId)
             }
         }
     }
@@ -84,10 +85,12 @@ impl Scheme {
                 (self.route(low)..=self.route(high)).contains(&Some(shard))
             }
             (Scheme::Range { .. }, Condition::AtLeast(low)) => self.route(low) <= Some(shard),
-            (Scheme::Range { borders }, Condition::Below(_)) => shard
-                .checked_sub(1)
-                .and_then(|before| borders.get(before as usize))
-                .is_none_or(accepts),
+            (Scheme::Range { borders }, Condition::Below(_)) => {
+                // The first shard has no lowest key, and is always asked.
+                let lowest_key =
+                    shard.checked_sub(1).and_then(|before| borders.get(before as usize));
+                lowest_key.is_none_or(accepts)
+            }
         }
     }
 }

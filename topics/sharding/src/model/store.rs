@@ -1,4 +1,7 @@
 //! Shards with their rows on machines, and the move of a shard while writes go on.
+//!
+//! A move copies the rows, catches up on the writes that were logged meanwhile, and then switches
+//! the owner. For a while after that, the router may still send writes to the old machine.
 
 use std::collections::VecDeque;
 
@@ -63,6 +66,7 @@ pub struct Move {
     pub waited: u32,
 }
 
+/// What has become of a write.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Written {
     Stored,
@@ -73,7 +77,7 @@ pub enum Written {
     LeftBehind,
 }
 
-/// The acknowledged rows that the shards have not exactly once.
+/// The acknowledged rows that are missing from the shards, or are there more than once.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Audit {
     pub lost: Vec<RowId>,
@@ -118,18 +122,21 @@ impl Store {
         self.shards.get(shard as usize).map_or(&[], |shard| &shard.rows)
     }
 
+    /// The move that is under way.
     pub fn moving(&self) -> Option<&Move> {
-        self.last_move.as_ref().filter(|it| it.phase != Phase::Done)
+        self.last_move.as_ref().filter(|last| last.phase != Phase::Done)
     }
 
     /// The machine to which the router sends a shard's writes.
     pub fn routed_machine(&self, shard: ShardId) -> MachineId {
-        self.moving().filter(|it| it.shard == shard).map_or(self.machine_of(shard), |it| it.from)
+        self.moving()
+            .filter(|moving| moving.shard == shard)
+            .map_or(self.machine_of(shard), |moving| moving.from)
     }
 
     pub fn write(&mut self, row: RowId, shard: ShardId, old_owner: OldOwner) -> Written {
         let mut written = Written::Stored;
-        if let Some(moving) = self.last_move.as_mut().filter(|it| it.shard == shard) {
+        if let Some(moving) = self.last_move.as_mut().filter(|last| last.shard == shard) {
             match (moving.phase, moving.procedure, old_owner) {
                 (Phase::Done, ..) => {}
                 (Phase::Switch, ..) | (Phase::Copy, Procedure::Locked, _) => {
@@ -180,9 +187,11 @@ impl Store {
         let Some(shard) = self.shards.get_mut(moving.shard as usize) else { return };
         match moving.phase {
             Phase::Copy => {
+                // Without a snapshot, the copy also picks up new rows, which the log has too.
                 let is_visible = moving.procedure == Procedure::NoSnapshot
                     || moving.copy.len() < moving.snapshot as usize;
-                match shard.rows.get(moving.copy.len()).filter(|_| is_visible) {
+                let next_row = if is_visible { shard.rows.get(moving.copy.len()) } else { None };
+                match next_row {
                     Some(row) => moving.copy.push(*row),
                     None if moving.catches_up() => moving.phase = Phase::CatchUp,
                     None => moving.phase = Phase::Switch,
@@ -198,6 +207,8 @@ impl Store {
             Phase::Switch => {
                 *shard = Shard { machine: moving.to, rows: std::mem::take(&mut moving.copy) };
                 shard.rows.append(&mut moving.waiting);
+
+                // The log is empty here, unless the procedure has skipped catching up.
                 moving.left_behind.extend(moving.log.drain(..));
                 moving.phase = Phase::OldMap;
             }
@@ -208,7 +219,7 @@ impl Store {
     /// Counts how often the shards have each of the first `written` rows.
     pub fn audit(&self, written: RowId) -> Audit {
         let mut copies = vec![0u32; written as usize];
-        let waiting = self.last_move.iter().flat_map(|it| &it.waiting);
+        let waiting = self.last_move.iter().flat_map(|last| &last.waiting);
         for row in self.shards.iter().flat_map(|shard| &shard.rows).chain(waiting) {
             if let Some(count) = copies.get_mut(*row as usize) {
                 *count += 1;

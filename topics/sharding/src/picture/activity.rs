@@ -1,11 +1,16 @@
-//! What happens: a request with its visits to shards, writes on their way, and a shard that moves.
+//! Draws what is happening at this moment, over the router's map and the machines:
+//!
+//! - a request, with a wire to each shard that it *visits* and a tag with that shard's answer;
+//! - new rows, as dots on their way to their shards;
+//! - a shard that moves, as an arrow between two machines, with the phases of the move at the top.
 
 use super::rows::Mark;
 use super::{Picture, colour};
 use crate::model::{Move, Phase};
+use crate::settings::ShardKey;
 use crate::table::CELEBRITY;
 use crate::words;
-use crate::world::{Query, Visit, Work};
+use crate::world::{Query, SentWrite, Visit, Work};
 use draw::motion::between;
 use draw::scene::{Ink, Token};
 use explainer::words::count;
@@ -25,39 +30,49 @@ const IN_FLIGHT: u32 = 6;
 /// of a cell.
 const ARROW_INSET: f32 = 0.2;
 
-impl Picture<'_> {
+impl<'a> Picture<'a> {
     /// The part of the router's map that a request names. It is all of the map if the request has
     /// no shard key.
     fn named_keys(&self, query: &Query) -> Area {
         let Some(ranks) = &query.plan.ranks else { return self.layout.map };
-        let [first, last] = [ranks.start, ranks.end.saturating_sub(1)]
-            .map(|it| self.world.table().column_of_rank(it));
+        let first = self.world.table().column_of_rank(ranks.start);
+        let last = self.world.table().column_of_rank(ranks.end.saturating_sub(1));
         self.layout.columns(self.layout.map, first, last)
     }
 
     /// The column that gets most new rows, if one does, and its name.
     fn busy_column(&self) -> Option<(u32, &'static str)> {
         let table = self.world.table();
-        let newest = self
-            .world
-            .recent_rows()
-            .next_back()
-            .filter(|_| table.is_shop() && self.world.store.last_move.is_none())?;
-        match &*table.key_name {
-            "time" => Some((table.column_of(newest), "New orders")),
-            "user" if self.world.settings.celebrity.fraction() > 0.0 => {
-                Some((CELEBRITY - 1, "User 17 keeps ordering"))
-            }
-            _ => None,
+        if !table.is_shop() || self.world.store.last_move.is_some() {
+            return None;
+        }
+        let newest = self.world.recent_rows().next_back()?;
+        if table.is_keyed_by(ShardKey::Time) {
+            Some((table.column_of(newest), "New orders"))
+        } else if table.is_keyed_by(ShardKey::User)
+            && self.world.settings.celebrity.fraction() > 0.0
+        {
+            Some((CELEBRITY - 1, "User 17 keeps ordering"))
+        } else {
+            None
         }
     }
 
+    /// The part of the map that is highlighted: the keys of the request, or else the busy column.
     pub(super) fn lit_keys(&self) -> Option<Area> {
-        self.query
-            .map(|query| self.named_keys(query))
-            .or(self.busy_column().map(|it| self.layout.column(self.layout.map, it.0)))
+        if let Some(query) = self.query {
+            return Some(self.named_keys(query));
+        }
+        let (column, _) = self.busy_column()?;
+        Some(self.layout.column(self.layout.map, column))
     }
 
+    /// The latest move, unless a query has taken over the picture.
+    fn shown_move(&self) -> Option<&'a Move> {
+        if self.query.is_some() { None } else { self.world.store.last_move.as_ref() }
+    }
+
+    /// Draws the request's tag, with a beam down to its keys, or a line if it names none.
     pub(super) fn draw_request(&mut self) {
         let Some(keys) = self.lit_keys() else { return };
         let over_keys = keys.in_row(self.layout.request);
@@ -76,7 +91,8 @@ impl Picture<'_> {
             );
         }
         let request = self.query.map(|query| words::request(self.world, query.request));
-        let words = request.as_deref().or(self.busy_column().map(|it| it.1)).unwrap_or_default();
+        let words =
+            request.as_deref().or(self.busy_column().map(|(_, name)| name)).unwrap_or_default();
         self.sketch.label(Text::tag(words, Look::Solid(Token::Ink)), Place::at(over_keys.middle()));
     }
 
@@ -86,6 +102,8 @@ impl Picture<'_> {
         let em = self.sketch.em;
         let from = self.named_keys(query).bottom_middle();
         let begun = || query.visits.iter().filter(|visit| visit.begins <= at);
+
+        // A dot runs along each wire to the shard, and back.
         for visit in begun() {
             let path = self.layout.wire(from, self.visited_cell(visit).top_middle());
             self.sketch.path(&path, Style::line(ink_of(visit), MEDIUM));
@@ -100,13 +118,13 @@ impl Picture<'_> {
             }
         }
         self.sketch.circle(from, DOT_RADIUS * em, Style::filled(Token::Ink));
+
         for (index, visit) in begun().enumerate() {
             // A shard that is visited twice shows the later visit below, and the earlier one above
             // it.
-            let later = begun().skip(index + 1).filter(|it| it.shard == visit.shard).count();
-            let spot = self
-                .tag_spot(self.visited_cell(visit))
-                .up(later.min(1) as f32 * (PILL_HEIGHT * em));
+            let later = begun().skip(index + 1).filter(|other| other.shard == visit.shard).count();
+            let lift = if later > 0 { PILL_HEIGHT * em } else { 0.0 };
+            let spot = self.tag_spot(self.visited_cell(visit)).up(lift);
             if at < visit.ends {
                 self.draw_timer(visit, spot);
             } else if let (Some(line), Work::FindsRows(rows)) =
@@ -134,7 +152,7 @@ impl Picture<'_> {
         self.sketch.timer_ring(centre, BADGE_RADIUS * em, left, ink_of(visit));
     }
 
-    /// What a shard did. Where room is short, the sign of the legend stands for the noun.
+    /// The tag that says what a shard did. Where room is short, a symbol replaces the noun.
     fn answer(&self, query: &Query, visit: &Visit) -> Text {
         let (words, rows, sign) = match visit.work {
             Work::FindsRows(rows) => (count(rows, self.world.table().noun()), Some(rows), "●"),
@@ -159,18 +177,20 @@ impl Picture<'_> {
             .or(&number)
     }
 
-    /// Above each shard, the salted keys that it has.
+    /// Lists above each shard which salted keys of the celebrity it has, such as “17#0, 17#3”.
     pub(super) fn draw_salts(&mut self) {
         let world = self.world;
         if world.router.salt == 1 || self.query.is_some() || world.store.last_move.is_some() {
             return;
         }
         for shard in 0..world.router.shards() {
-            let suffixes: Vec<_> =
-                world.router.salts_of(shard).map(|suffix| format!("#{suffix}")).collect();
-            if !suffixes.is_empty() {
-                let keys = format!("{CELEBRITY}{}", suffixes.join(&format!(", {CELEBRITY}")));
-                let text = Text::tag(&keys, Look::Plain).or(&count(suffixes.len(), "key"));
+            let keys: Vec<_> = world
+                .router
+                .salts_of(shard)
+                .map(|suffix| format!("{CELEBRITY}#{suffix}"))
+                .collect();
+            if !keys.is_empty() {
+                let text = Text::tag(&keys.join(", "), Look::Plain).or(&count(keys.len(), "key"));
                 let spot = self.tag_spot(self.layout.cell(shard, world.store.machine_of(shard)));
                 self.sketch.label(text, Place::at(spot).within(self.layout.slot));
             }
@@ -180,10 +200,13 @@ impl Picture<'_> {
     pub(super) fn draw_writes(&mut self) {
         let Picture { sketch, layout, world, .. } = self;
         let radius = DOT_RADIUS * sketch.em + HAIRLINE;
-        for &(sent, row, machine) in world.writes.iter().filter(|it| {
-            self.at < it.0 + WRITE_TRAVELS
-                && self.query.is_none_or(|query| query.ends + SECOND < it.0)
-        }) {
+        for &SentWrite { at: sent, row, machine } in &world.writes {
+            let has_arrived = self.at >= sent + WRITE_TRAVELS;
+            // Writes would distract from a query, until a second after its answer.
+            let is_during_query = self.query.is_some_and(|query| sent <= query.ends + SECOND);
+            if has_arrived || is_during_query {
+                continue;
+            }
             let outlet = layout.outlet(world.table().column_of(row)).down(radius);
             let wire = layout.wire(
                 outlet,
@@ -199,36 +222,33 @@ impl Picture<'_> {
 
     /// The phases of a move, with the current one lit.
     pub(super) fn draw_phases(&mut self) {
-        let Some(moving) = self.world.store.last_move.as_ref().filter(|_| self.query.is_none())
-        else {
-            return;
-        };
+        let Some(moving) = self.shown_move() else { return };
         let phases =
             [(Phase::Copy, "copy"), (Phase::CatchUp, "catch up"), (Phase::Switch, "cutover")];
         let strip = self.layout.request.narrowed_to(WIDEST_PHASES * self.sketch.em);
-        for ((phase, name), pill) in
-            phases.into_iter().zip(strip.grid(phases.len(), 1, self.sketch.space.small).cells())
-        {
-            let look = match phase {
-                Phase::CatchUp if !moving.catches_up() => Look::Ghost(Token::Soft),
-                _ if phase == moving.phase => Look::Solid(Token::Blue),
-                _ if moving.has_switched() || (phase as u8) < moving.phase as u8 => {
-                    Look::Tinted(Token::Blue)
-                }
-                _ => Look::Plain,
+        let pills = strip.grid(phases.len(), 1, self.sketch.space.small).cells();
+        for ((phase, name), pill) in phases.into_iter().zip(pills) {
+            let is_skipped = phase == Phase::CatchUp && !moving.catches_up();
+            let is_over = moving.has_switched() || (phase as u8) < moving.phase as u8;
+            let look = if is_skipped {
+                Look::Ghost(Token::Soft)
+            } else if phase == moving.phase {
+                Look::Solid(Token::Blue)
+            } else if is_over {
+                Look::Tinted(Token::Blue)
+            } else {
+                Look::Plain
             };
-            let name = if look == Look::Ghost(Token::Soft) { "no catch-up" } else { name };
+            let name = if is_skipped { "no catch-up" } else { name };
             self.sketch.pill(pill, look, Text::new(name));
         }
     }
 
+    /// Draws an arrow from a moving shard's old place to its new one, with rows travelling on it.
     pub(super) fn draw_move(&mut self) {
-        let Some(moving) = self.world.store.last_move.as_ref().filter(|_| self.query.is_none())
-        else {
-            return;
-        };
-        let [source, target] =
-            [moving.from, moving.to].map(|machine| self.layout.cell(moving.shard, machine));
+        let Some(moving) = self.shown_move() else { return };
+        let source = self.layout.cell(moving.shard, moving.from);
+        let target = self.layout.cell(moving.shard, moving.to);
         let side = if source.x < target.x { 1.0 - ARROW_INSET } else { ARROW_INSET };
         let from = source.point(side, 0.0);
         let to = target.point(1.0 - side, 0.0);
@@ -242,19 +262,18 @@ impl Picture<'_> {
             1.0,
             if moving.has_switched() { style.dashed() } else { style },
         );
+
         if matches!(moving.phase, Phase::Copy | Phase::CatchUp) {
             let offset = between(self.at % SECOND, 0, SECOND);
             let mark = if moving.phase == Phase::Copy { Mark::Plain } else { Mark::Ringed };
             let dot = |nth: u32| (curve.at((offset + nth as f32 / IN_FLIGHT as f32).fract()), mark);
-            self.draw_rows(
-                &(0..IN_FLIGHT).map(dot).collect::<Vec<_>>(),
-                MARK_ARM * self.sketch.em,
-                colour(moving.from),
-            );
+            let dots: Vec<_> = (0..IN_FLIGHT).map(dot).collect();
+            self.draw_rows(&dots, MARK_ARM * self.sketch.em, colour(moving.from));
         }
         self.draw_waiting_writes(moving, source.top_middle().towards(from, -self.sketch.em));
     }
 
+    /// Draws a red tag that says how the move has affected the writes.
     fn draw_waiting_writes(&mut self, moving: &Move, at: Point) {
         let words = match moving.phase {
             Phase::OldMap => "stale map".into(),
@@ -262,8 +281,10 @@ impl Picture<'_> {
             Phase::Done if moving.waited > 0 && self.world.audit.is_sound() => {
                 format!("{} waited", moving.waited)
             }
-            _ if moving.waiting.is_empty() => return,
-            _ => format!("{} waiting", moving.waiting.len()),
+            _ => match moving.waiting.len() {
+                0 => return,
+                writes => format!("{writes} waiting"),
+            },
         };
         self.sketch.label(Text::tag(&words, Look::Tinted(Token::Red)), Place::above(at));
     }

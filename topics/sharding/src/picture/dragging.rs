@@ -1,5 +1,5 @@
-//! The reader drags a border along the keys, a shard to a machine, a key of a directory to a shard,
-//! or across keys to query them.
+//! Handles drags. The user can drag a border between two ranges, a shard to a machine, or a key of
+//! a directory to a shard; any other drag across the keys queries them.
 
 use super::Picture;
 use super::layout::Layout;
@@ -28,37 +28,40 @@ enum Effect {
     Query { first: u32, last: u32 },
 }
 
+/// The index of the area that is nearest to `x`, in whole pixels from its edge.
+fn nearest(areas: impl Iterator<Item = Area>, x: f32) -> Option<u32> {
+    let distance = |area: &Area| (x - area.middle().x).abs().max(area.w / 2.0) - area.w / 2.0;
+    let (index, _) = (0..).zip(areas).min_by_key(|(_, area)| distance(area) as u32)?;
+    Some(index)
+}
+
 fn effect(world: &World, layout: &Layout, from: Point, to: Point) -> Option<Effect> {
-    let off_centre = |area: &Area| (to.x - area.middle().x).abs().max(area.w / 2.0) - area.w / 2.0;
-    let nearest = |areas: &mut dyn Iterator<Item = Area>| {
-        (0..).zip(areas).min_by_key(|it| off_centre(&it.1) as u32).map(|it| it.0)
-    };
     if let Some(cell) = layout.cells.iter().find(|cell| cell.area.grown(THICK).contains(from)) {
-        return Some(Effect::Move {
-            shard: cell.shard,
-            machine: nearest(&mut layout.machines.iter().copied())?,
-        });
+        let machine = nearest(layout.machines.iter().copied(), to.x)?;
+        return Some(Effect::Move { shard: cell.shard, machine });
     }
+
+    // Every other drag begins on the keys.
     if !layout.rows.union(layout.map).padded(-THICK, -REACH / 2.0).contains(from) {
         return None;
     }
-    let [first, last] = [from, to].map(|end| layout.column_at(end.x));
+    let first = layout.column_at(from.x);
+    let last = layout.column_at(to.x);
     match &world.router.cut {
         Cut::Borders(borders) => {
             let gap = |column: &u32| (layout.column(layout.map, *column).x - from.x).abs();
             let held = (0..)
                 .zip(borders)
-                .filter(|it| gap(it.1) <= REACH)
-                .min_by_key(|it| gap(it.1) as u32);
+                .filter(|(_, column)| gap(column) <= REACH)
+                .min_by_key(|(_, column)| gap(column) as u32);
             if let Some((border, _)) = held {
                 let column = layout.column_at(to.x + layout.column(layout.map, 0).w / 2.0);
                 return Some(Effect::Border { border, column });
             }
         }
         Cut::Directory(_) if to.y > layout.machine(0).y - REACH => {
-            let cell = layout
-                .cells
-                .get(nearest(&mut layout.cells.iter().map(|cell| cell.area))? as usize)?;
+            let index = nearest(layout.cells.iter().map(|cell| cell.area), to.x)?;
+            let cell = layout.cells.get(index as usize)?;
             return Some(Effect::Assign { column: first, shard: cell.shard });
         }
         _ => {}
@@ -79,7 +82,10 @@ impl Strokes<World> for Dragging {
         let layout = Layout::new(&sketch, world);
         // On a phone, a finger above the map scrolls the page.
         let scrolls = sketch.size == Size::Phone && point.y < layout.map.y - 2.0 * REACH;
-        effect(world, &layout, point, point).filter(|_| !scrolls).map(|_| Gesture::Drag)
+        if scrolls {
+            return None;
+        }
+        effect(world, &layout, point, point).map(|_| Gesture::Drag)
     }
 
     fn stroke(
@@ -91,6 +97,8 @@ impl Strokes<World> for Dragging {
         to: (f32, f32),
     ) -> Result<Drawn<Action>, &'static str> {
         let layout = Layout::new(&Sketch::new(view), world);
+
+        // An empty error means that the drag does nothing, and needs no message.
         let action = match effect(world, &layout, from.into(), to.into()).ok_or("")? {
             Effect::Move { shard, machine } if world.store.machine_of(shard) == machine => {
                 return Err("");
@@ -117,7 +125,7 @@ impl Strokes<World> for Dragging {
 }
 
 impl Picture<'_> {
-    /// Shows what will happen when the reader lets go.
+    /// Shows what will happen when the user lets go.
     pub(super) fn draw_drag(&mut self, from: Point, to: Point) {
         let Picture { sketch, layout, world, .. } = self;
         let Some(effect) = effect(world, layout, from, to) else { return };

@@ -1,8 +1,12 @@
-//! The key space: the rows above their keys, the router's map, and the wires to the shards.
+//! Draws the upper half of the picture. The *key space* runs from left to right, in columns of
+//! neighbouring keys. Each column has a pile of dots for its rows, and below them is the router's
+//! *map*, a band in the colours of the machines. From there, funnels or wires lead down to the
+//! shards.
 
 use super::rows::{Stack, dots_along};
 use super::{Picture, colour};
 use crate::router::Cut;
+use crate::settings::ShardKey;
 use crate::world::shard_subject;
 use draw::scene::{Ink, Token};
 use sketch::sizes::{HAIRLINE, THICK, THIN};
@@ -28,23 +32,25 @@ const COUNTRIES: [(&str, &str); 5] =
 
 impl Picture<'_> {
     pub(super) fn draw_key_space(&mut self) {
-        if self.sketch.size != Size::Phone
-            || !self.world.table().is_shop()
-            || self.world.table().columns() <= FEW_COLUMNS
-        {
+        let table = self.world.table();
+        let columns = table.columns();
+        let is_too_narrow_for_piles =
+            self.sketch.size == Size::Phone && table.is_shop() && columns > FEW_COLUMNS;
+        if !is_too_narrow_for_piles {
             self.draw_key_rows();
-        } else if self.world.table().key_name == "user" {
+        } else if table.is_keyed_by(ShardKey::User) {
             self.draw_users();
         }
+
+        // Neighbouring columns of one shard form a stretch. A small directory shows each alone.
         let router = &self.world.router;
-        let columns = self.world.table().columns();
-        let mut first = 0;
         let is_listed = columns <= FEW_COLUMNS && matches!(router.cut, Cut::Directory(_));
-        let ends_stretch = |it: &u32| {
+        let ends_stretch = |&column: &u32| {
             is_listed
-                || it + 1 == columns
-                || router.column_shard(*it) != router.column_shard(it + 1)
+                || column + 1 == columns
+                || router.column_shard(column) != router.column_shard(column + 1)
         };
+        let mut first = 0;
         for last in (0..columns).filter(ends_stretch) {
             self.draw_stretch(
                 self.layout.columns(self.layout.map, first, last),
@@ -60,7 +66,9 @@ impl Picture<'_> {
     fn draw_stretch(&mut self, keys: Area, shard: Option<u32>) {
         let colour = shard.map_or(Token::Line, |shard| self.shard_colour(shard));
         self.sketch.rect(keys, 0.0, Style::filled(Ink::with_alpha(colour, MAP_ALPHA)));
-        if let Some(shard) = shard.filter(|_| self.layout.hash.is_none()) {
+        if let Some(shard) = shard
+            && self.layout.hash.is_none()
+        {
             let cell = self.layout.cell(shard, self.world.store.routed_machine(shard));
             if matches!(self.world.router.cut, Cut::Directory(_)) {
                 return self.sketch.path(
@@ -86,11 +94,8 @@ impl Picture<'_> {
     fn draw_users(&mut self) {
         for column in 0..self.world.table().columns() {
             let place = self.layout.column(self.layout.rows, column).row(column as usize % 2, 2);
-            let colour = self
-                .world
-                .router
-                .column_shard(column)
-                .map_or(Token::Ink, |shard| self.shard_colour(shard));
+            let shard = self.world.router.column_shard(column);
+            let colour = shard.map_or(Token::Ink, |shard| self.shard_colour(shard));
             let is_named =
                 self.lit_keys().is_none_or(|keys| keys.in_row(place).contains(place.middle()));
             self.sketch.person(
@@ -101,15 +106,14 @@ impl Picture<'_> {
         }
     }
 
+    /// Draws a pile of dots above each column of keys, one dot for each row.
     fn draw_key_rows(&mut self) {
         let world = self.world;
         let table = world.table();
-        let tallest = table
-            .histogram(0..world.written)
-            .into_iter()
-            .max()
-            .unwrap_or(0)
-            .next_multiple_of(CAPACITY_STEP);
+        let most_rows = table.histogram(0..world.written).into_iter().max().unwrap_or(0);
+        let tallest = most_rows.next_multiple_of(CAPACITY_STEP);
+
+        // The pitch is the distance between two dots.
         let first = self.layout.column(self.layout.rows, 0);
         let pitch = Stack::pitch_for(
             first.narrowed_to(PILE_WIDTH * first.w),
@@ -124,6 +128,8 @@ impl Picture<'_> {
         let stack = |column| {
             Stack::new(self.layout.column(self.layout.rows, column).narrowed_to(width), pitch)
         };
+
+        // The dots are grouped by machine, so that each colour is drawn at once.
         let mut heights = vec![0; table.columns() as usize];
         let mut by_machine = vec![Vec::new(); world.machines() as usize];
         for row in 0..world.written {
@@ -142,7 +148,7 @@ impl Picture<'_> {
         }
     }
 
-    /// The borders between ranges, each with the grip by which the reader drags it.
+    /// The borders between ranges, each with the grip by which the user drags it.
     fn draw_borders(&mut self) {
         let Cut::Borders(borders) = &self.world.router.cut else { return };
         let Picture { sketch, layout, .. } = self;
@@ -172,14 +178,14 @@ impl Picture<'_> {
         if table.columns() <= FEW_COLUMNS {
             for column in 0..table.columns() {
                 let label = table.column_label(column);
-                let long = COUNTRIES
-                    .iter()
-                    .find(|it| table.is_shop() && it.0 == label)
-                    .map_or(label, |it| it.1);
+                let country = COUNTRIES.iter().find(|(code, _)| table.is_shop() && *code == label);
+                let long = country.map_or(label, |(_, name)| name);
                 sketch.label(Text::new(long).or(label).small(), Place::inside(keys(column)));
             }
             return;
         }
+
+        // With many columns, only the first key, the borders and the last key are named.
         let starts = match &world.router.cut {
             Cut::Borders(borders) => borders.clone(),
             _ => Vec::new(),
@@ -189,11 +195,8 @@ impl Picture<'_> {
         let ticks = std::iter::once((0, first.small()))
             .chain(starts.into_iter().map(|column| (column, name(column))));
         // A phone has no room for the names of all borders.
-        let ticks = ticks.step_by(if sketch.size == Size::Phone && table.key_name == "time" {
-            3
-        } else {
-            1
-        });
+        let is_crowded = sketch.size == Size::Phone && table.is_keyed_by(ShardKey::Time);
+        let ticks = ticks.step_by(if is_crowded { 3 } else { 1 });
         let past_grip = GRIP_WIDTH * sketch.em / 2.0;
         for (column, text) in ticks {
             sketch.label(
@@ -215,16 +218,15 @@ impl Picture<'_> {
         let world = self.world;
         let widest = WIDEST_PIPE * self.sketch.em;
         self.draw_funnel(self.layout.map, Area::around(hash, widest, 0.0), tint(Token::Soft));
-        let recent = world.recent_rows();
-        for shard in (0..world.router.shards()).filter(|_| self.query.is_none() || self.shows_load)
-        {
-            let cell = self.layout.cell(shard, world.store.routed_machine(shard));
-            let writes = recent.clone().filter(|row| world.router.home(*row) == shard).count();
-            let width = THIN + widest * writes as f32 / recent.len().max(1) as f32;
-            self.sketch.path(
-                &Path::at(hash).sweep_upright_to(cell.top_middle()),
-                Style::line(faded(self.shard_colour(shard)), width),
-            );
+        if self.query.is_none() || self.shows_load {
+            let recent = world.recent_rows();
+            for shard in 0..world.router.shards() {
+                let cell = self.layout.cell(shard, world.store.routed_machine(shard));
+                let writes = recent.clone().filter(|row| world.router.home(*row) == shard).count();
+                let width = THIN + widest * writes as f32 / recent.len().max(1) as f32;
+                let pipe = Path::at(hash).sweep_upright_to(cell.top_middle());
+                self.sketch.path(&pipe, Style::line(faded(self.shard_colour(shard)), width));
+            }
         }
         self.sketch.label(Text::tag("hash", Look::Plain).optional(), Place::at(hash));
     }

@@ -1,8 +1,9 @@
-//! Where everything stands: the key space above, the machines with their shards below, and wires
-//! between them.
+//! The areas of the picture. From the top: the title, the request, the rows piled above their keys,
+//! the router's map, the wires, the machines with their shards, and the note.
 
 use crate::model::{MachineId, ShardId};
 use crate::router::Cut;
+use crate::settings::ShardKey;
 use crate::world::World;
 use sketch::sizes::{LINE_HEIGHT, MEDIUM, PILL_HEIGHT};
 use sketch::{Area, Em, Path, Point, Size, Sketch, Track};
@@ -15,7 +16,7 @@ const LOWEST_ROWS: Em = Em(2.2);
 /// Two answers of a shard fit above each other.
 const SHORTEST_WIRES: Em = Em(2.8);
 const LOWEST_MACHINE: Em = Em(6.6);
-/// How far down the wires the hash function stands.
+/// How far down the wires the hash function is drawn.
 const HASH_DEPTH: f32 = 0.3;
 /// The room for the rule over the note.
 const OVER_NOTE: Em = Em(0.8);
@@ -33,6 +34,7 @@ pub struct Layout {
     pub title: Area,
     /// The row for the request, or for the phases of a move.
     pub request: Area,
+    /// The piles of rows above their keys.
     pub rows: Area,
     /// The hash function, through which all wires pass if there is one.
     pub hash: Option<Point>,
@@ -51,19 +53,17 @@ pub struct Layout {
 impl Layout {
     pub fn new(sketch: &Sketch, world: &World) -> Layout {
         let em = sketch.em;
-        let is_phone = sketch.size == Size::Phone;
+        let piles = if sketch.size != Size::Phone {
+            Track::share(ROWS_TO_WIRES).at_least(LOWEST_ROWS * em)
+        } else if world.table().is_keyed_by(ShardKey::Time) {
+            Track::fixed(sketch.space.large)
+        } else {
+            Track::fixed(LOWEST_ROWS * em)
+        };
         let tracks = [
             Track::content(LINE_HEIGHT * em, PILL_HEIGHT * em).optional(),
             Track::fixed(PILL_HEIGHT * em),
-            if is_phone {
-                Track::fixed(if world.table().key_name != "time" {
-                    LOWEST_ROWS * em
-                } else {
-                    sketch.space.large
-                })
-            } else {
-                Track::share(ROWS_TO_WIRES).at_least(LOWEST_ROWS * em)
-            },
+            piles,
             sketch.lines(1),
             Track::rest().at_least(SHORTEST_WIRES * em),
             Track::share(MACHINES_TO_WIRES).at_least(LOWEST_MACHINE * em),
@@ -73,9 +73,10 @@ impl Layout {
         let page = sketch.frame().padded(sketch.space.medium, sketch.space.small);
         let [title, request, rows, map, wires, floor, _, note] =
             page.rows(sketch.space.tiny, tracks);
+
         // The piles of countries also get the request's room while that is empty.
         let is_quiet = world.query.is_none() && world.store.last_move.is_none();
-        let rows = if is_quiet && world.table().key_name == "country" {
+        let rows = if is_quiet && world.table().is_keyed_by(ShardKey::Country) {
             rows.union(request)
         } else {
             rows
@@ -102,31 +103,30 @@ impl Layout {
     /// All cells are equally wide, so a machine with more shards is wider.
     fn place_machines(&mut self, sketch: &Sketch, world: &World, floor: Area) {
         let has_cell = |machine: MachineId, shard: ShardId| {
-            let last_move = world.store.last_move.as_ref().filter(|it| it.shard == shard);
+            let last_move = world.store.last_move.as_ref().filter(|last| last.shard == shard);
             world.store.machine_of(shard) == machine
-                || last_move.is_some_and(|it| machine == it.from || machine == it.to)
+                || last_move.is_some_and(|last| machine == last.from || machine == last.to)
         };
         let shards_on = |machine| {
             (0..world.router.shards()).filter(|shard| has_cell(machine, *shard)).collect::<Vec<_>>()
         };
-        let tenants: Vec<_> = (0..world.machines()).map(shards_on).collect();
+        let shards_by_machine: Vec<_> = (0..world.machines()).map(shards_on).collect();
+
+        // A machine without shards is as wide as one with a single shard.
         let slots = |shards: &Vec<ShardId>| shards.len().max(1) as f32;
-        self.slot = floor.w / tenants.iter().map(slots).sum::<f32>() - 2.0 * MEDIUM;
-        let cases = floor.columns_of(
-            sketch.space.medium,
-            tenants.iter().map(|it| Track::share(slots(it))).collect(),
-        );
-        for (machine, (shards, case)) in (0..).zip(tenants.iter().zip(&cases)) {
-            let inside =
-                case.inset(sketch.space.small).split_bottom(self.foot - sketch.space.small).0;
+        self.slot = floor.w / shards_by_machine.iter().map(slots).sum::<f32>() - 2.0 * MEDIUM;
+        let tracks = shards_by_machine.iter().map(|shards| Track::share(slots(shards))).collect();
+        self.machines = floor.columns_of(sketch.space.medium, tracks);
+
+        for (machine, (shards, outline)) in (0..).zip(shards_by_machine.iter().zip(&self.machines))
+        {
+            let (inside, _) =
+                outline.inset(sketch.space.small).split_bottom(self.foot - sketch.space.small);
             let areas = inside.grid(shards.len(), 1, sketch.space.small).cells();
-            self.cells.extend(shards.iter().zip(areas).map(|(&shard, area)| Cell {
-                shard,
-                machine,
-                area,
-            }));
+            for (&shard, area) in shards.iter().zip(areas) {
+                self.cells.push(Cell { shard, machine, area });
+            }
         }
-        self.machines = cases;
     }
 
     /// The part of a band that belongs to these columns of the key space.
@@ -160,6 +160,9 @@ impl Layout {
 
     /// The way from the map to a shard.
     pub fn wire(&self, from: Point, to: Point) -> Path {
-        self.hash.into_iter().fold(Path::at(from), Path::sweep_upright_to).sweep_upright_to(to)
+        match self.hash {
+            Some(hash) => Path::at(from).sweep_upright_to(hash).sweep_upright_to(to),
+            None => Path::at(from).sweep_upright_to(to),
+        }
     }
 }

@@ -1,4 +1,5 @@
-//! The title, and the key to the signs that are in the picture.
+//! The top line of the picture: the title, and a legend (with a `Key` for each entry) of the
+//! symbols that are in use.
 
 use super::Picture;
 use super::machines::{UNTOUCHED, diamond, index_sign};
@@ -36,17 +37,20 @@ impl Picture<'_> {
             None => "moved",
         };
         let mut keys = Vec::new();
+        let is_phone = self.sketch.size == Size::Phone;
+        // On a phone, the marks are listed only for a move. Otherwise the note explains the rings.
+        let lists_marks = world.store.last_move.is_some() || !is_phone;
         for (mark, words) in
             [(Mark::Lost, "lost"), (Mark::Doubled, "duplicate"), (Mark::Ringed, ringed)]
         {
-            // Outside a move, the note explains the rings.
-            if self.marks.contains(&mark)
-                && (world.store.last_move.is_some() || self.sketch.size != Size::Phone)
-            {
+            if lists_marks && self.marks.contains(&mark) {
                 keys.push(row_key(mark, words, false));
             }
         }
-        if let Some(query) = self.query.filter(|_| self.sketch.size != Size::Phone) {
+
+        if let Some(query) = self.query
+            && !is_phone
+        {
             let words = match query.request {
                 Request::Write(_) if self.shows_products && !query.plan.products.is_empty() => {
                     "written or read"
@@ -56,6 +60,7 @@ impl Picture<'_> {
             };
             keys.push(row_key(Mark::Found, words, false));
         }
+
         if self.shows_products || is_federated {
             keys.push(Key::square(Text::soft("product"), Style::filled(UNTOUCHED)));
         }

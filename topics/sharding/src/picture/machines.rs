@@ -1,13 +1,15 @@
-//! The machines, and the shards in them with their rows, products and index.
+//! Draws the lower half of the picture: the machines, each with its name and load at its foot, and
+//! in them a *cell* for each shard. A cell shows the shard's rows as dots, and if they matter its
+//! products as squares, its materialised view as diamonds, and its index as a triangle.
 
 use super::layout::Cell;
 use super::rows::{Mark, Stack};
 use super::{Picture, colour};
 use crate::model::{MachineId, RowId};
-use crate::router::Cut;
+use crate::router::{Cut, PRODUCTS_SHARD, USERS_SHARD};
 use crate::table::{PRODUCTS, USERS};
 use crate::words::{cell_name, machine_letter, machine_name, shard_name};
-use crate::world::{Request, Work, machine_subject, shard_subject};
+use crate::world::{Request, Visit, Work, machine_subject, shard_subject};
 use draw::scene::{Ink, Token};
 use explainer::words::whole_percent;
 use sketch::sizes::{CARD_CORNER, HAIRLINE, MEDIUM, PILL_HEIGHT, THICK, THIN};
@@ -27,13 +29,13 @@ const NARROW_CELL: Em = Em(5.0);
 const ROWS_TO_EXTRAS: f32 = 2.3;
 /// The width of a cell's products, as a multiple of its index.
 const PRODUCTS_TO_INDEX: f32 = 2.3;
-/// The sizes of signs, as multiples of their seats.
+/// The sizes of signs, as multiples of their squares in the stack.
 const SIGN_SIZE: f32 = 0.8;
 const TOUCHED_DIAMOND_SIZE: f32 = 1.3;
 /// The colour of products, indexes and further tables that the request does not use.
 pub const UNTOUCHED: Ink = Ink::with_alpha(Token::Soft, 120);
 
-/// An index is drawn as a tree is: a triangle.
+/// The symbol of an index: a triangle, like a tree.
 pub fn index_sign(area: Area) -> Path {
     Path::through([area.top_middle(), area.bottom_right(), area.bottom_left()]).close()
 }
@@ -50,8 +52,8 @@ pub fn diamond(path: Path, area: Area) -> Path {
     )
 }
 
-/// The width that a text may have, so that it takes the same wording as the widest of its kind does
-/// in `room`.
+/// The width to allow a text, so that it is shortened exactly when `widest` would be in `room`.
+/// Labels of one kind then all use the same wording.
 fn room_like(sketch: &Sketch, room: f32, text: &Text, widest: &Text) -> f32 {
     room - (sketch.width_of(widest) - sketch.width_of(text)).max(0.0)
 }
@@ -77,25 +79,27 @@ impl Picture<'_> {
 
     fn draw_machine(&mut self, machine: MachineId) {
         let Picture { sketch, layout, world, .. } = self;
-        let case = layout.machine(machine);
-        let is_hot = self.shows_load && world.hot_machine().is_some_and(|it| it.0 == machine);
+        let outline = layout.machine(machine);
+        let is_hot = self.shows_load && world.hot_machine().is_some_and(|(hot, _)| hot == machine);
         let body = Style::filled(Token::Wash);
         let style = if is_hot {
             body.outlined(Token::Red, THICK)
         } else {
             body.outlined(UNTOUCHED, HAIRLINE)
         };
-        sketch.hit_area(case, machine_subject(machine), &machine_name(machine));
-        sketch.rect(case, CARD_CORNER * sketch.em, style);
+        sketch.hit_area(outline, machine_subject(machine), &machine_name(machine));
+        sketch.rect(outline, CARD_CORNER * sketch.em, style);
 
-        let foot = case.bottom_part(layout.foot).padded(sketch.space.small + THIN, 0.0);
+        let foot = outline.bottom_part(layout.foot).padded(sketch.space.small + THIN, 0.0);
         let (line, _) =
             foot.split_bottom(if self.shows_load { sketch.space.small + THICK } else { 0.0 });
         // All machines are named alike, so the narrowest one decides.
-        let narrowest =
-            layout.machines.iter().fold(case.w, |least, it| least.min(it.w)) - (case.w - foot.w);
+        let least_width = layout.machines.iter().fold(outline.w, |least, other| least.min(other.w));
+        let narrowest = least_width - (outline.w - foot.w);
         let mut name_room = narrowest;
-        if let Some(load) = world.load(machine).filter(|_| self.shows_load) {
+        if self.shows_load
+            && let Some(load) = world.load(machine)
+        {
             let share = whole_percent(load);
             let text = Text::new(&format!("{share} of writes")).or(&share).small();
             let widest = Text::new("100% of writes").small();
@@ -110,6 +114,7 @@ impl Picture<'_> {
             let fill = Style::filled(if is_hot { Token::Red } else { colour(machine) });
             sketch.rect(bar.left_part(bar.w * load as f32), bar.h, fill);
         }
+
         let name = machine_name(machine);
         let letter = machine_letter(machine);
         if world.is_machine_slow(machine) {
@@ -128,7 +133,8 @@ impl Picture<'_> {
     /// cell large.
     pub(super) fn answer_line(&self, cell: Area) -> Option<Area> {
         let em = self.sketch.em;
-        let only_finds = self.query?.visits.iter().all(|it| matches!(it.work, Work::FindsRows(_)));
+        let only_finds =
+            self.query?.visits.iter().all(|visit| matches!(visit.work, Work::FindsRows(_)));
         let has_room = cell.h > LOW_CELL * em && cell.w > NARROW_CELL * em;
         (only_finds && has_room).then(|| cell.top_part(em).moved(0.0, PILL_HEIGHT * em))
     }
@@ -136,11 +142,9 @@ impl Picture<'_> {
     /// The middle of a tag on a cell's upper edge.
     pub(super) fn tag_spot(&self, cell: Area) -> Point {
         let em = self.sketch.em;
-        cell.top_middle().up(if cell.h > LOW_CELL * em && self.answer_line(cell).is_none() {
-            0.0
-        } else {
-            PILL_HEIGHT * em / 2.0 - HAIRLINE
-        })
+        let may_overlap_cell = cell.h > LOW_CELL * em && self.answer_line(cell).is_none();
+        let lift = if may_overlap_cell { 0.0 } else { PILL_HEIGHT * em / 2.0 - HAIRLINE };
+        cell.top_middle().up(lift)
     }
 
     fn cell_parts(&self, cell: Area) -> CellParts {
@@ -148,14 +152,17 @@ impl Picture<'_> {
         let under_tag = self.tag_spot(cell).y + PILL_HEIGHT * sketch.em / 2.0 - cell.y;
         let answer = self.answer_line(cell);
         let has_tag = answer.is_none() && (self.query.is_some() || self.world.router.salt > 1);
-        let inside =
-            cell.split_top(if has_tag { under_tag } else { THICK }).1.split_bottom(THICK).0;
+        let (_, below_tag) = cell.split_top(if has_tag { under_tag } else { THICK });
+        let (inside, _) = below_tag.split_bottom(THICK);
         let extras = Track::rest().only_if(self.shows_index || self.shows_products);
         let answer = sketch.lines(1).only_if(answer.is_some());
         let [name, _, rows, extras] =
             inside.rows(0.0, [sketch.lines(1), answer, Track::share(ROWS_TO_EXTRAS), extras]);
-        let [rows, extras] =
-            [rows, extras.split_top(THIN).1].map(|it| it.padded(sketch.space.tiny + HAIRLINE, 0.0));
+
+        let margin = sketch.space.tiny + HAIRLINE;
+        let (_, extras) = extras.split_top(THIN);
+        let extras = extras.padded(margin, 0.0);
+        let rows = rows.padded(margin, 0.0);
         let [rows, view] = rows
             .columns(sketch.space.small, [Track::rest(), Track::rest().only_if(self.shows_view)]);
         CellParts { name, rows, view, extras }
@@ -164,7 +171,8 @@ impl Picture<'_> {
     /// The distance between rows, which is the same in all cells.
     fn pitch(&self) -> f32 {
         let store = &self.world.store;
-        let in_move = store.last_move.iter().map(|it| it.copy.len().max(it.left_behind.len()));
+        let in_move =
+            store.last_move.iter().map(|last| last.copy.len().max(last.left_behind.len()));
         let fullest =
             store.shards.iter().map(|shard| shard.rows.len()).chain(in_move).max().unwrap_or(0);
         let fewest =
@@ -181,25 +189,32 @@ impl Picture<'_> {
             .layout
             .cells
             .iter()
-            .reduce(|least, it| if it.area.w < least.area.w { it } else { least });
+            .reduce(|least, cell| if cell.area.w < least.area.w { cell } else { least });
         narrowest.map_or(1.0, pitch)
     }
 
+    /// The visits of the current query to a shard.
+    fn visits_to(&self, shard: u32) -> impl Iterator<Item = &Visit> {
+        let visits = self.query.iter().flat_map(|query| &query.visits);
+        visits.filter(move |visit| visit.shard == shard)
+    }
+
+    /// Draws a shard on its owner, or the copy or remainder of a moving shard on another machine.
     fn draw_cell(&mut self, Cell { shard, machine, area }: Cell, pitch: f32) {
         let world = self.world;
         let is_owner = world.store.machine_of(shard) == machine;
-        let is_asked = self
-            .query
-            .is_some_and(|it| it.visits.iter().any(|it| it.shard == shard && it.begins <= self.at));
+        let is_asked = self.visits_to(shard).any(|visit| visit.begins <= self.at);
         let rows: &[RowId] = match &world.store.last_move {
             Some(moving) if !is_owner && moving.has_switched() => &moving.left_behind,
             Some(moving) if !is_owner => &moving.copy,
             _ => world.store.rows(shard),
         };
-        let style = match is_owner {
-            true if is_asked => Style::filled(Token::Card).outlined(Token::Ink, MEDIUM),
-            true => Style::filled(Token::Card).outlined(colour(machine), MEDIUM),
-            false => Look::Ghost(colour(machine)).style(),
+
+        let style = if is_owner {
+            let outline = if is_asked { Token::Ink } else { colour(machine) };
+            Style::filled(Token::Card).outlined(outline, MEDIUM)
+        } else {
+            Look::Ghost(colour(machine)).style()
         };
         self.sketch.hit_area(area.inset(THICK), shard_subject(shard), &shard_name(world, shard));
         self.sketch.rect(area, SHARD_CORNER * self.sketch.em, style);
@@ -207,7 +222,7 @@ impl Picture<'_> {
         self.name_cell(parts.name, shard, is_owner);
 
         let stack = Stack::new(parts.rows, pitch);
-        // One double dot stands for both copies of a row.
+        // A duplicated row is drawn once, as a double dot.
         let mut doubled = BTreeSet::new();
         let rows =
             rows.iter().filter(|row| self.mark(**row) != Mark::Doubled || doubled.insert(**row));
@@ -220,11 +235,14 @@ impl Picture<'_> {
         if self.shows_view {
             self.draw_view(shard, Stack::new(parts.view, pitch));
         }
+        // If each table has its own shard, the other two tables are drawn in place of orders.
         match world.router.cut {
-            Cut::Function if shard == 1 => self.draw_products(shard, parts.rows, PRODUCTS),
-            Cut::Function if shard == 2 => {
+            Cut::Function if shard == PRODUCTS_SHARD => {
+                self.draw_products(shard, parts.rows, PRODUCTS)
+            }
+            Cut::Function if shard == USERS_SHARD => {
                 let users = (0..USERS as usize)
-                    .map(|index| stack.seat(index))
+                    .map(|index| stack.square_at(index))
                     .fold(Path::default(), diamond);
                 self.sketch.path(&users, Style::filled(UNTOUCHED));
             }
@@ -243,7 +261,7 @@ impl Picture<'_> {
             let room = room_like(&self.sketch, line.w - 2.0 * THICK, &text, &last);
             self.sketch.label(text, Place::inside(line).within(room.max(self.sketch.em)));
         } else {
-            let role = if world.store.last_move.as_ref().is_some_and(|it| it.has_switched()) {
+            let role = if world.store.last_move.as_ref().is_some_and(|last| last.has_switched()) {
                 "old"
             } else {
                 "copy"
@@ -255,29 +273,30 @@ impl Picture<'_> {
 
     /// A row of the view for each order, in the same place further right.
     fn draw_view(&mut self, shard: u32, stack: Stack) {
-        let mut visits = self.query.iter().flat_map(|it| &it.visits);
-        let visit = visits.find(|it| {
-            it.shard == shard && matches!(it.work, Work::ReadsView(_) | Work::WritesView(_))
-        });
-        let has_answered = visit.is_some_and(|it| it.ends <= self.at);
+        let uses_view =
+            |visit: &&Visit| matches!(visit.work, Work::ReadsView(_) | Work::WritesView(_));
+        let visit = self.visits_to(shard).find(uses_view);
+        let has_answered = visit.is_some_and(|visit| visit.ends <= self.at);
+
         let mut plain = Path::default();
         let mut touched = Path::default();
         for (index, row) in self.world.store.rows(shard).iter().enumerate() {
-            let seat = stack.seat(index);
-            let query = self.query.filter(|it| visit.is_some() && it.plan.rows.contains(row));
-            match query.map(|it| it.request) {
+            let square = stack.square_at(index);
+            let query = self.query.filter(|query| visit.is_some() && query.plan.rows.contains(row));
+            match query.map(|query| query.request) {
                 Some(_) if has_answered => {
-                    touched = diamond(touched, seat.scaled(TOUCHED_DIAMOND_SIZE));
+                    touched = diamond(touched, square.scaled(TOUCHED_DIAMOND_SIZE));
                 }
                 // A new order is not in the view yet.
                 Some(Request::Write(_)) => {}
-                _ => plain = diamond(plain, seat),
+                _ => plain = diamond(plain, square),
             }
         }
         self.sketch.path(&plain, Style::filled(UNTOUCHED));
         self.sketch.path(&touched, Style::filled(Token::Ink));
     }
 
+    /// Draws a shard's products and index, below its rows.
     fn draw_extras(&mut self, shard: u32, area: Area) {
         let products = Track::share(PRODUCTS_TO_INDEX).only_if(self.shows_products);
         let [products, index] =
@@ -294,13 +313,14 @@ impl Picture<'_> {
             );
         }
         if self.shows_index {
-            let uses_global = self.query.iter().flat_map(|it| &it.visits).any(|visit| {
-                visit.shard == shard && visit.begins <= self.at && visit.work.uses_index()
-            });
-            let uses_local = self.query.is_some_and(|it| {
-                it.plan.rounds.len() == 1
-                    && matches!(it.request, Request::Product(_) | Request::Write(_))
-                    && it.asks(shard)
+            let uses_global = self
+                .visits_to(shard)
+                .any(|visit| visit.begins <= self.at && visit.work.uses_index());
+            // A request that needs only one round has used the shard's local index.
+            let uses_local = self.query.is_some_and(|query| {
+                query.plan.rounds.len() == 1
+                    && matches!(query.request, Request::Product(_) | Request::Write(_))
+                    && query.asks(shard)
             });
             let ink = if uses_global || uses_local { Token::Ink.into() } else { UNTOUCHED };
             let sign = index.fitted(1.0).scaled(SIGN_SIZE);
@@ -308,23 +328,24 @@ impl Picture<'_> {
         }
     }
 
+    /// Draws a square for each product that a shard has, dark if the query has used it. The squares
+    /// are sized for `capacity` of them.
     fn draw_products(&mut self, shard: u32, area: Area, capacity: u32) {
         let stack = Stack::new(area, Stack::pitch_for(area, capacity as usize, self.sketch.em));
         let needs_lookup = |work| {
             matches!(work, Work::FindsProducts(_) | Work::WritesProduct)
-                || self.query.is_some_and(|it| it.plan.rounds.len() == 1)
+                || self.query.is_some_and(|query| query.plan.rounds.len() == 1)
         };
-        let mut visits = self.query.iter().flat_map(|it| &it.visits);
         let has_answered =
-            visits.any(|it| it.shard == shard && it.ends <= self.at && needs_lookup(it.work));
+            self.visits_to(shard).any(|visit| visit.ends <= self.at && needs_lookup(visit.work));
+
         let mut plain = Path::default();
         let mut touched = Path::default();
-        for (index, product) in
-            (1..=PRODUCTS).filter(|product| self.world.has_product(shard, *product)).enumerate()
-        {
-            let is_touched =
-                has_answered && self.query.is_some_and(|it| it.plan.products.contains(&product));
-            let square = stack.seat(index).scaled(SIGN_SIZE);
+        let products = (1..=PRODUCTS).filter(|product| self.world.has_product(shard, *product));
+        for (index, product) in products.enumerate() {
+            let is_touched = has_answered
+                && self.query.is_some_and(|query| query.plan.products.contains(&product));
+            let square = stack.square_at(index).scaled(SIGN_SIZE);
             let path = if is_touched { &mut touched } else { &mut plain };
             let corners = [
                 square.top_left(),

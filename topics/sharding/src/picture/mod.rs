@@ -1,5 +1,6 @@
-//! The picture. Each row is a dot in its shard, and on a wide screen also above its key on the
-//! router's map. Its colour is that of the machine.
+//! The picture: the router's map of the keys at the top, the machines with their shards at the
+//! bottom, and requests on the wires between them. Each row is a dot in its shard, and on a wide
+//! screen also above its key. Its colour is that of the machine.
 
 mod activity;
 mod dragging;

@@ -30,6 +30,7 @@ pub enum Mark {
     Doubled,
 }
 
+/// The mark of each row that has been written.
 pub fn marks(world: &World, at: Micros) -> Vec<Mark> {
     let mut marks = vec![Mark::Plain; world.written as usize];
     let mut mark = |row: &RowId, mark| {
@@ -37,28 +38,34 @@ pub fn marks(world: &World, at: Micros) -> Vec<Mark> {
             *own = mark;
         }
     };
-    let is_sound = world.audit.is_sound();
-    match (&world.query, world.store.moving()) {
-        (Some(query), _) => {
-            let has_answered = |row: &&RowId| {
-                let mut visits =
-                    query.visits.iter().filter(|it| it.shard == world.router.home(**row));
-                visits.any(|it| {
-                    it.ends <= at && matches!(it.work, Work::FindsRows(_) | Work::WritesRows(_))
-                })
-            };
-            query.plan.rows.iter().filter(has_answered).for_each(|row| mark(row, Mark::Found));
+
+    if let Some(query) = &world.query {
+        for row in &query.plan.rows {
+            let has_answered = query.visits.iter().any(|visit| {
+                let handles_rows = matches!(visit.work, Work::FindsRows(_) | Work::WritesRows(_));
+                visit.shard == world.router.home(*row) && visit.ends <= at && handles_rows
+            });
+            if has_answered {
+                mark(row, Mark::Found);
+            }
         }
-        (None, Some(moving)) => moving.log.iter().for_each(|row| mark(row, Mark::Ringed)),
-        (None, None) => world
-            .moved
-            .iter()
-            .filter(|_| is_sound)
-            .flatten()
-            .for_each(|row| mark(row, Mark::Ringed)),
+    } else if let Some(moving) = world.store.moving() {
+        for row in &moving.log {
+            mark(row, Mark::Ringed);
+        }
+    } else if world.audit.is_sound() {
+        for row in world.moved.iter().flatten() {
+            mark(row, Mark::Ringed);
+        }
     }
-    world.audit.lost.iter().for_each(|row| mark(row, Mark::Lost));
-    world.audit.doubled.iter().for_each(|row| mark(row, Mark::Doubled));
+
+    // Damage is marked last, so that it always shows.
+    for row in &world.audit.lost {
+        mark(row, Mark::Lost);
+    }
+    for row in &world.audit.doubled {
+        mark(row, Mark::Doubled);
+    }
     marks
 }
 
@@ -91,6 +98,7 @@ pub fn draw(
 /// Places for dots in an area, row by row from the bottom.
 #[derive(Clone, Copy)]
 pub struct Stack {
+    /// The distance between two neighbouring dots.
     pub pitch: f32,
     across: usize,
     first: Point,
@@ -129,7 +137,7 @@ impl Stack {
     }
 
     /// The square of a place, without a gap to the next.
-    pub fn seat(&self, index: usize) -> Area {
+    pub fn square_at(&self, index: usize) -> Area {
         Area::around(self.place(index), self.pitch, self.pitch)
     }
 }

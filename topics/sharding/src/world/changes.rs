@@ -1,13 +1,15 @@
-//! Changes of the map: a whole shard moves row by row, or the key space is cut anew at once.
+//! Changes of the router's map. Either a whole shard moves to another machine, row by row and in
+//! simulated time; or the keys are divided anew (a new `Cut`), which takes effect at once.
 
 use super::{World, index_of};
-use crate::model::{MachineId, Phase, Procedure, ShardId, Store};
+use crate::model::{MachineId, Move, Phase, Procedure, ShardId, Store};
 use crate::router::{Cut, Router, even_borders};
 use crate::settings::{MOST_MACHINES, MOST_SHARDS};
 use crate::words::{machine_letter, machine_name};
 use explainer::Tone;
 use explainer::words::{count, whole_percent};
 use sim::{MS, Micros};
+use std::cmp::Ordering;
 use std::rc::Rc;
 
 const COPY_A_ROW: Micros = 40 * MS;
@@ -18,14 +20,17 @@ const STILL_MOVING: &str = "a shard is still moving; wait until it has arrived";
 impl World {
     /// The machine of each shard, once all planned moves are done.
     pub fn planned_machines(&self) -> Vec<MachineId> {
-        let under_way = self.store.moving().map(|it| (it.shard, it.to));
-        let machine = |shard| {
-            let last = under_way.iter().chain(&self.planned_moves).rfind(|it| it.0 == shard);
-            last.map_or(self.store.machine_of(shard), |it| it.1)
-        };
-        (0..self.router.shards()).map(machine).collect()
+        let mut machines: Vec<_> = self.store.shards.iter().map(|shard| shard.machine).collect();
+        let under_way = self.store.moving().map(|moving| (moving.shard, moving.to));
+        for &(shard, to) in under_way.iter().chain(&self.planned_moves) {
+            if let Some(machine) = machines.get_mut(shard as usize) {
+                *machine = to;
+            }
+        }
+        machines
     }
 
+    /// Begins to move a shard, or queues the move if another is under way.
     pub fn plan_move(&mut self, at: Micros, shard: ShardId, to: MachineId) -> Result<(), String> {
         if self.planned_machines().get(shard as usize) == Some(&to) {
             let number = shard + 1;
@@ -74,13 +79,14 @@ impl World {
         );
     }
 
+    /// Takes the next step of the move, schedules the one after it, and logs a new phase.
     pub(super) fn step_move(&mut self, at: Micros) {
-        let before = self.store.moving().map(|it| it.phase);
+        let before = self.store.moving().map(|moving| moving.phase);
         self.store.step_move();
-        let Some((shard, to, phase)) = self.store.moving().map(|it| (it.shard, it.to, it.phase))
-        else {
+        let Some(&Move { shard, to, phase, .. }) = self.store.moving() else {
             return self.end_move(at);
         };
+
         let pause = match phase {
             Phase::Copy => COPY_A_ROW,
             Phase::CatchUp => REPLAY_A_ROW,
@@ -88,8 +94,11 @@ impl World {
             Phase::OldMap | Phase::Done => self.settings.stale.micros(),
         };
         self.next_move_step = Some(at + pause);
+        if before == Some(phase) {
+            return;
+        }
+
         let (head, text) = match phase {
-            _ if before == Some(phase) => return,
             Phase::CatchUp => {
                 (format!("{} catches up", machine_name(to)), "It replays the writes from the log.")
             }
@@ -108,7 +117,7 @@ impl World {
     }
 
     pub(super) fn end_move(&mut self, at: Micros) {
-        if self.store.last_move.as_ref().is_some_and(|it| it.was_redirected) {
+        if self.store.last_move.as_ref().is_some_and(|last| last.was_redirected) {
             let text = "The router corrects its map, and sends the write to the new machine.";
             self.report(at, Tone::Plain, "The old machine redirects a write".into(), text.into());
         }
@@ -127,6 +136,7 @@ impl World {
         self.begin_next_move(at);
     }
 
+    /// Puts the border with this number, counted from 1, before a column of the key space.
     pub fn move_border(&mut self, at: Micros, number: u32, column: u32) -> Result<(), String> {
         let Cut::Borders(mut borders) = self.router.cut.clone() else {
             return Err("only ranges have boundaries; split by ranges first".into());
@@ -134,9 +144,11 @@ impl World {
         let index = index_of("border", number, borders.len() as u32)? as usize;
         // A border pushes the borders that it meets.
         for (other, border) in borders.iter_mut().enumerate() {
-            if other == index || (other < index) == (*border > column) {
-                *border = column;
-            }
+            *border = match other.cmp(&index) {
+                Ordering::Less => column.min(*border),
+                Ordering::Equal => column,
+                Ordering::Greater => column.max(*border),
+            };
         }
         let head =
             format!("Shard {} now begins at {}", number + 1, self.table().column_label(column));
@@ -158,6 +170,7 @@ impl World {
         self.cut_anew(at, head, Cut::Directory(directory), self.planned_machines())
     }
 
+    /// Adds a machine, and gives it rows.
     pub fn grow(&mut self, at: Micros) -> Result<(), String> {
         let new = self.machines();
         let shards = self.router.shards();
@@ -166,6 +179,8 @@ impl World {
                 "the picture has room for {MOST_MACHINES} machines; start with fewer"
             ));
         }
+
+        // With more shards than machines, the new machine takes over its share of whole shards.
         let head = format!("{} joins", machine_name(new));
         if shards > new || matches!(self.router.cut, Cut::Function) {
             self.announce(at, head, "It can only take over whole shards.".into());
@@ -173,6 +188,8 @@ impl World {
             self.hand_over_shards(at, new, shards / (new + 1));
             return Ok(());
         }
+
+        // Otherwise it gets a new shard.
         let (cut, position) = self.with_another_shard();
         let mut machines = self.planned_machines();
         machines.insert(position as usize, new);
@@ -187,9 +204,12 @@ impl World {
             let planned = self.planned_machines();
             let neighbours =
                 |machine: MachineId| planned.iter().filter(|other| **other == machine).count();
-            let given =
-                (0..).zip(&planned).filter(|it| *it.1 != new).max_by_key(|it| neighbours(*it.1));
-            if given.is_none_or(|(shard, _)| self.plan_move(at, shard, new).is_err()) {
+            let elsewhere = (0..).zip(&planned).filter(|(_, machine)| **machine != new);
+            let Some((shard, _)) = elsewhere.max_by_key(|(_, machine)| neighbours(**machine))
+            else {
+                return;
+            };
+            if self.plan_move(at, shard, new).is_err() {
                 return;
             }
         }
@@ -203,31 +223,31 @@ impl World {
         let mut cut = self.router.cut.clone();
         match &mut cut {
             Cut::Borders(borders) => {
-                let start = fullest
-                    .checked_sub(1)
-                    .and_then(|it| borders.get(it as usize))
-                    .copied()
-                    .unwrap_or(0);
+                // The first shard has no border before it, and the last none after it.
+                let border_before =
+                    fullest.checked_sub(1).and_then(|index| borders.get(index as usize));
+                let start = border_before.copied().unwrap_or(0);
                 let end = borders.get(fullest as usize).copied().unwrap_or(self.table().columns());
                 let counts = self.table().histogram(0..self.written);
                 let own = counts.get(start as usize..end as usize).unwrap_or_default();
-                borders
-                    .insert(fullest as usize, start + even_borders(own, 2).first().unwrap_or(&0));
+                let middle = start + even_borders(own, 2).first().unwrap_or(&0);
+                borders.insert(fullest as usize, middle);
                 return (cut, fullest + 1);
             }
             Cut::Directory(directory) => {
-                directory
-                    .iter_mut()
-                    .filter(|it| **it == fullest)
-                    .skip(1)
-                    .step_by(2)
-                    .for_each(|it| *it = shards);
+                let new_shard = shards;
+                let entries = directory.iter_mut().filter(|owner| **owner == fullest);
+                for every_second in entries.skip(1).step_by(2) {
+                    *every_second = new_shard;
+                }
             }
             Cut::Hash | Cut::Function => {}
         }
         (cut, shards)
     }
 
+    /// Replaces the map, and puts every row into its new shard at once. `machines` has the machine
+    /// of each new shard, and `head` is the heading of the event.
     fn cut_anew(
         &mut self,
         at: Micros,
@@ -238,6 +258,7 @@ impl World {
         if self.store.moving().is_some() {
             return Err(STILL_MOVING.into());
         }
+
         let router =
             Router::new(self.router.table.clone(), cut, machines.len() as u32, self.router.salt);
         let mut store = Store::new(machines);
@@ -250,6 +271,7 @@ impl World {
                 }
             }
         }
+
         let share = whole_percent(moved.len() as f64 / f64::from(self.written.max(1)));
         let text = format!(
             "That moves {} to another machine: {share} of the table.",

@@ -1,5 +1,8 @@
 //! The router and the shards in simulated time: writes arrive, queries wait for their shards, and
-//! shards move.
+//! shards move. A background *workload* can ask a query every few seconds.
+//!
+//! This file has the state, the event loop and the writes. `plan` and `query` handle requests, and
+//! `changes` handles changes of the map.
 
 mod changes;
 pub mod plan;
@@ -42,7 +45,7 @@ explainer::checks! {
     }
 }
 
-/// Load and heat are those of this many latest writes.
+/// A machine's load is measured over this many of the latest writes.
 pub const RECENT_WRITES: u32 = 80;
 /// Among fewer writes than this, chance alone would often make a machine look hot.
 const FEWEST_FOR_A_HOT_SPOT: u32 = 60;
@@ -58,21 +61,29 @@ pub struct Totals {
     pub rows_moved: u32,
 }
 
+/// A write, with the machine to which the router has sent it.
+#[derive(Clone, Copy, Hash)]
+pub struct SentWrite {
+    pub at: Micros,
+    pub row: RowId,
+    pub machine: MachineId,
+}
+
 #[derive(Clone, Hash)]
 pub struct World {
     pub settings: Settings,
     pub seed: u64,
     pub router: Rc<Router>,
     pub store: Store,
-    /// For each machine, whether the reader has made it slow.
+    /// For each machine, whether the user has made it slow.
     pub is_slow: Vec<bool>,
     /// How many rows of the table have been written.
     pub written: RowId,
-    /// The latest writes, each with the machine to which the router sent it.
-    pub writes: VecDeque<(Micros, RowId, MachineId)>,
+    /// The latest writes.
+    pub writes: VecDeque<SentWrite>,
     /// The latest query, until the map changes.
     pub query: Option<Query>,
-    /// The rows that changed their machine in the reader's latest change of the map.
+    /// The rows that changed their machine in the user's latest change of the map.
     pub moved: Option<Vec<RowId>>,
     /// How many writes have waited for the switch of a move.
     pub delayed: u32,
@@ -88,11 +99,12 @@ pub struct World {
     moves_in_a_row: u32,
     next_write: Option<Micros>,
     next_move_step: Option<Micros>,
-    /// How many queries the workload has had a turn for.
+    /// How many times a query of the workload has been due.
     turns: u32,
     answer_times: Stream,
 }
 
+/// The kinds of scheduled events. A `Turn` is the time for the workload's next query.
 #[derive(Clone, Copy)]
 enum Due {
     Write,
@@ -109,7 +121,7 @@ pub fn machine_subject(machine: MachineId) -> Subject {
     SubjectKind::Machine.subject(machine + 1)
 }
 
-/// The index of a thing whose number is counted from 1.
+/// Turns a number that is counted from 1 into an index below `of`. `what` names it in the error.
 pub fn index_of(what: &str, number: u32, of: u32) -> Result<u32, String> {
     number
         .checked_sub(1)
@@ -135,11 +147,14 @@ impl Simulation for World {
         let router = Router::fitted(table, settings.method, settings.shards, salt);
         let shards = router.shards();
         let loaded = router.table.loaded();
-        let mut store =
-            Store::new((0..shards).map(|shard| shard * settings.machines.min(shards) / shards));
+
+        // Neighbouring shards share a machine, and spare machines stay empty.
+        let used_machines = settings.machines.min(shards);
+        let mut store = Store::new((0..shards).map(|shard| shard * used_machines / shards));
         for row in 0..loaded {
             store.write(row, router.home(row), settings.old_owner);
         }
+
         let mut world = World {
             seed,
             router: Rc::new(router),
@@ -173,7 +188,8 @@ impl Simulation for World {
             match due {
                 Due::Write => {
                     let gap = SECOND.checked_div(self.settings.rate.into());
-                    self.next_write = self.write(at).and(gap).map(|gap| at + gap);
+                    let has_written = self.write(at).is_some();
+                    self.next_write = if has_written { gap.map(|gap| at + gap) } else { None };
                 }
                 Due::MoveStep => self.step_move(at),
                 Due::Answer => self.answer(at),
@@ -233,9 +249,13 @@ impl World {
         (recent.len() >= FEWEST_WRITES).then(|| own as f64 / recent.len() as f64)
     }
 
+    /// The machine with the highest load, and that load.
     pub fn busiest(&self) -> Option<(MachineId, f64)> {
         let loads = (0..self.machines()).filter_map(|machine| Some((machine, self.load(machine)?)));
-        loads.reduce(|most, next| if next.1 > most.1 { next } else { most })
+        // Among equals, the first machine wins.
+        loads.reduce(
+            |most @ (_, highest), next @ (_, load)| if load > highest { next } else { most },
+        )
     }
 
     /// The busiest machine, if it takes more than twice the mean of the machines that have shards.
@@ -250,16 +270,17 @@ impl World {
     pub fn toggle_slow(&mut self, at: Micros, machine: MachineId) {
         let Some(is_slow) = self.is_slow.get_mut(machine as usize) else { return };
         *is_slow = !*is_slow;
-        let (state, text) = match *is_slow {
-            true => ("slow", "Its shards take five times as long to answer."),
-            false => ("fast again", "Its shards answer at the usual speed."),
+        let (state, text) = if *is_slow {
+            ("slow", "Its shards take five times as long to answer.")
+        } else {
+            ("fast again", "Its shards answer at the usual speed.")
         };
         self.announce(at, format!("{} is {state}", machine_name(machine)), text.into());
     }
 
     fn next_due(&self) -> Option<(Micros, Due)> {
         let answer = self.query.as_ref().filter(|query| !query.is_answered).map(|query| query.ends);
-        let turn = self.turn_time().filter(|_| self.settings.queries != Queries::None);
+        let turn = if self.settings.queries == Queries::None { None } else { self.turn_time() };
         [
             (self.next_write, Due::Write),
             (self.next_move_step, Due::MoveStep),
@@ -276,44 +297,57 @@ impl World {
     pub fn work_ends(&self) -> Micros {
         let mut end = self.events.last().map_or(0, |event| event.at);
         if self.next_move_step.is_some() {
+            // How long a move takes depends on the writes meanwhile, so a copy plays it through.
             let mut future = self.clone();
             while let Some(at) = future.next_move_step {
                 future.advance(at);
                 end = at;
             }
         }
-        let others = [self.writes.back().map(|it| it.0), self.query.as_ref().map(|it| it.ends)];
-        others.into_iter().flatten().fold(end, Micros::max)
+        let last_write = self.writes.back().map(|write| write.at);
+        let answer = self.query.as_ref().map(|query| query.ends);
+        [last_write, answer].into_iter().flatten().fold(end, Micros::max)
     }
 
     /// Writes the next row of the table, if there is one.
     pub fn write(&mut self, at: Micros) -> Option<RowId> {
-        let row = Some(self.written).filter(|row| *row < self.table().rows())?;
+        let row = self.written;
+        if row >= self.table().rows() {
+            return None;
+        }
         let shard = self.router.home(row);
         self.written += 1;
         if self.writes.len() == TRAVELLING_WRITES {
             self.writes.pop_front();
         }
-        self.writes.push_back((at, row, self.store.routed_machine(shard)));
+        self.writes.push_back(SentWrite { at, row, machine: self.store.routed_machine(shard) });
         match self.store.write(row, shard, self.settings.old_owner) {
             Written::Stored => {}
             Written::Waits => self.delayed += 1,
             Written::Redirected => self.end_move(at),
             Written::LeftBehind => self.audit_rows(at),
         }
-        if let Some((machine, load)) =
-            !self.violations.contains(Invariant::Even).then(|| self.hot_machine()).flatten()
-        {
-            let name = machine_name(machine);
-            let writes = self.recent_rows().len();
-            let why = format!("{name} took {} of the last {writes} writes.", whole_percent(load));
-            self.violations.add_with(Invariant::Even, at, || why);
-            let text = "It takes more than twice its share of the writes.";
-            self.report(at, Tone::Warn, format!("{name} is a hotspot"), text.into());
-        }
+        self.check_for_hot_spot(at);
         Some(row)
     }
 
+    /// Reports the first time that a machine takes far more than its share of the writes.
+    fn check_for_hot_spot(&mut self, at: Micros) {
+        if self.violations.contains(Invariant::Even) {
+            return;
+        }
+        let Some((machine, load)) = self.hot_machine() else { return };
+
+        let name = machine_name(machine);
+        let writes = self.recent_rows().len();
+        self.violations.add_with(Invariant::Even, at, || {
+            format!("{name} took {} of the last {writes} writes.", whole_percent(load))
+        });
+        let text = "It takes more than twice its share of the writes.";
+        self.report(at, Tone::Warn, format!("{name} is a hotspot"), text.into());
+    }
+
+    /// Looks for lost and duplicated rows, and reports the first of each kind.
     fn audit_rows(&mut self, at: Micros) {
         self.audit = self.store.audit(self.written);
         let found = [

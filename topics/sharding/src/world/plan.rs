@@ -1,4 +1,6 @@
-//! Which shards a request needs, round by round, and what each of them does.
+//! Plans a request: which shards it needs, round by round, and what each of them does.
+//!
+//! A *rank* is the index of a value among the sorted values of the shard key.
 
 use super::World;
 use crate::model::{RowId, ShardId};
@@ -52,7 +54,7 @@ pub struct Plan {
 }
 
 impl Plan {
-    /// Gives the shards that find rows something else to do with them.
+    /// Replaces each `Work::FindsRows` by other work on as many rows.
     fn instead_of_finding(&mut self, other: fn(u32) -> Work) {
         for (_, work) in self.rounds.iter_mut().flatten() {
             if let Work::FindsRows(rows) = *work {
@@ -75,9 +77,9 @@ impl World {
             }
             Request::Latest => {
                 let latest = self.written.saturating_sub(LATEST_ROWS)..self.written;
-                self.find(is_key(ShardKey::Time).then(|| latest.clone()), &|row| {
-                    latest.contains(&row)
-                })
+                // If time is the shard key, each row's rank is its number.
+                let ranks = is_key(ShardKey::Time).then(|| latest.clone());
+                self.find(ranks, &|row| latest.contains(&row))
             }
             Request::Columns(first, last) => {
                 let ranks = table.ranks_in(first).start..table.ranks_in(last).end;
@@ -90,6 +92,8 @@ impl World {
         }
     }
 
+    /// One round that finds the matching rows, in the shards that can hold these ranks. Without
+    /// ranks, every shard is asked.
     fn find(&self, ranks: Option<Range<u32>>, matches: &dyn Fn(RowId) -> bool) -> Plan {
         let mut rows = Vec::new();
         let mut round = Vec::new();
@@ -107,23 +111,26 @@ impl World {
         });
         if self.settings.index == Index::Global {
             // The index names the shards that have such rows.
-            plan.rounds
-                .iter_mut()
-                .for_each(|round| round.retain(|(_, work)| *work != Work::FindsRows(0)));
+            for round in &mut plan.rounds {
+                round.retain(|(_, work)| *work != Work::FindsRows(0));
+            }
             plan.rounds.insert(0, vec![(self.router.product_shard(product), Work::ReadsIndex)]);
         }
         plan
     }
 
+    /// Extends a plan that finds orders, so that it also gets the names of their products.
     fn join(&self, mut plan: Plan) -> Plan {
         if self.settings.products == Products::View {
             plan.instead_of_finding(Work::ReadsView);
             return plan;
         }
+        if self.settings.products == Products::InOrders {
+            return plan;
+        }
+
         for order in plan.rows.iter().filter_map(|row| self.table().order(*row)) {
-            if self.settings.products != Products::InOrders
-                && !plan.products.contains(&order.product)
-            {
+            if !plan.products.contains(&order.product) {
                 plan.products.push(order.product);
             }
         }
@@ -132,7 +139,7 @@ impl World {
                 let found = plan
                     .products
                     .iter()
-                    .filter(|it| self.router.product_shard(**it) == shard)
+                    .filter(|product| self.router.product_shard(**product) == shard)
                     .count() as u32;
                 (found > 0).then_some((shard, Work::FindsProducts(found)))
             };
@@ -142,6 +149,7 @@ impl World {
         plan
     }
 
+    /// Writes an order. A copy of its product's name, a view or a global index each add rounds.
     fn insert(&self, row: RowId) -> Plan {
         let rank = self.table().rank(row);
         let rounds = vec![vec![(self.router.home(row), Work::WritesRows(1))]];
@@ -164,6 +172,7 @@ impl World {
         plan
     }
 
+    /// Changes a product's own row, and then every order or row of the view that copies its name.
     fn rename(&self, product: u32) -> Plan {
         let mut plan = match self.settings.products {
             Products::InOrders | Products::View => self.find_product(product),

@@ -1,12 +1,13 @@
-//! A request in time: each round ends when its slowest shard has answered.
+//! Runs a planned request in simulated time: each round ends when its slowest shard has answered.
+//! It also has the background *workload*, which gets a *turn* to ask a query every few seconds.
 
 use super::plan::Plan;
-use super::{Request, Work, World};
+use super::{Invariant, Request, Work, World};
 use crate::model::{Phase, ShardId};
-use crate::settings::Queries;
+use crate::settings::{MOST_SHARDS, Queries};
 use crate::table::{PRODUCTS, USERS};
 use crate::words;
-use crate::world::Invariant;
+
 use explainer::Tone;
 use sim::random::{Stream, stream};
 use sim::{MS, Micros, SECOND};
@@ -17,7 +18,7 @@ const QUICKEST_ANSWER_MS: u32 = 300;
 const SLOW_FACTOR: Micros = 5;
 const TURN: Micros = 3 * SECOND;
 pub const WORKLOAD_ENDS: Micros = 30 * SECOND;
-/// For this long after its answer, the workload leaves the reader's own query in the picture.
+/// For this long after its answer, the workload leaves the user's own query in the picture.
 const READING_TIME: Micros = 4 * SECOND;
 
 /// One shard's part in a request.
@@ -42,8 +43,9 @@ pub struct Query {
     tone: Tone,
 }
 
-pub fn is_hiccup(chance: &mut Stream, share: f64) -> bool {
-    chance.unit() < share
+/// Draws whether a shard's answer is slow by chance.
+pub fn is_hiccup(random: &mut Stream, share: f64) -> bool {
+    random.unit() < share
 }
 
 impl Query {
@@ -53,7 +55,7 @@ impl Query {
 
     /// How many different shards are asked.
     pub fn shards(&self) -> usize {
-        self.visits.iter().fold(0u32, |set, visit| set | 1 << visit.shard).count_ones() as usize
+        (0..MOST_SHARDS).filter(|shard| self.asks(*shard)).count()
     }
 
     pub fn index_visit(&self) -> Option<&Visit> {
@@ -72,17 +74,20 @@ impl Query {
 
 impl World {
     pub fn ask(&mut self, at: Micros, request: Request, tone: Tone) {
-        self.store.last_move.take_if(|it| it.phase == Phase::Done && it.left_behind.is_empty());
+        // A finished move leaves the picture, unless it has left rows behind.
+        self.store
+            .last_move
+            .take_if(|last| last.phase == Phase::Done && last.left_behind.is_empty());
         let mut plan = self.plan(request);
         plan.rounds.retain(|round| !round.is_empty());
+
         let mut visits = Vec::new();
         let mut ends = at;
         for round in &plan.rounds {
             let begins = ends;
             for &(shard, work) in round {
-                let usual = Micros::from(
-                    QUICKEST_ANSWER_MS + self.answer_times.below(QUICKEST_ANSWER_MS / 3),
-                ) * MS;
+                let jitter_ms = self.answer_times.below(QUICKEST_ANSWER_MS / 3);
+                let usual = Micros::from(QUICKEST_ANSWER_MS + jitter_ms) * MS;
                 let is_slow = is_hiccup(&mut self.answer_times, self.settings.hiccups.fraction())
                     || self.is_machine_slow(self.store.machine_of(shard));
                 let answered = begins + if is_slow { SLOW_FACTOR * usual } else { usual };
@@ -90,6 +95,7 @@ impl World {
                 ends = ends.max(answered);
             }
         }
+
         let query = Query { request, plan, visits, begins: at, ends, is_answered: false, tone };
         self.report(at, tone, words::request(self, request), "The router looks at its map.".into());
         self.totals.queries += 1;
@@ -113,6 +119,7 @@ impl World {
         self.report(at, query.tone, head, text);
     }
 
+    /// When the workload's next turn is, if it has one left.
     pub(super) fn turn_time(&self) -> Option<Micros> {
         Some(SECOND + Micros::from(self.turns) * TURN).filter(|at| *at < WORKLOAD_ENDS)
     }
@@ -129,17 +136,21 @@ impl World {
         {
             return;
         }
-        let mut chance = stream(self.seed.wrapping_add(self.turns.into()), "queries");
-        let user = chance.below(USERS) + 1;
-        let product = chance.below(PRODUCTS) + 1;
-        let column = chance.below(self.table().columns());
+
+        let mut random = stream(self.seed.wrapping_add(self.turns.into()), "queries");
+        let user = random.below(USERS) + 1;
+        let product = random.below(PRODUCTS) + 1;
+        let column = random.below(self.table().columns());
+        if !self.table().is_shop() {
+            return self.ask(at, Request::Columns(column, column), Tone::Minor);
+        }
+
+        let rotation = [Queries::Join, Queries::User, Queries::Latest, Queries::Product];
         let kind = match self.settings.queries {
-            Queries::Mixed => [Queries::Join, Queries::User, Queries::Latest, Queries::Product]
-                [self.turns as usize % 4],
+            Queries::Mixed => rotation[self.turns as usize % rotation.len()],
             kind => kind,
         };
         let request = match kind {
-            _ if !self.table().is_shop() => Request::Columns(column, column),
             Queries::Latest => Request::Latest,
             Queries::Product => Request::Product(product),
             Queries::Join => Request::Join(user),
