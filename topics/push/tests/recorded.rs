@@ -179,18 +179,18 @@ fn handlers_run_at_the_recorded_times() {
         "schedules of messages: Python’s asyncio on poll and epoll, on when each handler begins \
          and answers by a virtual clock; threads and memory are left out",
         |case| {
-            let message = |it: &Value| Message {
-                at: it.u32("at"),
-                connection: it.u8("connection"),
-                work: it.u32("work"),
-                call: it.u32("call"),
+            let message = |recorded: &Value| Message {
+                at: recorded.u32("at"),
+                connection: recorded.u8("connection"),
+                work: recorded.u32("work"),
+                call: recorded.u32("call"),
             };
             let messages: Vec<_> = case.list("messages").iter().map(message).collect();
             let readiness =
                 if case["epoll"] == true { Readiness::ReadyList } else { Readiness::Scan };
             let schedule = event_loop(&messages, readiness, case["awaits"] == true);
             let times: Value =
-                schedule.handled.iter().map(|it| json!([it.began, it.answered])).collect();
+                schedule.handled.iter().map(|run| json!([run.began, run.answered])).collect();
             assert_eq!(times, case["times"], "{case}");
         },
     );

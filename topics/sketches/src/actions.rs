@@ -90,33 +90,29 @@ impl Actions for Experiment {
 
         let absent = self.absent_items().next().unwrap_or_default();
         let present = self.truth.items().next().map(|(item, _)| String::from(item));
-        let mut offers =
+        let mut buttons =
             vec![ActionButton::new("Add a new item", Action::Add(absent.clone()), 'a')];
         if matches!(method, Method::HyperLogLog | Method::List) {
-            offers.extend(
-                present
-                    .clone()
-                    .map(|item| ActionButton::new("Add an item again", Action::Add(item), 'r')),
-            );
+            if let Some(item) = present.clone() {
+                buttons.push(ActionButton::new("Add an item again", Action::Add(item), 'r'));
+            }
         } else {
-            offers.push(ActionButton::new(
+            buttons.push(ActionButton::new(
                 if is_filter { "Find a false positive" } else { "Find the worst estimate" },
                 Action::Worst,
                 'w',
             ));
         }
 
-        offers.push(ActionButton::new("Look up a new item", Action::Ask(absent), 'q'));
+        buttons.push(ActionButton::new("Look up a new item", Action::Ask(absent), 'q'));
         if !self.servers.is_empty() {
-            offers.push(ActionButton::new("Merge the sketches", Action::Merge, 'm'));
+            buttons.push(ActionButton::new("Merge the sketches", Action::Merge, 'm'));
             if method == Method::HyperLogLog {
-                offers.push(ActionButton::new("Count shared items", Action::Intersect, 'i'));
+                buttons.push(ActionButton::new("Count shared items", Action::Intersect, 'i'));
             }
-        } else if is_filter {
-            offers.extend(present.map(|item| {
-                ActionButton::new("Remove the oldest item", Action::Remove(item), 'r')
-            }));
+        } else if is_filter && let Some(item) = present {
+            buttons.push(ActionButton::new("Remove the oldest item", Action::Remove(item), 'r'));
         }
-        offers
+        buttons
     }
 }

@@ -29,7 +29,7 @@ impl Readouts for Experiment {
         let focus = moment.step().and_then(|step| step.detail.as_ref());
         let summary = &*experiment.summary;
         let truth = &experiment.truth;
-        let mut all = Vec::new();
+        let mut readouts = Vec::new();
         if let (Some(filter), Some((measured, expected))) =
             (summary.filter(), experiment.false_positive_rates())
         {
@@ -39,7 +39,7 @@ impl Readouts for Experiment {
                 .map(|is_maybe| if is_maybe { (1.0, "maybe".into()) } else { (0.0, "no".into()) });
             let bits_each = (truth.distinct() > 0)
                 .then(|| f64::from(summary.cell_count()) / truth.distinct() as f64);
-            all.extend([
+            readouts.extend([
                 percentage("false-positives", measured, "false positives, measured"),
                 percentage("expected", expected, "false positives, by theory"),
                 Readout::word("answer", answer, "is the filter’s answer"),
@@ -63,7 +63,7 @@ impl Readouts for Experiment {
             let unit = if experiment.settings.is_timed() { "ms" } else { "" };
             let number =
                 |key, value: i64, label| Readout::number(key, Some(value as f64), 0, unit, label);
-            all.extend([
+            readouts.extend([
                 number("estimate", reading.estimate, "is the estimate"),
                 number("truth", reading.truth, "is the true value"),
                 number("error", reading.error().abs(), "is the error"),
@@ -72,7 +72,7 @@ impl Readouts for Experiment {
         }
 
         match summary {
-            Summary::CountMin(table, _) => all.extend([
+            Summary::CountMin(table, _) => readouts.extend([
                 Readout::count("bound", table.error_bound() as usize, "is the error bound"),
                 percentage(
                     "confidence",
@@ -86,31 +86,31 @@ impl Readouts for Experiment {
                 ),
             ]),
             Summary::HyperLogLog(registers) => {
-                all.push(percentage(
+                readouts.push(percentage(
                     "standard-error",
                     registers.standard_error(),
                     "is the standard error",
                 ));
             }
-            Summary::Lossy(table) => all.extend([
+            Summary::Lossy(table) => readouts.extend([
                 Readout::count("bound", table.ended() as usize, "is the error bound"),
                 Readout::count("entries", table.entries().len(), "entries are in the table"),
             ]),
             Summary::DdSketch(sketch) => {
-                all.push(Readout::count("buckets", sketch.buckets().count(), "buckets in use"))
+                readouts.push(Readout::count("buckets", sketch.buckets().count(), "buckets in use"))
             }
             _ => {}
         }
 
-        all.extend([
+        readouts.extend([
             Readout::count("items", truth.total() as usize, "items so far"),
             memory("memory", experiment.used_bytes(), "for the sketch"),
             memory("exact-memory", experiment.exact_bytes(), "for an exact answer, at least"),
         ]);
         if !experiment.settings.is_timed() {
-            all.push(Readout::count("distinct", truth.distinct(), "distinct items so far"));
+            readouts.push(Readout::count("distinct", truth.distinct(), "distinct items so far"));
         }
-        all
+        readouts
     }
 
     fn checks(&self) -> &'static [Claim] {

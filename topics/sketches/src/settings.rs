@@ -164,7 +164,7 @@ impl SettingRules for Settings {
             self.method == Method::HyperLogLog && self.wanted_error().is_some_and(is_too_fine);
         let warning =
             "HyperLogLog has at most 65,536 registers here, with a standard error of 0.41%.";
-        is_short.then(|| (Setting::ErrorOneIn, warning.into())).into_iter().collect()
+        if is_short { vec![(Setting::ErrorOneIn, warning.into())] } else { Vec::new() }
     }
 }
 
@@ -198,8 +198,9 @@ impl Settings {
             Method::Bloom => Summary::Bloom(Bloom::new(shape)),
             Method::Counting => Summary::Counting(CountingBloom::new(shape)),
             Method::CountMin => {
-                let (width, depth) =
-                    error.map_or((self.width, self.depth), |it| CountMin::size_for(it, CONFIDENCE));
+                let (width, depth) = error.map_or((self.width, self.depth), |error| {
+                    CountMin::size_for(error, CONFIDENCE)
+                });
                 let update = if self.is_conservative { Update::Conservative } else { Update::All };
                 Summary::CountMin(
                     CountMin::new(width, depth, Family::Murmur3, update),

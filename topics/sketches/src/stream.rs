@@ -27,6 +27,7 @@ pub fn generated_name(id: u32) -> Cow<'static, str> {
     if round == 0 { fruit.into() } else { [fruit, &round.to_string()].concat().into() }
 }
 
+/// The inverse of `generated_name`.
 fn generated_id(name: &str) -> Option<u32> {
     let (fruit, round) =
         name.split_at(name.find(|c: char| c.is_ascii_digit()).unwrap_or(name.len()));
@@ -111,8 +112,13 @@ impl Stream {
     pub fn new(names: Option<Names>, ids: Vec<u32>, times: Vec<u16>) -> Stream {
         let id_count = ids.iter().max().map_or(0, |highest| *highest as usize + 1);
         let mut starts = vec![0; id_count + 1];
-        ids.iter().for_each(|id| starts[*id as usize + 1] += 1);
-        (0..id_count).for_each(|id| starts[id + 1] += starts[id]);
+        // A counting sort: each item's arrivals are counted, and the running sums are the starts.
+        for id in &ids {
+            starts[*id as usize + 1] += 1;
+        }
+        for id in 0..id_count {
+            starts[id + 1] += starts[id];
+        }
 
         let digest = sim::digest(&(names.as_ref().map(|names| &names.list), &ids, &times));
         let mut positions = vec![0; ids.len()];
@@ -128,7 +134,8 @@ impl Stream {
                 name_bytes += name_of(names.as_ref(), *id).len() as u32;
                 debuts.push(Debut { position, name_bytes });
             }
-            if !std::mem::replace(&mut seen_by[index][server], true) {
+            if !seen_by[index][server] {
+                seen_by[index][server] = true;
                 server_debuts[server].push(position);
             }
             positions[next[index] as usize] = position;
@@ -175,10 +182,11 @@ impl Stream {
         how_many: usize,
         length: u32,
     ) -> impl Iterator<Item = Cow<'_, str>> {
+        // The counts with their items' ids, the highest first.
         let mut best: Vec<(usize, u32)> = Vec::new();
         for (id, bounds) in (0..).zip(self.starts.windows(2)) {
             let to_beat =
-                if best.len() < how_many { 0 } else { best.last().map_or(0, |last| last.0) };
+                if best.len() < how_many { 0 } else { best.last().map_or(0, |(count, _)| *count) };
             // Most items are too rare even in the whole stream.
             let count = if (bounds[1] - bounds[0]) as usize > to_beat {
                 self.arrivals_of(id, length).len()
@@ -186,7 +194,7 @@ impl Stream {
                 0
             };
             if count > to_beat {
-                best.insert(best.partition_point(|known| known.0 >= count), (count, id));
+                best.insert(best.partition_point(|(higher, _)| *higher >= count), (count, id));
                 best.truncate(how_many);
             }
         }
@@ -198,11 +206,11 @@ impl Stream {
     }
 
     /// The distinct items among the first `length`, in the order in which they first came.
-    pub fn different(&self, length: u32) -> impl ExactSizeIterator<Item = Cow<'_, str>> {
+    pub fn distinct(&self, length: u32) -> impl ExactSizeIterator<Item = Cow<'_, str>> {
         self.debuts(length).iter().map(|debut| self.item(debut.position).unwrap_or_default())
     }
 
-    pub fn different_on(&self, server: usize, length: u32) -> usize {
+    pub fn distinct_on(&self, server: usize, length: u32) -> usize {
         self.server_debuts
             .get(server)
             .map_or(0, |debuts| debuts.partition_point(|position| *position < length))

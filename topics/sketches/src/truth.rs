@@ -25,8 +25,8 @@ impl Truth {
 
     pub fn change_by_hand(&mut self, item: &str, by: i32) {
         let by_hand = Rc::make_mut(&mut self.by_hand);
-        match by_hand.iter_mut().find(|known| *known.0 == *item) {
-            Some(known) => known.1 += by,
+        match by_hand.iter_mut().find(|(name, _)| **name == *item) {
+            Some((_, change)) => *change += by,
             None => by_hand.push((item.into(), by)),
         }
     }
@@ -42,7 +42,7 @@ impl Truth {
 
     /// How many items there are, with repeats.
     pub fn total(&self) -> u32 {
-        self.fed.saturating_add_signed(self.by_hand.iter().map(|known| known.1).sum())
+        self.fed.saturating_add_signed(self.by_hand.iter().map(|(_, change)| *change).sum())
     }
 
     fn streamed(&self, item: &str) -> &[u32] {
@@ -51,7 +51,7 @@ impl Truth {
 
     pub fn count(&self, item: &str) -> u32 {
         let by_hand =
-            self.by_hand.iter().find(|known| *known.0 == *item).map_or(0, |known| known.1);
+            self.by_hand.iter().find(|(name, _)| **name == *item).map_or(0, |(_, change)| *change);
         (self.streamed(item).len() as u32).saturating_add_signed(by_hand)
     }
 
@@ -66,18 +66,19 @@ impl Truth {
     /// The distinct items with their counts, in the order in which they first came; those of the
     /// reader last.
     pub fn items(&self) -> impl Iterator<Item = (Cow<'_, str>, u32)> {
-        let all = self.stream.different(self.fed).chain(self.typed().map(Cow::Borrowed));
+        let all = self.stream.distinct(self.fed).chain(self.typed().map(Cow::Borrowed));
         all.filter_map(|item| {
-            Some(self.count(&item)).filter(|count| *count > 0).map(|count| (item, count))
+            let count = self.count(&item);
+            (count > 0).then_some((item, count))
         })
     }
 
     /// The highest counts, from the highest one, if no item has been removed.
     pub fn highest_counts(&self, how_many: usize) -> Vec<u32> {
-        let is_untouched = |item: &Cow<str>| self.by_hand.iter().all(|known| *known.0 != **item);
+        let is_untouched = |item: &Cow<str>| self.by_hand.iter().all(|(name, _)| **name != **item);
         let streamed = self.stream.most_frequent(how_many, self.fed).filter(is_untouched);
         let mut highest: Vec<u32> = Vec::new();
-        for item in streamed.chain(self.by_hand.iter().map(|known| Cow::Borrowed(&*known.0))) {
+        for item in streamed.chain(self.by_hand.iter().map(|(name, _)| Cow::Borrowed(&**name))) {
             let count = self.count(&item);
             highest.insert(highest.partition_point(|known| *known >= count), count);
         }
@@ -88,7 +89,7 @@ impl Truth {
     pub fn distinct(&self) -> usize {
         let is_gone = |item: &str| !self.streamed(item).is_empty() && self.count(item) == 0;
         let gone = self.by_hand.iter().filter(|(item, _)| is_gone(item)).count();
-        self.stream.different(self.fed).len() + self.typed().count() - gone
+        self.stream.distinct(self.fed).len() + self.typed().count() - gone
     }
 
     /// How many distinct items one of two servers has seen.
@@ -96,7 +97,7 @@ impl Truth {
         let is_new = |item: &str| {
             server == 0 && self.streamed(item).iter().all(|position| server_of(*position) != 0)
         };
-        self.stream.different_on(server, self.fed)
+        self.stream.distinct_on(server, self.fed)
             + self.by_hand.iter().filter(|(item, _)| is_new(item)).count()
     }
 

@@ -74,16 +74,22 @@ fn lossy_counting_is_never_too_high_and_misses_at_most_one_per_window() {
 #[test]
 fn count_min_is_never_too_low_and_closer_with_conservative_updates() {
     let items = items(4);
-    let [mut plain, mut careful] =
-        [Update::All, Update::Conservative].map(|it| CountMin::new(60, 3, Family::Murmur3, it));
-    items.iter().for_each(|item| _ = (plain.add(item.as_bytes()), careful.add(item.as_bytes())));
+    let mut plain = CountMin::new(60, 3, Family::Murmur3, Update::All);
+    let mut careful = CountMin::new(60, 3, Family::Murmur3, Update::Conservative);
+    for item in &items {
+        plain.add(item.as_bytes());
+        careful.add(item.as_bytes());
+    }
+
     let counts = counts(&items);
     let mut beyond = 0.0;
     let mut gain = 0;
     for (item, count) in &counts {
         let [loose, close] = [&plain, &careful].map(|table| table.estimate(item.as_bytes()));
         assert!(*count <= close && close <= loose);
-        beyond += f64::from(f64::from(loose - count) > plain.error_bound());
+        if f64::from(loose - count) > plain.error_bound() {
+            beyond += 1.0;
+        }
         gain += loose - close;
     }
     assert!(gain > 0 && beyond / counts.len() as f64 <= 1.0 - plain.confidence());

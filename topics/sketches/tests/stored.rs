@@ -47,7 +47,7 @@ fn worked_examples_of_pyprobables_agree() {
         let formula = &case["formula"];
         assert_eq!(
             [shape.bits(), shape.hashes()].map(u64::from),
-            ["m_ceil", "k_round"].map(|it| formula.u64(it))
+            ["m_ceil", "k_round"].map(|key| formula.u64(key))
         );
     }
 
@@ -74,7 +74,7 @@ fn worked_examples_of_pyprobables_agree() {
         let (width, depth) = CountMin::size_for(case.f64("epsilon"), case.f64("confidence"));
         assert_eq!(
             [width, depth].map(u64::from),
-            ["num_buckets", "num_hashes"].map(|it| case["datasketches"].u64(it))
+            ["num_buckets", "num_hashes"].map(|key| case["datasketches"].u64(key))
         );
         cases += 1;
     }

@@ -14,8 +14,8 @@
 //! The models read no clock: times are inputs and results, in whole milliseconds. Each computes a
 //! whole run, in which what happens up to a moment depends only on the inputs up to that moment.
 //!
-//! Unlike in a real network, both ends notice a broken connection at once, and a server that resumes
-//! keeps every event. The bytes and round trips of TCP and TLS are left out.
+//! Unlike in a real network, both ends notice a broken connection at once, and a server that
+//! resumes keeps every event. The bytes and round trips of TCP and TLS are left out.
 
 pub mod event_source;
 pub mod herd;

@@ -1,4 +1,5 @@
-//! How wrong a sketch is, and how wrong it may be.
+//! Compares a sketch with the exact answers: how wrong it is, how wrong theory allows it to be, and
+//! how much memory it saves.
 
 use super::{Experiment, Union};
 use crate::experiment::Invariant;
@@ -59,6 +60,8 @@ impl Experiment {
     /// The answer to the question that this sketch is for. A Bloom filter gives no number.
     pub fn reading(&self) -> Option<Reading> {
         let reading = self.reading_for(&self.watched)?;
+
+        // With two HyperLogLogs, the answer depends on how the reader has combined them.
         let [a, b] = &self.servers[..] else { return Some(reading) };
         let (Summary::HyperLogLog(a), Summary::HyperLogLog(b)) = (&**a, &**b) else {
             return Some(reading);
@@ -68,6 +71,7 @@ impl Experiment {
         Some(match self.union {
             Union::Apart => Reading { estimate: sum, promised: None, ..reading },
             Union::Merged => reading,
+            // The items on both servers are those of A plus those of B, less the merged count.
             Union::Intersected => Reading {
                 estimate: sum - reading.estimate,
                 truth: true_sum - reading.truth,
@@ -76,6 +80,7 @@ impl Experiment {
         })
     }
 
+    /// The merged sketch's answer. Only the sketches that count each item look at `item`.
     pub(super) fn reading_for(&self, item: &str) -> Option<Reading> {
         let count = i64::from(self.truth.count(item));
         let (estimate, truth, promised) = match &*self.summary {
@@ -114,7 +119,7 @@ impl Experiment {
         let followed = self.truth.items().take(FOLLOWED_ITEMS);
         let errors = followed
             .filter_map(|(item, _)| self.reading_for(&item))
-            .map(|it| it.error().abs() as f64);
+            .map(|reading| reading.error().abs() as f64);
         let overall = self.reading_for("");
         let of_filter = |filter: &Bloom| {
             (
@@ -136,7 +141,7 @@ impl Experiment {
                 Some(STANDARD_ERRORS * registers.standard_error()),
             ),
             Summary::Frugal(_) | Summary::DdSketch(_) | Summary::List => {
-                (overall.map_or(0.0, |it| it.error().abs() as f64), None)
+                (overall.map_or(0.0, |reading| reading.error().abs() as f64), None)
             }
         };
         let time = if let Summary::Frugal(frugal) = &*self.summary { frugal.estimate() } else { 0 };
@@ -145,7 +150,10 @@ impl Experiment {
 
     /// The measured and the expected share of false positives, if the sketch is a Bloom filter.
     pub fn false_positive_rates(&self) -> Option<(f64, f64)> {
-        let sample = self.history.last().filter(|_| self.settings.is_filter())?;
+        if !self.settings.is_filter() {
+            return None;
+        }
+        let sample = self.history.last()?;
         Some((sample.error, sample.promised?))
     }
 
@@ -215,8 +223,8 @@ impl Probes {
     fn accepted_by(&self, filter: &Bloom) -> f64 {
         let is_accepted =
             |positions: &&[u32]| positions.iter().all(|position| filter.is_set(*position));
-        self.0.chunks(filter.shape().hashes() as usize).filter(is_accepted).count() as f64
-            / f64::from(PROBES)
+        let probes = self.0.chunks(filter.shape().hashes() as usize);
+        probes.filter(is_accepted).count() as f64 / f64::from(PROBES)
     }
 }
 

@@ -1,4 +1,4 @@
-//! What the steps say: each caption has a head, and a sentence with the numbers.
+//! The captions that describe each step of adding, looking up or removing an item.
 
 use super::{Experiment, Focus, Union, Verb, items};
 use crate::model::Summary;
@@ -6,6 +6,7 @@ use crate::settings::Method;
 use crate::words::{brief, listed};
 use explainer::words::{bytes, count, number, percent};
 
+/// A headline, and a sentence with the numbers.
 type Caption = (String, String);
 
 pub fn size_in_words(summary: &Summary) -> String {
@@ -34,12 +35,8 @@ impl Focus {
         const MOST_COMPARED: usize = 16;
         let mut names = Vec::new();
         for (index, (_, other)) in self.others.iter().enumerate() {
-            if self
-                .others
-                .iter()
-                .take(index.min(MOST_COMPARED))
-                .all(|(_, earlier)| earlier != other)
-            {
+            let mut earlier = self.others.iter().take(index.min(MOST_COMPARED));
+            if earlier.all(|(_, name)| name != other) {
                 names.push(brief(other));
             }
         }
@@ -62,7 +59,8 @@ impl Experiment {
             return "Each of the two servers has a sketch of the items that it took.".into();
         }
         if self.union == Union::Intersected {
-            return self.union_in_words().1;
+            let (_, text) = self.union_in_words();
+            return text;
         }
 
         if let (Some(filter), Some((rate, _))) =
@@ -157,10 +155,15 @@ impl Experiment {
         (head, text)
     }
 
+    /// The sketch of one of two servers, or else the only one.
+    fn sketch_of(&self, server: usize) -> &Summary {
+        self.servers.get(server).unwrap_or(&self.summary)
+    }
+
     pub(super) fn adding_in_words(&self, before: &Experiment, focus: &Focus) -> Caption {
         let name = brief(&focus.item);
-        let [old, new] =
-            [before, self].map(|it| &**it.servers.get(focus.server).unwrap_or(&it.summary));
+        let old = before.sketch_of(focus.server);
+        let new = self.sketch_of(focus.server);
         let mut changed = Vec::new();
         for place in new.places(&focus.item) {
             if old.cell(place) != new.cell(place) && !changed.contains(&place) {
@@ -263,11 +266,14 @@ impl Experiment {
         }
 
         let (estimate, truth) = self.estimate_and_truth();
-        let reason = match self.settings.method {
-            _ if estimate == truth => String::new(),
-            Method::Lossy => " The rest was forgotten when its entry was dropped.".into(),
-            _ if others.is_empty() => String::new(),
-            _ => format!(" Even its smallest counter is shared, most of all with {others}."),
+        let reason = if estimate == truth {
+            String::new()
+        } else if self.settings.method == Method::Lossy {
+            " The rest was forgotten when its entry was dropped.".into()
+        } else if others.is_empty() {
+            String::new()
+        } else {
+            format!(" Even its smallest counter is shared, most of all with {others}.")
         };
         (
             format!("The estimate for {name} is {estimate}."),
@@ -280,14 +286,12 @@ impl Experiment {
         if !is_accepted {
             return (format!("The filter says “no” to {name}."), "So nothing is removed.".into());
         }
-        let text = match (focus.others.is_empty(), self.settings.method) {
-            (false, _) => {
-                format!("Now the filter says “no” to {}, wrongly.", focus.others_in_words())
-            }
-            (true, Method::Counting) => {
-                "Its counters go down, unless they are stuck at 15. No item is lost.".into()
-            }
-            (true, _) => "Its bits are cleared. By luck, no other item needs them.".into(),
+        let text = if !focus.others.is_empty() {
+            format!("Now the filter says “no” to {}, wrongly.", focus.others_in_words())
+        } else if self.settings.method == Method::Counting {
+            "Its counters go down, unless they are stuck at 15. No item is lost.".into()
+        } else {
+            "Its bits are cleared. By luck, no other item needs them.".into()
         };
         (format!("Removed {name}."), text)
     }

@@ -1,4 +1,5 @@
-//! A sketch beside the truth, and the stream that feeds both.
+//! Feeds one stream of items to a sketch and to an exact count (the "truth"), so that the two can
+//! be compared. The first items are animated one by one, and the rest come in growing batches.
 
 mod accuracy;
 mod captions;
@@ -40,8 +41,8 @@ explainer::checks! {
     }
 }
 
-/// The first items of a run are told step by step, unless the sketch already has many.
-const TOLD_ITEMS: u32 = 3;
+/// The first items of a run are shown step by step, unless the sketch already has many.
+const ANIMATED_ITEMS: u32 = 3;
 const MANY_ITEMS: u32 = 50;
 /// The others come in batches, each of which is this part of all items before it.
 const BATCH_DIVISOR: u32 = 16;
@@ -77,8 +78,8 @@ pub struct Focus {
     /// The response time in ms.
     pub time: u16,
     pub server: usize,
-    /// The other items that the answer is owed to, or that a removal has harmed, each with the cell
-    /// that they share.
+    /// The other items that have distorted the answer, or that a removal has harmed, each after the
+    /// cell that it shares with this item.
     pub others: Vec<(u32, Rc<str>)>,
 }
 
@@ -179,15 +180,16 @@ impl Simulation for Experiment {
             return;
         }
 
-        if self.is_told(fed) {
+        if self.is_animated(fed) {
             return self.add(self.arrival(fed), story, |truth| truth.fed += 1);
         }
         let batch = batch_after(fed, length);
         self.feed(batch);
         self.check_planned_rate(story);
-        let (head, tone) = match self.truth.fed == length {
-            true => (format!("The stream has ended after {}.", items(length)), Tone::Plain),
-            false => (format!("The stream is at item {}.", number(self.truth.fed)), Tone::Minor),
+        let (head, tone) = if self.truth.fed == length {
+            (format!("The stream has ended after {}.", items(length)), Tone::Plain)
+        } else {
+            (format!("The stream is at item {}.", number(self.truth.fed)), Tone::Minor)
         };
         let step = self.arrival(self.truth.fed - 1).step(Phase::Batch, Touch::Written).times(batch);
         story.tell(
@@ -200,8 +202,8 @@ impl Simulation for Experiment {
         let mut fed = self.truth.fed;
         let mut left = 0;
         while fed < self.length() {
-            let batch = if self.is_told(fed) { 1 } else { batch_after(fed, self.length()) };
-            left += if self.is_told(fed) { 2 * STEP } else { batch_duration(batch) };
+            let batch = if self.is_animated(fed) { 1 } else { batch_after(fed, self.length()) };
+            left += if self.is_animated(fed) { 2 * STEP } else { batch_duration(batch) };
             fed += batch;
         }
         left
@@ -215,12 +217,10 @@ impl Experiment {
         if lacks_times { 0 } else { self.truth.stream.length() }
     }
 
+    /// The response time at a position of the stream, in ms.
     pub fn time_at(&self, position: u32) -> u16 {
-        self.truth.stream.time(position).unwrap_or(0).saturating_mul(if self.is_slow {
-            SLOWDOWN
-        } else {
-            1
-        })
+        let factor = if self.is_slow { SLOWDOWN } else { 1 };
+        self.truth.stream.time(position).unwrap_or(0).saturating_mul(factor)
     }
 
     /// Whether `summary` may be shown: there is one server, or the sketches of two have been
@@ -229,8 +229,8 @@ impl Experiment {
         self.servers.is_empty() || self.union != Union::Apart
     }
 
-    fn is_told(&self, position: u32) -> bool {
-        position < (self.settings.start + TOLD_ITEMS).min(MANY_ITEMS)
+    fn is_animated(&self, position: u32) -> bool {
+        position < (self.settings.start + ANIMATED_ITEMS).min(MANY_ITEMS)
     }
 
     fn arrival(&self, position: u32) -> Focus {
@@ -280,6 +280,7 @@ pub fn items(count: u32) -> String {
     explainer::words::count(count as usize, "item")
 }
 
+/// The size of the next batch, when `fed` items of `length` have been added.
 fn batch_after(fed: u32, length: u32) -> u32 {
     (fed / BATCH_DIVISOR).clamp(1, LARGEST_BATCH).min(length - fed)
 }

@@ -1,4 +1,5 @@
-//! What the reader can do with a sketch, step by step.
+//! Adds, looks up and removes items, and merges sketches. Each operation records its steps in the
+//! `Story`, which the page then plays as an animation with captions.
 
 use super::{Experiment, Focus, Phase, Union, Verb};
 use crate::experiment::Invariant;
@@ -13,12 +14,13 @@ use sim::{MS, Micros};
 use std::rc::Rc;
 use steps::{Step, Story, Touch};
 
-/// How long an answer stands before the stream goes on.
+/// How long an answer is shown before the stream goes on.
 const ANSWER: Micros = 2_400 * MS;
 /// A search for the worst answer tries at most this many items.
 const MOST_TRIES: usize = 100_000;
 
 impl Experiment {
+    /// The first step of every operation: the item is hashed to its cells.
     fn find(&mut self, focus: &Focus, story: &mut Story<Self>) {
         self.watched = focus.item.clone();
         let (head, text) = self.finding_in_words(focus);
@@ -30,6 +32,7 @@ impl Experiment {
         self.find(&focus, story);
         let before = self.clone();
         match Rc::make_mut(&mut self.summary) {
+            // The end of a window is a step of its own, below.
             Summary::Lossy(table) => table.note(&focus.item),
             _ => self.insert(&focus.item, focus.time, focus.server),
         }
@@ -108,7 +111,7 @@ impl Experiment {
         for (other, _) in self.truth.items() {
             for place in self.summary.places(&other) {
                 if open.contains(&place) {
-                    open.retain(|it| *it != place);
+                    open.retain(|unexplained| *unexplained != place);
                     setters.push((place, Rc::from(&*other)));
                 }
             }
@@ -120,7 +123,7 @@ impl Experiment {
     }
 
     /// The most frequent other item in the smallest counter of an item. Frequent items come early,
-    /// so the first ones do.
+    /// so it is enough to search the first ones.
     fn heaviest_sharer(&self, item: &str) -> Option<(u32, Rc<str>)> {
         let place =
             self.summary.places(item).into_iter().min_by_key(|place| self.summary.cell(*place))?;
@@ -129,8 +132,8 @@ impl Experiment {
         sharers.max_by_key(|(_, count)| *count).map(|(other, _)| (place, other.into()))
     }
 
-    /// Generated names that the sketch has not been given. In a long stream, the first names all
-    /// have.
+    /// Generated names that the sketch has not been given. A long stream has used up the first
+    /// names, so the search then begins after all possible items.
     pub fn absent_items(&self) -> impl Iterator<Item = String> {
         let first = if self.truth.distinct() < 1_000 { 0 } else { self.settings.distinct };
         (first..).map(generated_name).filter(|item| self.truth.count(item) == 0).map(String::from)
@@ -184,7 +187,9 @@ impl Experiment {
         match Rc::make_mut(&mut self.summary) {
             Summary::Counting(filter) => _ = filter.remove(item.as_bytes()),
             Summary::Bloom(filter) if is_accepted => {
-                places.iter().for_each(|place| filter.set(*place, false))
+                for place in &places {
+                    filter.set(*place, false);
+                }
             }
             _ => {}
         }
@@ -197,13 +202,15 @@ impl Experiment {
 
         let cleared: Vec<_> = places
             .into_iter()
-            .filter(|it| before.summary.cell(*it) > 0 && self.summary.cell(*it) == 0)
+            .filter(|place| before.summary.cell(*place) > 0 && self.summary.cell(*place) == 0)
             .collect();
-        for (other, _) in self.truth.items().take_while(|_| !cleared.is_empty()) {
-            if let Some(place) =
-                self.summary.places(&other).into_iter().find(|place| cleared.contains(place))
-            {
-                focus.others.push((place, other.into()));
+        if !cleared.is_empty() {
+            // Every item that needs a cleared cell now gets a false "no".
+            for (other, _) in self.truth.items() {
+                let mut needed = self.summary.places(&other).into_iter();
+                if let Some(place) = needed.find(|place| cleared.contains(place)) {
+                    focus.others.push((place, other.into()));
+                }
             }
         }
 

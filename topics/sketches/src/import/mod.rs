@@ -44,7 +44,9 @@ impl OwnData for Data {
                is a field with response times, DDSketch and frugal streaming use it, in whole \
                milliseconds up to 65,535. Up to 1,000,000 items or 64 MB are read. Your items \
                replace the stream of every sketch.",
-        example: "user,path,duration_ms\nA,/home,41\nB,/home,38\nA,/search,212\nC,/home,45\nA,/cart,97\nD,/search,180\nB,/cart,88\nA,/home,40\nE,/home,52\nA,/pay,640\nC,/search,195\nF,/home,43\n",
+        example: "user,path,duration_ms\nA,/home,41\nB,/home,38\nA,/search,212\nC,/home,45\n\
+                  A,/cart,97\nD,/search,180\nB,/cart,88\nA,/home,40\nE,/home,52\nA,/pay,640\n\
+                  C,/search,195\nF,/home,43\n",
         fit: |text| records::fit(text, reading::fit),
         fields: include_str!("fields.tsv"),
         input_mode: InputMode::Rows,
@@ -63,11 +65,13 @@ impl OwnData for Data {
         let Some(stream) = &self.0 else { return (Vec::new(), None) };
         let mut text = String::new();
         for position in 0..stream.length() {
-            text.extend([
-                if position == 0 { "" } else { "\n" },
-                &stream.item(position).unwrap_or_default(),
-            ]);
-            text.extend(stream.time(position).map(|time| format!("\t{time}")));
+            if position > 0 {
+                text.push('\n');
+            }
+            text.push_str(&stream.item(position).unwrap_or_default());
+            if let Some(time) = stream.time(position) {
+                text.push_str(&format!("\t{time}"));
+            }
             if text.len() > LONGEST_IN_LINK {
                 return (
                     Vec::new(),
@@ -79,7 +83,10 @@ impl OwnData for Data {
     }
 
     fn read_link(&mut self, key: &str, value: &str) -> Option<Result<(), String>> {
-        (key == "list").then(|| from_link(value).map(|stream| self.0 = Some(Rc::new(stream))))
+        if key != "list" {
+            return None;
+        }
+        Some(from_link(value).map(|stream| self.0 = Some(Rc::new(stream))))
     }
 
     fn replaces(&self, setting: &SettingSpec) -> bool {
@@ -99,12 +106,13 @@ fn from_link(text: &str) -> Result<Stream, String> {
     let has_times = text.contains('\t');
     for line in text.split('\n') {
         let (item, time) = line.split_once('\t').unwrap_or((line, ""));
-        let time = has_times.then(|| time.parse::<u16>()).transpose();
-        list.push(
-            item,
-            time.map_err(|_| "each item needs a time from 0 to 65535 after its tab")?
-                .map(f64::from),
-        )?;
+        let mut milliseconds = None;
+        if has_times {
+            let time: u16 =
+                time.parse().map_err(|_| "each item needs a time from 0 to 65535 after its tab")?;
+            milliseconds = Some(f64::from(time));
+        }
+        list.push(item, milliseconds)?;
     }
     Ok(list.into_stream())
 }
@@ -132,7 +140,10 @@ impl List {
         }
         self.ids.push(self.names.id(item));
         if let Some(time) = milliseconds.map(libm::round) {
-            self.capped += usize::from(time > f64::from(u16::MAX));
+            if time > f64::from(u16::MAX) {
+                self.capped += 1;
+            }
+            // This also gives the time to the items before it that have none.
             self.times.resize(self.ids.len(), time as u16);
         } else {
             self.untimed += 1;

@@ -1,4 +1,7 @@
-//! Reads single items, or a total for each item, as `GROUP BY` and `uniq -c` give them.
+//! Reads a paste into a stream of items. It may be a list with one item on each line, a log or
+//! table of which one field is counted, or a total for each item, as `GROUP BY` and `uniq -c` give
+//! them (`  12 kiwi`). The first lines decide which it is, and a `Picker` lets the reader correct
+//! the choice of fields.
 
 use super::rules::{Items, RULES};
 use super::{List, checked_item};
@@ -46,7 +49,7 @@ struct Collected {
     list: List,
     totals: Vec<(String, u64)>,
     sum: u64,
-    /// Where the first items stand.
+    /// The first items with their places in the paste, for highlighting.
     cells: Vec<(String, Span)>,
 }
 
@@ -56,12 +59,11 @@ struct ItemReader {
 }
 
 pub fn fit(sample: &Sample, lines: &[&str]) -> Fit {
-    let has_items = match is_list(sample, lines) {
-        true => lines.iter().all(|line| line.split_ascii_whitespace().count() == 1),
-        false => {
-            sample.fields.len() == 1
-                || find::key(sample).key.or(find::client(sample, &[]).value).is_some()
-        }
+    let has_items = if is_list(sample, lines) {
+        lines.iter().all(|line| line.split_ascii_whitespace().count() == 1)
+    } else {
+        let likely_item = || find::key(sample).key.or(find::client(sample, &[]).value);
+        sample.fields.len() == 1 || likely_item().is_some()
     };
     Fit::Possible.only_if(has_items && sample.len() > 1)
 }
@@ -70,8 +72,8 @@ pub fn read(text: &Text) -> Result<Reading, String> {
     let lines = &records::first_lines(text)?;
     let all = Sample::of(lines);
     let mut picker = Picker::new(&all, text);
-    let counts =
-        find::totals(&all).filter(|_| !are_totals(lines) && all.named("opcount").is_none());
+    let may_have_count_field = !are_totals(lines) && all.named("opcount").is_none();
+    let counts = if may_have_count_field { find::totals(&all) } else { None };
     let counts = counts.and_then(|field| picker.field("count", &all, Guess::sure(Some(field))));
     let shape = match counts {
         Some(counts) => Shape::Fields(Box::new(fields_of_totals(&all, counts, picker)?)),
@@ -83,10 +85,13 @@ pub fn read(text: &Text) -> Result<Reading, String> {
 }
 
 fn fields_of_totals(sample: &Sample, count: &Field, mut picker: Picker) -> Result<Fields, String> {
-    let is_whole =
-        |it: &&Field| it.is_positional() || matches!(it.place, Place::Column(_) | Place::Member(_));
-    let others = || sample.fields.iter().filter(is_whole).filter(|it| it.place != count.place);
-    let guess = others().min_by_key(|it| it.is_numeric());
+    // The item is a whole column or member, not a part of one, and preferably not a number.
+    let is_whole = |field: &&Field| {
+        field.is_positional() || matches!(field.place, Place::Column(_) | Place::Member(_))
+    };
+    let others =
+        || sample.fields.iter().filter(is_whole).filter(|field| field.place != count.place);
+    let guess = others().min_by_key(|field| field.is_numeric());
     let guess =
         Guess::asking_if(others().count() > 1, guess, "Is this the field that was counted?");
     let item = picker.field("item", sample, guess).ok_or(NO_FIELD)?.place.clone();
@@ -97,7 +102,10 @@ fn fields_of_totals(sample: &Sample, count: &Field, mut picker: Picker) -> Resul
 fn fields_of_items(all: &Sample, mut picker: Picker) -> Result<Fields, String> {
     let (sample, filter) = picker.filter(all, Filter::for_requests(all, "http_req_duration"));
     let delay = find::delay(&sample);
-    let client = find::client(&sample, &delay.value.into_iter().collect::<Vec<_>>()).value;
+
+    // The item is probably the client, or else a key. The response time cannot be either.
+    let taken: Vec<_> = delay.value.into_iter().collect();
+    let client = find::client(&sample, &taken).value;
     let found = find::key(&sample);
     let likely = client.or(found.key);
     let is_constant =
@@ -138,18 +146,23 @@ fn fields_of_items(all: &Sample, mut picker: Picker) -> Result<Fields, String> {
 fn is_list(sample: &Sample, lines: &[&str]) -> bool {
     let format = &sample.layout.format;
     let is_one_word = |text: &&str| !text.trim().contains([' ', '\t']);
-    match (format, format.header()) {
-        _ if format.is_printed() => false,
-        (_, [name]) => !names::is_known(name),
-        (records::Format::Table(_), header) => header.is_empty() && sample.positional().len() < 2,
-        _ if format.is_json() => false,
-        _ => {
-            lines.iter().all(is_one_word)
-                || (sample.part(Part::Path).is_none() && !has_named_fields(sample))
-        }
+    if format.is_printed() {
+        return false;
     }
+    if let [name] = format.header() {
+        return !names::is_known(name);
+    }
+    if matches!(format, records::Format::Table(_)) {
+        return format.header().is_empty() && sample.positional().len() < 2;
+    }
+    if format.is_json() {
+        return false;
+    }
+    lines.iter().all(is_one_word)
+        || (sample.part(Part::Path).is_none() && !has_named_fields(sample))
 }
 
+/// Whether the first line of a list names its items, as `user_id` does, and is not one of them.
 fn has_header(lines: &[&str]) -> bool {
     let [first, rest @ ..] = lines else { return false };
     let name = first.trim();
@@ -198,7 +211,9 @@ impl Collected {
         time: Option<f64>,
         at: impl Fn() -> Span,
     ) -> Result<(), String> {
-        self.cells.extend((self.cells.len() < MOST_CELLS).then(|| (item.trim().into(), at())));
+        if self.cells.len() < MOST_CELLS {
+            self.cells.push((item.trim().into(), at()));
+        }
         let Some(total) = total else { return self.list.push(item, time) };
         let total = Notation::whole(total).ok_or("the count must be a whole number, 0 or more")?;
         self.totals.push((checked_item(item)?.into(), total));
@@ -213,7 +228,7 @@ impl Collected {
         let repeated = self.totals.iter().flat_map(|(item, count)| (0..*count).map(move |_| item));
         let mut arrivals: Vec<_> =
             (0..MOST_ITEMS).map(|at| at.wrapping_mul(STRIDE)).zip(repeated).collect();
-        arrivals.sort_unstable_by_key(|arrival| arrival.0);
+        arrivals.sort_unstable_by_key(|(order, _)| *order);
         self.list.ids.extend(arrivals.iter().map(|(_, item)| self.list.names.id(item)));
     }
 }
@@ -230,9 +245,8 @@ impl Fields {
                 .filter(|item| !records::is_missing(item))
                 .ok_or("the item is missing")?;
             let time = self.times.as_ref().and_then(|times| times.milliseconds(row));
-            collected.add(item, self.count.as_ref().map(|it| row.get(Some(it))), time, || {
-                row.span(&self.item)
-            })
+            let total = self.count.as_ref().map(|place| row.get(Some(place)));
+            collected.add(item, total, time, || row.span(&self.item))
         })
     }
 }

@@ -1,4 +1,5 @@
-//! What a stream of items shows before any sketch has run.
+//! The findings about a pasted stream: its distinct and most frequent items, and what had to be
+//! left out or made up. Each rule returns one finding, or `None` if it has nothing to say.
 
 use crate::model::HyperLogLog;
 use crate::settings::MOST_ITEMS;
@@ -9,24 +10,29 @@ use explainer::words::{count, number, percent};
 
 pub struct Items {
     pub stream: Stream,
-    /// Where the first items stand.
+    /// The first items with their places in the paste, for highlighting.
     pub cells: Vec<(String, Span)>,
+    /// Whether the paste has more items than can be read.
     pub has_more: bool,
+    /// How many items have no response time.
     pub untimed: usize,
+    /// How many response times were too long to be kept.
     pub capped: usize,
     pub are_totals: bool,
 }
 
 pub const RULES: &[Rule<Items>] =
-    &[different, most_frequent, left_out, made_up_order, missing_times, capped_times];
+    &[distinct, most_frequent, left_out, made_up_order, missing_times, capped_times];
 
-fn different(Items { stream, .. }: &Items) -> Option<Finding> {
+fn distinct(Items { stream, .. }: &Items) -> Option<Finding> {
     let length = stream.length();
     let mut registers = HyperLogLog::new(HyperLogLog::REDIS_PRECISION);
-    stream.different(length).for_each(|item| _ = registers.add(item.as_bytes()));
+    for item in stream.distinct(length) {
+        registers.add(item.as_bytes());
+    }
     let head = format!(
         "You have {} among {}.",
-        count(stream.different(length).len(), "distinct item"),
+        count(stream.distinct(length).len(), "distinct item"),
         number(length)
     );
     let reason =
@@ -37,11 +43,14 @@ fn different(Items { stream, .. }: &Items) -> Option<Finding> {
 fn most_frequent(Items { stream, cells, .. }: &Items) -> Option<Finding> {
     let item = stream.most_frequent(1, stream.length()).next()?;
     let most = stream.arrivals(&item, stream.length()).len();
+    if most <= 1 {
+        return None;
+    }
     let share = percent(most as f64 / f64::from(stream.length()));
     let finding =
         Finding::note(format!("The most frequent item is “{}”, with {share}.", brief(&item)));
-    (most > 1)
-        .then(|| finding.on(cells.iter().filter(|(other, _)| *other == item).map(|(_, at)| *at)))
+    let places = cells.iter().filter(|(other, _)| *other == item).map(|(_, at)| *at);
+    Some(finding.on(places))
 }
 
 fn left_out(items: &Items) -> Option<Finding> {

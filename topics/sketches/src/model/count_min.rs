@@ -1,5 +1,9 @@
 //! The count-min sketch (Cormode and Muthukrishnan 2005), and the list of the most frequent items
 //! beside it.
+//!
+//! It is a table of counters with one hash function for each row. An item raises one counter in
+//! each row. Other items can only add to those, so the smallest is the best estimate of its count,
+//! and is never too low.
 
 use hashes::bloom::Family;
 use std::f64::consts::E;
@@ -72,7 +76,9 @@ impl CountMin {
         let mut estimate = u32::MAX;
         for place in self.places(item) {
             if let Some(counter) = self.counters.get_mut(place as usize) {
-                *counter += u32::from(*counter < ceiling);
+                if *counter < ceiling {
+                    *counter += 1;
+                }
                 estimate = estimate.min(*counter);
             }
         }
@@ -97,16 +103,15 @@ impl CountMin {
     pub fn merged(&self, other: &Self) -> Option<Self> {
         let is_alike =
             (self.width, self.depth, self.family) == (other.width, other.depth, other.family);
+        if !is_alike {
+            return None;
+        }
         let sums = self
             .counters
             .iter()
             .zip(&other.counters)
             .map(|(ours, theirs)| ours.saturating_add(*theirs));
-        is_alike.then(|| CountMin {
-            counters: sums.collect(),
-            total: self.total + other.total,
-            ..*self
-        })
+        Some(CountMin { counters: sums.collect(), total: self.total + other.total, ..*self })
     }
 }
 
@@ -126,12 +131,15 @@ impl TopList {
 
     /// Notes an item if there is room, or if its estimate beats the lowest one.
     pub fn offer(&mut self, item: &str, estimate: u32) {
-        if let Some(known) = self.items.iter_mut().find(|known| *known.0 == *item) {
-            known.1 = estimate;
+        if let Some((_, noted)) = self.items.iter_mut().find(|(name, _)| **name == *item) {
+            *noted = estimate;
         } else if self.items.len() < self.room as usize {
             self.items.push((item.into(), estimate));
-        } else if let Some(lowest) =
-            self.items.iter_mut().min_by_key(|known| known.1).filter(|it| it.1 < estimate)
+        } else if let Some(lowest) = self
+            .items
+            .iter_mut()
+            .min_by_key(|(_, noted)| *noted)
+            .filter(|(_, noted)| *noted < estimate)
         {
             *lowest = (item.into(), estimate);
         }
@@ -142,7 +150,10 @@ impl TopList {
         let mut ranked: Vec<(&str, u32)> = Vec::new();
         for (item, _) in &self.items {
             let estimate = table.estimate(item.as_bytes());
-            ranked.insert(ranked.partition_point(|known| known.1 >= estimate), (item, estimate));
+            ranked.insert(
+                ranked.partition_point(|(_, higher)| *higher >= estimate),
+                (item, estimate),
+            );
         }
         ranked
     }

@@ -1,4 +1,7 @@
 //! Frugal streaming (Ma, Muthukrishnan and Sandler 2013): a percentile in one or two numbers.
+//!
+//! Each value pulls the estimate a little towards itself. The estimate settles where the pulls up
+//! and down balance, which is the median. For another percentile, a coin ignores some of the pulls.
 
 use sim::random::Stream;
 
@@ -45,7 +48,7 @@ impl Frugal {
     }
 
     pub fn numbers_kept(&self) -> u64 {
-        1 + u64::from(self.step().is_some())
+        if self.stride == Stride::Growing { 2 } else { 1 }
     }
 
     pub fn add(&mut self, value: i64) {
@@ -59,6 +62,7 @@ impl Frugal {
             self.estimate += direction;
             return;
         }
+        // The step grows by 1 if the direction stays, and shrinks by 1 if it changes.
         self.step += direction * self.direction;
 
         // A move never passes the value.

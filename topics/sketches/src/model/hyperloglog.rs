@@ -1,5 +1,9 @@
 //! HyperLogLog (Flajolet, Fusy, Gandouet and Meunier 2007), with the estimator of Ertl (2017). With
 //! a precision of 14, it has the registers and the counts of Redis.
+//!
+//! One hash in 2^r ends in r - 1 zeros and a one, which is called rank r. So a high rank suggests
+//! many distinct items, and a repeated item changes nothing. The items are spread over many
+//! registers, each of which keeps its highest rank, to average out luck.
 
 use hashes::functions::murmur2_64a;
 use std::f64::consts::LN_2;
@@ -66,13 +70,19 @@ impl HyperLogLog {
     /// PFADD. Returns whether a register has changed.
     pub fn add(&mut self, item: &[u8]) -> bool {
         let Split { register, rank, .. } = self.split(item);
-        let lower = self.registers.get_mut(register as usize).filter(|known| **known < rank);
-        lower.map(|known| *known = rank).is_some()
+        match self.registers.get_mut(register as usize) {
+            Some(highest) if *highest < rank => {
+                *highest = rank;
+                true
+            }
+            _ => false,
+        }
     }
 
     /// How many registers hold each rank, from 0 to the highest possible one.
     pub fn histogram(&self) -> Vec<u32> {
-        let mut counts = vec![0; (66 - self.precision) as usize];
+        let highest_rank = 64 - self.precision + 1;
+        let mut counts = vec![0; highest_rank as usize + 1];
         for rank in &self.registers {
             counts[usize::from(*rank)] += 1;
         }
@@ -84,10 +94,13 @@ impl HyperLogLog {
         let size = self.registers.len() as f64;
         let histogram = self.histogram();
         let [empty, between @ .., full] = &histogram[..] else { return 0 };
-        let start = size * tau(1.0 - f64::from(*full) / size);
-        let sum = between.iter().rev().fold(start, |sum, count| (sum + f64::from(*count)) / 2.0);
-        libm::round(0.5 / LN_2 * size * size / (sum + size * sigma(f64::from(*empty) / size)))
-            as u64
+
+        // The sum of 2^-rank over all registers, with corrections for the full and the empty ones.
+        let of_full = size * tau(1.0 - f64::from(*full) / size);
+        let of_used =
+            between.iter().rev().fold(of_full, |sum, count| (sum + f64::from(*count)) / 2.0);
+        let sum = of_used + size * sigma(f64::from(*empty) / size);
+        libm::round(0.5 / LN_2 * size * size / sum) as u64
     }
 
     /// PFMERGE: the higher of each pair of registers. `None` if the precisions differ.
@@ -113,7 +126,8 @@ fn sigma(share: f64) -> f64 {
         if next == sum {
             return sum;
         }
-        (sum, weight) = (next, 2.0 * weight);
+        sum = next;
+        weight *= 2.0;
     }
 }
 
@@ -132,6 +146,7 @@ fn tau(share: f64) -> f64 {
         if next == sum {
             return sum / 3.0;
         }
-        (sum, weight) = (next, weight / 2.0);
+        sum = next;
+        weight /= 2.0;
     }
 }

@@ -54,7 +54,8 @@ impl Lossy {
         if self.filled < self.window {
             return None;
         }
-        (self.filled, self.ended) = (0, self.ended + 1);
+        self.filled = 0;
+        self.ended += 1;
         let before = self.entries.len();
         self.entries.retain(|_, entry| entry.at_most() > self.ended);
         Some(before - self.entries.len())

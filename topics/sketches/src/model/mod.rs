@@ -1,4 +1,19 @@
-//! The sketches. They know no clock, no picture, and not the true answers.
+//! Sketches: summaries of a stream that answer one question in little memory, with a known error.
+//!
+//! An exact answer needs every distinct item. A sketch forgets the items, and keeps only cells that
+//! many items share. Sharing causes the error, so more cells make it smaller.
+//!
+//! | sketch | question | invariant |
+//! | --- | --- | --- |
+//! | [`Bloom`], [`CountingBloom`] | Has this item come? | "No" is right, unless items are removed |
+//! | [`CountMin`] | How often? | never too low |
+//! | [`Lossy`] | How often? | never too high, and low by at most one for each window |
+//! | [`HyperLogLog`] | How many distinct items? | a repeated item changes nothing |
+//! | [`DdSketch`] | Which percentile? | within a fixed share of the true value |
+//! | [`Frugal`] | Which percentile? | none |
+//!
+//! Unlike in Redis, a Bloom filter never grows, and HyperLogLog has no packed form for few items.
+//! DDSketch keeps all its buckets. The sketches know no clock, no picture, and no true answer.
 
 mod count_min;
 mod counting;

@@ -1,8 +1,9 @@
-//! A Bloom filter: an item's hash functions lead to its bits from above, and the items that have
-//! set them from below.
+//! Draws a Bloom filter as a grid of cells (bits, or counters). Above it is a box for each hash
+//! function, from which a line leads to a cell of the item that is being added or looked up: the
+//! "followed" item. Below it are the earlier items that have set those cells.
 
 use super::parts::{CHIP_HEIGHT, QUIET, Thinned, chip, fall, item_chip, thread};
-use super::{Note, OWN, Stage};
+use super::{FOLLOWED, Note, Stage};
 use crate::experiment::{Verb, size_in_words};
 use crate::settings::Method;
 use draw::scene::{Ink, Token};
@@ -47,6 +48,7 @@ impl Cells {
             };
         }
 
+        // The fewest columns, and so the largest squares, with which all rows fit.
         let drawn = thinned.drawn as usize;
         let height = |columns: usize| drawn.div_ceil(columns) as f32 * room.w / columns as f32;
         let columns = BYTES_IN_ROW
@@ -87,6 +89,7 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage) -> Note {
     let cells = Cells::new(cells, summary.cell_count(), sketch.em);
     let shown = shown_items(sketch, stage, items);
     let places = stage.places();
+    // The followed item's cells light up when its lines reach them.
     let lit = if stage.reach() >= 1.0 { &places[..] } else { &[] };
 
     let set = format!("{} set", number(summary.filter().map_or(0, |filter| filter.ones())));
@@ -117,7 +120,8 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage) -> Note {
 /// The bits over a hundred items that were never added, of which theory expects the red ones to get
 /// a “maybe”.
 pub fn draw_strangers(sketch: &mut Sketch, stage: &Stage) -> Note {
-    const CROWD: (usize, usize) = (20, 5);
+    const COLUMNS: usize = 20;
+    const ROWS: usize = 5;
     let summary = &*stage.now.summary;
     let (_, rate) = stage.now.false_positive_rates()?;
     let tracks = [sketch.lines(1), Track::rest(), sketch.lines(2), Track::share(2.0)];
@@ -132,8 +136,9 @@ pub fn draw_strangers(sketch: &mut Sketch, stage: &Stage) -> Note {
         Text::name("We look up 100 names that never came"),
         Place::aligned_in(caption, 0.0, 1.0),
     );
-    let grid = crowd.grid(CROWD.0, CROWD.1, sketch.space.tiny);
-    let all = CROWD.0 * CROWD.1;
+
+    let grid = crowd.grid(COLUMNS, ROWS, sketch.space.tiny);
+    let all = COLUMNS * ROWS;
     let expected = rate * all as f64;
     let wrong = expected.round() as usize;
     for (index, cell) in grid.cells().enumerate() {
@@ -145,10 +150,12 @@ pub fn draw_strangers(sketch: &mut Sketch, stage: &Stage) -> Note {
         );
     }
 
-    let words = match wrong {
-        _ if expected < 1.0 => "Under 1 in 100 is a false positive.".into(),
-        1 => "About 1 in 100 is a false positive.".into(),
-        _ => format!("About {wrong} in 100 are false positives."),
+    let words = if expected < 1.0 {
+        "Under 1 in 100 is a false positive.".into()
+    } else if wrong == 1 {
+        "About 1 in 100 is a false positive.".into()
+    } else {
+        format!("About {wrong} in 100 are false positives.")
     };
     Some((Text::note(&words), grid.cell(all - 1).fitted(1.0).bottom_middle()))
 }
@@ -164,35 +171,32 @@ fn shown_items(sketch: &Sketch, stage: &Stage, row: Area) -> Vec<Shown> {
     let room = (row.w / (NARROWEST_CHIP * sketch.em + sketch.space.medium)) as usize;
     let new = |item: &str, colour| Shown { item: item.into(), colour, area: row };
     let is_removing = stage.done().is_some_and(|focus| focus.verb == Verb::Remove);
+
     let mut shown: Vec<Shown> = Vec::new();
-    let order = sim::order::sorted_indices(
-        &others(stage).iter().map(|(place, _)| u64::from(*place)).collect::<Vec<_>>(),
-    );
+    let places: Vec<u64> = others(stage).iter().map(|(place, _)| u64::from(*place)).collect();
+    let order = sim::order::sorted_indices(&places);
     for (_, item) in order.iter().filter_map(|index| others(stage).get(*index as usize)) {
-        if shown.len() < room && shown.iter().all(|known| *known.item != **item) {
-            shown.push(new(
-                item,
-                Some(if is_removing { Token::Red } else { hue(1 + shown.len() % 5) }),
-            ));
+        if shown.len() < room && shown.iter().all(|earlier| *earlier.item != **item) {
+            // Hue 0 is the followed item's.
+            let colour = if is_removing { Token::Red } else { hue(1 + shown.len() % 5) };
+            shown.push(new(item, Some(colour)));
         }
     }
 
-    let own = stage.done().filter(|focus| shown.len() < room && truth.count(&focus.item) > 0);
+    let followed = stage.done().filter(|focus| shown.len() < room && truth.count(&focus.item) > 0);
     if shown.is_empty() && truth.distinct() <= MOST_ITEMS_WITH_LINES {
-        shown.extend(
-            truth
-                .items()
-                .map(|(item, _)| new(&item, own.filter(|it| *it.item == *item).map(|_| OWN))),
-        );
-    } else {
-        shown.extend(own.map(|focus| new(&focus.item, Some(OWN))));
+        for (item, _) in truth.items() {
+            let is_followed = followed.is_some_and(|focus| *focus.item == *item);
+            shown.push(new(&item, is_followed.then_some(FOLLOWED)));
+        }
+    } else if let Some(focus) = followed {
+        shown.push(new(&focus.item, Some(FOLLOWED)));
     }
 
     let columns = row.grid(shown.len(), 1, sketch.space.small).cells();
-    shown
-        .iter_mut()
-        .zip(columns)
-        .for_each(|(it, column)| it.area = column.narrowed_to(WIDEST_CHIP * sketch.em));
+    for (item, column) in shown.iter_mut().zip(columns) {
+        item.area = column.narrowed_to(WIDEST_CHIP * sketch.em);
+    }
     shown
 }
 
@@ -207,23 +211,24 @@ fn draw_items(
     let way = |from: Area, place: u32, share| {
         fall(from.top_middle(), cells.at(place).bottom_middle(), share)
     };
-    for Shown { item, colour, area } in shown.iter().filter(|it| {
-        has_all_lines
-            || (it.colour == Some(OWN) && stage.now.summary.cell_count() <= MOST_WITH_ALL_LINES)
-    }) {
+    let has_few_cells = stage.now.summary.cell_count() <= MOST_WITH_ALL_LINES;
+    for Shown { item, colour, area } in shown {
+        let has_lines = has_all_lines || (*colour == Some(FOLLOWED) && has_few_cells);
+        if !has_lines {
+            continue;
+        }
         let style = Style::line(Ink { token: colour.unwrap_or(Token::Soft), ..QUIET }, THIN);
-        stage
-            .now
-            .summary
-            .places(item)
-            .into_iter()
-            .for_each(|place| sketch.path(&way(*area, place, 1.0), style));
+        for place in stage.now.summary.places(item) {
+            sketch.path(&way(*area, place, 1.0), style);
+        }
     }
 
     for Shown { item, colour, area } in shown {
         for (place, _) in others(stage).iter().filter(|(_, other)| **other == **item) {
-            sketch
-                .path(&way(*area, *place, stage.motion), Style::line(colour.unwrap_or(OWN), THICK));
+            sketch.path(
+                &way(*area, *place, stage.motion),
+                Style::line(colour.unwrap_or(FOLLOWED), THICK),
+            );
         }
         item_chip(sketch, *area, *colour, item);
     }
@@ -258,14 +263,14 @@ fn draw_lit_cells(sketch: &mut Sketch, stage: &Stage, cells: &Cells, lit: &[u32]
     {
         let owner = others(stage).iter().find(|(shared, _)| shared == place);
         let colour =
-            owner.and_then(|(_, owner)| shown.iter().find(|it| *it.item == **owner)?.colour);
+            owner.and_then(|(_, owner)| shown.iter().find(|other| *other.item == **owner)?.colour);
         let cell = cells.at(*place);
         draw_cell(
             sketch,
             stage,
             cell.union(Area::around(cell.middle(), least, least)),
             *place,
-            colour.or(Some(OWN)),
+            colour.or(Some(FOLLOWED)),
         );
     }
 }
@@ -301,9 +306,8 @@ fn draw_hashes(sketch: &mut Sketch, stage: &Stage, row: Area, cells: &Cells, pla
     );
     let boxes =
         row.narrowed_to(WIDEST_HASH * sketch.em * count as f32).grid(count, 1, sketch.space.small);
-    let order = sim::order::sorted_indices(
-        &places.iter().map(|place| cells.at(*place).x as u64).collect::<Vec<_>>(),
-    );
+    let left_edges: Vec<u64> = places.iter().map(|place| cells.at(*place).x as u64).collect();
+    let order = sim::order::sorted_indices(&left_edges);
 
     // The first half of the way leads to the boxes, and the second half to the cells.
     let reach = 2.0 * stage.reach();
@@ -311,8 +315,8 @@ fn draw_hashes(sketch: &mut Sketch, stage: &Stage, row: Area, cells: &Cells, pla
     // All boxes have the same wording: the longest that fits the last cell.
     let last = stage.now.summary.cell_count();
     let room = boxes.cell(0).narrowed_to(WIDEST_CHIP * sketch.em).w - THIN;
-    let [has_names, has_numbers] =
-        [name(last), number(last)].map(|it| sketch.width_of(&Text::soft(&it)) <= room);
+    let has_names = sketch.width_of(&Text::soft(&name(last))) <= room;
+    let has_numbers = sketch.width_of(&Text::soft(&number(last))) <= room;
     for slot in 0..count {
         let area = boxes.cell(slot).narrowed_to(WIDEST_CHIP * sketch.em);
         let Some(place) = order.get(slot).map(|index| places[*index as usize]) else {
@@ -328,7 +332,7 @@ fn draw_hashes(sketch: &mut Sketch, stage: &Stage, row: Area, cells: &Cells, pla
         thread(sketch, area.bottom_middle(), cells.at(place).top_middle(), reach - 1.0);
         let words = if has_names { name(place) } else { number(place) };
         let text = Text::new(if reach >= 1.0 && has_numbers { &words } else { "" });
-        chip(sketch, area, (reach >= 1.0).then_some(OWN), text);
+        chip(sketch, area, (reach >= 1.0).then_some(FOLLOWED), text);
     }
 }
 
@@ -339,7 +343,7 @@ fn note(stage: &Stage, cells: &Cells, places: &[u32], shown: &[Shown]) -> Note {
         let filter = now
             .summary
             .filter()
-            .filter(|it| now.summary.cell_count() > MOST_WITH_ALL_LINES && it.ones() > 0)?;
+            .filter(|filter| now.summary.cell_count() > MOST_WITH_ALL_LINES && filter.ones() > 0)?;
         let share = percent(f64::from(filter.ones()) / f64::from(filter.shape().bits()));
         return Some((
             Text::note(&format!("{share} of the {noun}s are set.")),
@@ -353,8 +357,8 @@ fn note(stage: &Stage, cells: &Cells, places: &[u32], shown: &[Shown]) -> Note {
         places.iter().find(|place| now.summary.cell(**place) == 0).map(|place| cells.at(*place));
 
     // A line to a cell would pass the items, and look like one of theirs.
-    let own = shown.iter().find(|it| it.colour == Some(OWN)).map(|it| it.area);
-    let other = shown.iter().find(|it| it.colour.is_some_and(|colour| colour != OWN));
+    let own = shown.iter().find(|item| item.colour == Some(FOLLOWED)).map(|item| item.area);
+    let other = shown.iter().find(|item| item.colour.is_some_and(|colour| colour != FOLLOWED));
     let at = |words: &str, target: Area| Some((Text::note(words), target.bottom_middle()));
     match (focus.verb, clear, other) {
         (Verb::Add, ..) => {

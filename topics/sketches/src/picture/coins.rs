@@ -3,7 +3,7 @@
 
 use super::hyperloglog::{RANK, odds};
 use super::parts::{CHIP_HEIGHT, item_chip};
-use super::{Note, OWN, QUEUE_PITCH, Stage};
+use super::{FOLLOWED, Note, QUEUE_PITCH, Stage};
 use crate::model::HyperLogLog;
 use draw::scene::Token;
 use sketch::sizes::{CARD_CORNER, THIN};
@@ -34,7 +34,7 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage, registers: &HyperLogLog) -> Note
         item_chip(
             sketch,
             name.flattened_to(CHIP_HEIGHT * sketch.em),
-            is_followed.then_some(OWN),
+            is_followed.then_some(FOLLOWED),
             item,
         );
 

@@ -1,8 +1,9 @@
-//! A count-min sketch: an item threads one counter in each row. Beside the rows, each of these
-//! counters is split into the item's own share and that of others. The top-k list stands below.
+//! Draws a count-min sketch as rows of counters. A line (the "thread") leads from the followed item
+//! through its counter in each row. Beside the rows, a bar splits each of these counters into the
+//! item's own share and that of other items. The top-k list is below.
 
-use super::parts::{BAR_CORNER, NARROWEST_BOX, QUIET, Thinned, storeys, thread};
-use super::{FOREIGN, Note, OWN, Stage};
+use super::parts::{BAR_CORNER, NARROWEST_BOX, QUIET, Thinned, between_levels, thread};
+use super::{FOLLOWED, Note, OTHERS, Stage};
 use crate::experiment::Phase;
 use crate::model::{CountMin, TopList};
 use draw::scene::Token;
@@ -38,13 +39,17 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage, table: &CountMin, top: Option<&T
         .rows(sketch.space.small, [Track::share(3.0).at_least(ROWS_OVER_LIST * em), list]);
     let [counters, shares] =
         body.columns(em, [Track::share(3.0), Track::rest().at_least(NARROWEST_SHARES * em)]);
-    let top = top.filter(|_| !list.is_empty());
+    let top = if list.is_empty() { None } else { top };
 
     draw_rows(sketch, stage, counters, table);
     if let Some(top) = top {
         draw_top(sketch, stage, list, &top.ranked(table));
     }
-    let focus = stage.focus.filter(|_| stage.reach() >= 1.0)?;
+    if stage.reach() < 1.0 {
+        return None;
+    }
+
+    let focus = stage.focus?;
     let values: Vec<_> = stage.places().into_iter().map(|place| table.counter(place)).collect();
     let own = stage.now.truth.count(&focus.item);
     let least = *values.iter().min()?;
@@ -54,13 +59,16 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage, table: &CountMin, top: Option<&T
         let first = list.column(0, stage.now.settings.top as usize);
         return Some((Text::note("Only the top-k list holds names."), first.bottom_middle()));
     }
+    if focus.phase == Phase::Finding {
+        return None;
+    }
     let words = match least.saturating_sub(own) {
         0 => format!("The smallest counter, {}, is the true count.", number(least)),
         excess => {
             format!("The smallest counter, {}, is {} too high.", number(least), number(excess))
         }
     };
-    (focus.phase != Phase::Finding).then_some((Text::note(&words), winner?))
+    Some((Text::note(&words), winner?))
 }
 
 /// One of the rows in an area. The gaps between them leave room for the item's thread.
@@ -88,8 +96,9 @@ fn draw_rows(sketch: &mut Sketch, stage: &Stage, area: Area, table: &CountMin) {
     for row in 0..depth {
         let lane = lane(sketch, area, row, depth);
         let first = row as u32 * width;
+        // How far the thread has come from the row above to this one. At 1, its counter lights up.
         let reached = stage.reach() * depth as f32 - row as f32;
-        let lit = places.get(row).copied().filter(|_| reached >= 1.0);
+        let lit = if reached >= 1.0 { places.get(row).copied() } else { None };
         let remark = cells.remark().unwrap_or_else(|| count(width, "counter"));
         stage.side_label(
             sketch,
@@ -133,7 +142,7 @@ fn draw_counter(sketch: &mut Sketch, cell: Area, value: u32, full: f32, own: Opt
 
     let mut fill = |from: u32, to: u32, token: Token| {
         if to > from {
-            let part = storeys(cell, cell.h / full, from as f32..to as f32);
+            let part = between_levels(cell, cell.h / full, from as f32..to as f32);
             sketch.rect(
                 part,
                 BAR_CORNER,
@@ -143,9 +152,9 @@ fn draw_counter(sketch: &mut Sketch, cell: Area, value: u32, full: f32, own: Opt
     };
     match own {
         Some(own) => {
-            fill(0, own, OWN);
-            fill(own, value, FOREIGN);
-            sketch.rect(cell, corner, Style::line(OWN, MEDIUM));
+            fill(0, own, FOLLOWED);
+            fill(own, value, OTHERS);
+            sketch.rect(cell, corner, Style::line(FOLLOWED, MEDIUM));
         }
         None => fill(0, value, Token::Soft),
     }
@@ -175,7 +184,7 @@ fn draw_shares(
         sketch.label(Text::name(&number(*value)), Place::right_of(bar));
         if row == winner {
             for (name, share, ink, line) in
-                [(item, own, OWN, over), ("others", value.saturating_sub(own), FOREIGN, under)]
+                [(item, own, FOLLOWED, over), ("others", value.saturating_sub(own), OTHERS, under)]
             {
                 let text = Text::name(&format!("{}: {}", shortened(name, 7), number(share)));
                 sketch.label(text.small().ink(ink).optional(), Place::left_in(line));
@@ -192,7 +201,7 @@ fn draw_shares(
 fn split_bar(sketch: &mut Sketch, row: Area, unit: f32, truth: u32, estimate: u32) -> Area {
     let bar = row.left_part(unit * estimate as f32);
     let (own, foreign) = bar.split_left(unit * truth as f32);
-    for (part, colour) in [(own, OWN), (foreign, FOREIGN)] {
+    for (part, colour) in [(own, FOLLOWED), (foreign, OTHERS)] {
         if !part.is_empty() {
             sketch.rect(part, BAR_CORNER, Style::filled(colour));
         }
@@ -212,7 +221,7 @@ fn draw_top(sketch: &mut Sketch, stage: &Stage, area: Area, ranked: &[(&str, u32
             .zip(stage.focus)
             .is_some_and(|((item, _), focus)| **item == *focus.item);
         let style = if is_followed {
-            Style::filled(tint(OWN)).outlined(OWN, THIN)
+            Style::filled(tint(FOLLOWED)).outlined(FOLLOWED, THIN)
         } else {
             Style::line(Token::Line, THIN)
         };

@@ -1,9 +1,9 @@
-//! DDSketch: under the pile of all response times stand the buckets that count them, on the same
-//! number line.
+//! Draws a DDSketch as two histograms on one axis of response times: all times above, which the
+//! sketch does not keep, and its buckets below. The bucket with the percentile is highlighted.
 
-use super::parts::{BAR_CORNER, CHIP_HEIGHT, slim, storeys, thread};
+use super::parts::{BAR_CORNER, CHIP_HEIGHT, between_levels, slim, thread};
 use super::times::{Axis, draw_times, draw_truth, range};
-use super::{FOREIGN, Note, OWN, Stage};
+use super::{FOLLOWED, Note, OTHERS, Stage};
 use crate::experiment::{Phase, size_in_words};
 use crate::model::DdSketch;
 use explainer::words::number;
@@ -20,7 +20,8 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage, buckets: &DdSketch) -> Note {
     let [truth, pile, numbers, _, bars] =
         stage.area.rows(0.0, [line, Track::share(2.0), numbers, line, Track::share(3.0)]);
     let chosen = buckets.bucket_at(stage.now.settings.percentile);
-    let axis = Axis { row: numbers, end: range(stage, buckets.limits(chosen)[1] as u32) };
+    let [_, chosen_end] = buckets.limits(chosen);
+    let axis = Axis { row: numbers, end: range(stage, chosen_end as u32) };
     let column = |bucket| {
         let [left, right] = buckets.limits(bucket).map(|ms| axis.across(ms as f32, bars));
         let whole = left.union(right);
@@ -36,8 +37,13 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage, buckets: &DdSketch) -> Note {
 
     let unit = bars.h / buckets.buckets().map(|(_, count)| count).fold(LEAST_TOP, u32::max) as f32;
     for (bucket, count) in buckets.buckets() {
-        let bar = storeys(column(bucket), 1.0, 0.0..(unit * count as f32).max(sketch.space.small));
-        sketch.rect(bar, BAR_CORNER, Style::filled(if bucket == chosen { FOREIGN } else { OWN }));
+        let bar =
+            between_levels(column(bucket), 1.0, 0.0..(unit * count as f32).max(sketch.space.small));
+        sketch.rect(
+            bar,
+            BAR_CORNER,
+            Style::filled(if bucket == chosen { OTHERS } else { FOLLOWED }),
+        );
         let text = Text::soft(&number(count)).on_patch().optional();
         if sketch.width_of(&text) <= bar.w {
             sketch.label(text, Place::above(bar));
@@ -54,6 +60,7 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage, buckets: &DdSketch) -> Note {
         );
     }
 
+    // An empty sketch has no note.
     buckets.buckets().next()?;
     let [lower, upper] = buckets.limits(chosen).map(|ms| number(libm::round(ms) as u32));
     let name = stage.now.percentile_name();

@@ -1,9 +1,10 @@
-//! Under the mechanism: the estimate beside the truth and the promise, the error so far, and the
-//! memory.
+//! Up to three panels under the sketch: a gauge with the estimate, the true value and the range
+//! that theory promises; a chart of the error so far; and the memory beside that of an exact
+//! answer.
 
 use super::parts::QUIET;
-use super::{Extra, FOREIGN, GAUGE, OWN, Stage};
-use crate::experiment::{Experiment, Union, items};
+use super::{Extra, FOLLOWED, GAUGE, OTHERS, Stage};
+use crate::experiment::{Experiment, Sample, Union, items};
 use crate::settings::Method;
 use draw::scene::{Ink, Token};
 use explainer::words::{bytes, number, percent, shortened};
@@ -132,7 +133,7 @@ impl Gauge {
 
 /// The colour that the estimate has in the mechanism.
 fn estimate_colour(experiment: &Experiment) -> Token {
-    if experiment.settings.is_timed() { FOREIGN } else { OWN }
+    if experiment.settings.is_timed() { OTHERS } else { FOLLOWED }
 }
 
 /// HyperLogLog leaves its range in one stream of twenty.
@@ -145,17 +146,17 @@ fn draw_gauge(sketch: &mut Sketch, stage: &Stage, area: Area) {
     let Some(gauge) = gauge(experiment) else { return };
     // A count is about one item, and is known once the item has reached its cells.
     let is_count = matches!(experiment.settings.method, Method::CountMin | Method::Lossy);
-    let is_open =
+    let is_unknown =
         is_count && experiment.servers.is_empty() && (stage.focus.is_none() || stage.reach() < 1.0);
     let colour = estimate_colour(experiment);
-    let title = if is_open && stage.focus.is_none() { "Count of an item" } else { &gauge.title };
+    let title = if is_unknown && stage.focus.is_none() { "Count of an item" } else { &gauge.title };
     sketch.hit_area(area, GAUGE, "The error");
     let [body, legend] =
-        heading(sketch, area, title, if is_open { "?" } else { &gauge.figure }, colour);
+        heading(sketch, area, title, if is_unknown { "?" } else { &gauge.figure }, colour);
     let track =
         body.padded(ESTIMATE_RADIUS * sketch.em, 0.0).flattened_to(SCALE_HEIGHT * sketch.em);
     sketch.rect(track, CELL_CORNER * sketch.em, Style::filled(Token::Line));
-    if is_open {
+    if is_unknown {
         return;
     }
 
@@ -166,11 +167,8 @@ fn draw_gauge(sketch: &mut Sketch, stage: &Stage, area: Area) {
     let mut keys = vec![Key::drawn(gauge.mark_name, DOT_RADIUS, draw_mark)];
     if let Some((range, name)) = gauge.promised {
         let band = Style::filled(Ink { token: PROMISE, ..QUIET });
-        sketch.rect(
-            up_to(range.end).split_left(up_to(range.start).w).1,
-            CELL_CORNER * sketch.em,
-            band,
-        );
+        let (_, promised) = up_to(range.end).split_left(up_to(range.start).w);
+        sketch.rect(promised, CELL_CORNER * sketch.em, band);
         keys.push(Key::square(name, band));
     }
 
@@ -201,20 +199,20 @@ fn draw_history(sketch: &mut Sketch, stage: &Stage, area: Area) {
         Method::Frugal | Method::DdSketch => ("Error so far, in ms", rounded),
     };
 
-    let [plot, foot] = heading(sketch, area, title, &words(last.error), OWN);
+    let [plot, foot] = heading(sketch, area, title, &words(last.error), FOLLOWED);
     let plot = plot.inset(sketch.space.tiny);
     let end = history.iter().map(|sample| sample.items).fold(experiment.length().max(1), u32::max);
-    let top =
-        history.iter().map(|it| it.error.max(it.promised.unwrap_or(0.0))).fold(LEAST_TOP, f64::max);
+    let highest = |sample: &Sample| sample.error.max(sample.promised.unwrap_or(0.0));
+    let top = history.iter().map(highest).fold(LEAST_TOP, f64::max);
     let point =
         |items: u32, value: f64| plot.point(items as f32 / end as f32, 1.0 - (value / top) as f32);
     let errors = history.iter().map(|sample| point(sample.items, sample.error));
     let promises = history.iter().filter_map(|sample| Some(point(sample.items, sample.promised?)));
     let promise = Style::line(PROMISE, THIN).dashed();
     sketch.line(plot.bottom_left(), plot.bottom_right(), Style::line(WIRE, HAIRLINE));
-    sketch.path(&Path::through(errors), Style::line(OWN, MEDIUM));
+    sketch.path(&Path::through(errors), Style::line(FOLLOWED, MEDIUM));
     sketch.path(&Path::through(promises), promise);
-    sketch.circle(point(last.items, last.error), DOT_RADIUS * sketch.em, Style::filled(OWN));
+    sketch.circle(point(last.items, last.error), DOT_RADIUS * sketch.em, Style::filled(FOLLOWED));
 
     let axis = Text::soft(&items(end));
     let (legend, axis_end) = foot.split_right(sketch.width_of(&axis));
@@ -232,13 +230,14 @@ fn draw_memory(sketch: &mut Sketch, stage: &Stage, area: Area) {
     const SHORTEST_BAR_PX: f32 = 2.0;
     let own = stage.now.used_bytes();
     let exact = stage.now.exact_bytes();
-    let [body, legend] = heading(sketch, area, "Memory", &bytes(own), OWN);
+    let [body, legend] = heading(sketch, area, "Memory", &bytes(own), FOLLOWED);
     let rows = body.padded(0.0, sketch.space.tiny).flattened_to(BARS_HEIGHT * sketch.em).grid(
         1,
         2,
         sketch.space.tiny,
     );
-    for ((size, ink), row) in [(own, OWN.into()), (exact, QUIET)].into_iter().zip(rows.cells()) {
+    for ((size, ink), row) in [(own, FOLLOWED.into()), (exact, QUIET)].into_iter().zip(rows.cells())
+    {
         let bar = row
             .left_part((row.w * size as f32 / own.max(exact).max(1) as f32).max(SHORTEST_BAR_PX));
         sketch.rect(bar, CELL_CORNER * sketch.em, Style::filled(ink));

@@ -4,7 +4,7 @@
 
 use super::parts::{CHIP_HEIGHT, chip, thread};
 use super::times::{Axis, draw_times, draw_truth, range};
-use super::{FOREIGN, Note, OWN, Stage};
+use super::{FOLLOWED, Note, OTHERS, Stage};
 use crate::experiment::size_in_words;
 use crate::model::{Frugal, Summary};
 use draw::motion::lerp;
@@ -13,7 +13,7 @@ use explainer::words::number;
 use sketch::sizes::{MARK_ARM, MEDIUM, THICK, THIN};
 use sketch::{Area, Path, Sketch, Style, Text, Track};
 
-const ESTIMATE: Token = FOREIGN;
+const ESTIMATE: Token = OTHERS;
 
 pub fn draw(sketch: &mut Sketch, stage: &Stage, frugal: &Frugal) -> Note {
     let chip_row = Track::fixed(CHIP_HEIGHT * sketch.em);
@@ -36,7 +36,7 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage, frugal: &Frugal) -> Note {
     let landing = axis.at(focus.time.into());
     thread(sketch, stage.origin, landing, stage.reach());
     if stage.reach() >= 1.0 {
-        sketch.circle(landing, MARK_ARM * sketch.em, Style::filled(OWN));
+        sketch.circle(landing, MARK_ARM * sketch.em, Style::filled(FOLLOWED));
     }
 
     stage.done()?;

@@ -1,8 +1,8 @@
-//! HyperLogLog: the last bits of an item's hash choose a register, and the zeros before them are
-//! its rank. Each register is a pile as high as its highest rank.
+//! Draws HyperLogLog: the last bits of an item's hash choose a register, and the zeros before them
+//! are its rank. Each register is a pile as high as its highest rank.
 
-use super::parts::{BAR_CORNER, CHIP_HEIGHT, QUIET, Thinned, bricks, slim, storeys, thread};
-use super::{FOREIGN, Note, OWN, Stage};
+use super::parts::{BAR_CORNER, CHIP_HEIGHT, QUIET, Thinned, between_levels, bricks, slim, thread};
+use super::{FOLLOWED, Note, OTHERS, Stage};
 use crate::experiment::{Focus, Phase, Verb, size_in_words};
 use crate::model::{HyperLogLog, Split};
 use draw::motion::lerp;
@@ -12,11 +12,11 @@ use sketch::sizes::{CELL_CORNER, LINE_HEIGHT, THICK, THIN};
 use sketch::{Area, Em, Place, Point, Sketch, Style, Text, Track, faded, tint};
 
 /// The colour of the bits that give the rank.
-pub const RANK: Token = FOREIGN;
+pub const RANK: Token = OTHERS;
 const SCALE_WIDTH: Em = Em(4.6);
 const NARROWEST_REGISTER_PX: f32 = 10.0;
-/// With more registers than this, they have no grounds.
-const MOST_GROUNDS: u32 = 16;
+/// With more registers than this, they have no backgrounds.
+const MOST_BACKGROUNDS: u32 = 16;
 /// The scale reaches at least this rank.
 const LEAST_TOP: u8 = 4;
 
@@ -28,9 +28,9 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage, registers: &HyperLogLog) -> Note
     let (plot, scale) = body.padded(THICK, 0.0).split_right(SCALE_WIDTH * em);
     let cells = Thinned::new(registers.registers().len() as u32, plot.w / NARROWEST_REGISTER_PX);
     let split = stage.focus.map(|focus| registers.split(focus.item.as_bytes()));
-    let drawn =
-        cells.places().chain(split.map(|it| it.register)).map(|place| registers.register(place));
-    let highest = drawn.chain(split.map(|it| it.rank)).fold(LEAST_TOP, u8::max);
+    let drawn = cells.places().chain(split.map(|hash| hash.register));
+    let ranks = drawn.map(|place| registers.register(place)).chain(split.map(|hash| hash.rank));
+    let highest = ranks.fold(LEAST_TOP, u8::max);
     let levels = u32::from(highest) + 1;
     let unit = plot.h / levels as f32;
 
@@ -38,13 +38,14 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage, registers: &HyperLogLog) -> Note
         if cells.stride > 1 { "registers".into() } else { size_in_words(&stage.now.summary) };
     stage.side_label(sketch, plot, &name, &cells.remark().unwrap_or("highest ranks".into()));
     draw_scale(sketch, plot, scale, levels);
-    let ink = if split.is_some() { QUIET } else { faded(OWN) };
+    let ink = if split.is_some() { QUIET } else { faded(FOLLOWED) };
     for place in cells.places() {
         let column = cells.column(plot, place);
-        if cells.drawn <= MOST_GROUNDS {
+        if cells.drawn <= MOST_BACKGROUNDS {
             sketch.rect(column, BAR_CORNER, Style::filled(Token::Wash));
         }
-        if split.is_none_or(|it| it.register / cells.stride != place / cells.stride) {
+        // The followed item's column is drawn last, in its own colour.
+        if split.is_none_or(|hash| hash.register / cells.stride != place / cells.stride) {
             bricks(sketch, column, unit, 0.0..registers.register(place).into(), ink);
         }
     }
@@ -57,11 +58,11 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage, registers: &HyperLogLog) -> Note
             registers.count(),
         );
         let frame = plot.grown(THICK);
-        sketch.rect(frame, CELL_CORNER * em, Style::line(OWN, THIN));
+        sketch.rect(frame, CELL_CORNER * em, Style::line(FOLLOWED, THIN));
         sketch.arrow(
             frame.top_middle(),
             plot.in_row(hash).bottom_middle().down(THICK),
-            Style::line(OWN, THIN),
+            Style::line(FOLLOWED, THIN),
         );
         let all = size_in_words(&stage.now.summary);
         let memory = bytes(stage.now.used_bytes());
@@ -82,14 +83,14 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage, registers: &HyperLogLog) -> Note
     } else {
         new as f32
     };
-    let offered = storeys(column, unit, 0.0..split.rank.into());
-    bricks(sketch, column, unit, 0.0..height, OWN.into());
+    let offered = between_levels(column, unit, 0.0..split.rank.into());
+    bricks(sketch, column, unit, 0.0..height, FOLLOWED.into());
     thread(sketch, exit, column.top_middle(), 2.0 * stage.reach() - 1.0);
     if stage.reach() >= 1.0 {
         thread(
             sketch,
             column.top_middle(),
-            offered.union(storeys(column, unit, 0.0..new as f32)).top_middle(),
+            offered.union(between_levels(column, unit, 0.0..new as f32)).top_middle(),
             1.0,
         );
         sketch.rect(offered, CELL_CORNER * em, Style::line(RANK, THICK));
@@ -101,7 +102,7 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage, registers: &HyperLogLog) -> Note
 fn draw_estimate(sketch: &mut Sketch, area: Area, truth: u64, estimate: u64) {
     let rows = area.grid(1, 2, sketch.space.small).cells();
     for (row, (name, items, colour)) in
-        rows.zip([("distinct items", truth, Token::Soft), ("estimate", estimate, OWN)])
+        rows.zip([("distinct items", truth, Token::Soft), ("estimate", estimate, FOLLOWED)])
     {
         let bar = row.left_part(row.w * items as f32 / truth.max(estimate).max(1) as f32);
         sketch.rect(
@@ -118,8 +119,10 @@ fn draw_estimate(sketch: &mut Sketch, area: Area, truth: u64, estimate: u64) {
 
 /// `old` and `new` are the register's values before and after the step.
 fn note(focus: &Focus, rank: u32, old: u32, new: u32) -> Option<Text> {
+    if focus.phase == Phase::Finding {
+        return None;
+    }
     Some(match focus.verb {
-        _ if focus.phase == Phase::Finding => return None,
         Verb::Add if focus.phase == Phase::Batch && rank == new => {
             Text::note(&format!("Rank {new} is this register’s maximum."))
         }
@@ -170,10 +173,11 @@ fn draw_hash(
     stage.side_label(sketch, area, "hash", &format!("last {count} bits"));
     thread(sketch, stage.origin, row.top_middle(), 2.0 * stage.reach());
     for bit in 0..count {
-        let colour = if bit < precision { Some(OWN) } else { (bit < used).then_some(RANK) };
-        let style = colour
-            .map_or(Style::filled(Token::Wash), |it| Style::filled(tint(it)).outlined(it, THIN));
-        let digit = if split.hash >> bit & 1 == 1 { "1" } else { "0" };
+        let colour = if bit < precision { Some(FOLLOWED) } else { (bit < used).then_some(RANK) };
+        let style = colour.map_or(Style::filled(Token::Wash), |colour| {
+            Style::filled(tint(colour)).outlined(colour, THIN)
+        });
+        let digit = if (split.hash >> bit) & 1 == 1 { "1" } else { "0" };
         let text =
             if colour.is_some() { Text::name(digit).small() } else { Text::soft(digit).optional() };
         sketch.rect(slim(cell(bit)), CELL_CORNER * sketch.em, style);
@@ -181,7 +185,8 @@ fn draw_hash(
     }
 
     let border = cell(precision).in_row(names).right_middle();
-    let register = Text::name(&format!("register {}", number(split.register))).small().ink(OWN);
+    let register =
+        Text::name(&format!("register {}", number(split.register))).small().ink(FOLLOWED);
     let exit = Point::new(border.x + sketch.width_of(&register) / 2.0, names.bottom());
     sketch.label(
         Text::name(&format!("rank {}", split.rank)).small().ink(RANK),

@@ -1,6 +1,6 @@
 //! The exact list as memory: a square for each letter, or for many bytes once the list is long.
 
-use super::{Note, OWN, Stage};
+use super::{FOLLOWED, Note, Stage};
 use crate::experiment::Verb;
 use explainer::words::{bytes, count};
 use sketch::sizes::CELL_CORNER;
@@ -32,6 +32,7 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage) -> Note {
 /// Returns the square of the last letter.
 fn draw_letters(sketch: &mut Sketch, stage: &Stage) -> Option<Area> {
     let truth = &stage.now.truth;
+    // An item that does not fit into the rest of a row begins the next one.
     let start_of = |end: usize, length: usize| {
         if end % LETTERS_IN_ROW + length > LETTERS_IN_ROW {
             end.next_multiple_of(LETTERS_IN_ROW)
@@ -41,7 +42,8 @@ fn draw_letters(sketch: &mut Sketch, stage: &Stage) -> Option<Area> {
     };
 
     let squares = truth.items().fold(0, |end, (item, _)| start_of(end, item.len()) + item.len());
-    let grid = stage.area.split_top(sketch.em).1.grid(
+    let (_, body) = stage.area.split_top(sketch.em);
+    let grid = body.grid(
         LETTERS_IN_ROW,
         squares.div_ceil(LETTERS_IN_ROW).max(FEWEST_ROWS),
         sketch.space.small,
@@ -51,8 +53,8 @@ fn draw_letters(sketch: &mut Sketch, stage: &Stage) -> Option<Area> {
     stage.side_label(sketch, stage.area, "memory", "a byte a letter");
     let mut end = 0;
     for (nth, (item, _)) in truth.items().enumerate() {
-        let look = if stage.focus.is_some_and(|it| *it.item == *item) {
-            Look::Solid(OWN)
+        let look = if stage.focus.is_some_and(|focus| *focus.item == *item) {
+            Look::Solid(FOLLOWED)
         } else {
             Look::Tinted(hue(1 + nth % 3))
         };
@@ -73,13 +75,14 @@ fn draw_letters(sketch: &mut Sketch, stage: &Stage) -> Option<Area> {
 
 /// Returns the last full square.
 fn draw_squares(sketch: &mut Sketch, stage: &Stage, size: u64) -> Option<Area> {
+    // The bytes in a square: the least power of ten with which all squares fit.
     let unit =
         10u64.saturating_pow((size / MOST_SQUARES).max(1).ilog10() + 1).max(LEAST_BYTES_IN_SQUARE);
     let used = size.div_ceil(unit) as usize;
     let grid = stage.area.packed(MOST_SQUARES as usize, 1.0, sketch.space.small);
     stage.side_label(sketch, stage.area, "memory", &format!("{} a square", bytes(unit)));
-    grid.cells()
-        .take(used)
-        .for_each(|cell| sketch.rect(cell, CELL_CORNER * sketch.em, Style::filled(OWN)));
+    for cell in grid.cells().take(used) {
+        sketch.rect(cell, CELL_CORNER * sketch.em, Style::filled(FOLLOWED));
+    }
     Some(grid.cell(used.checked_sub(1)?))
 }

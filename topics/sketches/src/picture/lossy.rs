@@ -1,8 +1,9 @@
-//! Lossy counting: each entry is a pile on a dashed base, which is what it may have missed. A line
-//! rises by one with each window, and takes the piles that do not reach above it.
+//! Draws lossy counting. Each entry of the table is a pile of bricks, one for each counted arrival,
+//! on a dashed base for the arrivals that it may have missed. A water line rises by one with each
+//! window. At the end of a window, the entries that do not reach above it are dropped.
 
-use super::parts::{BAR_CORNER, NARROWEST_BOX, QUIET, bricks, slim, storeys, thread};
-use super::{Note, OWN, Stage};
+use super::parts::{BAR_CORNER, NARROWEST_BOX, QUIET, between_levels, bricks, slim, thread};
+use super::{FOLLOWED, Note, Stage};
 use crate::experiment::{Phase, Verb};
 use crate::model::{Entry, Lossy, Summary};
 use draw::scene::{Ink, Token};
@@ -38,7 +39,7 @@ impl Piles {
 
     /// The counted arrivals of an entry, above those that it may have missed.
     fn counted(&self, index: usize, entry: Entry) -> Area {
-        storeys(self.column(index), self.unit, entry.missed as f32..entry.at_most() as f32)
+        between_levels(self.column(index), self.unit, entry.missed as f32..entry.at_most() as f32)
     }
 }
 
@@ -61,7 +62,7 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage, after: &Lossy) -> Note {
     let (line, _) = last_window(table);
     let unit = plot.h / top(&entries, line) as f32;
     let piles = Piles { plot, slots: entries.len().max(FEWEST_SLOTS), unit, em };
-    let water = storeys(plot, unit, 0.0..line as f32);
+    let water = between_levels(plot, unit, 0.0..line as f32);
     let is_dropped = |entry: &Entry| is_pruning && entry.at_most() <= line;
     let followed =
         entries.iter().position(|(item, _)| stage.focus.is_some_and(|focus| **item == *focus.item));
@@ -69,8 +70,9 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage, after: &Lossy) -> Note {
     draw_window(sketch, stage, window, table);
     label_table(sketch, stage, counts.union(plot), after, entries.len() < table.entries().len());
     sketch.rect(water, 0.0, Style::filled(tint(LINE)));
-    if let Some(slot) = followed.filter(|_| !is_pruning) {
-        draw_thread(sketch, stage, &piles, slot, entries[slot].1);
+    if !is_pruning && let Some(slot) = followed {
+        let (_, entry) = entries[slot];
+        draw_thread(sketch, stage, &piles, slot, entry);
     }
 
     for (slot, (item, entry)) in entries.iter().enumerate() {
@@ -114,11 +116,8 @@ fn label_table(sketch: &mut Sketch, stage: &Stage, area: Area, table: &Lossy, is
 fn draw_thread(sketch: &mut Sketch, stage: &Stage, piles: &Piles, slot: usize, entry: Entry) {
     let count_height = LINE_HEIGHT * sketch.em;
     let turn = piles.slot(slot).top_middle().up(count_height);
-    let goal = piles.counted(slot, entry).top_middle().up(if entry.count > 0 {
-        count_height
-    } else {
-        0.0
-    });
+    let above_pile = if entry.count > 0 { count_height } else { 0.0 };
+    let goal = piles.counted(slot, entry).top_middle().up(above_pile);
     thread(sketch, stage.origin, turn, 2.0 * stage.reach());
     thread(sketch, turn, goal, 2.0 * stage.reach() - 1.0);
 }
@@ -134,13 +133,15 @@ fn draw_entry(
 ) {
     let column = piles.column(slot);
     let counted = piles.counted(slot, entry);
-    let ink = match is_dropped {
-        true => Ink::with_alpha(Token::Red, 70),
-        false if is_followed => OWN.into(),
-        false => QUIET,
+    let ink = if is_dropped {
+        Ink::with_alpha(Token::Red, 70)
+    } else if is_followed {
+        FOLLOWED.into()
+    } else {
+        QUIET
     };
     if entry.missed > 0 && column.w >= NARROWEST_BOX {
-        let base = storeys(column, piles.unit, 0.0..entry.missed as f32);
+        let base = between_levels(column, piles.unit, 0.0..entry.missed as f32);
         sketch.rect(base, BAR_CORNER, Style::line(QUIET, HAIRLINE).dashed());
     }
 
@@ -156,7 +157,7 @@ fn draw_entry(
 /// A narrow slot has no name: one or two letters would say nothing.
 fn draw_name(sketch: &mut Sketch, slot: Area, item: &str, is_followed: bool) {
     const FEWEST_LETTERS: usize = 5;
-    let text = Text::new(item).small().ink(if is_followed { OWN } else { Token::Ink });
+    let text = Text::new(item).small().ink(if is_followed { FOLLOWED } else { Token::Ink });
     let least = sketch.width_of(&Text::soft(&shortened(item, FEWEST_LETTERS)));
     let room = slot.padded(sketch.space.tiny, 0.0);
     sketch.label(sketch.clipped(text, room.w.max(least)).optional(), Place::inside(room));

@@ -1,8 +1,8 @@
 //! Two servers: their sketches stand above each other, and fall into a merged one. Each part of a
 //! merged cell has the colour of the server that it comes from.
 
-use super::parts::{BAR_CORNER, Thinned, storeys, thread};
-use super::{Note, OWN, Stage};
+use super::parts::{BAR_CORNER, Thinned, between_levels, thread};
+use super::{FOLLOWED, Note, Stage};
 use crate::experiment::{Union, Verb};
 use crate::model::Summary;
 use draw::motion::lerp;
@@ -17,7 +17,7 @@ const SERVERS: [(&str, Token); 2] = [("server A", Token::Green), ("server B", To
 const TIE: Token = Token::Soft;
 const NARROWEST_CELL_PX: f32 = 5.0;
 /// With more cells than this, a lane has one ground for all.
-const MOST_GROUNDS: u32 = 64;
+const MOST_BACKGROUNDS: u32 = 64;
 
 /// The room of one sketch: a line for what it answers, over its cells.
 #[derive(Clone, Copy)]
@@ -34,12 +34,12 @@ impl Lane {
 
     fn draw(self, sketch: &mut Sketch, stage: &Stage, name: &str, colour: Token, answer: &str) {
         let ground = Style::filled(Token::Wash);
-        match self.cells.drawn <= MOST_GROUNDS {
-            true => self
-                .cells
-                .places()
-                .for_each(|place| sketch.rect(self.column(place), BAR_CORNER, ground)),
-            false => sketch.rect(self.plot, BAR_CORNER, ground),
+        if self.cells.drawn <= MOST_BACKGROUNDS {
+            for place in self.cells.places() {
+                sketch.rect(self.column(place), BAR_CORNER, ground);
+            }
+        } else {
+            sketch.rect(self.plot, BAR_CORNER, ground);
         }
         stage.side_label(sketch, self.plot, name, &self.cells.remark().unwrap_or_default());
         // Without a margin, the name begins the line. An item's threads pass behind it.
@@ -65,7 +65,7 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage) -> Note {
             stage,
             name,
             colour,
-            &says(stage, summary, now.truth.distinct_on(server)),
+            &answer_in_words(stage, summary, now.truth.distinct_on(server)),
         );
     }
 
@@ -75,21 +75,25 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage) -> Note {
             stage,
             "merged",
             Token::Ink,
-            &says(stage, &now.summary, now.truth.distinct()),
+            &answer_in_words(stage, &now.summary, now.truth.distinct()),
         );
     }
 
-    let unit = lanes[0].plot.h
-        / cells.places().map(|place| now.summary.cell(place)).fold(1, u32::max) as f32;
+    let highest = cells.places().map(|place| now.summary.cell(place)).fold(1, u32::max);
+    let unit = lanes[0].plot.h / highest as f32;
     for place in cells.places() {
         draw_cell(sketch, stage, lanes, unit, place, [a.cell(place), b.cell(place)]);
     }
 
-    if let Some(focus) = stage.focus.filter(|it| it.verb == Verb::Add || now.is_whole()) {
-        let lane = lanes.get(focus.server).filter(|_| focus.verb == Verb::Add).unwrap_or(&merged);
+    if let Some(focus) = stage.focus.filter(|focus| focus.verb == Verb::Add || now.is_whole()) {
+        // An item is added on its server, but looked up in the merged sketch.
+        let lane = match lanes.get(focus.server) {
+            Some(lane) if focus.verb == Verb::Add => lane,
+            _ => &merged,
+        };
         for column in stage.places().into_iter().map(|place| lane.column(place)) {
             thread(sketch, stage.origin, column.top_middle(), stage.reach());
-            sketch.rect(column, BAR_CORNER, Style::line(OWN, THIN));
+            sketch.rect(column, BAR_CORNER, Style::line(FOLLOWED, THIN));
         }
     }
 
@@ -129,7 +133,7 @@ fn draw_cell(
         SERVERS.into_iter().enumerate().filter(|(server, _)| values[*server] > 0)
     {
         let own = 0.0..values[server] as f32;
-        let bar = storeys(lanes[server].column(place), unit, own.clone());
+        let bar = between_levels(lanes[server].column(place), unit, own.clone());
         let is_outdone = now.is_whole() && !is_sum && values[server] < values[1 - server];
         sketch.rect(
             bar,
@@ -142,7 +146,7 @@ fn draw_cell(
             } else {
                 own
             };
-            let goal = storeys(merged.column(place), unit, levels);
+            let goal = between_levels(merged.column(place), unit, levels);
             let colour = if !is_sum && values[0] == values[1] { TIE } else { colour };
             sketch.rect(
                 Area { y: lerp(bar.y, goal.y, motion), ..goal },
@@ -158,7 +162,7 @@ fn distinct(summary: &Summary) -> Option<u64> {
 }
 
 /// What a sketch answers, or how full it is. `truth` is the number of its distinct items.
-fn says(stage: &Stage, summary: &Summary, truth: usize) -> String {
+fn answer_in_words(stage: &Stage, summary: &Summary, truth: usize) -> String {
     let watched = &stage.now.watched;
     match summary {
         Summary::HyperLogLog(registers) => {

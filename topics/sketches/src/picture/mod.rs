@@ -1,5 +1,7 @@
-//! The picture: the stream on top, from which one item falls into the sketch; a note; and how wrong
-//! the sketch is.
+//! Lays out the picture. From the top: the stream of items, from which the followed one falls into
+//! the sketch; the sketch's mechanism, for which each kind has a module; a note; and a footer that
+//! shows how wrong the sketch is. (The type `Sketch` is the drawing surface, and the data structure
+//! is a `Summary`.)
 
 mod bloom;
 mod coins;
@@ -32,9 +34,9 @@ pub const CELLS: Subject = SubjectKind::Sketch.subject(1);
 pub const GAUGE: Subject = SubjectKind::Error.subject(1);
 
 /// The colour of the item that is followed, and of its share in a counter.
-const OWN: Token = Token::Blue;
+const FOLLOWED: Token = Token::Blue;
 /// The colour of what other items have put into its counters.
-const FOREIGN: Token = Token::Orange;
+const OTHERS: Token = Token::Orange;
 
 const MARGIN_WIDTH: Em = Em(7.3);
 const STREAM_HEIGHT: Em = Em(1.9);
@@ -116,6 +118,7 @@ impl Drawing for Experiment {
         let mut sketch = Sketch::new(view);
         let now = moment.after;
         let has = |part| view.parts.has(part);
+        // These parts replace the usual picture, so "all parts" does not include them.
         let is_chosen = |part| has(part) && view.parts != Parts::ALL;
         let follows_item = !is_chosen(Extra::Strangers) && !is_chosen(Extra::Estimate);
         let panels = footer::panels(&sketch, has);
@@ -125,18 +128,19 @@ impl Drawing for Experiment {
         let [stream, body, band, foot] = sketch.stage().rows(sketch.space.medium, tracks);
         let margin = Track::fixed(MARGIN_WIDTH * sketch.em).only_if(sketch.size != Size::Phone);
         let [margin, main] = body.columns(sketch.space.small, [margin, Track::rest()]);
+        let gap_below = if panels.is_empty() { sketch.space.large } else { 0.0 };
+        let (area, _) = main.padded(0.0, sketch.space.small).split_bottom(gap_below);
+
+        let focus = moment.step().and_then(|step| step.detail.as_ref());
         let stage = Stage {
             now,
             before: moment.before,
-            focus: moment.step().and_then(|step| step.detail.as_ref()).filter(|_| follows_item),
+            focus: if follows_item { focus } else { None },
             is_streaming: moment.operation().is_none(),
             hides_size: is_chosen(Extra::Guess) && now.truth.fed < now.length(),
             follows_item,
             motion: motion(moment),
-            area: main
-                .padded(0.0, sketch.space.small)
-                .split_bottom(if panels.is_empty() { sketch.space.large } else { 0.0 })
-                .0,
+            area,
             margin,
             origin: main.in_row(stream).bottom_middle(),
         };
@@ -194,7 +198,7 @@ fn draw_stream(sketch: &mut Sketch, stage: &Stage, row: Area) {
         row.columns(sketch.space.small, [Track::rest(), pill, Track::rest()]);
     sketch.hit_area(queue.union(pill), STREAM, "The stream");
     if stage.focus.is_some() {
-        sketch.pill(pill, Look::Solid(OWN), text);
+        sketch.pill(pill, Look::Solid(FOLLOWED), text);
     }
     draw_queue(sketch, stage, queue);
 
@@ -219,7 +223,8 @@ fn draw_queue(sketch: &mut Sketch, stage: &Stage, row: Area) {
     let slots = (0..)
         .map(|slot| first.moved(-pitch * (slot as f32 + slide), 0.0))
         .take_while(|slot| slot.x >= row.x);
-    for (position, slot) in (now.truth.fed + u32::from(has_left)..now.length()).zip(slots) {
+    let next = if has_left { now.truth.fed + 1 } else { now.truth.fed };
+    for (position, slot) in (next..now.length()).zip(slots) {
         match now.settings.method {
             Method::Frugal | Method::DdSketch => {
                 chip(sketch, slot, None, Text::new(&in_ms(now.time_at(position))).optional())

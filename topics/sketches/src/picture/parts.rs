@@ -34,7 +34,7 @@ pub fn item_chip(sketch: &mut Sketch, area: Area, colour: Option<Token>, item: &
 
 /// The followed item's way to one of its cells, as far as it has come.
 pub fn thread(sketch: &mut Sketch, from: Point, to: Point, share: f32) {
-    sketch.path(&fall(from, to, share), Style::line(super::OWN, MEDIUM));
+    sketch.path(&fall(from, to, share), Style::line(super::FOLLOWED, MEDIUM));
 }
 
 /// The first share, from 0 to 1, of an S-shaped way that leaves and arrives upright.
@@ -86,7 +86,7 @@ pub fn slim(column: Area) -> Area {
 }
 
 /// The part of a column between two heights, which are counted in `unit`s from its foot.
-pub fn storeys(column: Area, unit: f32, levels: Range<f32>) -> Area {
+pub fn between_levels(column: Area, unit: f32, levels: Range<f32>) -> Area {
     column.bottom_part(levels.end * unit).split_bottom(levels.start * unit).0
 }
 
@@ -99,12 +99,12 @@ pub fn bricks(sketch: &mut Sketch, column: Area, unit: f32, levels: Range<f32>, 
     }
 
     if unit < LOWEST_BRICK_PX || column.w < NARROWEST_BOX {
-        return sketch.rect(storeys(column, unit, levels), BAR_CORNER, Style::filled(ink));
+        return sketch.rect(between_levels(column, unit, levels), BAR_CORNER, Style::filled(ink));
     }
     let mut level = levels.start;
     while level < levels.end && level * unit < column.h {
         let (_, brick) =
-            storeys(column, unit, level..levels.end.min(level + 1.0)).split_top(JOINT_PX);
+            between_levels(column, unit, level..levels.end.min(level + 1.0)).split_top(JOINT_PX);
         sketch.rect(brick, CELL_CORNER * sketch.em, Style::filled(ink));
         level += 1.0;
     }

@@ -1,7 +1,7 @@
 //! The number line of response times, which the sketches of percentiles share.
 
 use super::Stage;
-use super::parts::{BAR_CORNER, QUIET, slim, storeys};
+use super::parts::{BAR_CORNER, QUIET, between_levels, slim};
 use draw::scene::Token;
 use explainer::words::number;
 use sketch::sizes::THIN;
@@ -52,7 +52,7 @@ pub fn draw_times(sketch: &mut Sketch, stage: &Stage, pile: Area, axis: &Axis) {
         (pile.h - sketch.space.large).max(1.0) / bins.into_iter().fold(LEAST_TOP, u32::max) as f32;
     for (bin, count) in bins.into_iter().enumerate().filter(|(_, count)| *count > 0) {
         sketch.rect(
-            storeys(slim(pile.column(bin, BINS)), unit, 0.0..count as f32),
+            between_levels(slim(pile.column(bin, BINS)), unit, 0.0..count as f32),
             BAR_CORNER,
             Style::filled(QUIET),
         );
@@ -73,7 +73,10 @@ pub fn draw_times(sketch: &mut Sketch, stage: &Stage, pile: Area, axis: &Axis) {
 
 /// A dashed line at the true value through some rows, with its label at their foot.
 pub fn draw_truth(sketch: &mut Sketch, stage: &Stage, axis: &Axis, rows: [Area; 2], foot: Area) {
-    let Some(reading) = stage.now.reading().filter(|_| stage.now.truth.total() > 0) else { return };
+    if stage.now.truth.total() == 0 {
+        return;
+    }
+    let Some(reading) = stage.now.reading() else { return };
     for line in rows.map(|row| axis.across(reading.truth as f32, row)) {
         sketch.line(
             line.top_middle(),

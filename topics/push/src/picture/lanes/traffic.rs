@@ -244,7 +244,8 @@ impl Canvas<'_> {
         self.remark(plan.length / 6.0, Text::name("idle timer").small().ink(Token::Orange));
         let mut flights = lane.flights.iter().peekable();
         while let Some(flight) = flights.next() {
-            // The timer starts when a request arrives, and again when the server writes to a stream.
+            // The timer starts when a request arrives, and again when the server writes to a
+            // stream.
             let from = if matches!(flight.cargo, Cargo::Request(_)) {
                 flight.sent + self.stage.rules.latency
             } else if lane.way == Way::LongPoll {

@@ -1,5 +1,6 @@
-//! The text in a lane: its title, the server and the browser at its ends, and the note that explains
-//! the latest moment. The events are the goals of a football match, whose score the browser shows.
+//! The text in a lane: its title, the server and the browser at its ends, and the note that
+//! explains the latest moment. The events are the goals of a football match, whose score the
+//! browser shows.
 
 use super::{Canvas, Flow};
 use crate::model::Ms;

@@ -156,12 +156,9 @@ impl Design<'_> {
         let mut mark =
             |area: Area| sketch.rect(area, CELL_CORNER * sketch.em, Style::filled(CHECKED));
         for connection in 0..BUSY {
-            if scans
-                || wakeup
-                    .batch
-                    .iter()
-                    .any(|index| self.server.messages[*index as usize].connection == connection)
-            {
+            let is_from_here =
+                |index: &u32| self.server.messages[*index as usize].connection == connection;
+            if scans || wakeup.batch.iter().any(is_from_here) {
                 mark(sockets.column(connection.into(), BUSY.into()).fitted(1.0));
             }
         }
