@@ -8,7 +8,7 @@ use explainer::words::within;
 use explainer::{ActionButton, Actions, Assignment};
 use sim::Micros;
 
-const OFFERED_RESTART: u32 = 80;
+const BUTTON_RESTART: u32 = 80;
 
 impl Actions for World {
     fn act(&mut self, at: Micros, action: &Action) -> Result<(), String> {
@@ -51,10 +51,10 @@ impl Actions for World {
         let again = |label| ActionButton::new(label, Action::Again, 'a');
         match *self.experiment {
             Experiment::Counter(..) => {
-                let is_planned = self.restart_seconds.contains(&OFFERED_RESTART);
+                let is_planned = self.restart_seconds.contains(&BUTTON_RESTART);
                 let label = if is_planned { "Take the restart back" } else { "Restart the host" };
                 vec![
-                    ActionButton::new(label, Action::Restart(OFFERED_RESTART), 'x'),
+                    ActionButton::new(label, Action::Restart(BUTTON_RESTART), 'x'),
                     again("Measure again"),
                 ]
             }

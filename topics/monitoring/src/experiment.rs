@@ -12,13 +12,20 @@ use crate::settings::{Sampling, Settings, Show, Trouble};
 pub const P99: f64 = 0.99;
 const FAULT_BEGINS: u32 = 6 * 60;
 
+/// The whole result of what one picture shows.
 pub enum Experiment {
+    /// A shop's metrics, minute by minute.
     Levels(Vec<shop::Minute>),
+    /// A counter, and the samples that were scraped from it.
     Counter(Counter, Series),
     Requests(Timed),
-    Own(Histogram),
+    /// The histogram that the reader has pasted.
+    Pasted(Histogram),
+    /// The series of a metric, which follow from the settings alone.
     Labels,
+    /// What each alerting rule made of a day's incidents.
     Alerts(Vec<Watch>),
+    /// One lasting fault, and what the burn-rate rule made of it.
     Budget(Incident, Watch),
 }
 
@@ -30,6 +37,7 @@ pub struct Timed {
     pub host_p99: [u32; 2],
     pub histogram: Histogram,
     pub reported_p99: f64,
+    /// For each request, whether sampling keeps its trace.
     pub is_kept: Vec<bool>,
 }
 
@@ -58,12 +66,8 @@ impl Experiment {
                 let threshold = |wait| Rule::threshold(settings.threshold, wait);
                 let rules = [threshold(0), threshold(settings.wait_minutes), Rule::burn_rate()];
                 let day = day_with_blip(settings.blip);
-                Experiment::Alerts(
-                    rules[..=settings.rules as usize]
-                        .iter()
-                        .map(|rule| Watch::of(rule, &day))
-                        .collect(),
-                )
+                let chosen = &rules[..=settings.rules as usize];
+                Experiment::Alerts(chosen.iter().map(|rule| Watch::of(rule, &day)).collect())
             }
             Show::Budget => {
                 let fault = Incident::steady(
@@ -82,6 +86,7 @@ impl Experiment {
     }
 }
 
+/// The two hosts take turns, so each has every second request.
 pub fn times_of_host(times: &[u32], host: usize) -> Vec<u32> {
     times.iter().copied().skip(host).step_by(2).collect()
 }
@@ -90,6 +95,8 @@ impl Timed {
     fn of(settings: &Settings, requests: Vec<Request>) -> Timed {
         let times: Vec<_> = requests.iter().map(|request| request.ms).collect();
         let host_p99 = [0, 1].map(|host| p99(&times_of_host(&times, host)));
+
+        // The reader's bounds may be in any order, or equal. This lists them rising, once each.
         let bound_after =
             |lower: &u32| settings.upper_bounds().into_iter().filter(|bound| bound > lower).min();
         let fixed = Histogram::of(

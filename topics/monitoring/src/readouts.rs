@@ -65,8 +65,12 @@ impl Readouts for World {
     ];
 
     fn readouts(&self) -> Vec<Readout> {
-        let shown = |it: Readout| {
-            if self.is_done { it } else { Readout { value: None, text: "–".into(), ..it } }
+        let shown = |readout: Readout| {
+            if self.is_done {
+                readout
+            } else {
+                Readout { value: None, text: "–".into(), ..readout }
+            }
         };
         self.results().into_iter().map(shown).collect()
     }
@@ -139,10 +143,10 @@ impl World {
                 ]
             }
             Experiment::Requests(timed) => self.results_of_requests(timed),
-            Experiment::Own(histogram) => {
+            Experiment::Pasted(histogram) => {
                 vec![Readout::word(
                     "reported",
-                    histogram.quantile(P99).map(|it| (it, figure(it))),
+                    histogram.quantile(P99).map(|p99| (p99, figure(p99))),
                     "is the reported p99",
                 )]
             }

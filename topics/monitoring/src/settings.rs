@@ -72,7 +72,11 @@ explainer::settings! {
         #[setting("window", "Window", Kind::linear(10, 120).with_unit("s"))]
         window_seconds: u32 = 60,
         /// How many requests the counter counts in a minute.
-        #[setting("traffic", "Requests a minute", Kind::linear(1, 300).measuring(Measure::PerMinute))]
+        #[setting(
+            "traffic",
+            "Requests a minute",
+            Kind::linear(1, 300).measuring(Measure::PerMinute)
+        )]
         per_minute: u32 = 120,
         /// The second at which the window ends.
         #[setting("query", "Time of the query", Kind::linear(60, 120).with_unit("s"))]
@@ -121,7 +125,11 @@ explainer::settings! {
         is_bucketed: bool = false,
         /// The threshold rules fire if more than this many in 1,000 requests failed in the last 5
         /// minutes.
-        #[setting("threshold", "Threshold, failures in 1,000", Kind::linear(1, 100).measuring(Measure::PerThousand))]
+        #[setting(
+            "threshold",
+            "Threshold, failures in 1,000",
+            Kind::linear(1, 100).measuring(Measure::PerThousand)
+        )]
         threshold: u32 = 10,
         /// How long the threshold must be exceeded without a break before the second rule fires.
         #[setting("wait", "Wait", Kind::linear(0, 30).with_unit("min"))]
@@ -130,10 +138,18 @@ explainer::settings! {
         #[setting("rules", "Alert rules")]
         rules: Rules = Rules::Burn,
         /// How many in 1,000 requests fail during the fault. The budget allows one.
-        #[setting("failing", "Failures in 1,000", Kind::linear(1, 60).measuring(Measure::PerThousand))]
+        #[setting(
+            "failing",
+            "Failures in 1,000",
+            Kind::linear(1, 60).measuring(Measure::PerThousand)
+        )]
         failing: u32 = 30,
         /// How many in 1,000 requests fail during the two minutes of the second blip.
-        #[setting("blip", "Second blip, failures in 1,000", Kind::linear(10, 1000).measuring(Measure::PerThousand))]
+        #[setting(
+            "blip",
+            "Second blip, failures in 1,000",
+            Kind::linear(10, 1000).measuring(Measure::PerThousand)
+        )]
         blip: u32 = 70,
     }
 }

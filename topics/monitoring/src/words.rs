@@ -71,8 +71,8 @@ impl World {
                 let Some((rise, stretch)) = series.rise_and_stretch(end, window) else {
                     return "No data: a rate needs two samples in its window.".into();
                 };
-                let [increase, rate] =
-                    [1, window].map(|per| decimal::trimmed(rise * stretch / f64::from(per), 2));
+                let increase = decimal::trimmed(rise * stretch, 2);
+                let rate = decimal::trimmed(rise * stretch / f64::from(window), 2);
                 let covered =
                     (series.window(end, window).len() as u32 - 1) * settings.scrape_seconds;
                 let rises = format!("The samples rise by {} in {covered}\u{a0}s", figure(rise));
@@ -83,13 +83,18 @@ impl World {
                 }
             }
             Experiment::Requests(timed) => self.result_of_requests(timed),
-            Experiment::Own(histogram) => {
+            Experiment::Pasted(histogram) => {
                 format!("The true p99 may be {}.", true_range(histogram, P99))
             }
             Experiment::Labels => {
                 let mut factors =
                     vec![count(settings.pages, "page"), count(settings.hosts, "host")];
-                factors.extend((settings.users > 1).then(|| count(settings.users, "user")));
+                if settings.users > 1 {
+                    factors.push(count(settings.users, "user"));
+                }
+                if settings.is_bucketed {
+                    factors.push(count(settings.series_per_cell() / settings.users, "counter"));
+                }
                 factors.extend(
                     settings
                         .is_bucketed

@@ -21,7 +21,7 @@ pub struct World {
     events: Vec<Event>,
 }
 
-/// The experiment follows from the other fields, and its result stands in the events.
+/// The experiment follows from the other fields, and its result is in the events.
 impl Hash for World {
     fn hash<H: Hasher>(&self, state: &mut H) {
         (&self.settings, self.seed, &self.restart_seconds, self.is_done, self.ends, &self.events)
@@ -35,12 +35,18 @@ impl Simulation for World {
     type Data = Data;
 
     fn new(settings: &Settings, seed: u64, data: &Data) -> World {
-        let own = data.0.clone().filter(|_| settings.show == Show::Buckets);
+        let experiment = match &data.0 {
+            Some(histogram) if settings.show == Show::Buckets => {
+                Experiment::Pasted(histogram.clone())
+            }
+            // `begin` replaces this placeholder.
+            _ => Experiment::Labels,
+        };
         let mut world = World {
             settings: settings.clone(),
             seed,
             restart_seconds: Vec::new(),
-            experiment: Rc::new(own.map_or(Experiment::Labels, Experiment::Own)),
+            experiment: Rc::new(experiment),
             is_done: false,
             ends: 0,
             events: Vec::new(),
@@ -67,7 +73,7 @@ impl Simulation for World {
 
 impl World {
     pub fn begin(&mut self, at: Micros, head: &str) {
-        if !matches!(*self.experiment, Experiment::Own(_)) {
+        if !matches!(*self.experiment, Experiment::Pasted(_)) {
             self.experiment =
                 Rc::new(Experiment::run(&self.settings, self.seed, &self.restart_seconds));
         }

@@ -55,8 +55,11 @@ fn a_deep_blip_rings_the_burn_rate_but_not_the_wait() {
 fn the_unseen_requests_are_those_that_the_rises_lack() {
     for restart_seconds in [vec![80], vec![75], vec![78, 85], vec![40, 100]] {
         let counter = Counter { per_minute: 120, restart_seconds };
-        let unseen: usize =
-            counter.restart_seconds.iter().map(|it| counter.unseen_before(*it, 15).len()).sum();
+        let unseen: usize = counter
+            .restart_seconds
+            .iter()
+            .map(|second| counter.unseen_before(*second, 15).len())
+            .sum();
         let risen = counter.scraped(15, 120).samples.last().unwrap().risen;
         assert_eq!(risen + unseen as u64, 240, "{:?}", counter.restart_seconds);
     }

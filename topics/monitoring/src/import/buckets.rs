@@ -9,6 +9,7 @@ const LARGEST_NUMBER: f64 = 1e19;
 /// An upper limit, and the count of the values up to it.
 pub type Bucket = (f64, f64);
 
+/// Whether a bound is `+Inf`.
 pub fn is_open(bound: &str) -> bool {
     ["inf", "infinity"].iter().any(|word| bound.trim_start_matches('+').eq_ignore_ascii_case(word))
 }
@@ -25,7 +26,8 @@ pub fn bucket(bound: &str, count: Option<f64>) -> Result<Bucket, String> {
 }
 
 pub fn insert(buckets: &mut Vec<Bucket>, bucket: Bucket) -> Result<(), String> {
-    match buckets.binary_search_by(|other| other.0.total_cmp(&bucket.0)) {
+    let (bound, _) = bucket;
+    match buckets.binary_search_by(|(other, _)| other.total_cmp(&bound)) {
         Ok(_) => {
             return Err("a bucket appears twice with the same labels; paste one scrape only".into());
         }
@@ -66,11 +68,10 @@ pub fn sum<'a>(parts: impl Iterator<Item = &'a Histogram> + Clone) -> Result<His
                         paste one whole set"
                 .into());
         }
-        counts
-            .iter_mut()
-            .rev()
-            .zip(part.cumulative.iter().rev())
-            .for_each(|(total, count)| *total += count);
+        // A part may lack the lowest buckets, so the counts are aligned at the highest.
+        for (total, count) in counts.iter_mut().rev().zip(part.cumulative.iter().rev()) {
+            *total += count;
+        }
     }
 
     let sum = Histogram::from_counts(bounds.clone(), counts);

@@ -1,4 +1,10 @@
-//! A line in the text format of Prometheus and OpenMetrics, or in the result of a query.
+//! Parses a line in the text format of Prometheus and OpenMetrics, or in the result of a query:
+//!
+//! ```text
+//! checkout_seconds_bucket{page="pay",le="0.25"} 1530
+//! ```
+//!
+//! It is lenient, because such lines are often copied from forums, tables and chats.
 
 /// Stands for the name that the result of a query lacks.
 pub const NAMELESS: &str = "your query";
@@ -16,19 +22,24 @@ pub struct Sample<'a> {
 
 impl Sample<'_> {
     pub fn read(line: &str) -> Option<Sample<'_>> {
-        let line = Some(line.trim()).filter(|line| !line.starts_with('#'))?;
+        let line = line.trim();
+        if line.starts_with('#') {
+            return None;
+        }
         let Some((head, labels)) = line.split_once('{') else {
             let (name, rest) = line.split_once(char::is_whitespace)?;
             return Some(Sample { name, bound: None, other_labels: Vec::new(), rest: Some(rest) });
         };
-        let name = head
-            .trim_end()
-            .rsplit(|sign: char| !sign.is_alphanumeric() && !"_:.".contains(sign))
-            .next()?;
+
+        // The name is the last word before the brace, or else a quoted one after it, as in
+        // `{"http.requests",le="1"}`.
+        let is_in_name = |sign: char| sign.is_alphanumeric() || "_:.".contains(sign);
+        let outer_name = head.trim_end().rsplit(|sign| !is_in_name(sign)).next()?;
+        let outer_name = if outer_name.is_empty() { NAMELESS } else { outer_name };
         let inner_name =
             quoted(labels).and_then(|(name, after)| Some((name, after.strip_prefix(',')?)));
-        let (mut name, mut text) =
-            inner_name.unwrap_or((if name.is_empty() { NAMELESS } else { name }, labels));
+        let (mut name, mut text) = inner_name.unwrap_or((outer_name, labels));
+
         let mut bound = None;
         let mut other_labels = Vec::new();
         while let Some((key, value, rest)) = label(text) {
@@ -54,16 +65,18 @@ impl Sample<'_> {
         self.rest
             .unwrap_or_default()
             .split([' ', '\t', '\u{a0}', '|', '=', '>', ':', '`'])
-            .filter(|it| !it.is_empty())
+            .filter(|word| !word.is_empty())
     }
 }
 
-/// Forums join the lines of text that is not formatted as code.
+/// Splits a line that a forum has made of many, at each space after a digit.
 pub fn unjoined(line: &str) -> impl Iterator<Item = &str> {
     let mut previous = ' ';
     let is_joined = line.matches("_bucket{").count() > 2;
     line.split(move |sign| {
-        std::mem::replace(&mut previous, sign).is_ascii_digit() && sign == ' ' && is_joined
+        let follows_digit = previous.is_ascii_digit();
+        previous = sign;
+        is_joined && follows_digit && sign == ' '
     })
 }
 
@@ -78,10 +91,14 @@ fn quoted(text: &str) -> Option<(&str, &str)> {
     Some((value, rest.trim_start()))
 }
 
-/// Takes one `name="value"` off the text. People write dots for labels that they leave out.
+/// Takes one `name="value"` off the text, and returns the name, the value and the rest. People
+/// write dots for labels that they leave out.
 fn label(text: &str) -> Option<(&str, &str, &str)> {
     let (name, rest) = text.split_once('=').filter(|(name, _)| !name.contains('}'))?;
-    let (value, rest) = quoted(rest).or_else(|| Some(rest.split_at(rest.find([',', '}'])?)))?;
+    let (value, rest) = match quoted(rest) {
+        Some(value_and_rest) => value_and_rest,
+        None => rest.split_at(rest.find([',', '}'])?),
+    };
     Some((
         name.trim_matches([' ', ',', '.', '…']),
         value.trim_matches(['\'', '"', '\\']),

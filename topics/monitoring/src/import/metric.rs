@@ -1,4 +1,5 @@
-//! The facts about one histogram in a paste.
+//! Collects all that a paste says about one Prometheus histogram: its `_bucket`, `_sum` and
+//! `_count` lines, grouped by their labels, and any query about it. `rules` diagnoses the result.
 
 use super::buckets::{self, Bucket};
 use super::exposition::{Sample, unjoined};
@@ -28,6 +29,7 @@ pub struct Set {
 }
 
 impl Set {
+    /// Where the count of a bucket is in the paste.
     pub fn place(&self, bound: f64) -> Option<Span> {
         self.places.iter().find(|(known, _)| *known == bound).map(|(_, at)| *at)
     }
@@ -37,20 +39,21 @@ impl Set {
     }
 
     fn add(&mut self, bucket: Bucket, at: Span) -> Result<(), String> {
-        let begins_next_scrape =
-            matches!(self.places[..], [(first, _), _, ..] if first == bucket.0);
+        let (bound, _) = bucket;
+        // When the first bound comes again, the paste goes on with another scrape.
+        let begins_next_scrape = matches!(self.places[..], [(first, _), _, ..] if first == bound);
         // A line that is quoted above its scrape comes again, unchanged, after lower buckets.
-        if begins_next_scrape
+        let first_was_quoted = begins_next_scrape
             && self.place(f64::INFINITY).is_none()
-            && self.buckets.iter().skip(1).any(|known| *known == bucket)
-        {
+            && self.buckets.iter().skip(1).any(|known| *known == bucket);
+        if first_was_quoted {
             self.places.remove(0);
             self.buckets.retain(|known| *known != bucket);
         } else if begins_next_scrape {
             self.earlier = std::mem::take(&mut self.buckets);
             self.places.clear();
         }
-        self.places.push((bucket.0, at));
+        self.places.push((bound, at));
         buckets::insert(&mut self.buckets, bucket)
     }
 }
@@ -69,16 +72,23 @@ pub struct Metric {
 }
 
 fn asked_quantile(line: Line) -> Option<f64> {
-    let (argument, _) = line.text.split_once(FUNCTION)?.1.split_once(',')?;
+    let (_, arguments) = line.text.split_once(FUNCTION)?;
+    let (argument, _) = arguments.split_once(',')?;
     line.mark(argument, "histogram_quantile");
     decimal::parse(argument.trim()).filter(|quantile| *quantile > 0.0 && *quantile <= 1.0)
 }
 
+/// Whether a line is a query that aggregates away the label `le`.
 fn drops_le(line: &Line) -> bool {
     let Some((_, query)) = line.text.split_once(FUNCTION) else { return false };
-    let has = |word| query.split([' ', ',', '(', ')', '"']).any(|it| it.eq_ignore_ascii_case(word));
+    let has = |wanted| {
+        query.split([' ', ',', '(', ')', '"']).any(|word| word.eq_ignore_ascii_case(wanted))
+    };
     let is_whole = query.matches(')').count() > query.matches('(').count();
-    is_whole && query.contains(SUFFIX) && (has("sum") || has("avg")) && has("le") == has("without")
+    let aggregates_buckets = query.contains(SUFFIX) && (has("sum") || has("avg"));
+    // `by (le)` keeps the label, and so does `without (…)` that does not name it.
+    let keeps_le = has("le") != has("without");
+    is_whole && aggregates_buckets && !keeps_le
 }
 
 /// Dashboards put commas between thousands.
@@ -102,8 +112,9 @@ impl Metric {
         for line in
             text.lines().flat_map(|line| unjoined(line.text).map(move |part| line.with_text(part)))
         {
-            if let ["#", keyword, subject, _] =
-                line.text.trim().splitn(4, ' ').collect::<Vec<_>>()[..]
+            // A comment such as `# TYPE checkout_seconds histogram`.
+            let words: Vec<&str> = line.text.trim().splitn(4, ' ').collect();
+            if let ["#", keyword, subject, _] = words[..]
                 && subject == stem
             {
                 line.mark(line.text, keyword);
@@ -113,9 +124,10 @@ impl Metric {
                 continue;
             };
             let is_damaged = sample.rest.is_none() && line.text.contains("=\"");
+            let is_bucket = sample.name == name && (sample.bound.is_some() || is_damaged);
             let series = match sample.name.strip_prefix(stem) {
                 Some(suffix @ ("_sum" | "_count" | "_created")) => suffix,
-                _ if sample.name == name && (sample.bound.is_some() || is_damaged) => SUFFIX,
+                _ if is_bucket => SUFFIX,
                 _ => continue,
             };
             let labels: Vec<_> = sample
@@ -129,6 +141,7 @@ impl Metric {
 
         sets.retain(|_, set| !set.buckets.is_empty());
         if sets.is_empty() {
+            // The paste may be a table or a map, without the syntax of Prometheus.
             for [bound, count] in pairs::read(text.as_str()).unwrap_or_default() {
                 text.mark(bound, "le");
                 let bucket = buckets::bucket(bound, decimal::parse(count))?;
@@ -150,7 +163,8 @@ impl Metric {
         self.sets.iter().chain(&self.incomplete)
     }
 
-    /// Otherwise it is the result of a query, whose counts may be rates.
+    /// Whether the paste is a scrape. Otherwise it is the result of a query, whose counts may be
+    /// rates.
     pub fn is_scrape(&self) -> bool {
         self.name.ends_with(SUFFIX)
     }
@@ -160,17 +174,19 @@ impl Metric {
         Some(sum? / self.combined.as_ref()?.total()).filter(|mean| mean.is_finite())
     }
 
-    /// Where the counts of a bucket of `combined` stand.
+    /// Where the counts of a bucket of `combined` are in the paste.
     pub fn places(&self, bucket: usize) -> impl Iterator<Item = Span> {
         let bound = self
             .combined
             .as_ref()
-            .and_then(|it| it.upper_bounds.get(bucket).copied())
+            .and_then(|histogram| histogram.upper_bounds.get(bucket).copied())
             .unwrap_or(f64::INFINITY);
         self.sets.iter().filter_map(move |set| set.place(bound))
     }
 }
 
+/// Adds a line to its set, and highlights its parts in the paste. `series` is the suffix of its
+/// name.
 fn read_sample(line: Line, sample: &Sample, series: &str, set: &mut Set) -> Result<(), String> {
     let rest = sample
         .rest
@@ -197,7 +213,9 @@ fn read_sample(line: Line, sample: &Sample, series: &str, set: &mut Set) -> Resu
     line.mark(rest.find("# {").map_or("", |start| &rest[start..]), "exemplar");
     let number = number(value.trim_end_matches(',')).map(|value| Located { value, at });
     match (series, sample.bound) {
-        (SUFFIX, Some(bound)) => set.add(buckets::bucket(bound, number.map(|it| it.value))?, at)?,
+        (SUFFIX, Some(bound)) => {
+            set.add(buckets::bucket(bound, number.map(|count| count.value))?, at)?
+        }
         ("_sum", _) => set.sum = number,
         ("_count", _) => set.count = number,
         _ => {}

@@ -57,9 +57,8 @@ impl OwnData for Data {
         let Some(histogram) = &self.0 else { return (Vec::new(), None) };
         // The fewest decimals that give the same number again.
         let exact = |value: &f64| {
-            (0..=9)
-                .map(|it| decimal::trimmed(*value, it))
-                .find(|it| decimal::parse(it) == Some(*value))
+            let mut texts = (0..=9).map(|decimals| decimal::trimmed(*value, decimals));
+            texts.find(|text| decimal::parse(text) == Some(*value))
         };
         let bounds = histogram.upper_bounds.iter().map(exact).chain([Some("inf".into())]);
         let pairs: Option<Vec<_>> = bounds
@@ -73,17 +72,10 @@ impl OwnData for Data {
     }
 
     fn read_link(&mut self, key: &str, value: &str) -> Option<Result<(), String>> {
-        (key == "histogram").then(|| {
-            let mut buckets = Vec::new();
-            for pair in value.split(',') {
-                let (bound, count) = pair
-                    .split_once(':')
-                    .ok_or("write limits and counts, such as 0.5:90,inf:100")?;
-                buckets::insert(&mut buckets, buckets::bucket(bound, decimal::parse(count))?)?;
-            }
-            self.0 = Some(buckets::sum([buckets::histogram(&buckets)?].iter())?);
-            Ok(())
-        })
+        if key != "histogram" {
+            return None;
+        }
+        Some(from_link(value).map(|histogram| self.0 = Some(histogram)))
     }
 
     fn replaces(&self, setting: &SettingSpec) -> bool {
@@ -93,13 +85,26 @@ impl OwnData for Data {
     }
 }
 
+/// Reads bounds with their cumulative counts, such as `0.5:90,inf:100`.
+fn from_link(text: &str) -> Result<Histogram, String> {
+    let mut buckets = Vec::new();
+    for pair in text.split(',') {
+        let (bound, count) =
+            pair.split_once(':').ok_or("write limits and counts, such as 0.5:90,inf:100")?;
+        buckets::insert(&mut buckets, buckets::bucket(bound, decimal::parse(count))?)?;
+    }
+    // `sum` refuses a histogram that is empty or too large.
+    buckets::sum([buckets::histogram(&buckets)?].iter())
+}
+
 fn samples(text: &str) -> impl Iterator<Item = Sample<'_>> {
     text.lines().filter_map(Sample::read)
 }
 
 fn fit(text: &str) -> Fit {
-    let is_bucket =
-        |it: Sample| it.bound.is_some() && it.rest.is_some() && !metric::is_mention(&it);
+    let is_bucket = |sample: Sample| {
+        sample.bound.is_some() && sample.rest.is_some() && !metric::is_mention(&sample)
+    };
     Fit::Certain.only_if(samples(text).any(is_bucket) || pairs::read(text).is_some())
 }
 
@@ -138,14 +143,18 @@ fn choose_histogram(text: &Text) -> Result<&str, &'static str> {
         if index == MOST_HISTOGRAMS {
             return Err("These are more than 500 histograms; paste only the lines of one.");
         }
-        names.extend((index == names.len()).then_some(sample.name));
-        first_used = first_used
-            .or((sample.words().next().and_then(decimal::parse) > Some(0.0)).then_some(index));
+        if index == names.len() {
+            names.push(sample.name);
+        }
+        let count = sample.words().next().and_then(decimal::parse);
+        if first_used.is_none() && count.is_some_and(|count| count > 0.0) {
+            first_used = Some(index);
+        }
     }
 
     let choice = text.choices.iter().find(|choice| choice.role == "histogram");
     let chosen = choice
-        .and_then(|it| names.iter().position(|name| *name == it.option))
+        .and_then(|choice| names.iter().position(|name| *name == choice.option))
         .or(first_used)
         .unwrap_or(0);
     if names.len() > 1 {

@@ -1,5 +1,9 @@
-//! People paste a histogram because its percentile is NaN, flat or implausible, or because its
-//! counts puzzle them.
+//! Diagnoses a pasted Prometheus histogram. People paste one because its percentile is NaN, flat or
+//! implausible, or because its counts puzzle them.
+//!
+//! Each rule returns one finding, or `None` if it has nothing to say. A "set" is the buckets that
+//! share their other labels, and `combined` is the sum of all sets. `on` and `quoting` point a
+//! finding at places in the paste.
 
 use super::buckets;
 use super::metric::{Metric, Set};
@@ -21,9 +25,10 @@ pub const RULES: &[Rule<Metric>] = &[
     bucket_too_wide,
     hides_slow_set,
     between_scrapes,
-    |metric| fullest_bucket(metric).filter(|_| !is_spread(metric)),
+    // If all values are in one bucket, that matters more than the estimate, and so comes first.
+    |metric| if is_spread(metric) { None } else { fullest_bucket(metric) },
     estimate,
-    |metric| fullest_bucket(metric).filter(|_| is_spread(metric)),
+    |metric| if is_spread(metric) { fullest_bucket(metric) } else { None },
     assumptions,
 ];
 
@@ -37,6 +42,7 @@ const CHECK_EXPORTER: &str = "`curl -s HOST:PORT/metrics` shows one whole scrape
 const CHECK_UNIT: &str =
     "The code that records the values shows whether they have the unit of the buckets.";
 
+/// Adds the advice that comes with every proposal to change the buckets.
 fn changing_buckets(finding: Finding, choice: &str) -> Finding {
     let risk = "Percentiles are wrong while old and new buckets mix, and an alert on a removed \
                 “le” falls silent. Each bucket adds a series for every set of labels.";
@@ -47,6 +53,7 @@ fn changing_buckets(finding: Finding, choice: &str) -> Finding {
     )
 }
 
+/// The faults that the paste has enough facts to be checked for.
 pub fn checked(metric: &Metric) -> impl Iterator<Item = &'static str> {
     let all = [
         (true, "buckets that are not cumulative"),
@@ -62,10 +69,11 @@ pub fn totals(metric: &Metric) -> Vec<Vec<String>> {
     let mut sets: Vec<_> =
         metric.sets.iter().filter_map(|set| Some((&set.labels, set.histogram()?))).collect();
     sets.retain(|(_, histogram)| !histogram.upper_bounds.is_empty());
-    sets.sort_by(|a, b| b.1.total().total_cmp(&a.1.total()));
+    sets.sort_by(|(_, a), (_, b)| b.total().total_cmp(&a.total()));
     sets.iter()
-        .map(|(labels, it)| {
-            vec![shortened(labels, LONGEST_LABELS), figure(it.total()), reported(it, P99)]
+        .map(|(labels, histogram)| {
+            let labels = shortened(labels, LONGEST_LABELS);
+            vec![labels, figure(histogram.total()), reported(histogram, P99)]
         })
         .collect()
 }
@@ -81,7 +89,7 @@ fn is_not_cumulative(metric: &Metric) -> Option<Finding> {
         .all_sets()
         .flat_map(|set| set.buckets.windows(2).map(move |pair| (set, pair[0], pair[1])));
     let (set, (bound, count), (next_bound, next)) =
-        pairs.find(|(_, low, high)| exceeds(low.1, high.1))?;
+        pairs.find(|(_, (_, count), (_, next))| exceeds(*count, *next))?;
     let is_nan = set.buckets.last() == Some(&(f64::INFINITY, 0.0));
     let result = if is_nan {
         "+Inf is 0, so percentiles are NaN or wrong"
@@ -122,7 +130,10 @@ fn lacks_open_bucket(metric: &Metric) -> Option<Finding> {
 
 fn cannot_be_added(metric: &Metric) -> Option<Finding> {
     let parts: Vec<_> = metric.sets.iter().map(Set::histogram).collect::<Option<_>>()?;
-    let why = buckets::sum(parts.iter()).err().filter(|_| !parts.is_empty())?;
+    if parts.is_empty() {
+        return None;
+    }
+    let why = buckets::sum(parts.iter()).err()?;
     let finding = Finding::risk("This histogram gives no usable percentile.");
     Some(finding.because(format!("The answer is NaN or wrong, because {why}.")).on_field("le"))
 }
@@ -146,13 +157,18 @@ fn mean_is_impossible(metric: &Metric) -> Option<Finding> {
         .upper_bounds
         .get(histogram.bucket_at(1.0))
         .is_some_and(|bound| *bound >= 0.0 && exceeds(mean, *bound));
+    if !is_below && !is_above {
+        return None;
+    }
+
     let finding = Finding::fault("_sum does not fit the buckets.").because(format!(
         "It gives a mean of {}, which lies beyond every bucket with values.",
         figure(mean)
     ));
-    (is_below || is_above).then(|| finding.check(CHECK_UNIT).on_field("_sum"))
+    Some(finding.check(CHECK_UNIT).on_field("_sum"))
 }
 
+/// Finds a p99 in the first bucket above zero.
 fn bounds_too_high(metric: &Metric) -> Option<Finding> {
     let histogram = metric.combined.as_ref()?;
     let bucket = histogram.bucket_at(P99);
@@ -178,13 +194,14 @@ fn bounds_too_high(metric: &Metric) -> Option<Finding> {
     Some(changing_buckets(finding, "Whether to add lower buckets."))
 }
 
+/// Finds a percentile in the bucket +Inf, for which Prometheus reports the highest finite bound.
 fn bounds_too_low(metric: &Metric) -> Option<Finding> {
     let histogram = metric.combined.as_ref()?;
     let open = histogram.upper_bounds.len();
     let mean = metric.mean().unwrap_or(0.0);
     let stuck = [0.5, 0.9, 0.95, P99, metric.quantile]
         .into_iter()
-        .find(|it| histogram.bucket_at(*it) == open)?;
+        .find(|quantile| histogram.bucket_at(*quantile) == open)?;
     let [above, total, highest] =
         [histogram.count_in(open), histogram.total(), histogram.lower_bound(open)].map(figure);
     let is_far_off =
@@ -203,19 +220,25 @@ fn bounds_too_low(metric: &Metric) -> Option<Finding> {
     Some(changing_buckets(finding, "Whether to add higher buckets."))
 }
 
-/// The values of one bucket are largest if all others lie on their lower bounds.
+/// Finds an interpolated percentile that is more than twice what `_sum` allows for its bucket.
 fn bucket_too_wide(metric: &Metric) -> Option<Finding> {
-    let histogram = metric.combined.as_ref().filter(|it| it.lower_bound(0) == 0.0)?;
+    let histogram = metric.combined.as_ref().filter(|histogram| histogram.lower_bound(0) == 0.0)?;
     let bucket = histogram.bucket_at(metric.quantile);
     let lower = histogram.lower_bound(bucket);
     let upper = *histogram.upper_bounds.get(bucket)?;
+
+    // The values of this bucket are largest if all others lie on their lower bounds.
     let least_sum: f64 = (0..=histogram.upper_bounds.len())
-        .map(|it| histogram.lower_bound(it) * histogram.count_in(it))
+        .map(|bucket| histogram.lower_bound(bucket) * histogram.count_in(bucket))
         .sum();
     let highest_mean =
         lower + (metric.mean()? * histogram.total() - least_sum) / histogram.count_in(bucket);
     let is_inflated =
         lower > 0.0 && (lower..histogram.quantile(metric.quantile)? / 2.0).contains(&highest_mean);
+    if !is_inflated {
+        return None;
+    }
+
     let [lower, upper, mean] = [lower, upper, highest_mean].map(figure);
     let name = percentile(metric.quantile);
     let value = reported(histogram, metric.quantile);
@@ -226,19 +249,21 @@ fn bucket_too_wide(metric: &Metric) -> Option<Finding> {
         "Its bucket reaches from {lower} to {upper}, but by _sum its values average at most \
          {mean}."
     ));
-    is_inflated.then(|| {
-        changing_buckets(finding, "Whether to add bounds in between, unless you left lines out.")
-            .on(metric.places(bucket))
-    })
+    let choice = "Whether to add bounds in between, unless you left lines out.";
+    Some(changing_buckets(finding, choice).on(metric.places(bucket)))
 }
 
 fn hides_slow_set(metric: &Metric) -> Option<Finding> {
-    let buckets_above_p99 = |it: &Histogram| it.upper_bounds.len() - it.bucket_at(P99);
-    let used = metric
-        .sets
-        .iter()
-        .filter_map(|set| Some((set, set.histogram().filter(|it| it.total() > 0.0)?)));
+    let buckets_above_p99 =
+        |histogram: &Histogram| histogram.upper_bounds.len() - histogram.bucket_at(P99);
+    let used = metric.sets.iter().filter_map(|set| {
+        Some((set, set.histogram().filter(|histogram| histogram.total() > 0.0)?))
+    });
     let (set, highest) = used.min_by_key(|(_, histogram)| buckets_above_p99(histogram))?;
+    if buckets_above_p99(&highest) >= buckets_above_p99(metric.combined.as_ref()?) {
+        return None;
+    }
+
     let labels = shortened(&set.labels, LONGEST_LABELS);
     let total = figure(highest.total());
     let finding = Finding::risk("The sum of all labels hides a higher p99.")
@@ -247,7 +272,7 @@ fn hides_slow_set(metric: &Metric) -> Option<Finding> {
             true_range(&highest, P99)
         ))
         .quoting(set.place(f64::INFINITY)?);
-    (buckets_above_p99(&highest) < buckets_above_p99(metric.combined.as_ref()?)).then_some(finding)
+    Some(finding)
 }
 
 fn between_scrapes(metric: &Metric) -> Option<Finding> {
@@ -271,6 +296,7 @@ fn between_scrapes(metric: &Metric) -> Option<Finding> {
     Some(finding.on(at))
 }
 
+/// The values that are new in the last scrape, or `None` if counts fell or buckets changed.
 fn growth(set: &Set) -> Option<Histogram> {
     let pairs = set.buckets.iter().zip(&set.earlier);
     let growths = pairs.map(|((bound, now), (old_bound, old))| {
@@ -279,21 +305,20 @@ fn growth(set: &Set) -> Option<Histogram> {
     buckets::histogram(&growths.collect::<Option<Vec<_>>>()?).ok()
 }
 
+/// Whether the values lie in more than one bucket.
 fn is_spread(metric: &Metric) -> bool {
-    metric.combined.iter().any(|it| it.count_in(it.bucket_at(P99)) < it.total())
+    let Some(histogram) = &metric.combined else { return false };
+    histogram.count_in(histogram.bucket_at(P99)) < histogram.total()
 }
 
 fn fullest_bucket(metric: &Metric) -> Option<Finding> {
     let histogram = metric.combined.as_ref()?;
     let bucket = (0..=histogram.upper_bounds.len())
         .max_by(|a, b| histogram.count_in(*a).total_cmp(&histogram.count_in(*b)))?;
-    let [inside, total, lower, upper] = [
-        histogram.count_in(bucket),
-        histogram.total(),
-        histogram.lower_bound(bucket),
-        *histogram.upper_bounds.get(bucket)?,
-    ]
-    .map(figure);
+    let inside = figure(histogram.count_in(bucket));
+    let total = figure(histogram.total());
+    let lower = figure(histogram.lower_bound(bucket));
+    let upper = figure(*histogram.upper_bounds.get(bucket)?);
 
     let share = if inside != total {
         format!("{inside} of the {total} values lie")
@@ -313,8 +338,11 @@ fn fullest_bucket(metric: &Metric) -> Option<Finding> {
 }
 
 fn estimate(metric: &Metric) -> Option<Finding> {
-    let histogram =
-        metric.combined.as_ref().filter(|it| it.bucket_at(0.5) < it.upper_bounds.len())?;
+    let histogram = metric.combined.as_ref()?;
+    let median_is_beyond_bounds = histogram.bucket_at(0.5) >= histogram.upper_bounds.len();
+    if median_is_beyond_bounds {
+        return None;
+    }
     let [median, value] = [0.5, metric.quantile].map(|quantile| reported(histogram, quantile));
     let name = percentile(metric.quantile);
     let range = true_range(histogram, metric.quantile);
@@ -364,9 +392,8 @@ fn reported(histogram: &Histogram, quantile: f64) -> String {
 
 /// A further sentence, if the paste has `_sum`.
 fn about_mean(metric: &Metric) -> String {
-    let is_time = |mean: f64| metric.name.contains("_seconds") && (0.0..1.0).contains(&mean);
-    let mean = metric
-        .mean()
-        .map(|mean| if is_time(mean) { measured_time(mean * 1e6) } else { figure(mean) });
-    mean.map(|mean| format!(" By _sum, the mean is {mean}.")).unwrap_or_default()
+    let Some(mean) = metric.mean() else { return String::new() };
+    let is_under_a_second = metric.name.contains("_seconds") && (0.0..1.0).contains(&mean);
+    let mean = if is_under_a_second { measured_time(mean * 1e6) } else { figure(mean) };
+    format!(" By _sum, the mean is {mean}.")
 }

@@ -35,6 +35,7 @@ impl Rule {
         Rule { any_of: vec![fast, slow], wait_minutes: 0 }
     }
 
+    /// The rule's state in each minute, from the counters of the failed and of all requests.
     pub fn states(
         &self,
         failed: &Series,
@@ -46,10 +47,15 @@ impl Rule {
             let share = |window: u32| {
                 Some(failed.rate(minute * 60, window * 60)? / all.rate(minute * 60, window * 60)?)
             };
-            let holds = |it: &Condition| {
-                it.window_minutes.iter().all(|window| share(*window) > Some(it.limit))
+            let holds = |condition: &Condition| {
+                let mut shares = condition.window_minutes.iter().map(|window| share(*window));
+                shares.all(|share| share.is_some_and(|share| share > condition.limit))
             };
-            active_since = self.any_of.iter().any(holds).then(|| active_since.unwrap_or(minute));
+            if self.any_of.iter().any(holds) {
+                active_since.get_or_insert(minute);
+            } else {
+                active_since = None;
+            }
             match active_since {
                 None => State::Inactive,
                 Some(since) if minute - since < self.wait_minutes => State::Pending,

@@ -51,6 +51,8 @@ impl Series {
         let rise = (last.risen - first.risen) as f64;
         let covered = f64::from(last.second - first.second);
         let interval = covered / (samples.len() - 1) as f64;
+
+        // How long before the first sample the counter would have been at zero.
         let since_zero =
             if rise > 0.0 { covered * (first.value as f64 / rise) } else { f64::INFINITY };
         let bridged = |gap: f64| if gap < interval * LONGEST_GAP { gap } else { interval / 2.0 };
@@ -68,10 +70,12 @@ pub struct Counter {
 }
 
 impl Counter {
+    /// The true number of requests so far, to the nearest whole one.
     pub fn served_until(&self, second: u32) -> u32 {
         (second * self.per_minute + 30) / 60
     }
 
+    /// What the counter shows: the requests since the last restart.
     pub fn value_at(&self, second: u32) -> u32 {
         let started =
             self.restart_seconds.iter().copied().filter(|restart| *restart <= second).max();

@@ -1,4 +1,7 @@
 //! A classic histogram of Prometheus, with `histogram_quantile`.
+//!
+//! It keeps only a count for each bucket. A quantile is estimated by finding its bucket, and
+//! assuming that the values are spread evenly within it. The last bucket, `+Inf`, has no bound.
 
 /// Two counts that differ by less than this share of their sum are taken as equal.
 const ROUNDING_ERROR: f64 = 1e-12;
@@ -50,8 +53,11 @@ impl Histogram {
 
     /// The first bucket begins at zero, unless it ends there or below.
     pub fn lower_bound(&self, bucket: usize) -> f64 {
-        let first = self.upper_bounds.first().map_or(0.0, |bound| bound.min(0.0));
-        bucket.checked_sub(1).map_or(first, |lower| self.upper_bounds[lower])
+        if bucket == 0 {
+            self.upper_bounds.first().map_or(0.0, |bound| bound.min(0.0))
+        } else {
+            self.upper_bounds[bucket - 1]
+        }
     }
 
     pub fn bucket_at(&self, quantile: f64) -> usize {

@@ -15,6 +15,7 @@ const SERIOUS_MINUTES: u32 = 15;
 const HISTORY: u32 = 360;
 /// An alert that begins this many minutes after an incident still belongs to it.
 const GRACE: u32 = 5;
+/// A flapping incident fails for the first `FLAP_MINUTES` of each period.
 const FLAP_PERIOD: u32 = 14;
 const FLAP_MINUTES: u32 = 4;
 
@@ -23,6 +24,7 @@ pub struct Incident {
     pub name: &'static str,
     pub begins: u32,
     pub minutes: u32,
+    /// How many in 1,000 requests fail.
     pub per_thousand: u32,
     pub is_flapping: bool,
 }
@@ -98,7 +100,8 @@ impl Watch {
             failed.push(minute * 60, u64::from(failures));
             all.push(minute * 60, u64::from(minute) * REQUESTS_PER_MINUTE);
             if let Some(minute) = minute.checked_sub(HISTORY) {
-                failures += incidents.iter().map(|it| it.failures_in(minute)).sum::<u32>();
+                failures +=
+                    incidents.iter().map(|incident| incident.failures_in(minute)).sum::<u32>();
             }
         }
 
@@ -124,7 +127,10 @@ impl Watch {
     pub fn longest_delay(&self) -> Option<u32> {
         self.outcomes
             .iter()
-            .filter_map(|it| if let Outcome::Caught { delay } = it.1 { Some(delay) } else { None })
+            .filter_map(|(_, outcome)| match outcome {
+                Outcome::Caught { delay } => Some(*delay),
+                _ => None,
+            })
             .max()
     }
 }

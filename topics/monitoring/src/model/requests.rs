@@ -84,8 +84,10 @@ impl Request {
 
     /// A span for each of `SERVICES`. The culprit takes all the time beyond the usual.
     pub fn trace(&self, culprit: usize) -> [Span; 5] {
-        let mut spans =
-            SERVICES.map(|it| Span { own_ms: self.healthy_ms * it.work / 100, ..Span::default() });
+        let mut spans = SERVICES.map(|service| Span {
+            own_ms: self.healthy_ms * service.work / 100,
+            ..Span::default()
+        });
         spans[culprit].own_ms += self.ms - spans.iter().map(|span| span.own_ms).sum::<u32>();
         call(&mut spans, 0, 0);
         spans

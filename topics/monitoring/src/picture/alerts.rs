@@ -1,4 +1,6 @@
-//! Five incidents, and below them a lane for each rule that watches them.
+//! Draws 16 hours from left to right: five incidents as bars of failed requests, with a threshold
+//! that can be dragged. Below them is a lane for each alerting rule, with a bell where it fires and
+//! a cross where it misses an incident.
 
 use super::{Handle, Picture, slice};
 use crate::model::incidents::{DAY, Incident, MINUTES, Outcome, Watch, day_with_blip};
@@ -15,6 +17,7 @@ const LANE_HEIGHT: Em = Em(3.4);
 const KNOB_GAP: Em = Em(0.85);
 const BELL: Em = Em(1.6);
 
+/// The part of an area between two minutes.
 fn during(area: Area, from: u32, to: u32) -> Area {
     let part = slice(area, from as f32 / MINUTES as f32, to as f32 / MINUTES as f32);
     Area { w: part.w.max(MEDIUM), ..part }
@@ -23,7 +26,8 @@ fn during(area: Area, from: u32, to: u32) -> Area {
 /// Each stretch of minutes with the same value, as its part of the area.
 fn stretches<T: Copy + PartialEq>(area: Area, values: &[T]) -> impl Iterator<Item = (Area, T)> {
     values.chunk_by(|a, b| a == b).scan(0, move |minute, run| {
-        let from = std::mem::replace(minute, *minute + run.len() as u32);
+        let from = *minute;
+        *minute += run.len() as u32;
         Some((during(area, from, *minute), run[0]))
     })
 }
@@ -37,8 +41,8 @@ impl Picture<'_> {
         let (names, right) = body.split_left(NAME_WIDTH * em);
         let [_, plot, lanes] =
             right.rows(self.sketch.space.tiny, [self.sketch.lines(1), Track::rest(), lanes]);
-        self.thing(plot, SubjectKind::Incidents);
-        self.thing(lanes.row(count - 1, count), SubjectKind::Rule);
+        self.selectable(plot, SubjectKind::Incidents);
+        self.selectable(lanes.row(count - 1, count), SubjectKind::Rule);
         let highest = HIGHEST.max(self.settings.blip) as f32;
         for incident in &day_with_blip(self.settings.blip) {
             self.draw_incident(plot, highest, incident);
@@ -62,6 +66,7 @@ impl Picture<'_> {
             range: 1..=100,
             per_pixel: Some((0.0, -highest / plot.h)),
         });
+
         for (nth, (watch, name)) in watches.iter().zip(["At once", "Wait", "Burn rate"]).enumerate()
         {
             let (words, track) = lanes.row(nth, count).split_bottom(BELL * em);
@@ -101,6 +106,7 @@ impl Picture<'_> {
         }
 
         let whole = during(bars, incident.begins, incident.ends());
+        // The name is above the bars, and also above the threshold if that would cross it.
         let limit = plot.bottom() - plot.h * self.settings.threshold as f32 / highest;
         let top = if limit > whole.y - self.line_height() { limit.min(whole.y) } else { whole.y };
         let row = Area { y: top - self.line_height() - THIN, h: self.line_height(), ..plot };
@@ -117,7 +123,7 @@ impl Picture<'_> {
             Style::line(Token::Line, MEDIUM),
         );
         for (incident, &(minute, outcome)) in
-            DAY.iter().zip(&watch.outcomes).filter(|(_, it)| it.0 <= now)
+            DAY.iter().zip(&watch.outcomes).filter(|(_, (decided, _))| *decided <= now)
         {
             let since_start = during(track, incident.begins, minute);
             let (text, remark, colour, badness) = match outcome {

@@ -1,4 +1,6 @@
-//! Requests fall from their exact times into buckets, from which the p99 is guessed.
+//! Draws a histogram on an axis of response times. Each request is a tick at its exact time, from
+//! which a dot falls into its bucket and joins a pile. At the end, a red line leads from the true
+//! p99 to where the buckets estimate it.
 
 use super::times::{axis_end, colour_of};
 use super::{Extra, Handle, Picture, slice};
@@ -62,7 +64,8 @@ impl Tray<'_> {
             (self.histogram.count_in(bucket) as usize).div_ceil(self.columns(bucket, pitch))
         };
         let fits = |pitch: &f32| {
-            (0..self.histogram.cumulative.len()).all(|it| rows(it, *pitch) as f32 * pitch <= height)
+            (0..self.histogram.cumulative.len())
+                .all(|bucket| rows(bucket, *pitch) as f32 * pitch <= height)
         };
         std::iter::successors(Some(largest), |pitch| Some(pitch * PITCH_STEP))
             .take(PITCH_TRIES)
@@ -70,6 +73,7 @@ impl Tray<'_> {
             .unwrap_or(SMALLEST_PITCH)
     }
 
+    /// Where the `nth` dot of a bucket's pile rests.
     fn seat(&self, bucket: usize, nth: usize, pitch: f32) -> Point {
         let columns = self.columns(bucket, pitch);
         let used = columns.min(self.histogram.count_in(bucket) as usize).max(1);
@@ -88,14 +92,18 @@ impl Picture<'_> {
         let tracks = [line, line, Track::rest(), Track::share(5.0), line];
         let [marks, exact, _, area, axis] = body.rows(self.sketch.space.tiny, tracks);
         let tray = Tray { area, end: axis_end(timed), histogram: &timed.histogram };
+
+        // The bucket with the p99 is highlighted. If it has few requests, they are shown spread
+        // evenly over it, as Prometheus assumes.
         let lit = (self.is_done && self.has(Extra::P99)).then(|| timed.histogram.bucket_at(P99));
         let is_fixed = self.settings.show == Show::Buckets;
-        let spread = lit.filter(|it| {
+        let spread = lit.filter(|bucket| {
             is_fixed
-                && *it < tray.histogram.upper_bounds.len()
-                && tray.histogram.count_in(*it) <= MOST_SPREAD
+                && *bucket < tray.histogram.upper_bounds.len()
+                && tray.histogram.count_in(*bucket) <= MOST_SPREAD
         });
-        self.thing(area, SubjectKind::Buckets);
+
+        self.selectable(area, SubjectKind::Buckets);
         self.draw_walls(&tray, axis, lit);
         self.baseline(exact);
         self.slow_handle(exact, tray.end);
@@ -108,8 +116,9 @@ impl Picture<'_> {
                 .label(Text::soft("exact times, soon forgotten"), Place::left_in(marks));
         }
 
-        let room =
-            spread.map_or(area.w, |it| tray.bucket(it).w / tray.histogram.count_in(it) as f32);
+        let room = spread.map_or(area.w, |bucket| {
+            tray.bucket(bucket).w / tray.histogram.count_in(bucket) as f32
+        });
         let radius = (GUESS_RADIUS * self.sketch.em).min(room / 2.0).max(THICK);
         let floor = area.bottom() - radius - THICK;
         let mut guess = |time: u32, x: f32, line: Style, dot: Style| {
@@ -121,6 +130,7 @@ impl Picture<'_> {
             self.sketch.circle(to, radius, dot);
         };
         if let Some(bucket) = spread {
+            // Each time has a number, so that equal times get different ranks.
             let inside: Vec<_> = timed
                 .times
                 .iter()
@@ -128,12 +138,12 @@ impl Picture<'_> {
                 .filter(|time| tray.bucket_of(*time) == bucket)
                 .zip(0..)
                 .collect();
-            for request in &inside {
+            for request @ (time, _) in &inside {
                 let share = inside.iter().filter(|other| *other <= request).count() as f32
                     / inside.len() as f32;
                 let hollow = Style::filled(Token::Card).outlined(Token::Red, THIN);
                 guess(
-                    request.0,
+                    *time,
                     tray.bucket(bucket).point(share, 0.0).x,
                     Style::line(faded(Token::Red), HAIRLINE).dashed(),
                     hollow,
@@ -207,7 +217,9 @@ impl Picture<'_> {
             let seat = tray.seat(bucket, seated[bucket], pitch);
             let at =
                 if fallen < 1.0 { from.down((seat.y - from.y) * fallen * fallen) } else { seat };
-            seated[bucket] += usize::from(fallen >= 1.0);
+            if fallen >= 1.0 {
+                seated[bucket] += 1;
+            }
             if spread != Some(bucket) {
                 self.sketch.circle(
                     at,
@@ -230,7 +242,7 @@ impl Picture<'_> {
     }
 
     /// The buckets are equally wide, because real ones span several orders of magnitude.
-    pub(super) fn draw_own_histogram(&mut self, body: Area, histogram: &Histogram) {
+    pub(super) fn draw_pasted_histogram(&mut self, body: Area, histogram: &Histogram) {
         let body = self.heading(body, "Your buckets", "drawn equally wide");
         let line = self.sketch.lines(1);
         let [report, counts, tray, axis] =
@@ -238,7 +250,7 @@ impl Picture<'_> {
         let buckets = histogram.cumulative.len();
         let lit = histogram.bucket_at(P99);
         let fullest = (0..buckets).map(|bucket| histogram.count_in(bucket)).fold(0.0, f64::max);
-        self.thing(tray, SubjectKind::Buckets);
+        self.selectable(tray, SubjectKind::Buckets);
 
         // The bounds of the p99 get the room for their labels first.
         for bucket in (0..buckets).map(|nth| (nth + lit.saturating_sub(1)) % buckets) {

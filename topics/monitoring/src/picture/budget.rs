@@ -1,4 +1,5 @@
-//! The error budget, as one fault burns it.
+//! Draws the error budget as a stack of coins for every three hours of a lasting fault, so that the
+//! stacks shrink from left to right. A bell marks the stack at which the alert fires.
 
 use super::{Extra, Picture};
 use crate::model::incidents::{BUDGET, Incident, Watch};
@@ -25,7 +26,7 @@ impl Picture<'_> {
             |minutes: u32| (1.0 - (minutes * fault.per_thousand) as f32 / BUDGET as f32).max(0.0);
         let stacks = plot.grid(STACKS, 1, self.sketch.space.large);
         let now = self.so_far(STACKS as u32 - 1);
-        self.thing(plot, SubjectKind::Budget);
+        self.selectable(plot, SubjectKind::Budget);
         for (nth, stack) in (0..=now).zip(stacks.cells()) {
             self.draw_coins(stack, left_after(nth * MINUTES_PER_STACK));
         }
@@ -54,10 +55,8 @@ impl Picture<'_> {
             let left = Text::soft(&format!("with {} still left", whole_percent(left_after(delay))));
             let text =
                 Text::name(&format!("fires after {delay} minutes")).ink(Token::Red).over(left);
-            self.sketch.label(
-                text,
-                Place::left_in(top.split_left(stack.right() - top.x + self.sketch.space.medium).1),
-            );
+            let (_, beside_bell) = top.split_left(stack.right() - top.x + self.sketch.space.medium);
+            self.sketch.label(text, Place::left_in(beside_bell));
         } else if self.is_done {
             self.sketch.label(Text::name("no alert").ink(Token::Red), Place::inside(top));
         }

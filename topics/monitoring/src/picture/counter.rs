@@ -1,4 +1,6 @@
-//! A counter over time, its samples, and the rises that a query adds up.
+//! Draws a counter over two minutes as a staircase, with a dot for each scraped sample. A green
+//! band is the query's window, with the rises between its samples. A restart drops the counter to
+//! zero, and the requests that no scrape has seen are red.
 
 use super::{Extra, Handle, Picture, slice};
 use crate::model::counter::{Counter, Series};
@@ -15,6 +17,7 @@ const SAMPLE_RADIUS: Em = Em(0.33);
 const HIGHEST: f32 = 0.84;
 const SCRAPE_HEIGHT: Em = Em(6.0);
 
+/// A moment as a share of the plot's width.
 fn share(second: u32) -> f32 {
     second as f32 / COUNTER_SECONDS as f32
 }
@@ -39,7 +42,7 @@ impl Picture<'_> {
         let end = self.settings.query_second;
         let window = self.settings.window_seconds;
         let now = self.so_far(end);
-        self.thing(plot, SubjectKind::Counter);
+        self.selectable(plot, SubjectKind::Counter);
         if self.has(Extra::Window) {
             self.draw_window(plot, top, series);
             self.sketch
@@ -68,7 +71,8 @@ impl Picture<'_> {
             self.label_in_row(Text::soft(&format!("{second} s")), axis, at(second, 0).x);
         }
         let stair = |second: u32| {
-            [second.saturating_sub(1), second].map(|it| at(second, counter.value_at(it).into()))
+            [second.saturating_sub(1), second]
+                .map(|moment| at(second, counter.value_at(moment).into()))
         };
         self.sketch.path(
             &Path::through((0..=now).flat_map(stair)),
@@ -139,14 +143,14 @@ impl Picture<'_> {
         let value = self.settings.window_seconds;
         let band = slice(plot, share(end.saturating_sub(value)), share(end));
         self.sketch.rect(band, 0.0, Style::filled(tint(Token::Green)));
-        let words =
-            match series.increase(end, value).filter(|_| self.is_done && self.has(Extra::Increase))
-            {
-                Some(increase) => {
-                    format!("window: {value} s, increase: {}", decimal::trimmed(increase, 2))
-                }
-                None => format!("window: {value} s"),
-            };
+
+        let shows_increase = self.is_done && self.has(Extra::Increase);
+        let words = match series.increase(end, value) {
+            Some(increase) if shows_increase => {
+                format!("window: {value} s, increase: {}", decimal::trimmed(increase, 2))
+            }
+            _ => format!("window: {value} s"),
+        };
         self.label_in_row(Text::name(&words).ink(Token::Green), top, band.middle().x);
         self.knob(band.top_left());
         let per_pixel = Some((-(COUNTER_SECONDS as f32) / plot.w, 0.0));

@@ -40,14 +40,16 @@ impl Picture<'_> {
 
     pub(super) fn draw_drag(&mut self) {
         let Some(drag) = self.view.drag else { return };
+        let (from_x, from_y) = drag.from;
+        let (to_x, to_y) = drag.to;
         let Some(&Handle { area, per_pixel: Some((_, vertical)), .. }) = self.handle_at(drag.from)
         else {
             return;
         };
         let moved = if vertical == 0.0 {
-            area.moved(drag.to.0 - drag.from.0, 0.0)
+            area.moved(to_x - from_x, 0.0)
         } else {
-            area.moved(0.0, drag.to.1 - drag.from.1)
+            area.moved(0.0, to_y - from_y)
         };
         self.sketch.begin_overlay();
         self.sketch.rect(
@@ -70,7 +72,7 @@ impl Strokes<World> for Handles {
     ) -> Option<Gesture> {
         Picture::of(world, at, view)
             .handle_at(point)
-            .map(|it| it.per_pixel.map_or(Gesture::Click, |_| Gesture::Drag))
+            .map(|handle| if handle.per_pixel.is_some() { Gesture::Drag } else { Gesture::Click })
     }
 
     fn stroke(
@@ -103,6 +105,6 @@ impl Strokes<World> for Handles {
     }
 
     fn shows_hint(&self, world: &World) -> bool {
-        !matches!(*world.experiment, crate::experiment::Experiment::Own(_))
+        !matches!(*world.experiment, crate::experiment::Experiment::Pasted(_))
     }
 }

@@ -1,4 +1,5 @@
-//! The series of one metric, by page and host.
+//! Draws the time series of one metric in a table, with a column for each page and a row for each
+//! host. Each series in a cell is a small staircase, or a dot if there are many.
 
 use super::Picture;
 use crate::subjects::SubjectKind;
@@ -24,7 +25,7 @@ impl Picture<'_> {
         let (names, table) = rest.split_left(NAME_WIDTH * self.sketch.em);
         let table = table.top_part(table.w / 2.0 * hosts as f32);
         let grid = table.grid(pages, hosts, self.sketch.space.medium);
-        self.thing(table, SubjectKind::Series);
+        self.selectable(table, SubjectKind::Series);
         for (page, name) in PAGES.iter().enumerate().take(pages) {
             self.sketch.label(
                 Text::soft(&format!("page={name}")).or(name),
@@ -45,16 +46,15 @@ impl Picture<'_> {
             self.sketch.rect(cell, THICK, Style::filled(tint(colour)));
             let places = cell.inset(THICK).packed(each, 1.0, 0.0);
             let radius = places.cell(0).shorter_side() * 0.35;
+            // The series appear in turn over the cells.
             let places = places.cells().take(born.saturating_sub(nth).div_ceil(pages * hosts));
             if each > MOST_LINES {
                 self.sketch.dots(places.map(Area::middle), radius, colour);
             } else {
-                places.for_each(|place| {
-                    self.sketch.path(
-                        &Path::in_area(place.fitted(1.0), &STAIRS),
-                        Style::line(colour, MEDIUM),
-                    )
-                });
+                for place in places {
+                    let stairs = Path::in_area(place.fitted(1.0), &STAIRS);
+                    self.sketch.path(&stairs, Style::line(colour, MEDIUM));
+                }
             }
         }
     }

@@ -1,4 +1,6 @@
-//! One metric each of a host, the tier and the business, beside what it measures.
+//! Draws a row for each level at which a shop is measured: one host, all hosts (the tier), and the
+//! customers. A row has an icon, a chart of its metric with a threshold, and a phone that rings
+//! while the alert fires.
 
 use super::{Extra, Picture, slice};
 use crate::model::shop::{self, HOSTS, MINUTES, Minute, THRESHOLDS, TROUBLE_BEGINS};
@@ -8,6 +10,10 @@ use draw::scene::Token;
 use sketch::sizes::{THICK, THIN};
 use sketch::{Area, Em, Look, Path, Place, Size, Style, Text, Track, tint};
 
+/// The indices of the levels, in `LEVELS` and in a `Minute`.
+const HOST: usize = 0;
+const TIER: usize = 1;
+const CUSTOMERS: usize = 2;
 /// The name, the metric and its unit.
 const LEVELS: [(&str, &str, &str); 3] = [
     ("Host 1", "processor use", "%"),
@@ -25,7 +31,8 @@ impl Picture<'_> {
         let mut shown = [true, self.has(Extra::Tier), self.has(Extra::Business)];
         // A phone has room for two metrics, so a quiet one goes.
         if self.sketch.size == Size::Phone && shown == [true; 3] {
-            shown[usize::from(self.settings.trouble == Trouble::Backup)] = false;
+            let quiet = if self.settings.trouble == Trouble::Backup { TIER } else { HOST };
+            shown[quiet] = false;
         }
 
         if self.has(Extra::Business) && self.settings.trouble == Trouble::Backup {
@@ -38,9 +45,11 @@ impl Picture<'_> {
             body.columns(self.sketch.space.large, [side(), Track::rest(), side()]);
         self.sketch.rect(troubled(bars.in_row(rows)), THICK, Style::filled(Token::Wash));
         let rows = rows.rows(self.sketch.space.medium, tracks);
-        self.thing(rows[usize::from(!shown[0])], SubjectKind::Host);
+        let first_shown = if shown[HOST] { HOST } else { TIER };
+        self.selectable(rows[first_shown], SubjectKind::Host);
         for (level, row) in rows.into_iter().enumerate().filter(|(_, row)| !row.is_empty()) {
-            let row = self.heading(row, LEVELS[level].0, LEVELS[level].1);
+            let (name, metric, _) = LEVELS[level];
+            let row = self.heading(row, name, metric);
             self.draw_measured(icons.in_row(row), level, seen.len() > TROUBLE_BEGINS);
             self.draw_metric(bars.in_row(row), value.in_row(row), level, seen);
         }
@@ -52,12 +61,12 @@ impl Picture<'_> {
 
     fn draw_measured(&mut self, area: Area, level: usize, has_begun: bool) {
         let trouble = has_begun.then_some(self.settings.trouble);
-        if level == 2 {
+        if level == CUSTOMERS {
             let colour = if trouble == Some(Trouble::Button) { Token::Red } else { Token::Blue };
             return self.sketch.person(area.middle(), area.shorter_side(), colour);
         }
 
-        let count = if level == 0 { 1 } else { HOSTS as usize };
+        let count = if level == HOST { 1 } else { HOSTS as usize };
         for (nth, rack) in area
             .flattened_to(area.w / RACK_ASPECT)
             .grid(1, count, self.sketch.space.small)
@@ -95,13 +104,14 @@ impl Picture<'_> {
             );
         }
 
+        // The threshold, with its label on the side where there is room.
         let limit = plot.point(0.0, depth(THRESHOLDS));
         self.sketch.line(limit, limit.right(plot.w), Style::line(Token::Ink, THIN).dashed());
-        let side_of_limit = if level == 2 { "under" } else { "over" };
+        let side_of_limit = if level == CUSTOMERS { "under" } else { "over" };
+        let (_, _, unit) = LEVELS[level];
         let text =
-            Text::soft(&format!("alert {side_of_limit} {}{}", THRESHOLDS[level], LEVELS[level].2))
-                .optional();
-        let gap = if level == 0 {
+            Text::soft(&format!("alert {side_of_limit} {}{unit}", THRESHOLDS[level])).optional();
+        let gap = if level == HOST {
             plot.split_top(limit.y - plot.y).1
         } else {
             plot.top_part(limit.y - plot.y)
@@ -109,7 +119,7 @@ impl Picture<'_> {
         let room = gap.inset(THICK);
         if plot.h > 2.5 * self.line_height() {
             self.sketch
-                .label(text, Place::aligned_in(room, 0.0, if level == 0 { 0.0 } else { 1.0 }));
+                .label(text, Place::aligned_in(room, 0.0, if level == HOST { 0.0 } else { 1.0 }));
         }
         self.target = Some(floor(now.midpoint(turn)));
         self.draw_pager(side.fitted(PHONE_ASPECT), is_ringing);
@@ -132,6 +142,7 @@ impl Picture<'_> {
     }
 }
 
+/// The part of a plot after the trouble begins.
 fn troubled(plot: Area) -> Area {
     slice(plot, (TROUBLE_BEGINS - 1) as f32 / (MINUTES - 1) as f32, 1.0)
 }

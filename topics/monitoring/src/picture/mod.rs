@@ -51,6 +51,7 @@ struct Picture<'a> {
     sketch: Sketch,
     settings: &'a Settings,
     view: &'a View,
+    /// How much of the experiment has played, from 0 to 1.
     progress: f32,
     is_done: bool,
     handles: Vec<Handle>,
@@ -79,7 +80,7 @@ impl<'a> Picture<'a> {
         match &*world.experiment {
             Experiment::Levels(minutes) => picture.draw_levels(body, minutes),
             Experiment::Counter(counter, series) => picture.draw_counter(body, counter, series),
-            Experiment::Own(histogram) => picture.draw_own_histogram(body, histogram),
+            Experiment::Pasted(histogram) => picture.draw_pasted_histogram(body, histogram),
             Experiment::Labels => picture.draw_labels(body),
             Experiment::Alerts(watches) => picture.draw_alerts(body, watches),
             Experiment::Budget(fault, watch) => picture.draw_budget(body, fault, watch),
@@ -99,13 +100,13 @@ impl<'a> Picture<'a> {
             _ => true,
         };
         let words = if shows_result { world.summary() } else { world.introduction().into() };
-        match picture.target.filter(|_| world.is_done) {
-            Some(target) => picture.sketch.note(
+        match picture.target {
+            Some(target) if world.is_done => picture.sketch.note(
                 note,
                 Text::note(picture.remark.as_ref().unwrap_or(&words)),
                 target,
             ),
-            None => picture.sketch.label(Text::note(&words), Place::inside(note)),
+            _ => picture.sketch.label(Text::note(&words), Place::inside(note)),
         }
         picture
     }
@@ -131,7 +132,8 @@ impl<'a> Picture<'a> {
         rest
     }
 
-    fn thing(&mut self, area: Area, kind: SubjectKind) {
+    /// Lets the reader select and follow what is in an area.
+    fn selectable(&mut self, area: Area, kind: SubjectKind) {
         self.sketch.hit_area(area, kind.subject(1), &capitalised(kind.key()));
     }
 

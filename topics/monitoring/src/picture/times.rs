@@ -1,4 +1,5 @@
-//! Requests piled up by their time, with the mean and the p99.
+//! Draws requests on an axis of response times: the fast ones as piles of dots, and the slow ones
+//! as red people. Upright lines mark the mean and the p99, for all requests or for each host.
 
 use super::{Extra, Handle, Picture, slice};
 use crate::experiment::{Timed, times_of_host};
@@ -40,9 +41,10 @@ impl Picture<'_> {
     }
 
     pub(super) fn requests_heading(&mut self, body: Area) -> Area {
-        self.heading(body, &format!("{COUNT} requests"), "by the milliseconds they took")
-            .split_top(self.sketch.em / 2.0)
-            .1
+        let body =
+            self.heading(body, &format!("{COUNT} requests"), "by the milliseconds they took");
+        let (_, rest) = body.split_top(self.sketch.em / 2.0);
+        rest
     }
 
     pub(super) fn draw_times(&mut self, body: Area, timed: &Timed) {
@@ -50,35 +52,12 @@ impl Picture<'_> {
         let line = self.sketch.lines(1);
         let end = axis_end(timed);
         let [marks, plot, axis] = body.rows(self.sketch.space.small, [line, Track::rest(), line]);
-        self.thing(plot, SubjectKind::Requests);
+        self.selectable(plot, SubjectKind::Requests);
         self.draw_time_axis(axis, end);
         if self.is_done {
             self.mark(marks, plot, "mean", mean(&timed.times) as f32, end, Token::Ink);
             if self.has(Extra::P99) {
-                self.mark(
-                    marks,
-                    plot.split_bottom(self.line_height() + THICK).0,
-                    "p99",
-                    timed.true_p99 as f32,
-                    end,
-                    Token::Red,
-                );
-
-                let gap = slice(plot, mean(&timed.times) as f32 / end, timed.true_p99 as f32 / end)
-                    .top_part(plot.h / 6.0)
-                    .padded(THICK, 0.0);
-                let factor = (f64::from(timed.true_p99) / mean(&timed.times)).round() as u32;
-                if factor > 1 {
-                    self.sketch.arrow(
-                        gap.bottom_left(),
-                        gap.bottom_right(),
-                        Style::line(Token::Red, MEDIUM),
-                    );
-                    self.sketch.label(
-                        Text::name(&format!("{factor} times as long")).ink(Token::Red).optional(),
-                        Place::aligned_in(gap.inset(THICK), 0.5, 1.0),
-                    );
-                }
+                self.draw_p99(marks, plot, timed);
             }
 
             let first_slow = timed.times.iter().filter(|time| **time > SLOW_MS).min();
@@ -94,10 +73,33 @@ impl Picture<'_> {
         self.slow_handle(plot, end);
     }
 
+    /// Marks the p99, with an arrow from the mean that says how many times as long it is.
+    fn draw_p99(&mut self, marks: Area, plot: Area, timed: &Timed) {
+        let end = axis_end(timed);
+        let mean = mean(&timed.times);
+        let p99 = timed.true_p99 as f32;
+        let (above_people, _) = plot.split_bottom(self.line_height() + THICK);
+        self.mark(marks, above_people, "p99", p99, end, Token::Red);
+
+        let factor = (f64::from(timed.true_p99) / mean).round() as u32;
+        if factor > 1 {
+            let gap =
+                slice(plot, mean as f32 / end, p99 / end).top_part(plot.h / 6.0).padded(THICK, 0.0);
+            self.sketch.arrow(
+                gap.bottom_left(),
+                gap.bottom_right(),
+                Style::line(Token::Red, MEDIUM),
+            );
+            let text = Text::name(&format!("{factor} times as long")).ink(Token::Red).optional();
+            self.sketch.label(text, Place::aligned_in(gap.inset(THICK), 0.5, 1.0));
+        }
+    }
+
+    /// A row for each of the two hosts, and a third for both together.
     pub(super) fn draw_hosts(&mut self, body: Area, timed: &Timed) {
         let (rows, axis) = body.split_bottom(self.line_height());
         let end = axis_end(timed);
-        self.thing(rows, SubjectKind::Requests);
+        self.selectable(rows, SubjectKind::Requests);
         self.draw_time_axis(axis, end);
         for (host, row) in rows.grid(1, 3, self.sketch.space.small).cells().enumerate() {
             let p99 = timed.host_p99.get(host);
@@ -162,7 +164,9 @@ impl Picture<'_> {
             range: 550..=3000,
             per_pixel: Some((end / plot.w, 0.0)),
         };
-        self.handles.extend((self.settings.slow > 0).then_some(handle));
+        if self.settings.slow > 0 {
+            self.handles.push(handle);
+        }
     }
 
     pub(super) fn draw_time_axis(&mut self, row: Area, end: f32) {
@@ -177,6 +181,7 @@ impl Picture<'_> {
 
     fn draw_piles(&mut self, plot: Area, times: &[u32], end: f32) {
         let mut heights = vec![0; (end / PILE_MS) as usize + 1];
+        // Gives each time its pile, and its position in that pile.
         let stack = |time: &u32| {
             let pile = (*time as f32 / PILE_MS) as usize;
             heights[pile] += 1;
@@ -185,9 +190,8 @@ impl Picture<'_> {
         let stacked: Vec<_> = times.iter().map(stack).collect();
         let width = plot.w * PILE_MS / end;
         let pitch = (width - THICK) / ABREAST as f32;
-        let step = ((plot.h - THICK)
-            / heights.into_iter().fold(1, u32::max).div_ceil(ABREAST) as f32)
-            .min(pitch);
+        let most_rows = heights.into_iter().fold(1, u32::max).div_ceil(ABREAST);
+        let step = ((plot.h - THICK) / most_rows as f32).min(pitch);
         self.baseline(plot);
         for &(time, pile, nth) in &stacked[..(self.arrived() * times.len() as f32) as usize] {
             let below = (nth / ABREAST) as f32 * step;

@@ -1,4 +1,6 @@
-//! One request’s trace, alone or between a metric and a log, and the traces that sampling keeps.
+//! The three pictures of traces. `draw_trace` is a waterfall with a bar (a span) for each service.
+//! `draw_signals` puts that between a metric and a log line. `draw_sampling` has a bin of kept and
+//! a bin of dropped traces.
 
 use super::times::colour_of;
 use super::{Handle, Picture, slice};
@@ -33,7 +35,7 @@ impl Picture<'_> {
         let request = timed.requests[timed.traced()];
         let culprit = self.settings.culprit as usize;
         let em = self.sketch.em;
-        self.thing(body, SubjectKind::Trace);
+        self.selectable(body, SubjectKind::Trace);
         let body = self.heading(
             body,
             &format!("Trace {}", request.trace_id),
@@ -47,6 +49,7 @@ impl Picture<'_> {
         let lane = |service: usize| {
             plot.row(service, SERVICES.len()).flattened_to((plot.h / 8.0).min(HIGHEST_SPAN * em))
         };
+
         for (nth, (service, span)) in SERVICES.iter().zip(request.trace(culprit)).enumerate() {
             let row = body.row(nth, SERVICES.len());
             if nth == culprit && request.is_slow() {
@@ -67,7 +70,9 @@ impl Picture<'_> {
                 range: 0..=4,
                 per_pixel: None,
             };
-            self.handles.extend(request.is_slow().then_some(handle));
+            if request.is_slow() {
+                self.handles.push(handle);
+            }
             if span.start_ms >= now {
                 continue;
             }
@@ -80,11 +85,11 @@ impl Picture<'_> {
             self.sketch.rect(until(span.start_ms + span.own_ms), THIN, Style::filled(colour));
             if self.settings.show == Show::Trace {
                 let own = until(span.start_ms + span.own_ms);
-                self.sketch
-                    .label(Text::soft("waits").optional(), Place::inside(bar.split_left(own.w).1));
-                self.target = self
-                    .target
-                    .or((nth == culprit && request.is_slow()).then(|| own.bottom_middle()));
+                let (_, waiting) = bar.split_left(own.w);
+                self.sketch.label(Text::soft("waits").optional(), Place::inside(waiting));
+                if nth == culprit && request.is_slow() {
+                    self.target.get_or_insert(own.bottom_middle());
+                }
             }
 
             if let Some(caller) = service.caller {
@@ -112,8 +117,8 @@ impl Picture<'_> {
             self.sketch.space.medium,
             [Track::rest(), trace, Track::fixed(self.line_height() * LOG_LINES)],
         );
-        self.thing(metric, SubjectKind::Metric);
-        self.thing(log, SubjectKind::Log);
+        self.selectable(metric, SubjectKind::Metric);
+        self.selectable(log, SubjectKind::Log);
         let plot = self.heading(metric, "Metric", "the slowest request of each minute");
         let slowest = |times: &[u32]| times.iter().copied().fold(1, u32::max);
         let minutes = COUNT / REQUESTS_PER_MINUTE;
@@ -143,7 +148,7 @@ impl Picture<'_> {
                     .label(text, Place::left_of(Area::around(dot.down(THICK), traced.w, 0.0)));
             }
         } else {
-            self.thing(trace, SubjectKind::Trace);
+            self.selectable(trace, SubjectKind::Trace);
         }
 
         if signals_shown >= 3 {
@@ -160,7 +165,7 @@ impl Picture<'_> {
     }
 
     pub(super) fn draw_sampling(&mut self, body: Area, timed: &Timed) {
-        self.thing(body, SubjectKind::Requests);
+        self.selectable(body, SubjectKind::Requests);
         let [dropped, kept] = body.columns(self.sketch.space.large, [Track::rest(), Track::rest()]);
         self.draw_bin(kept, timed, true);
         self.draw_bin(dropped, timed, false);
@@ -170,27 +175,36 @@ impl Picture<'_> {
     fn draw_bin(&mut self, area: Area, timed: &Timed, is_kept: bool) {
         let decided =
             timed.requests.iter().zip(&timed.is_kept).take(self.so_far(COUNT as u32) as usize);
-        let inside = decided.filter(|it| *it.1 == is_kept);
+        let inside = decided.filter(|(_, kept)| **kept == is_kept);
         let all = inside.clone().count();
-        let slow = inside.filter(|it| it.0.is_slow()).count();
+        let slow = inside.filter(|(request, _)| request.is_slow()).count();
+
         let (name, colour) = if is_kept { ("kept", Token::Blue) } else { ("dropped", Token::Line) };
         let bin = self.heading(area, &count(all, "trace"), name).inset(THICK);
         let walls = [bin.top_left(), bin.bottom_left(), bin.bottom_right(), bin.top_right()];
         self.sketch.path(&Path::rounded(&walls, self.sketch.em), Style::line(Token::Soft, THICK));
-        let places = timed.is_kept.iter().filter(|it| **it == is_kept).count().max(FEWEST_PLACES);
+
+        let places =
+            timed.is_kept.iter().filter(|kept| **kept == is_kept).count().max(FEWEST_PLACES);
         let grid = bin.inset(self.sketch.em / 2.0).packed(places, CARD_ASPECT, THICK);
         for (nth, cell) in grid.cells().take(all).enumerate() {
+            // The grid is mirrored, so that the bin fills from the bottom.
             let card = cell.moved(0.0, 2.0 * (bin.middle().y - cell.middle().y));
             self.sketch.rect(
                 card,
                 THICK,
                 Style::filled(if nth < slow { Token::Red } else { colour }),
             );
-            for (row, &(from, to)) in
-                SPANS_OF_SIGN.iter().enumerate().filter(|_| is_kept || nth < slow)
-            {
-                let span = slice(card.scaled(SIGN_OF_CARD).row(row, SPANS_OF_SIGN.len()), from, to);
-                self.sketch.rect(span.flattened_to(span.h / 2.0), THIN, Style::filled(Token::Card));
+            if is_kept || nth < slow {
+                for (row, &(from, to)) in SPANS_OF_SIGN.iter().enumerate() {
+                    let span =
+                        slice(card.scaled(SIGN_OF_CARD).row(row, SPANS_OF_SIGN.len()), from, to);
+                    self.sketch.rect(
+                        span.flattened_to(span.h / 2.0),
+                        THIN,
+                        Style::filled(Token::Card),
+                    );
+                }
             }
 
             if nth == 0 && slow > 0 {
