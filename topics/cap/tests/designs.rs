@@ -41,7 +41,8 @@ fn stormy_run(design_choice: DesignChoice, seed: u64) -> World {
 
 #[test]
 fn each_design_keeps_what_it_promises_and_no_more() {
-    // Each design comes with the place in `Guarantee::ALL` of the strongest guarantee that it keeps.
+    // Each design comes with the place in `Guarantee::ALL` of the strongest guarantee that it
+    // keeps.
     let claims = Guarantee::ALL.map(Guarantee::claim);
     for (design, strongest) in [(Leader, 0), (Majority, 0), (Chain, 0), (Causal, 2), (Anywhere, 3)]
     {

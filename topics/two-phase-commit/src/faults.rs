@@ -28,7 +28,8 @@ pub fn plan(run: &dyn Player) -> Result<Plan, String> {
     // A pause outlasts a timeout, but is too short to count as blocking by itself.
     let brief = CommonFaults::<Action>::new(setup.nodes(), COORDINATOR, 0..3 * timeout);
 
-    // The plain outage is listed as often as there are planned crashes, so that it is drawn as often.
+    // The plain outage is listed as often as there are planned crashes, so that it is drawn as
+    // often.
     let mut coordinator_crashes = vec![common.outage(&[COORDINATOR]); WITHIN_BROADCASTS.len()];
     for (point, _) in WITHIN_BROADCASTS.into_iter().filter(|(point, _)| point.is_in(setup.variant))
     {

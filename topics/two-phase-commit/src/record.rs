@@ -217,7 +217,8 @@ fn planned_crashes(setup: &Setup, crash: Point) -> Vec<(NodeId, Point)> {
     }
 }
 
-/// A node has reached a point of the protocol. It crashes if that is planned, and otherwise goes on.
+/// A node has reached a point of the protocol. It crashes if that is planned, and otherwise goes
+/// on.
 fn pass(world: &mut World, id: NodeId, point: Point) {
     let last_participant = world.settings.setup().participants;
     let owner_of_point = if point.is_of_participant() { last_participant } else { COORDINATOR };

@@ -71,7 +71,8 @@ impl Format {
     /// their capacity. This is arithmetic: no tree is built.
     pub fn levels_for(&self, keys: u64, fill_percent: u64) -> Vec<u64> {
         let filled = |bounds: Bounds| (u64::from(bounds.most) * fill_percent / 100).max(1);
-        // From the leaves upwards: `pages` items go into pages of `per_page`, until one page holds all.
+        // From the leaves upwards: `pages` items go into pages of `per_page`, until one page holds
+        // all.
         let mut pages = keys;
         let mut most = u64::from(self.leaf.most);
         let mut per_page = filled(self.leaf) + u64::from(self.has_inner_entries());

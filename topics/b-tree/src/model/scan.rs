@@ -36,7 +36,8 @@ impl Tree {
             key < *range.end() && taken < limit
         };
 
-        // `path` is the stack of the walk. Popping an inner page means that its child `slot` is done.
+        // `path` is the stack of the walk. Popping an inner page means that its child `slot` is
+        // done.
         while let Some(Place { page: id, slot }) = path.pop() {
             let page = self.page(id);
             if page.is_leaf() {

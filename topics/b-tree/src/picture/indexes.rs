@@ -1,6 +1,7 @@
 //! Draws a table under its indexes, each as a row of pages. An index entry is a bar as high as its
-//! value, so that a sorted index looks like a staircase. Lines lead from the entries that a query has
-//! found to their rows. At the bottom, *tallies* compare the pages read with another way's cost.
+//! value, so that a sorted index looks like a staircase. Lines lead from the entries that a query
+//! has found to their rows. At the bottom, *tallies* compare the pages read with another way's
+//! cost.
 
 use super::{CHANGED, QUIET, READ, add_box, bar_in, headline};
 use crate::model::orders::{

@@ -1,10 +1,11 @@
 //! Five ways to replicate the two registers `x` and `y`, which show the CAP trade-off.
 //!
-//! A replica that is cut off cannot know of newer writes. It must either refuse to answer, or risk a
-//! stale answer. The leader, majority and chain designs involve other replicas in each request, and so
-//! stay linearizable but may not answer. The two multi-leader designs always answer, and converge
-//! later. In every design, a register keeps the version with the highest `Stamp`. Unlike in real
-//! systems, the leader and the chain never change, and there is no consensus for conditional writes.
+//! A replica that is cut off cannot know of newer writes. It must either refuse to answer, or risk
+//! a stale answer. The leader, majority and chain designs involve other replicas in each request,
+//! and so stay linearizable but may not answer. The two multi-leader designs always answer, and
+//! converge later. In every design, a register keeps the version with the highest `Stamp`. Unlike
+//! in real systems, the leader and the chain never change, and there is no consensus for
+//! conditional writes.
 //!
 //! The designs are state machines without time. A replica takes a
 //! request or a message, and returns what it sends and answers.

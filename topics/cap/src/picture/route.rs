@@ -1,5 +1,6 @@
 //! Draws a sequence diagram of the last request, with time running down from each replica. Once the
-//! request is answered, only the messages that it has waited for stay, with their labels and delays.
+//! request is answered, only the messages that it has waited for stay, with their labels and
+//! delays.
 
 use super::map::Map;
 use crate::record::Call;

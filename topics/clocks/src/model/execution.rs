@@ -169,8 +169,8 @@ impl Execution<'_> {
         }
     }
 
-    /// Lets an event take effect: stores its write, sends its messages, and schedules the writes that
-    /// people make after they have heard of it by phone (outside the system).
+    /// Lets an event take effect: stores its write, sends its messages, and schedules the writes
+    /// that people make after they have heard of it by phone (outside the system).
     fn finish(&mut self, mark: Mark) {
         if mark.kind.is_write() {
             self.store(mark.machine, mark.id);

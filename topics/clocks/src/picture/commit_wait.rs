@@ -1,5 +1,5 @@
-//! Draws commit wait. A machine's interval of possible times slides along the axis of true time, and a
-//! write waits until all of it has passed the write's timestamp.
+//! Draws commit wait. A machine's interval of possible times slides along the axis of true time,
+//! and a write waits until all of it has passed the write's timestamp.
 
 use super::{Picture, colour};
 use crate::model::{Event, Machine, Scheme};

@@ -25,7 +25,8 @@ const LARGEST_EVENT_RADIUS: Em = Em(1.45);
 const RADIUS_SHARE: f32 = 0.15;
 const RADIUS_MS: f32 = 3.0;
 const SPARSE_RADIUS_MS: f32 = 6.5;
-/// In a sparse diagram, an event's radius is this share of the time to the nearest event on its line.
+/// In a sparse diagram, an event's radius is this share of the time to the nearest event on its
+/// line.
 const RADIUS_OF_GAP: f32 = 0.35;
 /// The room that a timestamp needs beyond its event.
 const STAMP_ROOM: Em = Em(1.8);

@@ -1,6 +1,6 @@
 //! Reads a pasted table (CSV, JSON or a database's output) in two passes. `read` examines a sample
-//! to find the columns and choose the *filter*, the column that queries select by. `Cells` then gets
-//! every line, and finally types the columns and writes them as Parquet.
+//! to find the columns and choose the *filter*, the column that queries select by. `Cells` then
+//! gets every line, and finally types the columns and writes them as Parquet.
 
 use super::column::{RawColumn, is_gap};
 use super::{Data, OwnTable, rules};

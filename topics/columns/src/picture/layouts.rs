@@ -1,6 +1,6 @@
-//! Draws twelve sales three times: as a table on the left, and on the right as a file stored by rows
-//! and one stored by columns. At the start, the cells fly from the table into the files. A query
-//! then scans each file, and highlights what it reads.
+//! Draws twelve sales three times: as a table on the left, and on the right as a file stored by
+//! rows and one stored by columns. At the start, the cells fly from the table into the files. A
+//! query then scans each file, and highlights what it reads.
 
 use super::cells::{Light, draw_cell, draw_city, draw_price_digit};
 use super::{
@@ -166,8 +166,8 @@ fn draw_asking_cell(
 }
 
 impl Frame<'_> {
-    /// Draws a file as `boxes` boxes under a title. Returns a point for the note: under the last cell
-    /// that was read needlessly, or else read at all, if that is in the file's last line.
+    /// Draws a file as `boxes` boxes under a title. Returns a point for the note: under the last
+    /// cell that was read needlessly, or else read at all, if that is in the file's last line.
     fn draw_file(
         &self,
         sketch: &mut Sketch,

@@ -1,5 +1,5 @@
-//! Draws entries as small *marks* at the x of their keys, coloured by status. A large tree shows a sample, in which each mark stands for the
-//! same number of entries.
+//! Draws entries as small *marks* at the x of their keys, coloured by status. A large tree shows a
+//! sample, in which each mark stands for the same number of entries.
 
 use super::layout::KeyScale;
 use crate::store::Store;

@@ -1,4 +1,5 @@
-//! Draws the SSTables on the disk as bars over their keys, and the compaction that merges some of them.
+//! Draws the SSTables on the disk as bars over their keys, and the compaction that merges some of
+//! them.
 
 use super::bands::Focus;
 use super::layout::Group;

@@ -9,7 +9,8 @@ use steps::{Step, Story, Touch};
 use storage::lsm::Compaction;
 use storage::lsm::strategy::{Plan, Reason};
 
-/// The story that gets the steps, and their pace. `None` for work in batches, which is not animated.
+/// The story that gets the steps, and their pace. `None` for work in batches, which is not
+/// animated.
 pub(super) type Animation<'a, 'b> = &'a mut Option<(&'b mut Story<Store>, Pace)>;
 
 impl Store {

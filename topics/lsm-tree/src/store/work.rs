@@ -114,7 +114,8 @@ impl Store {
         let mut step = Step::new(Touch::Written, Detail::Other).lasting(BATCH);
         if tenths(self) > tenths_before {
             let done = count(self.workload.done() as usize, "operation");
-            // A caption stays on screen during later steps, so it names only numbers that are final.
+            // A caption stays on screen during later steps, so it names only numbers that are
+            // final.
             step = match (self.workload.left() > 0, self.lsm.compaction().is_some()) {
                 (true, _) => {
                     step.saying(format!("The workload has passed {done}."), self.progress())

@@ -41,7 +41,8 @@ impl Acceptor {
         acceptor
     }
 
-    /// Whether this node leads a ballot, or has led one to its end: only a leader learns the outcome.
+    /// Whether this node leads a ballot, or has led one to its end: only a leader learns the
+    /// outcome.
     pub fn leads(&self) -> bool {
         self.attempt.is_some() || self.votes.decision.is_some()
     }
@@ -56,8 +57,8 @@ impl Acceptor {
                 turn.send_to_participants(self.done, Message::Decision(outcome));
                 turn.push(Effect::StartTimer);
             }
-            // After a later ballot has timed out, it tries again only when it is asked, so that two leaders do not outbid each other
-            // for ever.
+            // After a later ballot has timed out, it tries again only when it is asked, so that two
+            // leaders do not outbid each other for ever.
             (Input::Timeout, None) => {
                 let lacked_votes = self.attempt.take().is_some_and(|attempt| attempt.ballot == 0);
                 if lacked_votes {

@@ -5,8 +5,8 @@
 //! before it tells anybody. So no two participants can end differently. The price is that a
 //! participant *in doubt* (it has voted yes, and knows no outcome) keeps its locks while the
 //! coordinator is down. The other protocols shorten that wait: three-phase commit (Skeen, 1981,
-//! without quorums) lets the participants finish alone, Paxos commit replicates the coordinator, and
-//! Percolator stores the outcome in one of the rows. Only one transaction runs at a time here.
+//! without quorums) lets the participants finish alone, Paxos commit replicates the coordinator,
+//! and Percolator stores the outcome in one of the rows. Only one transaction runs at a time here.
 //!
 //! The protocols are state machines without time. A `Machine` takes an
 //! `Input` and returns `Effect`s, which must be carried out in order: nothing after a forced log

@@ -70,8 +70,8 @@ impl Participant {
             }
             Message::Decision(outcome) => {
                 self.obey(turn, outcome);
-                // Acknowledge, unless the outcome came from another participant. Percolator's primary
-                // row answers with the outcome that really holds.
+                // Acknowledge, unless the outcome came from another participant. Percolator's
+                // primary row answers with the outcome that really holds.
                 let is_from_peer = turn.setup.participants().contains(&from);
                 let is_primary =
                     turn.setup.variant == Variant::Percolator && turn.id == FIRST_PARTICIPANT;

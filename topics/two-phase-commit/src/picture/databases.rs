@@ -1,6 +1,6 @@
 //! Draws a participant as a classical bank building. From the top: its name in the roof, its state
-//! on the lintel, its account as a stack of coins in the hall, the balance on the base, and its log.
-//! Transactions that wait for its lock queue beside it.
+//! on the lintel, its account as a stack of coins in the hall, the balance on the base, and its
+//! log. Transactions that wait for its lock queue beside it.
 
 use super::{Stage, money, parts};
 use crate::captions::state_word;

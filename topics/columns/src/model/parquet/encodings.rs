@@ -1,5 +1,5 @@
-//! Parquet's encodings of the values within a page. Where the format leaves a choice, this makes the one that Arrow’s C++
-//! writer makes.
+//! Parquet's encodings of the values within a page. Where the format leaves a choice, this makes
+//! the one that Arrow’s C++ writer makes.
 
 use crate::model::table::{Cell, Kind, NULL_RANK, flip_if_negative};
 use crate::model::varint;
@@ -55,8 +55,9 @@ pub fn levels(ranks: &[u32]) -> Vec<u8> {
     runs_and_packs(&ranks.iter().map(|rank| u64::from(*rank != NULL_RANK)).collect::<Vec<_>>(), 1)
 }
 
-/// The hybrid of run-length encoding and bit packing. Each stretch begins with a header whose lowest
-/// bit is 0 for a run of equal codes, and 1 for packs of eight codes. The other bits are its length.
+/// The hybrid of run-length encoding and bit packing. Each stretch begins with a header whose
+/// lowest bit is 0 for a run of equal codes, and 1 for packs of eight codes. The other bits are its
+/// length.
 fn runs_and_packs(mut rest: &[u64], width: u32) -> Vec<u8> {
     let run_length = |codes: &[u64]| codes.iter().take_while(|code| **code == codes[0]).count();
     let mut out = Vec::new();

@@ -1,6 +1,6 @@
-//! Writes Parquet's page headers and footer, which are Thrift structs. Each function's comment names
-//! its struct in the format's `parquet.thrift`. In a call such as `.i32(2, bytes)`, the first argument
-//! is the field's number there.
+//! Writes Parquet's page headers and footer, which are Thrift structs. Each function's comment
+//! names its struct in the format's `parquet.thrift`. In a call such as `.i32(2, bytes)`, the first
+//! argument is the field's number there.
 
 use super::pages::Pages;
 use super::{Encoding, encodings};

@@ -1,5 +1,6 @@
 //! Cuts one column of a row group into pages, with pyarrow’s default limits. Rows hold *ranks*,
-//! which are indexes into the column's sorted values. A *code* is an index into a chunk's dictionary.
+//! which are indexes into the column's sorted values. A *code* is an index into a chunk's
+//! dictionary.
 
 use super::{Encoding, encodings, metadata};
 use crate::model::shrink::code_bits;

@@ -99,8 +99,8 @@ fn is_text(field: &Field) -> bool {
 }
 
 fn protobuf_field(cursor: &mut Cursor) -> Option<Field> {
-    // The tag has the wire type in its lowest three bits, and the field's number above them. A number
-    // or a text's length follows.
+    // The tag has the wire type in its lowest three bits, and the field's number above them. A
+    // number or a text's length follows.
     let tag = cursor.unsigned()?;
     let first = cursor.unsigned()?;
     let value = if tag & 7 == WIRE_VARINT {
