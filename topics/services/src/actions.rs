@@ -1,7 +1,7 @@
 //! The reader's actions and their buttons.
 
 use crate::settings::{Action, List, Settings};
-use crate::subjects::{INSTANCE, LOCATION, PART, nth};
+use crate::subjects::{SubjectKind, nth};
 use crate::world::discovery::INSTANCES;
 use crate::world::locations::{Lookup, check_path, sample_path};
 use crate::world::release::Stage;
@@ -78,7 +78,7 @@ impl Actions for World {
                 ));
             }
         };
-        self.log.tell(at, if is_fault { Tone::Bad } else { Tone::Plain }, &head, &text);
+        self.log.report(at, if is_fault { Tone::Bad } else { Tone::Plain }, &head, &text);
         self.last_action = at;
         Ok(())
     }
@@ -86,16 +86,17 @@ impl Actions for World {
     fn action_buttons(&self) -> Vec<ActionButton<Action>> {
         match &self.mechanism {
             Mechanism::Shop(shop) => {
-                (0..PARTS.len()).map(|it| toggle(PART, it, shop.has_bug[it])).collect()
+                (0..PARTS.len()).map(|part| toggle_part(part, shop.has_bug[part])).collect()
             }
             Mechanism::Discovery(discovery) => {
-                let toggles = (0..INSTANCES)
-                    .map(|it| toggle(INSTANCE, it, discovery.instances[it].crashed_at.is_some()));
-                let mut offers: Vec<_> = toggles.into_iter().collect();
-                if self.settings.list == List::Registry {
-                    offers.extend((0..INSTANCES).map(lose));
+                let mut buttons = Vec::new();
+                for (index, instance) in discovery.instances.iter().enumerate() {
+                    buttons.push(toggle_instance(index, instance.crashed_at.is_some()));
                 }
-                offers
+                if self.settings.list == List::Registry {
+                    buttons.extend((0..INSTANCES).map(lose));
+                }
+                buttons
             }
             Mechanism::Release(release) if release.stage == Stage::Before => vec![begin_release()],
             Mechanism::Bulkhead(bulkhead) => vec![toggle_photos(bulkhead.photos_hangs)],
@@ -122,6 +123,7 @@ fn needed_settings(action: &Action) -> &'static str {
     }
 }
 
+/// The index of a part or an instance whose number counts from 1.
 fn index(what: &str, number: u32, count: usize) -> Result<usize, String> {
     (number as usize)
         .checked_sub(1)
@@ -129,6 +131,7 @@ fn index(what: &str, number: u32, count: usize) -> Result<usize, String> {
         .ok_or_else(|| no_such(what, number, count))
 }
 
+/// Refuses to break what is broken, or to repair what works.
 fn check_change(name: &str, is_broken: bool, breaks: bool) -> Result<(), String> {
     match (is_broken, breaks) {
         (true, true) => Err(format!("{name} is already broken; bring it back first")),
@@ -137,9 +140,17 @@ fn check_change(name: &str, is_broken: bool, breaks: bool) -> Result<(), String>
     }
 }
 
-/// Crashes a part or an instance, or restarts it.
-pub fn toggle(kind: &str, index: usize, has_crashed: bool) -> ActionButton<Action> {
-    let name = if kind == PART { PARTS[index].into() } else { format!("instance {}", index + 1) };
+/// Crashes a part of the shop, or restarts it.
+pub fn toggle_part(index: usize, has_crashed: bool) -> ActionButton<Action> {
+    toggle(PARTS[index], index, has_crashed)
+}
+
+/// Crashes an instance of a service, or restarts it.
+pub fn toggle_instance(index: usize, has_crashed: bool) -> ActionButton<Action> {
+    toggle(&format!("instance {}", index + 1), index, has_crashed)
+}
+
+fn toggle(name: &str, index: usize, has_crashed: bool) -> ActionButton<Action> {
     let number = index as u32 + 1;
     let (verb, act) = if has_crashed {
         ("Restart", Action::Restart(number))
@@ -151,7 +162,7 @@ pub fn toggle(kind: &str, index: usize, has_crashed: bool) -> ActionButton<Actio
 
 pub fn lose(index: usize) -> ActionButton<Action> {
     ActionButton::new("Lose its next heartbeat", Action::Lose(index as u32 + 1), 'h')
-        .about(nth(INSTANCE, index))
+        .about(nth(SubjectKind::Instance, index))
 }
 
 pub fn begin_release() -> ActionButton<Action> {
@@ -172,5 +183,5 @@ pub fn get(block: usize, path: &str) -> ActionButton<Action> {
         Action::Get(path.trim().into()),
         'g',
     )
-    .about(nth(LOCATION, block))
+    .about(nth(SubjectKind::Location, block))
 }

@@ -1,30 +1,35 @@
-//! The readouts and checks.
+//! The numbers that the page shows beside each mechanism, and the invariants that a run can
+//! violate.
 
 use crate::model::calls::chance_of_any;
 use crate::settings::{Show, Tls, Trouble};
 use crate::world::bulkhead::{ORDERS, PHOTOS};
+use crate::world::gateway::Backend;
 use crate::world::pages::Pages;
 use crate::world::{Mechanism, World, shop};
-use explainer::report::Claim;
 use explainer::{Check, Ranked, Readout, Readouts};
 use sim::quantile;
 
-pub const ANSWERED: Claim = Claim::new("answered", "No request fails", "A request failed");
-pub const LISTED: Claim = Claim::new(
-    "listed",
-    "No running instance is taken off the list",
-    "A running instance was taken off the list",
-);
-pub const CONTAINED: Claim = Claim::new(
-    "contained",
-    "Trouble in Photos never stops an order",
-    "Trouble in Photos stopped an order",
-);
-pub const ENCRYPTED: Claim = Claim::new(
-    "encrypted",
-    "Requests are encrypted on every network",
-    "A request crossed a network unencrypted",
-);
+explainer::checks! {
+    pub enum Invariant {
+        Answered = ("answered", "No request fails", "A request failed"),
+        Listed = (
+            "listed",
+            "No running instance is taken off the list",
+            "A running instance was taken off the list",
+        ),
+        Contained = (
+            "contained",
+            "Trouble in Photos never stops an order",
+            "Trouble in Photos stopped an order",
+        ),
+        Encrypted = (
+            "encrypted",
+            "Requests are encrypted on every network",
+            "A request crossed a network unencrypted",
+        ),
+    }
+}
 
 impl Readouts for World {
     const RANKING: &'static [Ranked] = &[
@@ -70,17 +75,21 @@ impl Readouts for World {
                     ],
                     _ => [("local", "with function calls"), ("remote", "with network calls")],
                 };
-                let time = |(way, (key, label))| {
-                    Readout::ms(key, Some(race.elapsed(way, self.last_tick)), label)
+                let time = |(design, (key, label))| {
+                    Readout::ms(key, Some(race.elapsed(design, self.last_tick)), label)
                 };
                 names.into_iter().enumerate().map(time).collect()
             }
             Mechanism::Pages(pages) => self.page_readouts(pages),
             Mechanism::Gateway(gateway) => vec![
-                Readout::count("to-services", gateway.total(true), "requests went to services"),
+                Readout::count(
+                    "to-services",
+                    gateway.total(Backend::Service),
+                    "requests went to services",
+                ),
                 Readout::count(
                     "to-monolith",
-                    gateway.total(false),
+                    gateway.total(Backend::Monolith),
                     "requests went to the monolith",
                 ),
             ],
@@ -123,12 +132,12 @@ impl Readouts for World {
     }
 
     fn checks(&self) -> Vec<Check> {
-        self.log.violations.checks(match self.settings.show {
-            Show::Shop | Show::Release => &[ANSWERED],
-            Show::Pages if self.settings.trouble == Trouble::Failure => &[ANSWERED],
-            Show::Discovery => &[ANSWERED, LISTED],
-            Show::Bulkhead => &[CONTAINED],
-            Show::Gateway if self.settings.tls != Tls::Off => &[ENCRYPTED],
+        self.log.violations.check_each(match self.settings.show {
+            Show::Shop | Show::Release => &[Invariant::Answered],
+            Show::Pages if self.settings.trouble == Trouble::Failure => &[Invariant::Answered],
+            Show::Discovery => &[Invariant::Answered, Invariant::Listed],
+            Show::Bulkhead => &[Invariant::Contained],
+            Show::Gateway if self.settings.tls != Tls::Off => &[Invariant::Encrypted],
             _ => &[],
         })
     }
@@ -153,9 +162,8 @@ impl World {
             ),
         ];
         if is_slow {
-            let times = quantile::sorted(
-                &pages.loaded.iter().map(|page| page.time(&self.settings)).collect::<Vec<_>>(),
-            );
+            let times: Vec<_> = pages.loaded.iter().map(|page| page.time(&self.settings)).collect();
+            let times = quantile::sorted(&times);
             readouts.push(Readout::ms(
                 "median",
                 quantile::of_sorted(&times, 0.5),

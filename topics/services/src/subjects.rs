@@ -1,5 +1,6 @@
-//! The things that the reader can follow, and the picture in words.
+//! Names and descriptions of the objects in the picture, for tooltips and screen readers.
 
+use crate::world::gateway::Backend;
 use crate::world::release::{Phase, Release};
 use crate::world::{Mechanism, World, bulkhead, gateway, shop};
 use draw::scene::{Subject, Token};
@@ -7,63 +8,79 @@ use explainer::Subjects;
 use explainer::words::{count, milliseconds};
 use sim::Micros;
 
-pub const PART: &str = "part";
-pub const WAY: &str = "way";
-pub const PAGES: &str = "pages";
-pub const ROUTE: &str = "route";
-pub const INSTANCE: &str = "instance";
-pub const LIST: &str = "list";
-pub const SERVICE: &str = "service";
-pub const LOCATION: &str = "location";
+explainer::subject_kinds! {
+    pub enum SubjectKind {
+        /// A part of the shop.
+        Part = "part",
+        /// One of the two ways to build a page.
+        Design = "way",
+        Pages = "pages",
+        Route = "route",
+        Instance = "instance",
+        /// The gateway's list of instances.
+        List = "list",
+        Service = "service",
+        Location = "location",
+    }
+}
 
 // Search is green, Orders blue and Photos pink in every picture.
 pub const PART_COLOURS: [Token; 4] = [Token::Green, Token::Blue, Token::Pink, Token::Gold];
 pub const ROUTE_COLOURS: [Token; 3] = [Token::Blue, Token::Green, Token::Soft];
 pub const SERVICE_COLOURS: [Token; 2] = [Token::Pink, Token::Blue];
 
-pub fn nth(kind: &'static str, index: usize) -> Subject {
-    Subject { kind, id: index as u32 + 1 }
+/// The object of this kind with this index, counted from 0.
+pub fn nth(kind: SubjectKind, index: usize) -> Subject {
+    kind.subject(index as u32 + 1)
 }
 
 pub fn instance_name(index: usize) -> String {
     format!("Instance {}", index + 1)
 }
 
-struct Thing {
+struct Description {
     subject: Subject,
     name: String,
     state: String,
 }
 
 impl Subjects for World {
-    const KINDS: &'static [&'static str] =
-        &[PART, WAY, PAGES, ROUTE, INSTANCE, LIST, SERVICE, LOCATION];
+    const KINDS: &'static [&'static str] = SubjectKind::KEYS;
 
     fn followable(&self) -> Vec<Subject> {
-        self.things().iter().map(|thing| thing.subject).collect()
+        self.descriptions().iter().map(|object| object.subject).collect()
     }
 
     fn name(&self, subject: Subject) -> Option<String> {
-        self.things().into_iter().find(|thing| thing.subject == subject).map(|thing| thing.name)
+        self.descriptions()
+            .into_iter()
+            .find(|object| object.subject == subject)
+            .map(|object| object.name)
     }
 
     fn state(&self, subject: Subject) -> Option<String> {
-        self.things().into_iter().find(|thing| thing.subject == subject).map(|thing| thing.state)
+        self.descriptions()
+            .into_iter()
+            .find(|object| object.subject == subject)
+            .map(|object| object.state)
     }
 
     fn ink(&self, subject: Subject) -> Option<Token> {
-        let colours: &[Token] = match subject.kind {
-            PART => &PART_COLOURS,
-            ROUTE => &ROUTE_COLOURS,
-            SERVICE => &SERVICE_COLOURS,
+        let colours: &[Token] = match SubjectKind::of(subject)? {
+            SubjectKind::Part => &PART_COLOURS,
+            SubjectKind::Route => &ROUTE_COLOURS,
+            SubjectKind::Service => &SERVICE_COLOURS,
             _ => &[],
         };
         colours.get((subject.id as usize).checked_sub(1)?).copied()
     }
 
     fn describe(&self, _at: Micros) -> String {
-        let mut sentences: Vec<_> =
-            self.things().iter().map(|it| format!("{}: {}.", it.name, it.state)).collect();
+        let mut sentences: Vec<_> = self
+            .descriptions()
+            .iter()
+            .map(|object| format!("{}: {}.", object.name, object.state))
+            .collect();
         if self.settings.can_lose_requests() {
             sentences.push(format!(
                 "{} of {} failed.",
@@ -76,10 +93,10 @@ impl Subjects for World {
 }
 
 impl World {
-    fn things(&self) -> Vec<Thing> {
-        let mut things = Vec::new();
+    fn descriptions(&self) -> Vec<Description> {
+        let mut descriptions = Vec::new();
         let mut add = |kind, index, name: &str, state: &str| {
-            things.push(Thing {
+            descriptions.push(Description {
                 subject: nth(kind, index),
                 name: name.into(),
                 state: state.into(),
@@ -88,22 +105,15 @@ impl World {
         match &self.mechanism {
             Mechanism::Shop(shop) => {
                 for (index, name) in shop::PARTS.iter().enumerate() {
-                    add(
-                        PART,
-                        index,
-                        name,
-                        if shop.answers(index, self.settings.build) { "answers" } else { "fails" },
-                    );
+                    let state =
+                        if shop.answers(index, self.settings.build) { "answers" } else { "fails" };
+                    add(SubjectKind::Part, index, name, state);
                 }
             }
             Mechanism::Race(race) => {
-                for (index, way) in race.ways.iter().enumerate() {
-                    add(
-                        WAY,
-                        index,
-                        way.name,
-                        &format!("{} so far", milliseconds(race.elapsed(index, self.last_tick))),
-                    );
+                for (index, design) in race.designs.iter().enumerate() {
+                    let elapsed = milliseconds(race.elapsed(index, self.last_tick));
+                    add(SubjectKind::Design, index, design.name, &format!("{elapsed} so far"));
                 }
             }
             Mechanism::Pages(pages) => {
@@ -112,59 +122,57 @@ impl World {
                     pages.unlucky(),
                     pages.loaded.len()
                 );
-                add(PAGES, 0, "Pages", &state);
+                add(SubjectKind::Pages, 0, "Pages", &state);
             }
             Mechanism::Gateway(gateway) => {
                 for (index, name) in gateway::ROUTES.iter().enumerate() {
-                    let [old, new] =
-                        [false, true].map(|is_new| gateway.counts[gateway::lane(index, is_new)]);
-                    add(
-                        ROUTE,
-                        index,
-                        &format!("Route {name}"),
-                        &format!("{old} to the monolith, {new} to a service"),
-                    );
+                    let old = gateway.counts[gateway::lane(index, Backend::Monolith)];
+                    let new = gateway.counts[gateway::lane(index, Backend::Service)];
+                    let state = format!("{old} to the monolith, {new} to a service");
+                    add(SubjectKind::Route, index, &format!("Route {name}"), &state);
                 }
             }
             Mechanism::Discovery(discovery) => {
                 for (index, instance) in discovery.instances.iter().enumerate() {
                     let health = if instance.crashed_at.is_some() { "crashed" } else { "running" };
                     let place = if instance.is_listed { "on" } else { "off" };
-                    add(
-                        INSTANCE,
-                        index,
-                        &instance_name(index),
-                        &format!("{health}, {place} the list"),
-                    );
+                    let state = format!("{health}, {place} the list");
+                    add(SubjectKind::Instance, index, &instance_name(index), &state);
                 }
                 let listed =
                     discovery.instances.iter().filter(|instance| instance.is_listed).count();
-                add(LIST, 0, "The gateway’s list", &count(listed, "instance"));
+                add(SubjectKind::List, 0, "The gateway’s list", &count(listed, "instance"));
             }
             Mechanism::Release(release) => {
                 for index in 0..release.instances.len() {
-                    add(INSTANCE, index, &instance_name(index), self.phase_name(release, index));
+                    add(
+                        SubjectKind::Instance,
+                        index,
+                        &instance_name(index),
+                        self.phase_name(release, index),
+                    );
                 }
             }
             Mechanism::Bulkhead(bulkhead) => {
                 for (index, name) in bulkhead::SERVICES.iter().enumerate() {
-                    add(
-                        SERVICE,
-                        index,
-                        name,
-                        &format!("holds {}", count(bulkhead.held_by(index), "thread")),
-                    );
+                    let threads = count(bulkhead.held_by(index), "thread");
+                    add(SubjectKind::Service, index, name, &format!("holds {threads}"));
                 }
             }
             Mechanism::Locations(locations) => {
                 for (index, block) in locations.blocks.iter().enumerate() {
                     let state =
                         if locations.chosen() == Some(index) { "chosen" } else { "not chosen" };
-                    add(LOCATION, index, &format!("Location {}", block.heading()), state);
+                    add(
+                        SubjectKind::Location,
+                        index,
+                        &format!("Location {}", block.heading()),
+                        state,
+                    );
                 }
             }
         }
-        things
+        descriptions
     }
 
     pub fn phase_name(&self, release: &Release, index: usize) -> &'static str {

@@ -1,4 +1,5 @@
-//! The laws, and this topic's own tests.
+//! The test suite that every topic must pass, and this topic's own tests. A run is given as its
+//! link: settings, then actions as `do=time:action;…`, and the second `t` at which it is read.
 #![cfg(test)]
 
 mod mechanisms;
@@ -20,18 +21,23 @@ fn must_hold(facts: &RunFacts, check: &str) -> bool {
         "listed" => facts.is("list", &["registry"]) && !facts.did(&["lose", "restart"]),
         "contained" => facts.n("limit") <= 9 || !facts.did(&["hang"]),
         "encrypted" => !facts.is("tls", &["end"]),
-        _ if facts.is("show", &["pages"]) => facts.n("unlucky") == 0,
-        _ if facts.is("show", &["release"]) => {
-            facts.n("drain") >= 2
-                && facts.is("bug", &["off"])
-                && !facts.is("strategy", &["recreate"])
-        }
-        _ => !facts.did(&["crash", "lose"]),
+        _ => must_answer_all(facts),
+    }
+}
+
+/// Whether no request may fail in this run.
+fn must_answer_all(facts: &RunFacts) -> bool {
+    if facts.is("show", &["pages"]) {
+        facts.n("unlucky") == 0
+    } else if facts.is("show", &["release"]) {
+        facts.n("drain") >= 2 && facts.is("bug", &["off"]) && !facts.is("strategy", &["recreate"])
+    } else {
+        !facts.did(&["crash", "lose"])
     }
 }
 
 #[test]
-fn a_second_crash_is_not_blamed_for_the_first() {
+fn the_note_on_a_second_crash_counts_the_failures_of_both() {
     assert!(
         runs::texts("services?do=4s:crash(3);14s:restart(3);20s:crash(1)&t=21")
             .join(" ")

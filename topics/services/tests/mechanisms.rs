@@ -1,4 +1,5 @@
-//! Compares each mechanism with what can be worked out by hand.
+//! Compares each mechanism with what can be worked out by hand. A run is given as the query of its
+//! link: settings, then actions as `do=time:action;…`, and the second `t` at which it is read.
 
 use super::runs;
 use explainer::{Drawn, OwnData, SettingsSchema, Simulation, Strokes, View};
@@ -9,6 +10,7 @@ use services::picture::RouteSliders;
 use services::settings::{Setting, Settings, Show};
 use services::world::World;
 
+/// The readout with this key in a run.
 fn value(query: &str, key: &str) -> f64 {
     runs::value_of(&format!("services?{query}"), key)
 }
@@ -34,9 +36,12 @@ fn unlucky_pages_follow_the_binomial_distribution() {
 
 #[test]
 fn times_add_up_unless_calls_overlap() {
+    // Ten calls of 10 ms, one after the other or all at once.
     assert_eq!(value("show=pages&trouble=delay&t=5", "median"), 100.0);
     assert_eq!(value("show=pages&trouble=delay&shape=fan-out&t=5", "median"), 10.0);
+    // Seven lookups of 1 ms, in three round trips of 5 ms.
     assert_eq!(value("show=calls&lookups=7&batch=3&network=5&t=4", "remote"), 7.0 + 3.0 * 5.0);
+    // The phone's round trip, and four lookups of 1 ms with a round trip of 2 ms each.
     assert_eq!(value("show=join&lookups=4&t=4", "joined"), 100.0 + 4.0 * 3.0);
 }
 
@@ -46,6 +51,7 @@ fn each_kind_of_list_is_stale_for_its_own_time() {
     {
         let query = format!("{list}&do=2s:crash(3)&t=20");
         assert_eq!(value(&query, "stale"), seconds);
+        // Meanwhile, a third of the ten requests a second go to the dead instance.
         assert!((value(&query, "failed") - seconds * 10.0 / 3.0).abs() <= 1.0);
         assert_eq!(value(&format!("retry=on&{query}"), "failed"), 0.0);
     }
@@ -53,7 +59,8 @@ fn each_kind_of_list_is_stale_for_its_own_time() {
 }
 
 #[test]
-fn draining_must_cover_the_news_and_a_request() {
+fn draining_must_outlast_the_update_of_the_list_and_one_request() {
+    // Each of the two takes 1 s, and the default draining time is 2 s.
     for (strategy, peak) in [("rolling", 4.0), ("canary", 4.0), ("blue-green", 6.0)] {
         let query = format!("show=release&strategy={strategy}&do=1s:release&t=30");
         assert_eq!((value(&query, "failed"), value(&query, "peak")), (0.0, peak), "{strategy}");
@@ -77,6 +84,7 @@ fn every_release_ends_with_three_good_instances() {
 
 #[test]
 fn each_side_of_a_bulkhead_needs_its_rate_times_its_time() {
+    // Five requests a second that take 0.5 s each need three of the twelve threads.
     for limit in 1..=12 {
         let query = format!("show=bulkhead&limit={limit}&do=3s:hang&t=10");
         assert_eq!(value(&query, "needless") > 0.0, limit < 3, "{limit}");
@@ -96,7 +104,11 @@ fn dragging_a_slider_moves_its_route() {
 
 #[test]
 fn pasted_routes_survive_their_link() {
-    let text = r#"location / { proxy_pass http://a; } location ~* "^/a+&'\d{2}$" { proxy_pass http://b; }"#;
+    let text = concat!(
+        "location / { proxy_pass http://a; } ",
+        r#"location ~* "^/a+&'\d{2}$" { proxy_pass http://b; }"#
+    );
+    // The link asks for the path `/Aa&'42`, which the second block takes.
     let mut wanted = link::parse("#/services?show=locations&do=0:get(%2FAa%26%2742)&t=1").0;
     let mut pasted = Pasted::default();
     assert_eq!(pasted.read_link("locations", text), Some(Ok(())));
@@ -146,11 +158,9 @@ fn a_damaged_paste_causes_no_panic() {
         for (at, _) in testkit::tier::sample(text.char_indices()) {
             let (start, end) = text.split_at(at);
             for damaged in [start.into(), end.into(), format!("{start}é{end}")] {
-                assert!(
-                    !import_report(&services::REGISTRATION, "locations", damaged.as_bytes())
-                        .0
-                        .is_empty()
-                );
+                let (answer, _) =
+                    import_report(&services::REGISTRATION, "locations", damaged.as_bytes());
+                assert!(!answer.is_empty());
             }
         }
     }

@@ -1,4 +1,5 @@
-//! Replays what nginx and etcd have answered.
+//! Compares the models with recorded answers of nginx and etcd. `runs::vectors` loads a recording,
+//! and `runs::agrees` states how many cases were compared.
 
 use super::runs;
 use services::import::servers;
@@ -14,6 +15,7 @@ fn routes_agree_with_recorded_nginx() {
         let blocks = servers::read(case.text("text")).unwrap().0.locations;
         assert_eq!(servers::read(&servers::write(&blocks)).unwrap().0.locations, blocks);
         for request in case.list("requests") {
+            // A request has its path, its status, its block's index or -1, and the path passed on.
             let outcome = match request.u32(1) {
                 200 => Some(Outcome::Passed(request.text(3).into())),
                 204 => Some(Outcome::Unknown("return")),
@@ -74,8 +76,11 @@ fn leases_and_watches_agree_with_recorded_etcd() {
             assert_eq!(listed, step.list_of::<usize>("listed"), "{step}");
             let mut ours: Vec<_> =
                 registry.watch().iter().map(|change| (change.instance, change.is_listed)).collect();
-            let mut theirs: Vec<_> =
-                step.list("watched").iter().map(|it| (it.usize(0), it.text(1) == "PUT")).collect();
+            let mut theirs: Vec<_> = step
+                .list("watched")
+                .iter()
+                .map(|event| (event.usize(0), event.text(1) == "PUT"))
+                .collect();
             // etcd ends leases that run out together in any order.
             ours.sort_by_key(|(instance, _)| *instance);
             theirs.sort_by_key(|(instance, _)| *instance);

@@ -1,4 +1,9 @@
 //! Follows a path through the rewrites and locations of a paste, to a service or a file.
+//!
+//! nginx first runs the server's `rewrite` and `return` directives, then chooses a `location` block
+//! (a `Route`), and runs those of that block. A rewrite there *restarts* the choice with the new
+//! path, unless it has the flag `break`. At last `proxy_pass` sends the request to a service, or
+//! `root` or `alias` maps it to a file. `directive.word(0)` is a directive's name.
 
 use super::pattern::{compile, expand};
 use super::site::{Route, Site, shown};
@@ -14,9 +19,11 @@ pub enum Rewritten {
     Same,
     /// With `break`, the new path stays in its location.
     Stays(String),
+    /// nginx chooses a location again, for the new path.
     Restarts(String),
     Redirect(String),
     Status(String),
+    /// The rewrite cannot be run here.
     Unknown,
 }
 
@@ -26,11 +33,10 @@ fn is_url(target: &str) -> bool {
 
 pub fn rewritten(directives: &[Directive], path: &str) -> Rewritten {
     let mut changed: Option<String> = None;
-    for (index, directive) in directives
+    let rewrites = directives
         .iter()
-        .filter(|it| matches!(it.word(0), "rewrite" | "return" | "break"))
-        .enumerate()
-    {
+        .filter(|directive| matches!(directive.word(0), "rewrite" | "return" | "break"));
+    for (index, directive) in rewrites.enumerate() {
         let [name, first, second, flag] = [0, 1, 2, 3].map(|index| directive.word(index));
         match name {
             "break" => return changed.map_or(Rewritten::Same, Rewritten::Stays),
@@ -39,18 +45,23 @@ pub fn rewritten(directives: &[Directive], path: &str) -> Rewritten {
             "return" => return Rewritten::Status(first.into()),
             _ => {}
         }
-        let Some(regex) = compile(first, false).filter(|_| index < MOST_REWRITES) else {
+
+        // What remains is `rewrite PATTERN REPLACEMENT FLAG`.
+        if index >= MOST_REWRITES {
             return Rewritten::Unknown;
-        };
+        }
+        let Some(regex) = compile(first, false) else { return Rewritten::Unknown };
         let Some(new) = expand(&regex, changed.as_deref().unwrap_or(path), second) else {
             continue;
         };
         let new = new.split('?').next().unwrap_or_default().to_string();
+        if is_url(second) || flag == "permanent" || flag == "redirect" {
+            return Rewritten::Redirect(new);
+        }
+        if new.len() > LONGEST_PATH || new.contains('$') {
+            return Rewritten::Unknown;
+        }
         match flag {
-            _ if is_url(second) || flag == "permanent" || flag == "redirect" => {
-                return Rewritten::Redirect(new);
-            }
-            _ if new.len() > LONGEST_PATH || new.contains('$') => return Rewritten::Unknown,
             "break" => return Rewritten::Stays(new),
             "last" => return Rewritten::Restarts(new),
             _ => changed = Some(new),
@@ -66,19 +77,19 @@ pub fn untouched_path(route: &Route) -> Option<String> {
     paths.find(|path| rewritten(&route.directives, path) == Rewritten::Same)
 }
 
-fn filled(route: &Route, path: &str, template: &str) -> String {
+/// Replaces `$uri` and what the location's expression has captured, for a request without a query.
+fn fill_template(route: &Route, path: &str, template: &str) -> String {
     let captured = route.regex.as_ref().and_then(|regex| expand(regex, path, template));
     captured.unwrap_or(template.into()).replace("$uri", path).replace("$is_args$args", "")
 }
 
 /// Whether nginx evaluates the address for each request. A name in capitals is a template's.
 pub fn has_variable(route: &Route) -> bool {
-    let mut names = route
-        .location
-        .proxy_pass
-        .iter()
-        .filter(|_| !route.has_template)
-        .flat_map(|address| address.split('$').skip(1));
+    if route.has_template {
+        return false;
+    }
+    let Some(address) = &route.location.proxy_pass else { return false };
+    let mut names = address.split('$').skip(1);
     names.any(|name| {
         name.trim_start_matches('{')
             .starts_with(|first: char| first.is_ascii_lowercase() || first.is_ascii_digit())
@@ -91,52 +102,63 @@ pub fn passed<'a>(route: &'a Route, path: &str, new: Option<&str>) -> Option<(&'
     let (host, start) = route.location.target()?;
     let current = new.unwrap_or(path);
     if has_variable(route) {
-        let end = ["$request_uri", "$uri", "$1", "$2"]
-            .iter()
-            .filter_map(|it| host.find(it))
-            .filter(|at| *at > 0)
-            .min();
-        let (host, tail) = host.split_at(end.unwrap_or(host.len()));
-        let sent = filled(route, current, &[tail, start].concat()).replace("$request_uri", path);
+        // In `http://backend$uri`, the path begins with a variable, and not with a slash.
+        let path_variables = ["$request_uri", "$uri", "$1", "$2"];
+        let positions = path_variables.iter().filter_map(|variable| host.find(variable));
+        let end_of_host = positions.filter(|at| *at > 0).min().unwrap_or(host.len());
+        let (host, tail) = host.split_at(end_of_host);
+        let sent =
+            fill_template(route, current, &format!("{tail}{start}")).replace("$request_uri", path);
         return Some((host, if sent.is_empty() { current.into() } else { sent }));
     }
     if start.is_empty() || new.is_some() {
         return Some((host, current.into()));
     }
-    Some((host, [start, path.strip_prefix(&route.location.pattern)?].concat()))
+    // The path of `proxy_pass` replaces the location's prefix.
+    let rest = path.strip_prefix(&route.location.pattern)?;
+    Some((host, format!("{start}{rest}")))
 }
 
+/// The file that a path means. `alias` replaces the location's prefix, and `root` goes before the
+/// whole path.
 pub fn file(site: &Site, route: &Route, path: &str) -> Option<String> {
-    match route.get("alias") {
-        Some(alias) if route.location.modifier.is_regex() => {
-            Some(filled(route, path, alias.word(1)))
+    if let Some(alias) = route.get("alias") {
+        if route.location.modifier.is_regex() {
+            return Some(fill_template(route, path, alias.word(1)));
         }
-        Some(alias) => Some([alias.word(1), path.strip_prefix(&route.location.pattern)?].concat()),
-        None if route.get("root").is_none() && !site.in_force(route.parent, "alias").is_empty() => {
-            file(site, site.routes.iter().find(|outer| outer.block == route.parent)?, path)
-        }
-        None => Some(
-            [site.in_force(route.block, "root").first()?.word(1).trim_end_matches('/'), path]
-                .concat(),
-        ),
+        let rest = path.strip_prefix(&route.location.pattern)?;
+        return Some(format!("{}{rest}", alias.word(1)));
     }
+
+    let inherits_alias =
+        route.get("root").is_none() && !site.in_force(route.parent, "alias").is_empty();
+    if inherits_alias {
+        let outer = site.routes.iter().find(|outer| outer.block == route.parent)?;
+        return file(site, outer, path);
+    }
+    let root = site.in_force(route.block, "root").first()?.word(1).trim_end_matches('/');
+    Some(format!("{root}{path}"))
 }
 
 /// A sentence about what becomes of a path among the locations of a server.
-pub fn told(site: &Site, server: usize, path: &str) -> String {
+pub fn describe(site: &Site, server: usize, path: &str) -> String {
     let fate = match rewritten(&site.blocks[server].directives, path) {
-        Rewritten::Same => fate(site, server, path, MOST_RESTARTS),
-        other => diverted(site, server, other, MOST_RESTARTS),
+        Rewritten::Same => describe_routing(site, server, path, MOST_RESTARTS),
+        other => describe_diversion(site, server, other, MOST_RESTARTS),
     };
     format!("The path {} {fate}.", shown(path))
 }
 
-fn diverted(site: &Site, server: usize, how: Rewritten, restarts: usize) -> String {
+fn describe_diversion(site: &Site, server: usize, how: Rewritten, restarts: usize) -> String {
     match how {
         Rewritten::Redirect(target) => format!("is redirected to {}", shown(&target)),
         Rewritten::Status(status) => format!("gets status {}", shown(&status)),
         Rewritten::Stays(new) | Rewritten::Restarts(new) if restarts > 0 => {
-            format!("becomes {}, which {}", shown(&new), fate(site, server, &new, restarts - 1))
+            format!(
+                "becomes {}, which {}",
+                shown(&new),
+                describe_routing(site, server, &new, restarts - 1)
+            )
         }
         Rewritten::Restarts(_) => {
             "is rewritten again, probably in a loop that break would end".into()
@@ -145,13 +167,13 @@ fn diverted(site: &Site, server: usize, how: Rewritten, restarts: usize) -> Stri
     }
 }
 
-fn fate(site: &Site, server: usize, path: &str, restarts: usize) -> String {
-    if site.within(server).any(|it| it.location.redirects(path))
-        && site.within(server).all(|it| it.location.pattern != path)
-    {
+fn describe_routing(site: &Site, server: usize, path: &str, restarts: usize) -> String {
+    // nginx adds the missing slash to a proxied prefix, unless the path has a location of its own.
+    let lacks_slash = site.within(server).any(|route| route.location.redirects(path));
+    if lacks_slash && site.within(server).all(|route| route.location.pattern != path) {
         return format!("is redirected to {}/", shown(path));
     }
-    let Some(route) = site.taker(server, path) else { return "matches no location".into() };
+    let Some(route) = site.route_for(server, path) else { return "matches no location".into() };
     if route.matches(path).is_none() {
         return format!(
             "gets as far as {}, whose regular expression is not run here",
@@ -160,46 +182,50 @@ fn fate(site: &Site, server: usize, path: &str, restarts: usize) -> String {
     }
     let is_unknown =
         |name: &&str| matches!(*name, "deny" | "internal" | "if") || name.contains("_by_lua");
-    if let Some(name) = route.directives.iter().map(|it| it.word(0)).find(is_unknown) {
+    if let Some(name) = route.directives.iter().map(|directive| directive.word(0)).find(is_unknown)
+    {
         return format!("gets as far as {}, where “{}” decides", route.name(), shown(name));
     }
     match rewritten(&route.directives, path) {
-        Rewritten::Same => served(site, route, path, None),
-        Rewritten::Stays(new) => served(site, route, path, Some(&new)),
-        other => diverted(site, server, other, restarts),
+        Rewritten::Same => describe_serving(site, route, path, None),
+        Rewritten::Stays(new) => describe_serving(site, route, path, Some(&new)),
+        other => describe_diversion(site, server, other, restarts),
     }
 }
 
-fn served(site: &Site, route: &Route, path: &str, new: Option<&str>) -> String {
-    let tries = route.get("try_files");
-    let looked_up = filled(route, new.unwrap_or(path), tries.map_or("$uri", |it| it.word(1)));
-    let end = match (passed(route, path, new), route.pass(), file(site, route, &looked_up)) {
-        (Some((host, sent)), ..) => format!("reaches “{}” as {}", shown(host), shown(&sent)),
-        (_, Some(pass), _) => format!("is handed to “{}”", shown(pass.word(1))),
-        (.., Some(file)) => format!("is looked up as the file {}", shown(&file)),
-        _ => format!("goes to {}, which has no proxy_pass and looks for a file", route.name()),
+fn describe_serving(site: &Site, route: &Route, path: &str, new: Option<&str>) -> String {
+    let try_files = route.get("try_files");
+    let first_try = try_files.map_or("$uri", |directive| directive.word(1));
+    let looked_up = fill_template(route, new.unwrap_or(path), first_try);
+    let end = if let Some((host, sent)) = passed(route, path, new) {
+        format!("reaches “{}” as {}", shown(host), shown(&sent))
+    } else if let Some(pass) = route.pass() {
+        format!("is handed to “{}”", shown(pass.word(1)))
+    } else if let Some(file) = file(site, route, &looked_up) {
+        format!("is looked up as the file {}", shown(&file))
+    } else {
+        format!("goes to {}, which has no proxy_pass and looks for a file", route.name())
     };
-    match tries.and_then(|it| it.words.last()) {
-        Some(last) => {
-            let others =
-                tries.and_then(|it| it.words.get(2..it.words.len() - 1)).unwrap_or_default();
-            let fixed = others.iter().find(|it| !it.contains('$') && it.starts_with('/'));
-            let first = fixed.map_or(String::new(), |it| {
-                format!("the file {}, and without that to ", shown(it))
-            });
-            format!(
-                "{end}; if no file has that path, it falls back to {first}{}",
-                shown(last.trim_start_matches('='))
-            )
-        }
-        None if route.pass().is_none()
-            && !path.contains('.')
-            && site.asked.iter().any(|it| it.value == path) =>
-        {
-            format!(
-                "{end}; a route of a single-page application needs “try_files $uri /index.html”"
-            )
-        }
-        None => end,
+
+    if let Some(fallback) = try_files.and_then(describe_fallback) {
+        return format!("{end}; if no file has that path, it falls back to {fallback}");
     }
+    let is_readers_path = site.asked.iter().any(|asked| asked.value == path);
+    if is_readers_path && route.pass().is_none() && !path.contains('.') {
+        return format!(
+            "{end}; a route of a single-page application needs “try_files $uri /index.html”"
+        );
+    }
+    end
+}
+
+/// What `try_files` tries after its first argument: any fixed file, and its last argument.
+fn describe_fallback(try_files: &Directive) -> Option<String> {
+    let (last, earlier) = try_files.words.split_last()?;
+    let last = shown(last.trim_start_matches('='));
+    let fixed = earlier.iter().skip(2).find(|file| file.starts_with('/') && !file.contains('$'));
+    Some(match fixed {
+        Some(file) => format!("the file {}, and without that to {last}", shown(file)),
+        None => last,
+    })
 }

@@ -1,4 +1,5 @@
-//! The reader's own `location` blocks.
+//! Reads a pasted configuration of nginx. The rules look for mistakes in its `location` blocks, and
+//! the blocks of its main server become the routes of the picture.
 
 mod journey;
 mod pattern;
@@ -29,8 +30,12 @@ impl OwnData for Pasted {
         key: "locations",
         kind: "locations",
         title: "nginx location blocks",
-        hint: "The location blocks of a gateway, alone or in the output of nginx -T. Then type a path to see which block takes it, and which path the service receives. Up to 1 MB, and 100 blocks in a server.",
-        example: "location / { proxy_pass http://monolith; }\nlocation /orders { proxy_pass http://orders/; }\nlocation ~* \\.png$ { proxy_pass http://photos; }\n",
+        hint: "The location blocks of a gateway, alone or in the output of nginx -T. Then type a \
+               path to see which block takes it, and which path the service receives. Up to 1 MB, \
+               and 100 blocks in a server.",
+        example: "location / { proxy_pass http://monolith; }\n\
+                  location /orders { proxy_pass http://orders/; }\n\
+                  location ~* \\.png$ { proxy_pass http://photos; }\n",
         fit: |text| {
             Fit::Certain
                 .only_if(Product::of(text) == Some(Product::Nginx) && text.contains("location"))
@@ -57,8 +62,10 @@ impl OwnData for Pasted {
     }
 
     fn read_link(&mut self, key: &str, value: &str) -> Option<Result<(), String>> {
-        (key == "locations")
-            .then(|| servers::read(value).map(|(server, _)| self.0 = Rc::new(server.locations)))
+        if key != "locations" {
+            return None;
+        }
+        Some(servers::read(value).map(|(server, _)| self.0 = Rc::new(server.locations)))
     }
 }
 
@@ -73,6 +80,7 @@ fn read(text: &Text) -> Result<Reading, String> {
     if let Some(why) = refusal(&site) {
         return Err(why);
     }
+
     let summary = count(site.routes.len() + site.unread, "location block");
     let mut imported = Imported::new("Your nginx routes", summary, judge(&site, rules::RULES))
         .checked_for(rules::CHECKED);
@@ -93,16 +101,20 @@ fn read(text: &Text) -> Result<Reading, String> {
     Ok(Reading::Done(imported))
 }
 
+/// The error message, if there is nothing to judge.
 fn refusal(site: &Site) -> Option<String> {
-    match (&site.mistake, &site.logged_error) {
-        (Some((line, why)), _) if site.routes.is_empty() || why == UNFILLED || why == TOO_MANY => {
-            Some(format!("These routes cannot be run: in line {line}, {why}."))
-        }
-        _ if !site.routes.is_empty() => None,
-        (_, Some(error)) => Some(format!(
-            "This text has an error message, but no location block. {}",
-            error.words()
-        )),
-        _ => Some(format!("These routes cannot be run: {NO_LOCATION}.")),
+    if let Some((line, why)) = &site.mistake
+        && (site.routes.is_empty() || why == UNFILLED || why == TOO_MANY)
+    {
+        return Some(format!("These routes cannot be run: in line {line}, {why}."));
     }
+    if !site.routes.is_empty() {
+        return None;
+    }
+    Some(match &site.logged_error {
+        Some(error) => {
+            format!("This text has an error message, but no location block. {}", error.words())
+        }
+        None => format!("These routes cannot be run: {NO_LOCATION}."),
+    })
 }

@@ -25,7 +25,11 @@ pub fn expand(regex: &Regex, path: &str, template: &str) -> Option<String> {
     let mut text = parts.next()?.to_string();
     for part in parts {
         let (name, rest) = part.split_at(name_length(part));
-        match name.parse().map_or(captures.name(name), |number| captures.get(number)) {
+        let capture = match name.parse() {
+            Ok(number) => captures.get(number),
+            Err(_) => captures.name(name),
+        };
+        match capture {
             Some(found) => text.extend([found.as_str(), rest]),
             None => text.extend(["$", part]),
         }
@@ -41,21 +45,25 @@ fn name_length(text: &str) -> usize {
     text.bytes().take_while(|byte| byte.is_ascii_alphanumeric() || *byte == b'_').count()
 }
 
-/// A path that matches, from the first alternative of each group.
+/// A path that matches, from the first alternative of each group. It is a guess, which is checked
+/// at the end: `^/(a|b)/\d+` gives `/a/7`.
 pub fn example(regex: &Regex) -> Option<String> {
     let mut path = String::new();
     let mut letters = regex.as_str().chars().peekable();
     while let Some(letter) = letters.next() {
         match letter {
-            '\\' => path.extend(letters.next().map(|it| if it.is_alphabetic() { '7' } else { it })),
+            // A class such as `\d` becomes 7, and an escaped symbol itself.
+            '\\' => path
+                .extend(letters.next().map(|next| if next.is_alphabetic() { '7' } else { next })),
+            // Skip the start of `(?:…)` or `(?<name>…)`, or flags such as `(?i)`.
             '(' if letters.peek() == Some(&'?') => {
-                _ = letters.find(|it| matches!(it, ':' | '>' | ')'))
+                _ = letters.find(|next| matches!(next, ':' | '>' | ')'))
             }
             '[' => {
-                let class: String = letters.by_ref().take_while(|it| *it != ']').collect();
+                let class: String = letters.by_ref().take_while(|next| *next != ']').collect();
                 path.push(class.chars().next().filter(char::is_ascii_alphanumeric).unwrap_or('7'));
             }
-            '{' => _ = letters.find(|it| *it == '}'),
+            '{' => _ = letters.find(|next| *next == '}'),
             '|' => skip_alternatives(&mut letters),
             '.' if matches!(letters.peek(), Some('*' | '+')) => path.push('a'),
             '^' | '$' | '(' | ')' | '?' | '*' | '+' => {}
@@ -70,10 +78,15 @@ pub fn example(regex: &Regex) -> Option<String> {
     Some(format!("{start}{path}")).filter(|path| regex.is_match(path))
 }
 
+/// Skips to the end of the current group.
 fn skip_alternatives(letters: &mut impl Iterator<Item = char>) {
     let mut depth = 1;
-    letters.find(|letter| {
-        depth += i32::from(*letter == '(') - i32::from(*letter == ')');
-        depth == 0
-    });
+    for letter in letters {
+        match letter {
+            '(' => depth += 1,
+            ')' if depth == 1 => return,
+            ')' => depth -= 1,
+            _ => {}
+        }
+    }
 }

@@ -1,4 +1,6 @@
-//! Finds the `location` blocks of each server in a configuration of nginx.
+//! Finds the `location` blocks of each server in a configuration of nginx, such as
+//! `server { location /orders { proxy_pass http://orders/; } }`, and reports the first mistake for
+//! which nginx would refuse it. The text has already been split into blocks and directives.
 
 use crate::model::routing::{DETOURS, LUA, Location, Modifier, OTHER_PASSES};
 use link::shorten;
@@ -53,6 +55,7 @@ fn with_placeholders(word: String, (opens, closes): (&str, &str)) -> String {
     done + rest
 }
 
+/// The modifier and the pattern in the words after `location`, as in `~* \.png$` or `=/health`.
 pub fn split_heading(heading: &[String]) -> Result<(Modifier, &str), &'static str> {
     let with = |modifier: Modifier| match heading {
         [sign, pattern] if sign == modifier.sign() => Some((modifier, pattern.as_str())),
@@ -72,9 +75,9 @@ impl Server {
         }
         let is_same_kind =
             |other: Modifier| other == modifier || (other.is_prefix() && modifier.is_prefix());
-        if !modifier.is_regex()
-            && self.locations.iter().any(|it| it.pattern == pattern && is_same_kind(it.modifier))
-        {
+        let is_duplicate =
+            |other: &Location| other.pattern == pattern && is_same_kind(other.modifier);
+        if !modifier.is_regex() && self.locations.iter().any(is_duplicate) {
             return Err(format!(
                 "nginx refuses a second location “{}”; keep one of them",
                 shorten(pattern)
@@ -90,34 +93,70 @@ impl Server {
     fn add_to_location(&mut self, name: &str, arguments: &[String]) -> Result<(), String> {
         let Some(location) = self.locations.last_mut() else { return Ok(()) };
         let known = DETOURS.into_iter().chain(OTHER_PASSES).find(|known| *known == name);
-        location.directives.extend(known.filter(|known| !location.directives.contains(known)));
+        if let Some(known) = known
+            && !location.directives.contains(&known)
+        {
+            location.directives.push(known);
+        }
+
+        // An unquoted expression such as `\d{3}` opens a block that begins with a digit.
         if location.modifier.is_regex() && name.starts_with(|first: char| first.is_ascii_digit()) {
             return Err("nginx takes this { for the start of a block; put the regular expression \
                         in quotes"
                 .into());
-        } else if name == "proxy_pass" {
-            let [address] = arguments else {
-                return Err("proxy_pass takes one address; is a semicolon missing?".into());
-            };
-            if location.proxy_pass.replace(address.clone()).is_some() {
-                return Err("nginx refuses a second proxy_pass in a block; keep one of them".into());
-            }
-            match location.target() {
-                _ if address.contains(['$', '{']) => {}
-                None => {
-                    return Err(
-                        "the address of proxy_pass must begin with http:// or https://".into()
-                    );
-                }
-                Some((_, path)) if location.modifier.is_regex() && !path.is_empty() => {
-                    return Err("nginx refuses a path in proxy_pass under a regular expression; \
-                                only a rewrite or a variable can set it there"
-                        .into());
-                }
-                Some(_) => {}
-            }
+        }
+        if name == "proxy_pass" {
+            set_proxy_pass(location, arguments)?;
         }
         Ok(())
+    }
+}
+
+fn set_proxy_pass(location: &mut Location, arguments: &[String]) -> Result<(), &'static str> {
+    let [address] = arguments else {
+        return Err("proxy_pass takes one address; is a semicolon missing?");
+    };
+    if location.proxy_pass.replace(address.clone()).is_some() {
+        return Err("nginx refuses a second proxy_pass in a block; keep one of them");
+    }
+    // An address with a variable is known only for each request.
+    if address.contains(['$', '{']) {
+        return Ok(());
+    }
+
+    let (_, path) =
+        location.target().ok_or("the address of proxy_pass must begin with http:// or https://")?;
+    if location.modifier.is_regex() && !path.is_empty() {
+        return Err(
+            "nginx refuses a path in proxy_pass under a regular expression; only a rewrite \
+                    or a variable can set it there",
+        );
+    }
+    Ok(())
+}
+
+/// How a statement ends.
+#[derive(Clone, Copy, PartialEq)]
+enum Ending {
+    Brace,
+    Semicolon,
+}
+
+/// Fails if a word that must begin a statement is among the arguments of another one.
+fn check_separated(name: &str, arguments: &[String], ending: Ending) -> Result<(), String> {
+    if ["location", "upstream"].contains(&name) {
+        return Ok(());
+    }
+    let always_first = match ending {
+        Ending::Brace => ["location", "server", "http"],
+        Ending::Semicolon => ["proxy_pass", "rewrite", "try_files"],
+    };
+    match arguments.iter().find(|word| always_first.contains(&word.as_str())) {
+        Some(word) => Err(format!(
+            "“{}” stands before {word}; remove it, or end it with a semicolon",
+            shorten(name)
+        )),
+        None => Ok(()),
     }
 }
 
@@ -126,7 +165,7 @@ fn statement(
     servers: &mut Vec<Server>,
     within: Block,
     words: &[String],
-    opens: bool,
+    ending: Ending,
 ) -> Result<Block, String> {
     let words: Vec<_> = words.iter().map(|word| unescaped(word)).collect();
     let (Block::Server(_) | Block::Location(_), [name, arguments @ ..]) =
@@ -138,16 +177,11 @@ fn statement(
         return Err(UNFILLED.into());
     }
     let name = if LUA_PHASES.iter().any(|phase| name.starts_with(phase)) { LUA } else { name };
-    let always_first =
-        if opens { ["location", "server", "http"] } else { ["proxy_pass", "rewrite", "try_files"] };
-    if let Some(word) = arguments.iter().find(|word| {
-        !["location", "upstream"].contains(&name) && always_first.contains(&word.as_str())
-    }) {
-        return Err(format!(
-            "“{}” stands before {word}; remove it, or end it with a semicolon",
-            shorten(name)
-        ));
-    }
+    check_separated(name, arguments, ending)?;
+
+    let opens = ending == Ending::Brace;
+    let first_begins_with =
+        |signs: &[char]| arguments.first().is_some_and(|word| word.starts_with(signs));
     match (within, name) {
         (Block::Server(_), "http") => return Ok(within),
         (Block::Server(_), "server") if opens => {
@@ -157,18 +191,15 @@ fn statement(
         (Block::Server(_), "location") if !opens => {
             return Err("a location needs a space and { after it".into());
         }
-        (Block::Server(1..), "proxy_pass") if arguments.iter().any(|it| it.contains("://")) => {
+        (Block::Server(1..), "proxy_pass") if arguments.iter().any(|word| word.contains("://")) => {
             return Err("proxy_pass stands outside a location block; put it into one".into());
         }
-        (Block::Server(_), "location")
-            if arguments.first().is_some_and(|name| name.starts_with('@')) => {}
+        // A named location takes no request by its path.
+        (Block::Server(_), "location") if first_begins_with(&['@']) => {}
         (Block::Server(index), "location") => {
             return servers[index].add_location(arguments).map(|()| Block::Location(index));
         }
-        (Block::Server(_), _)
-            if opens
-                && arguments.first().is_some_and(|it| it.starts_with(['/', '~', '=', '^'])) =>
-        {
+        (Block::Server(_), _) if opens && first_begins_with(&['/', '~', '=', '^']) => {
             return Err(format!("nginx has no block “{}”; write location", shorten(name)));
         }
         (Block::Server(index), "server_name") => {
@@ -180,7 +211,7 @@ fn statement(
     Ok(Block::Other)
 }
 
-/// Server 0 has the blocks that stand outside any server. A mistake comes with its line.
+/// Server 0 has the blocks that are outside any server. A mistake comes with its line.
 pub fn all_servers(
     blocks: &[NginxBlock],
     open_quote: Option<u64>,
@@ -192,7 +223,7 @@ pub fn all_servers(
     let mut kinds = Vec::new();
     for block in blocks {
         let kind = match kinds.get(block.parent) {
-            Some(within) => statement(&mut servers, *within, &block.opening.words, true)
+            Some(within) => statement(&mut servers, *within, &block.opening.words, Ending::Brace)
                 .map_err(|why| (block.opening.line, why))?,
             None => Block::Server(0),
         };
@@ -200,7 +231,7 @@ pub fn all_servers(
             return Err((block.opening.line, UNCLOSED.into()));
         }
         for directive in &block.directives {
-            statement(&mut servers, kind, &directive.words, false)
+            statement(&mut servers, kind, &directive.words, Ending::Semicolon)
                 .map_err(|why| (directive.line, why))?;
         }
         kinds.push(kind);
@@ -219,8 +250,9 @@ pub fn read(text: &str) -> Result<(Server, usize), String> {
 pub fn main_server(mut servers: Vec<Server>) -> Result<(Server, usize), String> {
     servers.retain(|server| !server.locations.is_empty());
     let others = servers.len().saturating_sub(1);
-    let proxied =
-        |server: &Server| server.locations.iter().filter(|it| it.proxy_pass.is_some()).count();
+    let proxied = |server: &Server| {
+        server.locations.iter().filter(|location| location.proxy_pass.is_some()).count()
+    };
     let chosen = servers.into_iter().rev().max_by_key(proxied);
     Ok((chosen.ok_or(NO_LOCATION)?, others))
 }
@@ -228,18 +260,15 @@ pub fn main_server(mut servers: Vec<Server>) -> Result<(Server, usize), String> 
 /// A short text from which `read` gets the same blocks.
 pub fn write(locations: &[Location]) -> String {
     let quoted = |word: &str| format!("'{}'", word.replace('\\', "\\\\").replace('\'', "\\'"));
-    let block = |it: &Location| {
-        let pass = it
-            .proxy_pass
-            .as_ref()
-            .map(|address| format!("proxy_pass {};", quoted(address)))
-            .unwrap_or_default();
-        format!(
-            "location {} {}{{{pass}{}}}",
-            it.modifier.sign(),
-            quoted(&it.pattern),
-            it.directives.join(";")
-        )
+    let block = |location: &Location| {
+        let sign = location.modifier.sign();
+        let pattern = quoted(&location.pattern);
+        let pass = match &location.proxy_pass {
+            Some(address) => format!("proxy_pass {};", quoted(address)),
+            None => String::new(),
+        };
+        let directives = location.directives.join(";");
+        format!("location {sign} {pattern}{{{pass}{directives}}}")
     };
     locations.iter().map(block).collect()
 }

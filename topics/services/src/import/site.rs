@@ -1,4 +1,8 @@
 //! The facts of a pasted configuration: the locations of all servers, with their directives.
+//!
+//! The rules ask their questions about a `Site`, the whole configuration of nginx, and about a
+//! `Route`, one of its `location` blocks. Blocks are named by their index, and block 0 is the top
+//! level. `directive.word(0)` is a directive's name, and `word(1)` its first argument.
 
 use super::pattern;
 use super::servers::{split_heading, unescaped};
@@ -53,6 +57,7 @@ pub fn shown(address: &str) -> String {
     shortened(host.unwrap_or(address), 80)
 }
 
+/// Whether a path ends like a file's name: `/robots.txt`, but neither `/.git` nor `/v1.2`.
 fn is_file(path: &str) -> bool {
     path.rsplit_once('.').is_some_and(|(name, ending)| {
         !name.ends_with('/') && ending.chars().all(char::is_alphabetic)
@@ -63,22 +68,26 @@ impl Route {
     fn new(text: &Text, blocks: &[NginxBlock], block: usize) -> Option<Route> {
         let NginxBlock { opening, parent, directives, .. } = &blocks[block];
         let (modifier, pattern) = split_heading(opening.after(&["location"])?).ok()?;
-        let pass = directives.iter().find(|it| it.word(0) == "proxy_pass");
-        let has_template = pass.is_some_and(|it| {
-            proxy::TEMPLATE_TAGS.iter().any(|tag| text.at(it.at).contains(tag.0))
+        let pass = directives.iter().find(|directive| directive.word(0) == "proxy_pass");
+        let has_template = pass.is_some_and(|pass| {
+            proxy::TEMPLATE_TAGS.iter().any(|(opening, _)| text.at(pass.at).contains(opening))
         });
-        let location = Location::new(modifier, pattern, pass.map(|it| it.word(1)));
-        let regex = modifier
-            .is_regex()
-            .then(|| pattern::compile(pattern, modifier == Modifier::CaselessRegex))
-            .flatten();
-        let sample = regex.as_ref().map_or_else(|| sample_path(&location), pattern::example);
-        let sample =
-            if modifier.is_prefix() && is_file(pattern) { Some(pattern.into()) } else { sample };
+        let location = Location::new(modifier, pattern, pass.map(|pass| pass.word(1)));
+
+        let ignores_case = modifier == Modifier::CaselessRegex;
+        let regex =
+            if modifier.is_regex() { pattern::compile(pattern, ignores_case) } else { None };
+        let sample = match &regex {
+            Some(regex) => pattern::example(regex),
+            None if modifier.is_prefix() && is_file(pattern) => Some(pattern.into()),
+            None => sample_path(&location),
+        };
         let sample = sample.filter(|path| check_path(path).is_ok() && !path.contains(['*', '(']));
-        let inner =
-            blocks[block + 1..].iter().take(MOST_DIRECTIVES).filter(|it| it.parent == block);
-        let directives = directives.iter().chain(inner.map(|it| &it.opening)).cloned().collect();
+
+        let later_blocks = blocks[block + 1..].iter().take(MOST_DIRECTIVES);
+        let inner_headings =
+            later_blocks.filter(|inner| inner.parent == block).map(|inner| &inner.opening);
+        let directives = directives.iter().chain(inner_headings).cloned().collect();
         Some(Route {
             location,
             at: opening.at,
@@ -103,18 +112,20 @@ impl Route {
         self.directives.iter().find(|directive| names.contains(&directive.word(0)))
     }
 
+    /// The directive that hands requests to another program, such as `proxy_pass`.
     pub fn pass(&self) -> Option<&Directive> {
         self.get("proxy_pass").or_else(|| self.any_of(&OTHER_PASSES))
     }
 
     /// Whether it refuses every request.
     pub fn is_closed(&self) -> bool {
-        let denies_all =
-            self.any_of(&["allow", "deny"]).is_some_and(|it| it.words == ["deny", "all"]);
-        denies_all || self.get("return").is_some_and(|it| it.word(1).starts_with('4'))
+        let first_access_rule = self.any_of(&["allow", "deny"]);
+        let denies_all = first_access_rule.is_some_and(|rule| rule.words == ["deny", "all"]);
+        let returns_4xx = self.get("return").is_some_and(|answer| answer.word(1).starts_with('4'));
+        denies_all || returns_4xx
     }
 
-    /// The prefix without its last slash.
+    /// The prefix without its last slash, if it names a folder. It is empty for `location /`.
     pub fn folder(&self) -> Option<&str> {
         let Location { modifier, pattern, .. } = &self.location;
         (modifier.is_prefix() && self.sample.is_some() && !is_file(pattern))
@@ -125,6 +136,7 @@ impl Route {
         self.folder().filter(|folder| !folder.is_empty())
     }
 
+    /// `None` for a regular expression that cannot be run here.
     pub fn matches(&self, path: &str) -> Option<bool> {
         match &self.regex {
             Some(regex) => Some(regex.is_match(path)),
@@ -147,6 +159,7 @@ impl Site {
             is_shortened |= block.directives.len() > MOST_DIRECTIVES;
             block.directives.truncate(MOST_DIRECTIVES);
         }
+
         let mut locations =
             (0..blocks.len()).filter(|index| blocks[*index].opening.word(0) == "location");
         let routes = locations
@@ -170,10 +183,11 @@ impl Site {
     /// The directives with this name in the nearest block that has any.
     pub fn in_force(&self, block: usize, name: &str) -> Vec<&Directive> {
         let NginxBlock { directives, parent, .. } = &self.blocks[block];
-        let own: Vec<_> = directives.iter().filter(|it| it.word(0) == name).collect();
+        let own: Vec<_> = directives.iter().filter(|directive| directive.word(0) == name).collect();
         if own.is_empty() && block > 0 { self.in_force(*parent, name) } else { own }
     }
 
+    /// The locations directly inside a block.
     pub fn within(&self, block: usize) -> impl Iterator<Item = &Route> {
         self.routes.iter().filter(move |route| route.parent == block)
     }
@@ -188,32 +202,42 @@ impl Site {
 
     /// The location within a block that takes a path, or an expression on the way that cannot be
     /// run.
-    pub fn taker(&self, block: usize, path: &str) -> Option<&Route> {
-        let literal = self
+    pub fn route_for(&self, block: usize, path: &str) -> Option<&Route> {
+        // An exact match wins, and otherwise the longest prefix, or a location within that.
+        let longest = self
             .within(block)
-            .filter(|it| !it.location.modifier.is_regex() && it.matches(path) == Some(true));
-        let longest = literal
-            .max_by_key(|it| (it.location.modifier == Modifier::Exact, it.location.pattern.len()));
-        let inner = longest.and_then(|route| self.taker(route.block, path));
-        let is_final = longest.is_some_and(|it| it.location.modifier != Modifier::Prefix)
-            || inner.is_some_and(|it| !it.location.modifier.is_prefix());
-        let mut expressions =
-            self.within(block).filter(|it| !is_final && it.location.modifier.is_regex());
-        match expressions.find(|it| it.matches(path) != Some(false)) {
-            Some(route) => self.taker(route.block, path).or(Some(route)),
+            .filter(|route| {
+                !route.location.modifier.is_regex() && route.matches(path) == Some(true)
+            })
+            .max_by_key(|Route { location, .. }| {
+                (location.modifier == Modifier::Exact, location.pattern.len())
+            });
+        let inner = longest.and_then(|route| self.route_for(route.block, path));
+        let is_final = longest.is_some_and(|route| route.location.modifier != Modifier::Prefix)
+            || inner.is_some_and(|route| !route.location.modifier.is_prefix());
+        if is_final {
+            return inner.or(longest);
+        }
+
+        // A plain prefix loses to the first regular expression that matches.
+        let mut expressions = self.within(block).filter(|route| route.location.modifier.is_regex());
+        match expressions.find(|route| route.matches(path) != Some(false)) {
+            Some(route) => self.route_for(route.block, path).or(Some(route)),
             None => inner.or(longest),
         }
     }
 }
 
+/// The paths in lines that are no configuration, such as `GET /orders/7` or a URL.
 fn asked_paths(text: &Text, code_lines: &BTreeSet<u32>) -> Vec<Located<String>> {
     let prose = text.lines().filter(|line| {
         !code_lines.contains(&line.number) && !line.text.trim_start().starts_with('#')
     });
     let paths = prose.filter_map(|line| {
         let request = ["GET ", "POST "].iter().find_map(|method| line.text.split_once(method));
-        let (_, rest) =
-            request.filter(|it| it.1.starts_with('/')).or_else(|| line.text.split_once("://"))?;
+        let (_, rest) = request
+            .filter(|(_, target)| target.starts_with('/'))
+            .or_else(|| line.text.split_once("://"))?;
         let address =
             rest.split([' ', '"', '\'', '`', '?', ',', ')']).next()?.trim_end_matches(['.', ':']);
         let path = &address[address.find('/')?..];

@@ -1,6 +1,7 @@
-//! What a page costs when it is made of several calls.
+//! What a page costs when it is made of several calls. The *parties* form a row, such as a client,
+//! a service and its database. They are numbered from 0, and each calls only the next one.
 
-/// A message's way from one party to another, or work if the two are the same.
+/// A message's trip from one party to another, or work if the two are the same.
 #[derive(Clone, Copy, Hash)]
 pub struct Leg {
     pub from: u8,

@@ -1,4 +1,8 @@
 //! How nginx chooses a `location` for a path, and which path `proxy_pass` sends on.
+//!
+//! An exact match (`=`) wins at once. Otherwise nginx finds the longest matching prefix, and then
+//! tries the regular expressions (`~`, `~*`) in the order of the file. The first that matches wins
+//! over the prefix, unless that has `^~`.
 
 use regex_lite::RegexBuilder;
 
@@ -28,7 +32,7 @@ pub enum Modifier {
 }
 
 impl Modifier {
-    /// No sign is the start of a later one.
+    /// In the order in which to try their signs: `~*` before `~`, and the empty one last.
     pub const ALL: [Modifier; 5] =
         [Self::Exact, Self::FinalPrefix, Self::CaselessRegex, Self::Regex, Self::Prefix];
 
@@ -98,19 +102,25 @@ impl Location {
 
     /// `None` for a regular expression that cannot be run here, such as one that looks ahead.
     pub fn matches(&self, path: &str) -> Option<bool> {
-        Some(match self.modifier {
-            Modifier::Exact => path == self.pattern,
-            Modifier::Prefix | Modifier::FinalPrefix => path.starts_with(&self.pattern),
-            _ if needs_pcre(&self.pattern) => return None,
-            Modifier::Regex | Modifier::CaselessRegex => match self.pattern.split_once("(?!") {
-                // A lookahead cannot be run, but it is never reached if what stands before it does
-                // not match.
-                Some((start, rest)) if !rest.contains('|') => {
-                    self.search(start, path).filter(|is_found| !is_found)?
-                }
-                _ => self.search(&self.pattern, path)?,
-            },
-        })
+        match self.modifier {
+            Modifier::Exact => Some(path == self.pattern),
+            Modifier::Prefix | Modifier::FinalPrefix => Some(path.starts_with(&self.pattern)),
+            Modifier::Regex | Modifier::CaselessRegex => self.matches_regex(path),
+        }
+    }
+
+    fn matches_regex(&self, path: &str) -> Option<bool> {
+        if needs_pcre(&self.pattern) {
+            return None;
+        }
+        // A lookahead cannot be run, but it is never reached if what precedes it does not match.
+        if let Some((start, rest)) = self.pattern.split_once("(?!")
+            && !rest.contains('|')
+        {
+            let reaches_lookahead = self.search(start, path)?;
+            return if reaches_lookahead { None } else { Some(false) };
+        }
+        self.search(&self.pattern, path)
     }
 
     fn search(&self, expression: &str, path: &str) -> Option<bool> {
@@ -121,6 +131,7 @@ impl Location {
         Some(builder.build().ok()?.is_match(path))
     }
 
+    /// Whether nginx answers this path with a redirect that adds the pattern's last slash.
     pub fn redirects(&self, path: &str) -> bool {
         let passes = self.proxy_pass.is_some()
             || self.directives.iter().any(|name| OTHER_PASSES.contains(name));
@@ -136,12 +147,15 @@ impl Location {
             });
         }
         let Some(address) = &self.proxy_pass else { return Outcome::Kept };
-        match self.target().filter(|_| !address.contains(['$', '{'])) {
-            None => Outcome::Unknown("variable address"),
-            Some((_, "")) => Outcome::Passed(request.into()),
-            Some((_, start)) => {
-                Outcome::Passed([start, request.get(self.pattern.len()..).unwrap_or("")].concat())
+        let has_variable = address.contains(['$', '{']);
+        match self.target() {
+            Some((_, "")) if !has_variable => Outcome::Passed(request.into()),
+            // The path of `proxy_pass` replaces the location's prefix.
+            Some((_, start)) if !has_variable => {
+                let rest = request.get(self.pattern.len()..).unwrap_or("");
+                Outcome::Passed(format!("{start}{rest}"))
             }
+            _ => Outcome::Unknown("variable address"),
         }
     }
 }
@@ -154,6 +168,7 @@ fn has_range_across_cases(expression: &str) -> bool {
         .any(|range| matches!(range, [..=b'Z', b'-', b'a'..=b'y']))
 }
 
+/// Whether `regex_lite` might run an expression differently from nginx's library, PCRE.
 /// PCRE also repeats only the last byte of a letter outside ASCII, and its versions disagree about
 /// `{1, 2}`.
 pub fn needs_pcre(expression: &str) -> bool {
@@ -171,28 +186,35 @@ pub fn without_query(request: &str) -> &str {
 /// The index of the block that takes a request, and what it does. The path is already normalised.
 pub fn route(locations: &[Location], request: &str) -> Option<(usize, Outcome)> {
     let path = without_query(request);
-    let all = || locations.iter().enumerate();
-    let take = |(index, location): (usize, &Location)| (index, location.outcome(request));
-    let exactly =
-        |path: &str| all().find(|(_, it)| it.modifier == Modifier::Exact && it.pattern == path);
-    if let Some(exact) = exactly(path) {
+    let blocks = || locations.iter().enumerate();
+    let take = |(index, block): (usize, &Location)| (index, block.outcome(request));
+    let exact_block = |path: &str| {
+        blocks().find(|(_, block)| block.modifier == Modifier::Exact && block.pattern == path)
+    };
+    if let Some(exact) = exact_block(path) {
         return Some(take(exact));
     }
-    let prefixes = all().filter(|(_, it)| it.modifier.is_prefix() && path.starts_with(&it.pattern));
-    let longest = prefixes.max_by_key(|(_, it)| it.pattern.len());
-    if longest.is_none_or(|(_, it)| it.pattern != path)
-        && let Some((index, location)) = all().find(|(_, it)| it.redirects(path))
+
+    let longest = blocks()
+        .filter(|(_, block)| block.modifier.is_prefix() && path.starts_with(&block.pattern))
+        .max_by_key(|(_, block)| block.pattern.len());
+    let has_own_prefix = longest.is_some_and(|(_, block)| block.pattern == path);
+    if !has_own_prefix
+        && let Some((index, block)) = blocks().find(|(_, block)| block.redirects(path))
     {
         // If an exact block has the same pattern, that one sends the redirect.
-        let index = exactly(&location.pattern).map_or(index, |(exact, _)| exact);
+        let index = exact_block(&block.pattern).map_or(index, |(exact, _)| exact);
         return Some((index, Outcome::Redirected));
     }
-    if longest.is_none_or(|(_, it)| {
-        it.modifier == Modifier::Prefix && !it.directives.contains(&"location")
-    }) {
-        for (index, location) in all().filter(|(_, it)| it.modifier.is_regex()) {
-            match location.matches(path) {
-                Some(true) => return Some(take((index, location))),
+
+    // Nested locations are tried before the outer expressions, and the model stops at them.
+    let is_final = longest.is_some_and(|(_, block)| {
+        block.modifier != Modifier::Prefix || block.directives.contains(&"location")
+    });
+    if !is_final {
+        for (index, block) in blocks().filter(|(_, block)| block.modifier.is_regex()) {
+            match block.matches(path) {
+                Some(true) => return Some(take((index, block))),
                 Some(false) => {}
                 None => return Some((index, Outcome::Unknown("regular expression"))),
             }

@@ -12,6 +12,7 @@ impl Split {
     }
 
     pub fn next_is_new(&mut self) -> bool {
+        // The old program is peer 0, and the new one peer 1.
         self.0.choose(&[], 0, 0) == Some(1)
     }
 }

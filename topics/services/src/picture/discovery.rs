@@ -1,9 +1,11 @@
-//! The gateway's list, three instances, and the registry or file from which the list comes.
+//! Draws service discovery. On the left is the gateway with its list of instances, in the middle
+//! are the three instances, and on the right is the source of the list: a registry with a countdown
+//! for each lease, or a file that somebody must edit. A dashed arrow brings updates to the gateway.
 
-use super::{Frame, Note, alarming, handle, panel, panel_rooms, share_left, traffic};
-use crate::actions::{lose, toggle};
+use super::{Frame, Note, alarming, handle, panel, panel_content, share_left, traffic};
+use crate::actions::{lose, toggle_instance};
 use crate::settings::List;
-use crate::subjects::{INSTANCE, LIST, instance_name, nth};
+use crate::subjects::{SubjectKind, instance_name, nth};
 use crate::world::discovery::{
     DEPLOY_TIME, Discovery, EDIT_TIME, HEARTBEAT, INSTANCES, Instance, retry_lane,
 };
@@ -42,7 +44,8 @@ pub fn draw(sketch: &mut Sketch, frame: Frame, discovery: &Discovery) -> Note {
     let gateway =
         gateway.in_row(entries).flattened_to((GATEWAY_HEIGHT * sketch.em).min(entries.h * 0.8));
     let rows = entries.grid(1, INSTANCES, sketch.space.small);
-    let list = panel_rooms(sketch, gateway).1;
+    let list = panel_content(sketch, gateway);
+
     let mut routes = Vec::new();
     for (index, instance) in discovery.instances.iter().enumerate() {
         let row = rows.cell(index);
@@ -50,13 +53,11 @@ pub fn draw(sketch: &mut Sketch, frame: Frame, discovery: &Discovery) -> Note {
         let rack = racks.in_row(row).flattened_to((RACK * sketch.em).min(0.8 * row.h));
         let from = gateway.in_row(list.row(index, INSTANCES)).right_middle();
         let route = traffic::sweep(from, rack.left_middle().left(THIN));
-        traffic::lane(
-            sketch,
-            &route,
-            instance.is_listed.then_some(if is_dead { Token::Red } else { Token::Blue }),
-        );
+        let colour = if is_dead { Token::Red } else { Token::Blue };
+        traffic::lane(sketch, &route, instance.is_listed.then_some(colour));
         traffic::requests(sketch, frame, index, &route, Token::Blue);
-        sketch.hit_area(rack, nth(INSTANCE, index), &instance_name(index));
+
+        sketch.hit_area(rack, nth(SubjectKind::Instance, index), &instance_name(index));
         sketch.server(rack, if is_dead { Look::Down } else { Look::Tinted(Token::Blue) });
         if is_dead {
             sketch.label(
@@ -65,7 +66,8 @@ pub fn draw(sketch: &mut Sketch, frame: Frame, discovery: &Discovery) -> Note {
             );
         }
         routes.push(route);
-        handle(sketch, rack, &toggle(INSTANCE, index, is_dead));
+        handle(sketch, rack, &toggle_instance(index, is_dead));
+
         if has_registry {
             draw_heartbeat(
                 sketch,
@@ -80,8 +82,15 @@ pub fn draw(sketch: &mut Sketch, frame: Frame, discovery: &Discovery) -> Note {
         }
     }
     draw_retries(sketch, frame, &routes);
-    panel(sketch, gateway, Text::name("Gateway’s list").or("Gateway"));
-    sketch.hit_area(list, nth(LIST, 0), "The gateway’s list");
+    draw_list(sketch, gateway, discovery);
+    draw_updates(sketch, frame, discovery, source, gateway);
+    note(frame, discovery, gateway.point(0.2, 0.0), source.top_middle())
+}
+
+/// The gateway, with a line for each instance. A dead one that is still listed is red.
+fn draw_list(sketch: &mut Sketch, gateway: Area, discovery: &Discovery) {
+    let list = panel(sketch, gateway, Text::name("Gateway’s list").or("Gateway"));
+    sketch.hit_area(list, nth(SubjectKind::List, 0), "The gateway’s list");
     for (index, instance) in discovery.instances.iter().enumerate() {
         let line = list.row(index, INSTANCES).inset(sketch.space.tiny);
         let colour = if instance.crashed_at.is_some() { Token::Red } else { Token::Blue };
@@ -93,23 +102,21 @@ pub fn draw(sketch: &mut Sketch, frame: Frame, discovery: &Discovery) -> Note {
             sketch.label(Text::soft("dropped"), Place::at(line.middle()));
         }
     }
-    draw_updates(sketch, frame, discovery, source, gateway);
-    note(frame, discovery, gateway.point(0.2, 0.0), source.top_middle())
 }
 
 /// A retried request is a ring. It goes to the dead instance, comes back, and goes to a running
 /// one.
 fn draw_retries(sketch: &mut Sketch, frame: Frame, routes: &[Path]) {
     const LEGS: f32 = 3.0;
-    for (dead, running) in
-        (0..INSTANCES).flat_map(|dead| (0..INSTANCES).map(move |running| (dead, running)))
-    {
-        for (number, (_, share)) in
-            traffic::travelling(frame, retry_lane(dead, running)).enumerate()
-        {
-            let at = match share * LEGS {
-                legs if legs < 2.0 => routes[dead].point_at(1.0 - (legs - 1.0).abs()),
-                legs => routes[running].point_at(legs - 2.0),
+    let pairs = (0..INSTANCES).flat_map(|dead| (0..INSTANCES).map(move |running| (dead, running)));
+    for (dead, running) in pairs {
+        let retries = traffic::travelling(frame, retry_lane(dead, running));
+        for (number, (_, share)) in retries.enumerate() {
+            let legs = share * LEGS;
+            let at = if legs < 2.0 {
+                routes[dead].point_at(1.0 - (legs - 1.0).abs())
+            } else {
+                routes[running].point_at(legs - 2.0)
             };
             sketch.circle(
                 at,
@@ -130,7 +137,7 @@ fn draw_retries(sketch: &mut Sketch, frame: Frame, routes: &[Path]) {
     }
 }
 
-/// The way by which the list reaches the gateway.
+/// The arrow by which the list reaches the gateway.
 fn draw_updates(
     sketch: &mut Sketch,
     Frame { world, at, .. }: Frame,
@@ -156,6 +163,7 @@ fn draw_updates(
     sketch.label(Text::soft(&words).on_patch(), Place::at(start.along(corner, 0.5)));
 }
 
+/// An arrow to the registry, along which a pulse travels until the next heartbeat is due.
 fn draw_heartbeat(sketch: &mut Sketch, area: Area, instance: &Instance, index: usize, at: Micros) {
     let from = area.left_middle();
     let to = area.right_middle();
@@ -218,9 +226,8 @@ fn draw_line_of_file(
     discovery: &Discovery,
     index: usize,
 ) {
-    if let Some(due) =
-        discovery.edits.iter().filter(|(_, edit)| edit.instance == index).map(|(due, _)| due).min()
-    {
+    let edits = discovery.edits.iter().filter(|(_, edit)| edit.instance == index);
+    if let Some(due) = edits.map(|(due, _)| due).min() {
         let words = Text::soft("edit in").over(Text::name(&seconds(due.saturating_sub(at))));
         draw_countdown(sketch, area, share_left(due, at, EDIT_TIME), Token::Red, words);
     } else if discovery.instances[index].is_in_file {
@@ -244,6 +251,7 @@ fn draw_gap(sketch: &mut Sketch, area: Area, words: Text) {
     sketch.label(words, Place::inside(area));
 }
 
+/// A card with a ring, of which the share `left` is coloured, beside some text.
 fn draw_countdown(sketch: &mut Sketch, area: Area, left: f32, colour: Token, words: Text) {
     let outline = if colour == Token::Red { colour } else { Token::Line };
     sketch.rect(
@@ -262,8 +270,8 @@ fn draw_countdown(sketch: &mut Sketch, area: Area, left: f32, colour: Token, wor
 }
 
 fn note(frame: Frame, discovery: &Discovery, list: Point, source: Point) -> Note {
-    let find = |is_it: fn(&Instance) -> bool| discovery.instances.iter().position(is_it);
-    if find(|it| it.crashed_at.is_some() && it.is_listed).is_some() {
+    let find = |is_wanted: fn(&Instance) -> bool| discovery.instances.iter().position(is_wanted);
+    if find(|instance| instance.crashed_at.is_some() && instance.is_listed).is_some() {
         let words = match discovery.retried {
             0 => format!(
                 "A dead instance is still on this list. In all, {} failed.",
@@ -275,11 +283,11 @@ fn note(frame: Frame, discovery: &Discovery, list: Point, source: Point) -> Note
             ),
         };
         (words, Some(list))
-    } else if let Some(index) = find(|it| it.wrongly_dropped > 0) {
+    } else if let Some(index) = find(|instance| instance.wrongly_dropped > 0) {
         (format!("The registry has dropped the healthy instance {}.", index + 1), Some(source))
-    } else if let Some(index) = find(|it| it.heartbeats_to_lose > 0) {
+    } else if let Some(index) = find(|instance| instance.heartbeats_to_lose > 0) {
         (format!("The next heartbeat of instance {} will be lost.", index + 1), Some(source))
-    } else if let Some(index) = find(|it| it.lingered.is_some()) {
+    } else if let Some(index) = find(|instance| instance.lingered.is_some()) {
         let time = seconds(discovery.instances[index].lingered.unwrap_or(0));
         (format!("Dead instance {} stayed on the list for {time}.", index + 1), Some(list))
     } else if frame.world.settings.list == List::Registry {

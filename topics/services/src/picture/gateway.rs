@@ -1,10 +1,14 @@
 //! The gateway's routes. Each has a slider that moves its requests from the monolith to a service.
+//!
+//! From left to right there are the users, the gateway with a card for each route, the lanes with
+//! the new services on them, and the monolith, whose parts empty as their requests move away. A
+//! `share` is the percentage of a route's requests that go to its service.
 
-use super::{Frame, Note, bands, panel, panel_rooms, shop, traffic};
+use super::{Frame, Note, bands, panel, panel_content, panel_title, shop, traffic};
 use crate::settings::{Action, Setting, Settings, Show, Tls};
-use crate::subjects::{ROUTE, ROUTE_COLOURS, nth};
+use crate::subjects::{ROUTE_COLOURS, SubjectKind, nth};
 use crate::world::World;
-use crate::world::gateway::{Gateway, REST, ROUTES, lane, shares};
+use crate::world::gateway::{Backend, Gateway, REST, ROUTES, lane, shares};
 use draw::scene::Token;
 use explainer::words::count;
 use explainer::{Drag, Drawn, Gesture, Strokes, View};
@@ -13,8 +17,8 @@ use sketch::sizes::{BADGE_RADIUS, CARD_CORNER, CELL_CORNER, LINE_HEIGHT, MEDIUM}
 use sketch::{Area, Em, Look, Path, Place, Point, Shackle, Sketch, Style, Text, Track, tint};
 
 const PART_NAMES: [&str; 3] = ["Orders", "Search", "the rest"];
-/// For each route, the part of the shop whose sign it has.
-const SIGNS: [usize; 3] = [1, 0, 3];
+/// For each route, the part of the shop whose icon it has.
+const ICONS: [usize; 3] = [1, 0, 3];
 const SLIDER_SETTINGS: [Setting; REST] = [Setting::Orders, Setting::Search];
 const SLIDER_HEIGHT: Em = Em(0.4);
 const SLIDER_STEP_PERCENT: f32 = 5.0;
@@ -28,6 +32,7 @@ const LOCK_WIDTH: Em = Em(0.9);
 struct Layout {
     users: Area,
     gateway: Area,
+    /// The room of the lanes and the services.
     between: Area,
     monolith: Area,
     cards: [Area; 3],
@@ -43,8 +48,7 @@ impl Layout {
             wide(LEAST_BOX_WIDTH),
         ];
         let [users, gateway, between, monolith] = area.columns(0.0, tracks);
-        let cards = panel_rooms(sketch, gateway)
-            .1
+        let cards = panel_content(sketch, gateway)
             .rows(sketch.space.medium, [1.0, 1.0, 0.7].map(Track::share));
         Layout { users, gateway, between, monolith, cards }
     }
@@ -87,6 +91,7 @@ impl Strokes<World> for RouteSliders {
         let sketch = Sketch::new(view);
         let [_, area, ..] = bands(&sketch, world, view);
         let dragged = Layout::new(&sketch, area).dragged(Drag { from, to });
+        // An empty error means that the stroke is ignored without a message.
         if world.settings.show != Show::Gateway {
             return Err("");
         }
@@ -115,6 +120,7 @@ pub(super) fn draw(
     if let Some((route, percent)) = drag.and_then(|drag| layout.dragged(drag)) {
         shares[route] = percent;
     }
+
     for (number, at) in traffic::inflow(sketch, layout.users, frame.at) {
         draw_request(
             sketch,
@@ -127,6 +133,7 @@ pub(super) fn draw(
         sketch.padlock(lock, Token::Orange, Shackle::Closed);
         sketch.label(Text::name("TLS").ink(Token::Orange).optional(), Place::below(lock));
     }
+
     for (route, share) in shares.into_iter().enumerate() {
         draw_lanes(sketch, frame, &layout, route, share);
     }
@@ -134,34 +141,39 @@ pub(super) fn draw(
     let parts = panel(sketch, layout.monolith, Text::name("Monolith"));
     for (route, share) in shares.into_iter().enumerate() {
         draw_route(sketch, &layout, route, share);
-        let part = parts.in_row(layout.cards[route]);
-        let colour = ROUTE_COLOURS[route];
-        let corner = CELL_CORNER * sketch.em;
-        sketch.card(
-            part,
-            corner,
-            if share == 0 { Look::Tinted(colour) } else { Look::Ghost(colour) },
-        );
-        if (1..100).contains(&share) {
-            sketch.rect(
-                part.bottom_part(part.h * (100 - share) as f32 / 100.0),
-                corner,
-                Style::filled(tint(colour)),
-            );
-        }
-        if share < 100 {
-            draw_sign(sketch, part, route)
-        } else {
-            sketch.label(Text::soft("moved"), Place::inside(part))
-        }
+        draw_monolith_part(sketch, parts.in_row(layout.cards[route]), route, share);
     }
-    let words = match tls {
-        _ if frame.world.log.requests.is_empty() => "Users know only the gateway’s address.".into(),
+    note(sketch, frame, gateway, &layout)
+}
+
+/// A part of the monolith, filled as far as it still gets its route's requests.
+fn draw_monolith_part(sketch: &mut Sketch, part: Area, route: usize, share: u64) {
+    let colour = ROUTE_COLOURS[route];
+    let corner = CELL_CORNER * sketch.em;
+    let look = if share == 0 { Look::Tinted(colour) } else { Look::Ghost(colour) };
+    sketch.card(part, corner, look);
+    if (1..100).contains(&share) {
+        let remaining = part.bottom_part(part.h * (100 - share) as f32 / 100.0);
+        sketch.rect(remaining, corner, Style::filled(tint(colour)));
+    }
+    if share < 100 {
+        draw_icon(sketch, part, route)
+    } else {
+        sketch.label(Text::soft("moved"), Place::inside(part))
+    }
+}
+
+fn note(sketch: &Sketch, frame: Frame, gateway: &Gateway, layout: &Layout) -> Note {
+    let key = Some(layout.gateway.top_right().left(KEY_WIDTH * sketch.em));
+    if frame.world.log.requests.is_empty() {
+        return ("Users know only the gateway’s address.".into(), key);
+    }
+    let words = match frame.world.settings.tls {
         Tls::Pass => "No key, so no paths to read: all goes to the monolith.".into(),
         Tls::End => "TLS ends here: with the key, the gateway reads the path.".into(),
         Tls::Again => "The gateway decrypts, reads the path, and encrypts again.".into(),
         Tls::Off => {
-            let old = gateway.total(false);
+            let old = gateway.total(Backend::Monolith);
             let all = count(frame.world.log.requests.len(), "request");
             return (
                 format!("The monolith has answered {old} of {all}."),
@@ -169,12 +181,12 @@ pub(super) fn draw(
             );
         }
     };
-    (words, Some(layout.gateway.top_right().left(KEY_WIDTH * sketch.em)))
+    (words, key)
 }
 
 fn draw_gateway(sketch: &mut Sketch, area: Area, has_key: bool) {
     let (name, key) =
-        panel_rooms(sketch, area).0.split_right(if has_key { KEY_WIDTH * sketch.em } else { 0.0 });
+        panel_title(sketch, area).split_right(if has_key { KEY_WIDTH * sketch.em } else { 0.0 });
     sketch.card(area, CARD_CORNER * sketch.em, Look::Plain);
     sketch.label(Text::name("Gateway"), Place::inside(name));
     if has_key {
@@ -182,11 +194,11 @@ fn draw_gateway(sketch: &mut Sketch, area: Area, has_key: bool) {
     }
 }
 
-fn draw_sign(sketch: &mut Sketch, area: Area, route: usize) {
-    shop::draw_named_sign(
+fn draw_icon(sketch: &mut Sketch, area: Area, route: usize) {
+    shop::draw_named_icon(
         sketch,
         area,
-        SIGNS[route],
+        ICONS[route],
         ROUTE_COLOURS[route],
         Some(Text::name(PART_NAMES[route]).small()),
     );
@@ -201,6 +213,7 @@ fn draw_request(sketch: &mut Sketch, at: Point, colour: Option<Token>) {
     sketch.padlock(lock, Token::Orange, Shackle::Closed);
 }
 
+/// A route's lanes to the monolith and to its service, each as wide as its share of the requests.
 fn draw_lanes(sketch: &mut Sketch, frame: Frame, layout: &Layout, route: usize, share: u64) {
     let row = layout.between.in_row(layout.cards[route]);
     let colour = ROUTE_COLOURS[route];
@@ -212,37 +225,40 @@ fn draw_lanes(sketch: &mut Sketch, frame: Frame, layout: &Layout, route: usize, 
     let straight = if route == REST { row } else { lower };
     let to_monolith = Path::through([straight.left_middle(), straight.right_middle()]);
     let to_service = traffic::sweep(row.left_middle(), service.left_middle());
-    for (is_new, path, percent) in [(false, to_monolith, 100 - share), (true, to_service, share)] {
+
+    let lanes =
+        [(Backend::Monolith, to_monolith, 100 - share), (Backend::Service, to_service, share)];
+    for (backend, path, percent) in lanes {
         if percent > 0 {
             sketch.path(
                 &path,
                 Style::line(tint(colour), (widest * percent as f32 / 100.0).max(MEDIUM)),
             );
         }
-        for (_, way) in traffic::travelling(frame, lane(route, is_new)) {
-            draw_request(
-                sketch,
-                path.point_at(way),
-                matches!(tls, Tls::Off | Tls::End).then_some(colour),
-            );
+        let is_readable = matches!(tls, Tls::Off | Tls::End);
+        for (_, progress) in traffic::travelling(frame, lane(route, backend)) {
+            draw_request(sketch, path.point_at(progress), is_readable.then_some(colour));
         }
     }
+
     if share > 0 {
         sketch.rect(service, CARD_CORNER * sketch.em, Style::filled(Token::Card));
         sketch.card(service, CARD_CORNER * sketch.em, Look::Tinted(colour));
-        draw_sign(sketch, service, route);
+        draw_icon(sketch, service, route);
+        // The topmost service has the column's heading.
         if route == 0 || frame.world.settings.orders.is_zero() {
-            let heading = service.in_row(panel_rooms(sketch, layout.gateway).0);
+            let heading = service.in_row(panel_title(sketch, layout.gateway));
             sketch.label(Text::soft("services"), Place::at(heading.middle()));
         }
     }
 }
 
+/// A route's card in the gateway, with its slider.
 fn draw_route(sketch: &mut Sketch, layout: &Layout, route: usize, share: u64) {
     let card = layout.cards[route];
     let colour = ROUTE_COLOURS[route];
     let outline = Style::filled(Token::Card).outlined(colour, MEDIUM);
-    sketch.hit_area(card, nth(ROUTE, route), &format!("Route {}", ROUTES[route]));
+    sketch.hit_area(card, nth(SubjectKind::Route, route), &format!("Route {}", ROUTES[route]));
     sketch.rect(card, CARD_CORNER * sketch.em, outline);
     if route == REST {
         return sketch.label(Text::name("all the rest").ink(colour), Place::inside(card));

@@ -1,9 +1,11 @@
-//! The `location` blocks as signposts, in the order of their file. A request follows one of them.
+//! Draws nginx's `location` blocks as a column of signposts, in the order of their file. A client
+//! on the left sends a request to one of them, and each has its `proxy_pass` target on the right.
+//! The chosen block is solid blue, and other blocks that match are tinted.
 
 use super::{Frame, Note, handle, share_left, traffic};
 use crate::actions::get;
 use crate::model::routing::Outcome;
-use crate::subjects::{LOCATION, nth};
+use crate::subjects::{SubjectKind, nth};
 use crate::world::locations::{Locations, sample_path};
 use draw::scene::Token;
 use sketch::sizes::{ICON, THICK};
@@ -21,6 +23,8 @@ pub fn draw(sketch: &mut Sketch, frame: Frame, locations: &Locations) -> Note {
         body.columns(sketch.space.small, [0.9, 1.7, 3.2, 0.9, 3.0].map(Track::share));
     sketch.label(Text::soft("proxy_pass"), Place::left_in(targets.in_row(head)));
     sketch.person(entry.middle(), entry.w, Token::Blue);
+
+    // If not all blocks fit, those around the chosen one are shown.
     let all = locations.blocks.len();
     let shown = ((body.h / (LEAST_ROW * sketch.em)) as usize).max(1).min(all);
     let first = locations.chosen().unwrap_or(0).saturating_sub(shown / 2).min(all - shown);
@@ -28,11 +32,12 @@ pub fn draw(sketch: &mut Sketch, frame: Frame, locations: &Locations) -> Note {
     for (index, row) in (first..).zip(body.grid(1, shown, sketch.space.medium).cells()) {
         let block = &locations.blocks[index];
         let card = blocks.in_row(row).flattened_to(1.4 * (ICON * sketch.em));
-        let chosen = locations.lookup.as_ref().filter(|_| locations.chosen() == Some(index));
+        let chosen =
+            if locations.chosen() == Some(index) { locations.lookup.as_ref() } else { None };
         let is_passed =
             chosen.is_some_and(|lookup| matches!(lookup.routed, Some((_, Outcome::Passed(_)))));
         let look = match &locations.lookup {
-            _ if chosen.is_some() => CHOSEN,
+            Some(_) if chosen.is_some() => CHOSEN,
             Some(lookup) if lookup.matches[index] => MATCHING,
             _ => Look::Plain,
         };
@@ -40,22 +45,16 @@ pub fn draw(sketch: &mut Sketch, frame: Frame, locations: &Locations) -> Note {
         traffic::lane(sketch, &route, chosen.map(|_| Token::Blue));
         if let Some(lookup) = chosen {
             if matches!(lookup.routed, Some((_, Outcome::Redirected))) {
-                let from = card.point(0.0, 0.1);
-                let to = entry.middle().up(0.6 * entry.w);
-                let bend = entry.in_row(card).top_middle();
-                sketch.arrow_along(
-                    &Path::at(from).curve_to(bend, bend, to),
-                    Style::line(Token::Orange, THICK),
-                );
-                sketch.label(
-                    Text::name("ask again").ink(Token::Orange).optional(),
-                    Place::above(bend),
-                );
+                draw_redirect(sketch, card, entry);
             }
-            let way = 1.0 - share_left(lookup.at + traffic::FLIGHT, frame.at, traffic::FLIGHT);
-            traffic::dot(sketch, route.point_at(0.9 * way), Token::Blue);
+            let progress = 1.0 - share_left(lookup.at + traffic::FLIGHT, frame.at, traffic::FLIGHT);
+            traffic::dot(sketch, route.point_at(0.9 * progress), Token::Blue);
         }
-        sketch.hit_area(card, nth(LOCATION, index), &format!("Location {}", block.heading()));
+        sketch.hit_area(
+            card,
+            nth(SubjectKind::Location, index),
+            &format!("Location {}", block.heading()),
+        );
         sketch.path(&Path::in_area(card, &SIGNPOST).close(), look.style());
         write_clipped(sketch, card.padded(sketch.space.medium, 0.0), look.text(), &block.heading());
         if let Some(address) = &block.proxy_pass {
@@ -74,6 +73,7 @@ pub fn draw(sketch: &mut Sketch, frame: Frame, locations: &Locations) -> Note {
             handle(sketch, card, &get(index, &path));
         }
     }
+
     let heading = if shown < all {
         format!("{}–{} of {all}", first + 1, first + shown)
     } else {
@@ -82,6 +82,15 @@ pub fn draw(sketch: &mut Sketch, frame: Frame, locations: &Locations) -> Note {
     sketch.label(Text::soft(&heading), Place::inside(blocks.in_row(head)));
     let sentence = locations.lookup.as_ref().map(|lookup| lookup.sentence(&locations.blocks));
     (sentence.unwrap_or("For each request, nginx chooses a single block.".into()), None)
+}
+
+/// An arrow from a block back to the client.
+fn draw_redirect(sketch: &mut Sketch, card: Area, client: Area) {
+    let from = card.point(0.0, 0.1);
+    let to = client.middle().up(0.6 * client.w);
+    let bend = client.in_row(card).top_middle();
+    sketch.arrow_along(&Path::at(from).curve_to(bend, bend, to), Style::line(Token::Orange, THICK));
+    sketch.label(Text::name("ask again").ink(Token::Orange).optional(), Place::above(bend));
 }
 
 fn write_clipped(sketch: &mut Sketch, room: Area, ink: Token, words: &str) {

@@ -1,4 +1,5 @@
-//! The picture: a note, one mechanism, and the requests so far.
+//! Lays out the picture, and has the shapes that its modules share. From top to bottom there are a
+//! sentence of explanation, the chosen mechanism, and a chart of the requests so far.
 
 mod bulkhead;
 mod discovery;
@@ -49,14 +50,14 @@ impl Drawing for World {
         let [band, area, history] = bands(&sketch, self, view);
         let frame = Frame { world: self, at, area };
         let (words, target) = match &self.mechanism {
-            Mechanism::Shop(it) => shop::draw(&mut sketch, frame, it),
-            Mechanism::Race(it) => race::draw(&mut sketch, frame, it),
-            Mechanism::Pages(it) => pages::draw(&mut sketch, frame, it),
-            Mechanism::Gateway(it) => gateway::draw(&mut sketch, frame, it, view.drag),
-            Mechanism::Discovery(it) => discovery::draw(&mut sketch, frame, it),
-            Mechanism::Release(it) => release::draw(&mut sketch, frame, it),
-            Mechanism::Bulkhead(it) => bulkhead::draw(&mut sketch, frame, it),
-            Mechanism::Locations(it) => locations::draw(&mut sketch, frame, it),
+            Mechanism::Shop(state) => shop::draw(&mut sketch, frame, state),
+            Mechanism::Race(state) => race::draw(&mut sketch, frame, state),
+            Mechanism::Pages(state) => pages::draw(&mut sketch, frame, state),
+            Mechanism::Gateway(state) => gateway::draw(&mut sketch, frame, state, view.drag),
+            Mechanism::Discovery(state) => discovery::draw(&mut sketch, frame, state),
+            Mechanism::Release(state) => release::draw(&mut sketch, frame, state),
+            Mechanism::Bulkhead(state) => bulkhead::draw(&mut sketch, frame, state),
+            Mechanism::Locations(state) => locations::draw(&mut sketch, frame, state),
         };
         match target {
             Some(target) => sketch.note(band, Text::note(&words), target),
@@ -91,6 +92,16 @@ fn panel_rooms(sketch: &Sketch, area: Area) -> (Area, Area) {
     area.inset(sketch.space.medium).split_top(LINE_HEIGHT * sketch.em + sketch.space.small)
 }
 
+fn panel_title(sketch: &Sketch, area: Area) -> Area {
+    let (title, _) = panel_rooms(sketch, area);
+    title
+}
+
+fn panel_content(sketch: &Sketch, area: Area) -> Area {
+    let (_, content) = panel_rooms(sketch, area);
+    content
+}
+
 /// A grey box with a title. Returns the room below the title.
 fn panel(sketch: &mut Sketch, area: Area, title: Text) -> Area {
     let (head, content) = panel_rooms(sketch, area);
@@ -99,8 +110,9 @@ fn panel(sketch: &mut Sketch, area: Area, title: Text) -> Area {
     content
 }
 
-fn handle(sketch: &mut Sketch, area: Area, offer: &ActionButton<Action>) {
-    sketch.handle(area, &offer.label, &offer.act);
+/// Makes a click on an area perform a button's action.
+fn handle(sketch: &mut Sketch, area: Area, button: &ActionButton<Action>) {
+    sketch.handle(area, &button.label, &button.act);
 }
 
 fn alarming(words: &str) -> Text {

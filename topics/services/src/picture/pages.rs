@@ -1,8 +1,11 @@
-//! The calls of one page, as a chain or a fan-out, over a sheet for every ten of a thousand pages.
+//! Draws how the trouble of single calls adds up in a page. At the top are the calls of one sample
+//! page, as a chain or a fan-out. Below is a field of sheets, one for every ten of a thousand
+//! pages. A call is *unlucky* if it fails or is slow, and so is a page with such a call. Both are
+//! red.
 
 use super::{Frame, Note, alarming};
 use crate::settings::{Settings, Shape, Trouble};
-use crate::subjects::{self, nth};
+use crate::subjects::{SubjectKind, nth};
 use crate::world::pages::{PAGES, Page, Pages};
 use draw::scene::Token;
 use explainer::words::{count, milliseconds, number};
@@ -27,10 +30,12 @@ pub fn draw(sketch: &mut Sketch, frame: Frame, pages: &Pages) -> Note {
         sketch.lines(1),
     ];
     let [calls, caption, _, field, counts] = frame.area.rows(sketch.space.medium, tracks);
+
     let earlier = &pages.loaded[..pages.loaded.len() / PAGES_PER_EXAMPLE * PAGES_PER_EXAMPLE];
     let example =
         earlier.iter().rfind(|page| page.first_unlucky().is_some()).copied().unwrap_or_default();
     let culprit = draw_calls(sketch, calls, settings, example);
+
     let is_slow = settings.trouble == Trouble::Delay;
     let habit = format!(
         "each {} {}% of its calls",
@@ -53,8 +58,8 @@ pub fn draw(sketch: &mut Sketch, frame: Frame, pages: &Pages) -> Note {
     let words = match culprit {
         None => "A page needs a response from every service.".into(),
         Some(_) if is_slow => {
-            let [slow, usual] =
-                [example, Page::default()].map(|page| milliseconds(page.time(settings)));
+            let slow = milliseconds(example.time(settings));
+            let usual = milliseconds(Page::default().time(settings));
             format!("This call is slow, so its page takes {slow}, not {usual}.")
         }
         Some(_) => "This call fails, so its whole page fails.".into(),
@@ -69,6 +74,7 @@ fn draw_calls(sketch: &mut Sketch, area: Area, settings: &Settings, page: Page) 
     let (user, row) =
         if is_chain { area.split_left(person) } else { (area.bottom_part(person), area) };
     sketch.person(user.middle(), person, Token::Soft);
+
     let width = (row.w / settings.services as f32 * if is_chain { 0.6 } else { 0.7 })
         .min(LARGEST_SERVER * sketch.em);
     let height = if is_chain {
@@ -80,15 +86,19 @@ fn draw_calls(sketch: &mut Sketch, area: Area, settings: &Settings, page: Page) 
         cell if is_chain => cell.right_part(width).flattened_to(height),
         cell => cell.top_part(height).narrowed_to(width),
     };
+
     let fails = settings.trouble == Trouble::Failure;
     for service in 0..settings.services {
         let is_unreached =
             is_chain && fails && page.first_unlucky().is_some_and(|first| first < service);
-        let (look, style) = match page.is_unlucky_at(service) {
-            _ if is_unreached => (Look::Plain, Style::line(Token::Line, MEDIUM)),
-            true => (Look::Solid(Token::Red), Style::line(Token::Red, THICK)),
-            false if is_chain => (Look::Tinted(Token::Blue), Style::line(Token::Blue, MEDIUM)),
-            false => (Look::Tinted(Token::Blue), Style::line(faded(Token::Blue), THIN)),
+        let (look, style) = if is_unreached {
+            (Look::Plain, Style::line(Token::Line, MEDIUM))
+        } else if page.is_unlucky_at(service) {
+            (Look::Solid(Token::Red), Style::line(Token::Red, THICK))
+        } else if is_chain {
+            (Look::Tinted(Token::Blue), Style::line(Token::Blue, MEDIUM))
+        } else {
+            (Look::Tinted(Token::Blue), Style::line(faded(Token::Blue), THIN))
         };
         if is_chain {
             sketch.arrow(
@@ -102,6 +112,8 @@ fn draw_calls(sketch: &mut Sketch, area: Area, settings: &Settings, page: Page) 
                 style,
             );
         }
+
+        // A narrow server is a plain card, which in a chain gets a tick if it has answered.
         if width < person {
             sketch.card(rack(service), THIN, look)
         } else {
@@ -116,16 +128,19 @@ fn draw_calls(sketch: &mut Sketch, area: Area, settings: &Settings, page: Page) 
 
 /// The unlucky pages gather at the left, so that their share is a length.
 fn draw_field(sketch: &mut Sketch, area: Area, pages: &Pages) {
-    sketch.hit_area(area, nth(subjects::PAGES, 0), "Pages");
+    sketch.hit_area(area, nth(SubjectKind::Pages, 0), "Pages");
     let sheets = PAGES / PAGES_PER_SHEET;
     for sheet in 0..sheets {
         let cell = area
             .column(sheet / SHEETS_IN_COLUMN, sheets / SHEETS_IN_COLUMN)
             .row(sheet % SHEETS_IN_COLUMN, SHEETS_IN_COLUMN);
-        let ink = match sheet * PAGES_PER_SHEET + PAGES_PER_SHEET / 2 {
-            page if page <= pages.unlucky() => Token::Red.into(),
-            page if page <= pages.loaded.len() => faded(Token::Blue),
-            _ => Token::Line.into(),
+        let middle_page = sheet * PAGES_PER_SHEET + PAGES_PER_SHEET / 2;
+        let ink = if middle_page <= pages.unlucky() {
+            Token::Red.into()
+        } else if middle_page <= pages.loaded.len() {
+            faded(Token::Blue)
+        } else {
+            Token::Line.into()
         };
         sketch.path(
             &Path::in_area(cell.scaled(0.8).fitted(0.75), &SHEET).close(),

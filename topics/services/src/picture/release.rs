@@ -1,9 +1,11 @@
-//! The gateway, and the instances of two versions with what each is doing.
+//! Draws a release. The gateway on the left has a lane to each instance. On the right are two
+//! boxes, for version 1 and version 2, each with three instances and what they are doing.
 
 use super::{Frame, Note, alarming, handle, share_left, traffic};
 use crate::actions::begin_release;
 use crate::settings::Strategy;
-use crate::subjects::{INSTANCE, instance_name, nth};
+use crate::subjects::{SubjectKind, instance_name, nth};
+use crate::world::World;
 use crate::world::release::{
     ALARM_DELAY, LIST_DELAY, NEW, OLD, Phase, REQUEST_TIME, Release, START_TIME, Stage,
 };
@@ -36,34 +38,31 @@ pub fn draw(sketch: &mut Sketch, frame: Frame, release: &Release) -> Note {
         ],
     );
     if is_wide {
-        traffic::inflow(sketch, users, frame.at)
-            .into_iter()
-            .for_each(|(_, at)| traffic::dot(sketch, at, Token::Soft));
+        for (_, at) in traffic::inflow(sketch, users, frame.at) {
+            traffic::dot(sketch, at, Token::Soft);
+        }
     }
+
     let gateway = gateway.flattened_to(GATEWAY_HEIGHT * sketch.em);
-    for (version, area) in
-        [OLD, NEW].into_iter().zip(versions.grid(1, 2, sketch.space.medium).cells())
-    {
+    let boxes = versions.grid(1, 2, sketch.space.medium);
+    for (version, area) in [OLD, NEW].into_iter().zip(boxes.cells()) {
+        let has_bug = version == NEW && settings.has_bug;
         let (rows, title) = area.inset(sketch.space.small).split_right(TITLE_WIDTH * sketch.em);
         for (place, index) in version.clone().enumerate() {
             let row = rows.row(place, version.len());
             let from = gateway.padded(0.0, sketch.space.medium).row(index, NEW.end).right_middle();
             let route = traffic::sweep(from, area.in_row(row).left_middle());
             let is_used = release.gets_requests(index, frame.world.last_tick, settings.strategy);
-            let fails = release.instances[index].phase == Phase::Stopped
-                || (version == NEW && settings.has_bug);
-            traffic::lane(
-                sketch,
-                &route,
-                is_used.then_some(if fails { Token::Red } else { colour(index) }),
-            );
+            let fails = has_bug || release.instances[index].phase == Phase::Stopped;
+            let lane_colour = if fails { Token::Red } else { colour(index) };
+            traffic::lane(sketch, &route, is_used.then_some(lane_colour));
             traffic::requests(sketch, frame, index, &route, colour(index));
             draw_instance(sketch, Frame { area: row, ..frame }, release, index);
         }
+
         sketch.rect(area, CARD_CORNER * sketch.em, Style::line(colour(version.start), THIN));
         let name = Text::name(if version == OLD { "Version 1" } else { "Version 2" })
             .ink(colour(version.start));
-        let has_bug = version == NEW && settings.has_bug;
         sketch.label(
             if has_bug { name.over(alarming("has a bug")) } else { name },
             Place::inside(title),
@@ -72,6 +71,7 @@ pub fn draw(sketch: &mut Sketch, frame: Frame, release: &Release) -> Note {
             handle(sketch, area, &begin_release());
         }
     }
+
     sketch.card(gateway, CARD_CORNER * sketch.em, Look::Plain);
     let is_empty = frame.world.log.requests.last().is_some_and(|request| request.lane.is_none());
     let listed = (OLD.start..NEW.end)
@@ -101,14 +101,16 @@ fn draw_instance(
     let [rack, words] =
         area.padded(sketch.space.small, 0.0).columns(sketch.space.medium, [rack, Track::rest()]);
     let rack = rack.padded(0.0, sketch.space.tiny).flattened_to(rack.w);
+    // `length` is the duration of a phase that ends by itself, and gets a timer.
     let (look, length) = match instance.phase {
         Phase::Off | Phase::Stopped => (Look::Ghost(Token::Line), None),
         Phase::Starting => (Look::Ghost(colour), Some(START_TIME)),
         Phase::Ready => (Look::Tinted(colour), None),
         Phase::Draining => (Look::Tinted(colour), Some(world.settings.drain.micros())),
     };
-    sketch.hit_area(rack, nth(INSTANCE, index), &instance_name(index));
+    sketch.hit_area(rack, nth(SubjectKind::Instance, index), &instance_name(index));
     sketch.server(rack, look);
+
     let name = world.phase_name(release, index);
     let is_canary = index == NEW.start
         && world.settings.strategy == Strategy::Canary
@@ -134,50 +136,47 @@ fn draw_instance(
 
 fn note(Frame { world, at, .. }: Frame, release: &Release, is_list_empty: bool) -> String {
     let strategy = world.settings.strategy;
+    if release.stage == Stage::Before {
+        return format!("Version 1 is serving. A request takes {}.", duration(REQUEST_TIME));
+    }
+    if is_list_empty {
+        return format!("No instance is serving, and a start takes {}.", duration(START_TIME));
+    }
+
     let percent = if strategy == Strategy::Canary { world.settings.canary.0 } else { 100 };
-    let is_missed = |index: usize| {
-        release.instances[index].phase == Phase::Stopped
-            && release.gets_requests(index, world.last_tick, strategy)
-    };
-    match (release.stage, release.alarm_at) {
-        (Stage::Before, _) => {
-            format!("Version 1 is serving. A request takes {}.", duration(REQUEST_TIME))
-        }
-        _ if is_list_empty => {
-            format!("No instance is serving, and a start takes {}.", duration(START_TIME))
-        }
+    let time_to_alert = release.alarm_at.map(|alarm| seconds(alarm.saturating_sub(at)));
+    match (release.stage, time_to_alert) {
         (Stage::Back, _) if matches!(strategy, Strategy::BlueGreen | Strategy::Canary) => {
-            format!(
-                "Version 2 got {percent}% of the requests for {}. Then the alert fired.",
-                duration(ALARM_DELAY)
-            )
+            let delay = duration(ALARM_DELAY);
+            format!("Version 2 got {percent}% of the requests for {delay}. Then the alert fired.")
         }
         (Stage::Back, _) => "The alert has fired, so version 1 is started again.".into(),
-        (Stage::Trial { .. }, Some(alarm)) => {
-            format!(
-                "Version 2 fails its {percent}% of the requests. The alert fires in {}.",
-                seconds(alarm.saturating_sub(at))
-            )
+        (Stage::Trial { .. }, Some(time)) => {
+            format!("Version 2 fails its {percent}% of the requests. The alert fires in {time}.")
         }
-        (_, Some(alarm)) => {
-            format!("Version 2 fails. The alert fires in {}.", seconds(alarm.saturating_sub(at)))
-        }
-        (Stage::Trial { .. }, _) => {
+        (Stage::Trial { .. }, None) => {
             format!("Version 2 gets {percent}% of the requests. Version 1 keeps running.")
         }
-        _ if OLD.into_iter().any(is_missed) => {
-            format!(
-                "An instance has stopped, but the gateway learns that {} late.",
-                duration(LIST_DELAY)
-            )
-        }
-        _ if release.instances.iter().any(|it| it.phase == Phase::Draining) => {
-            format!(
-                "An instance drains for {}: it finishes its requests.",
-                duration(world.settings.drain.micros())
-            )
-        }
-        _ if release.running(OLD) == 0 => "Version 2 has replaced version 1.".into(),
-        _ => "Version 2 starts while version 1 is serving.".into(),
+        (_, Some(time)) => format!("Version 2 fails. The alert fires in {time}."),
+        (_, None) => progress_note(world, release),
+    }
+}
+
+/// How far the replacement of version 1 has come.
+fn progress_note(world: &World, release: &Release) -> String {
+    let is_stopped_but_listed = |index: usize| {
+        release.instances[index].phase == Phase::Stopped
+            && release.gets_requests(index, world.last_tick, world.settings.strategy)
+    };
+    if OLD.into_iter().any(is_stopped_but_listed) {
+        let delay = duration(LIST_DELAY);
+        format!("An instance has stopped, but the gateway learns that {delay} late.")
+    } else if release.instances.iter().any(|instance| instance.phase == Phase::Draining) {
+        let time = duration(world.settings.drain.micros());
+        format!("An instance drains for {time}: it finishes its requests.")
+    } else if release.running(OLD) == 0 {
+        "Version 2 has replaced version 1.".into()
+    } else {
+        "Version 2 starts while version 1 is serving.".into()
     }
 }

@@ -1,10 +1,12 @@
-//! The four parts of the shop. A grey box is a program, and its copies stand below it.
+//! Draws the shop as a grid, with a column for each of its four parts and a row for each copy. A
+//! grey box is one program: a whole row in a monolith, and one cell with services. Users at the
+//! bottom send requests up to the parts. If the services need Accounts, arrows on top show that.
 
 use super::{Frame, Note, handle, traffic};
-use crate::actions::toggle;
+use crate::actions::toggle_part;
 use crate::settings::Build;
-use crate::subjects::{PART, PART_COLOURS, nth};
-use crate::world::shop::{ACCOUNTS, PARTS, Shop, copies, memory_gb};
+use crate::subjects::{PART_COLOURS, SubjectKind, nth};
+use crate::world::shop::{ACCOUNTS, ORDERS, PARTS, PHOTOS, SEARCH, Shop, copies, memory_gb};
 use draw::scene::Token;
 use sketch::sizes::{BADGE_RADIUS, CARD_CORNER, THICK};
 use sketch::{Area, Look, Path, Place, Product, Sketch, Style, Text, Track};
@@ -26,11 +28,12 @@ pub fn draw(sketch: &mut Sketch, frame: Frame, shop: &Shop) -> Note {
     let rim = sketch.space.medium / settings.copies as f32;
     let users = users.narrowed_to(1.2 * users.h * PARTS.len() as f32);
     sketch.label(Text::soft("users"), Place::left_of(users));
+
     for (part, colour) in PART_COLOURS.into_iter().enumerate() {
         let user = users.column(part, PARTS.len());
-        let door = grid.at(part, copies(part, settings) - 1).bottom_middle();
+        let entrance = grid.at(part, copies(part, settings) - 1).bottom_middle();
         let clearance = traffic::LANE_WIDTH * sketch.em / 2.0;
-        let route = Path::at(user.top_middle().up(clearance)).sweep_upright_to(door);
+        let route = Path::at(user.top_middle().up(clearance)).sweep_upright_to(entrance);
         sketch.person(user.middle(), user.h, colour);
         traffic::lane(
             sketch,
@@ -38,35 +41,24 @@ pub fn draw(sketch: &mut Sketch, frame: Frame, shop: &Shop) -> Note {
             Some(if shop.answers(part, build) { colour } else { Token::Red }),
         );
         traffic::requests(sketch, frame, part, &route, colour);
+
         for copy in 0..copies(part, settings) {
             let cell = grid.at(part, copy);
             let [area, foot] = cell.inset(rim).rows(
                 sketch.space.small,
                 [Track::rest(), sketch.lines(1).only_if(settings.copies == 1)],
             );
-            let (program, name) = if build == Build::Monolith {
-                (programs.in_row(cell), "monolith: one program")
-            } else {
-                (
-                    cell,
-                    match (shop.is_running(part, build), shop.answers(part, build)) {
-                        (false, _) => "crashed",
-                        (_, false) => "stuck",
-                        _ => "service",
-                    },
-                )
-            };
-            if build != Build::Monolith || part == 0 {
-                let look =
-                    if shop.answers(part, build) { Look::Plain } else { Look::Tinted(Token::Red) };
-                sketch.card(program, CARD_CORNER * sketch.em, look);
-                if !foot.is_empty() {
-                    sketch.label(Text::new(name), Place::inside(program.in_row(foot)));
-                }
+            if build != Build::Monolith {
+                draw_program(sketch, cell, foot, shop, part, build);
+            } else if part == 0 {
+                // The monolith's box spans the whole row, so it is drawn only once.
+                draw_program(sketch, programs.in_row(cell), foot, shop, part, build);
             }
             draw_part(sketch, Frame { area, ..frame }, shop, part, copy);
         }
+
         if build == Build::Coupled && part != ACCOUNTS {
+            // Arrows from nearer parts stay lower, so that none cross.
             let nearness = part as f32 / ACCOUNTS as f32;
             let from = grid.cell(part).top_middle();
             let to = grid.cell(ACCOUNTS).point(0.6 - 0.6 * nearness, 0.0);
@@ -77,6 +69,7 @@ pub fn draw(sketch: &mut Sketch, frame: Frame, shop: &Shop) -> Note {
             );
         }
     }
+
     let culprit = shop.has_bug.iter().position(|has_bug| *has_bug);
     let words = match (culprit, build) {
         (Some(part), Build::Monolith) => {
@@ -92,7 +85,7 @@ pub fn draw(sketch: &mut Sketch, frame: Frame, shop: &Shop) -> Note {
                 shop.working(build)
             )
         }
-        _ if settings.copies > 1 => {
+        (None, _) if settings.copies > 1 => {
             format!(
                 "For {} instances of Search, the shop needs {} GB.",
                 settings.copies,
@@ -106,6 +99,34 @@ pub fn draw(sketch: &mut Sketch, frame: Frame, shop: &Shop) -> Note {
     (words, culprit.map(|part| grid.cell(part).inset(rim).point(0.85, 0.0)))
 }
 
+/// The box of the program that contains `part`, with its state in the row `foot`.
+fn draw_program(
+    sketch: &mut Sketch,
+    area: Area,
+    foot: Area,
+    shop: &Shop,
+    part: usize,
+    build: Build,
+) {
+    let answers = shop.answers(part, build);
+    let look = if answers { Look::Plain } else { Look::Tinted(Token::Red) };
+    sketch.card(area, CARD_CORNER * sketch.em, look);
+    if foot.is_empty() {
+        return;
+    }
+
+    let state = if build == Build::Monolith {
+        "monolith: one program"
+    } else if !shop.is_running(part, build) {
+        "crashed"
+    } else if !answers {
+        "stuck"
+    } else {
+        "service"
+    };
+    sketch.label(Text::new(state), Place::inside(area.in_row(foot)));
+}
+
 fn draw_part(
     sketch: &mut Sketch,
     Frame { world, area, .. }: Frame,
@@ -113,28 +134,29 @@ fn draw_part(
     part: usize,
     copy: usize,
 ) {
-    let (look, colour) = match shop.is_running(part, world.settings.build) {
-        true => (Look::Tinted(PART_COLOURS[part]), PART_COLOURS[part]),
-        false => (Look::Down, Token::Soft),
+    let (look, colour) = if shop.is_running(part, world.settings.build) {
+        (Look::Tinted(PART_COLOURS[part]), PART_COLOURS[part])
+    } else {
+        (Look::Down, Token::Soft)
     };
-    sketch.hit_area(area, nth(PART, part), PARTS[part]);
+    sketch.hit_area(area, nth(SubjectKind::Part, part), PARTS[part]);
     sketch.card(area, CARD_CORNER * sketch.em, look);
-    let sign = draw_named_sign(
+    let icon = draw_named_icon(
         sketch,
         area,
         part,
         colour,
         (copy == 0).then(|| Text::name(PARTS[part]).small()),
     );
-    if shop.has_bug[part] && sign.w >= sketch.em {
-        let radius = (BADGE_RADIUS * sketch.em).max(sign.w / 6.0);
+    if shop.has_bug[part] && icon.w >= sketch.em {
+        let radius = (BADGE_RADIUS * sketch.em).max(icon.w / 6.0);
         sketch.failure_badge(area.inset(radius + THICK).top_left(), radius);
     }
-    handle(sketch, area, &toggle(PART, part, shop.has_bug[part]));
+    handle(sketch, area, &toggle_part(part, shop.has_bug[part]));
 }
 
-/// The sign of a part of the shop, over its name. Returns the sign's square.
-pub fn draw_named_sign(
+/// The icon of a part of the shop, over its name. Returns the icon's square.
+pub fn draw_named_icon(
     sketch: &mut Sketch,
     area: Area,
     part: usize,
@@ -142,25 +164,29 @@ pub fn draw_named_sign(
     name: Option<Text>,
 ) -> Area {
     let tracks = [Track::rest().at_most(0.7 * area.w), sketch.lines(1).only_if(name.is_some())];
-    let [sign, caption] = area.inset(sketch.space.tiny).rows(0.0, tracks);
-    let sign = sign.fitted(1.0).scaled(0.75);
+    let [icon, caption] = area.inset(sketch.space.tiny).rows(0.0, tracks);
+    let icon = icon.fitted(1.0).scaled(0.75);
     let style = Style::line(colour, THICK);
     if let Some(name) = name {
         sketch.label(name, Place::at(caption.middle()));
     }
-    match PARTS.get(part).copied() {
-        _ if sign.w < sketch.em => {}
-        Some("Search") => {
-            sketch.circle(sign.point(0.4, 0.4), 0.33 * sign.w, style);
-            sketch.line(sign.point(0.64, 0.64), sign.point(0.95, 0.95), style);
+    if icon.w < sketch.em {
+        return icon;
+    }
+
+    match part {
+        // A magnifying glass.
+        SEARCH => {
+            sketch.circle(icon.point(0.4, 0.4), 0.33 * icon.w, style);
+            sketch.line(icon.point(0.64, 0.64), icon.point(0.95, 0.95), style);
         }
-        Some("Orders") => sketch.product(sign.middle(), sign.w, Product::Mug, colour),
-        Some("Photos") => {
-            let photo = sign.fitted(1.2);
+        ORDERS => sketch.product(icon.middle(), icon.w, Product::Mug, colour),
+        PHOTOS => {
+            let photo = icon.fitted(1.2);
             sketch.rect(photo, THICK, style);
             sketch.path(&Path::in_area(photo, &MOUNTAINS).close(), Style::filled(colour));
         }
-        _ => sketch.person(sign.middle(), sign.h, colour),
+        _ => sketch.person(icon.middle(), icon.h, colour),
     }
-    sign
+    icon
 }

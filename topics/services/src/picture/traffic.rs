@@ -1,4 +1,5 @@
-//! Users, lanes with requests on them, and the failures over time.
+//! Draws the traffic that several pictures share: the users, the *lanes* on which requests travel
+//! as dots or, if they fail, as crosses, and a chart of the failures over time.
 
 use super::Frame;
 use crate::world::TICK;
@@ -38,6 +39,8 @@ pub fn inflow(sketch: &mut Sketch, area: Area, at: Micros) -> Vec<(u64, Point)> 
     let road = road.flattened_to(LANE_WIDTH * sketch.em * INFLOW_ROWS as f32);
     sketch.rect(road, 0.0, Style::filled(tint(Token::Soft)));
     let road = road.padded(2.0 * (REQUEST_RADIUS * sketch.em), 0.0);
+
+    // Request `number` reaches the end of the road at tick `number + 1`.
     let seen = if sketch.size == Size::Phone { INFLOW_ROWS } else { 2 * INFLOW_ROWS };
     let place = |number: u64| {
         let share = 1.0 - ((number + 1) * TICK - at) as f32 / (seen * TICK) as f32;
@@ -63,13 +66,10 @@ pub fn lane(sketch: &mut Sketch, route: &Path, colour: Option<Token>) {
 pub fn travelling(frame: Frame<'_>, lane: usize) -> impl Iterator<Item = (&Request, f32)> {
     /// Keeps a request clear of the boxes at both ends.
     const MARGIN: f32 = 0.05;
-    let recent = frame
-        .world
-        .log
-        .after(frame.at.saturating_sub(FLIGHT))
-        .filter(move |(_, it)| it.is_in(lane));
-    recent.map(move |(_, it)| {
-        (it, MARGIN + (1.0 - 2.0 * MARGIN) * frame.at.saturating_sub(it.at) as f32 / FLIGHT as f32)
+    let recent = frame.world.log.after(frame.at.saturating_sub(FLIGHT));
+    recent.filter(move |(_, request)| request.is_in(lane)).map(move |(_, request)| {
+        let age = frame.at.saturating_sub(request.at);
+        (request, MARGIN + (1.0 - 2.0 * MARGIN) * age as f32 / FLIGHT as f32)
     })
 }
 
@@ -78,7 +78,7 @@ pub fn requests(sketch: &mut Sketch, frame: Frame, lane: usize, route: &Path, co
         if request.has_failed {
             sketch.cross(route.point_at(share), REQUEST_RADIUS * sketch.em);
         } else {
-            // Requests travel in two files, so that those on a busy lane stay apart.
+            // Requests travel in two rows, so that those on a busy lane stay apart.
             let side = if (request.at / TICK).is_multiple_of(2) { 0.8 } else { -0.8 };
             dot(sketch, route.point_at(share).down(side * (REQUEST_RADIUS * sketch.em)), colour);
         }

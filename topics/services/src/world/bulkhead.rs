@@ -1,7 +1,10 @@
 //! A gateway whose threads wait for two services, of which one may hang.
+//!
+//! Each call holds a thread until it is answered, so a hanging service can use up all of them. The
+//! *bulkhead* prevents that: Photos may only use the first `limit` threads.
 
 use super::log::Log;
-use crate::readouts::CONTAINED;
+use crate::readouts::Invariant;
 use crate::settings::Settings;
 use sim::{MS, Micros, SECOND};
 
@@ -16,6 +19,7 @@ pub const TIMEOUT: Micros = 30 * SECOND;
 pub struct Call {
     pub service: usize,
     pub since: Micros,
+    /// The number of its request in the log.
     request: usize,
 }
 
@@ -43,18 +47,30 @@ impl Bulkhead {
     }
 
     pub fn tick(&mut self, now: Micros, settings: &Settings, log: &mut Log) {
+        self.end_calls(now, log);
+        self.send(now, settings, log);
+    }
+
+    /// Frees the threads whose calls are answered or have timed out.
+    fn end_calls(&mut self, now: Micros, log: &mut Log) {
         for thread in 0..THREADS {
-            if let Some(call) =
-                self.threads[thread].filter(|call| call.since + self.wait(call.service) <= now)
-            {
-                self.threads[thread] = None;
-                if self.hangs(call.service) {
-                    log.fail(call.request, now, "A call to Photos times out.");
-                }
+            let Some(call) = self.threads[thread] else { continue };
+            if now < call.since + self.wait(call.service) {
+                continue;
+            }
+            self.threads[thread] = None;
+            if self.hangs(call.service) {
+                log.fail(call.request, now, "A call to Photos times out.");
             }
         }
+    }
+
+    /// The next request arrives. The two services take turns.
+    fn send(&mut self, now: Micros, settings: &Settings, log: &mut Log) {
         let service = log.requests.len() % SERVICES.len();
         let request = log.send(now, Some(service));
+
+        // Orders takes threads from the end, to leave Photos those that it may use.
         let is_free = |thread: &usize| self.threads[*thread].is_none();
         let free = if service == PHOTOS {
             (0..settings.limit).find(is_free)
@@ -65,14 +81,13 @@ impl Bulkhead {
             self.threads[thread] = Some(Call { service, since: now, request });
             return;
         }
+
         self.refused[service] += 1;
         log.fail(request, now, "A request finds no thread that it may use.");
         if service == ORDERS {
-            log.violations.add(
-                CONTAINED,
-                now,
-                "Orders is healthy, but the threads are waiting for Photos.".into(),
-            );
+            log.violations.add_with(Invariant::Contained, now, || {
+                "Orders is healthy, but the threads are waiting for Photos.".into()
+            });
         } else if !self.photos_hangs {
             self.needlessly_refused += 1;
         }

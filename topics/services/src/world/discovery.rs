@@ -1,9 +1,14 @@
 //! How a gateway learns which instances are running: from a deployed file, a polled file, or a
 //! registry.
+//!
+//! The gateway sends each request to the next instance on its *list*, so requests fail as long as a
+//! dead instance is on it. An operator edits the file some seconds after a crash, and the gateway
+//! sees that after a deploy or at its next poll. The registry drops an instance whose heartbeats
+//! have stopped renewing its lease.
 
 use super::log::Log;
 use crate::model::registry::{Change, Registry};
-use crate::readouts::LISTED;
+use crate::readouts::Invariant;
 use crate::settings::{List, Settings};
 use explainer::Tone;
 use sim::{MS, Micros, Queue, SECOND};
@@ -33,8 +38,11 @@ pub struct Instance {
 pub struct Discovery {
     pub instances: [Instance; INSTANCES],
     pub registry: Registry,
+    /// The changes that the operator has yet to make in the file.
     pub edits: Queue<Change>,
+    /// The changes of the file that have yet to reach the gateway by a deploy.
     pub deploys: Queue<Change>,
+    /// How many requests a retry has saved.
     pub retried: usize,
     /// The longest time for which a dead instance has been on the gateway's list.
     pub longest_stale: Micros,
@@ -56,14 +64,15 @@ impl Discovery {
         };
         let mut discovery =
             Discovery { instances: FIRST_HEARTBEATS.map(running), ..Discovery::default() };
-        (0..INSTANCES)
-            .for_each(|instance| discovery.registry.register(instance, settings.lease.micros(), 0));
+        for instance in 0..INSTANCES {
+            discovery.registry.register(instance, settings.lease.micros(), 0);
+        }
         discovery
     }
 
     pub fn set_running(&mut self, index: usize, is_running: bool, now: Micros, list: List) {
         let instance = &mut self.instances[index];
-        instance.crashed_at = (!is_running).then_some(now);
+        instance.crashed_at = if is_running { None } else { Some(now) };
         instance.next_heartbeat = now;
         instance.lingered = None;
         if list != List::Registry {
@@ -72,9 +81,12 @@ impl Discovery {
     }
 
     pub fn tick(&mut self, now: Micros, settings: &Settings, log: &mut Log) {
-        for crash in self.instances.iter().filter(|it| it.is_listed).filter_map(|it| it.crashed_at)
-        {
-            self.longest_stale = self.longest_stale.max(now.saturating_sub(crash));
+        for instance in &self.instances {
+            if instance.is_listed
+                && let Some(crash) = instance.crashed_at
+            {
+                self.longest_stale = self.longest_stale.max(now.saturating_sub(crash));
+            }
         }
         let changes = match settings.list {
             List::Registry => self.watch_registry(now, settings),
@@ -123,18 +135,19 @@ impl Discovery {
     fn update_list(&mut self, change: Change, now: Micros, list: List, log: &mut Log) {
         let instance = &mut self.instances[change.instance];
         let number = change.instance + 1;
-        if std::mem::replace(&mut instance.is_listed, change.is_listed) == change.is_listed {
+        if instance.is_listed == change.is_listed {
             return;
         }
+        instance.is_listed = change.is_listed;
         if change.is_listed {
-            return log.tell(
+            return log.report(
                 now,
                 Tone::Plain,
                 &format!("Instance {number} is on the list"),
                 "It gets requests again.",
             );
         }
-        log.tell(
+        log.report(
             now,
             Tone::Warn,
             &format!("Instance {number} is off the list"),
@@ -142,12 +155,12 @@ impl Discovery {
         );
         instance.lingered = instance.crashed_at.map(|crash| now - crash);
         if instance.crashed_at.is_none() {
-            instance.wrongly_dropped += u32::from(list == List::Registry);
-            log.violations.add(
-                LISTED,
-                now,
-                format!("Instance {number} is taken off the list while it runs."),
-            );
+            if list == List::Registry {
+                instance.wrongly_dropped += 1;
+            }
+            log.violations.add_with(Invariant::Listed, now, || {
+                format!("Instance {number} is taken off the list while it runs.")
+            });
         }
     }
 
@@ -167,7 +180,10 @@ impl Discovery {
         let running = self.in_turn().find(|index| !self.is_dead(*index));
         let dead = chosen.filter(|index| self.is_dead(*index));
         self.turn = chosen.map_or(0, |index| index + 1);
-        if let Some((dead, running)) = dead.zip(running).filter(|_| settings.retries) {
+
+        if settings.retries
+            && let (Some(dead), Some(running)) = (dead, running)
+        {
             self.retried += 1;
             log.send(now, Some(retry_lane(dead, running)));
             return;

@@ -3,7 +3,7 @@
 use super::log::Log;
 use crate::model::routing::{Location, Modifier, route};
 use crate::model::split::Split;
-use crate::readouts::ENCRYPTED;
+use crate::readouts::Invariant;
 use crate::settings::{Settings, Tls};
 use sim::Micros;
 
@@ -21,8 +21,19 @@ pub struct Gateway {
     pub counts: [u32; 6],
 }
 
-pub fn lane(route: usize, is_new: bool) -> usize {
-    2 * route + usize::from(is_new)
+/// Where the gateway sends a request.
+#[derive(Clone, Copy)]
+pub enum Backend {
+    Monolith,
+    Service,
+}
+
+/// A number for each pair of a route and a backend.
+pub fn lane(route: usize, backend: Backend) -> usize {
+    match backend {
+        Backend::Monolith => 2 * route,
+        Backend::Service => 2 * route + 1,
+    }
 }
 
 /// The percentage of each route that goes to its service.
@@ -36,25 +47,25 @@ impl Gateway {
         Gateway { locations, splits: shares(settings).map(Split::new), counts: [0; 6] }
     }
 
-    pub fn total(&self, is_new: bool) -> usize {
-        (0..ROUTES.len()).map(|route| self.counts[lane(route, is_new)] as usize).sum()
+    pub fn total(&self, backend: Backend) -> usize {
+        (0..ROUTES.len()).map(|route| self.counts[lane(route, backend)] as usize).sum()
     }
 
     pub fn tick(&mut self, now: Micros, settings: &Settings, log: &mut Log) {
-        let readable_path =
-            (settings.tls != Tls::Pass).then_some(PATHS[log.requests.len() % PATHS.len()]);
-        let chosen = readable_path
-            .and_then(|path| route(&self.locations, path))
-            .map_or(REST, |(index, _)| index);
-        let lane = lane(chosen, self.splits[chosen].next_is_new());
+        // A gateway that passes TLS through cannot read the path.
+        let path = PATHS[log.requests.len() % PATHS.len()];
+        let routed = if settings.tls == Tls::Pass { None } else { route(&self.locations, path) };
+        let chosen = routed.map_or(REST, |(index, _)| index);
+
+        let backend =
+            if self.splits[chosen].next_is_new() { Backend::Service } else { Backend::Monolith };
+        let lane = lane(chosen, backend);
         self.counts[lane] += 1;
         log.send(now, Some(lane));
         if settings.tls == Tls::End {
-            log.violations.add(
-                ENCRYPTED,
-                now,
-                "Behind the gateway, a request travels as plain text.".into(),
-            );
+            log.violations.add_with(Invariant::Encrypted, now, || {
+                "Behind the gateway, a request travels as plain text.".into()
+            });
         }
     }
 }

@@ -1,4 +1,4 @@
-//! Single requests through the `location` blocks of nginx.
+//! Sends single requests through nginx's `location` blocks: the reader's own, or those of a shop.
 
 use crate::import::Pasted;
 use crate::model::routing::{Location, Modifier, Outcome, route, without_query};
@@ -19,7 +19,9 @@ pub struct Locations {
 pub struct Lookup {
     pub at: Micros,
     pub request: String,
+    /// For each block, whether its pattern matches.
     pub matches: Vec<bool>,
+    /// The index of the block that takes the request, and what it does with it.
     pub routed: Option<(usize, Outcome)>,
 }
 
@@ -42,7 +44,8 @@ impl Locations {
     }
 
     pub fn chosen(&self) -> Option<usize> {
-        Some(self.lookup.as_ref()?.routed.as_ref()?.0)
+        let (index, _) = self.lookup.as_ref()?.routed.as_ref()?;
+        Some(*index)
     }
 }
 
@@ -89,11 +92,8 @@ pub fn check_path(request: &str) -> Result<(), String> {
     }
     let is_plain = request.bytes().all(|byte| byte.is_ascii_graphic() && byte != b'#')
         && !request.ends_with('?');
-    if !is_plain
-        || path.contains('%')
-        || path.contains("//")
-        || path.split('/').any(|it| it == "." || it == "..")
-    {
+    let has_dot_segment = path.split('/').any(|segment| segment == "." || segment == "..");
+    if !is_plain || has_dot_segment || path.contains('%') || path.contains("//") {
         return Err("paths are not normalised here; use ASCII without spaces, %, #, //, /./, \
                     /../ or a final ?"
             .into());
@@ -115,7 +115,7 @@ pub fn sample_path(block: &Location) -> Option<String> {
 
 /// Those of blocks with a `proxy_pass` come first.
 pub fn sample_paths(blocks: &[Location]) -> impl Iterator<Item = String> {
-    let with =
-        |has_pass: bool| blocks.iter().filter(move |block| block.proxy_pass.is_some() == has_pass);
-    with(true).chain(with(false)).filter_map(sample_path)
+    let passing = blocks.iter().filter(|block| block.proxy_pass.is_some());
+    let others = blocks.iter().filter(|block| block.proxy_pass.is_none());
+    passing.chain(others).filter_map(sample_path)
 }

@@ -1,6 +1,6 @@
 //! What has happened in a run: its requests, events and broken checks.
 
-use crate::readouts::ANSWERED;
+use crate::readouts::Invariant;
 use explainer::report::Violations;
 use explainer::{Event, Tone};
 use sim::{CowVec, Micros};
@@ -18,11 +18,11 @@ pub struct Log {
     pub requests: CowVec<Request>,
     pub failed: usize,
     pub events: Vec<Event>,
-    pub violations: Violations,
+    pub violations: Violations<Invariant>,
 }
 
 impl Log {
-    pub fn tell(&mut self, at: Micros, tone: Tone, head: &str, text: &str) {
+    pub fn report(&mut self, at: Micros, tone: Tone, head: &str, text: &str) {
         self.events.push(Event { at, head: head.into(), text: text.into(), tone, subject: None });
     }
 
@@ -35,7 +35,7 @@ impl Log {
         if let Some(request) = self.requests.get_mut(number).filter(|request| !request.has_failed) {
             request.has_failed = true;
             self.failed += 1;
-            self.violations.add(ANSWERED, at, why.into());
+            self.violations.add_with(Invariant::Answered, at, || why.into());
         }
     }
 

@@ -63,7 +63,7 @@ impl Simulation for World {
             Show::Locations => Mechanism::Locations(locations::Locations::new(data)),
         };
         let mut log = Log::default();
-        log.tell(0, Tone::Plain, "The shop is open", "Users begin to send requests.");
+        log.report(0, Tone::Plain, "The shop is open", "Users begin to send requests.");
         World { settings: settings.clone(), mechanism, log, last_tick: 0, last_action: 0 }
     }
 

@@ -1,8 +1,9 @@
-//! A thousand pages, each of which needs an answer from every service.
+//! A thousand pages, each of which needs an answer from every service. A call is *unlucky* if
+//! it fails or is slow, as the settings say.
 
 use super::TICK;
 use super::log::Log;
-use crate::readouts::ANSWERED;
+use crate::readouts::Invariant;
 use crate::settings::{Settings, Shape, Trouble};
 use explainer::Tone;
 use explainer::words::count;
@@ -10,6 +11,7 @@ use sim::random::{Stream, stream};
 use sim::{MS, Micros, SECOND};
 
 pub const PAGES: usize = 1_000;
+/// How long the run takes to load all pages.
 pub const PLAYED_IN: Micros = 5 * SECOND;
 pub const USUAL_CALL: Micros = 10 * MS;
 pub const SLOW_CALL: Micros = SECOND;
@@ -19,8 +21,20 @@ pub const SLOW_CALL: Micros = SECOND;
 pub struct Page(u32);
 
 impl Page {
+    fn random(luck: &mut Stream, settings: &Settings) -> Page {
+        // Every possible service draws its luck, so that adding one leaves the others as they were.
+        let mut bits = 0;
+        for service in 0..u32::BITS as usize {
+            let is_unlucky = u64::from(luck.below(100)) < settings.unlucky.0;
+            if is_unlucky && service < settings.services {
+                bits |= 1 << service;
+            }
+        }
+        Page(bits)
+    }
+
     pub fn is_unlucky_at(self, service: usize) -> bool {
-        self.0 >> service & 1 == 1
+        (self.0 >> service) & 1 == 1
     }
 
     pub fn first_unlucky(self) -> Option<usize> {
@@ -30,7 +44,7 @@ impl Page {
     /// The page's time if unlucky calls are slow.
     pub fn time(self, settings: &Settings) -> Micros {
         let calls = (0..settings.services)
-            .map(|it| if self.is_unlucky_at(it) { SLOW_CALL } else { USUAL_CALL });
+            .map(|service| if self.is_unlucky_at(service) { SLOW_CALL } else { USUAL_CALL });
         match settings.shape {
             Shape::Chain => calls.sum(),
             Shape::FanOut => calls.max().unwrap_or(0),
@@ -57,29 +71,21 @@ impl Pages {
         if now > PLAYED_IN {
             return;
         }
-        for _ in 0..PAGES / (PLAYED_IN / TICK) as usize {
-            // Every possible service draws its luck, so that adding one leaves the others as they
-            // were.
-            let unlucky =
-                (0..u32::BITS).filter(|_| u64::from(self.luck.below(100)) < settings.unlucky.0);
-            let page = Page(
-                unlucky.fold(0, |bits, service| bits | 1 << service)
-                    & ((1 << settings.services) - 1),
-            );
-            if let Some(service) =
-                page.first_unlucky().filter(|_| settings.trouble == Trouble::Failure)
+        let pages_per_tick = PAGES / (PLAYED_IN / TICK) as usize;
+        for _ in 0..pages_per_tick {
+            let page = Page::random(&mut self.luck, settings);
+            if settings.trouble == Trouble::Failure
+                && let Some(service) = page.first_unlucky()
             {
-                log.violations.add(
-                    ANSWERED,
-                    now,
-                    format!("A page fails with its call to service {}.", service + 1),
-                );
+                log.violations.add_with(Invariant::Answered, now, || {
+                    format!("A page fails with its call to service {}.", service + 1)
+                });
             }
             self.loaded.push(page);
         }
         if now == PLAYED_IN {
             let text = format!("{} had an unlucky call.", count(self.unlucky(), "page"));
-            log.tell(now, Tone::Plain, "All pages have been requested", &text);
+            log.report(now, Tone::Plain, "All pages have been requested", &text);
         }
     }
 }

@@ -1,4 +1,9 @@
 //! Replaces three instances of version 1 by three of version 2, and goes back if an alarm rings.
+//!
+//! A rolling release starts one new instance before it stops an old one, and a recreating one stops
+//! all first. Canary and blue-green releases begin with a *trial*, in which one or all of the new
+//! instances get requests while the old ones keep running. An instance *drains* before it stops: it
+//! asks to leave the gateway's list, and finishes its requests.
 
 use super::log::Log;
 use crate::model::split::Split;
@@ -7,8 +12,10 @@ use explainer::Tone;
 use sim::{Micros, SECOND};
 use std::ops::Range;
 
+/// The indices of the instances of version 1, of version 2, and of both.
 pub const OLD: Range<usize> = 0..3;
 pub const NEW: Range<usize> = 3..6;
+pub const ALL: Range<usize> = OLD.start..NEW.end;
 pub const START_TIME: Micros = 2 * SECOND;
 pub const ALARM_DELAY: Micros = 4 * SECOND;
 /// How long the gateway takes to learn that an instance is leaving.
@@ -30,6 +37,7 @@ pub enum Phase {
 pub struct Instance {
     pub phase: Phase,
     pub since: Micros,
+    /// Until when the gateway still sends it requests, after it has asked to leave the list.
     listed_until: Micros,
 }
 
@@ -42,7 +50,9 @@ pub enum Stage {
     Trial {
         ends: Micros,
     },
+    /// Version 2 replaces version 1.
     Forward,
+    /// The release is rolled back.
     Back,
 }
 
@@ -79,7 +89,9 @@ impl Release {
             Strategy::Canary => 1,
             Strategy::BlueGreen => NEW.len(),
         };
-        NEW.take(on_trial).for_each(|index| self.enter(index, Phase::Starting, now));
+        for index in NEW.take(on_trial) {
+            self.enter(index, Phase::Starting, now);
+        }
         self.stage = if on_trial == 0 { Stage::Forward } else { Stage::Preparing };
     }
 
@@ -87,7 +99,7 @@ impl Release {
         self.end_phases(now, settings, log);
         if self.alarm_at == Some(now) {
             self.stage = Stage::Back;
-            log.tell(now, Tone::Warn, "The alert fires", "The release is rolled back.");
+            log.report(now, Tone::Warn, "The alert fires", "The release is rolled back.");
         }
         match self.stage {
             Stage::Preparing if self.count(NEW, &[Phase::Starting]) == 0 => {
@@ -100,7 +112,7 @@ impl Release {
         }
         // A draining time of zero is over at once.
         self.end_phases(now, settings, log);
-        self.most_running = self.most_running.max(self.running(0..NEW.end));
+        self.most_running = self.most_running.max(self.running(ALL));
         self.send(now, settings, log);
     }
 
@@ -125,7 +137,7 @@ impl Release {
         for (index, Instance { phase, since, .. }) in self.instances.into_iter().enumerate() {
             if phase == Phase::Starting && since + START_TIME <= now {
                 self.enter(index, Phase::Ready, now);
-                log.tell(
+                log.report(
                     now,
                     Tone::Plain,
                     &format!("Instance {} is ready", index + 1),
@@ -133,15 +145,18 @@ impl Release {
                 );
             } else if phase == Phase::Draining && since + settings.drain.micros() <= now {
                 self.enter(index, Phase::Stopped, now);
-                log.tell(
+                log.report(
                     now,
                     Tone::Plain,
                     &format!("Instance {} stops", index + 1),
                     "It answers no more requests.",
                 );
-                let unfinished =
-                    log.after(now.saturating_sub(REQUEST_TIME)).filter(|(_, it)| it.is_in(index));
-                for request in unfinished.map(|(number, _)| number).collect::<Vec<_>>() {
+                let recent = log.after(now.saturating_sub(REQUEST_TIME));
+                let unfinished: Vec<_> = recent
+                    .filter(|(_, request)| request.is_in(index))
+                    .map(|(number, _)| number)
+                    .collect();
+                for request in unfinished {
                     log.fail(request, now, "An instance stops in the middle of a request.");
                 }
             }
@@ -152,18 +167,20 @@ impl Release {
     fn replace(&mut self, from: Range<usize>, to: Range<usize>, now: Micros, strategy: Strategy) {
         let is_at_once = strategy == Strategy::Recreate;
         for index in from.clone() {
-            let is_spare = self.count(0..NEW.end, &[Phase::Ready]) > OLD.len();
+            let is_spare = self.count(ALL, &[Phase::Ready]) > OLD.len();
             match self.instances[index].phase {
                 Phase::Starting => self.enter(index, Phase::Stopped, now),
                 Phase::Ready if is_at_once || is_spare => self.enter(index, Phase::Draining, now),
                 _ => {}
             }
         }
+
+        // Unless all stop first, one instance more than usual may run.
         for index in to {
             let has_room = if is_at_once {
                 self.running(from.clone()) == 0
             } else {
-                self.running(0..NEW.end) <= OLD.len()
+                self.running(ALL) <= OLD.len()
             };
             if has_room && matches!(self.instances[index].phase, Phase::Off | Phase::Stopped) {
                 self.enter(index, Phase::Starting, now);
@@ -177,24 +194,27 @@ impl Release {
             (Strategy::BlueGreen | Strategy::Canary, Stage::Back) => OLD.contains(&index),
             _ => true,
         };
-        is_switched_on
-            && (self.instances[index].phase == Phase::Ready
-                || now < self.instances[index].listed_until)
+        let instance = self.instances[index];
+        let is_listed = instance.phase == Phase::Ready || now < instance.listed_until;
+        is_switched_on && is_listed
     }
 
     fn send(&mut self, now: Micros, settings: &Settings, log: &mut Log) {
         let among = match self.stage {
             Stage::Trial { .. } if self.split.next_is_new() => NEW,
             Stage::Trial { .. } => OLD,
-            _ => 0..NEW.end,
+            _ => ALL,
         };
         let listed: Vec<_> = among
             .clone()
             .filter(|index| self.gets_requests(*index, now, settings.strategy))
             .collect();
-        let turn = &mut self.turns[usize::from(among == NEW)];
+
+        let [usual_turn, trial_turn] = &mut self.turns;
+        let turn = if among == NEW { trial_turn } else { usual_turn };
         *turn += 1;
-        let chosen = (*turn as usize).checked_rem(listed.len()).map(|place| listed[place]);
+        let chosen =
+            if listed.is_empty() { None } else { Some(listed[*turn as usize % listed.len()]) };
         let request = log.send(now, chosen);
         match chosen {
             None => log.fail(request, now, "No instance is ready."),

@@ -6,6 +6,8 @@ use sim::Micros;
 
 pub const PARTS: [&str; 4] = ["Search", "Orders", "Photos", "Accounts"];
 pub const SEARCH: usize = 0;
+pub const ORDERS: usize = 1;
+pub const PHOTOS: usize = 2;
 pub const ACCOUNTS: usize = 3;
 
 #[derive(Clone, Default, Hash)]
@@ -37,6 +39,7 @@ impl Shop {
     }
 }
 
+/// Only Search needs several copies, but a monolith can only be copied as a whole.
 pub fn copies(part: usize, settings: &Settings) -> usize {
     if part == SEARCH || settings.build == Build::Monolith { settings.copies } else { 1 }
 }

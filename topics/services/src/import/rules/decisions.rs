@@ -1,5 +1,5 @@
-//! Changes that can expose what nginx has so far kept from its clients. Each `change` continues
-//! “Whether to”.
+//! The advice that goes with a proposed change to an nginx configuration: what to check first, and
+//! what the change could expose. Each `change` completes a sentence that begins with “Whether to”.
 
 use explainer::own_data::Advice;
 

@@ -1,4 +1,7 @@
 //! Why a request gets a 404, reaches the wrong block, or arrives with the wrong path.
+//!
+//! These rules judge a pasted configuration of nginx (a `Site`). Most look at one `location` block
+//! (a `Route`) at a time, and are in the modules. Those about the whole text are here.
 
 mod decisions;
 mod files;
@@ -61,19 +64,23 @@ pub const RULES: &[Rule<Site>] = &[
     not_run,
 ];
 
-/// Runs a rule for every location. The gravest finding speaks, and names the other locations.
+/// Runs a rule for every location. Returns the most severe finding, which also names the others.
 fn each(site: &Site, rule: fn(&Site, &Route) -> Option<Finding>) -> Option<Finding> {
-    let judged = |route: &Route| {
-        Some((route.name(), rule(site, route)?.on(route.pass().map(|it| it.at)).on([route.at])))
-    };
-    let mut all: Vec<_> = site.routes.iter().filter_map(judged).collect();
-    let gravest = (0..all.len()).min_by_key(|index| all[*index].1.rank)?;
-    let (_, mut finding) = all.remove(gravest);
-    if !all.is_empty() {
-        finding.reason +=
-            &format!(" See also {}.", listed(all.iter().map(|(name, _)| name.as_str())));
+    let mut found = Vec::new();
+    for route in &site.routes {
+        if let Some(finding) = rule(site, route) {
+            let finding = finding.on(route.pass().map(|pass| pass.at)).on([route.at]);
+            found.push((route.name(), finding));
+        }
     }
-    finding.evidence.extend(all.into_iter().flat_map(|(_, other)| other.evidence));
+
+    let (most_severe, _) = found.iter().enumerate().min_by_key(|(_, (_, finding))| finding.rank)?;
+    let (_, mut finding) = found.remove(most_severe);
+    if !found.is_empty() {
+        let others = listed(found.iter().map(|(name, _)| name.as_str()));
+        finding.reason += &format!(" See also {others}.");
+    }
+    finding.evidence.extend(found.into_iter().flat_map(|(_, other)| other.evidence));
     Some(finding)
 }
 
@@ -93,38 +100,43 @@ fn mistake(site: &Site) -> Option<Finding> {
     )
 }
 
-fn missing_semicolon(site: &Site) -> Option<Finding> {
-    let runs_on = |it: &&Directive| {
-        let is_name = |word: &str| {
-            ["root", "alias", "index", "return", "listen"].contains(&word)
-                || word.starts_with("proxy_")
-        };
-        let is_unended = it.lacks_semicolon
-            && (is_name(it.word(0)) || it.word(0).trim_matches('_').contains('_'));
-        is_unended
-            || it
-                .words
-                .iter()
-                .zip(&it.spans)
-                .any(|(word, at)| at.line > it.at.line && is_name(word))
+/// Whether a directive seems to lack its semicolon: it ends at its block's brace, or one of its
+/// arguments is on a later line and looks like the name of the next directive.
+fn runs_on(directive: &Directive) -> bool {
+    let is_name = |word: &str| {
+        ["root", "alias", "index", "return", "listen"].contains(&word) || word.starts_with("proxy_")
     };
+    let name = directive.word(0);
+    let is_directive = is_name(name) || name.trim_matches('_').contains('_');
+    if directive.lacks_semicolon && is_directive {
+        return true;
+    }
+    let mut words = directive.words.iter().zip(&directive.spans);
+    words.any(|(word, at)| at.line > directive.at.line && is_name(word))
+}
+
+fn missing_semicolon(site: &Site) -> Option<Finding> {
     let blocks = site
         .blocks
         .iter()
         .filter(|block| block.is_closed && matches!(block.opening.word(0), "server" | "location"));
-    let cells: Vec<_> =
-        blocks.flat_map(|block| &block.directives).filter(runs_on).map(|it| it.at).collect();
-    let line = cells
-        .iter()
-        .map(|at| at.line)
-        .find(|line| site.mistake.as_ref().is_none_or(|it| it.0 != u64::from(*line)))?;
+    let places: Vec<_> = blocks
+        .flat_map(|block| &block.directives)
+        .filter(|directive| runs_on(directive))
+        .map(|directive| directive.at)
+        .collect();
+
+    // The rule `mistake` already reports its own line.
+    let reported_line = site.mistake.as_ref().map(|(line, _)| *line);
+    let line =
+        places.iter().map(|at| at.line).find(|line| reported_line != Some(u64::from(*line)))?;
     let finding = Finding::fault(format!("A semicolon is missing in line {line}."));
     Some(
         finding
             .because("nginx reads what follows as a part of this directive.")
             .check(TEST_SYNTAX)
             .lesson("services/locations.1")
-            .on(cells),
+            .on(places),
     )
 }
 
@@ -133,28 +145,39 @@ fn unread(site: &Site) -> Option<Finding> {
     (site.unread > 0 || site.is_shortened).then(|| Finding::risk(head).on_field("location"))
 }
 
+/// Says where a few paths go: first those that the reader has asked about, then a sample for each
+/// location, beginning with those that pass requests on.
 fn journeys(site: &Site) -> Option<Finding> {
+    if site.mistake.is_some() {
+        return None;
+    }
     let outer = || site.routes.iter().filter(|route| !site.is_a(route.parent, "location"));
-    let routes =
-        outer().filter(|it| it.pass().is_some()).chain(outer().filter(|it| it.pass().is_none()));
-    let server =
+    let passing = outer().filter(|route| route.pass().is_some());
+    let routes = passing.chain(outer().filter(|route| route.pass().is_none()));
+    let main_server =
         outer().map(|route| route.parent).max_by_key(|server| site.within(*server).count())?;
-    let asked = site.asked.iter().map(|path| (server, &path.value, path.at));
+
+    let asked = site.asked.iter().map(|path| (main_server, &path.value, path.at));
     let samples = routes.filter_map(|route| Some((route.parent, route.sample.as_ref()?, route.at)));
-    let told = asked
-        .chain(samples)
-        .take(SHOWN_PATHS)
-        .map(|(server, path, at)| (journey::told(site, server, path), at));
-    let (mut sentences, cells): (Vec<_>, Vec<_>) = told.unzip();
+    let mut sentences = Vec::new();
+    let mut places = Vec::new();
+    for (server, path, at) in asked.chain(samples).take(SHOWN_PATHS) {
+        sentences.push(journey::describe(site, server, path));
+        places.push(at);
+    }
+    if places.is_empty() {
+        return None;
+    }
+
     sentences.dedup();
-    let finding = Finding::note("This is where requests go.").because(sentences.join(" "));
-    (site.mistake.is_none() && !cells.is_empty()).then(|| finding.on(cells))
+    Some(Finding::note("This is where requests go.").because(sentences.join(" ")).on(places))
 }
 
 fn not_run(site: &Site) -> Option<Finding> {
     let all = site.blocks.iter().flat_map(|block| block.directives.iter().chain([&block.opening]));
     let names = listed(
-        all.map(|it| it.word(0)).filter(|name| NOT_RUN.contains(name) || name.contains("_by_lua")),
+        all.map(|directive| directive.word(0))
+            .filter(|name| NOT_RUN.contains(name) || name.contains("_by_lua")),
     );
     let finding =
         Finding::limit("This does not replace nginx -t, and cannot see your files or services.");
