@@ -120,7 +120,8 @@ impl World {
             Action::Crash(number) => self.crash(at, number)?,
         }
 
-        // Play until the health checks have noticed the change, and all cached answers have expired.
+        // Play until the health checks have noticed the change, and all cached answers have
+        // expired.
         let now = clock(at);
         let seconds_left =
             self.fleet.members.iter().map(|member| member.expires.saturating_sub(now));

@@ -114,7 +114,8 @@ fn a_flattened_alias_has_its_targets_ttl_and_needs_no_second_search() {
 
 #[test]
 fn the_advice_for_a_dnssec_failure_does_not_suggest_a_trace() {
-    // The extended errors 5 to 12 are about DNSSEC. Older versions of dig print them in hexadecimal.
+    // The extended errors 5 to 12 are about DNSSEC. Older versions of dig print them in
+    // hexadecimal.
     for line in
         (5..=12).flat_map(|code| [format!("; EDE: {code}"), format!("; OPT=15: 00 {code:02x}")])
     {

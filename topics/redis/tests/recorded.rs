@@ -14,7 +14,7 @@ fn as_json(reply: Reply) -> Value {
         Reply::Status(status) => json!({ "status": status }),
         Reply::Error(why) => json!({ "error": why }),
         Reply::Integer(value) => json!(value),
-        Reply::Bulk(bytes) => json!(String::from_iter(bytes.into_iter().map(char::from))),
+        Reply::Bulk(bytes) => json!(bytes.into_iter().map(char::from).collect::<String>()),
         Reply::List(items) => items.into_iter().map(as_json).collect(),
     }
 }

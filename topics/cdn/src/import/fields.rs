@@ -230,8 +230,15 @@ pub fn heading(line: &str) -> Option<Section> {
         ["request" | "response", "body" | "payload" | "cookies" | "end"]
         | ["query", "string", ..]
         | ["form", "data" | "dataview", ..] => Some(Section::Ignored),
-        _ if is_title && words.contains(&"response") => Some(Section::Response),
-        _ if is_title && words.contains(&"request") => Some(Section::Request),
+        _ if is_title => section_named_in(&words),
         _ => None,
+    }
+}
+
+fn section_named_in(title: &[&str]) -> Option<Section> {
+    if title.contains(&"response") {
+        Some(Section::Response)
+    } else {
+        title.contains(&"request").then_some(Section::Request)
     }
 }

@@ -37,21 +37,23 @@ pub fn status(Responses { last: exchange, .. }: &Responses) -> Option<Finding> {
     let is_challenge =
         ["cf-mitigated", "x-vercel-mitigated"].iter().any(|name| exchange.response.has(name));
     let in_browser = "The network panel of a browser that gets the page shows its headers.";
-    let (kind, check) = match status {
-        _ if is_challenge => ("a challenge for bots", in_browser),
-        101 => {
-            return Some(Finding::note(
-                "Status 101 changes the protocol, and caches do not store that.",
-            ));
+    let (kind, check) = if is_challenge {
+        ("a challenge for bots", in_browser)
+    } else {
+        match status {
+            101 => {
+                let note = "Status 101 changes the protocol, and caches do not store that.";
+                return Some(Finding::note(note));
+            }
+            300..=399 => ("a redirect", FOLLOW),
+            405 | 501 if exchange.method.as_deref() != Some("GET") => (
+                "a refusal of the method",
+                "`curl -sD - -o /dev/null URL` sends GET, while -I sends HEAD.",
+            ),
+            401 | 403 | 407 => ("a refusal", in_browser),
+            429 => ("a rate limit", "Retry-After, if it is sent, says when to ask again."),
+            _ => ("an error", ASK_ORIGIN),
         }
-        300..=399 => ("a redirect", FOLLOW),
-        405 | 501 if exchange.method.as_deref() != Some("GET") => (
-            "a refusal of the method",
-            "`curl -sD - -o /dev/null URL` sends GET, while -I sends HEAD.",
-        ),
-        401 | 403 | 407 => ("a refusal", in_browser),
-        429 => ("a rate limit", "Retry-After, if it is sent, says when to ask again."),
-        _ => ("an error", ASK_ORIGIN),
     };
     let reason = if exchange.is_kept_indefinitely() {
         "It is permanent and gives no lifetime, so a browser may keep it indefinitely."
@@ -262,17 +264,24 @@ fn with_cause(
         let reason = format!("{} {cause}", finding.reason);
         Finding { rank: Rank::Risk, ..finding }.because(reason.trim())
     };
-    Some(match (report.outcome, obstacle(exchange)) {
-        (Outcome::Ineligible, _) => risk(
+
+    if report.outcome == Outcome::Ineligible {
+        let finding = risk(
             "Either it does not cache this file type by default, as with HTML and JSON, or a rule \
              bypasses it.",
-        )
-        .check(COMPARE_USERS)
-        .decision("Whether to add a cache rule for this path.", LEAK, CLOUDFLARE_RULE),
-        (Outcome::Stale, _) => {
-            risk("It is fetching a new one, or the origin fails.").check(ASK_ORIGIN)
-        }
-        _ if exchange.is_excerpt() || report.sender == APPLICATION => return None,
+        );
+        let choice = "Whether to add a cache rule for this path.";
+        return Some(finding.check(COMPARE_USERS).decision(choice, LEAK, CLOUDFLARE_RULE));
+    }
+    if report.outcome == Outcome::Stale {
+        return Some(risk("It is fetching a new one, or the origin fails.").check(ASK_ORIGIN));
+    }
+
+    // The other causes are read from the headers, which must be complete and apply to this cache.
+    if exchange.is_excerpt() || report.sender == APPLICATION {
+        return None;
+    }
+    Some(match (report.outcome, obstacle(exchange)) {
         (Outcome::Miss, Some(obstacle)) if lacks_lifetime(exchange) && !is_repeated => {
             risk(&format!("If the next request misses too, a likely cause is {obstacle}."))
                 .check(ASK_TWICE)

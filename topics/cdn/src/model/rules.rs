@@ -186,7 +186,8 @@ impl Case<'_> {
             return (lifetime, Reason::MaxAge);
         }
 
-        // Without a directive, the lifetime comes from dates. The library raises it for `immutable`.
+        // Without a directive, the lifetime comes from dates. The library raises it for
+        // `immutable`.
         let least = if self.is_library && self.has_directive("immutable") {
             LIBRARY_IMMUTABLE_LIFETIME
         } else {

@@ -99,7 +99,8 @@ impl Layout {
         let is_east = matches!(framing, Framing::East { .. });
         let is_only_sydney = framing == (Framing::East { regions: 1 });
 
-        // The origin is in the north row, the cities in the middle, and Sydney's users in the south.
+        // The origin is in the north row, the cities in the middle, and Sydney's users in the
+        // south.
         let bubble = Track::share(2.4).at_most(ORIGIN_HEIGHT * em).at_least(LOWEST_ORIGIN * em);
         let south = Track::share(if is_only_sydney { 2.4 } else { 1.9 });
         let [north, _, middle, south] =

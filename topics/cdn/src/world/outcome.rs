@@ -290,7 +290,8 @@ impl World {
         is_foreign || is_old
     }
 
-    /// Adds a caption about the steady traffic, unless it is there already or another one is recent.
+    /// Adds a caption about the steady traffic, unless it is there already or another one is
+    /// recent.
     pub(super) fn summarise(&mut self, at: Micros) {
         let text = if self.settings.has_edges() {
             "An edge answers what it holds, and fetches the rest from the origin."

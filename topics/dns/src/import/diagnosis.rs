@@ -1,8 +1,8 @@
 //! Names the cause of a failed lookup in the pasted output of `dig`.
 //!
-//! `failure` tries the possible causes in order. Most functions only choose a key, and `cause` looks
-//! its wording up in `causes.tsv`. The flags of a reply are `rd` (recursion desired), `ra` (recursion
-//! available), `cd` (checking disabled) and `tc` (truncated).
+//! `failure` tries the possible causes in order. Most functions only choose a key, and `cause`
+//! looks its wording up in `causes.tsv`. The flags of a reply are `rd` (recursion desired), `ra`
+//! (recursion available), `cd` (checking disabled) and `tc` (truncated).
 
 use super::dig::{Content, Output};
 use crate::words::zone_name;

@@ -48,7 +48,8 @@ fn exact(ttl: u32) -> String {
 fn with_record_change(finding: Finding, record: &Entry, choice: &str) -> Finding {
     let command =
         format!("dig +trace {} {}", argument(&record.name, "NAME"), argument(&record.kind, "TYPE"));
-    finding.check(format!("`{command}` shows what the zone has now.")).lesson("dns/move.1").decision(
+    let finding = finding.check(format!("`{command}` shows what the zone has now."));
+    finding.lesson("dns/move.1").decision(
         choice,
         "Traffic or mail may depend on the present records, and resolvers keep a mistake until its \
          TTL ends.",

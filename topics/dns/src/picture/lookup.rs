@@ -1,5 +1,5 @@
-//! Draws one lookup: the client and its resolver on the left, the name servers on the right, and the
-//! messages between them.
+//! Draws one lookup: the client and its resolver on the left, the name servers on the right, and
+//! the messages between them.
 
 use super::{Picture, note, or_truncated, plain, strong};
 use crate::model::Name;

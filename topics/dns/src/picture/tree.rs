@@ -1,5 +1,5 @@
-//! Draws the tree of name servers. The zones on the way to the name are cards, and the last one shows its
-//! record.
+//! Draws the tree of name servers. The zones on the way to the name are cards, and the last one
+//! shows its record.
 
 use super::{Detail, Picture, RACK_ASPECT, REFERRAL, colour, or_truncated, plain, strong};
 use crate::model::Zone;
@@ -33,7 +33,8 @@ impl Picture<'_> {
         );
     }
 
-    /// A zone that refers to others. The branch towards the name is green; the others are decoration.
+    /// A zone that refers to others. The branch towards the name is green; the others are
+    /// decoration.
     pub(super) fn draw_parent_zone(&mut self, row: Area, zone: &Zone) {
         const LEAVES: [f32; 6] = [0.06, 0.2, 0.34, 0.66, 0.8, 0.94];
         let em = self.sketch.em;

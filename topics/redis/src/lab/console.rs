@@ -190,8 +190,13 @@ impl Console {
             Show::Table | Show::Expiry => chosen,
             Show::Sets if matches!(&self.key[..], b"online" | b"friends") => chosen,
             Show::Memory if self.sorted_set().is_some() => chosen,
-            _ if self.sorted_set().is_some() => Show::Board,
-            _ => Show::Keys,
+            _ => {
+                if self.sorted_set().is_some() {
+                    Show::Board
+                } else {
+                    Show::Keys
+                }
+            }
         }
     }
 

@@ -1,4 +1,5 @@
-//! The members, keys, pages and servers that the reader can click in a picture, each with its action.
+//! The members, keys, pages and servers that the reader can click in a picture, each with its
+//! action.
 
 use super::console::Console;
 use super::{Lab, Stage};

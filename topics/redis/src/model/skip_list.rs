@@ -87,7 +87,8 @@ impl SkipList {
         found
     }
 
-    /// The links that a search for a member looks at. A link that leads nowhere ends one place after the last member.
+    /// The links that a search for a member looks at. A link that leads nowhere ends one place
+    /// after the last member.
     pub fn search(&self, score: f64, member: &[u8]) -> Vec<Probe> {
         let mut node = self.head();
         let mut from = 0;

@@ -68,7 +68,7 @@ fn saving(report: &Report) -> Option<Finding> {
         return Some(Finding::note("The append-only file is on.").because(reason).on([appends.at]));
     }
     let unsaved = report.number("rdb_changes_since_last_save");
-    let lost = unsaved.map_or("all changes".into(), |it| count(it.value, "change"));
+    let lost = unsaved.map_or("all changes".into(), |changes| count(changes.value, "change"));
     let reason = format!(
         "A crash now loses {lost} since the last snapshot, if there is one. Turning appendonly on \
          by a restart can lose all keys."

@@ -181,11 +181,12 @@ fn values_in<'a>(paste: &'a Text, is_numbered: bool) -> (Vec<Value<'a>>, usize) 
 
 /// The numeric id and the words of an entry, if five values in a row look like one.
 fn candidate<'a>(window: &[Value<'a>]) -> Option<(u64, RawEntry<'a>)> {
-    let [(id, Some(number)), (time, Some(seconds)), (micros, Some(_)), (name, None), (argument, _)] =
-        *window
-    else {
-        return None;
-    };
+    let [id, time, micros, name, argument] = *window else { return None };
+    let (id, Some(number)) = id else { return None };
+    let (time, Some(seconds)) = time else { return None };
+    let (micros, Some(_)) = micros else { return None };
+    let (name, None) = name else { return None };
+    let (argument, _) = argument;
     let is_plausible = UNIX_TIMES.contains(&seconds) && name.starts_with(char::is_alphabetic);
     is_plausible.then_some((number, RawEntry { id, time, micros, name, argument }))
 }

@@ -71,9 +71,9 @@ pub fn run(server: &mut Server, name: &str, arguments: &[Bytes]) -> Outcome {
 
 fn object(server: &mut Server, verb: &[u8], arguments: &[Bytes]) -> Outcome {
     match (&*lower(verb), arguments) {
-        ("encoding", [key]) => {
-            Ok(server.lookup(key).map_or(Reply::Nil, |it| Reply::Bulk(it.value.encoding().into())))
-        }
+        ("encoding", [key]) => Ok(server
+            .lookup(key)
+            .map_or(Reply::Nil, |entry| Reply::Bulk(entry.value.encoding().into()))),
         ("encoding", _) => Err("wrong number of arguments for 'object|encoding' command".into()),
         (verb @ ("freq" | "help" | "idletime" | "refcount"), _) => {
             Err(Failure::NotModelled(format!("the command OBJECT {}", verb.to_ascii_uppercase())))
