@@ -1,4 +1,5 @@
-//! The reader's actions and their buttons.
+//! The reader's actions and their buttons. An action runs on the current case (the mechanism that
+//! is shown), which appends its steps to a script. The script is then played at one step a second.
 
 use crate::cases::dialogue::MOST_MESSAGES;
 use crate::cases::{Case, Demo, Script, keys, oauth, retry};
@@ -9,6 +10,7 @@ use sim::{Micros, SECOND};
 use steps::{Actions, Story};
 
 impl Demo {
+    /// Whether the picture has no room for another request.
     fn is_full(&self) -> bool {
         match &self.case {
             Case::Retry(case) => case.tries >= retry::MOST_TRIES,
@@ -22,8 +24,9 @@ impl Demo {
 
 impl Actions for Demo {
     fn perform(&mut self, action: &Action, story: &mut Story<Self>) -> Result<(), String> {
-        let is_too_early = !self.has_begun && self.settings.show != Show::Tokens;
-        let mut script = if is_too_early { self.next_script() } else { Script::new() };
+        // An action that comes before the case has started must follow the case's own steps.
+        let must_start_case = !self.has_begun && self.settings.show != Show::Tokens;
+        let mut script = if must_start_case { self.next_script() } else { Script::new() };
         if self.is_full() {
             return Err(
                 "the picture has no room for more requests; go back to an earlier moment".into()
@@ -50,7 +53,9 @@ impl Actions for Demo {
                 script.push((self.case.clone(), "Ada logs out, which revokes her login.".into()));
             }
             (Case::Jwt(case), Action::Forge) => {
-                case.present(case.user % 9 + 1, settings, &mut script)
+                // Cycles through the users 1 to 9, so that only one digit changes.
+                let next_user = case.user % 9 + 1;
+                case.present(next_user, settings, &mut script)
             }
             (Case::Screen(case), Action::Send) => {
                 case.trips.clear();
@@ -88,22 +93,19 @@ impl Actions for Demo {
     }
 
     fn present_values(&self) -> Vec<Assignment> {
-        match &self.case {
-            Case::Tokens(case) => {
-                let stolen = case.stolen.as_ref().map(|(minute, _)| Setting::Stolen.to(*minute));
-                stolen
-                    .into_iter()
-                    .chain(case.revoked.map(|minute| Setting::Revoked.to(minute)))
-                    .collect()
-            }
-            _ => Vec::new(),
-        }
+        let Case::Tokens(case) = &self.case else { return Vec::new() };
+        let stolen = case.stolen.as_ref().map(|(minute, _)| Setting::Stolen.to(*minute));
+        let revoked = case.revoked.map(|minute| Setting::Revoked.to(minute));
+        stolen.into_iter().chain(revoked).collect()
     }
 
     fn action_buttons(&self) -> Vec<ActionButton<Action>> {
+        if self.is_full() {
+            return Vec::new();
+        }
+
         let send = |label| vec![ActionButton::new(label, Action::Send, 's')];
         match &self.case {
-            _ if self.is_full() => Vec::new(),
             Case::Tokens(case) => vec![
                 ActionButton::new(
                     if case.is_over() { "Start again and steal" } else { "Steal a copy" },

@@ -1,5 +1,6 @@
-//! The readouts and checks.
+//! The numbers that are shown beside each mechanism's picture, and the checks that it can violate.
 
+use crate::cases::encryption::{DISK_THIEF, NETWORK_THIEF};
 use crate::cases::{Case, Demo, forgery, keys, oauth};
 use crate::model::versions::App;
 use crate::settings::Show;
@@ -76,7 +77,7 @@ impl Readouts for Demo {
         match &moment.after.case {
             Case::Tokens(case) => vec![
                 count("late", case.late_calls().count(), "calls got in after revocation"),
-                count("asked", case.asked, "requests went to the login server"),
+                count("asked", case.login_requests, "requests went to the login server"),
                 count("refused", case.refused_to_ada(), "calls were refused to Ada"),
             ],
             Case::Jwt(case) => vec![
@@ -162,8 +163,8 @@ impl Readouts for Demo {
 impl Demo {
     /// The checks that this state breaks, each with the reason.
     pub fn breaches(&self) -> Vec<(Invariant, &'static str)> {
-        let when = |is_broken: bool, claim, why| {
-            is_broken.then_some((claim, why)).into_iter().collect::<Vec<_>>()
+        let when = |is_broken: bool, invariant, why| {
+            if is_broken { vec![(invariant, why)] } else { Vec::new() }
         };
         match &self.case {
             Case::Tokens(case) => [
@@ -214,7 +215,7 @@ impl Demo {
                 "The thief swapped the code for a token.",
             ),
             Case::Encryption(case) => when(
-                case.is_readable(0) || case.is_readable(1),
+                case.is_readable(NETWORK_THIEF) || case.is_readable(DISK_THIEF),
                 Invariant::Private,
                 "A thief read the address without any token.",
             ),

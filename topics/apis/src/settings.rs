@@ -21,6 +21,7 @@ explainer::choice! {
 }
 
 explainer::choice! {
+    /// The credential with which Ada proves who she is.
     pub enum Proof {
         Session = ("session", "Session"),
         Token = ("token", "Signed token"),
@@ -44,6 +45,7 @@ explainer::choice! {
 }
 
 explainer::choice! {
+    /// How API keys are given to the two programs.
     pub enum Issuing {
         Shared = ("shared", "One for both"),
         Own = ("own", "One each"),

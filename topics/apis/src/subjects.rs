@@ -1,8 +1,9 @@
-//! The things that the reader can follow, and the picture in words.
+//! The objects in the picture that the reader can follow, and its description for screen readers.
 
 use crate::cases::Demo;
 use crate::settings::Show;
 use draw::scene::Subject;
+use explainer::Readout;
 use explainer::settings::Choice;
 use steps::{Moment, Readouts, SubjectInfo, Subjects};
 
@@ -21,7 +22,7 @@ pub const LOGIN: Subject = SubjectKind::Login.subject(1);
 pub const TOKEN: Subject = SubjectKind::Token.subject(1);
 
 impl Demo {
-    fn things(&self) -> &'static [(Subject, &'static str)] {
+    fn named_subjects(&self) -> &'static [(Subject, &'static str)] {
         match self.settings.show {
             Show::Tokens => &[
                 (TOKEN, "Ada’s credential"),
@@ -39,19 +40,22 @@ impl Subjects for Demo {
     const KINDS: &'static [&'static str] = SubjectKind::KEYS;
 
     fn followable(&self) -> Vec<Subject> {
-        self.things().iter().map(|(subject, _)| *subject).collect()
+        self.named_subjects().iter().map(|(subject, _)| *subject).collect()
     }
 
     fn subject_info(&self, subject: Subject) -> Option<SubjectInfo> {
-        let &(_, name) = self.things().iter().find(|(known, _)| *known == subject)?;
+        let &(_, name) = self.named_subjects().iter().find(|(known, _)| *known == subject)?;
         Some(SubjectInfo { name: name.into(), state: self.note.trim_end_matches('.').into() })
     }
 
     fn describe(moment: &Moment<Self>) -> String {
-        let known = Demo::readouts(moment).into_iter().filter(|readout| readout.value.is_some());
-        let numbers: Vec<_> = known
-            .map(|it| format!("{} {}", [&it.text, it.unit].join(" ").trim(), it.label))
-            .collect();
+        let in_words = |readout: Readout| {
+            let amount = [&readout.text, readout.unit].join(" ");
+            format!("{} {}", amount.trim(), readout.label)
+        };
+        let readouts = Demo::readouts(moment).into_iter();
+        let numbers: Vec<_> =
+            readouts.filter(|readout| readout.value.is_some()).map(in_words).collect();
         format!(
             "{}. {} So far: {}.",
             moment.after.settings.show.label(),

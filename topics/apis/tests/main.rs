@@ -1,4 +1,4 @@
-//! The laws, and this topic's own tests.
+//! The test suite that all topics share, and this topic's own tests.
 #![cfg(test)]
 
 mod privacy;
@@ -8,7 +8,11 @@ mod recorded;
 use apis::REGISTRATION;
 use testkit::facts::RunFacts;
 
-testkit::suite!(walk_steps: 300, must_hold: must_hold, features: [agreement, imports, pastes, recordings, summary]);
+testkit::suite!(
+    walk_steps: 300,
+    must_hold: must_hold,
+    features: [agreement, imports, pastes, recordings, summary]
+);
 
 /// Whether the model promises a check for a run. The random walk fails if such a check is ever
 /// violated.

@@ -11,6 +11,7 @@ fn token(key: u32) -> String {
     jwt::sign(r#"{"sub":"user7","iat":1767258000,"exp":1767258420}"#, &signing_key(key), None)
 }
 
+/// All that the reader is told about a pasted text.
 fn answer(text: &str) -> String {
     Paste::new(REGISTRATION.imports, 0).read(text.as_bytes()).words()
 }
@@ -35,6 +36,7 @@ fn no_paste_changes_the_run_or_its_link() {
                 && !words.contains("valid")
         );
         understood += 1;
+
         let mut player = runs::run("apis?t=0");
         let before = (link::write(&player.link()), player.digest());
         player.use_imported_data(found);
@@ -64,7 +66,7 @@ fn a_token_is_not_echoed_wherever_it_is_cut_or_wrapped() {
 }
 
 #[test]
-fn a_token_is_claimed_but_a_log_with_one_is_not() {
+fn a_lone_token_fits_for_certain_but_a_log_with_one_only_likely() {
     let fit = REGISTRATION.imports[0].fit;
     assert_eq!(fit(&token(1)), Fit::Certain);
     assert_eq!(fit(&("GET /products/1 200\n".repeat(99) + &token(1))), Fit::Likely);
@@ -72,7 +74,7 @@ fn a_token_is_claimed_but_a_log_with_one_is_not() {
 }
 
 #[test]
-fn too_much_is_refused() {
+fn a_paste_over_the_size_limit_is_refused() {
     assert!(answer(&"eyJ".repeat(100_000)).contains("at most 64 kB"));
 }
 

@@ -1,4 +1,5 @@
-//! What each mechanism prevents, and what it does not.
+//! What each mechanism prevents, and what it does not. A run is given as a link: settings, actions
+//! (`do=12s:send`), and the second `t` at which it is examined.
 
 use super::runs;
 use apis::cases::Demo;
@@ -40,6 +41,9 @@ fn a_copy_works_until_it_expires_or_is_listed() {
             let run = format!(
                 "apis?proof=deny-list&stolen=3&revoked=6&lifetime={lifetime}&sync={sync}&t=10"
             );
+
+            // The copy stops working at its expiry, or at the first fetch after the logout at
+            // minute 6.
             let stopped = lifetime.min(6u32.next_multiple_of(sync));
             assert_eq!(runs::value_of(&run, "late"), f64::from(stopped.saturating_sub(6)), "{run}");
         }
@@ -57,6 +61,8 @@ fn a_refused_writer_loses_nothing_by_reading_again() {
 fn the_expiry_can_be_dragged() {
     let world = World::new(Demo::new(&Settings::new(), 0, &NothingKept));
     let drag = |from, x| Markers.stroke(&world, 0, &View::sized(760.0, 460.0), from, (x, 410.0));
+
+    // At this size, the ring of minute 15 is at (571, 410), and minute 10 is at x = 414.
     assert_eq!(drag((571.0, 410.0), 414.0), Ok(Drawn::Set(vec![Setting::Lifetime.to(10)])));
     assert_eq!(drag((571.0, 410.0), -900.0), Ok(Drawn::Set(vec![Setting::Lifetime.to(1)])));
     assert_eq!(drag((571.0, 100.0), 414.0), Err(""));

@@ -47,8 +47,11 @@ fn tokens_have_the_recorded_bytes_and_verdicts() {
 fn screens_have_the_recorded_bytes() {
     let cases = runs::vectors("screens");
     for case in &cases {
-        let products =
-            case.list("products").iter().map(|it| (it.text("name"), it.u32("price"))).collect();
+        let products = case
+            .list("products")
+            .iter()
+            .map(|entry| (entry.text("name"), entry.u32("price")))
+            .collect();
         let order = Order { user: case.text("user"), products };
         let graphql = &order.fetch(Style::Graphql)[0];
         assert_eq!(graphql.request, case.text("query"));
@@ -74,11 +77,13 @@ fn pkce_has_the_recorded_challenges() {
 
 #[test]
 fn writes_have_the_recorded_verdicts() {
-    let item = |word| ["milk", "tea", "jam"].into_iter().find(|it| *it == word).unwrap();
+    let item = |word| ["milk", "tea", "jam"].into_iter().find(|entry| *entry == word).unwrap();
     let cases = runs::vectors("etags");
     let mut writes = 0;
     for case in &cases {
         let mut list = List { items: vec!["milk"], version: 1 };
+
+        // The version that each of the three clients saw last.
         let mut versions = [list.version; 3];
         for step in case.list("steps") {
             let seen = &mut versions[step.usize("client")];

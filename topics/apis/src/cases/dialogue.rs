@@ -1,4 +1,4 @@
-//! The messages of the cases that are drawn as a sequence.
+//! The messages of the cases that are drawn as sequence diagrams: retries, ETags and OAuth.
 
 use crate::model::Status;
 use derive_where::derive_where;
@@ -6,8 +6,10 @@ use derive_where::derive_where;
 /// After this many messages, the reader can send no more.
 pub const MOST_MESSAGES: usize = 24;
 
+/// What kind of message this is, which decides the colour of its arrow.
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Fate {
+    /// A request, or any other message that carries no verdict.
     Plain,
     Granted,
     Refused,
@@ -17,12 +19,13 @@ pub enum Fate {
 #[derive(Clone)]
 #[derive_where(Hash)]
 pub struct Message {
-    /// The parties are numbered from the left.
+    /// The sender and the receiver are indices of the diagram's columns, from the left.
     pub from: usize,
     pub to: usize,
+    /// The label of the arrow.
     pub words: String,
     pub fate: Fate,
-    /// What stands under the arrow.
+    /// The text under the arrow.
     #[derive_where(skip)]
     pub remark: String,
 }

@@ -1,4 +1,6 @@
-//! Two people read a list, add to it, and write it back.
+//! Lost updates. Ada and Ben both read a shopping list, add an item, and write the whole list back.
+//! Ben's write erases Ada's item, unless it names the version that he read (`If-Match` with an
+//! ETag), so that the server can refuse it.
 
 use super::dialogue::Message;
 use super::{Case, Script};
@@ -32,6 +34,7 @@ impl Writers {
         self.add(BEN, "jam", settings, script);
     }
 
+    /// Ben reads the list again, and repeats his write.
     pub fn send(&mut self, settings: &Settings, script: &mut Script) {
         self.read(BEN, settings, script);
         self.add(BEN, "jam", settings, script);
@@ -41,17 +44,19 @@ impl Writers {
         &self.lists[SERVER].items
     }
 
+    /// The first item whose write was confirmed, but which the server no longer has.
     pub fn lost(&self) -> Option<&'static str> {
         self.confirmed.iter().copied().find(|item| !self.stored().contains(item))
     }
 
     fn read(&mut self, reader: usize, settings: &Settings, script: &mut Script) {
         self.lists[reader] = self.lists[SERVER].clone();
-        let words = match settings.if_match {
-            true => format!("list, ETag v{}", self.lists[reader].version),
-            false => self.stored().join(", "),
+        let words = if settings.if_match {
+            format!("list, ETag v{}", self.lists[reader].version)
+        } else {
+            self.stored().join(", ")
         };
-        self.tell(
+        self.record(
             Message::new(SERVER, reader, &words),
             format!("{} reads the list.", NAMES[reader]),
             script,
@@ -69,11 +74,12 @@ impl Writers {
         } else {
             format!("PUT {}", items.join(", "))
         };
-        self.tell(
+        self.record(
             Message::new(writer, SERVER, &words),
             format!("{name} adds {item}, and sends the whole list."),
             script,
         );
+
         let status = self.lists[SERVER].put(&items, settings.if_match.then_some(version));
         let current = self.lists[SERVER].version;
         if status.is_success() {
@@ -88,10 +94,11 @@ impl Writers {
                 format!("{name} read v{version}, but the server has v{current}, so it refuses.")
             }
         };
-        self.tell(Message::answer(SERVER, writer, status), note, script);
+        self.record(Message::answer(SERVER, writer, status), note, script);
     }
 
-    fn tell(&mut self, message: Message, note: String, script: &mut Script) {
+    /// Adds a message, and appends the resulting state to the script.
+    fn record(&mut self, message: Message, note: String, script: &mut Script) {
         self.messages.push(message);
         script.push((Case::Etag(self.clone()), note));
     }

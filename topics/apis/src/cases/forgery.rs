@@ -1,4 +1,6 @@
-//! A real token, in which one byte is changed.
+//! Forging a JSON Web Token. The user's number in the payload of a signed token is changed, while
+//! the signature stays. A service that verifies the token computes another signature, and refuses
+//! it.
 
 use super::tokens::{signing_key, unix_time};
 use super::{Case, Script};
@@ -13,6 +15,7 @@ pub struct Forgery {
     pub user: u32,
     /// The signature that the service has computed.
     pub computed: Option<[u8; 32]>,
+    /// `None` until the service has decided.
     pub is_accepted: Option<bool>,
 }
 
@@ -39,47 +42,51 @@ impl Forgery {
             is_accepted: None,
         };
 
-        let mut tell =
-            |state: &Forgery, note: &str| script.push((Case::Jwt(state.clone()), note.into()));
-        tell(
-            self,
-            if user == SIGNED_USER {
-                "The token is sent as it was signed."
-            } else {
-                "One byte of the payload is changed."
-            },
-        );
+        let note = if user == SIGNED_USER {
+            "The token is sent as it was signed."
+        } else {
+            "One byte of the payload is changed."
+        };
+        self.record(note, script);
+
         if !settings.verify {
             self.is_accepted = Some(jwt::object(&payload).is_some());
-            return tell(self, "The service only decodes, and believes what it reads.");
+            self.record("The service only decodes, and believes what it reads.", script);
+            return;
         }
 
         self.computed = Some(jwt::signature(header, &payload, &key));
-        tell(self, "The service computes the signature with its key.");
-        let verdict = Verifier { key: &key, now: unix_time(0), leeway: 0, audience: None }
-            .verify(&self.token);
-        self.is_accepted = Some(verdict.is_ok());
-        tell(
-            self,
-            if verdict.is_ok() {
-                "Both signatures are the same."
-            } else {
-                "One changed byte gives a very different signature."
-            },
-        );
+        self.record("The service computes the signature with its key.", script);
+
+        let verifier = Verifier { key: &key, now: unix_time(0), leeway: 0, audience: None };
+        let is_accepted = verifier.verify(&self.token).is_ok();
+        self.is_accepted = Some(is_accepted);
+        let note = if is_accepted {
+            "Both signatures are the same."
+        } else {
+            "One changed byte gives a very different signature."
+        };
+        self.record(note, script);
     }
 
-    pub fn carried(&self) -> Vec<u8> {
+    fn record(&self, note: &str, script: &mut Script) {
+        script.push((Case::Jwt(self.clone()), note.into()));
+    }
+
+    /// The decoded signature that the token itself carries.
+    pub fn carried_signature(&self) -> Vec<u8> {
         jwt::parts(&self.token)
             .and_then(|[.., signature]| jwt::decode(signature))
             .unwrap_or_default()
     }
 
+    /// In how many bytes the computed signature differs from the token's, or 0 before it is
+    /// computed.
     pub fn differing_bytes(&self) -> usize {
         self.computed
             .iter()
             .flatten()
-            .zip(self.carried())
+            .zip(self.carried_signature())
             .filter(|(computed, carried)| *computed != carried)
             .count()
     }

@@ -1,4 +1,5 @@
-//! Two programs call with API keys. The report is stuck in a loop, or a thief has its key.
+//! API keys, scopes and quotas. Two programs call an API: a report that should only read, and a
+//! checkout that places orders. Either the report is stuck in a loop, or a thief has its key.
 
 use super::{Case, Script};
 use crate::model::Status;
@@ -8,17 +9,20 @@ use explainer::settings::Choice;
 
 pub const MOST_CALLS: usize = 8;
 const CHECKOUT_CALLS: usize = 3;
+/// Indices into `Keys::callers`. A thief takes the report's place.
 pub const REPORT: usize = 0;
 pub const CHECKOUT: usize = 1;
 
 #[derive(Clone, Hash)]
 pub struct Caller {
     pub name: &'static str,
+    /// The index of its account in the gate.
     pub key: usize,
     pub calls: Vec<(Scope, Status)>,
 }
 
 impl Caller {
+    /// How many of its calls succeeded.
     pub fn passed(&self) -> usize {
         self.calls.iter().filter(|(_, status)| status.is_success()).count()
     }
@@ -38,14 +42,15 @@ impl Keys {
             Issuing::Own => vec![account(Scope::all().collect()); 2],
             Issuing::Narrow => vec![account(vec![Scope::Read]), account(vec![Scope::Order])],
         };
-        let callers =
-            [(if settings.leak { "thief" } else { "report" }, 0), ("checkout", accounts.len() - 1)];
-        Keys {
-            gate: Gate(accounts),
-            callers: callers.map(|(name, key)| Caller { name, key, calls: Vec::new() }),
-        }
+
+        let report_name = if settings.leak { "thief" } else { "report" };
+        let report = Caller { name: report_name, key: 0, calls: Vec::new() };
+        let checkout = Caller { name: "checkout", key: accounts.len() - 1, calls: Vec::new() };
+        Keys { gate: Gate { accounts }, callers: [report, checkout] }
     }
 
+    /// A thief tries every scope after the checkout's orders. Without a thief, the report loops
+    /// first, and may use up a quota that the checkout needs.
     pub fn run(&mut self, settings: &Settings, script: &mut Script) {
         if settings.leak {
             (0..CHECKOUT_CALLS).for_each(|_| self.call(CHECKOUT, Scope::Order, script));

@@ -1,4 +1,6 @@
-//! The models at work. Each case tells what happens as a script, which the steps kit plays.
+//! The simulation. Each mechanism that the reader can choose is a *case*: a short scenario that
+//! runs a part of `model` and writes a [`Script`]. [`Demo`] holds the current case, and hands its
+//! script to the `steps` kit, which animates it step by step.
 
 pub mod dialogue;
 pub mod encryption;
@@ -19,7 +21,7 @@ use explainer::settings::Choice;
 use sim::{Micros, SECOND};
 use steps::{Simulation, Step, Story, Touch};
 
-/// How long a minute of the token's life is played.
+/// The simulated time that one minute of the tokens case takes.
 const MINUTE: Micros = SECOND / 2;
 
 #[derive(Clone, Hash)]
@@ -35,7 +37,7 @@ pub enum Case {
     Encryption(encryption::Journey),
 }
 
-/// The state after each step, with the note that tells it.
+/// The state after each step, with the note that explains the step to the reader.
 pub type Script = Vec<(Case, String)>;
 
 #[derive(Clone)]
@@ -45,6 +47,7 @@ pub struct Demo {
     pub case: Case,
     #[derive_where(skip)]
     pub note: String,
+    /// Whether `next_script` has run at least once.
     pub has_begun: bool,
 }
 
@@ -98,13 +101,15 @@ impl Simulation for Demo {
     /// Apart from the round trips of a screen, no setting changes the length, so that a lesson's
     /// step sees the end.
     fn work_left(&self) -> Micros {
+        // Every case but the tokens is played in one go.
+        if self.has_begun && !matches!(self.case, Case::Tokens(_)) {
+            return 0;
+        }
         match &self.case {
             Case::Tokens(tokens) => Micros::from(tokens::MINUTES - tokens.minute) * MINUTE,
-            _ if self.has_begun => 0,
             Case::Screen(_) => {
-                screen::order(&self.settings).fetch(self.settings.style).len() as Micros
-                    * 2
-                    * SECOND
+                let round_trips = screen::order(&self.settings).fetch(self.settings.style).len();
+                round_trips as Micros * 2 * SECOND
             }
             Case::Versions(_) => 2 * SECOND,
             Case::Jwt(_) | Case::Keys(_) | Case::Encryption(_) => 6 * SECOND,
@@ -134,14 +139,17 @@ impl Demo {
         script
     }
 
+    /// Adds the script's steps to the story, spread evenly over `duration`, and reports the checks
+    /// that each step violates.
     pub fn play(&mut self, script: Script, duration: Micros, story: &mut Story<Self>) {
-        let each = duration / script.len().max(1) as Micros;
+        let step_duration = duration / script.len().max(1) as Micros;
         for (case, note) in script {
-            let is_news = note != self.note;
+            let has_new_note = note != self.note;
             self.case = case;
             self.note = note;
-            let mut step = Step::new(Touch::Moved, ()).lasting(each);
-            if is_news {
+
+            let mut step = Step::new(Touch::Moved, ()).lasting(step_duration);
+            if has_new_note {
                 step = step.saying(self.settings.show.label(), &self.note);
             }
             for (claim, why) in self.breaches() {

@@ -1,10 +1,15 @@
-//! An app gets a token without seeing Ada's password.
+//! OAuth's authorisation code flow: an app gets a token without seeing Ada's password. The login
+//! server sends a one-time code through the browser, and the app exchanges it for the token.
+//!
+//! With PKCE, the app first sends the hash of a secret (the verifier), and must show the secret
+//! together with the code. A thief who copies only the code then cannot use it.
 
 use super::dialogue::{Fate, Message};
 use super::{Case, Script};
 use crate::model::oauth::{Code, Refusal, challenge};
 use crate::settings::Settings;
 
+/// The parties are indices into `NAMES` and `Flow::known`.
 pub const APP: usize = 0;
 const BROWSER: usize = 1;
 const LOGIN: usize = 2;
@@ -22,29 +27,21 @@ pub struct Flow {
 
 impl Flow {
     pub fn new(settings: &Settings) -> Flow {
+        let app_holds = if settings.pkce { vec!["secret"] } else { Vec::new() };
         Flow {
             code: Code { challenge: settings.pkce.then(|| challenge(VERIFIER)), is_spent: false },
             messages: Vec::new(),
-            known: [
-                settings.pkce.then_some("secret").into_iter().collect::<Vec<_>>(),
-                vec!["password"],
-                vec![],
-                vec![],
-            ],
+            known: [app_holds, vec!["password"], vec![], vec![]],
         }
     }
 
     pub fn run(&mut self, settings: &Settings, script: &mut Script) {
-        let hash: &[&str] = if settings.pkce { &["hash"] } else { &[] };
-        let redirect = Message::new(APP, BROWSER, &[&["log in"], hash].concat().join(", "));
-        self.tell(redirect, "The app sends Ada’s browser to the login server.", script);
-        self.pass(
-            BROWSER,
-            LOGIN,
-            &[&["password"], hash].concat(),
-            "Ada logs in there, and allows the app to read.",
-            script,
-        );
+        let request = if settings.pkce { "log in, hash" } else { "log in" };
+        let redirect = Message::new(APP, BROWSER, request);
+        self.record(redirect, "The app sends Ada’s browser to the login server.", script);
+
+        let login: &[&str] = if settings.pkce { &["password", "hash"] } else { &["password"] };
+        self.pass(BROWSER, LOGIN, login, "Ada logs in there, and allows the app to read.", script);
         self.pass(
             LOGIN,
             BROWSER,
@@ -53,6 +50,7 @@ impl Flow {
             script,
         );
         self.pass(BROWSER, APP, &["code"], "The browser carries the code back to the app.", script);
+
         if settings.leak {
             self.known[THIEF].push("code");
             self.redeem(THIEF, script);
@@ -64,11 +62,13 @@ impl Flow {
         self.known[party].contains(&what)
     }
 
+    /// `party` asks the login server to exchange the code for a token.
     pub fn redeem(&mut self, party: usize, script: &mut Script) {
         let verifier = self.knows(party, "secret").then_some(VERIFIER);
         let request =
             Message::new(party, LOGIN, if verifier.is_some() { "code, secret" } else { "code" });
-        self.tell(request, &format!("The {} offers the code for a token.", NAMES[party]), script);
+        self.record(request, &format!("The {} offers the code for a token.", NAMES[party]), script);
+
         let verdict = self.code.redeem(verifier);
         let (words, note) = match verdict {
             Ok(()) if party == THIEF => {
@@ -86,11 +86,15 @@ impl Flow {
                 ("no secret", "Without the secret, the code is useless.")
             }
         };
-        self.known[party].extend(verdict.ok().map(|()| "token"));
+
+        if verdict.is_ok() {
+            self.known[party].push("token");
+        }
         let fate = if verdict.is_ok() { Fate::Granted } else { Fate::Refused };
-        self.tell(Message { fate, ..Message::new(LOGIN, party, words) }, note, script);
+        self.record(Message { fate, ..Message::new(LOGIN, party, words) }, note, script);
     }
 
+    /// Sends values to a party, which holds them from then on.
     fn pass(
         &mut self,
         from: usize,
@@ -100,10 +104,11 @@ impl Flow {
         script: &mut Script,
     ) {
         self.known[to].extend(what);
-        self.tell(Message::new(from, to, &what.join(", ")), note, script);
+        self.record(Message::new(from, to, &what.join(", ")), note, script);
     }
 
-    fn tell(&mut self, message: Message, note: &str, script: &mut Script) {
+    /// Adds a message, and appends the resulting state to the script.
+    fn record(&mut self, message: Message, note: &str, script: &mut Script) {
         self.messages.push(message);
         script.push((Case::Oauth(self.clone()), note.into()));
     }

@@ -1,4 +1,6 @@
-//! The same request is sent several times.
+//! Retries and idempotency keys. An app sends the same request again, because the response was lost
+//! or the server is slow. Whether it takes effect twice depends on the HTTP method, and on when the
+//! server stores the request's idempotency key.
 
 use super::dialogue::{Fate, Message};
 use super::{Case, Script};
@@ -18,7 +20,8 @@ pub struct Retry {
     pub tries: u32,
     /// How many tries have changed the orders.
     pub effects: usize,
-    has_told_of_key: bool,
+    /// Whether a message already has the remark that the key is stored.
+    has_shown_stored_key: bool,
 }
 
 impl Retry {
@@ -28,7 +31,7 @@ impl Retry {
             messages: Vec::new(),
             tries: 0,
             effects: 0,
-            has_told_of_key: false,
+            has_shown_stored_key: false,
         }
     }
 
@@ -36,7 +39,7 @@ impl Retry {
         self.request(settings, "The server begins to work on the request.", script);
         if settings.trouble == Trouble::Lost {
             let answer = Message::answer(SERVER, APP, self.work(settings));
-            self.tell(
+            self.record(
                 Message { fate: Fate::Lost, ..answer },
                 "The work is done, but the response is lost.",
                 script,
@@ -44,6 +47,7 @@ impl Retry {
             return self.send(settings, script);
         }
 
+        // The server is slow, so the two attempts overlap.
         let note = "The retry arrives while the first attempt is still at work.";
         if let Some(status) = self.request(settings, note, script) {
             self.answer(status, "The key is reserved, so the retry is turned away.", script);
@@ -56,6 +60,7 @@ impl Retry {
         }
     }
 
+    /// Sends the request again, after the earlier attempts have ended.
     pub fn send(&mut self, settings: &Settings, script: &mut Script) {
         match self.request(settings, "The app sends the same request again.", script) {
             Some(saved) => self.answer(
@@ -67,16 +72,21 @@ impl Retry {
         }
     }
 
+    /// Executes a retry that no idempotency key has stopped, and answers it.
     fn repeat_work(&mut self, settings: &Settings, script: &mut Script) {
         let status = self.work(settings);
-        let note = match settings.keeping {
-            _ if self.effects <= 1 => "The request ran again, and changed nothing more.",
-            Keeping::None => "Ada pressed once, but every attempt took effect.",
-            _ => "Both attempts looked for the key before it was stored.",
+        let note = if self.effects <= 1 {
+            "The request ran again, and changed nothing more."
+        } else if settings.keeping == Keeping::None {
+            "Ada pressed once, but every attempt took effect."
+        } else {
+            "Both attempts looked for the key before it was stored."
         };
         self.answer(status, note, script);
     }
 
+    /// Sends one attempt. Returns a status if the server answers at once because it knows the key,
+    /// or `None` if it begins to work.
     fn request(&mut self, settings: &Settings, note: &str, script: &mut Script) -> Option<Status> {
         let request = match settings.method {
             Method::Post => "POST new order",
@@ -90,6 +100,7 @@ impl Retry {
         } else {
             [request, KEY].join(", ")
         };
+
         self.tries += 1;
         let answer = self.shop.begin(settings.keeping);
         let finding = match (settings.keeping, answer) {
@@ -98,25 +109,30 @@ impl Retry {
             (Keeping::After, None) => ": key not found",
             (Keeping::Before, None) => ": reserves the key",
         };
-        let remark = [if self.tries == 1 { "first attempt" } else { "retry" }, finding].concat();
-        self.tell(Message { remark, ..Message::new(APP, SERVER, &words) }, note, script);
+        let attempt = if self.tries == 1 { "first attempt" } else { "retry" };
+        let remark = format!("{attempt}{finding}");
+        self.record(Message { remark, ..Message::new(APP, SERVER, &words) }, note, script);
         answer
     }
 
+    /// Lets the server finish one attempt, and counts it if it changed the orders.
     fn work(&mut self, settings: &Settings) -> Status {
         let before = self.shop.orders.clone();
         let status = self.shop.finish(settings.method, settings.keeping);
-        self.effects += usize::from(self.shop.orders != before);
+        if self.shop.orders != before {
+            self.effects += 1;
+        }
         status
     }
 
     fn answer(&mut self, status: Status, note: &str, script: &mut Script) {
-        self.tell(Message::answer(SERVER, APP, status), note, script);
+        self.record(Message::answer(SERVER, APP, status), note, script);
     }
 
-    fn tell(&mut self, mut message: Message, note: &str, script: &mut Script) {
-        if !self.has_told_of_key && matches!(self.shop.key, KeyState::Done(_)) {
-            self.has_told_of_key = true;
+    /// Adds a message, and appends the resulting state to the script.
+    fn record(&mut self, mut message: Message, note: &str, script: &mut Script) {
+        if !self.has_shown_stored_key && matches!(self.shop.key, KeyState::Done(_)) {
+            self.has_shown_stored_key = true;
             message.remark = "first attempt done: key stored".into();
         }
         self.messages.push(message);

@@ -1,4 +1,5 @@
-//! An app fills its screen.
+//! REST, GraphQL and RPC. An app fetches a user's order to fill its screen, one round trip in each
+//! step.
 
 use super::{Case, Script};
 use crate::model::styles::{Order, RoundTrip, Style};

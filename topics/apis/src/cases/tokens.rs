@@ -1,4 +1,9 @@
-//! Twenty minutes of a login. Ada and a thief each call a service once a minute.
+//! Sessions and signed tokens, over twenty minutes from 9:00. Ada, and a thief who has copied her
+//! credential, each call a service once a minute.
+//!
+//! A session is looked up at the login server for every call, so revoking it works at once. A
+//! signed token is checked by the service alone, so a copy works until it expires, or until the
+//! service fetches a deny list that names it.
 
 use super::{Case, Script};
 use crate::model::jwt::{self, Refusal, Verifier};
@@ -21,6 +26,7 @@ pub fn signing_key(id: u32) -> Vec<u8> {
     format!("an-example-key-that-everybody-knows-{id}").into()
 }
 
+/// A signed JWT, with the id of its key and the minutes of its signing and expiry.
 #[derive(Clone, Hash)]
 pub struct Ticket {
     jwt: String,
@@ -29,7 +35,18 @@ pub struct Ticket {
     pub expires: u32,
 }
 
+/// When a token is valid, in minutes after 9:00, and the id of the key that signed it.
+#[derive(Clone, Copy, Hash)]
+pub struct Validity {
+    pub signed: u32,
+    pub expires: u32,
+    pub key: u32,
+}
+
 impl Ticket {
+    pub fn validity(&self) -> Validity {
+        Validity { signed: self.signed, expires: self.expires, key: self.key }
+    }
     fn new(key: u32, signed: u32, lifetime: u32) -> Ticket {
         let expires = signed + lifetime;
         let payload = format!(r#"{{"sub":"user7","exp":{}}}"#, unix_time(expires));
@@ -37,6 +54,7 @@ impl Ticket {
     }
 }
 
+/// How a service answered a call.
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Outcome {
     Accepted,
@@ -56,11 +74,13 @@ pub struct Call {
 pub struct Tokens {
     /// The minute that comes next.
     pub minute: u32,
+    /// Ada's current token.
     pub held: Ticket,
-    /// When each of Ada's earlier tokens was signed and expired, and its key.
-    pub earlier: Vec<(u32, u32, u32)>,
+    /// The tokens that Ada had before she refreshed them.
+    pub earlier: Vec<Validity>,
     /// The minute of the first theft, and the newest copy.
     pub stolen: Option<(u32, Ticket)>,
+    /// The minute in which Ada logged out.
     pub revoked: Option<u32>,
     /// The key with which the login server signs, and the oldest that the services trust.
     pub newest_key: u32,
@@ -69,7 +89,7 @@ pub struct Tokens {
     /// Whether the services' copy of the deny list has Ada's login.
     pub is_listed: bool,
     /// The requests to the login server since Ada logged in.
-    pub asked: usize,
+    pub login_requests: usize,
     pub ada: Vec<Call>,
     pub thief: Vec<Call>,
 }
@@ -86,7 +106,7 @@ impl Tokens {
             oldest_key: 1,
             is_login_down: false,
             is_listed: false,
-            asked: 0,
+            login_requests: 0,
             ada: Vec::new(),
             thief: Vec::new(),
         }
@@ -115,6 +135,8 @@ impl Tokens {
         self.stolen = Some((first_theft, self.held.clone()));
     }
 
+    /// Simulates one minute: first the planned events, then the calls. In the settings, an event at
+    /// minute 0 means that it never happens.
     pub fn pass_minute(&mut self, settings: &Settings, script: &mut Script) {
         let now = self.minute;
         self.is_login_down = settings.outage && now >= OUTAGE_MINUTE;
@@ -155,35 +177,32 @@ impl Tokens {
             return;
         }
         if settings.proof == Proof::DenyList && now.is_multiple_of(settings.sync) {
-            self.asked += 1;
+            self.login_requests += 1;
             self.is_listed = self.revoked.is_some();
         }
 
         if settings.refresh && now >= self.held.expires && self.revoked.is_none() {
-            self.asked += 1;
-            self.earlier.push((self.held.signed, self.held.expires, self.held.key));
+            self.login_requests += 1;
+            self.earlier.push(self.held.validity());
             self.held = Ticket::new(self.newest_key, now, settings.lifetime);
         }
     }
 
+    /// A service checks the credential of one call.
     fn check(&mut self, ticket: &Ticket, proof: Proof) -> Outcome {
         if proof == Proof::Session {
-            self.asked += 1;
-            return match self.revoked {
-                _ if self.is_login_down => Outcome::LoginDown,
-                Some(_) => Outcome::Revoked,
-                None => Outcome::Accepted,
-            };
+            self.login_requests += 1;
+            if self.is_login_down {
+                return Outcome::LoginDown;
+            }
+            return if self.revoked.is_some() { Outcome::Revoked } else { Outcome::Accepted };
         }
 
-        let Some(key) =
-            jwt::key_id(&ticket.jwt).filter(|id| *id >= self.oldest_key).map(signing_key)
-        else {
-            return Outcome::UnknownKey;
-        };
-        match (Verifier { key: &key, now: unix_time(self.minute), leeway: 0, audience: None })
-            .verify(&ticket.jwt)
-        {
+        let trusted_key_id = jwt::key_id(&ticket.jwt).filter(|id| *id >= self.oldest_key);
+        let Some(key) = trusted_key_id.map(signing_key) else { return Outcome::UnknownKey };
+        let now = unix_time(self.minute);
+        let verifier = Verifier { key: &key, now, leeway: 0, audience: None };
+        match verifier.verify(&ticket.jwt) {
             Ok(_) if self.is_listed => Outcome::Revoked,
             Ok(_) => Outcome::Accepted,
             Err(Refusal::Expired) => Outcome::Expired,
@@ -193,10 +212,8 @@ impl Tokens {
 
     /// The outcome that the picture shows: the thief's, if there is one.
     pub fn outcome(&self) -> Option<Outcome> {
-        self.thief
-            .last()
-            .or(self.ada.last().filter(|_| self.revoked.is_none()))
-            .map(|call| call.outcome)
+        let adas_call = if self.revoked.is_none() { self.ada.last() } else { None };
+        self.thief.last().or(adas_call).map(|call| call.outcome)
     }
 
     /// The thief's calls that got in after the login was revoked.
@@ -213,6 +230,7 @@ impl Tokens {
         self.ada.iter().filter(|call| call.outcome != Outcome::Accepted).count()
     }
 
+    /// The sentence that explains the latest minute to the reader.
     fn note(&self, proof: Proof) -> &'static str {
         let Some(outcome) = self.outcome() else { return "Ada has logged out." };
         match outcome {
@@ -230,16 +248,27 @@ impl Tokens {
             }
             Outcome::Expired if self.stolen.is_some() => "The thief’s copy has expired.",
             Outcome::Expired => "The token has expired, so Ada is refused.",
-            _ if self.revoked.is_some() => "Revoked, but no service knows. The copy still gets in.",
-            _ if self.stolen.is_some() => "The services cannot tell the copy from the original.",
-            _ if proof == Proof::Session => "For each call, a service asks whose session it is.",
-            _ if self.is_login_down => "The login server is down, but the token still works.",
-            _ if self.newest_key > self.oldest_key => {
-                "Key 2 signs now. The services still accept key 1, too."
-            }
-            _ if self.held.key > 1 => "Ada’s new token is signed with key 2, and gets in.",
-            _ if !self.earlier.is_empty() => "Ada’s app refreshes this token whenever it expires.",
-            _ => "The services check signature and expiry by themselves.",
+            Outcome::Accepted => self.note_on_accepted_call(proof),
+        }
+    }
+
+    fn note_on_accepted_call(&self, proof: Proof) -> &'static str {
+        if self.revoked.is_some() {
+            "Revoked, but no service knows. The copy still gets in."
+        } else if self.stolen.is_some() {
+            "The services cannot tell the copy from the original."
+        } else if proof == Proof::Session {
+            "For each call, a service asks whose session it is."
+        } else if self.is_login_down {
+            "The login server is down, but the token still works."
+        } else if self.newest_key > self.oldest_key {
+            "Key 2 signs now. The services still accept key 1, too."
+        } else if self.held.key > 1 {
+            "Ada’s new token is signed with key 2, and gets in."
+        } else if !self.earlier.is_empty() {
+            "Ada’s app refreshes this token whenever it expires."
+        } else {
+            "The services check signature and expiry by themselves."
         }
     }
 }

@@ -1,5 +1,8 @@
-//! Decodes a pasted token. A token is a credential, so the result is only findings: it has neither
-//! data nor settings, which are the two ways into a run and its link.
+//! Decodes a pasted JSON Web Token, and reports findings about it. `token` finds and decodes the
+//! tokens, and `rules` judges them.
+//!
+//! A token is a credential, so it must never get into a run or its link. That is why this import
+//! returns only findings, and neither data nor settings.
 
 mod rules;
 mod token;
@@ -9,7 +12,7 @@ use explainer::own_data::{
     Advice, Finding, Fit, Import, Imported, InputMode, OwnData, Reading, Text, judge,
 };
 use explainer::words::count;
-use token::Token;
+use token::{Token, VerifierError};
 
 const MOST_TOKENS: usize = 5;
 /// A longer text with little of it in tokens is rather a log, which other explainers read.
@@ -20,6 +23,7 @@ const NO_JWT: &str = "This is no JWT, which has three parts with dots between th
 const UNCHECKED: &str = "Not verified: that needs the key. Anybody could have written these \
                          claims, and their times were not compared with your clock.";
 
+/// The imported data of this topic, which is deliberately empty.
 #[derive(Clone, Default)]
 pub struct NothingKept;
 
@@ -40,37 +44,44 @@ impl OwnData for NothingKept {
     }];
 }
 
+/// How sure it is that a paste is meant for this import.
 fn fit(text: &str) -> Fit {
-    match token::tokens(text).iter().map(String::len).sum::<usize>() {
-        0 if is_basic(text) && text.trim().lines().count() == 1 => Fit::Certain,
-        0 => Fit::Likely.only_if(
-            token::objects(text).any(|object| token::are_claims(&object))
-                || lone_error(text).is_some(),
-        ),
-        bytes if 4 * bytes >= text.len() || text.trim().lines().count() <= FEW_LINES => {
-            Fit::Certain
-        }
-        _ => Fit::Likely,
+    let token_bytes: usize = token::tokens(text).iter().map(String::len).sum();
+    if token_bytes > 0 {
+        let is_largely_tokens = 4 * token_bytes >= text.len();
+        let is_certain = is_largely_tokens || text.trim().lines().count() <= FEW_LINES;
+        return if is_certain { Fit::Certain } else { Fit::Likely };
     }
+
+    if is_basic(text) && text.trim().lines().count() == 1 {
+        return Fit::Certain;
+    }
+    let has_decoded_claims = token::objects(text).any(|object| token::are_claims(&object));
+    Fit::Likely.only_if(has_decoded_claims || lone_error(text).is_some())
 }
 
+/// Whether the text has HTTP Basic credentials: `Basic `, and then `user:password` in base64.
 fn is_basic(text: &str) -> bool {
     let mut values =
         text.split("Basic ").skip(1).filter_map(|rest| rest.split([' ', '\n', '"', '\'']).next());
     values.any(|value| {
         jwt::decode(&value.replace('+', "-").replace('/', "_"))
-            .is_some_and(|it| it.is_ascii() && it.contains(&b':'))
+            .is_some_and(|bytes| bytes.is_ascii() && bytes.contains(&b':'))
     })
 }
 
 /// Explains the error of a JWT library in a text without a token.
 fn lone_error(text: &str) -> Option<String> {
-    ["jwt", "JWT", "Jwt", "JsonWebToken"].iter().find(|name| text.contains(**name))?;
-    let ([_, cause, advice], _) = token::error_in(&Text::new(text, ""))?;
-    let first = Advice::parse(advice.split('\t').next()?)?.words().replace('`', "");
-    Some(format!("This is an error without its token. {cause} {first}"))
+    let mentions_jwt = ["jwt", "JWT", "Jwt", "JsonWebToken"].iter().any(|name| text.contains(name));
+    if !mentions_jwt {
+        return None;
+    }
+    let VerifierError { cause, advice, .. } = token::error_in(&Text::new(text, ""))?;
+    let first_advice = Advice::parse(advice.split('\t').next()?)?.words().replace('`', "");
+    Some(format!("This is an error without its token. {cause} {first_advice}"))
 }
 
+/// The message for a paste without a token, which says what it seems to be instead.
 fn refusal(text: &str) -> String {
     if is_basic(text) {
         return "This is Basic authentication, and not a JWT: it is user:password in base64, \
@@ -78,8 +89,10 @@ fn refusal(text: &str) -> String {
                 token."
             .into();
     }
+
+    // A row has substrings that identify another kind of credential, and the message for it.
     let mut rows = include_str!("lookalikes.tsv").lines().filter_map(|row| row.split_once('\t'));
-    let lookalike = rows.find(|(signs, _)| signs.split('|').any(|sign| text.contains(sign)));
+    let lookalike = rows.find(|(markers, _)| markers.split('|').any(|sign| text.contains(sign)));
     lookalike
         .map(|(_, refusal)| refusal.into())
         .or_else(|| lone_error(text))
@@ -87,6 +100,7 @@ fn refusal(text: &str) -> String {
 }
 
 fn read(text: &Text) -> Result<Reading, String> {
+    // A token may be part of a pasted command, such as `curl -H …`.
     let commands: String =
         text.commands.iter().flat_map(|(_, command)| [command, "\n\n"]).collect();
     let whole = commands + text.as_str();
@@ -102,17 +116,14 @@ fn read(text: &Text) -> Result<Reading, String> {
     let mut findings = Vec::new();
     for (number, token) in (1..).zip(&tokens) {
         let prefix = if tokens.len() > 1 { format!("Token {number}: ") } else { String::new() };
-        findings.extend(
-            judge(token, rules::RULES)
-                .into_iter()
-                .map(|it| Finding { head: prefix.clone() + &it.head, ..it }),
-        );
+        for finding in judge(token, rules::RULES) {
+            findings.push(Finding { head: prefix.clone() + &finding.head, ..finding });
+        }
     }
 
-    findings.extend(
-        (found.len() > MOST_TOKENS)
-            .then(|| Finding::note(format!("Only the first {MOST_TOKENS} were read."))),
-    );
+    if found.len() > MOST_TOKENS {
+        findings.push(Finding::note(format!("Only the first {MOST_TOKENS} were read.")));
+    }
     if tokens.len() > 1 && tokens.iter().any(|token| token.error.is_some()) {
         findings.push(
             Finding::note("The error may be about only one of these tokens.")
@@ -121,13 +132,14 @@ fn read(text: &Text) -> Result<Reading, String> {
     }
 
     findings.push(Finding::limit(UNCHECKED));
-    let of_claims = ["times in a wrong unit", "claims of a wrong type", "misnamed claims"];
-    let imported = Imported::new(
-        "Your token",
-        summary + ", not verified, stored or put into a link",
-        findings,
-    )
-    .checked_for(of_claims.into_iter().filter(|_| tokens.iter().all(|it| it.claims.is_some())))
-    .checked_for(found.first().map(|_| "the algorithm “none”, or a key in the header"));
-    Ok(Reading::Done(imported))
+
+    let mut checked_for = Vec::new();
+    if tokens.iter().all(|token| token.claims.is_some()) {
+        checked_for.extend(["times in a wrong unit", "claims of a wrong type", "misnamed claims"]);
+    }
+    if !found.is_empty() {
+        checked_for.push("the algorithm “none”, or a key in the header");
+    }
+    let summary = summary + ", not verified, stored or put into a link";
+    Ok(Reading::Done(Imported::new("Your token", summary, findings).checked_for(checked_for)))
 }

@@ -1,6 +1,8 @@
-//! Says what a token claims, and what is odd about it.
+//! The rules that judge a pasted JSON Web Token. Each function in [`RULES`] looks at one aspect,
+//! and returns a finding if it has something to say: a fault, a risk or a note. `Finding::on` names
+//! the places in the paste that the finding highlights.
 
-use super::token::{Token, tokens};
+use super::token::{Token, VerifierError, tokens};
 use crate::model::jwt;
 use explainer::own_data::{Finding, Rule};
 use explainer::words::{count, listed, shortened};
@@ -14,8 +16,11 @@ const DAY: i64 = 86_400;
 const FAR_FUTURE: i64 = 100_000_000_000;
 /// A smaller expiry, in the 1970s, was meant as a duration.
 const LONGEST_DURATION: i64 = 3_650 * DAY;
+/// The claims whose values are Unix times.
 const TIMES: [&str; 4] = ["exp", "iat", "nbf", "auth_time"];
+/// The audiences that mean Microsoft Graph.
 const GRAPH: [&str; 2] = ["graph.microsoft.com", "00000003-0000-0000-c000-000000000000"];
+/// Names that are used by mistake, each with the standard name of the claim.
 const LONG_NAMES: [(&str, &str); 7] = [
     ("audience", "aud"),
     ("issuer", "iss"),
@@ -26,34 +31,55 @@ const LONG_NAMES: [(&str, &str); 7] = [
     ("notBefore", "nbf"),
 ];
 
-#[rustfmt::skip]
 pub const RULES: &[Rule<Token>] = &[
-    unreadable, for_microsoft, wrong_time, wrong_type, misnamed, verifiers_error, signature, padding, own_key,
-    audience, lifetime, algorithm, claims,
+    unreadable,
+    for_microsoft,
+    wrong_time,
+    wrong_type,
+    misnamed,
+    verifiers_error,
+    signature,
+    padding,
+    own_key,
+    audience,
+    lifetime,
+    algorithm,
+    claims,
 ];
 
-/// As JSON, so that a line break in a claim cannot pose as a line of the answer.
+/// Quotes a value as JSON, so that a line break in it cannot pose as a line of the answer. A nested
+/// token is a credential too, and is hidden.
 fn quoted(value: &Value) -> String {
     let text = value.to_string();
     if tokens(&text).is_empty() { shortened(&text, LONGEST_VALUE) } else { "another token".into() }
 }
 
+/// The claim as a Unix time in seconds, if it is a plausible one.
 fn time(token: &Token, name: &str) -> Option<i64> {
     token.claim(name).and_then(jwt::seconds).filter(|time| (0..FAR_FUTURE).contains(time))
 }
 
-fn claim(token: &Token, name: &str) -> String {
-    let is_secret = ["pass", "secret", "token"].iter().any(|it| name.to_lowercase().contains(it))
+/// Describes a claim, such as `sub is "user7"`, without revealing secrets.
+fn describe_claim(token: &Token, name: &str) -> String {
+    let lower_name = name.to_lowercase();
+    let is_secret = ["pass", "secret", "token"].iter().any(|word| lower_name.contains(word))
         && !name.starts_with("token_");
-    let value = match time(token, name) {
-        Some(time) if TIMES.contains(&name) => date(time),
-        _ if is_secret => "not shown".into(),
-        _ => token.claim(name).map_or("missing".into(), quoted),
+    let value = if let Some(time) = time(token, name)
+        && TIMES.contains(&name)
+    {
+        date(time)
+    } else if is_secret {
+        "not shown".into()
+    } else {
+        token.claim(name).map_or("missing".into(), quoted)
     };
     format!("{} is {value}", quoted(&name.into()).trim_matches('"'))
 }
 
 fn unreadable(token: &Token) -> Option<Finding> {
+    if token.claims.is_some() {
+        return None;
+    }
     let finding = if token.header.contains_key("enc") {
         Finding::note("The payload is encrypted (JWE), and cannot be read without the key.")
             .because("A library that expects a signed token with three parts refuses it.")
@@ -62,7 +88,7 @@ fn unreadable(token: &Token) -> Option<Finding> {
             .because("It is cut off, damaged, compressed or no JSON object.")
             .check("Compare its length with that of the token as it was issued.")
     };
-    token.claims.is_none().then(|| finding.on(token.cells("Header")))
+    Some(finding.on(token.cells("Header")))
 }
 
 fn for_microsoft(token: &Token) -> Option<Finding> {
@@ -127,28 +153,34 @@ fn padding(token: &Token) -> Option<Finding> {
     token.is_padded.then(|| finding.on(token.cells("Signature")).on(token.cells("Header")))
 }
 
+/// Explains a pasted error message with the claim that it is about.
 fn verifiers_error(token: &Token) -> Option<Finding> {
-    let ([names, cause, advice], at) = token.error?;
-    let name =
-        names.split('|').find(|name| token.claim(name).is_some()).or(names.split('|').next())?;
+    let VerifierError { claim_names, cause, advice, place } = token.error?;
+
+    // An unreadable payload has no claim to explain the error with.
+    token.claims.as_ref()?;
+
+    // Of the claims that the error can be about, prefer one that the token has.
+    let present = claim_names.split('|').find(|name| token.claim(name).is_some());
+    let name = present.or(claim_names.split('|').next())?;
 
     // A malformed expiry has a finding of its own, and a new token would not help.
-    if name == "exp"
-        && token
-            .claim(name)
-            .is_some_and(|it| it.is_string() || time(token, name) < Some(LONGEST_DURATION))
-    {
+    let is_malformed = |value: &Value| {
+        value.is_string() || time(token, name).is_none_or(|time| time < LONGEST_DURATION)
+    };
+    if name == "exp" && token.claim(name).is_some_and(is_malformed) {
         return None;
     }
 
-    let fact = token
-        .header
-        .get(name)
-        .map_or_else(|| claim(token, name), |it| format!("{name} is {}", quoted(it)));
+    let fact = match token.header.get(name) {
+        Some(value) => format!("{name} is {}", quoted(value)),
+        None => describe_claim(token, name),
+    };
     let finding = Finding::risk(cause).because(format!("In this token, {fact}.")).advice_in(advice);
-    token.claims.as_ref().map(|_| finding.on([at]).on(token.cells(name)))
+    Some(finding.on([place]).on(token.cells(name)))
 }
 
+/// Reports a signature that is absent or cut off. It cannot be verified without the key.
 fn signature(token: &Token) -> Option<Finding> {
     let finding = if token.header.get("alg")?.as_str()?.eq_ignore_ascii_case("none") {
         Finding::fault("The token is unsigned.")
@@ -163,15 +195,15 @@ fn signature(token: &Token) -> Option<Finding> {
         Finding::risk(
             "The signature is missing, so a service must refuse the token as it stands here.",
         )
+    } else if token.encoded.contains("...") {
+        Finding::risk("The signature seems to be cut off at the three dots.")
     } else {
-        token
-            .encoded
-            .contains("...")
-            .then(|| Finding::risk("The signature seems to be cut off at the three dots."))?
+        return None;
     };
     Some(finding.on(token.cells("alg")).on_field("Signature"))
 }
 
+/// Warns of a header that supplies the key for its own verification.
 fn own_key(token: &Token) -> Option<Finding> {
     let name = ["jku", "jwk", "x5u"].into_iter().find(|name| token.header.contains_key(*name))?;
     Some(
@@ -180,20 +212,25 @@ fn own_key(token: &Token) -> Option<Finding> {
     )
 }
 
+/// Says who may accept the token.
 fn audience(token: &Token) -> Option<Finding> {
     let mut kinds = ["typ", "token_use", "token_type", "type"]
         .into_iter()
         .filter_map(|name| token.claim(name)?.as_str());
-    let head = match kinds.next().unwrap_or_default().to_lowercase().as_str() {
-        "refresh" | "offline" => "This is a refresh token, which only its issuer accepts.",
-        kind if kind == "id" || token.claim("at_hash").is_some() => {
-            "This is an ID token: it is for the app, not for an API."
-        }
-        _ if token.header.contains_key("nonce") => return None,
-        _ => token.claim("aud").map(|_| "Only the token’s audience may accept it.")?,
+    let kind = kinds.next().unwrap_or_default().to_lowercase();
+    let head = if kind == "refresh" || kind == "offline" {
+        "This is a refresh token, which only its issuer accepts."
+    } else if kind == "id" || token.claim("at_hash").is_some() {
+        "This is an ID token: it is for the app, not for an API."
+    } else if token.claim("aud").is_some() && !token.header.contains_key("nonce") {
+        "Only the token’s audience may accept it."
+    } else {
+        return None;
     };
     Some(
-        Finding::note(head).because(format!("Its {}.", claim(token, "aud"))).on(token.cells("aud")),
+        Finding::note(head)
+            .because(format!("Its {}.", describe_claim(token, "aud")))
+            .on(token.cells("aud")),
     )
 }
 
@@ -209,28 +246,35 @@ fn lifetime(token: &Token) -> Option<Finding> {
     }
 
     let until = time(token, "exp")?;
-    let finding = match time(token, "iat").or(time(token, "nbf")).map(|from| until - from) {
-        length if length.unwrap_or(until - LONGEST_DURATION) <= 0 => Finding::fault(
-            "The token has expired from the start.",
+    let length = time(token, "iat").or(time(token, "nbf")).map(|from| until - from);
+    let was_never_valid = match length {
+        Some(length) => length <= 0,
+        None => until <= LONGEST_DURATION,
+    };
+    let finding = if was_never_valid {
+        Finding::fault("The token has expired from the start.").check(
+            "Look at how the issuer computes exp: it must be a later moment, not a duration.",
         )
-        .check("Look at how the issuer computes exp: it must be a later moment, not a duration."),
-        None => Finding::note("The token’s start, and so its lifetime, is unknown."),
-        Some(length) => {
-            let units = [(DAY, "day"), (3_600, "hour"), (60, "minute")];
-            let (size, unit) = units
-                .into_iter()
-                .find(|(size, _)| length == *size || length >= 2 * size)
-                .unwrap_or((1, "second"));
-            let about = if length % size == 0 { "" } else { "about " };
-            Finding::note(format!(
-                "The token lives for {about}{}.",
-                count((length + size / 2) / size, unit)
-            ))
-        }
+    } else if let Some(length) = length {
+        Finding::note(format!("The token lives for {}.", duration(length)))
+    } else {
+        Finding::note("The token’s start, and so its lifetime, is unknown.")
     };
     Some(finding.because(format!("Its expiry is {}.", date(until))).on(token.cells("exp")))
 }
 
+/// Writes a duration in the largest unit that fits exactly once or at least twice: "1 hour",
+/// "90 minutes", "about 3 days".
+fn duration(seconds: i64) -> String {
+    let units = [(DAY, "day"), (3_600, "hour"), (60, "minute")];
+    let fitting = units.into_iter().find(|(size, _)| seconds == *size || seconds >= 2 * size);
+    let (size, unit) = fitting.unwrap_or((1, "second"));
+    let about = if seconds % size == 0 { "" } else { "about " };
+    let rounded = count((seconds + size / 2) / size, unit);
+    format!("{about}{rounded}")
+}
+
+/// Names the signing algorithm, and the key that a verifier needs for it.
 fn algorithm(token: &Token) -> Option<Finding> {
     let name = token.header.get("alg")?;
     let id =
@@ -249,18 +293,20 @@ fn algorithm(token: &Token) -> Option<Finding> {
     )
 }
 
+/// Lists the claims.
 fn claims(token: &Token) -> Option<Finding> {
-    let names = token
-        .claims
-        .as_ref()
-        .filter(|claims| !claims.is_empty() && !token.encoded.is_empty())?
-        .keys();
+    let claims = token.claims.as_ref()?;
+    if claims.is_empty() || token.encoded.is_empty() {
+        return None;
+    }
+
+    let names = claims.keys();
     let finding = Finding::note(format!(
         "Anybody who has the token can read its {}.",
         count(names.len(), "claim")
     ));
     let more = if names.len() > MOST_CLAIMS { "; the others are not shown" } else { "" };
-    let shown: Vec<_> = names.take(MOST_CLAIMS).map(|name| claim(token, name)).collect();
+    let shown: Vec<_> = names.take(MOST_CLAIMS).map(|name| describe_claim(token, name)).collect();
     Some(finding.because(format!("In it, {}{more}.", shown.join("; "))).on(token.cells("Payload")))
 }
 

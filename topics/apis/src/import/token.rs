@@ -1,4 +1,8 @@
-//! Finds tokens in headers, cookies, addresses, JSON and code.
+//! Finds JSON Web Tokens in pasted headers, cookies, URLs, JSON and code, and decodes them.
+//!
+//! A token is `header.payload.signature` in base64url, as in `Authorization: Bearer
+//! eyJhbGci….eyJzdWIi….3O01P_AF…`. It may be wrapped over several lines, or cut off. A paste may
+//! also have only the decoded claims, such as `{"sub": "user7", "exp": 1767258900}`.
 
 use crate::model::jwt::{self, Object};
 use explainer::own_data::{Span, Text};
@@ -14,7 +18,7 @@ const MOST_WORDS: usize = 1_000;
 /// How many braces are tried as the start of decoded claims.
 const MOST_OBJECTS: usize = 20;
 /// A piece of a wrapped token is recognised by this many letters.
-const TELLING_LETTERS: usize = 8;
+const SHORTEST_PIECE: usize = 8;
 
 #[derive(Default)]
 pub struct Token {
@@ -26,14 +30,25 @@ pub struct Token {
     pub is_padded: bool,
     /// Whether decoded claims have a gap, or an `exp` that may be masked.
     pub may_hide_expiry: bool,
-    /// Where each part stood, or each decoded claim.
+    /// Where each encoded part, or each decoded claim, is in the paste.
     places: Vec<(String, Span)>,
-    /// A verifier's error in the paste: the claims that it is about, its cause and the cells with
-    /// advice.
-    pub error: Option<([&'static str; 3], Span)>,
+    pub error: Option<VerifierError>,
+}
+
+/// An error message of a JWT library in the paste, with its explanation from `errors.tsv`.
+#[derive(Clone, Copy)]
+pub struct VerifierError {
+    /// The claims or header fields that the error can be about, separated by `|`.
+    pub claim_names: &'static str,
+    pub cause: &'static str,
+    /// Pieces of advice, separated by tabs.
+    pub advice: &'static str,
+    /// The first line of the paste that has the message.
+    pub place: Span,
 }
 
 impl Token {
+    /// Decodes a token that [`tokens`] has found in `text`.
     pub fn encoded(encoded: &str, text: &Text) -> Token {
         let object = |index| encoded.split('.').nth(index).and_then(jwt::object);
         let mut token = Token {
@@ -41,45 +56,41 @@ impl Token {
             claims: object(1),
             encoded: encoded.into(),
             is_padded: encoded.split('.').any(|part| {
-                part.len() >= TELLING_LETTERS && text.as_str().contains(&format!("{part}="))
+                part.len() >= SHORTEST_PIECE && text.as_str().contains(&format!("{part}="))
             }),
             ..Token::default()
         };
 
+        // An encrypted token (JWE) has five parts, and a signed one has three.
+        const ENCRYPTED: &str = "Encrypted part";
         let fields = if token.header.contains_key("enc") {
-            ["Encrypted part"; 2]
+            ["Header", ENCRYPTED, ENCRYPTED, ENCRYPTED, ENCRYPTED]
         } else {
-            ["Payload", "Signature"]
+            ["Header", "Payload", "Signature", ENCRYPTED, ENCRYPTED]
         };
-        let fields = ["Header"].into_iter().chain(fields).chain(["Encrypted part"; 2]);
         let parts: Vec<_> =
             encoded.split('.').zip(fields).filter(|(part, _)| !part.is_empty()).collect();
-        let words = text.as_str().split(|sign| !is_token_sign(sign) || ".=".contains(sign));
-        for word in words.filter(|word| word.len() >= TELLING_LETTERS).take(MOST_WORDS) {
+
+        // Locate the parts word by word, because the paste may have wrapped them.
+        let words = text
+            .as_str()
+            .split(|character| !is_token_character(character) || ".=".contains(character));
+        for word in words.filter(|word| word.len() >= SHORTEST_PIECE).take(MOST_WORDS) {
             let plain = word.replace('+', "-").replace('/', "_");
             let found =
                 parts.iter().find(|(part, _)| part.contains(&plain) || plain.ends_with(part));
-            token
-                .places
-                .extend(found.map(|(_, field)| (field.to_string(), text.mark(word, field))));
+            if let Some((_, field)) = found {
+                token.places.push((field.to_string(), text.mark(word, field)));
+            }
         }
         Token { error: error_in(text), ..token }
     }
 
-    /// A header and claims as JSON, as a debugger shows them, or the claim that an error is about.
-    /// `whole` includes the commands.
+    /// Reads a header and claims that were pasted as JSON, as a debugger shows them. `whole` is
+    /// `text` with the pasted shell commands.
     pub fn decoded(text: &Text, whole: &str) -> Option<Token> {
         let Some(claims) = objects(text.as_str()).find(are_claims) else {
-            let error @ ([names, ..], _) = error_in(text)?;
-            let is_meant =
-                |it: &Object| names.split('|').any(|name| name != "alg" && it.contains_key(name));
-            let claims = Some(objects(whole).find(is_meant)?);
-            return Some(Token {
-                claims,
-                error: Some(error),
-                may_hide_expiry: true,
-                ..Token::default()
-            });
+            return Token::from_error(text, whole);
         };
 
         let header =
@@ -87,17 +98,29 @@ impl Token {
         let mut token = Token { header, claims: Some(claims), ..Token::default() };
         for part in text.as_str().split(['\n', ',', '{', '}']) {
             let (name, _) = member(part);
-            token.places.extend(text.field(name).map(|_| (name.into(), text.mark(part, name))));
+            if text.field(name).is_some() {
+                token.places.push((name.into(), text.mark(part, name)));
+            }
             token.may_hide_expiry |= name == "exp" || part.trim().starts_with(['.', '…']);
         }
         Some(Token { error: error_in(text), ..token })
+    }
+
+    /// Makes a partial token of a verifier's error and an object with the claim that it is about.
+    fn from_error(text: &Text, whole: &str) -> Option<Token> {
+        let error = error_in(text)?;
+        let has_named_claim = |object: &Object| {
+            error.claim_names.split('|').any(|name| name != "alg" && object.contains_key(name))
+        };
+        let claims = Some(objects(whole).find(has_named_claim)?);
+        Some(Token { claims, error: Some(error), may_hide_expiry: true, ..Token::default() })
     }
 
     pub fn claim(&self, name: &str) -> Option<&serde_json::Value> {
         self.claims.as_ref()?.get(name)
     }
 
-    /// Where a claim or a member of the header stood, or else the encoded part that has it.
+    /// Where a claim or a header field is in the paste, or else the encoded part that contains it.
     pub fn cells(&self, name: &str) -> impl Iterator<Item = Span> {
         let part = if self.header.contains_key(name) { "Header" } else { "Payload" };
         self.places
@@ -107,34 +130,40 @@ impl Token {
     }
 }
 
-/// Each line of the table begins with the phrases of an error.
-pub fn error_in(text: &Text) -> Option<([&'static str; 3], Span)> {
+/// Finds a known error message. A row of `errors.tsv` has the phrases that identify the message,
+/// and then the fields of a [`VerifierError`].
+pub fn error_in(text: &Text) -> Option<VerifierError> {
+    // A short line with quotes is probably a member of a JSON object.
     let is_sentence = |line: &str| {
         line.split_whitespace().count() > 2 || !line.contains('"') || line.contains("Error")
     };
     let lines: Vec<_> = text
         .lines()
-        .filter(|it| is_sentence(it.text))
-        .map(|it| (it.text.to_lowercase(), it))
+        .filter(|line| is_sentence(line.text))
+        .map(|line| (line.text.to_lowercase(), line))
         .collect();
     include_str!("errors.tsv").lines().find_map(|row| {
-        let [phrases, names, cause, advice] =
+        let [phrases, claim_names, cause, advice] =
             row.splitn(4, '\t').collect::<Vec<_>>().try_into().ok()?;
         let found = lines
             .iter()
             .filter(|(lower, _)| phrases.split('|').any(|phrase| lower.contains(phrase)));
         let places: Vec<_> = found.map(|(_, line)| line.mark(line.text, "Error message")).collect();
-        Some(([names, cause, advice], *places.first()?))
+        Some(VerifierError { claim_names, cause, advice, place: *places.first()? })
     })
 }
 
+/// The objects that begin at the first opening braces of the text, including nested ones.
 pub fn objects(text: &str) -> impl Iterator<Item = Object> {
     let rests = text.match_indices('{').take(MOST_OBJECTS).map(|(at, _)| &text[at..]);
     rests.filter_map(|rest| {
-        first_value(rest).and_then(|it| it.as_object().cloned()).or_else(|| loose_object(rest))
+        first_value(rest)
+            .and_then(|object| object.as_object().cloned())
+            .or_else(|| loose_object(rest))
     })
 }
 
+/// Parses the JSON value at the start, and ignores what follows.
 fn first_value(json: &str) -> Option<serde_json::Value> {
     serde_json::Deserializer::from_str(json).into_iter().next()?.ok()
 }
@@ -144,14 +173,23 @@ fn loose_object(text: &str) -> Option<Object> {
     let mut object = Object::new();
     let mut start = 1;
     let mut depth = 0;
-    for (at, sign) in text.match_indices(['{', '[', '}', ']', ',', '\n']) {
-        if depth == 1 && !"{[".contains(sign) {
+    for (at, character) in text.match_indices(['{', '[', '}', ']', ',', '\n']) {
+        let opens = matches!(character, "{" | "[");
+        let closes = matches!(character, "}" | "]");
+        let ends_member = depth == 1 && !opens;
+        if ends_member {
             let (name, value) = member(&text[start..at]);
-            object
-                .extend(first_value(&value.replace('\'', "\"")).map(|value| (name.into(), value)));
+            if let Some(value) = first_value(&value.replace('\'', "\"")) {
+                object.insert(name.into(), value);
+            }
             start = at + 1;
         }
-        depth += i32::from("{[".contains(sign)) - i32::from("}]".contains(sign));
+
+        if opens {
+            depth += 1;
+        } else if closes {
+            depth -= 1;
+        }
         if depth == 0 {
             return Some(object);
         }
@@ -159,11 +197,16 @@ fn loose_object(text: &str) -> Option<Object> {
     None
 }
 
+/// Splits `"name": value`, `name=value` or `name => value`.
 fn member(text: &str) -> (&str, &str) {
     let (name, value) = text.split_once([':', '=']).unwrap_or_default();
-    (name.trim_matches(|sign: char| !sign.is_alphanumeric()), value.trim_start_matches('>'))
+    (
+        name.trim_matches(|character: char| !character.is_alphanumeric()),
+        value.trim_start_matches('>'),
+    )
 }
 
+/// Whether an object has enough standard claims to be the payload of a token.
 pub fn are_claims(object: &Object) -> bool {
     let known = ["iss", "sub", "aud", "exp", "nbf", "jti"]
         .iter()
@@ -171,8 +214,8 @@ pub fn are_claims(object: &Object) -> bool {
     object.contains_key("iat") || known.count() > 1
 }
 
-fn is_token_sign(sign: char) -> bool {
-    sign.is_ascii_alphanumeric() || "-_.=+/".contains(sign)
+fn is_token_character(character: char) -> bool {
+    character.is_ascii_alphanumeric() || "-_.=+/".contains(character)
 }
 
 /// The different tokens of a text in base64url without padding, also those that are damaged after
@@ -183,7 +226,7 @@ pub fn tokens(text: &str) -> Vec<String> {
         return found;
     }
     let text = unwrapped(text).replace("%3D", "=").replace("%2E", ".");
-    for token in text.split(|sign| !is_token_sign(sign)).filter_map(token_in) {
+    for token in text.split(|character| !is_token_character(character)).filter_map(token_in) {
         if !found.contains(&token) {
             found.push(token);
         }
@@ -191,14 +234,20 @@ pub fn tokens(text: &str) -> Vec<String> {
     found
 }
 
+/// The suffixes of a word that begin like an encoded JSON object.
 fn starts(word: &str) -> impl Iterator<Item = &str> {
     let rests = word.match_indices('e').map(|(at, _)| &word[at..]);
     rests.filter(|rest| STARTS.iter().any(|start| rest.starts_with(start))).take(MOST_STARTS)
 }
 
+/// The token in a word, in base64url without padding, if its header names an algorithm.
 fn token_in(word: &str) -> Option<String> {
     let has_header = |token: &String| {
-        token.split('.').next().and_then(jwt::object).is_some_and(|it| it.contains_key("alg"))
+        token
+            .split('.')
+            .next()
+            .and_then(jwt::object)
+            .is_some_and(|object| object.contains_key("alg"))
     };
     starts(word)
         .map(|rest| rest.replace('=', "").replace('+', "-").replace('/', "_"))
@@ -216,24 +265,28 @@ fn without_joiners(line: &str) -> &str {
 fn unwrapped(text: &str) -> String {
     let mut joined = String::new();
     // The dots so far, while a token goes on in the next line.
-    let mut open: Option<usize> = None;
+    let mut open_dots: Option<usize> = None;
     for line in text.lines().map(without_joiners) {
         let is_prose = line.contains(' ')
-            && line.chars().take_while(|sign| is_token_sign(*sign)).count() < LONG_WORD;
-        let last_word = line.rsplit(|sign| !is_token_sign(sign)).next().unwrap_or_default();
+            && line.chars().take_while(|character| is_token_character(*character)).count()
+                < LONG_WORD;
+        let last_word =
+            line.rsplit(|character| !is_token_character(character)).next().unwrap_or_default();
         if line.is_empty() || is_prose || token_in(last_word).is_some() {
-            open = None;
+            open_dots = None;
         }
 
-        if open.is_none() {
+        if open_dots.is_none() {
             joined.push('\n');
         }
         joined.push_str(line);
-        let dots = match open {
+        let dots = match open_dots {
             Some(dots) if last_word == line => Some(dots + line.matches('.').count()),
             _ => starts(last_word).next().map(|rest| rest.matches('.').count()),
         };
-        open = dots.filter(|dots| *dots < 2 || (*dots == 2 && line.ends_with('.')));
+
+        // The token is unfinished until some of its signature has followed the second dot.
+        open_dots = dots.filter(|dots| *dots < 2 || (*dots == 2 && line.ends_with('.')));
     }
     joined
 }

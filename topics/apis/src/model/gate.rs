@@ -19,11 +19,13 @@ pub struct Account {
 
 /// The accounts, by the number of their key.
 #[derive(Clone, Hash)]
-pub struct Gate(pub Vec<Account>);
+pub struct Gate {
+    pub accounts: Vec<Account>,
+}
 
 impl Gate {
     pub fn call(&mut self, key: usize, needed: Scope) -> Status {
-        match self.0.get_mut(key) {
+        match self.accounts.get_mut(key) {
             None => Status::Unauthorized,
             Some(account) if !account.scopes.contains(&needed) => Status::Forbidden,
             Some(account) if account.used >= account.quota => Status::TooManyRequests,

@@ -63,22 +63,24 @@ pub fn key_id(token: &str) -> Option<u32> {
 
 /// The whole seconds of a time claim. Some issuers write a fraction or a text.
 pub fn seconds(claim: &Value) -> Option<i64> {
-    claim.as_f64().map(|it| it as i64).or_else(|| claim.as_str()?.trim().parse().ok())
+    claim.as_f64().map(|number| number as i64).or_else(|| claim.as_str()?.trim().parse().ok())
 }
 
 /// What a service knows when it checks a token. Times are in seconds.
 pub struct Verifier<'a> {
     pub key: &'a [u8],
     pub now: i64,
+    /// How far the issuer's clock may differ from `now`.
     pub leeway: i64,
     pub audience: Option<&'a str>,
 }
 
 impl Verifier<'_> {
+    /// Returns the claims of a valid token, or the first reason to refuse it.
     pub fn verify(&self, token: &str) -> Result<Object, Refusal> {
-        let [header, payload, carried] = parts(token).ok_or(Refusal::Malformed)?;
-        let (Some(fields), Some(_), Some(carried)) =
-            (object(header), decode(payload), decode(carried))
+        let [header, payload, carried_signature] = parts(token).ok_or(Refusal::Malformed)?;
+        let (Some(fields), Some(_), Some(carried_signature)) =
+            (object(header), decode(payload), decode(carried_signature))
         else {
             return Err(Refusal::Malformed);
         };
@@ -87,7 +89,7 @@ impl Verifier<'_> {
         if fields.get("alg").and_then(Value::as_str) != Some("HS256") {
             return Err(Refusal::Algorithm);
         }
-        if carried != signature(header, payload, self.key) {
+        if carried_signature != signature(header, payload, self.key) {
             return Err(Refusal::Signature);
         }
 
@@ -104,20 +106,27 @@ impl Verifier<'_> {
         if time("exp")?.is_some_and(|until| until <= self.now - self.leeway) {
             return Err(Refusal::Expired);
         }
+        if !self.is_audience_of(&claims) {
+            return Err(Refusal::Audience);
+        }
+
+        let mut ids = TEXT_CLAIMS.iter().filter_map(|name| claims.get(*name));
+        if ids.all(Value::is_string) { Ok(claims) } else { Err(Refusal::Malformed) }
+    }
+
+    /// Whether the token is meant for this service. A service without a name accepts only tokens
+    /// that name no audience.
+    fn is_audience_of(&self, claims: &Object) -> bool {
         let audiences = match claims.get("aud") {
             None | Some(Value::Null) => &[],
             Some(Value::String(name)) if name.is_empty() => &[],
-            Some(Value::Array(all)) => &all[..],
-            Some(one) => std::slice::from_ref(one),
+            Some(Value::Array(names)) => &names[..],
+            Some(single) => std::slice::from_ref(single),
         };
-
-        let is_addressed =
-            self.audience.map_or(audiences.is_empty(), |own| audiences.iter().any(|it| it == own));
-        if !is_addressed || !audiences.iter().all(Value::is_string) {
-            return Err(Refusal::Audience);
-        }
-        let has_wrong_type =
-            TEXT_CLAIMS.iter().filter_map(|name| claims.get(*name)).any(|it| !it.is_string());
-        if has_wrong_type { Err(Refusal::Malformed) } else { Ok(claims) }
+        let is_addressed = match self.audience {
+            Some(own_name) => audiences.iter().any(|name| name == own_name),
+            None => audiences.is_empty(),
+        };
+        is_addressed && audiences.iter().all(Value::is_string)
     }
 }

@@ -2,7 +2,7 @@
 
 use sha2::{Digest, Sha256};
 
-/// PKCE's method S256.
+/// The hash that an app sends in advance for its secret verifier (PKCE's method S256).
 pub fn challenge(verifier: &str) -> String {
     super::jwt::encode(&Sha256::digest(verifier))
 }
@@ -21,6 +21,7 @@ pub struct Code {
 }
 
 impl Code {
+    /// Spends the code, if it is unused and the verifier fits its challenge.
     pub fn redeem(&mut self, verifier: Option<&str>) -> Result<(), Refusal> {
         if self.is_spent {
             return Err(Refusal::Spent);

@@ -43,11 +43,12 @@ impl RoundTrip {
 }
 
 impl Order<'_> {
+    /// The round trips that the screen needs, in order.
     pub fn fetch(&self, style: Style) -> Vec<RoundTrip> {
         let (request, body) = match style {
-            Style::Rest => return self.resources(),
+            Style::Rest => return self.rest_round_trips(),
             Style::Graphql => {
-                ("{me{name order{products{name price}}}}", self.selection().into_bytes())
+                ("{me{name order{products{name price}}}}", self.graphql_response().into_bytes())
             }
             Style::Rpc => ("GetOrderScreen()", self.protobuf()),
         };
@@ -62,10 +63,12 @@ impl Order<'_> {
         self.products.iter().map(|(name, price)| format!(r#""name":"{name}","price":{price}"#))
     }
 
-    fn resources(&self) -> Vec<RoundTrip> {
-        let answer = |used: String, rest: &str| Answer {
-            body: format!("{{{used}{rest}}}").into(),
-            unused: rest.len(),
+    /// REST needs three round trips, because each response names the next resources. Each resource
+    /// also has fields that the screen does not use.
+    fn rest_round_trips(&self) -> Vec<RoundTrip> {
+        let answer = |used: String, unused: &str| Answer {
+            body: format!("{{{used}{unused}}}").into(),
+            unused: unused.len(),
         };
         let ids: Vec<_> = (1..=self.products.len()).map(|id| id.to_string()).collect();
         let user = answer(
@@ -98,21 +101,20 @@ impl Order<'_> {
         ]
     }
 
-    fn selection(&self) -> String {
-        let products = self
-            .product_fields()
-            .map(|fields| format!("{{{fields}}}"))
-            .collect::<Vec<_>>()
-            .join(",");
-        format!(
-            "{}{}{}{products}]}}}}}}}}",
-            r#"{"data":{"me":{"name":""#, self.user, r#"","order":{"products":["#
-        )
+    /// The GraphQL response, which has only the fields that the query selects.
+    fn graphql_response(&self) -> String {
+        let products: Vec<_> =
+            self.product_fields().map(|fields| format!("{{{fields}}}")).collect();
+        let order = format!(r#"{{"products":[{}]}}"#, products.join(","));
+        let me = format!(r#"{{"name":"{}","order":{order}}}"#, self.user);
+        format!(r#"{{"data":{{"me":{me}}}}}"#)
     }
 
+    /// The RPC response in Protocol Buffers, for these messages:
     /// `Screen { string name = 1; repeated Product products = 2; }`, `Product { string name = 1;
     /// uint32 price = 2; }`
     fn protobuf(&self) -> Vec<u8> {
+        // A tag is the field's number times 8, plus its wire type: 0 for a number, 2 for bytes.
         const NAME: u8 = 1 << 3 | 2;
         const PRODUCT: u8 = 2 << 3 | 2;
         const PRICE: u8 = 2 << 3;
@@ -121,6 +123,8 @@ impl Order<'_> {
         let mut screen = with_length(NAME, self.user.as_bytes());
         for &(name, price) in &self.products {
             let mut product = with_length(NAME, name.as_bytes());
+
+            // Protocol Buffers leave out a field that has its default value.
             if price > 0 {
                 product.extend(tagged_varint(PRICE, price));
             }
@@ -130,6 +134,7 @@ impl Order<'_> {
     }
 }
 
+/// A tag and a number, in groups of 7 bits from the lowest. A set top bit means that more follow.
 fn tagged_varint(tag: u8, mut number: u32) -> Vec<u8> {
     let mut bytes = vec![tag];
     while number >= 0x80 {

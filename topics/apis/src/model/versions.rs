@@ -22,6 +22,7 @@ pub enum App {
 pub type Address = (&'static str, &'static str);
 
 impl Change {
+    /// The fields that the server returns after this change, with their values.
     pub fn served(self) -> Vec<(Address, u32)> {
         let old = (self.read_by(App::Old), PRICE_CENTS / 100);
         let new = (self.read_by(App::New), PRICE_CENTS);
@@ -32,6 +33,7 @@ impl Change {
         }
     }
 
+    /// The field in which an app looks for the price.
     pub fn read_by(self, app: App) -> Address {
         match (app, self) {
             (App::Old, _) | (App::New, Change::Meaning) => ("/v1", "price"),

@@ -1,7 +1,8 @@
-//! Two callers, their calls as beads on a wire, and the keys that count and limit them.
+//! The picture of API keys. The two callers are on the left. Their calls are beads on the arrows in
+//! the middle. On the right is a card for each key, with its scopes and its used quota.
 
 use super::Frame;
-use super::signs::{self, key_colour, large};
+use super::icons::{self, key_colour, large};
 use crate::cases::keys::{CHECKOUT, Caller, Keys, MOST_CALLS, REPORT};
 use crate::model::gate::{Account, Scope};
 use crate::settings::Action;
@@ -22,17 +23,20 @@ pub fn draw(sketch: &mut Sketch, room: Area, case: &Keys, frame: &Frame) {
     sketch.hit_area(callers.union(wires), CLIENT, "The callers");
     sketch.hit_area(accounts, SERVER, "The server’s keys");
     let rows = callers.grid(1, case.callers.len(), sketch.space.large);
-    frame.handle(sketch, rows.cell(CHECKOUT), &Action::Send);
+    frame.make_clickable(sketch, rows.cell(CHECKOUT), &Action::Send);
     let has_leaked = frame.settings.leak;
-    let mut spent = vec![Vec::new(); case.gate.0.len()];
+
+    // For each key, the caller's colour for every call that counted against its quota.
+    let mut spent = vec![Vec::new(); case.gate.accounts.len()];
     for (index, caller) in case.callers.iter().enumerate() {
         let cell = rows.cell(index);
         let is_thief = index == REPORT && has_leaked;
         let colour = if is_thief { Token::Red } else { CALLER_COLOURS[index] };
         let size = (0.6 * cell.shorter_side()).min(LARGEST_CALLER * sketch.em);
-        match is_thief {
-            true => signs::thief(sketch, cell.middle(), size),
-            false => sketch.gear(cell.middle(), size / 2.0, 0.0, Look::Tinted(colour)),
+        if is_thief {
+            icons::thief(sketch, cell.middle(), size);
+        } else {
+            sketch.gear(cell.middle(), size / 2.0, 0.0, Look::Tinted(colour));
         }
         let name = large(sketch, Text::name(caller.name).ink(colour));
         sketch.label(name, Place::at(cell.middle().down(size / 2.0 + sketch.em)));
@@ -42,16 +46,16 @@ pub fn draw(sketch: &mut Sketch, room: Area, case: &Keys, frame: &Frame) {
         spent[caller.key].extend(std::iter::repeat_n(colour, caller.passed()));
     }
 
-    let cards = accounts.grid(1, case.gate.0.len(), sketch.space.large);
-    for (key, account) in case.gate.0.iter().enumerate() {
+    let cards = accounts.grid(1, case.gate.accounts.len(), sketch.space.large);
+    for (key, account) in case.gate.accounts.iter().enumerate() {
         let card = cards.cell(key).flattened_to(0.72 * room.h);
         let shows_scopes = has_leaked || account.scopes.len() < Scope::OPTIONS.len();
         draw_account(sketch, card, key as u32 + 1, account, &spent[key], shows_scopes);
     }
 }
 
-/// Equal calls that follow each other share their words: what they want above the wire, and the
-/// answer below it.
+/// Draws a caller's calls on an arrow that has room for `places` of them. A run of equal calls
+/// shares its labels: the scope above the arrow, and the answer below it.
 fn draw_calls(sketch: &mut Sketch, lane: Area, caller: &Caller, places: usize, colour: Token) {
     sketch.arrow(lane.left_middle(), lane.right_middle(), Style::line(faded(colour), MEDIUM));
     let wire = lane.left_part(lane.w - sketch.em);
@@ -66,23 +70,24 @@ fn draw_calls(sketch: &mut Sketch, lane: Area, caller: &Caller, places: usize, c
             0.4 * cell.shorter_side(),
             Style::filled(Token::Card).outlined(colour, THIN),
         );
-        signs::call(sketch, cell, status.is_success(), colour);
+        icons::call(sketch, cell, status.is_success(), colour);
     }
 
     let mut first = 0;
-    for run in caller.calls.chunk_by(|a, b| a.0 == b.0) {
-        let wish = Text::new(&match run.len() {
-            1 => run[0].0.word().to_string(),
-            calls => format!("{calls} × {}", run[0].0.word()),
+    for run in caller.calls.chunk_by(|(scope, _), (next, _)| scope == next) {
+        let (scope, _) = run[0];
+        let request = Text::new(&match run.len() {
+            1 => scope.word().to_string(),
+            calls => format!("{calls} × {}", scope.word()),
         });
-        sketch.label(wish, Place::at(span(first, run.len()).top_middle().up(sketch.em)));
+        sketch.label(request, Place::at(span(first, run.len()).top_middle().up(sketch.em)));
         first += run.len();
     }
 
     let mut first = 0;
-    for run in caller.calls.chunk_by(|a, b| a.1.code() == b.1.code()) {
+    for run in caller.calls.chunk_by(|(_, status), (_, next)| status == next) {
         let beads = span(first, run.len());
-        let status = run[0].1;
+        let (_, status) = run[0];
         let brace = beads.padded(sketch.space.tiny, -sketch.space.small);
         sketch.line(
             brace.bottom_left(),
@@ -91,11 +96,12 @@ fn draw_calls(sketch: &mut Sketch, lane: Area, caller: &Caller, places: usize, c
         );
         let calls = run.len();
         let code = status.code();
-        let answer = match status.is_success() {
-            true => Text::name(&format!("{calls} passed")).or("OK").ink(colour),
-            false => Text::name(&format!("{calls} refused: {code}"))
+        let answer = if status.is_success() {
+            Text::name(&format!("{calls} passed")).or("OK").ink(colour)
+        } else {
+            Text::name(&format!("{calls} refused: {code}"))
                 .or(&format!("code {code}"))
-                .or(&code.to_string()),
+                .or(&code.to_string())
         };
         sketch.label(
             answer.small().optional(),
@@ -124,8 +130,8 @@ fn draw_account(
     ];
 
     let [head, scopes, quota, count] = inner.rows(0.04 * card.h, tracks);
-    let (sign, name) = head.split_left(0.42 * head.w);
-    sketch.key(sign.middle(), (0.7 * sign.w).min(1.8 * sign.h), key_colour(number));
+    let (icon, name) = head.split_left(0.42 * head.w);
+    sketch.key(icon.middle(), (0.7 * icon.w).min(1.8 * icon.h), key_colour(number));
     sketch.label(
         large(sketch, Text::name(&format!("API key {number}")).or(&format!("key {number}"))),
         Place::left_in(name),
@@ -138,9 +144,9 @@ fn draw_account(
             .label(Text::new(&format!("scopes: {words}")).or(short).small(), Place::inside(scopes));
     }
 
-    for (index, cell) in
-        quota.padded(0.06 * quota.w, 0.0).grid(account.quota as usize, 1, 0.0).cells().enumerate()
-    {
+    // One dot for each call of the quota, filled once it is used.
+    let dots = quota.padded(0.06 * quota.w, 0.0).grid(account.quota as usize, 1, 0.0);
+    for (index, cell) in dots.cells().enumerate() {
         let free = Style::filled(Token::Card).outlined(Token::Soft, THIN);
         let style = spent.get(index).map_or(free, |colour| Style::filled(*colour));
         sketch.circle(cell.middle(), 0.4 * cell.shorter_side(), style);

@@ -1,12 +1,13 @@
-//! The pictures: one for each mechanism, with a note.
+//! Draws the scene. Each mechanism has a module with its picture. Below the picture is a note of
+//! one sentence, which may have a line to the thing that it is about.
 
 mod encryption;
 mod forgery;
+mod icons;
 mod keys;
 mod retry;
 mod screen;
 mod sequence;
-mod signs;
 mod timeline;
 mod tokens;
 mod versions;
@@ -23,18 +24,20 @@ use steps::{Actions, Drawing, Moment};
 /// What every picture needs besides the state of its case.
 struct Frame<'a> {
     settings: &'a crate::settings::Settings,
-    /// How far the newest thing has moved, from 0 to 1.
+    /// How far the animation of the current step has come, from 0 to 1.
     motion: f32,
-    /// The state without the effect of what is still on its way.
+    /// The state before the current step while that is animated, and the state after it from then
+    /// on.
     arrived: &'a Case,
-    offers: Vec<ActionButton<Action>>,
+    /// The actions that are possible now.
+    buttons: Vec<ActionButton<Action>>,
 }
 
 impl Frame<'_> {
-    /// Makes an area a handle, if its action is possible.
-    fn handle(&self, sketch: &mut Sketch, area: Area, action: &Action) {
-        if let Some(offer) = self.offers.iter().find(|offer| offer.act == *action) {
-            sketch.handle(area, &offer.label, action);
+    /// Lets a click on the area perform the action, if that is possible now.
+    fn make_clickable(&self, sketch: &mut Sketch, area: Area, action: &Action) {
+        if let Some(button) = self.buttons.iter().find(|button| button.act == *action) {
+            sketch.handle(area, &button.label, action);
         }
     }
 }
@@ -54,26 +57,31 @@ impl Drawing for Demo {
         let motion = moment.motion();
         let arrived = if motion < 1.0 { &moment.before.case } else { &demo.case };
         let frame =
-            Frame { settings: &demo.settings, motion, arrived, offers: demo.action_buttons() };
+            Frame { settings: &demo.settings, motion, arrived, buttons: demo.action_buttons() };
+
         let mut sketch = Sketch::new(view);
-        let has_line = matches!(demo.case, Case::Jwt(_) | Case::Screen(_) | Case::Retry(_));
-        let gap = if has_line { sketch.em + sketch.space.small } else { sketch.space.small };
+        let note_has_line = matches!(demo.case, Case::Jwt(_) | Case::Screen(_) | Case::Retry(_));
+        let gap = if note_has_line { sketch.em + sketch.space.small } else { sketch.space.small };
         let [room, band] = sketch.stage().rows(gap, [Track::rest(), sketch.note_row(2)]);
+
         let note = Text::note(&demo.note);
-        let mut lit = None;
+        let mut note_target = None;
         match &demo.case {
             Case::Tokens(case) => {
                 tokens::draw(&mut sketch, case, &frame, note, view.drag);
                 return sketch.finish();
             }
             Case::Jwt(case) => {
-                lit = Some(forgery::draw(&mut sketch, room, case, &frame))
-                    .filter(|_| case.computed.is_some())
+                let signature = forgery::draw(&mut sketch, room, case, &frame);
+                if case.computed.is_some() {
+                    note_target = Some(signature);
+                }
             }
             Case::Screen(case) => {
-                lit = screen::draw(&mut sketch, room, case, &frame, view.parts.has(Extra::Styles))
+                note_target =
+                    screen::draw(&mut sketch, room, case, &frame, view.parts.has(Extra::Styles))
             }
-            Case::Retry(case) => lit = retry::draw(&mut sketch, room, case, &frame),
+            Case::Retry(case) => note_target = retry::draw(&mut sketch, room, case, &frame),
             Case::Etag(case) => sequence::draw_writers(&mut sketch, room, case, &frame),
             Case::Oauth(case) => sequence::draw_oauth(&mut sketch, room, case, &frame),
             Case::Versions(case) => versions::draw(&mut sketch, room, case, &frame),
@@ -81,7 +89,7 @@ impl Drawing for Demo {
             Case::Encryption(case) => encryption::draw(&mut sketch, room, case, &frame),
         }
 
-        match lit {
+        match note_target {
             Some(target) => sketch.note(band, note, target),
             None => sketch.label(note, Place::inside(band)),
         }

@@ -1,7 +1,8 @@
-//! Messages from top to bottom, with what they leave behind: two writers, and OAuth.
+//! The sequence diagrams of conditional writes and of OAuth. Each party has a column, in which
+//! messages run from top to bottom. A card under the column shows what the party holds.
 
 use super::Frame;
-use super::signs::{self, large};
+use super::icons::{self, large};
 use crate::cases::dialogue::{Fate, Message};
 use crate::cases::{Case, etag, oauth};
 use crate::settings::Action;
@@ -21,8 +22,8 @@ enum Party {
     Thief,
 }
 
-/// Draws the parties over their columns, and as many of the last messages as fit. `rows` are
-/// expected in all.
+/// Draws the parties, and as many of the latest messages as fit. `rows` is the number of messages
+/// that the case is expected to have, so that the spacing stays the same while they appear.
 fn draw_messages(
     sketch: &mut Sketch,
     parties: &[(Area, Party, &str)],
@@ -33,14 +34,15 @@ fn draw_messages(
     let icon = Track::fixed(HEAD_HEIGHT * sketch.em).only_if(sketch.size != Size::Phone);
     let mut lanes = Vec::new();
     for &(column, party, name) in parties {
-        let [sign, title, lane] =
+        let [icon, title, lane] =
             column.rows(sketch.space.tiny, [icon, sketch.lines(1), Track::rest()]);
-        match party {
-            _ if sign.is_empty() => {}
-            Party::App => _ = sketch.phone(sign.fitted(0.6), Token::Blue),
-            Party::Person(colour) => sketch.person(sign.middle(), sign.h, colour),
-            Party::Server => sketch.server(sign.fitted(1.0), Look::Plain),
-            Party::Thief => signs::thief(sketch, sign.middle(), sign.h),
+        if !icon.is_empty() {
+            match party {
+                Party::App => _ = sketch.phone(icon.fitted(0.6), Token::Blue),
+                Party::Person(colour) => sketch.person(icon.middle(), icon.h, colour),
+                Party::Server => sketch.server(icon.fitted(1.0), Look::Plain),
+                Party::Thief => icons::thief(sketch, icon.middle(), icon.h),
+            }
         }
 
         sketch.label(Text::name(name), Place::at(title.middle()));
@@ -89,25 +91,39 @@ fn draw_message(sketch: &mut Sketch, [from, to]: [Point; 2], message: &Message, 
     sketch.label(text, Place::at(from.along(to, 0.5).up(RAISE * sketch.em)));
 }
 
-/// For each party, its column and the card under it.
-fn columns(sketch: &Sketch, room: Area, count: usize) -> Vec<(Area, Area)> {
+/// The areas of one party.
+#[derive(Clone, Copy)]
+struct Column {
+    /// Its icon, name and lifeline.
+    lifeline: Area,
+    /// The card at the bottom, which shows what it holds.
+    card: Area,
+}
+
+fn columns(sketch: &Sketch, room: Area, count: usize) -> Vec<Column> {
     let height = (HOLDINGS_HEIGHT * sketch.em).max(0.17 * room.h);
     let gap = if sketch.size == Size::Desk { sketch.space.small } else { 0.0 };
     room.grid(count, 1, sketch.space.medium)
         .cells()
-        .map(|column| (column.split_bottom(height + gap).0, column.bottom_part(height)))
+        .map(|column| Column {
+            lifeline: column.split_bottom(height + gap).0,
+            card: column.bottom_part(height),
+        })
         .collect()
 }
 
 pub fn draw_writers(sketch: &mut Sketch, room: Area, case: &etag::Writers, frame: &Frame) {
     let columns = columns(sketch, room, etag::NAMES.len());
-    sketch.hit_area(columns[0].1, CLIENT, "Ada’s list");
-    sketch.hit_area(columns[1].1, SERVER, "The server’s list");
-    frame.handle(sketch, columns[2].1, &Action::Send);
+    sketch.hit_area(columns[0].card, CLIENT, "Ada’s list");
+    sketch.hit_area(columns[1].card, SERVER, "The server’s list");
+    frame.make_clickable(sketch, columns[2].card, &Action::Send);
     let kinds = [Party::Person(Token::Blue), Party::Server, Party::Person(Token::Pink)];
-    let parties = [0, 1, 2].map(|index| (columns[index].0, kinds[index], etag::NAMES[index]));
+    let parties =
+        [0, 1, 2].map(|index| (columns[index].lifeline, kinds[index], etag::NAMES[index]));
     draw_messages(sketch, &parties, &case.messages, 6, frame.motion);
-    for (index, &(_, card)) in columns.iter().enumerate() {
+
+    // Each party's copy of the list. The receiver's changes only when the message arrives.
+    for (index, &Column { card, .. }) in columns.iter().enumerate() {
         let is_receiver = case.messages.last().is_some_and(|message| message.to == index);
         let list = match frame.arrived {
             Case::Etag(arrived) if is_receiver => &arrived.lists[index],
@@ -133,19 +149,22 @@ pub fn draw_writers(sketch: &mut Sketch, room: Area, case: &etag::Writers, frame
 }
 
 pub fn draw_oauth(sketch: &mut Sketch, room: Area, case: &oauth::Flow, frame: &Frame) {
-    let columns = columns(sketch, room, oauth::THIEF + usize::from(frame.settings.leak));
-    sketch.hit_area(columns[0].0, CLIENT, "The app");
-    sketch.hit_area(columns[2].0, LOGIN, "The login server");
-    frame.handle(sketch, columns[0].1, &Action::Send);
+    // The thief is the last party.
+    let party_count = if frame.settings.leak { oauth::NAMES.len() } else { oauth::THIEF };
+    let columns = columns(sketch, room, party_count);
+    sketch.hit_area(columns[0].lifeline, CLIENT, "The app");
+    sketch.hit_area(columns[2].lifeline, LOGIN, "The login server");
+    frame.make_clickable(sketch, columns[0].card, &Action::Send);
     let kinds = [Party::App, Party::Person(Token::Blue), Party::Server, Party::Thief];
     let parties: Vec<_> = columns
         .iter()
         .enumerate()
-        .map(|(index, it)| (it.0, kinds[index], oauth::NAMES[index]))
+        .map(|(index, column)| (column.lifeline, kinds[index], oauth::NAMES[index]))
         .collect();
     draw_messages(sketch, &parties, &case.messages, 2 * parties.len(), frame.motion);
+
     let arrived = if let Case::Oauth(arrived) = frame.arrived { arrived } else { case };
-    for (party, &(_, card)) in columns.iter().enumerate() {
+    for (party, &Column { card, .. }) in columns.iter().enumerate() {
         let colour = if party == oauth::THIEF { Token::Red } else { Token::Green };
         sketch.card(
             card,

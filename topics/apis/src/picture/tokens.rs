@@ -1,6 +1,8 @@
-//! The login server, Ada's token, the services that check it, and a thief with a copy.
+//! The picture of sessions and tokens. From left to right: the login server, Ada's credential
+//! (drawn as a ticket), and the services with their checks. A thief with a copy and the note are
+//! below them, and the timeline is at the bottom.
 
-use super::signs::{self, key_colour, large};
+use super::icons::{self, key_colour, large};
 use super::{Frame, timeline};
 use crate::cases::tokens::{Outcome, Tokens, clock};
 use crate::settings::{Action, Proof};
@@ -16,7 +18,7 @@ const NOTE_ROOM: Em = Em(4.2);
 const HIGHEST_TICKET: Em = Em(11.0);
 const THIEF_HEIGHT: Em = Em(5.0);
 
-/// The machines and the timeline.
+/// Splits the stage into the area of the machines and that of the timeline.
 pub fn bands(sketch: &Sketch) -> [Area; 2] {
     let timeline = Track::rest().at_least(timeline::LEAST_HEIGHT * sketch.em);
     sketch.stage().rows(sketch.space.medium, [Track::share(2.5), timeline])
@@ -25,10 +27,11 @@ pub fn bands(sketch: &Sketch) -> [Area; 2] {
 pub fn draw(sketch: &mut Sketch, case: &Tokens, frame: &Frame, note: Text, drag: Option<Drag>) {
     let [machines, history] = bands(sketch);
     let proof = frame.settings.proof;
-    let questions = Track::fixed(PILL_HEIGHT * sketch.em)
+    let requests_row = Track::fixed(PILL_HEIGHT * sketch.em)
         .only_if(proof != Proof::Token || frame.settings.refresh);
-    let [questions, machines] = machines.rows(sketch.space.medium, [questions, Track::rest()]);
-    let [login, _, middle, ways, services] =
+    let [requests_row, machines] =
+        machines.rows(sketch.space.medium, [requests_row, Track::rest()]);
+    let [login, _, middle, call_arrows, services] =
         machines.columns(0.0, [24.0, 6.0, 33.0, 14.0, 23.0].map(Track::share));
     let has_thief = frame.settings.stolen > 0 || case.stolen.is_some();
     let height = if has_thief { 0.55 * machines.h } else { machines.h - NOTE_ROOM * sketch.em };
@@ -40,31 +43,42 @@ pub fn draw(sketch: &mut Sketch, case: &Tokens, frame: &Frame, note: Text, drag:
     draw_login(sketch, login, case, frame);
     sketch.arrow(login.right_middle(), ticket.left_middle(), Style::line(Token::Blue, THICK));
     draw_ticket(sketch, ticket, case, frame);
-    if !questions.is_empty() {
-        let (asker, question) = match proof {
+
+    // The arrow over the top counts the requests to the login server.
+    if !requests_row.is_empty() {
+        let (asker, request_name) = match proof {
             Proof::Session => (services, "lookup"),
             Proof::DenyList => (services, "request"),
             Proof::Token => (ticket, "refresh call"),
         };
-        let [start, end] = [asker, login].map(|card| card.in_row(questions).middle());
+        let [start, end] = [asker, login].map(|card| card.in_row(requests_row).middle());
         let route = Path::rounded(
             &[asker.top_middle(), start, end, login.top_middle()],
             sketch.space.small,
         );
         sketch.arrow_along(&route, Style::line(Token::Green, THICK));
         sketch.label(
-            Text::tag(&count(case.asked, question), Look::Tinted(Token::Green)),
+            Text::tag(&count(case.login_requests, request_name), Look::Tinted(Token::Green)),
             Place::at(start.along(end, 0.5)),
         );
     }
 
+    // Ada's call of the latest minute, if she made one.
     let ada = case.ada.last().filter(|call| call.minute + 1 == case.minute);
     if ada.is_some() {
-        draw_copy(sketch, ways.in_row(ticket), frame.motion, Token::Blue, seal(case.held.key));
+        draw_copy(
+            sketch,
+            call_arrows.in_row(ticket),
+            frame.motion,
+            Token::Blue,
+            seal(case.held.key),
+        );
     }
-    let is_short = !has_thief
-        && (proof == Proof::Session
-            || (proof == Proof::Token && upper.h > 2.0 * (LEAST_CARD * sketch.em)));
+
+    // The services' card takes the full height only if its checks or the thief's arrow need it.
+    let is_upper_tall = upper.h > 2.0 * (LEAST_CARD * sketch.em);
+    let checks_fit = proof == Proof::Session || (proof == Proof::Token && is_upper_tall);
+    let is_short = !has_thief && checks_fit;
     let services = if is_short { services.in_row(upper) } else { services };
     draw_services(
         sketch,
@@ -74,6 +88,7 @@ pub fn draw(sketch: &mut Sketch, case: &Tokens, frame: &Frame, note: Text, drag:
         proof,
     );
 
+    // The note gets the room to the left of the thief.
     let mut band = lower.left_part(0.74 * lower.w);
     if let Some((_, copy)) = &case.stolen {
         let size = (THIEF_HEIGHT * sketch.em).min(0.55 * lower.h);
@@ -84,8 +99,8 @@ pub fn draw(sketch: &mut Sketch, case: &Tokens, frame: &Frame, note: Text, drag:
             body.top_middle(),
             Style::line(Token::Red, THIN).dashed(),
         );
-        signs::thief(sketch, body.middle(), size);
-        draw_copy(sketch, ways.in_row(body), frame.motion, Token::Red, seal(copy.key));
+        icons::thief(sketch, body.middle(), size);
+        draw_copy(sketch, call_arrows.in_row(body), frame.motion, Token::Red, seal(copy.key));
         band.w = body.x - band.x - sketch.space.medium;
     }
 
@@ -100,7 +115,7 @@ fn draw_login(sketch: &mut Sketch, card: Area, case: &Tokens, frame: &Frame) {
     sketch.hit_area(card, LOGIN, "The login server");
     // Only a button starts the run again: a click on the picture would do so without warning.
     if case.can_revoke() {
-        frame.handle(sketch, card, &Action::Revoke);
+        frame.make_clickable(sketch, card, &Action::Revoke);
     }
 
     sketch.card(
@@ -108,28 +123,31 @@ fn draw_login(sketch: &mut Sketch, card: Area, case: &Tokens, frame: &Frame) {
         CARD_CORNER * sketch.em,
         if case.is_login_down { Look::Down } else { Look::Plain },
     );
-    let [name, sign, state] = card
+    let [name, icon, state] = card
         .padded(0.0, sketch.space.medium)
         .rows(0.0, [sketch.lines(1), Track::rest(), sketch.lines(1)]);
     sketch.label(Text::name("login server").or("login"), Place::inside(name));
     let is_session = frame.settings.proof == Proof::Session;
     if case.is_login_down {
-        sketch.cross(sign.middle(), 0.25 * sign.shorter_side());
+        sketch.cross(icon.middle(), 0.25 * icon.shorter_side());
     } else if is_session {
-        sketch.database(sign.fitted(1.0).scaled(0.75), Look::Tinted(Token::Blue), "");
+        sketch.database(icon.fitted(1.0).scaled(0.75), Look::Tinted(Token::Blue), "");
     } else {
-        sketch.key(sign.middle(), (0.6 * sign.w).min(1.6 * sign.h), key_colour(case.newest_key));
+        sketch.key(icon.middle(), (0.6 * icon.w).min(1.6 * icon.h), key_colour(case.newest_key));
     }
 
-    let words = match case.revoked {
-        _ if case.is_login_down => Text::name("down").ink(Token::Red),
-        Some(_) => Text::name(if is_session { "revoked" } else { "token revoked" })
-            .or("revoked")
-            .ink(Token::Red),
-        None if is_session => Text::soft("x7f2 = Ada"),
-        None if case.newest_key == 1 => Text::soft("signing key"),
-        None => Text::soft(&format!("signs with key {}", case.newest_key))
-            .or(&format!("key {}", case.newest_key)),
+    let words = if case.is_login_down {
+        Text::name("down").ink(Token::Red)
+    } else if case.revoked.is_some() {
+        let state = if is_session { "revoked" } else { "token revoked" };
+        Text::name(state).or("revoked").ink(Token::Red)
+    } else if is_session {
+        Text::soft("x7f2 = Ada")
+    } else if case.newest_key == 1 {
+        Text::soft("signing key")
+    } else {
+        let key = case.newest_key;
+        Text::soft(&format!("signs with key {key}")).or(&format!("key {key}"))
     };
     sketch.label(words, Place::inside(state));
 }
@@ -137,10 +155,11 @@ fn draw_login(sketch: &mut Sketch, card: Area, case: &Tokens, frame: &Frame) {
 fn draw_ticket(sketch: &mut Sketch, card: Area, case: &Tokens, frame: &Frame) {
     sketch.hit_area(card, TOKEN, "Ada’s credential");
     if !case.is_over() {
-        frame.handle(sketch, card, &Action::Steal);
+        frame.make_clickable(sketch, card, &Action::Steal);
     }
 
-    signs::ticket(sketch, card, Token::Blue);
+    icons::ticket(sketch, card, Token::Blue);
+
     let [title, face, foot] = card
         .padded(sketch.space.small, sketch.em / 2.0)
         .rows(0.0, [sketch.lines(1), Track::rest(), sketch.lines(1)]);
@@ -157,26 +176,33 @@ fn draw_ticket(sketch: &mut Sketch, card: Area, case: &Tokens, frame: &Frame) {
     sketch.person(face.point(0.2, 0.5), 0.8 * size, Token::Blue);
     sketch
         .label(large(sketch, Text::name("Ada").ink(Token::Blue)), Place::at(face.point(0.47, 0.5)));
-    signs::seal(sketch, face.point(0.78, 0.5), size / 2.0, key_colour(case.held.key));
+    icons::seal(sketch, face.point(0.78, 0.5), size / 2.0, key_colour(case.held.key));
     sketch
         .label(Text::new(&format!("expires at {}", clock(case.held.expires))), Place::inside(foot));
 }
 
-/// A small token on its way. It stops short of the service, and stays there.
-fn draw_copy(sketch: &mut Sketch, way: Area, motion: f32, colour: Token, seal: Option<Token>) {
+/// Draws a call as a small ticket that moves along an arrow, and stops before the service.
+fn draw_copy(
+    sketch: &mut Sketch,
+    arrow_area: Area,
+    motion: f32,
+    colour: Token,
+    seal: Option<Token>,
+) {
     let height = if sketch.size == Size::Phone { sketch.em } else { ICON * sketch.em };
-    sketch.arrow(way.left_middle(), way.right_middle(), Style::line(colour, THICK));
-    let card = Area::around(way.point(0.25 + 0.2 * motion, 0.5), 1.7 * height, height);
-    signs::ticket(sketch, card, colour);
+    sketch.arrow(arrow_area.left_middle(), arrow_area.right_middle(), Style::line(colour, THICK));
+    let card = Area::around(arrow_area.point(0.25 + 0.2 * motion, 0.5), 1.7 * height, height);
+    icons::ticket(sketch, card, colour);
     for y in [0.38, 0.62] {
         sketch.line(card.point(0.17, y), card.point(0.42, y), Style::line(colour, THIN));
     }
     if let Some(seal) = seal {
-        signs::seal(sketch, card.point(0.7, 0.5), 0.3 * height, seal);
+        icons::seal(sketch, card.point(0.7, 0.5), 0.3 * height, seal);
     }
 }
 
-/// `outcome` is that of the call that a service gets in this minute.
+/// Draws the checks that a service makes, each with a tick or a cross. `outcome` is that of the
+/// call in this minute.
 fn draw_services(
     sketch: &mut Sketch,
     card: Area,
@@ -189,39 +215,42 @@ fn draw_services(
     let [title, checks] =
         card.inset(sketch.space.medium).rows(0.0, [sketch.lines(1), Track::rest()]);
     sketch.label(Text::name("services"), Place::inside(title));
-    let all = [
+
+    // Each check, with the outcome of a call that fails it.
+    let token_checks = [
         ("signature", Outcome::UnknownKey),
         ("expiry", Outcome::Expired),
         ("deny list", Outcome::Revoked),
     ];
     let tests = match proof {
         Proof::Session => &[("whose id?", Outcome::Revoked)],
-        Proof::Token => &all[..2],
-        Proof::DenyList => &all[..],
+        Proof::Token => &token_checks[..2],
+        Proof::DenyList => &token_checks[..],
     };
     for (index, &(caption, failure)) in tests.iter().enumerate() {
         let [cell, name] = checks
             .row(index, tests.len())
             .rows(0.0, [Track::rest().at_most(checks.w / 2.0), sketch.lines(1)]);
         let radius = (0.45 * cell.h).min(0.24 * cell.w);
-        let sign = cell.middle().left(0.7 * radius);
+        let icon = cell.middle().left(0.7 * radius);
         match failure {
-            Outcome::UnknownKey => (case.oldest_key..=case.newest_key).for_each(|key| {
-                signs::seal(
-                    sketch,
-                    sign.left((case.newest_key - key) as f32 * 1.3 * radius),
-                    radius,
-                    key_colour(key),
-                );
-            }),
-            Outcome::Expired => signs::clock_face(sketch, sign, 0.9 * radius),
-            _ => sketch.magnifier(sign, 1.8 * radius),
+            Outcome::UnknownKey => {
+                for key in case.oldest_key..=case.newest_key {
+                    let offset = (case.newest_key - key) as f32 * 1.3 * radius;
+                    icons::seal(sketch, icon.left(offset), radius, key_colour(key));
+                }
+            }
+            Outcome::Expired => icons::clock_face(sketch, icon, 0.9 * radius),
+            _ => sketch.magnifier(icon, 1.8 * radius),
         }
 
-        if let Some(known) = outcome {
-            let has_passed = known != failure && known != Outcome::LoginDown;
-            signs::verdict(sketch, sign.right(1.9 * radius), 0.45 * radius, has_passed);
-            outcome = outcome.filter(|_| has_passed);
+        if let Some(result) = outcome {
+            let has_passed = result != failure && result != Outcome::LoginDown;
+            icons::verdict(sketch, icon.right(1.9 * radius), 0.45 * radius, has_passed);
+            if !has_passed {
+                // The later checks do not run, so they get no mark.
+                outcome = None;
+            }
         }
         sketch.label(Text::soft(caption), Place::inside(name));
     }

@@ -1,7 +1,8 @@
-//! The fields of an answer, between the two apps that read them.
+//! The picture of API versions. The server's fields are in the middle. An arrow leads from the
+//! field that an app reads to its phone, the old app on the left and the new one on the right.
 
 use super::Frame;
-use super::signs::large;
+use super::icons::large;
 use crate::cases::versions::Release;
 use crate::model::versions::{App, PRICE_CENTS};
 use crate::subjects::{CLIENT, SERVER};
@@ -21,6 +22,8 @@ pub fn draw(sketch: &mut Sketch, room: Area, case: &Release, frame: &Frame) {
     sketch.hit_area(old, CLIENT, "The old app");
     sketch.card(server, CARD_CORNER * sketch.em, Look::Plain);
     sketch.label(Text::name("server’s fields"), Place::inside(server.in_row(names)));
+
+    // A slot for each field that an app reads, whether the server has it or not.
     let served = case.change.served();
     let mut addresses: Vec<_> = case.apps().iter().map(|app| case.change.read_by(*app)).collect();
     addresses.dedup();
@@ -39,6 +42,7 @@ pub fn draw(sketch: &mut Sketch, room: Area, case: &Release, frame: &Frame) {
     }
 
     for &app in case.apps() {
+        // `side` is the slot's edge that faces the app: 0 is left, and 1 is right.
         let (phone, name, unit, side) = if app == App::Old {
             (old, "old app", "dollars", 0.0)
         } else {
@@ -51,6 +55,7 @@ pub fn draw(sketch: &mut Sketch, room: Area, case: &Release, frame: &Frame) {
         let route = Path::at(slot.point(side, 0.5)).sweep_to(phone.point(1.0 - side, 0.5));
         let style = Style::line(Token::Blue, THICK);
         sketch.arrow_along(&route, if cents.is_some() { style } else { style.dashed() });
+
         let screen = sketch.phone(phone, Token::Ink);
         sketch.product(
             screen.point(0.5, 0.3),
@@ -63,6 +68,7 @@ pub fn draw(sketch: &mut Sketch, room: Area, case: &Release, frame: &Frame) {
             Text::soft(&format!("reads “{}”", address.1)).over(Text::soft(&format!("as {unit}"))),
             Place::at(phone.in_row(captions).middle()),
         );
+
         if frame.motion < 1.0 {
             sketch.circle(
                 route.point_at(frame.motion),

@@ -13,7 +13,7 @@ pub fn key_colour(key: u32) -> Token {
     if key == 1 { Token::Orange } else { Token::Pink }
 }
 
-/// A signature.
+/// A wax seal, which is the icon of a signature.
 pub fn seal(sketch: &mut Sketch, centre: Point, radius: f32, colour: Token) {
     const CORNERS: u32 = 28;
     let corner = |n: u32| {
