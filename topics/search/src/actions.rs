@@ -1,6 +1,6 @@
 //! The reader's actions and their buttons.
 
-use crate::documents::{self};
+use crate::documents;
 use crate::engine::{Engine, Focus};
 use crate::settings::{Action, Refresh, Setting};
 use crate::shop;
@@ -32,8 +32,10 @@ impl Actions for Engine {
     ];
 
     fn perform(&mut self, action: &Action, story: &mut Story<Engine>) -> Result<(), String> {
+        if self.is_shop() {
+            return self.search_shop(action, story);
+        }
         match action {
-            _ if self.is_shop() => self.search_shop(action, story)?,
             Action::Find(_) | Action::Like(_) | Action::Near(..) => {
                 return Err("this picture has no products; choose “Products, by meaning”".into());
             }
@@ -57,20 +59,10 @@ impl Actions for Engine {
         if let Focus::Shop(lookup) = &self.focus {
             return shop::action_buttons(self.settings.show, lookup.as_ref());
         }
-        let is_sample = self.text(1) == documents::SAMPLES.first().copied();
 
-        // The reader's own documents are searched for two words of the first one.
-        let words =
-            self.text(1).map(|text| self.settings.tokenizer().tokens(text)).unwrap_or_default();
-        let [one, other] = match (words.first(), words.last()) {
-            (Some(first), Some(last)) if !is_sample => {
-                [first, last].map(|it| format!("\"{}\"", shortened(&it.word, 90)))
-            }
-            _ => ["cat", "river"].map(String::from),
-        };
-
-        let search = |operator| Action::Search(format!("{one} {operator} {other}"));
-        let mut offers = vec![
+        let (first_word, second_word) = self.example_words();
+        let search = |operator| Action::Search(format!("{first_word} {operator} {second_word}"));
+        let mut buttons = vec![
             ActionButton::new("Search with OR", search("OR"), 'o'),
             ActionButton::new("Search with AND", search("AND"), 'n'),
             ActionButton::new(
@@ -80,25 +72,40 @@ impl Actions for Engine {
             ),
         ];
         if self.settings.refresh == Refresh::Manual {
-            offers.push(ActionButton::new("Refresh", Action::Refresh, 'e'));
+            buttons.push(ActionButton::new("Refresh", Action::Refresh, 'e'));
         }
 
-        offers.push(ActionButton::new("Merge segments", Action::Merge, 'm'));
+        buttons.push(ActionButton::new("Merge segments", Action::Merge, 'm'));
         let (label, act) = if self.is_cut {
             ("Heal the link", Action::Heal)
         } else {
             ("Cut the link", Action::Cut)
         };
-        offers.push(ActionButton::new(label, act, 'c'));
-        offers.push(ActionButton::new("Scan without the index", Action::Scan(one.clone()), 'w'));
+        buttons.push(ActionButton::new(label, act, 'c'));
+        buttons.push(ActionButton::new("Scan without the index", Action::Scan(first_word), 'w'));
         for document in
             self.documents_to_follow().filter(|document| !self.deleted.contains(document))
         {
-            offers.push(
+            buttons.push(
                 ActionButton::new("Delete it", Action::Delete(document), 'd')
                     .about(document_subject(document)),
             );
         }
-        offers
+        buttons
+    }
+}
+
+impl Engine {
+    /// The two words that the buttons search for. For the reader's own documents, they are the
+    /// first and the last word of document 1, in quotation marks.
+    fn example_words(&self) -> (String, String) {
+        let first_document = self.text(1);
+        let is_sample = first_document == documents::SAMPLES.first().copied();
+        let tokens = self.tokens_of(1);
+        let quoted = |word: &str| format!("\"{}\"", shortened(word, 90));
+        match (tokens.first(), tokens.last()) {
+            (Some(first), Some(last)) if !is_sample => (quoted(&first.word), quoted(&last.word)),
+            _ => ("cat".into(), "river".into()),
+        }
     }
 }

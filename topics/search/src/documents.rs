@@ -17,10 +17,10 @@ pub const SAMPLES: [&str; 12] = [
     "The heron waits in the river",
 ];
 
-const KINDS: &[&str] = &["old", "small", "wet", "grey", "young", "hungry", "quiet"];
+const ADJECTIVES: &[&str] = &["old", "small", "wet", "grey", "young", "hungry", "quiet"];
 const ANIMALS: &[&str] =
     &["dog", "bird", "horse", "cat", "fox", "goat", "duck", "owl", "otter", "heron"];
-const DEEDS: &[&str] = &["sleeps", "runs", "waits", "hides", "plays", "eats"];
+const VERBS: &[&str] = &["sleeps", "runs", "waits", "hides", "plays", "eats"];
 const PLACES: &[&str] =
     &["at home", "in a field", "by the river", "on a roof", "near a mill", "under a bridge"];
 
@@ -33,7 +33,7 @@ pub fn generate(count: u32, seed: u64) -> Vec<Rc<str>> {
         words.get(index as usize).copied().unwrap_or_default()
     };
     let sentences = std::iter::repeat_with(|| {
-        ["The", pick(KINDS), pick(ANIMALS), pick(DEEDS), pick(PLACES)].join(" ").into()
+        ["The", pick(ADJECTIVES), pick(ANIMALS), pick(VERBS), pick(PLACES)].join(" ").into()
     });
     SAMPLES.into_iter().map(Rc::from).chain(sentences).take(count as usize).collect()
 }

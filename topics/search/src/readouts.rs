@@ -1,4 +1,4 @@
-//! The readouts and checks.
+//! The numbers that are shown beside the picture, and which checks apply.
 
 use crate::engine::Invariant;
 use crate::engine::{Engine, Focus};
@@ -30,6 +30,7 @@ impl Readouts for Engine {
             return of_shop(lookup.as_ref());
         }
 
+        // The search on the screen, if any, with the postings that it has visibly read.
         let shown = match &engine.focus {
             Focus::Search { search, reads, .. } => Some((search, reads_shown(moment, *reads))),
             _ => None,
@@ -37,12 +38,11 @@ impl Readouts for Engine {
         let hits = shown.map(|(search, reads)| search.hits(reads));
         let first = best(hits.unwrap_or_default(), 1).first().copied();
         let of_search = |key, label, figure: Option<usize>| {
-            Readout::number(key, figure.map(|it| it as f64), 0, "", "").labelled(label)
+            Readout::number(key, figure.map(|figure| figure as f64), 0, "", "").labelled(label)
         };
         let words: u32 = engine.segments.iter().flat_map(|segment| segment.lengths.values()).sum();
-        let scanned =
-            if let Focus::Scan(scan) = &engine.focus { Some(scan.words_read) } else { None };
-        let mut all = vec![
+
+        let mut readouts = vec![
             of_search("read", "postings read", shown.map(|(_, reads)| reads)),
             of_search("scored", "documents scored", hits.map(<[_]>::len)),
             Readout::number(
@@ -59,13 +59,13 @@ impl Readouts for Engine {
             Readout::count("total-read", engine.postings_read, ""),
             Readout::count("total-missed", engine.matches_missed, ""),
         ];
-        all.extend(
-            shown.map(|(search, _)| {
-                Readout::count("missed", search.missed.len(), "documents missed")
-            }),
-        );
-        all.extend(scanned.map(|words| Readout::count("scanned", words, "words read")));
-        all
+        if let Some((search, _)) = shown {
+            readouts.push(Readout::count("missed", search.missed.len(), "documents missed"));
+        }
+        if let Focus::Scan(scan) = &engine.focus {
+            readouts.push(Readout::count("scanned", scan.words_read, "words read"));
+        }
+        readouts
     }
 
     fn checks(&self) -> &'static [Claim] {

@@ -110,8 +110,12 @@ impl SettingRules for Settings {
         if self.show != Show::Documents {
             return name == "find";
         }
-        name != "find"
-            && (name != "seed" || self.documents as usize > crate::documents::SAMPLES.len())
+        match name {
+            "find" => false,
+            // Only the documents after the samples are random.
+            "seed" => self.documents as usize > crate::documents::SAMPLES.len(),
+            _ => true,
+        }
     }
 
     fn matters(&self, setting: Setting) -> bool {
@@ -119,7 +123,8 @@ impl SettingRules for Settings {
             Setting::Show | Setting::Top => true,
             Setting::Probes | Setting::Widens => self.show == Show::Cells,
             Setting::OnlyOnSale => self.has_map(),
-            _ => self.show == Show::Documents && (setting != Setting::Counting || self.shards > 1),
+            Setting::Counting => self.show == Show::Documents && self.shards > 1,
+            _ => self.show == Show::Documents,
         }
     }
 }

@@ -1,6 +1,6 @@
-//! The things that the reader can follow, and the picture in words.
+//! The objects in the picture that the reader can follow, and its description for screen readers.
 
-use crate::engine::{Change, Engine, Focus, Place};
+use crate::engine::{Change, Engine, Focus, Holdup};
 use crate::model::best;
 use crate::shop::{self, catalogue};
 use draw::scene::Subject;
@@ -26,7 +26,7 @@ impl Subjects for Engine {
 
     fn subject_info(&self, subject: Subject) -> Option<SubjectInfo> {
         match (SubjectKind::of(subject), self.is_shop()) {
-            (Some(SubjectKind::Product), true) => return product_thing(subject.id.checked_sub(1)?),
+            (Some(SubjectKind::Product), true) => return product_info(subject.id.checked_sub(1)?),
             (Some(SubjectKind::Document), false) => {}
             _ => return None,
         }
@@ -34,18 +34,16 @@ impl Subjects for Engine {
         let document = subject.id;
         let is_deleted = self.deleted.contains(&document);
         let change = if is_deleted { Change::Delete(document) } else { Change::Add(document) };
-        let delay = match self.place_of(change) {
+        let delay = match self.holdup_of(change) {
             None => "",
-            Some(Place::Buffer) => "; the change is in the buffer",
-            Some(Place::Outbox) => "; the change is in the outbox",
-            Some(Place::Lost) => "; the index has missed the change",
+            Some(Holdup::Buffer) => "; the change is in the buffer",
+            Some(Holdup::Outbox) => "; the change is in the outbox",
+            Some(Holdup::Lost) => "; the index has missed the change",
         };
 
-        let state = format!(
-            "“{}”{}{delay}",
-            shortened(self.text(document)?, 100),
-            if is_deleted { ", deleted" } else { "" }
-        );
+        let text = shortened(self.text(document)?, 100);
+        let deleted = if is_deleted { ", deleted" } else { "" };
+        let state = format!("“{text}”{deleted}{delay}");
         Some(SubjectInfo { name: format!("Document {document}"), state })
     }
 
@@ -87,7 +85,7 @@ impl Engine {
     }
 }
 
-fn product_thing(product: u32) -> Option<SubjectInfo> {
+fn product_info(product: u32) -> Option<SubjectInfo> {
     let (name, [softness, size]) = catalogue::PRODUCTS.get(product as usize)?;
     let sale = if catalogue::is_on_sale(product) { ", on sale" } else { "" };
     Some(SubjectInfo {

@@ -1,10 +1,10 @@
-//! Rules of the reader that have many cases.
+//! How pasted texts are recognised and read as documents.
 
 use explainer::Fit;
 use search::REGISTRATION;
 
 #[test]
-fn each_text_gets_its_answer() {
+fn lines_tables_and_json_are_told_apart() {
     for (text, expected) in [
         ("Wait, then retry\nStop, then start", "2 documents, one in each"),
         ("title\nRed fig\nRipe pear", "2 documents"),

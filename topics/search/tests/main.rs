@@ -1,4 +1,4 @@
-//! The laws, and this topic's own tests.
+//! The test suite that all topics share, and this topic's own tests.
 #![cfg(test)]
 
 mod import;
@@ -15,6 +15,7 @@ testkit::suite!(
     features: [agreement, imports, pastes, recordings, script, summary]
 );
 
+/// Whether a check must hold in a random run with these settings and actions.
 fn must_hold(facts: &RunFacts, check: &str) -> bool {
     match check {
         "complete" => !facts.did(&["add"]),

@@ -28,13 +28,13 @@ fn has_empty_optional_not(
 }
 
 /// Whether an expression, or a part of it, passes a test.
-fn has(expression: &Expression, test: &dyn Fn(&Expression) -> bool) -> bool {
+fn any_part(expression: &Expression, test: &dyn Fn(&Expression) -> bool) -> bool {
     test(expression)
         || match expression {
             Expression::Phrase(_) => false,
             Expression::And(left, right)
             | Expression::Or(left, right)
-            | Expression::Not(left, right) => has(left, test) || has(right, test),
+            | Expression::Not(left, right) => any_part(left, test) || any_part(right, test),
         }
 }
 
@@ -42,12 +42,16 @@ fn has(expression: &Expression, test: &dyn Fn(&Expression) -> bool) -> bool {
 /// leave a word out of a score: after the document “b q p”, `a OR b AND ("p q" OR c)` scores only
 /// the b of “b c”.
 fn has_inner_and_with_phrase(query: &Query) -> bool {
-    let is_long = |it: &Expression| matches!(it, Expression::Phrase(phrase) if query.phrases[*phrase].len() > 1);
-    let is_or = |it: &Expression| matches!(it, Expression::Or(..));
-    let is_such_and =
-        |it: &Expression| matches!(it, Expression::And(..)) && has(it, &is_or) && has(it, &is_long);
-    has(&query.expression, &|it| {
-        matches!(it, Expression::Or(..) | Expression::Not(..)) && has(it, &is_such_and)
+    let is_long = |part: &Expression| match part {
+        Expression::Phrase(phrase) => query.phrases[*phrase].len() > 1,
+        _ => false,
+    };
+    let is_or = |part: &Expression| matches!(part, Expression::Or(..));
+    let is_such_and = |part: &Expression| {
+        matches!(part, Expression::And(..)) && any_part(part, &is_or) && any_part(part, &is_long)
+    };
+    any_part(&query.expression, &|part| {
+        matches!(part, Expression::Or(..) | Expression::Not(..)) && any_part(part, &is_such_and)
     })
 }
 
@@ -81,24 +85,21 @@ fn queries_have_the_recorded_matches_scores_and_order() {
             (1..).zip(case.list("documents").iter().map(Value::to::<&str>)).collect();
         let segments: Vec<_> =
             documents.chunks(17).map(|part| Segment::of(0, part, tokenizer(case))).collect();
+        let segments: Vec<_> = segments.iter().collect();
+
+        // A record is the query's text, and its rows of document and score, or null for an error.
         for asked in case.list("queries") {
             let query = Query::parse(asked.text(0), tokenizer(case));
-            if query
-                .as_ref()
-                .is_err_and(|why| why.contains("no letters") || why.contains("at most"))
-            {
+            let is_beyond_model =
+                |why: &String| why.contains("no letters") || why.contains("at most");
+            if query.as_ref().is_err_and(is_beyond_model) {
                 continue;
             }
 
             matched += 1;
             assert_eq!(query.is_err(), asked[1].is_null(), "{asked}: {query:?}");
             let Ok(query) = query else { continue };
-            let hits = search(
-                &query,
-                &segments.iter().collect::<Vec<_>>(),
-                &Options { skip: 3, ..Options::default() },
-            )
-            .hits;
+            let hits = search(&query, &segments, &Options { skip: 3, ..Options::default() }).hits;
 
             let rows = asked.list(1).iter().map(|row| (row.u32(0), row.f64(1)));
             let mut documents: Vec<_> = rows.clone().map(|(document, _)| document).collect();
@@ -108,11 +109,11 @@ fn queries_have_the_recorded_matches_scores_and_order() {
                 documents,
                 "{asked}"
             );
+
+            // Scores are compared too, except in the two forms that SQLite scores differently.
             let is_empty = |part: &Expression| {
                 let part = Query { expression: part.clone(), ..query.clone() };
-                search(&part, &segments.iter().collect::<Vec<_>>(), &Options::default())
-                    .hits
-                    .is_empty()
+                search(&part, &segments, &Options::default()).hits.is_empty()
             };
             if has_empty_optional_not(&query.expression, false, &is_empty)
                 || has_inner_and_with_phrase(&query)

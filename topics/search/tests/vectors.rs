@@ -37,7 +37,9 @@ fn neighbours_are_the_recorded_ones() {
             assert_eq!(probed.cells, asked.list_of::<u32>("cells"), "{asked}");
             assert_eq!(probed.results, asked.list_of::<u32>("probed"), "{asked}");
             assert_eq!(widened.results, asked.list_of::<u32>("widened"), "{asked}");
-            inexact += usize::from(asked["probed"] != asked["exact"]);
+            if asked["probed"] != asked["exact"] {
+                inexact += 1;
+            }
             count += 1;
         }
 

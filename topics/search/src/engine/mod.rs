@@ -1,4 +1,8 @@
-//! A database of documents, and the index that follows it.
+//! The simulation: a database of documents, and a search index that is kept up to date with it.
+//!
+//! A change is written to the database, is sent over a link to the index's buffer, and becomes
+//! visible to searches when a *refresh* turns the buffer into a *segment* (an immutable inverted
+//! index). Each operation runs at once, and records its steps for the `steps` kit to animate.
 
 mod scanning;
 mod searching;
@@ -10,7 +14,7 @@ pub use searching::Search;
 
 use crate::documents;
 use crate::import::OwnDocuments;
-use crate::model::Segment;
+use crate::model::{Segment, Token};
 use crate::settings::{Action, Settings, Show};
 use crate::shop::{self, Lookup};
 use sim::Micros;
@@ -51,15 +55,18 @@ impl Change {
     }
 }
 
-/// Where a change is that searches do not see.
+/// Where a change is that the database has made, but searches do not see yet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Place {
+pub enum Holdup {
+    /// In the index's memory, until the next refresh.
     Buffer,
+    /// In the database's outbox, until the cut link is back.
     Outbox,
+    /// Sent while the link was cut, and never sent again.
     Lost,
 }
 
-/// How far a new document has come.
+/// How far a new document has come: split into words, turned into terms, or sent to the index.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Hash)]
 pub enum Stage {
     Words,
@@ -93,7 +100,9 @@ pub struct Engine {
     pub segments: Vec<Rc<Segment>>,
     /// The documents that the index knows to be deleted. They stay in their segments until a merge.
     pub tombstones: Vec<u32>,
-    pub unseen: Vec<(Change, Place)>,
+    /// The changes that searches do not see.
+    pub unseen: Vec<(Change, Holdup)>,
+    /// Whether the link from the database to the index is cut.
     pub is_cut: bool,
     pub focus: Focus,
     /// Totals over all searches.
@@ -110,6 +119,8 @@ impl Simulation for Engine {
     fn new(settings: &Settings, seed: u64, own: &OwnDocuments) -> Engine {
         let texts =
             own.0.clone().unwrap_or_else(|| documents::generate(settings.documents, seed).into());
+
+        // Each shard starts with one segment of consecutive documents.
         let numbered: Vec<(u32, &str)> = (1..).zip(texts.iter().map(|text| &**text)).collect();
         let per_shard = numbered.len().div_ceil(settings.shards.max(1) as usize).max(1);
         let shards = (0..).zip(numbered.chunks(per_shard));
@@ -154,11 +165,15 @@ impl Simulation for Engine {
     fn bytes(&self, earlier: &Engine) -> usize {
         const PER_POSTING: usize = 120;
         const PER_READ: usize = 80;
-        let new = self
-            .segments
-            .iter()
-            .filter(|it| !earlier.segments.iter().any(|old| Rc::ptr_eq(it, old)));
-        let reads = match (&self.focus, &earlier.focus) {
+        const PER_HANDLE: usize = 16;
+        const FIXED: usize = 256;
+
+        let is_new =
+            |segment: &&Rc<Segment>| !earlier.segments.iter().any(|old| Rc::ptr_eq(segment, old));
+        let new_segments = self.segments.iter().filter(is_new);
+        let new_postings: usize = new_segments.map(|segment| posting_count(segment)).sum();
+
+        let new_reads: usize = match (&self.focus, &earlier.focus) {
             (Focus::Search { search, .. }, Focus::Search { search: old, .. })
                 if Rc::ptr_eq(search, old) =>
             {
@@ -170,10 +185,7 @@ impl Simulation for Engine {
 
         let texts = if Rc::ptr_eq(&self.texts, &earlier.texts) { 0 } else { self.texts.len() };
         let handles = texts + self.segments.len() + self.unseen.len() + self.deleted.len();
-        new.map(|segment| entries(segment) * PER_POSTING).sum::<usize>()
-            + reads * PER_READ
-            + handles * 16
-            + 256
+        new_postings * PER_POSTING + new_reads * PER_READ + handles * PER_HANDLE + FIXED
     }
 }
 
@@ -190,11 +202,17 @@ impl Engine {
         self.texts.get((document as usize).checked_sub(1)?).map(|text| &**text)
     }
 
-    pub fn place_of(&self, change: Change) -> Option<Place> {
+    /// The words of a document with their terms, or none if there is no such document.
+    pub fn tokens_of(&self, document: u32) -> Vec<Token> {
+        self.settings.tokenizer().tokens(self.text(document).unwrap_or_default())
+    }
+
+    /// Where a change is held up, or `None` if searches see it.
+    pub fn holdup_of(&self, change: Change) -> Option<Holdup> {
         self.unseen.iter().find(|(unseen, _)| *unseen == change).map(|(_, place)| *place)
     }
 
-    pub fn changes_in(&self, place: Place) -> impl Iterator<Item = Change> {
+    pub fn changes_in(&self, place: Holdup) -> impl Iterator<Item = Change> {
         self.unseen.iter().filter(move |(_, at)| *at == place).map(|(change, _)| *change)
     }
 
@@ -202,7 +220,7 @@ impl Engine {
     fn segment_of(&self, changes: impl Iterator<Item = Change>) -> Segment {
         let added = changes.filter(|change| matches!(change, Change::Add(_))).map(Change::document);
         let documents: Vec<(u32, &str)> =
-            added.filter_map(|it| Some((it, self.text(it)?))).collect();
+            added.filter_map(|document| Some((document, self.text(document)?))).collect();
         Segment::of(self.settings.shards.saturating_sub(1), &documents, self.settings.tokenizer())
     }
 
@@ -210,16 +228,15 @@ impl Engine {
     pub fn common_terms(&self, most: usize) -> Vec<&str> {
         let mut common: Vec<(usize, &str)> = Vec::new();
         for (term, list) in self.segments.first().into_iter().flat_map(|segment| &segment.lists) {
-            common.insert(
-                common.partition_point(|(length, _)| *length >= list.len()),
-                (list.len(), term),
-            );
+            let rank = common.partition_point(|(length, _)| *length >= list.len());
+            common.insert(rank, (list.len(), term));
             common.truncate(most);
         }
         common.into_iter().map(|(_, term)| term).collect()
     }
 }
 
-pub fn entries(segment: &Segment) -> usize {
+/// The total length of a segment's posting lists.
+pub fn posting_count(segment: &Segment) -> usize {
     segment.lists.values().map(Vec::len).sum()
 }

@@ -36,11 +36,13 @@ impl Engine {
             .filter(|(document, _)| !self.deleted.contains(document))
     }
 
+    /// Looks for one word in all documents, in at most `MOST_STEPS` batches.
     pub fn scan(&mut self, text: &str, story: &mut Story<Engine>) -> Result<(), String> {
         let tokenizer = self.settings.tokenizer();
         let [wanted] = &tokenizer.tokens(text)[..] else {
             return Err("a scan looks for exactly one word; write one, such as cat".into());
         };
+
         let mut scan =
             Scan { word: wanted.word.clone(), term: wanted.term.clone(), ..Scan::default() };
         let step = |touch| Step::new(touch, ()).lasting(STEP_TIME);
@@ -57,8 +59,9 @@ impl Engine {
             for (document, tokens) in batch {
                 scan.reached = *document;
                 scan.words_read += tokens.len();
-                scan.documents_found +=
-                    usize::from(tokens.iter().any(|token| token.term == scan.term));
+                if tokens.iter().any(|token| token.term == scan.term) {
+                    scan.documents_found += 1;
+                }
             }
             self.focus = Focus::Scan(scan.clone());
             story.tell(self, step(Touch::Visited).times(batch.len() as u32));

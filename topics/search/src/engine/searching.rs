@@ -1,4 +1,5 @@
-//! A search, told as the entries that it reads.
+//! Runs a search, and replays the postings that it has read as the steps of an animation. The last
+//! step compares the results with the database, to report what the index has got wrong.
 
 use super::{Engine, Focus};
 use crate::engine::Invariant;
@@ -11,10 +12,11 @@ use std::rc::Rc;
 use steps::{STEP, Step, Story, Touch};
 
 /// The walk through the lists takes at most this long, and this many steps.
-const WALK: Micros = 4 * SECOND;
+const LONGEST_WALK: Micros = 4 * SECOND;
 const MOST_STEPS: usize = 40;
-const CONCLUSION: Micros = 1_500 * MS;
+const CONCLUSION_TIME: Micros = 1_500 * MS;
 
+/// A finished search, with all that the picture and the checks need.
 #[derive(Hash)]
 pub struct Search {
     pub text: String,
@@ -39,6 +41,7 @@ impl Search {
 }
 
 impl Engine {
+    /// Searches the index, without animating it.
     fn run(&self, text: &str) -> Result<Search, String> {
         let settings = &self.settings;
         let top = self.settings.top as usize;
@@ -59,16 +62,14 @@ impl Engine {
                 search(&query, &segments, &Options { counts_per_shard: false, ..options });
             best(&overall.hits, top).into_iter().cloned().collect()
         });
+
+        // What the index misses is what the query finds in the documents that have not reached it.
         let unseen = self.segment_of(self.unseen.iter().map(|(change, _)| *change));
         let missed =
             search(&query, &[&unseen], &Options { deleted: &self.deleted, ..Options::default() });
         let missed = missed.hits.iter().map(|hit| hit.document).collect();
-        let ghosts = outcome
-            .hits
-            .iter()
-            .map(|hit| hit.document)
-            .filter(|it| self.deleted.contains(it))
-            .collect();
+        let found = outcome.hits.iter().map(|hit| hit.document);
+        let ghosts = found.filter(|document| self.deleted.contains(document)).collect();
 
         let lists = query.words.iter().map(|word| self.documents_with(word)).collect();
         Ok(Search {
@@ -82,6 +83,7 @@ impl Engine {
         })
     }
 
+    /// The documents in a word's posting lists, over all segments.
     pub fn documents_with(&self, word: &Word) -> Vec<u32> {
         let mut documents = Vec::new();
         for segment in &self.segments {
@@ -101,7 +103,7 @@ impl Engine {
 
         let reads = &search.outcome.reads;
         let batches = reads.chunks(reads.len().div_ceil(MOST_STEPS).max(1));
-        let duration = STEP.min(WALK / batches.len().max(1) as Micros);
+        let duration = STEP.min(LONGEST_WALK / batches.len().max(1) as Micros);
         let mut read = 0;
         for batch in batches {
             read += batch.len();
@@ -119,35 +121,11 @@ impl Engine {
         Ok(())
     }
 
+    /// Adds the last step, which shows the ranking or the first fault.
     fn conclude(&self, search: &Search, story: &mut Story<Engine>) {
         let hits = &search.outcome.hits;
         let best = best(hits, self.settings.top as usize);
-        let mut faults = Vec::new();
-        if let Some(document) = search.missed.first() {
-            faults.push((
-                Invariant::Complete,
-                format!("Document {document} matches, but is in no segment."),
-            ));
-        }
-
-        if let Some(document) = search.ghosts.first() {
-            faults.push((
-                Invariant::NoGhosts,
-                format!("Document {document} is found, but the database has deleted it."),
-            ));
-        }
-
-        let mut pairs = best.iter().zip(search.best_overall.iter().flatten());
-        if let Some((here, overall)) =
-            pairs.find(|(here, overall)| here.document != overall.document)
-        {
-            let here = here.document;
-            let overall = overall.document;
-            faults.push((
-                Invariant::SameOrder,
-                format!("Document {here} stands where one index would put document {overall}."),
-            ));
-        }
+        let faults = faults(search, &best);
 
         let (head, text, tone) = match faults.first() {
             Some((Invariant::SameOrder, why)) => {
@@ -169,13 +147,34 @@ impl Engine {
 
         let step = Step::new(Touch::Compared, ())
             .times(hits.len() as u32)
-            .lasting(CONCLUSION)
+            .lasting(CONCLUSION_TIME)
             .in_tone(tone);
         story.tell(self, step.saying(head, text));
     }
 }
 
-/// Who leads, and whether all results are shown.
+/// The checks that a search violates, each with the reason. `best` are the results that it returns.
+fn faults(search: &Search, best: &[&Hit]) -> Vec<(Invariant, String)> {
+    let mut faults = Vec::new();
+    if let Some(document) = search.missed.first() {
+        let why = format!("Document {document} matches, but is in no segment.");
+        faults.push((Invariant::Complete, why));
+    }
+    if let Some(document) = search.ghosts.first() {
+        let why = format!("Document {document} is found, but the database has deleted it.");
+        faults.push((Invariant::NoGhosts, why));
+    }
+
+    let ranks = best.iter().zip(search.best_overall.iter().flatten());
+    let mut documents = ranks.map(|(here, overall)| (here.document, overall.document));
+    if let Some((here, overall)) = documents.find(|(here, overall)| here != overall) {
+        let why = format!("Document {here} stands where one index would put document {overall}.");
+        faults.push((Invariant::SameOrder, why));
+    }
+    faults
+}
+
+/// Says which document has the best score, and whether all results are returned.
 fn ranking(hits: &[Hit], best: &[&Hit]) -> String {
     let Some(first) = best.first() else { return "Nothing in the index matches.".into() };
     let leader = match hits.iter().filter(|hit| hit.score == first.score).count() {

@@ -1,6 +1,8 @@
-//! Changes on their way from the database into segments.
+//! The operations that change the index. An added or deleted document is first sent to the buffer,
+//! a refresh turns the buffer into a segment, and a merge joins segments. While the link to the
+//! index is cut, a change waits in the outbox or is lost.
 
-use super::{Change, Engine, Focus, Place, Stage, entries};
+use super::{Change, Engine, Focus, Holdup, Stage, posting_count};
 use crate::model::Segment;
 use crate::settings::{Delivery, Refresh};
 use crate::subjects::document_subject;
@@ -11,7 +13,7 @@ use std::rc::Rc;
 use steps::{Step, Story, Touch};
 
 const MOST_CHARACTERS: usize = 250;
-const SENDING: Micros = 1_800 * MS;
+const SENDING_TIME: Micros = 1_800 * MS;
 
 impl Engine {
     pub fn add(&mut self, text: &str, story: &mut Story<Engine>) -> Result<(), String> {
@@ -27,15 +29,18 @@ impl Engine {
         }
         Rc::make_mut(&mut self.texts).push(text.replace(char::is_control, " ").into());
         let document = self.last_document();
+
         let step = || Step::new(Touch::Moved, ()).about(document_subject(document));
         self.focus = Focus::Document(document, Stage::Words);
         let split = format!("It is split into {}.", count(words, "word"));
         story.tell(self, step().saying(format!("The database stores document {document}"), split));
+
         self.focus = Focus::Document(document, Stage::Terms);
         story.tell(
             self,
             step().saying("Words become terms", "Every query will be changed in the same way."),
         );
+
         self.focus = Focus::Document(document, Stage::Sent);
         self.send(Change::Add(document), story);
         Ok(())
@@ -52,59 +57,67 @@ impl Engine {
         Ok(())
     }
 
+    /// Sends a change of the database towards the index.
     fn send(&mut self, change: Change, story: &mut Story<Engine>) {
         let (place, fate, why, tone) = match (self.is_cut, self.settings.delivery) {
             (false, _) => (
-                Place::Buffer,
+                Holdup::Buffer,
                 "is in the buffer",
                 "The change is in memory, and not yet in a segment.",
                 Tone::Plain,
             ),
             (true, Delivery::Outbox) => (
-                Place::Outbox,
+                Holdup::Outbox,
                 "waits in the outbox",
                 "It is sent when the link is back.",
                 Tone::Warn,
             ),
             (true, Delivery::Dual) => (
-                Place::Lost,
+                Holdup::Lost,
                 "never reaches the index",
                 "Only the database has the change.",
                 Tone::Bad,
             ),
         };
         self.unseen.push((change, place));
+
         let head = match change {
             Change::Add(document) => format!("Document {document} {fate}"),
             Change::Delete(document) => format!("The deletion of document {document} {fate}"),
         };
-        let written = if place == Place::Buffer {
-            entries(&self.segment_of([change].into_iter()))
+        let written = if place == Holdup::Buffer {
+            posting_count(&self.segment_of([change].into_iter()))
         } else {
             0
         };
         let step =
-            Step::new(Touch::Written, ()).times(written as u32).lasting(SENDING).in_tone(tone);
+            Step::new(Touch::Written, ()).times(written as u32).lasting(SENDING_TIME).in_tone(tone);
         story.tell(self, step.saying(head, why).about(document_subject(change.document())));
     }
 
     pub fn has_buffer(&self) -> bool {
-        self.changes_in(Place::Buffer).next().is_some()
+        self.changes_in(Holdup::Buffer).next().is_some()
     }
 
     pub fn is_refresh_due(&self) -> bool {
         self.settings.refresh == Refresh::Auto && self.has_buffer()
     }
 
+    /// Makes the buffered changes visible: new documents form a segment, and deletions become
+    /// tombstones.
     pub fn refresh(&mut self, story: &mut Story<Engine>) {
-        let changes: Vec<Change> = self.changes_in(Place::Buffer).collect();
+        let changes: Vec<Change> = self.changes_in(Holdup::Buffer).collect();
         let segment = self.segment_of(changes.iter().copied());
-        let written = entries(&segment);
-        self.segments.extend((written > 0).then(|| segment.into()));
-        self.tombstones.extend(
-            changes.iter().filter(|it| matches!(it, Change::Delete(_))).map(|it| it.document()),
-        );
-        self.unseen.retain(|(_, place)| *place != Place::Buffer);
+        let written = posting_count(&segment);
+        if written > 0 {
+            self.segments.push(segment.into());
+        }
+        for change in &changes {
+            if let Change::Delete(document) = *change {
+                self.tombstones.push(document);
+            }
+        }
+        self.unseen.retain(|(_, place)| *place != Holdup::Buffer);
         if !matches!(self.focus, Focus::Document(..)) {
             self.focus = Focus::Index;
         }
@@ -121,21 +134,26 @@ impl Engine {
         );
     }
 
+    /// Rewrites each shard's segments as one, without the deleted documents.
     pub fn merge(&mut self, story: &mut Story<Engine>) {
         let mut merged = Vec::new();
         let mut written = 0;
-        for shard in self.segments.chunk_by(|one, other| one.shard == other.shard) {
-            match shard {
-                [only] if !self.tombstones.iter().any(|it| only.lengths.contains_key(it)) => {
-                    merged.push(only.clone())
-                }
-                [first, ..] => {
-                    let mut whole = Segment { shard: first.shard, ..Segment::default() };
-                    shard.iter().for_each(|segment| whole.absorb(segment, &self.tombstones));
-                    written += entries(&whole);
-                    merged.extend((!whole.lengths.is_empty()).then(|| whole.into()));
-                }
-                [] => {}
+        for segments in self.segments.chunk_by(|left, right| left.shard == right.shard) {
+            let Some(first) = segments.first() else { continue };
+            let is_in_first = |document| first.lengths.contains_key(document);
+            let is_already_merged = segments.len() == 1 && !self.tombstones.iter().any(is_in_first);
+            if is_already_merged {
+                merged.push(first.clone());
+                continue;
+            }
+
+            let mut whole = Segment { shard: first.shard, ..Segment::default() };
+            for segment in segments {
+                whole.absorb(segment, &self.tombstones);
+            }
+            written += posting_count(&whole);
+            if !whole.lengths.is_empty() {
+                merged.push(whole.into());
             }
         }
 
@@ -150,6 +168,7 @@ impl Engine {
         story.tell(self, step.saying("The segments are merged", text));
     }
 
+    /// Cuts or restores the link. The outbox empties into the buffer when it is restored.
     pub fn set_cut(&mut self, is_cut: bool, story: &mut Story<Engine>) -> Result<(), String> {
         let (head, text) = match (self.is_cut, is_cut) {
             (true, true) => return Err("the link is already cut; heal it first".into()),
@@ -162,8 +181,8 @@ impl Engine {
         };
         self.is_cut = is_cut;
         self.focus = Focus::Index;
-        for (_, place) in self.unseen.iter_mut().filter(|(_, place)| *place == Place::Outbox) {
-            *place = Place::Buffer;
+        for (_, place) in self.unseen.iter_mut().filter(|(_, place)| *place == Holdup::Outbox) {
+            *place = Holdup::Buffer;
         }
         story.tell(self, Step::new(Touch::Moved, ()).saying(head, text));
         Ok(())

@@ -1,4 +1,5 @@
-//! The reader's own documents: one in each line, or one field of a table or of JSON.
+//! Imports the reader's own documents: one in each line, or one field of a table or of JSON.
+//! `fields` guesses which of these a paste is, and `rules` comments on the result.
 
 mod fields;
 mod rules;
@@ -19,6 +20,7 @@ const MOST_TEXT_BYTES: usize = 200_000;
 const MOST_FILE_BYTES: usize = 16 << 20;
 const LONGEST_IN_LINK: usize = 4_000;
 
+/// The imported texts, or `None` while the generated documents are used.
 #[derive(Clone, Default)]
 pub struct OwnDocuments(pub Option<Rc<Vec<Rc<str>>>>);
 
@@ -56,19 +58,20 @@ impl OwnData for OwnDocuments {
     }
 
     fn read_link(&mut self, key: &str, value: &str) -> Option<Result<(), String>> {
-        (key == "texts").then(|| {
-            if value.len() > LONGEST_IN_LINK {
-                return Err(
-                    "documents in a link may have at most 4,000 bytes; paste them instead".into()
-                );
-            }
-            let texts: Vec<Rc<str>> = value.lines().filter_map(document).collect();
-            if texts.is_empty() {
-                return Err("there is no word; write one document in each line".into());
-            }
-            self.0 = Some(texts.into());
-            Ok(())
-        })
+        if key != "texts" {
+            return None;
+        }
+        if value.len() > LONGEST_IN_LINK {
+            let why = "documents in a link may have at most 4,000 bytes; paste them instead";
+            return Some(Err(why.into()));
+        }
+
+        let texts: Vec<Rc<str>> = value.lines().filter_map(document).collect();
+        if texts.is_empty() {
+            return Some(Err("there is no word; write one document in each line".into()));
+        }
+        self.0 = Some(texts.into());
+        Some(Ok(()))
     }
 
     fn replaces(&self, setting: &SettingSpec) -> bool {
@@ -78,10 +81,13 @@ impl OwnData for OwnDocuments {
 
 /// A text as a document, if it has a word.
 fn document(text: &str) -> Option<Rc<str>> {
-    (!Tokenizer::Unicode61.tokens(text).is_empty())
-        .then(|| text.replace(char::is_control, " ").trim().into())
+    if Tokenizer::Unicode61.tokens(text).is_empty() {
+        return None;
+    }
+    Some(text.replace(char::is_control, " ").trim().into())
 }
 
+/// The documents that have been read so far.
 #[derive(Default)]
 struct Collection {
     texts: Vec<Rc<str>>,
@@ -98,7 +104,9 @@ impl Collection {
     }
 
     fn push(&mut self, text: &str, at: Span) -> Result<(), String> {
-        self.markup = self.markup.or((text.contains("</") || text.contains("<br")).then_some(at));
+        if text.contains("</") || text.contains("<br") {
+            self.markup.get_or_insert(at);
+        }
         self.bytes = self.bytes.saturating_add(text.len());
         if !self.is_too_large() {
             self.texts.push(
@@ -109,9 +117,11 @@ impl Collection {
     }
 }
 
+/// Reads a paste line by line.
 #[derive(Default)]
 struct Documents {
-    /// With the field of the text. `None` if each line is a document.
+    /// The parser of the records, and the field that has the text. `None` if each line is a
+    /// document.
     table: Option<(Records, Place)>,
     /// Whether the next line is the name of the only column.
     is_at_title: bool,
@@ -119,7 +129,7 @@ struct Documents {
 }
 
 /// Whether a line is blank, a rule, or an end of a list in a program: `docs = [`.
-fn is_frame(line: &str) -> bool {
+fn is_decoration(line: &str) -> bool {
     records::is_margin(line) || line.ends_with("= [") || ["", "]", "];"].contains(&line)
 }
 
@@ -156,6 +166,7 @@ impl Rows for Documents {
     fn line(&mut self, line: Line) -> Result<(), String> {
         match &mut self.table {
             Some((records, place)) => records.line(line, &mut |row| {
+                // A field can have several values, which together make one document.
                 let parts: Vec<_> =
                     [row.get(Some(place))].into_iter().chain(row.further(place)).collect();
                 if parts == [""] {
@@ -163,8 +174,11 @@ impl Rows for Documents {
                 }
                 self.collection.push(&parts.join(" "), row.span(place))
             })?,
-            None if is_frame(line.text.trim()) => {}
-            None if std::mem::take(&mut self.is_at_title) => line.skip("a heading"),
+            None if is_decoration(line.text.trim()) => {}
+            None if self.is_at_title => {
+                self.is_at_title = false;
+                line.skip("a heading");
+            }
             None => self.collection.push(line.text, line.mark(line.text, "text"))?,
         }
         Ok(())

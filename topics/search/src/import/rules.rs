@@ -1,4 +1,4 @@
-//! What an index makes of the reader's documents.
+//! The findings about imported documents: how many terms they have, and what the index drops.
 
 use super::Collection;
 use crate::model::{Segment, Tokenizer};
@@ -17,8 +17,9 @@ fn markup(collection: &Collection) -> Option<Finding> {
 
 fn terms(collection: &Collection) -> Option<Finding> {
     let numbered: Vec<_> = (1..).zip(collection.texts.iter().map(|text| &**text)).collect();
-    let [words, stems] = [Tokenizer::Unicode61, Tokenizer::Porter]
-        .map(|it| Segment::of(0, &numbered, it).lists.len());
+    let count_terms = |tokenizer| Segment::of(0, &numbered, tokenizer).lists.len();
+    let words = count_terms(Tokenizer::Unicode61);
+    let stems = count_terms(Tokenizer::Porter);
     let head =
         format!("The index has {}, or {}.", count(words, "different word"), count(stems, "stem"));
     Some(
@@ -28,7 +29,8 @@ fn terms(collection: &Collection) -> Option<Finding> {
     )
 }
 
-/// The usual reason why a search for a code or a name such as C++ finds the wrong documents.
+/// Warns that symbols inside words are dropped, which is the usual reason why a search for a name
+/// such as C++ finds the wrong documents.
 fn split_word(collection: &Collection) -> Option<Finding> {
     let mut words = collection.texts.iter().flat_map(|text| text.split_whitespace());
     let word = words.find(|word| {

@@ -1,4 +1,6 @@
-//! Cursors that walk the posting lists of a query side by side, and only ever move forward.
+//! Finds the documents that match a query. Each word of the query has a cursor in its posting list
+//! (the sorted documents that contain the word). The cursors only ever move forward, and every
+//! entry that they visit is recorded, so that the picture can replay the search.
 
 use super::{Expression, Posting, Query, Segment};
 use std::borrow::Cow;
@@ -29,7 +31,8 @@ impl Cursor<'_> {
 pub struct Walk<'a> {
     query: &'a Query,
     cursors: Vec<Cursor<'a>>,
-    /// Every this many entries, one points this far ahead. Below 2, there are no skip pointers.
+    /// The distance of skip pointers: every `skip`-th entry points `skip` entries ahead. Below 2,
+    /// there are none.
     skip: usize,
     pub reads: Vec<Read>,
 }
@@ -41,7 +44,8 @@ impl<'a> Walk<'a> {
         Walk { query, cursors, skip, reads: Vec::new() }
     }
 
-    /// Moves a word's cursor to its first document that is not before the target.
+    /// Moves a word's cursor to its first document at or after `target`, and returns that document.
+    /// Returns `None` at the end of the list.
     fn seek(&mut self, word: usize, target: u32) -> Option<u32> {
         let cursor = self.cursors.get_mut(word)?;
         loop {
@@ -53,10 +57,14 @@ impl<'a> Walk<'a> {
                     return Some(here);
                 }
                 let has_pointer = self.skip > 1 && at.is_multiple_of(self.skip);
-                let far = at.saturating_add(self.skip);
-                let skips =
-                    has_pointer && cursor.list.get(far).is_some_and(|it| it.document <= target);
-                (next, skipped_from) = if skips { (far, Some(here)) } else { (at + 1, None) };
+                let skip_target = at.saturating_add(self.skip);
+                let skips = has_pointer
+                    && cursor
+                        .list
+                        .get(skip_target)
+                        .is_some_and(|posting| posting.document <= target);
+                (next, skipped_from) =
+                    if skips { (skip_target, Some(here)) } else { (at + 1, None) };
             }
             cursor.at = Some(next);
             self.reads.push(Read { word, document: cursor.posting()?.document, skipped_from });
@@ -69,12 +77,12 @@ impl<'a> Walk<'a> {
             match expression {
                 Expression::Phrase(phrase) => return self.next_of_phrase(*phrase, target),
                 Expression::Or(left, right) => {
-                    return [self.next(left, target), self.next(right, target)]
-                        .into_iter()
-                        .flatten()
-                        .min();
+                    let in_left = self.next(left, target);
+                    let in_right = self.next(right, target);
+                    return in_left.into_iter().chain(in_right).min();
                 }
                 Expression::And(left, right) => {
+                    // The two sides leapfrog each other until they agree on a document.
                     let candidate = self.next(left, target)?;
                     target = self.next(right, candidate)?;
                     if target == candidate {
@@ -92,6 +100,7 @@ impl<'a> Walk<'a> {
         }
     }
 
+    /// The first document from `target` on that has the phrase's words next to each other.
     pub fn next_of_phrase(&mut self, phrase: usize, mut target: u32) -> Option<u32> {
         loop {
             let candidate = target;
@@ -114,7 +123,7 @@ impl<'a> Walk<'a> {
         document: u32,
         found: &mut Vec<usize>,
     ) -> bool {
-        let known = found.len();
+        let found_before = found.len();
         let matches = match expression {
             Expression::Phrase(phrase) => {
                 found.push(*phrase);
@@ -127,33 +136,36 @@ impl<'a> Walk<'a> {
             }
             // Both sides add to the score, so both are looked at.
             Expression::Or(left, right) => {
-                self.matches(left, document, found) | self.matches(right, document, found)
+                let left_matches = self.matches(left, document, found);
+                let right_matches = self.matches(right, document, found);
+                left_matches || right_matches
             }
             Expression::Not(left, right) => {
                 self.matches(left, document, found) && !self.matches(right, document, found)
             }
         };
         if !matches {
-            found.truncate(known);
+            found.truncate(found_before);
         }
         matches
     }
 
-    /// How often a phrase stands in the document at which its cursors are.
+    /// How often a phrase occurs in `document`. Its cursors must already be at that document.
     pub fn occurrences(&self, phrase: usize, document: u32) -> u32 {
         let cursors =
             self.query.phrases.get(phrase).and_then(|words| self.cursors.get(words.clone()));
         let cursors = cursors.unwrap_or_default();
-        let is_whole = |start: &&u32| {
+
+        // The phrase starts at a position if its n-th word is n positions later.
+        let starts_phrase = |start: &&u32| {
             cursors.iter().zip(**start..).all(|(cursor, position)| {
-                cursor.posting().is_some_and(|it| {
-                    it.document == document && it.positions.binary_search(&position).is_ok()
+                cursor.posting().is_some_and(|posting| {
+                    posting.document == document
+                        && posting.positions.binary_search(&position).is_ok()
                 })
             })
         };
-        cursors
-            .first()
-            .and_then(Cursor::posting)
-            .map_or(0, |first| first.positions.iter().filter(is_whole).count() as u32)
+        let Some(first_word) = cursors.first().and_then(Cursor::posting) else { return 0 };
+        first_word.positions.iter().filter(starts_phrase).count() as u32
     }
 }

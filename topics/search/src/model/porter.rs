@@ -1,17 +1,34 @@
-//! Porter's stemmer for English. Like SQLite's, it works on bytes, and takes all that are no vowel
-//! for consonants.
+//! Porter's stemmer for English, which cuts suffixes off so that “runs” and “running” both become
+//! “run”. Like SQLite's, it works on bytes, and treats every byte that is not a vowel as a
+//! consonant.
 
 /// Suffixes, each with its replacement. Only the first that fits a word is tried.
 type Rules = &'static [(&'static str, &'static str)];
 
 const PLURALS: Rules = &[("sses", "ss"), ("ies", "i"), ("ss", "ss"), ("s", "")];
 const RESTORED_E: Rules = &[("at", "ate"), ("bl", "ble"), ("iz", "ize")];
-#[rustfmt::skip]
 const DOUBLE_SUFFIXES: Rules = &[
-    ("ational", "ate"), ("tional", "tion"), ("enci", "ence"), ("anci", "ance"), ("izer", "ize"), ("logi", "log"),
-    ("bli", "ble"), ("alli", "al"), ("entli", "ent"), ("eli", "e"), ("ousli", "ous"), ("ization", "ize"),
-    ("ation", "ate"), ("ator", "ate"), ("alism", "al"), ("iveness", "ive"), ("fulness", "ful"), ("ousness", "ous"),
-    ("aliti", "al"), ("iviti", "ive"), ("biliti", "ble"),
+    ("ational", "ate"),
+    ("tional", "tion"),
+    ("enci", "ence"),
+    ("anci", "ance"),
+    ("izer", "ize"),
+    ("logi", "log"),
+    ("bli", "ble"),
+    ("alli", "al"),
+    ("entli", "ent"),
+    ("eli", "e"),
+    ("ousli", "ous"),
+    ("ization", "ize"),
+    ("ation", "ate"),
+    ("ator", "ate"),
+    ("alism", "al"),
+    ("iveness", "ive"),
+    ("fulness", "ful"),
+    ("ousness", "ous"),
+    ("aliti", "al"),
+    ("iviti", "ive"),
+    ("biliti", "ble"),
 ];
 const DERIVATIONS: Rules = &[
     ("icate", "ic"),
@@ -22,11 +39,25 @@ const DERIVATIONS: Rules = &[
     ("ful", ""),
     ("ness", ""),
 ];
-#[rustfmt::skip]
 const ENDINGS: Rules = &[
-    ("al", ""), ("ance", ""), ("ence", ""), ("er", ""), ("ic", ""), ("able", ""), ("ible", ""), ("ant", ""),
-    ("ement", ""), ("ment", ""), ("ent", ""), ("ou", ""), ("ism", ""), ("ate", ""), ("iti", ""), ("ous", ""),
-    ("ive", ""), ("ize", ""),
+    ("al", ""),
+    ("ance", ""),
+    ("ence", ""),
+    ("er", ""),
+    ("ic", ""),
+    ("able", ""),
+    ("ible", ""),
+    ("ant", ""),
+    ("ement", ""),
+    ("ment", ""),
+    ("ent", ""),
+    ("ou", ""),
+    ("ism", ""),
+    ("ate", ""),
+    ("iti", ""),
+    ("ous", ""),
+    ("ive", ""),
+    ("ize", ""),
 ];
 /// Shorter and longer words stay as they are.
 const STEMMED_BYTES: std::ops::RangeInclusive<usize> = 3..=64;
@@ -36,17 +67,23 @@ pub fn stem(word: String) -> String {
         return word;
     }
     let mut word = word.into_bytes();
+
+    // Step 1: inflections.
     replace(&mut word, PLURALS, |_| true);
     remove_tense(&mut word);
     replace(&mut word, &[("y", "i")], has_vowel);
+
+    // Steps 2 and 3: suffixes that derive one word from another.
     replace(&mut word, DOUBLE_SUFFIXES, |stem| measure(stem) > 0);
     replace(&mut word, DERIVATIONS, |stem| measure(stem) > 0);
-    if !replace(&mut word, &[("ion", "")], |stem| {
-        matches!(stem.last(), Some(b's' | b't')) && measure(stem) > 1
-    }) {
+
+    // Step 4: the remaining suffix of a long stem.
+    let may_lose_ion = |stem: &[u8]| matches!(stem.last(), Some(b's' | b't')) && measure(stem) > 1;
+    if !replace(&mut word, &[("ion", "")], may_lose_ion) {
         replace(&mut word, ENDINGS, |stem| measure(stem) > 1);
     }
 
+    // Step 5: a final e, and the second of two ls.
     replace(&mut word, &[("e", "")], |stem| {
         measure(stem) > 1 || (measure(stem) == 1 && !ends_short(stem))
     });
@@ -59,20 +96,26 @@ pub fn stem(word: String) -> String {
 fn remove_tense(word: &mut Vec<u8>) {
     if word.len() > 3 && word.ends_with(b"eed") {
         replace(word, &[("eed", "ee")], |stem| measure(stem) > 0);
-    } else if replace(word, &[("ed", ""), ("ing", "")], has_vowel)
-        && !replace(word, RESTORED_E, |_| true)
-    {
-        if matches!(word.as_slice(), [.., before, last] if before == last && !b"aeioulsz".contains(last))
-        {
-            word.pop();
-        } else if measure(word) == 1 && ends_short(word) {
-            word.push(b'e');
-        }
+        return;
+    }
+
+    let has_lost_suffix = replace(word, &[("ed", ""), ("ing", "")], has_vowel);
+    if !has_lost_suffix || replace(word, RESTORED_E, |_| true) {
+        return;
+    }
+    let has_doubled_consonant = match word.as_slice() {
+        [.., before, last] => before == last && !b"aeioulsz".contains(last),
+        _ => false,
+    };
+    if has_doubled_consonant {
+        word.pop();
+    } else if measure(word) == 1 && ends_short(word) {
+        word.push(b'e');
     }
 }
 
-/// Applies the first rule whose suffix follows a stem, if that stem is allowed. Returns whether it
-/// did.
+/// Replaces the first suffix of `rules` that the word has, if `allows` accepts the stem before it.
+/// Returns whether it did.
 fn replace(word: &mut Vec<u8>, rules: Rules, allows: fn(&[u8]) -> bool) -> bool {
     for (suffix, replacement) in rules {
         let Some(stem) = word.strip_suffix(suffix.as_bytes()).filter(|stem| !stem.is_empty())
@@ -93,8 +136,8 @@ fn replace(word: &mut Vec<u8>, rules: Rules, allows: fn(&[u8]) -> bool) -> bool 
 fn vowels(stem: &[u8]) -> Vec<bool> {
     let mut vowels = Vec::with_capacity(stem.len());
     for letter in stem {
-        vowels
-            .push(b"aeiou".contains(letter) || (*letter == b'y' && vowels.last() == Some(&false)));
+        let follows_consonant = vowels.last() == Some(&false);
+        vowels.push(b"aeiou".contains(letter) || (*letter == b'y' && follows_consonant));
     }
     vowels
 }
@@ -108,7 +151,7 @@ fn measure(stem: &[u8]) -> usize {
     vowels(stem).windows(2).filter(|pair| *pair == [true, false]).count()
 }
 
-/// Whether a stem ends like “hop”.
+/// Whether a stem ends like “hop”: consonant, vowel, and a consonant other than w, x or y.
 fn ends_short(stem: &[u8]) -> bool {
     vowels(stem).ends_with(&[false, true, false])
         && !matches!(stem.last(), Some(b'w' | b'x' | b'y'))

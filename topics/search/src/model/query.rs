@@ -1,4 +1,5 @@
-//! Reads a query in the syntax of FTS5: words, "phrases", prefixes*, AND, OR, NOT and brackets.
+//! Parses a query in the syntax of SQLite's FTS5, such as `cat OR "hot dog" NOT (riv* AND old)`.
+//! The text is split into symbols, which a recursive-descent parser turns into an [`Expression`].
 
 use super::Tokenizer;
 use std::iter::Peekable;
@@ -41,7 +42,7 @@ pub struct Query {
 enum Symbol {
     Text(String),
     Operator(&'static str),
-    Sign(char),
+    Punctuation(char),
 }
 
 type Join = fn(Box<Expression>, Box<Expression>) -> Expression;
@@ -66,11 +67,13 @@ impl Query {
         }
     }
 
+    /// The index of the phrase that contains the word with this index.
     pub fn phrase_of(&self, word: usize) -> usize {
         self.phrases.partition_point(|phrase| phrase.end <= word)
     }
 }
 
+/// Splits a query into words, quoted texts, operators and punctuation.
 fn symbols(text: &str) -> Result<Vec<Symbol>, String> {
     let is_bare =
         |letter: &char| !letter.is_ascii() || letter.is_ascii_alphanumeric() || *letter == '_';
@@ -83,21 +86,9 @@ fn symbols(text: &str) -> Result<Vec<Symbol>, String> {
     while let Some(letter) = letters.next() {
         match letter {
             ' ' | '\t' | '\n' | '\r' => {}
-            '(' | ')' | '*' | '+' => symbols.push(Symbol::Sign(letter)),
-            '"' => {
-                let mut quoted = String::new();
-                loop {
-                    let next = letters
-                        .next()
-                        .ok_or("a quotation mark is not closed; add \" after the phrase")?;
-                    if next == '"' && letters.next_if_eq(&'"').is_none() {
-                        break;
-                    }
-                    quoted.push(next);
-                }
-                symbols.push(Symbol::Text(quoted));
-            }
-            _ if is_bare(&letter) => {
+            '(' | ')' | '*' | '+' => symbols.push(Symbol::Punctuation(letter)),
+            '"' => symbols.push(Symbol::Text(quoted_text(&mut letters)?)),
+            letter if is_bare(&letter) => {
                 let mut word = String::from(letter);
                 word.extend(std::iter::from_fn(|| letters.next_if(is_bare)));
                 if word == "NEAR" && letters.clone().find(|next| *next != ' ') == Some('(') {
@@ -105,9 +96,10 @@ fn symbols(text: &str) -> Result<Vec<Symbol>, String> {
                         "NEAR is not modelled; use a phrase in quotation marks, or AND".into()
                     );
                 }
-                let operator = OPERATORS.iter().find(|(name, _)| *name == word);
-                symbols
-                    .push(operator.map_or(Symbol::Text(word), |(name, _)| Symbol::Operator(name)));
+                symbols.push(match OPERATORS.iter().find(|(name, _)| *name == word) {
+                    Some((name, _)) => Symbol::Operator(name),
+                    None => Symbol::Text(word),
+                });
             }
             _ => {
                 return Err(format!(
@@ -119,11 +111,23 @@ fn symbols(text: &str) -> Result<Vec<Symbol>, String> {
     Ok(symbols)
 }
 
+/// Reads up to the closing quotation mark. Two marks in a row stand for one inside the text.
+fn quoted_text(letters: &mut Peekable<impl Iterator<Item = char>>) -> Result<String, String> {
+    let mut text = String::new();
+    while let Some(letter) = letters.next() {
+        if letter == '"' && letters.next_if_eq(&'"').is_none() {
+            return Ok(text);
+        }
+        text.push(letter);
+    }
+    Err("a quotation mark is not closed; add \" after the phrase".into())
+}
+
 /// The message for a symbol that follows a complete expression.
 fn misplaced(symbol: &Symbol) -> String {
     match symbol {
-        Symbol::Sign(')') => "a closing bracket has no opening one; remove it",
-        Symbol::Sign('*' | '+') => "* and + must follow a word, as in riv*",
+        Symbol::Punctuation(')') => "a closing bracket has no opening one; remove it",
+        Symbol::Punctuation('*' | '+') => "* and + must follow a word, as in riv*",
         _ => "an operator is missing beside a bracket; write AND, OR or NOT there",
     }
     .into()
@@ -137,14 +141,16 @@ struct Parser {
 }
 
 impl Parser {
-    fn takes(&mut self, symbol: Symbol) -> bool {
+    /// Consumes the next symbol if it is the given one.
+    fn accept(&mut self, symbol: Symbol) -> bool {
         self.symbols.next_if_eq(&symbol).is_some()
     }
 
+    /// Parses an expression whose loosest operator is `OPERATORS[level]`.
     fn expression(&mut self, level: usize) -> Result<Expression, String> {
         let Some((name, join)) = OPERATORS.get(level) else { return self.operand() };
         let mut left = self.expression(level + 1)?;
-        while self.takes(Symbol::Operator(name)) {
+        while self.accept(Symbol::Operator(name)) {
             left = join(left.into(), self.expression(level + 1)?.into());
         }
         Ok(left)
@@ -152,25 +158,26 @@ impl Parser {
 
     /// An expression in brackets, or phrases side by side, which all must match.
     fn operand(&mut self) -> Result<Expression, String> {
-        if self.takes(Symbol::Sign('(')) {
+        if self.accept(Symbol::Punctuation('(')) {
             let inner = self.expression(0)?;
             return match self.symbols.next() {
-                Some(Symbol::Sign(')')) => Ok(inner),
+                Some(Symbol::Punctuation(')')) => Ok(inner),
                 Some(symbol) => Err(misplaced(&symbol)),
                 None => Err("a bracket is not closed; add )".into()),
             };
         }
-        let mut all = self.phrase()?;
+        let mut conjunction = self.phrase()?;
         while matches!(self.symbols.peek(), Some(Symbol::Text(_))) {
-            all = Expression::And(all.into(), self.phrase()?.into());
+            conjunction = Expression::And(conjunction.into(), self.phrase()?.into());
         }
-        Ok(all)
+        Ok(conjunction)
     }
 
+    /// Parses texts joined by `+`, which together make one phrase.
     fn phrase(&mut self) -> Result<Expression, String> {
         let first = self.words.len();
         self.text()?;
-        while self.takes(Symbol::Sign('+')) {
+        while self.accept(Symbol::Punctuation('+')) {
             if !matches!(self.symbols.peek(), Some(Symbol::Text(_))) {
                 return Err("+ joins two words to a phrase; put a word such as \"C++\" in \
                             quotation marks"
@@ -182,13 +189,16 @@ impl Parser {
         Ok(Expression::Phrase(self.phrases.len() - 1))
     }
 
+    /// Parses a word or a quoted text, with an optional `*`, and appends its terms to `words`.
     fn text(&mut self) -> Result<(), String> {
         let text = match self.symbols.next() {
             Some(Symbol::Text(text)) => text,
             Some(Symbol::Operator(name)) => {
                 return Err(format!("{name} needs a word before it, as in cat {name} dog"));
             }
-            Some(Symbol::Sign(sign)) => return Err(format!("a word is missing before “{sign}”")),
+            Some(Symbol::Punctuation(sign)) => {
+                return Err(format!("a word is missing before “{sign}”"));
+            }
             None if self.words.is_empty() => {
                 return Err("the query has no word; type one, such as cat".into());
             }
@@ -204,8 +214,9 @@ impl Parser {
             ));
         }
 
-        self.words.extend(tokens.into_iter().map(|it| Word { term: it.term, is_prefix: false }));
-        let is_prefix = self.takes(Symbol::Sign('*'));
+        self.words
+            .extend(tokens.into_iter().map(|token| Word { term: token.term, is_prefix: false }));
+        let is_prefix = self.accept(Symbol::Punctuation('*'));
         if let Some(last) = self.words.last_mut() {
             last.is_prefix = is_prefix;
         }

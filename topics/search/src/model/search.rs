@@ -1,4 +1,7 @@
-//! Runs a query on segments, and scores its matches with BM25 as FTS5 does.
+//! Runs a query on segments, and scores its matches with BM25 as SQLite's FTS5 does.
+//!
+//! A document's score is a sum over the query's phrases. A phrase adds more the rarer it is in the
+//! collection and the more often it occurs in the document, and less the longer the document is.
 
 use super::cursor::Walk;
 use super::{Expression, Query, Read, Segment};
@@ -6,7 +9,7 @@ use std::hash::{Hash, Hasher};
 
 /// BM25's k1: how slowly the repeats of a term stop counting.
 pub const SATURATION: f64 = 1.2;
-/// FTS5's weight of a term that stands in half of the documents or more.
+/// FTS5's weight of a term that occurs in half of the documents or more.
 const LEAST_WEIGHT: f64 = 1e-6;
 
 explainer::choice! {
@@ -83,6 +86,7 @@ impl Counts {
         }
     }
 
+    /// What a phrase adds to the score of a document that is `length` words long.
     fn score(&self, phrase: usize, occurrences: u32, length: u32, options: &Options) -> f64 {
         let penalty = options.length_penalty;
         let times = f64::from(occurrences);
@@ -128,7 +132,8 @@ pub fn best(hits: &[Hit], most: usize) -> Vec<&Hit> {
     best
 }
 
-/// The segments come in the order of their documents, and those of a shard stand together.
+/// Scores the matches of a query. The segments must be in the order of their documents, with those
+/// of a shard next to each other.
 pub fn search(query: &Query, segments: &[&Segment], options: &Options) -> Outcome {
     let overall = (!options.counts_per_shard).then(|| Counts::of(query, segments));
     let mut outcome = Outcome::default();
@@ -137,11 +142,14 @@ pub fn search(query: &Query, segments: &[&Segment], options: &Options) -> Outcom
         for segment in shard {
             search_segment(query, segment, &counts, options, &mut outcome);
         }
-        outcome.counts.extend(shard.first().map(|first| (first.shard, counts)));
+        if let Some(first) = shard.first() {
+            outcome.counts.push((first.shard, counts));
+        }
     }
     outcome
 }
 
+/// Appends one segment's hits and reads to `outcome`.
 fn search_segment(
     query: &Query,
     segment: &Segment,
@@ -150,16 +158,20 @@ fn search_segment(
     outcome: &mut Outcome,
 ) {
     let mut walk = Walk::new(query, segment, options.skip);
-    let prune_to = options.prune_to.filter(|_| is_union(&query.expression));
-    let mut leaders: Vec<f64> =
+    let prune_to = if is_union(&query.expression) { options.prune_to } else { None };
+
+    // For pruning: the best scores so far, highest first. The last of a full set is the one to
+    // beat.
+    let mut best_scores: Vec<f64> =
         best(&outcome.hits, prune_to.unwrap_or(0)).iter().map(|hit| hit.score).collect();
+
     let mut target = Some(0);
     while let Some(from) = target {
-        let threshold = prune_to.and_then(|most| leaders.get(most.checked_sub(1)?));
+        let threshold = prune_to.and_then(|most| best_scores.get(most.checked_sub(1)?));
         let next = match threshold {
             Some(score) => essential(counts, options.weighting, *score)
                 .into_iter()
-                .filter_map(|it| walk.next_of_phrase(it, from))
+                .filter_map(|phrase| walk.next_of_phrase(phrase, from))
                 .min(),
             None => walk.next(&query.expression, from),
         };
@@ -174,14 +186,18 @@ fn search_segment(
         }
 
         let length = segment.lengths.get(&document).copied().unwrap_or(0);
-        let part = |phrase| match found.contains(&phrase) {
-            true => counts.score(phrase, walk.occurrences(phrase, document), length, options),
-            false => 0.0,
+        let part = |phrase| {
+            if found.contains(&phrase) {
+                counts.score(phrase, walk.occurrences(phrase, document), length, options)
+            } else {
+                0.0
+            }
         };
         let parts: Vec<f64> = (0..query.phrases.len()).map(part).collect();
         let score = parts.iter().sum();
-        leaders.insert(leaders.partition_point(|better| *better >= score), score);
-        leaders.truncate(prune_to.unwrap_or(0));
+
+        best_scores.insert(best_scores.partition_point(|better| *better >= score), score);
+        best_scores.truncate(prune_to.unwrap_or(0));
         outcome.hits.push(Hit {
             document,
             score,
@@ -192,6 +208,7 @@ fn search_segment(
     outcome.reads.append(&mut walk.reads);
 }
 
+/// Whether an expression has no operator but OR.
 fn is_union(expression: &Expression) -> bool {
     match expression {
         Expression::Phrase(_) => true,
@@ -200,14 +217,14 @@ fn is_union(expression: &Expression) -> bool {
     }
 }
 
-/// The phrases of which a document needs one to beat a score, because all the others together
-/// cannot reach it.
+/// The phrases of which a document needs at least one to beat `threshold` (MaxScore). The commonest
+/// phrases are left out for as long as their highest possible scores add up to less.
 fn essential(counts: &Counts, weighting: Weighting, threshold: f64) -> Vec<usize> {
     let mut phrases: Vec<usize> = (0..counts.holding.len()).collect();
-    let mut reach = 0.0;
+    let mut highest_sum = 0.0;
     while let Some(&commonest) = phrases.iter().max_by_key(|phrase| counts.holding.get(**phrase)) {
-        reach += counts.weight(commonest, weighting) * (SATURATION + 1.0);
-        if reach >= threshold {
+        highest_sum += counts.weight(commonest, weighting) * (SATURATION + 1.0);
+        if highest_sum >= threshold {
             break;
         }
         phrases.retain(|phrase| *phrase != commonest);

@@ -4,7 +4,7 @@ use super::{Tokenizer, Word};
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
-/// An entry of a term's list: a document, and where in it the term stands, counted from 0.
+/// An entry of a term's list: a document, and the term's positions in it, counted in words from 0.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Posting {
     pub document: u32,
@@ -16,6 +16,7 @@ pub struct Segment {
     pub shard: u32,
     /// The number of words in each document.
     pub lengths: BTreeMap<u32, u32>,
+    /// The posting list of each term, sorted by document.
     pub lists: BTreeMap<String, Vec<Posting>>,
 }
 
@@ -42,8 +43,11 @@ impl Segment {
         self.lengths
             .extend(later.lengths.iter().filter(|(document, _)| !deleted.contains(document)));
         for (term, list) in &later.lists {
-            let live: Vec<Posting> =
-                list.iter().filter(|it| !deleted.contains(&it.document)).cloned().collect();
+            let live: Vec<Posting> = list
+                .iter()
+                .filter(|posting| !deleted.contains(&posting.document))
+                .cloned()
+                .collect();
             if !live.is_empty() {
                 self.lists.entry(term.clone()).or_default().extend(live);
             }

@@ -36,6 +36,7 @@ impl Tokenizer {
     }
 }
 
+/// Whether a letter is in one of these sorted, inclusive ranges of code points.
 fn is_within(ranges: &[(u32, u32)], letter: char) -> bool {
     let code = u32::from(letter);
     ranges
@@ -51,13 +52,16 @@ fn is_accent(letter: char) -> bool {
     !letter.is_ascii() && is_within(ACCENTS, letter)
 }
 
+/// Turns a letter into lower case, and removes its accent.
 fn fold(letter: char) -> char {
     if letter.is_ascii() {
         return letter.to_ascii_lowercase();
     }
     let code = u32::from(letter);
-    let run = FOLDS.get(FOLDS.partition_point(|(_, last, ..)| *last < code));
-    let run = run
-        .filter(|(first, _, stride, _)| *first <= code && (code - first).is_multiple_of(*stride));
-    run.and_then(|(.., shift)| char::from_u32(code.wrapping_add_signed(*shift))).unwrap_or(letter)
+    let range = FOLDS.get(FOLDS.partition_point(|(_, last, ..)| *last < code));
+    let Some(&(first, _, stride, shift)) = range else { return letter };
+    if code < first || !(code - first).is_multiple_of(stride) {
+        return letter;
+    }
+    char::from_u32(code.wrapping_add_signed(shift)).unwrap_or(letter)
 }

@@ -1,4 +1,8 @@
-//! Nearest neighbours by Euclidean distance: exactly, or through an inverted file (IVF) of cells.
+//! Nearest neighbours by Euclidean distance: exactly, or through an inverted file (IVF).
+//!
+//! An inverted file groups the vectors into *cells*, each around a centre. A search opens
+//! (*probes*) only the cells whose centres are nearest to the query. That saves comparisons, but
+//! misses a neighbour in a cell that stays closed.
 
 pub type Vector = Vec<f64>;
 
@@ -15,9 +19,9 @@ fn nearest(
     most: usize,
 ) -> Vec<u32> {
     let mut best = Vec::new();
-    for entry in
-        candidates.filter_map(|id| Some((squared_distance(vectors.get(id as usize)?, query), id)))
-    {
+    for id in candidates {
+        let Some(vector) = vectors.get(id as usize) else { continue };
+        let entry = (squared_distance(vector, query), id);
         best.insert(best.partition_point(|nearer| *nearer < entry), entry);
         best.truncate(most);
     }
@@ -60,9 +64,10 @@ impl VectorIndex {
     /// One round of k-means: each centre moves to the mean of its list. The centre of an empty list
     /// stays.
     pub fn recentred(mut self) -> VectorIndex {
-        for (centre, list) in
-            self.centres.iter_mut().zip(&self.lists).filter(|(_, list)| !list.is_empty())
-        {
+        for (centre, list) in self.centres.iter_mut().zip(&self.lists) {
+            if list.is_empty() {
+                continue;
+            }
             for (dimension, value) in centre.iter_mut().enumerate() {
                 let values =
                     list.iter().filter_map(|id| self.vectors.get(*id as usize)?.get(dimension));
@@ -72,6 +77,7 @@ impl VectorIndex {
         VectorIndex::new(self.vectors, self.centres)
     }
 
+    /// The ids of the vectors in these cells.
     pub fn members(&self, cells: &[u32]) -> impl Iterator<Item = u32> {
         cells.iter().filter_map(|cell| self.lists.get(*cell as usize)).flatten().copied()
     }

@@ -1,9 +1,12 @@
-//! Lists as strings of beads, with a column for each document, and the database and segments behind
-//! them.
+//! The grid on which posting lists are drawn. It has a row for each term and a column for each
+//! document, and a posting (a document that contains the term) is a bead where the two meet.
+//!
+//! Optionally, the database is above the grid, as a row of sheets. The segments of the index are
+//! then panels behind the columns of their documents.
 
 use super::Shown;
-use super::page::{draw_closed, paper};
-use crate::engine::{Change, Engine, Place as Whereabouts};
+use super::page::{draw_page_icon, paper};
+use crate::engine::{Change, Engine, Holdup};
 use crate::subjects::document_subject;
 use draw::scene::{Ink, Token};
 use explainer::words::number;
@@ -16,13 +19,16 @@ const HIGHEST_SHEET: Em = Em(3.6);
 const NUMBERED_COLUMN: Em = Em(1.35);
 /// The most that a posting or a sheet is wide, and that a posting is high.
 const LARGEST_CELL: Em = Em(3.2);
+/// The height that is kept for a line of text under a posting.
 const LOWEST_REMARK: Em = Em(1.1);
 const QUIET: Ink = Ink::with_alpha(Token::Soft, 110);
 
 pub struct Board {
     /// The column of the terms and other names.
     names: Area,
+    /// The row of the database's documents. It has no height if the database is not shown.
     sheets: Area,
+    /// The row of the segments' titles, likewise.
     titles: Area,
     /// The rows, without their terms.
     pub lists: Area,
@@ -41,6 +47,7 @@ impl Board {
         Board { names, sheets: none, titles: none, lists, rows, documents, em: sketch.em }
     }
 
+    /// A board with a column for every document, under the row of the database.
     pub fn under_database(sketch: &Sketch, area: Area, engine: &Engine, rows: usize) -> Board {
         let board =
             Board::new(sketch, area, (1..=engine.last_document()).collect::<Vec<_>>(), rows);
@@ -62,7 +69,7 @@ impl Board {
     /// A document's part of all rows.
     pub fn column(&self, document: u32) -> Area {
         self.lists.column(
-            self.documents.partition_point(|it| *it < document),
+            self.documents.partition_point(|earlier| *earlier < document),
             self.documents.len().max(1),
         )
     }
@@ -71,6 +78,7 @@ impl Board {
         self.lists.row(row, self.rows)
     }
 
+    /// The area of a posting's bead.
     pub fn cell(&self, row: usize, document: u32) -> Area {
         const BEAD_SHARE: f32 = 0.8;
         let room = self.column(document).in_row(self.row(row));
@@ -99,6 +107,7 @@ impl Board {
         self.column(first).in_row(self.titles).union(self.column(last))
     }
 
+    /// Draws all that is behind and above the lists.
     pub fn draw(&self, sketch: &mut Sketch, engine: &Engine, shown: Shown) {
         sketch.label(Text::soft("database"), Place::left_in(self.names.in_row(self.sheets)));
         sketch.label(Text::soft("index"), Place::left_in(self.names.in_row(self.titles)));
@@ -131,33 +140,35 @@ impl Board {
             } else {
                 "segment".into()
             };
-            let is_repeated = titled_shard.replace(segment.shard) == Some(segment.shard);
+            let is_repeated = titled_shard == Some(segment.shard);
+            titled_shard = Some(segment.shard);
             self.draw_title(sketch, panel, Text::soft(&title).optional_if(is_repeated));
         }
     }
 
-    /// The places of the new documents that are in no segment.
+    /// Draws a dashed column for each new document that is in no segment yet.
     fn draw_unseen(&self, sketch: &mut Sketch, engine: &Engine) {
         let mut titled_place = None;
         for (change, place) in &engine.unseen {
             let Change::Add(document) = *change else { continue };
             let (title, colour) = match place {
-                Whereabouts::Buffer => ("buffer", Token::Ink),
-                Whereabouts::Outbox => ("outbox", Token::Orange),
-                Whereabouts::Lost => ("lost", Token::Red),
+                Holdup::Buffer => ("buffer", Token::Ink),
+                Holdup::Outbox => ("outbox", Token::Orange),
+                Holdup::Lost => ("lost", Token::Red),
             };
             let panel = self.span(document, document);
             sketch.rect(panel, CORNER * self.em, Style::line(colour, THIN).dashed());
-            if *place == Whereabouts::Outbox && self.has_numbers() {
+            if *place == Holdup::Outbox && self.has_numbers() {
                 let copy = Area::around(panel.middle(), self.cell(0, document).w, self.sheets.h);
-                draw_closed(sketch, copy, engine, document, paper(colour));
+                draw_page_icon(sketch, copy, engine, document, paper(colour));
             }
-            let is_repeated = titled_place.replace(place) == Some(place);
+            let is_repeated = titled_place == Some(place);
+            titled_place = Some(place);
             self.draw_title(sketch, panel, Text::new(title).small().optional_if(is_repeated));
         }
     }
 
-    /// A title that is wider than its panel lies on the panel's outline.
+    /// Draws a panel's title. One that is wider gets a background, which hides the panel's outline.
     fn draw_title(&self, sketch: &mut Sketch, panel: Area, title: Text) {
         let is_wider = sketch.width_of(&title) > panel.w + sketch.space.small;
         sketch.label(
@@ -168,7 +179,7 @@ impl Board {
 
     fn first_outbox_column(&self, engine: &Engine) -> Option<Area> {
         let waiting =
-            engine.changes_in(Whereabouts::Outbox).find(|change| matches!(change, Change::Add(_)));
+            engine.changes_in(Holdup::Outbox).find(|change| matches!(change, Change::Add(_)));
         waiting.map(|change| self.column(change.document()))
     }
 
@@ -180,13 +191,15 @@ impl Board {
         let y = self.sheets.bottom().midpoint(self.titles.y);
         sketch.zigzag(
             Point::new(self.names.x, y),
-            Point::new(outbox.map_or(self.lists.right(), |it| it.x), y),
+            Point::new(outbox.map_or(self.lists.right(), |column| column.x), y),
         );
         if let Some(outbox) = outbox {
             sketch.zigzag(outbox.top_left(), outbox.bottom_left());
         }
     }
 
+    /// Draws the database. If the columns are narrow, it is one bar, on which only the deleted and
+    /// the highlighted documents are drawn.
     fn draw_sheets(&self, sketch: &mut Sketch, engine: &Engine) {
         const NARROWEST_PX: f32 = 2.0;
         if !self.has_numbers() {
@@ -205,7 +218,7 @@ impl Board {
                 let middle = self.column(document).in_row(self.sheets).middle();
                 let sheet =
                     Area::around(middle, self.cell(0, document).w.max(NARROWEST_PX), self.sheets.h);
-                draw_closed(sketch, sheet, engine, document, paper(Token::Soft));
+                draw_page_icon(sketch, sheet, engine, document, paper(Token::Soft));
                 if engine.deleted.contains(&document) {
                     sketch.cross(sheet.middle(), MARK_ARM * self.em);
                 }
@@ -213,7 +226,7 @@ impl Board {
         }
     }
 
-    /// A term, and the line on which its postings stand. The line ends before the outbox.
+    /// Draws a term, and the line that carries its postings. The line ends before the outbox.
     pub fn draw_term(
         &self,
         sketch: &mut Sketch,
@@ -239,10 +252,12 @@ impl Board {
         look: Look,
     ) {
         if !self.has_numbers() {
-            let cells = documents.iter().map(|document| self.cell(row, *document));
-            let strokes = cells.fold(Path::default(), |path, it| {
-                path.jump_to(it.top_middle()).line_to(it.bottom_middle())
-            });
+            // Without room for beads, each posting is a vertical stroke.
+            let mut strokes = Path::default();
+            for document in documents {
+                let cell = self.cell(row, *document);
+                strokes = strokes.jump_to(cell.top_middle()).line_to(cell.bottom_middle());
+            }
             let ink = if let Look::Solid(colour) | Look::Tinted(colour) = look {
                 colour
             } else {
@@ -280,7 +295,7 @@ pub fn draw_bead(sketch: &mut Sketch, bead: Area, document: u32, look: Look) {
     sketch.label(text.ink(look.text()), Place::at(bead.middle()));
 }
 
-/// A list of which only the length matters. Returns the place for one more posting.
+/// Draws a term with a chain of `length` unnumbered beads. Returns the place for one more posting.
 pub fn draw_chain(
     sketch: &mut Sketch,
     row: Area,
@@ -294,6 +309,8 @@ pub fn draw_chain(
     let string = rest.left_part(pitch * length as f32);
     let pale = if colour == Token::Soft { Token::Line.into() } else { faded(colour) };
     sketch.line(string.left_middle(), string.right_middle(), Style::line(pale, THIN));
+
+    // The opaque dots hide the line behind the translucent ones.
     for ink in [Token::Card.into(), pale] {
         sketch.dots(
             (0..length).map(|bead| string.column(bead, length).middle()),

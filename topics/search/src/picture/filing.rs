@@ -1,9 +1,10 @@
-//! The index at rest, and a document whose words fall into it.
+//! The pictures of the index while nothing is searched: the posting lists of its commonest terms,
+//! or a new document whose words are added to the lists.
 
 use super::Shown;
 use super::board::{Board, draw_bead, draw_chain};
 use super::page::{draw_paper, paper};
-use crate::engine::{Change, Engine, Focus, Place as Whereabouts, Stage};
+use crate::engine::{Change, Engine, Focus, Holdup, Stage};
 use crate::model::Word;
 use crate::settings::Action;
 use draw::scene::Token;
@@ -16,11 +17,12 @@ const MOST_TERMS: usize = 5;
 const MOST_WORDS: usize = 7;
 const HIGHEST_ROW: Em = Em(3.4);
 
+/// The documents that contain a term.
 pub fn list_of(engine: &Engine, term: &str) -> Vec<u32> {
     engine.documents_with(&Word { term: term.into(), is_prefix: false })
 }
 
-/// The commonest terms.
+/// Draws the lists of the commonest terms, with a note on what the last action did.
 pub fn draw_index(sketch: &mut Sketch, moment: &Moment<Engine>, shown: Shown) {
     let engine = moment.after;
     let terms = if shown.pair { vec!["heron", "the"] } else { engine.common_terms(MOST_TERMS) };
@@ -60,7 +62,8 @@ fn draw_lists(
     board
 }
 
-/// A page, from whose words lines lead to the lists of their terms.
+/// Draws a new document as a page on the left, with lines from its words to their terms' lists on
+/// the right. If the segments are shown, it draws the document's way into them instead.
 pub fn draw_document(
     sketch: &mut Sketch,
     moment: &Moment<Engine>,
@@ -69,9 +72,11 @@ pub fn draw_document(
     shown: Shown,
 ) {
     let engine = moment.after;
-    let mut tokens = engine.settings.tokenizer().tokens(engine.text(document).unwrap_or_default());
-    let more = tokens.len().saturating_sub(MOST_WORDS);
+    let mut tokens = engine.tokens_of(document);
+    let hidden_words = tokens.len().saturating_sub(MOST_WORDS);
     tokens.truncate(MOST_WORDS);
+
+    // The distinct terms, in the order of their first words.
     let mut terms = Vec::new();
     for token in &tokens {
         if !terms.contains(&token.term.as_str()) {
@@ -82,6 +87,7 @@ pub fn draw_document(
     if shown.segments {
         return draw_delivery(sketch, engine, document, stage, &terms, shown);
     }
+
     let [note, body] = sketch.stage().rows(sketch.space.large, [sketch.note_row(1), Track::rest()]);
     let [page, _, index] =
         body.columns(0.0, [Track::share(3.0), Track::share(2.0), Track::share(9.0)]);
@@ -93,8 +99,8 @@ pub fn draw_document(
         Text::name(&format!("Document {document}")).or(&format!("No. {document}")),
         Place::above(page).within(page.w),
     );
-    if more > 0 {
-        sketch.label(Text::soft(&count(more, "more word")), Place::below(page));
+    if hidden_words > 0 {
+        sketch.label(Text::soft(&count(hidden_words, "more word")), Place::below(page));
     }
 
     for (line, token) in tokens.iter().enumerate() {
@@ -112,21 +118,17 @@ pub fn draw_document(
         }
     }
 
+    // The new postings slide in from the right, in the step that sends the document.
     let motion = if matches!(moment.before.focus, Focus::Document(_, Stage::Terms)) {
         moment.motion()
     } else {
         1.0
     };
     let has_arrived = stage == Stage::Sent
-        && matches!(engine.place_of(Change::Add(document)), None | Some(Whereabouts::Buffer));
+        && matches!(engine.holdup_of(Change::Add(document)), None | Some(Holdup::Buffer));
     for (row, term) in terms.iter().enumerate() {
-        let end = draw_chain(
-            sketch,
-            row_of(row),
-            term,
-            list_of(engine, term).partition_point(|it| *it < document),
-            hue(row),
-        );
+        let earlier_postings = list_of(engine, term).partition_point(|other| *other < document);
+        let end = draw_chain(sketch, row_of(row), term, earlier_postings, hue(row));
         if has_arrived {
             let bead = row_of(row).right_part(end.w).blended(end, motion);
             draw_bead(sketch, bead, document, Look::Solid(hue(row)));
@@ -153,7 +155,7 @@ fn draw_delivery(
     let [index, note] =
         sketch.stage().rows(sketch.space.large, [Track::rest(), sketch.note_row(1)]);
     let board = draw_lists(sketch, index, engine, terms, shown);
-    let Some(place) = engine.place_of(Change::Add(document)) else {
+    let Some(place) = engine.holdup_of(Change::Add(document)) else {
         let state = if stage == Stage::Sent { "can now be found" } else { "is split into terms" };
         return sketch.note(
             note,
@@ -161,17 +163,24 @@ fn draw_delivery(
             board.column(document).bottom_middle(),
         );
     };
-    for row in (0..terms.len()).filter(|_| place == Whereabouts::Buffer) {
-        board.draw_postings(sketch, engine, row, &[document], Look::Solid(hue(row)));
+
+    if place == Holdup::Buffer {
+        for row in 0..terms.len() {
+            board.draw_postings(sketch, engine, row, &[document], Look::Solid(hue(row)));
+        }
     }
-    sketch.note(note, Text::note(&delay(engine, document)), board.column(document).bottom_middle());
+    sketch.note(
+        note,
+        Text::note(&explain_holdup(engine, document)),
+        board.column(document).bottom_middle(),
+    );
 }
 
 /// Why searches do not see a document.
-pub fn delay(engine: &Engine, document: u32) -> String {
-    let why = match engine.place_of(Change::Add(document)) {
-        Some(Whereabouts::Buffer) => "is still in the buffer",
-        Some(Whereabouts::Outbox) => "is still in the outbox",
+pub fn explain_holdup(engine: &Engine, document: u32) -> String {
+    let why = match engine.holdup_of(Change::Add(document)) {
+        Some(Holdup::Buffer) => "is still in the buffer",
+        Some(Holdup::Outbox) => "is still in the outbox",
         _ => "never reached the index",
     };
     format!("Document {document} {why}.")

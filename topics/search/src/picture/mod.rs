@@ -1,4 +1,6 @@
-//! The picture: documents are pages, and each term has a string of beads, its postings.
+//! Draws the scene for what the engine is doing: showing its index, adding a document, searching,
+//! scanning, or searching the shop. A document is drawn as a page, and a term's posting list (the
+//! documents that contain it) as a string of beads.
 
 mod board;
 mod filing;
@@ -22,8 +24,11 @@ use steps::{Drawing, Moment};
 pub struct Shown {
     scores: bool,
     segments: bool,
+    /// Only the lists of “heron” and “the”, a rare and a common term.
     pair: bool,
+    /// A note that searches ask the index, and not the database.
     copy: bool,
+    /// The words from which a term's postings were made.
     stems: bool,
 }
 

@@ -12,9 +12,24 @@ const STROKE_FOR_LETTER: Em = Em(0.24);
 const LARGEST_PRINT: f32 = 1.4;
 const LARGE_PRINT_FROM: Em = Em(10.0);
 
-/// The colour in which a word is marked.
+/// Gives the colour in which a word is highlighted, if it is.
 pub type Marker<'a> = &'a dyn Fn(&str) -> Option<Token>;
 
+/// Which words of a page are written out. The others are drawn as strokes.
+#[derive(Clone, Copy, PartialEq)]
+enum Spelling {
+    AllWords,
+    MarkedWords,
+}
+
+struct PlacedWord<'a> {
+    word: &'a str,
+    /// `None` if the word is drawn as a stroke.
+    text: Option<Text>,
+    area: Area,
+}
+
+/// Draws an empty sheet with a folded corner.
 pub fn draw_paper(sketch: &mut Sketch, page: Area, document: u32, style: Style) {
     let fold = (page.w.min(page.h) / 4.0).min(LARGEST_FOLD * sketch.em);
     let top = page.top_right().left(fold);
@@ -32,8 +47,14 @@ pub fn paper(edge: Token) -> Style {
     Style::filled(Token::Card).outlined(edge, THIN)
 }
 
-/// A page whose text is only hinted at.
-pub fn draw_closed(sketch: &mut Sketch, page: Area, engine: &Engine, document: u32, style: Style) {
+/// Draws a small page with strokes in place of its text.
+pub fn draw_page_icon(
+    sketch: &mut Sketch,
+    page: Area,
+    engine: &Engine,
+    document: u32,
+    style: Style,
+) {
     const LETTERS_IN_LINE: usize = 10;
     const LINES: usize = 4;
     draw_paper(sketch, page, document, style);
@@ -60,25 +81,34 @@ pub fn write(sketch: &mut Sketch, page: Area, head: Text, text: &str, marker: Ma
         head,
         Place::left_in(top.split_right(LARGEST_FOLD * sketch.em).0.moved(sketch.space.tiny, 0.0)),
     );
+
     let words: Vec<_> = text.split_whitespace().take(MOST_WORDS).collect();
     let first_mark = words.iter().position(|word| marker(word).is_some());
     let scale = (page.w / (LARGE_PRINT_FROM * sketch.em)).min(LARGEST_PRINT);
     let from_mark =
         words.get(first_mark.unwrap_or(0).saturating_sub(WORDS_BEFORE_MARK)..).unwrap_or_default();
+
+    // Try ever more compact layouts until one has room for all its words. A scale of 0 gives the
+    // smallest print.
+    let layouts = [
+        (&*words, scale, Spelling::AllWords),
+        (&words, 0.0, Spelling::AllWords),
+        (&words, 0.0, Spelling::MarkedWords),
+        (from_mark, 0.0, Spelling::MarkedWords),
+    ];
     let mut placed = Vec::new();
-    for (words, scale, spells_all) in
-        [(&*words, scale, true), (&words, 0.0, true), (&words, 0.0, false), (from_mark, 0.0, false)]
-    {
+    for (words, scale, spelling) in layouts {
+        let spells_all = spelling == Spelling::AllWords || first_mark.is_none();
         placed = flow(sketch, body, words, scale.max(1.0), &|word| {
-            (spells_all || first_mark.is_none() || marker(word).is_some())
-                .then(|| Text::new(word).scaled(scale))
+            let is_spelled = spells_all || marker(word).is_some();
+            is_spelled.then(|| Text::new(word).scaled(scale))
         });
         if placed.len() == words.len() {
             break;
         }
     }
 
-    for (word, text, area) in placed {
+    for PlacedWord { word, text, area } in placed {
         let Some(text) = text else {
             sketch.rect(
                 area.flattened_to(area.h / 5.0).grown(HAIRLINE / 2.0),
@@ -98,22 +128,24 @@ pub fn write(sketch: &mut Sketch, page: Area, head: Text, text: &str, marker: Ma
     }
 }
 
-/// The places of the words that fit. A word without a spelling is a stroke.
+/// Lays words out in lines, up to the first that does not fit. `spelling` gives a word's text, or
+/// `None` for a stroke.
 fn flow<'a>(
     sketch: &Sketch,
     body: Area,
     words: &[&'a str],
     scale: f32,
     spelling: &dyn Fn(&str) -> Option<Text>,
-) -> Vec<(&'a str, Option<Text>, Area)> {
+) -> Vec<PlacedWord<'a>> {
     let gap = BETWEEN_WORDS * sketch.em * scale;
     let mut area = Area { w: 0.0, h: LINE_HEIGHT * sketch.em * scale + sketch.space.tiny, ..body };
     let mut placed = Vec::new();
     for word in words {
         let text = spelling(word).map(|text| sketch.clipped(text, body.w - gap));
-        let width = text
-            .as_ref()
-            .map_or(STROKE_FOR_LETTER * sketch.em * word.len() as f32, |it| sketch.width_of(it));
+        let width = match &text {
+            Some(text) => sketch.width_of(text),
+            None => STROKE_FOR_LETTER * sketch.em * word.len() as f32,
+        };
         area = Area { x: area.right(), w: (width + gap).min(body.w), ..area };
         if area.right() > body.right() {
             area = Area { x: body.x, y: area.bottom(), ..area };
@@ -121,7 +153,7 @@ fn flow<'a>(
         if area.bottom() > body.bottom() {
             break;
         }
-        placed.push((*word, text, area));
+        placed.push(PlacedWord { word, text, area });
     }
     placed
 }

@@ -1,8 +1,10 @@
-//! The documents that were found, and their scores as towers made of their terms.
+//! The picture of a ranking. At the top, each term of the query is an iron weight, which is larger
+//! the rarer the term is. At the bottom are the best documents as pages. On each page is a tower as
+//! high as its score, with a block for each term that adds to it.
 
 use super::page::{draw_paper, paper, write};
 use crate::engine::{Engine, Search};
-use crate::model::{Hit, SATURATION, best};
+use crate::model::{Hit, SATURATION, Word, best};
 use draw::scene::Token;
 use explainer::words::number;
 use sim::decimal;
@@ -13,6 +15,7 @@ const WIDEST_PAGE: Em = Em(17.0);
 pub const MOST_PAGES: usize = 5;
 const MOST_WEIGHTS: usize = 3;
 
+/// The area of one of `count` pages in a row.
 pub fn page_at(sketch: &Sketch, row: Area, index: usize, count: usize) -> Area {
     row.grid(count.max(1), 1, sketch.space.large).cell(index).narrowed_to(WIDEST_PAGE * sketch.em)
 }
@@ -27,14 +30,14 @@ pub fn draw_page(
     has_score: bool,
 ) {
     let hit = search.outcome.hits.iter().find(|hit| hit.document == document);
-    let (style, text) =
-        match (engine.text(document).filter(|_| !search.ghosts.contains(&document)), hit) {
-            (None, _) => (paper(Token::Red).dashed(), "deleted"),
-            (Some(text), None) => (paper(Token::Soft).dashed(), text),
-            (Some(text), Some(_)) => (paper(Token::Soft), text),
-        };
+    let stored_text = if search.ghosts.contains(&document) { None } else { engine.text(document) };
+    let (style, text) = match (stored_text, hit) {
+        (None, _) => (paper(Token::Red).dashed(), "deleted"),
+        (Some(text), None) => (paper(Token::Soft).dashed(), text),
+        (Some(text), Some(_)) => (paper(Token::Soft), text),
+    };
     let mut head = Text::name(&document.to_string());
-    if let Some(hit) = hit.filter(|_| has_score) {
+    if has_score && let Some(hit) = hit {
         head = head.then(Text::soft(&decimal::fixed(hit.score, 2)).optional());
     }
 
@@ -44,12 +47,9 @@ pub fn draw_page(
     draw_paper(sketch, page, document, style);
     write(sketch, page, head, text, &|word| {
         let tokens = engine.settings.tokenizer().tokens(word);
-        let asked = search
-            .query
-            .words
-            .iter()
-            .position(|asked| tokens.iter().any(|it| asked.fits(&it.term)))?;
-        Some(hue(search.query.phrase_of(asked)))
+        let matches = |asked: &Word| tokens.iter().any(|token| asked.fits(&token.term));
+        let query_word = search.query.words.iter().position(matches)?;
+        Some(hue(search.query.phrase_of(query_word)))
     });
 }
 
@@ -73,15 +73,14 @@ pub fn draw_ranking(sketch: &mut Sketch, engine: &Engine, search: &Search, hits:
         );
     }
 
+    // The note explains the first page that has several terms, or else the best page.
     let Some(first) = best.first() else {
         return sketch.label(Text::note("No match so far."), Place::inside(body));
     };
-    let length = |hit: &Hit| {
-        engine.settings.tokenizer().tokens(engine.text(hit.document).unwrap_or_default()).len()
-    };
+    let length = |hit: &Hit| engine.tokens_of(hit.document).len();
     let has_several_terms = |hit: &Hit| hit.parts.iter().filter(|part| **part > 0.0).count() > 1;
-    let mixed = best.iter().enumerate().find(|(_, hit)| has_several_terms(hit));
-    let words = match mixed {
+    let with_several_terms = best.iter().enumerate().find(|(_, hit)| has_several_terms(hit));
+    let words = match with_several_terms {
         Some((0, _)) => "Its terms add up to the best score.".into(),
         Some((_, hit)) => format!("It has more terms, but is {} words long.", length(hit)),
         None if repeats(engine, search, first) > 1 => {
@@ -93,29 +92,34 @@ pub fn draw_ranking(sketch: &mut Sketch, engine: &Engine, search: &Search, hits:
             explainer::words::count(length(first), "word")
         ),
     };
-    let page = page_at(sketch, pages, mixed.map_or(0, |(index, _)| index), places);
+    let page = page_at(sketch, pages, with_several_terms.map_or(0, |(index, _)| index), places);
     sketch.note(note, Text::note(&words), page.bottom_middle());
 }
 
 /// How often a document has the query's only word. It is 1 if anything else counts for the score.
 fn repeats(engine: &Engine, search: &Search, hit: &Hit) -> usize {
-    let ([word], 0) = (&search.query.words[..], engine.settings.length_penalty.0) else { return 1 };
-    let tokens = engine.settings.tokenizer().tokens(engine.text(hit.document).unwrap_or_default());
-    tokens.iter().filter(|token| word.fits(&token.term)).count()
+    let [word] = &search.query.words[..] else { return 1 };
+    if engine.settings.length_penalty.0 != 0 {
+        return 1;
+    }
+    engine.tokens_of(hit.document).iter().filter(|token| word.fits(&token.term)).count()
 }
 
-/// The scale is that of the final results, so that towers keep their height. Each repeat is a
-/// slice.
+/// Draws a score as a tower, with a slice for each of the `repeats` of a word. The scale is that of
+/// the final results, so that a tower keeps its height during the search.
 fn draw_tower(sketch: &mut Sketch, room: Area, search: &Search, hit: &Hit, repeats: usize) {
     /// Scores near 0 stay low.
     const LEAST_FULL_SCORE: f64 = 0.5;
     const LOWEST_PART_PX: f32 = 2.0;
     let full = search.outcome.hits.iter().map(|hit| hit.score).fold(LEAST_FULL_SCORE, f64::max);
     let height = room.h - LINE_HEIGHT * sketch.em - sketch.space.small;
-    let mut free = room;
+    let mut above_tower = room;
     for (phrase, score) in hit.parts.iter().enumerate().filter(|(_, score)| **score > 0.0) {
-        let (rest, part) = free.split_bottom(((score / full) as f32 * height).max(LOWEST_PART_PX));
+        let (rest, part) =
+            above_tower.split_bottom(((score / full) as f32 * height).max(LOWEST_PART_PX));
         sketch.rect(part, CELL_CORNER * sketch.em, Style::filled(hue(phrase)));
+
+        // BM25 gives each further repeat less, so the slices get thinner towards the top.
         let worth = |times: usize| times as f32 / (times as f32 + SATURATION as f32);
         for depth in (1..repeats).map(|times| 1.0 - worth(times) / worth(repeats)) {
             sketch.line(
@@ -124,7 +128,7 @@ fn draw_tower(sketch: &mut Sketch, room: Area, search: &Search, hit: &Hit, repea
                 Style::line(Token::Card, THICK),
             );
         }
-        free = rest;
+        above_tower = rest;
     }
 
     let score = decimal::fixed(hit.score, 2);
@@ -134,7 +138,7 @@ fn draw_tower(sketch: &mut Sketch, room: Area, search: &Search, hit: &Hit, repea
         } else {
             Text::name(&format!("score {score}")).or(&score)
         },
-        Place::above(free.bottom_middle()),
+        Place::above(above_tower.bottom_middle()),
     );
 }
 
@@ -144,13 +148,12 @@ fn draw_weights(sketch: &mut Sketch, row: Area, engine: &Engine, search: &Search
     const LEAST_SCALE: f32 = 0.15;
     let Some((_, counts)) = search.outcome.counts.first() else { return };
     let shown = counts.holding.len().min(MOST_WEIGHTS);
-    for (phrase, (words, holding)) in
-        search.query.phrases.iter().zip(&counts.holding).take(shown).enumerate()
-    {
+    let phrases = search.query.phrases.iter().zip(&counts.holding).take(shown);
+    for (phrase, (words, holding)) in phrases.enumerate() {
         let tracks = [Track::fixed(row.h), Track::rest().at_most(WIDEST_PAGE * sketch.em / 2.0)];
-        let [sign, name] = row.column(phrase, shown).columns(sketch.space.medium, tracks);
+        let [icon, name] = row.column(phrase, shown).columns(sketch.space.medium, tracks);
         let weight = counts.weight(phrase, engine.settings.weighting);
-        let iron = sign.scaled((weight as f32 / HEAVIEST).min(1.0).sqrt().max(LEAST_SCALE));
+        let iron = icon.scaled((weight as f32 / HEAVIEST).min(1.0).sqrt().max(LEAST_SCALE));
         sketch.circle(iron.point(0.5, 0.18), iron.w / 7.0, Style::line(hue(phrase), iron.w / 12.0));
         sketch.path(
             &Path::in_area(iron, &[(0.18, 0.3), (0.82, 0.3), (1.0, 1.0), (0.0, 1.0)]).close(),

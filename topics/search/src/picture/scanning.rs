@@ -1,6 +1,7 @@
-//! The documents as pages, through which a scan draws its trail.
+//! The picture of a scan without the index. All documents are pages in a grid, and a trail winds
+//! through those that have been read. A page with the wanted word is highlighted.
 
-use super::page::{draw_closed, draw_paper, paper, write};
+use super::page::{draw_page_icon, draw_paper, paper, write};
 use super::walking::{draw_field, field_row};
 use crate::engine::{Engine, Scan};
 use draw::scene::Token;
@@ -14,16 +15,18 @@ const TRAIL: Token = Token::Orange;
 
 pub fn draw(sketch: &mut Sketch, engine: &Engine, scan: &Scan) {
     let tracks = [field_row(sketch), Track::rest(), sketch.note_row(1)];
-    let [field, desk, note] = sketch.stage().rows(sketch.space.large, tracks);
+    let [field, grid, note] = sketch.stage().rows(sketch.space.large, tracks);
     draw_field(sketch, field, &scan.word);
     let stored = engine.stored().count().max(1);
-    let rows = (stored as f32 * desk.h / desk.w).sqrt().ceil().max(1.0) as usize;
+    let rows = (stored as f32 * grid.h / grid.w).sqrt().ceil().max(1.0) as usize;
     let columns = stored.div_ceil(rows);
+
+    // The rows run left to right and right to left in turn, so that the trail is unbroken.
     let page_at = |index: usize| {
         let row = index / columns;
         let along = index % columns;
         let column = if row.is_multiple_of(2) { along } else { columns - 1 - along };
-        desk.row(row, stored.div_ceil(columns)).column(column, columns).scaled(PAGE_SHARE)
+        grid.row(row, stored.div_ceil(columns)).column(column, columns).scaled(PAGE_SHARE)
     };
 
     let read = engine.stored().filter(|(document, _)| *document <= scan.reached).count();
@@ -31,21 +34,17 @@ pub fn draw(sketch: &mut Sketch, engine: &Engine, scan: &Scan) {
         .fold(Path::at(page_at(0).middle()), |path, index| path.line_to(page_at(index).middle()));
     sketch.path(&trail, Style::line(TRAIL, THICK));
     let marker = |word: &str| {
-        engine
-            .settings
-            .tokenizer()
-            .tokens(word)
-            .iter()
-            .any(|it| it.term == scan.term)
-            .then_some(hue(0))
+        let tokens = engine.settings.tokenizer().tokens(word);
+        let has_term = tokens.iter().any(|token| token.term == scan.term);
+        has_term.then_some(hue(0))
     };
     for (index, (document, text)) in engine.stored().enumerate() {
         let page = page_at(index);
         sketch.rect(page, 0.0, Style::filled(Token::Card));
         if index >= read {
-            draw_closed(sketch, page, engine, document, paper(Token::Line));
+            draw_page_icon(sketch, page, engine, document, paper(Token::Line));
         } else if marker(text).is_none() {
-            draw_closed(sketch, page, engine, document, Style::filled(tint(TRAIL)));
+            draw_page_icon(sketch, page, engine, document, Style::filled(tint(TRAIL)));
         } else if page.h < LOWEST_OPEN_PAGE * sketch.em {
             draw_paper(sketch, page, document, Look::Solid(hue(0)).style());
         } else {

@@ -1,11 +1,13 @@
-//! A query that walks its lists side by side.
+//! The picture of a search in progress. Under the search field, each word of the query has its
+//! posting list (the documents that contain it) as a row of beads, along which a cursor moves. The
+//! matching documents are pages at the bottom.
 
 use super::Shown;
 use super::board::{Board, draw_chain};
-use super::filing::{delay, list_of};
+use super::filing::{explain_holdup, list_of};
 use super::long_lists;
 use super::results::{MOST_PAGES, draw_page, draw_ranking, page_at};
-use crate::engine::{Change, Engine, Place as Whereabouts, Search, reads_before, reads_shown};
+use crate::engine::{Change, Engine, Holdup, Search, reads_before, reads_shown};
 use crate::model::{Hit, Read, Word, best};
 use crate::subjects::document_subject;
 use draw::scene::Token;
@@ -25,6 +27,8 @@ const WIDEST_WORD: Em = Em(13.0);
 const OTHER_TERMS: usize = 2;
 const MATCH: Token = Token::Green;
 
+/// Draws a search that has read `reads` postings, in the form that suits the shown parts and the
+/// length of the lists.
 pub fn draw(
     sketch: &mut Sketch,
     moment: &Moment<Engine>,
@@ -46,7 +50,7 @@ pub fn draw(
 
     let board = if shown.segments {
         draw_storage(sketch, body, engine, search, hits, is_done, shown)
-    } else if listed(engine, search).len() > MOST_COLUMNS {
+    } else if listed_documents(engine, search).len() > MOST_COLUMNS {
         return long_lists::draw(sketch, body, engine, search, done, shown.scores);
     } else {
         draw_matches(sketch, body, engine, search, hits, is_done, shown)
@@ -66,8 +70,8 @@ pub fn draw(
     }
 }
 
-/// The pages that hang from their postings, and one that the reader follows but the search has
-/// missed.
+/// Lays out the lists, and draws a page for each match, with a line to its postings. Returns the
+/// board on which the lists are still to be drawn.
 fn draw_matches(
     sketch: &mut Sketch,
     area: Area,
@@ -80,42 +84,35 @@ fn draw_matches(
     let [body, note] =
         area.padded(sketch.space.small, 0.0).rows(sketch.em, [Track::rest(), sketch.note_row(1)]);
     let is_narrow = sketch.size == Size::Phone && search.lists.len() == 1 && !shown.stems;
-    let [index, pages] = body
-        .rows(WIRES_HEIGHT * sketch.em, [if is_narrow { 3.0 } else { 5.0 }, 3.0].map(Track::share));
-    let single = search.query.words.first().filter(|_| search.lists.len() == 1);
-    let single = single.filter(|_| !is_narrow || search.outcome.hits.len() < MOST_PAGES);
+    let index_share = if is_narrow { 3.0 } else { 5.0 };
+    let [index, pages] =
+        body.rows(WIRES_HEIGHT * sketch.em, [Track::share(index_share), Track::share(3.0)]);
+
+    // A query of one word leaves room above its list, for its stems or for other terms.
+    let is_crowded = is_narrow && search.outcome.hits.len() >= MOST_PAGES;
+    let has_room_above = search.lists.len() == 1 && !is_crowded;
+    let only_word = if has_room_above { search.query.words.first() } else { None };
     let [above, lists] = index
         .padded(0.0, AROUND_POSTING_PX)
-        .rows(sketch.space.medium, [Track::share(1.6).only_if(single.is_some()), Track::rest()]);
-    let board = Board::new(sketch, lists, listed(engine, search), search.lists.len());
-    match single {
+        .rows(sketch.space.medium, [Track::share(1.6).only_if(only_word.is_some()), Track::rest()]);
+    let board = Board::new(sketch, lists, listed_documents(engine, search), search.lists.len());
+    match only_word {
         Some(word) if shown.stems => draw_stems(sketch, above, &board, engine, word, hits),
         Some(word) => draw_other_terms(sketch, above, engine, word),
         None => {}
     }
 
-    let all = &search.outcome.hits;
-    let missed = engine.documents_to_follow().find(|it| {
-        sketch.is_lit(document_subject(*it)) && all.iter().all(|hit| hit.document != *it)
+    // A document that the reader follows gets a page even if the search does not find it.
+    let all_hits = &search.outcome.hits;
+    let missed = engine.documents_to_follow().find(|&document| {
+        sketch.is_lit(document_subject(document))
+            && all_hits.iter().all(|hit| hit.document != document)
     });
-    let found = all.len().min(MOST_PAGES - usize::from(missed.is_some()));
-    let places = found + usize::from(missed.is_some());
+    let missed_pages = if missed.is_some() { 1 } else { 0 };
+    let found = all_hits.len().min(MOST_PAGES - missed_pages);
+    let places = found + missed_pages;
     for (index, hit) in hits.iter().enumerate() {
-        let band = board
-            .cell(0, hit.document)
-            .union(board.cell(board.rows.saturating_sub(1), hit.document))
-            .grown(AROUND_POSTING_PX);
-        let has_positions = search.query.phrases.len() < board.rows;
-        let band = if has_positions {
-            board.column(hit.document).padded(THIN, -AROUND_POSTING_PX)
-        } else {
-            band
-        };
-        sketch.rect(
-            band,
-            if has_positions { sketch.space.medium } else { band.w / 2.0 },
-            Style::filled(tint(MATCH)),
-        );
+        let band = draw_match_band(sketch, &board, search, hit.document);
         if index < found {
             let page = page_at(sketch, pages, index, places);
 
@@ -139,17 +136,36 @@ fn draw_matches(
     } else {
         sketch.note(
             note,
-            verdict(search, hits, shown),
+            conclusion(search, hits, shown),
             page_at(sketch, pages, 0, places).bottom_middle(),
         );
     }
     board
 }
 
+/// Highlights the postings of a matching document across all lists. Returns the highlighted area.
+fn draw_match_band(sketch: &mut Sketch, board: &Board, search: &Search, document: u32) -> Area {
+    let style = Style::filled(tint(MATCH));
+
+    // A phrase of several words has positions written under its postings, which need more room.
+    let has_positions = search.query.phrases.len() < board.rows;
+    if has_positions {
+        let band = board.column(document).padded(THIN, -AROUND_POSTING_PX);
+        sketch.rect(band, sketch.space.medium, style);
+        return band;
+    }
+
+    let last_row = board.rows.saturating_sub(1);
+    let postings = board.cell(0, document).union(board.cell(last_row, document));
+    let band = postings.grown(AROUND_POSTING_PX);
+    sketch.rect(band, band.w / 2.0, style);
+    band
+}
+
 /// The documents that are in any list of the search.
-fn listed(engine: &Engine, search: &Search) -> Vec<u32> {
+fn listed_documents(engine: &Engine, search: &Search) -> Vec<u32> {
     (1..=engine.last_document())
-        .filter(|it| search.lists.iter().any(|list| list.binary_search(it).is_ok()))
+        .filter(|document| search.lists.iter().any(|list| list.binary_search(document).is_ok()))
         .collect()
 }
 
@@ -163,8 +179,7 @@ fn draw_stems(
     hits: &[Hit],
 ) {
     for hit in hits {
-        let tokens =
-            engine.settings.tokenizer().tokens(engine.text(hit.document).unwrap_or_default());
+        let tokens = engine.tokens_of(hit.document);
         let Some(token) = tokens.iter().find(|token| word.fits(&token.term)) else { continue };
         let (stem, ending) =
             token.word.split_at_checked(token.term.len()).unwrap_or((&token.word, ""));
@@ -197,7 +212,8 @@ fn draw_stems(
     }
 }
 
-fn verdict(search: &Search, hits: &[Hit], shown: Shown) -> Text {
+/// The note that sums up a finished search.
+fn conclusion(search: &Search, hits: &[Hit], shown: Shown) -> Text {
     let found = count(hits.len(), "document");
     let is_in_all = |hit: &Hit| search.lists.iter().all(|list| list.contains(&hit.document));
     let words = match &search.query.words[..] {
@@ -210,7 +226,7 @@ fn verdict(search: &Search, hits: &[Hit], shown: Shown) -> Text {
     Text::note(&words).or(&found)
 }
 
-/// Some lists that the search leaves alone.
+/// Draws the lists of a few other terms in grey, to show that the search does not read them.
 fn draw_other_terms(sketch: &mut Sketch, others: Area, engine: &Engine, word: &Word) {
     let terms = engine.common_terms(OTHER_TERMS + 1).into_iter().filter(|term| !word.fits(term));
     for (term, row) in terms.zip(others.grid(1, OTHER_TERMS, sketch.space.medium).cells()) {
@@ -224,7 +240,8 @@ fn draw_other_terms(sketch: &mut Sketch, others: Area, engine: &Engine, word: &W
     }
 }
 
-/// The database, the segments, what is wrong with them, and the best pages.
+/// Draws the database, the segments, a note and the best pages. Returns the board on which the
+/// lists are still to be drawn.
 fn draw_storage(
     sketch: &mut Sketch,
     area: Area,
@@ -254,49 +271,46 @@ fn draw_storage(
         );
     }
 
-    let lit = |document| {
-        if shown.scores || board.rows > 1 {
-            board.column(document)
+    // The note points at a document if something is to be said about one.
+    let mut remark = if is_done { fault(engine, search) } else { None };
+    if remark.is_none() && shown.copy {
+        let document = hits.first().map_or(1, |hit| hit.document);
+        remark = Some(("The search asks only this copy.".into(), document));
+    }
+    if let Some((words, document)) = remark {
+        let is_whole_column = shown.scores || board.rows > 1;
+        let target = if is_whole_column { board.column(document) } else { board.cell(0, document) };
+        sketch.note(note, Text::note(&words), target.bottom_middle());
+    } else {
+        let found = count(hits.len(), "document");
+        let words = if is_done {
+            format!("{found} found, the best first:")
         } else {
-            board.cell(0, document)
-        }
-    };
-    let copy = shown.copy.then(|| {
-        ("The search asks only this copy.".into(), hits.first().map_or(1, |hit| hit.document))
-    });
-    match fault(engine, search).filter(|_| is_done).or(copy) {
-        Some((words, document)) => {
-            sketch.note(note, Text::note(&words), lit(document).bottom_middle())
-        }
-        None if !is_done => sketch.label(
-            Text::note(&format!("Searching: {} found so far.", count(hits.len(), "document"))),
-            Place::left_in(note),
-        ),
-        None => sketch.label(
-            Text::note(&format!("{} found, the best first:", count(hits.len(), "document"))),
-            Place::left_in(note),
-        ),
+            format!("Searching: {found} found so far.")
+        };
+        sketch.label(Text::note(&words), Place::left_in(note));
     }
     board
 }
 
 /// What is wrong with the results, and the document that shows it.
 fn fault(engine: &Engine, search: &Search) -> Option<(String, u32)> {
-    let missed = search.missed.first().map(|document| (delay(engine, *document), *document));
-    missed.or(search
-        .ghosts
-        .first()
-        .map(|document| (format!("The index still has document {document}."), *document)))
+    if let Some(&missed) = search.missed.first() {
+        return Some((explain_holdup(engine, missed), missed));
+    }
+    let &ghost = search.ghosts.first()?;
+    Some((format!("The index still has document {ghost}."), ghost))
 }
 
+/// The height of the search field.
 pub fn field_row(sketch: &Sketch) -> Track {
     Track::fixed(FIELD_HEIGHT * sketch.em)
 }
 
 pub fn draw_field(sketch: &mut Sketch, area: Area, text: &str) {
-    let (sign, words) = area.padded(sketch.space.medium, 0.0).split_left(ICON * sketch.em);
+    let (icon, words) = area.padded(sketch.space.medium, 0.0).split_left(ICON * sketch.em);
     sketch.rect(area, area.h, Style::filled(Token::Card).outlined(WIRE, THIN));
-    sketch.magnifier(sign.middle(), sketch.em);
+    sketch.magnifier(icon.middle(), sketch.em);
     sketch.label(sketch.clipped(Text::name(text), words.w), Place::left_in(words));
 }
 
@@ -314,6 +328,7 @@ fn draw_cursors(sketch: &mut Sketch, board: &Board, before: &[Read], after: &[Re
     }
 }
 
+/// Draws the list of the query's word number `row`. `done` are the postings read so far.
 fn draw_list(
     sketch: &mut Sketch,
     board: &Board,
@@ -329,29 +344,27 @@ fn draw_list(
         done.iter().filter(|read| read.word == row).map(|read| read.document).collect();
     let unread: Vec<_> =
         list.iter().copied().filter(|document| read.binary_search(document).is_err()).collect();
+
+    // Documents in the buffer get a faint bead, since the search cannot see them yet.
     let is_waiting = |document: &u32| {
         let has_word = |text| {
             engine.settings.tokenizer().tokens(text).iter().any(|token| word.fits(&token.term))
         };
-        engine.place_of(Change::Add(*document)) == Some(Whereabouts::Buffer)
+        engine.holdup_of(Change::Add(*document)) == Some(Holdup::Buffer)
             && board.has_column(*document)
             && engine.text(*document).is_some_and(has_word)
     };
     let waiting: Vec<_> = search.missed.iter().copied().filter(is_waiting).collect();
 
-    board.draw_term(
-        sketch,
-        engine,
-        row,
-        &[word.term.as_str(), if word.is_prefix { "*" } else { "" }].concat(),
-        colour,
-    );
+    let star = if word.is_prefix { "*" } else { "" };
+    board.draw_term(sketch, engine, row, &format!("{}{star}", word.term), colour);
     board.draw_postings(sketch, engine, row, &unread, Look::Plain);
     board.draw_postings(sketch, engine, row, &read, Look::Tinted(colour));
     board.draw_postings(sketch, engine, row, &waiting, Look::Ghost(colour));
     draw_jumps(sketch, board, row, done, colour);
-    if board.has_numbers() && search.query.phrases.get(phrase).is_some_and(|words| words.len() > 1)
-    {
+
+    let is_in_long_phrase = search.query.phrases.get(phrase).is_some_and(|words| words.len() > 1);
+    if board.has_numbers() && is_in_long_phrase {
         draw_positions(sketch, board, engine, search, row, word);
     }
 }
@@ -382,14 +395,13 @@ fn draw_positions(
 ) {
     const MOST_POSITIONS: usize = 4;
     for segment in &engine.segments {
-        for posting in segment
-            .list(word)
-            .iter()
-            .filter(|it| search.lists.iter().all(|list| list.contains(&it.document)))
-        {
-            let positions =
-                posting.positions.iter().take(MOST_POSITIONS).map(|at| (at + 1).to_string());
-            let positions = positions.into_iter().collect::<Vec<_>>().join(",");
+        for posting in segment.list(word).iter() {
+            if !search.lists.iter().all(|list| list.contains(&posting.document)) {
+                continue;
+            }
+            let shown = posting.positions.iter().take(MOST_POSITIONS);
+            let from_one: Vec<_> = shown.map(|position| (position + 1).to_string()).collect();
+            let positions = from_one.join(",");
             let text = Text::soft(&format!("word {positions}")).or(&positions);
             let place = Place::inside(
                 board
@@ -406,8 +418,8 @@ fn draw_positions(
 /// themselves.
 fn draw_weights(sketch: &mut Sketch, board: &Board, engine: &Engine, search: &Search) {
     let is_local = search.best_overall.is_some();
-    for (shard, counts) in search.outcome.counts.iter().take(if is_local { usize::MAX } else { 1 })
-    {
+    let shown_counts = if is_local { usize::MAX } else { 1 };
+    for (shard, counts) in search.outcome.counts.iter().take(shown_counts) {
         let segments =
             engine.segments.iter().filter(|segment| !is_local || segment.shard == *shard);
         let mut documents = segments.flat_map(|segment| segment.lengths.keys().copied());

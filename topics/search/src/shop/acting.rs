@@ -1,4 +1,4 @@
-//! The reader's searches in the shop, told step by step.
+//! The reader's searches in the shop: their buttons, and the steps in which they are animated.
 
 use super::catalogue::{FAR_CORNER, OTHER_WORDS, Position, position_of, product_named};
 use super::{Lookup, Origin, Progress};
@@ -14,6 +14,7 @@ const PROBING_TIME: Micros = 1_600 * MS;
 /// How far the button moves the query. It wraps around at the edges.
 const STRIDE: Position = [37, 23];
 
+/// The point on the map that an action searches around, and where it comes from.
 fn query_of(action: &Action, show: Show) -> Result<(Origin, Position), String> {
     let [softest, largest] = FAR_CORNER;
     match action {
@@ -80,15 +81,15 @@ impl Engine {
 }
 
 pub fn action_buttons(show: Show, lookup: Option<&Lookup>) -> Vec<ActionButton<Action>> {
-    let mut offers = vec![
+    let mut buttons = vec![
         ActionButton::new("Search for “couch”", Action::Find("couch".into()), 'o'),
         ActionButton::new("Search for “bedspread”", Action::Find("bedspread".into()), 'e'),
     ];
     if show != Show::Names {
         let from = lookup.map_or(STRIDE, |lookup| lookup.position);
         let [softness, size] = [0, 1].map(|axis| (from[axis] + STRIDE[axis]) % FAR_CORNER[axis]);
-        offers.push(ActionButton::new("Move the query", Action::Near(softness, size), 'm'));
-        offers.push(ActionButton::new("More like the chair", Action::Like("chair".into()), 'a'));
+        buttons.push(ActionButton::new("Move the query", Action::Near(softness, size), 'm'));
+        buttons.push(ActionButton::new("More like the chair", Action::Like("chair".into()), 'a'));
     }
-    offers
+    buttons
 }

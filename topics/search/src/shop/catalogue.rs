@@ -102,6 +102,7 @@ const ON_SALE: &[&str] = &[
     "soap", "sock",
 ];
 
+/// The products in cells, whose centres k-means has found from evenly chosen products.
 pub static INDEX: LazyLock<VectorIndex> = LazyLock::new(|| {
     let vectors: Vec<_> = PRODUCTS.iter().map(|(_, position)| vector(*position)).collect();
     let centres = vectors.iter().step_by(vectors.len() / CELLS).take(CELLS).cloned().collect();

@@ -1,4 +1,6 @@
-//! A shop whose products are searched by name or by meaning.
+//! A shop that shows search by meaning. Each product is a point with a softness and a size, and a
+//! search looks for the points nearest to the query's: among all products, or only in the nearest
+//! cells of a vector index. For contrast, it can also look up the exact name.
 
 mod acting;
 pub mod catalogue;
@@ -23,7 +25,9 @@ pub enum Origin {
 
 #[derive(Clone, Copy, PartialEq, PartialOrd, Hash)]
 pub enum Progress {
+    /// The query has its point.
     Placed,
+    /// It has been compared with the centres of the cells.
     Centres,
     /// This many cells are open. Without cells, all products are compared at once.
     Products(usize),
@@ -46,8 +50,8 @@ impl Lookup {
     /// A finished search.
     pub fn new(settings: &Settings, origin: Origin, position: Position) -> Lookup {
         let passes = |product: &u32| {
-            !matches!(origin, Origin::Product(own) if own == *product)
-                && (!settings.filters() || is_on_sale(*product))
+            let is_the_query = matches!(origin, Origin::Product(origin) if origin == *product);
+            !is_the_query && (!settings.filters() || is_on_sale(*product))
         };
         let query = vector(position);
         let most = settings.top as usize;
@@ -106,14 +110,16 @@ impl Lookup {
         self.results().iter().filter(|product| self.exact.contains(product)).count()
     }
 
+    /// The truly nearest products that the finished search has not returned.
     pub fn missed(&self) -> impl Iterator<Item = u32> {
+        let is_done = self.progress == Progress::Done;
         self.exact
             .iter()
             .copied()
-            .filter(|it| self.progress == Progress::Done && !self.results().contains(it))
+            .filter(move |product| is_done && !self.results().contains(product))
     }
 
-    /// The decisive fact of the moment.
+    /// The sentence that explains the current step.
     pub fn note(&self) -> String {
         let results = self.results().len();
         let wanted = self.exact.len();
@@ -135,7 +141,10 @@ impl Lookup {
                 format!("{probes} found {} of the {wanted} nearest.", self.recalled())
             }
             (Progress::Done, _) => {
-                format!("The {} is nearest.", self.exact.first().map_or("", |it| name(*it)))
+                format!(
+                    "The {} is nearest.",
+                    self.exact.first().map_or("", |product| name(*product))
+                )
             }
         }
     }
@@ -160,8 +169,8 @@ pub fn introduction(show: Show) -> &'static str {
 }
 
 pub fn describe(show: Show, lookup: Option<&Lookup>) -> String {
-    let doing = lookup.map_or(introduction(show).into(), |it| {
-        format!("Search: {}. {}", it.title(), it.outcome())
+    let doing = lookup.map_or(introduction(show).into(), |lookup| {
+        format!("Search: {}. {}", lookup.title(), lookup.outcome())
     });
     format!("A shop has {}. {doing}", count(PRODUCTS.len(), "product"))
 }

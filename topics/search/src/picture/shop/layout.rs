@@ -1,4 +1,5 @@
-//! Where the map lies, and the query that the reader drags on it.
+//! The layout of the shop's picture, and dragging the query on its map. From the top: the note, the
+//! map (softer to the right, larger upwards), the stored lists, and the legend.
 
 use crate::engine::Engine;
 use crate::settings::{Action, Settings};
@@ -35,6 +36,7 @@ impl Layout {
         Layout { note, map, storage: map.in_row(storage), legend: map.in_row(legend), dot_radius }
     }
 
+    /// The point of the picture at which a vector is drawn.
     pub fn point(&self, vector: &[f64]) -> Point {
         let share = |axis: usize| {
             vector.get(axis).map_or(0.0, |value| *value as f32 / FAR_CORNER[axis] as f32)
@@ -52,6 +54,7 @@ impl Layout {
     }
 }
 
+/// Turns a drag on the map into a search for the nearest products.
 pub struct Dragging;
 
 impl Strokes<World<Engine>> for Dragging {
@@ -62,8 +65,9 @@ impl Strokes<World<Engine>> for Dragging {
         view: &View,
         point: (f32, f32),
     ) -> Option<Gesture> {
-        (self.shows_hint(world) && Layout::new(&Sketch::new(view)).map.contains(point.into()))
-            .then_some(Gesture::Drag)
+        let is_on_map =
+            self.shows_hint(world) && Layout::new(&Sketch::new(view)).map.contains(point.into());
+        is_on_map.then_some(Gesture::Drag)
     }
 
     fn stroke(

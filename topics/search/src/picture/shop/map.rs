@@ -1,6 +1,8 @@
-//! The map: cells, products, the query, and a line for each distance that is measured.
+//! The map of a search by meaning. Each product is a dot, and similar products are close together.
+//! The query is a ring, with a line to each product that it is compared with. If the index has
+//! cells, each is the polygon of the points that are nearest to its centre (a Voronoi cell).
 
-use super::{CENTRE, COMPARED, MISSED, RESULT, ShopPicture, draw_centre, verdict};
+use super::{CENTRE, COMPARED, MISSED, RESULT, ShopPicture, draw_centre, result_colour};
 use crate::settings::Show;
 use crate::shop::catalogue::{INDEX, name, products, vector};
 use crate::shop::{Lookup, Progress};
@@ -14,14 +16,17 @@ const LANDMARKS: &[&str] = &[
     "mug", "kettle", "desk", "chair", "bench", "book", "doormat", "rug", "sofa", "armchair",
     "mattress", "blanket", "pillow", "towel", "scarf",
 ];
-/// How far a name can stand from its point, and in how many directions.
+/// The distances from its point at which a name may be placed.
 const NAME_DISTANCES: [Em; 5] = [Em(1.3), Em(2.3), Em(3.2), Em(4.4), Em(6.0)];
+/// How many of those distances a product's name may use.
 const NEAR_DISTANCES: usize = 3;
 const NAME_DIRECTIONS: u8 = 12;
 
 /// The part of a polygon that is nearer to `own` than to `other`.
 fn nearer_part(corners: &[Point], own: Point, other: Point) -> Vec<Point> {
     let middle = own.along(other, 0.5);
+
+    // Positive on the side of `other`, and proportional to the distance from the border.
     let beyond = |point: Point| {
         (point.x - middle.x) * (other.x - own.x) + (point.y - middle.y) * (other.y - own.y)
     };
@@ -29,10 +34,14 @@ fn nearer_part(corners: &[Point], own: Point, other: Point) -> Vec<Point> {
     for (from, to) in corners.iter().zip(corners.iter().cycle().skip(1)) {
         let start = beyond(*from);
         let end = beyond(*to);
-        kept.extend((start <= 0.0).then_some(*from));
-        kept.extend(
-            ((start <= 0.0) != (end <= 0.0)).then(|| from.along(*to, start / (start - end))),
-        );
+        let starts_inside = start <= 0.0;
+        let ends_inside = end <= 0.0;
+        if starts_inside {
+            kept.push(*from);
+        }
+        if starts_inside != ends_inside {
+            kept.push(from.along(*to, start / (start - end)));
+        }
     }
     kept
 }
@@ -56,7 +65,9 @@ impl ShopPicture<'_> {
             self.sketch.keep_clear(area);
         }
 
-        products().for_each(|product| self.draw_product(product));
+        for product in products() {
+            self.draw_product(product);
+        }
         if let Some(lookup) = self.lookup {
             self.draw_query(lookup);
         }
@@ -83,22 +94,22 @@ impl ShopPicture<'_> {
         let whole = [(0.0, 0.0), (1.0, 0.0), (1.0, 1.0), (0.0, 1.0)]
             .map(|(x, y)| self.layout.map.point(x, y));
         let outline = |own: Point| {
-            Path::through(
-                centres.iter().fold(whole.to_vec(), |part, other| nearer_part(&part, own, *other)),
-            )
-            .close()
+            let mut corners = whole.to_vec();
+            for other in centres {
+                corners = nearer_part(&corners, own, *other);
+            }
+            Path::through(corners).close()
         };
         for (centre, list) in centres.iter().zip(&INDEX.lists) {
             self.sketch.path(
                 &outline(*centre),
                 Style::filled(Token::Wash).outlined(faded(Token::Soft), HAIRLINE),
             );
-            for product in list.iter().filter(|_| self.lookup.is_none()) {
-                self.sketch.line(
-                    *centre,
-                    self.point_of(*product),
-                    Style::line(faded(CENTRE), HAIRLINE),
-                );
+            if self.lookup.is_none() {
+                let spoke = Style::line(faded(CENTRE), HAIRLINE);
+                for product in list {
+                    self.sketch.line(*centre, self.point_of(*product), spoke);
+                }
             }
         }
 
@@ -111,10 +122,13 @@ impl ShopPicture<'_> {
 
     fn draw_distances(&mut self, lookup: &Lookup, centres: &[Point], motion: f32) {
         let query = self.layout.point(&vector(lookup.position));
-        for centre in centres.iter().filter(|_| lookup.progress == Progress::Centres) {
-            self.sketch.line(query, query.along(*centre, motion), Style::line(CENTRE, THIN));
+        if lookup.progress == Progress::Centres {
+            for centre in centres {
+                self.sketch.line(query, query.along(*centre, motion), Style::line(CENTRE, THIN));
+            }
         }
 
+        // Only the lines into the newest cell are animated.
         let earlier_cells =
             lookup.open_cells().split_last().map_or(&[][..], |(_, earlier)| earlier);
         let measured = INDEX.members(earlier_cells).count();
@@ -141,20 +155,20 @@ impl ShopPicture<'_> {
         let at = self.point_of(product);
         let area = self.emphasised(at);
         self.sketch.hit_area(area, product_subject(product), name(product));
-        let has_verdict = verdict(self.lookup, product).is_some();
+        let is_highlighted = result_colour(self.lookup, product).is_some();
         self.sketch.circle(
             at,
-            if has_verdict { area.w / 2.0 } else { self.layout.dot_radius },
+            if is_highlighted { area.w / 2.0 } else { self.layout.dot_radius },
             self.style_of(product),
         );
-        let is_calm = self.settings.show == Show::Points && self.compared.is_empty();
+        let shows_landmarks = self.settings.show == Show::Points && self.compared.is_empty();
         let dot = Area::of_disc(at, self.layout.dot_radius);
-        if has_verdict {
+        if is_highlighted {
             self.sketch.keep_clear(area);
         } else if self.sketch.is_lit(product_subject(product)) {
             self.sketch
                 .label(Text::tag(name(product), Look::Plain).optional(), Place::around(area));
-        } else if is_calm && LANDMARKS.contains(&name(product)) {
+        } else if shows_landmarks && LANDMARKS.contains(&name(product)) {
             self.sketch.circle(
                 at,
                 dot.w / 2.0,
@@ -166,6 +180,7 @@ impl ShopPicture<'_> {
         }
     }
 
+    /// Draws the query's ring, and names it and the products that were found or missed.
     fn draw_query(&mut self, lookup: &Lookup) {
         let query = self.layout.point(&vector(lookup.position));
         let area = self.emphasised(query);
@@ -187,24 +202,26 @@ impl ShopPicture<'_> {
         }
 
         let beside = Place::left_of(area).or(Place::right_of(area));
-        let place =
-            self.spots(query, query.right(1.0), &title, &NAME_DISTANCES).fold(beside, Place::or);
-        self.tie_name(query, title, place);
+        let place = self
+            .name_places(query, query.right(1.0), &title, &NAME_DISTANCES)
+            .fold(beside, Place::or);
+        self.draw_name_with_line(query, title, place);
         for product in named {
-            let colour = verdict(self.lookup, product).unwrap_or(Token::Soft);
+            let colour = result_colour(self.lookup, product).unwrap_or(Token::Soft);
             let text = Text::name(name(product)).small().ink(colour).on_patch();
             // In a crowd, a result goes without its name, which would mislead from far away.
             let text = if colour == MISSED { text.important() } else { text.optional() };
             let at = self.point_of(product);
-            let place =
-                self.spots(at, query, &text, &NAME_DISTANCES[..NEAR_DISTANCES]).reduce(Place::or);
-            self.tie_name(at, text, place.unwrap_or(Place::above(at)));
+            let place = self
+                .name_places(at, query, &text, &NAME_DISTANCES[..NEAR_DISTANCES])
+                .reduce(Place::or);
+            self.draw_name_with_line(at, text, place.unwrap_or(Place::above(at)));
         }
     }
 
     /// The places for the name of a point: the nearest first, and of those, the ones that face away
     /// from `crowd`.
-    fn spots(
+    fn name_places(
         &self,
         at: Point,
         crowd: Point,
@@ -217,13 +234,14 @@ impl ShopPicture<'_> {
         let turns =
             (0..=NAME_DIRECTIONS / 2).map(|step| f32::from(step) / f32::from(NAME_DIRECTIONS));
         let turns = turns.flat_map(move |turn| [away + turn, away - turn]);
-        let spots = distances
+        let name_places = distances
             .iter()
             .flat_map(move |far| turns.clone().map(move |turn| at.on_circle(*far * em, turn)));
-        spots.filter(move |spot| room.contains(*spot)).map(Place::at)
+        name_places.filter(move |spot| room.contains(*spot)).map(Place::at)
     }
 
-    fn tie_name(&mut self, at: Point, text: Text, place: Place) {
+    /// Draws a name, and a thin line from its point to wherever it ends up.
+    fn draw_name_with_line(&mut self, at: Point, text: Text, place: Place) {
         let mark = self.emphasised(at);
         self.sketch.label_then(text, place, move |sketch, area| {
             if let Some(area) = area {

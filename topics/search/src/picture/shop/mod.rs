@@ -1,4 +1,6 @@
-//! The shop: its products as points on a map, and under it the same products as they are stored.
+//! The picture of the shop. Searched by meaning, its products are points on a map (`map`), above
+//! the lists in which they are stored (`storage`). Searched by name, they are a sorted list
+//! (`names`).
 
 mod layout;
 mod map;
@@ -29,6 +31,7 @@ struct ShopPicture<'a> {
     settings: &'a Settings,
     layout: Layout,
     lookup: Option<&'a Lookup>,
+    /// The products that the query has been compared with so far.
     compared: Vec<u32>,
 }
 
@@ -40,7 +43,9 @@ pub fn draw(
     motion: f32,
 ) {
     let layout = Layout::new(sketch);
-    let drag = drag.filter(|_| settings.has_map());
+
+    // While the reader drags, the picture previews the search for the point under the pointer.
+    let drag = if settings.has_map() { drag } else { None };
     let dragged =
         drag.map(|drag| Lookup::new(settings, Origin::Map, layout.position(drag.to.into())));
     let lookup = dragged.as_ref().or(lookup);
@@ -58,9 +63,15 @@ pub fn draw(
 }
 
 /// The colour of a product that is a result, or should have been one.
-fn verdict(lookup: Option<&Lookup>, product: u32) -> Option<Token> {
-    let missed = lookup?.missed().any(|it| it == product).then_some(MISSED);
-    lookup?.results().contains(&product).then_some(RESULT).or(missed)
+fn result_colour(lookup: Option<&Lookup>, product: u32) -> Option<Token> {
+    let lookup = lookup?;
+    if lookup.results().contains(&product) {
+        Some(RESULT)
+    } else if lookup.missed().any(|missed| missed == product) {
+        Some(MISSED)
+    } else {
+        None
+    }
 }
 
 fn draw_centre(sketch: &mut Sketch, area: Area) {
@@ -75,15 +86,17 @@ impl ShopPicture<'_> {
         self.lookup.is_some_and(|lookup| lookup.open_cells().contains(&cell))
     }
 
-    /// A product that the filter rejects is hollow.
+    /// The style of a product's dot. It is hollow if the filter rejects the product.
     fn style_of(&self, product: u32) -> Style {
         let plain = if self.compared.contains(&product) { COMPARED } else { Token::Soft };
-        match self.settings.filters() && !is_on_sale(product) {
-            true => Style::filled(Token::Card).outlined(faded(plain), THIN),
-            false => Style::filled(verdict(self.lookup, product).unwrap_or(plain)),
+        if self.settings.filters() && !is_on_sale(product) {
+            Style::filled(Token::Card).outlined(faded(plain), THIN)
+        } else {
+            Style::filled(result_colour(self.lookup, product).unwrap_or(plain))
         }
     }
 
+    /// The area of a larger dot at this point, kept inside the picture.
     fn emphasised(&self, at: Point) -> Area {
         self.sketch.inside(Area::of_disc(at, self.layout.dot_radius * EMPHASIS))
     }

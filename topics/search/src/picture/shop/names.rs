@@ -1,7 +1,8 @@
-//! The products' names in the order of the alphabet, and the gap where a missing word would stand.
+//! The picture of a search by name: the products in alphabetical order, in columns. A word that
+//! names no product is shown as a gap at the place where it would be sorted.
 
 use super::layout::Layout;
-use super::{MISSED, RESULT, verdict};
+use super::{MISSED, RESULT, result_colour};
 use crate::shop::catalogue::{PRODUCTS, product_named};
 use crate::shop::{Lookup, Origin};
 use crate::subjects::product_subject;
@@ -20,6 +21,8 @@ pub fn draw(sketch: &mut Sketch, layout: &Layout, lookup: Option<&Lookup>) {
         Some(Origin::Word(word)) => Some(word.as_str()),
         _ => None,
     };
+
+    // All names and the wanted word, sorted and without duplicates.
     let mut words = Vec::new();
     for word in PRODUCTS.iter().map(|(name, _)| *name).chain(wanted) {
         if let Err(index) = words.binary_search(&word) {
@@ -43,7 +46,7 @@ pub fn draw(sketch: &mut Sketch, layout: &Layout, lookup: Option<&Lookup>) {
             continue;
         };
         sketch.hit_area(slot, product_subject(product), word);
-        if let Some(colour) = verdict(lookup, product) {
+        if let Some(colour) = result_colour(lookup, product) {
             sketch.rect(slot, CELL_CORNER * em, marked(colour));
             sketch.label(Text::name(word).small().ink(colour), place);
         } else if index % rows == 0 || query.is_some_and(|query| query.abs_diff(index) <= CONTEXT) {

@@ -1,4 +1,5 @@
-//! The products as they are stored, and what a search has cost.
+//! The strip under the shop's map. It shows the products as they are stored, in one tray for each
+//! list, and below that the number of comparisons and the legend.
 
 use super::{COMPARED, MISSED, RESULT, ShopPicture, draw_centre};
 use crate::settings::Show;
@@ -52,6 +53,7 @@ impl ShopPicture<'_> {
         }
     }
 
+    /// The comparisons that the search has made or, before any, how the products are stored.
     fn cost(&self) -> Text {
         let Some(lookup) = self.lookup.filter(|lookup| lookup.comparisons() > 0) else {
             let lists = if self.settings.show == Show::Cells { CELLS } else { 1 };
@@ -86,8 +88,12 @@ impl ShopPicture<'_> {
         }
 
         if let Some(lookup) = self.lookup {
-            keys.extend(lookup.results().first().map(|_| dot("result", RESULT)));
-            keys.extend(lookup.missed().next().map(|_| dot("missed", MISSED)));
+            if !lookup.results().is_empty() {
+                keys.push(dot("result", RESULT));
+            }
+            if lookup.missed().next().is_some() {
+                keys.push(dot("missed", MISSED));
+            }
         }
         let tracks = [Track::rest(), Track::fixed(self.sketch.width_of_legend(&keys) + THIN)];
         let [cost, legend] = self.layout.legend.columns(self.sketch.space.small, tracks);
