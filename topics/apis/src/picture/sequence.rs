@@ -31,11 +31,11 @@ fn draw_messages(
     rows: usize,
     motion: f32,
 ) {
-    let icon = Track::fixed(HEAD_HEIGHT * sketch.em).only_if(sketch.size != Size::Phone);
+    let icon_row = Track::fixed(HEAD_HEIGHT * sketch.em).only_if(sketch.size != Size::Phone);
     let mut lanes = Vec::new();
     for &(column, party, name) in parties {
         let [icon, title, lane] =
-            column.rows(sketch.space.tiny, [icon, sketch.lines(1), Track::rest()]);
+            column.rows(sketch.space.tiny, [icon_row, sketch.lines(1), Track::rest()]);
         if !icon.is_empty() {
             match party {
                 Party::App => _ = sketch.phone(icon.fitted(0.6), Token::Blue),
