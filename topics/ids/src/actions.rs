@@ -1,4 +1,6 @@
-//! What the reader does to the machines.
+//! The reader's actions and their buttons: asking a machine for ids, setting its clock, changing
+//! its machine id, restarting it, and crashing a ticket server. An action counts machines from 1,
+//! while the functions here take indices from 0.
 
 use crate::settings::{Action, Scheme, Settings};
 use crate::subjects::SubjectKind;
@@ -9,6 +11,8 @@ use explainer::{ActionButton, Actions, Tone};
 use sim::Micros;
 use std::rc::Rc;
 
+/// How far a button sets a clock.
+const CLOCK_STEP_MS: i64 = 3;
 /// How far a clock can be wrong. A card shows only the last three digits of a time.
 pub const MOST_CLOCK_ERROR_MS: i64 = 500;
 
@@ -25,7 +29,8 @@ impl Actions for World {
             Action::Ahead(machine, ms) => self.set_clock(at, self.machine(machine)?, step(ms)?),
             Action::Number(machine, number) => self.renumber(at, self.machine(machine)?, number),
             Action::Restart(machine) => {
-                self.machine(machine).map(|machine| self.restart(at, machine))
+                self.restart(at, self.machine(machine)?);
+                Ok(())
             }
             Action::Crash(server) => self.switch_server(at, server, false),
             Action::Repair(server) => self.switch_server(at, server, true),
@@ -33,88 +38,20 @@ impl Actions for World {
     }
 
     fn action_buttons(&self) -> Vec<ActionButton<Action>> {
-        const CLOCK_STEP_MS: i64 = 3;
-        let settings = &self.settings;
         if self.pasted.is_some() {
             return Vec::new();
         }
 
-        let burst = match settings.scheme {
-            Scheme::Snowflake if settings.sequence_bits >= 10 => 5_000,
-            Scheme::Snowflake => (settings.layout().ids_per_ms() as u32 * 3 / 2).max(6),
-            _ => 6,
-        };
-        let ask = |machine: usize, ids: u32, key: char| {
-            let label = format!("Ask {} for {}", letter(machine), count(ids as usize, "id"));
-            (self.asked + ids <= MOST_ASKED)
-                .then(|| ActionButton::new(&label, Action::Ask(machine as u32 + 1, ids), key))
-        };
-        let clock = |machine: usize, step_ms: i64, key: char| {
-            let number = machine as u32 + 1;
-            let ms = step_ms.unsigned_abs() as u32;
-            let (direction, action) = if step_ms < 0 {
-                ("back", Action::Back(number, ms))
-            } else {
-                ("ahead", Action::Ahead(number, ms))
-            };
-            let label = format!("Set {}’s clock {direction} {ms} ms", letter(machine));
-            let offer = ActionButton::new(&label, action, key);
-            (settings.uses_clock() && self.can_step_clock(machine, step_ms)).then_some(offer)
-        };
-
-        let second = 1.min(self.machines.len() - 1);
-        let mut offers: Vec<_> =
-            ask(0, burst, 'a').into_iter().chain(clock(second, -CLOCK_STEP_MS, 'b')).collect();
-        match (self.machines.get(1).filter(|machine| machine.identity().is_some()), settings.scheme)
-        {
-            (Some(b), _) if b.number == 2 => {
-                offers.push(ActionButton::new(
-                    "Give B the machine id of A",
-                    Action::Number(2, self.machines[0].number.into()),
-                    'n',
-                ));
-            }
-            (Some(_), _) => offers.push(ActionButton::new(
-                "Give B its own machine id",
-                Action::Number(2, 2),
-                'n',
-            )),
-            (None, Scheme::Uuid7 | Scheme::Ulid) => {
-                offers.extend(clock(second, CLOCK_STEP_MS, 'h'))
-            }
-            (None, Scheme::Ticket) => {
-                offers.push(if self.servers.first().is_some_and(|server| server.is_running) {
-                    ActionButton::new("Crash ticket server 1", Action::Crash(1), 'c')
-                } else {
-                    ActionButton::new("Repair ticket server 1", Action::Repair(1), 'c')
-                });
-                offers.push(ActionButton::new("Restart A", Action::Restart(1), 'n'));
-            }
-            (None, Scheme::Random | Scheme::Uuid4) => {
-                offers.extend(ask(second, 50, 'b').into_iter().chain(ask(0, 2_000, 'n')))
-            }
-            (None, _) => {}
-        }
-
+        let mut buttons = self.main_buttons();
         for machine in 0..self.machines.len() {
-            let restart = ActionButton::new(
-                &format!("Restart {}", letter(machine)),
-                Action::Restart(machine as u32 + 1),
-                'x',
-            );
-            let own = [
-                ask(machine, 1, 'i'),
-                clock(machine, -CLOCK_STEP_MS, 'u'),
-                clock(machine, CLOCK_STEP_MS, 'o'),
-                (settings.uses_clock() || settings.scheme == Scheme::Ticket).then_some(restart),
-            ];
-            for offer in own.into_iter().flatten() {
-                if offers.iter().all(|known| known.act != offer.act) {
-                    offers.push(offer.about(subject(SubjectKind::Machine, machine)));
+            for button in self.machine_buttons(machine) {
+                let is_new = buttons.iter().all(|listed| listed.act != button.act);
+                if is_new {
+                    buttons.push(button.about(subject(SubjectKind::Machine, machine)));
                 }
             }
         }
-        offers
+        buttons
     }
 
     fn latest(_settings: &Settings) -> Micros {
@@ -123,12 +60,108 @@ impl Actions for World {
 }
 
 impl World {
+    /// The buttons that are always shown: a burst of requests, and the faults that suit the scheme.
+    fn main_buttons(&self) -> Vec<ActionButton<Action>> {
+        let settings = &self.settings;
+        // For Snowflake, the burst is meant to use up the sequence of one millisecond.
+        let burst = match settings.scheme {
+            Scheme::Snowflake if settings.sequence_bits >= 10 => 5_000,
+            Scheme::Snowflake => (settings.layout().ids_per_ms() as u32 * 3 / 2).max(6),
+            _ => 6,
+        };
+        // Machine B, or A if it is the only one.
+        let second = 1.min(self.machines.len() - 1);
+
+        let mut buttons = Vec::new();
+        buttons.extend(self.ask_button(0, burst, 'a'));
+        buttons.extend(self.clock_button(second, -CLOCK_STEP_MS, 'b'));
+
+        if let Some(machine_b) = self.machines.get(1)
+            && machine_b.identity().is_some()
+        {
+            let (label, number) = if machine_b.number == 2 {
+                ("Give B the machine id of A", self.machines[0].number.into())
+            } else {
+                ("Give B its own machine id", 2)
+            };
+            buttons.push(ActionButton::new(label, Action::Number(2, number), 'n'));
+            return buttons;
+        }
+
+        match settings.scheme {
+            Scheme::Uuid7 | Scheme::Ulid => {
+                buttons.extend(self.clock_button(second, CLOCK_STEP_MS, 'h'));
+            }
+            Scheme::Ticket => {
+                buttons.push(if self.servers.first().is_some_and(|server| server.is_running) {
+                    ActionButton::new("Crash ticket server 1", Action::Crash(1), 'c')
+                } else {
+                    ActionButton::new("Repair ticket server 1", Action::Repair(1), 'c')
+                });
+                buttons.push(ActionButton::new("Restart A", Action::Restart(1), 'n'));
+            }
+            Scheme::Random | Scheme::Uuid4 => {
+                buttons.extend(self.ask_button(second, 50, 'b'));
+                buttons.extend(self.ask_button(0, 2_000, 'n'));
+            }
+            Scheme::Snowflake | Scheme::Increment => {}
+        }
+        buttons
+    }
+
+    /// The buttons that belong to one machine.
+    fn machine_buttons(&self, machine: usize) -> Vec<ActionButton<Action>> {
+        let mut buttons = Vec::new();
+        buttons.extend(self.ask_button(machine, 1, 'i'));
+        buttons.extend(self.clock_button(machine, -CLOCK_STEP_MS, 'u'));
+        buttons.extend(self.clock_button(machine, CLOCK_STEP_MS, 'o'));
+
+        let has_state_in_memory =
+            self.settings.uses_clock() || self.settings.scheme == Scheme::Ticket;
+        if has_state_in_memory {
+            let label = format!("Restart {}", letter(machine));
+            buttons.push(ActionButton::new(&label, Action::Restart(machine as u32 + 1), 'x'));
+        }
+        buttons
+    }
+
+    /// `None` if the run has no room for that many more requests.
+    fn ask_button(&self, machine: usize, ids: u32, key: char) -> Option<ActionButton<Action>> {
+        if self.asked + ids > MOST_ASKED {
+            return None;
+        }
+        let label = format!("Ask {} for {}", letter(machine), count(ids as usize, "id"));
+        Some(ActionButton::new(&label, Action::Ask(machine as u32 + 1, ids), key))
+    }
+
+    /// `None` if the ids do not use a clock, or the clock cannot be set that far.
+    fn clock_button(
+        &self,
+        machine: usize,
+        step_ms: i64,
+        key: char,
+    ) -> Option<ActionButton<Action>> {
+        if !self.settings.uses_clock() || !self.can_step_clock(machine, step_ms) {
+            return None;
+        }
+        let number = machine as u32 + 1;
+        let ms = step_ms.unsigned_abs() as u32;
+        let (direction, action) = if step_ms < 0 {
+            ("back", Action::Back(number, ms))
+        } else {
+            ("ahead", Action::Ahead(number, ms))
+        };
+        let label = format!("Set {}’s clock {direction} {ms} ms", letter(machine));
+        Some(ActionButton::new(&label, action, key))
+    }
+
     pub fn can_step_clock(&self, machine: usize, step_ms: i64) -> bool {
         self.machines
             .get(machine)
-            .is_some_and(|it| (it.clock_error_ms + step_ms).abs() <= MOST_CLOCK_ERROR_MS)
+            .is_some_and(|machine| (machine.clock_error_ms + step_ms).abs() <= MOST_CLOCK_ERROR_MS)
     }
 
+    /// The index of the machine that an action names.
     fn machine(&self, number: u32) -> Result<usize, String> {
         let index = (number as usize).checked_sub(1).filter(|index| *index < self.machines.len());
         index.ok_or_else(|| no_such("machine", number, self.machines.len()))
@@ -208,6 +241,7 @@ impl World {
         self.report_fault(at, machine, format!("{} restarts", letter(machine)), text);
     }
 
+    /// Notes a change in the ledger, so that the picture can mark it between the answers.
     fn record(&mut self, machine: Option<usize>, change: Change) {
         let ledger = Rc::make_mut(&mut self.ledger);
         ledger.incidents.push(Incident { answers_before: ledger.answers.len(), machine, change });
@@ -223,6 +257,7 @@ impl World {
         );
     }
 
+    /// Crashes or repairs a ticket server.
     fn switch_server(&mut self, at: Micros, number: u32, is_running: bool) -> Result<(), String> {
         let index = (number as usize).wrapping_sub(1);
         let servers = self.servers.len();
@@ -237,9 +272,10 @@ impl World {
 
         server.is_running = is_running;
         self.record(None, Change::Server { is_running });
-        let (tone, verb, text) = match is_running {
-            true => (Tone::Plain, "runs again", "Its counter was on disk, and goes on."),
-            false => (Tone::Warn, "crashes", "It hands out no more ids."),
+        let (tone, verb, text) = if is_running {
+            (Tone::Plain, "runs again", "Its counter was on disk, and goes on.")
+        } else {
+            (Tone::Warn, "crashes", "It hands out no more ids.")
         };
         self.report(
             at,

@@ -1,4 +1,5 @@
-//! The readouts and checks.
+//! The numbers that are shown beside the picture, and the checks that apply to each scheme. A
+//! readout with an empty label is only there to be quoted or compared.
 
 use crate::model::{Id, birthday, javascript};
 use crate::settings::Scheme;
@@ -38,7 +39,9 @@ impl Readouts for World {
                     "ids are equal to an earlier one",
                 ),
             ];
-            readouts.extend(capacities(self).into_iter().filter(|_| !pasted.is_counted));
+            if pasted.has_snowflakes() {
+                readouts.extend(capacities(self));
+            }
             return readouts;
         }
 
@@ -77,29 +80,7 @@ impl Readouts for World {
         }
 
         if let Some(values) = settings.only_random_bits().map(birthday::values) {
-            let first_duplicate = ledger.answers.iter().position(|answer| answer.repeats.is_some());
-            readouts.extend([
-                large(
-                    "even-odds",
-                    birthday::ids_for(0.5, values),
-                    "ids give a 50% chance of a duplicate, in theory",
-                ),
-                Readout::number(
-                    "first-duplicate",
-                    first_duplicate.map(|it| it as f64 + 1.0),
-                    0,
-                    "",
-                    "ids until the first duplicate",
-                ),
-                large("values", values, ""),
-                Readout::number(
-                    "years-to-even-odds",
-                    Some(birthday::ids_for(0.5, values) / BILLION_A_SECOND),
-                    0,
-                    "years",
-                    "",
-                ),
-            ]);
+            readouts.extend(collision_odds(self, values));
         }
 
         let latest = ledger.latest_id();
@@ -108,8 +89,8 @@ impl Readouts for World {
             latest.map(|answer| (answer.value as f64, answer.text())),
             "",
         ));
-        if let Some(Ok(Id::Number(id))) =
-            latest.map(|answer| answer.result).filter(|_| settings.is_rounded())
+        if settings.is_rounded()
+            && let Some(Ok(Id::Number(id))) = latest.map(|answer| answer.result)
         {
             let printed = javascript::printed(id);
             readouts.push(Readout::word(
@@ -148,16 +129,30 @@ impl Readouts for World {
     }
 }
 
+/// A readout in words such as “5.1 billion”.
 fn large(key: &'static str, value: f64, label: &str) -> Readout {
     Readout::word(key, Some((value, amount(value))), label)
+}
+
+/// How soon random ids with this many possible values repeat, in theory and in this run.
+fn collision_odds(world: &World, values: f64) -> [Readout; 4] {
+    let even_odds = birthday::ids_for(0.5, values);
+    let first_duplicate = world.ledger.answers.iter().position(|answer| answer.repeats.is_some());
+    let until_duplicate = first_duplicate.map(|index| index as f64 + 1.0);
+    [
+        large("even-odds", even_odds, "ids give a 50% chance of a duplicate, in theory"),
+        Readout::number("first-duplicate", until_duplicate, 0, "", "ids until the first duplicate"),
+        large("values", values, ""),
+        Readout::number("years-to-even-odds", Some(even_odds / BILLION_A_SECOND), 0, "years", ""),
+    ]
 }
 
 /// What the fields of a Snowflake id can hold.
 fn capacities(world: &World) -> [Readout; 5] {
     let layout = world.settings.layout();
     let is_dated = world.pasted.is_none() || world.settings.known_layout().is_some();
-    let last_year =
-        year(layout.last_ms()).filter(|_| is_dated).map(|year| (year.into(), year.to_string()));
+    let last_year = if is_dated { year(layout.last_ms()) } else { None };
+    let last_year = last_year.map(|year| (year.into(), year.to_string()));
     [
         Readout::number(
             "years",

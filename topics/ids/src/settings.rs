@@ -74,7 +74,8 @@ explainer::settings! {
         #[setting("epoch", "Epoch")]
         epoch: Epoch = Epoch::Twitter,
         /// Your own epoch, in milliseconds since 1970.
-        #[setting("epoch-ms", "Your epoch, as Unix time", Kind::linear(0, 2_000_000_000_000).with_unit("ms"))]
+        #[setting("epoch-ms", "Your epoch, as Unix time",
+            Kind::linear(0, 2_000_000_000_000).with_unit("ms"))]
         epoch_ms: u64 = 1_735_689_600_000,
         /// What a generator does when its clock shows an earlier time than its last id has.
         #[setting("rollback", "If the clock goes back")]
@@ -90,7 +91,8 @@ explainer::settings! {
         #[setting("ticket-servers", "Ticket servers", Kind::linear(1, 2))]
         ticket_servers: u32 = 1,
         /// The width of a random id.
-        #[setting("bits", "Random bits", Kind::linear(LEAST_RANDOM_BITS as i64, 64).measuring(Measure::Bits))]
+        #[setting("bits", "Random bits",
+            Kind::linear(LEAST_RANDOM_BITS as i64, 64).measuring(Measure::Bits))]
         random_bits: u32 = 8,
         /// Whether a machine counts up from its last id until its clock shows a later millisecond.
         #[setting("monotonic", "Monotonic in a millisecond")]
@@ -99,14 +101,16 @@ explainer::settings! {
         #[setting("machines", "Machines", Kind::linear(1, 4))]
         machines: usize = 3,
         /// How many ids are requested from all machines together, on average.
-        #[setting("rate", "Requests a millisecond", Kind::linear(0, 20).measuring(Measure::PerMillisecond))]
+        #[setting("rate", "Requests a millisecond",
+            Kind::linear(0, 20).measuring(Measure::PerMillisecond))]
         rate: u32 = 3,
         /// Which machine gets the next request.
         #[setting("traffic", "Requests go to")]
         traffic: Traffic = Traffic::Random,
         /// How many of the 64 bits an id may use. A signed integer has 63, and a JavaScript number
         /// holds 53 exactly.
-        #[setting("width", "Bits in use", Kind::linear(LEAST_WIDTH as i64, 64).measuring(Measure::Bits))]
+        #[setting("width", "Bits in use",
+            Kind::linear(LEAST_WIDTH as i64, 64).measuring(Measure::Bits))]
         width: u32 = 63,
         /// What a generator does after the largest sequence number. A sequence that wraps is never
         /// reset.
@@ -227,7 +231,7 @@ impl SettingRules for Settings {
 
     fn caveats(&self) -> Vec<(Setting, String)> {
         let machines = self.machines as u64;
-        let caveat = match self.scheme {
+        let (setting, caveat) = match self.scheme {
             Scheme::Snowflake if self.layout().machines() < machines => (
                 Setting::MachineBits,
                 "The field has fewer numbers than there are machines, so some machines share one.",
@@ -243,7 +247,7 @@ impl SettingRules for Settings {
             ),
             _ => return Vec::new(),
         };
-        vec![(caveat.0, caveat.1.into())]
+        vec![(setting, caveat.into())]
     }
 }
 

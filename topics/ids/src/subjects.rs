@@ -1,4 +1,4 @@
-//! The things that the reader can follow, and the picture in words.
+//! The objects in the picture that the reader can follow, and its description for screen readers.
 
 use crate::pasted::{Pasted, kind};
 use crate::words::moment;
@@ -38,11 +38,11 @@ impl Subjects for World {
     }
 
     fn name(&self, subject: Subject) -> Option<String> {
-        thing(self, subject).map(|(name, _)| name)
+        name_and_state(self, subject).map(|(name, _)| name)
     }
 
     fn state(&self, subject: Subject) -> Option<String> {
-        thing(self, subject).map(|(_, state)| state)
+        name_and_state(self, subject).map(|(_, state)| state)
     }
 
     fn describe(&self, _at: Micros) -> String {
@@ -53,15 +53,12 @@ impl Subjects for World {
             );
         }
 
-        let made = self.ledger.made();
-        let duplicates = self.ledger.duplicates;
-        let [made, duplicates] = [(made, "id"), (duplicates, "duplicate")]
-            .map(|(n, what)| explainer::words::count(n, what));
-        let remark = self
-            .ledger
-            .answers
-            .last()
-            .map_or("No request has an answer yet.".into(), |it| self.remark(it));
+        let made = count(self.ledger.made(), "id");
+        let duplicates = count(self.ledger.duplicates, "duplicate");
+        let remark = match self.ledger.answers.last() {
+            Some(answer) => self.remark(answer),
+            None => "No request has an answer yet.".into(),
+        };
         format!(
             "Threads lead from each machine’s ids to one sorted line. So far: {made}, with \
              {duplicates}. {remark}"
@@ -69,13 +66,13 @@ impl Subjects for World {
     }
 
     fn ink(&self, subject: Subject) -> Option<Token> {
-        (SubjectKind::Machine.includes(subject))
-            .then(|| sketch::hue((subject.id as usize).saturating_sub(1)))
+        let is_machine = SubjectKind::Machine.includes(subject);
+        is_machine.then(|| sketch::hue((subject.id as usize).saturating_sub(1)))
     }
 }
 
-/// The name and the state of a thing in the picture.
-pub fn thing(world: &World, subject: Subject) -> Option<(String, String)> {
+/// The name and the state of an object in the picture, if it exists.
+pub fn name_and_state(world: &World, subject: Subject) -> Option<(String, String)> {
     let index = (subject.id as usize).checked_sub(1)?;
     match (SubjectKind::of(subject), &world.pasted) {
         (Some(SubjectKind::Bits), _) if index > 0 => None,
@@ -84,7 +81,7 @@ pub fn thing(world: &World, subject: Subject) -> Option<(String, String)> {
         }
         (Some(SubjectKind::Bits), None) => Some((
             "The latest id".into(),
-            world.ledger.latest_id().map_or("none yet".into(), |it| it.text()),
+            world.ledger.latest_id().map_or("none yet".into(), |answer| answer.text()),
         )),
         (Some(SubjectKind::Id), Some(pasted)) => {
             let id = *pasted.ids.get(index)?;
@@ -113,9 +110,12 @@ pub fn thing(world: &World, subject: Subject) -> Option<(String, String)> {
 /// A machine's state in one or two short lines.
 pub fn machine_lines(world: &World, index: usize) -> Option<Vec<String>> {
     let machine = world.machines.get(index)?;
-    let identity = machine.identity().filter(|_| !world.settings.is_time_only());
-    let mut lines: Vec<_> =
-        identity.map(|(word, value)| format!("{word} {value}")).into_iter().collect();
+    let mut lines = Vec::new();
+    if !world.settings.is_time_only()
+        && let Some((word, value)) = machine.identity()
+    {
+        lines.push(format!("{word} {value}"));
+    }
     match (&machine.generator, machine.clock_error_ms) {
         (Generator::Block(_), _) if world.settings.block == 1 => lines.push("no counter".into()),
         (Generator::Block(block), _) => {

@@ -1,10 +1,10 @@
-//! Rules of the reader that have many cases.
+//! How pasted ids are recognised, and which findings they get.
 
 use explainer::Fit;
 use ids::REGISTRATION;
 
 #[test]
-fn each_text_gets_its_answer() {
+fn order_gaps_and_duplicates_are_reported() {
     for (text, expected) in [
         ("1\n2\n5", "are in ascending"),
         ("7\n8\n1008", "jumps from 8 to 1,008"),

@@ -1,4 +1,4 @@
-//! The laws, and this topic's own tests.
+//! The test suite that all topics share, and this topic's own tests.
 #![cfg(test)]
 
 mod import;
@@ -8,7 +8,11 @@ mod recorded;
 use ids::REGISTRATION;
 use testkit::facts::RunFacts;
 
-testkit::suite!(walk_steps: 300, must_hold: must_hold, features: [agreement, imports, pastes, recordings, summary]);
+testkit::suite!(
+    walk_steps: 300,
+    must_hold: must_hold,
+    features: [agreement, imports, pastes, recordings, summary]
+);
 
 /// Whether the model promises a check for a run. The random walk fails if such a check is ever
 /// violated.
@@ -16,6 +20,9 @@ fn must_hold(facts: &RunFacts, check: &str) -> bool {
     let is = |schemes: &[&str]| facts.is("scheme", schemes);
     let has_true_clocks = !facts.did(&["back", "ahead"]);
     let has_own_numbers = !facts.did(&["number"]);
+
+    // A Snowflake generator with its own machine id, which never reuses a time or a sequence
+    // number.
     let is_guarded = is(&["snowflake"])
         && has_own_numbers
         && facts.is("overflow", &["wait"])

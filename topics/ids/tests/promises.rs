@@ -1,4 +1,5 @@
-//! What the generators, the picture and the reader of ids promise beyond the recorded answers.
+//! Properties of the generators and of the picture that the recorded answers do not cover. A run is
+//! given as a link: settings, actions (`do=0:ask(1,3)` asks machine 1 for 3 ids), and the time `t`.
 
 use super::runs;
 use draw::scene::Shape;
@@ -15,10 +16,9 @@ fn the_birthday_bound_is_near_the_exact_product() {
         let mut all_differ = 1.0;
         for ids in (1..=250).map(f64::from) {
             all_differ *= 1.0 - (ids - 1.0) / values;
-            assert!(
-                (0.0..0.02).contains(&(1.0 - all_differ - birthday::chance(ids, values) + 1e-12)),
-                "{ids} of {values}"
-            );
+            // The bound may be up to 0.02 too low, and never too high but for rounding.
+            let error = 1.0 - all_differ - birthday::chance(ids, values);
+            assert!((0.0..0.02).contains(&(error + 1e-12)), "{ids} of {values}");
         }
     }
     assert_eq!(birthday::ids_for(0.5, 365.0), 23.0);
@@ -43,6 +43,7 @@ fn a_guarded_generator_only_grows_whatever_its_clock_does() {
             let mut clock_ms = 1_000_000;
             let mut ids = Vec::new();
             for _ in 0..2_000 {
+                // The clock steps by -2 to +3 ms.
                 clock_ms = clock_ms + u64::from(random.below(6)) - 2;
                 ids.extend(generator.generate(clock_ms));
             }
@@ -75,6 +76,7 @@ fn two_ticket_servers_share_the_blocks() {
 
 #[test]
 fn a_burst_is_spread_over_the_next_milliseconds() {
+    // A millisecond has 4,096 ids, so 5,904 requests wait, the last of them until 2 ms.
     let value_of = |key| runs::value_of("ids?rate=0&do=0.5ms:ask(1,10000)&t=5ms", key);
     assert_eq!(
         ["made", "delayed", "longest-wait", "duplicates"].map(value_of),
@@ -102,10 +104,13 @@ fn only_a_known_layout_dates_a_number() {
     );
 }
 
-/// Drags the border that has this many bits on its right, by some bits to the right.
+/// Drags the border that has `border` bits on its right, by `bits` to the right. Returns the
+/// result, and the texts in the picture during the drag.
 fn drag(link: &str, border: f32, bits: f32) -> (Result<Drawn, &'static str>, Vec<String>) {
     let mut player = runs::run(link);
     let view = View::sized(800.0, 580.0);
+
+    // At this size, the row of 64 bits is 772 pixels wide, and ends at x = 786.
     let at = |bits: f32| (786.0 - bits * 772.0 / 64.0, 60.0);
     let from = at(border);
     let to = at(border - bits);

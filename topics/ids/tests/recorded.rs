@@ -1,4 +1,6 @@
-//! Replays what real programs have answered, on the generators that the explainer runs.
+//! Replays what real programs have answered, on the generators that the explainer runs. A recorded
+//! *burst* is a time and a number of requests, and a *call* is a time and random bits in
+//! hexadecimal.
 
 use super::runs;
 use ids::model::{
@@ -67,11 +69,12 @@ fn an_unguarded_snowflake_gives_the_recorded_ids_and_duplicates() {
             different.extend(ids.iter().copied());
             let last = ids[ids.len() - 1];
             let parts = layout.split(ids[ids.len() - 1]);
+            let rounded: BTreeSet<_> = ids.iter().map(|id| javascript::rounded(*id)).collect();
             let ours = json!({
                 "ids": [ids[0].to_string(), last.to_string()],
                 "parts": [parts.unix_ms, parts.machine, parts.sequence],
                 "different": different.len(),
-                "as_numbers": BTreeSet::from_iter(ids.iter().map(|id| javascript::rounded(*id))).len(),
+                "as_numbers": rounded.len(),
             });
             assert_eq!(ours, *answer, "{case}");
             cases += 1;

@@ -1,4 +1,5 @@
-//! Reads the reader's own ids: a list, or a field of a table, a log or JSON.
+//! Imports the reader's own ids: a list, or a field of a table, a log or JSON. `find` recognises
+//! ids, `reading` collects them, and `rules` and `order` judge them.
 
 mod find;
 mod order;
@@ -18,8 +19,18 @@ use std::rc::Rc;
 /// The ids travel in a link if there are at most this many.
 const MOST_IN_LINK: usize = 100;
 
+/// The imported ids, or `None` while the simulated machines are shown.
 #[derive(Clone, Default)]
 pub struct Data(pub Option<Rc<Pasted>>);
+
+/// Reads the ids of a link, which are separated by commas.
+fn pasted_in_link(value: &str) -> Result<Pasted, String> {
+    if value.split(',').count() > MOST_IN_LINK {
+        return Err(format!("a link may have at most {MOST_IN_LINK} ids; paste them instead"));
+    }
+    let ids = value.split(',').map(Id::parse).collect::<Result<_, _>>()?;
+    Ok(Pasted::new(ids))
+}
 
 impl OwnData for Data {
     const IMPORTS: &'static [Import] = &[Import {
@@ -31,7 +42,10 @@ impl OwnData for Data {
                field of ids. A link that ends in an id works too. For Snowflake ids, choose whose \
                epoch they have; your own epoch and fields are settings. Up to 100,000 ids or 64 \
                MB are read.",
-        example: "1541815603606036480\n019e830e-0a07-7cc3-98c4-dc0c0c07398f\n01KT1GW2G7Q8N5V3ZC4M6XH0RB\n3f2b8c1e-6d4a-4b7f-9a35-0c1d2e8f7a64\n",
+        example: "1541815603606036480\n\
+                  019e830e-0a07-7cc3-98c4-dc0c0c07398f\n\
+                  01KT1GW2G7Q8N5V3ZC4M6XH0RB\n\
+                  3f2b8c1e-6d4a-4b7f-9a35-0c1d2e8f7a64\n",
         fit: |text| records::fit(text, find::fit),
         fields: include_str!("fields.tsv"),
         input_mode: InputMode::Rows,
@@ -52,22 +66,17 @@ impl OwnData for Data {
                 (Vec::new(), Some(format!("your {}", count(ids.len(), "id"))))
             }
             Some(ids) => {
-                (vec![("ids", ids.iter().map(|id| id.text()).collect::<Vec<_>>().join(","))], None)
+                let texts: Vec<_> = ids.iter().map(|id| id.text()).collect();
+                (vec![("ids", texts.join(","))], None)
             }
         }
     }
 
     fn read_link(&mut self, key: &str, value: &str) -> Option<Result<(), String>> {
-        (key == "ids").then(|| {
-            if value.split(',').count() > MOST_IN_LINK {
-                return Err(format!(
-                    "a link may have at most {MOST_IN_LINK} ids; paste them instead"
-                ));
-            }
-            let ids = value.split(',').map(Id::parse).collect::<Result<_, _>>()?;
-            self.0 = Some(Rc::new(Pasted::new(ids)));
-            Ok(())
-        })
+        if key != "ids" {
+            return None;
+        }
+        Some(pasted_in_link(value).map(|pasted| self.0 = Some(Rc::new(pasted))))
     }
 
     fn replaces(&self, setting: &SettingSpec) -> bool {
@@ -78,9 +87,11 @@ impl OwnData for Data {
             Setting::Epoch,
             Setting::EpochMs,
         ]);
-        self.0
-            .as_ref()
-            .is_some_and(|pasted| !setting.is(Setting::Scheme) && (pasted.is_counted || !is_layout))
+
+        // The scheme stays, because choosing one removes the ids. The layout stays if it decodes
+        // some of them.
+        let Some(pasted) = &self.0 else { return false };
+        !setting.is(Setting::Scheme) && (pasted.has_no_snowflakes || !is_layout)
     }
 
     fn setting_chosen(&mut self, setting: &SettingSpec) {

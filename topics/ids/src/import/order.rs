@@ -1,4 +1,6 @@
-//! Says whether ids are in order as they are listed, and if they are not, why.
+//! Judges whether pasted ids are in order as they are listed. Each id is compared with the one
+//! before it. If some go against the list's direction, the finding explains the worst of them by
+//! the times and machines that the ids contain.
 
 use super::rules::Ids;
 use crate::model::{Id, object_id, uuid};
@@ -8,8 +10,10 @@ use explainer::own_data::Finding;
 use explainer::words::{capitalised, number, quantity};
 use std::cmp::Ordering;
 
+/// The explanation for ids whose times are out of order.
 const CLOCK: &str = "If they are listed as they were made, a clock stepped back or the machines’ \
                      clocks differ, so the ids do not give the order of events";
+/// The explanation for ids without a time that are out of order.
 const COUNTER: &str = "Blocks of ids, late commits or a query without ORDER BY cause that, so a \
                        larger id need not be a later row";
 
@@ -28,11 +32,16 @@ pub fn is_version_1(id: Id) -> bool {
     matches!(id, Id::Uuid(bits) if uuid::version(bits) == Some(1))
 }
 
+/// All pairs of neighbours that differ.
 fn steps(ids: &[Id], settings: &Settings) -> Vec<Step> {
     // The difference between two times does not depend on the epoch.
     let layout = settings.layout();
     let time = |id: Id| id.unix_ms(Pasted::is_snowflake(id).then_some(&layout));
-    let key = |id: Id| (uuid::ticks(id.bits()).filter(|_| is_version_1(id)), id.bits());
+    // A UUIDv1 is compared by its time first, because its bits begin with the time's low end.
+    let key = |id: Id| {
+        let ticks = if is_version_1(id) { uuid::ticks(id.bits()) } else { None };
+        (ticks, id.bits())
+    };
     let step = |(pair, position): (&[Id], usize)| Step {
         position,
         ids: [pair[0], pair[1]],
@@ -44,41 +53,47 @@ fn steps(ids: &[Id], settings: &Settings) -> Vec<Step> {
 
 /// Whether the newest ids come first. Steps within one tick of the clock say nothing about that.
 fn is_descending(steps: &[Step]) -> bool {
-    let going = |way| {
-        steps.iter().filter(|step| step.direction == way && step.elapsed_ms != Some(0)).count()
+    let count_going = |direction| {
+        steps
+            .iter()
+            .filter(|step| step.direction == direction && step.elapsed_ms != Some(0))
+            .count()
     };
-    going(Ordering::Less) > 2 * going(Ordering::Greater)
+    count_going(Ordering::Less) > 2 * count_going(Ordering::Greater)
 }
 
-/// SQL Server's `NEWSEQUENTIALID()` makes a UUIDv1, and reverses the bytes in each of its first
-/// three groups.
+/// The times in the ids, if they all come from SQL Server's `NEWSEQUENTIALID()` on one machine.
+/// That makes a UUIDv1, and reverses the bytes in each of its first three groups.
 pub fn sequential_guid_times(ids: &[Id]) -> Option<Vec<u64>> {
     /// Version 1, and the highest bits of any time from 1811 to 2039.
     const VERSION_AND_ERA: u64 = 0x11;
+    if ids.len() <= 1 || ids.iter().any(|id| is_version_1(*id)) {
+        return None;
+    }
+
+    // The lower 64 bits identify the machine, and must be the same in all ids.
     let machine = ids.first()?.bits() as u64;
     let ticks = |id: &Id| {
         let Id::Uuid(bits) = *id else { return None };
         let ticks = ((bits >> 64) as u64).swap_bytes();
         (bits as u64 == machine && ticks >> 56 == VERSION_AND_ERA).then_some(ticks)
     };
-    ids.iter()
-        .map(ticks)
-        .collect::<Option<_>>()
-        .filter(|_| ids.len() > 1 && !ids.iter().any(|id| is_version_1(*id)))
+    ids.iter().map(ticks).collect()
 }
 
-/// Says that the ids are in order only if none is missing from the list.
+/// The finding about the order of the ids.
 pub fn order(facts: &Ids) -> Option<Finding> {
     let ids = &facts.pasted.ids;
     let steps = steps(&facts.pasted.ids, &facts.settings);
     let first = steps.first()?.ids[0];
-    let unchecked: String = facts
-        .time_field
-        .iter()
-        .map(|it| format!("Their order is not compared with {it}."))
-        .collect();
-    let in_order =
-        |words: &str| facts.gap.is_none().then(|| Finding::note(words).because(&unchecked));
+    let caveat = match &facts.time_field {
+        Some(field) => format!("Their order is not compared with {field}."),
+        None => String::new(),
+    };
+    // Ids that were not read could be out of order, so order is claimed only for a whole list.
+    let in_order = |words: &str| {
+        if facts.gap.is_none() { Some(Finding::note(words).because(&caveat)) } else { None }
+    };
     if ids.iter().any(|id| kind(*id) != kind(first)) {
         return Some(Finding::note(
             "The order of the ids is not judged, because they are of different kinds.",
@@ -98,13 +113,14 @@ pub fn order(facts: &Ids) -> Option<Finding> {
         );
     }
 
-    let (order, wrong) = if is_descending(&steps) {
+    let (order, wrong_direction) = if is_descending(&steps) {
         ("descending", Ordering::Greater)
     } else {
         ("ascending", Ordering::Less)
     };
-    let breaks: Vec<_> = steps.iter().filter(|step| step.direction == wrong).collect();
-    if matches!(first, Id::Uuid(bits) if uuid::unix_ms(bits).is_none()) {
+    let breaks: Vec<_> = steps.iter().filter(|step| step.direction == wrong_direction).collect();
+    let is_uuid_without_time = matches!(first, Id::Uuid(bits) if uuid::unix_ms(bits).is_none());
+    if is_uuid_without_time {
         if breaks.is_empty() {
             return in_order(
                 "The ids are sorted, but that order need not be the one in which they were made.",
@@ -115,9 +131,14 @@ pub fn order(facts: &Ids) -> Option<Finding> {
     }
 
     let subject = if is_version_1(first) { "the ids’ times" } else { "the ids" };
+
+    // The worst break is the first of those with the largest jump in time.
     let Some(worst) = breaks.iter().rev().max_by_key(|step| step.elapsed_ms.map(i64::abs)) else {
-        let condition =
-            if wrong.is_gt() { ", which is right only if the newest is listed first" } else { "" };
+        let condition = if wrong_direction.is_gt() {
+            ", which is right only if the newest is listed first"
+        } else {
+            ""
+        };
         return in_order(&format!("As listed, {subject} are in {order} order{condition}."));
     };
     let places = if breaks.len() > 1 {
@@ -131,6 +152,7 @@ pub fn order(facts: &Ids) -> Option<Finding> {
 }
 
 impl Step {
+    /// Says how this pair is out of order, and what can cause that.
     fn explained(&self, settings: &Settings) -> String {
         let this = ordinal(self.position);
         let previous = ordinal(self.position - 1);
@@ -151,6 +173,7 @@ impl Step {
         }
     }
 
+    /// Why two ids with the same time can be out of order, as the end of a sentence.
     fn within_tick(&self, settings: &Settings) -> &'static str {
         let machine = |number| settings.layout().split(number).machine;
         match self.ids {
@@ -195,6 +218,7 @@ fn ordinal(position: usize) -> String {
     number(position) + ending
 }
 
+/// A duration in the largest unit that fits at least twice.
 fn span(ms: i64) -> String {
     const UNITS: [(i64, &str); 4] =
         [(86_400_000, "days"), (3_600_000, "hours"), (60_000, "minutes"), (1_000, "s")];

@@ -1,4 +1,6 @@
-//! Collects the ids of a list, or of a field of a table, a log or JSON.
+//! Collects pasted ids. [`read`] looks at the first lines to decide where in a line the ids are (a
+//! [`Source`]). [`IdReader`] then takes the paste line by line, and finally judges the ids and
+//! chooses the settings that decode them.
 
 use super::find::{self, has_id_name, is_id, long_ids};
 use super::rules::{Ids, RULES};
@@ -15,7 +17,8 @@ const MOST_IDS: usize = 100_000;
 const NO_IDS: &str = "No ids were found: paste numbers in plain digits, UUIDs, ULIDs or \
                       ObjectIds, one per line or in a column.";
 const NO_FIELD: &str = "No field is chosen: choose the one with the ids.";
-/// Where a bare number can come from: the option, its epoch, and its fields.
+/// The services that a Snowflake id can come from: the name in the menu, the epoch, and the fields.
+/// The first entry stands for an unknown origin.
 const ORIGINS: [(&str, Epoch, Layout); 5] = [
     ("not known", Epoch::Unknown, Layout::DISCORD),
     ("Twitter", Epoch::Twitter, Layout::TWITTER),
@@ -32,12 +35,22 @@ fn linked_origin(line: &str) -> usize {
         ("://discord.com/", Epoch::Discord),
     ];
     let epoch = sites.into_iter().find(|(site, _)| line.contains(site)).map(|(_, epoch)| epoch);
-    ORIGINS.iter().position(|origin| Some(origin.1) == epoch).unwrap_or(0)
+    ORIGINS.iter().position(|(_, origin_epoch, _)| Some(*origin_epoch) == epoch).unwrap_or(0)
+}
+
+/// The index in `ORIGINS` of the site to which all lines link, or 0.
+fn common_origin(lines: &[&str]) -> usize {
+    let Some(first) = lines.first() else { return 0 };
+    let origin = linked_origin(first);
+    if lines.iter().all(|line| linked_origin(line) == origin) { origin } else { 0 }
 }
 
 /// The kind of id that the settings show. Only that of Snowflake has fields to set.
 fn scheme_of(pasted: &Pasted) -> Scheme {
-    match pasted.ids.first().filter(|_| pasted.is_counted) {
+    if pasted.has_snowflakes() {
+        return Scheme::Snowflake;
+    }
+    match pasted.ids.first() {
         Some(Id::Number(_)) => Scheme::Increment,
         Some(Id::Ulid(_)) => Scheme::Ulid,
         Some(Id::Uuid(bits)) if uuid::version(*bits) == Some(4) => Scheme::Uuid4,
@@ -49,16 +62,18 @@ fn scheme_of(pasted: &Pasted) -> Scheme {
 enum Source {
     /// Each line is an id.
     List,
-    /// Each long id counts, wherever it stands.
+    /// Each long id counts, wherever it is in its line.
     Anywhere,
     /// Each field of a document has a line, and only those of `_id` count.
     Labelled,
+    /// The ids are in one field of a table, a log or JSON.
     Field(Box<Records>, Place),
 }
 
 struct IdReader {
     source: Source,
     picker: Picker,
+    /// An index into `ORIGINS`.
     origin: usize,
     ids: Vec<(Id, Span)>,
     /// Why the rest of the input is not read.
@@ -85,36 +100,27 @@ pub fn read(text: &Text) -> Result<Reading, String> {
 
     let format = &sample.layout.format;
     let mut picker = Picker::new(&sample, text);
-    let whole_lines = lines.iter().filter(|line| is_id(line)).count();
+    let lines_that_are_ids = lines.iter().filter(|line| is_id(line)).count();
     let has_header = !format.header().is_empty() && !lines.first().is_some_and(|line| is_id(line));
     let guess = find::likeliest(&sample);
-    let is_one_line =
-        !has_header && !format.is_json() && matches!(lines, [line] if long_ids(line).len() > 1);
-    let is_list =
-        !has_header && !format.is_json() && (is_one_line || 2 * whole_lines >= lines.len());
-    let origin = lines.first().map(|line| linked_origin(line));
-    let origin = origin
-        .filter(|origin| is_list && lines.iter().all(|line| linked_origin(line) == *origin))
-        .unwrap_or(0);
+    let is_bare = !has_header && !format.is_json();
+    let is_one_line = is_bare && matches!(lines, [line] if long_ids(line).len() > 1);
+    let is_list = is_bare && (is_one_line || 2 * lines_that_are_ids >= lines.len());
+    let origin = if is_list { common_origin(lines) } else { 0 };
+
+    let is_structured = format.is_json() || format.is_printed();
     let source = if is_one_line || find::is_numbered(&sample) {
         Source::Anywhere
-    } else if !format.is_json()
-        && !format.is_printed()
-        && lines.iter().any(|line| find::labelled(line).is_some())
-    {
+    } else if !is_structured && lines.iter().any(|line| find::labelled(line).is_some()) {
         Source::Labelled
-    } else if guess.value.is_none() && (format.is_json() || format.is_printed()) {
+    } else if guess.value.is_none() && is_structured {
         return Err(NO_IDS.into());
     } else if is_list || guess.value.is_none() {
         Source::List
     } else {
         let chosen = picker.field("id", &sample, guess).ok_or(NO_FIELD)?;
-        if let Some(Err(why)) = chosen
-            .filled()
-            .next()
-            .filter(|_| !chosen.filled().any(is_id) && !find::has_ids(chosen))
-            .map(find::read)
-        {
+        let has_no_ids = !chosen.filled().any(is_id) && !find::has_ids(chosen);
+        if has_no_ids && let Some(Err(why)) = chosen.filled().next().map(find::read) {
             return Err(format!("The ids in {} are not read: {why}.", chosen.label));
         }
         let roles = vec![(common_field(chosen, text), chosen.place.clone())];
@@ -140,7 +146,7 @@ fn is_header(text: &str) -> bool {
     !text.contains(|letter: char| letter.is_ascii_digit()) && has_id_name(text)
 }
 
-/// The name of an id's format in the table of fields.
+/// The name of an id's format in `fields.tsv`, which explains it to the reader.
 fn field_of(id: Id, text: &Text) -> &'static str {
     let name = if Pasted::is_snowflake(id) { "long number".into() } else { kind(id) };
     text.field(&name).map_or("id", |field| field.name())
@@ -153,21 +159,24 @@ fn common_field(column: &Field, text: &Text) -> &'static str {
 }
 
 impl IdReader {
-    /// Why the ids that were read are not all.
+    /// Why some ids of the paste may not have been read, if that is so.
     fn gap(&self, text: &Text) -> Option<String> {
         let rejected = text.rejected().lines.len() as u64 + text.rejected().more;
-        match &self.source {
-            _ if self.stop == Some(Stop::Limit) => {
-                Some(format!("Only the first {} were read", count(MOST_IDS, "id")))
-            }
-            Source::Field(records, _) if records.is_cut_off() => Some("The text is cut off".into()),
-            _ => (rejected > 0).then(|| format!("{} could not be read", count(rejected, "line"))),
+        if self.stop == Some(Stop::Limit) {
+            Some(format!("Only the first {} were read", count(MOST_IDS, "id")))
+        } else if matches!(&self.source, Source::Field(records, _) if records.is_cut_off()) {
+            Some("The text is cut off".into())
+        } else if rejected > 0 {
+            Some(format!("{} could not be read", count(rejected, "line")))
+        } else {
+            None
         }
     }
 
+    /// The settings that decode the ids. For Snowflake ids, it asks the reader for their origin.
     fn settings(&mut self) -> Settings {
         if self.ids.iter().any(|(id, _)| Pasted::is_snowflake(*id)) {
-            let options = ORIGINS.iter().map(|origin| origin.0.into()).collect();
+            let options = ORIGINS.iter().map(|&(name, ..)| name.into()).collect();
             let guess = Guess::asking_if(true, self.origin, "Whose epoch do these numbers have?");
             self.origin = self.picker.option("epoch", options, guess);
         }
@@ -182,7 +191,8 @@ impl IdReader {
 impl Rows for IdReader {
     fn line(&mut self, line: Line) -> Result<(), String> {
         let text = line.text.trim();
-        if text.ends_with(':') && long_ids(text).is_empty() && matches!(self.source, Source::List) {
+        let is_heading = text.ends_with(':') && long_ids(text).is_empty();
+        if is_heading && matches!(self.source, Source::List) {
             let is_copy = !self.ids.is_empty() && names::has_word(text, "sorted sorting expected");
             self.stop = is_copy.then_some(Stop::SortedCopy);
             return Ok(());
@@ -203,6 +213,7 @@ impl Rows for IdReader {
         let mut push_slice = |value: &str| push(value, line.span(value.trim()));
         match &mut self.source {
             Source::Anywhere => {
+                // Every value is read, even after an error. The first error is returned.
                 find::long_values(text).map(push_slice).reduce(Result::and).unwrap_or(Ok(()))
             }
             Source::Labelled => find::labelled(text).map_or(Ok(()), push_slice),
@@ -215,12 +226,8 @@ impl Rows for IdReader {
             Source::Field(records, place) => records.line(line, &mut |row| {
                 row.unless_total()?;
                 let at = row.span(place);
-                push(
-                    row.find(place)
-                        .filter(|text| !records::is_missing(text))
-                        .ok_or("the id is missing")?,
-                    at,
-                )?;
+                let value = row.find(place).filter(|text| !records::is_missing(text));
+                push(value.ok_or("the id is missing")?, at)?;
                 row.further(place).try_for_each(|value| push(value, at))
             }),
         }
@@ -244,8 +251,11 @@ impl Rows for IdReader {
             findings.push(Finding::note("The second, sorted list was not read."));
         }
 
-        if let Source::Field(records, _) = &self.source {
-            findings.extend(records.shortfall().filter(|_| !records.is_cut_off()));
+        // A text that is cut off has a finding already.
+        if let Source::Field(records, _) = &self.source
+            && !records.is_cut_off()
+        {
+            findings.extend(records.shortfall());
         }
         let Ids {
             pasted,
@@ -253,7 +263,7 @@ impl Rows for IdReader {
             ..
         } = ids;
         let mut settings = vec![(Setting::Scheme.key(), scheme_of(&pasted).word().to_string())];
-        if !pasted.is_counted {
+        if pasted.has_snowflakes() {
             let fields = [
                 (Setting::Width, width),
                 (Setting::MachineBits, machine_bits),

@@ -1,4 +1,5 @@
-//! What a list of ids shows.
+//! The findings about pasted ids. Each function in [`RULES`] looks for one thing, such as
+//! duplicates, rounding, or a counter near its limit, and returns a finding if it applies.
 
 use super::order::{is_version_1, order, sequential_guid_times};
 use crate::model::Id;
@@ -7,20 +8,22 @@ use crate::settings::Settings;
 use explainer::own_data::{Finding, Rank, Rule, Span};
 use explainer::words::{count, number};
 
+/// The pasted ids, with all that the rules need to know about them.
 pub struct Ids {
     pub pasted: Pasted,
-    /// Where each id stands.
+    /// Where each id is in the paste.
     pub cells: Vec<Span>,
     pub settings: Settings,
-    /// Why the ids that were read are not all.
+    /// Why some ids of the paste may not have been read, if that is so.
     pub gap: Option<String>,
+    /// The label of another field that has times.
     pub time_field: Option<String>,
 }
 
 pub const RULES: &[Rule<Ids>] =
     &[rounded, incomplete, jump, order, duplicates, version_1, times, epoch, counter];
 
-/// The first sentence of a caption becomes the head.
+/// Makes a finding of a caption. Its first sentence becomes the head, and the rest the reason.
 fn from_caption(rank: Rank, words: String) -> Finding {
     match words.split_once(": ").or(words.split_once(". ")) {
         Some((head, reason)) => {
@@ -32,20 +35,18 @@ fn from_caption(rank: Rank, words: String) -> Finding {
 
 fn duplicates(Ids { pasted, cells, gap, .. }: &Ids) -> Option<Finding> {
     let Some(first) = pasted.duplicates.first() else {
-        return (gap.is_none() && cells.len() > 1)
-            .then(|| Finding::note("The ids are all different."));
+        let is_whole_list = gap.is_none() && cells.len() > 1;
+        return is_whole_list.then(|| Finding::note("The ids are all different."));
     };
     let id = pasted.ids[*first as usize];
-    let cause = match id {
-        _ if pasted.damage().is_some() => "Rounding can make different ids equal.",
-        _ if Pasted::is_snowflake(id) => {
-            "Two generators may share a machine id, or a clock was set back."
-        }
-        Id::Number(_) => "There may be two counters, or one that was reset.",
-        _ => {
-            "Chance hardly explains that. Likely causes are a reused id, a retry or a copied \
-             generator."
-        }
+    let cause = if pasted.signs_of_rounding().is_some() {
+        "Rounding can make different ids equal."
+    } else if Pasted::is_snowflake(id) {
+        "Two generators may share a machine id, or a clock was set back."
+    } else if matches!(id, Id::Number(_)) {
+        "There may be two counters, or one that was reset."
+    } else {
+        "Chance hardly explains that. Likely causes are a reused id, a retry or a copied generator."
     };
 
     let check = "The records with this id, at their source, show whether they differ or one is \
@@ -68,7 +69,7 @@ fn duplicates(Ids { pasted, cells, gap, .. }: &Ids) -> Option<Finding> {
 
 fn rounded(ids: &Ids) -> Option<Finding> {
     Some(
-        from_caption(Rank::Risk, ids.pasted.damage()?)
+        from_caption(Rank::Risk, ids.pasted.signs_of_rounding()?)
             .remedy("Export long ids as text.")
             .on(ids.cells.clone()),
     )
@@ -81,26 +82,26 @@ fn incomplete(ids: &Ids) -> Option<Finding> {
     )))
 }
 
+/// Reports the largest gap in an ascending counter that has steps of 1 elsewhere.
 fn jump(Ids { pasted, cells, gap, .. }: &Ids) -> Option<Finding> {
     let numbers: Vec<_> = pasted.numbers().collect();
     let steps = numbers.windows(2).map(|pair| pair[1].abs_diff(pair[0]));
     let (at, step) = steps.clone().enumerate().max_by_key(|(_, step)| *step)?;
-    let is_counter = pasted.is_counted
+    let is_counter = pasted.has_no_snowflakes
         && numbers.len() == cells.len()
         && numbers.is_sorted()
         && steps.min() == Some(1);
-    (is_counter && gap.is_none() && step > 1).then(|| {
-        Finding::note(format!(
-            "The counter jumps from {} to {}.",
-            number(numbers[at]),
-            number(numbers[at + 1])
-        ))
-        .because(
-            "A gap need not mean deleted rows: a restart can lose reserved ids, and failed \
-             inserts use ids up.",
-        )
-        .on([cells[at], cells[at + 1]])
-    })
+    if !is_counter || gap.is_some() || step <= 1 {
+        return None;
+    }
+
+    let from = number(numbers[at]);
+    let to = number(numbers[at + 1]);
+    let finding = Finding::note(format!("The counter jumps from {from} to {to}.")).because(
+        "A gap need not mean deleted rows: a restart can lose reserved ids, and failed inserts \
+         use ids up.",
+    );
+    Some(finding.on([cells[at], cells[at + 1]]))
 }
 
 fn version_1(Ids { pasted, .. }: &Ids) -> Option<Finding> {
@@ -111,7 +112,11 @@ fn version_1(Ids { pasted, .. }: &Ids) -> Option<Finding> {
 }
 
 fn times(Ids { pasted, settings, .. }: &Ids) -> Option<Finding> {
-    let words = pasted.times(settings).filter(|_| sequential_guid_times(&pasted.ids).is_none())?;
+    // The bytes of SQL Server's ids are swapped, so the usual reading of their times is wrong.
+    if sequential_guid_times(&pasted.ids).is_some() {
+        return None;
+    }
+    let words = pasted.times(settings)?;
     Some(Finding::note(words + "."))
 }
 
@@ -119,11 +124,13 @@ fn epoch(ids: &Ids) -> Option<Finding> {
     Some(from_caption(Rank::Note, ids.pasted.epoch(&ids.settings)?))
 }
 
+/// Says how much of a signed 32-bit integer a counter has used, and warns from three quarters on.
 fn counter(Ids { pasted, cells, .. }: &Ids) -> Option<Finding> {
     const LIMIT: u128 = i32::MAX as u128;
     let words = pasted.counter()?;
     let (largest, at) = pasted.ids.iter().map(|id| id.bits()).zip(cells).max()?;
-    if !(LIMIT / 4 * 3..=LIMIT).contains(&largest) {
+    let is_nearly_full = (LIMIT / 4 * 3..=LIMIT).contains(&largest);
+    if !is_nearly_full {
         return Some(from_caption(Rank::Note, words));
     }
 

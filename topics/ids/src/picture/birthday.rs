@@ -1,4 +1,6 @@
-//! Why random ids collide early: a ring of ids, and the chance of a duplicate over their number.
+//! Two pictures of the birthday problem, by which random ids collide early. One has the newest id
+//! in the middle of a ring of earlier ones, all of which it must miss. The other is a chart of the
+//! chance of a duplicate over the number of ids, on a logarithmic axis.
 
 use super::Picture;
 use super::layout::Panel;
@@ -10,8 +12,9 @@ use explainer::words::count;
 use sketch::sizes::{DOT_RADIUS, HAIRLINE, MEDIUM, THICK, THIN};
 use sketch::{Area, Em, Look, Path, Place, Point, Style, Text, Track, WIRE, faded, tint};
 
-const RING_SEATS: usize = 22;
+const RING_SLOTS: usize = 22;
 const BALL_RADIUS: Em = Em(1.2);
+/// The number of line segments in the curve.
 const POINTS: u32 = 160;
 const EVEN_ODDS: f64 = 0.5;
 /// Where along the axis the kind of its scale may be named.
@@ -29,18 +32,20 @@ impl Picture<'_> {
     /// The latest ids. Lines join the newest to each that it could equal.
     pub(super) fn draw_ring(&mut self) {
         let answers = &self.world.ledger.answers;
-        let shown = &answers[answers.len().saturating_sub(RING_SEATS)..];
+        let shown = &answers[answers.len().saturating_sub(RING_SLOTS)..];
         let Some(newest) = shown.last() else { return };
         let radius = BALL_RADIUS * self.sketch.em;
         let ring = self.bands.heading.union(self.bands.cards).inset(radius);
-        let seat = |nth: usize| {
-            let shares = Point::new(0.5, 0.5).on_circle(0.5, 0.5 + nth as f32 / RING_SEATS as f32);
+        let slot = |nth: usize| {
+            let shares = Point::new(0.5, 0.5).on_circle(0.5, 0.5 + nth as f32 / RING_SLOTS as f32);
             ring.point(shares.x, shares.y)
         };
-        let small =
-            (seat(RING_SEATS / 4).distance_to(seat(RING_SEATS / 4 + 1)) / 2.0 - THIN).min(radius);
-        for (older, answer) in shown.iter().enumerate() {
-            let at = if older + 1 == shown.len() { ring.middle() } else { seat(older + 1) };
+
+        // The pills get flatter if their neighbours at the side of the ring would touch them.
+        let half_height =
+            (slot(RING_SLOTS / 4).distance_to(slot(RING_SLOTS / 4 + 1)) / 2.0 - THIN).min(radius);
+        for (index, answer) in shown.iter().enumerate() {
+            let at = if index + 1 == shown.len() { ring.middle() } else { slot(index + 1) };
             let is_equal = answer.value == newest.value && newest.repeats.is_some();
             let look = if is_equal { Look::Solid(Token::Red) } else { Look::Tinted(Token::Blue) };
             let line = if is_equal {
@@ -50,15 +55,16 @@ impl Picture<'_> {
             };
             let text = Text::new(&self.labels(answer).concat()).small().optional();
             self.sketch.line(ring.middle(), at, line);
-            self.sketch.pill(Area::around(at, 2.0 * radius, 2.0 * small), look, text);
+            self.sketch.pill(Area::around(at, 2.0 * radius, 2.0 * half_height), look, text);
         }
 
         let verdict = if newest.repeats.is_some() { "It hits one." } else { "It misses." };
         let words =
             format!("The newest id must miss {}. {verdict}", count(answers.len() - 1, "other"));
-        self.sketch.note(self.bands.note, Text::note(&words), ring.middle().down(small));
+        self.sketch.note(self.bands.note, Text::note(&words), ring.middle().down(half_height));
     }
 
+    /// Draws the chart's title and axes, and its curve once there is an id.
     pub(super) fn draw_birthday(&mut self, area: Area, bits: u32) {
         let sketch = &mut self.sketch;
         let gap = if self.bands.panel == Panel::Top { sketch.em / 2.0 } else { sketch.space.tiny };
@@ -98,6 +104,8 @@ impl Picture<'_> {
         }
     }
 
+    /// Draws the curve, and marks where the chance is 50%. The full picture also marks the ids made
+    /// so far.
     fn draw_curve(&mut self, plot: Area, axis: Area, bits: u32) {
         let sketch = &mut self.sketch;
         let ids_at = |point: u32| libm::exp2(f64::from(bits * point) / f64::from(POINTS));

@@ -1,7 +1,9 @@
-//! One id as a row of bits, with a box under each field that says what it holds.
+//! The upper half of the picture: one id as a row of bits, coloured by field (time, machine,
+//! sequence and so on). A funnel leads from each field to a box below, which says what the field
+//! contains and how much it can hold.
 
 use super::layout::{Panel, Rows};
-use super::{Picture, worded};
+use super::{Picture, first_that_fits};
 use crate::model::{Field, Id, Parts, Role, javascript, low_bits, ulid, uuid};
 use crate::settings::{Epoch, Scheme};
 use crate::subjects::TOP;
@@ -17,7 +19,7 @@ const LARGEST_TITLE: f32 = 1.7;
 /// The gap between two bits, as a share of a bit's width.
 const BIT_GAP: f32 = 0.12;
 const NARROWEST_BIT_WITH_DIGIT: Em = Em(0.6);
-const SIGN_MARGINS: Em = Em(2.0);
+const ICON_MARGINS: Em = Em(2.0);
 /// A digit's width, as a share of its bit's.
 const DIGIT_WIDTH: f32 = 0.44;
 /// The outline of a 1, in shares of a digit's area.
@@ -61,52 +63,72 @@ impl Dissection {
 
     /// Each field with the number of bits on its left.
     fn placed(&self) -> impl Iterator<Item = (u32, Field)> {
-        self.fields
-            .iter()
-            .scan(0, |before, field| Some((std::mem::replace(before, *before + field.1), *field)))
+        let mut offset = 0;
+        self.fields.iter().map(move |&(role, bits)| {
+            let before = offset;
+            offset += bits;
+            (before, (role, bits))
+        })
     }
 
+    /// The total width of the fields with a role.
     fn bits_of(&self, role: Role) -> u32 {
-        self.fields.iter().filter(|field| field.0 == role).map(|field| field.1).sum()
+        self.fields.iter().filter(|(other, _)| *other == role).map(|(_, bits)| bits).sum()
+    }
+
+    /// Whether the field that begins after `before` bits is the widest one with its role.
+    fn is_widest(&self, role: Role, before: u32) -> bool {
+        let alike = self.placed().filter(|(_, (other, _))| *other == role);
+        let widest = alike.max_by_key(|(_, (_, bits))| *bits);
+        widest.is_some_and(|(start, _)| start == before)
     }
 
     /// The bits of all fields with a role, joined.
     fn value_of(&self, role: Role) -> Option<u128> {
         let id = self.id?.bits();
-        let join = |value: u128, (before, (_, bits)): (u32, Field)| {
-            value.unbounded_shl(bits)
-                | low_bits(id.unbounded_shr(self.width() - before - bits), bits)
-        };
-        Some(self.placed().filter(|(_, field)| field.0 == role).fold(0, join))
+        let mut value: u128 = 0;
+        for (before, (other, bits)) in self.placed() {
+            if other == role {
+                let field = low_bits(id.unbounded_shr(self.width() - before - bits), bits);
+                value = value.unbounded_shl(bits) | field;
+            }
+        }
+        Some(value)
     }
 }
 
 impl Picture<'_> {
+    /// Draws the latest id of the machines, or the one that the reader points at.
     pub(super) fn draw_made_id(&mut self) {
         let answer = self.shown_id();
         let id = answer.and_then(|answer| self.in_dragged_fields(answer.result.ok()?));
         let rows = Rows::new(&self.sketch, self.world, self.bands);
         self.sketch.hit_area(rows.bits, TOP, "The latest id");
-        match answer.zip(id) {
-            Some((_, id)) => self.write_title(rows.title, &format!("id {}", id.text())),
+        match id {
+            Some(id) => self.write_title(rows.title, &format!("id {}", id.text())),
             None => self.sketch.label(Text::soft("no id yet"), Place::inside(rows.title)),
         }
 
+        // The machine field has its machine's colour only if the machines are drawn too.
+        let machine = match answer {
+            Some(answer) if self.bands.panel == Panel::Both => answer.machine.into(),
+            _ => 1,
+        };
         let dissection = Dissection {
             id,
             fields: self.fields(),
             unix_ms: id.and_then(|id| id.unix_ms(Some(&self.settings.layout()))),
-            machine_colour: hue(answer
-                .filter(|_| self.bands.panel == Panel::Both)
-                .map_or(1, |it| it.machine.into())),
+            machine_colour: hue(machine),
         };
         self.draw_bits(rows.bits, &dissection);
-        match self.settings.only_random_bits().filter(|_| self.bands.has_limits) {
-            Some(bits) => self.draw_birthday(rows.below, bits),
-            None => self.draw_boxes(&rows, &dissection),
+        match self.settings.only_random_bits() {
+            Some(bits) if self.bands.has_limits => self.draw_birthday(rows.below, bits),
+            _ => self.draw_boxes(&rows, &dissection),
         }
 
-        if let (true, Some(Id::Number(id))) = (self.settings.is_rounded(), id) {
+        if self.settings.is_rounded()
+            && let Some(Id::Number(id)) = id
+        {
             self.draw_rounding(&rows, id);
         }
         self.draw_grips(rows.bits);
@@ -117,6 +139,7 @@ impl Picture<'_> {
         self.sketch.label(Text::name(id).scaled(scale).shrinking(), Place::inside(row));
     }
 
+    /// The fields of the current scheme's ids, from the highest bits.
     fn fields(&self) -> Vec<Field> {
         use Role::{Random, Sequence, Time, Unused, Version};
         let settings = &self.settings;
@@ -143,20 +166,16 @@ impl Picture<'_> {
 
     /// What the id would be with the fields that the reader is dragging.
     fn in_dragged_fields(&self, id: Id) -> Option<Id> {
-        match (id, self.settings.scheme) {
-            (Id::Number(number), Scheme::Random) => {
-                Some(low_bits(number.into(), self.settings.random_bits) as u64)
-            }
-            (Id::Number(number), _) => {
-                let parts = self.world.settings.layout().split(number);
-                let layout = self.settings.layout();
-                let machine = parts.machine % layout.machines();
-                let sequence = parts.sequence % layout.ids_per_ms();
-                layout.compose(Parts { machine, sequence, ..parts }).ok()
-            }
-            _ => return Some(id),
+        let Id::Number(number) = id else { return Some(id) };
+        if self.settings.scheme == Scheme::Random {
+            return Some(Id::Number(low_bits(number.into(), self.settings.random_bits) as u64));
         }
-        .map(Id::Number)
+
+        let parts = self.world.settings.layout().split(number);
+        let layout = self.settings.layout();
+        let machine = parts.machine % layout.machines();
+        let sequence = parts.sequence % layout.ids_per_ms();
+        layout.compose(Parts { machine, sequence, ..parts }).ok().map(Id::Number)
     }
 
     /// A 1 is a full cell, and a 0 a pale one. Cells that are wide enough also show their digit.
@@ -166,7 +185,11 @@ impl Picture<'_> {
         let pitch = row.w / width as f32;
         let gap = (BIT_GAP * pitch).min(HAIRLINE);
         for (before, (role, bits)) in dissection.placed() {
-            let [mut full, mut pale, mut ones, mut zeros] = [(); 4].map(|()| Path::default());
+            // A field's cells and digits are collected into four paths, to keep the scene small.
+            let mut full = Path::default();
+            let mut pale = Path::default();
+            let mut ones = Path::default();
+            let mut zeros = Path::default();
             for place in before..before + bits {
                 let cell = row.column(place as usize, width as usize).inset(gap / 2.0);
                 let digit = Area::of_disc(cell.middle(), MARK_ARM * sketch.em)
@@ -205,18 +228,15 @@ impl Picture<'_> {
     /// A funnel leads from each role's widest field to its box.
     pub(super) fn draw_boxes(&mut self, rows: &Rows, dissection: &Dissection) {
         let width = dissection.width() as usize;
-        let is_widest = |(before, (role, _)): &(u32, Field)| {
-            let alike = dissection.placed().filter(|(_, field)| field.0 == *role);
-            *role != Role::Unused
-                && alike.max_by_key(|(_, field)| field.1).is_some_and(|widest| widest.0 == *before)
+        let has_box = |&(before, (role, bits)): &(u32, Field)| {
+            role != Role::Unused && bits > 0 && dissection.is_widest(role, before)
         };
-        let named: Vec<_> =
-            dissection.placed().filter(is_widest).filter(|(_, (_, bits))| *bits > 0).collect();
+        let named: Vec<_> = dissection.placed().filter(has_box).collect();
         let [_, boxes] = rows.below.rows(0.0, [Track::rest(), Track::share(BOXES_TO_FUNNELS)]);
         let boxes = boxes.grid(named.len(), 1, self.sketch.space.small);
         for ((before, (role, bits)), area) in named.into_iter().zip(boxes.cells()) {
-            let [first, last] = [before, (before + bits).saturating_sub(1)]
-                .map(|bit| rows.bits.column(bit as usize, width));
+            let first = rows.bits.column(before as usize, width);
+            let last = rows.bits.column((before + bits).saturating_sub(1) as usize, width);
             let field = first.union(last).moved(0.0, HAIRLINE);
             let left = Path::at(field.bottom_left())
                 .sweep_upright_to(area.top_left())
@@ -226,19 +246,21 @@ impl Picture<'_> {
                 .line_to(area.top_right())
                 .sweep_upright_to(field.bottom_right());
             let colour = dissection.colour(role);
-            let ground = Ink::with_alpha(
+
+            let background = Ink::with_alpha(
                 colour,
                 if colour == Token::Ink { BLACK_BOX_ALPHA } else { BOX_ALPHA },
             );
             self.sketch
-                .path(&funnel.close(), Style::filled(ground).outlined(faded(colour), HAIRLINE));
+                .path(&funnel.close(), Style::filled(background).outlined(faded(colour), HAIRLINE));
             if self.bands.panel == Panel::Top {
-                let [sign, words] = area.padded(0.0, self.sketch.space.medium).rows(
+                // A picture of only the fields has room for an icon in each box.
+                let [icon, words] = area.padded(0.0, self.sketch.space.medium).rows(
                     self.sketch.space.medium,
                     [Track::rest(), self.sketch.lines(3).at_least(area.h / 3.0)],
                 );
-                self.draw_sign(
-                    sign.narrowed_to(area.w - SIGN_MARGINS * self.sketch.em).fitted(1.0),
+                self.draw_icon(
+                    icon.narrowed_to(area.w - ICON_MARGINS * self.sketch.em).fitted(1.0),
                     role,
                     colour,
                 );
@@ -250,8 +272,8 @@ impl Picture<'_> {
         }
     }
 
-    /// A clock, a server or rising steps.
-    fn draw_sign(&mut self, area: Area, role: Role, colour: Token) {
+    /// Draws the icon of a field: a clock, a server or rising steps.
+    fn draw_icon(&mut self, area: Area, role: Role, colour: Token) {
         const HANDS: [(f32, f32); 3] = [(0.5, 0.15), (0.5, 0.5), (0.72, 0.62)];
         const STEPS: usize = 4;
         let sketch = &mut self.sketch;
@@ -280,6 +302,7 @@ impl Picture<'_> {
         }
     }
 
+    /// Draws the note about the time field. The other fields have none.
     fn explain(&mut self, area: Area, role: Role, dissection: &Dissection) {
         let words = match role {
             Role::Time if self.bands.has_limits => {
@@ -294,6 +317,8 @@ impl Picture<'_> {
         self.sketch.note(self.bands.note, Text::note(&words), area.bottom_middle());
     }
 
+    /// Writes a field's name and width, and then its contents, its capacity, or both if there is
+    /// room.
     fn write_box(&mut self, area: Area, role: Role, dissection: &Dissection) {
         let is_number = dissection.width() == u64::BITS;
         let name = match role {
@@ -322,10 +347,12 @@ impl Picture<'_> {
             && (self.bands.has_limits || self.is_dragging)
             && !matches!(role, Role::Random | Role::Opaque);
 
-        // Limits would answer a question that is asked before the first request.
+        // Capacities stay hidden until the first request, because a lesson asks the reader to guess
+        // them.
         let has_capacity = has_limits
             && (dissection.id.is_some() || self.is_dragging || self.world.ledger.refused > 0);
         let capacities = if has_capacity { self.capacities(role) } else { Vec::new() };
+
         let em = self.sketch.em;
         let heading = heading.or(name);
         let mut lines =
@@ -335,12 +362,13 @@ impl Picture<'_> {
         // The cards show a made id's fields, but nothing else shows those of a pasted id.
         let prefers_contents = !has_limits || (self.world.pasted.is_some() && !self.is_dragging);
         if has_three_lines || prefers_contents {
-            lines.push(worded(&contents(role, dissection)));
+            lines.push(first_that_fits(&contents(role, dissection)));
         }
 
         if has_limits && (has_three_lines || !prefers_contents) {
-            lines.push(worded(&capacities));
+            lines.push(first_that_fits(&capacities));
         }
+
         let rows = area.inset(HAIRLINE).grid(1, lines.len(), 0.0);
         for (text, row) in lines.into_iter().zip(rows.cells()) {
             let scale = (BOX_TEXT_SIZE * row.h / em).min(LARGEST_BOX_TEXT);
@@ -348,21 +376,25 @@ impl Picture<'_> {
         }
     }
 
-    /// Wordings of what a Snowflake field has room for.
+    /// What a Snowflake field has room for, in wordings from the longest to the shortest.
     fn capacities(&self, role: Role) -> Vec<String> {
         let layout = self.settings.layout();
-        let [machines, per_ms] =
-            [layout.machines(), layout.ids_per_ms()].map(|it| amount(it as f64));
+        let machines = amount(layout.machines() as f64);
+        let per_ms = amount(layout.ids_per_ms() as f64);
         match role {
             Role::Time => {
                 let lifetime = lifetime(&layout);
                 let span = year(layout.epoch_ms).zip(year(layout.last_ms()));
                 let is_dated = self.world.pasted.is_none() || self.settings.epoch != Epoch::Unknown;
-                span.filter(|(first, last)| is_dated && first < last)
-                    .map(|(first, last)| format!("lasts {lifetime}: {first} to {last}"))
-                    .into_iter()
-                    .chain([format!("lasts {lifetime}"), lifetime])
-                    .collect::<Vec<_>>()
+                let mut wordings = Vec::new();
+                if let Some((first, last)) = span
+                    && is_dated
+                    && first < last
+                {
+                    wordings.push(format!("lasts {lifetime}: {first} to {last}"));
+                }
+                wordings.extend([format!("lasts {lifetime}"), lifetime]);
+                wordings
             }
             Role::Machine => {
                 let counted = count(layout.machines() as usize, "machine");
@@ -402,12 +434,13 @@ impl Picture<'_> {
     }
 }
 
+/// Adds a rectangle to a path.
 fn with_area(path: Path, area: Area) -> Path {
     let corners = [area.top_right(), area.bottom_right(), area.bottom_left()];
     corners.into_iter().fold(path.jump_to(area.top_left()), Path::line_to).close()
 }
 
-/// Wordings of what an id has in the fields with a role.
+/// What an id has in the fields with a role, in wordings from the longest to the shortest.
 fn contents(role: Role, dissection: &Dissection) -> Vec<String> {
     let Some((id, value)) = dissection.id.zip(dissection.value_of(role)) else { return Vec::new() };
     match (role, dissection.unix_ms, id) {
@@ -419,6 +452,8 @@ fn contents(role: Role, dissection: &Dissection) -> Vec<String> {
         (Role::Time, None, _) => {
             vec![format!("{} ms after an epoch", value as u64), "epoch not known".into()]
         }
+
+        // The lowest two bits are the variant.
         (Role::Version, ..) => vec![format!("UUIDv{}", value as u64 >> 2)],
         (Role::Machine, _, Id::Number(_)) => vec![format!("number {}", value as u64)],
         (Role::Machine, ..) => vec![format!("{:012x}", value as u64)],

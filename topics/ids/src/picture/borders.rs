@@ -1,4 +1,6 @@
-//! The borders between fields, which the reader drags.
+//! The borders between the fields in the row of bits. Each has a grip, which the reader can drag to
+//! move bits from one field to its neighbour. A border's position is the number of bits on its
+//! right.
 
 use super::Picture;
 use super::layout::{Bands, Rows};
@@ -12,11 +14,12 @@ use sim::Micros;
 use sketch::sizes::{CELL_CORNER, THICK, THIN};
 use sketch::{Area, Em, Point, Sketch, Style};
 
-/// How far from a border it can be taken, in pixels.
+/// How far from a border a drag may begin, in pixels.
 const REACH: f32 = 20.0;
 const GRIP_WIDTH: Em = Em(1.1);
 const GRIP_HEIGHT: Em = Em(0.85);
 const CHEVRON_ARM: Em = Em(0.17);
+/// The directions of a grip's chevrons, in turns.
 const LEFTWARDS: f32 = 0.75;
 const RIGHTWARDS: f32 = 0.25;
 
@@ -32,7 +35,7 @@ enum Border {
 /// Each border, with the number of bits on its right.
 fn borders(world: &World, settings: &Settings) -> Vec<(Border, u32)> {
     match (settings.scheme, &world.pasted) {
-        (_, Some(pasted)) if pasted.is_counted => Vec::new(),
+        (_, Some(pasted)) if pasted.has_no_snowflakes => Vec::new(),
         (Scheme::Snowflake, _) | (_, Some(_)) => vec![
             (Border::Time, settings.width),
             (Border::Machine, settings.machine_bits + settings.sequence_bits),
@@ -60,8 +63,11 @@ pub fn dragged(world: &World, view: &View, Drag { from, to }: Drag) -> Option<Se
         .as_ref()
         .is_none_or(|pasted| super::table::shows_snowflake(pasted, view.follow));
     let distance = |bits: u32| (x_of(row, bits) - from.x).abs();
+    if !is_on_row || !has_grips {
+        return None;
+    }
     let mut near = borders(world, &settings);
-    near.retain(|(_, bits)| is_on_row && has_grips && distance(*bits) <= REACH);
+    near.retain(|(_, bits)| distance(*bits) <= REACH);
 
     // Of two borders in one place, the one that has room in this direction moves.
     if to.x > from.x {
@@ -69,6 +75,7 @@ pub fn dragged(world: &World, view: &View, Drag { from, to }: Drag) -> Option<Se
     }
     let (border, before) = near.into_iter().min_by_key(|(_, bits)| distance(*bits) as u32)?;
     let bits = libm::roundf(before as f32 - (to.x - from.x) / row.w * u64::BITS as f32) as u32;
+
     let both = settings.machine_bits + settings.sequence_bits;
     match border {
         Border::Time => settings.width = bits.clamp(LEAST_WIDTH, u64::BITS),
@@ -76,6 +83,7 @@ pub fn dragged(world: &World, view: &View, Drag { from, to }: Drag) -> Option<Se
             settings.machine_bits = bits.saturating_sub(settings.sequence_bits).min(WIDEST_FIELD)
         }
         Border::Sequence => {
+            // The two fields trade bits, and neither may exceed the widest field.
             settings.sequence_bits =
                 bits.min(both).min(WIDEST_FIELD).max(both.saturating_sub(WIDEST_FIELD));
             settings.machine_bits = both - settings.sequence_bits;
@@ -85,6 +93,7 @@ pub fn dragged(world: &World, view: &View, Drag { from, to }: Drag) -> Option<Se
     Some(settings)
 }
 
+/// Turns the drag of a border into a change of settings.
 pub struct Borders;
 
 impl Strokes<World> for Borders {

@@ -1,7 +1,9 @@
-//! The sorted line: a card for each id, and the thread from the machine that has made it.
+//! The bottom of the picture: a card for each recent id, sorted by value from left to right. A
+//! *thread* (a curved line) connects each card to the point in its machine's lane at which the id
+//! was made. Threads cross where ids are out of order.
 
 use super::Picture;
-use super::lanes::Seat;
+use super::lanes::Slot;
 use super::layout::Panel;
 use crate::model::Id;
 use crate::settings::{Scheme, Settings};
@@ -50,20 +52,22 @@ impl Picture<'_> {
         let Ok(id) = answer.result else { return Vec::new() };
         let settings = &self.world.settings;
         let hex = |shift: u32| format!("{:02x}", (id.bits() >> shift) as u8);
-        let ms = (self.world.stamp(answer).unwrap_or(0) % 1_000).to_string();
-        match (settings.scheme, self.world.parts(answer), id) {
-            _ if settings.uses_clock() && self.bands.row_names.len() == 1 => vec![ms],
-            (_, Some(parts), _) => {
-                vec![
-                    (parts.unix_ms % 1_000).to_string(),
-                    parts.machine.to_string(),
-                    parts.sequence.to_string(),
-                ]
-            }
-            (Scheme::Uuid7, ..) => {
+        let ms = (self.world.timestamp(answer).unwrap_or(0) % 1_000).to_string();
+        if settings.uses_clock() && self.bands.row_names.len() == 1 {
+            return vec![ms];
+        }
+        if let Some(parts) = self.world.parts(answer) {
+            let fields = [parts.unix_ms % 1_000, parts.machine, parts.sequence];
+            return fields.iter().map(u64::to_string).collect();
+        }
+
+        match (settings.scheme, id) {
+            (Scheme::Uuid7, _) => {
+                // The time and the version end above bit 76, and a counter ends at bit 42.
                 vec![ms, hex(68), hex(if settings.is_monotonic { 42 } else { 0 })]
             }
-            (_, _, Id::Ulid(_)) => {
+            (_, Id::Ulid(_)) => {
+                // Of a ULID's 26 characters, the first 10 are the time.
                 let text = id.text();
                 vec![ms, text[10..12].into(), text[24..].into()]
             }
@@ -75,10 +79,10 @@ impl Picture<'_> {
         }
     }
 
-    pub(super) fn draw_cards(&mut self, seats: &[Seat]) {
+    pub(super) fn draw_cards(&mut self, slots: &[Slot]) {
         let answers = &self.world.ledger.answers;
         self.name_rows();
-        if seats.is_empty() {
+        if slots.is_empty() {
             let line = self.bands.stream.in_row(self.bands.cards);
             self.sketch.rect(
                 line,
@@ -87,22 +91,24 @@ impl Picture<'_> {
             );
         }
 
-        let ids: Vec<_> = seats.iter().filter(|seat| answers[seat.index].result.is_ok()).collect();
-        let is_gliding = seats.iter().any(|seat| seat.progress < 1.0);
-        for seat in &ids {
-            self.draw_thread(seat);
+        let ids: Vec<_> = slots.iter().filter(|slot| answers[slot.index].result.is_ok()).collect();
+        let is_gliding = slots.iter().any(|slot| slot.progress < 1.0);
+        for slot in &ids {
+            self.draw_thread(slot);
         }
-        for seat in &ids {
-            self.draw_card(seat, is_gliding);
+        for slot in &ids {
+            self.draw_card(slot, is_gliding);
         }
         self.join_duplicates(&ids);
     }
 
+    /// Writes the heading and the names of the cards' rows in the left margin.
     fn name_rows(&mut self) {
         let settings = &self.world.settings;
-        let heading = match settings.is_rounded() {
-            true => Text::name("As read, sorted").or("As read"),
-            false => Text::name("Sorted by id").or("Sorted"),
+        let heading = if settings.is_rounded() {
+            Text::name("As read, sorted").or("As read")
+        } else {
+            Text::name("Sorted by id").or("Sorted")
         };
         if self.bands.row_names == ["id"] {
             return self.sketch.label(
@@ -124,21 +130,24 @@ impl Picture<'_> {
     }
 
     /// An equals sign joins neighbouring cards with the same id.
-    fn join_duplicates(&mut self, ids: &[&Seat]) {
+    fn join_duplicates(&mut self, ids: &[&Slot]) {
         let answers = &self.world.ledger.answers;
-        for seat in ids {
-            let own = seat.sorted_column(self.bands.cards);
-            let is_twin = |other: &Seat| {
-                answers[other.index].value == answers[seat.index].value
+        for slot in ids {
+            let column = slot.sorted_column(self.bands.cards);
+            let is_twin = |other: &Slot| {
+                answers[other.index].value == answers[slot.index].value
                     && other.progress > NEARLY_THERE
             };
-            if ids.iter().any(|other| is_twin(other) && other.sorted_column(own).x > own.x + THIN) {
-                self.draw_equals_sign(own.top_right().up(self.sketch.em / 2.0));
+            if ids
+                .iter()
+                .any(|other| is_twin(other) && other.sorted_column(column).x > column.x + THIN)
+            {
+                self.draw_equals_sign(column.top_right().up(self.sketch.em / 2.0));
             }
         }
     }
 
-    /// The sign of a duplicate, on the upper edge of a thing.
+    /// Draws the equals sign that marks a duplicate, just above `edge`.
     pub(super) fn draw_equals_sign(&mut self, edge: Point) {
         let radius = (EQUALS_RADIUS * self.sketch.frame().h).max(SMALLEST_EQUALS * self.sketch.em);
         let centre = self.sketch.disc_inside(edge.up(THICK), radius);
@@ -148,39 +157,43 @@ impl Picture<'_> {
         self.sketch.path(&sign.line_to(bars.bottom_right()), Style::line(Token::Red, THIN));
     }
 
-    /// A new card comes down from under the lanes.
-    fn card(&self, seat: &Seat) -> Area {
-        let start = seat.made_column(Area { y: self.bands.threads.y, ..self.bands.cards });
-        let column = start.blended(seat.sorted_column(self.bands.cards), seat.progress);
-        column.padded((CARD_MARGIN * seat.width).max(THIN), 0.0)
+    /// The current area of a card. A new one glides from under the lanes to its sorted place.
+    fn card(&self, slot: &Slot) -> Area {
+        let start = slot.made_column(Area { y: self.bands.threads.y, ..self.bands.cards });
+        let column = start.blended(slot.sorted_column(self.bands.cards), slot.progress);
+        column.padded((CARD_MARGIN * slot.width).max(THIN), 0.0)
     }
 
-    fn draw_thread(&mut self, seat: &Seat) {
-        let machine = usize::from(self.world.ledger.answers[seat.index].machine);
-        let is_lit =
-            self.lit_index("id") == Some(seat.index) || self.lit_index("machine") == Some(machine);
-        let style = match hue(machine) {
-            colour if is_lit => Style::line(colour, BOLD_PX),
-            colour if self.lit_index("machine").is_some() => {
-                Style::line(Ink::with_alpha(colour, QUIET_THREAD_ALPHA), MEDIUM)
-            }
-            colour => Style::line(colour, MEDIUM),
+    fn draw_thread(&mut self, slot: &Slot) {
+        let machine = usize::from(self.world.ledger.answers[slot.index].machine);
+        let is_lit = self.lit_index(SubjectKind::Id) == Some(slot.index)
+            || self.lit_index(SubjectKind::Machine) == Some(machine);
+        let colour = hue(machine);
+        let style = if is_lit {
+            Style::line(colour, BOLD_PX)
+        } else if self.lit_index(SubjectKind::Machine).is_some() {
+            Style::line(Ink::with_alpha(colour, QUIET_THREAD_ALPHA), MEDIUM)
+        } else {
+            Style::line(colour, MEDIUM)
         };
+
+        // A dashed line shows that the id came from the ticket server.
         if self.bands.panel == Panel::Lanes && !self.world.servers.is_empty() {
-            let trip = Path::at(self.dispensers().bottom_middle())
-                .sweep_upright_to(seat.made_column(self.bands.lanes).top_middle());
-            self.sketch.path(&trip.line_to(self.made_point(seat)), style.dashed());
+            let trip = Path::at(self.ticket_servers_area().bottom_middle())
+                .sweep_upright_to(slot.made_column(self.bands.lanes).top_middle());
+            self.sketch.path(&trip.line_to(self.made_point(slot)), style.dashed());
         }
 
-        let thread = Path::at(self.made_point(seat))
-            .line_to(seat.made_column(self.bands.threads).top_middle());
-        self.sketch.path(&thread.sweep_upright_to(self.card(seat).top_middle()), style);
+        let thread = Path::at(self.made_point(slot))
+            .line_to(slot.made_column(self.bands.threads).top_middle());
+        self.sketch.path(&thread.sweep_upright_to(self.card(slot).top_middle()), style);
     }
 
-    /// While cards glide, one may pass over the digits of another.
-    fn draw_card(&mut self, seat: &Seat, is_gliding: bool) {
-        let answer = &self.world.ledger.answers[seat.index];
-        let card = self.card(seat);
+    /// Draws an id's card. While cards glide, one may cover the digits of another, which are then
+    /// left out.
+    fn draw_card(&mut self, slot: &Slot, is_gliding: bool) {
+        let answer = &self.world.ledger.answers[slot.index];
+        let card = self.card(slot);
         let labels = self.labels(answer);
         let has_twin = answer.is_repeated || answer.repeats.is_some();
         let is_shown_above = self.bands.panel == Panel::Both
@@ -190,8 +203,8 @@ impl Picture<'_> {
         let sketch = &mut self.sketch;
         sketch.hit_area(
             card,
-            subject(SubjectKind::Id, seat.index),
-            &format!("Request {}", seat.index + 1),
+            subject(SubjectKind::Id, slot.index),
+            &format!("Request {}", slot.index + 1),
         );
         let look = if has_twin { Look::Solid(Token::Red) } else { Look::Tinted(colour) };
         sketch.card(card, CORNER * sketch.em, look);

@@ -1,10 +1,14 @@
-//! Counted ids: a stretch of the number line, with who owns each number and who has used it.
+//! The upper half of the picture for ids that are counted: a number line around the latest id. A
+//! number has the colour of the machine that has used it, or a tint of the one that will.
+//!
+//! With auto-increment, arcs show how each database steps along its series. With ticket servers,
+//! the servers are on the left, and a bracket shows what is left of each machine's block of ids.
 
 use super::Picture;
 use super::layout::Panel;
 use crate::subjects::SubjectKind;
 use crate::subjects::TOP;
-use crate::world::machine::Generator;
+use crate::world::machine::{Generator, Machine};
 use crate::world::{ROUND_TRIP, letter, subject};
 use draw::motion::between;
 use draw::scene::Token;
@@ -46,8 +50,8 @@ impl NumberLine {
 }
 
 impl Picture<'_> {
-    /// Where the ticket servers stand if there is no number line.
-    pub(super) fn dispensers(&self) -> Area {
+    /// Where the ticket servers are drawn if there is no number line.
+    pub(super) fn ticket_servers_area(&self) -> Area {
         self.bands
             .stream
             .in_row(self.bands.top)
@@ -56,7 +60,7 @@ impl Picture<'_> {
 
     pub(super) fn draw_counted(&mut self) {
         if self.bands.panel == Panel::Lanes {
-            return self.draw_ticket_servers(self.dispensers());
+            return self.draw_ticket_servers(self.ticket_servers_area());
         }
         let Picture { sketch, bands, .. } = &*self;
         let has_servers = !self.world.servers.is_empty();
@@ -66,21 +70,24 @@ impl Picture<'_> {
             area.rows(sketch.space.tiny, [Track::share(ABOVE_TO_LINE), numbers, sketch.lines(1)]);
         let line = self.number_line(row);
         self.sketch.hit_area(row, TOP, "The latest id");
-        line.numbers.clone().for_each(|number| {
-            self.draw_number(line.cell(number).padded(THIN, 0.0), number, self.look_of(number))
-        });
+        for number in line.numbers.clone() {
+            self.draw_number(line.cell(number).padded(THIN, 0.0), number, self.look_of(number));
+        }
 
         if has_servers {
             self.draw_ticket_servers(self.bands.gutter.in_row(self.bands.top));
             self.draw_blocks(above, &line);
         } else {
             let count = self.world.machines.len();
-            (0..count).for_each(|index| {
-                self.draw_hops(above.h * (index + 2) as f32 / (count + 1) as f32, &line, index)
-            });
+            for index in 0..count {
+                // Each machine hops to another height, so that the arcs do not coincide.
+                let height = above.h * (index + 2) as f32 / (count + 1) as f32;
+                self.draw_hops(height, &line, index);
+            }
         }
     }
 
+    /// Chooses the numbers to show: as many as fit, up to at least the latest id.
     fn number_line(&self, row: Area) -> NumberLine {
         let latest = self.shown_id().map_or(1, |answer| answer.value as u64).max(1);
         let widest = Text::name(&(latest + MOST_NUMBERS).to_string()).small();
@@ -91,7 +98,8 @@ impl Picture<'_> {
             latest.saturating_add(1).clamp(FEWEST_NUMBERS, MOST_NUMBERS)
         };
         let cells = ((row.w / width) as u64).min(most).max(2);
-        // The line moves by a third of its length at once, so that the numbers mostly stand still.
+
+        // The line scrolls by a third of its length at once, so that the numbers rarely move.
         let leap = (cells / 3).max(1);
         let first = latest.saturating_sub(cells).div_ceil(leap) * leap + 1;
         NumberLine { row, numbers: first..first + cells }
@@ -108,19 +116,23 @@ impl Picture<'_> {
         }
     }
 
+    /// A used number is solid, and red if it was used twice. An unused one is tinted if exactly one
+    /// machine may use it, and grey otherwise.
     fn look_of(&self, number: u64) -> Look {
-        let mut owners =
-            self.world.machines.iter().enumerate().filter(|(_, machine)| {
-                match &machine.generator {
-                    Generator::Increment(column) => column.is_in_series(number),
-                    Generator::Block(block) => block.contains(&number),
-                    _ => false,
-                }
-            });
-        match (self.world.ledger.first_with(number.into()), owners.next(), owners.next()) {
-            (Some(answer), ..) if answer.is_repeated => Look::Solid(Token::Red),
-            (Some(answer), ..) => Look::Solid(hue(answer.machine.into())),
-            (None, Some((machine, _)), None) => Look::Tinted(hue(machine)),
+        if let Some(answer) = self.world.ledger.first_with(number.into()) {
+            let colour = if answer.is_repeated { Token::Red } else { hue(answer.machine.into()) };
+            return Look::Solid(colour);
+        }
+
+        let may_use = |machine: &Machine| match &machine.generator {
+            Generator::Increment(column) => column.is_in_series(number),
+            Generator::Block(block) => block.contains(&number),
+            _ => false,
+        };
+        let machines = self.world.machines.iter().enumerate();
+        let mut owners = machines.filter(|(_, machine)| may_use(machine));
+        match (owners.next(), owners.next()) {
+            (Some((only_owner, _)), None) => Look::Tinted(hue(only_owner)),
             _ => Look::Down,
         }
     }
@@ -136,11 +148,9 @@ impl Picture<'_> {
             self.draw_machine(index);
             self.draw_hops(above.h, &line, index);
             for number in line.numbers.clone() {
-                let is_used = world
-                    .ledger
-                    .answers
-                    .iter()
-                    .any(|it| usize::from(it.machine) == index && it.value == number.into());
+                let is_used = world.ledger.answers.iter().any(|answer| {
+                    usize::from(answer.machine) == index && answer.value == number.into()
+                });
                 let cell = line.cell(number).padded(THICK, 0.0);
                 if is_used {
                     let look = self.look_of(number);
@@ -158,7 +168,9 @@ impl Picture<'_> {
                 }
             }
 
-            if let Some(latest) = self.shown_id().filter(|it| usize::from(it.machine) == index) {
+            if let Some(latest) =
+                self.shown_id().filter(|answer| usize::from(answer.machine) == index)
+            {
                 self.sketch.note(
                     self.bands.note,
                     Text::note(&world.remark(latest)),
@@ -168,7 +180,7 @@ impl Picture<'_> {
         }
     }
 
-    /// A database hops along its series.
+    /// Draws an arc for each step that a database has made along its series.
     fn draw_hops(&mut self, height: f32, line: &NumberLine, index: usize) {
         let step = u64::from(self.world.settings.step);
         let Generator::Increment(column) = &self.world.machines[index].generator else { return };
@@ -247,7 +259,9 @@ impl Picture<'_> {
                 );
             }
 
-            if let Some(block) = server.tickets.upcoming().filter(|_| server.is_running) {
+            if server.is_running
+                && let Some(block) = server.tickets.upcoming()
+            {
                 let text =
                     Text::name(&format!("next: {}", block.start)).or(&block.start.to_string());
                 sketch.label(text.small(), Place::inside(next));
@@ -255,20 +269,23 @@ impl Picture<'_> {
         }
 
         if self.bands.panel == Panel::Both {
-            (0..self.world.machines.len()).for_each(|index| self.draw_trip(junction, index));
+            for machine in 0..self.world.machines.len() {
+                self.draw_trip(junction, machine);
+            }
         }
     }
 
     /// A machine's wire to the ticket servers, with its request on the way there and back.
     fn draw_trip(&mut self, junction: Point, machine: usize) {
-        let door = self.rack(machine).left_middle();
+        let port = self.rack(machine).left_middle();
         let x = self.bands.gutter.x + THIN;
-        let corners = [door, Point { x, ..door }, Point { x, ..junction }, junction];
+        let corners = [port, Point { x, ..port }, Point { x, ..junction }, junction];
         let wire = Path::rounded(&corners, CELL_CORNER * self.sketch.em);
         self.sketch.wire(&wire);
         if let Some(back) = self.world.machines.get(machine).and_then(|machine| machine.wakes) {
-            let share =
-                1.0 - (1.0 - 2.0 * between(self.at, back.saturating_sub(ROUND_TRIP), back)).abs();
+            // The dot is at the far end of the wire after half of the trip.
+            let progress = between(self.at, back.saturating_sub(ROUND_TRIP), back);
+            let share = 1.0 - (1.0 - 2.0 * progress).abs();
             self.sketch.circle(
                 wire.point_at(share),
                 MARK_ARM * self.sketch.em,

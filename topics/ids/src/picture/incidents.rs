@@ -1,7 +1,7 @@
 //! Marks on the lanes, where a clock was set, a machine changed, or a ticket server crashed.
 
 use super::Picture;
-use super::lanes::Seat;
+use super::lanes::Slot;
 use crate::world::ledger::Change;
 use draw::scene::Token;
 use sketch::sizes::THICK;
@@ -21,34 +21,35 @@ fn words(change: Change) -> String {
 }
 
 impl Picture<'_> {
-    /// A mark stands after the last answer before it, and leaves the picture with that answer.
-    pub(super) fn draw_incidents(&mut self, plot: Area, seats: &[Seat]) {
+    /// Draws a labelled vertical line after the last answer before each incident, while that answer
+    /// is shown. Incidents on one machine between the same two answers share a line.
+    pub(super) fn draw_incidents(&mut self, plot: Area, slots: &[Slot]) {
         let Picture { sketch, world, .. } = self;
-        let together = world
+        let groups = world
             .ledger
             .incidents
             .chunk_by(|a, b| (a.answers_before, a.machine) == (b.answers_before, b.machine));
-        for group in together.rev().take(MOST_MARKS) {
-            let Some(seat) = seats.iter().find(|seat| seat.index + 1 == group[0].answers_before)
+        for group in groups.rev().take(MOST_MARKS) {
+            let Some(slot) = slots.iter().find(|slot| slot.index + 1 == group[0].answers_before)
             else {
                 continue;
             };
             let lane =
                 group[0].machine.map_or(plot, |machine| plot.row(machine, world.machines.len()));
-            let before = seat.made_column(lane);
-            let is_repair = matches!(group, [.., last] if matches!(last.change, Change::Server { is_running: true }));
+            let before = slot.made_column(lane);
+            let last_change = group.last().map(|incident| incident.change);
+            let is_repair = matches!(last_change, Some(Change::Server { is_running: true }));
             let colour = if is_repair { Token::Ink } else { Token::Red };
             sketch.line(before.top_right(), before.bottom_right(), Style::line(colour, THICK));
-            let label = group
-                .iter()
-                .take(2)
-                .map(|incident| words(incident.change))
-                .collect::<Vec<_>>()
-                .join(", ");
 
+            let changes: Vec<_> =
+                group.iter().take(2).map(|incident| words(incident.change)).collect();
+            let label = changes.join(", ");
             let label = if group.len() > 2 { label + ", …" } else { label };
             let text = Text::name(&label).small().ink(colour).on_patch();
-            // The words keep clear of the dots. Across all lanes, they stand between two.
+
+            // The label keeps clear of the dots. If it is about all lanes, it goes between the
+            // first two.
             let rise = match (group[0].machine, world.machines.len()) {
                 (None, lanes @ 2..) => plot.h / 2.0 - plot.h / lanes as f32,
                 _ => (lane.h / 2.0 - sketch.em).max(sketch.em),

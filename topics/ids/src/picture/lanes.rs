@@ -1,8 +1,10 @@
-//! A lane for each machine, with its latest answers. The answers stand in the order in which they
-//! were given.
+//! The middle of the picture: a horizontal lane for each machine. Each recent answer has a column,
+//! in the order in which the answers were given, and is a dot (an id) or a cross (a refusal) in its
+//! machine's lane. Requests that wait are piled up on the right.
 
 use super::layout::Panel;
 use super::{GLIDE, Picture};
+use crate::subjects::SubjectKind;
 use crate::world::ledger::Answer;
 use draw::motion::{between, ease, lerp};
 use draw::scene::Token;
@@ -18,24 +20,25 @@ const AROUND_DIGITS: Em = Em(0.5);
 /// The radius of an answer, as a share of its lane's height and of its column's width.
 const DOT_TO_LANE: f32 = 0.3;
 const DOT_TO_COLUMN: f32 = 0.14;
-const PERSON_TO_SEAT: f32 = 0.66;
+const PERSON_TO_SLOT: f32 = 0.66;
 const SMALLEST_DOT: Em = Em(0.3);
 const LARGEST_DOT: Em = Em(0.8);
 
-/// Where an answer is drawn.
+/// The horizontal position of an answer, both in the lanes and among the sorted cards below them.
 #[derive(Clone, Copy)]
-pub struct Seat {
+pub struct Slot {
+    /// The answer's index in the ledger.
     pub index: usize,
     /// The middle of its column in the lanes.
     pub made_x: f32,
     /// The middle of its card on the sorted line.
     pub sorted_x: f32,
     pub width: f32,
-    /// How much of its thread is drawn, from 0 to 1.
+    /// How far a new card has glided to its sorted place, from 0 to 1.
     pub progress: f32,
 }
 
-impl Seat {
+impl Slot {
     /// Its column in a band of the lanes.
     pub fn made_column(&self, band: Area) -> Area {
         Area { x: self.made_x - self.width / 2.0, w: self.width, ..band }
@@ -47,8 +50,8 @@ impl Seat {
     }
 }
 
-/// The indexes of the last answers. Up to a third of the columns go to the older ids that these
-/// repeat.
+/// The indices of the answers that get a column, in order. Up to a third of the columns go to older
+/// ids that the latest ones repeat, and the rest to the latest answers.
 fn shown(answers: &[Answer], columns: usize) -> Vec<usize> {
     let start = answers.len().saturating_sub(columns - columns / 3);
     let originals =
@@ -65,7 +68,8 @@ fn shown(answers: &[Answer], columns: usize) -> Vec<usize> {
     shown
 }
 
-fn seats(answers: &[Answer], plot: Area, most_columns: usize) -> Vec<Seat> {
+/// Places the shown answers, as they are when nothing moves.
+fn slots(answers: &[Answer], plot: Area, most_columns: usize) -> Vec<Slot> {
     let shown = shown(answers, most_columns);
     let columns = shown.len().max(FEWEST_COLUMNS.min(most_columns));
     let x = |column: usize| plot.column(column, columns).middle().x;
@@ -78,13 +82,15 @@ fn seats(answers: &[Answer], plot: Area, most_columns: usize) -> Vec<Seat> {
         .enumerate()
         .filter(|(_, index)| answers[*index].result.is_ok())
         .collect();
-    let seat = |(column, index): (usize, usize)| {
+    let slot = |(column, index): (usize, usize)| {
         let is_before =
             |other: usize| (answers[other].value, other) < (answers[index].value, index);
         let rank = with_id.iter().filter(|(_, other)| is_before(*other)).count();
-        let sorted_column =
-            with_id.get(rank).filter(|_| answers[index].result.is_ok()).map_or(column, |it| it.0);
-        Seat {
+        let sorted_column = match with_id.get(rank) {
+            Some(&(sorted_column, _)) if answers[index].result.is_ok() => sorted_column,
+            _ => column,
+        };
+        Slot {
             index,
             made_x: x(column),
             sorted_x: x(sorted_column),
@@ -92,23 +98,24 @@ fn seats(answers: &[Answer], plot: Area, most_columns: usize) -> Vec<Seat> {
             progress: 1.0,
         }
     };
-    shown.iter().copied().enumerate().map(seat).collect()
+    shown.iter().copied().enumerate().map(slot).collect()
 }
 
 impl Picture<'_> {
+    /// Draws the whole lower half: machines, lanes, cards and the note.
     pub(super) fn draw_stream(&mut self) {
         let world = self.world;
         let has_piles = world.machines.iter().any(|machine| machine.waiting.len() > 2)
             || (world.servers.is_empty() && world.waiting() > 0);
         let piles_width = if has_piles { self.bands.widths.piles * self.sketch.em } else { 0.0 };
         let (plot, piles) = self.bands.stream.in_row(self.bands.lanes).split_right(piles_width);
-        let seats = self.moving_seats(plot);
+        let slots = self.moving_slots(plot);
 
-        self.draw_heading(seats.len());
+        self.draw_heading(slots.len());
         if world.settings.uses_clock() {
-            self.draw_milliseconds(plot, &seats);
+            self.draw_milliseconds(plot, &slots);
         }
-        self.draw_omissions(plot, &seats);
+        self.draw_omissions(plot, &slots);
         for machine in 0..world.machines.len() {
             let lane = self.lane(plot, machine);
             self.sketch.arrow(
@@ -119,13 +126,13 @@ impl Picture<'_> {
             self.draw_machine(machine);
         }
 
-        self.draw_cards(&seats);
-        for seat in &seats {
-            self.draw_answer(seat);
+        self.draw_cards(&slots);
+        for slot in &slots {
+            self.draw_answer(slot);
         }
-        self.draw_incidents(plot, &seats);
-        let pile = has_piles.then(|| self.draw_piles(piles)).flatten();
-        self.draw_note(&seats, pile);
+        self.draw_incidents(plot, &slots);
+        let pile = if has_piles { self.draw_piles(piles) } else { None };
+        self.draw_note(&slots, pile);
     }
 
     /// The part of a column that belongs to a machine.
@@ -133,28 +140,32 @@ impl Picture<'_> {
         column.in_row(self.bands.lanes).row(machine, self.world.machines.len())
     }
 
-    /// The seats on their way from before the latest answers to after them.
-    fn moving_seats(&self, plot: Area) -> Vec<Seat> {
+    /// The slots on their way from before the latest answers to after them.
+    fn moving_slots(&self, plot: Area) -> Vec<Slot> {
         let answers = &self.world.ledger.answers;
         let em = self.sketch.em;
+
+        // A column must be wide enough for the longest label on a card.
         let labels = answers.iter().rev().take(MOST_COLUMNS).flat_map(|answer| self.labels(answer));
-        let digits = labels.map(|it| it.len()).max().unwrap_or(0);
+        let digits = labels.map(|label| label.len()).max().unwrap_or(0);
         let width = digits as f32 * self.sketch.width_of(&Text::soft("0")) + AROUND_DIGITS * em;
         let most_columns =
             ((plot.w / width.max(self.bands.widths.column * em)) as usize).clamp(2, MOST_COLUMNS);
-        let mut now = seats(answers, plot, most_columns);
+
+        // Blend the places from before the latest moment with an answer into those after it.
+        let mut now = slots(answers, plot, most_columns);
         let latest = answers.last().map_or(0, |answer| answer.at);
         let progress = ease(between(self.at, latest, latest + GLIDE));
         let settled = answers.partition_point(|answer| answer.at < latest);
-        let before = seats(&answers[..settled], plot, most_columns);
-        for seat in &mut now {
-            match before.iter().find(|old| old.index == seat.index) {
+        let before = slots(&answers[..settled], plot, most_columns);
+        for slot in &mut now {
+            match before.iter().find(|old| old.index == slot.index) {
                 Some(old) => {
-                    seat.made_x = lerp(old.made_x, seat.made_x, progress);
-                    seat.sorted_x = lerp(old.sorted_x, seat.sorted_x, progress);
-                    seat.width = lerp(old.width, seat.width, progress);
+                    slot.made_x = lerp(old.made_x, slot.made_x, progress);
+                    slot.sorted_x = lerp(old.sorted_x, slot.sorted_x, progress);
+                    slot.width = lerp(old.width, slot.width, progress);
                 }
-                None => seat.progress = progress,
+                None => slot.progress = progress,
             }
         }
         now
@@ -180,10 +191,10 @@ impl Picture<'_> {
     }
 
     /// Shades each millisecond, and names it.
-    fn draw_milliseconds(&mut self, plot: Area, seats: &[Seat]) {
+    fn draw_milliseconds(&mut self, plot: Area, slots: &[Slot]) {
         let Picture { sketch, world, bands, .. } = self;
-        let millisecond = |seat: &Seat| world.ledger.answers[seat.index].at / MS;
-        for group in seats.chunk_by(|left, right| millisecond(left) == millisecond(right)) {
+        let millisecond = |slot: &Slot| world.ledger.answers[slot.index].at / MS;
+        for group in slots.chunk_by(|left, right| millisecond(left) == millisecond(right)) {
             let (Some(first), Some(last)) = (group.first(), group.last()) else { continue };
             let area = first.made_column(bands.heading).union(last.made_column(plot));
             sketch.rect(
@@ -201,11 +212,10 @@ impl Picture<'_> {
 
     /// A dashed line wherever answers are left out. The last one says how many, and the others do
     /// if there is room.
-    fn draw_omissions(&mut self, plot: Area, seats: &[Seat]) {
+    fn draw_omissions(&mut self, plot: Area, slots: &[Slot]) {
         let head = plot.in_row(self.bands.heading);
-        for (nth, pair) in
-            seats.windows(2).rev().filter(|pair| pair[0].index + 1 < pair[1].index).enumerate()
-        {
+        let gaps = slots.windows(2).rev().filter(|pair| pair[0].index + 1 < pair[1].index);
+        for (nth, pair) in gaps.enumerate() {
             let before = pair[0].made_column(plot);
             self.sketch.line(
                 before.top_right(),
@@ -224,24 +234,24 @@ impl Picture<'_> {
         }
     }
 
-    pub(super) fn made_point(&self, seat: &Seat) -> Point {
-        let machine = self.world.ledger.answers[seat.index].machine.into();
-        self.lane(seat.made_column(self.bands.lanes), machine).middle()
+    pub(super) fn made_point(&self, slot: &Slot) -> Point {
+        let machine = self.world.ledger.answers[slot.index].machine.into();
+        self.lane(slot.made_column(self.bands.lanes), machine).middle()
     }
 
-    fn dot_radius(&self, seat: &Seat) -> f32 {
+    fn dot_radius(&self, slot: &Slot) -> f32 {
         let radius =
-            (DOT_TO_LANE * self.lane(self.bands.stream, 0).h).min(DOT_TO_COLUMN * seat.width);
+            (DOT_TO_LANE * self.lane(self.bands.stream, 0).h).min(DOT_TO_COLUMN * slot.width);
         radius.min(LARGEST_DOT * self.sketch.em).max(SMALLEST_DOT * self.sketch.em)
     }
 
-    fn draw_answer(&mut self, seat: &Seat) {
-        let answer = &self.world.ledger.answers[seat.index];
-        let at = self.made_point(seat);
-        let radius = self.dot_radius(seat);
+    fn draw_answer(&mut self, slot: &Slot) {
+        let answer = &self.world.ledger.answers[slot.index];
+        let at = self.made_point(slot);
+        let radius = self.dot_radius(slot);
         match answer.result {
             Ok(_) if self.bands.panel == Panel::Lanes => {
-                let size = (PERSON_TO_SEAT * self.lane(self.bands.stream, 0).h.min(seat.width))
+                let size = (PERSON_TO_SLOT * self.lane(self.bands.stream, 0).h.min(slot.width))
                     .max(radius);
                 self.sketch.person(at.up(radius / 2.0), size, hue(answer.machine.into()));
             }
@@ -250,35 +260,38 @@ impl Picture<'_> {
         }
     }
 
-    /// The note is about the lit id, a duplicate, waiting requests, an id out of order or with a
-    /// kept time, or else the last answer.
-    fn draw_note(&mut self, seats: &[Seat], pile: Option<(usize, Point)>) {
+    /// Draws the note about the first of these that exists: the highlighted id, a duplicate or a
+    /// refusal, waiting requests, an id that is out of order or ahead of its clock, the last
+    /// answer.
+    fn draw_note(&mut self, slots: &[Slot], pile: Option<(usize, Point)>) {
         let world = self.world;
         let answers = &world.ledger.answers;
-        let lit = seats.iter().find(|seat| Some(seat.index) == self.lit_index("id"));
+        let lit = slots.iter().find(|slot| Some(slot.index) == self.lit_index(SubjectKind::Id));
         let last_with = |is_notable: fn(&Answer) -> bool| {
-            seats.iter().rfind(|it| is_notable(&answers[it.index]))
+            slots.iter().rfind(|slot| is_notable(&answers[slot.index]))
         };
         let fault = last_with(|answer| answer.repeats.is_some() || answer.result.is_err());
         let waiting = pile.and_then(|(machine, at)| Some((world.why_waiting(machine)?, at)));
-        let about = |seat: &Seat| {
-            let answer = &answers[seat.index];
-            let under_card = seat.sorted_column(self.bands.cards).bottom_middle();
-            let under_cross = self.made_point(seat).down(self.dot_radius(seat) + MEDIUM);
+        let about = |slot: &Slot| {
+            let answer = &answers[slot.index];
+            let under_card = slot.sorted_column(self.bands.cards).bottom_middle();
+            let under_cross = self.made_point(slot).down(self.dot_radius(slot) + MEDIUM);
             (world.remark(answer), if answer.result.is_ok() { under_card } else { under_cross })
         };
 
-        let is_crossed = |seat: &&Seat| {
-            let answer = &answers[seat.index];
+        let is_visibly_out_of_order = |slot: &&Slot| {
+            let answer = &answers[slot.index];
             answer
                 .sorts_before
-                .is_some_and(|larger| seats.iter().any(|other| other.index == larger as usize))
+                .is_some_and(|larger| slots.iter().any(|other| other.index == larger as usize))
         };
-        let usual = seats
+        let usual = slots
             .iter()
-            .rfind(|seat| is_crossed(seat) || world.is_held(&answers[seat.index]))
-            .or(seats.last());
-        if let Some((words, target)) = lit.or(fault).map(about).or(waiting).or(usual.map(about)) {
+            .rfind(|slot| is_visibly_out_of_order(slot) || world.is_held(&answers[slot.index]))
+            .or(slots.last());
+
+        let note = lit.or(fault).map(about).or(waiting).or(usual.map(about));
+        if let Some((words, target)) = note {
             self.sketch.note(self.bands.note, Text::note(&words), target);
         }
     }

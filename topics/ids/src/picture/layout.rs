@@ -1,4 +1,6 @@
-//! The bands of the picture, and the rows of the top band.
+//! The layout. From the top: one id's bits or a number line, the machines' lanes, the threads that
+//! connect each id to its card, the sorted cards, and the note. The machines are in a gutter on the
+//! left.
 
 use super::{Extra, cards};
 use crate::settings::Scheme;
@@ -25,7 +27,7 @@ const HIGHEST_CARD_ROW: Em = Em(2.4);
 const FEWEST_CARD_ROWS: f32 = 1.6;
 /// The title and the bits each take at most this share of the picture's height.
 const TOP_ROW_SHARE: f32 = 0.057;
-/// The height of what stands under the bits, as a multiple of theirs.
+/// The height of what is drawn under the bits, as a multiple of theirs.
 const BELOW_TO_BITS: f32 = 2.7;
 /// A narrower picture has two lines for its note.
 const LONGEST_NOTE: Em = Em(50.0);
@@ -34,7 +36,8 @@ const MOST_GROWTH: f32 = 1.7;
 const AROUND_LIST: Em = Em(5.0);
 pub const HIGHEST_LIST_ROW: Em = Em(2.9);
 
-/// The widths of what stands beside the lanes, and the least of a column in them.
+/// The widths of the gutter, a machine's icon, the narrowest column of a lane, and the waiting
+/// requests.
 #[derive(Clone, Copy)]
 pub struct Widths {
     gutter: Em,
@@ -86,34 +89,35 @@ impl Bands {
             None if is_chosen(view, Extra::Lanes) => Panel::Lanes,
             _ => Panel::Both,
         };
+
         let row_names = cards::row_names(&world.settings);
         let row_names = if is_chosen(view, Extra::Time) { &row_names[..1] } else { row_names };
         let card_rows = (row_names.len() as f32).max(FEWEST_CARD_ROWS);
         let cards =
             Track::share(CARD_ROW_WEIGHT * card_rows).at_least(LOWEST_CARD_ROW * em * card_rows);
-        let is_dispensing = panel == Panel::Lanes && !world.servers.is_empty();
+
+        let has_servers_over_lanes = panel == Panel::Lanes && !world.servers.is_empty();
+        let has_top = panel != Panel::Lanes || !world.servers.is_empty();
+        let highest_threads = if has_servers_over_lanes { em } else { page.h };
         let tracks = [
-            top_track(em, world, has_limits)
-                .only_if(panel != Panel::Lanes || !world.servers.is_empty()),
+            top_track(em, world, has_limits).only_if(has_top),
             Track::fixed(sketch.space.small),
-            sketch.lines(if is_dispensing { 2 } else { 1 }),
+            sketch.lines(if has_servers_over_lanes { 2 } else { 1 }),
             Track::share(LANES_WEIGHT).at_least(em * world.machines.len() as f32),
-            Track::share(THREADS_WEIGHT).at_least(em).at_most(if is_dispensing {
-                em
-            } else {
-                page.h
-            }),
+            Track::share(THREADS_WEIGHT).at_least(em).at_most(highest_threads),
             cards.at_most(HIGHEST_CARD_ROW * em * card_rows),
             Track::fixed(if panel == Panel::Both { sketch.space.large } else { sketch.space.huge }),
             sketch.note_row(if page.w < LONGEST_NOTE * em { 2 } else { 1 }),
         ];
 
+        // If only the top is shown, it takes the room of all the other bands.
         let [mut top, _, heading, mut lanes, threads, cards, _, note] = page.rows(0.0, tracks);
         if panel == Panel::Top {
             top = top.union(cards);
             lanes = top;
         }
 
+        // The top grows into the room that a short list of pasted ids leaves.
         if let Some(pasted) = &world.pasted {
             let list = AROUND_LIST * em + HIGHEST_LIST_ROW * em * pasted.ids.len() as f32;
             top.h = (page.h - list).min(MOST_GROWTH * top.h).max(top.h);
@@ -137,7 +141,7 @@ impl Bands {
     }
 }
 
-/// Whether a part that replaces others is on. A request for everything does not mean it.
+/// Whether the view asks for an optional part that replaces others. `Parts::ALL` does not count.
 pub fn is_chosen(view: &View, part: Extra) -> bool {
     view.parts.has(part) && view.parts != Parts::ALL
 }

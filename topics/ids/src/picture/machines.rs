@@ -1,4 +1,4 @@
-//! What stands beside the lanes: on the left each machine with its state, and on the right its
+//! What is drawn beside the lanes: on the left each machine with its state, and on the right its
 //! waiting requests.
 
 use super::Picture;
@@ -24,7 +24,7 @@ const STATE_LINE: Em = Em(1.0);
 const HIGHEST_RACK: Em = Em(4.0);
 const REQUEST_RADIUS: Em = Em(0.45);
 const REQUEST_PITCH: Em = Em(1.1);
-/// Up to this many waiting requests stand in one row, and more in as many rows.
+/// Up to this many waiting requests are drawn in one row, and more of them in this many rows.
 const SHORT_QUEUE: usize = 4;
 
 impl Picture<'_> {
@@ -34,6 +34,7 @@ impl Picture<'_> {
         self.bands.gutter.in_row(row).split_left(wires).1
     }
 
+    /// The area of a machine's icon.
     pub(super) fn rack(&self, machine: usize) -> Area {
         let lane = self.beside_wires(self.lane(self.bands.gutter, machine));
         if self.bands.panel != Panel::Both {
@@ -77,15 +78,19 @@ impl Picture<'_> {
         }
     }
 
-    /// A low lane has only one line of the state: the first that is wrong, or else the first.
+    /// Writes a machine's state, with faults in red. A low lane gets only one line: the first with
+    /// a fault, or else the first.
     fn write_state(&mut self, area: Area, index: usize) {
         let world = self.world;
         let error_ms =
             if world.settings.uses_clock() { world.machines[index].clock_error_ms } else { 0 };
         let lines = machine_lines(world, index).unwrap_or_default();
+
+        // The machine id is in the first line, and the clock in the last.
         let is_wrong_clock = |line: usize| error_ms != 0 && line + 1 == lines.len();
         let shows_shared_identity = world.shares_identity(index) && !world.settings.is_time_only();
         let is_wrong = |line: usize| (line == 0 && shows_shared_identity) || is_wrong_clock(line);
+
         let line_height = STATE_LINE * self.sketch.em;
         let mut shown = 0..lines.len();
         if area.h + HAIRLINE < line_height * lines.len() as f32 {
@@ -106,11 +111,8 @@ impl Picture<'_> {
                     .replace(" id", "")
             };
 
-            let text = Text::soft(words).or(&short).ink(if is_wrong(line) {
-                Token::Red
-            } else {
-                Token::Soft
-            });
+            let colour = if is_wrong(line) { Token::Red } else { Token::Soft };
+            let text = Text::soft(words).or(&short).ink(colour);
             let has_no_state = words.starts_with("no ");
             self.sketch.label(text.optional_if(has_no_state), Place::left_in(row));
         }
@@ -122,10 +124,11 @@ impl Picture<'_> {
         let area = area.split_left(sketch.space.small).1;
         sketch.label(Text::name("waiting").small(), Place::inside(area.in_row(bands.heading)));
         let mut last = None;
-        for (index, machine) in
-            world.machines.iter().enumerate().filter(|(_, machine)| !machine.waiting.is_empty())
-        {
+        for (index, machine) in world.machines.iter().enumerate() {
             let waiting = machine.waiting.len();
+            if waiting == 0 {
+                continue;
+            }
             let text = Text::name(&number(waiting)).small();
             let lane = area.row(index, world.machines.len());
             let pitch = REQUEST_PITCH * sketch.em;

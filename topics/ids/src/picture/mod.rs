@@ -1,5 +1,9 @@
-//! The picture. Above: the bits of one id, or the line of counted ids. Below: the machines, whose
-//! ids hang by threads on one sorted line. Threads cross where ids are out of order.
+//! Draws the scene. The upper half shows the bits of one id (`bits`), or a number line for ids that
+//! are counted (`counted`). In the lower half, each machine has a lane (`lanes`), from which
+//! threads lead to its ids in one sorted row of cards (`cards`). Threads cross where ids are out of
+//! order.
+//!
+//! The other modules draw details, and the pictures that replace a half in some lessons.
 
 mod birthday;
 mod bits;
@@ -17,6 +21,7 @@ mod table;
 pub use borders::Borders;
 
 use crate::settings::{Scheme, Settings};
+use crate::subjects::SubjectKind;
 use crate::world::World;
 use crate::world::ledger::Answer;
 use draw::scene::{Scene, Subject};
@@ -35,25 +40,30 @@ struct Picture<'a> {
     settings: Settings,
     is_dragging: bool,
     at: Micros,
+    /// The object that the reader points at or follows.
     lit: Option<Subject>,
     bands: Bands,
 }
 
 impl<'a> Picture<'a> {
-    /// The index of the thing that is lit, if it is of this kind.
-    fn lit_index(&self, kind: &str) -> Option<usize> {
-        (self.lit.filter(|lit| lit.kind == kind)?.id as usize).checked_sub(1)
+    /// The index of the highlighted object, if it is of this kind.
+    fn lit_index(&self, kind: SubjectKind) -> Option<usize> {
+        let lit = self.lit.filter(|lit| kind.includes(*lit))?;
+        (lit.id as usize).checked_sub(1)
     }
 
-    /// The id at which the reader points, or else the latest.
+    /// The id at which the reader points, or the latest of the machine pointed at, or the latest of
+    /// all.
     fn shown_id(&self) -> Option<&'a Answer> {
         let answers = &self.world.ledger.answers;
         let is_id = |answer: &&Answer| answer.result.is_ok();
-        let latest_of =
-            |machine| answers.iter().filter(is_id).rfind(|it| usize::from(it.machine) == machine);
-        let pointed = self.lit_index("id").and_then(|index| answers.get(index)).filter(is_id);
+        let latest_of = |machine| {
+            answers.iter().filter(is_id).rfind(|answer| usize::from(answer.machine) == machine)
+        };
+        let pointed =
+            self.lit_index(SubjectKind::Id).and_then(|index| answers.get(index)).filter(is_id);
         pointed
-            .or_else(|| latest_of(self.lit_index("machine")?))
+            .or_else(|| latest_of(self.lit_index(SubjectKind::Machine)?))
             .or_else(|| self.world.ledger.latest_id())
     }
 }
@@ -89,35 +99,36 @@ impl Drawing for World {
         let settings = dragged.unwrap_or_else(|| self.settings.clone());
         let mut picture =
             Picture { sketch, world: self, settings, is_dragging, at, lit: view.lit(), bands };
-        match &self.pasted {
-            Some(pasted) => picture.draw_pasted(pasted),
-            None if !has_recipe
-                && self.settings.only_random_bits().is_some()
-                && is_chosen(view, Extra::Sorted) =>
-            {
-                picture.draw_ring()
-            }
-            None if bands.panel == Panel::Top => match self.settings.scheme {
+
+        let scheme = self.settings.scheme;
+        let has_ring = !has_recipe
+            && self.settings.only_random_bits().is_some()
+            && is_chosen(view, Extra::Sorted);
+        if let Some(pasted) = &self.pasted {
+            picture.draw_pasted(pasted);
+        } else if has_ring {
+            picture.draw_ring();
+        } else if bands.panel == Panel::Top {
+            match scheme {
                 Scheme::Increment => picture.draw_series(),
                 _ => picture.draw_made_id(),
-            },
-            None => {
-                match self.settings.scheme {
-                    _ if bands.top.is_empty() => {}
+            }
+        } else {
+            // The upper half.
+            if !bands.top.is_empty() {
+                match scheme {
                     Scheme::Increment | Scheme::Ticket => picture.draw_counted(),
                     _ => picture.draw_made_id(),
                 }
+            }
 
-                if has_recipe {
-                    picture.draw_recipe();
-                } else if !is_empty
-                    && self.settings.is_rounded()
-                    && is_chosen(view, Extra::Rounding)
-                {
-                    picture.draw_stretches();
-                } else {
-                    picture.draw_stream();
-                }
+            // The lower half.
+            if has_recipe {
+                picture.draw_recipe();
+            } else if !is_empty && self.settings.is_rounded() && is_chosen(view, Extra::Rounding) {
+                picture.draw_stretches();
+            } else {
+                picture.draw_stream();
             }
         }
         picture.sketch.finish()
@@ -133,8 +144,8 @@ impl Drawing for World {
     }
 }
 
-/// Small text with these wordings, the longest first.
-fn worded(wordings: &[String]) -> Text {
+/// A small text that uses the first of these wordings that fits.
+fn first_that_fits(wordings: &[String]) -> Text {
     let Some((first, shorter)) = wordings.split_first() else { return Text::new("") };
     shorter.iter().fold(Text::new(first).small(), |text, words| text.or(words))
 }

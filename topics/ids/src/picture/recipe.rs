@@ -1,5 +1,5 @@
-//! Before the first id: the rule by which ids will be made, so that a question has its facts in
-//! view.
+//! The picture before the first id. Each machine's lane has a card for each field that its ids will
+//! have, so that the reader can predict them when a lesson asks.
 
 use super::Picture;
 use crate::settings::{Scheme, WhenUsedUp};
@@ -20,9 +20,8 @@ impl Picture<'_> {
             let lane = self.lane(self.bands.stream, machine);
             let sketch = &mut self.sketch;
             let row = lane.padded(0.0, sketch.space.tiny).flattened_to(HIGHEST_FIELD * sketch.em);
-            for ((name, value, colour), cell) in
-                fields.iter().zip(row.grid(fields.len(), 1, sketch.space.small).cells())
-            {
+            let cells = row.grid(fields.len(), 1, sketch.space.small);
+            for ((name, value, colour), cell) in fields.iter().zip(cells.cells()) {
                 sketch.card(cell, CELL_CORNER * sketch.em, Look::Tinted(*colour));
                 let text = Text::name(value).shrinking().over(Text::soft(name).optional());
                 sketch.label(text, Place::inside(cell));
@@ -47,14 +46,14 @@ impl Picture<'_> {
     fn recipe(&self, index: usize) -> Vec<(&'static str, String, Token)> {
         let settings = &self.world.settings;
         let machine = &self.world.machines[index];
-        let own = hue(index);
+        let machine_colour = hue(index);
         let time = ("time now", format!("{} ms", machine.clock_error_ms), Token::Sky);
         let random = ("new for each id", "random bits".into(), Token::Pink);
         match settings.scheme {
             Scheme::Snowflake => {
                 vec![
                     time,
-                    ("machine", number(machine.number), own),
+                    ("machine", number(machine.number), machine_colour),
                     ("sequence", "0, 1, 2 …".into(), Token::Soft),
                 ]
             }
@@ -62,19 +61,19 @@ impl Picture<'_> {
                 let offset =
                     machine.identity().map_or(String::new(), |(_, offset)| offset.to_string());
                 vec![
-                    ("first id", offset, own),
-                    ("each further id", format!("+ {}", settings.step), own),
+                    ("first id", offset, machine_colour),
+                    ("each further id", format!("+ {}", settings.step), machine_colour),
                 ]
             }
             Scheme::Ticket => {
                 vec![(
                     "fetched in one trip",
                     format!("a block of {}", count(settings.block as usize, "id")),
-                    own,
+                    machine_colour,
                 )]
             }
             Scheme::Uuid7 | Scheme::Ulid if settings.is_monotonic => {
-                vec![time, ("then + 1, + 1 …", "a random start".into(), own)]
+                vec![time, ("then + 1, + 1 …", "a random start".into(), machine_colour)]
             }
             Scheme::Uuid7 | Scheme::Ulid => vec![time, random],
             Scheme::Random | Scheme::Uuid4 => vec![random],

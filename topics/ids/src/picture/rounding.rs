@@ -1,4 +1,5 @@
-//! The ids as one bar, cut into the stretches that JavaScript reads as the same number.
+//! The picture of rounding. All ids form one bar, which is cut into the stretches that JavaScript
+//! reads as the same number. A funnel leads from each stretch to a dot for that number.
 
 use super::Picture;
 use draw::scene::Token;
@@ -12,6 +13,7 @@ const MOST_STRETCHES: usize = 48;
 
 impl Picture<'_> {
     pub(super) fn draw_stretches(&mut self) {
+        // How many ids were rounded to each value.
         let mut stretches = BTreeMap::<u128, usize>::new();
         for answer in self.world.ledger.answers.iter().filter(|answer| answer.result.is_ok()) {
             *stretches.entry(answer.value).or_default() += 1;
@@ -29,6 +31,7 @@ impl Picture<'_> {
             Text::name(&format!("On the server: {}", count(made, "id"))),
             Place::left_in(head),
         );
+
         for ids in stretches.values() {
             let stretch;
             (stretch, rest) = rest.split_left(area.w * *ids as f32 / made as f32);

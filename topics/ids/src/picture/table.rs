@@ -1,8 +1,9 @@
-//! The reader's own ids: the bits of one, above a list with what each holds.
+//! The picture of pasted ids. The bits of one id are at the top, and below them is a list of the
+//! ids, each with its time, machine and other facts.
 
 use super::bits::Dissection;
 use super::layout::{HIGHEST_LIST_ROW, Rows};
-use super::{Picture, worded};
+use super::{Picture, first_that_fits};
 use crate::model::{Id, Role};
 use crate::pasted::{Pasted, kind, possible_dates};
 use crate::subjects::SubjectKind;
@@ -19,7 +20,8 @@ use sketch::{Area, Em, FAULT_SHADE, Place, Size, Style, Text, Track};
 const ONE_LINE_ROW: Em = Em(2.0);
 const TWO_LINE_ROW: Em = Em(2.7);
 
-/// The index of the id whose bits are shown: the lit one, or else the first with borders to drag.
+/// The index of the id whose bits are shown: the highlighted one, or else the first Snowflake id,
+/// or else the first.
 fn shown_index(pasted: &Pasted, lit: Option<Subject>) -> usize {
     let lit = lit
         .filter(|lit| SubjectKind::Id.includes(*lit))
@@ -42,6 +44,7 @@ impl Picture<'_> {
         let rows = Rows::new(&self.sketch, self.world, bands);
         self.sketch.hit_area(rows.bits, TOP, "The bits");
         self.write_title(rows.title, &id.text());
+
         let fields = if is_counter { vec![(Role::Opaque, u64::BITS)] } else { id.fields(&layout) };
         let dissection = Dissection {
             id: Some(id),
@@ -51,45 +54,44 @@ impl Picture<'_> {
         };
         self.draw_bits(rows.bits, &dissection);
         self.draw_boxes(&rows, &dissection);
+
         let below =
             Area::between(bands.top.bottom_left().down(space.large), bands.note.bottom_right());
         let note = Track::fixed(bands.note.h).only_if(Pasted::is_snowflake(id));
         let [note, list] = below.rows(space.small, [note, Track::rest()]);
-        if let (true, Id::Number(number)) = (Pasted::is_snowflake(id), id) {
+        if Pasted::is_snowflake(id)
+            && let Id::Number(number) = id
+        {
             self.draw_grips(rows.bits);
-            let words = match self.settings.known_layout() {
-                _ if number.unbounded_shr(layout.width()) > 0 => {
-                    "This number has more bits than the fields.".into()
-                }
-                Some(layout) => format!(
-                    "The time is right only if the epoch is {}.",
-                    date(layout.epoch_ms as i64)
-                ),
-                None => format!(
-                    "The epoch is not in the id: it would be from {}.",
-                    possible_dates(number)
-                ),
+            let words = if number.unbounded_shr(layout.width()) > 0 {
+                "This number has more bits than the fields.".into()
+            } else if let Some(layout) = self.settings.known_layout() {
+                format!("The time is right only if the epoch is {}.", date(layout.epoch_ms as i64))
+            } else {
+                format!("The epoch is not in the id: it would be from {}.", possible_dates(number))
             };
             self.sketch.note(note, Text::note(&words), bands.top.bottom_left().right(space.huge));
         }
         self.draw_list(list, pasted);
     }
 
+    /// Draws the page of the list that has the id whose bits are shown.
     fn draw_list(&mut self, area: Area, pasted: &Pasted) {
         let em = self.sketch.em;
         let [area, footer] = area.rows(0.0, [Track::rest(), self.sketch.lines(1)]);
         let has_two_lines = self.sketch.size == Size::Phone;
         let lowest = if has_two_lines { TWO_LINE_ROW } else { ONE_LINE_ROW };
         let wanted = pasted.ids.len().max((area.h / (HIGHEST_LIST_ROW * em)) as usize);
-        let fitting = ((area.h / (lowest * em)) as usize).min(wanted).max(1);
+        let rows_per_page = ((area.h / (lowest * em)) as usize).min(wanted).max(1);
         let shown = shown_index(pasted, self.lit);
-        let start = shown / fitting * fitting;
-        for (index, id) in pasted.ids.iter().copied().enumerate().skip(start).take(fitting) {
-            let row = area.row(index - start, fitting).inset(THIN);
+        let start = shown / rows_per_page * rows_per_page;
+        for (index, id) in pasted.ids.iter().copied().enumerate().skip(start).take(rows_per_page) {
+            let row = area.row(index - start, rows_per_page).inset(THIN);
             let is_duplicate = pasted.duplicates.binary_search(&(index as u32)).is_ok();
             let facts = self.facts(id, is_duplicate);
             let sketch = &mut self.sketch;
-            let ground = Style::filled(if is_duplicate { FAULT_SHADE } else { Token::Wash.into() });
+            let background =
+                Style::filled(if is_duplicate { FAULT_SHADE } else { Token::Wash.into() });
             sketch.hit_area(
                 row.inset(sketch.space.small),
                 subject(SubjectKind::Id, index),
@@ -98,7 +100,7 @@ impl Picture<'_> {
             sketch.rect(
                 row,
                 CELL_CORNER * em,
-                if index == shown { ground.outlined(Token::Ink, THIN) } else { ground },
+                if index == shown { background.outlined(Token::Ink, THIN) } else { background },
             );
             let words = row.padded(sketch.space.medium, THIN);
             let [first, last] =
@@ -107,8 +109,8 @@ impl Picture<'_> {
             sketch.label(facts, Place::right_in(last));
         }
 
-        if pasted.ids.len() > fitting {
-            let end = (start + fitting).min(pasted.ids.len());
+        if pasted.ids.len() > rows_per_page {
+            let end = (start + rows_per_page).min(pasted.ids.len());
             let words = format!(
                 "ids {} to {} of {}",
                 number(start + 1),
@@ -119,13 +121,15 @@ impl Picture<'_> {
         }
     }
 
-    /// What an id holds. Where room is short, the last facts go first.
+    /// What an id contains. Where room is short, the last facts are left out first.
     fn facts(&self, id: Id, is_duplicate: bool) -> Text {
-        let mut facts: Vec<_> = is_duplicate.then(|| "duplicate".to_string()).into_iter().collect();
-        facts.extend(
-            Pasted::unix_ms(id, &self.settings)
-                .map(|ms| format!("{} {}", date(ms), time_of_day(ms))),
-        );
+        let mut facts = Vec::new();
+        if is_duplicate {
+            facts.push("duplicate".to_string());
+        }
+        if let Some(ms) = Pasted::unix_ms(id, &self.settings) {
+            facts.push(format!("{} {}", date(ms), time_of_day(ms)));
+        }
         match id {
             Id::Number(number) if Pasted::is_snowflake(id) => {
                 let parts = self.settings.layout().split(number);
@@ -137,6 +141,9 @@ impl Picture<'_> {
             Id::Number(_) => facts.push("counter".into()),
             _ => facts.push(kind(id)),
         }
-        worded(&(1..=facts.len()).rev().map(|kept| facts[..kept].join(" · ")).collect::<Vec<_>>())
+
+        let wordings: Vec<_> =
+            (1..=facts.len()).rev().map(|kept| facts[..kept].join(" · ")).collect();
+        first_that_fits(&wordings)
     }
 }

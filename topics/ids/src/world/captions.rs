@@ -1,4 +1,5 @@
-//! What happens, in words: for captions, for the note in the picture, and for checks.
+//! Sentences that explain the machines' answers: why a request was refused or must wait, and why an
+//! id repeats or is out of order. They appear in the event log, the picture's note and the checks.
 
 use super::ledger::{Answer, Failure};
 use super::machine::{Generator, START_MS};
@@ -40,15 +41,10 @@ impl World {
             }
         };
 
-        let link = if self.servers.is_empty() { "on" } else { "for" };
-        (
-            format!(
-                "{} {link} {}",
-                self.settings.scheme.label(),
-                count(self.machines.len(), "machine")
-            ),
-            text.into(),
-        )
+        let scheme = self.settings.scheme.label();
+        let preposition = if self.servers.is_empty() { "on" } else { "for" };
+        let machines = count(self.machines.len(), "machine");
+        (format!("{scheme} {preposition} {machines}"), text.into())
     }
 
     /// Reports the answers that a machine has just given, from the index `first` on.
@@ -56,8 +52,10 @@ impl World {
         let name = letter(machine);
         let answers = &self.ledger.answers[first..];
         let duplicates = answers.iter().filter(|answer| answer.repeats.is_some()).count();
-        let telling = answers.iter().rfind(|answer| answer.repeats.is_some()).or(answers.last());
-        let (tone, head) = match telling {
+
+        // The event is about the last duplicate, or else the last answer.
+        let notable = answers.iter().rfind(|answer| answer.repeats.is_some()).or(answers.last());
+        let (tone, head) = match notable {
             None if tone == Tone::Minor => return,
             None => (tone, format!("{name} has to wait")),
             Some(last) if last.result.is_err() => {
@@ -86,9 +84,10 @@ impl World {
                 (Tone::Bad, format!("{name} makes {ids}, with {duplicates}"))
             }
         };
-        let why_waiting = self.why_waiting(machine).filter(|_| tone != Tone::Bad);
+
+        let why_waiting = if tone == Tone::Bad { None } else { self.why_waiting(machine) };
         let text =
-            why_waiting.or_else(|| telling.map(|answer| self.remark(answer))).unwrap_or_default();
+            why_waiting.or_else(|| notable.map(|answer| self.remark(answer))).unwrap_or_default();
         self.report(at, tone, head, text, Some(subject(SubjectKind::Machine, machine)));
     }
 
@@ -101,23 +100,23 @@ impl World {
     }
 
     pub fn why_waiting(&self, machine: usize) -> Option<String> {
-        let waiting = self.machines.get(machine).filter(|machine| !machine.waiting.is_empty())?;
-        let requests = count(waiting.waiting.len(), "request");
-        let verb = if waiting.waiting.len() == 1 { "waits" } else { "wait" };
-        Some(match waiting.generator {
+        let name = letter(machine);
+        let machine = self.machines.get(machine)?;
+        let waiting = machine.waiting.len();
+        if waiting == 0 {
+            return None;
+        }
+
+        let requests = count(waiting, "request");
+        let verb = if waiting == 1 { "waits" } else { "wait" };
+        Some(match machine.generator {
             Generator::Block(_) if self.settings.block == 1 => {
-                format!("{requests} at {} {verb} for the ticket server.", letter(machine))
+                format!("{requests} at {name} {verb} for the ticket server.")
             }
             Generator::Block(_) => {
-                format!(
-                    "{} has no id left. {requests} {verb} for the ticket server.",
-                    letter(machine)
-                )
+                format!("{name} has no id left. {requests} {verb} for the ticket server.")
             }
-            _ => format!(
-                "{}’s sequence has run out. {requests} {verb} for a new millisecond.",
-                letter(machine)
-            ),
+            _ => format!("{name}’s sequence has run out. {requests} {verb} for a new millisecond."),
         })
     }
 
@@ -151,42 +150,49 @@ impl World {
         }
     }
 
+    /// Why an id repeats the earlier `original`.
     fn why_equal(&self, answer: &Answer, original: &Answer) -> String {
         let name = answer.letter();
         let other = original.letter();
-        match (self.settings.scheme, answer.result) {
-            (_, Ok(Id::Number(id))) if self.is_rounded_together(answer) => {
-                let lost = count(javascript::lost_bits(id) as usize, "bit");
-                let ids = count(self.ledger.made(), "id");
-                let numbers = count(self.ledger.different(), "number");
-                format!("JavaScript rounds {lost} away, so the {ids} so far become {numbers}.")
-            }
-            _ if self.settings.is_time_only() => "The same millisecond gives the same id.".into(),
-            (Scheme::Snowflake, _) if name != other => {
+        if let Ok(Id::Number(id)) = answer.result
+            && self.is_rounded_together(answer)
+        {
+            let lost = count(javascript::lost_bits(id) as usize, "bit");
+            let ids = count(self.ledger.made(), "id");
+            let numbers = count(self.ledger.different(), "number");
+            return format!("JavaScript rounds {lost} away, so the {ids} so far become {numbers}.");
+        }
+        if self.settings.is_time_only() {
+            return "The same millisecond gives the same id.".into();
+        }
+
+        match self.settings.scheme {
+            Scheme::Snowflake if name != other => {
                 format!(
                     "{other} and {name} share a machine id, so they make the same id in the same \
                      millisecond."
                 )
             }
-            (Scheme::Snowflake, _) if answer.at / MS == original.at / MS => {
+            Scheme::Snowflake if answer.at / MS == original.at / MS => {
                 format!(
                     "{name}’s sequence has begun again within one millisecond, so an id repeats."
                 )
             }
-            (Scheme::Snowflake, _) => {
+            Scheme::Snowflake => {
                 format!("{name} uses a millisecond for the second time, so an id repeats.")
             }
-            (Scheme::Increment, _) => {
+            Scheme::Increment => {
                 format!("{other} and {name} have both made the id {}.", answer.text())
             }
             _ => format!("{name} draws {}, which {other} has drawn before.", answer.text()),
         }
     }
 
+    /// Why an id sorts before the earlier `larger`.
     fn why_smaller(&self, answer: &Answer, larger: &Answer) -> String {
         let name = answer.letter();
         let other = larger.letter();
-        let is_same_ms = self.stamp(answer) == self.stamp(larger);
+        let is_same_ms = self.timestamp(answer) == self.timestamp(larger);
         let reason = match self.settings.scheme {
             Scheme::Increment => format!("{other} has counted further"),
             Scheme::Ticket if self.settings.block > 1 => format!("{other} has a higher block"),
@@ -194,16 +200,21 @@ impl World {
             Scheme::Random | Scheme::Uuid4 => {
                 return "A random id lands anywhere among the earlier ones.".into();
             }
-            _ if !is_same_ms && name == other => "its clock has gone back".into(),
-            _ if !is_same_ms && larger.clock_ms > START_MS + larger.at / MS => {
-                format!("{other}’s clock is ahead")
+            Scheme::Snowflake | Scheme::Uuid7 | Scheme::Ulid if !is_same_ms => {
+                let true_ms = START_MS + larger.at / MS;
+                if name == other {
+                    "its clock has gone back".into()
+                } else if larger.clock_ms > true_ms {
+                    format!("{other}’s clock is ahead")
+                } else {
+                    format!("its clock is behind {other}’s")
+                }
             }
-            _ if !is_same_ms => format!("its clock is behind {other}’s"),
             Scheme::Snowflake if name != other => {
                 "within a millisecond, the machine id decides".into()
             }
             Scheme::Snowflake => "its sequence has begun again".into(),
-            _ if self.settings.is_monotonic && name != other => {
+            Scheme::Uuid7 | Scheme::Ulid if self.settings.is_monotonic && name != other => {
                 "each machine counts from a random start".into()
             }
             Scheme::Uuid7 | Scheme::Ulid => "within a millisecond, the random bits decide".into(),
@@ -211,10 +222,13 @@ impl World {
         format!("{name}’s id sorts before an older one: {reason}.")
     }
 
+    /// How an id came about that is unique and in order.
     fn why_largest(&self, answer: &Answer) -> String {
         let name = answer.letter();
         let settings = &self.settings;
-        if let (true, Ok(Id::Number(id))) = (settings.is_rounded(), answer.result) {
+        if settings.is_rounded()
+            && let Ok(Id::Number(id)) = answer.result
+        {
             let is_intact = javascript::printed(id) == u128::from(id);
             return format!(
                 "JavaScript prints this id {}.",
@@ -222,15 +236,16 @@ impl World {
             );
         }
 
+        if self.is_held(answer) {
+            return format!(
+                "{name}’s clock is behind, so it keeps the time of its last id and counts on."
+            );
+        }
+        if settings.is_time_only() {
+            return format!("{name} takes the time on its clock as the id.");
+        }
+
         match (settings.scheme, self.parts(answer)) {
-            _ if self.is_held(answer) => {
-                format!(
-                    "{name}’s clock is behind, so it keeps the time of its last id and counts on."
-                )
-            }
-            _ if settings.is_time_only() => {
-                format!("{name} takes the time on its clock as the id.")
-            }
             (_, Some(Parts { sequence: 0, .. })) => {
                 format!("{name} joins the timestamp, its machine id and the sequence 0.")
             }
@@ -249,7 +264,9 @@ impl World {
             (Scheme::Random | Scheme::Uuid4, _) => {
                 "A random id lands anywhere, this time at the end.".into()
             }
-            _ if settings.is_monotonic && self.shares_millisecond(answer) => {
+            (Scheme::Snowflake | Scheme::Uuid7 | Scheme::Ulid, _)
+                if settings.is_monotonic && self.shares_millisecond(answer) =>
+            {
                 format!("Within a millisecond, {name} counts up from its last id.")
             }
             _ => format!("{name}’s new id is the largest so far."),
@@ -258,7 +275,7 @@ impl World {
 
     /// Whether an id has a later time than its machine's clock showed.
     pub fn is_held(&self, answer: &Answer) -> bool {
-        self.stamp(answer) > Some(answer.clock_ms as i64)
+        self.timestamp(answer) > Some(answer.clock_ms as i64)
     }
 
     /// Whether the machine has made a smaller id with the same time.
@@ -269,7 +286,7 @@ impl World {
             .answers
             .iter()
             .rfind(is_earlier)
-            .is_some_and(|earlier| self.stamp(earlier) == self.stamp(answer))
+            .is_some_and(|earlier| self.timestamp(earlier) == self.timestamp(answer))
     }
 
     /// The fields of a Snowflake id, as the client has read it.
@@ -280,12 +297,11 @@ impl World {
     }
 
     /// The Unix time in an id.
-    pub fn stamp(&self, answer: &Answer) -> Option<i64> {
-        answer
-            .result
-            .ok()
-            .filter(|_| self.settings.uses_clock())?
-            .unix_ms(Some(&self.settings.layout()))
+    pub fn timestamp(&self, answer: &Answer) -> Option<i64> {
+        if !self.settings.uses_clock() {
+            return None;
+        }
+        answer.result.ok()?.unix_ms(Some(&self.settings.layout()))
     }
 
     /// How the last answer breaks a claim.

@@ -1,4 +1,5 @@
-//! Every answer that the machines have given, and what is wrong with it.
+//! The history of a run: every answer that a machine has given to a request for an id. Each new id
+//! is compared with the earlier ones, to find duplicates and ids that are out of order.
 
 use crate::model::{Id, Refusal};
 use sim::{MS, Micros};
@@ -39,6 +40,7 @@ pub struct Answer {
     pub value: u128,
     /// The first answer with the same value, if that is an earlier one.
     pub repeats: Option<u32>,
+    /// Whether a later answer has the same value.
     pub is_repeated: bool,
     /// The earlier answer with the largest value, if that value is larger than this one.
     pub sorts_before: Option<u32>,
@@ -69,6 +71,7 @@ pub struct Ledger {
     first: BTreeMap<u128, u32>,
     /// The largest value of all milliseconds before that of the last answer.
     largest_before: u128,
+    /// The value of each machine's latest id.
     last_values: [u128; 4],
     pub duplicates: usize,
     pub out_of_order: usize,
@@ -76,10 +79,12 @@ pub struct Ledger {
 }
 
 impl Ledger {
+    /// How many ids were made, with duplicates.
     pub fn made(&self) -> usize {
         self.answers.len() - self.refused
     }
 
+    /// How many different ids were made.
     pub fn different(&self) -> usize {
         self.first.len()
     }
@@ -112,6 +117,7 @@ impl Ledger {
         }
 
         let first = *self.first.entry(value).or_insert(index);
+        // For a new value, `first` is the index of this answer, which is not in the list yet.
         if let Some(original) = self.answers.get_mut(first as usize) {
             original.is_repeated = true;
             answer.repeats = Some(first);
@@ -120,17 +126,19 @@ impl Ledger {
 
         answer.sorts_before =
             largest.filter(|(largest, _)| *largest > value).map(|(_, index)| index);
-        self.out_of_order += usize::from(answer.sorts_before.is_some());
+        if answer.sorts_before.is_some() {
+            self.out_of_order += 1;
+        }
         self.answers.push(answer);
         let last_value = self
             .last_values
             .get_mut(usize::from(machine))
             .map_or(0, |last| std::mem::replace(last, value));
-        let verdicts = [
+        let checks = [
             (Invariant::Unique, first != index),
             (Invariant::Ordered, value < self.largest_before),
             (Invariant::Growing, value < last_value),
         ];
-        verdicts.into_iter().filter(|(_, is_broken)| *is_broken).map(|(claim, _)| claim).collect()
+        checks.into_iter().filter(|(_, is_broken)| *is_broken).map(|(claim, _)| claim).collect()
     }
 }

@@ -89,7 +89,7 @@ impl Machine {
         }
     }
 
-    /// Only a database has its state on a disk.
+    /// Loses the generator's state, unless the machine is a database, which has it on disk.
     pub fn restart(&mut self, settings: &Settings) {
         if settings.scheme != Scheme::Increment {
             self.generator = Generator::new(settings);
@@ -101,6 +101,8 @@ impl Machine {
         (START_MS + at / MS).saturating_add_signed(self.clock_error_ms)
     }
 
+    /// Makes an id. `Refusal::UsedUp` means that the request must wait for a new millisecond or
+    /// block.
     pub fn generate(&mut self, at: Micros) -> Result<Id, Refusal> {
         let clock_ms = self.clock_ms(at);
         let random = u128::from(self.random.next_u64()) << 64 | u128::from(self.random.next_u64());

@@ -1,4 +1,6 @@
-//! Machines that answer requests for ids, in simulated time.
+//! The simulation: a few machines answer requests for ids. Requests arrive at a steady rate, or
+//! from the reader. A machine that has run out of ids makes them wait until it *wakes*, at the next
+//! millisecond or when a ticket server has sent a new block. Every answer goes into the [`Ledger`].
 
 mod captions;
 pub mod ledger;
@@ -49,10 +51,12 @@ pub struct World {
     /// How many requests had to wait for their answer.
     pub delayed: usize,
     pub longest_wait: Micros,
+    /// How many ids the reader has asked for.
     pub asked: u32,
     pub events: Rc<Vec<Event>>,
     pub violations: Violations<Invariant>,
     arrivals: Stream,
+    /// How many of the steady requests have arrived.
     arrived: usize,
     next_arrival: Option<Micros>,
 }
@@ -61,7 +65,7 @@ pub fn letter(machine: usize) -> &'static str {
     ["A", "B", "C", "D"].get(machine).unwrap_or(&"?")
 }
 
-/// The thing in the picture with this kind and index, such as `machine-1` for the first machine.
+/// The object in the picture with this kind and index, such as `machine-1` for the first machine.
 pub fn subject(kind: SubjectKind, index: usize) -> Subject {
     kind.subject(index as u32 + 1)
 }
@@ -129,7 +133,10 @@ impl Simulation for World {
     fn played_until(&self) -> Option<Micros> {
         /// Long enough for the next requests to show what an action has changed.
         const AFTERMATH: Micros = 4 * sim::MS;
-        let latest = self.events.last().filter(|_| self.has_more_requests())?;
+        if !self.has_more_requests() {
+            return None;
+        }
+        let latest = self.events.last()?;
         Some(latest.at + AFTERMATH)
     }
 
@@ -156,6 +163,7 @@ impl World {
         self.next_arrival.is_some()
     }
 
+    /// When the next request arrives or the next machine wakes.
     pub fn next_moment(&self) -> Option<Micros> {
         self.machines
             .iter()
@@ -171,24 +179,23 @@ impl World {
             Scheme::Ticket => (u64::from(self.settings.block), ROUND_TRIP),
             _ => (self.settings.layout().ids_per_ms(), MS),
         };
-        let drained = |machine: &Machine| {
-            Some(
-                machine.wakes?
-                    + (machine.waiting.len() as u64).saturating_sub(1) / batch * interval,
-            )
+        // A machine answers one batch when it wakes, and one more after each interval.
+        let drained_at = |machine: &Machine| {
+            let wakes = machine.wakes?;
+            let later_batches = (machine.waiting.len() as u64).saturating_sub(1) / batch;
+            Some(wakes + later_batches * interval)
         };
 
-        let latest = self.events.last().map_or(0, |event| event.at);
-        self.machines
-            .iter()
-            .filter_map(drained)
-            .chain(self.next_arrival.map(|_| END))
-            .fold(latest, Micros::max)
-            .min(LAST_ANSWER)
+        let mut last = self.events.last().map_or(0, |event| event.at);
+        if self.has_more_requests() {
+            last = last.max(END);
+        }
+        self.machines.iter().filter_map(drained_at).fold(last, Micros::max).min(LAST_ANSWER)
     }
 
-    /// Each request comes in its own share of a millisecond, so that a picture never stands still
-    /// for long.
+    /// Plans the next request. A millisecond is divided into `rate` equal shares, and each request
+    /// comes between 20% and 80% of its own, so that the picture is never still for long. A rate of
+    /// 0 plans none.
     fn plan_arrival(&mut self) {
         let rate = u64::from(self.settings.rate);
         let within_share = 200 + u64::from(self.arrivals.below(600));
@@ -198,11 +205,12 @@ impl World {
 
     fn arrive(&mut self, at: Micros) {
         let machines = self.machines.len();
-        let any = self.arrivals.below(machines as u32) as usize;
+        let random_machine = self.arrivals.below(machines as u32) as usize;
         let machine = match self.settings.traffic {
-            Traffic::Random => any,
+            Traffic::Random => random_machine,
             Traffic::Turn => self.arrived % machines,
             Traffic::Uneven if self.arrived % 4 == 3 && machines > 1 => {
+                // Every fourth request goes to one of the other machines, in turn.
                 1 + self.arrived / 4 % (machines - 1)
             }
             Traffic::Uneven => 0,
@@ -212,17 +220,18 @@ impl World {
         self.request(at, machine, 1, Tone::Minor);
     }
 
+    /// Asks a machine for this many ids. `tone` is that of the event if nothing goes wrong.
     pub fn request(&mut self, at: Micros, machine: usize, ids: u32, tone: Tone) {
-        let first = self.ledger.answers.len();
+        let first_answer = self.ledger.answers.len();
         self.machines[machine].waiting.extend((0..ids).map(|_| at));
         if self.machines[machine].wakes.is_none() {
             self.serve(at, machine);
         }
-        self.report_answers(at, machine, first, tone);
+        self.report_answers(at, machine, first_answer, tone);
     }
 
     fn wake(&mut self, at: Micros, machine: usize) {
-        let first = self.ledger.answers.len();
+        let first_answer = self.ledger.answers.len();
         let is_backlog = self.machines[machine].waiting.len() > 1;
         self.machines[machine].wakes = None;
         if self.settings.scheme == Scheme::Ticket {
@@ -230,7 +239,7 @@ impl World {
         }
         self.serve(at, machine);
         let tone = if is_backlog || self.settings.rate == 0 { Tone::Plain } else { Tone::Minor };
-        self.report_answers(at, machine, first, tone);
+        self.report_answers(at, machine, first_answer, tone);
     }
 
     /// The ticket servers are asked in turn, and a crashed one is passed over.
@@ -268,7 +277,9 @@ impl World {
     /// Answers a machine's oldest request.
     fn answer(&mut self, at: Micros, machine: usize, result: Result<Id, Failure>) {
         let wait = at - self.machines[machine].waiting.pop_front().unwrap_or(at);
-        self.delayed += usize::from(wait > 0);
+        if wait > 0 {
+            self.delayed += 1;
+        }
         self.longest_wait = self.longest_wait.max(wait);
         let value = match result {
             Ok(Id::Number(number)) if self.settings.is_rounded() => javascript::rounded(number),
