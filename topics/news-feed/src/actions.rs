@@ -1,4 +1,6 @@
-//! What the users do.
+//! The actions and their buttons: posting, deleting, following, and loading the feed. “The reader”
+//! is the simulated user whose phone is in the picture. Each page that it loads is checked for a
+//! missing own post, and for posts that are repeated or skipped.
 
 use crate::communities::{self, PEOPLE};
 use crate::model::{Post, Start, User};
@@ -13,19 +15,21 @@ use sim::{MS, Micros};
 const MOST_OPEN_JOBS: usize = 10_000;
 const MOST_PAGES: usize = 10;
 pub const MOST_HOPS: usize = 4;
-/// The step from one person to the next whom the button picks. It visits everybody, and changes the
-/// community.
+/// The step from one person to the next whom the button picks. Repeating it visits everybody, and
+/// usually changes the community.
 const PICK_STRIDE: u32 = 67;
 
 impl Actions for World {
     fn act(&mut self, at: Micros, action: &Action) -> Result<(), String> {
+        let is_about_posts = !matches!(action, Action::Hop | Action::Pick(_));
+        if is_about_posts && !self.settings.has_posts() {
+            return Err("this picture has no posts; choose “Posts and timelines”".into());
+        }
+
         let next_event = self.events.len() as u32;
         match *action {
             Action::Hop => self.hop(at),
             Action::Pick(number) => self.pick(at, number),
-            _ if !self.settings.has_posts() => {
-                Err("this picture has no posts; choose “Posts and timelines”".into())
-            }
             Action::Post(role) => self.post(at, role as User, Tone::Plain),
             Action::Delete(role) => self.delete(at, role as User),
             Action::Follow(role) => self.follow(at, role as User),
@@ -50,12 +54,12 @@ impl Actions for World {
             Show::Friends if self.hops.len() < MOST_HOPS => {
                 return vec![ActionButton::new("Go one hop further", Action::Hop, 'h')];
             }
-            Show::Graph => return self.network_offers(),
+            Show::Graph => return self.network_buttons(),
             Show::Tail | Show::Friends => return Vec::new(),
             Show::Feed | Show::Pages => {}
         }
 
-        let mut offers = vec![
+        let mut buttons = vec![
             ActionButton::new("Author posts", Action::Post(Role::Author), 'a'),
             ActionButton::new("Celebrity posts", Action::Post(Role::Celebrity), 'c'),
             ActionButton::new("Read the feed", Action::Read, 'r'),
@@ -68,19 +72,18 @@ impl Actions for World {
             },
         ];
         if !self.service.posts(AUTHOR).is_empty() {
-            offers.push(ActionButton::new(
+            buttons.push(ActionButton::new(
                 "Author deletes a post",
                 Action::Delete(Role::Author),
                 'd',
             ));
         }
 
-        let visit = |(number, user)| {
-            ActionButton::new("Open the feed", Action::Visit(number), 'v')
-                .about(people::subject(user))
-        };
-        offers.extend((1..).zip(LETTERED).map(visit));
-        offers
+        for (number, user) in (1..).zip(LETTERED) {
+            let visit = ActionButton::new("Open the feed", Action::Visit(number), 'v');
+            buttons.push(visit.about(people::subject(user)));
+        }
+        buttons
     }
 
     fn latest(_settings: &Settings) -> Micros {
@@ -89,31 +92,33 @@ impl Actions for World {
 }
 
 /// The label and the action for pressing a person.
-pub fn pick_offer(settings: &Settings, person: User) -> (String, Action) {
+pub fn pick_action(settings: &Settings, person: User) -> (String, Action) {
     let verb = if settings.query == Query::Path { "Find a path to" } else { "Search from" };
     (format!("{verb} person {}", person + 1), Action::Pick(person + 1))
 }
 
 impl World {
-    fn network_offers(&self) -> Vec<ActionButton<Action>> {
+    fn network_buttons(&self) -> Vec<ActionButton<Action>> {
         let picked =
             self.network.as_ref().map_or(0, |network| network.target.unwrap_or(network.start));
-        let (_, next) = pick_offer(&self.settings, (picked + PICK_STRIDE) % PEOPLE);
-        let each = (0..PEOPLE).map(|person| {
-            let (label, action) = pick_offer(&self.settings, person);
+        let (_, next) = pick_action(&self.settings, (picked + PICK_STRIDE) % PEOPLE);
+        let for_each_person = (0..PEOPLE).map(|person| {
+            let (label, action) = pick_action(&self.settings, person);
             ActionButton::new(&label, action, 'v').about(communities::subject(person))
         });
-        [ActionButton::new("Pick another person", next, 'a')].into_iter().chain(each).collect()
+        [ActionButton::new("Pick another person", next, 'a')]
+            .into_iter()
+            .chain(for_each_person)
+            .collect()
     }
 
+    /// Refuses more work if the queue is full.
     fn check_room(&self) -> Result<(), String> {
-        match self.open_jobs < MOST_OPEN_JOBS {
-            true => Ok(()),
-            false => Err(format!(
-                "the queue is full at {}; let the workers catch up",
-                count(MOST_OPEN_JOBS, "job")
-            )),
+        if self.open_jobs >= MOST_OPEN_JOBS {
+            let jobs = count(MOST_OPEN_JOBS, "job");
+            return Err(format!("the queue is full at {jobs}; let the workers catch up"));
         }
+        Ok(())
     }
 
     pub fn post(&mut self, at: Micros, author: User, tone: Tone) -> Result<(), String> {
@@ -121,9 +126,11 @@ impl World {
         let post = people::new_post(&mut self.ids, START_MS + at / MS, author)
             .ok_or("this millisecond has no more ids; post a little later")?;
         let users = self.service.publish(post);
-        let text = match self.service.is_copied(author) {
-            true => format!("Workers copy the post of {} into timelines.", time_of(post)),
-            false => format!("The post of {} is stored once, with no copies.", time_of(post)),
+
+        let text = if self.service.is_copied(author) {
+            format!("Workers copy the post of {} into timelines.", time_of(post))
+        } else {
+            format!("The post of {} is stored once, with no copies.", time_of(post))
         };
         self.report(at, tone, &format!("{} posts", name(author)), text, Some(subject(author)));
         self.begin_batch(at, post, Task::Copy, users, tone);
@@ -207,8 +214,9 @@ impl World {
     /// Loads the next page, which is the first if the phone shows none.
     fn load_more(&mut self, at: Micros) {
         let start = self.next_start().unwrap_or(Start::Offset(0));
-        if self.pages.len() < MOST_PAGES && !self.service.page(READER, start, PAGE).posts.is_empty()
-        {
+        let has_more = self.pages.len() < MOST_PAGES
+            && !self.service.page(READER, start, PAGE).posts.is_empty();
+        if has_more {
             return self.load(at, start, Tone::Plain);
         }
         let text = format!(
@@ -218,12 +226,14 @@ impl World {
         self.report(at, Tone::Plain, "The feed ends here", text, Some(PHONE));
     }
 
+    /// Loads a page onto the reader's phone. The first page replaces all that it shows.
     pub fn load(&mut self, at: Micros, start: Start, tone: Tone) {
         let rebuilt_from = self.service.open(READER);
         let mut page = self.service.page(READER, start, PAGE);
         page.lists += rebuilt_from;
         self.most_lists = self.most_lists.max(page.lists);
         let posts: Vec<_> = page.posts.iter().map(|(post, _)| *post).collect();
+
         let mut replaced = Vec::new();
         let skipped_before = self.skipped.len();
         let head = if start == Start::Offset(0) {
@@ -242,29 +252,36 @@ impl World {
 
         let stale: Vec<_> =
             posts.iter().copied().filter(|post| !self.service.belongs(READER, *post)).collect();
-        let repeated = posts.iter().filter(|post| self.repeated.contains(post)).count();
-        let loaded = count(posts.len(), "post");
-        let text = match (stale.first(), self.skipped.get(skipped_before)) {
-            (Some(post), _) => {
-                format!("It shows the post of {}, which no longer belongs there.", time_of(*post))
-            }
-            (_, Some(post)) => format!("The post of {} is on no page.", time_of(*post)),
-            _ if repeated > 0 => {
-                format!("It has {loaded}, and the reader has seen {repeated} of them.")
-            }
-            _ if self.lacks_own_post && self.pages.is_empty() => {
-                "The reader’s own post is not in it.".into()
-            }
-            _ if self.settings.show == Show::Pages && !self.pages.is_empty() => {
-                format!("It has {loaded}, and begins where the last page ended.")
-            }
-            _ => format!("{loaded} from {}.", count(page.lists, "list")),
+        let newly_skipped = self.skipped.get(skipped_before);
+        let text = if let Some(post) = stale.first() {
+            format!("It shows the post of {}, which no longer belongs there.", time_of(*post))
+        } else if let Some(post) = newly_skipped {
+            format!("The post of {} is on no page.", time_of(*post))
+        } else {
+            self.describe_page(&posts, page.lists)
         };
         self.report(at, tone, head, text, Some(PHONE));
         self.pages.push(Loaded { at, start, page, stale, replaced });
         self.latest = Latest::Read;
     }
 
+    /// The caption of a page that is about to be added to the phone, and took `lists` lists.
+    fn describe_page(&self, posts: &[Post], lists: usize) -> String {
+        let repeated = posts.iter().filter(|post| self.repeated.contains(post)).count();
+        let loaded = count(posts.len(), "post");
+        let is_first_page = self.pages.is_empty();
+        if repeated > 0 {
+            format!("It has {loaded}, and the reader has seen {repeated} of them.")
+        } else if is_first_page && self.lacks_own_post {
+            "The reader’s own post is not in it.".into()
+        } else if !is_first_page && self.settings.show == Show::Pages {
+            format!("It has {loaded}, and begins where the last page ended.")
+        } else {
+            format!("{loaded} from {}.", count(lists, "list"))
+        }
+    }
+
+    /// Checks that the first page has the reader's own posts that belong on it.
     fn check_own_post(&mut self, at: Micros, page: &[Post]) {
         let plain = self.service.plain(READER, Start::Offset(0), PAGE);
         let is_passed_over =
@@ -278,6 +295,7 @@ impl World {
         }
     }
 
+    /// Notes the posts that a further page repeats, and those between it and the page before.
     fn check_paging(&mut self, at: Micros, page: &[Post]) {
         let shown: Vec<_> = self.shown().collect();
         self.repeated.extend(page.iter().filter(|post| shown.contains(post)));
@@ -298,13 +316,16 @@ impl World {
         }
     }
 
+    /// One of the followers A to K, counted from 1, opens the feed.
     fn visit(&mut self, at: Micros, number: u32) -> Result<(), String> {
         let user = number.checked_sub(1).and_then(|index| LETTERED.start.checked_add(index));
         let user = user.filter(|user| LETTERED.contains(user));
         let user = user.ok_or_else(|| no_such("follower", number, LETTERED.len()))?;
+
         let was_rebuilt = self.settings.has_timelines() && self.service.timeline(user).is_none();
         let lists = self.service.open(user) + self.service.page(user, Start::Offset(0), PAGE).lists;
         self.most_lists = self.most_lists.max(lists);
+
         let rebuilt = if was_rebuilt { "The timeline is rebuilt. " } else { "" };
         let text = format!("{rebuilt}The feed takes {}.", count(lists, "list"));
         self.report(
@@ -318,6 +339,7 @@ impl World {
         Ok(())
     }
 
+    /// Extends the search for friends of friends by one hop.
     fn hop(&mut self, at: Micros) -> Result<(), String> {
         if self.settings.show != Show::Friends {
             return Err("this picture has no hops; choose “Friends of friends”".into());

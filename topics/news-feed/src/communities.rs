@@ -1,14 +1,15 @@
-//! A made-up network that is small enough to draw. Its people have seats, and most of their friends
-//! sit nearby.
+//! The made-up network for graph queries, which is small enough to draw. It has four communities,
+//! each a disc in which every member has a fixed position (a *seat*). Members who sit close
+//! together are usually friends, and a few friendships (*bridges*) join different communities.
 
 use crate::model::{Graph, User};
+use crate::subjects::SubjectKind;
 use draw::scene::Subject;
 use sim::random::stream;
 
 pub const COMMUNITIES: u32 = 4;
 pub const MEMBERS: u32 = 20;
 pub const PEOPLE: u32 = COMMUNITIES * MEMBERS;
-pub const PERSON: &str = "person";
 
 const GOLDEN_ANGLE: f32 = 2.399_963;
 /// The share of a disc's area that the middle seat has for itself.
@@ -21,6 +22,7 @@ const SPACING: f32 = 2.3;
 /// A friendship between communities is the shortest of this many random ones, so that it passes few
 /// other people.
 const BRIDGE_CANDIDATES: u32 = 16;
+/// The pairs of communities, in the order in which they get bridges.
 const BRIDGED: [(u32, u32); 6] = [(0, 1), (2, 3), (0, 2), (1, 3), (0, 3), (1, 2)];
 
 pub fn community(person: User) -> u32 {
@@ -28,7 +30,7 @@ pub fn community(person: User) -> u32 {
 }
 
 pub fn subject(person: User) -> Subject {
-    Subject { kind: PERSON, id: person + 1 }
+    SubjectKind::Person.subject(person + 1)
 }
 
 /// One of `of` seats in a disc of radius 1, arranged like the seeds of a sunflower.
@@ -52,10 +54,11 @@ pub fn home(person: User) -> (f32, f32) {
 pub fn graph(bridges: usize, seed: u64) -> Graph {
     let homes: Vec<_> = (0..PEOPLE).map(home).collect();
     let distance = |(one, other): (User, User)| {
-        let one = homes[one as usize];
-        let other = homes[other as usize];
-        libm::hypotf(one.0 - other.0, one.1 - other.1) * (2.0 + SPACING)
+        let (one_x, one_y) = homes[one as usize];
+        let (other_x, other_y) = homes[other as usize];
+        libm::hypotf(one_x - other_x, one_y - other_y) * (2.0 + SPACING)
     };
+
     let mut graph = Graph::new(PEOPLE);
     let mut befriend = |(one, other)| graph.follow(one, other) && graph.follow(other, one);
     let mut chance = stream(seed, "friendships");
@@ -67,14 +70,14 @@ pub fn graph(bridges: usize, seed: u64) -> Graph {
         }
     }
 
+    // The bridges.
     let mut member = |community: u32| community * MEMBERS + chance.below(MEMBERS);
     for (one, other) in BRIDGED.into_iter().cycle().take(bridges) {
         loop {
             let candidates = (0..BRIDGE_CANDIDATES).map(|_| (member(one), member(other)));
-            if candidates
-                .min_by(|a, b| distance(*a).total_cmp(&distance(*b)))
-                .is_some_and(&mut befriend)
-            {
+            let shortest = candidates.min_by(|a, b| distance(*a).total_cmp(&distance(*b)));
+            // Two who are friends already do not count, so the draw is repeated.
+            if shortest.is_some_and(&mut befriend) {
                 break;
             }
         }

@@ -1,5 +1,6 @@
-//! The users of a run: five with a role, the author's other followers A to K, and a crowd with a
-//! long tail.
+//! Generates the users of a run, their follows and their earlier posts. Users 0 to 4 have a
+//! [`Role`]. The next eleven are the author's other followers, which the picture calls A to K. All
+//! others are the *crowd*, in which a few accounts have many followers and most have few.
 
 use crate::model::{Graph, Post, User};
 use crate::settings::Settings;
@@ -78,7 +79,7 @@ pub fn name(user: User) -> String {
         None if LETTERED.contains(&user) => "follower ",
         None => "user ",
     };
-    [before, &label(user)].concat()
+    format!("{before}{}", label(user))
 }
 
 pub fn colour(user: User) -> Token {
@@ -91,6 +92,7 @@ pub fn subject(user: User) -> Subject {
     SubjectKind::User.subject(user + 1)
 }
 
+/// The time in a post's id, on the clock that posts show.
 pub fn clock_ms(post: Post) -> u64 {
     Layout::TWITTER.split(post.id).unix_ms - Layout::TWITTER.epoch_ms
 }
@@ -114,9 +116,11 @@ pub fn new_post(ids: &mut Snowflake, clock_ms: u64, author: User) -> Option<Post
 
 pub fn graph(settings: &Settings, seed: u64) -> Graph {
     let mut graph = Graph::new(settings.users);
-    for (account, followers) in
-        [(Role::Author, 11), (Role::Friend, 8), (Role::Colleague, 5), (Role::Reader, 6)]
-    {
+
+    // The reader and the last few of A to K follow each account with a role.
+    let lettered_followers =
+        [(Role::Author, 11), (Role::Friend, 8), (Role::Colleague, 5), (Role::Reader, 6)];
+    for (account, followers) in lettered_followers {
         for follower in [READER].into_iter().chain(LETTERED.rev().take(followers)) {
             graph.follow(follower, account as User);
         }
@@ -128,10 +132,14 @@ pub fn graph(settings: &Settings, seed: u64) -> Graph {
     let mut pictured = [READER].into_iter().chain(LETTERED.rev());
     let mut crowd = LETTERED.end..;
     for place in 0..fans {
-        let next_pictured = if place % (fans / 12) == fans / 24 { pictured.next() } else { None };
+        // One of the 12 pictured users is in the middle of each twelfth of the fans.
+        let is_for_pictured = place % (fans / 12) == fans / 24;
+        let next_pictured = if is_for_pictured { pictured.next() } else { None };
         graph.follow(next_pictured.or_else(|| crowd.next()).unwrap_or(READER), CELEBRITY);
     }
 
+    // Everybody fills up with accounts of the crowd. The rank is drawn by inverting the integral of
+    // the popularity 1 / (rank + `RANK_OFFSET`).
     let mut chance = stream(seed, "follows");
     let ranks = settings.users - LETTERED.end;
     let span = libm::log(1.0 + f64::from(ranks) / RANK_OFFSET);

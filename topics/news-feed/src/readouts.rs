@@ -1,4 +1,5 @@
-//! The readouts and checks.
+//! The numbers that are shown beside each picture, and the checks. A readout with an empty label is
+//! only there to be quoted or compared.
 
 use crate::people::{AUTHOR, CELEBRITY, READER};
 use crate::picture::plan::ESTIMATE;
@@ -99,9 +100,10 @@ fn of_posts(world: &World) -> Vec<Readout> {
 
 fn of_tail(world: &World) -> Vec<Readout> {
     let cost = world.tail.cost(world.threshold(), world.settings.workers);
-    let (lists, longest) = match world.settings.has_timelines() {
-        true => (cost.lists, cost.longest_fan_out),
-        false => (world.settings.follows as f64 + 1.0, 0),
+    let (lists, longest) = if world.settings.has_timelines() {
+        (cost.lists, cost.longest_fan_out)
+    } else {
+        (world.settings.follows as f64 + 1.0, 0)
     };
     vec![
         Readout::number("mean-lists", Some(lists), 1, "", "lists are read for a feed, on average"),

@@ -143,6 +143,7 @@ impl Settings {
         matches!(self.store, Store::Hash | Store::Community)
     }
 
+    /// Whether posts and reads keep coming by themselves.
     pub fn is_busy(&self) -> bool {
         self.has_traffic && self.has_posts()
     }

@@ -1,6 +1,6 @@
-//! The things that the reader can follow, and the picture in words.
+//! The objects in the picture that the reader can follow, and its description for screen readers.
 
-use crate::communities::{self, PEOPLE, PERSON};
+use crate::communities::{self, PEOPLE};
 use crate::model::User;
 use crate::people::{self, AUTHOR, CELEBRITY, LETTERED, READER};
 use crate::picture::network::summary;
@@ -18,6 +18,7 @@ explainer::subject_kinds! {
     not_in_links {
         Queue = "queue",
         Phone = "phone",
+        Person = "person",
     }
 }
 
@@ -36,7 +37,8 @@ impl Subjects for World {
             Show::Feed => self
                 .service
                 .sources(READER)
-                .filter_map(|user| people::role(user).map(|_| people::subject(user)))
+                .filter(|user| people::role(*user).is_some())
+                .map(people::subject)
                 .chain([PHONE])
                 .collect(),
             Show::Pages => vec![PHONE],
@@ -47,24 +49,24 @@ impl Subjects for World {
     }
 
     fn name(&self, subject: Subject) -> Option<String> {
+        if let Some(person) = person_of(subject) {
+            return self.network.as_ref().map(|_| format!("Person {}", person + 1));
+        }
         match subject {
             QUEUE => Some("The queue".into()),
             PHONE => Some("The reader’s phone".into()),
-            Subject { kind: PERSON, id: id @ 1..=PEOPLE } => {
-                self.network.as_ref().map(|_| format!("Person {id}"))
-            }
             _ => user_of(subject).map(|user| capitalised(&people::name(user))),
         }
     }
 
     fn state(&self, subject: Subject) -> Option<String> {
+        if let Some(person) = person_of(subject) {
+            let friends = self.network.as_ref()?.graph.follows(person).len();
+            return Some(format!("has {}", count(friends, "friend")));
+        }
         match subject {
             QUEUE => Some(queue_state(self)),
             PHONE => Some(phone_state(self)),
-            Subject { kind: PERSON, id: id @ 1..=PEOPLE } => Some(format!(
-                "has {}",
-                count(self.network.as_ref()?.graph.follows(id - 1).len(), "friend")
-            )),
             _ => user_of(subject).map(|user| user_state(self, user)),
         }
     }
@@ -111,12 +113,18 @@ impl Subjects for World {
     }
 }
 
-/// The user that a thing in the picture stands for.
+/// The person of the graph queries' network whom an object in the picture represents.
+fn person_of(subject: Subject) -> Option<User> {
+    let person = subject.id.checked_sub(1)?;
+    let is_person = SubjectKind::Person.includes(subject) && person < PEOPLE;
+    is_person.then_some(person)
+}
+
+/// The user of the feed service whom an object in the picture represents.
 fn user_of(subject: Subject) -> Option<User> {
-    subject
-        .id
-        .checked_sub(1)
-        .filter(|user| SubjectKind::User.includes(subject) && *user < LETTERED.end)
+    let user = subject.id.checked_sub(1)?;
+    let is_pictured = SubjectKind::User.includes(subject) && user < LETTERED.end;
+    is_pictured.then_some(user)
 }
 
 pub fn user_state(world: &World, user: User) -> String {

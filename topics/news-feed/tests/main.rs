@@ -1,11 +1,11 @@
-//! The laws, and this topic's own tests.
+//! The test suite that all topics share, and this topic's own tests. A run is given as a link, with
+//! its settings and its actions (`do=0s:post(author)`).
 #![cfg(test)]
 
-use explainer::{Actions, Simulation};
 mod recorded;
 mod recorded_searches;
 
-use explainer::SettingsSchema;
+use explainer::{Actions, SettingsSchema, Simulation};
 use news_feed::REGISTRATION;
 use news_feed::model::Start;
 use news_feed::picture::plan::ESTIMATE;
@@ -13,7 +13,11 @@ use news_feed::settings::{Action, Design, Settings};
 use news_feed::world::{PAGE, World};
 use testkit::facts::RunFacts;
 
-testkit::suite!(walk_steps: 120, must_hold: must_hold, features: [agreement, recordings, script, summary]);
+testkit::suite!(
+    walk_steps: 120,
+    must_hold: must_hold,
+    features: [agreement, recordings, script, summary]
+);
 
 /// Whether the model promises a check for a run. The random walk fails if such a check is ever
 /// violated.
@@ -39,6 +43,8 @@ fn the_estimate_is_up_to_date() {
 
 #[test]
 fn a_fan_out_takes_its_jobs_divided_by_the_workers() {
+    // A post travels for 0.5 s. Then 3 workers take 0.5 s for each job: 12 for the author's
+    // followers, after 900 for the celebrity's if that post is copied.
     assert_eq!(runs::value_of("news-feed?do=0s:post(author)", "delay"), 0.5 + 12.0 / 3.0 * 0.5);
     assert_eq!(
         runs::value_of("news-feed?do=0s:post(celebrity);0s:post(author)", "delay"),
@@ -115,6 +121,8 @@ fn the_questions_about_graph_queries_state_the_facts_of_their_runs() {
             "friend-lists",
         )
     };
+
+    // Person 21 has 6 friends, and 15 more people are two hops away.
     assert_eq!([lists("suggest"), lists("circle")], [1.0 + 6.0, 1.0 + 6.0 + 15.0]);
 }
 
@@ -126,7 +134,7 @@ fn a_new_search_replaces_one_that_is_under_way() {
 }
 
 #[test]
-fn an_action_is_told_amid_traffic_and_is_possible_after_it() {
+fn an_action_gets_a_caption_amid_traffic_and_is_possible_after_it() {
     let texts = testkit::runs::texts(
         &news_feed::REGISTRATION,
         "news-feed?traffic=on&do=2.9s:unfollow(author)&t=3.9",

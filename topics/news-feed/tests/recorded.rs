@@ -1,4 +1,5 @@
-//! The service against SQLite's answers to the plain query.
+//! Compares the feed service with SQLite's recorded answers to the plain query, which selects the
+//! newest posts of all accounts that a user follows.
 
 use super::runs;
 use news_feed::model::{Cleanup, FanOut, Graph, Post, Rules, Service, Start, User};
@@ -13,10 +14,22 @@ pub fn graph_of(case: &Value) -> Graph {
     graph
 }
 
-/// Replays a case, and returns the service with the number of pages that differ from SQLite's, and
-/// of all pages. Copies are delivered in a random order, at the latest before the next read.
+struct Replay {
+    /// The service after the last step.
+    service: Service,
+    /// How many pages differ from SQLite's.
+    wrong_pages: usize,
+    pages: usize,
+}
+
+/// Replays a case. Copies are delivered in a random order, at the latest before the next read.
 /// Removals keep their order.
-fn replay(case: &Value, rules: Rules) -> (Service, usize, usize) {
+///
+/// A recorded step is one of:
+/// - `["post" or "delete", id, author]`
+/// - `["follow" or "unfollow", user, account]`
+/// - `["cursor" or "offset", user, start, page size, expected ids]`
+fn replay(case: &Value, rules: Rules) -> Replay {
     let mut service = Service::new(graph_of(case), &[], rules);
     for user in 0..case.u32("users") {
         service.open(user);
@@ -24,7 +37,7 @@ fn replay(case: &Value, rules: Rules) -> (Service, usize, usize) {
 
     let mut chance = stream(case.list("steps").len() as u64, "deliveries");
     let mut copies: Vec<(User, Post)> = Vec::new();
-    let mut wrong = 0;
+    let mut wrong_pages = 0;
     let mut pages = 0;
     for step in case.list("steps") {
         let kind = step.text(0);
@@ -40,7 +53,9 @@ fn replay(case: &Value, rules: Rules) -> (Service, usize, usize) {
         match kind {
             "post" => copies.extend(service.publish(post).into_iter().map(|user| (user, post))),
             "delete" => {
-                service.delete(post).into_iter().for_each(|user| service.remove(user, post))
+                for user in service.delete(post) {
+                    service.remove(user, post);
+                }
             }
             "follow" => _ = service.follow(first, second),
             "unfollow" => _ = service.unfollow(first, second),
@@ -57,14 +72,17 @@ fn replay(case: &Value, rules: Rules) -> (Service, usize, usize) {
                 assert_eq!(plain, expected, "the plain query, {step}");
                 service.open(first);
                 let page = service.page(first, start, size).posts;
-                wrong += usize::from(!page.iter().map(|(post, _)| post.id as u32).eq(expected));
+                if page.iter().map(|(post, _)| post.id as u32).ne(expected) {
+                    wrong_pages += 1;
+                }
                 pages += 1;
             }
         }
     }
-    (service, wrong, pages)
+    Replay { service, wrong_pages, pages }
 }
 
+/// An even `length` also turns on `is_own_copy_at_once`, so that both variants are covered.
 fn rules(fan_out: FanOut, cleanup: Cleanup, length: usize, timelines: u32) -> Rules {
     Rules { fan_out, cleanup, is_own_copy_at_once: length.is_multiple_of(2), length, timelines }
 }
@@ -73,17 +91,17 @@ fn rules(fan_out: FanOut, cleanup: Cleanup, length: usize, timelines: u32) -> Ru
 fn every_design_gives_the_recorded_pages() {
     let mut count = 0;
     for (index, case) in runs::vectors("sqlite_feeds").iter().enumerate() {
-        count += replay(case, rules(FanOut::OnRead, Cleanup::Filter, 1, 1)).2;
+        count += replay(case, rules(FanOut::OnRead, Cleanup::Filter, 1, 1)).pages;
         for threshold in [0, 2, 6, u32::MAX] {
             for cleanup in [Cleanup::Filter, Cleanup::Remove] {
                 for (length, timelines) in [(1, 100), (4, 2), (5, 100), (200, 100)] {
                     let rules = rules(FanOut::OnWriteUpTo(threshold), cleanup, length, timelines);
-                    assert_eq!(replay(case, rules).1, 0, "case {index}, {rules:?}");
+                    assert_eq!(replay(case, rules).wrong_pages, 0, "case {index}, {rules:?}");
                 }
             }
         }
         assert_eq!(
-            replay(case, rules(FanOut::OnRead, Cleanup::Keep, 1, 1)).1,
+            replay(case, rules(FanOut::OnRead, Cleanup::Keep, 1, 1)).wrong_pages,
             0,
             "case {index}, on read"
         );
@@ -100,14 +118,14 @@ fn every_design_gives_the_recorded_pages() {
 #[test]
 fn stale_copies_differ_from_the_recorded_pages() {
     let keeping = rules(FanOut::OnWriteUpTo(u32::MAX), Cleanup::Keep, 200, 100);
-    assert!(runs::vectors("sqlite_feeds").iter().any(|case| replay(case, keeping).1 > 0));
+    assert!(runs::vectors("sqlite_feeds").iter().any(|case| replay(case, keeping).wrong_pages > 0));
 }
 
 #[test]
 fn hops_reach_the_recorded_users() {
     let mut count = 0;
     for case in runs::vectors("sqlite_feeds").iter() {
-        let (service, ..) = replay(case, rules(FanOut::OnRead, Cleanup::Filter, 1, 1));
+        let Replay { service, .. } = replay(case, rules(FanOut::OnRead, Cleanup::Filter, 1, 1));
         let recorded = case.list("hops");
         for (hop, expected) in
             service.graph().hops(case.u32("start"), recorded.len()).iter().zip(recorded)

@@ -26,8 +26,10 @@ fn compare_paths(graph: &Graph, recorded: &Value) {
         (path.len(), path.first(), path.last())
     );
     assert!(one.path.windows(2).all(|step| graph.follows(step[0]).contains(&step[1])));
-    let nearer =
-        recorded.list("layers").iter().take(path.len().checked_sub(1).unwrap_or(usize::MAX));
+
+    // From one end, all layers before the target's are read, or all of them if there is no path.
+    let distance = path.len().checked_sub(1).unwrap_or(usize::MAX);
+    let nearer = recorded.list("layers").iter().take(distance);
     assert_eq!(
         lists_read(&one.levels).count(),
         nearer.map(|layer| layer.items().len()).sum::<usize>()

@@ -1,4 +1,4 @@
-//! Who follows whom.
+//! The graph of who follows whom, stored as a list in each direction for every user.
 
 use super::User;
 use sim::CowVec;
@@ -21,7 +21,7 @@ pub struct Hop {
 #[derive(Clone, Copy, Debug, Hash)]
 pub struct Reached {
     pub user: User,
-    /// The place, in the hop before, of the first user who follows this one.
+    /// The index, in the hop before, of the first user who follows this one.
     pub via: u32,
 }
 
@@ -87,7 +87,9 @@ impl Graph {
             for (via, from) in (0..).zip(&frontier) {
                 for &user in self.follows(from.user) {
                     hop.rows += 1;
-                    if let Some(is_known @ false) = is_known.get_mut(user as usize) {
+                    if let Some(is_known) = is_known.get_mut(user as usize)
+                        && !*is_known
+                    {
                         *is_known = true;
                         hop.reached.push(Reached { user, via });
                     }

@@ -1,14 +1,19 @@
-//! A feed service: who follows whom, each account's own posts, and the timelines that hold copies.
-//! It knows no clock and no queue: `publish` returns the users who need a copy, and the caller
-//! delivers those in any order.
+//! A news feed service: how does each user get the newest posts of all accounts that they follow?
 //!
-//! ```text
-//! let mut service = Service::new(graph, &[], rules);
-//! for follower in service.publish(post) {
-//!     service.copy(follower, post);
-//! }
-//! service.page(reader, Start::Offset(0), 20);    // equals service.plain(reader, Start::Offset(0), 20)
-//! ```
+//! The *plain query* merges the posts of all those accounts on every read. *Fan-out on write*
+//! instead copies each post into a [`Timeline`] for each follower, so that a read needs one list,
+//! but a post of a popular account needs many writes. The hybrid copies only the posts of accounts
+//! up to a threshold of followers, and merges the others on read.
+//!
+//! Whatever the design, a page equals that of the plain query once all copies are delivered,
+//! provided that stale copies are filtered out on read. [`Service`] has no clock and no queue:
+//! `publish` returns the users who need a copy, and the caller delivers those in any order with
+//! `copy`.
+//!
+//! [`Search`] and [`Placement`] count what queries on the graph of followers cost.
+//!
+//! Unlike in a real service, feeds are not ranked, an account never crosses the threshold, and
+//! following or unfollowing changes a timeline at once.
 
 mod graph;
 mod placement;

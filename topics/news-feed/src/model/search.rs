@@ -46,11 +46,12 @@ pub struct Search {
     pub path: Vec<User>,
 }
 
-/// What one side of a search knows.
+/// The state of a breadth-first search from one end.
 struct Wave {
     side: Side,
     /// For each known user, the one before. The origin has itself.
     via: Vec<Option<User>>,
+    /// The users whose lists the next hop reads.
     frontier: Vec<User>,
 }
 
@@ -64,14 +65,17 @@ impl Wave {
         *self.via.get(user as usize)?
     }
 
+    /// Reads the lists of the frontier. The users who are new in them become the next frontier.
     fn hop(&mut self, graph: &Graph) -> Level {
         let read = std::mem::take(&mut self.frontier);
         let mut mentions = vec![0; self.via.len()];
         let mut found = Vec::new();
         for &via in &read {
-            for &user in
-                if self.side == Side::Start { graph.follows(via) } else { graph.followers(via) }
-            {
+            let neighbours = match self.side {
+                Side::Start => graph.follows(via),
+                Side::Target => graph.followers(via),
+            };
+            for &user in neighbours {
                 mentions[user as usize] += 1;
                 if let Some(unknown @ None) = self.via.get_mut(user as usize) {
                     *unknown = Some(via);
@@ -80,10 +84,14 @@ impl Wave {
                 }
             }
         }
-        found.iter_mut().for_each(|found| found.mentions = mentions[found.user as usize]);
+
+        for found in &mut found {
+            found.mentions = mentions[found.user as usize];
+        }
         Level { side: self.side, read, found }
     }
 
+    /// The path from a known user back to the origin, with both ends.
     fn way_back(&self, from: User) -> impl Iterator<Item = User> {
         std::iter::successors(Some(from), |user| self.before(*user).filter(|before| before != user))
     }
@@ -105,11 +113,10 @@ impl Search {
         let mut search = Search::default();
         let mut meeting = (start == target).then_some(start);
         while meeting.is_none() && !forward.frontier.is_empty() && !backward.frontier.is_empty() {
+            let goes_backward =
+                ends == Ends::Both && backward.frontier.len() < forward.frontier.len();
             let (wave, other) =
-                match ends == Ends::Both && backward.frontier.len() < forward.frontier.len() {
-                    true => (&mut backward, &forward),
-                    false => (&mut forward, &backward),
-                };
+                if goes_backward { (&mut backward, &forward) } else { (&mut forward, &backward) };
             search.levels.push(wave.hop(graph));
             meeting = wave.frontier.iter().copied().find(|user| other.before(*user).is_some());
         }

@@ -1,4 +1,7 @@
-//! Writing posts and reading feeds, with fan-out on write, on read, or both.
+//! Writes posts and reads feeds. Each account has a list of its own posts. With *fan-out on write*,
+//! a post is also copied into the timeline (a cached, ready-made feed) of each follower. With
+//! *fan-out on read*, a feed is merged from the accounts' own lists. A threshold of followers mixes
+//! the two.
 
 use super::{Graph, Post, Timeline, User};
 use caching::{Cache, Policy};
@@ -35,6 +38,7 @@ pub struct Rules {
     pub timelines: u32,
 }
 
+/// Where in a feed a page begins.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Start {
     /// Skips this many posts.
@@ -43,6 +47,7 @@ pub enum Start {
     Before(u64),
 }
 
+/// The list from which a post on a page was read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Source {
     Timeline,
@@ -64,6 +69,7 @@ pub struct Service {
     graph: Graph,
     /// Each account's posts, oldest first.
     posts: CowVec<Vec<Post>>,
+    /// For each account, whether its posts are copied into timelines.
     is_copied: Rc<[bool]>,
     timelines: CowVec<Option<Timeline>>,
     /// Decides whose timelines are kept: those of the users who have read last.
@@ -80,7 +86,8 @@ impl Service {
         };
         let is_copied = (0..graph.users()).map(is_copied).collect();
         let cache = Cache::new(Policy::Lru, rules.timelines.max(1).into(), 0);
-        let (posts, timelines) = Default::default();
+        let posts = CowVec::default();
+        let timelines = CowVec::default();
         let mut service = Service { rules, graph, posts, is_copied, timelines, cache };
         for post in history {
             service.store(*post);
@@ -106,6 +113,7 @@ impl Service {
         self.timelines.get(user as usize)?.as_ref()
     }
 
+    /// How many timelines are cached.
     pub fn timelines(&self) -> usize {
         self.cache.len()
     }
@@ -129,9 +137,8 @@ impl Service {
     pub fn publish(&mut self, post: Post) -> Vec<User> {
         self.store(post);
         let mut recipients = self.recipients(post.author);
-        if self.rules.is_own_copy_at_once
-            && recipients.pop_if(|last| *last == post.author).is_some()
-        {
+        if self.rules.is_own_copy_at_once && recipients.last() == Some(&post.author) {
+            recipients.pop();
             self.copy(post.author, post);
         }
         recipients
@@ -143,11 +150,14 @@ impl Service {
         if let Some(posts) = self.posts.get_mut(post.author as usize) {
             posts.retain(|other| *other != post);
         }
-        let mut recipients = self.recipients(post.author);
-        recipients.retain(|_| self.rules.cleanup == Cleanup::Remove);
-        recipients
+        if self.rules.cleanup == Cleanup::Remove {
+            self.recipients(post.author)
+        } else {
+            Vec::new()
+        }
     }
 
+    /// Delivers a copy of a post to a user's timeline, if the user has one.
     pub fn copy(&mut self, user: User, post: Post) {
         if let Some(Some(timeline)) = self.timelines.get_mut(user as usize) {
             timeline.add(post, self.rules.length);
@@ -219,6 +229,8 @@ impl Service {
         let wanted = skipped.saturating_add(size);
         let mut merged = Timeline::default();
         let mut lists = 0;
+
+        // The timeline has the copied posts, but only those with ids above its floor.
         let timeline = self.timeline(user);
         let floor = timeline.map_or(u64::MAX, Timeline::floor);
         if let Some(timeline) = timeline {
@@ -231,10 +243,13 @@ impl Service {
             lists += 1;
         }
 
+        // The accounts that are not copied are always read.
         for source in self.sources(user).filter(|source| !self.is_copied(*source)) {
             merged.merge(self.older(source, before), wanted);
             lists += 1;
         }
+
+        // If the page reaches down to the floor, the older posts of copied accounts are needed too.
         let is_within_timeline =
             merged.posts().iter().filter(|post| post.id > floor).count() == wanted;
         if floor > 0 && !is_within_timeline {
@@ -244,9 +259,9 @@ impl Service {
             }
         }
 
-        let with_source = |post: &Post| match self.is_copied(post.author) && post.id > floor {
-            true => (*post, Source::Timeline),
-            false => (*post, Source::Author),
+        let with_source = |post: &Post| {
+            let is_from_timeline = self.is_copied(post.author) && post.id > floor;
+            (*post, if is_from_timeline { Source::Timeline } else { Source::Author })
         };
         Page { posts: merged.posts().iter().skip(skipped).map(with_source).collect(), lists }
     }
@@ -261,6 +276,7 @@ impl Service {
         merged.posts().iter().skip(skipped).copied().collect()
     }
 
+    /// An account's posts with ids below `before`, newest first.
     fn older(&self, account: User, before: u64) -> impl Iterator<Item = &Post> {
         self.posts(account).iter().rev().skip_while(move |post| post.id >= before)
     }

@@ -55,6 +55,7 @@ impl Picture<'_> {
         );
     }
 
+    /// Draws a cost on a logarithmic scale, and a dashed outline if the opposite design costs more.
     fn draw_bar(&mut self, row: Area, name: &str, bar: Bar) {
         let space = self.sketch.space;
         let (head, rest) = row.split_left(NAME_WIDTH * self.em + space.small);
@@ -62,12 +63,14 @@ impl Picture<'_> {
         let Some(value) = bar.value else {
             return self.sketch.label(Text::soft("–"), Place::left_in(rest));
         };
+
         let full = rest.split_right(NUMBERS_WIDTH * self.em).0.flattened_to(self.em - space.tiny);
         let log = |value: usize| libm::log1p(value as f64) as f32;
         let bar_of =
             |value: usize| full.left_part(full.w * log(value) / log(bar.most.max(value).max(1)));
         let corner = CELL_CORNER * self.em;
         self.sketch.rect(bar_of(value), corner, Style::filled(bar.colour));
+
         let mut words = Text::name(&number(value)).small();
         if value < bar.otherwise {
             self.sketch.rect(bar_of(bar.otherwise), corner, Style::line(WIRE, HAIRLINE).dashed());

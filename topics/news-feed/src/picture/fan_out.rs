@@ -1,10 +1,11 @@
-//! The main picture, from the top: the author and the celebrity, the queue, the workers, and the
-//! timelines.
+//! The picture of fan-out on write. From the top: the author and the celebrity, the queue of copy
+//! jobs, the workers, and the cache with the followers' timelines. The reader's phone is on the
+//! right. Accounts whose posts are merged on read get their own lists, with wires to the phone.
 
 use super::note::Target;
-use super::posts::{Shade, stack_in};
+use super::posts::{Drawn, Shade, stack_in};
 use super::timelines::Timelines;
-use super::{Focus, Picture, Rooms};
+use super::{Focus, Picture, Regions};
 use crate::model::{Post, Source, User};
 use crate::people::{AUTHOR, CELEBRITY, LETTERED, READER, colour, label};
 use crate::world::{JOB_TIME, Latest, Loaded, TRAVEL};
@@ -24,8 +25,26 @@ const MOST_OWN_POSTS: usize = 3;
 const POST_WIDTH: Em = Em(1.9);
 const POST_HEIGHT: Em = Em(1.1);
 
+/// Where the wire of a post on the phone begins: in the reader's timeline, in the celebrity's list,
+/// or at one of the other lists.
+fn origin(
+    post: Post,
+    source: Source,
+    timelines: &Timelines,
+    celebrity_list: Option<&Drawn>,
+    other_lists: &[(User, Point)],
+) -> Option<Point> {
+    match (source, celebrity_list) {
+        (Source::Timeline, _) => Some(timelines.reader.origin(post)),
+        (Source::Author, Some(list)) if post.author == CELEBRITY => Some(list.origin(post)),
+        (Source::Author, _) => {
+            other_lists.iter().find(|(account, _)| *account == post.author).map(|(_, top)| *top)
+        }
+    }
+}
+
 impl Picture<'_> {
-    pub(super) fn draw_fan_out(&mut self, Rooms { note, stage, phone }: Rooms) {
+    pub(super) fn draw_fan_out(&mut self, Regions { note, stage, phone }: Regions) {
         let em = self.em;
         let world = self.world;
         let space = self.sketch.space;
@@ -33,6 +52,8 @@ impl Picture<'_> {
         let has_queue = self.focus != Focus::Copies;
         let is_merged = !world.service.is_copied(CELEBRITY);
         let others = self.other_accounts();
+
+        // The layout.
         let [accounts, _, queue, workers, cache, lists] = stage.rows(
             0.0,
             [
@@ -54,10 +75,12 @@ impl Picture<'_> {
             .columns(space.small, [Track::rest(), Track::rest().only_if(has_celebrity), own_posts]);
         let own_posts = own_posts.split_top(2.0 * (LINE_HEIGHT * em)).1;
 
-        // An author who goes first stands at the head of the queue.
-        let places = match world.settings.has_priority && has_queue && !is_merged {
-            true => [(AUTHOR, right, 0.95), (CELEBRITY, left, 0.1)],
-            false => [(AUTHOR, left, 0.1), (CELEBRITY, right, 0.7)],
+        // An author with priority is drawn at the head of the queue, which is on the right.
+        // The number is where along the queue the account's posts enter it.
+        let places = if world.settings.has_priority && has_queue && !is_merged {
+            [(AUTHOR, right, 0.95), (CELEBRITY, left, 0.1)]
+        } else {
+            [(AUTHOR, left, 0.1), (CELEBRITY, right, 0.7)]
         };
         for (account, column, inlet) in places {
             if column.is_empty() {
@@ -81,55 +104,54 @@ impl Picture<'_> {
             self.draw_queue(queue);
             self.draw_workers(workers, queue, &timelines);
         }
-        let own = is_merged.then(|| self.draw_own_posts(own_posts, CELEBRITY, MOST_OWN_POSTS));
+
+        let celebrity_list = if is_merged {
+            Some(self.draw_own_posts(own_posts, CELEBRITY, MOST_OWN_POSTS))
+        } else {
+            None
+        };
         let others = self.draw_other_lists(lists, &others);
         self.draw_list_wires(&others, &timelines, phone.in_row(lists).point(0.0, 0.1));
         if self.focus != Focus::Jobs {
-            let joins_two =
-                is_merged && !has_queue && world.pages.last().is_some_and(|it| it.page.lists == 2);
-            let junction = if joins_two {
+            let has_read_two = world.pages.last().is_some_and(|loaded| loaded.page.lists == 2);
+            let junction = if is_merged && !has_queue && has_read_two {
                 self.draw_junction(own_posts, timelines.reader.stack)
             } else {
                 None
             };
-            self.draw_phone(phone, &|post, source| match (source, &own) {
-                _ if junction.is_some() => junction,
-                (Source::Timeline, _) => Some(timelines.reader.origin(post)),
-                (Source::Author, Some(own)) if post.author == CELEBRITY => Some(own.origin(post)),
-                (Source::Author, _) => {
-                    others.iter().find(|(account, _)| *account == post.author).map(|(_, top)| *top)
-                }
+            self.draw_phone(phone, &|post, source| {
+                junction
+                    .or_else(|| origin(post, source, &timelines, celebrity_list.as_ref(), &others))
             });
         }
 
+        // Whether the note gets a line to its target depends on what else is drawn.
         let (words, target) = self.feed_note();
         let target = match target {
-            Target::Queue => has_queue.then(|| queue.top_left().moved(space.large, space.small)),
-            Target::Copies => timelines
-                .stack(LETTERED.start)
-                .filter(|_| self.focus == Focus::Jobs)
-                .map(|stack| stack.point(0.3, 0.05)),
+            Target::Queue if has_queue => Some(queue.top_left().moved(space.large, space.small)),
+            Target::Copies if self.focus == Focus::Jobs => {
+                timelines.stack(LETTERED.start).map(|stack| stack.point(0.3, 0.05))
+            }
             Target::Celebrity => Some(own_posts.top_middle()),
-            Target::Timeline(user) => timelines
-                .stack(user)
-                .filter(|_| !has_celebrity && user == READER)
-                .map(|stack| stack.point(0.8, 0.0)),
-            Target::Phone => (self.focus != Focus::Jobs).then(|| phone.top_middle()),
+            Target::Timeline(READER) if !has_celebrity => {
+                Some(timelines.reader.stack.point(0.8, 0.0))
+            }
+            Target::Phone if self.focus != Focus::Jobs => Some(phone.top_middle()),
+            _ => None,
         };
         self.note(note, &words, target);
     }
 
-    /// Returns the account's halo.
+    /// Draws an account under its name. Returns the area of its halo, the ring of its followers.
     fn draw_named_account(&mut self, column: Area, account: User) -> Area {
         let (caption, room) = column.split_top(2.0 * (LINE_HEIGHT * self.em));
         let room = room.split_top(self.sketch.space.small).1;
-        let halo = if account == AUTHOR {
+        let room = if account == AUTHOR {
             room.narrowed_to(LARGEST_AUTHOR * self.em)
         } else {
             room.padded(self.sketch.space.large, 0.0)
-        }
-        .fitted(1.0)
-        .inset(self.sketch.space.tiny);
+        };
+        let halo = room.fitted(1.0).inset(self.sketch.space.tiny);
 
         let followers = Text::soft(&count(self.world.followers(account), "follower"));
         self.sketch.label(
@@ -156,29 +178,28 @@ impl Picture<'_> {
         for user in [READER].into_iter().chain(LETTERED) {
             let Some(stack) = timelines.stack(user) else { continue };
             let job = world.workers.iter().flatten().find(|job| {
-                job.user == user && world.batch(job.batch).is_some_and(|it| it.post == post)
+                job.user == user && world.batch(job.batch).is_some_and(|batch| batch.post == post)
             });
-            if job.is_some()
-                || world.service.timeline(user).is_some_and(|it| it.posts().contains(&post))
-            {
-                let way = Path::at(from).sweep_upright_to(stack.top_middle());
-                self.sketch.path(
-                    &way,
-                    if world.is_of_this_run(post) {
-                        Style::line(colour(account), MEDIUM)
-                    } else {
-                        Style::line(WIRE, HAIRLINE)
-                    },
-                );
-                self.draw_travelling(
-                    &way,
-                    post,
-                    job.map_or(1.0, |job| between(self.at, job.started, job.started + JOB_TIME)),
-                );
+            let timeline = world.service.timeline(user);
+            let has_copy = timeline.is_some_and(|timeline| timeline.posts().contains(&post));
+            if job.is_none() && !has_copy {
+                continue;
             }
+
+            let way = Path::at(from).sweep_upright_to(stack.top_middle());
+            let style = if world.is_of_this_run(post) {
+                Style::line(colour(account), MEDIUM)
+            } else {
+                Style::line(WIRE, HAIRLINE)
+            };
+            self.sketch.path(&way, style);
+            let progress =
+                job.map_or(1.0, |job| between(self.at, job.started, job.started + JOB_TIME));
+            self.draw_travelling(&way, post, progress);
         }
     }
 
+    /// Draws a post that has come this share of its way, unless it has arrived.
     fn draw_travelling(&mut self, way: &Path, post: Post, share: f32) {
         if share < 1.0 {
             let card = Area::around(
@@ -218,18 +239,24 @@ impl Picture<'_> {
         let service = &self.world.service;
         let is_beyond_timeline =
             |loaded: &Loaded| loaded.page.lists > service.sources(READER).count();
-        let (user, has_read_all) = match self.world.latest {
-            Latest::Visit { user, was_rebuilt: true, .. } => (user, true),
-            _ if self.world.pages.is_empty() => return Vec::new(),
-            _ => (READER, self.world.pages.last().is_some_and(is_beyond_timeline)),
-        };
+        let (user, has_read_all) =
+            if let Latest::Visit { user, was_rebuilt: true, .. } = self.world.latest {
+                (user, true)
+            } else if let Some(loaded) = self.world.pages.last() {
+                (READER, is_beyond_timeline(loaded))
+            } else {
+                return Vec::new();
+            };
+
+        // The celebrity's list has a place of its own.
         let is_drawn = |account: User| account == CELEBRITY && !service.is_copied(CELEBRITY);
         let is_read =
             |account: &User| !is_drawn(*account) && (has_read_all || !service.is_copied(*account));
         service.sources(user).filter(is_read).collect()
     }
 
-    /// Returns where the wire of each list begins.
+    /// Draws the accounts' own posts as stacks, from the right. Returns where each stack's wire
+    /// begins.
     fn draw_other_lists(&mut self, area: Area, accounts: &[User]) -> Vec<(User, Point)> {
         if accounts.is_empty() {
             return Vec::new();

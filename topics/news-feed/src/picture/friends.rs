@@ -1,5 +1,6 @@
-//! Friends of friends: the reader in the middle, a ring for each hop, and outside all users who are
-//! not reached yet.
+//! The picture of friends of friends. The reader is in the middle of a disc, with a ring of dots
+//! for each hop of the search, and an outer ring of all users who are not reached yet. A table on
+//! the right has the numbers of each hop.
 
 use super::Picture;
 use super::posts::GOLDEN_TURN;
@@ -13,16 +14,23 @@ use sketch::{Area, Em, Path, Place, Point, Size, Style, Text, Track, faded, hue}
 
 /// The inner and outer edge of a ring, as shares of the radius.
 #[derive(Clone, Copy)]
-struct Ring(f32, f32);
+struct Ring {
+    inner: f32,
+    outer: f32,
+}
+
+const fn ring(inner: f32, outer: f32) -> Ring {
+    Ring { inner, outer }
+}
 
 /// The ring of each hop, after one to four hops.
 const RINGS: [&[Ring]; MOST_HOPS] = [
-    &[Ring(0.55, 0.55)],
-    &[Ring(0.32, 0.32), Ring(0.62, 0.78)],
-    &[Ring(0.18, 0.18), Ring(0.36, 0.48), Ring(0.58, 0.81)],
-    &[Ring(0.14, 0.14), Ring(0.25, 0.32), Ring(0.38, 0.6), Ring(0.64, 0.84)],
+    &[ring(0.55, 0.55)],
+    &[ring(0.32, 0.32), ring(0.62, 0.78)],
+    &[ring(0.18, 0.18), ring(0.36, 0.48), ring(0.58, 0.81)],
+    &[ring(0.14, 0.14), ring(0.25, 0.32), ring(0.38, 0.6), ring(0.64, 0.84)],
 ];
-const UNREACHED: Ring = Ring(0.88, 0.99);
+const UNREACHED: Ring = ring(0.88, 0.99);
 /// A prime above the number of users. Its multiples spread the popular accounts around the outer
 /// ring.
 const SHUFFLE: usize = 7_919;
@@ -49,8 +57,9 @@ const DISC_WEIGHT: f32 = 2.2;
 impl Ring {
     /// The position of one of `of` users in this ring of a disc.
     fn place(self, disc: Area, place: usize, of: usize) -> Point {
-        let out = lerp(self.0, self.1, (place as f32 * GOLDEN_TURN).fract());
-        disc.middle().on_circle(out * disc.w / 2.0, (place as f32 + 0.5) / of as f32)
+        // The golden ratio spreads the users evenly over the ring's width.
+        let distance = lerp(self.inner, self.outer, (place as f32 * GOLDEN_TURN).fract());
+        disc.middle().on_circle(distance * disc.w / 2.0, (place as f32 + 0.5) / of as f32)
     }
 }
 
@@ -107,10 +116,14 @@ impl Picture<'_> {
         let centre = disc.middle();
         let radius = disc.w / 2.0;
         let users = world.settings.users as usize;
+
+        // Each user's place in the outer ring. It is taken away once the user is reached.
         let mut outside: Vec<_> = (0..users)
             .map(|user| Some(UNREACHED.place(disc, user * SHUFFLE % users, users)))
             .collect();
-        outside.get_mut(READER as usize).and_then(Option::take);
+        if let Some(reader) = outside.get_mut(READER as usize) {
+            *reader = None;
+        }
         let mut rings: Vec<Vec<Point>> = Vec::new();
         let moved = ease(self.shown_since(world.last_action));
         let ring_after =
@@ -121,7 +134,9 @@ impl Picture<'_> {
             // outside.
             let (ring, progress) = match ring_after(world.hops.len() - 1, index) {
                 Some(earlier) => {
-                    (Ring(lerp(earlier.0, ring.0, moved), lerp(earlier.1, ring.1, moved)), 1.0)
+                    let inner = lerp(earlier.inner, ring.inner, moved);
+                    let outer = lerp(earlier.outer, ring.outer, moved);
+                    (Ring { inner, outer }, 1.0)
                 }
                 None => (ring, moved),
             };
@@ -133,17 +148,17 @@ impl Picture<'_> {
                 let home =
                     outside.get_mut(reached.user as usize).and_then(Option::take).unwrap_or(centre);
                 let at = home.along(ring.place(disc, place, hop.reached.len()), progress);
-                if let Some(from) =
-                    before.get(reached.via as usize).filter(|_| hop.reached.len() <= MOST_LINES)
+                if hop.reached.len() <= MOST_LINES
+                    && let Some(from) = before.get(reached.via as usize)
                 {
                     lines = lines.jump_to(*from).line_to(at);
                 }
                 places.push(at);
             }
 
-            let alpha =
-                if index == 0 { FIRST_LINES_ALPHA } else { SECOND_LINES_ALPHA / index as f32 }
-                    * progress;
+            let full_alpha =
+                if index == 0 { FIRST_LINES_ALPHA } else { SECOND_LINES_ALPHA / index as f32 };
+            let alpha = full_alpha * progress;
             self.sketch
                 .path(&lines, Style::line(Ink::with_alpha(hue(index), alpha as u8), LINE_WIDTH_PX));
             rings.push(places);
@@ -169,10 +184,11 @@ impl Picture<'_> {
         outside.iter().flatten().count()
     }
 
+    /// Draws a row of the table: a coloured dot, a heading and a remark under it.
     fn draw_entry(&mut self, row: Area, colour: Token, head: &str, remark: &str) {
         let line = LINE_HEIGHT * self.em;
-        let (sign, words) = row.flattened_to(2.0 * line).split_left(line);
-        self.sketch.circle(sign.row(0, 2).middle(), MARK_ARM * self.em, Style::filled(colour));
+        let (bullet, words) = row.flattened_to(2.0 * line).split_left(line);
+        self.sketch.circle(bullet.row(0, 2).middle(), MARK_ARM * self.em, Style::filled(colour));
         self.sketch.label(Text::name(head).shrinking(), Place::left_in(words.row(0, 2)));
         self.sketch.label(Text::soft(remark), Place::starting_at(words.row(1, 2).left_middle()));
     }

@@ -1,8 +1,10 @@
-//! Fan-out on read: a row for each account's own posts, and a wire from each to the merge.
+//! The picture of fan-out on read. On the left is the database, with a row of posts for each
+//! account that the reader follows. A wire leads from each row to a “merge” node, and from there to
+//! the phone.
 
 use super::phone::MERGED;
 use super::posts::Shade;
-use super::{Picture, Rooms};
+use super::{Picture, Regions};
 use crate::model::User;
 use crate::people::{self, CELEBRITY, READER, colour};
 use crate::world::{Latest, PAGE};
@@ -29,16 +31,17 @@ const UNNAMED_POSTS: usize = 2;
 const READ_IS_PAST: Micros = 1_400_000;
 
 impl Picture<'_> {
-    pub(super) fn draw_merge(&mut self, Rooms { note, stage, phone }: Rooms) {
+    pub(super) fn draw_merge(&mut self, Regions { note, stage, phone }: Regions) {
         let em = self.em;
         let world = self.world;
         let space = self.sketch.space;
         let (named, crowd): (Vec<User>, _) =
-            world.service.sources(READER).partition(|it| people::role(*it).is_some());
+            world.service.sources(READER).partition(|user| people::role(*user).is_some());
         let [database, wires] = stage.columns(0.0, [Track::share(DATABASE_WEIGHT), Track::rest()]);
         let merge = wires
             .right_part(MERGE_WIDTH * em + space.medium)
             .flattened_to(PILL_HEIGHT * em + space.small);
+
         let inside = self.draw_store(database);
         let [title, rows] = inside.rows(0.0, [self.sketch.lines(1), Track::rest()]);
         let [names, posts] =
@@ -75,11 +78,12 @@ impl Picture<'_> {
         let look = if world.pages.is_empty() { Look::Plain } else { Look::Solid(Token::Ink) };
         self.sketch.pill(merge, look, Text::new("merge"));
         if world.latest == Latest::Read
-            && world.pages.last().is_some_and(|it| self.at >= it.at + READ_IS_PAST)
+            && world.pages.last().is_some_and(|loaded| self.at >= loaded.at + READ_IS_PAST)
         {
             self.note(note, "The phone still shows the last visit.", None);
         } else {
-            self.note(note, &self.feed_note().0, Some(merge.top_middle()));
+            let (words, _) = self.feed_note();
+            self.note(note, &words, Some(merge.top_middle()));
         }
     }
 
@@ -113,7 +117,8 @@ impl Picture<'_> {
         Some(merge.right_middle())
     }
 
-    /// An account's newest posts, with the newest at the right. Those on the phone are full.
+    /// Draws an account's newest posts, with the newest on the right, and its wire to the merge.
+    /// The posts that are on the phone are drawn in full colour.
     fn draw_row(&mut self, row: Area, account: User, merge: Point) {
         let world = self.world;
         let columns = ((row.w / (NARROWEST_POST * self.em)) as usize).clamp(1, PAGE);
@@ -122,10 +127,8 @@ impl Picture<'_> {
         let most =
             if people::role(account).is_some() { columns } else { columns.min(UNNAMED_POSTS) };
         for (place, post) in world.service.posts(account).iter().rev().take(most).enumerate() {
-            let shade = match world.shown().any(|shown| shown == *post) {
-                true => Shade::Full,
-                false => Shade::Pale,
-            };
+            let is_on_phone = world.shown().any(|shown| shown == *post);
+            let shade = if is_on_phone { Shade::Full } else { Shade::Pale };
             self.draw_post(
                 cards.column(columns - 1 - place, columns).padded(THIN, 0.0),
                 *post,

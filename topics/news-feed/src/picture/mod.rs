@@ -1,6 +1,6 @@
-//! The pictures. Three of them have the reader's phone at the right, and at the left where its
-//! posts come from: timelines, the accounts' own posts, or the whole feed for paging. Three more
-//! show graphs.
+//! Draws the scene. Three pictures have the reader's phone on the right, and on the left where its
+//! posts come from: timelines (`fan_out`), the accounts' own posts (`merge`), or the whole feed
+//! (`paging`). Three more are about the graph of followers: `tail`, `friends` and `network`.
 
 mod costs;
 mod fan_out;
@@ -36,7 +36,7 @@ const STAGE_TO_PHONE: f32 = 4.0;
 /// The height that the mechanism keeps. In a lower picture, the costs are left out.
 const LOWEST_MECHANISM: Em = Em(27.0);
 
-/// What a step shows of the fan-out.
+/// How much of the fan-out a lesson's step shows.
 #[derive(Clone, Copy, PartialEq)]
 enum Focus {
     All,
@@ -54,9 +54,9 @@ struct Picture<'a> {
     focus: Focus,
 }
 
-/// The rooms of a picture with a phone.
+/// The layout of a picture with a phone.
 #[derive(Clone, Copy)]
-struct Rooms {
+struct Regions {
     /// The band for the note, at the top.
     note: Area,
     /// Where the posts come from. The gap between it and the phone is for wires.
@@ -70,7 +70,7 @@ impl Picture<'_> {
         between(self.at, began, began + SHOWN_FOR)
     }
 
-    fn rooms(&self, area: Area, narrowest_phone: Em) -> Rooms {
+    fn regions(&self, area: Area, narrowest_phone: Em) -> Regions {
         let space = self.sketch.space;
         let margins = 2.0 * space.medium + space.small;
         let phone = Track::rest()
@@ -84,7 +84,7 @@ impl Picture<'_> {
         let [left, right] = area.columns(for_wires, [Track::share(STAGE_TO_PHONE), phone]);
         let lines = if self.sketch.size == Size::Phone { 2 } else { 1 };
         let [note, below] = area.rows(space.large, [self.sketch.note_row(lines), Track::rest()]);
-        Rooms { note, stage: left.in_row(below), phone: right.in_row(below) }
+        Regions { note, stage: left.in_row(below), phone: right.in_row(below) }
     }
 
     fn draw_feed(&mut self, shows_costs: bool) {
@@ -92,28 +92,27 @@ impl Picture<'_> {
         let costs = Track::fixed(costs::HEIGHT * self.em).optional().only_if(shows_costs);
         let [mechanism, costs] =
             self.sketch.stage().rows(self.sketch.space.medium, [mechanism, costs]);
-        let rooms = self.rooms(mechanism, NARROWEST_PHONE);
+        let regions = self.regions(mechanism, NARROWEST_PHONE);
         if self.world.settings.has_timelines() {
-            self.draw_fan_out(rooms);
+            self.draw_fan_out(regions);
         } else {
-            self.draw_merge(rooms);
+            self.draw_merge(regions);
         }
         if !costs.is_empty() {
             self.draw_costs(costs);
         }
     }
 
-    /// Writes the note in a band, with a line if it has a target. A recent action may take its
-    /// place.
+    /// Writes the note in a band, with a line if it has a target. The caption of a recent action
+    /// takes its place if it is empty, or if traffic keeps changing it.
     fn note(&mut self, band: Area, words: &str, target: Option<Point>) {
-        if let Some(text) =
-            self.action_note().filter(|_| self.world.settings.is_busy() || words.is_empty())
-        {
+        let prefers_action = self.world.settings.is_busy() || words.is_empty();
+        if prefers_action && let Some(text) = self.action_note() {
             return self.sketch.label(text, Place::aligned_in(band, 0.0, 0.0));
         }
-        match target.filter(|_| !words.is_empty()) {
-            Some(target) => self.sketch.note(band, Text::note(words), target),
-            None => self.sketch.label(Text::note(words), Place::aligned_in(band, 0.0, 0.0)),
+        match target {
+            Some(target) if !words.is_empty() => self.sketch.note(band, Text::note(words), target),
+            _ => self.sketch.label(Text::note(words), Place::aligned_in(band, 0.0, 0.0)),
         }
     }
 }
@@ -156,7 +155,7 @@ impl Drawing for World {
                 }
             }
             Show::Pages => {
-                picture.draw_paging(picture.rooms(picture.sketch.stage(), NARROWEST_PAGING_PHONE))
+                picture.draw_paging(picture.regions(picture.sketch.stage(), NARROWEST_PAGING_PHONE))
             }
             Show::Feed => picture.draw_feed(shows_costs),
         }

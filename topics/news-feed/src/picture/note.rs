@@ -35,9 +35,11 @@ impl Picture<'_> {
         Some(Text::note(&format!("{}. {}", event.head, event.text)).or(&format!("{}.", event.head)))
     }
 
+    /// The sentence about the most notable thing that is going on, and what it points at. A fault
+    /// in the latest page comes first, then a blocked queue, then the latest action.
     pub(super) fn feed_note(&self) -> (String, Target) {
         let world = self.world;
-        let loaded = world.pages.last().filter(|_| world.latest == Latest::Read);
+        let loaded = if world.latest == Latest::Read { world.pages.last() } else { None };
         if loaded.is_some_and(|loaded| !loaded.stale.is_empty()) {
             return ("The feed shows a stale copy.".into(), Target::Phone);
         }
@@ -57,89 +59,84 @@ impl Picture<'_> {
             return (words, Target::Queue);
         }
 
-        match (world.latest, loaded, world.batches.last()) {
-            (_, Some(loaded), _) => self.read_note(loaded.page.lists),
-            (Latest::Visit { user, lists, was_rebuilt }, ..) => {
+        if let Some(loaded) = loaded {
+            return self.read_note(loaded.page.lists);
+        }
+
+        match (world.latest, world.batches.last()) {
+            (Latest::Visit { user, lists, was_rebuilt }, _) => {
                 let who = capitalised(&name(user));
-                let words = match was_rebuilt {
-                    true => format!(
-                        "{who}’s timeline is rebuilt from {}, and then read.",
-                        count(lists.saturating_sub(1), "list")
-                    ),
-                    false => format!("{who} opens the feed: {} read.", count(lists, "list")),
+                let words = if was_rebuilt {
+                    let sources = count(lists.saturating_sub(1), "list");
+                    format!("{who}’s timeline is rebuilt from {sources}, and then read.")
+                } else {
+                    format!("{who} opens the feed: {} read.", count(lists, "list"))
                 };
                 (words, Target::Timeline(user))
             }
-            (Latest::Unfollow(account), ..) => (
+            (Latest::Unfollow(account), _) => (
                 format!("The reader no longer follows {}.", name(account)),
                 Target::Timeline(READER),
             ),
-            (Latest::Batch, _, Some(batch)) => self.batch_note(batch),
+            (Latest::Batch, Some(batch)) => self.batch_note(batch),
             _ => (String::new(), Target::Phone),
         }
     }
 
+    /// The note about a page for which this many lists were read.
     fn read_note(&self, lists: usize) -> (String, Target) {
         let service = &self.world.service;
         let timeline = service.timeline(READER).map_or(&[][..], |timeline| timeline.posts());
-        let words = match lists {
-            _ if timeline.iter().any(|post| !service.belongs(READER, *post)) => {
-                "The read skips the stale copies, which are red.".into()
-            }
-            1 => {
-                return (
-                    "Posts are copied ahead, so the feed reads just this list.".into(),
-                    Target::Timeline(READER),
-                );
-            }
-            2 if self.world.settings.has_timelines()
-                && !service.is_copied(CELEBRITY)
-                && service.sources(READER).any(|it| it == CELEBRITY) =>
-            {
-                return (
-                    "A celebrity’s posts are not copied, but merged in.".into(),
-                    Target::Celebrity,
-                );
-            }
-            _ if self.world.settings.has_timelines() => {
-                format!(
-                    "The timeline and {} are merged.",
-                    count(lists.saturating_sub(1), "more list")
-                )
-            }
-            _ => format!("{} are read and merged, for just one feed.", count(lists, "list")),
-        };
-        (words, Target::Phone)
+        if timeline.iter().any(|post| !service.belongs(READER, *post)) {
+            return ("The read skips the stale copies, which are red.".into(), Target::Phone);
+        }
+        if lists == 1 {
+            let words = "Posts are copied ahead, so the feed reads just this list.";
+            return (words.into(), Target::Timeline(READER));
+        }
+        if !self.world.settings.has_timelines() {
+            let words = format!("{} are read and merged, for just one feed.", count(lists, "list"));
+            return (words, Target::Phone);
+        }
+
+        let merges_celebrity = !service.is_copied(CELEBRITY)
+            && service.sources(READER).any(|source| source == CELEBRITY);
+        if lists == 2 && merges_celebrity {
+            let words = "A celebrity’s posts are not copied, but merged in.";
+            return (words.into(), Target::Celebrity);
+        }
+        let more = count(lists.saturating_sub(1), "more list");
+        (format!("The timeline and {more} are merged."), Target::Phone)
     }
 
-    /// Says so if the last post in the queue waits behind the jobs of another account.
+    /// The note for a post at the back of the queue that waits behind the celebrity's jobs.
     fn blocked_post(&self) -> Option<String> {
         let ready = &self.world.queue.ready;
         let first = self.world.batch(ready.front()?.tag)?;
         let last = ready.back()?.tag;
         let author = self.world.batch(last)?.post.author;
         let ahead = ready.iter().take_while(|job| job.tag != last).count();
-        (first.post.author == CELEBRITY && author != CELEBRITY).then(|| {
-            format!("{}’s post waits behind {}.", capitalised(&name(author)), count(ahead, "job"))
-        })
+        if first.post.author != CELEBRITY || author == CELEBRITY {
+            return None;
+        }
+        Some(format!("{}’s post waits behind {}.", capitalised(&name(author)), count(ahead, "job")))
     }
 
+    /// The note about the jobs of a post or a deletion.
     fn batch_note(&self, batch: &Batch) -> (String, Target) {
         let author = batch.post.author;
+        let is_copied = self.world.service.is_copied(author);
+        if batch.task == Task::Copy && !is_copied {
+            let words = "One write, no copies. Each reader merges it into the feed instead.";
+            let target = if author == CELEBRITY { Target::Celebrity } else { Target::Phone };
+            return (words.into(), target);
+        }
+        if batch.task == Task::Remove && batch.jobs == 0 && is_copied {
+            let words = "The post is deleted, but no job removes its copies.";
+            return (words.into(), Target::Timeline(READER));
+        }
+
         let words = match (batch.task, batch.took) {
-            (Task::Copy, _) if !self.world.service.is_copied(author) => {
-                let target = if author == CELEBRITY { Target::Celebrity } else { Target::Phone };
-                return (
-                    "One write, no copies. Each reader merges it into the feed instead.".into(),
-                    target,
-                );
-            }
-            (Task::Remove, _) if batch.jobs == 0 && self.world.service.is_copied(author) => {
-                return (
-                    "The post is deleted, but no job removes its copies.".into(),
-                    Target::Timeline(READER),
-                );
-            }
             (_, None) if batch.jobs == 0 => String::new(),
             (Task::Copy, None) => "Fan-out: one job for each timeline.".into(),
             (Task::Remove, None) => "A deletion fans out too: one job for each copy.".into(),

@@ -1,8 +1,10 @@
-//! Paging: the whole feed as it is now, with the place at which the next page begins.
+//! The picture of pagination. The whole feed, as it is now, is a list beside the phone. A
+//! highlighted window shows which rows the offset or the cursor selects, and so which posts are
+//! repeated or skipped.
 
 use super::note::count;
 use super::posts::Shade;
-use super::{Picture, Rooms};
+use super::{Picture, Regions};
 use crate::model::{Post, Start};
 use crate::people::{READER, time_of};
 use crate::world::PAGE;
@@ -18,29 +20,25 @@ const REMARKS_WIDTH: Em = Em(3.0);
 const POST_SHARE: f32 = 0.84;
 
 impl Picture<'_> {
-    pub(super) fn draw_paging(&mut self, Rooms { note, stage, phone }: Rooms) {
+    pub(super) fn draw_paging(&mut self, Regions { note, stage, phone }: Regions) {
         let em = self.em;
         let world = self.world;
         let space = self.sketch.space;
 
         // The start of the page that was loaded last, or on the first page that of the second.
-        let start = world
-            .pages
-            .iter()
-            .skip(1)
-            .next_back()
-            .map(|loaded| loaded.start)
-            .or(world.next_start());
-        let feed = world
-            .service
-            .page(READER, Start::Offset(0), (world.pages.len() + 1) * PAGE + ROWS)
-            .posts;
-        let begins = match start {
+        let latest_later_page = world.pages.iter().skip(1).next_back();
+        let start = latest_later_page.map(|loaded| loaded.start).or(world.next_start());
+        let enough_posts = (world.pages.len() + 1) * PAGE + ROWS;
+        let feed = world.service.page(READER, Start::Offset(0), enough_posts).posts;
+        let page_start = match start {
             Some(Start::Offset(skipped)) => skipped,
             Some(Start::Before(id)) => feed.partition_point(|(post, _)| post.id >= id),
             None => 0,
         };
-        let first = (begins + PAGE + 1).saturating_sub(ROWS);
+
+        // The list scrolls, so that the page and one more row are always visible.
+        let first_visible = (page_start + PAGE + 1).saturating_sub(ROWS);
+
         let [title, body] = stage.rows(space.tiny, [self.sketch.lines(1), Track::rest()]);
         let [margin, list, _] = body.columns(
             0.0,
@@ -50,18 +48,19 @@ impl Picture<'_> {
                 Track::fixed(REMARKS_WIDTH * em),
             ],
         );
-        let row = |place: usize| list.row(place.saturating_sub(first).min(ROWS - 1), ROWS);
+        let row = |place: usize| list.row(place.saturating_sub(first_visible).min(ROWS - 1), ROWS);
 
         let words = Text::soft("the whole feed now, newest first").or("the whole feed now");
         self.sketch.label(
             words,
             Place::starting_at(list.in_row(title).left_middle()).within(phone.x - list.x),
         );
-        let window =
-            margin.union(list.grown(space.small)).in_row(row(begins).union(row(begins + PAGE - 1)));
+        let window = margin
+            .union(list.grown(space.small))
+            .in_row(row(page_start).union(row(page_start + PAGE - 1)));
         let query = start.map(|start| self.draw_window(window, start));
         let mut cells = Vec::new();
-        for (place, (post, _)) in feed.iter().enumerate().skip(first).take(ROWS) {
+        for (place, (post, _)) in feed.iter().enumerate().skip(first_visible).take(ROWS) {
             let cell = row(place).flattened_to(POST_SHARE * row(place).h);
             self.draw_listed_post(cell, *post);
             if start.is_some() {
@@ -70,11 +69,11 @@ impl Picture<'_> {
             cells.push((*post, cell.right_middle()));
         }
 
-        // A deleted post stands beside the list, at the gap that it has left.
+        // A deleted post is marked by a line at the gap that it has left.
         let deleted = world.shown().find(|post| !world.service.exists(*post));
         if let Some(post) = deleted {
             let place = feed.partition_point(|(other, _)| other.id > post.id);
-            if (first..first + ROWS).contains(&place) && place != begins {
+            if (first_visible..first_visible + ROWS).contains(&place) && place != page_start {
                 let end = row(place).top_left().left(ICON * em);
                 self.sketch.line(
                     end,
@@ -134,9 +133,10 @@ impl Picture<'_> {
         if is_skipped || world.repeated.contains(&post) {
             self.sketch.rect(cell, CELL_CORNER * self.em, Style::line(Token::Red, THICK));
         }
-        let remark = match is_skipped {
-            true => Text::soft("skipped").ink(Token::Red),
-            false => Text::soft(if is_new { "new" } else { "" }),
+        let remark = if is_skipped {
+            Text::soft("skipped").ink(Token::Red)
+        } else {
+            Text::soft(if is_new { "new" } else { "" })
         };
         self.sketch.label(remark, Place::right_of(cell));
     }

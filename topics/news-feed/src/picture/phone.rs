@@ -1,7 +1,8 @@
-//! The reader's phone, and the wires on which its posts have come.
+//! The reader's phone. It shows a card for each post of the loaded pages, and a wire to each card
+//! from the list in which the post was found.
 
 use super::Picture;
-use super::posts::{SIGN_RADIUS, SIGN_WIDTH};
+use super::posts::{SYMBOL_RADIUS, SYMBOL_WIDTH};
 use crate::model::{Post, Source};
 use crate::people::{colour, time_of};
 use crate::settings::Show;
@@ -37,7 +38,7 @@ impl Picture<'_> {
         self.sketch.label(Text::name("reader’s feed").or("feed").shrinking(), Place::inside(head));
 
         let has_two = world.pages.len() > 1 || world.settings.show == Show::Pages;
-        let slots = screen.grid(1, 1 + usize::from(has_two), space.small);
+        let slots = screen.grid(1, if has_two { 2 } else { 1 }, space.small);
         let first = world.pages.len().saturating_sub(slots.rows);
         for slot in 0..slots.rows {
             let is_latest = first + slot + 1 == world.pages.len();
@@ -58,6 +59,8 @@ impl Picture<'_> {
         }
     }
 
+    /// Draws a page, or empty places if it is not loaded. Only the latest page has an `origin`, and
+    /// so wires.
     fn draw_page(&mut self, room: Area, loaded: Option<&Loaded>, origin: Option<Origin>) {
         let departure = if self.world.settings.has_timelines() { 0.0 } else { MERGED };
         let progress = loaded.map_or(0.0, |loaded| {
@@ -67,26 +70,29 @@ impl Picture<'_> {
             let row = room.row(place, PAGE);
             let card = row.flattened_to(CARD_SHARE * row.h);
             let shown = loaded.and_then(|loaded| Some((loaded, *loaded.page.posts.get(place)?)));
-            match loaded.and_then(|loaded| loaded.replaced.get(place)) {
-                Some(post) if progress < 1.0 => self.draw_card(card, *post, None),
-                _ if progress < 1.0 || shown.is_none() => self.sketch.rect(
-                    card,
-                    self.card_corner(card),
-                    Style::line(Token::Line, THIN).dashed(),
-                ),
-                _ => {}
+
+            // Until the new post arrives, its place has the post that it replaces, or is empty.
+            let replaced = loaded.and_then(|loaded| loaded.replaced.get(place));
+            if progress < 1.0
+                && let Some(post) = replaced
+            {
+                self.draw_card(card, *post, None);
+            } else if progress < 1.0 || shown.is_none() {
+                let empty = Style::line(Token::Line, THIN).dashed();
+                self.sketch.rect(card, self.card_corner(card), empty);
             }
 
             let Some((loaded, (post, source))) = shown else { continue };
             if let Some(from) = origin.and_then(|origin| origin(post, source)) {
                 self.draw_wire(from, card.left_middle(), post, progress);
             }
-            let fault = match loaded.stale.contains(&post) {
-                true if self.world.service.exists(post) => Some("unfollowed"),
-                true => Some("deleted"),
-                false => {
-                    (origin.is_some() && self.world.repeated.contains(&post)).then_some("again")
-                }
+
+            let fault = if loaded.stale.contains(&post) {
+                Some(if self.world.service.exists(post) { "unfollowed" } else { "deleted" })
+            } else if origin.is_some() && self.world.repeated.contains(&post) {
+                Some("again")
+            } else {
+                None
             };
             if progress >= 1.0 {
                 self.draw_card(card, post, fault);
@@ -109,7 +115,7 @@ impl Picture<'_> {
             // The post stays clear of the time on the card that it leaves.
             at.x = at.x.max(from.x + radius);
             self.sketch.circle(at, radius, Style::filled(hue));
-            self.draw_sign(at, SIGN_RADIUS * self.em, post.author, hue.text_on());
+            self.draw_author_symbol(at, SYMBOL_RADIUS * self.em, post.author, hue.text_on());
         }
     }
 
@@ -125,13 +131,16 @@ impl Picture<'_> {
             None => Style::filled(tint(hue)).outlined(hue, THIN),
         };
         self.sketch.rect(card, self.card_corner(card), style);
+
         let lines = if card.h >= LOWEST_TWO_LINES * em { 2 } else { 1 };
         let inside = card.padded(space.small, 0.0).flattened_to(LINE_HEIGHT * em * lines as f32);
         let time = Text::name(&time_of(post)).small();
-        let (sign, rest) = inside.row(0, lines).split_left(SIGN_WIDTH * em + space.tiny);
+        let (symbol, rest) = inside.row(0, lines).split_left(SYMBOL_WIDTH * em + space.tiny);
         let (left, rest) = rest.split_left(self.sketch.width_of(&time));
-        self.draw_sign(sign.middle(), SIGN_RADIUS * em, post.author, hue);
+        self.draw_author_symbol(symbol.middle(), SYMBOL_RADIUS * em, post.author, hue);
         self.sketch.label(time, Place::left_in(left));
+
+        // The rest of the card names its fault, or has two strokes in place of a text.
         let rest = if lines == 1 { rest } else { inside.row(1, lines) };
         if let Some(fault) = fault.or(is_deleted.then_some("deleted")) {
             self.sketch.label(Text::soft(fault).or("stale").ink(Token::Red), Place::inside(rest));

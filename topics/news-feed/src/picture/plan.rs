@@ -1,4 +1,5 @@
-//! The second picture: the requirements, the estimate, and the map of all parts.
+//! The overview of the design: its requirements, an estimate of its load, and a map of its
+//! components with their current state. Some components link to the explainer that covers them.
 
 use crate::people::{AUTHOR, READER, subject};
 use crate::settings::Settings;
@@ -48,8 +49,7 @@ const BRIEF: Brief = Brief {
     leaves_out: &["Ranking, advertisements and likes", "Photos and videos"],
 };
 
-/// The explainer of queues, with the same workers, and a burst that stands for the celebrity's
-/// post.
+/// A link to the explainer of queues, with the same workers and a burst like the celebrity's post.
 pub fn queue_link(settings: &Settings) -> String {
     let workers = settings.workers.min(MOST_WORKERS_OF_QUEUE);
     let work = JOB_TIME / MS;
@@ -60,7 +60,7 @@ pub fn queue_link(settings: &Settings) -> String {
     )
 }
 
-/// The explainer of caches, with room for the same share of the keys.
+/// A link to the explainer of caches, with room for the same share of the keys.
 pub fn cache_link(settings: &Settings) -> String {
     format!(
         "#/cache?rule=lru&keys={KEYS_OF_CACHE}&capacity={}",
@@ -75,7 +75,7 @@ pub fn plan(world: &World) -> Plan {
         ["Feed", "", "Timelines"],
     ];
     let mut map = Map { seats, ..Map::default() };
-    let with_door = |block: Block, link: &str| Block { door: Some(link.into()), ..block };
+    let with_link = |block: Block, link: &str| Block { door: Some(link.into()), ..block };
     let has_timelines = world.settings.has_timelines();
     let look = if has_timelines { Look::Plain } else { Look::Ghost(Token::Soft) };
     let detail = |number: usize, what: &str| {
@@ -87,9 +87,9 @@ pub fn plan(world: &World) -> Plan {
         Block::new(Sign::People, "Authors", &count(world.settings.users as usize, "user"));
     let authors = map.add(Block { subject: Some(subject(AUTHOR)), ..authors });
     let posting =
-        map.add(with_door(Block::new(Sign::Server, "Post service", "makes ids"), IDS_LINK));
+        map.add(with_link(Block::new(Sign::Server, "Post service", "makes ids"), IDS_LINK));
     let queue = Block::new(Sign::Queue, "Queue", &detail(world.queue.ready.len(), "job"));
-    let queue = map.add(with_door(
+    let queue = map.add(with_link(
         Block { look, subject: Some(QUEUE), ..queue },
         &queue_link(&world.settings),
     ));
@@ -101,9 +101,9 @@ pub fn plan(world: &World) -> Plan {
     let workers =
         map.add(Block { look, load: Some(backlog as f32 / FRESH_WITHIN as f32), ..workers });
     let database =
-        map.add(with_door(Block::new(Sign::Database, "Own posts", "by account"), DATABASE_LINK));
+        map.add(with_link(Block::new(Sign::Database, "Own posts", "by account"), DATABASE_LINK));
     let cache = Block::new(Sign::Cache, "Timelines", &detail(world.service.timelines(), "user"));
-    let cache = map.add(with_door(
+    let cache = map.add(with_link(
         Block { look, subject: Some(subject(READER)), ..cache },
         &cache_link(&world.settings),
     ));
@@ -114,12 +114,13 @@ pub fn plan(world: &World) -> Plan {
     });
 
     // Posts and reads are single events here, so their wires show the latest one.
-    let posted = f64::from(!world.batches.is_empty());
+    let posted = if world.batches.is_empty() { 0.0 } else { 1.0 };
+    let queued = if world.open_jobs > 0 { 1.0 } else { 0.0 };
     let copies = (busy as Micros * SECOND / JOB_TIME) as f64;
-    let timeline_reads = lists.min(has_timelines.into());
+    let timeline_reads = if has_timelines { lists.min(1) } else { 0 };
     map.join(authors, posting, posted);
     map.join(posting, database, posted);
-    map.join(posting, queue, f64::from(world.open_jobs > 0));
+    map.join(posting, queue, queued);
     map.join(queue, workers, copies);
     map.join(workers, cache, copies);
     map.join(cache, feed, timeline_reads as f64);

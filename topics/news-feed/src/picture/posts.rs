@@ -1,4 +1,5 @@
-//! Posts, stacks of them, and their authors. Colour and sign say whose post it is.
+//! The drawings that the pictures of feeds share: a post, a stack of posts, and an account in its
+//! *halo*, a ring with a dot for each follower. A post's colour and symbol show who wrote it.
 
 use super::Picture;
 use crate::model::{Post, User};
@@ -10,6 +11,7 @@ use explainer::words::capitalised;
 use sketch::sizes::{CARD_CORNER, CELL_CORNER, HAIRLINE, THIN};
 use sketch::{Area, Em, Look, Path, Place, Point, Style, Text, WIRE, tint};
 
+/// How prominently a post is drawn.
 #[derive(Clone, Copy, PartialEq)]
 pub enum Shade {
     /// Just written, or on its way.
@@ -25,10 +27,10 @@ pub enum Shade {
 
 /// The turn from one dot of a sunflower to the next.
 pub const GOLDEN_TURN: f32 = 0.381_966;
-/// An author's sign beside a text, and the room that it takes there.
-pub const SIGN_RADIUS: Em = Em(0.28);
-pub const SIGN_WIDTH: Em = Em(0.85);
-/// A lower post has only its author's sign.
+/// The radius of an author's symbol beside a text, and the width that it takes there.
+pub const SYMBOL_RADIUS: Em = Em(0.28);
+pub const SYMBOL_WIDTH: Em = Em(0.85);
+/// A lower post has only its author's symbol.
 const LOWEST_TIMED_POST: Em = Em(0.85);
 /// The height that a stack needs for each post with a time.
 const POST_PITCH: Em = Em(1.06);
@@ -65,32 +67,30 @@ impl Halo {
     const MOST_IN_A_CIRCLE: usize = 30;
 
     fn of(dots: usize) -> Halo {
-        match dots > Halo::MOST_IN_A_CIRCLE {
-            true => Halo {
-                core: 0.4,
-                dot: 0.55 / (dots as f32).sqrt(),
-                inner: 0.48,
-                outer: 1.0,
-                turn: GOLDEN_TURN,
-            },
-            false => Halo {
-                core: 0.64,
-                dot: 0.085,
-                inner: 0.9,
-                outer: 0.9,
-                turn: 1.0 / dots.max(1) as f32,
-            },
+        if dots > Halo::MOST_IN_A_CIRCLE {
+            // Many dots fill a wide ring, like the seeds of a sunflower.
+            let dot = 0.55 / (dots as f32).sqrt();
+            Halo { core: 0.4, dot, inner: 0.48, outer: 1.0, turn: GOLDEN_TURN }
+        } else {
+            let turn = 1.0 / dots.max(1) as f32;
+            Halo { core: 0.64, dot: 0.085, inner: 0.9, outer: 0.9, turn }
         }
     }
 }
 
 impl Picture<'_> {
-    pub(super) fn draw_sign(&mut self, at: Point, radius: f32, user: User, ink: Token) {
+    /// Draws a user's symbol: a dot for the author, a figure for the reader, a star for the
+    /// celebrity, a triangle for the friend, a square for the colleague, and a diamond for anybody
+    /// else.
+    pub(super) fn draw_author_symbol(&mut self, at: Point, radius: f32, user: User, ink: Token) {
         // Every second corner lies at the share `inner` of the others' distance.
         let polygon = |corners: u8, first: f32, inner: f32| {
             let corner = |index: u8| {
-                let out = if index.is_multiple_of(2) { 1.0 } else { inner };
-                at.on_circle(1.25 * radius * out, first + f32::from(index) / f32::from(corners))
+                let distance = if index.is_multiple_of(2) { 1.0 } else { inner };
+                at.on_circle(
+                    1.25 * radius * distance,
+                    first + f32::from(index) / f32::from(corners),
+                )
             };
             Path::through((0..corners).map(corner)).close()
         };
@@ -106,12 +106,13 @@ impl Picture<'_> {
         self.sketch.path(&path, Style::filled(ink));
     }
 
-    /// A post as a card with its author's sign. A large card that matters also has the time.
+    /// Draws a post as a card with its author's symbol, and its time if it is prominent and large
+    /// enough.
     pub(super) fn draw_post(&mut self, area: Area, post: Post, shade: Shade) {
         let em = self.em;
         let hue = colour(post.author);
         let corner = (area.h / 4.0).min(CELL_CORNER * em);
-        let (style, sign, ink) = match shade {
+        let (style, symbol_ink, ink) = match shade {
             Shade::Full => (Style::filled(hue), hue.text_on(), hue.text_on()),
             Shade::Pale => (Style::filled(tint(hue)), hue, Token::Ink),
             Shade::Grey => (Style::filled(tint(Token::Soft)), Token::Card, Token::Soft),
@@ -124,23 +125,25 @@ impl Picture<'_> {
         };
         self.sketch.rect(area, corner, Style::filled(Token::Card));
         self.sketch.rect(area, corner, style);
+
         let time = Text::soft(&time_of(post)).ink(ink);
         let time = if shade == Shade::Full { time.bold() } else { time };
-        let radius = (area.shorter_side() / 4.0).min(SIGN_RADIUS * em);
-        let width = SIGN_WIDTH * em + self.sketch.width_of(&time);
+        let radius = (area.shorter_side() / 4.0).min(SYMBOL_RADIUS * em);
+        let width = SYMBOL_WIDTH * em + self.sketch.width_of(&time);
         let is_quiet = shade == Shade::Grey
             || (shade == Shade::Pale && self.world.settings.show != Show::Pages);
-        if is_quiet || area.w < width + self.sketch.space.medium || area.h < LOWEST_TIMED_POST * em
-        {
-            return self.draw_sign(area.middle(), radius, post.author, sign);
+        let is_too_small =
+            area.w < width + self.sketch.space.medium || area.h < LOWEST_TIMED_POST * em;
+        if is_quiet || is_too_small {
+            return self.draw_author_symbol(area.middle(), radius, post.author, symbol_ink);
         }
 
-        let (left, right) = area.narrowed_to(width).split_left(SIGN_WIDTH * em);
-        self.draw_sign(left.middle().left(HAIRLINE), radius, post.author, sign);
+        let (left, right) = area.narrowed_to(width).split_left(SYMBOL_WIDTH * em);
+        self.draw_author_symbol(left.middle().left(HAIRLINE), radius, post.author, symbol_ink);
         self.sketch.label(time, Place::left_in(right));
     }
 
-    /// A post is full while it is its author's latest of this run.
+    /// A post has its full colour while it is its author's latest of this run.
     pub(super) fn shade_of(&self, post: Post) -> Shade {
         match self.world.last_post(post.author) {
             Some(batch) if batch.post == post => Shade::Full,
@@ -148,7 +151,7 @@ impl Picture<'_> {
         }
     }
 
-    /// The ground of the database or the cache. Returns its inside.
+    /// Draws the background of the database or the cache. Returns its inside.
     pub(super) fn draw_store(&mut self, area: Area) -> Area {
         self.sketch.rect(
             area,
@@ -159,7 +162,7 @@ impl Picture<'_> {
     }
 
     /// The open box of a list.
-    pub(super) fn draw_cup(&mut self, area: Area) {
+    pub(super) fn draw_open_box(&mut self, area: Area) {
         const RIM: f32 = 0.2;
         let corners =
             [area.point(0.0, RIM), area.bottom_left(), area.bottom_right(), area.point(1.0, RIM)];
@@ -173,7 +176,7 @@ impl Picture<'_> {
 
     /// An account's newest posts in a stack.
     pub(super) fn draw_own_posts(&mut self, stack: Area, account: User, rows: usize) -> Drawn {
-        self.draw_cup(stack);
+        self.draw_open_box(stack);
         let mut cells = Vec::new();
         for (row, post) in self.world.service.posts(account).iter().rev().take(rows).enumerate() {
             self.draw_post(cell(stack, row, rows), *post, self.shade_of(*post));
@@ -195,10 +198,10 @@ impl Picture<'_> {
         let dots = self.world.followers(account).min(Halo::MOST_DOTS);
         let halo = Halo::of(dots);
         let place = |dot: usize| {
-            let out =
+            let distance =
                 lerp(halo.inner * halo.inner, halo.outer * halo.outer, dot as f32 / dots as f32)
                     .sqrt();
-            centre.on_circle(radius * out, (dot as f32 * halo.turn).fract())
+            centre.on_circle(radius * distance, (dot as f32 * halo.turn).fract())
         };
 
         let copies = self.world.last_post(account).map_or(0, |batch| batch.done);
@@ -213,7 +216,7 @@ impl Picture<'_> {
         self.sketch.circle(centre, core, Look::Solid(hue).style());
         match account {
             people::AUTHOR => self.sketch.person(centre, core, hue.text_on()),
-            _ => self.draw_sign(centre, core / 2.0, account, hue.text_on()),
+            _ => self.draw_author_symbol(centre, core / 2.0, account, hue.text_on()),
         }
 
         if let Some(role) = people::role(account) {

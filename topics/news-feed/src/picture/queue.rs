@@ -32,16 +32,14 @@ impl Picture<'_> {
             Style::filled(Token::Wash).outlined(Token::Soft, THIN),
         );
         let room = queue.inset(padding);
-        match self.world.queue.ready.len() {
-            0 => self
-                .sketch
-                .label(Text::soft("queue of jobs: empty").or("queue"), Place::inside(room)),
-            jobs if jobs as f32 * (NARROWEST_JOB * self.em + self.sketch.space.medium)
-                <= room.w =>
-            {
-                self.draw_jobs(room)
-            }
-            _ => self.draw_pressed_jobs(room),
+        let jobs = self.world.queue.ready.len();
+        let needed_width = jobs as f32 * (NARROWEST_JOB * self.em + self.sketch.space.medium);
+        if jobs == 0 {
+            self.sketch.label(Text::soft("queue of jobs: empty").or("queue"), Place::inside(room));
+        } else if needed_width <= room.w {
+            self.draw_jobs(room);
+        } else {
+            self.draw_jobs_by_post(room);
         }
     }
 
@@ -58,8 +56,8 @@ impl Picture<'_> {
         }
     }
 
-    /// Jobs that do not fit one by one are pressed together, post by post.
-    fn draw_pressed_jobs(&mut self, room: Area) {
+    /// If the jobs do not fit one by one, draws a bar for each run of jobs that belong to one post.
+    fn draw_jobs_by_post(&mut self, room: Area) {
         /// What a post's width gets besides the root of its jobs, so that a small post can be seen
         /// behind a large one.
         const LEAST_WEIGHT: f32 = 4.0;
@@ -99,6 +97,8 @@ impl Picture<'_> {
         let line = area.top_part(largest).moved(0.0, self.sketch.space.medium);
         let row = line.right_part((line.w - width).min(2.0 * largest * workers as f32));
         self.sketch.label(name, Place::left_of(row));
+
+        // Each worker is a ring that fills as its job proceeds, with a wire to the job's timeline.
         for (index, job) in world.workers.iter().enumerate() {
             let disc = row.column(index, workers).padded(HAIRLINE, 0.0).fitted(1.0);
             let radius = disc.w / 2.0;
@@ -110,9 +110,15 @@ impl Picture<'_> {
                 self.sketch.circle(disc.middle(), radius - HAIRLINE, Style::line(WIRE, THIN));
                 continue;
             };
+
             let done = between(self.at, job.started, job.started + JOB_TIME);
             self.sketch.timer_ring(disc.middle(), radius, done, job_colour(batch));
-            self.draw_sign(disc.middle(), radius / 3.0, batch.post.author, job_colour(batch));
+            self.draw_author_symbol(
+                disc.middle(),
+                radius / 3.0,
+                batch.post.author,
+                job_colour(batch),
+            );
             let goal = timelines.stack(job.user).map_or(timelines.elsewhere, Area::top_middle);
             self.draw_copy(
                 disc.bottom_middle(),

@@ -1,5 +1,7 @@
-//! All accounts by their number of followers, and under them, on the same axis, what each threshold
-//! would cost.
+//! The picture of the threshold above which an account's posts are not copied. Its horizontal axis
+//! is the number of followers. At the top, each account is a dot in a pile. Below are two curves
+//! (*lanes*) of what a threshold at each point would cost: the longest fan-out, and the lists read
+//! for a feed. The threshold is a vertical line, which the reader can drag.
 
 use super::Picture;
 use crate::people::{CELEBRITY, colour, label, subject};
@@ -54,6 +56,7 @@ impl Scale {
     }
 }
 
+/// Turns a drag into a new threshold.
 pub struct DraggedThreshold;
 
 impl Strokes<World> for DraggedThreshold {
@@ -121,9 +124,10 @@ impl Picture<'_> {
 
         // Without timelines, there is none to read.
         let is_on_read = !world.settings.has_timelines() && dragged.is_none();
-        let read = |cost: &Cost| match is_on_read {
-            true => (cost.lists, number(world.settings.follows + 1)),
-            false => (cost.lists, quantity(cost.lists)),
+        let read = |cost: &Cost| {
+            let words =
+                if is_on_read { number(world.settings.follows + 1) } else { quantity(cost.lists) };
+            (cost.lists, words)
         };
         if shows_costs {
             self.draw_lane(lists, scale, threshold, ("Lists per feed", MERGED), &read);
@@ -147,15 +151,13 @@ impl Picture<'_> {
     /// A note on the largest account that is still copied.
     fn point_at_tail(&mut self, piles: Area, scale: Scale, threshold: u32) {
         let Some(largest) =
-            self.world.tail.0.iter().rfind(|followers| **followers <= threshold.into())
+            self.world.tail.followers.iter().rfind(|followers| **followers <= threshold.into())
         else {
             return;
         };
-        let band = piles
-            .row(2, 5)
-            .left_part(scale.x(threshold.into()) - piles.x - self.em)
-            .split_left(piles.w / 2.0)
-            .1;
+        let before_threshold =
+            piles.row(2, 5).left_part(scale.x(threshold.into()) - piles.x - self.em);
+        let (_, band) = before_threshold.split_left(piles.w / 2.0);
         let words = Text::note("Few accounts are this large.").or("Tail").optional();
         let above_dot = piles.bottom() - 3.0 * (DOT_RADIUS * self.em);
         self.sketch.note(band, words, Point::new(scale.x(*largest).min(band.right()), above_dot));
@@ -164,10 +166,8 @@ impl Picture<'_> {
     fn draw_axis(&mut self, origin: Point, numbers: Area, scale: Scale) {
         let style = Style::line(WIRE, THIN);
         self.sketch.line(origin, origin.right(scale.width), style);
-        for tick in [1, 10, 100, 1_000]
-            .into_iter()
-            .filter(|tick| *tick <= self.world.settings.users as usize)
-        {
+        let users = self.world.settings.users as usize;
+        for tick in [1, 10, 100, 1_000].into_iter().filter(|tick| *tick <= users) {
             let at = Point { x: scale.x(tick as u64), ..origin };
             self.sketch.line(at, Point { y: numbers.y, ..at }, style);
             let words = if tick == 1 {
@@ -179,20 +179,20 @@ impl Picture<'_> {
         }
     }
 
-    /// Marks the thresholds with which no fan-out takes longer than we have promised.
+    /// Shades the thresholds with which no fan-out takes longer than `FRESH_WITHIN`.
     fn draw_promise(&mut self, lane: Area, scale: Scale) {
         let world = self.world;
         let is_kept = |followers: &u64| {
             world.tail.cost(*followers as u32, world.settings.workers).longest_fan_out
                 <= FRESH_WITHIN
         };
-        let Some(&too_many) = world.tail.0.get(world.tail.0.partition_point(is_kept)) else {
+        let Some(&too_many) =
+            world.tail.followers.get(world.tail.followers.partition_point(is_kept))
+        else {
             return;
         };
-        let kept = lane
-            .left_part(scale.x(too_many.saturating_sub(1)) - lane.x)
-            .split_top(PILL_HEIGHT * self.em)
-            .1;
+        let fast_enough = lane.left_part(scale.x(too_many.saturating_sub(1)) - lane.x);
+        let (_, kept) = fast_enough.split_top(PILL_HEIGHT * self.em);
         self.sketch.rect(kept, 0.0, Style::filled(tint(Token::Green)));
         let words = Text::soft("within the promised 5 s").or("within 5 s");
         self.sketch.label(words, Place::inside(kept));
@@ -207,7 +207,7 @@ impl Picture<'_> {
         let width = area.w / COLUMNS;
         let left_of =
             |followers: u64| edge + width * (((scale.x(followers) - edge) / width).ceil() - 1.0);
-        let piles = || world.tail.0.chunk_by(|a, b| a == b || left_of(*a) == left_of(*b));
+        let piles = || world.tail.followers.chunk_by(|a, b| a == b || left_of(*a) == left_of(*b));
         let highest = piles().map(<[u64]>::len).max().unwrap_or(1);
 
         // Alone in its column, the celebrity has only its star.
@@ -228,7 +228,7 @@ impl Picture<'_> {
         }
 
         let merged = if threshold == 0 {
-            world.tail.0.len()
+            world.tail.followers.len()
         } else {
             world.tail.cost(threshold, 1).merged_accounts
         };
@@ -239,11 +239,8 @@ impl Picture<'_> {
                 .ink(hue)
         };
 
-        let key = key(world.tail.0.len() - merged, " copied", COPIED).over(key(
-            merged,
-            " merged on read",
-            MERGED,
-        ));
+        let copied = world.tail.followers.len() - merged;
+        let key = key(copied, " copied", COPIED).over(key(merged, " merged on read", MERGED));
         let before_line = area.left_part(edge - area.x - self.sketch.space.medium);
         let place = Place::aligned_in(area, 1.0, 0.0).or(Place::aligned_in(before_line, 1.0, 0.0));
         self.sketch.label(key, place.within(area.w / 2.0));
@@ -251,12 +248,13 @@ impl Picture<'_> {
         let x = left_of(world.followers(CELEBRITY) as u64) + width / 2.0;
         let star = Area::of_disc(Point::new(x, area.bottom() - em), BADGE_RADIUS * em);
         self.sketch.hit_area(star, subject(CELEBRITY), &label(CELEBRITY));
-        self.draw_sign(star.middle(), star.w / 2.0 - THIN, CELEBRITY, colour(CELEBRITY));
+        self.draw_author_symbol(star.middle(), star.w / 2.0 - THIN, CELEBRITY, colour(CELEBRITY));
         self.sketch
             .label(Text::soft("celebrity").on_patch(), Place::above(star.moved(star.w / 4.0, 0.0)));
     }
 
-    /// A cost for each threshold, with its value at the present one.
+    /// Draws the curve of a cost over all thresholds, and marks the present one. `measure` gives
+    /// the cost's value and its wording.
     fn draw_lane(
         &mut self,
         area: Area,
@@ -268,14 +266,16 @@ impl Picture<'_> {
         let world = self.world;
         let (head, plot) = area.split_top(PILL_HEIGHT * self.em);
         let cost = |threshold: u32| measure(&world.tail.cost(threshold, world.settings.workers));
-        let top = cost(0).0.max(cost(u32::MAX).0).max(1.0);
+        let value_at = |threshold: u32| cost(threshold).0;
+        let top = value_at(0).max(value_at(u32::MAX)).max(1.0);
         let point =
             |x: f32, value: f64| Point::new(x, plot.bottom() - plot.h * (value / top) as f32);
         let xs = (0..=CURVE_POINTS)
             .map(|point| plot.x + plot.w * f32::from(point) / f32::from(CURVE_POINTS));
-        let curve = Path::through(xs.map(|x| point(x, cost(scale.followers_at(x)).0)));
-        let ground = curve.clone().line_to(plot.bottom_right()).line_to(plot.bottom_left()).close();
-        self.sketch.path(&ground, Style::filled(tint(hue)));
+        let curve = Path::through(xs.map(|x| point(x, value_at(scale.followers_at(x)))));
+        let under_curve =
+            curve.clone().line_to(plot.bottom_right()).line_to(plot.bottom_left()).close();
+        self.sketch.path(&under_curve, Style::filled(tint(hue)));
         self.sketch.path(&curve, Style::line(hue, MEDIUM));
 
         let (value, words) = cost(threshold);

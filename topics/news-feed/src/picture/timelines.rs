@@ -1,4 +1,6 @@
-//! The cache, with the timelines of the author's followers.
+//! The cache in the picture of fan-out. It has a stack of posts for each timeline: those of the
+//! followers A to K (the *lettered* ones) on the left, three dots for all others, and the reader's
+//! on the right.
 
 use super::Picture;
 use super::posts::{Drawn, Shade, cell, stack_in};
@@ -30,10 +32,11 @@ pub struct Timelines {
 impl Timelines {
     /// The stack of a user's timeline, if it is in the picture.
     pub fn stack(&self, user: User) -> Option<Area> {
-        let place = LETTERED.take(self.shown).position(|other| other == user);
-        let column = place.map(|place| self.lettered.column(place, self.shown));
-        let stack = column.map(stack_in);
-        if user == READER { Some(self.reader.stack) } else { stack }
+        if user == READER {
+            return Some(self.reader.stack);
+        }
+        let place = LETTERED.take(self.shown).position(|other| other == user)?;
+        Some(stack_in(self.lettered.column(place, self.shown)))
     }
 
     /// The point on the cache's edge under a timeline.
@@ -91,11 +94,17 @@ impl Picture<'_> {
         timelines
     }
 
+    /// Draws a user's timeline, or a dashed outline if the cache lacks it. Returns where its posts
+    /// are.
     fn draw_timeline(&mut self, stack: Area, user: User) -> Vec<(Post, Area)> {
         let world = self.world;
-        let is_being_rebuilt = self.shown_since(world.last_action) < 1.0
-            && matches!(world.latest, Latest::Visit { user: visitor, was_rebuilt: true, .. } if visitor == user);
-        let Some(timeline) = world.service.timeline(user).filter(|_| !is_being_rebuilt) else {
+        let was_just_rebuilt = match world.latest {
+            Latest::Visit { user: visitor, was_rebuilt, .. } => was_rebuilt && visitor == user,
+            _ => false,
+        };
+        let is_being_rebuilt = was_just_rebuilt && self.shown_since(world.last_action) < 1.0;
+        let timeline = if is_being_rebuilt { None } else { world.service.timeline(user) };
+        let Some(timeline) = timeline else {
             self.sketch.rect(
                 stack.inset(HAIRLINE),
                 CELL_CORNER * self.em,
@@ -103,24 +112,28 @@ impl Picture<'_> {
             );
             return Vec::new();
         };
-        self.draw_cup(stack);
+        self.draw_open_box(stack);
         let rows = self.rows_in(stack).clamp(2, PAGE);
 
         // A copy that is still to come keeps its place free.
         let coming = world.next_copy_for(user).filter(|post| !timeline.posts().contains(post));
         let gap = coming
             .map_or(rows, |post| timeline.posts().partition_point(|other| other.id > post.id));
-        if let Some(post) = coming.filter(|_| gap < rows) {
+        if gap < rows
+            && let Some(post) = coming
+        {
             self.draw_post(cell(stack, gap, rows), post, Shade::Dashed);
         }
 
         let places = (0..rows).filter(|row| *row != gap).map(|row| cell(stack, row, rows));
         let cells: Vec<_> = timeline.posts().iter().copied().zip(places).collect();
         for (post, cell) in &cells {
-            let shade = match world.service.belongs(user, *post) {
-                false => Shade::Stale,
-                true if user == READER || world.is_of_this_run(*post) => self.shade_of(*post),
-                true => Shade::Grey,
+            let shade = if !world.service.belongs(user, *post) {
+                Shade::Stale
+            } else if user == READER || world.is_of_this_run(*post) {
+                self.shade_of(*post)
+            } else {
+                Shade::Grey
             };
             self.draw_post(*cell, *post, shade);
         }

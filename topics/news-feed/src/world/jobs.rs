@@ -1,4 +1,5 @@
-//! The fan-out: one job in the queue for each timeline, and the workers that take them.
+//! The fan-out in simulated time. A post or a deletion becomes a [`Batch`] with one job for each
+//! timeline. The jobs travel to a queue, from which workers take them one at a time.
 
 use super::{FRESH_WITHIN, JOB_TIME, Latest, QUEUE, TRAVEL, Timer, World};
 use crate::model::{Post, User};
@@ -65,10 +66,12 @@ impl World {
         batch.map(|batch| batch.post)
     }
 
+    /// Whether a post was written during the run, and not in the history before it.
     pub fn is_of_this_run(&self, post: Post) -> bool {
         clock_ms(post) >= START_MS
     }
 
+    /// Sends a job for each of these users' timelines to the queue.
     pub fn begin_batch(
         &mut self,
         at: Micros,
@@ -100,6 +103,7 @@ impl World {
         }
     }
 
+    /// Notes that the feeds with this account's posts must be compared with the plain query again.
     pub fn mark_changed(&mut self, at: Micros, account: User) {
         if self.settings.has_timelines() && !self.unchecked.contains(&account) {
             self.unchecked.push(account);
@@ -107,6 +111,7 @@ impl World {
         self.check_feeds(at);
     }
 
+    /// Puts a batch's jobs into the queue, and lets idle workers begin.
     pub(super) fn enqueue(&mut self, at: Micros, batch: u32, users: &[User]) {
         let followers = self.batch(batch).map_or(0, |batch| self.followers(batch.post.author));
         let is_urgent = self.settings.has_priority && followers <= SMALL_ACCOUNT;
@@ -120,11 +125,13 @@ impl World {
         }
     }
 
+    /// Gives a worker the next job, if it is idle and there is one.
     fn take_job(&mut self, at: Micros, worker: usize) {
-        if let Some(idle @ None) = self.workers.get_mut(worker)
+        if let Some(job) = self.workers.get_mut(worker)
+            && job.is_none()
             && let Some(request) = self.queue.pop(QueueType::Classic)
         {
-            *idle = Some(Job { batch: request.tag, user: request.user.into(), started: at });
+            *job = Some(Job { batch: request.tag, user: request.user.into(), started: at });
             self.timers.schedule(at + JOB_TIME, Timer::Done(worker));
         }
     }
@@ -144,10 +151,8 @@ impl World {
         self.take_job(at, worker);
 
         let post = || format!("{}’s post of {}", name(batch.post.author), time_of(batch.post));
-        if batch.task == Task::Copy
-            && age > FRESH_WITHIN
-            && !self.violations.contains(Invariant::Fresh)
-        {
+        let is_late = batch.task == Task::Copy && age > FRESH_WITHIN;
+        if is_late && !self.violations.contains(Invariant::Fresh) {
             let why = format!("A copy of {} has taken {}.", post(), duration(age));
             self.violations.add_with(Invariant::Fresh, at, || why.clone());
             self.report(at, Tone::Bad, "Copies are late", why, Some(QUEUE));

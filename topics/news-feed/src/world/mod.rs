@@ -1,4 +1,7 @@
-//! The service in simulated time: the queue and its workers, the reader's phone, and the checks.
+//! The simulation: the feed service of `model`, with a queue and workers that deliver its copies
+//! over time (`jobs`), and the phone of one user, called the reader. Whenever no job is open, the
+//! changed feeds are compared with the *plain query*, which merges the accounts' own posts and uses
+//! no timeline.
 
 mod jobs;
 mod network;
@@ -54,6 +57,7 @@ pub const SHOWN_FOR: Micros = SECOND;
 const END: Micros = 600 * SECOND;
 /// The last moment for actions.
 pub const LATEST: Micros = 3_600 * SECOND;
+/// The promised time within which a post reaches every timeline.
 pub const FRESH_WITHIN: Micros = 5 * SECOND;
 const TRAFFIC_EVERY: Micros = 3 * SECOND;
 
@@ -107,10 +111,12 @@ pub struct World {
     pub open_jobs: usize,
     /// The pages on the reader's phone.
     pub pages: Vec<Loaded>,
+    /// The posts that pagination has shown twice, and those that it has left out.
     pub repeated: Vec<Post>,
     pub skipped: Vec<Post>,
     /// Whether the reader's newest post was missing from the page that was loaded last.
     pub lacks_own_post: bool,
+    /// The hops so far of the search for friends of friends.
     pub hops: Vec<Hop>,
     /// The people of “Graph queries”, if that is the picture.
     pub network: Option<Network>,
@@ -141,6 +147,8 @@ impl Simulation for World {
         let tail = Rc::new(Tail::of(&graph));
         let rules = settings.rules();
         let mut service = Service::new(graph, &history, rules);
+
+        // The cache starts with the timelines of the users who have visited last.
         let visitors = people::by_last_visit(settings.users);
         for user in visitors.iter().skip(visitors.len().saturating_sub(rules.timelines as usize)) {
             service.open(*user);
@@ -220,28 +228,28 @@ impl World {
 
         let text = match self.settings.design {
             Design::Mixed => "The curves show what a threshold at each place would cost.",
-            _ if self.settings.has_timelines() => {
-                "Every post is copied, as with a threshold at the far right."
-            }
-            _ => "No post is copied, as with a threshold at the far left.",
+            Design::Write => "Every post is copied, as with a threshold at the far right.",
+            Design::Read => "No post is copied, as with a threshold at the far left.",
         };
         ("All accounts, by their followers", text.into())
     }
 
     /// The moment from which nothing more happens in the service.
     pub fn idle_from(&self) -> Micros {
-        let rounds =
-            (self.open_jobs - self.workers.iter().flatten().count()).div_ceil(self.workers.len());
+        let jobs_under_way = self.workers.iter().flatten().count();
+        let rounds = (self.open_jobs - jobs_under_way).div_ceil(self.workers.len());
         let drained = self.timers.last_at().unwrap_or(0) + rounds as Micros * JOB_TIME;
         let last_event = self.events.last().map_or(0, |event| event.at);
         let searched = self
             .network
             .as_ref()
             .map_or(0, |network| network.time_after(network.search.levels.len()));
-        let done = drained.max(searched).max(last_event);
-        done.max(self.last_action + SHOWN_FOR).max(if self.settings.is_busy() { END } else { 0 })
+        let action_shown = self.last_action + SHOWN_FOR;
+        let traffic_ends = if self.settings.is_busy() { END } else { 0 };
+        drained.max(searched).max(last_event).max(action_shown).max(traffic_ends)
     }
 
+    /// The checks that apply to the picture and the design.
     pub fn claims(&self) -> Vec<Invariant> {
         match (self.settings.has_posts(), self.settings.has_timelines()) {
             (true, true) => {
@@ -277,14 +285,16 @@ impl World {
         if self.pages.len() <= 1 && self.settings.show == Show::Feed {
             self.load(at, Start::Offset(0), Tone::Minor);
         }
-        let authors = [Role::Author, Role::Friend, Role::Colleague, Role::Celebrity];
 
-        // A celebrity whose posts are copied would block the queue for minutes. That is left to the
-        // reader.
-        let choices = authors.len() as u64 - u64::from(self.service.is_copied(CELEBRITY));
-        let author = authors
-            .get((at / TRAFFIC_EVERY % choices) as usize)
-            .map_or(READER, |role| *role as User);
+        // The accounts post in turn. A celebrity whose posts are copied would block the queue for
+        // minutes, so that is left to the reader.
+        let authors: &[Role] = if self.service.is_copied(CELEBRITY) {
+            &[Role::Author, Role::Friend, Role::Colleague]
+        } else {
+            &[Role::Author, Role::Friend, Role::Colleague, Role::Celebrity]
+        };
+        let turn = at / TRAFFIC_EVERY % authors.len() as u64;
+        let author = authors.get(turn as usize).map_or(READER, |role| *role as User);
         // A full queue refuses the post, and the traffic goes on.
         self.post(at, author, Tone::Minor).ok();
         if at + TRAFFIC_EVERY < END {
@@ -298,11 +308,9 @@ impl World {
             return;
         }
         for account in std::mem::take(&mut self.unchecked) {
-            let users = [READER, account]
-                .into_iter()
-                .chain(self.service.graph().followers(account).iter().copied());
-            if let Some((user, post)) =
-                users.filter_map(|user| Some((user, self.wrong_post(user)?))).next()
+            let followers = self.service.graph().followers(account).iter().copied();
+            let mut users = [READER, account].into_iter().chain(followers);
+            if let Some((user, post)) = users.find_map(|user| Some((user, self.wrong_post(user)?)))
             {
                 let user = people::name(user);
                 let author = people::name(post.author);
@@ -319,9 +327,9 @@ impl World {
     pub fn wrong_post(&self, user: User) -> Option<Post> {
         let page = self.service.page(user, Start::Offset(0), PAGE).posts;
         let plain = self.service.plain(user, Start::Offset(0), PAGE);
-        let pairs = (0..PAGE)
-            .map(|place| (page.get(place).map(|shown| shown.0), plain.get(place).copied()));
-        let (shown, right) = pairs.into_iter().find(|(shown, right)| shown != right)?;
+        let shown_at = |place: usize| page.get(place).map(|(post, _)| *post);
+        let mut pairs = (0..PAGE).map(|place| (shown_at(place), plain.get(place).copied()));
+        let (shown, right) = pairs.find(|(shown, right)| shown != right)?;
         shown.into_iter().chain(right).max_by_key(|post| post.id)
     }
 

@@ -111,6 +111,7 @@ impl Network {
 }
 
 impl World {
+    /// Starts a search around the person with this number (from 1), or for a path to that person.
     pub fn pick(&mut self, at: Micros, number: u32) -> Result<(), String> {
         let network = self
             .network
@@ -138,10 +139,14 @@ impl World {
         Ok(())
     }
 
+    /// Completes the hops that end by this moment.
     pub(super) fn advance_search(&mut self, to: Micros) {
         while let Some(network) = &mut self.network {
             let at = network.time_after(network.hops_made + 1);
-            let Some(level) = network.level_under_way().filter(|_| at <= to) else { return };
+            if at > to {
+                return;
+            }
+            let Some(level) = network.level_under_way() else { return };
             let lists = count(level.read.len(), "friend list");
             let found = count(level.found.len(), "new user");
             network.hops_made += 1;

@@ -1,4 +1,5 @@
-//! What a search costs on one machine: the lists that it reads, or its lookups in an index.
+//! The strip under the network, which shows what a search costs on one machine: a small card for
+//! each friend list that it reads, or a tree for the index in which it looks people up.
 
 use super::{NetworkPicture, colour_of};
 use crate::communities::{PEOPLE, home};
@@ -16,14 +17,16 @@ const WIDEST_LIST: Em = Em(1.1);
 const LIST_SIZE: f32 = 0.8;
 /// The heights of the lines on a list's card, and their two ends, as shares of the card.
 const LIST_LINES: [f32; 3] = [0.27, 0.5, 0.73];
-const LIST_LINE_ENDS: (f32, f32) = (0.22, 0.78);
+const LIST_LINE_START: f32 = 0.22;
+const LIST_LINE_END: f32 = 0.78;
 /// The pages on each level of the index, from the root.
 const INDEX_PAGES: [usize; 3] = [1, 4, 16];
 /// A page of the index, as a share of a leaf's room.
 const PAGE_SIZE: f32 = 0.55;
 
 impl NetworkPicture<'_> {
-    /// A card for each list. A search from both ends has that from one end above it.
+    /// Draws a card for each list read. A search from both ends gets a second row, to compare with
+    /// one end.
     pub(super) fn draw_lists(&mut self, area: Area) {
         let network = self.network;
         let line = LINE_HEIGHT * self.sketch.em;
@@ -60,8 +63,8 @@ impl NetworkPicture<'_> {
             self.sketch.rect(card, THIN, Style::filled(*ink));
             for y in LIST_LINES {
                 lines = lines
-                    .jump_to(card.point(LIST_LINE_ENDS.0, y))
-                    .line_to(card.point(LIST_LINE_ENDS.1, y));
+                    .jump_to(card.point(LIST_LINE_START, y))
+                    .line_to(card.point(LIST_LINE_END, y));
             }
         }
 
@@ -74,6 +77,8 @@ impl NetworkPicture<'_> {
     pub(super) fn draw_index(&mut self, area: Area) {
         let [.., leaves] = INDEX_PAGES;
         let depth = INDEX_PAGES.len();
+
+        // The page on this level that is on the way from the root to a leaf.
         let page = |level: usize, leaf: usize| {
             let room = area
                 .row(depth - 1 - level, depth)
@@ -95,6 +100,7 @@ impl NetworkPicture<'_> {
             used.push(leaf);
         }
 
+        // The whole tree in grey, and over it the paths that lookups have taken.
         let all = (0..leaves).map(|leaf| (leaf, Token::Line));
         for (leaf, colour) in all.chain(used.into_iter().map(|leaf| (leaf, INDEX_COLOUR))) {
             let pages = (0..depth).map(|level| page(level, leaf));
@@ -102,7 +108,9 @@ impl NetworkPicture<'_> {
                 &Path::through(pages.clone().map(|page| page.middle())),
                 Style::line(colour, THIN),
             );
-            pages.for_each(|page| self.sketch.rect(page, THIN, Style::filled(colour)));
+            for page in pages {
+                self.sketch.rect(page, THIN, Style::filled(colour));
+            }
         }
 
         self.sketch.label(

@@ -1,5 +1,5 @@
-//! Graph queries: people, their friendships, and a search that spreads over them. Below them is
-//! what it costs.
+//! The picture of graph queries. People are discs and friendships are lines, over which a search
+//! spreads hop by hop from person A (and, for a path, perhaps from B). Below them is what it costs.
 
 mod costs;
 mod people;
@@ -32,7 +32,7 @@ struct NetworkPicture<'a> {
     progress: f32,
     /// How far the people have moved from the map to their shards, from 0 to 1.
     moved: f32,
-    /// Where each person stands.
+    /// Where each person is drawn.
     places: Vec<Point>,
     radius: f32,
 }
@@ -77,38 +77,57 @@ pub fn draw(sketch: &mut Sketch, settings: &Settings, network: &Network, at: Mic
     picture.draw_legend(legend);
 }
 
-/// What the search has come to, in a sentence or two.
+/// The state of the search, in a sentence or two.
 pub fn summary(settings: &Settings, network: &Network) -> String {
+    if network.target == Some(network.start) {
+        return "A is also B. Press somebody else.".into();
+    }
+
     let hops = network.levels().len();
-    let lists = count(network.lists(), "list");
     let is_running = network.level_under_way().is_some();
-    let is_waiting = !is_running && hops == 0;
+    match (is_running, hops) {
+        (false, 0) if settings.has_shards() => "Each colour is a community of friends.".into(),
+        (false, 0) => format!("{PEOPLE} people and their friendships."),
+        (true, 0) => question(settings.query).into(),
+        (true, _) => {
+            format!("After {}: {} read.", count(hops, "hop"), count(network.lists(), "list"))
+        }
+        (false, _) => result(settings, network),
+    }
+}
+
+fn question(query: Query) -> &'static str {
+    match query {
+        Query::Path => "How is A connected to B?",
+        Query::Suggest => "Whom might A know?",
+        Query::Circle => "Who is within three hops of A?",
+    }
+}
+
+/// What a finished search has cost in its store or, in the app's memory, what it has found.
+fn result(settings: &Settings, network: &Network) -> String {
+    if settings.query == Query::Path && network.path().is_empty() {
+        return "No path leads from A to B.".into();
+    }
+
+    let hops = count(network.levels().len(), "hop");
+    let lists = count(network.lists(), "list");
+    if settings.has_shards() {
+        let requests = count(network.requests(settings.batching).len(), "request");
+        let shards = count(network.shards_asked(), "shard");
+        return format!("{hops}: {lists}, in {requests} to {shards}.");
+    }
+    if settings.store != Store::Memory {
+        let store = if settings.store == Store::Table { "Table" } else { "Graph database" };
+        let lookups = count(network.index_lookups(settings.store).len(), "index lookup");
+        return format!("{store}: {lists}, {lookups}.");
+    }
+
     match settings.query {
-        _ if network.target == Some(network.start) => "A is also B. Press somebody else.".into(),
-        _ if is_waiting && settings.has_shards() => "Each colour is a community of friends.".into(),
-        _ if is_waiting => format!("{PEOPLE} people and their friendships."),
-        Query::Path if hops == 0 => "How is A connected to B?".into(),
-        Query::Suggest if hops == 0 => "Whom might A know?".into(),
-        Query::Circle if hops == 0 => "Who is within three hops of A?".into(),
-        _ if is_running => format!("After {}: {lists} read.", count(hops, "hop")),
-        Query::Path if network.path().is_empty() => "No path leads from A to B.".into(),
-        _ if settings.has_shards() => {
-            let requests = count(network.requests(settings.batching).len(), "request");
-            format!(
-                "{}: {lists}, in {requests} to {}.",
-                count(hops, "hop"),
-                count(network.shards_asked(), "shard")
-            )
-        }
-        _ if settings.store != Store::Memory => {
-            let store = if settings.store == Store::Table { "Table" } else { "Graph database" };
-            let lookups = count(network.index_lookups(settings.store).len(), "index lookup");
-            format!("{store}: {lists}, {lookups}.")
-        }
         Query::Path if settings.ends == Ends::Both => {
-            format!("The searches meet: B is {} from A.", count(hops, "hop"))
+            format!("The searches meet: B is {hops} from A.")
         }
-        Query::Path => format!("B is {} from A.", count(hops, "hop")),
+        Query::Path => format!("B is {hops} from A."),
         Query::Suggest => {
             network.best_suggestion().map_or("A has no friends of friends.".into(), |best| {
                 format!("The best suggestion has {}.", count(best.mentions, "mutual friend"))
@@ -131,10 +150,10 @@ impl NetworkPicture<'_> {
         let mut keys = vec![Key::drawn(
             Text::soft("friend list read").or("list read"),
             KEY_PERSON,
-            move |sketch, sign| {
-                let radius = sign.w / 2.0;
-                sketch.circle(sign.middle(), radius, Style::filled(colour));
-                sketch.person(sign.middle(), radius, Token::Card);
+            move |sketch, icon| {
+                let radius = icon.w / 2.0;
+                sketch.circle(icon.middle(), radius, Style::filled(colour));
+                sketch.person(icon.middle(), radius, Token::Card);
             },
         )];
 
@@ -143,7 +162,8 @@ impl NetworkPicture<'_> {
         let answer = |words| Key::line(Text::soft(words), Style::line(Token::Ink, THICK));
         match (self.settings.store, self.settings.query) {
             (Store::Hash | Store::Community, _) => {
-                // The share is the answer to a question, so it waits for the first hop.
+                // The share is hidden until the first hop, because a lesson asks the reader to
+                // guess it.
                 let words = match self.network.levels() {
                     [] if self.moved == 0.0 => "friendship".into(),
                     [] => "friendship across shards".into(),
@@ -163,10 +183,10 @@ impl NetworkPicture<'_> {
                     Style::line(costs::INDEX_COLOUR, THIN),
                 ));
                 if self.settings.store == Store::Graph {
-                    keys.push(Key::drawn(Text::soft("pointer"), ICON, move |sketch, sign| {
+                    keys.push(Key::drawn(Text::soft("pointer"), ICON, move |sketch, icon| {
                         sketch.arrow(
-                            sign.left_middle(),
-                            sign.right_middle(),
+                            icon.left_middle(),
+                            icon.right_middle(),
                             Style::line(colour, MEDIUM),
                         );
                     }));

@@ -1,7 +1,9 @@
-//! The people, their friendships, and the trail of the search.
+//! Draws the people and friendships of a graph query, and the search's trail and answer over them.
+//! A person is solid once their friend list has been read, and tinted once the search has found
+//! them. The search's *ends* are the persons A and B.
 
 use super::{NetworkPicture, colour_of};
-use crate::actions::pick_offer;
+use crate::actions::pick_action;
 use crate::communities::{PEOPLE, community, subject};
 use crate::model::{Side, User, lists_read};
 use crate::settings::{Query, Store};
@@ -41,7 +43,7 @@ impl NetworkPicture<'_> {
         }
     }
 
-    /// A and B, who lie above all lines.
+    /// Draws A and B. They come last, so that they cover all lines.
     pub(super) fn draw_ends(&mut self) {
         for person in 0..PEOPLE {
             if self.end(person).is_some() {
@@ -50,9 +52,10 @@ impl NetworkPicture<'_> {
         }
     }
 
+    /// Makes each person clickable.
     pub(super) fn add_handles(&mut self) {
         for person in 0..PEOPLE {
-            let (label, action) = pick_offer(self.settings, person);
+            let (label, action) = pick_action(self.settings, person);
             self.sketch.handle(
                 Area::of_disc(self.place(person), HANDLE_RADIUS * self.radius),
                 &label,
@@ -65,10 +68,12 @@ impl NetworkPicture<'_> {
     fn end(&self, person: User) -> Option<(Side, &'static str)> {
         let has_start =
             self.settings.query == Query::Path || !self.network.search.levels.is_empty();
-        match person {
-            _ if has_start && person == self.network.start => Some((Side::Start, "A")),
-            _ if Some(person) == self.network.target => Some((Side::Target, "B")),
-            _ => None,
+        if has_start && person == self.network.start {
+            Some((Side::Start, "A"))
+        } else if Some(person) == self.network.target {
+            Some((Side::Target, "B"))
+        } else {
+            None
         }
     }
 
@@ -80,7 +85,8 @@ impl NetworkPicture<'_> {
     fn answer(&self) -> Vec<Vec<User>> {
         let graph = &self.network.graph;
         let start = self.network.start;
-        let Some(best) = self.network.best_suggestion().filter(|_| self.shows_suggestions()) else {
+        let best = if self.shows_suggestions() { self.network.best_suggestion() } else { None };
+        let Some(best) = best else {
             return vec![self.network.path().to_vec()];
         };
         let mutual = graph
@@ -142,25 +148,24 @@ impl NetworkPicture<'_> {
         let end = self.end(person);
         let read_by =
             lists_read(network.levels()).find(|(_, user)| *user == person).map(|(side, _)| side);
+
+        // A person whom both sides of the search have found is where they meet.
         let mut finders = network
             .levels()
             .iter()
             .filter(|level| level.found.iter().any(|found| found.user == person));
         let found_in = finders.next();
         let is_meeting = finders.next().is_some();
-        let colour = match self.settings.has_shards() {
-            true => Some(hue(community(person) as usize)),
-            false => end
-                .map(|(side, _)| side)
-                .or(read_by)
-                .or(found_in.map(|level| level.side))
-                .map(colour_of),
+        let colour = if self.settings.has_shards() {
+            Some(hue(community(person) as usize))
+        } else {
+            let side = end.map(|(side, _)| side).or(read_by).or(found_in.map(|level| level.side));
+            side.map(colour_of)
         };
 
-        let suggestion = network
-            .friends_of_friends()
-            .iter()
-            .find(|it| it.user == person && self.shows_suggestions());
+        // A and B have their letter, and a suggested friend has the number of mutual friends.
+        let suggestions = if self.shows_suggestions() { network.friends_of_friends() } else { &[] };
+        let suggestion = suggestions.iter().find(|found| found.user == person);
         let labelled = self.radius.max(LABELLED_RADIUS * self.sketch.em);
         let (radius, text) = match (end, suggestion) {
             (Some((_, letter)), _) => (END_RADIUS * labelled, Some(Text::name(letter))),

@@ -1,4 +1,5 @@
-//! The shards with their people, and below them the app with a wire for each request.
+//! The graph on shards: a box for each shard with its people, and below them the app, with a wire
+//! for each request that it has sent to a shard.
 
 use super::NetworkPicture;
 use crate::communities::{PEOPLE, community, seat};
@@ -20,7 +21,8 @@ const REQUEST_GAP: f32 = 0.3;
 const LIST_RADIUS: f32 = 0.3;
 
 impl NetworkPicture<'_> {
-    /// Also moves the people from the map to their shards, which they reach in the first second.
+    /// Draws the shards and the requests. It also updates `places`: in the first second, the people
+    /// move from the map into their shards.
     pub(super) fn draw_shards(&mut self, area: Area, below: Area) {
         let network = self.network;
         let em = self.sketch.em;
@@ -32,13 +34,12 @@ impl NetworkPicture<'_> {
             *place = place.down(LINE_HEIGHT * em * (area.bottom() - place.y) / area.h.max(1.0));
         }
 
-        for (shard, column) in
-            (0..).zip(area.grid(SHARDS as usize, 1, self.sketch.space.medium).cells())
-        {
+        let columns = area.grid(SHARDS as usize, 1, self.sketch.space.medium);
+        for (shard, column) in (0..).zip(columns.cells()) {
             let (name, room) = column.split_top(LINE_HEIGHT * em);
-            let ground = Style::filled(Token::Wash).outlined(Token::Line, THIN);
+            let background = Style::filled(Token::Wash).outlined(Token::Line, THIN);
             let height = name.h + moved * room.h;
-            self.sketch.rect(column.top_part(height), CARD_CORNER * em, ground);
+            self.sketch.rect(column.top_part(height), CARD_CORNER * em, background);
             self.sketch.label(
                 Text::name(&format!("shard {}", shard + 1)).small(),
                 Place::at(name.middle()),
@@ -64,14 +65,14 @@ impl NetworkPicture<'_> {
         let network = self.network;
         let mut requests: Vec<(usize, Request)> = Vec::new();
         for (hop, level) in network.search.levels.iter().enumerate() {
-            let all = network.placement.requests(level, self.settings.batching);
-            requests.extend(
-                all.into_iter()
-                    .filter(|request| request.shard == shard)
-                    .map(|request| (hop, request)),
-            );
+            for request in network.placement.requests(level, self.settings.batching) {
+                if request.shard == shard {
+                    requests.push((hop, request));
+                }
+            }
         }
 
+        // A request is as wide as its lists, and all requests of the whole search must fit.
         let slots: f32 =
             requests.iter().map(|(_, request)| request.users.len() as f32 + REQUEST_GAP).sum();
         let slot = (tray.w / slots.max(1.0)).min(WIDEST_SLOT * self.sketch.em);
@@ -81,6 +82,8 @@ impl NetworkPicture<'_> {
             let lists = request.users.len();
             let room;
             (room, rest) = rest.split_left((lists as f32 + REQUEST_GAP) * slot);
+
+            // Requests of earlier hops have arrived, and those of later hops are not sent yet.
             let travelled = (network.levels().len() as f32 + self.progress - hop as f32).min(1.0);
             if travelled <= 0.0 {
                 break;
