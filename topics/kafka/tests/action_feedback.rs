@@ -1,4 +1,7 @@
 //! The picture, the buttons and the ranked results answer the user's actions.
+//!
+//! A run is the query of a link: `do=5s:crash(2)&t=9` crashes the second consumer at 5 s, and shows
+//! the run at 9 s. The consumers are called Ada, Ben, Cleo and Dev.
 
 use super::same_numbers::texts;
 use crate::picture::tests::open;
@@ -8,7 +11,8 @@ use explainer::{Gutters, Parts, View};
 const GROUP: &str = "assignor=uniform&consumers=2&rate=5&process=200&copies=1&every=1000&\
                      session=12&net=250&even=on";
 
-fn words(query: &str) -> String {
+/// All texts in the picture of a run of `GROUP`.
+fn picture_text(query: &str) -> String {
     let mut run = open(&format!("{GROUP}&{query}"));
     texts(&run.scene(&View { parts: run.first_parts(), ..View::sized(900.0, 440.0) })).join(" ")
 }
@@ -32,15 +36,15 @@ fn the_note_follows_the_latest_action() {
         ("5s:join&beside=deploys&t=6", "Cleo joins"),
         ("5s:rate(10)&t=5.1", "Producers send 10 records a second."),
     ] {
-        let words = words(&format!("partitions=4&do={actions}"));
-        assert!(words.contains(wanted), "{actions}: {words}");
+        let text = picture_text(&format!("partitions=4&do={actions}"));
+        assert!(text.contains(wanted), "{actions}: {text}");
     }
 }
 
 #[test]
 fn a_dead_member_is_drawn_beside_its_successor_until_its_session_ends() {
     let [waiting, over] =
-        [9, 25].map(|at| words(&format!("partitions=4&do=5s:crash(2);6s:start(2)&t={at}")));
+        [9, 25].map(|at| picture_text(&format!("partitions=4&do=5s:crash(2);6s:start(2)&t={at}")));
     assert!(
         waiting.contains("more for Ben’s old process") && waiting.contains("old session"),
         "{waiting}"
@@ -50,14 +54,19 @@ fn a_dead_member_is_drawn_beside_its_successor_until_its_session_ends() {
 
 #[test]
 fn nothing_piles_up_in_partitions_without_keys() {
-    let words = words("partitions=32&do=13s:join&t=19");
-    assert!(words.contains("24 get no key") && words.contains("No record waits there."), "{words}");
+    let text = picture_text("partitions=32&do=13s:join&t=19");
+    assert!(text.contains("24 get no key") && text.contains("No record waits there."), "{text}");
 }
 
 #[test]
 fn a_stopped_consumer_has_a_start_button_and_the_others_keep_their_places() {
     let buttons = |query| {
-        open(query).action_buttons().into_iter().take(4).map(|it| it.label).collect::<Vec<_>>()
+        open(query)
+            .action_buttons()
+            .into_iter()
+            .take(4)
+            .map(|button| button.label)
+            .collect::<Vec<_>>()
     };
     assert_eq!(
         buttons("t=2"),
@@ -80,15 +89,16 @@ fn static_members_deploy_quicker_but_pause_longer() {
         let run = open(&format!(
             "partitions=3&even=on&keys=6&rate=4&every=1000&span=30&static={is_static}&do=5s:deploy"
         ));
-        let results: Vec<_> = run.final_results().into_iter().take(3).map(|it| it.text).collect();
-        assert!(
-            run.all_events()
-                .iter()
-                .any(|it| it.text.starts_with(&format!("It took {} s and", results[1])))
-        );
+        let results: Vec<_> =
+            run.final_results().into_iter().take(3).map(|result| result.text).collect();
+        let summary = format!("It took {} s and", results[1]);
+        assert!(run.all_events().iter().any(|event| event.text.starts_with(&summary)));
         results
     };
-    assert_eq!([results("off"), results("on")], [["6", "20.5", "2.0"], ["0", "15.6", "4.2"]]);
+
+    // The number of rebalances, the duration of the deploy, and the longest pause.
+    assert_eq!(results("off"), ["6", "20.5", "2.0"]);
+    assert_eq!(results("on"), ["0", "15.6", "4.2"]);
 }
 
 #[test]
@@ -116,11 +126,12 @@ fn a_consumer_is_not_down_before_it_has_joined() {
         };
         texts(&run.diagram(&view).expect("lanes")).contains(&"down".into())
     };
-    assert_eq!(["join", "crash(1)"].map(is_anybody_down), [false, true]);
+    assert!(!is_anybody_down("join"));
+    assert!(is_anybody_down("crash(1)"));
 }
 
 #[test]
-fn settings_tell_what_actions_have_made_of_them() {
+fn the_present_values_of_settings_include_the_effects_of_actions() {
     let values =
         open("do=1s:join;2s:join;3s:crash(1);4s:grow(orders,2);5s:rate(30)&t=6").present_values();
     for wanted in [Setting::Consumers.to(4), Setting::Partitions.to(8), Setting::Rate.to(30)] {
@@ -129,7 +140,7 @@ fn settings_tell_what_actions_have_made_of_them() {
 }
 
 #[test]
-fn the_note_tells_of_a_broken_guarantee_before_anything_else() {
+fn the_note_reports_a_broken_guarantee_before_anything_else() {
     for (query, wanted) in [
         ("do=3s:hang(3,50)&t=54.5", "processed twice."),
         (

@@ -1,4 +1,9 @@
-//! The faults that the search can inject.
+//! The faults that “Try to break it” can inject while it searches for a run that breaks a
+//! guarantee.
+//!
+//! A `Move` is one action, with a range for its delay. An `Episode` is a series of moves that
+//! belong together, such as a crash and the repair. Each `FaultKind` has several episodes to choose
+//! from.
 
 use crate::names::CONSUMERS;
 use crate::names::broker_name;
@@ -18,11 +23,13 @@ const OVERDUE: u32 = 5;
 const LATENCIES_PER_RECORD: Micros = 3;
 /// In records a second.
 const HIGHEST_SPIKE: u32 = 500;
+// The delays of moves.
 const MOMENTS_LATER: Range<Micros> = 100 * MS..SECOND;
 const SECONDS_LATER: Range<Micros> = SECOND..5 * SECOND;
 const MOST_ADDED_PARTITIONS: u32 = 3;
 
 pub struct Episodes<'a> {
+    /// The run in which faults are injected.
     pub run: &'a dyn Player,
     pub settings: &'a Settings,
 }
@@ -34,10 +41,11 @@ impl Episodes<'_> {
         let optional = |name, episodes| FaultKind { name, is_default: false, episodes };
         let replicas = self.replicas();
         let leader = replicas[0];
-        let replace =
+        let return_empty =
             recovery(on_broker(leader, Action::Replace, "returns")).after(self.failover());
         let freeze = |number| Action::Hang(number, settings.session_timeout.0 as u32 + OVERDUE);
         let stall = |number| Action::Slow(number, settings.longest_record().0 as u32 + OVERDUE);
+
         vec![
             usual("broker crashes", self.broker_crashes()),
             // Always the same disk, because no setting withstands the loss of all.
@@ -65,13 +73,15 @@ impl Episodes<'_> {
             optional("several lost disks", replicas.iter().map(|id| vec![wipe(*id)]).collect()),
             optional(
                 "restarts with an empty disk",
-                vec![vec![wipe(leader).after(SECONDS_LATER), replace]],
+                vec![vec![wipe(leader).after(SECONDS_LATER), return_empty]],
             ),
+            // The model cannot simulate these two.
             optional("network partitions", Vec::new()),
             optional("power cuts", Vec::new()),
         ]
     }
 
+    /// The run's brokers: those whose subjects have a name.
     fn brokers(&self) -> impl Iterator<Item = BrokerId> {
         (0..u8::MAX).map(BrokerId).take_while(|id| self.run.subject_name(broker(*id)).is_some())
     }
@@ -83,12 +93,9 @@ impl Episodes<'_> {
     }
 
     fn consumer_name(&self, who: ConsumerId) -> Option<String> {
-        let ours = self.run.name_groups().into_iter().find(|it| it.key == CONSUMERS)?.defaults;
-        self.run
-            .overlay()
-            .names
-            .get(CONSUMERS, who.index())
-            .or_else(|| ours.into_iter().nth(who.index()))
+        let group = self.run.name_groups().into_iter().find(|group| group.key == CONSUMERS)?;
+        let custom_name = self.run.overlay().names.get(CONSUMERS, who.index());
+        custom_name.or_else(|| group.defaults.into_iter().nth(who.index()))
     }
 
     /// The brokers of a partition that gets records, with its leader first.
@@ -109,18 +116,22 @@ impl Episodes<'_> {
 
     fn broker_crashes(&self) -> Vec<Episode> {
         let replicas = self.replicas();
-        let followers: Vec<_> =
+        let followers_crash: Vec<_> =
             replicas[1..].iter().map(|id| fail(*id).after(MOMENTS_LATER)).collect();
-        let mut whole_outage = followers.clone();
+
+        // The leader goes on alone, and crashes too. Then the outdated followers return first.
+        let mut whole_outage = followers_crash.clone();
         whole_outage.push(fail(replicas[0]).after(self.failover()));
         whole_outage.extend(replicas.iter().rev().map(|id| repair(*id).after(SECONDS_LATER)));
+
+        // The last two are repeated for each broker, so that all four are equally frequent.
         let mut episodes = Vec::new();
         for id in self.brokers() {
             let crash = vec![fail(id), repair(id).after(SECOND..self.failover().end)];
             episodes.extend([
                 crash,
                 self.crash_under_load(id),
-                followers.clone(),
+                followers_crash.clone(),
                 whole_outage.clone(),
             ]);
         }
@@ -128,6 +139,7 @@ impl Episodes<'_> {
         episodes
     }
 
+    /// A crash during a traffic spike, unless the traffic is nearly that high anyway.
     fn crash_under_load(&self, id: BrokerId) -> Episode {
         let settings = self.settings;
         let spike =
@@ -136,6 +148,7 @@ impl Episodes<'_> {
         if spike < 2 * settings.rate {
             return vec![fail(id)];
         }
+
         let traffic =
             |rate, label| Move::ordinary(Action::Rate(rate), label).about(producer(ProducerId(0)));
         let calm = traffic(settings.rate, "Traffic falls").after(MOMENTS_LATER);
@@ -151,6 +164,7 @@ impl Episodes<'_> {
         };
         let before_crash = wait + SECONDS_LATER.start..wait + SECONDS_LATER.end;
         let slow_seconds = 2 + wait.div_ceil(SECOND) as u32;
+
         let mut episodes = Vec::new();
         for who in self.consumers() {
             let crash = self.on_consumer(who, &Action::Crash, "crashes");
@@ -160,44 +174,39 @@ impl Episodes<'_> {
             let busy =
                 self.on_consumer(who, &|number| Action::Slow(number, slow_seconds), "is slow");
             episodes.push(vec![crash.clone(), start.clone()]);
-            episodes.push(vec![
-                Move { is_fault: false, ..busy },
-                crash.after(before_crash.clone()),
-                start,
-            ]);
+            episodes.push(vec![recovery(busy), crash.after(before_crash.clone()), start]);
         }
         episodes
     }
 
     fn growth(&self) -> Vec<Episode> {
-        let grow = |more| {
-            vec![
-                Move::fault(Action::Grow(topic_name(0), more), "Topic grows")
-                    .about(partition(PartitionId(0))),
-            ]
-        };
+        // A pasted group has other topics.
         if self.run.has_own_data() {
-            Vec::new()
-        } else {
-            (1..=MOST_ADDED_PARTITIONS).map(grow).collect()
+            return Vec::new();
         }
+        let grow = |more| {
+            let action = Action::Grow(topic_name(0), more);
+            vec![Move::fault(action, "Topic grows").about(partition(PartitionId(0)))]
+        };
+        (1..=MOST_ADDED_PARTITIONS).map(grow).collect()
     }
 
-    fn on_each_consumer(&self, action: &dyn Fn(u32) -> Action, does: &str) -> Vec<Episode> {
-        self.consumers().map(|who| vec![self.on_consumer(who, action, does)]).collect()
+    fn on_each_consumer(&self, action: &dyn Fn(u32) -> Action, verb: &str) -> Vec<Episode> {
+        self.consumers().map(|who| vec![self.on_consumer(who, action, verb)]).collect()
     }
 
-    fn on_consumer(&self, who: ConsumerId, action: &dyn Fn(u32) -> Action, does: &str) -> Move {
+    fn on_consumer(&self, who: ConsumerId, action: &dyn Fn(u32) -> Action, verb: &str) -> Move {
         let subject = consumer(who);
         let name = self.consumer_name(who).unwrap_or_default();
-        Move::fault(action(subject.id), format!("{name} {does}")).about(subject)
+        Move::fault(action(subject.id), format!("{name} {verb}")).about(subject)
     }
 }
 
-fn on_broker(id: BrokerId, action: fn(u32) -> Action, does: &str) -> Move {
-    Move::fault(action(broker(id).id), format!("{} {does}", broker_name(id))).about(broker(id))
+fn on_broker(id: BrokerId, action: fn(u32) -> Action, verb: &str) -> Move {
+    Move::fault(action(broker(id).id), format!("{} {verb}", broker_name(id))).about(broker(id))
 }
 
+/// The same move, but not counted as a fault.
 fn recovery(step: Move) -> Move {
     Move { is_fault: false, ..step }
 }

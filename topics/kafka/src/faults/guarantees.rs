@@ -1,4 +1,7 @@
-//! Kafka's four guarantees, and what the verdict on each rests on.
+//! Kafka's four guarantees, which “Try to break it” judges for the user's settings.
+//!
+//! Each names the check that decides it, the remedies that may restore it, and its premises: the
+//! settings on which the verdict rests. `not_judged` says why no verdict can be given, if so.
 
 use super::wording::{self, Wording};
 use super::{USUAL_REPLICAS, remedies};
@@ -13,8 +16,11 @@ use sim::MS;
 /// `pasted` is `None` if the user has chosen all settings in the form.
 pub fn all(settings: &Settings, pasted: Option<&Pasted>) -> Vec<Guarantee> {
     let case = Case { settings, pasted, wording: wording::of(settings.client) };
-    let all = [case.no_loss(), case.stored_once(), case.no_skip(), case.processed_once()];
-    all.into_iter().map(|guarantee| Guarantee { shown_after: 1_500 * MS, ..guarantee }).collect()
+    let guarantees = [case.no_loss(), case.stored_once(), case.no_skip(), case.processed_once()];
+    guarantees
+        .into_iter()
+        .map(|guarantee| Guarantee { shown_after: 1_500 * MS, ..guarantee })
+        .collect()
 }
 
 pub fn commits_in_words(settings: &Settings) -> &'static str {
@@ -27,6 +33,7 @@ pub fn commits_in_words(settings: &Settings) -> &'static str {
     }
 }
 
+/// The setup that is judged.
 struct Case<'a> {
     settings: &'a Settings,
     pasted: Option<&'a Pasted>,
@@ -34,14 +41,17 @@ struct Case<'a> {
 }
 
 impl Case<'_> {
+    /// Whether the user has pasted a configuration that does not state this setting.
     fn is_assumed(&self, setting: Setting) -> bool {
         self.pasted.is_some_and(|pasted| !pasted.states(setting))
     }
 
     /// Why a producer's setting that the paste leaves out cannot be taken from the defaults.
-    fn open_default(&self, setting: Setting, name: &str) -> Option<String> {
+    fn why_default_is_unknown(&self, setting: Setting, name: &str) -> Option<String> {
+        if !self.is_assumed(setting) {
+            return None;
+        }
         let cause = match self.settings.client {
-            _ if !self.is_assumed(setting) => return None,
             Client::Unknown => "the client is not known",
             Client::KafkaPython => "kafka-python 2 has acks=1 and no idempotence, unlike version 3",
             _ => return None,
@@ -54,10 +64,13 @@ impl Case<'_> {
     }
 
     fn idempotence(&self) -> Premise {
-        Premise::new(
-            Setting::Idempotent,
-            self.wording.idempotence[usize::from(self.settings.is_idempotent())],
-        )
+        let wording = self.wording;
+        let text = if self.settings.is_idempotent() {
+            wording.idempotence_on
+        } else {
+            wording.idempotence_off
+        };
+        Premise::new(Setting::Idempotent, text)
     }
 
     fn no_loss(&self) -> Guarantee {
@@ -74,8 +87,9 @@ impl Case<'_> {
                     .into(),
             )
         } else {
-            self.open_default(Setting::Acks, "acks")
+            self.why_default_is_unknown(Setting::Acks, "acks")
         };
+
         Guarantee {
             check: Invariant::Acked.key(),
             title: "No acknowledged record is lost",
@@ -113,7 +127,7 @@ impl Case<'_> {
                     .into(),
             )
         } else if settings.is_idempotent() {
-            self.open_default(Setting::Idempotent, "idempotence")
+            self.why_default_is_unknown(Setting::Idempotent, "idempotence")
         } else {
             None
         }
@@ -146,16 +160,20 @@ impl Case<'_> {
         } else if !settings.commits_early() {
             premises.push(Premise::new(Setting::Processing, self.order_of_work()));
         }
-        let is_unknown = settings.client == Client::Unknown && settings.commit == Commit::Auto;
-        let reason =
-            "the client is not known, and librdkafka’s automatic commits can skip a record";
+
+        let mut not_judged = None;
+        if settings.client == Client::Unknown && settings.commit == Commit::Auto {
+            let reason =
+                "the client is not known, and librdkafka’s automatic commits can skip a record";
+            not_judged = Some(reason.into());
+        }
         Guarantee {
             check: Invariant::Processed.key(),
             title: "No record is skipped",
             parts: vec!["offsets", "whole"],
             remedies: remedies::against_skips(settings),
             premises,
-            not_judged: is_unknown.then(|| reason.into()),
+            not_judged,
             ..Guarantee::default()
         }
     }
@@ -163,8 +181,10 @@ impl Case<'_> {
     /// What the application must do, so that no commit is ahead of its work.
     fn order_of_work(&self) -> &'static str {
         let settings = self.settings;
+        if settings.processing == Processing::Worker {
+            return "only finished work is committed";
+        }
         match (settings.client, settings.commit) {
-            _ if settings.processing == Processing::Worker => "only finished work is committed",
             (Client::Spring, _) => "the listener finishes its work and throws nothing",
             (Client::KafkaJs, _) => "the handler awaits its work",
             (Client::Streams, _) => "the work is done in the stream thread",
@@ -173,8 +193,8 @@ impl Case<'_> {
         }
     }
 
-    /// The model always fences a frozen consumer. With these clients, that depends on the
-    /// application.
+    /// The model always fences a frozen consumer, so that it cannot commit when it wakes. With some
+    /// clients that depends on the application, and this returns what it has to do.
     fn fencing(&self) -> Option<&'static str> {
         match self.settings.client {
             Client::KafkaJs => {
@@ -195,7 +215,7 @@ impl Case<'_> {
         }
     }
 
-    /// Without transactions it breaks, whatever the producer does.
+    /// This can hold only with transactions, or with commits before the work.
     fn processed_once(&self) -> Guarantee {
         let settings = self.settings;
         let mut premises = vec![Premise::new(Setting::Commit, commits_in_words(settings))];
@@ -205,17 +225,21 @@ impl Case<'_> {
         }
         if settings.commit == Commit::Transaction {
             premises.push(Premise::new(Setting::Processing, "the only output is to Kafka"));
-            premises.extend(self.fencing().map(|words| Premise::new(Setting::Processing, words)));
+            premises.extend(
+                self.fencing().map(|condition| Premise::new(Setting::Processing, condition)),
+            );
         }
-        // This stands in for a commit on a timer, which can come after the work, too.
+
+        // For franz-go, `BeforeBatch` stands in for a commit on a timer, which can come after the
+        // work, too.
         let is_greedy =
             settings.client == Client::FranzGo && settings.commit == Commit::BeforeBatch;
-        let not_judged = match may_hold {
-            true if is_greedy => {
-                Some("franz-go’s greedy commits run on a timer, and the model’s do not".into())
-            }
-            true => self.hidden_duplicates(),
-            false => None,
+        let not_judged = if is_greedy {
+            Some("franz-go’s greedy commits run on a timer, and the model’s do not".into())
+        } else if may_hold {
+            self.hidden_duplicates()
+        } else {
+            None
         };
         Guarantee {
             check: Invariant::ProcessedOnce.key(),

@@ -1,4 +1,8 @@
-//! What “Try to break it” searches: Kafka's guarantees, and the settings that restore them.
+//! The plan for “Try to break it”, which injects random faults into short runs with the user's
+//! settings, in search of one that breaks a guarantee.
+//!
+//! `episodes` has the faults, `guarantees` what is judged, `remedies` the changes that may restore
+//! a guarantee, and `recipes` the lines that apply them in each client.
 
 mod episodes;
 mod guarantees;
@@ -29,6 +33,8 @@ const USUAL_REPLICAS: usize = 3;
 
 pub fn plan(run: &dyn Player) -> Result<Plan, String> {
     let settings: Settings = settings_of(run);
+
+    // The search changes these settings, so that its runs are short and faults meet records.
     let mut workload_settings = vec![
         Setting::ProductionTime
             .to(Seconds(2 * settings.broker_session_timeout.0 + EXTRA_PRODUCTION)),
@@ -41,6 +47,7 @@ pub fn plan(run: &dyn Player) -> Result<Plan, String> {
     if settings.acks != Acks::All && settings.network_latency < SHORTEST_LATENCY {
         workload_settings.push(Setting::NetworkLatency.to(SHORTEST_LATENCY));
     }
+
     Ok(Plan {
         setup: setup(&settings, run.has_own_data()),
         workload_settings,
@@ -55,6 +62,7 @@ pub fn plan(run: &dyn Player) -> Result<Plan, String> {
     })
 }
 
+/// One line that sums up what is judged.
 fn setup(settings: &Settings, is_pasted: bool) -> String {
     let client = if settings.client == Client::Unknown {
         "Unknown client"
@@ -70,6 +78,7 @@ fn setup(settings: &Settings, is_pasted: bool) -> String {
     )
 }
 
+/// Explains a move of a run that has broken a guarantee.
 fn sentence(step: &Move, _events: &[Event]) -> String {
     let label = &step.label;
     match link::call::read(&step.action) {

@@ -1,5 +1,5 @@
-//! How each client applies each remedy. `recorder/record_remedies.py` tries all lines with their
-//! client.
+//! How each client applies each remedy: the lines to put into its configuration or code, and what
+//! they cost or risk. `recorder/record_remedies.py` tries all lines with their client.
 
 use crate::client::Client;
 use explainer::faults::Instruction;
@@ -27,7 +27,7 @@ pub fn acks_all(client: Client) -> Instruction {
     })
 }
 
-/// With acks=all, which it needs.
+/// These lines also set acks=all, which idempotence needs.
 pub fn idempotence(client: Client) -> Vec<Instruction> {
     let lines = match client {
         Client::Java | Client::Librdkafka => "acks=all\nenable.idempotence=true",
@@ -63,6 +63,7 @@ pub fn idempotence(client: Client) -> Vec<Instruction> {
     vec![Instruction::lines(lines)]
 }
 
+/// For an application with transactions, whose own lines cover only the producer of its results.
 pub fn idempotent_input() -> Instruction {
     Instruction::manual(
         "The producer that writes the input needs idempotence and acks=all, too.",
@@ -95,6 +96,7 @@ pub fn conflicts_of_idempotence(client: Client) -> &'static str {
     }
 }
 
+/// Makes a consumer without a committed offset begin with the oldest record.
 pub fn earliest(client: Client) -> Instruction {
     Instruction::lines(match client {
         Client::Java | Client::Librdkafka => "auto.offset.reset=earliest",
@@ -116,6 +118,7 @@ pub fn earliest(client: Client) -> Instruction {
     })
 }
 
+/// Makes a consumer commit only the records that it has processed.
 pub fn late_commits(client: Client) -> Instruction {
     match client {
         Client::Java => Instruction::lines(
@@ -171,6 +174,7 @@ pub fn risk_of_late_commits(client: Client) -> &'static str {
     }
 }
 
+/// Makes an application commit its results and its offsets in one transaction.
 pub fn transactions(client: Client) -> Vec<Instruction> {
     let lines = match client {
         Client::Java => {
@@ -180,7 +184,8 @@ pub fn transactions(client: Client) -> Vec<Instruction> {
              acks=all\n\
              enable.idempotence=true\n\
              transactional.id=APP-INSTANCE\n\
-             # Send each batch’s results in a transaction, and its offsets with sendOffsetsToTransaction.\n\
+             # Send each batch’s results in a transaction, and its offsets with \
+             sendOffsetsToTransaction.\n\
              # Give that call the consumer’s groupMetadata(), taken right after the poll."
         }
         Client::Spring => {
@@ -204,7 +209,8 @@ pub fn transactions(client: Client) -> Vec<Instruction> {
              acks=all\n\
              enable.idempotence=true\n\
              transactional.id=APP-INSTANCE\n\
-             # Send each batch’s results in a transaction, and its offsets with send_offsets_to_transaction.\n\
+             # Send each batch’s results in a transaction, and its offsets with \
+             send_offsets_to_transaction.\n\
              # Give that call the consumer’s group metadata, taken right after the poll."
         }
         Client::KafkaJs => {
@@ -212,11 +218,13 @@ pub fn transactions(client: Client) -> Vec<Instruction> {
              consumer.run({ ...runOptions, autoCommit: false })\n\
              // One producer for each input partition, made anew after each rebalance.\n\
              // Its id must be the same in every process.\n\
-             kafka.producer({ ...producerOptions, transactionalId: `APP-${topic}-${partition}`, idempotent: true, \
+             kafka.producer({ ...producerOptions, transactionalId: `APP-${topic}-${partition}`, \
+             idempotent: true, \
              maxInFlightRequests: 1 })\n\
              // Begin the transaction before the work. After the work, and before its commit:\n\
              await transaction.send({ ...record, acks: -1 })\n\
-             await transaction.sendOffsets({ consumerGroupId, topics: [{ topic, partitions: [{ partition, offset: \
+             await transaction.sendOffsets({ consumerGroupId, topics: [{ topic, partitions: [{ \
+             partition, offset: \
              String(BigInt(message.offset) + 1n) }] }] })"
         }
         Client::Sarama => {
@@ -229,12 +237,14 @@ pub fn transactions(client: Client) -> Vec<Instruction> {
              config.Producer.Transaction.ID = \"APP-INSTANCE\"\n\
              if !config.Version.IsAtLeast(sarama.V2_5_0_0) { config.Version = sarama.V2_5_0_0 }\n\
              \n\
-             // In each transaction, after the results. A static member passes its instance id for the first nil.\n\
+             // In each transaction, after the results. A static member passes its instance id for \
+             the first nil.\n\
              member := sarama.NewConsumerGroupMetadataFromSession(session, groupID, nil)\n\
              err = producer.AddMessageToTxnWithGroupMetadata(message, member, nil)"
         }
         Client::FranzGo => {
-            let lines = "// Options of kgo.NewGroupTransactSession; call Begin and End around each batch.\n\
+            let lines = "// Options of kgo.NewGroupTransactSession; call Begin and End around each \
+                         batch.\n\
                          kgo.RequiredAcks(kgo.AllISRAcks()),\n\
                          kgo.FetchIsolationLevel(kgo.ReadCommitted()),\n\
                          // An id of its own in each process:\n\
@@ -247,8 +257,10 @@ pub fn transactions(client: Client) -> Vec<Instruction> {
             "# Before KafkaConsumer(**consumer_config):\n\
              consumer_config.update(enable_auto_commit=False, isolation_level='read_committed')\n\
              # Before KafkaProducer(**producer_config), with an id of its own in each process:\n\
-             producer_config.update(acks='all', enable_idempotence=True, transactional_id='APP-INSTANCE')\n\
-             # Send each batch’s results in a transaction, and its offsets with send_offsets_to_transaction.\n\
+             producer_config.update(acks='all', enable_idempotence=True, \
+             transactional_id='APP-INSTANCE')\n\
+             # Send each batch’s results in a transaction, and its offsets with \
+             send_offsets_to_transaction.\n\
              # Give that call the consumer’s group_metadata(), taken right after the poll."
         }
         Client::Unknown => {

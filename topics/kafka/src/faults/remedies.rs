@@ -1,4 +1,5 @@
-//! The changes that may restore each guarantee, with their costs and risks.
+//! The changes of settings that may restore each guarantee. `in_product` adds how to make a change
+//! in real Kafka, what it costs, and what it risks, in that order.
 
 use super::{USUAL_REPLICAS, recipes};
 use crate::client::Client;
@@ -6,7 +7,8 @@ use crate::settings::{Acks, Commit, OffsetReset, Setting, Settings};
 use explainer::faults::{Instruction, Recipe, Remedy};
 
 const MINIMUM_COMMAND: &str = "# Only for a topic with 3 or more replicas:\n\
-                               kafka-configs.sh --bootstrap-server BROKER --alter --topic TOPIC --add-config min.insync.replicas=2";
+                               kafka-configs.sh --bootstrap-server BROKER --alter --topic TOPIC \
+                               --add-config min.insync.replicas=2";
 const CLEAN_ELECTIONS_COMMAND: &str = "kafka-configs.sh --bootstrap-server BROKER --alter --topic \
                                        TOPIC --add-config unclean.leader.election.enable=false";
 
@@ -70,20 +72,25 @@ fn acks_all(settings: &Settings) -> Option<Remedy> {
     ))
 }
 
-/// With acks=all, which it needs.
+/// It includes acks=all, which idempotence needs.
 fn idempotence(settings: &Settings) -> Option<Remedy> {
     if settings.is_idempotent() {
         return None;
     }
     let conflicts = recipes::conflicts_of_idempotence(settings.client);
-    let own = Remedy::new("idempotence", vec![Setting::Idempotent.to(true)]).in_product(
+    let turn_on = Remedy::new("idempotence", vec![Setting::Idempotent.to(true)]).in_product(
         recipes::idempotence(settings.client),
         recipes::cost_of_idempotence(settings.client),
         format!("{conflicts} A record that your code sends again is still stored twice."),
     );
-    // The lines for idempotence set acks, too.
-    let acks = acks_all(settings).map(|it| with_instructions(it, Vec::new()));
-    Some(Remedy::together("idempotence", &acks.into_iter().chain([own]).collect::<Vec<_>>()))
+
+    let mut changes = Vec::new();
+    if let Some(acks) = acks_all(settings) {
+        // The lines for idempotence set acks, too.
+        changes.push(with_instructions(acks, Vec::new()));
+    }
+    changes.push(turn_on);
+    Some(Remedy::together("idempotence", &changes))
 }
 
 pub fn against_duplicates(settings: &Settings) -> Vec<Remedy> {
@@ -123,10 +130,11 @@ pub fn against_skips(settings: &Settings) -> Vec<Remedy> {
 pub fn against_repeats(settings: &Settings) -> Vec<Remedy> {
     let idempotence = idempotence(settings);
     if settings.commit == Commit::Transaction {
-        return idempotence.into_iter().collect::<Vec<_>>();
+        return idempotence.into_iter().collect();
     }
+
     let risk = recipes::risk_of_transactions(settings.client);
-    let own = Remedy::new("transactions", vec![Setting::Commit.to(Commit::Transaction)])
+    let transactions = Remedy::new("transactions", vec![Setting::Commit.to(Commit::Transaction)])
         .in_product(
             recipes::transactions(settings.client),
             "Results appear only when their transaction commits, and their readers need \
@@ -136,9 +144,11 @@ pub fn against_repeats(settings: &Settings) -> Vec<Remedy> {
                  made twice. {risk}"
             ),
         );
-    let mut changes = vec![own];
-    // Its lines are among those of transactions already.
-    changes.extend(idempotence.map(|it| with_instructions(it, vec![recipes::idempotent_input()])));
+    let mut changes = vec![transactions];
+    if let Some(idempotence) = idempotence {
+        // Its lines are among those of transactions already.
+        changes.push(with_instructions(idempotence, vec![recipes::idempotent_input()]));
+    }
     vec![together(&changes)]
 }
 
@@ -147,12 +157,11 @@ fn with_instructions(remedy: Remedy, instructions: Vec<Instruction>) -> Remedy {
 }
 
 fn together(changes: &[Remedy]) -> Remedy {
-    Remedy::together(
-        changes.iter().map(|it| it.name.as_str()).collect::<Vec<_>>().join(", "),
-        changes,
-    )
+    let names: Vec<_> = changes.iter().map(|change| change.name.as_str()).collect();
+    Remedy::together(names.join(", "), changes)
 }
 
+/// Each change as a remedy of its own, and then all of them as one.
 fn singly_then_together(mut changes: Vec<Remedy>) -> Vec<Remedy> {
     if changes.len() > 1 {
         changes.push(together(&changes));

@@ -48,19 +48,22 @@ impl Answer {
         })
     }
 
-    /// With the settings that the simulator gets for this paste: `set`, and otherwise Kafka's
-    /// defaults.
-    pub fn of_paste(group: &Rc<Described>, set: &[(&str, String)]) -> Option<Answer> {
+    /// With the settings that the simulator gets for this paste: the `stated` keys and values, and
+    /// otherwise Kafka's defaults.
+    pub fn of_paste(group: &Rc<Described>, stated: &[(&str, String)]) -> Option<Answer> {
+        let stated_value = |spec: &SettingSpec| {
+            let (_, value) = stated.iter().rfind(|(key, _)| *key == spec.key)?;
+            spec.read(value).ok()
+        };
         let mut settings = Settings::new();
-        let stated =
-            |knob: &SettingSpec| knob.read(&set.iter().rfind(|it| it.0 == knob.key)?.1).ok();
-        for (i, knob) in Settings::SCHEMA.iter().enumerate() {
-            settings.set(i, stated(knob).unwrap_or(knob.default));
+        for (index, spec) in Settings::SCHEMA.iter().enumerate() {
+            settings.set(index, stated_value(spec).unwrap_or(spec.default));
         }
-        // They depend on the stated client.
+
+        // The real defaults depend on the stated client, so they need a second pass.
         let defaults = settings.real_defaults();
-        for (i, knob) in Settings::SCHEMA.iter().enumerate() {
-            settings.set(i, stated(knob).or(defaults.of(knob)).unwrap_or(knob.default));
+        for (index, spec) in Settings::SCHEMA.iter().enumerate() {
+            settings.set(index, stated_value(spec).or(defaults.of(spec)).unwrap_or(spec.default));
         }
         Answer::new(&settings, SEED, &Data { group: Some(group.clone()) })
     }
@@ -100,30 +103,30 @@ impl Answer {
         format!("not computed, since {why}")
     }
 
-    /// A sentence with all results of the “what if” scenario `case` under the protocol `plan`.
+    /// A sentence with all results of one run. `case` indexes `CASES`, and `plan` the protocols.
     pub fn full(&self, case: usize, plan: usize) -> String {
         let name = self.runs.plans.get(plan).map_or("", |plan| plan.name);
         let what = CASES.get(case).map_or_else(String::new, |case| self.title(*case));
-        let Some(found) = self.runs.outcome(case, plan) else {
+        let Some(outcome) = self.runs.outcome(case, plan) else {
             let why = CASES.get(case).map_or_else(String::new, |case| self.why_not(*case));
             return format!("{what}, {name}: {why}");
         };
-        let over = match found.took {
+        let over = match outcome.took {
             Some(took) => format!("the change takes {}", secs(took)),
             None => "the change is not over after an hour".into(),
         };
         format!(
             "{what}, {name}: {} without a consumer, added up over all partitions, and {} in the \
              longest pause; {} changed owners, in {}; {over}",
-            secs(found.unread),
-            secs(found.longest),
-            count(found.moved as usize, "partition"),
-            count(found.rebalances as usize, "rebalance"),
+            secs(outcome.unread),
+            secs(outcome.longest),
+            count(outcome.moved as usize, "partition"),
+            count(outcome.rebalances as usize, "rebalance"),
         )
     }
 
     fn outcome(&self, case: Case, plan: usize) -> Option<&Outcome> {
-        self.runs.outcome(CASES.iter().position(|it| *it == case)?, plan)
+        self.runs.outcome(CASES.iter().position(|other| *other == case)?, plan)
     }
 
     fn cost_of_crash(&self) -> Option<Finding> {
@@ -140,17 +143,16 @@ impl Answer {
     /// Notes on the “what if” results: the settings used, and the costs that are not included.
     pub fn notes(&self) -> String {
         let settings = &self.settings;
+        let per_record = if settings.processing_time < Millis(1_000) {
+            format!("{} ms", settings.processing_time.0)
+        } else {
+            secs(settings.processing_time.micros())
+        };
         let mut out = format!(
             "Each is one run on invented traffic, and does not rank the protocols. Computed with \
-             session.timeout {} s, metadata.max.age {} s, restarts of {} s and {} per record.",
-            settings.session_timeout.0,
-            settings.metadata_max_age.0,
-            settings.restart_time.0,
-            if settings.processing_time < Millis(1_000) {
-                format!("{} ms", settings.processing_time.0)
-            } else {
-                secs(settings.processing_time.micros())
-            }
+             session.timeout {} s, metadata.max.age {} s, restarts of {} s and {per_record} per \
+             record.",
+            settings.session_timeout.0, settings.metadata_max_age.0, settings.restart_time.0,
         );
         out += " With the classic protocol, clients learn of new partitions when they refresh \
                 their metadata; with KIP-848 the broker tells them at once.";
@@ -187,7 +189,46 @@ pub struct WhatIfStudy(pub Answer);
 
 /// The number of `f64` values in a serialised `Option<Outcome>`. The first value is 1 for `Some`
 /// and 0 for `None`.
-const FIGURES: usize = 6;
+const NUMBERS_PER_OUTCOME: usize = 6;
+/// Stands for `None` in a serialised id or time.
+const ABSENT: f64 = -1.0;
+
+fn serialise(outcome: &Option<Outcome>) -> [f64; NUMBERS_PER_OUTCOME] {
+    let Some(outcome) = outcome else { return [0.0; NUMBERS_PER_OUTCOME] };
+    let moved = f64::from(outcome.moved);
+    let rebalances = f64::from(outcome.rebalances);
+    let took = outcome.took.map_or(ABSENT, |took| took as f64);
+    [1.0, moved, outcome.unread as f64, outcome.longest as f64, rebalances, took]
+}
+
+fn deserialise(numbers: &[f64]) -> Option<Outcome> {
+    let [1.0, moved, unread, longest, rebalances, took] = *numbers else { return None };
+    Some(Outcome {
+        moved: moved as u32,
+        unread: unread as Micros,
+        longest: longest as Micros,
+        rebalances: rebalances as u32,
+        took: if took >= 0.0 { Some(took as Micros) } else { None },
+    })
+}
+
+impl Answer {
+    /// The cell of the study's chart for one run. It is hotter the longer partitions were unread.
+    fn cell(&self, case: usize, plan: usize) -> Cell {
+        let unread = |plan| self.runs.outcome(case, plan).map_or(0, |outcome| outcome.unread);
+        let most_unread = (0..self.runs.plans.len()).map(unread).fold(1, u64::max);
+        let is_done = plan * CASES.len() + case < self.runs.found.len();
+        let lines = match self.runs.outcome(case, plan) {
+            Some(outcome) => {
+                vec![secs(outcome.unread), format!("{} moved", grouped(i64::from(outcome.moved)))]
+            }
+            None if is_done => vec!["–".into()],
+            None => vec!["…".into()],
+        };
+        let heat = unread(plan) as f64 / most_unread as f64;
+        Cell { lines, heat, here: plan == 0, name: self.full(case, plan) }
+    }
+}
 
 impl Study for WhatIfStudy {
     fn step(&mut self) -> bool {
@@ -204,37 +245,19 @@ impl Study for WhatIfStudy {
         digest(&("what if", &self.0.settings, self.0.seed, text(&self.0.group))) as u32
     }
 
+    /// The results so far as numbers: the consumer that crashes, and then each outcome.
     fn found(&self) -> Vec<f64> {
-        let victim = self.0.runs.victim.map_or(-1.0, |id| f64::from(id.0));
-        let one = |found: &Option<Outcome>| match found {
-            None => [0.0; FIGURES],
-            Some(it) => {
-                let moved = f64::from(it.moved);
-                let rebalances = f64::from(it.rebalances);
-                let took = it.took.map_or(-1.0, |took| took as f64);
-                [1.0, moved, it.unread as f64, it.longest as f64, rebalances, took]
-            }
-        };
-        std::iter::once(victim).chain(self.0.runs.found.iter().flat_map(one)).collect()
+        let runs = &self.0.runs;
+        let victim = runs.victim.map_or(ABSENT, |id| f64::from(id.0));
+        std::iter::once(victim).chain(runs.found.iter().flat_map(serialise)).collect()
     }
 
     fn resume(&mut self, found: &[f64]) {
-        let Some((victim, cells)) = found.split_first() else { return };
-        let one = |it: &[f64]| {
-            let [1.0, moved, unread, longest, rebalances, took] = *it else { return None };
-            let took = (took >= 0.0).then_some(took as Micros);
-            let unread = unread as Micros;
-            let longest = longest as Micros;
-            Some(Outcome {
-                moved: moved as u32,
-                unread,
-                longest,
-                rebalances: rebalances as u32,
-                took,
-            })
-        };
-        let found = cells.chunks_exact(FIGURES).map(one).take(self.0.runs.runs()).collect();
-        self.0.runs.resume((*victim >= 0.0).then_some(ConsumerId(*victim as u16)), found);
+        let Some((&victim, numbers)) = found.split_first() else { return };
+        let runs = &mut self.0.runs;
+        let victim = if victim >= 0.0 { Some(ConsumerId(victim as u16)) } else { None };
+        let outcomes = numbers.chunks_exact(NUMBERS_PER_OUTCOME).map(deserialise);
+        runs.resume(victim, outcomes.take(runs.runs()).collect());
     }
 
     fn chart(&self) -> Chart {
@@ -242,29 +265,16 @@ impl Study for WhatIfStudy {
         let plans = &answer.runs.plans;
         let mut cells = Vec::new();
         for case in 0..CASES.len() {
-            let unread = |plan| answer.runs.outcome(case, plan).map_or(0, |found| found.unread);
-            let most = (0..plans.len()).map(unread).max().unwrap_or(0).max(1);
             for plan in 0..plans.len() {
-                let known = plan * CASES.len() + case < answer.runs.found.len();
-                let lines = match answer.runs.outcome(case, plan) {
-                    Some(found) => vec![
-                        secs(found.unread),
-                        format!("{} moved", grouped(i64::from(found.moved))),
-                    ],
-                    None if known => vec!["–".into()],
-                    None => vec!["…".into()],
-                };
-                let name = answer.full(case, plan);
-                cells.push(Cell {
-                    lines,
-                    heat: unread(plan) as f64 / most as f64,
-                    here: plan == 0,
-                    name,
-                });
+                cells.push(answer.cell(case, plan));
             }
         }
-        let across =
-            plans.iter().enumerate().map(|(i, plan)| if i == 0 { "as it is" } else { plan.short });
+
+        // The first plan is the group's own protocol.
+        let across = plans
+            .iter()
+            .enumerate()
+            .map(|(index, plan)| if index == 0 { "as it is" } else { plan.short });
         let across = across.map(String::from).collect();
         let down = ["crash", "join", "doubled", "deploy"].map(String::from).to_vec();
         Chart {

@@ -1,7 +1,11 @@
-//! Tables of Kafka's tools: the header names the columns, and each row has a field for each column.
-//! Versions of Kafka differ in the columns and their order. Fields may be blank (the instance id of
-//! a dynamic member) or contain spaces (a client id). A table may also have been through `grep`,
-//! `awk`, a spreadsheet or a narrow terminal.
+//! Recognises the header of a table that Kafka's tools print, such as:
+//!
+//! ```text
+//! GROUP  TOPIC  PARTITION  CURRENT-OFFSET  LOG-END-OFFSET  LAG  CONSUMER-ID  HOST  CLIENT-ID
+//! ```
+//!
+//! Versions of Kafka differ in the columns and their order. A table may also have been through
+//! `grep`, `awk`, a spreadsheet or a narrow terminal. `row.rs` reads the rows below a header.
 
 use super::FIELDS;
 use super::described::is_complete_id;
@@ -122,8 +126,9 @@ const NAMES: &[(Column, &str)] = &[
 ];
 
 impl Column {
+    /// The column's name in `fields.tsv`. It is empty for `Other`.
     pub fn field(self) -> &'static str {
-        NAMES.iter().find(|it| it.0 == self).map_or("", |it| it.1)
+        NAMES.iter().find(|(column, _)| *column == self).map_or("", |(_, name)| name)
     }
 
     pub fn is_number(self) -> bool {
@@ -140,7 +145,9 @@ impl Column {
 pub fn column(name: &str) -> Option<Column> {
     static BY_NAME: LazyLock<BTreeMap<&str, Column>> = LazyLock::new(|| {
         let names = |field| {
-            Meaning::all_in(FIELDS).filter(move |it| it.name() == field).flat_map(|it| it.names())
+            Meaning::all_in(FIELDS)
+                .filter(move |meaning| meaning.name() == field)
+                .flat_map(|meaning| meaning.names())
         };
         NAMES.iter().flat_map(|(column, field)| names(*field).map(|name| (name, *column))).collect()
     });
@@ -161,68 +168,127 @@ pub fn number(text: &str) -> Option<i64> {
     quantity::integer(text.strip_suffix(".0").unwrap_or(text), Separators::Printed)
 }
 
+/// The column whose name begins with this text, if that has at least two letters.
+fn truncated_column(cell: &str) -> Option<Column> {
+    if cell.len() < 2 {
+        return None;
+    }
+    column(CUT_NAMES.into_iter().find(|name| name.starts_with(cell))?)
+}
+
+fn separator_of(header: &str) -> Separator {
+    let separator = Separator::of_header(header, |cell| column(cell).is_some());
+    // In a name such as “Current Offset”, a single space separates nothing.
+    let is_spaced_name =
+        |cell: &&str| cell.to_ascii_uppercase().ends_with(" OFFSET") && column(cell).is_some();
+    if separator == Separator::Spaces && Separator::Gap.split(header).iter().any(is_spaced_name) {
+        return Separator::Gap;
+    }
+    separator
+}
+
+/// Whether a line has too many ordinary words, and too few names of columns, to be a header.
+fn is_prose(cells: &[&str], separator: Separator) -> bool {
+    let names = cells.iter().filter(|cell| column(cell).is_some()).count();
+    let other_words =
+        cells.iter().filter(|cell| column(cell).is_none() && !is_heading(cell)).count();
+    other_words > 0 && (names < 3 || (separator == Separator::Spaces && other_words * 3 > names))
+}
+
+/// Which table has these columns, whose names are `cells`.
+fn listing_with(columns: &[(Column, usize)], cells: &[&str]) -> Option<Listing> {
+    let has = |wanted| columns.iter().any(|(column, _)| *column == wanted);
+    let has_name = |name: &str| cells.iter().any(|cell| cell.eq_ignore_ascii_case(name));
+    let has_offsets = has(Column::Committed) || has(Column::End) || has(Column::Lag);
+    let has_member_details = has(Column::Client) || has(Column::PartitionCount);
+
+    if has_name("START-OFFSET") && !has(Column::Committed) {
+        Some(Listing::ShareGroup)
+    } else if has(Column::Partition) && has_offsets {
+        Some(Listing::Offsets)
+    } else if has(Column::Partition) && has_name("NEW-OFFSET") {
+        Some(Listing::NewOffsets)
+    } else if has(Column::Member) && !has(Column::Topic) && has_member_details {
+        Some(Listing::Members)
+    } else if has(Column::Coordinator) && has(Column::State) {
+        Some(Listing::State)
+    } else if has(Column::Group) && columns.len() >= 2 {
+        Some(Listing::Names)
+    } else {
+        None
+    }
+}
+
+/// Whether the cells from the index `first` on are a partition's number, a committed offset, the
+/// end of the log, and a lag that fits these two.
+fn has_offsets_at(cells: &[&str], first: usize) -> bool {
+    let Some(&[partition, committed, end, lag]) = cells.get(first..first + 4) else { return false };
+    let does_lag_fit = match (number(committed), number(end), number(lag)) {
+        (Some(committed), Some(end), Some(lag)) => end.checked_sub(committed) == Some(lag),
+        (None, log_end, None) => {
+            missing(committed) && missing(lag) && (log_end.is_some() || missing(end))
+        }
+        _ => false,
+    };
+    does_lag_fit && !partition.is_empty() && partition.bytes().all(|byte| byte.is_ascii_digit())
+}
+
+/// The columns of a row, if it is from a table of offsets.
+fn guess_offset_columns(cells: &[&str]) -> Option<Vec<Column>> {
+    let mut columns = if has_offsets_at(cells, 2) {
+        vec![Column::Group, Column::Topic]
+    } else if has_offsets_at(cells, 1) {
+        vec![Column::Topic]
+    } else {
+        return None;
+    };
+    columns.extend([Column::Partition, Column::Committed, Column::End, Column::Lag]);
+
+    match cells.get(columns.len()..)? {
+        [] => {}
+        [only] if !is_complete_id(only) => columns.push(Column::Owner),
+        _ => columns.extend([Column::Member, Column::Host, Column::Client]),
+    }
+    Some(columns)
+}
+
+/// The columns of a row, if it is from a table of members: it has a member id followed by a host.
+fn guess_member_columns(cells: &[&str]) -> Option<Vec<Column>> {
+    let is_member = |id: &str, host: &str| is_complete_id(id) && host.starts_with('/');
+    let mut columns = match cells {
+        [_group, id, host, ..] if is_member(id, host) => vec![Column::Group],
+        [id, host, ..] if is_member(id, host) => Vec::new(),
+        _ => return None,
+    };
+    columns.extend([
+        Column::Member,
+        Column::Host,
+        Column::Client,
+        Column::PartitionCount,
+        Column::Assignment,
+    ]);
+    Some(columns)
+}
+
 impl Header {
     /// Parses a table header; `None` if `line` is not one.
     pub fn read(line: &str) -> Option<Header> {
-        let separator = Separator::of_header(line, |cell| column(cell).is_some());
-        let has_spaced_names = || {
-            Separator::Gap
-                .split(line)
-                .iter()
-                .any(|it| it.to_ascii_uppercase().ends_with(" OFFSET") && column(it).is_some())
-        };
-        let separator = if separator == Separator::Spaces && has_spaced_names() {
-            Separator::Gap
-        } else {
-            separator
-        };
+        let separator = separator_of(line);
         let mut cells = separator.split(line);
         // “COORDINATOR (ID)” is the name of one column.
         cells.retain(|cell| *cell != "(ID)");
-        let known = cells.iter().filter(|cell| column(cell).is_some()).count();
-        let other_words =
-            cells.iter().filter(|cell| column(cell).is_none() && !is_heading(cell)).count();
-        let is_prose = other_words > 0
-            && (known < 3 || (separator == Separator::Spaces && other_words * 3 > known));
-        if is_prose || cells.len() > MAX_COLUMNS {
+        if is_prose(&cells, separator) || cells.len() > MAX_COLUMNS {
             return None;
         }
-        let cut = |cell: &str| {
-            CUT_NAMES
-                .into_iter()
-                .find(|name| cell.len() > 1 && name.starts_with(cell))
-                .and_then(column)
-        };
-        let placed = |cell: &&str| {
-            (column(cell).or(cut(cell)).unwrap_or(Column::Other), column_of(line, cell))
-        };
-        let columns: Vec<_> = cells.iter().map(placed).collect();
-        let cut_at = cells
+
+        let identify = |cell| column(cell).or(truncated_column(cell)).unwrap_or(Column::Other);
+        let columns: Vec<_> =
+            cells.iter().map(|cell| (identify(cell), column_of(line, cell))).collect();
+        let is_cut = cells
             .last()
-            .filter(|it| column(it).is_none() && cut(it).is_some())
-            .map(|_| line.chars().count());
-        let has = |column| columns.iter().any(|(one, _)| *one == column);
-        let named = |name: &str| cells.iter().any(|cell| cell.eq_ignore_ascii_case(name));
-        let offsets = has(Column::Committed) || has(Column::End) || has(Column::Lag);
-        let listing = if named("START-OFFSET") && !has(Column::Committed) {
-            Listing::ShareGroup
-        } else if has(Column::Partition) && offsets {
-            Listing::Offsets
-        } else if has(Column::Partition) && named("NEW-OFFSET") {
-            Listing::NewOffsets
-        } else if has(Column::Member)
-            && !has(Column::Topic)
-            && (has(Column::Client) || has(Column::PartitionCount))
-        {
-            Listing::Members
-        } else if has(Column::Coordinator) && has(Column::State) {
-            Listing::State
-        } else if has(Column::Group) && columns.len() >= 2 {
-            Listing::Names
-        } else {
-            return None;
-        };
-        Some(Header { listing, columns, separator, cut_at })
+            .is_some_and(|last| column(last).is_none() && truncated_column(last).is_some());
+        let cut_at = if is_cut { Some(line.chars().count()) } else { None };
+        Some(Header { listing: listing_with(&columns, &cells)?, columns, separator, cut_at })
     }
 
     /// Infers the header from a data row, for output whose header was removed by `grep`.
@@ -230,53 +296,21 @@ impl Header {
         let separator =
             if line.contains('\t') { Separator::Byte(b'\t') } else { Separator::Spaces };
         let cells = separator.split(line);
-        let cell = |i: usize| cells.get(i).map_or("", |cell| *cell);
-        let offsets = |i: usize| {
-            let [partition, committed, end, lag] = [0, 1, 2, 3].map(|n| cell(i + n));
-            let fits = match (number(committed), number(end), number(lag)) {
-                (Some(committed), Some(end), Some(lag)) => end.checked_sub(committed) == Some(lag),
-                (None, log_end, None) => {
-                    missing(committed) && missing(lag) && (log_end.is_some() || missing(end))
-                }
-                _ => false,
-            };
-            fits && i + 4 <= cells.len()
-                && !partition.is_empty()
-                && partition.bytes().all(|byte| byte.is_ascii_digit())
+        let (listing, columns) = match guess_offset_columns(&cells) {
+            Some(columns) => (Listing::Offsets, columns),
+            None => (Listing::Members, guess_member_columns(&cells)?),
         };
-        let is_host = |text: &str| text.starts_with('/');
-        let mut names = Vec::new();
-        let listing = if let Some(place) = [2, 1].into_iter().find(|place| offsets(*place)) {
-            names.extend([Column::Group, Column::Topic].into_iter().skip(2 - place));
-            names.extend([Column::Partition, Column::Committed, Column::End, Column::Lag]);
-            match cells.len().saturating_sub(names.len()) {
-                0 => {}
-                1 if !is_complete_id(cell(names.len())) => names.push(Column::Owner),
-                _ => names.extend([Column::Member, Column::Host, Column::Client]),
-            }
-            Listing::Offsets
-        } else if let Some(place) =
-            [1, 0].into_iter().find(|i| is_complete_id(cell(*i)) && is_host(cell(i + 1)))
-        {
-            names.extend([Column::Group].into_iter().take(place));
-            names.extend([
-                Column::Member,
-                Column::Host,
-                Column::Client,
-                Column::PartitionCount,
-                Column::Assignment,
-            ]);
-            Listing::Members
-        } else {
-            return None;
-        };
-        let columns =
-            names.into_iter().zip(cells.iter().map(|cell| column_of(line, cell))).collect();
-        Some(Header { listing, columns, separator, cut_at: None })
+        let positions = cells.iter().map(|cell| column_of(line, cell));
+        Some(Header {
+            listing,
+            columns: columns.into_iter().zip(positions).collect(),
+            separator,
+            cut_at: None,
+        })
     }
 
-    pub fn has(&self, column: Column) -> bool {
-        self.columns.iter().any(|(one, _)| *one == column)
+    pub fn has(&self, wanted: Column) -> bool {
+        self.columns.iter().any(|(column, _)| *column == wanted)
     }
 
     /// Whether the line `next` could continue this header after a terminal wrapped it.

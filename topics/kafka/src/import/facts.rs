@@ -1,4 +1,8 @@
-//! What a paste says about its groups, and where it says so.
+//! The facts that a paste states about its consumer groups, each with its place in the paste (a
+//! `Span`), so that a finding can point there.
+//!
+//! The parser makes a `Snapshot` of each table. A paste may have several runs of the tool, so a
+//! `Group` joins its tables into the first state, the latest state, and each partition's history.
 
 use super::columns::{Column, Listing};
 use super::described::{DescribedMember, GroupState};
@@ -18,16 +22,34 @@ pub struct Partition {
     pub end: Option<u64>,
     /// `None` if it is unknown or negative.
     pub lag: Option<u64>,
+    /// The id of the member that reads it.
     pub reader: Option<String>,
+    /// Without such a column, it is unknown whether anybody reads.
     pub has_reader_column: bool,
-    /// If the row has only a lag, `committed` counts as 0.
+    /// False if the row has only a lag. `committed` then counts as 0.
     pub has_offsets: bool,
+    /// Where each of its fields is in the paste.
     pub cells: Vec<(Column, Span)>,
 }
 
 impl Partition {
-    pub fn at(&self, column: Column) -> Span {
-        self.cells.iter().find(|cell| cell.0 == column).map(|cell| cell.1).unwrap_or_default()
+    /// Where a field is in the paste. The span is empty if the row has no such field.
+    pub fn at(&self, wanted: Column) -> Span {
+        self.cells
+            .iter()
+            .find(|(column, _)| *column == wanted)
+            .map(|(_, span)| *span)
+            .unwrap_or_default()
+    }
+
+    /// Whether it has a reader, or the paste does not say.
+    pub fn may_be_read(&self) -> bool {
+        self.reader.is_some() || !self.has_reader_column
+    }
+
+    /// The end of the log, unless it was made up for a row that has only a lag.
+    pub fn real_end(&self) -> Option<u64> {
+        if self.has_offsets { self.end } else { None }
     }
 
     pub fn has_other_reader_than(&self, other: &Partition) -> bool {
@@ -77,49 +99,56 @@ impl Snapshot {
     /// Joins the tables that fit the first. A mixture of before and after a rebalance would be a
     /// group that never was.
     fn of(tables: &[&Snapshot]) -> Snapshot {
-        let mut all = Snapshot::default();
-        let mut is_past = false;
+        let mut joined = Snapshot::default();
+        // Once a table of another moment has come, those after it are of that moment, too. They can
+        // only supply offsets, if there are none yet.
+        let mut is_other_moment = false;
         for table in tables {
-            let has_first_offsets = all.partitions.is_empty() && !table.partitions.is_empty();
-            if all.is_contradicted_by(table) {
-                all.omits_table = true;
-                is_past |= !table.shares_header;
-            } else if !is_past || has_first_offsets {
-                all.absorb(table);
+            let has_first_offsets = joined.partitions.is_empty() && !table.partitions.is_empty();
+            if joined.is_contradicted_by(table) {
+                joined.omits_table = true;
+                is_other_moment |= !table.shares_header;
+            } else if !is_other_moment || has_first_offsets {
+                joined.absorb(table);
             }
         }
-        if all.lists_members()
-            && !all.has_cut_ids
-            && all.members.values().any(|it| it.partition_count.is_none())
-        {
+
+        let has_unlisted_member =
+            joined.members.values().any(|member| member.partition_count.is_none());
+        if joined.lists_members() && !joined.has_cut_ids && has_unlisted_member {
             let others: Vec<_> =
                 tables.iter().copied().filter(|table| !table.lists_members()).collect();
             return Snapshot { omits_members: true, ..Snapshot::of(&others) };
         }
-        all
+        joined
     }
 
+    /// Whether it has the output of `--members`.
     pub fn lists_members(&self) -> bool {
         self.listing == Some(Listing::Members)
     }
 
     fn is_contradicted_by(&self, table: &Snapshot) -> bool {
-        let is_said_empty = table.message.is_some_and(|it| it.value == GroupState::Empty);
-        let has_new_reader =
-            |(key, row)| self.partitions.get(key).is_some_and(|it| it.has_other_reader_than(row));
+        let says_empty = table.message.is_some_and(|message| message.value == GroupState::Empty);
+        let has_new_reader = table.partitions.iter().any(|(key, row)| {
+            self.partitions.get(key).is_some_and(|known| known.has_other_reader_than(row))
+        });
         let has_new_member = table.members.keys().any(|id| !self.members.contains_key(id));
         let is_reassigned = table
             .assigned
             .iter()
-            .any(|(key, id)| self.assigned.get(key).is_some_and(|it| it.value != id.value));
-        (is_said_empty && !self.members.is_empty())
-            || table.partitions.iter().any(has_new_reader)
-            || (self.lists_members() && table.lists_members() && (has_new_member || is_reassigned))
+            .any(|(key, id)| self.assigned.get(key).is_some_and(|known| known.value != id.value));
+        let both_list_members = self.lists_members() && table.lists_members();
+
+        (says_empty && !self.members.is_empty())
+            || has_new_reader
+            || (both_list_members && (has_new_member || is_reassigned))
     }
 
     /// Adds what is not known yet.
     fn absorb(&mut self, table: &Snapshot) {
-        if !table.partitions.keys().any(|key| self.partitions.contains_key(key)) {
+        let is_another_run = table.partitions.keys().any(|key| self.partitions.contains_key(key));
+        if !is_another_run {
             self.message = self.message.or(table.message);
         }
         if table.lists_members() {
@@ -128,9 +157,13 @@ impl Snapshot {
         if self.group.is_none() && !table.is_named_by_warning {
             self.group.clone_from(&table.group);
         }
+
         add_missing(&mut self.partitions, &table.partitions);
         add_missing(&mut self.assigned, &table.assigned);
-        table.members.values().for_each(|member| self.add_member(member));
+        for member in table.members.values() {
+            self.add_member(member);
+        }
+
         self.state = self.state.or(table.state);
         self.strategy = self.strategy.take().or(table.strategy.clone());
         self.coordinator = self.coordinator.or(table.coordinator);
@@ -141,6 +174,7 @@ impl Snapshot {
         self.has_cut_ids |= table.has_cut_ids;
     }
 
+    /// Adds a member, or fills in what was not known about it.
     pub fn add_member(&mut self, member: &Member) {
         let known =
             self.members.entry(member.described.id.clone()).or_insert_with(|| member.clone());
@@ -157,23 +191,23 @@ impl Snapshot {
         known.epoch = known.epoch.or(new.epoch);
     }
 
+    /// Where the paste says that the group is rebalancing, if it does.
     pub fn rebalance(&self) -> Option<Span> {
         let settled = [GroupState::Stable, GroupState::Empty, GroupState::Dead];
-        self.state
-            .into_iter()
-            .chain(self.message)
-            .find(|it| !settled.contains(&it.value))
-            .map(|it| it.at)
+        let mut states = self.state.into_iter().chain(self.message);
+        states.find(|state| !settled.contains(&state.value)).map(|state| state.at)
     }
 
+    /// The number of consumers: as the paste counts them, or as it lists them if that is more.
     pub fn consumers(&self) -> u64 {
-        self.member_count.map_or(0, |it| it.value).max(self.members.len() as u64)
+        self.member_count.map_or(0, |count| count.value).max(self.members.len() as u64)
     }
 
+    /// Whether the paste shows that the group is empty. It is not enough that it names no members.
     pub fn has_no_members(&self) -> bool {
-        let is_shown = self.state.or(self.message).is_some()
-            || self.partitions.values().any(|it| it.has_reader_column);
-        is_shown && self.consumers() == 0 && self.rebalance().is_none()
+        let would_show_members = self.state.or(self.message).is_some()
+            || self.partitions.values().any(|row| row.has_reader_column);
+        would_show_members && self.consumers() == 0 && self.rebalance().is_none()
     }
 }
 
@@ -188,7 +222,9 @@ pub type Rows<'a> = Vec<&'a Partition>;
 #[derive(Default)]
 pub struct Group {
     pub name: String,
+    /// The group according to its first tables. The simulation starts from this.
     pub first: Snapshot,
+    /// The group according to its last tables. The findings are about this.
     pub now: Snapshot,
     /// Each partition's rows, one for each run of the tool.
     pub history: BTreeMap<Key, Vec<Partition>>,
@@ -208,6 +244,8 @@ impl Group {
             names.push(name);
             by_name.entry(name).or_default().push(table);
         }
+
+        // `remove` finds each name only the first time.
         names
             .into_iter()
             .filter_map(|name| Some(Group::new(name, by_name.remove(name)?, is_doubtful)))
@@ -224,6 +262,7 @@ impl Group {
         Group { name: name.into(), first, now: Snapshot::of(&tables), history, is_doubtful }
     }
 
+    /// How many runs of the tool the paste has.
     pub fn runs(&self) -> usize {
         self.history.values().map(Vec::len).max().unwrap_or(0)
     }
@@ -234,19 +273,19 @@ impl Group {
     }
 
     /// `None` if there is no such row.
-    pub fn rows_where(&self, is: impl Fn(&Partition) -> bool) -> Option<Rows<'_>> {
-        Some(self.rows().into_iter().filter(|row| is(row)).collect::<Vec<_>>())
-            .filter(|rows| !rows.is_empty())
+    pub fn rows_where(&self, matches: impl Fn(&Partition) -> bool) -> Option<Rows<'_>> {
+        let rows: Rows = self.rows().into_iter().filter(|row| matches(row)).collect();
+        if rows.is_empty() { None } else { Some(rows) }
     }
 
     pub fn by_reader(&self) -> BTreeMap<&str, Rows<'_>> {
-        let mut all = BTreeMap::<_, Rows>::new();
-        for (reader, row) in
-            self.now.partitions.values().filter_map(|row| Some((row.reader.as_deref()?, row)))
-        {
-            all.entry(reader).or_default().push(row);
+        let mut by_reader = BTreeMap::<_, Rows>::new();
+        for row in self.now.partitions.values() {
+            if let Some(reader) = row.reader.as_deref() {
+                by_reader.entry(reader).or_default().push(row);
+            }
         }
-        all
+        by_reader
     }
 
     /// How many partitions each member reads.
@@ -266,13 +305,14 @@ pub fn lag(rows: &[&Partition]) -> u64 {
 
 /// How many records were ever written to these partitions.
 pub fn written(rows: &[&Partition]) -> u64 {
-    rows.iter().filter_map(|row| row.end.filter(|_| row.has_offsets)).fold(0, u64::saturating_add)
+    rows.iter().filter_map(|row| row.real_end()).fold(0, u64::saturating_add)
 }
 
 pub fn readers<'a>(rows: &[&'a Partition]) -> BTreeSet<&'a str> {
     rows.iter().filter_map(|row| row.reader.as_deref()).collect()
 }
 
+/// Splits rows that are sorted by topic.
 pub fn by_topic<'a, 'b>(rows: &'b [&'a Partition]) -> impl Iterator<Item = &'b [&'a Partition]> {
-    rows.chunk_by(|one, next| one.topic == next.topic)
+    rows.chunk_by(|row, next| row.topic == next.topic)
 }

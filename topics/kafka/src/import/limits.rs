@@ -1,4 +1,5 @@
-//! What the paste cannot tell, and what the simulation leaves out or assumes.
+//! Tells the user the limits of an analysis: what the paste cannot show, and what the simulation
+//! leaves out or assumes.
 
 use super::assemble::{Played, assignor};
 use super::described::GroupState;
@@ -10,19 +11,22 @@ use explainer::words::{count, listed};
 use link::shorten;
 use parsers::configuration::Configuration;
 
-pub fn those_that_hold<'a>(all: &[(bool, &'a str)]) -> Vec<&'a str> {
-    all.iter().filter(|it| it.0).map(|it| it.1).collect()
+/// The texts whose conditions are true.
+pub fn those_that_hold<'a>(texts: &[(bool, &'a str)]) -> Vec<&'a str> {
+    texts.iter().filter(|(holds, _)| *holds).map(|(_, text)| *text).collect()
 }
 
 pub fn of_paste(group: &Group) -> Vec<Finding> {
     let rows = group.rows();
     let now = &group.now;
+    // Partitions are numbered from 0, so a number beyond the count of rows shows a gap.
     let with_gaps =
         by_topic(&rows).filter(|rows| rows.iter().any(|row| row.number as usize >= rows.len()));
     let with_gaps: Vec<_> = with_gaps.flatten().copied().collect();
     let gaps = format!("The other partitions of {} are not in the paste.", topics(&with_gaps));
     let hides_readers = now.members.is_empty() && rows.iter().any(|row| !row.has_reader_column);
-    let lacks_topics = rows.is_empty() && now.assigned.keys().any(|key| key.0.is_empty());
+    let lacks_topics = rows.is_empty() && now.assigned.keys().any(|(topic, _)| topic.is_empty());
+
     let limits = those_that_hold(&[
         (
             group.runs() > 1,
@@ -47,9 +51,10 @@ pub fn of_simulation(
     played: &Played,
     configuration: &Configuration<Settings>,
 ) -> Vec<Finding> {
-    let left_out: Vec<_> =
-        played.left_out.iter().filter(|it| it.0 > 0).map(|(n, what)| count(*n, what)).collect();
+    let left_out = played.left_out.iter().filter(|(number, _)| *number > 0);
+    let left_out: Vec<_> = left_out.map(|(number, what)| count(*number, what)).collect();
     let omitted = format!("The simulation leaves out {}.", listed(&left_out));
+
     let first = &group.first;
     let differing = first.partitions.iter().filter(|(key, row)| {
         row.has_reader_column
@@ -60,10 +65,12 @@ pub fn of_simulation(
         "The listing of members has another consumer for {}: the one beside the offsets counts.",
         count(differing, "partition")
     );
+
     let unless =
         if configuration.taken_count() == 0 { "" } else { ", unless your settings state them" };
     let assumes =
         format!("The simulation uses its own values for {}{unless}.", assumed(group, played));
+
     let limits = those_that_hold(&[
         (group.runs() > 1 || first.omits_table, "The simulation starts from the first listing."),
         (differing > 0, &differs),
@@ -78,11 +85,14 @@ pub fn of_simulation(
     vec![Finding::limit(limits.join(" "))]
 }
 
+/// Lists what the simulation has to make up.
 fn assumed(group: &Group, played: &Played) -> String {
     let described = &played.group;
     let closest = assignor(described);
     let substitute = match described.strategy.as_ref().zip(closest) {
-        Some((own, (taken, _))) => format!("the assignor ({taken} for “{}”)", shorten(own)),
+        Some((pasted, (simulated, _))) => {
+            format!("the assignor ({simulated} for “{}”)", shorten(pasted))
+        }
         None => "the assignor".into(),
     };
     let partitions = || described.topics.iter().flat_map(|topic| &topic.partitions);

@@ -1,4 +1,9 @@
-//! The user's own consumer group, read from the output of Kafka's command line tools.
+//! Reads the user's own consumer group from the pasted output of Kafka's command line tools.
+//!
+//! `read` parses the text into `facts`. The `rules` judge those, and give findings that point at
+//! places in the paste. `assemble` makes a group that the simulation can start from, and `whatif`
+//! tries crashes and deploys on it. A paste that is an error or a configuration goes to
+//! `diagnosis`.
 
 pub mod answer;
 mod assemble;
@@ -37,6 +42,7 @@ use read::Output;
 use std::any::Any;
 use std::collections::BTreeSet;
 use std::rc::Rc;
+use topics::Cluster;
 
 const FIELDS: &str = include_str!("fields.tsv");
 /// Of a paste with several groups, only the most important findings are shown.
@@ -107,129 +113,151 @@ fn read(text: &Text) -> Result<Reading, String> {
     if has_no_listing && let Some(reading) = diagnosis::read(text) {
         return Ok(reading);
     }
+
     let output = read::parse(text);
     let cluster = &output.cluster;
-    let groups = Group::all_in(&output.tables, cluster.has_bad_lines || !output.errors.is_empty());
+    let is_doubtful = cluster.has_bad_lines || !output.errors.is_empty();
+    let groups = Group::all_in(&output.tables, is_doubtful);
     if groups.is_empty() && cluster.counts.is_empty() && cluster.partitions.is_empty() {
         return diagnosis::read(text).ok_or_else(|| other_text::refusal(text, &output.rejected));
     }
-    output.rejected.iter().for_each(|(line, why)| text.reject(*line, why));
+    for (line, why) in &output.rejected {
+        text.reject(*line, why);
+    }
+
+    // Only one group is simulated: the first that has offsets.
     let no_group = Group::default();
-    let group = groups
-        .iter()
-        .find(|group| !group.history.is_empty())
-        .or(groups.first())
-        .unwrap_or(&no_group);
-    let known = known_errors::find(text, KAFKA.errors);
-    let findings = findings(&groups, &output, errors(&known, &output, text));
+    let with_offsets = groups.iter().find(|group| !group.history.is_empty());
+    let group = with_offsets.or(groups.first()).unwrap_or(&no_group);
+
+    let known_errors = known_errors::find(text, KAFKA.errors);
+    let findings = findings(&groups, &output, errors(&known_errors, &output, text));
     let mut imported = Imported::new(title(&groups), summary(&groups, &output), findings);
     imported = overview::add(imported, &groups, cluster);
     imported.findings.extend(limits::of_paste(group));
+
     let mut played = Played::new(&group.first, cluster);
-    if played.group.topics.is_empty() {
-        return Ok(Reading::Done(imported));
+    if !played.group.topics.is_empty() {
+        played.left_out.push((groups.len().saturating_sub(1) as u64, "other group"));
+        imported = with_simulation(imported, text, group, cluster, played);
     }
-    played.left_out.push((groups.len().saturating_sub(1) as u64, "other group"));
+    Ok(Reading::Done(imported))
+}
+
+/// Adds the run that simulates a group, with the settings that the rest of the paste states.
+fn with_simulation(
+    mut imported: Imported,
+    text: &Text,
+    group: &Group,
+    cluster: &Cluster,
+    played: Played,
+) -> Imported {
+    // A configuration can only be in the lines that have not been understood yet.
     let mut read_lines: BTreeSet<_> = text.marks().iter().map(|(at, _)| at.line).collect();
-    read_lines
-        .extend(text.lines().filter(|line| line.text.contains("Topic:")).map(|line| line.number));
+    let topic_lines = text.lines().filter(|line| line.text.contains("Topic:"));
+    read_lines.extend(topic_lines.map(|line| line.number));
     let configuration = KAFKA.configuration(text, Version::After, &read_lines);
-    let mut set = played.settings();
-    let stated = played.replication(cluster);
-    set.extend(stated.iter().map(|(setting, value)| (setting.key(), value.to_string())));
-    set.extend(configuration.link_parts());
+
+    // Later values override earlier ones.
+    let replication = played.replication(cluster);
+    let mut settings = played.settings();
+    settings.extend(replication.iter().map(|(setting, value)| (setting.key(), value.to_string())));
+    settings.extend(configuration.link_parts());
+
+    // The link also records which settings the paste has stated.
     let mut record = configuration.record_for(&configuration.settings);
-    record.stated.extend(stated.iter().map(|(setting, _)| setting.key().into()));
-    set.push((pasted::KEY, record.write()));
+    record.stated.extend(replication.iter().map(|(setting, _)| setting.key().into()));
+    settings.push((pasted::KEY, record.write()));
+
     configuration.report_in(&mut imported);
     imported.findings.extend(limits::of_simulation(group, &played, &configuration));
     let described = Rc::new(played.group);
-    if let Some(answer) = Answer::of_paste(&described, &set) {
+    if let Some(answer) = Answer::of_paste(&described, &settings) {
         imported = imported.analysing(answer);
     }
-    Ok(Reading::Done(imported.playing(described, set)))
+    imported.playing(described, settings)
 }
 
 fn findings(groups: &[Group], output: &Output, errors: Vec<Finding>) -> Vec<Finding> {
     // A fault of the brokers may be the cause of the group's, so it comes first.
     let of_brokers = judge(&output.cluster, rules::brokers::RULES);
-    let (mut all, lesser): (Vec<_>, Vec<_>) =
-        of_brokers.into_iter().partition(|it| it.rank == Rank::Fault);
-    all.extend(errors);
+    let (mut findings, lesser): (Vec<_>, Vec<_>) =
+        of_brokers.into_iter().partition(|finding| finding.rank == Rank::Fault);
+    findings.extend(errors);
     match groups {
-        [group] => all.extend(judge(group, rules::RULES)),
-        several => all.extend(findings_of_several(several)),
+        [group] => findings.extend(judge(group, rules::RULES)),
+        several => findings.extend(findings_of_several(several)),
     }
-    all.extend(lesser);
-    all
+    findings.extend(lesser);
+    findings
 }
 
+/// A finding for each known error message in the paste, and one for all that are unknown.
 fn errors(known: &[Occurrence], output: &Output, text: &Text) -> Vec<Finding> {
     let described = &output.cluster.partitions;
-    let is_other =
-        |topic: &&str| !described.is_empty() && described.keys().all(|key| key.0 != *topic);
-    let mut all = Vec::new();
-    for found in known {
-        let mut finding = found.finding();
-        if let Some(topic) = found
-            .lines
-            .iter()
-            .chain(&output.errors)
-            .find_map(|at| other_text::topic_in_error(text.at(*at)))
-            .filter(is_other)
+    let is_other_topic =
+        |name: &str| !described.is_empty() && described.keys().all(|(topic, _)| topic != name);
+
+    let mut findings = Vec::new();
+    for occurrence in known {
+        let mut finding = occurrence.finding();
+        let mut lines = occurrence.lines.iter().chain(&output.errors);
+        if let Some(topic) = lines.find_map(|at| other_text::topic_in_error(text.at(*at)))
+            && is_other_topic(topic)
         {
-            finding.reason.insert_str(
-                0,
-                &format!("The error is about another topic, “{}”. ", shorten(topic)),
-            );
+            let warning = format!("The error is about another topic, “{}”. ", shorten(topic));
+            finding.reason.insert_str(0, &warning);
         }
-        all.push(finding);
+        findings.push(finding);
     }
-    let known_lines: BTreeSet<u32> =
-        known.iter().flat_map(|found| &found.lines).map(|at| at.line).collect();
-    // A known message may begin in the line above, unless the known line begins a message itself.
-    let continues = |line: u32| {
-        text.line(line)
-            .is_some_and(|it| !["WARN", "ERROR"].iter().any(|level| it.text.contains(level)))
-    };
-    let is_known = |line: u32| {
-        known_lines.contains(&line) || (known_lines.contains(&(line + 1)) && continues(line + 1))
-    };
-    let unknown: Vec<_> = output.errors.iter().copied().filter(|at| !is_known(at.line)).collect();
-    if let Some(first) = unknown.first() {
-        let finding =
-            Finding::risk(format!("Line {} reports a problem that we cannot explain.", first.line));
-        all.push(
-            finding
-                .because("It may matter more than the other findings.")
-                .on(unknown.iter().copied())
-                .leading(),
-        );
-    }
-    all
+    findings.extend(unknown_errors(known, output, text));
+    findings
 }
 
+fn unknown_errors(known: &[Occurrence], output: &Output, text: &Text) -> Option<Finding> {
+    let known_lines: BTreeSet<u32> =
+        known.iter().flat_map(|occurrence| &occurrence.lines).map(|at| at.line).collect();
+    // A known message may begin in the line above, unless the known line begins a message itself.
+    let is_continuation = |number: u32| {
+        text.line(number)
+            .is_some_and(|line| !line.text.contains("WARN") && !line.text.contains("ERROR"))
+    };
+    let is_known = |line: u32| {
+        known_lines.contains(&line)
+            || (known_lines.contains(&(line + 1)) && is_continuation(line + 1))
+    };
+
+    let unknown: Vec<_> = output.errors.iter().copied().filter(|at| !is_known(at.line)).collect();
+    let head = format!("Line {} reports a problem that we cannot explain.", unknown.first()?.line);
+    let finding = Finding::risk(head).because("It may matter more than the other findings.");
+    Some(finding.on(unknown).leading())
+}
+
+/// The most important findings of all groups, each headed by its group's name. Within a rank, the
+/// group with the most lag comes first.
 fn findings_of_several(groups: &[Group]) -> Vec<Finding> {
     let mut by_lag: Vec<_> = groups.iter().collect();
     by_lag.sort_by_cached_key(|group| u64::MAX - facts::lag(&group.rows()));
-    let mut all = Vec::new();
+    let mut findings = Vec::new();
     for group in by_lag {
-        let named = |it: Finding| Finding {
-            head: format!("“{}”: {}", shorten(&group.name), it.head),
-            ..it
+        let named = |finding: Finding| Finding {
+            head: format!("“{}”: {}", shorten(&group.name), finding.head),
+            ..finding
         };
-        all.extend(judge(group, rules::RULES).into_iter().map(named));
-        all.extend(rules::left_over(group, groups).map(named));
+        findings.extend(judge(group, rules::RULES).into_iter().map(named));
+        findings.extend(rules::left_over(group, groups).map(named));
     }
-    all.sort_by_key(|finding| finding.rank);
-    if all.len() > MAX_FINDINGS {
-        let more = count(all.drain(MAX_FINDINGS..).count(), "more finding");
-        all.push(
+    findings.sort_by_key(|finding| finding.rank);
+
+    if findings.len() > MAX_FINDINGS {
+        let more = count(findings.len() - MAX_FINDINGS, "more finding");
+        findings.truncate(MAX_FINDINGS);
+        findings.push(
             Finding::note(format!("This list leaves out {more}."))
                 .check("Paste one group alone to see all of its own."),
         );
     }
-    all
+    findings
 }
 
 fn title(groups: &[Group]) -> String {
@@ -243,26 +271,32 @@ fn title(groups: &[Group]) -> String {
 
 fn summary(groups: &[Group], output: &Output) -> String {
     if groups.is_empty() {
-        let topics =
-            output.cluster.counts.iter().chain(output.cluster.partitions.keys()).map(|it| &it.0);
-        return format!(
-            "{}, and no consumer group",
-            count(topics.into_iter().collect::<BTreeSet<_>>().len(), "topic")
-        );
+        let topics: BTreeSet<_> = output.cluster.topic_names().collect();
+        return format!("{}, and no consumer group", count(topics.len(), "topic"));
     }
-    let partitions = groups.iter().map(|group| group.history.len() as u64).sum();
+
+    let partitions: u64 = groups.iter().map(|group| group.history.len() as u64).sum();
     let consumers = groups.iter().map(|group| group.now.consumers()).fold(0, u64::saturating_add);
-    let counts =
-        [(partitions, "partition"), (consumers, "consumer")].into_iter().filter(|it| it.0 > 0);
-    let counts = listed(&counts.map(|(n, what)| count(n, what)).collect::<Vec<_>>());
+    let mut counts = Vec::new();
+    if partitions > 0 {
+        counts.push(count(partitions, "partition"));
+    }
+    if consumers > 0 {
+        counts.push(count(consumers, "consumer"));
+    }
+    if counts.is_empty() {
+        return "Only its state".into();
+    }
+
+    let counts = listed(&counts);
     match groups.iter().map(Group::runs).max() {
-        _ if counts.is_empty() => "Only its state".into(),
         Some(2) => format!("Two runs, with {counts}"),
         Some(runs @ 3..) => format!("{}, with {counts}", count(runs, "run")),
         _ => counts,
     }
 }
 
+/// Stores the group that `read` has made for the simulation.
 pub fn adopt(data: &mut Data, made: Box<dyn Any>) {
     if let Ok(group) = made.downcast::<Rc<Described>>() {
         data.group = Some(*group);
@@ -275,7 +309,9 @@ impl Studies<World> for WhatIfStudies {
     /// The background computation that answers “what if” questions about a pasted group, such as
     /// what happens if a consumer crashes.
     fn studies(&self, run: &Run<World>) -> Vec<Box<dyn Study>> {
-        let beside = Answer::new(run.settings, run.seed, run.data).map(WhatIfStudy);
-        beside.into_iter().map(|study| Box::new(study) as Box<dyn Study>).collect()
+        match Answer::new(run.settings, run.seed, run.data) {
+            Some(answer) => vec![Box::new(WhatIfStudy(answer))],
+            None => Vec::new(),
+        }
     }
 }

@@ -1,5 +1,5 @@
-//! Recognises pasted text that does not describe a consumer group, so that the error message can
-//! identify it and suggest the right command.
+//! Judges what kind of text a paste is: how likely it is to describe a consumer group, and what it
+//! is otherwise, so that the error message can identify it and suggest the right command.
 
 use super::columns::{Column, Header, Listing};
 use super::read::MAX_LINE_BYTES;
@@ -9,6 +9,7 @@ use link::shorten;
 
 const EXAMINED_LINES: usize = 60;
 
+/// How likely it is that a text is the output of Kafka's tools.
 pub fn fit(text: &str) -> Fit {
     text.lines().take(EXAMINED_LINES).map(fit_of_line).max().unwrap_or(Fit::No)
 }
@@ -29,22 +30,31 @@ fn fit_of_line(line: &str) -> Fit {
     {
         return Fit::Certain;
     }
-    match (Header::read(line), Header::guess(line)) {
-        (Some(header), _) if header.listing == Listing::Names => Fit::No,
-        (Some(header), _)
-            if header.has(Column::Group) && (header.has(Column::Lag) || line.contains("GROUP")) =>
-        {
+
+    if let Some(header) = Header::read(line) {
+        let is_about_group =
+            header.has(Column::Group) && (header.has(Column::Lag) || line.contains("GROUP"));
+        return if header.listing == Listing::Names {
+            Fit::No
+        } else if is_about_group {
             Fit::Certain
-        }
-        (Some(_), _) => Fit::Likely,
-        _ if !line.trim_start().starts_with(char::is_alphabetic) => Fit::No,
-        (_, Some(header)) if header.has(Column::Member) => Fit::Likely,
-        (_, Some(_)) => Fit::Possible,
-        _ => Fit::Likely.only_if(names_tool(line)),
+        } else {
+            Fit::Likely
+        };
+    }
+
+    if !line.trim_start().starts_with(char::is_alphabetic) {
+        return Fit::No;
+    }
+    match Header::guess(line) {
+        Some(header) if header.has(Column::Member) => Fit::Likely,
+        Some(_) => Fit::Possible,
+        None => Fit::Likely.only_if(names_tool(line)),
     }
 }
 
-/// Says what a paste is that describes neither a group nor a topic.
+/// The error message for a paste that describes neither a group nor a topic. `rejected` has the
+/// lines that could not be read, each with the reason.
 pub fn refusal(text: &Text, rejected: &[(u32, String)]) -> String {
     let lines = || text.as_str().lines().map(str::trim).filter(|line| !line.is_empty());
     if let Some((name, _)) = lines().find_map(about_group) {
@@ -58,11 +68,12 @@ pub fn refusal(text: &Text, rejected: &[(u32, String)]) -> String {
     if lines().any(is_error) {
         return "This is an error that is not known here, so its cause is not judged.".into();
     }
-    let what = match (lines().find_map(Header::read).map(|header| header.listing), rejected.first())
-    {
-        _ if lines().any(|line| line.len() > MAX_LINE_BYTES) => {
-            "These lines are too long for a table of Kafka’s tools"
-        }
+    if lines().any(|line| line.len() > MAX_LINE_BYTES) {
+        return with_command("These lines are too long for a table of Kafka’s tools");
+    }
+
+    let listing = lines().find_map(Header::read).map(|header| header.listing);
+    let what = match (listing, rejected.first()) {
         (Some(Listing::Names), _) => NAMES,
         (Some(Listing::NewOffsets), _) => {
             "This is the result of --reset-offsets, which takes effect only with --execute"
@@ -84,6 +95,11 @@ pub fn refusal(text: &Text, rejected: &[(u32, String)]) -> String {
         }
         (None, _) => kind_of_line(lines().next().unwrap_or_default()),
     };
+    with_command(what)
+}
+
+/// Adds the command whose output should be pasted instead.
+fn with_command(what: &str) -> String {
     format!(
         "{what}: paste what “kafka-consumer-groups.sh --bootstrap-server BROKER --describe \
          --group NAME” prints."
@@ -92,21 +108,28 @@ pub fn refusal(text: &Text, rejected: &[(u32, String)]) -> String {
 
 const NAMES: &str = "This text has no partitions or offsets";
 
+/// Says what a text without any table is, judging by its first line.
 fn kind_of_line(line: &str) -> &'static str {
-    let name = |text: &str| {
+    let is_name = |text: &str| {
         text.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"._-".contains(&byte))
     };
-    let number = |text: &str| !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
-    let mut fragments = line.rsplitn(3, ':');
-    let last = fragments.next();
-    let middle = fragments.next();
-    let first = fragments.next();
-    let inner = line.strip_prefix(['{', '[']).map(str::trim_start);
-    if inner.is_some_and(|inner| inner.is_empty() || inner.starts_with(['{', '[', '"'])) {
+    let is_number = |text: &str| !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
+
+    let after_bracket = line.strip_prefix(['{', '[']).map(str::trim_start);
+    let is_json =
+        after_bracket.is_some_and(|rest| rest.is_empty() || rest.starts_with(['{', '[', '"']));
+
+    // `kafka-get-offsets.sh` prints `topic:partition:offset`.
+    let mut from_end = line.rsplitn(3, ':');
+    let is_offset = from_end.next().is_some_and(is_number)
+        && from_end.next().is_some_and(is_number)
+        && from_end.next().is_some_and(is_name);
+
+    if is_json {
         "This is JSON"
-    } else if last.is_some_and(number) && middle.is_some_and(number) && first.is_some_and(name) {
+    } else if is_offset {
         "These are offsets of topics, without a group"
-    } else if name(line) {
+    } else if is_name(line) {
         NAMES
     } else {
         "This does not describe a consumer group"
@@ -115,18 +138,20 @@ fn kind_of_line(line: &str) -> &'static str {
 
 /// The topic in words such as “on topic-partition orders-0”.
 pub fn topic_in_error(error: &str) -> Option<&str> {
-    let (topic, number) =
-        error.split_once("partition ")?.1.split([' ', ',', ':']).next()?.rsplit_once('-')?;
-    number.parse::<u32>().is_ok().then_some(topic)
+    let (_, rest) = error.split_once("partition ")?;
+    let partition = rest.split([' ', ',', ':']).next()?;
+    let (topic, number) = partition.rsplit_once('-')?;
+    if number.parse::<u32>().is_ok() { Some(topic) } else { None }
 }
 
 /// The group's name and what is said of it, in a message such as “Consumer group 'shop' is
 /// rebalancing”.
 pub fn about_group(line: &str) -> Option<(&str, &str)> {
+    // The first letter may be in either case.
     let (_, rest) = line.split_once("onsumer group ")?;
     let end = [" has no active members", " does not exist", " is rebalancing"]
         .iter()
-        .find_map(|it| rest.find(it))?;
+        .find_map(|ending| rest.find(ending))?;
     Some((rest[..end].trim_matches(['\'', '"', '`', '‘', '’']), &rest[end..]))
 }
 

@@ -1,8 +1,20 @@
-//! Parses the output of Kafka's tools, pasted in any order, and marks what it understands.
+//! Parses the output of Kafka's tools, line by line. A paste may have several commands, tables and
+//! messages in any order:
+//!
+//! ```text
+//! $ kafka-consumer-groups.sh --describe --group shop
+//! Warning: Consumer group 'shop' is rebalancing.
+//! GROUP  TOPIC   PARTITION  CURRENT-OFFSET  LOG-END-OFFSET  LAG  CONSUMER-ID  HOST  CLIENT-ID
+//! shop   orders  0          48210           48231           21   -            -     -
+//! Topic: orders  Partition: 0  Leader: 1  Replicas: 1,2  Isr: 1,2
+//! ```
+//!
+//! Whatever is understood is *marked* in the paste with the name of its field, so that the page can
+//! explain it. A line that should be a row but cannot be read is rejected with a reason.
 
 use super::columns::{Column, Header, Listing, column, number};
 use super::described::{DescribedMember, GroupState, before_uuid, is_complete_id};
-use super::facts::{Partition, Snapshot};
+use super::facts::{Member, Partition, Snapshot};
 use super::other_text;
 use super::row::Row;
 use super::topics::{self, Cluster};
@@ -23,14 +35,18 @@ const MAX_SHARING_ID: usize = 500;
 pub struct Output {
     pub tables: Vec<Snapshot>,
     pub cluster: Cluster,
+    /// Where the paste has error messages.
     pub errors: Vec<Span>,
+    /// The numbers of the lines that could not be read, each with the reason.
     pub rejected: Vec<(u32, String)>,
 }
 
 #[derive(Default)]
 struct Parser {
     output: Output,
+    /// The table whose header came last, while its rows may go on.
     table: Option<Table>,
+    /// Whether a row has been read since the last header, message or line of a summary.
     has_rows: bool,
     /// For rows without a group, from a command or from the summary of `rpk`.
     group: Option<String>,
@@ -44,7 +60,7 @@ pub fn parse(text: &Text) -> Output {
     let mut parser = Parser::default();
     let mut commands = text.commands.iter().peekable();
     for line in text.lines() {
-        if let Some((_, command)) = commands.next_if(|command| command.0 == line.number) {
+        if let Some((_, command)) = commands.next_if(|(number, _)| *number == line.number) {
             parser.command(line.with_text(command));
         } else if line.number > parser.joined_until
             && let Err(why) = parser.line(line.with_text(line.text.trim_end()))
@@ -65,9 +81,9 @@ impl Parser {
             line.skip("a border");
         } else if let Some(pairs) = topics::client_pairs(line.text) {
             self.output.cluster.add_of_client(line, &pairs)?;
-            self.output.errors.extend(
-                line.text.split_once("Broker: ").map(|(_, error)| line.mark(error, "ERROR")),
-            );
+            if let Some((_, error)) = line.text.split_once("Broker: ") {
+                self.output.errors.push(line.mark(error, "ERROR"));
+            }
         } else if let Some(joined) = topics::line_at(line) {
             self.consume(&joined);
             self.table = None;
@@ -88,8 +104,9 @@ impl Parser {
         Ok(())
     }
 
+    /// Skips the further lines of a wrapped line.
     fn consume(&mut self, joined: &Joined) {
-        self.joined_until = joined.fragments.last().map_or(0, |fragment| fragment.1.number);
+        self.joined_until = joined.fragments.last().map_or(0, |(_, line)| line.number);
     }
 
     fn begin_table(&mut self, table: Table, heading: &Joined, text: &Text) {
@@ -103,16 +120,28 @@ impl Parser {
         self.has_rows = false;
     }
 
+    /// Notes the group that a command names. The command may be wrapped into the next line.
     fn command(&mut self, line: Line) {
         let next = line.paste.line(line.number + 1).map_or("", |next| next.text.trim_end());
-        let goes_on = line.text.len() >= MIN_COMMAND_WIDTH
-            && (next.contains("--") || !next.trim().contains([' ', '\t', ',']));
-        let lost_space = if line.text.ends_with("--group") { " " } else { "" };
-        let command = [line.text, lost_space, if goes_on { next } else { "" }].concat();
-        self.group = group_in_command(&command).map(String::from).or(self.group.take());
+        let is_one_word = !next.trim().contains([' ', '\t', ',']);
+        let is_wrapped =
+            line.text.len() >= MIN_COMMAND_WIDTH && (next.contains("--") || is_one_word);
+
+        let mut command = line.text.to_string();
+        if command.ends_with("--group") {
+            // The space at the end of the line has been trimmed.
+            command.push(' ');
+        }
+        if is_wrapped {
+            command.push_str(next);
+        }
+        if let Some(group) = group_in_command(&command) {
+            self.group = Some(group.into());
+        }
         self.table = None;
     }
 
+    /// Handles a sentence such as “Consumer group 'shop' is rebalancing”. `said` follows the name.
     fn message(&mut self, line: Line, name: &str, said: &str) -> Result<(), String> {
         if said.contains("does not exist") {
             return Err(format!("Kafka says that there is no group “{}”", shorten(name)));
@@ -129,15 +158,21 @@ impl Parser {
         Ok(())
     }
 
-    /// A line of the summary that `rpk group describe` prints above its table.
+    /// The field and the value of a line such as `STATE  Stable`, from the summary that `rpk group
+    /// describe` prints above its table.
     fn summary_pair<'a>(&self, line: Line<'a>) -> Option<(&'static str, &'a str)> {
         let (key, value) =
             line.text.trim().split_once(char::is_whitespace).unwrap_or((line.text, ""));
         let is_pair =
             !key.contains(char::is_lowercase) && !value.trim().contains(char::is_whitespace);
-        let field = is_pair.then(|| line.paste.field(key))??.name();
+        if !is_pair {
+            return None;
+        }
+
+        let field = line.paste.field(key)?.name();
+        let begins_summary = field == "GROUP" && !value.is_empty();
         let is_in_summary = self.group.is_some() && self.table.is_none() && field != "ERROR";
-        (is_in_summary || (field == "GROUP" && !value.is_empty())).then_some((field, value.trim()))
+        if begins_summary || is_in_summary { Some((field, value.trim())) } else { None }
     }
 
     fn summary(&mut self, line: Line, field: &str, value: &str) -> Result<(), String> {
@@ -148,51 +183,54 @@ impl Parser {
         }
         self.has_rows = false;
         let column = column(field).unwrap_or(Column::Other);
-        values::set(self.snapshot(self.group.clone(), false), column, value, line.span(value))
+        let snapshot = self.snapshot(self.group.clone(), Fact::Continues);
+        values::set(snapshot, column, value, line.span(value))
     }
 
+    /// Reads a line as a row of the current table, as the first row of a table without a header, or
+    /// as an error message. Any other line is ignored, unless it looks like a broken row.
     fn row_or_other(&mut self, line: Line) -> Result<(), String> {
         let mut misfit = None;
-        let mut known = self.table.take();
-        if let Some(table) = &mut known {
-            misfit = self.row(table, line).err();
-        }
-        self.table = known;
-        if self.table.is_some() && misfit.is_none() {
-            return Ok(());
-        }
-        if let Some(mut table) = Table::without_header(line)
-            && (self.table.is_none()
-                || (table.header.has(Column::Group) && table.header.has(Column::Host)))
-        {
+        if let Some(mut table) = self.table.take() {
             let result = self.row(&mut table, line);
-            self.table.get_or_insert(table);
-            return result;
+            self.table = Some(table);
+            match result {
+                Ok(()) => return Ok(()),
+                Err(why) => misfit = Some(why),
+            }
         }
+
+        if let Some(mut guessed) = Table::without_header(line) {
+            // Under another header, only a complete row is believed.
+            let is_complete = guessed.header.has(Column::Group) && guessed.header.has(Column::Host);
+            if self.table.is_none() || is_complete {
+                let result = self.row(&mut guessed, line);
+                self.table.get_or_insert(guessed);
+                return result;
+            }
+        }
+
         if other_text::is_error(line.text) {
             self.output.errors.push(line.mark(line.text, "ERROR"));
             return Ok(());
         }
-        let words: Vec<_> =
-            line.text.split([' ', '\t', ',', ';', '|']).filter(|word| !word.is_empty()).collect();
-        let looks_like_row =
-            words.windows(2).any(|pair| pair.iter().all(|word| number(word).is_some()));
-        misfit
-            .filter(|_| {
-                looks_like_row
-                    || words.iter().any(|word| before_uuid(word).is_some())
-                    || line.text.trim().contains("   ")
-            })
-            .map_or(Ok(()), Err)
+        match misfit {
+            Some(why) if looks_like_row(line.text) => Err(why),
+            _ => Ok(()),
+        }
     }
 
     fn row(&mut self, table: &mut Table, line: Line) -> Result<(), String> {
         let joined = table.row_at(line);
         let header = &table.header;
-        // Wrapping destroys the alignment of the columns.
-        let unaligned =
-            (joined.fragments.len() > 1).then(|| header.exact_row(&joined.text)).flatten();
-        let row = unaligned.map_or_else(|| header.row(&joined.text), Ok)?;
+        // Wrapping destroys the alignment of the columns, so a wrapped row is first read by words.
+        let is_wrapped = joined.fragments.len() > 1;
+        let by_words = if is_wrapped { header.exact_row(&joined.text) } else { None };
+        let row = match by_words {
+            Some(row) => row,
+            None => header.row(&joined.text)?,
+        };
+
         self.consume(&joined);
         if matches!(header.listing, Listing::Offsets | Listing::Members | Listing::State) {
             self.add_row(header, &row, &joined)?;
@@ -204,35 +242,41 @@ impl Parser {
         let group = row.get(Column::Group).or(self.group.as_deref()).map(limited).transpose()?;
         let mut partition = values::partition(header, row)?;
         let mut member = values::member(header, row, joined)?;
+
         let mut shared_id = None;
-        if let Some(member) = &mut member
-            && let index @ 1.. = self.identity_index(group.clone(), &member.described)
-        {
-            member.described.id = limited(&format!("{}#{}", member.described.id, index + 1))?;
-            // The simulation names a member by its client id, and a link has no hosts to tell equal
-            // ones apart.
-            if !member.described.client.is_empty() {
-                member.described.client =
-                    limited(&format!("{}#{}", member.described.client, index + 1))?;
+        if let Some(member) = &mut member {
+            let index = self.identity_index(group.clone(), &member.described);
+            if index > 0 {
+                append_number(member, index + 1)?;
+                if let Some(partition) = &mut partition {
+                    partition.reader = Some(member.described.id.clone());
+                }
+                shared_id = Some(member.at);
             }
-            partition =
-                partition.map(|it| Partition { reader: Some(member.described.id.clone()), ..it });
-            shared_id = Some(member.at);
         }
+
         let cells: Vec<_> = row
             .fields
             .iter()
-            .map(|(column, it)| (*column, joined.mark(it, column.field())))
+            .map(|(column, field)| (*column, joined.mark(field, column.field())))
             .collect();
-        self.output.errors.extend(row.get(Column::Error).map(|error| joined.span(error)));
-        let key = partition.as_ref().map(|it| (it.topic.clone(), it.number));
-        let repeats = self
-            .output
-            .tables
-            .last()
-            .zip(key.as_ref())
-            .is_some_and(|(it, key)| it.partitions.contains_key(key));
-        let snapshot = self.snapshot(group, repeats || header.listing == Listing::State);
+        if let Some(error) = row.get(Column::Error) {
+            self.output.errors.push(joined.span(error));
+        }
+
+        // A partition that the table has already begins another run of the tool.
+        let key = partition.as_ref().map(|partition| (partition.topic.clone(), partition.number));
+        let is_repeated = match (self.output.tables.last(), &key) {
+            (Some(table), Some(key)) => table.partitions.contains_key(key),
+            _ => false,
+        };
+        let fact = if is_repeated || header.listing == Listing::State {
+            Fact::BeginsTable
+        } else {
+            Fact::Continues
+        };
+        let snapshot = self.snapshot(group, fact);
+
         snapshot.shared_id = snapshot.shared_id.or(shared_id);
         snapshot.listing = Some(header.listing);
         for ((column, value), (_, at)) in row.fields.iter().zip(&cells) {
@@ -241,50 +285,86 @@ impl Parser {
         if let Some(member) = member {
             snapshot.has_cut_ids |= row.ends_in_cut_id();
             snapshot.add_member(&member);
-            values::assign(
-                snapshot,
-                joined,
-                row.get(Column::Assignment).unwrap_or_default(),
-                &member,
-            )?;
+            let assignment = row.get(Column::Assignment).unwrap_or_default();
+            values::assign(snapshot, joined, assignment, &member)?;
         }
-        snapshot.partitions.extend(key.zip(partition.map(|it| Partition { cells, ..it })));
+        if let (Some(key), Some(partition)) = (key, partition) {
+            snapshot.partitions.insert(key, Partition { cells, ..partition });
+        }
         self.has_rows = true;
         Ok(())
     }
 
-    /// Which of the members with this id it is, from 0. Masked ids can be equal.
+    /// Which of the members with this id it is, from 0. Ids that the user has masked can be equal,
+    /// so members are told apart by their hosts and client ids.
     fn identity_index(&mut self, group: Option<String>, member: &DescribedMember) -> usize {
         // A remark may follow the client id, and a line may be cut off after a complete id.
-        let own = [&member.host, &member.client]
-            .map(|it| it.split(' ').next().unwrap_or_default().to_string());
+        let first_word = |text: &String| text.split(' ').next().unwrap_or_default().to_string();
+        let identity = [&member.host, &member.client].map(first_word);
         let is_cut = |fragment: &str, whole: &str| {
             fragment.is_empty() || (whole.starts_with(fragment) && is_complete_id(&member.id))
         };
         let agrees = |other: &[String; 2]| {
-            own.iter().zip(other).all(|(a, b)| a == b || is_cut(a, b) || is_cut(b, a))
+            identity.iter().zip(other).all(|(a, b)| a == b || is_cut(a, b) || is_cut(b, a))
         };
+
         let known = self.identities.entry((group, member.id.clone())).or_default();
-        known.iter().position(agrees).unwrap_or_else(|| {
-            known.truncate(MAX_SHARING_ID - 1);
-            known.push(own);
-            known.len() - 1
-        })
+        if let Some(index) = known.iter().position(agrees) {
+            return index;
+        }
+        known.truncate(MAX_SHARING_ID - 1);
+        known.push(identity);
+        known.len() - 1
     }
 
     /// The current table, or a new one if the next fact cannot belong to it.
-    fn snapshot(&mut self, group: Option<String>, repeats: bool) -> &mut Snapshot {
+    fn snapshot(&mut self, group: Option<String>, fact: Fact) -> &mut Snapshot {
         let tables = &mut self.output.tables;
-        let is_open = |it: &Snapshot| it.listing.is_none() || (self.has_rows && !repeats);
-        if !tables.last().is_some_and(|it| is_open(it) && (group.is_none() || it.group == group)) {
+        let can_continue = tables.last().is_some_and(|table| {
+            // A table without a listing so far has only the lines above its header.
+            let is_open = table.listing.is_none() || (self.has_rows && fact == Fact::Continues);
+            is_open && (group.is_none() || table.group == group)
+        });
+        if !can_continue {
             tables.push(Snapshot {
                 group: group.clone(),
                 shares_header: self.has_rows,
                 ..Snapshot::default()
             });
         }
+
         let last = tables.len() - 1;
-        tables[last].is_named_by_warning &= group.is_none();
+        if group.is_some() {
+            tables[last].is_named_by_warning = false;
+        }
         &mut tables[last]
     }
+}
+
+/// Whether a fact can belong to a table that has rows already.
+#[derive(Clone, Copy, PartialEq)]
+enum Fact {
+    Continues,
+    BeginsTable,
+}
+
+/// Whether a line has two numbers in a row, a member id, or padding between columns.
+fn looks_like_row(line: &str) -> bool {
+    let words: Vec<_> =
+        line.split([' ', '\t', ',', ';', '|']).filter(|word| !word.is_empty()).collect();
+    words.windows(2).any(|pair| pair.iter().all(|word| number(word).is_some()))
+        || words.iter().any(|word| before_uuid(word).is_some())
+        || line.trim().contains("   ")
+}
+
+/// Tells a member apart from others with the same id, by a suffix such as `#2`.
+fn append_number(member: &mut Member, number: usize) -> Result<(), String> {
+    let described = &mut member.described;
+    described.id = limited(&format!("{}#{number}", described.id))?;
+    // The simulation names a member by its client id, and a link has no hosts to tell equal ones
+    // apart.
+    if !described.client.is_empty() {
+        described.client = limited(&format!("{}#{number}", described.client))?;
+    }
+    Ok(())
 }

@@ -1,4 +1,12 @@
-//! Finds the field of each column in a row. Fields may be blank, or contain spaces.
+//! Splits a row of a pasted table into a field for each column of its header.
+//!
+//! ```text
+//! GROUP  CONSUMER-ID  GROUP-INSTANCE-ID  HOST        CLIENT-ID   #PARTITIONS
+//! shop   app-6f1d…                       /10.1.0.11  my client   3
+//! ```
+//!
+//! Fields may be blank or contain spaces, and the alignment may have been lost. So several ways to
+//! split are tried, and the first counts in which every field is plausible for its column.
 
 use super::columns::{Column, Header, Listing, missing, number};
 use super::described::is_complete_id;
@@ -9,77 +17,84 @@ impl Header {
     /// Reads the fields of a row. An error says what was expected.
     pub fn row<'a>(&self, line: &'a str) -> Result<Row<'a>, String> {
         let words: Vec<_> = line.split_whitespace().collect();
-        let row = self.by_cells(line).filter(Row::is_sound);
-        let row = row.or_else(|| self.by_places(line).filter(Row::is_sound));
-        let row = row.or_else(|| self.by_words(line, &words));
-        let row = row
+        self.by_cells(line)
+            .filter(Row::is_sound)
+            .or_else(|| self.by_places(line).filter(Row::is_sound))
+            .or_else(|| self.by_words(line, &words))
             .or_else(|| self.with_other_end(&words))
-            .or_else(|| self.without_blank_fields(&words));
-        row.ok_or_else(|| self.expected(&words))
+            .or_else(|| self.without_blank_fields(&words))
+            .ok_or_else(|| self.expected(&words))
     }
 
     /// Reads a row in which each column has exactly one word.
     pub fn exact_row<'a>(&self, line: &'a str) -> Option<Row<'a>> {
         let words: Vec<_> = line.split_whitespace().collect();
         // The coordinator has two words: its address and its id.
-        let expected = self.columns.len() + usize::from(self.has(Column::Coordinator));
+        let expected = self.columns.len() + if self.has(Column::Coordinator) { 1 } else { 0 };
         // A list such as “orders(0,1), payments(2)” counts as one word.
-        let found =
-            words.len() - words.iter().rev().skip(1).filter(|word| word.ends_with("),")).count();
-        let row = (found == expected).then(|| self.by_words(line, &words))?;
-        row.filter(Row::is_sound)
-    }
-
-    fn expected(&self, words: &[&str]) -> String {
-        match self.filled(words).not_a_number().filter(|_| words.len() == self.columns.len()) {
-            Some(field) => format!("“{}” stands where a number belongs", shorten(field)),
-            None => format!(
-                "the header has {} fields, but here there are {}",
-                self.columns.len(),
-                words.len()
-            ),
+        let list_items = words.iter().rev().skip(1).filter(|word| word.ends_with("),")).count();
+        if words.len() - list_items != expected {
+            return None;
         }
+        self.by_words(line, &words)
     }
 
+    /// Says why these words are no row.
+    fn expected(&self, words: &[&str]) -> String {
+        let columns = self.columns.len();
+        if words.len() == columns
+            && let Some(field) = self.filled(words).not_a_number()
+        {
+            return format!("“{}” stands where a number belongs", shorten(field));
+        }
+        format!("the header has {columns} fields, but here there are {}", words.len())
+    }
+
+    /// The row with these cells in its first columns.
     fn filled<'a>(&self, cells: &[&'a str]) -> Row<'a> {
-        Row { fields: self.columns.iter().map(|it| it.0).zip(cells.iter().copied()).collect() }
+        let columns = self.columns.iter().map(|(column, _)| *column);
+        Row { fields: columns.zip(cells.iter().copied()).collect() }
     }
 
     /// Reads the fields between tabs, commas or bars.
     fn by_cells<'a>(&self, line: &'a str) -> Option<Row<'a>> {
-        let separator = match self.separator {
-            Separator::Spaces if line.contains('\t') => Separator::Byte(b'\t'),
-            separator => separator,
+        let cells = match self.separator {
+            Separator::Spaces if line.contains('\t') => Separator::Byte(b'\t').split(line),
+            Separator::Spaces => return None,
+            separator => separator.split(line),
         };
-        let cells = if separator == Separator::Spaces { Vec::new() } else { separator.split(line) };
+
         // A line may lack the blank cells at its end.
-        let partition =
-            self.columns.iter().position(|(column, _)| *column == Column::Partition).unwrap_or(0);
-        let needed =
-            if self.separator == Separator::Spaces { self.needed() } else { partition + 1 };
-        let enough =
-            cells.len() > 1 && needed <= cells.len() && cells.len() <= self.columns.len() + 1;
-        enough.then(|| self.filled(&cells))
+        let fewest = if self.separator == Separator::Spaces {
+            self.needed()
+        } else {
+            let partition =
+                self.columns.iter().position(|(column, _)| *column == Column::Partition);
+            partition.unwrap_or(0) + 1
+        };
+        let allowed = fewest.max(2)..=self.columns.len() + 1;
+        if allowed.contains(&cells.len()) { Some(self.filled(&cells)) } else { None }
     }
 
     /// The minimum number of fields in a row: up to the last partition, offset or lag column.
     fn needed(&self) -> usize {
-        let last = |(column, _): &(Column, usize)| {
+        let is_required = |(column, _): &(Column, usize)| {
             matches!(column, Column::Partition | Column::Committed | Column::End | Column::Lag)
         };
-        self.columns.iter().rposition(last).map_or(self.columns.len(), |last| last + 1)
+        self.columns.iter().rposition(is_required).map_or(self.columns.len(), |last| last + 1)
     }
 
     /// Reads fields of one word each. Some may be blank, and the last one may have several words.
     fn by_words<'a>(&self, line: &'a str, words: &[&'a str]) -> Option<Row<'a>> {
         // Without column padding, blank fields are invisible. So also try parsing the row with a
         // blank instance id or assignor.
-        let ways = [None, Some(Column::Instance), Some(Column::Strategy)];
+        let blanks = [None, Some(Column::Instance), Some(Column::Strategy)];
         let mut rows =
-            ways.into_iter().filter_map(|blank| self.by_words_without(line, words, blank));
+            blanks.into_iter().filter_map(|blank| self.by_words_without(line, words, blank));
         rows.find(Row::is_sound)
     }
 
+    /// Gives each column the next word, except for the column that is assumed to be `blank`.
     fn by_words_without<'a>(
         &self,
         line: &'a str,
@@ -87,35 +102,32 @@ impl Header {
         blank: Option<Column>,
     ) -> Option<Row<'a>> {
         let mut fields = Vec::new();
-        let mut next = words.iter();
-        for (i, (column, _)) in self.columns.iter().enumerate() {
-            if Some(*column) == blank {
-                fields.push((*column, ""));
+        let mut words = words.iter();
+        for (index, &(column, _)) in self.columns.iter().enumerate() {
+            if Some(column) == blank {
+                fields.push((column, ""));
                 continue;
             }
-            let word = next.next()?;
-            let last = i + 1 == self.columns.len();
-            let open = matches!(
+
+            let word = words.next()?;
+            let is_last = index + 1 == self.columns.len();
+            let may_have_spaces = matches!(
                 column,
                 Column::Client | Column::Assignment | Column::Error | Column::Other
             );
-            let mut field = if last && open {
+            let field = if column == Column::Coordinator {
+                // This is two words, as in “broker-2:9092 (2)”, separated by one or two spaces.
+                let id = words.next()?;
+                let end = column_of(line, id) + id.chars().count();
+                between(line, column_of(line, word), Some(end))
+            } else if is_last && may_have_spaces {
                 between(line, column_of(line, word), None).trim_end()
             } else {
-                *word
+                word
             };
-            // The coordinator field is two words, as in “broker-2:9092 (2)”, separated by one or
-            // two spaces.
-            if *column == Column::Coordinator {
-                let id = next.next()?;
-                field = between(
-                    line,
-                    column_of(line, word),
-                    Some(column_of(line, id) + id.chars().count()),
-                );
-            }
-            fields.push((*column, field));
-            if last && !open && next.next().is_some() {
+            fields.push((column, field));
+
+            if is_last && !may_have_spaces && words.next().is_some() {
                 return None;
             }
         }
@@ -127,9 +139,10 @@ impl Header {
     fn with_other_end<'a>(&self, words: &[&'a str]) -> Option<Row<'a>> {
         let has_more_numbers =
             words.get(self.columns.len()).is_some_and(|word| word.starts_with(char::is_numeric));
-        let fits =
-            self.listing == Listing::Offsets && words.len() >= self.needed() && !has_more_numbers;
-        fits.then(|| self.filled(words)).filter(Row::is_sound)
+        if self.listing != Listing::Offsets || words.len() < self.needed() || has_more_numbers {
+            return None;
+        }
+        Some(self.filled(words)).filter(Row::is_sound)
     }
 
     /// Parses a row whose committed offset and lag are blank, so that it has two words fewer than
@@ -139,55 +152,61 @@ impl Header {
         if self.listing != Listing::Offsets || !offsets.iter().all(|column| self.has(*column)) {
             return None;
         }
-        let blank = |column: &Column| matches!(column, Column::Committed | Column::Lag);
-        let mut next = words.iter();
-        let field = |(column, _): &(Column, usize)| {
-            let word = if blank(column) { "" } else { next.next().map_or("", |word| *word) };
-            (*column, word)
-        };
-        let row = Row { fields: self.columns.iter().map(field).collect() };
-        (row.get(Column::End).is_some() && words.len() + 2 == self.columns.len())
-            .then_some(row)
-            .filter(Row::is_sound)
+        if words.len() + 2 != self.columns.len() {
+            return None;
+        }
+
+        let mut words = words.iter().copied();
+        let mut fields = Vec::new();
+        for &(column, _) in &self.columns {
+            let is_blank = matches!(column, Column::Committed | Column::Lag);
+            let field = if is_blank { "" } else { words.next().unwrap_or_default() };
+            fields.push((column, field));
+        }
+        Some(Row { fields }).filter(|row| row.get(Column::End).is_some() && row.is_sound())
     }
 
     /// Parses a fixed-width row using the header's column positions. An overlong field shifts later
     /// fields to the right.
     fn by_places<'a>(&self, line: &'a str) -> Option<Row<'a>> {
         let mut fields = Vec::new();
-        let mut from = self.columns.first()?.1;
-        for (i, (column, at)) in self.columns.iter().enumerate() {
+        let &(_, mut from) = self.columns.first()?;
+        for (index, &(column, position)) in self.columns.iter().enumerate() {
+            let next_column = self.columns.get(index + 1);
             let rest = between(line, from, None);
-            let field = match self.columns.get(i + 1).map(|next| next.1.saturating_sub(*at)) {
+            let field = match next_column.map(|(_, next)| next.saturating_sub(position)) {
                 None | Some(0) => rest,
-                Some(wide) => {
-                    // If no space precedes the next column, this field has overflowed and ends at
-                    // the next space.
-                    let fits = between(rest, wide - 1, Some(wide)).trim().is_empty();
-                    let spaces = || rest.chars().position(char::is_whitespace);
-                    let wide = if fits { wide } else { spaces()? + 1 };
-                    from += wide;
-                    between(rest, 0, Some(wide))
+                Some(column_width) => {
+                    let width = field_width(rest, column_width)?;
+                    from += width;
+                    between(rest, 0, Some(width))
                 }
             };
+
+            let is_blank = field.trim().is_empty();
             let may_be_blank =
                 matches!(column, Column::Instance | Column::Client | Column::Strategy);
-            let starts_late = field.starts_with(char::is_whitespace) && !field.trim().is_empty();
-            if starts_late || (field.trim().is_empty() && !may_be_blank) {
+            let starts_late = field.starts_with(char::is_whitespace) && !is_blank;
+            if starts_late || (is_blank && !may_be_blank) {
                 return None;
             }
+
             // If the header line was truncated, a last field that reaches the same width may be
             // truncated too. Ignore such a field unless it is a member id.
-            let whole = self
-                .cut_at
-                .is_none_or(|end| i + 1 < self.columns.len() || from + field.chars().count() < end);
-            fields.push((
-                *column,
-                if whole || *column == Column::Member { field.trim_end() } else { "" },
-            ));
+            let may_be_cut = next_column.is_none()
+                && self.cut_at.is_some_and(|end| from + field.chars().count() >= end);
+            let is_ignored = may_be_cut && column != Column::Member;
+            fields.push((column, if is_ignored { "" } else { field.trim_end() }));
         }
         Some(Row { fields })
     }
+}
+
+/// The width of the field with which `text` begins, including its padding. If no space precedes the
+/// next column, the field has overflowed and ends at the next space.
+fn field_width(text: &str, column_width: usize) -> Option<usize> {
+    let fits = between(text, column_width - 1, Some(column_width)).trim().is_empty();
+    if fits { Some(column_width) } else { Some(text.chars().position(char::is_whitespace)? + 1) }
 }
 
 /// Slices `line` by character positions `at..to`, clamped to its length.
@@ -204,13 +223,13 @@ pub struct Row<'a> {
 
 impl<'a> Row<'a> {
     /// The field in a column. `None`: there is no such column, or its field is blank.
-    pub fn get(&self, column: Column) -> Option<&'a str> {
-        self.fields
-            .iter()
-            .find(|(one, field)| *one == column && !missing(field))
-            .map(|(_, field)| *field)
+    pub fn get(&self, wanted: Column) -> Option<&'a str> {
+        let (_, field) =
+            self.fields.iter().find(|(column, field)| *column == wanted && !missing(field))?;
+        Some(field)
     }
 
+    /// Whether the row ends in the middle of a member id.
     pub fn ends_in_cut_id(&self) -> bool {
         self.fields
             .last()

@@ -1,4 +1,12 @@
 //! Parses the `Key: value` pairs that `kafka-topics.sh --describe` prints. Values may be blank.
+//!
+//! ```text
+//! Topic: orders  TopicId: 5Yk0…  PartitionCount: 6  Configs: min.insync.replicas=2
+//!     Topic: orders  Partition: 0  Leader: 1  Replicas: 1,2,3  Isr: 1,2  Elr: N/A
+//! ```
+//!
+//! It also reads the same facts as clients print them, such as `partition 0, leader 1, replicas:
+//! 1,2, isrs: 1,2`. “Isr” lists the in-sync replicas, and “Elr” others that are eligible to lead.
 
 use super::described::{MAX_BROKERS, is_consistent};
 use super::facts::Key;
@@ -7,10 +15,12 @@ use super::wrapped::{Joined, following};
 use explainer::own_data::{Line, Located, Span, offset_in};
 use std::collections::BTreeMap;
 
+/// The most further lines into which a terminal may have wrapped one.
 const MAX_FRAGMENTS: usize = 20;
 const EXPECTED: &str =
     "“Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: 1,2,3” with ids of brokers was expected";
 
+/// The line of one partition.
 pub struct Replicated {
     pub topic: String,
     pub number: u32,
@@ -25,10 +35,16 @@ pub struct Replicated {
     candidates: Vec<i32>,
     /// How often the id of a topic with this name has changed above this line.
     generation: usize,
+    /// Where its leader, its replicas and its in-sync replicas are in the paste.
     pub cells: [Span; 3],
 }
 
 impl Replicated {
+    pub fn replicas_cell(&self) -> Span {
+        let [_, replicas, _] = self.cells;
+        replicas
+    }
+
     /// The brokers that the partition is waiting for.
     pub fn lacking(&self) -> impl Iterator<Item = i32> {
         self.replicas.iter().copied().filter(|id| match self.leader {
@@ -38,6 +54,7 @@ impl Replicated {
     }
 }
 
+/// All that the paste says about topics and brokers.
 #[derive(Default)]
 pub struct Cluster {
     /// Each topic with its number of partitions.
@@ -49,95 +66,117 @@ pub struct Cluster {
     pub has_bad_lines: bool,
     /// A topic's id that differs from an earlier one under the same name.
     pub shared_name: Option<Span>,
+    /// The ids that each topic's name has had, in the order of the paste.
     ids: BTreeMap<String, Vec<String>>,
     /// By topic and generation.
     min_in_sync: BTreeMap<(String, usize), usize>,
 }
 
-/// The keys and values of a line. The value of `Configs` may contain anything.
+/// The keys and values of a line. The value of `Configs` may contain anything, and only
+/// `MarkedForDeletion` can follow it.
 fn pairs(line: &str) -> Vec<(&str, &str)> {
-    let mut all = Vec::new();
-    let Some((mut key, mut rest)) = line.split_once(':') else { return all };
-    while let Some((before, after)) =
-        rest.split_once(':').filter(|it| key != "Configs" || it.0.ends_with("Deletion"))
-    {
-        let value = before.trim_end_matches(char::is_alphabetic);
+    let mut pairs = Vec::new();
+    let Some((mut key, mut rest)) = line.split_once(':') else { return pairs };
+    // Between two colons are a value and the next key.
+    while let Some((value_and_key, after)) = rest.split_once(':') {
+        if key == "Configs" && !value_and_key.ends_with("Deletion") {
+            break;
+        }
+        // The key is the last word, or two in “Adding Replicas” and “Removing Replicas”.
+        let value = value_and_key.trim_end_matches(char::is_alphabetic);
         let value = value.trim_end_matches("Adding ").trim_end_matches("Removing ");
-        all.push((key.trim(), value.trim()));
-        key = &before[value.len()..];
+        pairs.push((key.trim(), value.trim()));
+        key = &value_and_key[value.len()..];
         rest = after;
     }
-    all.push((key.trim(), rest.trim()));
-    all
+    pairs.push((key.trim(), rest.trim()));
+    pairs
 }
 
 /// The line about a topic that begins here, with the lines into which a terminal has wrapped it.
 pub fn line_at(line: Line<'_>) -> Option<Joined<'_>> {
     let text = &line.text[line.text.find("Topic:")?..];
-    let mut joined = Joined::of(line.with_text(text));
     let is_key = |key: &str| {
         key.starts_with(char::is_uppercase) && key != "Error" && line.paste.field(key).is_some()
     };
-    let keys = |text: &str| pairs(text).iter().filter(|pair| is_key(pair.0)).count();
-    for next in following(line).take(MAX_FRAGMENTS).take_while(|next| !next.text.contains("Topic:"))
-    {
+    let key_count = |text: &str| pairs(text).iter().filter(|(key, _)| is_key(key)).count();
+
+    let mut joined = Joined::of(line.with_text(text));
+    for next in following(line).take(MAX_FRAGMENTS) {
+        if next.text.contains("Topic:") {
+            break;
+        }
         let rest = next.text.trim();
         let begins_pair = rest.split_once(':').is_some_and(|(key, _)| is_key(key));
         let longer = joined.clone().and(if begins_pair { " " } else { "" }, next);
-        let is_list = rest.bytes().all(|byte| byte.is_ascii_digit() || b",N/A".contains(&byte));
-        let is_setting = joined.text.contains("Configs:") && !rest.contains(char::is_whitespace);
-        if !is_list && !is_setting && keys(&longer.text) <= keys(&joined.text) {
+
+        let continues_list =
+            rest.bytes().all(|byte| byte.is_ascii_digit() || b",N/A".contains(&byte));
+        let continues_configs =
+            joined.text.contains("Configs:") && !rest.contains(char::is_whitespace);
+        let adds_key = || key_count(&longer.text) > key_count(&joined.text);
+        if !continues_list && !continues_configs && !adds_key() {
             break;
         }
         joined = longer;
     }
-    joined.text.contains("Partition").then_some(joined)
+    if joined.text.contains("Partition") { Some(joined) } else { None }
 }
 
-/// The name and the count in a client's words, such as `topic "orders" with 6 partitions:`.
+/// The pairs for a client's line such as `topic "orders" with 6 partitions:`.
 fn client_topic(line: &str) -> Option<Vec<(&'static str, &str)>> {
-    let (before, after) = line.split_once("opic")?.1.split_once(" with ")?;
-    let name = before.trim_matches([':', ' ', '"', '\'']);
-    let count = after.split_once(" partition")?.0;
-    (!name.contains(' ') && index(count).is_ok())
-        .then(|| vec![("Topic", name), ("PartitionCount", count)])
+    // The first letter may be in either case.
+    let (_, rest) = line.split_once("opic")?;
+    let (name, rest) = rest.split_once(" with ")?;
+    let (count, _) = rest.split_once(" partition")?;
+    let name = name.trim_matches([':', ' ', '"', '\'']);
+    if name.contains(' ') || index(count).is_err() {
+        return None;
+    }
+    Some(vec![("Topic", name), ("PartitionCount", count)])
 }
 
-/// The values in a client's words, such as `partition 0, leader 1, replicas: 1,2, isrs: 1,2`.
+/// The pairs for a client's line such as `partition 0, leader 1, replicas: 1,2, isrs: 1,2`.
 pub fn client_partition(line: &str) -> Option<Vec<(&'static str, &str)>> {
     let lower = line.to_ascii_lowercase();
-    let pair = |key: &'static str| {
-        let rest = line[lower.find(&key.to_ascii_lowercase())? + key.len()..]
-            .trim_start_matches(['s', ':', '=', ' ', '[']);
-        let value =
-            rest.split(|sign: char| !sign.is_ascii_digit() && !", -".contains(sign)).next()?;
-        Some((key, value.trim_end_matches([',', ' ', '-'])))
-            .filter(|it| !it.1.is_empty() || key == "Isr")
-    };
-    lower.trim_start().strip_prefix("partition ")?;
-    ["Partition", "Leader", "Replicas", "Isr"].into_iter().map(pair).collect()
+    if !lower.trim_start().starts_with("partition ") {
+        return None;
+    }
+
+    let mut pairs = Vec::new();
+    for key in ["Partition", "Leader", "Replicas", "Isr"] {
+        let key_end = lower.find(&key.to_ascii_lowercase())? + key.len();
+        let rest = line[key_end..].trim_start_matches(['s', ':', '=', ' ', '[']);
+        let ends_list = |character: char| !character.is_ascii_digit() && !", -".contains(character);
+        let value = rest.split(ends_list).next()?.trim_end_matches([',', ' ', '-']);
+        if value.is_empty() && key != "Isr" {
+            return None;
+        }
+        pairs.push((key, value));
+    }
+    Some(pairs)
 }
 
 pub fn client_pairs(line: &str) -> Option<Vec<(&'static str, &str)>> {
     client_partition(line).or_else(|| client_topic(line))
 }
 
+/// It drops a remark that follows a value, and the asterisks of bold text.
 fn first_word(text: &str) -> &str {
     text.split_whitespace().next().unwrap_or_default().trim_matches('*')
 }
 
 /// Parses a list of broker ids, rejecting duplicates.
 fn brokers(text: &str) -> Option<Vec<i32>> {
-    let mut all = Vec::new();
+    let mut ids = Vec::new();
     for fragment in text.split(',').map(first_word).filter(|fragment| !fragment.is_empty()) {
-        all.push(
-            fragment
-                .parse()
-                .ok()
-                .filter(|id| *id >= 0 && all.len() < MAX_BROKERS && !all.contains(id))?,
-        );
+        let id = fragment.parse().ok()?;
+        if id < 0 || ids.len() >= MAX_BROKERS || ids.contains(&id) {
+            return None;
+        }
+        ids.push(id);
     }
-    Some(all)
+    Some(ids)
 }
 
 fn sign_of_trouble(key: &str, value: &str) -> Option<&'static str> {
@@ -152,7 +191,20 @@ fn sign_of_trouble(key: &str, value: &str) -> Option<&'static str> {
     }
 }
 
+/// The values of one line, by their keys.
+type Values<'a> = BTreeMap<&'a str, Located<&'a str>>;
+
+fn required<'a>(values: &Values<'a>, key: &str) -> Result<&'a str, &'static str> {
+    values.get(key).map(|located| located.value).ok_or(EXPECTED)
+}
+
 impl Cluster {
+    /// The name of each topic, perhaps several times.
+    pub fn topic_names(&self) -> impl Iterator<Item = &String> {
+        self.counts.iter().chain(self.partitions.keys()).map(|(topic, _)| topic)
+    }
+
+    /// The last line of each partition. Topics with one name but different ids count separately.
     pub fn latest(&self) -> impl Iterator<Item = &Replicated> {
         let logs = self
             .partitions
@@ -161,10 +213,12 @@ impl Cluster {
         logs.filter_map(|lines| lines.last())
     }
 
+    /// The `min.insync.replicas` of a partition's topic, if the paste has it.
     pub fn minimum(&self, partition: &Replicated) -> Option<usize> {
         self.min_in_sync.get(&(partition.topic.clone(), partition.generation)).copied()
     }
 
+    /// Reads a line of `kafka-topics.sh`, and marks its keys and values in the paste.
     pub fn add(&mut self, line: &Joined) -> Result<(), String> {
         let mut values = BTreeMap::new();
         for (key, value) in pairs(&line.text) {
@@ -172,7 +226,11 @@ impl Cluster {
                 offset_in(&line.text, key).and_then(|from| line.text.get(from..=from + key.len()));
             line.mark(with_colon.unwrap_or(key), key);
             let at = line.mark(value, key);
-            self.signs.extend(sign_of_trouble(key, value).map(|value| Located { value, at }));
+            if let Some(sign) = sign_of_trouble(key, value) {
+                self.signs.push(Located { value: sign, at });
+            }
+
+            // If line breaks were lost, a second `Topic` begins what was the next line.
             if key == "Topic" && values.contains_key(key) {
                 self.add_values(&std::mem::take(&mut values))?;
             }
@@ -183,7 +241,7 @@ impl Cluster {
 
     /// A client names the topic only once, above its partitions.
     pub fn add_of_client(&mut self, line: Line, pairs: &[(&str, &str)]) -> Result<(), String> {
-        let topic = self.counts.last().map_or("unnamed".into(), |it| it.0.clone());
+        let topic = self.counts.last().map_or("unnamed".into(), |(topic, _)| topic.clone());
         let mut values =
             BTreeMap::from([("Topic", Located { value: topic.as_str(), at: Span::default() })]);
         for &(key, value) in pairs {
@@ -195,32 +253,53 @@ impl Cluster {
         self.add_values(&values)
     }
 
-    fn add_values(&mut self, values: &BTreeMap<&str, Located<&str>>) -> Result<(), String> {
-        let get = |key: &str| values.get(key).map(|it| it.value).ok_or(EXPECTED);
-        let topic =
-            limited(get("Topic")?.split_whitespace().next().ok_or("a topic’s name was expected")?)?;
-        let ids = self.ids.entry(topic.clone()).or_default();
-        if let Some(id) =
-            values.get("TopicId").filter(|id| ids.last().is_none_or(|last| last != id.value))
+    /// Adds the line of a topic or of a partition.
+    fn add_values(&mut self, values: &Values) -> Result<(), String> {
+        let name = required(values, "Topic")?.split_whitespace().next();
+        let topic = limited(name.ok_or("a topic’s name was expected")?)?;
+        let generation = self.note_topic_id(&topic, values.get("TopicId"));
+        let Ok(count) = required(values, "PartitionCount") else {
+            return self.add_partition(topic, generation, values);
+        };
+
+        let mut configs =
+            required(values, "Configs").unwrap_or_default().split([',', ' ', '\t', '*']);
+        let minimum =
+            configs.find_map(|config| config.strip_prefix("min.insync.replicas=")?.parse().ok());
+        if let Some(minimum) = minimum {
+            self.min_in_sync.insert((topic.clone(), generation), minimum);
+        }
+        self.counts.push((topic, index(first_word(count))?));
+        Ok(())
+    }
+
+    /// Returns the topic's generation: how often its name has got another id so far.
+    fn note_topic_id(&mut self, topic: &str, id: Option<&Located<&str>>) -> usize {
+        let ids = self.ids.entry(topic.into()).or_default();
+        if let Some(id) = id
+            && ids.last().is_none_or(|last| last != id.value)
         {
-            self.shared_name = self.shared_name.or(ids.last().map(|_| id.at));
+            if !ids.is_empty() {
+                self.shared_name.get_or_insert(id.at);
+            }
             ids.push(id.value.into());
         }
-        let generation = ids.len().saturating_sub(1);
-        if let Ok(count) = get("PartitionCount") {
-            let mut settings = get("Configs").unwrap_or_default().split([',', ' ', '\t', '*']);
-            let minimum =
-                settings.find_map(|it| it.strip_prefix("min.insync.replicas=")?.parse().ok());
-            self.min_in_sync.extend(minimum.map(|minimum| ((topic.clone(), generation), minimum)));
-            self.counts.push((topic, index(first_word(count))?));
-            return Ok(());
-        }
+        ids.len().saturating_sub(1)
+    }
+
+    fn add_partition(
+        &mut self,
+        topic: String,
+        generation: usize,
+        values: &Values,
+    ) -> Result<(), String> {
+        let get = |key| required(values, key);
         let number = index(first_word(get("Partition")?))?;
         let leader = match first_word(get("Leader")?) {
             "none" | "-1" | "N/A" | "" => None,
             id => Some(id.parse().map_err(|_| EXPECTED)?),
         };
-        let replicas = brokers(get("Replicas")?).filter(|all| !all.is_empty()).ok_or(EXPECTED)?;
+        let replicas = brokers(get("Replicas")?).filter(|ids| !ids.is_empty()).ok_or(EXPECTED)?;
         let isr = brokers(get("Isr")?).ok_or(EXPECTED)?;
         if !is_consistent(leader, &replicas, &isr) {
             self.signs.push(Located {
@@ -231,15 +310,19 @@ impl Cluster {
                         one of them"
                 .into());
         }
-        let list = |key: &str| get(key).ok().and_then(brokers).unwrap_or_default();
-        let exempt = ["Observers", "Adding Replicas"].map(list).concat();
+
+        let optional_list = |key| get(key).ok().and_then(brokers).unwrap_or_default();
+        let mut exempt = optional_list("Observers");
+        exempt.extend(optional_list("Adding Replicas"));
+        // The first of these lists that names a replica has the candidates for an election.
         let candidates = ["Isr", "Elr", "LastKnownElr"]
-            .map(list)
+            .map(optional_list)
             .into_iter()
             .find(|ids| ids.iter().any(|id| replicas.contains(id)))
             .unwrap_or_default();
         let cells = ["Leader", "Replicas", "Isr"]
-            .map(|key| values.get(key).map(|it| it.at).unwrap_or_default());
+            .map(|key| values.get(key).map(|located| located.at).unwrap_or_default());
+
         let lines = self.partitions.entry((topic.clone(), number)).or_default();
         lines.push(Replicated {
             topic,

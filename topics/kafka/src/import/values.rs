@@ -20,9 +20,11 @@ pub fn group_in_command(line: &str) -> Option<&str> {
         None => words.next()?,
     };
     let name = name.trim_matches(['\'', '"']);
-    (!missing(name) && !name.starts_with(['$', '<', '{', '-', '\\'])).then_some(name)
+    let is_placeholder = name.starts_with(['$', '<', '{', '-', '\\']);
+    if missing(name) || is_placeholder { None } else { Some(name) }
 }
 
+/// A copy of the name, unless it is too long.
 pub fn limited(name: &str) -> Result<String, String> {
     if name.len() > MAX_NAME_BYTES {
         return Err(format!("a name or an id must have at most {MAX_NAME_BYTES} bytes"));
@@ -45,6 +47,7 @@ fn id_or_epoch(text: Option<&str>) -> Option<i32> {
     text?.parse().ok().filter(|epoch| *epoch >= 0)
 }
 
+/// Reads a partition's number, or a count of partitions.
 pub fn index(text: &str) -> Result<u32, String> {
     let index =
         number(text).and_then(|index| u32::try_from(index).ok()).filter(|index| *index < u32::MAX);
@@ -84,21 +87,29 @@ fn member_id<'a>(row: &'a Row) -> Option<&'a str> {
     Some(text.split_once('/').map(|(id, _)| id).filter(|id| is_complete_id(id)).unwrap_or(text))
 }
 
+/// Reads the member in a row, if it has one.
 pub fn member(header: &Header, row: &Row, line: &Joined) -> Result<Option<Member>, String> {
     let Some(id) = member_id(row) else { return Ok(None) };
-    let [mut client, mut host] =
-        [Column::Client, Column::Host].map(|column| row.get(column).unwrap_or_default());
-    if let Some(end) = row.get(Column::Owner).and(id.find("_/")) {
+    let mut client = row.get(Column::Client).unwrap_or_default();
+    let mut host = row.get(Column::Host).unwrap_or_default();
+    let after_id =
+        row.get(Column::Member).and_then(|field| field.get(id.len()..)).unwrap_or_default();
+
+    if row.get(Column::Owner).is_some()
+        && let Some(end) = id.find("_/")
+    {
         // Kafka 0.9 and 0.10 print the client id and the host as one word, such as
         // “consumer-1_/10.0.0.1”.
         client = &id[..end];
         host = &id[end + 1..];
-    } else if let Some(rest) =
-        row.get(Column::Member).and_then(|it| it.get(id.len()..)).filter(|it| !it.is_empty())
-    {
-        client = if host.is_empty() { client } else { host };
-        host = rest;
+    } else if !after_id.is_empty() {
+        // The host sticks to the id, so the client id may have slipped into the host's column.
+        if !host.is_empty() {
+            client = host;
+        }
+        host = after_id;
     }
+
     let described = DescribedMember {
         id: limited(id)?,
         instance: row.get(Column::Instance).map(limited).transpose()?,
@@ -109,37 +120,42 @@ pub fn member(header: &Header, row: &Row, line: &Joined) -> Result<Option<Member
     };
     // Without the column, nothing says that the member is idle.
     let count = offset(row.get(Column::PartitionCount))?.unwrap_or(1);
-    Ok(Some(Member {
-        described,
-        at: line.span(id),
-        partition_count: (header.listing == Listing::Members).then_some(count),
-    }))
+    let partition_count = if header.listing == Listing::Members { Some(count) } else { None };
+    Ok(Some(Member { described, at: line.span(id), partition_count }))
 }
 
-/// `None` for the row of a member without partitions.
+/// Reads the partition in a row. `None` for the row of a member without partitions.
 pub fn partition(header: &Header, row: &Row) -> Result<Option<Partition>, String> {
     let topic = if header.has(Column::Topic) { row.get(Column::Topic) } else { Some("topic") };
     let Some((topic, partition)) = topic.zip(row.get(Column::Partition)) else { return Ok(None) };
+
     let committed = offset(row.get(Column::Committed))?;
     let end = offset(row.get(Column::End))?;
     let has_offsets = committed.or(end).is_some();
-    let lag = offset(row.get(Column::Lag)).unwrap_or_default();
-    let (committed, end) = match (committed, end, lag) {
+    // A negative lag is no error, and counts as unknown.
+    let stated_lag = offset(row.get(Column::Lag)).unwrap_or_default();
+
+    // The lag stands in for an offset that is missing.
+    let (committed, end) = match (committed, end, stated_lag) {
         (None, None, Some(lag)) => (Some(0), Some(lag)),
         (Some(committed), None, Some(lag)) => (Some(committed), committed.checked_add(lag)),
         (None, Some(end), Some(lag)) => (end.checked_sub(lag), Some(end)),
         _ => (committed, end),
     };
+    let lag = match (committed, end) {
+        (Some(committed), Some(end)) if committed <= end => {
+            Some(stated_lag.unwrap_or(end - committed))
+        }
+        _ => None,
+    };
+
     Ok(Some(Partition {
         topic: limited(topic)?,
         number: index(partition)?,
         start: offset(row.get(Column::Start))?,
         committed,
         end,
-        lag: end
-            .zip(committed)
-            .and_then(|(end, at)| end.checked_sub(at))
-            .map(|difference| lag.unwrap_or(difference)),
+        lag,
         reader: member_id(row).map(String::from),
         has_reader_column: header.has(Column::Member) || header.has(Column::Owner),
         has_offsets,
@@ -149,9 +165,11 @@ pub fn partition(header: &Header, row: &Row) -> Result<Option<Partition>, String
 
 /// Notes a value that is about the whole group.
 pub fn set(table: &mut Snapshot, column: Column, value: &str, at: Span) -> Result<(), String> {
+    if missing(value) {
+        return Ok(());
+    }
     let count = || value.parse().ok().map(|value| Located { value, at });
     match column {
-        _ if missing(value) => {}
         Column::State => {
             let unknown = || {
                 format!("a group’s state, such as Stable, was expected, not “{}”", shorten(value))
@@ -161,6 +179,7 @@ pub fn set(table: &mut Snapshot, column: Column, value: &str, at: Span) -> Resul
         Column::Strategy => table.strategy = Some(limited(value)?),
         Column::GroupEpoch => table.epoch = id_or_epoch(Some(value)),
         Column::Coordinator => {
+            // Its id is in brackets, as in “kafka-2:9092 (2)”.
             table.coordinator = id_or_epoch(value.trim_end_matches(')').rsplit('(').next())
         }
         Column::MemberCount => table.member_count = count(),

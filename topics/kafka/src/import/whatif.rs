@@ -57,17 +57,18 @@ pub struct Outcome {
 }
 
 /// A “what if” simulation in progress.
-struct Busy {
+struct Trial {
     world: World,
     at: Micros,
-    /// The partitions that had a reader at `CHANGE_TIME`. `before` is the total partition count at
-    /// that time.
+    /// The partitions that had a reader at `CHANGE_TIME`.
     read: Vec<PartitionId>,
-    before: usize,
+    /// The number of all partitions at that time.
+    partitions_before: usize,
     /// The time at which the group settled; `None` while it is still changing.
-    quiet: Option<Micros>,
+    quiet_since: Option<Micros>,
 }
 
+/// Computes all runs, in small steps, so that the page stays responsive.
 pub struct WhatIf {
     data: Data,
     seed: u64,
@@ -75,7 +76,7 @@ pub struct WhatIf {
     /// A protocol's index and its simulation snapshot at `CHANGE_TIME`. Each case for that protocol
     /// starts from a clone.
     ready: Option<(usize, World)>,
-    busy: Option<Busy>,
+    trial: Option<Trial>,
     /// The results of the runs that are complete, by protocol and then by case. `None`: the case
     /// cannot be computed.
     pub found: Vec<Option<Outcome>>,
@@ -118,7 +119,7 @@ impl WhatIf {
             seed,
             plans,
             ready: None,
-            busy: None,
+            trial: None,
             found: Vec::new(),
             victim: None,
         }
@@ -128,9 +129,10 @@ impl WhatIf {
     pub fn resume(&mut self, victim: Option<ConsumerId>, found: Vec<Option<Outcome>>) {
         self.victim = victim;
         self.found = found;
-        self.busy = None;
+        self.trial = None;
     }
 
+    /// The number of runs in all.
     pub fn runs(&self) -> usize {
         self.plans.len() * CASES.len()
     }
@@ -139,115 +141,119 @@ impl WhatIf {
         self.found.len() as f64 / self.runs().max(1) as f64
     }
 
+    /// `case` indexes `CASES`, and `plan` indexes `plans`.
     pub fn outcome(&self, case: usize, plan: usize) -> Option<&Outcome> {
         self.found.get(plan * CASES.len() + case)?.as_ref()
     }
 
     /// Computes a small slice of the current run. Returns `false` when all runs are done.
     pub fn step(&mut self) -> bool {
-        let done = self.found.len();
-        let plan = done / CASES.len();
-        let case = done % CASES.len();
-        let (Some(plan_of), Some(case)) = (self.plans.get(plan), CASES.get(case)) else {
-            return false;
-        };
-        let Some(mut busy) = self.busy.take() else {
-            match &self.ready {
-                Some((ready, world)) if *ready == plan => {
-                    let world = world.clone();
-                    match self.begin(world, *case) {
-                        Some(busy) => self.busy = Some(busy),
-                        None => self.found.push(None),
-                    }
-                }
-                _ => {
-                    let settings = plan_of.settings.for_single_run();
-                    let mut world = World::new(&settings, self.seed, &self.data);
-                    world.advance(CHANGE_TIME);
-                    self.ready = Some((plan, world));
+        let plan_index = self.found.len() / CASES.len();
+        let case = CASES[self.found.len() % CASES.len()];
+        let Some(plan) = self.plans.get(plan_index) else { return false };
+
+        if let Some(mut trial) = self.trial.take() {
+            trial.advance();
+            if trial.is_over() {
+                self.found.push(Some(trial.outcome()));
+            } else {
+                self.trial = Some(trial);
+            }
+            return self.found.len() < self.runs();
+        }
+
+        match &self.ready {
+            Some((ready_plan, world)) if *ready_plan == plan_index => {
+                self.trial = self.begin(world.clone(), case);
+                if self.trial.is_none() {
+                    self.found.push(None);
                 }
             }
-            return true;
-        };
-        busy.at += STEP_TIME;
-        busy.world.advance(busy.at);
-        let quiet = busy.is_quiet();
-        busy.quiet = if quiet { busy.quiet.or(Some(busy.at)) } else { None };
-        let over = busy.quiet.is_some_and(|since| busy.at >= since + QUIET_TIME);
-        if over || busy.at >= CHANGE_TIME + MAX_RUN_TIME {
-            self.found.push(Some(busy.outcome()));
-        } else {
-            self.busy = Some(busy);
+            _ => {
+                let mut world = World::new(&plan.settings.for_single_run(), self.seed, &self.data);
+                world.advance(CHANGE_TIME);
+                self.ready = Some((plan_index, world));
+            }
         }
-        self.found.len() < self.runs()
+        true
     }
 
-    fn begin(&mut self, mut world: World, case: Case) -> Option<Busy> {
-        let reads = |partition: &PartitionId| {
-            world
-                .partition(*partition)
-                .is_some_and(|partition| matches!(partition.holder(), Holder::Reads(_)))
+    /// Makes a case happen in a world. `None` if it cannot be computed for this group.
+    fn begin(&mut self, mut world: World, case: Case) -> Option<Trial> {
+        let has_reader = |id: &PartitionId| {
+            world.partition(*id).is_some_and(|partition| partition.holder().reader().is_some())
         };
-        let read: Vec<PartitionId> = world.cluster().partitions_by_topic().filter(reads).collect();
-        let before = world.cluster().partitions.len();
-        let acts: Vec<Action> = match case {
+        let read: Vec<PartitionId> =
+            world.cluster().partitions_by_topic().filter(has_reader).collect();
+        let partitions_before = world.cluster().partitions.len();
+
+        let actions: Vec<Action> = match case {
             Case::Crash => {
-                // If the only consumer crashes, nobody takes over.
-                world.consumers().iter().filter(|it| it.is_running()).nth(1)?;
-                let most = world
-                    .consumers()
-                    .iter()
-                    .filter(|it| it.is_running())
-                    .map(|it| it.claims.len())
-                    .max()?;
-                let victim = world
-                    .consumers()
-                    .iter()
-                    .find(|it| it.is_running() && it.claims.len() == most)?
-                    .id;
-                self.victim = self.victim.or(Some(victim));
+                let victim = busiest_of_several(&world)?;
+                self.victim.get_or_insert(victim);
                 vec![Action::Crash(victim.number())]
             }
             Case::Join => vec![Action::Join],
             Case::Double => {
-                let read_of = |topic: &&Topic| {
-                    topic.partitions.iter().any(|partition| read.contains(partition))
-                };
+                let is_read = |topic: &&Topic| topic.partitions.iter().any(|id| read.contains(id));
                 let grow = |topic: &Topic| {
                     Action::Grow(topic.name.to_string(), topic.partitions.len() as u32)
                 };
-                world.cluster().topics.iter().filter(read_of).map(grow).collect()
+                world.cluster().topics.iter().filter(is_read).map(grow).collect()
             }
             Case::Deploy if world.consumers().len() > MAX_DEPLOYED => return None,
             Case::Deploy => vec![Action::Deploy],
         };
-        if acts.is_empty() || read.is_empty() {
+        if actions.is_empty() || read.is_empty() {
             return None;
         }
-        for act in acts {
-            world.act(CHANGE_TIME, &act).ok()?;
+
+        for action in actions {
+            world.act(CHANGE_TIME, &action).ok()?;
         }
-        Some(Busy { world, at: CHANGE_TIME, read, before, quiet: None })
+        Some(Trial { world, at: CHANGE_TIME, read, partitions_before, quiet_since: None })
     }
 }
 
-impl Busy {
+/// The first of the running consumers with the most partitions. `None` if fewer than two run,
+/// because nobody could take over from it.
+fn busiest_of_several(world: &World) -> Option<ConsumerId> {
+    let running = || world.consumers().iter().filter(|consumer| consumer.is_running());
+    if running().count() < 2 {
+        return None;
+    }
+    let most = running().map(|consumer| consumer.claims.len()).max()?;
+    Some(running().find(|consumer| consumer.claims.len() == most)?.id)
+}
+
+impl Trial {
+    fn advance(&mut self) {
+        self.at += STEP_TIME;
+        self.world.advance(self.at);
+        self.quiet_since = if self.is_quiet() { self.quiet_since.or(Some(self.at)) } else { None };
+    }
+
+    fn is_over(&self) -> bool {
+        let has_settled = self.quiet_since.is_some_and(|since| self.at >= since + QUIET_TIME);
+        has_settled || self.at >= CHANGE_TIME + MAX_RUN_TIME
+    }
+
     /// The partitions that should have a reader after the change: those that had one before it, and
     /// new ones.
     fn partitions(&self) -> impl Iterator<Item = PartitionView<'_>> {
-        let new = (self.before..self.world.cluster().partitions.len()).map(PartitionId::from_index);
+        let new = (self.partitions_before..self.world.cluster().partitions.len())
+            .map(PartitionId::from_index);
         self.read.iter().copied().chain(new).filter_map(|partition| self.world.partition(partition))
     }
 
     fn is_quiet(&self) -> bool {
-        let rolling = self.world.deploy.is_under_way();
-        !rolling
+        !self.world.deploy.is_under_way()
             && !self.world.system.is_rebalancing()
-            && self.partitions().all(|partition| matches!(partition.holder(), Holder::Reads(_)))
+            && self.partitions().all(|partition| partition.holder().reader().is_some())
     }
 
     fn outcome(&self) -> Outcome {
-        let end = self.quiet.unwrap_or(self.at);
+        let end = self.quiet_since.unwrap_or(self.at);
         let mut unread = 0;
         let mut longest = 0;
         for partition in self.partitions() {
@@ -255,21 +261,15 @@ impl Busy {
             unread += pauses.total;
             longest = longest.max(pauses.longest);
         }
-        let moved = self
-            .world
-            .observer
-            .rebalances
-            .iter()
-            .filter(|it| it.began >= CHANGE_TIME)
-            .map(|it| it.moved)
-            .sum();
-        let rebalances = self.world.observer.rebalances_since(CHANGE_TIME);
+
+        let observer = &self.world.observer;
+        let caused = observer.rebalances.iter().filter(|rebalance| rebalance.began >= CHANGE_TIME);
         Outcome {
-            moved,
+            moved: caused.map(|rebalance| rebalance.moved).sum(),
             unread,
             longest,
-            rebalances,
-            took: self.quiet.map(|quiet| quiet - CHANGE_TIME),
+            rebalances: observer.rebalances_since(CHANGE_TIME),
+            took: self.quiet_since.map(|since| since - CHANGE_TIME),
         }
     }
 }

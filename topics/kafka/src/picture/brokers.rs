@@ -1,6 +1,7 @@
-//! Draws the brokers as columns beside the logs. A column has a server at its top, and a mark in the
-//! row of each partition of which the broker has a replica: a crown for the leader, a tick for a
-//! follower in sync, a cross for a lost disk, or in red the number of records that were lost there.
+//! Draws the brokers as columns beside the logs. A column has a server at its top, and a mark in
+//! the row of each partition of which the broker has a replica: a crown for the leader, a tick for
+//! a follower in sync, a cross for a lost disk, or in red the number of records that were lost
+//! there.
 
 use super::log_layout::Log;
 use super::{Extra, Picture};
@@ -82,7 +83,8 @@ impl Picture<'_> {
         }
     }
 
-    /// The number of lost records that a replica still has, unlike its leader, or had on a lost disk.
+    /// The number of lost records that a replica still has, unlike its leader, or had on a lost
+    /// disk.
     fn lost_records_on(&self, log: &Log, replica: usize) -> usize {
         let statuses = &self.world.observer.fates;
         let divergent = log.partition.followers[replica].divergent.iter().map(|record| record.id);

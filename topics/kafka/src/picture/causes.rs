@@ -99,7 +99,8 @@ impl Picture<'_> {
         removal.map_or(silence.end, |rebalance| rebalance.began).min(session_end)
     }
 
-    /// The periods in which a new group waits for more members (`group.initial.rebalance.delay.ms`).
+    /// The periods in which a new group waits for more members
+    /// (`group.initial.rebalance.delay.ms`).
     fn initial_delays(&self) -> Vec<Range<Micros>> {
         let settings = self.world.settings();
         let delay = settings.initial_rebalance_delay.micros();

@@ -1,6 +1,6 @@
 //! Draws the group coordinator as a server, with a wire to each consumer. It is on the left of the
-//! consumers, or above them on a phone. Heartbeats and other messages travel along the wires, and so
-//! do the names of partitions that a consumer gets or gives up.
+//! consumers, or above them on a phone. Heartbeats and other messages travel along the wires, and
+//! so do the names of partitions that a consumer gets or gives up.
 
 use super::consumers::Seat;
 use super::{Extra, Picture, held_since};

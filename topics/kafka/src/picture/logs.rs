@@ -214,8 +214,8 @@ impl Picture<'_> {
         }
     }
 
-    /// A bracket as long as the lag. If the lag is hidden, a squeezed log still gets one that counts
-    /// its waiting records.
+    /// A bracket as long as the lag. If the lag is hidden, a squeezed log still gets one that
+    /// counts its waiting records.
     fn draw_lag(&self, sketch: &mut Sketch, log: &Log) {
         let is_squeezed = log.is_squeezed();
         let lag = log.partition.lag();

@@ -362,8 +362,8 @@ impl<'a> Picture<'a> {
         if self.at < KEYLESS_FROM { Vec::new() } else { self.world.keyless() }
     }
 
-    /// Lets the user point at a partition in this area. The area also glows while the user points at
-    /// the partition's owner, leader or topic, or at one of its keys or records.
+    /// Lets the user point at a partition in this area. The area also glows while the user points
+    /// at the partition's owner, leader or topic, or at one of its keys or records.
     fn partition_hit_area(
         &self,
         sketch: &mut Sketch,

@@ -1,5 +1,5 @@
-//! The notes (the sentences under the picture) that sum up a run, so that its last frame still shows
-//! the consequence of a setting or an action. Each is `None` if it does not apply.
+//! The notes (the sentences under the picture) that sum up a run, so that its last frame still
+//! shows the consequence of a setting or an action. Each is `None` if it does not apply.
 
 use super::notes::{Note, note_text};
 use super::{Extra, Picture};

@@ -177,8 +177,8 @@ impl Picture<'_> {
         ))
     }
 
-    /// A member that sends no heartbeats, and has not asked to leave. Of several, it prefers the one
-    /// that the latest action concerns.
+    /// A member that sends no heartbeats, and has not asked to leave. Of several, it prefers the
+    /// one that the latest action concerns.
     pub(super) fn silent_member(&self) -> Option<&MemberView> {
         let is_silent = |who: &Consumer| {
             // A static member stays in the group even when it closes properly.

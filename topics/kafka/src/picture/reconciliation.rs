@@ -1,8 +1,8 @@
 //! Shows how a group with the protocol of KIP-848 reaches its target assignment.
 //!
-//! Partitions are cards, and each consumer has a column. The top row is the consumer's target, which
-//! the coordinator has computed. The bottom row is what the consumer really has. Between them is its
-//! heartbeat, whose response says which partitions to revoke or to take.
+//! Partitions are cards, and each consumer has a column. The top row is the consumer's target,
+//! which the coordinator has computed. The bottom row is what the consumer really has. Between them
+//! is its heartbeat, whose response says which partitions to revoke or to take.
 
 use super::Picture;
 use super::cards::{HIGHEST_HAND, card_in, draw_hand_background, members_track};

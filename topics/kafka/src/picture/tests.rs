@@ -103,7 +103,8 @@ pub const SIZES: [(f32, f32); 7] = [
     (1_600.0, 420.0),
 ];
 
-/// Checks a world's picture at all sizes, with a consumer or a partition in focus, and with neither.
+/// Checks a world's picture at all sizes, with a consumer or a partition in focus, and with
+/// neither.
 fn assert_tidy_in_all_views(world: &World, what: &str) {
     for (width, height) in SIZES {
         for (focus, parts) in [

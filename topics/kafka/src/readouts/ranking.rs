@@ -1,5 +1,5 @@
-//! The readouts by which two runs are compared, the most important first. Each entry has a readout's
-//! key, and a short name for it.
+//! The readouts by which two runs are compared, the most important first. Each entry has a
+//! readout's key, and a short name for it.
 
 use explainer::{Ranked, Readout};
 

@@ -1,4 +1,9 @@
-//! Turns a client's or a broker's settings into the simulator's.
+//! Turns the pasted settings of a client or a broker into the simulator's.
+//!
+//! A `Statement` is one pasted setting, such as `enable.auto.commit=false`, under its canonical
+//! name from `spellings.rs`. Its `Conversion` is exact, approximate, unused (it has no effect on
+//! the run) or unmodelled (it matters, but cannot be simulated). The texts tell the user why. Each
+//! function here handles one family of settings, and returns `None` for the others.
 
 use super::producer::Producer;
 use crate::client::Client;
@@ -12,7 +17,8 @@ const ACK_MODE: &str = "listener.ack-mode";
 /// With a shorter retention, an ordinary outage of the consumers can outlast it.
 const SHORT_RETENTION_MS: i64 = 3_600_000;
 
-/// `defaults` are the client's. `None`: the statement is a plain value of its setting.
+/// `all` are the statements of the paste, and `defaults` are the client's. `None` means that the
+/// statement needs no conversion, because it is a plain value of its setting.
 pub fn convert(
     statement: &Statement,
     all: &[Statement],
@@ -21,6 +27,7 @@ pub fn convert(
     let client = defaults.client;
     Producer { all, defaults }
         .convert(statement)
+        .or_else(|| commit_interval(statement, client))
         .or_else(|| commits(statement, all, client))
         .or_else(|| topic(statement, all))
         .or_else(|| offsets(statement, all))
@@ -32,16 +39,27 @@ fn unused(why: &str) -> Conversion {
     Conversion::Unused(why.into())
 }
 
+fn exactly(assignment: Assignment) -> Conversion {
+    Conversion::of(Some(assignment))
+}
+
+/// Whether the value has a word. `choose` ignores case and punctuation.
+fn has_word(statement: &Statement, word: &str) -> bool {
+    statement.choose(&[(word, ())]).is_some()
+}
+
+/// Whether the value is neither empty nor null.
 pub fn is_set(statement: &Statement) -> bool {
     !["", "null", "None", "nil"].contains(&&*statement.value)
 }
 
 pub fn is_exactly_once(statement: &Statement) -> bool {
-    statement.choose(&[("exactlyonce", ())]).is_some()
+    has_word(statement, "exactlyonce")
 }
 
+/// What decides when offsets are committed.
 fn commits(statement: &Statement, all: &[Statement], client: Client) -> Option<Conversion> {
-    let exactly = |commit: Commit| Conversion::of(Some(Setting::Commit.to(commit)));
+    let exactly = |commit: Commit| exactly(Setting::Commit.to(commit));
     let assuming = |commit: Commit, why: &str| {
         Conversion::Approximate(vec![Setting::Commit.to(commit)], why.into())
     };
@@ -52,8 +70,9 @@ fn commits(statement: &Statement, all: &[Statement], client: Client) -> Option<C
     };
     let unreadable =
         || Conversion::unmodelled(&[Setting::Commit], "the value is a variable, or unknown here");
-    let is_on = |name| Statement::last(all, name).and_then(|it| switch(&it.value));
+    let is_on = |name| Statement::last(all, name).and_then(|last| switch(&last.value));
     let has_store = matches!(client, Client::Librdkafka | Client::Unknown);
+
     Some(match statement.name {
         AUTO_COMMIT if client == Client::Streams => {
             unused("Kafka Streams always commits by itself")
@@ -83,21 +102,30 @@ fn commits(statement: &Statement, all: &[Statement], client: Client) -> Option<C
         ACK_MODE if is_on(AUTO_COMMIT) == Some(true) => {
             unused("it counts only without automatic commits")
         }
-        ACK_MODE if statement.choose(&[("batch", ())]).is_some() => exactly(Commit::AfterBatch),
-        ACK_MODE if statement.choose(&[("manual", ())]).is_some() => by_hand(),
-        ACK_MODE if statement.choose(&[("record", ()), ("time", ()), ("count", ())]).is_some() => {
+        ACK_MODE if has_word(statement, "batch") => exactly(Commit::AfterBatch),
+        ACK_MODE if has_word(statement, "manual") => by_hand(),
+        ACK_MODE if ["record", "time", "count"].iter().any(|mode| has_word(statement, mode)) => {
             assuming(Commit::AfterBatch, "this mode also commits only finished work")
         }
         "processing.guarantee" if is_exactly_once(statement) => exactly(Commit::Transaction),
-        "processing.guarantee" if statement.choose(&[("atleastonce", ())]).is_some() => {
-            exactly(Commit::Periodic)
-        }
+        "processing.guarantee" if has_word(statement, "atleastonce") => exactly(Commit::Periodic),
         ACK_MODE | "processing.guarantee" => unreadable(),
         "DisableAutoCommit" => by_hand(),
         "AutoCommitMarks" => when_marked(),
         "GreedyAutoCommit" => {
             assuming(Commit::BeforeBatch, "records can be committed as soon as they are polled")
         }
+        HANDLER => Conversion::unmodelled(
+            &[Setting::Processing],
+            "code is not analysed, and may commit a record before its work is done",
+        ),
+        "async-acks" => unused("Spring still commits in order"),
+        _ => return None,
+    })
+}
+
+fn commit_interval(statement: &Statement, client: Client) -> Option<Conversion> {
+    Some(match statement.name {
         "auto.commit.interval.ms" if client == Client::Streams => {
             unused("Kafka Streams uses commit.interval.ms")
         }
@@ -116,16 +144,9 @@ fn commits(statement: &Statement, all: &[Statement], client: Client) -> Option<C
             unused("only Kafka Streams has this setting")
         }
         "commit.interval.ms" => match statement.millis() {
-            Some(millis) => {
-                Conversion::of(Some(Setting::CommitInterval.to(Millis(millis.unsigned_abs()))))
-            }
+            Some(millis) => exactly(Setting::CommitInterval.to(Millis(millis.unsigned_abs()))),
             None => Conversion::unmodelled(&[Setting::CommitInterval], "the value is a variable"),
         },
-        HANDLER => Conversion::unmodelled(
-            &[Setting::Processing],
-            "code is not analysed, and may commit a record before its work is done",
-        ),
-        "async-acks" => unused("Spring still commits in order"),
         _ => return None,
     })
 }
@@ -133,14 +154,19 @@ fn commits(statement: &Statement, all: &[Statement], client: Client) -> Option<C
 /// The replication factor of a topic that code or a manifest creates.
 fn topic(statement: &Statement, all: &[Statement]) -> Option<Conversion> {
     let is_beside_partitions = |replicas: &Statement| {
-        all.iter()
-            .any(|it| it.name == "num.partitions" && it.at.line.abs_diff(replicas.at.line) <= 1)
+        all.iter().any(|other| {
+            other.name == "num.partitions" && other.at.line.abs_diff(replicas.at.line) <= 1
+        })
     };
-    let states_own_factor = all.iter().any(|it| match it.name {
-        "replication.factor" => it.count().is_some(),
-        name => name == "replicas" && is_beside_partitions(it),
+    let states_own_factor = all.iter().any(|other| match other.name {
+        "replication.factor" => other.count().is_some(),
+        "replicas" => is_beside_partitions(other),
+        _ => false,
     });
-    let replicas = match (statement.name, &statement.value.split(',').collect::<Vec<_>>()[..]) {
+
+    // Java creates a topic with `new NewTopic(name, partitions, (short) replicas)`.
+    let arguments: Vec<_> = statement.value.split(',').collect();
+    let replicas = match (statement.name, arguments.as_slice()) {
         ("default.replication.factor", _) if states_own_factor => {
             return Some(unused("the topic’s own replication factor counts"));
         }
@@ -156,7 +182,7 @@ fn topic(statement: &Statement, all: &[Statement]) -> Option<Conversion> {
         _ => return None,
     };
     Some(match replicas.and_then(|count| usize::try_from(count).ok()) {
-        Some(count) => Conversion::of(Some(Setting::ReplicationFactor.to(count))),
+        Some(count) => exactly(Setting::ReplicationFactor.to(count)),
         None => Conversion::unmodelled(&[Setting::ReplicationFactor], "the value is a variable"),
     })
 }
@@ -172,9 +198,10 @@ fn offsets(statement: &Statement, all: &[Statement]) -> Option<Conversion> {
             let to_first =
                 ["earliest", "smallest", "beginning", "oldest", "true", "atstart", "firstoffset"];
             let to_last = ["latest", "largest", "newest", "false", "end", "lastoffset"];
-            let to_first = statement.choose(&to_first.map(|word| (word, OffsetReset::Earliest)));
-            match to_first.or(statement.choose(&to_last.map(|word| (word, OffsetReset::Latest)))) {
-                Some(reset) => Conversion::of(Some(Setting::Reset.to(reset))),
+            let earliest = statement.choose(&to_first.map(|word| (word, OffsetReset::Earliest)));
+            let latest = statement.choose(&to_last.map(|word| (word, OffsetReset::Latest)));
+            match earliest.or(latest) {
+                Some(reset) => exactly(Setting::Reset.to(reset)),
                 None => may_skip("the simulator knows only earliest and latest"),
             }
         }
@@ -199,14 +226,14 @@ fn offsets(statement: &Statement, all: &[Statement]) -> Option<Conversion> {
 
 /// What depends on whether the group uses KIP-848.
 fn protocol(statement: &Statement, all: &[Statement]) -> Option<Conversion> {
-    let says =
-        |name, word| Statement::last(all, name).and_then(|it| it.choose(&[(word, ())])).is_some();
+    let says = |name, word| Statement::last(all, name).is_some_and(|last| has_word(last, word));
     let is_modern = says("group.protocol", "consumer")
         || Statement::last(all, "kgo.ServerSideBalancer").is_some();
     let is_range = says("group.remote.assignor", "range");
     let modern_assignor =
         if is_range { AssignorChoice::ServerRange } else { AssignorChoice::Uniform };
-    let modern = || Conversion::of(Some(Setting::Assignor.to(modern_assignor)));
+    let modern = || exactly(Setting::Assignor.to(modern_assignor));
+
     Some(match statement.name {
         "partition.assignment.strategy" | "session.timeout.ms" | "heartbeat.interval.ms"
             if is_modern =>
@@ -229,6 +256,7 @@ fn protocol(statement: &Statement, all: &[Statement]) -> Option<Conversion> {
     })
 }
 
+/// The settings of the group's membership and timeouts.
 fn group(statement: &Statement, client: Client) -> Option<Conversion> {
     Some(match statement.name {
         "session.timeout.ms" => in_seconds(statement, Setting::SessionTimeout)?,
@@ -237,9 +265,7 @@ fn group(statement: &Statement, client: Client) -> Option<Conversion> {
             unused("Kafka Streams has its own assignor")
         }
         "partition.assignment.strategy" => assignor(statement),
-        "group.instance.id" => {
-            Conversion::of(Some(Setting::StaticMembership.to(is_set(statement))))
-        }
+        "group.instance.id" => exactly(Setting::StaticMembership.to(is_set(statement))),
         "max.poll.records" if client == Client::Librdkafka => {
             unused("librdkafka’s poll returns one record")
         }
@@ -253,9 +279,9 @@ fn group(statement: &Statement, client: Client) -> Option<Conversion> {
             unused("this client uses max.poll.interval.ms instead")
         }
         "rebalanceTimeout" => match statement.millis() {
-            Some(millis) => Conversion::of(Some(
-                Setting::MaxPollInterval.to(Seconds(millis.unsigned_abs().div_ceil(1_000))),
-            )),
+            Some(millis) => {
+                exactly(Setting::MaxPollInterval.to(Seconds(millis.unsigned_abs().div_ceil(1_000))))
+            }
             None => Conversion::unmodelled(&[Setting::MaxPollInterval], "the value is a variable"),
         },
         "maxSurge" => {
@@ -278,8 +304,11 @@ fn in_seconds(statement: &Statement, setting: Setting) -> Option<Conversion> {
     let is_ruby_name = ["session_timeout", "heartbeat_interval"]
         .iter()
         .any(|name| statement.written.ends_with(name));
+    if !is_ruby_name {
+        return None;
+    }
     let seconds = statement.value.parse::<i64>().ok().filter(|number| *number < 1_000)?;
-    is_ruby_name.then(|| Conversion::Exact(vec![Assignment::new(setting, seconds)]))
+    Some(Conversion::Exact(vec![Assignment::new(setting, seconds)]))
 }
 
 /// The first assignor of a list is used. It is cooperative only if all of the list are.
@@ -296,6 +325,6 @@ fn assignor(statement: &Statement) -> Conversion {
             vec![Setting::Assignor.to(Sticky)],
             "an eager assignor in the list keeps the Java client eager".into(),
         ),
-        first => Conversion::of(first.map(|it| Setting::Assignor.to(it))),
+        first => Conversion::of(first.map(|assignor| Setting::Assignor.to(assignor))),
     }
 }

@@ -1,4 +1,5 @@
-//! Tells from a paste which client it is for.
+//! Detects which Kafka client a pasted configuration, log or piece of code is for, by searching it
+//! for telltale strings (“signs”).
 
 use crate::client::Client;
 
@@ -6,11 +7,12 @@ use crate::client::Client;
 
 /// Libraries and frameworks with defaults of their own. Many are built on a known client, and would
 /// pass for it.
-const OTHERS: &str = "segmentio | kafka.Writer | kafka.NewWriter | kafka.NewReader | aiokafka | AIOKafka | faust | \
-     quixstreams | mp.messaging | quarkus | smallrye | cloud.stream | CLOUD_STREAM | cloud: & \
-     stream: | akka. | pekko. | micronaut | reactor.kafka | flink | Flink | readStream | \
-     connector.class | camel. | logstash | output.kafka | watermill | karafka | Karafka | \
-     WaterDrop | KafkaFlow | MassTransit | kafka-javascript | kafka-node | ruby-kafka | Kafka.new(";
+const OTHERS: &str = "segmentio | kafka.Writer | kafka.NewWriter | kafka.NewReader | aiokafka | \
+     AIOKafka | faust | quixstreams | mp.messaging | quarkus | smallrye | cloud.stream | \
+     CLOUD_STREAM | cloud: & stream: | akka. | pekko. | micronaut | reactor.kafka | flink | \
+     Flink | readStream | connector.class | camel. | logstash | output.kafka | watermill | \
+     karafka | Karafka | WaterDrop | KafkaFlow | MassTransit | kafka-javascript | kafka-node | \
+     ruby-kafka | Kafka.new(";
 
 const SIGNS: [(Client, &str); 7] = [
     (
@@ -66,8 +68,9 @@ pub fn client(text: &str) -> Option<Client> {
     if shows(text, OTHERS) {
         return None;
     }
-    let shown = SIGNS.iter().filter(|(_, signs)| shows(text, signs)).map(|(client, _)| *client);
-    match shown.into_iter().collect::<Vec<_>>()[..] {
+    let shown: Vec<Client> =
+        SIGNS.iter().filter(|(_, signs)| shows(text, signs)).map(|(client, _)| *client).collect();
+    match shown[..] {
         [] if shows(text, JAVA) => Some(Client::Java),
         [only] => Some(only),
         // Spring Boot configures Streams, too. Plain consumers beside it would have other defaults.

@@ -1,5 +1,6 @@
-//! What follows from a configuration. Findings are about the pasted values, which the simulator may
-//! have clamped.
+//! The findings about a pasted configuration: risks and notes for the user, each with the place in
+//! the paste that it is `on`. Each method of `Paste` is one rule, and returns `None` if it does not
+//! apply. Findings are about the pasted values, which the simulator may have clamped.
 
 use super::producer::Producer;
 use super::sides::{Sides, names_in_code};
@@ -27,37 +28,35 @@ pub fn all(configuration: &Configuration<Settings>, text: &Text) -> Vec<Finding>
         pasted(Setting::HeartbeatInterval).map_or(settings.heartbeat_interval, Seconds);
     let paste = Paste { configuration, settings, text, sides: Sides::of(configuration, text) };
 
-    let mut all: Vec<Finding> = paste.refused_timeouts().collect();
+    let mut findings: Vec<Finding> = paste.refused_timeouts().collect();
     if paste.sides != Sides::ConsumerOnly {
-        match paste.refusal() {
-            Some(refusal) => all.push(refusal),
-            None => all.extend(
-                [paste.weak_acks(), paste.faulty_version().or(paste.duplicates())]
-                    .into_iter()
-                    .flatten(),
-            ),
+        // If the producer does not even start, its other weaknesses do not matter.
+        if let Some(refusal) = paste.refusal() {
+            findings.push(refusal);
+        } else {
+            findings.extend(paste.weak_acks());
+            findings.extend(paste.faulty_version().or(paste.duplicates()));
         }
     }
-    all.extend(paste.minimum_in_sync());
+    findings.extend(paste.minimum_in_sync());
     if paste.sides != Sides::ProducerOnly {
-        all.extend(
-            [paste.missing_commit(), paste.early_commits(), paste.time_per_record()]
-                .into_iter()
-                .flatten(),
-        );
+        findings.extend(paste.missing_commit());
+        findings.extend(paste.early_commits());
+        findings.extend(paste.time_per_record());
     }
-    all.extend(paste.defaults());
-    all
+    findings.extend(paste.defaults());
+    findings
 }
 
 /// Whether a name in code is that of a call that commits offsets, such as `session.Commit` or
 /// `sendOffsets`.
 fn commits_offsets(name: &str) -> bool {
     let method = words(name.rsplit('.').next().unwrap_or_default());
-    let has = |word: &str| method.iter().any(|it| it == word);
+    let has = |wanted: &str| method.iter().any(|word| word == wanted);
     let is_setting = words(name)
         .iter()
-        .any(|word| ["auto", "autocommit", "interval", "mark"].contains(&&**word));
+        .any(|word| ["auto", "autocommit", "interval", "mark"].contains(&word.as_str()));
+
     (has("commit") && !is_setting)
         || has("txn")
         || has("transaction")
@@ -74,17 +73,18 @@ pub fn silent_handler() -> Finding {
 }
 
 impl Paste<'_> {
+    /// Where the paste states a setting, if it does.
     fn place(&self, setting: Setting) -> Option<Span> {
         self.configuration.place_of(setting.key())
     }
 
     fn refused_timeouts(&self) -> impl Iterator<Item = Finding> {
         self.settings.timeout_caveats().into_iter().map(|(setting, caveat)| {
-            let at = [setting, Setting::SessionTimeout, Setting::HeartbeatInterval]
-                .map(|it| self.place(it));
-            Finding::risk("Kafka may refuse these timeouts.")
-                .because(caveat)
-                .on(at.into_iter().flatten().next())
+            let place = self
+                .place(setting)
+                .or(self.place(Setting::SessionTimeout))
+                .or(self.place(Setting::HeartbeatInterval));
+            Finding::risk("Kafka may refuse these timeouts.").because(caveat).on(place)
         })
     }
 
@@ -95,16 +95,21 @@ impl Paste<'_> {
             ["acks", "enable.idempotence", "retries", "transactional.id", "processing.guarantee"];
         let finding = Finding::risk("A producer with these settings refuses to work.");
         let finding = finding.because(format!("It is set to be idempotent, which needs {needed}."));
-        Some(finding.on(all.iter().filter(|it| names.contains(&it.name)).map(|it| it.at)))
+        let involved = all.iter().filter(|statement| names.contains(&statement.name));
+        Some(finding.on(involved.map(|statement| statement.at)))
     }
 
     fn weak_acks(&self) -> Option<Finding> {
-        let acks = Some(self.settings.acks).filter(|acks| *acks != Acks::All)?.property();
+        if self.settings.acks == Acks::All {
+            return None;
+        }
+        let acks = self.settings.acks.property();
         let places: Vec<_> = [Setting::Acks, Setting::MinInSync]
             .into_iter()
-            .filter_map(|it| self.place(it))
+            .filter_map(|setting| self.place(setting))
             .collect();
         let head = format!("With {acks}, a leader’s crash can lose records that count as sent.");
+
         let mut reasons = Vec::new();
         if self.place(Setting::Acks).is_none() {
             reasons.push(format!("That is the default of {}.", self.settings.client.release()));
@@ -127,9 +132,10 @@ impl Paste<'_> {
     }
 
     fn duplicates(&self) -> Option<Finding> {
-        let retries = self.configuration.statements.iter().filter(|it| it.name == "retries");
-        let never_retries =
-            self.settings.acks == Acks::None || retries.into_iter().any(|it| it.count() == Some(0));
+        let mut statements = self.configuration.statements.iter();
+        let never_retries = self.settings.acks == Acks::None
+            || statements
+                .any(|statement| statement.name == "retries" && statement.count() == Some(0));
         if self.settings.is_idempotent() || never_retries {
             return None;
         }
@@ -158,18 +164,20 @@ impl Paste<'_> {
         Some(finding.lesson("kafka/acks.10").on(self.place(Setting::MinInSync)))
     }
 
-    /// Spring and Streams commit by themselves, and so may a framework that is not known here.
+    /// Automatic commits are off, and the code has no commit either. Spring and Streams commit by
+    /// themselves, and so may a framework that is not known here.
     fn missing_commit(&self) -> Option<Finding> {
         let client = self.settings.client;
         let all = &self.configuration.statements;
         let switched_off = Statement::last(all, "enable.auto.commit")
-            .filter(|it| switch(&it.value) == Some(false));
+            .filter(|statement| switch(&statement.value) == Some(false));
         let setting = switched_off.or(Statement::last(all, "DisableAutoCommit"))?;
         let is_left_to_code = !matches!(client, Client::Spring | Client::Streams | Client::Unknown);
         let has_handler = Statement::last(all, HANDLER).is_some();
         if !is_left_to_code || !has_handler || names_in_code(self.text).any(commits_offsets) {
             return None;
         }
+
         let cause = match client {
             Client::Sarama => {
                 "MarkMessage commits nothing unless your code also calls Commit on the session."
@@ -206,8 +214,11 @@ impl Paste<'_> {
         if settings.client == Client::KafkaJs {
             return Some(silent_handler().on(self.place(Setting::SessionTimeout)));
         }
-        let at = self.place(Setting::MaxPollRecords).or(self.place(Setting::MaxPollInterval));
-        let at = at.filter(|_| settings.client.has_max_poll_records())?;
+        if !settings.client.has_max_poll_records() {
+            return None;
+        }
+        let at = self.place(Setting::MaxPollRecords).or(self.place(Setting::MaxPollInterval))?;
+
         let pasted = |setting| self.configuration.pasted(setting).map(i64::unsigned_abs);
         let interval = pasted(Setting::MaxPollInterval).unwrap_or(settings.max_poll_interval.0);
         let records = pasted(Setting::MaxPollRecords).unwrap_or(settings.max_poll_records as u64);
@@ -219,6 +230,7 @@ impl Paste<'_> {
         Some(finding.because(reason).lesson("kafka/stop.7").on([at]))
     }
 
+    /// Says whose defaults are assumed for the settings that the paste leaves out.
     fn defaults(&self) -> Option<Finding> {
         let of_older_producers = match self.settings.client {
             Client::Unknown => return None,

@@ -1,4 +1,9 @@
-//! The logs and configurations of Kafka's clients and brokers.
+//! Diagnoses a pasted error, log or configuration of a Kafka client or broker, and chooses a run
+//! that shows the problem.
+//!
+//! The parsing is shared with other topics (`parsers::diagnosis`), and `KAFKA` tells it about
+//! Kafka. A run is written as the query of a link, such as `copies=3&do=2s:fail(1)`. In it,
+//! `{session+5}` stands for a setting's value plus 5.
 
 mod convert;
 mod detect;
@@ -40,6 +45,7 @@ pub const KAFKA: Product<Settings> = Product {
 /// A record that outlasts the session. With two consumers, each reads from all brokers.
 const SLOW_HANDLER: &str = "consumers=2&span={session+40}&do=2s:slow(1,{session+5})";
 
+/// How likely it is that a text is meant for this import.
 pub fn fit(text: &str) -> Fit {
     KAFKA.fit(text).max(Fit::Likely.only_if(detect::creates_client(text)))
 }
@@ -49,7 +55,12 @@ pub fn fit(text: &str) -> Fit {
 pub fn read(text: &Text) -> Option<Reading> {
     let marks_before = text.marks().len();
     let reading = KAFKA.read(text).ok()?;
-    (text.marks().len() > marks_before || detect::creates_client(text.as_str())).then_some(reading)
+    let has_understood_anything = text.marks().len() > marks_before;
+    if has_understood_anything || detect::creates_client(text.as_str()) {
+        Some(reading)
+    } else {
+        None
+    }
 }
 
 /// The Java client logs its version at its start.
@@ -61,13 +72,14 @@ fn logged_version(lines: &[CodeLine]) -> Vec<Found> {
     lines.iter().find_map(version).into_iter().collect()
 }
 
+/// Adapts the run that `errors.tsv` has for a known error to the pasted configuration.
 fn adapt(found: &Occurrence, _: &Text, configuration: &Configuration<Settings>) -> Option<Script> {
     let table_script = || Script { query: found.error.run.into(), findings: Vec::new() };
-    let script = slow_handler(found, configuration).unwrap_or_else(table_script);
-    Some(Script {
-        query: replicas::fitted(&script.query, configuration).unwrap_or(script.query),
-        ..script
-    })
+    let mut script = slow_handler(found, configuration).unwrap_or_else(table_script);
+    if let Some(query) = replicas::fitted(&script.query, configuration) {
+        script.query = query;
+    }
+    Some(script)
 }
 
 /// KafkaJS loses its session to a slow handler, where other clients need a frozen process.
@@ -89,16 +101,20 @@ fn slow_handler(found: &Occurrence, configuration: &Configuration<Settings>) -> 
     })
 }
 
+/// The run for a configuration without a known error.
+///
 /// A broker fails if the paste is about durability. Otherwise the run shows the client's own
 /// weakness, or a slow record if the paste is about polls. Otherwise a consumer restarts, and
 /// another crashes.
 fn script(configuration: &Configuration<Settings>, text: &Text) -> String {
     let settings = &configuration.settings;
-    let states =
-        |settings: &[Setting]| settings.iter().any(|it| configuration.place_of(it.key()).is_some());
+    let states = |any_of: &[Setting]| {
+        any_of.iter().any(|setting| configuration.place_of(setting.key()).is_some())
+    };
     let replicas = settings.replication_factor;
     let cluster =
         if replicas > settings.brokers { format!("brokers={replicas}") } else { "copies=3".into() };
+
     let durability = [
         Setting::Acks,
         Setting::MinInSync,
@@ -114,13 +130,14 @@ fn script(configuration: &Configuration<Settings>, text: &Text) -> String {
     ]);
     let is_about_polls = states(&[Setting::MaxPollInterval])
         && !states(&[Setting::SessionTimeout, Setting::Assignor]);
-    let outage = "2s:fail(1);20s:repair(1)";
-    let turnover = "3s:restart(2);24s:crash(1)";
     let is_about_durability = match Sides::of(configuration, text) {
         Sides::ProducerOnly => true,
         Sides::ConsumerOnly => false,
         Sides::Both => states(&durability) || settings.acks != Acks::All,
     };
+
+    let outage = "2s:fail(1);20s:repair(1)";
+    let turnover = "3s:restart(2);24s:crash(1)";
     let actions = if is_about_durability {
         if is_about_group { format!("{outage};{turnover}") } else { outage.into() }
     } else if settings.client == Client::KafkaJs {
@@ -128,6 +145,7 @@ fn script(configuration: &Configuration<Settings>, text: &Text) -> String {
     } else if is_about_polls && settings.client.has_poll_limit() {
         return format!("{cluster}&span={{poll+40}}&do=2s:slow(1,{{poll+5}})");
     } else if settings.commits_record_in_hand() {
+        // The consumer crashes during a slow record, after a background commit has included it.
         let wait = settings.commit_interval.0.div_ceil(1_000) + 1;
         format!("2s:slow(1,{});{}s:crash(1)", 2 * wait, 2 + wait)
     } else {

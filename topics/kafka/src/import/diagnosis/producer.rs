@@ -1,5 +1,9 @@
-//! What a paste says about its producer, and whether that producer would start.
+//! Converts the pasted settings of a producer, and decides whether that producer would start.
+//!
+//! An idempotent producer needs acks=all, retries, and few requests in flight. If another setting
+//! rules that out, a client either turns idempotence off silently or refuses to start.
 
+use super::convert::{is_exactly_once, is_set};
 use crate::client::Client;
 use crate::settings::{Acks, Setting, Settings};
 use parsers::configuration::{Conversion, Source, Statement, switch};
@@ -16,6 +20,7 @@ const VERSIONS_WITHOUT_IDEMPOTENCE: [&str; 2] = ["3.0.0", "3.1.0"];
 pub const VERSION: &str = "kafka-clients";
 
 pub struct Producer<'a> {
+    /// All statements of the paste.
     pub all: &'a [Statement],
     /// The client with its defaults.
     pub defaults: &'a Settings,
@@ -55,30 +60,37 @@ impl Producer<'_> {
     /// Whether the client refuses settings that rule idempotence out. Otherwise it turns
     /// idempotence off.
     fn insists_on_idempotence(&self) -> bool {
-        let is_exactly_once =
-            self.last("processing.guarantee").is_some_and(super::convert::is_exactly_once);
-        let is_transactional = self.last(TRANSACTIONAL_ID).is_some_and(super::convert::is_set);
-        self.stated_idempotence().unwrap_or(
-            self.defaults.client == Client::FranzGo || is_transactional || is_exactly_once,
-        )
+        let wants_exactly_once = self.last("processing.guarantee").is_some_and(is_exactly_once);
+        let is_implied = self.defaults.client == Client::FranzGo
+            || self.is_transactional()
+            || wants_exactly_once;
+        self.stated_idempotence().unwrap_or(is_implied)
     }
 
-    /// The setting beside which an idempotent producer refuses to work, as a sentence's subject.
+    fn is_transactional(&self) -> bool {
+        self.last(TRANSACTIONAL_ID).is_some_and(is_set)
+    }
+
+    /// What the producer lacks for the idempotence that it insists on, such as “acks=all”. `None`
+    /// if it would start.
     pub fn conflict(&self) -> Option<&'static str> {
-        let client = self.defaults.client;
-        let number = |name| self.last(name).map(Statement::count);
-        let acks = self.last("acks").map_or(Some(self.defaults.acks), acks_in);
         if !self.insists_on_idempotence() {
-            None
-        } else if acks.is_some_and(|acks| acks != Acks::All) {
+            return None;
+        }
+        let client = self.defaults.client;
+        let number = |name| self.last(name).and_then(Statement::count);
+        let acks = self.last("acks").map_or(Some(self.defaults.acks), acks_in);
+        // sarama's default is more than one.
+        let allows_several_requests =
+            self.last("Net.MaxOpenRequests").is_none_or(|open| open.count() > Some(1));
+
+        if acks.is_some_and(|acks| acks != Acks::All) {
             Some("acks=all")
-        } else if number("retries") == Some(Some(0)) && client != Client::FranzGo {
+        } else if number("retries") == Some(0) && client != Client::FranzGo {
             Some("at least one retry")
-        } else if client == Client::Sarama
-            && number("Net.MaxOpenRequests").is_none_or(|open| open > Some(1))
-        {
+        } else if client == Client::Sarama && allows_several_requests {
             Some("Net.MaxOpenRequests = 1")
-        } else if number(IN_FLIGHT).flatten() > Some(MOST_IN_FLIGHT) {
+        } else if number(IN_FLIGHT) > Some(MOST_IN_FLIGHT) {
             Some("at most 5 requests in flight")
         } else {
             None
@@ -87,18 +99,23 @@ impl Producer<'_> {
 
     /// `None` if the statement is not about the producer.
     pub fn convert(&self, statement: &Statement) -> Option<Conversion> {
-        let unused = |why: &str| Conversion::Unused(why.into());
-        let voids_idempotence = |why| Conversion::unmodelled(&[Setting::Idempotent], why);
-        let is_idempotent = self.stated_idempotence().unwrap_or(self.defaults.idempotent);
-        // Only franz-go insists without being told to.
-        let insists = match statement.name {
+        // A conflict is reported at the statement that asks for idempotence. Only franz-go insists
+        // on it without being told to, so there it is reported at `acks`.
+        let reports_conflict = match statement.name {
             "acks" => self.defaults.client == Client::FranzGo,
             name => [IDEMPOTENCE, TRANSACTIONAL_ID, "processing.guarantee"].contains(&name),
         };
-        if let Some(needed) = self.conflict().filter(|_| insists) {
+        if reports_conflict && let Some(needed) = self.conflict() {
             let why = format!("the producer refuses to work, because idempotence needs {needed}");
             return Some(Conversion::unmodelled(&[Setting::Acks, Setting::Idempotent], &why));
         }
+
+        let unused = |why: &str| Conversion::Unused(why.into());
+        let voids_idempotence = |why| Conversion::unmodelled(&[Setting::Idempotent], why);
+        let is_idempotent = self.stated_idempotence().unwrap_or(self.defaults.idempotent);
+        let is_unlimited = || {
+            statement.choose(&[("max", ()), ("maxint", ()), ("maxsize", ()), ("inf", ())]).is_some()
+        };
         Some(match statement.name {
             "acks" => Conversion::of(acks_in(statement).map(|acks| Setting::Acks.to(acks))),
             "DisableIdempotentWrite" => Conversion::of(Some(Setting::Idempotent.to(false))),
@@ -107,10 +124,7 @@ impl Producer<'_> {
                 Some(_) if is_idempotent && self.defaults.client == Client::KafkaJs => {
                     voids_idempotence("KafkaJS warns that limited retries can defeat idempotence")
                 }
-                None if statement
-                    .choose(&[("max", ()), ("maxint", ()), ("maxsize", ()), ("inf", ())])
-                    .is_none() =>
-                {
+                None if !is_unlimited() => {
                     voids_idempotence("the value is not known, and 0 would turn idempotence off")
                 }
                 _ => unused("the simulated producer retries for two minutes"),
@@ -130,7 +144,7 @@ impl Producer<'_> {
             IN_FLIGHT | "Net.MaxOpenRequests" => {
                 unused("it decides the order of retries, which is not judged")
             }
-            TRANSACTIONAL_ID if !super::convert::is_set(statement) => unused("it is empty"),
+            TRANSACTIONAL_ID if !is_set(statement) => unused("it is empty"),
             TRANSACTIONAL_ID => Conversion::unmodelled(
                 if is_idempotent {
                     &[Setting::Commit][..]
@@ -151,17 +165,17 @@ impl Producer<'_> {
     /// The pasted version, if it leaves idempotence off although its manual and its log say that it
     /// is on.
     pub fn version_without_idempotence(&self) -> Option<&Statement> {
-        let is_set =
-            self.all.iter().any(|it| it.name == IDEMPOTENCE && it.source == Source::Written);
-        if !self.is_java()
-            || is_set
-            || self.last(TRANSACTIONAL_ID).is_some_and(super::convert::is_set)
-        {
+        let is_set_by_user = self
+            .all
+            .iter()
+            .any(|statement| statement.name == IDEMPOTENCE && statement.source == Source::Written);
+        if !self.is_java() || is_set_by_user || self.is_transactional() {
             return None;
         }
-        self.last(VERSION).filter(|it| VERSIONS_WITHOUT_IDEMPOTENCE.contains(&&*it.value))
+        self.last(VERSION).filter(|version| VERSIONS_WITHOUT_IDEMPOTENCE.contains(&&*version.value))
     }
 
+    /// Converts the version of the Java client, which matters if its defaults differ from today's.
     fn version(&self, statement: &Statement) -> Conversion {
         if self.version_without_idempotence().is_some() {
             return Conversion::unmodelled(
@@ -169,18 +183,17 @@ impl Producer<'_> {
                 "this version leaves idempotence off by default",
             );
         }
-        let major = statement.value.split('.').next().and_then(|it| it.parse::<u32>().ok());
+        let major = statement.value.split('.').next().and_then(|major| major.parse::<u32>().ok());
         if !self.is_java() || major.is_none_or(|major| major >= FIRST_SAFE_VERSION) {
             return Conversion::Unused("the simulator has the defaults of one version".into());
         }
+
         let changed = [("acks", Setting::Acks), (IDEMPOTENCE, Setting::Idempotent)];
-        let unstated = changed
+        let unstated: Vec<_> = changed
             .into_iter()
             .filter(|(name, _)| self.last(name).is_none())
-            .map(|(_, setting)| setting);
-        Conversion::unmodelled(
-            &unstated.into_iter().collect::<Vec<_>>(),
-            "before 3.0, the defaults were acks=1 and no idempotence",
-        )
+            .map(|(_, setting)| setting)
+            .collect();
+        Conversion::unmodelled(&unstated, "before 3.0, the defaults were acks=1 and no idempotence")
     }
 }

@@ -6,10 +6,12 @@ use explainer::own_data::Text;
 use parsers::configuration::{Configuration, words};
 use parsers::diagnosis::AbsentSide;
 
-/// What shows a side: the names of its settings, and one or two words within the names in code,
-/// files and logs.
+/// What shows that a paste is about producers, or about consumers. Both lists are separated by
+/// spaces.
 struct Signs {
+    /// The canonical names of settings.
     settings: &'static str,
+    /// Words, or two words joined, within the names in code, files and logs.
     words: &'static str,
 }
 
@@ -53,6 +55,7 @@ impl Sides {
         }
     }
 
+    /// The side that the paste says nothing about, with the keys of its deciding settings.
     pub fn absent(self) -> Option<AbsentSide> {
         match self {
             Sides::ProducerOnly => {
@@ -69,30 +72,33 @@ impl Sides {
 
 impl Signs {
     fn are_in(&self, configuration: &Configuration<Settings>, text: &Text) -> bool {
-        let is_own = |name: &str| self.settings.split_whitespace().any(|it| it == name);
+        let is_sign = |name: &str| self.settings.split_whitespace().any(|sign| sign == name);
         let has_word = |name: &str| {
             let words = words(name);
             let mut phrases = words.windows(1).chain(words.windows(2)).map(<[String]>::concat);
-            phrases.any(|phrase| self.words.split(' ').any(|it| it == phrase))
+            phrases.any(|phrase| self.words.split(' ').any(|sign| sign == phrase))
         };
-        configuration.statements.iter().any(|it| is_own(it.name))
+        configuration.statements.iter().any(|statement| is_sign(statement.name))
             || names_in_code(text).any(has_word)
     }
 }
 
-/// The names in code, files and logs, such as `sarama.NewSyncProducer`. A plain word of a sentence
-/// is none.
+/// The names in code, files and logs, such as `sarama.NewSyncProducer`. Plain words of a sentence
+/// are left out, and so are comments and imports.
 pub fn names_in_code(text: &Text) -> impl Iterator<Item = &str> {
-    let is_code = |line: &&str| {
-        !["#", "//", "import ", "from ", "use "].iter().any(|it| line.starts_with(it))
-    };
-    text.lines().map(|line| line.text.trim()).filter(is_code).flat_map(|line| {
-        // A key of YAML or HOCON may be a plain word.
-        let is_key = !line.trim_end_matches([':', '{', ' ']).contains(' ');
-        let names =
-            line.split_inclusive(|it: char| !it.is_ascii_alphanumeric() && !"._".contains(it));
-        names.filter(move |name| {
-            is_key || name.starts_with('.') || name.ends_with(['(', '<']) || words(name).len() > 1
-        })
+    const COMMENTS_AND_IMPORTS: [&str; 5] = ["#", "//", "import ", "from ", "use "];
+    let is_code = |line: &&str| !COMMENTS_AND_IMPORTS.iter().any(|start| line.starts_with(start));
+    text.lines().map(|line| line.text.trim()).filter(is_code).flat_map(names_in_line)
+}
+
+/// Each name comes with the character that ends it.
+fn names_in_line(line: &str) -> impl Iterator<Item = &str> {
+    // A key of YAML or HOCON may be a plain word.
+    let is_key = !line.trim_end_matches([':', '{', ' ']).contains(' ');
+    let ends_name =
+        |character: char| !character.is_ascii_alphanumeric() && !"._".contains(character);
+    line.split_inclusive(ends_name).filter(move |name| {
+        let is_call_or_type = name.starts_with('.') || name.ends_with(['(', '<']);
+        is_key || is_call_or_type || words(name).len() > 1
     })
 }

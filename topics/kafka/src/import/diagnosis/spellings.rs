@@ -1,8 +1,11 @@
 //! The names of Kafka's settings in the clients, in Spring and in `kafka-topics.sh`.
 
-/// Each client, topic or deployment has its own.
+/// Settings that may occur with different values, since each client, topic or deployment has its
+/// own.
 pub const REPEATABLE: &[&str] = &["client.id", "transactional.id", "replicas", "NewTopic"];
 
+/// Each entry lists the spellings of one setting, with its canonical name first. One with `*` in
+/// front counts after any prefix, and one with `?` in front is used by other products, too.
 pub const ALL: &[&str] = &[
     "num.partitions ?partitions",
     "default.replication.factor",

@@ -1,4 +1,5 @@
-//! The checks and decisions that several rules share.
+//! Advice that several rules share. A finding's *check* tells the user how to confirm it. Its
+//! *decision* names a change that the user might make, the risks of that, and the manual's page.
 
 use crate::import::facts::Group;
 use explainer::own_data::{Finding, argument};
@@ -51,7 +52,8 @@ pub fn adding_partitions(finding: Finding) -> Finding {
 pub fn adding_replicas(finding: Finding) -> Finding {
     finding.check(LIVE_BROKERS).decision(
         "Whether to add replicas by a reassignment.",
-        "Copying can fill the network and the disks, and a broker left out of the plan deletes its replica. Writes with acks=all can fail until min.insync.replicas are in sync.",
+        "Copying can fill the network and the disks, and a broker left out of the plan deletes its \
+         replica. Writes with acks=all can fail until min.insync.replicas are in sync.",
         "https://kafka.apache.org/44/operations/basic-kafka-operations/#increasing-replication-factor",
     )
 }

@@ -1,4 +1,6 @@
-//! What `kafka-topics.sh --describe` shows, also of topics that the group does not read.
+//! The rules that judge the output of `kafka-topics.sh --describe`, also for topics that the group
+//! does not read. Each returns a finding, or `None` if it does not apply. “Isr” is the tool's word
+//! for a partition's in-sync replicas, and “minimum” means `min.insync.replicas`.
 
 use super::MAX_NAMED;
 use super::advice::{LIVE_BROKERS, adding_replicas};
@@ -21,25 +23,27 @@ pub const RULES: &[Rule<Cluster>] = &[
     in_sync,
 ];
 
-/// A finding whose head begins with the partitions, and the brokers that these lack.
+/// A finding that the partitions which match have `what`, such as “no leader”. It comes with the
+/// names of the brokers that these partitions lack. `None` if no partition matches.
 fn about(
     cluster: &Cluster,
-    rank: fn(String) -> Finding,
+    new_finding: fn(String) -> Finding,
     what: &str,
-    is: impl Fn(&Replicated) -> bool,
+    matches: impl Fn(&Replicated) -> bool,
 ) -> Option<(Finding, String)> {
-    let rows: Vec<_> = cluster.latest().filter(|row| is(row)).collect();
+    let rows: Vec<_> = cluster.latest().filter(|row| matches(row)).collect();
     let first =
         rows.first().map(|first| format!("{} of “{}”", first.number, shorten(&first.topic)))?;
     let head = match rows.len() {
         1 => format!("Partition {first} has {what}."),
         many => format!("{}, such as {first}, have {what}.", count(many, "partition")),
     };
+
     let ids: BTreeSet<_> = rows.iter().flat_map(|row| row.lacking()).collect();
     let names: Vec<_> = ids.iter().map(|id| format!("broker {id}")).collect();
     let brokers =
         if names.len() > MAX_NAMED { count(names.len(), "broker") } else { listed(&names) };
-    Some((rank(head).on(rows.iter().flat_map(|row| row.cells)), brokers))
+    Some((new_finding(head).on(rows.iter().flat_map(|row| row.cells)), brokers))
 }
 
 fn shared_name(cluster: &Cluster) -> Option<Finding> {
@@ -114,11 +118,15 @@ fn out_of_sync(cluster: &Cluster) -> Option<Finding> {
     )
 }
 
+/// Reports further signs of trouble, such as a reassignment in progress.
 fn unfinished(cluster: &Cluster) -> Option<Finding> {
-    let signs: Vec<_> =
-        cluster.signs.iter().map(|sign| sign.value).collect::<BTreeSet<_>>().into_iter().collect();
+    if cluster.signs.is_empty() {
+        return None;
+    }
+    let distinct: BTreeSet<_> = cluster.signs.iter().map(|sign| sign.value).collect();
+    let signs: Vec<_> = distinct.into_iter().collect();
     let finding = Finding::risk(format!("The paste shows {}.", listed(&signs))).check(LIVE_BROKERS);
-    (!signs.is_empty()).then(|| finding.on(cluster.signs.iter().map(|sign| sign.at)))
+    Some(finding.on(cluster.signs.iter().map(|sign| sign.at)))
 }
 
 fn single_replica(cluster: &Cluster) -> Option<Finding> {
@@ -149,8 +157,11 @@ fn no_spare_replica(cluster: &Cluster) -> Option<Finding> {
     )
 }
 
+/// One broker leads all partitions, although others are in sync. It takes three partitions to
+/// count.
 fn one_leader(cluster: &Cluster) -> Option<Finding> {
-    let leader = cluster.latest().nth(2)?.leader?;
+    let third = cluster.latest().nth(2)?;
+    let leader = third.leader?;
     if cluster.latest().any(|row| row.leader != Some(leader) || row.isr.len() < 2) {
         return None;
     }
@@ -173,10 +184,12 @@ fn one_leader(cluster: &Cluster) -> Option<Finding> {
 fn in_sync(cluster: &Cluster) -> Option<Finding> {
     let is_sound =
         cluster.latest().all(|row| row.lacking().next().is_none()) && cluster.signs.is_empty();
+    if !is_sound || cluster.partitions.is_empty() || cluster.has_bad_lines {
+        return None;
+    }
     let finding = Finding::note(
         "Each partition that lists its replicas has a leader, and none lacks an in-sync replica.",
     )
     .because("The order within Isr does not matter.");
-    (is_sound && !cluster.partitions.is_empty() && !cluster.has_bad_lines)
-        .then(|| finding.on_field("Isr"))
+    Some(finding.on_field("Isr"))
 }

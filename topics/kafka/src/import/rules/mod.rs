@@ -1,5 +1,8 @@
-//! The findings about a group. `runs` compares several runs of the tool, and `brokers` judges
-//! replicas.
+//! The rules that judge a pasted group, and the helpers that they share.
+//!
+//! A rule returns a `Finding` if it applies: a headline with a rank (fault, risk or note), a
+//! reason, and the cells of the paste that it is `on`. `offsets` and `members` judge the latest run
+//! of the tool, `runs` compares several runs, and `brokers` judges replicas.
 
 mod advice;
 pub mod brokers;
@@ -51,20 +54,24 @@ const LARGE_LAG: u64 = 1_000;
 const MARKER_LAG: u64 = 2;
 const MAX_NAMED: usize = 4;
 
+/// Where these columns of these rows are in the paste.
 fn cells(rows: &[&Partition], columns: &[Column]) -> Vec<Span> {
     rows.iter().flat_map(|row| columns.iter().map(|column| row.at(*column))).collect()
 }
 
-/// For a finding that says the lag of these rows.
+/// Points a finding at the lags of these rows, whose sum it states. If the paste has no such cells,
+/// it points at the partitions.
 fn with_lag(finding: Finding, rows: &[&Partition]) -> Finding {
     let lags: Vec<_> =
         rows.iter().filter(|row| row.lag.is_some()).map(|row| row.at(Column::Lag)).collect();
-    if lags.is_empty() || lags.contains(&Span::default()) {
+    let lacks_cells = lags.is_empty() || lags.contains(&Span::default());
+    if lacks_cells {
         return finding.on(cells(rows, &[Column::Partition]));
     }
     finding.summing(lags)
 }
 
+/// The names of the rows' topics, or their number if the names are too long.
 pub fn topics(rows: &[&Partition]) -> String {
     let names: Vec<_> =
         by_topic(rows).map(|rows| format!("“{}”", shorten(&rows[0].topic))).collect();
@@ -91,13 +98,14 @@ fn named(rows: &[&Partition]) -> String {
 
 /// A group without members, all of whose topics a live group reads.
 pub fn left_over(group: &Group, all: &[Group]) -> Option<Finding> {
-    let rows =
-        group.rows_where(|row| row.lag > Some(0)).filter(|_| members::has_none(group).is_some())?;
+    let _is_empty = members::has_none(group)?;
+    let rows = group.rows_where(|row| row.lag > Some(0))?;
     let reads_all = |other: &&Group| {
         let has_topic = |topic: &String| other.now.partitions.contains_key(&(topic.clone(), 0));
         !other.now.members.is_empty() && by_topic(&rows).all(|rows| has_topic(&rows[0].topic))
     };
     let live = shorten(&all.iter().find(reads_all)?.name);
+
     let finding =
         Finding::note(format!("It may be left over, because “{live}” reads the same topics."));
     let reason = "If both are one application, a consumer that starts with the old group.id \

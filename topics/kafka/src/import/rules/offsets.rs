@@ -1,4 +1,5 @@
-//! What the latest offsets show.
+//! The rules about the offsets and the lag in the latest run of the tool. Each public function
+//! returns a finding, or `None` if it does not apply.
 
 use super::advice::{describe_topic, moving_offsets, second_run};
 use super::{LARGE_LAG, MARKER_LAG, NOTABLE_LAG, cells, named, runs, topics, with_lag};
@@ -9,12 +10,13 @@ use explainer::words::{count, number};
 
 /// A partition stands out if it has this many times what others have.
 const OUTLIER: u64 = 10;
+/// With fewer records in a partition, uneven writes mean nothing.
 const FEW_RECORDS: u64 = 5;
 
 pub fn beyond_the_end(group: &Group) -> Option<Finding> {
     let rows = group.rows_where(|row| row.end.is_some() && row.committed > row.end)?;
-    let worst =
-        rows.iter().max_by_key(|row| row.committed.zip(row.end).map(|(at, end)| at - end))?;
+    let excess = |row: &Partition| Some(row.committed? - row.end?);
+    let worst = rows.iter().max_by_key(|row| excess(row))?;
     let finding =
         Finding::fault(format!("The commit is beyond the end of the log in {}.", named(&rows)))
             .because(format!(
@@ -84,7 +86,8 @@ pub fn unknown_end(group: &Group) -> Option<Finding> {
     Some(finding.on(cells(&rows, &[Number, End])))
 }
 
-/// The partitions above the highest wide gap between their values, if those reach `least`.
+/// The rows whose values are far above the rest. In the sorted values, it finds the highest jump by
+/// a factor of `OUTLIER` that reaches `least`, and returns the rows above that jump.
 fn outliers<'a>(
     rows: &[&'a Partition],
     value: fn(&Partition) -> Option<u64>,
@@ -92,34 +95,40 @@ fn outliers<'a>(
 ) -> Vec<&'a Partition> {
     let mut values: Vec<_> = rows.iter().filter_map(|row| value(row)).collect();
     values.sort_unstable();
-    let gap = values.windows(2).rfind(|pair| pair[1] >= least && pair[1] / OUTLIER >= pair[0]);
-    rows.iter().copied().filter(|row| gap.is_some_and(|pair| value(row) >= Some(pair[1]))).collect()
+    let jump = values.windows(2).rfind(|pair| pair[1] >= least && pair[1] / OUTLIER >= pair[0]);
+    let Some(&[_, threshold]) = jump else { return Vec::new() };
+    rows.iter().copied().filter(|row| value(row) >= Some(threshold)).collect()
 }
 
 /// The partitions that stand out in their topics, if they have most of the group's lag.
 fn lag_outliers(group: &Group) -> Vec<&Partition> {
-    let read =
-        group.rows_where(|row| row.reader.is_some() || !row.has_reader_column).unwrap_or_default();
+    let read = group.rows_where(Partition::may_be_read).unwrap_or_default();
     let rows: Vec<_> =
         by_topic(&read).flat_map(|rows| outliers(rows, |row| row.lag, NOTABLE_LAG)).collect();
     if lag(&rows) > lag(&group.rows()) / 2 { rows } else { Vec::new() }
 }
 
 pub fn uneven_lag(group: &Group) -> Option<Finding> {
+    let rows = lag_outliers(group);
+    if rows.is_empty() {
+        return None;
+    }
+
     let all = group.rows();
-    let rows = Some(lag_outliers(group)).filter(|rows| !rows.is_empty())?;
-    let slow = readers(&rows);
-    let of_slow =
-        all.iter().filter(|row| row.reader.as_deref().is_some_and(|id| slow.contains(id))).count();
-    let hot = by_topic(&all)
-        .flat_map(|rows| outliers(rows, |row| row.end.filter(|_| row.has_offsets), NOTABLE_LAG));
-    let cause = if lag(&hot.into_iter().collect::<Vec<_>>()) >= lag(&rows) {
+    let slow_readers = readers(&rows);
+    let has_slow_reader =
+        |row: &Partition| row.reader.as_deref().is_some_and(|id| slow_readers.contains(id));
+    let rows_of_slow_readers = all.iter().filter(|row| has_slow_reader(row)).count();
+    let hot: Vec<_> =
+        by_topic(&all).flat_map(|rows| outliers(rows, Partition::real_end, NOTABLE_LAG)).collect();
+    let cause = if lag(&hot) >= lag(&rows) {
         " Far more was written there, too, as with a hot key."
-    } else if slow.len() == 1 && of_slow == rows.len() {
+    } else if slow_readers.len() == 1 && rows_of_slow_readers == rows.len() {
         " One consumer has all of that lag."
     } else {
         ""
     };
+
     let mut finding = Finding::risk(format!("Most of the lag is in {}.", named(&rows)))
         .because(format!("That is {} of {}.{cause}", number(lag(&rows)), number(lag(&all))));
     if group.runs() == 1 {
@@ -136,9 +145,13 @@ pub fn uneven_writes(group: &Group) -> Option<Finding> {
     let all = group.rows_where(|row| row.has_offsets)?;
     let rows: Vec<_> =
         by_topic(&all).flat_map(|rows| outliers(rows, |row| row.end, FEW_RECORDS)).collect();
-    let is_all = all.iter().filter(|row| row.end != Some(0)).count() == rows.len();
+    if rows.is_empty() || group.runs() != 1 || group.now.rebalance().is_some() {
+        return None;
+    }
+
+    let are_others_empty = all.iter().filter(|row| row.end != Some(0)).count() == rows.len();
     let (how_much, others) =
-        if is_all { ("Everything", ", and nothing") } else { ("Far more", " than") };
+        if are_others_empty { ("Everything", ", and nothing") } else { ("Far more", " than") };
     let finding =
         Finding::note(format!("{how_much} was written to {}{others} to the others.", named(&rows)))
             .lesson("kafka/logs.4")
@@ -146,8 +159,7 @@ pub fn uneven_writes(group: &Group) -> Option<Finding> {
                 "The producer’s keys or its partitioner are uneven, or the other partitions are \
                  newer.",
             );
-    (!rows.is_empty() && group.runs() == 1 && group.now.rebalance().is_none())
-        .then(|| finding.on(cells(&rows, &[End])))
+    Some(finding.on(cells(&rows, &[End])))
 }
 
 pub fn lag_in_missing_rows(group: &Group) -> Option<Finding> {
@@ -161,6 +173,9 @@ pub fn lag_in_missing_rows(group: &Group) -> Option<Finding> {
 
 pub fn transaction_markers(group: &Group) -> Option<Finding> {
     let rows = group.rows_where(|row| row.lag > Some(0))?;
+    if rows.iter().any(|row| row.lag > Some(MARKER_LAG)) {
+        return None;
+    }
     let finding = Finding::note(format!(
         "The lag of {} may be only transaction markers.",
         number(lag(&rows))
@@ -173,18 +188,19 @@ pub fn transaction_markers(group: &Group) -> Option<Finding> {
         "Look for transactional.id in the producer’s settings. Without it, a lasting lag means \
          unread records, or commits of the last offset read instead of the next one.",
     );
-    rows.iter().all(|row| row.lag <= Some(MARKER_LAG)).then(|| with_lag(finding, &rows))
+    Some(with_lag(finding, &rows))
 }
 
+/// States the lag, unless the rules on its trend or on its unevenness say more.
 pub fn is_behind(group: &Group) -> Option<Finding> {
-    group.rows_where(|row| {
-        row.lag > Some(MARKER_LAG) && (row.reader.is_some() || !row.has_reader_column)
-    })?;
-    let rows = group.rows_where(|row| row.lag > Some(0)).filter(|_| !runs::shows_trend(group))?;
-    let worst = *rows.iter().max_by_key(|row| row.lag)?;
-    if !lag_outliers(group).is_empty() {
+    let has_real_lag =
+        group.rows().iter().any(|row| row.lag > Some(MARKER_LAG) && row.may_be_read());
+    if !has_real_lag || runs::shows_trend(group) || !lag_outliers(group).is_empty() {
         return None;
     }
+    let rows = group.rows_where(|row| row.lag > Some(0))?;
+    let worst = *rows.iter().max_by_key(|row| row.lag)?;
+
     let rank = if lag(&rows) >= LARGE_LAG { Rank::Risk } else { Rank::Note };
     let mut finding = Finding::new(
         rank,
@@ -208,10 +224,12 @@ pub fn no_lag(group: &Group) -> Option<Finding> {
     let rows = group.rows_where(|row| row.committed.is_some() || row.end != Some(0))?;
     let is_all_known =
         !group.is_doubtful && group.now.total_lag.is_none_or(|total| total.value == 0);
+    if !is_all_known || rows.iter().any(|row| row.lag != Some(0)) {
+        return None;
+    }
     let finding = Finding::note("These partitions have no lag.").because(
         "The group has committed the end of each log, so it gets only new records. A commit does \
          not prove that a record was processed.",
     );
-    (is_all_known && rows.iter().all(|row| row.lag == Some(0)))
-        .then(|| finding.on(cells(&rows, &[Lag])))
+    Some(finding.on(cells(&rows, &[Lag])))
 }

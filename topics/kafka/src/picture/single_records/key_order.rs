@@ -1,9 +1,9 @@
 //! Shows how added partitions can break the order of one key's records.
 //!
 //! The key has up to three records, numbered 1 to 3. From right to left, the picture has the
-//! producer with a diamond for its partitioner, an arrow to the key's partition (and a dashed one to
-//! its former partition), the logs, and their consumers. A strip below compares the order of sending
-//! with the order of processing.
+//! producer with a diamond for its partitioner, an arrow to the key's partition (and a dashed one
+//! to its former partition), the logs, and their consumers. A strip below compares the order of
+//! sending with the order of processing.
 
 use super::{Cells, NAMES_WIDTH, Shade, draw_slot};
 use crate::names::{colour_of, key_colour};

@@ -1,8 +1,8 @@
 //! Shows what happens to a poison record: one that fails every time it is processed.
 //!
 //! The top row has the consumer's attempts, one after the other. Below it is the partition's log.
-//! If failed records go to a retry topic, a third row has that topic and the dead-letter topic, with
-//! arrows for the record's moves.
+//! If failed records go to a retry topic, a third row has that topic and the dead-letter topic,
+//! with arrows for the record's moves.
 
 use super::{Cells, Shade, draw_slot, warning};
 use crate::picture::Picture;

@@ -228,7 +228,8 @@ impl Picture<'_> {
         }
     }
 
-    /// Records that were sent to a dead leader with acks=0. They are drawn after the end of its log.
+    /// Records that were sent to a dead leader with acks=0. They are drawn after the end of its
+    /// log.
     fn draw_dropped(&self, sketch: &mut Sketch, replicas: &[Replica]) {
         let cluster = self.world.cluster();
         let has_crashed =
@@ -345,8 +346,8 @@ impl Picture<'_> {
         person
     }
 
-    /// The arrows between the producer and the leader, and the messages on them. Records go straight
-    /// to the leader, and the responses return along `ack_lane`.
+    /// The arrows between the producer and the leader, and the messages on them. Records go
+    /// straight to the leader, and the responses return along `ack_lane`.
     fn draw_produce_traffic(
         &self,
         sketch: &mut Sketch,
