@@ -23,20 +23,24 @@ impl Actions for Service {
         const LETTERS: usize = 4;
         let trie = &self.trie;
         let best = trie.ranking().first().map_or("", |query| trie.text(*query));
-        let mut letters: Vec<_> =
-            if self.is_made_up { "cart" } else { best }.chars().take(LETTERS).collect();
+        let example = if self.is_made_up { "cart" } else { best };
+        let mut letters: Vec<_> = example.chars().take(LETTERS).collect();
         let typing = |letters: &[char]| Action::Type(letters.iter().collect::<String>());
-        let mut offers = vec![ActionButton::new("Type a query", typing(&letters), 't')];
+
+        let mut buttons = vec![
+            ActionButton::new("Type a query", typing(&letters), 't'),
+            ActionButton::new("Empty the box", Action::Paste(String::new()), 'e'),
+        ];
         match &self.stage {
             Stage::Trie => {
                 if let [_, second, third, ..] = letters.as_mut_slice() {
                     std::mem::swap(second, third);
                 }
-                offers.push(ActionButton::new("Type it with a typo", typing(&letters), 'y'));
+                buttons.push(ActionButton::new("Type it with a typo", typing(&letters), 'y'));
             }
             Stage::Log(log) if log.days_left() > 0 => {
-                offers.push(ActionButton::new("Let a day pass", Action::Days(1), 'd'));
-                offers.push(ActionButton::new(
+                buttons.push(ActionButton::new("Let a day pass", Action::Days(1), 'd'));
+                buttons.push(ActionButton::new(
                     "Let a week pass",
                     Action::Days(log.days_left().min(7)),
                     'w',
@@ -44,14 +48,14 @@ impl Actions for Service {
             }
             Stage::Log(_) | Stage::Table => {}
             Stage::Shards(_) => {
-                offers.push(ActionButton::new("Replay all searches", Action::Replay, 'a'))
+                buttons.push(ActionButton::new("Replay all searches", Action::Replay, 'a'))
             }
             Stage::Network(_) => {
-                offers.push(ActionButton::new("Slow the next response", Action::Slow, 'w'))
+                buttons.push(ActionButton::new("Slow the next response", Action::Slow, 'w'))
             }
         }
-        offers.insert(1, ActionButton::new("Empty the box", Action::Paste(String::new()), 'e'));
-        offers
+
+        buttons
     }
 
     fn text_fields(&self) -> Vec<TextField> {

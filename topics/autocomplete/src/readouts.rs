@@ -1,10 +1,28 @@
-//! The readouts and checks.
+//! The numbers below the picture (readouts), and the invariant that each stage checks.
 
-use crate::service::Invariant;
-use crate::service::{Day, Service, Stage};
+use crate::service::{Day, Invariant, Network, Service, Stage};
 use explainer::report::Claim;
 use explainer::{Ranked, Readout};
 use steps::{Moment, Readouts};
+
+/// `prefix` is the text in the search box, which the response on the screen may lag behind.
+fn network_readouts(network: &Network, prefix: &str) -> Vec<Readout> {
+    let client = &network.client;
+    let shown = client.shown.as_ref();
+    let answered =
+        shown.map(|request| (request.text.chars().count() as f64, format!("“{}”", request.text)));
+    let wait = match (shown, network.keys.last()) {
+        (Some(request), Some((typed_at, _))) if request.text == prefix => {
+            request.returns.checked_sub(*typed_at)
+        }
+        _ => None,
+    };
+    vec![
+        Readout::count("requests", client.requests_sent as usize, "requests were sent"),
+        Readout::word("answered", answered, "is the text that the list answers"),
+        Readout::number("wait", wait.map(f64::from), 0, "ms", "from the last key to its response"),
+    ]
+}
 
 impl Readouts for Service {
     const CHECKS: &'static [Claim] = Invariant::CLAIMS;
@@ -63,30 +81,7 @@ impl Readouts for Service {
                     Readout::count("asked", visited, "shards asked for this keystroke"),
                 ]
             }
-            Stage::Network(network) => {
-                let client = &network.client;
-                let shown = network.client.shown.as_ref();
-                let answered =
-                    shown.map(|it| (it.text.chars().count() as f64, format!("“{}”", it.text)));
-                let last_key = network
-                    .keys
-                    .last()
-                    .filter(|_| shown.is_some_and(|it| it.text == service.prefix()));
-                let wait = shown
-                    .zip(last_key)
-                    .and_then(|(request, (typed, _))| request.returns.checked_sub(*typed));
-                vec![
-                    Readout::count("requests", client.requests_sent as usize, "requests were sent"),
-                    Readout::word("answered", answered, "is the text that the list answers"),
-                    Readout::number(
-                        "wait",
-                        wait.map(f64::from),
-                        0,
-                        "ms",
-                        "from the last key to its response",
-                    ),
-                ]
-            }
+            Stage::Network(network) => network_readouts(network, &service.prefix()),
         };
         all.push(Readout::count("suggestions", suggestions.len(), "suggestions are shown"));
         all.push(Readout::count("queries", trie.queries().len(), ""));

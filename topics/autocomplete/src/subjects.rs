@@ -1,4 +1,4 @@
-//! The things that the reader can follow, and the picture in words.
+//! Names and descriptions of the objects in the picture, for tooltips and screen readers.
 
 use crate::model::Contents;
 use crate::service::{Service, Stage};
@@ -30,35 +30,29 @@ impl Subjects for Service {
     }
 
     fn subject_info(&self, subject: Subject) -> Option<SubjectInfo> {
+        if subject == SEARCH_BOX {
+            let state = format!("holds “{}”", self.text);
+            return Some(SubjectInfo { name: "The search box".into(), state });
+        }
+
         let trie = &self.trie;
         let id = subject.id;
         let (name, state) = match (SubjectKind::of(subject), &self.stage) {
-            _ if subject == SEARCH_BOX => {
-                ("The search box".into(), format!("holds “{}”", self.text))
-            }
             (Some(SubjectKind::Node), Stage::Trie | Stage::Log(_)) => {
-                let mut state = format!(
-                    "queries with this prefix: {}",
-                    trie.nodes().get(id as usize)?.queries.len()
-                );
+                let queries = trie.nodes().get(id as usize)?.queries.len();
+                let mut state = format!("queries with this prefix: {queries}");
                 if trie.design.has_lists {
+                    let texts: Vec<_> =
+                        trie.list(id).iter().map(|query| trie.text(*query)).collect();
                     state += "; its list: ";
-                    state += &trie
-                        .list(id)
-                        .iter()
-                        .map(|query| trie.text(*query))
-                        .collect::<Vec<_>>()
-                        .join(", ");
+                    state += &texts.join(", ");
                 }
-
-                (
-                    if id == crate::model::ROOT {
-                        "The root".into()
-                    } else {
-                        format!("Node “{}”", trie.prefix(id))
-                    },
-                    state,
-                )
+                let name = if id == crate::model::ROOT {
+                    "The root".into()
+                } else {
+                    format!("Node “{}”", trie.prefix(id))
+                };
+                (name, state)
             }
             (Some(SubjectKind::Shard), Stage::Shards(sharding)) => {
                 let index = (id as usize).checked_sub(1)?;
@@ -109,8 +103,12 @@ impl Subjects for Service {
                 )
             }
         };
-        let texts: Vec<_> =
-            service.suggestions.iter().flatten().map(|it| it.text.as_str()).collect();
+        let texts: Vec<_> = service
+            .suggestions
+            .iter()
+            .flatten()
+            .map(|suggestion| suggestion.text.as_str())
+            .collect();
         let list = if texts.is_empty() { "nothing".into() } else { texts.join(", ") };
         format!("A search box holds “{}”, and suggests {list}. {stage}", service.text)
     }

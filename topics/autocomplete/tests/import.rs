@@ -1,10 +1,11 @@
-//! Rules of the reader that have many cases.
+//! The import of pasted queries: which column is taken as the count, and which texts are accepted.
 
 use crate::REGISTRATION;
 use explainer::Fit;
 
 #[test]
-fn each_text_gets_its_answer() {
+fn only_a_column_that_counts_searches_is_added_up() {
+    // "Searches: 2." means that the numbers were ignored, and each row was taken as one search.
     for (text, expected) in [
         ("query,userId\nfig,40\npear,7", "Searches: 2."),
         ("query,num_results\nfig,40\npear,7", "Searches: 2."),

@@ -1,4 +1,4 @@
-//! The laws, and this topic's own tests. `src/lib.rs` includes this module.
+//! The tests that all topics share, and this topic's own. `src/lib.rs` includes this module.
 
 mod import;
 mod plain_scan;
@@ -6,7 +6,11 @@ mod service;
 
 use testkit::facts::RunFacts;
 
-testkit::suite!(walk_steps: 200, must_hold: must_hold, features: [agreement, imports, pastes, script, summary]);
+testkit::suite!(
+    walk_steps: 200,
+    must_hold: must_hold,
+    features: [agreement, imports, pastes, script, summary]
+);
 
 /// Whether the model promises a check for a run. The random walk fails if such a check is ever
 /// violated.

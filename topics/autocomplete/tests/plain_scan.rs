@@ -32,6 +32,7 @@ fn distance(a: &[char], b: &[char]) -> u32 {
     table[a.len()][b.len()]
 }
 
+/// The reference: compares the typed text with every prefix of every query.
 fn scan(queries: &[Query], typed: &str, top: u32, allowed: Typos) -> Vec<Suggestion> {
     let mut counts = BTreeMap::<&str, u64>::new();
     queries.iter().for_each(|query| *counts.entry(&query.text).or_default() += query.count);
@@ -46,11 +47,12 @@ fn scan(queries: &[Query], typed: &str, top: u32, allowed: Typos) -> Vec<Suggest
         }
     }
 
-    found.sort_by_key(|it| (it.typos, std::cmp::Reverse(it.count)));
+    found.sort_by_key(|suggestion| (suggestion.typos, std::cmp::Reverse(suggestion.count)));
     found.truncate(top as usize);
     found
 }
 
+/// A random case: the queries, the typed text, k, and the generator for further draws.
 fn case(seed: u64) -> (Vec<Query>, String, u32, Stream) {
     let mut random = stream(seed, "case");
     let alphabet: Vec<_> = ALPHABETS[seed as usize % ALPHABETS.len()].chars().collect();
@@ -82,7 +84,7 @@ fn every_kind_of_trie_suggests_what_a_scan_finds() {
         }
 
         cases += 1;
-        with_typos += usize::from(expected.iter().any(|it| it.typos > 0));
+        with_typos += usize::from(expected.iter().any(|suggestion| suggestion.typos > 0));
         with_ties += usize::from(expected.windows(2).any(|pair| pair[0].count == pair[1].count));
     }
 

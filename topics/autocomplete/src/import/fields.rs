@@ -1,4 +1,8 @@
 //! Guesses which field has the queries, and which one, if any, counts searches.
+//!
+//! The input is a table of totals (`Top queries,Clicks` above `refund,61`) or a log with one search
+//! in each record (`GET /search?q=refund`). The guesses go by the fields' names first, and then by
+//! their values. A doubtful guess comes with a question for the user.
 
 use parsers::records::{Field, Guess, Notation, Part, Place, Sample, names};
 
@@ -21,6 +25,7 @@ const COUNT_NAMES: [&str; 4] = [
 /// These words count searches in a table of totals, but describe one search in a log.
 const WEAK_COUNT_NAMES: &str =
     "total score clicks click klicks clics hits hit visits sessions users user events views";
+/// Words in the names of numeric fields that never count searches.
 const NO_COUNT_NAMES: &str = "id ids uid userid result results found matches treffer product \
                               products item items position rank index ctr rate percent cpc cost \
                               price difficulty page status ms time timestamp ts date year latency \
@@ -28,6 +33,10 @@ const NO_COUNT_NAMES: &str = "id ids uid userid result results found matches tre
 /// The parameters in which sites pass a query.
 const PARAMETERS: [&str; 7] = ["q", "query", "search", "s", "term", "keyword", "keywords"];
 
+/// The `count_rank` of a name in `WEAK_COUNT_NAMES`: worse than all of `COUNT_NAMES`.
+const WEAK_RANK: usize = COUNT_NAMES.len();
+
+/// Whether most values of a field are numbers or percentages.
 pub fn is_numeric(field: &Field) -> bool {
     let number =
         |value: &str| Notation::DecimalPoint.number(value).or(Notation::DecimalComma.number(value));
@@ -37,27 +46,31 @@ pub fn is_numeric(field: &Field) -> bool {
 }
 
 /// The fields that have values, and are not just words of a line.
-pub fn whole<'s>(sample: &'s Sample) -> impl Iterator<Item = &'s Field> {
-    let is_whole = |field: &&Field| {
+pub fn columns<'s>(sample: &'s Sample) -> impl Iterator<Item = &'s Field> {
+    let is_column = |field: &&Field| {
         !field.name.is_empty() || matches!(field.place, Place::Column(_) | Place::Member(_))
     };
-    sample.fields.iter().filter(is_whole).filter(|field| field.filled().next().is_some())
+    sample.fields.iter().filter(is_column).filter(|field| field.filled().next().is_some())
 }
 
+/// How surely a field of this name holds the queries. 0 is the surest, and `None` is not at all.
 fn query_rank(name: &str) -> Option<usize> {
-    QUERY_NAMES
-        .iter()
-        .position(|words| names::has_word(name, words))
-        .filter(|_| !names::has_word(name, ABOUT_A_QUERY))
+    if names::has_word(name, ABOUT_A_QUERY) {
+        return None;
+    }
+    QUERY_NAMES.iter().position(|words| names::has_word(name, words))
 }
 
+/// How surely a field of this name counts searches. 0 is the surest, and `None` is not at all.
 fn count_rank(name: &str) -> Option<usize> {
+    if names::has_word(name, NO_COUNT_NAMES) {
+        return None;
+    }
     let rank = COUNT_NAMES.iter().position(|words| names::has_word(name, words));
     // `click_count` counts clicks, but `total_count` is a plain count.
-    let is_weak = names::has_word(name, WEAK_COUNT_NAMES)
-        && (rank.is_none() || !names::has_word(name, "total"));
-    let rank = if is_weak { Some(COUNT_NAMES.len()) } else { rank };
-    rank.filter(|_| !names::has_word(name, NO_COUNT_NAMES))
+    let is_plain_total = rank.is_some() && names::has_word(name, "total");
+    let is_weak = names::has_word(name, WEAK_COUNT_NAMES) && !is_plain_total;
+    if is_weak { Some(WEAK_RANK) } else { rank }
 }
 
 /// Whether a line names the columns of queries and counts, as `Top queries,Clicks` does, or only
@@ -70,8 +83,8 @@ pub fn is_header(line: &str) -> bool {
     !line.starts_with(['[', '{']) && (has_columns || is_title(line))
 }
 
-/// The first records. A line that names the queries' column is the header, even below titles or
-/// above no numbers.
+/// Parses the first lines into records. A line that names the queries' column is taken as the
+/// header, even if titles come before it or no row below it has a number.
 pub fn sample<'a>(lines: &'a [&'a str]) -> Sample<'a> {
     const MOST_TITLES: usize = 5;
     let sample = Sample::of(lines);
@@ -85,23 +98,23 @@ pub fn sample<'a>(lines: &'a [&'a str]) -> Sample<'a> {
     tables.find(|table| evident_query(table).is_some()).unwrap_or(sample)
 }
 
+/// Whether a line is only a heading for queries, such as `Top queries` or `keyword`.
 pub fn is_title(line: &str) -> bool {
     line.trim_start_matches("Top ").split_whitespace().all(|word| query_rank(word).is_some())
 }
 
 /// The query in an address such as `/search?q=blue+mug`.
 pub fn in_address(address: &str) -> Option<String> {
-    let parameters = address
-        .split_once('?')
-        .map_or(address, |(_, parameters)| parameters)
-        .split([' ', '#'])
-        .next()?;
-    let value = |name: &&str| {
+    let after_path = address.split_once('?').map_or(address, |(_, rest)| rest);
+    let parameters = after_path.split([' ', '#']).next()?;
+    let value_of = |name: &&str| {
         parameters.split('&').find_map(|pair| pair.strip_prefix(name)?.strip_prefix('='))
     };
-    Some(link::decode(&PARAMETERS.iter().find_map(value)?.replace('+', " ")))
+    let encoded = PARAMETERS.iter().find_map(value_of)?;
+    Some(link::decode(&encoded.replace('+', " ")))
 }
 
+/// Whether a field holds URLs, at least one of which has a query as a parameter.
 pub fn has_addresses(field: &Field) -> bool {
     field.is_mostly(|value| value.contains(['/', '=']))
         && field.filled().any(|value| in_address(value).is_some())
@@ -109,20 +122,21 @@ pub fn has_addresses(field: &Field) -> bool {
 
 /// The field whose name or addresses say that it has queries.
 pub fn evident_query<'s>(sample: &'s Sample) -> Option<&'s Field> {
-    let named = whole(sample)
-        .filter(|it| !is_numeric(it))
-        .filter_map(|it| Some((query_rank(&it.name)?, it)));
-    let requested = sample.part(Part::Path).filter(|field| has_addresses(field));
-    let is_requested =
+    let request_path = sample.part(Part::Path).filter(|field| has_addresses(field));
+    let best_named = columns(sample)
+        .filter(|field| !is_numeric(field))
+        .filter_map(|field| Some((query_rank(&field.name)?, field)))
+        .min_by_key(|(rank, _)| *rank)
+        .map(|(_, field)| field);
+    let has_requested_urls =
         |field: &&Field| has_addresses(field) && !names::has_word(&field.name, "referer referrer");
-    requested
-        .or(named.min_by_key(|it| it.0).map(|it| it.1))
-        .or_else(|| sample.fields.iter().find(is_requested))
+    request_path.or(best_named).or_else(|| sample.fields.iter().find(has_requested_urls))
 }
 
+/// Guesses the field with the queries.
 pub fn query<'s>(sample: &'s Sample) -> Guess<Option<&'s Field>> {
     const QUESTION: &str = "Is this the field with the queries?";
-    let texts: Vec<_> = whole(sample).filter(|field| !is_numeric(field)).collect();
+    let texts: Vec<_> = columns(sample).filter(|field| !is_numeric(field)).collect();
     if let Some(best) = evident_query(sample) {
         let rank = query_rank(&best.name);
         let equals =
@@ -130,6 +144,7 @@ pub fn query<'s>(sample: &'s Sample) -> Guess<Option<&'s Field>> {
         return Guess::asking_if(equals > 1, Some(best), QUESTION);
     }
 
+    // No name helps, so take the first of the fields that look most like typed text.
     let is_worded = |field: &Field| {
         field.is_mostly(|value| !value.contains(|c: char| c.is_ascii_digit() || "/@_".contains(c)))
     };
@@ -139,33 +154,36 @@ pub fn query<'s>(sample: &'s Sample) -> Guess<Option<&'s Field>> {
     Guess::asking_if(texts.len() > 1, texts.iter().copied().rev().max_by_key(rank), QUESTION)
 }
 
-/// `None` as a guess: each record is one search.
+/// Guesses the field that counts the searches. A guess of `None` means that each record is one
+/// search, as in a log. Times and repeated queries are the signs of a log.
 pub fn count<'s>(sample: &'s Sample, query: &Field) -> Guess<Option<&'s Field>> {
     const QUESTION: &str = "Which field counts the searches? With none, each row is one search.";
-    let others = || whole(sample).filter(|field| field.place != query.place);
+    let others = || columns(sample).filter(|field| field.place != query.place);
     let has_times = others().any(|field| {
         field.is_mostly(|value| value.contains(':') && Part::Time(0).find(value).is_some())
     });
     let repeats = query.distinct() < query.filled().count();
+
+    // First try the fields whose names suggest a count.
     let has_digits =
         |field: &&Field| field.is_mostly(|value| value.contains(|c: char| c.is_ascii_digit()));
     let named: Vec<_> = others()
         .filter(has_digits)
         .filter_map(|field| Some((count_rank(&field.name)?, field)))
         .collect();
-    if let Some(&(rank, best)) =
-        named.iter().min_by_key(|it| (it.0, !it.1.name.eq_ignore_ascii_case("total")))
-    {
-        let is_weak = rank == COUNT_NAMES.len();
+    let best_named =
+        named.iter().min_by_key(|(rank, field)| (*rank, !field.name.eq_ignore_ascii_case("total")));
+    if let Some(&(rank, best)) = best_named {
+        let is_weak = rank == WEAK_RANK;
         let is_log = is_weak && (repeats || has_times);
-        let has_equal = named.iter().filter(|it| it.0 == rank).count() > 1;
-        let is_doubtful = is_log
-            || has_equal
-            || (repeats && has_times)
-            || (is_weak && !names::has_word(&best.name, "total score clicks"));
-        return Guess::asking_if(is_doubtful, (!is_log).then_some(best), QUESTION);
+        let is_tied = named.iter().filter(|(other_rank, _)| *other_rank == rank).count() > 1;
+        let has_vague_name = is_weak && !names::has_word(&best.name, "total score clicks");
+        let is_doubtful = is_log || is_tied || (repeats && has_times) || has_vague_name;
+        let guess = if is_log { None } else { Some(best) };
+        return Guess::asking_if(is_doubtful, guess, QUESTION);
     }
 
+    // Otherwise take a field of whole numbers, preferably one that does not just number the rows.
     let may_count = |field: &&Field| {
         field.is_mostly(|value| Notation::whole(value).is_some())
             && !names::has_word(&field.name, NO_COUNT_NAMES)
@@ -174,7 +192,9 @@ pub fn count<'s>(sample: &'s Sample, query: &Field) -> Guess<Option<&'s Field>> 
         return Guess::sure(None);
     };
     let is_log = repeats || has_times || best.is_counter();
-    let is_plain = best.name.is_empty() && others().count() == 1;
-    let follows_query = is_plain && query.place == Place::Column(0);
-    Guess::asking_if(is_log || !is_plain, (!is_log || follows_query).then_some(best), QUESTION)
+    let is_unnamed_pair = best.name.is_empty() && others().count() == 1;
+    // In rows such as `fig,4`, the number is a count even if queries repeat.
+    let follows_query = is_unnamed_pair && query.place == Place::Column(0);
+    let guess = if is_log && !follows_query { None } else { Some(best) };
+    Guess::asking_if(is_log || !is_unnamed_pair, guess, QUESTION)
 }

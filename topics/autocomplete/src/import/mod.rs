@@ -14,10 +14,12 @@ use std::any::Any;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
+/// The most bytes of queries that a link carries.
 const LONGEST_IN_LINK: usize = 4_000;
 /// Keeps all sums of counts far from overflowing.
 const HIGHEST_COUNT: u64 = 1_000_000_000_000;
 
+/// The imported queries, or `None` while the made-up sample is in use.
 #[derive(Clone, Default)]
 pub struct OwnQueries(pub Option<Rc<[Query]>>);
 
@@ -50,22 +52,24 @@ impl OwnData for OwnQueries {
         }
     }
 
-    /// The link has a line for each query: its count, a space and its text.
+    /// The link has a line for each query: its count, a space and its text. Returns the link's
+    /// parameters, and the name of what was left out because it is too long.
     fn to_link(&self) -> (Vec<(&'static str, String)>, Option<String>) {
         let Some(queries) = &self.0 else { return (Vec::new(), None) };
-        let text = queries
-            .iter()
-            .map(|query| format!("{} {}", query.count, query.text))
-            .collect::<Vec<_>>()
-            .join("\n");
-        match text.len() > LONGEST_IN_LINK {
-            true => (Vec::new(), Some("your queries".into())),
-            false => (vec![("list", text)], None),
+        let lines: Vec<_> =
+            queries.iter().map(|query| format!("{} {}", query.count, query.text)).collect();
+        let text = lines.join("\n");
+        if text.len() > LONGEST_IN_LINK {
+            return (Vec::new(), Some("your queries".into()));
         }
+        (vec![("list", text)], None)
     }
 
     fn read_link(&mut self, key: &str, value: &str) -> Option<Result<(), String>> {
-        (key == "list").then(|| from_link(value).map(|queries| self.0 = Some(queries.into())))
+        if key != "list" {
+            return None;
+        }
+        Some(from_link(value).map(|queries| self.0 = Some(queries.into())))
     }
 
     fn replaces(&self, setting: &SettingSpec) -> bool {
@@ -90,9 +94,11 @@ fn counted(line: &str) -> Option<(u64, &str)> {
     Some((count.parse().ok()?, text))
 }
 
+/// Adds up the searches for each normalised query.
 #[derive(Default)]
 struct Tally {
     counts: BTreeMap<String, u64>,
+    /// Whether there were more than `MOST_QUERIES` different queries.
     is_overfull: bool,
 }
 
@@ -110,12 +116,12 @@ impl Tally {
             return Err(format!("a query may have at most {LONGEST_TEXT} characters"));
         }
 
-        let known = self.counts.get(&text);
-        let sum = known.map_or(count, |known| known.saturating_add(count));
+        let previous = self.counts.get(&text);
+        let sum = previous.map_or(count, |previous| previous.saturating_add(count));
         if sum > HIGHEST_COUNT {
             return Err(format!("a count may be at most {}", grouped(HIGHEST_COUNT as i64)));
         }
-        if known.is_none() && self.counts.len() == MOST_QUERIES {
+        if previous.is_none() && self.counts.len() == MOST_QUERIES {
             self.is_overfull = true;
         } else {
             self.counts.insert(text, sum);

@@ -1,4 +1,8 @@
 //! Reads queries and their counts from a list, a table or a log.
+//!
+//! `read` looks at the first lines to choose a `Shape`, such as `61 refund` or `refund,61`.
+//! `Searches` then reads all lines in that shape, and marks what it took as a query and as a count,
+//! so that the page can highlight them.
 
 use super::fields::{self, is_header, is_title};
 use super::{Tally, counted};
@@ -22,18 +26,22 @@ const PLACEHOLDERS: [&str; 3] = ["(not set)", "(not provided)", "(other)"];
 fn searches(text: &str) -> Option<u64> {
     const SHORTENED: quantity::Notation =
         quantity::Notation::printed(&[("k K", Unit::ONE.times(1e3)), ("M", Unit::ONE.times(1e6))]);
-    let shortened = || {
-        SHORTENED
-            .value(text, Unit::ONE)
-            .filter(|count| *count >= 0.0 && text.ends_with(['k', 'K', 'M']))
-    };
-    Notation::whole(text).or_else(|| Some((shortened()? + 0.5) as u64))
+    if let Some(count) = Notation::whole(text) {
+        return Some(count);
+    }
+    if !text.ends_with(['k', 'K', 'M']) {
+        return None;
+    }
+    let count = SHORTENED.value(text, Unit::ONE).filter(|count| *count >= 0.0)?;
+    Some((count + 0.5) as u64)
 }
 
 /// The count and the text in a line such as `refund 61`, which is no row of a table.
 fn counted_at_end(line: &str) -> Option<(u64, &str)> {
-    let (text, count) =
-        line.trim().rsplit_once(' ').filter(|_| !line.contains(['\t', ',', ';', '|']))?;
+    if line.contains(['\t', ',', ';', '|']) {
+        return None;
+    }
+    let (text, count) = line.trim().rsplit_once(' ')?;
     Some((count.parse().ok()?, text.trim_end_matches(':')))
 }
 
@@ -44,8 +52,10 @@ fn quoted_pairs(line: &str) -> Option<Vec<(u64, &str)>> {
     let mut rest = line.trim_start_matches("Counter").trim_start_matches(is_punctuation);
     let mut pairs = Vec::new();
     while let Some(quote) = rest.chars().next() {
-        let (text, after) =
-            rest.strip_prefix(['"', '\''])?.split_once(quote).filter(|it| !it.0.contains('\\'))?;
+        let (text, after) = rest.strip_prefix(['"', '\''])?.split_once(quote)?;
+        if text.contains('\\') {
+            return None; // Escapes are not supported.
+        }
         let after = after.trim_start().strip_prefix([':', ','])?.trim_start();
         let (count, after) = after.split_once(is_punctuation).unwrap_or((after, ""));
         pairs.push((count.parse().ok()?, text));
@@ -54,13 +64,16 @@ fn quoted_pairs(line: &str) -> Option<Vec<(u64, &str)>> {
     Some(pairs)
 }
 
+/// Whether the lines are one dictionary or list of `quoted_pairs`, rather than many JSON records.
 fn are_quoted_pairs(lines: &[&str]) -> bool {
-    lines.first().is_some_and(|line| {
-        ["{", "[(", "(", "Counter("].iter().any(|start| line.starts_with(start))
-    }) && lines.iter().map(|line| line.matches('{').count()).sum::<usize>() <= 1
-        && lines.iter().all(|line| quoted_pairs(line).is_some())
+    const OPENINGS: [&str; 4] = ["{", "[(", "(", "Counter("];
+    let Some(first) = lines.first() else { return false };
+    let has_opening = OPENINGS.iter().any(|opening| first.starts_with(opening));
+    let braces: usize = lines.iter().map(|line| line.matches('{').count()).sum();
+    has_opening && braces <= 1 && lines.iter().all(|line| quoted_pairs(line).is_some())
 }
 
+/// Reads records with fields (a table, JSON or a log), given where the query and the count are.
 struct Fields {
     records: Records,
     query: Place,
@@ -79,16 +92,18 @@ enum Values {
 /// Queries and counts in turn, as in Solr's facets and after Redis's `WITHSCORES`.
 #[derive(Default)]
 struct Alternating {
+    /// The query that still waits for its count.
     query: Option<String>,
 }
 
 impl Alternating {
+    /// Whether every second value is a whole number, and most of those between them are not.
     fn fits<'a>(values: impl Iterator<Item = &'a str>) -> bool {
         let are_counts: Vec<_> = values.map(|value| Notation::whole(value).is_some()).collect();
         let pairs = || are_counts.chunks_exact(2);
-        pairs().len() > 1
-            && pairs().all(|pair| pair[1])
-            && 2 * pairs().filter(|pair| pair[0]).count() < pairs().len()
+        let all_end_in_counts = pairs().all(|pair| pair[1]);
+        let numeric_queries = pairs().filter(|pair| pair[0]).count();
+        pairs().len() > 1 && all_end_in_counts && 2 * numeric_queries < pairs().len()
     }
 
     fn add(&mut self, value: &str, tally: &mut Tally) -> Result<(), String> {
@@ -100,6 +115,7 @@ impl Alternating {
     }
 }
 
+/// The format of the input.
 enum Shape {
     SearchPerLine,
     /// A search in each line, below a title such as `query`.
@@ -111,58 +127,65 @@ enum Shape {
     Fields(Box<Fields>),
 }
 
+/// Reads the input line by line, and adds up its searches.
 struct Searches {
     shape: Shape,
     tally: Tally,
 }
 
+/// The shape of a list that has counts but is no table.
 fn counted_list(lines: &[&str]) -> Option<Shape> {
     let rows = || lines.iter().copied().filter(|line| !records::is_margin(line.trim()));
+    let starts_with_count =
+        |line: &str| counted(line).is_some() && !line.contains('\t') && !line.contains(" | ");
+    let ends_with_count =
+        |line: &str| counted_at_end(line).is_some() && Part::Time(0).find(line).is_none();
+
     if are_quoted_pairs(lines) {
         Some(Shape::QuotedPairs)
-    } else if rows()
-        .all(|line| counted(line).is_some() && !line.contains('\t') && !line.contains(" | "))
-    {
+    } else if rows().all(starts_with_count) {
         Some(Shape::CountThenQuery)
-    } else if rows().count() > 1
-        && rows().all(|line| counted_at_end(line).is_some() && Part::Time(0).find(line).is_none())
-    {
+    } else if rows().count() > 1 && rows().all(ends_with_count) {
         Some(Shape::QueryThenCount)
+    } else if Alternating::fits(rows().map(bare_key)) {
+        Some(Shape::Alternating(Alternating::default()))
     } else {
-        Alternating::fits(rows().map(bare_key)).then(|| Shape::Alternating(Alternating::default()))
+        None
     }
 }
 
+/// Whether a text looks like something that a person types into a search box.
+fn looks_typed(text: &str) -> bool {
+    let is_plain = text.chars().all(|c| c.is_alphanumeric() || " \t-'".contains(c));
+    is_plain && text.len() <= LONGEST_TEXT && text.contains(char::is_alphabetic)
+}
+
+/// How likely it is that a pasted text is meant for this import.
 pub fn fit(sample: &Sample, lines: &[&str]) -> Fit {
-    let is_typed = |text: &str| {
-        let is_plain = text.chars().all(|c| c.is_alphanumeric() || " \t-'".contains(c));
-        is_plain && text.len() <= LONGEST_TEXT && text.contains(char::is_alphabetic)
-    };
-    match fields::evident_query(sample) {
-        Some(field) if fields::has_addresses(field) => Fit::Possible,
-        Some(field)
-            if field.is_mostly(is_typed)
-                && (names::has_word(&field.name, "query search")
-                    || !names::has_word(&field.name, "text")) =>
-        {
-            Fit::Likely
+    if let Some(field) = fields::evident_query(sample) {
+        if fields::has_addresses(field) {
+            return Fit::Possible;
         }
-        _ if lines.first().is_some_and(|line| is_title(line) && is_typed(line)) => Fit::Likely,
-        _ => {
-            let is_list =
-                2 * lines.iter().filter(|line| is_typed(bare_key(line))).count() >= lines.len();
-            let is_counted = fields::whole(sample).count() == 2
-                && fields::whole(sample).any(|it| it.is_mostly(is_typed));
-            Fit::Possible.only_if(
-                is_list
-                    || is_counted
-                    || are_quoted_pairs(lines)
-                    || sample.named("impressions").is_some(),
-            )
+        // A field that is only called "text" could hold anything.
+        let has_clear_name =
+            names::has_word(&field.name, "query search") || !names::has_word(&field.name, "text");
+        if has_clear_name && field.is_mostly(looks_typed) {
+            return Fit::Likely;
         }
     }
+    if lines.first().is_some_and(|line| is_title(line) && looks_typed(line)) {
+        return Fit::Likely;
+    }
+
+    let typed_lines = lines.iter().filter(|line| looks_typed(bare_key(line))).count();
+    let is_list = 2 * typed_lines >= lines.len();
+    let is_counted = fields::columns(sample).count() == 2
+        && fields::columns(sample).any(|field| field.is_mostly(looks_typed));
+    let has_impressions = sample.named("impressions").is_some();
+    Fit::Possible.only_if(is_list || is_counted || are_quoted_pairs(lines) || has_impressions)
 }
 
+/// Chooses the shape from the first lines, and returns a reader for all lines.
 pub fn read(text: &Text) -> Result<Reading, String> {
     let lines = &records::first_lines(text)?;
     let reading = |shape| Ok(Reading::Rows(Box::new(Searches { shape, tally: Tally::default() })));
@@ -171,40 +194,20 @@ pub fn read(text: &Text) -> Result<Reading, String> {
     }
 
     let sample = fields::sample(lines);
-    let format = &sample.layout.format;
-    let has_columns = matches!(format, Format::Table(_))
-        && (fields::whole(&sample).count() > 1
-            || (!format.header().is_empty() && fields::whole(&sample).all(fields::is_numeric)));
     let mut picker = Picker::new(&sample, text);
     if matches!(lines[..], [line] if is_header(line)) {
         return Err("This seems to be only the header of a table: paste its rows too.".into());
     }
-
-    if fields::evident_query(&sample).is_none()
-        && !has_columns
-        && !format.is_json()
-        && !format.is_printed()
-    {
-        if lines.iter().any(|line| line.starts_with("[{") || line.trim() == "[") {
-            return Err(
-                "This seems to be JSON with other text around it: paste only the JSON.".into()
-            );
-        }
-        if sample.part(Part::Time(0)).is_some_and(|times| 2 * times.filled().count() > sample.len())
-        {
-            return Err(
-                "This log has no field such as query=… or ?q=…: paste only the queries.".into()
-            );
-        }
-        let has_title = lines.first().is_some_and(|line| is_title(line));
-        return reading(if has_title { Shape::Titled } else { Shape::SearchPerLine });
+    if !has_fields(&sample) {
+        return reading(plain_list(&sample, lines)?);
     }
-
     if sample.is_empty() {
         return Err("This result is empty: paste one that has queries.".into());
     }
-    let alternating = fields::whole(&sample)
-        .find(|it| sample.fields.len() == 1 && Alternating::fits(it.filled()));
+
+    // The picker takes our guess, unless the user has chosen a field.
+    let alternating = fields::columns(&sample)
+        .find(|field| sample.fields.len() == 1 && Alternating::fits(field.filled()));
     let guess =
         if alternating.is_some() { Guess::sure(alternating) } else { fields::query(&sample) };
     let Some(query) = picker.field("query", &sample, guess) else {
@@ -212,17 +215,41 @@ pub fn read(text: &Text) -> Result<Reading, String> {
                     “refund,61”."
             .into());
     };
-    let mut count = None;
-    let values = if alternating.is_some() {
-        Values::Alternating(Alternating::default())
+
+    let (values, count) = if alternating.is_some() {
+        (Values::Alternating(Alternating::default()), None)
     } else {
-        count = picker
-            .field("count", &sample, fields::count(&sample, query))
-            .map(|field| field.place.clone());
-        if fields::has_addresses(query) { Values::Addresses } else { Values::Queries }
+        let count = picker.field("count", &sample, fields::count(&sample, query));
+        let values = if fields::has_addresses(query) { Values::Addresses } else { Values::Queries };
+        (values, count.map(|field| field.place.clone()))
     };
     let records = Records::new(&sample.layout, picker.roles());
     reading(Shape::Fields(Box::new(Fields { records, query: query.place.clone(), values, count })))
+}
+
+/// Whether the input consists of records with fields, rather than of plain lines.
+fn has_fields(sample: &Sample) -> bool {
+    let format = &sample.layout.format;
+    let is_headed_numbers =
+        !format.header().is_empty() && fields::columns(sample).all(fields::is_numeric);
+    let is_table = matches!(format, Format::Table(_))
+        && (fields::columns(sample).count() > 1 || is_headed_numbers);
+    fields::evident_query(sample).is_some() || is_table || format.is_json() || format.is_printed()
+}
+
+/// The shape of a list with one search in each line. Refuses lines that are clearly something else.
+fn plain_list(sample: &Sample, lines: &[&str]) -> Result<Shape, String> {
+    if lines.iter().any(|line| line.starts_with("[{") || line.trim() == "[") {
+        return Err("This seems to be JSON with other text around it: paste only the JSON.".into());
+    }
+    let times = sample.part(Part::Time(0));
+    let is_log = times.is_some_and(|times| 2 * times.filled().count() > sample.len());
+    if is_log {
+        return Err("This log has no field such as query=… or ?q=…: paste only the queries.".into());
+    }
+
+    let has_title = lines.first().is_some_and(|line| is_title(line));
+    Ok(if has_title { Shape::Titled } else { Shape::SearchPerLine })
 }
 
 impl Fields {
@@ -234,10 +261,10 @@ impl Fields {
                 return Err("this seems to be a row of sums, and is left out".into());
             }
 
-            let searches = count
-                .as_ref()
-                .map_or(Some(1), |place| searches(row.find(place)?))
-                .ok_or(NOT_A_COUNT)?;
+            let searches = match count.as_ref() {
+                Some(place) => row.find(place).and_then(searches).ok_or(NOT_A_COUNT)?,
+                None => 1,
+            };
             match values {
                 Values::Alternating(pairs) => pairs.add(text, tally),
                 Values::Addresses => {
@@ -251,10 +278,10 @@ impl Fields {
                     Err(format!("“{text}” is no query, and is left out"))
                 }
                 Values::Queries if count.is_some() => tally.add(text, searches),
-                Values::Queries => [text]
-                    .into_iter()
-                    .chain(row.further(query))
-                    .try_for_each(|text| tally.add(text, 1)),
+                Values::Queries => {
+                    tally.add(text, 1)?;
+                    row.further(query).into_iter().try_for_each(|text| tally.add(text, 1))
+                }
             }
         })
     }
@@ -292,6 +319,8 @@ impl Rows for Searches {
             Shape::QuotedPairs => quoted_pairs(line.text)
                 .ok_or("write each query in quotation marks, followed by its count")?,
         };
+
+        // A bad pair does not stop the others. The first error is reported.
         line.mark(text, "count");
         let mut result = Ok(());
         for (count, query) in pairs {
@@ -338,6 +367,7 @@ impl Rows for Searches {
 }
 
 impl Shape {
+    /// What the reader had to assume about this shape, as a sentence for the user.
     fn assumption(&self) -> Option<&'static str> {
         const COUNT_AFTER: &str = "The number after each query was read as its count.";
         Some(match self {

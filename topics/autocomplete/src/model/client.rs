@@ -8,8 +8,11 @@ pub struct Request {
     /// Counts the requests, from 1.
     pub number: u32,
     pub text: String,
+    /// When the request left the browser.
     pub sent: u32,
+    /// When its response reaches the browser.
     pub returns: u32,
+    /// What became of the response. `None` while it is under way.
     pub arrival: Option<Arrival>,
 }
 
@@ -23,6 +26,7 @@ pub enum Arrival {
 
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Client {
+    /// How long the typing must pause before a request is sent.
     pub debounce: u32,
     pub drops_old_answers: bool,
     /// The text that waits for a pause in the typing, and when that pause will be long enough.
@@ -44,7 +48,8 @@ impl Client {
         let (text, _) = self.waiting.take_if(|(_, due)| *due <= now)?;
         self.requests_sent += 1;
         let number = self.requests_sent;
-        self.requests.retain(|it| it.arrival.is_none() || it.number + REQUESTS_KEPT > number);
+        self.requests
+            .retain(|request| request.arrival.is_none() || request.number + REQUESTS_KEPT > number);
         self.requests.push(Request {
             number,
             text,
@@ -57,9 +62,11 @@ impl Client {
 
     /// Takes the next answer that has arrived.
     pub fn receive(&mut self, now: u32) -> Option<Request> {
-        let arrived =
-            self.requests.iter_mut().filter(|it| it.arrival.is_none() && it.returns <= now);
-        let request = arrived.min_by_key(|it| it.returns)?;
+        let arrived = self
+            .requests
+            .iter_mut()
+            .filter(|request| request.arrival.is_none() && request.returns <= now);
+        let request = arrived.min_by_key(|request| request.returns)?;
         let is_old = self.shown.as_ref().is_some_and(|shown| shown.number > request.number);
         request.arrival = Some(match (is_old, self.drops_old_answers) {
             (false, _) => Arrival::Shown,
@@ -74,7 +81,11 @@ impl Client {
 
     /// When the last thing that is under way happens.
     pub fn busy_until(&self) -> Option<u32> {
-        let returns = self.requests.iter().filter(|it| it.arrival.is_none()).map(|it| it.returns);
+        let returns = self
+            .requests
+            .iter()
+            .filter(|request| request.arrival.is_none())
+            .map(|request| request.returns);
         returns.chain(self.waiting.as_ref().map(|(_, due)| *due)).max()
     }
 }

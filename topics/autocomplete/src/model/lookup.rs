@@ -1,4 +1,8 @@
 //! Finds the best completions of a text, which may have typos.
+//!
+//! A lookup has two phases. The walk goes down the trie to the nodes whose prefix is close enough
+//! to the text. It adds one row of the edit-distance table for each letter, and leaves a branch
+//! once the whole row is over the limit. Then the queries below those nodes are ranked.
 
 use super::{ROOT, Trie};
 
@@ -42,18 +46,24 @@ pub struct Lookup {
 /// the typed text.
 #[derive(Clone)]
 struct Distances {
+    /// `row[n]` is the distance between the trie's prefix and the first `n` typed letters.
     row: Vec<u32>,
+    /// The same without the prefix's last letter. It is needed to detect swapped letters.
     row_before: Vec<u32>,
     last_letter: Option<char>,
 }
 
 impl Distances {
+    /// The distances once the trie's prefix has grown by `letter`.
     fn after(&self, letter: char, typed: &[char]) -> Distances {
         let mut row = vec![self.row[0] + 1];
         for (at, wanted) in typed.iter().enumerate() {
             let replaced = self.row[at] + u32::from(*wanted != letter);
-            let mut least = replaced.min(self.row[at + 1] + 1).min(row[at] + 1);
-            if at > 0 && self.last_letter == Some(*wanted) && typed[at - 1] == letter {
+            let missing = self.row[at + 1] + 1;
+            let extra = row[at] + 1;
+            let mut least = replaced.min(missing).min(extra);
+            let is_swapped = at > 0 && self.last_letter == Some(*wanted) && typed[at - 1] == letter;
+            if is_swapped {
                 least = least.min(self.row_before[at - 1] + 1);
             }
             row.push(least);
@@ -81,10 +91,8 @@ impl Walk<'_> {
         let trie = self.trie;
         for child in trie.children(parent) {
             let label = trie.label(child);
-            if parent == ROOT
-                && self.trusts_first_letter
-                && label.chars().next() != self.typed.first().copied()
-            {
+            let must_match = parent == ROOT && self.trusts_first_letter;
+            if must_match && label.chars().next() != self.typed.first().copied() {
                 continue;
             }
 
@@ -100,8 +108,12 @@ impl Walk<'_> {
                 best = best.min(distances.row[self.typed.len()]);
             }
 
-            self.lookup.walked.extend(is_entered.then_some(child));
-            self.lookup.matches.extend((best < limit).then_some((child, best)));
+            if is_entered {
+                self.lookup.walked.push(child);
+            }
+            if best < limit {
+                self.lookup.matches.push((child, best));
+            }
             if distances.may_stay_below(best) {
                 self.descend(child, &distances, best);
             }
@@ -136,6 +148,7 @@ impl Trie {
         lookup
     }
 
+    /// Fills in the suggestions from the matches: from their lists, or by searching their subtrees.
     fn gather(&self, lookup: &mut Lookup) {
         // A match below another one comes later and has fewer typos, so it overwrites the other's
         // number.
@@ -148,6 +161,7 @@ impl Trie {
             }
             let node = self.node(id);
             typos_by_query.extend(node.queries.map(|query| (query, typos)));
+            // Count each node once, although subtrees nest and the walk has entered some of them.
             let below = id.max(searched_until)..node.subtree_end;
             lookup.searched.extend(below.filter(|id| lookup.walked.binary_search(id).is_err()));
             searched_until = searched_until.max(node.subtree_end);

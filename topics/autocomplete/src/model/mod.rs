@@ -1,4 +1,18 @@
-//! The algorithms. They know no picture, and no time but the numbers that they are given.
+//! Autocomplete: find the k most popular queries that begin with a text, within one keystroke.
+//!
+//! A scan reads every query. A [`Trie`] stores queries by their letters, so a lookup follows the
+//! text from the root and only reads the subtree that it reaches. If each node also keeps a list of
+//! its top k, not even that is read. The lists are built bottom-up, which works because a node's
+//! best queries are all among its own query and its children's best.
+//!
+//! [`Shards`] spreads the queries over several servers, [`Client`] is the browser that debounces
+//! its requests, and [`next_score`] lets old searches fade.
+//!
+//! The invariant: with or without lists, compression or shards, the suggestions are those of a
+//! plain scan. They rank by fewest typos, then by count, then by code points.
+//!
+//! Unlike in a product, only the start of a query matches, accents are not folded, and nothing is
+//! personalised or filtered.
 
 mod client;
 mod lookup;

@@ -37,6 +37,8 @@ fn keystrokes(query: &Query) -> u64 {
     query.count.saturating_mul(query.text.chars().count() as u64)
 }
 
+/// Cuts the sorted queries into ranges with about equally many keystrokes. Returns where each
+/// range but the first begins.
 fn bounds_by_traffic(queries: &[Query], shards: u32) -> Vec<String> {
     let total: u64 = queries.iter().map(keystrokes).sum();
     let mut bounds = Vec::new();
@@ -45,6 +47,7 @@ fn bounds_by_traffic(queries: &[Query], shards: u32) -> Vec<String> {
         passed += keystrokes(query);
         let filled = bounds.len() as u64 + 1;
         if filled < shards.into() && passed >= total / u64::from(shards) * filled {
+            // The bound is the shortest prefix that separates the two queries.
             let common =
                 query.text.chars().zip(next.text.chars()).take_while(|(a, b)| a == b).count();
             bounds.push(next.text.chars().take(common + 1).collect());
@@ -102,25 +105,22 @@ impl Shards {
 
     /// The shards that may hold a suggestion for this prefix.
     pub fn asked(&self, prefix: &str) -> Range<usize> {
-        match &self.bounds {
-            _ if prefix.is_empty() => 0..0,
-            None if self.is_by_prefix() => {
-                let shard = shard_by_hash(prefix, self.count);
-                shard..shard + 1
-            }
-            None => 0..self.count,
-            Some(bounds) => {
-                let first = bounds.partition_point(|bound| bound.as_str() <= prefix);
-                first
-                    ..first
-                        + 1
-                        + bounds
-                            .iter()
-                            .skip(first)
-                            .take_while(|bound| bound.starts_with(prefix))
-                            .count()
-            }
+        if prefix.is_empty() {
+            return 0..0;
         }
+        if let Some(bounds) = &self.bounds {
+            // A bound that begins with the prefix cuts through the prefix's queries.
+            let first = bounds.partition_point(|bound| bound.as_str() <= prefix);
+            let cuts =
+                bounds.iter().skip(first).take_while(|bound| bound.starts_with(prefix)).count();
+            return first..first + 1 + cuts;
+        }
+        if self.is_by_prefix() {
+            let shard = shard_by_hash(prefix, self.count);
+            return shard..shard + 1;
+        }
+        // The hash of a whole query says nothing about its prefixes.
+        0..self.count
     }
 
     /// Merges the answers of the shards that are asked.

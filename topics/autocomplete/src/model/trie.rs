@@ -27,6 +27,7 @@ pub struct Node {
     pub subtree_end: u32,
     /// Which bytes of the prefix this node adds to its parent's.
     label: Range<u32>,
+    /// Where this node's top-k list is in `Trie::entries`.
     list: Range<u32>,
 }
 
@@ -74,13 +75,21 @@ impl Trie {
         let depth = label.end as usize;
         self.nodes.push(Node::default());
         self.label_bytes += label.len();
+
+        // The texts are sorted, so a query that ends at this node comes first.
         let is_query = !queries.is_empty() && self.text(queries.start).len() == depth;
-        let mut best: Vec<_> = is_query.then_some(queries.start).into_iter().collect();
-        let mut first = queries.start + u32::from(is_query);
+        let mut best = Vec::new();
+        let mut first = queries.start;
+        if is_query {
+            best.push(first);
+            first += 1;
+        }
+
+        // Each run of queries with the same next letter, `first..end`, becomes a child.
         while first < queries.end {
             let rest = |query: u32| self.text(query).get(depth..).unwrap_or_default().chars();
             let end = (first..queries.end)
-                .find(|it| rest(*it).next() != rest(first).next())
+                .find(|query| rest(*query).next() != rest(first).next())
                 .unwrap_or(queries.end);
             // In sorted texts, what the first and the last have in common is common to all.
             let common = rest(first).zip(rest(end - 1)).take_while(|(a, b)| a == b);
@@ -132,6 +141,7 @@ impl Trie {
 
     pub fn children(&self, id: u32) -> impl Iterator<Item = u32> {
         let end = self.node(id).subtree_end;
+        // The first child follows its parent, and each further one follows its sibling's subtree.
         let inside = move |child: u32| (child < end).then_some(child);
         std::iter::successors(inside(id.saturating_add(1)), move |child| {
             inside(self.node(*child).subtree_end)

@@ -1,5 +1,8 @@
 //! The log: the searches for the trend on each day, the rebuilds between days, and whether the
 //! trend was suggested.
+//!
+//! It is a bar chart below the trie, with a column for each day. Under a bar are the day's number
+//! and a tick (suggested) or a cross (missed). A blue line between two days is a rebuild.
 
 use super::{TREND, quoted};
 use crate::service::{LAST_DAY, Log};
@@ -13,7 +16,7 @@ const REBUILD: Token = Token::Blue;
 const SIGN_WIDTH: Em = Em(0.7);
 const WEEK: usize = 7;
 
-/// Returns the note.
+/// Draws the chart, and returns the sentence that explains it.
 pub fn draw(sketch: &mut Sketch, area: Area, log: &Log) -> Text {
     let trend = quoted(&log.trend);
     let head = Track::fixed(sketch.em + 2.0 * sketch.space.small);
@@ -40,6 +43,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, log: &Log) -> Text {
     note(log, &trend)
 }
 
+/// The entries of the legend.
 fn keys(log: &Log) -> Vec<Key<'static>> {
     let mut keys = Vec::new();
     if log.days.iter().any(|day| day.is_suggested && !day.is_trending) {
@@ -79,9 +83,8 @@ fn draw_days(sketch: &mut Sketch, area: Area, log: &Log) {
         }
 
         let Some(day) = day else { continue };
-        let bar = column.bottom_part(
-            (bars.h * day.searches as f32 / log.peak.max(1) as f32).max(LOWEST_BAR_PX),
-        );
+        let height = bars.h * day.searches as f32 / log.peak.max(1) as f32;
+        let bar = column.bottom_part(height.max(LOWEST_BAR_PX));
         sketch.rect(
             bar.narrowed_to(BAR_SHARE * bar.w),
             CELL_CORNER * sketch.em,

@@ -69,23 +69,19 @@ impl Drawing for Service {
             _ => zoom == Zoom::CloseUp && service.text.is_empty(),
         };
         let room = if is_box_idle { sketch.stage() } else { draw_box(&mut sketch, service) };
-        let note_row = sketch.note_row(
-            if matches!(service.stage, Stage::Shards(_))
-                && (is_box_idle || sketch.size != Size::Phone)
-            {
-                2
-            } else {
-                1
-            },
-        );
 
-        let [band, area] =
-            if matches!(service.stage, Stage::Trie | Stage::Network(_)) && zoom != Zoom::Whole {
-                room.rows(sketch.space.medium, [note_row, Track::rest()])
-            } else {
-                let [area, band] = room.rows(sketch.space.large, [Track::rest(), note_row]);
-                [band, area]
-            };
+        let is_shards = matches!(service.stage, Stage::Shards(_));
+        let has_long_note = is_shards && (is_box_idle || sketch.size != Size::Phone);
+        let note_row = sketch.note_row(if has_long_note { 2 } else { 1 });
+        let is_note_on_top =
+            matches!(service.stage, Stage::Trie | Stage::Network(_)) && zoom != Zoom::Whole;
+        let [band, area] = if is_note_on_top {
+            room.rows(sketch.space.medium, [note_row, Track::rest()])
+        } else {
+            let [area, band] = room.rows(sketch.space.large, [Track::rest(), note_row]);
+            [band, area]
+        };
+
         let note = match &service.stage {
             Stage::Trie if zoom == Zoom::Whole => whole_trie::draw(&mut sketch, area, moment),
             Stage::Trie => trie::draw(&mut sketch, area, moment, zoom == Zoom::CloseUp),

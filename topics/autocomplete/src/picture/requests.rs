@@ -1,4 +1,7 @@
 //! Requests and responses between the browser and the server, with time from left to right.
+//!
+//! From top to bottom: the keys that were pressed, their debounce timers, the browser's line and
+//! the server's line. A request is an arrow down, and its response an arrow back up.
 
 use super::{Note, quoted};
 use crate::model::{Arrival, Request};
@@ -15,7 +18,7 @@ use sketch::{
 /// The time that fits into the picture, and of that the part after the present.
 const SPAN_MS: u32 = 750;
 const AHEAD_MS: u32 = 60;
-const WAY_THERE_MS: u32 = 40;
+const TO_SERVER_MS: u32 = 40;
 const MOST_REQUESTS: usize = 12;
 const TIMER_HEIGHT: Em = Em(1.15);
 const WIDEST_TAG: Em = Em(7.0);
@@ -46,51 +49,48 @@ pub fn draw(sketch: &mut Sketch, area: Area, service: &Service, network: &Networ
     sketch.server(sign.bottom_part((sign.h / 3.0).min(1.3 * sign.w)), Look::Plain);
     sketch.time_axis(scale);
     draw_keys(sketch, scale, keys, timers, network);
-    for request in network
-        .client
-        .requests
-        .iter()
-        .rev()
-        .take(MOST_REQUESTS)
-        .filter(|it| scale.shows(micros(it.sent)))
-    {
+    let latest = network.client.requests.iter().rev().take(MOST_REQUESTS);
+    for request in latest.filter(|request| scale.shows(micros(request.sent))) {
         draw_trip(sketch, scale, request, network.now_ms);
     }
+    note(service, network, scale, em)
+}
 
-    let arrived = network
-        .client
-        .requests
-        .iter()
-        .filter(|it| it.arrival.is_some() && scale.shows(micros(it.returns)));
-    let last = arrived.max_by_key(|it| it.returns).filter(|it| {
-        network.keys.last().is_some_and(|key| key.0 + WAY_THERE_MS < it.returns)
-            && service.to_type.is_empty()
-    });
-    let Some(last) = last else {
-        return (Text::note("Requests go down, responses come up."), None);
+/// Points at the latest response once the typing is over. Until then it explains the arrows.
+fn note(service: &Service, network: &Network, scale: TimeScale, em: f32) -> Note {
+    let has_arrived =
+        |request: &&Request| request.arrival.is_some() && scale.shows(micros(request.returns));
+    let follows_last_key = |request: &&Request| {
+        network.keys.last().is_some_and(|(typed_at, _)| typed_at + TO_SERVER_MS < request.returns)
     };
+    let latest =
+        network.client.requests.iter().filter(has_arrived).max_by_key(|request| request.returns);
+    let last = match latest.filter(follows_last_key) {
+        Some(last) if service.to_type.is_empty() => last,
+        _ => return (Text::note("Requests go down, responses come up."), None),
+    };
+
     let text = quoted(&last.text);
-    let (words, above) = match last.arrival {
+    let (sentence, above) = match last.arrival {
         Some(Arrival::Overwrote) => (format!("The stale response for {text} takes over."), 0.0),
         Some(Arrival::Dropped) => {
             (format!("The stale response for {text} is dropped."), BADGE_RADIUS * em)
         }
-        _ => (
-            format!(
-                "{text} is answered after {}.",
-                explainer::words::count(network.client.requests_sent, "request")
-            ),
-            0.0,
-        ),
+        _ => {
+            let requests = explainer::words::count(network.client.requests_sent, "request");
+            (format!("{text} is answered after {requests}."), 0.0)
+        }
     };
-    (Text::note(&words), Some(Point::new(scale.x(micros(last.returns)), plot.y - above)))
+    let target = Point::new(scale.x(micros(last.returns)), scale.plot.y - above);
+    (Text::note(&sentence), Some(target))
 }
 
 /// Each key, and the debounce timer that runs from it until the next key.
 fn draw_keys(sketch: &mut Sketch, scale: TimeScale, keys: Area, timers: Area, network: &Network) {
-    for (index, (at, letter)) in
-        network.keys.iter().enumerate().filter(|(_, key)| scale.shows(micros(key.0)))
-    {
+    for (index, (at, letter)) in network.keys.iter().enumerate() {
+        if !scale.shows(micros(*at)) {
+            continue;
+        }
         let cap = Area::around(scale.point(micros(*at), keys), keys.h, keys.h);
         sketch.line(
             cap.bottom_middle(),
@@ -98,10 +98,13 @@ fn draw_keys(sketch: &mut Sketch, scale: TimeScale, keys: Area, timers: Area, ne
             Style::line(Token::Line, HAIRLINE),
         );
         sketch.labelled_bar(cap, Look::Plain, Text::new(&letter.to_string()));
-        let next = network.keys.get(index + 1).map_or(network.now_ms, |key| key.0);
+
+        let next = network.keys.get(index + 1).map_or(network.now_ms, |(typed_at, _)| *typed_at);
         let fires = at + network.client.debounce;
         let timer = scale.during(micros(*at), micros(next.min(fires)), timers);
-        if next < fires && index + 1 < network.keys.len() {
+        let is_cancelled = next < fires && index + 1 < network.keys.len();
+        if is_cancelled {
+            // A dashed outline of the round trip that the debounce saved.
             let way = timer.in_row(scale.plot);
             sketch.path(
                 &Path::in_area(way, &[(0.0, 0.0), (0.3, 1.0), (0.7, 0.0)]),
@@ -119,7 +122,7 @@ fn draw_keys(sketch: &mut Sketch, scale: TimeScale, keys: Area, timers: Area, ne
     }
 }
 
-/// A request's way down and its answer's way up, as far as they have come. Its text stands on the
+/// A request's way down and its answer's way up, as far as they have come. Its text labels the
 /// later of them.
 fn draw_trip(sketch: &mut Sketch, scale: TimeScale, request: &Request, now_ms: u32) {
     let colour = if request.arrival == Some(Arrival::Overwrote) {
@@ -128,8 +131,10 @@ fn draw_trip(sketch: &mut Sketch, scale: TimeScale, request: &Request, now_ms: u
         hue(request.number as usize - 1)
     };
     let is_dropped = request.arrival == Some(Arrival::Dropped);
-    let [sent, turns, returns, now] =
-        [request.sent, request.sent + WAY_THERE_MS, request.returns, now_ms].map(micros);
+    let sent = micros(request.sent);
+    let turns = micros(request.sent + TO_SERVER_MS);
+    let returns = micros(request.returns);
+    let now = micros(now_ms);
 
     // A depth of 0 is at the browser, and 1 at the server.
     let point =

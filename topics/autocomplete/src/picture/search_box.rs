@@ -1,4 +1,7 @@
 //! The search box and the suggestions that the user sees.
+//!
+//! A wide picture draws them on a phone's screen at the left (`draw_upright`). A narrow one draws
+//! them as a strip along the top (`draw_flat`).
 
 use super::{SUGGESTED, TREND, WALKED};
 use crate::model::{Arrival, Request, Suggestion};
@@ -26,7 +29,7 @@ pub fn draw_upright(sketch: &mut Sketch, area: Area, service: &Service) {
     }
 
     let suggestions = suggestions_or_placeholder(sketch, list, service);
-    let highest = suggestions.iter().map(|it| it.count).fold(1, Ord::max);
+    let highest = suggestions.iter().map(|suggestion| suggestion.count).fold(1, Ord::max);
     let rows = list.grid(1, service.settings.top as usize, sketch.space.small);
     for (suggestion, row) in suggestions.iter().zip(rows.cells()) {
         let bar = row.left_part(row.w * suggestion.count as f32 / highest as f32);
@@ -90,19 +93,20 @@ pub fn label_ends(sketch: &mut Sketch, row: Area, query: Text, remark: &str) {
 
 fn draw_field(sketch: &mut Sketch, area: Area, typed: &str) {
     const TYPED_SCALE: f32 = 1.15;
-    let (sign, words) = area.padded(sketch.space.small, 0.0).split_left(ICON * sketch.em);
+    let (icon, words) = area.padded(sketch.space.small, 0.0).split_left(ICON * sketch.em);
     let text = sketch.clipped(Text::name(typed).scaled(TYPED_SCALE), words.w - sketch.space.small);
     let caret = words
         .flattened_to(LINE_HEIGHT * sketch.em)
         .left_part(sketch.width_of(&text) + sketch.space.tiny);
     sketch.hit_area(area, SEARCH_BOX, "The search box");
     sketch.rect(area, CARD_CORNER * sketch.em, Style::filled(Token::Card).outlined(WALKED, MEDIUM));
-    sketch.magnifier(sign.middle(), sketch.em);
+    sketch.magnifier(icon.middle(), sketch.em);
     sketch.label(text, Place::left_in(words));
     sketch.line(caret.top_right(), caret.bottom_right(), Style::line(WALKED, THIN));
 }
 
-/// Returns the suggestions. If there are none, it draws into the list whether an answer has come.
+/// Returns the suggestions. If there are none, draws a placeholder: a dashed box while no answer
+/// has come, or "no suggestions" for an empty answer.
 fn suggestions_or_placeholder<'a>(
     sketch: &mut Sketch,
     list: Area,

@@ -1,5 +1,9 @@
 //! The searches by first letter, the ribbons on which they flow to their shards, and the load of
 //! each shard.
+//!
+//! At the top is a bar chart with a bar for each first letter (an `Initial`), coloured by shard.
+//! Ribbons lead down to a row of shards. Under each shard's name is its "tank": a box that lists
+//! its queries or, after a replay of all searches, fills up with its share of the keystrokes.
 
 use super::{SUGGESTED, quoted};
 use crate::model::{Contents, Trie};
@@ -34,7 +38,7 @@ pub fn shows_loads(service: &Service, sharding: &Sharding) -> bool {
     sharding.is_replayed && service.text.is_empty()
 }
 
-/// Returns the note.
+/// Draws the bars, ribbons and shards, and returns the sentence that explains them.
 pub fn draw(
     sketch: &mut Sketch,
     area: Area,
@@ -78,7 +82,7 @@ pub fn draw(
     note(service, sharding, asked.len())
 }
 
-/// The ways from one letter to the shards.
+/// The curves from one letter to the shards.
 struct Flow {
     /// The room under the letter.
     outlet: Area,
@@ -113,6 +117,7 @@ fn draw_searches(sketch: &mut Sketch, column: Area, flow: &Flow, initial: &Initi
     }
 }
 
+/// A line and a moving dot from the typed letter to each shard that is asked.
 fn draw_requests(sketch: &mut Sketch, flow: &Flow, asked: Range<usize>, moment: &Moment<Service>) {
     let is_asking = moment.step().is_some_and(|step| step.detail == Detail::Ask);
     for way in asked.map(|shard| flow.to(shard)) {
@@ -124,10 +129,12 @@ fn draw_requests(sketch: &mut Sketch, flow: &Flow, asked: Range<usize>, moment: 
 
 fn range_in_words(sharding: &Sharding, shard: usize) -> String {
     let Some(bounds) = &sharding.shards.bounds else { return "by hash".into() };
-    match shard.checked_sub(1).map(|before| bounds.get(before)) {
-        None => bounds.first().map_or("all".into(), |next| format!("before {next}")),
-        Some(Some(bound)) => format!("from {bound}"),
-        Some(None) => "empty".into(),
+    if shard == 0 {
+        return bounds.first().map_or("all".into(), |next| format!("before {next}"));
+    }
+    match bounds.get(shard - 1) {
+        Some(bound) => format!("from {bound}"),
+        None => "empty".into(),
     }
 }
 
@@ -161,13 +168,14 @@ fn draw_shard(
             let typed = moment.after.prefix();
             let is_found =
                 is_asked && moment.after.suggestions.as_ref().is_some_and(|list| !list.is_empty());
-            let found: Vec<_> = is_found.then_some(typed.as_str()).into_iter().collect();
+            let found: Vec<_> = if is_found { vec![typed.as_str()] } else { Vec::new() };
             let others = nodes_by_shard[shard].iter().map(|node| whole.prefix(*node));
             draw_rows(sketch, tank, &found, others, "…");
         }
     }
 }
 
+/// Fills a shard's tank to its share of the keystrokes. A dashed line marks an even share.
 fn draw_load(
     sketch: &mut Sketch,
     tank: Area,
@@ -184,7 +192,8 @@ fn draw_load(
     let first_line =
         |area: Area| Place::inside(area.top_part(LINE_HEIGHT * sketch.em + sketch.space.tiny));
     let mark = filled_to(even);
-    let [at_top, under_mark] = [tank, mark].map(first_line);
+    let at_top = first_line(tank);
+    let under_mark = first_line(mark);
 
     sketch.rect(
         filled_to(load),
@@ -201,7 +210,7 @@ fn draw_load(
 
 /// A shard's suggestions, and then its most popular queries.
 fn draw_queries(sketch: &mut Sketch, area: Area, trie: &Trie, service: &Service) {
-    let suggested = service.suggestions.iter().flatten().map(|it| it.text.as_str());
+    let suggested = service.suggestions.iter().flatten().map(|suggestion| suggestion.text.as_str());
     let is_here = |text: &&str| {
         trie.queries().binary_search_by(|query| query.text.as_str().cmp(text)).is_ok()
     };
@@ -217,15 +226,12 @@ fn draw_rows<'a>(
     others: impl Iterator<Item = &'a str>,
     ending: &str,
 ) {
-    let rows = area.grid(
-        1,
-        (area.h / (LINE_HEIGHT * sketch.em + sketch.space.small)) as usize,
-        sketch.space.tiny,
-    );
+    let row_count = (area.h / (LINE_HEIGHT * sketch.em + sketch.space.small)) as usize;
+    let rows = area.grid(1, row_count, sketch.space.tiny);
     let others = others.filter(|text| !suggested.contains(text));
     for (text, row) in suggested.iter().copied().chain(others).zip(rows.cells()) {
         let is_suggested = suggested.contains(&text);
-        let words = [text, ending].concat();
+        let words = format!("{text}{ending}");
         if is_suggested {
             sketch.rect(row, CELL_CORNER * sketch.em, Style::filled(tint(SUGGESTED)));
         }
@@ -235,30 +241,31 @@ fn draw_rows<'a>(
 }
 
 fn note(service: &Service, sharding: &Sharding, asked: usize) -> Text {
-    let sum = (100.0 * sharding.loads.iter().sum::<f64>()).round() as u32;
-    match asked {
-        0 if shows_loads(service, sharding) && sum > 100 => Text::note(&format!(
-            "The shares add up to {sum}%: a keystroke counts on every shard that may hold its \
-             prefix."
-        )),
-        0 if shows_loads(service, sharding) => {
-            Text::note("Each tank fills with its shard’s share of all keystrokes.")
+    let is_by_prefix = sharding.shards.is_by_prefix();
+    if asked > 0 {
+        let prefix = quoted(&service.prefix());
+        if is_by_prefix {
+            return Text::note(&format!("One shard answers for {prefix}."));
         }
-        0 if sharding.shards.is_by_prefix() => {
-            Text::note("Each shard holds the lists of some prefixes.")
-        }
-        _ if sharding.shards.is_by_prefix() => {
-            Text::note(&format!("One shard answers for {}.", quoted(&service.prefix())))
-        }
-        0 => Text::note(
-            "Each shard holds a trie of its own queries. The most popular ones are listed.",
-        )
-        .or("Each shard holds a trie of its own queries."),
-        asked => {
-            let prefix = quoted(&service.prefix());
-            let shards = count(asked, "shard");
-            Text::note(&format!("Queries that begin with {prefix} can be on {shards}."))
-                .or(&format!("The prefix {prefix} can be on {shards}."))
-        }
+        let shards = count(asked, "shard");
+        return Text::note(&format!("Queries that begin with {prefix} can be on {shards}."))
+            .or(&format!("The prefix {prefix} can be on {shards}."));
     }
+
+    if shows_loads(service, sharding) {
+        let sum = (100.0 * sharding.loads.iter().sum::<f64>()).round() as u32;
+        if sum > 100 {
+            return Text::note(&format!(
+                "The shares add up to {sum}%: a keystroke counts on every shard that may hold its \
+                 prefix."
+            ));
+        }
+        return Text::note("Each tank fills with its shard’s share of all keystrokes.");
+    }
+
+    if is_by_prefix {
+        return Text::note("Each shard holds the lists of some prefixes.");
+    }
+    Text::note("Each shard holds a trie of its own queries. The most popular ones are listed.")
+        .or("Each shard holds a trie of its own queries.")
 }

@@ -11,14 +11,15 @@ use steps::Moment;
 const LOWEST_NAMED_ROW: Em = Em(1.5);
 const ROW_ASPECT: f32 = 2.4;
 const MOST_ROWS: usize = 2_000;
-/// A table has no useful order. Steps of a prime above the most queries reach each sorted query
-/// once, and mix them.
+/// Shuffles the sorted queries, since a table has no useful order. It is a prime greater than
+/// `MOST_QUERIES`, so stepping by it reaches each query once.
 const MIXING_STRIDE: usize = 10_613;
 
 pub fn draw(sketch: &mut Sketch, area: Area, moment: &Moment<Service>) -> Note {
     let queries = moment.after.trie.queries();
     let prefix = moment.after.prefix();
     let read = moment.cost().visited as usize;
+
     let drawn = queries.len().min(MOST_ROWS);
     let columns = (drawn as f32 * area.w / area.h / ROW_ASPECT).sqrt().max(1.0) as usize;
     let rows = drawn.div_ceil(columns).max(1);
@@ -28,15 +29,18 @@ pub fn draw(sketch: &mut Sketch, area: Area, moment: &Moment<Service>) -> Note {
     for index in 0..drawn {
         let Some(query) = queries.get(index * MIXING_STRIDE % queries.len()) else { continue };
         let row = grid.cell(index / rows).row(index % rows, rows);
-        let colour = match (index * queries.len() < read * drawn, query.text.starts_with(&prefix)) {
+        // Not every query may be drawn, so compare shares: index / drawn < read / queries.
+        let is_read = index * queries.len() < read * drawn;
+        let colour = match (is_read, query.text.starts_with(&prefix)) {
             (false, _) => Token::Soft,
             (true, false) => SEARCHED,
             (true, true) => SUGGESTED,
         };
-        if colour == SUGGESTED && lowest_match.is_none_or(|it| it.y < row.bottom()) {
+        if colour == SUGGESTED && lowest_match.is_none_or(|lowest| lowest.y < row.bottom()) {
             lowest_match = Some(row.bottom_middle());
         }
 
+        // A row that is too low for text is a plain stripe.
         if row.h < LOWEST_NAMED_ROW * sketch.em {
             sketch.rect(
                 row.padded(0.0, row.h / 7.0),
@@ -54,16 +58,10 @@ pub fn draw(sketch: &mut Sketch, area: Area, moment: &Moment<Service>) -> Note {
         sketch.label(sketch.clipped(Text::name(&query.text), name.w), Place::left_in(name));
     }
 
-    let matching = queries.iter().filter(|query| query.text.starts_with(&prefix)).count();
-    match moment.after.suggestions {
-        Some(_) => (
-            Text::note(&format!(
-                "All {} are read, and {} match.",
-                count(read, "row"),
-                number(matching)
-            )),
-            lowest_match,
-        ),
-        None => (Text::note("Which queries begin with your text?"), None),
+    if moment.after.suggestions.is_none() {
+        return (Text::note("Which queries begin with your text?"), None);
     }
+    let rows_read = count(read, "row");
+    let matching = number(queries.iter().filter(|query| query.text.starts_with(&prefix)).count());
+    (Text::note(&format!("All {rows_read} are read, and {matching} match.")), lowest_match)
 }

@@ -1,5 +1,9 @@
-//! The trie, from its root at the left to its queries at the right. The nodes that the story has
-//! visited are lit.
+//! The trie, from its root at the left to its queries at the right. The nodes that the lookup has
+//! visited so far are lit.
+//!
+//! Only a few queries get a row (see `trie_layout`). Beside a node, a stack of lines is its top-k
+//! list, and a small triangle (a "fan") represents the queries below it that have no row. In a very
+//! small trie, each list hangs under its node on a "card".
 
 use super::search_box::label_ends;
 use super::trie_layout::{Placed, chosen_queries, place};
@@ -40,7 +44,13 @@ impl<'a> Visits<'a> {
 
     pub fn colour(&self, node: u32) -> Option<Token> {
         let is_in = |nodes: &[u32]| nodes.binary_search(&node).is_ok();
-        is_in(self.walked).then_some(WALKED).or(is_in(self.searched).then_some(SEARCHED))
+        if is_in(self.walked) {
+            Some(WALKED)
+        } else if is_in(self.searched) {
+            Some(SEARCHED)
+        } else {
+            None
+        }
     }
 }
 
@@ -51,8 +61,9 @@ struct Lattice {
     column_width: f32,
     row_height: f32,
     radius: f32,
-    /// The columns that fit. Those before them are folded into the root.
+    /// How many leading columns are folded into the root, so that the end of the typed text fits.
     skipped: usize,
+    /// The last column that fits.
     last: usize,
     /// Whether the lists hang under their nodes, on cards.
     has_cards: bool,
@@ -68,13 +79,16 @@ impl Lattice {
         let has_lists = service.trie.design.has_lists;
         let has_cards = has_lists && service.trie.queries().len() < CLOSE_UP_ROWS;
         let (narrowest, radius_share) = if has_lists { WITH_LISTS } else { PLAIN };
+
         let deepest = placed.iter().map(|node| node.last_column).max().unwrap_or(0);
-        let columns = deepest.min(((area.w / (narrowest * em)) as usize).saturating_sub(1)).max(1);
-        let skipped = (service.prefix().chars().count() + 1).min(deepest).saturating_sub(columns);
+        let fitting_after_root = ((area.w / (narrowest * em)) as usize).saturating_sub(1);
+        let columns = deepest.min(fitting_after_root).max(1);
+        let next_letter_column = (service.prefix().chars().count() + 1).min(deepest);
+        let skipped = next_letter_column.saturating_sub(columns);
+
         let cell = area.column(0, columns + 1).row(0, rows);
-        let radius = (if has_cards { RADIUS_OVER_CARD } else { RADIUS_IN_ROW } * cell.h)
-            .min(radius_share * cell.w)
-            .min(LARGEST_RADIUS * em);
+        let share_of_row = if has_cards { RADIUS_OVER_CARD } else { RADIUS_IN_ROW };
+        let radius = (share_of_row * cell.h).min(radius_share * cell.w).min(LARGEST_RADIUS * em);
         let origin = cell.left_middle().right(radius);
         Lattice {
             origin,
@@ -111,10 +125,8 @@ pub fn draw(sketch: &mut Sketch, body: Area, moment: &Moment<Service>, is_close:
     let service = moment.after;
     let visits = Visits::of(moment);
     let most_rows = if is_close { CLOSE_UP_ROWS } else { MOST_ROWS };
-    let queries = chosen_queries(
-        service,
-        ((body.h / (LOWEST_ROW * sketch.em)) as usize).min(most_rows).max(1),
-    );
+    let fitting_rows = (body.h / (LOWEST_ROW * sketch.em)) as usize;
+    let queries = chosen_queries(service, fitting_rows.min(most_rows).max(1));
     let placed = place(&service.trie, &queries);
     let (tree, names) =
         body.split_right(width_of_queries(sketch, service, &queries).min(QUERIES_SHARE * body.w));
@@ -129,7 +141,8 @@ pub fn draw(sketch: &mut Sketch, body: Area, moment: &Moment<Service>, is_close:
             draw_card(sketch, &lattice, node, service);
         } else if !(is_close && service.trie.design.is_compressed) {
             draw_list_and_fan(sketch, &lattice, node, service, &visits);
-        } else if node.hidden > 0 && placed.iter().filter(|it| it.parent == node.id).count() == 1 {
+        } else if node.hidden > 0 && drawn_children(&placed, node) == 1 {
+            // Hint at the hidden branch, or the node would seem to have escaped compression.
             let branch = Path::at(lattice.end(node))
                 .sweep_to(lattice.at(node.last_column + 1, node.row + 0.5));
             sketch.path(&branch, Style::line(WIRE, THIN).dashed());
@@ -137,27 +150,37 @@ pub fn draw(sketch: &mut Sketch, body: Area, moment: &Moment<Service>, is_close:
         draw_node(sketch, &lattice, node, service, &visits);
     }
 
+    pointing_note(service, &lattice, &placed, &visits)
+}
+
+fn drawn_children(placed: &[Placed], parent: &Placed) -> usize {
+    placed.iter().filter(|node| node.parent == parent.id).count()
+}
+
+/// The sentence above the trie. It points at a fork while nothing is typed, and at the matching
+/// node once a lookup has ended there.
+fn pointing_note(service: &Service, lattice: &Lattice, placed: &[Placed], visits: &Visits) -> Note {
+    let mut shown = placed.iter().filter(|node| lattice.shows(node));
     if service.prefix().is_empty() {
-        let fork = placed.iter().find(|node| {
-            node.id != ROOT && lattice.shows(node) && service.trie.children(node.id).count() > 1
-        });
-        if let Some(fork) = fork {
+        let is_fork =
+            |node: &&Placed| node.id != ROOT && service.trie.children(node.id).count() > 1;
+        if let Some(fork) = shown.clone().find(is_fork) {
             return (note_on_fork(service, fork.id), Some(lattice.area(fork).top_middle()));
         }
     }
 
-    let end = placed.iter().find(|node| {
-        lattice.shows(node)
-            && service.suggestions.is_some()
-            && matches!(service.lookup.matches[..],[(id,_)] if id==node.id)
-    });
-    let text =
-        match end.map(|node| service.trie.label(node.id)).filter(|label| label.chars().count() > 1)
-        {
-            Some(label) => Text::note(&format!("One node holds all of {}.", quoted(label))),
-            None => note(service, &visits),
-        };
-    (text, end.map(|node| lattice.end(node).up(lattice.radius)))
+    let only_match = match service.lookup.matches[..] {
+        [(id, _)] if service.suggestions.is_some() => shown.find(|node| node.id == id),
+        _ => None,
+    };
+    let Some(node) = only_match else { return (note(service, visits), None) };
+    let label = service.trie.label(node.id);
+    let text = if label.chars().count() > 1 {
+        Text::note(&format!("One node holds all of {}.", quoted(label)))
+    } else {
+        note(service, visits)
+    };
+    (text, Some(lattice.end(node).up(lattice.radius)))
 }
 
 fn note_on_fork(service: &Service, node: u32) -> Text {
@@ -169,7 +192,8 @@ fn note_on_fork(service: &Service, node: u32) -> Text {
             trie.node(node).queries.len()
         ));
     }
-    let list = trie.list(node).iter().map(|query| trie.text(*query)).collect::<Vec<_>>().join(", ");
+    let texts: Vec<_> = trie.list(node).iter().map(|query| trie.text(*query)).collect();
+    let list = texts.join(", ");
     Text::note(&format!("{prefix} keeps a list: {list}.")).or(&format!("{prefix} keeps a list."))
 }
 
@@ -197,9 +221,12 @@ fn draw_edge(
     node: &Placed,
     visits: &Visits,
 ) {
-    let parent =
-        placed.iter().find(|it| it.id == node.parent && lattice.shows(it)).or(placed.last());
-    if let Some(parent) = parent.filter(|_| node.id != ROOT && lattice.shows(node)) {
+    if node.id == ROOT || !lattice.shows(node) {
+        return;
+    }
+    let root = placed.last();
+    let parent = placed.iter().find(|parent| parent.id == node.parent && lattice.shows(parent));
+    if let Some(parent) = parent.or(root) {
         let style = visits
             .colour(node.id)
             .map_or(Style::line(WIRE, THIN), |colour| Style::line(colour, THICK));
@@ -220,10 +247,11 @@ fn draw_query(
 ) {
     let Some(query) = node.query else { return };
     let words = service.trie.text(query);
-    let own = own_colour(service, query);
-    let is_lit = own.is_some() || service.suggestions.iter().flatten().any(|it| it.text == words);
+    let idle_colour = query_colour(service, query);
+    let is_lit = idle_colour.is_some()
+        || service.suggestions.iter().flatten().any(|suggestion| suggestion.text == words);
     let is_trend = matches!(&service.stage, Stage::Log(log) if log.trend == words);
-    let colour = if is_trend { TREND } else { own.unwrap_or(SUGGESTED) };
+    let colour = if is_trend { TREND } else { idle_colour.unwrap_or(SUGGESTED) };
     let height = (lattice.row_height - sketch.space.tiny).min(HIGHEST_QUERY * sketch.em);
     let cell = names.in_row(Area::around(lattice.end(node), 0.0, height));
 
@@ -264,7 +292,7 @@ fn draw_node(
         format!("Node “{}”", service.trie.prefix(node.id))
     };
     let idle =
-        node.query.and_then(|query| own_colour(service, query)).map_or(Look::Plain, Look::Solid);
+        node.query.and_then(|query| query_colour(service, query)).map_or(Look::Plain, Look::Solid);
     let look = if is_root {
         Look::Solid(Token::Soft)
     } else {
@@ -297,6 +325,7 @@ fn label_root(sketch: &mut Sketch, root: Area, look: Look) {
     }
 }
 
+/// A card behind a node, with a coloured line below the node for each entry of its list.
 fn draw_card(sketch: &mut Sketch, lattice: &Lattice, node: &Placed, service: &Service) {
     let list = service.trie.list(node.id);
     let pitch = lattice.radius / 2.0;
@@ -308,7 +337,7 @@ fn draw_card(sketch: &mut Sketch, lattice: &Lattice, node: &Placed, service: &Se
         Style::filled(Token::Card).outlined(WIRE, THIN),
     );
     for (entry, query) in list.iter().enumerate() {
-        let colour = own_colour(service, *query).unwrap_or(LIST);
+        let colour = query_colour(service, *query).unwrap_or(LIST);
         sketch.rect(
             entries.row(entry, list.len()).padded(THICK, THIN),
             THIN,
@@ -350,7 +379,7 @@ fn draw_list_and_fan(
     }
 }
 
-/// Stands for queries that are not drawn.
+/// A triangle that represents queries that are not drawn.
 fn draw_fan(sketch: &mut Sketch, area: Area, ink: Ink) {
     sketch.path(
         &Path::in_area(area, &[(-0.2, 0.1), (1.0, 0.4), (0.6, 1.1)]).close(),
@@ -375,36 +404,43 @@ pub fn draw_list(sketch: &mut Sketch, area: Area, entries: usize, colour: Token)
 }
 
 /// Until something is typed, each of a few queries has its own colour.
-fn own_colour(service: &Service, query: u32) -> Option<Token> {
+fn query_colour(service: &Service, query: u32) -> Option<Token> {
     let is_few = service.trie.queries().len() <= CLOSE_UP_ROWS;
-    (is_few && service.text.is_empty() && matches!(service.stage, Stage::Trie))
-        .then(|| hue(query as usize))
+    let is_idle = service.text.is_empty() && matches!(service.stage, Stage::Trie);
+    if is_few && is_idle { Some(hue(query as usize)) } else { None }
 }
 
 fn note(service: &Service, visits: &Visits) -> Text {
     let prefix = quoted(&service.prefix());
-    match (&service.suggestions, service.lookup.matches.as_slice()) {
-        _ if service.prefix().is_empty() => {
-            Text::note("Queries that begin alike share a path from the root.")
-                .or("Queries that begin alike share a path.")
+    if service.prefix().is_empty() {
+        return Text::note("Queries that begin alike share a path from the root.")
+            .or("Queries that begin alike share a path.");
+    }
+
+    let is_under_way = service.suggestions.is_none();
+    if is_under_way {
+        if visits.searched.is_empty() {
+            return Text::note(&format!("The lookup follows {prefix} from the root."));
         }
-        (None, _) if visits.searched.is_empty() => {
-            Text::note(&format!("The lookup follows {prefix} from the root."))
-        }
-        (None, _) => Text::note("The best query may be anywhere below, so the search goes on.")
-            .or("The best query may be anywhere below."),
-        (_, []) => Text::note(&format!("No path spells {prefix}.")),
-        (_, matches @ [_, _, ..]) => {
-            Text::note(&format!("{} match {prefix} closely enough.", count(matches.len(), "path")))
-        }
-        (_, [(_, typos)]) if *typos > 0 => {
-            Text::note(&format!("One path is {} away from {prefix}.", count(*typos, "typo")))
-        }
-        _ if service.trie.design.has_lists => {
+        return Text::note("The best query may be anywhere below, so the search goes on.")
+            .or("The best query may be anywhere below.");
+    }
+
+    match service.lookup.matches.as_slice() {
+        [] => Text::note(&format!("No path spells {prefix}.")),
+        [(_, 0)] if service.trie.design.has_lists => {
             let answer = format!("The list at {prefix} is the answer.");
             Text::note(&format!("{answer} Nothing below is read.")).or(&answer)
         }
-        _ => Text::note(&format!("Every query that begins with {prefix} was read and ranked."))
-            .or(&format!("All that follows {prefix} is a match.")),
+        [(_, 0)] => {
+            Text::note(&format!("Every query that begins with {prefix} was read and ranked."))
+                .or(&format!("All that follows {prefix} is a match."))
+        }
+        [(_, typos)] => {
+            Text::note(&format!("One path is {} away from {prefix}.", count(*typos, "typo")))
+        }
+        matches => {
+            Text::note(&format!("{} match {prefix} closely enough.", count(matches.len(), "path")))
+        }
     }
 }

@@ -4,6 +4,7 @@
 use crate::model::{ROOT, Trie};
 use crate::service::{Service, Stage};
 
+/// A node of the trie, with its place in the picture.
 pub struct Placed {
     pub id: u32,
     pub parent: u32,
@@ -22,17 +23,21 @@ pub struct Placed {
 pub fn chosen_queries(service: &Service, rows: usize) -> Vec<u32> {
     let Service { trie, lookup, .. } = service;
     let position = |text: &str| {
-        trie.queries().binary_search_by(|it| it.text.as_str().cmp(text)).ok().map(|at| at as u32)
+        let found = trie.queries().binary_search_by(|query| query.text.as_str().cmp(text));
+        found.ok().map(|index| index as u32)
     };
     let trend = if let Stage::Log(log) = &service.stage { position(&log.trend) } else { None };
     let suggested = lookup.suggestions.iter().filter_map(|suggestion| position(&suggestion.text));
-    let last_walked = lookup.walked.last().filter(|_| lookup.matches.is_empty());
+
+    // The lookup ends at its matches or, without any, where the walk got stuck.
+    let last_walked = if lookup.matches.is_empty() { lookup.walked.last() } else { None };
     let ends = lookup.matches.iter().map(|(node, _)| node).chain(last_walked);
     let below_ends: Vec<_> = ends.take(rows).map(|node| trie.node(*node).queries).collect();
     let ranking = || trie.ranking().iter().copied();
     let near = ranking()
         .filter(|query| below_ends.iter().any(|below| below.contains(query)))
         .take(rows * 3 / 4);
+
     let mut chosen = Vec::new();
     for query in trend.into_iter().chain(suggested).chain(near).chain(ranking()) {
         if chosen.len() == rows {
@@ -55,9 +60,12 @@ pub fn place(trie: &Trie, queries: &[u32]) -> Vec<Placed> {
 /// Returns the node's row.
 fn place_subtree(trie: &Trie, queries: &[u32], id: u32, placed: &mut Vec<Placed>) -> f32 {
     let node = trie.node(id);
-    let own_row = queries.binary_search(&node.queries.start).ok().filter(|_| node.is_query);
+    let own_row =
+        if node.is_query { queries.binary_search(&node.queries.start).ok() } else { None };
+    let mut hidden = if node.is_query && own_row.is_none() { 1 } else { 0 };
+
+    // The rows of the first and the last child that is drawn.
     let mut rows = None;
-    let mut hidden = usize::from(node.is_query && own_row.is_none());
     for child in trie.children(id) {
         let below = trie.node(child).queries;
         if queries.iter().any(|query| below.contains(query)) {
@@ -74,8 +82,11 @@ fn place_subtree(trie: &Trie, queries: &[u32], id: u32, placed: &mut Vec<Placed>
         }
     }
 
-    let row =
-        own_row.map_or(rows.map_or(0.0, |(first, last)| (first + last) / 2.0), |row| row as f32);
+    let row = match (own_row, rows) {
+        (Some(row), _) => row as f32,
+        (None, Some((first, last))) => (first + last) / 2.0,
+        (None, None) => 0.0,
+    };
     let last_column = trie.prefix(id).chars().count();
     let first_column = (last_column + 1 - trie.label(id).chars().count()).min(last_column);
     let query = own_row.map(|_| node.queries.start);

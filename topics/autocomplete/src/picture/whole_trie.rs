@@ -16,6 +16,7 @@ const PATHS: u32 = 40;
 const LETTERS: usize = 8;
 /// The distance of the first letters from the root, as a share of the fan's radius.
 const FIRST_RING: f32 = 0.36;
+/// The fan's opening angle, as a share of a full turn.
 const OPENING_TURNS: f32 = 0.42;
 const NODE_RADIUS: Em = Em(0.95);
 const DOT_RADIUS: Em = Em(0.16);
@@ -25,8 +26,10 @@ pub fn draw(sketch: &mut Sketch, area: Area, moment: &Moment<Service>) -> Note {
     let trie = &moment.after.trie;
     let visits = Visits::of(moment);
     let radius = NODE_RADIUS * sketch.em;
-    let fan = area.split_top(2.0 * radius).1;
+    let (_, fan) = area.split_top(2.0 * radius);
     let all = trie.queries().len().max(1) as u32;
+
+    // A query's index in the sorted list gives the angle. `reach` is 0 at the root, 1 at the rim.
     let point = |query: f32, reach: f32| {
         let unit =
             Point::new(0.0, 0.0).on_circle(reach, 0.5 + OPENING_TURNS * (0.5 - query / all as f32));
@@ -34,6 +37,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, moment: &Moment<Service>) -> Note {
     };
     let depth = |node: u32| trie.prefix(node).chars().count().min(LETTERS);
     let ring = |index: usize| FIRST_RING + (1.0 - FIRST_RING) * index as f32 / LETTERS as f32;
+    // A node is drawn in the middle of its queries, on the ring for its depth.
     let at = |node: u32| {
         let queries = trie.node(node).queries;
         point(
@@ -42,6 +46,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, moment: &Moment<Service>) -> Note {
         )
     };
 
+    // Tint the wedge of the subtree that the walk has reached. Its rim is drawn in eight segments.
     let reached = visits.walked.last().copied();
     let below = trie.node(reached.unwrap_or(ROOT)).queries;
     let rim =
@@ -63,6 +68,8 @@ pub fn draw(sketch: &mut Sketch, area: Area, moment: &Moment<Service>) -> Note {
         Text::name(&format!("a trie of {}", count(trie.nodes().len().saturating_sub(1), "node"))),
         Place::above(at(ROOT).up(radius / 2.0)),
     );
+
+    // Highlight the node that the walk has reached.
     let Some(node) = reached else { return (Text::note("Every lookup starts at the root."), None) };
     let disc = Area::of_disc(at(node), radius);
     let look = Look::Solid(WALKED);
@@ -71,13 +78,8 @@ pub fn draw(sketch: &mut Sketch, area: Area, moment: &Moment<Service>) -> Note {
     sketch.label(Text::name(trie.label(node)).ink(look.text()), Place::at(at(node)));
     let prefix = quoted(trie.prefix(node));
     if !trie.design.has_lists {
-        return (
-            Text::note(&format!(
-                "It searches {} below {prefix}.",
-                count(visits.searched.len(), "node")
-            )),
-            Some(rim(4)),
-        );
+        let nodes = count(visits.searched.len(), "node");
+        return (Text::note(&format!("It searches {nodes} below {prefix}.")), Some(rim(4)));
     }
 
     let card = Area::around(at(node).moved(2.5 * radius, radius), 2.6 * radius, 3.4 * radius);
@@ -94,6 +96,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, moment: &Moment<Service>) -> Note {
     (Text::note(&format!("{prefix} has its list, so none of this is read.")), Some(rim(4)))
 }
 
+/// Draws the paths of an evenly spaced sample of the queries. `at` gives a node's position.
 fn draw_branches(
     sketch: &mut Sketch,
     service: &Service,
@@ -106,11 +109,10 @@ fn draw_branches(
     while let Some(parent) = open.pop() {
         for child in trie.children(parent) {
             let queries = trie.node(child).queries;
-            if queries.start.next_multiple_of(stride) < queries.end
-                && trie.prefix(parent).chars().count() < LETTERS
-            {
+            let has_sampled_query = queries.start.next_multiple_of(stride) < queries.end;
+            if has_sampled_query && trie.prefix(parent).chars().count() < LETTERS {
                 let (ink, width) =
-                    visits.colour(child).map_or((Token::Line, THIN), |it| (it, MEDIUM));
+                    visits.colour(child).map_or((Token::Line, THIN), |colour| (colour, MEDIUM));
                 sketch.line(at(parent), at(child), Style::line(ink, width));
                 sketch.circle(at(child), DOT_RADIUS * sketch.em, Style::filled(ink));
                 open.push(child);

@@ -1,4 +1,8 @@
-//! A search box and the service behind it, told step by step.
+//! The simulation: a search box and the service behind it.
+//!
+//! Each action runs the model at once and records a `Story`: a list of steps, each with a duration
+//! and perhaps a caption, which the steps kit plays back. `story.tell` appends one step, with the
+//! service's state at that moment.
 
 mod network;
 mod sharding;
@@ -46,8 +50,8 @@ explainer::checks! {
 /// The most characters in a query and in the search box.
 pub const LONGEST_TEXT: usize = 60;
 
-/// Something large that never changes. It follows from the settings and the data, so a digest
-/// leaves it out.
+/// A large, immutable value that copies of the state share. It follows from the settings and the
+/// data, so the state's hash leaves it out.
 pub struct Built<T>(Rc<T>);
 
 impl<T> Built<T> {
@@ -170,10 +174,12 @@ impl Simulation for Service {
 
     /// Each keystroke is a story of its own, so that the cost of a story is that of one keystroke.
     fn work(&mut self, story: &mut Story<Service>) {
-        match &self.stage {
-            Stage::Network(_) => self.tick(story),
-            _ if !self.to_type.is_empty() => self.type_next(story),
-            _ => self.pass_day(story),
+        if matches!(self.stage, Stage::Network(_)) {
+            self.tick(story);
+        } else if !self.to_type.is_empty() {
+            self.type_next(story);
+        } else {
+            self.pass_day(story);
         }
     }
 

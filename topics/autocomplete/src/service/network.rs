@@ -22,7 +22,7 @@ const MOST_KEYS_KEPT: usize = 30;
 pub struct Network {
     pub client: Client,
     pub now_ms: u32,
-    /// The latest keystrokes, each with the last letter of the text after it.
+    /// The latest keystrokes: the time in ms, and the letter that the text then ended with.
     pub keys: Vec<(u32, char)>,
     pub is_next_slow: bool,
     seed: u64,
@@ -44,11 +44,11 @@ impl Network {
         self.keys.push((self.now_ms, text.chars().last().unwrap_or(' ')));
     }
 
+    /// An estimate of the playing time until all is answered, with `letters` still to be typed.
     pub(super) fn time_left(&self, letters: u32) -> Micros {
         let is_sending = letters > 0 || self.client.waiting.is_some();
-        let trip = SHORTEST_TRIP_MS
-            + JITTER_TICKS * TICK_MS
-            + if self.is_next_slow { HOLD_UP_MS } else { 0 };
+        let hold_up = if self.is_next_slow { HOLD_UP_MS } else { 0 };
+        let trip = SHORTEST_TRIP_MS + JITTER_TICKS * TICK_MS + hold_up;
         let to_send =
             if is_sending { letters * TYPING_GAP_MS + self.client.debounce + trip } else { 0 };
         let under_way =
@@ -83,7 +83,7 @@ impl Service {
         Ok(())
     }
 
-    /// Tells the next thing that is due, or lets a tick pass.
+    /// Handles one event that is due (a request, a response or a keystroke), or lets a tick pass.
     pub(super) fn tick(&mut self, story: &mut Story<Service>) {
         let Stage::Network(network) = &mut self.stage else { return };
         let is_typing = !self.to_type.is_empty();
@@ -94,7 +94,7 @@ impl Service {
                 free_step(Detail::Ask).lasting(MS).saying(head, "The request is on its way."),
             );
         } else if let Some(request) = network.client.receive(network.now_ms) {
-            self.tell_arrival(&request, story);
+            self.handle_arrival(&request, story);
         } else if is_typing
             && network.keys.last().is_none_or(|(at, _)| at + TYPING_GAP_MS <= network.now_ms)
         {
@@ -106,7 +106,7 @@ impl Service {
         }
     }
 
-    fn tell_arrival(&mut self, request: &Request, story: &mut Story<Service>) {
+    fn handle_arrival(&mut self, request: &Request, story: &mut Story<Service>) {
         let head = format!("The response for “{}” arrives", request.text);
         let (text, tone) = match request.arrival {
             Some(Arrival::Dropped) => {

@@ -1,4 +1,4 @@
-//! Keystrokes that go to shards.
+//! The stage with shards: which shards a keystroke asks, and how the load of all searches spreads.
 
 use super::{Built, Detail, Service, Stage, free_step};
 use crate::model::{Contents, Shards, Trie};
@@ -8,6 +8,7 @@ use explainer::words::{count, percent_number};
 use sim::SECOND;
 use steps::{Step, Story, Touch};
 
+/// A shard may get this many times an even share before `Invariant::Even` is violated.
 const TOLERATED_SKEW: f64 = 1.5;
 
 /// The searches that begin with one letter.
@@ -17,10 +18,36 @@ pub struct Initial {
     pub searches_by_shard: Vec<u64>,
 }
 
+impl Initial {
+    /// Counts the searches below `node`, which is a child of the root of `whole`.
+    fn of(whole: &Trie, node: u32, shards: &Shards) -> Option<Initial> {
+        let letter = whole.label(node).chars().next()?;
+        let searches_by_shard = match &shards.contents {
+            Contents::Tries(tries) => {
+                tries.iter().map(|trie| searches_starting_with(trie, letter)).collect()
+            }
+            Contents::Lists { .. } => {
+                let below = whole.node(node).queries;
+                let queries = whole.queries().get(below.start as usize..below.end as usize)?;
+                shards.requests(queries).into_iter().map(|requests| requests as u64).collect()
+            }
+        };
+        Some(Initial { letter, searches_by_shard })
+    }
+}
+
+fn searches_starting_with(trie: &Trie, letter: char) -> u64 {
+    let queries = trie.queries();
+    let first = queries.partition_point(|query| query.text.chars().next() < Some(letter));
+    let matching = queries.iter().skip(first).take_while(|query| query.text.starts_with(letter));
+    matching.map(|query| query.count).sum()
+}
+
 #[derive(Clone, Hash)]
 pub struct Sharding {
     pub shards: Built<Shards>,
     pub initials: Built<Vec<Initial>>,
+    /// Each shard's share of all keystrokes.
     pub loads: Built<Vec<f64>>,
     pub is_replayed: bool,
 }
@@ -28,31 +55,7 @@ pub struct Sharding {
 impl Sharding {
     pub(super) fn new(whole: &Trie, settings: &Settings) -> Sharding {
         let shards = Shards::new(whole, settings.shards, settings.split);
-        let initial = |node: u32| {
-            let letter = whole.label(node).chars().next()?;
-            let searches = |trie: &Trie| {
-                let from = trie
-                    .queries()
-                    .partition_point(|query| query.text.chars().next() < Some(letter));
-                let same = trie
-                    .queries()
-                    .iter()
-                    .skip(from)
-                    .take_while(|query| query.text.starts_with(letter));
-                same.map(|query| query.count).sum()
-            };
-
-            let searches_by_shard = match &shards.contents {
-                Contents::Tries(tries) => tries.iter().map(searches).collect(),
-                Contents::Lists { .. } => {
-                    let below = whole.node(node).queries;
-                    let queries = whole.queries().get(below.start as usize..below.end as usize)?;
-                    shards.requests(queries).into_iter().map(|requests| requests as u64).collect()
-                }
-            };
-            Some(Initial { letter, searches_by_shard })
-        };
-
+        let initial = |node: u32| Initial::of(whole, node, &shards);
         let initials = Built::new(whole.children(crate::model::ROOT).filter_map(initial).collect());
         Sharding {
             initials,
@@ -88,6 +91,7 @@ impl Service {
         );
     }
 
+    /// Sends the keystrokes of all searches to the shards, and checks that the load is even.
     pub fn replay(&mut self, story: &mut Story<Service>) -> Result<(), String> {
         let Stage::Shards(sharding) = &mut self.stage else {
             return Err("a replay needs shards; set “Picture” to “Shards”".into());
@@ -98,6 +102,7 @@ impl Service {
         let is_alike =
             sharding.loads.len() > 1 && sharding.loads.iter().all(|other| *other == load);
         let who = if is_alike { "Every shard".into() } else { format!("Shard {}", shard + 1) };
+
         self.text = String::new();
         self.to_type = String::new();
         self.suggestions = None;

@@ -47,6 +47,7 @@ impl Log {
         let query = |id: &u32| Query { text: all.text(*id).into(), count: all.count(*id) };
         let daily: Vec<_> = all.ranking().iter().take(MOST_LOGGED).map(query).collect();
         let trend = daily.iter().find(|query| query.text == crate::sample::TREND).or(daily.last());
+        // The scores start as if `DAYS_BEFORE` ordinary days had passed.
         let score = |query: &Query| Query {
             text: query.text.clone(),
             count: (0..DAYS_BEFORE)
@@ -118,7 +119,7 @@ impl Service {
             self.trie = Built::new(Trie::new(&log.scores, self.trie.design));
         }
         let offered = self.trie.lookup(&log.first_letter(), Typos::default()).suggestions;
-        let is_suggested = offered.iter().any(|it| it.text == log.trend);
+        let is_suggested = offered.iter().any(|suggestion| suggestion.text == log.trend);
         let is_trending = TREND_DAYS.contains(&number);
         let searches = log.count_day(is_trending, self.settings.kept.0);
         let ends_with_rebuild = number.is_multiple_of(self.settings.rebuild_days);
@@ -135,16 +136,13 @@ impl Service {
             );
         }
 
-        let head = format!(
-            "Day {number}: “{}” is {}suggested",
-            log.trend,
-            if is_suggested { "" } else { "not " }
-        );
+        let negation = if is_suggested { "" } else { "not " };
+        let head = format!("Day {number}: “{}” is {negation}suggested", log.trend);
         let age = count(((number - 1) % self.settings.rebuild_days + 1) as usize, "day");
-        let text = format!(
-            "Searches for it today: {}. The trie has served for {age}.",
-            grouped(searches as i64)
-        );
+        let searches = grouped(searches as i64);
+        let text = format!("Searches for it today: {searches}. The trie has served for {age}.");
+
+        // Look up the text in the box again, since the trie may be new.
         self.lookup = Built::new(self.trie.lookup(&self.prefix(), Typos::default()));
         self.suggestions = Some(self.lookup.suggestions.clone());
         let step = steps::Step::new(steps::Touch::Visited, Detail::Walk)

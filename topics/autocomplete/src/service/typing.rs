@@ -8,6 +8,7 @@ use explainer::words::{count, no_such};
 use sim::{MS, Micros};
 use steps::{Step, Story, Touch};
 
+/// A lookup that visits more nodes violates `Invariant::Quick`.
 const MOST_VISITS: usize = 100;
 /// More nodes than this are visited in batches.
 const MOST_STEPS: usize = 10;
@@ -21,15 +22,16 @@ fn check(text: &str) -> Result<(), String> {
             "the search box holds at most {LONGEST_TEXT} characters; use a shorter text"
         ));
     }
-    match text.contains(char::is_control) {
-        true => {
-            Err("the search box takes one line; leave out tabs and other control characters".into())
-        }
-        false => Ok(()),
+    if text.contains(char::is_control) {
+        return Err(
+            "the search box takes one line; leave out tabs and other control characters".into()
+        );
     }
+    Ok(())
 }
 
 impl Service {
+    /// Replaces `deleted` characters at `position` with `inserted`. The search box is field 1.
     pub fn edit(
         &mut self,
         field: u32,
@@ -50,13 +52,10 @@ impl Service {
             ));
         }
 
-        let edited = self
-            .text
-            .chars()
-            .take(position)
-            .chain(inserted.chars())
-            .chain(self.text.chars().skip(end));
-        self.paste(&edited.into_iter().collect::<String>(), story)
+        let before = self.text.chars().take(position);
+        let after = self.text.chars().skip(end);
+        let edited: String = before.chain(inserted.chars()).chain(after).collect();
+        self.paste(&edited, story)
     }
 
     pub fn paste(&mut self, text: &str, story: &mut Story<Service>) -> Result<(), String> {
@@ -104,18 +103,20 @@ impl Service {
             _ => self.trie.lookup(&prefix, self.settings.allowed_typos()),
         });
         story.tell(self, step.saying(head, "Each keystroke starts a new lookup."));
+        if prefix.is_empty() {
+            return;
+        }
         match self.stage {
-            _ if prefix.is_empty() => {}
             Stage::Shards(_) => self.ask_shards(story),
-            Stage::Table => self.tell_scan(story),
-            _ => self.tell_lookup(story),
+            Stage::Table => self.scan_table(story),
+            _ => self.record_lookup(story),
         }
     }
 
-    fn tell_scan(&mut self, story: &mut Story<Service>) {
+    fn scan_table(&mut self, story: &mut Story<Service>) {
         let prefix = self.prefix();
         let mut best = Vec::new();
-        self.tell_visits(self.trie.queries().len(), Detail::Search, SEARCH_TIME, story);
+        self.record_visits(self.trie.queries().len(), Detail::Search, SEARCH_TIME, story);
         for query in self.trie.queries().iter().filter(|query| query.text.starts_with(&prefix)) {
             best.push(Suggestion { text: query.text.clone(), count: query.count, typos: 0 });
             Suggestion::keep_best(&mut best, self.settings.top);
@@ -128,11 +129,11 @@ impl Service {
         );
     }
 
-    fn tell_lookup(&mut self, story: &mut Story<Service>) {
+    fn record_lookup(&mut self, story: &mut Story<Service>) {
         let lookup = self.lookup.clone();
         let prefix = self.prefix();
-        self.tell_visits(lookup.walked.len(), Detail::Walk, WALK_TIME, story);
-        self.tell_visits(lookup.searched.len(), Detail::Search, SEARCH_TIME, story);
+        self.record_visits(lookup.walked.len(), Detail::Walk, WALK_TIME, story);
+        self.record_visits(lookup.searched.len(), Detail::Search, SEARCH_TIME, story);
         if matches!(self.stage, Stage::Trie)
             && lookup.walked.len() + lookup.searched.len() > MOST_VISITS
         {
@@ -157,7 +158,14 @@ impl Service {
         story.tell(self, free_step(Detail::Answer).saying(head, how).in_tone(tone));
     }
 
-    fn tell_visits(&self, nodes: usize, detail: Detail, time: Micros, story: &mut Story<Service>) {
+    /// Records the visits of `nodes` nodes as a few equal steps, which together last `time`.
+    fn record_visits(
+        &self,
+        nodes: usize,
+        detail: Detail,
+        time: Micros,
+        story: &mut Story<Service>,
+    ) {
         let steps = nodes.min(MOST_STEPS);
         for step in 0..steps {
             let batch = nodes * (step + 1) / steps - nodes * step / steps;
