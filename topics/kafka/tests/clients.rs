@@ -3,9 +3,11 @@
 
 use super::runs;
 use crate::client::Client;
+use crate::import::IMPORTS;
 use crate::settings::{Acks, AssignorChoice, Commit, OffsetReset, Setting};
 use crate::{ENTRY, REGISTRATION, Settings, World, faults};
 use explainer::faults::Instruction;
+use explainer::own_data::Fit;
 use explainer::settings::{Choice, Value as _};
 use explainer::{Actions, Player, SettingRules, SettingsSchema, Simulation};
 use failure_search::{Report, Search};
@@ -21,12 +23,11 @@ fn defaults_of(client: Client) -> Settings {
     settings
 }
 
+/// Each client with its word in links.
 fn known_clients() -> impl Iterator<Item = (&'static str, Client)> {
-    let all = Client::OPTIONS
-        .iter()
-        .zip(0..)
-        .map(|((word, _), index)| (*word, Client::from_integer(index)));
-    all.filter(|(_, client)| *client != Client::Unknown)
+    let words = Client::OPTIONS.iter().map(|(word, _)| *word);
+    let clients = words.zip((0..).map(Client::from_integer));
+    clients.filter(|(_, client)| *client != Client::Unknown)
 }
 
 /// How a library commits, and how often if it has a timer.
@@ -36,10 +37,12 @@ fn recorded_commits(client: Client, real: &Value) -> (Commit, Option<&str>) {
     match text("enable.auto.commit") {
         Some("false") if text("ack-mode") == Some("BATCH") => (Commit::AfterBatch, None),
         Some("false") => (Commit::Periodic, text("commit.interval.ms")),
-        _ if interval == Some("null") => (Commit::AfterBatch, None),
-        // sarama commits only what the application has marked.
-        _ if client == Client::Sarama => (Commit::Periodic, interval),
-        _ => (Commit::Auto, interval),
+        _ => match (interval, client) {
+            (Some("null"), _) => (Commit::AfterBatch, None),
+            // sarama commits only what the application has marked.
+            (_, Client::Sarama) => (Commit::Periodic, interval),
+            _ => (Commit::Auto, interval),
+        },
     }
 }
 
@@ -52,7 +55,8 @@ fn recorded_assignor(real: &Value) -> AssignorChoice {
         ("cooperative", AssignorChoice::CooperativeSticky),
         ("streams", AssignorChoice::CooperativeSticky),
     ];
-    names.into_iter().find(|(name, _)| first.contains(name)).unwrap().1
+    let (_, assignor) = names.into_iter().find(|(name, _)| first.contains(name)).unwrap();
+    assignor
 }
 
 #[test]
@@ -64,11 +68,9 @@ fn the_defaults_are_the_recorded_ones() {
         let number = |name: &str| real.text(name).parse::<u64>().unwrap();
         let version = client.release().rsplit(' ').next().unwrap();
         assert!(real.text("version").starts_with(&format!("{version}.")), "{word}");
-        assert_eq!(
-            ours.acks,
-            if real.text("acks") == "1" { Acks::Leader } else { Acks::All },
-            "{word}"
-        );
+
+        let real_acks = if real.text("acks") == "1" { Acks::Leader } else { Acks::All };
+        assert_eq!(ours.acks, real_acks, "{word}");
         assert_eq!(ours.idempotent.to_string(), real.text("enable.idempotence"), "{word}");
         assert_eq!(
             ours.reset == OffsetReset::Earliest,
@@ -76,13 +78,15 @@ fn the_defaults_are_the_recorded_ones() {
             "{word}"
         );
         assert_eq!(ours.assignor, recorded_assignor(real), "{word}");
+
         let interval = ours.commit.has_timer().then(|| ours.commit_interval.0.to_string());
         assert_eq!((ours.commit, interval.as_deref()), recorded_commits(client, real), "{word}");
+
         let limit =
             if client.has_poll_limit() { "max.poll.interval.ms" } else { "rebalance.timeout.ms" };
         assert_eq!(
             [ours.session_timeout, ours.heartbeat_interval, ours.max_poll_interval]
-                .map(|it| 1_000 * it.0),
+                .map(|seconds| 1_000 * seconds.0),
             ["session.timeout.ms", "heartbeat.interval.ms", limit].map(number),
             "{word}"
         );
@@ -110,6 +114,7 @@ fn the_recorded_incidents_happen_in_the_model() {
             world.act(*at, action).unwrap();
         }
         world.advance(60 * sim::SECOND);
+
         let stats = &world.observer.stats;
         let ours = [
             ("evictions", world.observer.stats.evictions.into()),
@@ -129,6 +134,7 @@ fn the_recorded_incidents_happen_in_the_model() {
     );
 }
 
+/// The run that the page shows for a paste.
 fn run_of(paste: &str) -> Box<dyn Player> {
     let (run, complaints) = (ENTRY.open)(&errors::run_of(&REGISTRATION, paste).expect(paste));
     assert_eq!(complaints, [], "{paste}");
@@ -149,30 +155,33 @@ fn verdicts(report: &Report) -> Vec<&'static str> {
     report.findings.iter().map(word).collect()
 }
 
-/// The cases of `configurations.txt`: what is taken, the verdicts, and the paste.
-fn configurations() -> Vec<(String, String, String)> {
-    let case = |text: &str| {
+/// A case of `configurations.txt`. It begins with a line `== settings | verdicts`, and the paste
+/// follows.
+#[derive(Clone)]
+struct Configuration {
+    /// The settings that the import should take, as the query of a link.
+    settings: String,
+    verdicts: String,
+    paste: String,
+}
+
+fn configurations() -> Vec<Configuration> {
+    let parse = |text: &str| {
         let (head, paste) = text.split_once('\n').unwrap();
-        let (taken, verdicts) = head.split_once(" | ").unwrap();
-        (taken.into(), verdicts.into(), paste.into())
+        let (settings, verdicts) = head.split_once(" | ").unwrap();
+        Configuration { settings: settings.into(), verdicts: verdicts.into(), paste: paste.into() }
     };
-    files::read(&REGISTRATION, "tests/configurations.txt")
-        .split("\n== ")
-        .skip(1)
-        .map(case)
-        .collect()
+    let file = files::read(&REGISTRATION, "tests/configurations.txt");
+    file.split("\n== ").skip(1).map(parse).collect()
 }
 
 #[test]
 fn each_client_is_detected_and_read_in_its_own_spelling() {
     let mut wrong = Vec::new();
-    for (expected, _, paste) in configurations() {
+    for Configuration { settings: expected, paste, .. } in configurations() {
         let taken = errors::taken(&REGISTRATION, &paste);
-        if taken != expected
-            || crate::import::IMPORTS
-                .iter()
-                .all(|it| (it.fit)(&paste) == explainer::own_data::Fit::No)
-        {
+        let is_offered = IMPORTS.iter().any(|import| (import.fit)(&paste) != Fit::No);
+        if taken != expected || !is_offered {
             wrong.push(format!("{paste}takes {taken}, not {expected}, or is not offered"));
         }
     }
@@ -180,9 +189,9 @@ fn each_client_is_detected_and_read_in_its_own_spelling() {
 }
 
 #[test]
-fn no_configuration_gets_a_false_all_clear() {
+fn the_search_gives_each_configuration_its_expected_verdicts() {
     let mut wrong = Vec::new();
-    for (_, expected, paste) in testkit::tier::sample(configurations()) {
+    for Configuration { verdicts: expected, paste, .. } in testkit::tier::sample(configurations()) {
         let mut search = search_of(&paste);
         search.find_counterexamples();
         let found = verdicts(&search.report()).join(" ");
@@ -202,12 +211,12 @@ fn two_replicas_get_a_third_before_a_minimum_of_two() {
     };
     assert!(remedy.settings.contains(&Setting::ReplicationFactor.to(3)), "{remedy:?}");
     let first = &remedy.recipe.as_ref().unwrap().instructions[0];
-    assert!(
-        matches!(first, Instruction::Manual { text, .. } if text.starts_with("First give each partition 3 replicas"))
-    );
+    let Instruction::Manual { text, .. } = first else { panic!("{first:?}") };
+    assert!(text.starts_with("First give each partition 3 replicas"));
 }
 
-/// A remedy's lines, pasted again, must give its settings. A comment that tells of code is not
+/// A remedy's lines, pasted again, must give its settings. Commits are left out, because their
+/// lines describe code in comments, which the import does not read.
 /// read.
 #[test]
 fn the_lines_of_a_remedy_are_in_the_clients_spelling() {
@@ -217,14 +226,18 @@ fn the_lines_of_a_remedy_are_in_the_clients_spelling() {
             "kafka?client={word}&acks=1&idempotent=off&reset=latest&unclean=on&commit=before&t=0"
         ));
         let guarantees = faults::plan(&*run).unwrap().guarantees;
-        for remedy in guarantees.iter().flat_map(|it| &it.remedies) {
+        for remedy in guarantees.iter().flat_map(|guarantee| &guarantee.remedies) {
             let lines = &remedy.recipe.as_ref().expect(&remedy.name).snippets().join("\n");
             let taken = errors::taken(&REGISTRATION, lines);
             for spec in Settings::SCHEMA.iter().filter(|spec| is_plain(spec.key)) {
+                // franz-go is idempotent unless an option is given, so no line can say that.
                 let is_default = spec.is(Setting::Idempotent) && client == Client::FranzGo;
-                if let Some(value) = spec.value_in(&remedy.settings).filter(|_| !is_default) {
-                    let part = format!("{}={}", spec.key, spec.write(value));
-                    assert!(taken.split('&').any(|it| it == part), "{word}: {lines} gives {taken}");
+                if !is_default && let Some(value) = spec.value_in(&remedy.settings) {
+                    let expected = format!("{}={}", spec.key, spec.write(value));
+                    assert!(
+                        taken.split('&').any(|part| part == expected),
+                        "{word}: {lines} gives {taken}"
+                    );
                 }
             }
         }
@@ -238,7 +251,10 @@ fn an_unknown_error_of_a_known_client_is_no_configuration() {
 
 #[test]
 fn kafkajs_loses_its_session_to_a_slow_handler() {
-    let log = r#"{"level":"ERROR","logger":"kafkajs","error":"The coordinator is not aware of this member"}"#;
+    let log = concat!(
+        r#"{"level":"ERROR","logger":"kafkajs","#,
+        r#""error":"The coordinator is not aware of this member"}"#
+    );
     for paste in [log, "kafka.consumer({ groupId: 'a', sessionTimeout: 20000 })"] {
         assert!(
             errors::produces(&REGISTRATION, paste, "KafkaJS sends no heartbeats meanwhile"),

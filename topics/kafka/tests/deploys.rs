@@ -1,4 +1,7 @@
 //! What a deploy costs, compared with what follows from the protocols' timers.
+//!
+//! A deploy replaces the consumers one by one. A rolling deploy restarts each, and a surge starts
+//! the new one before it stops the old. A pause is a period in which nobody reads a partition.
 
 use super::same_numbers::texts;
 use crate::picture::tests::world;
@@ -13,18 +16,19 @@ const ASSIGNORS: [&str; 3] = ["range", "cooperative-sticky", "uniform"];
 pub const QUICK_GROUP: &[(&str, &str)] =
     &[("partitions", "12"), ("consumers", "4"), ("process", "5"), ("net", "1")];
 
+/// A run of `QUICK_GROUP` with further settings, after a whole deploy.
 fn deployed(settings: &[(&str, &str)]) -> World {
     let run = world(&[QUICK_GROUP, settings].concat(), &[(2.0, Action::Deploy)], 300.0);
     assert!(run.deploy.ended.is_some(), "{settings:?}");
     run
 }
 
-/// The words of the main picture, and those of the strip under the play bar.
+/// The texts of the main picture, and those of the strip under the play bar.
 pub fn stage_and_strip(run: &World) -> [String; 2] {
-    words_with_parts(run, Parts::first(World::PARTS))
+    texts_with_parts(run, Parts::first(World::PARTS))
 }
 
-fn words_with_parts(run: &World, parts: Parts) -> [String; 2] {
+fn texts_with_parts(run: &World, parts: Parts) -> [String; 2] {
     let stage = View { parts, ..View::sized(838.0, 460.0) };
     let strip = View {
         gutters: Some(Gutters { left: 122.0, right: 78.0 }),
@@ -44,9 +48,10 @@ fn words_with_parts(run: &World, parts: Parts) -> [String; 2] {
 fn each_stop_of_an_eager_group_is_a_rebalance() {
     let run = deployed(&[("net", "250")]);
     assert!(
-        run.observer.rebalances.iter().any(|it| !it.follow_ups.is_empty()),
+        run.observer.rebalances.iter().any(|rebalance| !rebalance.follow_ups.is_empty()),
         "no rebalances overlap"
     );
+
     let stops =
         run.partitions().map(|partition| partition.history.each_pause(0, run.now).count()).max();
     assert_eq!(Some(run.observer.rebalances_since(0) as usize), stops);
@@ -79,10 +84,9 @@ fn static_members_pause_each_partition_for_one_restart() {
     for assignor in ASSIGNORS {
         let run = deployed(&[("assignor", assignor), ("static", "on"), ("restart", "20")]);
         let pauses = run.pauses(0, run.now);
-        assert_eq!(
-            (pauses.longest / SECOND, pauses.total / SECOND, run.observer.rebalances_since(0)),
-            (20, 12 * 20, 0)
-        );
+        assert_eq!(pauses.longest / SECOND, 20);
+        assert_eq!(pauses.total / SECOND, 12 * 20);
+        assert_eq!(run.observer.rebalances_since(0), 0);
     }
 }
 
@@ -92,24 +96,17 @@ fn a_surge_keeps_all_capacity_and_replaces_every_consumer() {
     {
         let mut run =
             world(&[QUICK_GROUP, &[("surge", surge)]].concat(), &[(2.0, Action::Deploy)], 2.0);
-        let mut counts = Vec::new();
+        let mut running_counts = Vec::new();
         for tenth in 20..600 {
             run.advance(tenth * 100 * MS);
-            counts.push(run.shares().len());
+            running_counts.push(run.shares().len());
         }
-        assert_eq!(
-            (counts.iter().min(), counts.iter().max()),
-            (Some(&fewest), Some(&most)),
-            "{surge}"
-        );
-        assert_eq!(
-            run.consumers()
-                .iter()
-                .filter(|it| it.is_running())
-                .map(|it| it.id.index())
-                .collect::<Vec<_>>(),
-            running
-        );
+
+        assert_eq!(running_counts.iter().min(), Some(&fewest), "{surge}");
+        assert_eq!(running_counts.iter().max(), Some(&most), "{surge}");
+        let at_end = run.consumers().iter().filter(|consumer| consumer.is_running());
+        let indices: Vec<_> = at_end.map(|consumer| consumer.id.index()).collect();
+        assert_eq!(indices, running);
     }
 }
 
@@ -124,6 +121,7 @@ fn a_surge_of_static_members_waits_for_their_sessions() {
 #[test]
 fn the_remedy_for_the_main_wait_shortens_the_pause() {
     let slow_batches = [("rate", "40"), ("process", "150"), ("batch", "100"), ("keys", "1000")];
+    // The settings that cause a wait, that wait, and the setting that shortens it.
     let cases = [
         (&[("heartbeat", "10")][..], Wait::Heartbeat, ("heartbeat", "1")),
         (&slow_batches, Wait::Batch, ("batch", "1")),
@@ -140,6 +138,7 @@ fn the_remedy_for_the_main_wait_shortens_the_pause() {
             let before = run.pauses(0, run.now).longest;
             assert_eq!(waits.main(), wait, "{settings:?}: {}", waits.listed());
             assert_eq!(waits.0.iter().map(|(_, time)| time).sum::<u64>(), before);
+
             // With KIP-848, the broker sets the interval.
             if (assignor, wait) != ("uniform", Wait::Heartbeat) {
                 let mended = deployed(&[&settings[..], &[remedy]].concat());
@@ -150,7 +149,7 @@ fn the_remedy_for_the_main_wait_shortens_the_pause() {
     }
 }
 
-/// The note under three deploys says so.
+/// The note under the picture of three deploys claims this.
 #[test]
 fn the_newer_protocols_beat_eager_when_members_are_slow() {
     let [eager, cooperative, modern] = ASSIGNORS.map(|assignor| {
@@ -162,40 +161,39 @@ fn the_newer_protocols_beat_eager_when_members_are_slow() {
 
 #[test]
 fn three_deploys_explain_their_pauses_and_name_the_run_of_the_strip() {
-    for (fixed, surge, name) in
+    for (is_static, surge, name) in
         [("off", "off", "Rolling"), ("on", "off", "Static"), ("on", "on", "Static surge")]
     {
-        let run = deployed(&[("beside", "deploys"), ("static", fixed), ("surge", surge)]);
+        let run = deployed(&[("beside", "deploys"), ("static", is_static), ("surge", surge)]);
         let [stage, strip] = stage_and_strip(&run);
         assert!(
             stage.contains("Lower heartbeat.interval") && stage.contains("4.0 s for the restart"),
             "{stage}"
         );
         assert!(strip.contains(name), "{strip}");
-        assert!(run.readouts().iter().any(|it| it.key == "longest" && it.label.contains(name)));
+        assert!(
+            run.readouts()
+                .iter()
+                .any(|readout| readout.key == "longest" && readout.label.contains(name))
+        );
     }
 }
 
 #[test]
 fn a_brief_pause_is_in_milliseconds() {
     let run = deployed(&[]);
-    let label = run.readouts().into_iter().find(|it| it.key == "stopped").expect("a readout").label;
+    let stopped = run.readouts().into_iter().find(|readout| readout.key == "stopped");
+    let label = stopped.expect("a readout").label;
     assert!(label.ends_with(" ms"), "{label}");
-    assert!(!run.observer.events.iter().any(|it| it.text.contains(" 0.0 s")));
+    assert!(!run.observer.events.iter().any(|event| event.text.contains(" 0.0 s")));
 }
 
 #[test]
 fn the_readers_are_drawn_once() {
     let run = deployed(&[]);
     for parts in [&[][..], &["readers"]] {
-        assert_eq!(
-            words_with_parts(&run, Parts::named(World::PARTS, parts))
-                .concat()
-                .matches("Who reads")
-                .count(),
-            1,
-            "{parts:?}"
-        );
+        let all = texts_with_parts(&run, Parts::named(World::PARTS, parts)).concat();
+        assert_eq!(all.matches("Who reads").count(), 1, "{parts:?}");
     }
 }
 
@@ -216,6 +214,7 @@ fn a_restart_is_said_to_outlast_the_session_if_static_members_rebalance() {
                 &[(2.0, Action::Deploy)],
                 21.0,
             );
+
             // At the first moment, the first consumer is not back yet from a long restart.
             for at in [21 * SECOND, 150 * SECOND] {
                 run.advance(at);
@@ -243,7 +242,9 @@ fn three_long_deploys_are_unfinished_until_the_run_ends() {
     for (at, unfinished) in [(100 * SECOND, 3), (player.end(), 0)] {
         player.seek(at);
         let stage = texts(&player.scene(&View::sized(838.0, 460.0))).join(" ");
-        let labels = player.readouts().into_iter().map(|it| it.label).collect::<Vec<_>>().join(" ");
+        let labels: Vec<_> = player.readouts().into_iter().map(|readout| readout.label).collect();
+        let labels = labels.join(" ");
+
         assert_eq!(stage.matches("unfinished: 1 of 12").count(), unfinished, "{stage}");
         assert_eq!(stage.matches("24 rebalances").count(), 3 - unfinished, "{stage}");
         assert_eq!(labels.matches("unfinished").count(), 2 * unfinished, "{labels}");
@@ -257,9 +258,9 @@ fn a_low_picture_of_three_deploys_has_results_and_advice_but_no_lanes() {
         [(620.0, 190.0, false), (420.0, 190.0, false), (358.0, 480.0, true)]
     {
         let scene = run.scene(run.now, &View::sized(width, height), &mut ());
-        let words = texts(&scene).join(" ");
-        assert_eq!(words.matches("longest pause").count(), 3, "{words}");
-        assert!(words.contains("heartbeat.interval") && words.contains("Start faster"), "{words}");
+        let all = texts(&scene).join(" ");
+        assert_eq!(all.matches("longest pause").count(), 3, "{all}");
+        assert!(all.contains("heartbeat.interval") && all.contains("Start faster"), "{all}");
         assert_eq!(scene.hits().next().is_some(), has_lanes, "{width} by {height}");
     }
 }

@@ -1,5 +1,9 @@
 //! Compares the assignors and the partitioner with results recorded from Kafka. The `source` field
 //! of each file in `tests/truth/` names the program that produced it.
+//!
+//! A file has *vectors*: histories of one group. Each *step* of a history has the topics, the
+//! members with what they own, and the assignment that Kafka has computed. A `Tp` is a topic's
+//! partition.
 
 use super::runs;
 use crate::model::assign::{Details, assign_with};
@@ -9,6 +13,7 @@ use crate::model::{Assignor, Member, Topic, Tp, assign};
 use serde_json::Value;
 use testkit::Json;
 
+/// Loads the recording `truth/kafka_<name>.json`.
 macro_rules! truth {
     ($name:literal) => {
         serde_json::from_str::<Value>(include_str!(concat!("truth/kafka_", $name, ".json")))
@@ -55,11 +60,12 @@ impl Step {
         step
     }
 
+    /// A topic's index, or one that does not exist for an unknown name.
     fn topic(&self, name: &str) -> u16 {
         self.topics
             .iter()
             .position(|topic| topic.name == name)
-            .map_or(u16::MAX, |place| place as u16)
+            .map_or(u16::MAX, |index| index as u16)
     }
 
     /// Reads a list of partitions such as `[["topic", 0], …]`.
@@ -87,8 +93,8 @@ impl Step {
         self.members.iter().map(of).collect()
     }
 
-    fn names(&self, places: &[u32]) -> Vec<&str> {
-        places.iter().map(|&place| self.members[place as usize].id.as_str()).collect()
+    fn member_ids(&self, indices: &[u32]) -> Vec<&str> {
+        indices.iter().map(|&index| self.members[index as usize].id.as_str()).collect()
     }
 }
 
@@ -106,6 +112,41 @@ fn without(all: &[Tp], others: &[Tp]) -> Vec<Tp> {
     all.iter().copied().filter(|tp| !others.contains(tp)).collect()
 }
 
+fn check_client_step(assignor: Assignor, value: &Value, label: &str) {
+    let step = Step::new(value);
+
+    // The assignors depend on the order of the members in Java's hash map.
+    let hashes: Vec<u32> = step.members.iter().map(|member| string_hash(&member.id)).collect();
+    let order: Vec<&str> = value.list_of::<&str>("hashMapOrder");
+    assert_eq!(step.member_ids(&hash_map_order(&hashes)), order, "{label}");
+
+    let assigned = assign(assignor, &step.topics, &step.members);
+    assert_eq!(assigned, step.by_member(&value["expected"]), "{label}");
+
+    // A removed member that rejoins still claims its old partitions. Passing the assignor each
+    // member's recorded join generation must not change the result.
+    let join_generation =
+        |member: &Value| Some(member.get("subscriptionGeneration")?.as_i64()? as i32);
+    let joined: Option<Vec<i32>> = value.list("members").iter().map(join_generation).collect();
+    if let Some(joined) = joined {
+        let details = Details { joined: Some(&joined), ..Details::default() };
+        assert_eq!(
+            assign_with(assignor, &step.topics, &step.members, details),
+            assigned,
+            "{label}"
+        );
+    }
+
+    if let Some(revoked) = value.get("revoked") {
+        let revoked = all_sorted(step.by_member(revoked));
+        let added = all_sorted(step.by_member(&value["added"]));
+        for (index, member) in step.members.iter().enumerate() {
+            assert_eq!(sorted(without(&member.owned, &assigned[index])), revoked[index]);
+            assert_eq!(sorted(without(&assigned[index], &member.owned)), added[index]);
+        }
+    }
+}
+
 /// Checks every recorded step of an assignor that runs in Kafka's clients. Returns the number of
 /// steps.
 fn check_client_assignor(file: &Value) -> usize {
@@ -113,45 +154,7 @@ fn check_client_assignor(file: &Value) -> usize {
     for vector in file.list("vectors") {
         let assignor = Assignor::by_word(vector.text("assignor")).expect("an assignor");
         for value in vector.list("steps") {
-            let step = Step::new(value);
-            let label = format!("{} {}", vector["seed"], value["event"]);
-            let hashes: Vec<u32> =
-                step.members.iter().map(|member| string_hash(&member.id)).collect();
-            let order: Vec<&str> = value.list_of::<&str>("hashMapOrder");
-            assert_eq!(step.names(&hash_map_order(&hashes)), order, "{label}");
-            let assigned = assign(assignor, &step.topics, &step.members);
-            assert_eq!(assigned, step.by_member(&value["expected"]), "{label}");
-            // A removed member that rejoins still claims its old partitions. Passing the assignor
-            // each member's recorded join generation must not change the result.
-            let joined = value
-                .list("members")
-                .iter()
-                .map(|member| member.get("subscriptionGeneration")?.as_i64());
-            if let Some(joined) = joined
-                .map(|joined| joined.map(|joined| joined as i32))
-                .collect::<Option<Vec<i32>>>()
-            {
-                let details = Details { joined: Some(&joined), ..Details::default() };
-                assert_eq!(
-                    assign_with(assignor, &step.topics, &step.members, details),
-                    assigned,
-                    "{label}"
-                );
-            }
-            if let Some(revoked) = value.get("revoked") {
-                let revoked = step.by_member(revoked);
-                let added = step.by_member(&value["added"]);
-                for (place, member) in step.members.iter().enumerate() {
-                    assert_eq!(
-                        sorted(without(&member.owned, &assigned[place])),
-                        sorted(revoked[place].clone())
-                    );
-                    assert_eq!(
-                        sorted(without(&assigned[place], &member.owned)),
-                        sorted(added[place].clone())
-                    );
-                }
-            }
+            check_client_step(assignor, value, &format!("{} {}", vector["seed"], value["event"]));
             steps += 1;
         }
     }
@@ -159,7 +162,7 @@ fn check_client_assignor(file: &Value) -> usize {
 }
 
 #[test]
-fn range() {
+fn the_range_assignor_agrees_with_kafka() {
     let steps = check_client_assignor(&truth!("client_range"));
     assert_eq!(steps, 34);
     runs::agrees(
@@ -169,7 +172,7 @@ fn range() {
 }
 
 #[test]
-fn roundrobin() {
+fn the_round_robin_assignor_agrees_with_kafka() {
     let steps = check_client_assignor(&truth!("client_roundrobin"));
     assert_eq!(steps, 34);
     runs::agrees(
@@ -184,7 +187,7 @@ fn server_assignor(name: &str) -> Assignor {
 }
 
 #[test]
-fn sticky() {
+fn the_sticky_assignor_agrees_with_kafka() {
     let steps = check_client_assignor(&truth!("client_sticky"));
     assert_eq!(steps, 163);
     runs::agrees(
@@ -194,7 +197,7 @@ fn sticky() {
 }
 
 #[test]
-fn cooperative_sticky() {
+fn the_cooperative_sticky_assignor_agrees_with_kafka() {
     let steps = check_client_assignor(&truth!("client_cooperative_sticky"));
     assert_eq!(steps, 197);
     runs::agrees(
@@ -215,25 +218,27 @@ fn check_server_assignor(file: &Value) -> usize {
         for value in vector.list("steps") {
             let mut step = Step::new(value);
             let label = format!("{} {}", vector["seed"], value["event"]);
-            let order = value.get("topicHashSetOrder");
-            let order: Option<Vec<u16>> = order.map(|order| {
-                order.items().iter().map(|name| step.topic(name.to::<&str>())).collect()
-            });
+
             // A returning static member has a new id but inherits its predecessor's partitions, so
             // identify the predecessor by its partitions.
             for member in &mut step.members {
-                let same =
-                    |target: &&Vec<Tp>| sorted(target.to_vec()) == sorted(member.owned.clone());
-                if let Some(same) = before.iter().find(same) {
-                    member.owned = same.clone();
+                let owned = sorted(member.owned.clone());
+                if let Some(in_order) = before.iter().find(|list| sorted(list.to_vec()) == owned) {
+                    member.owned = in_order.clone();
                 }
             }
+
             let expected = step.members.iter().map(|member| {
                 value["expected"].get(&member.id).map_or(Vec::new(), |target| step.by_topic(target))
             });
             let expected = expected.collect();
             let assigned = assign(assignor, &step.topics, &step.members);
             assert_eq!(all_sorted(assigned.clone()), all_sorted(expected), "{label}");
+
+            // Passing the recorded order of the topics must not change the result.
+            let order: Option<Vec<u16>> = value.get("topicHashSetOrder").map(|order| {
+                order.items().iter().map(|name| step.topic(name.to::<&str>())).collect()
+            });
             let details = Details { topic_order: order.as_deref(), ..Details::default() };
             assert_eq!(
                 assign_with(assignor, &step.topics, &step.members, details),
@@ -248,7 +253,7 @@ fn check_server_assignor(file: &Value) -> usize {
 }
 
 #[test]
-fn server_range() {
+fn the_brokers_range_assignor_agrees_with_kafka() {
     let steps = check_server_assignor(&truth!("server_range"));
     assert_eq!(steps, 229);
     runs::agrees(
@@ -259,7 +264,7 @@ fn server_range() {
 }
 
 #[test]
-fn uniform() {
+fn the_brokers_uniform_assignor_agrees_with_kafka() {
     let steps = check_server_assignor(&truth!("server_uniform"));
     assert_eq!(steps, 250);
     runs::agrees(
@@ -270,7 +275,7 @@ fn uniform() {
 }
 
 #[test]
-fn partitioner() {
+fn the_partitioner_agrees_with_kafka() {
     let file = truth!("partitioner_murmur2");
     for vector in file.list("vectors") {
         let hex = vector.text("hex").as_bytes();
@@ -281,6 +286,7 @@ fn partitioner() {
         if let Some(given) = vector.get("key") {
             assert_eq!(given.to::<&str>().as_bytes(), key);
         }
+
         assert_eq!(i64::from(murmur2(&key) as i32), vector.i64("murmur2"));
         assert_eq!(to_positive(murmur2(&key)), vector.u32("positive"));
         for (partitions, partition) in vector.object("partition") {
@@ -290,6 +296,7 @@ fn partitioner() {
             );
         }
     }
+
     for (key, hash) in truth!("unit_test_facts").object("murmur2 (UtilsTest#testMurmur2)") {
         assert_eq!(i64::from(murmur2(key.as_bytes()) as i32), hash.to::<i64>());
     }
@@ -303,7 +310,7 @@ fn partitioner() {
 /// The cases of Kafka's own unit tests. Those tests pass the previous assignment in maps that keep
 /// the order of insertion. So the topics have no ids here, and stay in their order.
 #[test]
-fn unit_tests() {
+fn the_assignors_pass_kafkas_unit_tests() {
     let file = truth!("unit_test_facts");
     let mut steps = 0;
     for vector in file.list("vectors") {
@@ -311,7 +318,9 @@ fn unit_tests() {
         let assignor = Assignor::by_word(name).unwrap_or_else(|| server_assignor(name));
         for value in vector.list("steps") {
             let mut step = Step::new(value);
-            step.topics.iter_mut().for_each(|topic| topic.id = None);
+            for topic in &mut step.topics {
+                topic.id = None;
+            }
             let expected = step.by_member(&value["expected"]);
             let assigned = assign(assignor, &step.topics, &step.members);
             if value.text("compare") == "list" {

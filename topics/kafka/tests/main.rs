@@ -1,4 +1,5 @@
-//! The laws, and this topic's own tests. `src/lib.rs` includes this module.
+//! The tests that every topic shares (`testkit::suite!`), and this topic's own. `src/lib.rs`
+//! includes this module.
 
 mod action_feedback;
 mod clients;
@@ -33,6 +34,7 @@ fn the_search_finds_the_known_answers() {
     testkit::failures::the_search_finds_the_known_answers(&crate::REGISTRATION);
 }
 
+/// Whether a check has to hold in a random run with these settings and actions.
 fn must_hold(facts: &RunFacts, check: &str) -> bool {
     match check {
         "one-owner" | "commits" | "least-moves" => true,

@@ -1,7 +1,8 @@
-//! An operator's questions, at real settings.
+//! Tests that the simulator answers an operator's questions truthfully at realistic settings, such
+//! as long timeouts. Some runs are queries of links: `do=13s:crash(1)` crashes a consumer at 13 s.
 
 use super::same_numbers::texts;
-use crate::picture::tests::world;
+use crate::picture::tests::{open, world};
 use crate::queries::idle::IdleCause;
 use crate::settings::{Action, Setting};
 use crate::system::MAX_PARTITIONS;
@@ -9,14 +10,19 @@ use crate::world::World;
 use explainer::{Actions, Drawing, Explainer, Player, Readouts, SettingRules, View};
 
 fn at_end(query: &str) -> Box<dyn Player> {
-    let (mut player, complaints) = (crate::ENTRY.open)(&link::parse(&format!("#/kafka?{query}")).0);
-    assert_eq!(complaints, []);
+    let mut player = open(query);
     player.seek(player.end());
     player
 }
 
+/// The value of a readout.
 pub fn value(player: &dyn Player, key: &str) -> f64 {
-    player.readouts().iter().find(|it| it.key == key).and_then(|it| it.value).expect(key)
+    player
+        .readouts()
+        .iter()
+        .find(|readout| readout.key == key)
+        .and_then(|readout| readout.value)
+        .expect(key)
 }
 
 #[test]
@@ -52,16 +58,19 @@ fn slow_settings_reach_the_poll_deadline() {
 
 #[test]
 fn a_check_is_pending_until_its_outcome_is_known() {
-    for (key, action, open, known) in [
+    // Each check's outcome is open at the first time, in seconds, and known at the second.
+    for (key, action, open_at, known_at) in [
         ("processed", Action::Slow(1, 100), 90.0, 150.0),
         ("acked", Action::Fail(1), 8.0, 20.0),
         ("order", Action::Grow("orders".into(), 6), 8.0, 50.0),
     ] {
-        let pending = [open, known].map(|until| {
+        let is_pending_at = |until| {
             let run = world(&[("rate", "3"), ("metadata", "30")], &[(5.0, action.clone())], until);
-            run.pending_reason(run.checks().iter().find(|it| it.key == key).expect(key)).is_some()
-        });
-        assert_eq!(pending, [true, false], "{key}");
+            run.pending_reason(run.checks().iter().find(|check| check.key == key).expect(key))
+                .is_some()
+        };
+        assert!(is_pending_at(open_at), "{key}");
+        assert!(!is_pending_at(known_at), "{key}");
     }
 }
 
@@ -88,6 +97,8 @@ fn idle_consumers_have_their_true_cause() {
             Some(IdleCause::TooFewPartitions { consumers: 8, partitions: 2 }),
             "{assignor}"
         );
+
+        // Four topics have a partition for each consumer, but range uses only the first two.
         let by_topic =
             assignor.ends_with("range").then_some(IdleCause::RangePerTopic { partitions: 2 });
         assert_eq!(cause("4"), by_topic, "{assignor}");
@@ -98,10 +109,8 @@ fn idle_consumers_have_their_true_cause() {
 fn idle_consumers_add_no_capacity() {
     for (assignor, is_overloaded) in [("range", true), ("roundrobin", false)] {
         let run = world(&[("assignor", assignor), ("partitions", "1"), ("topics", "3")], &[], 1.0);
-        assert_eq!(
-            [run.overload().is_some(), !run.settings().caveats().is_empty()],
-            [is_overloaded; 2]
-        );
+        assert_eq!(run.overload().is_some(), is_overloaded);
+        assert_eq!(!run.settings().caveats().is_empty(), is_overloaded);
     }
 }
 
@@ -114,7 +123,8 @@ fn too_many_partitions_are_cut_with_a_warning() {
 
 #[test]
 fn the_first_view_ends_on_the_consequence_of_a_setting() {
-    for (old, new, words) in [
+    // Each case replaces one setting in the link of the first view.
+    for (old, new, expected) in [
         ("session=12", "session=12", "5 rebalances"),
         ("session=12", "session=12&static=on", "3 rebalances"),
         ("session=12", "session=45", "Longest pause 4"),
@@ -124,18 +134,19 @@ fn the_first_view_ends_on_the_consequence_of_a_setting() {
     ] {
         let scene = at_end(&World::META.first.replace(old, new)).scene(&View::sized(838.0, 384.0));
         let all = texts(&scene).join(" ");
-        assert!(all.contains(words), "{new}: {all}");
+        assert!(all.contains(expected), "{new}: {all}");
     }
 }
 
 #[test]
 fn a_deploy_swaps_owners_only_with_a_shared_client_id() {
+    // How many partitions have changed their owner, for eight seeds.
     let outcomes = |ids: &str| {
         let query =
             format!("topics=2&partitions=3&consumers=2&rate=1&span=5&client-id={ids}&do=2s:deploy");
         let swapped =
             (1..=8).map(|seed| value(&*at_end(&format!("{query}&seed={seed}")), "swapped") as u32);
-        std::collections::BTreeSet::from_iter(swapped)
+        swapped.collect::<std::collections::BTreeSet<_>>()
     };
     assert_eq!(outcomes("own"), [0].into());
     assert_eq!(outcomes("shared"), [0, 6].into());
@@ -148,10 +159,11 @@ fn readouts_explain_an_uneven_assignment_that_came_back() {
         &[(2.0, Action::Restart(2))],
         20.0,
     );
-    for (key, words) in [("moved", "even shares would take 3"), ("swapped", "distinct client ids")]
+    for (key, expected) in
+        [("moved", "even shares would take 3"), ("swapped", "distinct client ids")]
     {
-        let label = run.readouts().into_iter().find(|it| it.key == key).expect(key).label;
-        assert!(label.contains(words), "{label}");
+        let label = run.readouts().into_iter().find(|readout| readout.key == key).expect(key).label;
+        assert!(label.contains(expected), "{label}");
     }
 }
 
@@ -172,9 +184,11 @@ fn only_writes_with_acks_all_are_called_refused() {
 #[test]
 fn the_crash_button_chooses_a_consumer_that_gets_records() {
     let run = world(&[("partitions", "12"), ("consumers", "4"), ("even", "on")], &[], 5.0);
-    let button =
-        run.action_buttons().into_iter().find(|it| it.subject.is_none() && it.key == Some('c'));
-    assert_eq!(button.map(|it| it.act), Some(Action::Crash(3)));
+    let button = run
+        .action_buttons()
+        .into_iter()
+        .find(|button| button.subject.is_none() && button.key == Some('c'));
+    assert_eq!(button.map(|button| button.act), Some(Action::Crash(3)));
 }
 
 #[test]

@@ -8,6 +8,7 @@ use explainer::{Actions, LinkAction, Simulation, Verdict};
 use sim::random::{Stream, stream};
 use sim::{MS, Micros, SECOND};
 
+/// A random fault, or the repair of one.
 fn fault(random: &mut Stream) -> Action {
     let number = 1 + random.below(3);
     let seconds = 1 + random.below(15);
@@ -22,7 +23,7 @@ fn fault(random: &mut Stream) -> Action {
         Action::Unsubscribe(number, "orders".into()),
         Action::Subscribe(number, "orders".into()),
         Action::Fail(number),
-        // It is the coordinator.
+        // Broker 2 is the group's coordinator.
         Action::Fail(2),
         Action::Repair(number),
     ];
@@ -48,9 +49,11 @@ fn every_partition_is_read_to_its_end_after_random_faults() {
             ("span", "30"),
         ];
         let mut run = world(&settings, &[], 0.0);
-        let mut link =
-            settings.map(|(key, value)| format!("{key}={value}&")).into_iter().collect::<String>()
-                + "do=";
+
+        // The query of a link that reproduces the run.
+        let mut link: String =
+            settings.iter().map(|(key, value)| format!("{key}={value}&")).collect();
+        link += "do=";
         let faults: Vec<_> = (0..6).map(|_| fault(&mut random)).collect();
         for action in faults.into_iter().chain((1..=3).map(Action::Repair)) {
             let at = run.now + Micros::from(random.below(4_000)) * MS;
@@ -59,13 +62,16 @@ fn every_partition_is_read_to_its_end_after_random_faults() {
             }
         }
         run.advance(150 * SECOND);
-        let has_subscriber =
-            run.consumers().iter().any(|it| it.is_running() && !it.topics.is_empty());
+
+        let has_subscriber = run
+            .consumers()
+            .iter()
+            .any(|consumer| consumer.is_running() && !consumer.topics.is_empty());
         let is_read =
             |id| run.partition(id).unwrap().holder().reader().is_some() && run.waiting_in(id) == 0;
-        if (has_subscriber && !run.cluster().partitions_by_topic().all(is_read))
-            || run.observer.invariants.broken.verdict(Invariant::Recovers) != Verdict::Holds
-        {
+        let is_stuck = has_subscriber && !run.cluster().partitions_by_topic().all(is_read);
+        let verdict = run.observer.invariants.broken.verdict(Invariant::Recovers);
+        if is_stuck || verdict != Verdict::Holds {
             stuck.push(link);
         }
     }
@@ -79,6 +85,8 @@ fn the_check_finds_a_consumer_that_waits_for_ever() {
     while !run.consumers()[0].is_running() {
         run.advance(run.now + MS);
     }
+
+    // Plant a bug: the consumer waits for an answer to a request that it has never sent.
     std::rc::Rc::make_mut(&mut run.system.consumers[0]).process.awaits_join = true;
     run.advance(60 * SECOND);
     assert!(matches!(

@@ -1,4 +1,6 @@
-//! The remedies against the record of trying them with the real clients.
+//! Compares the remedies that “Try to break it” offers with `tests/truth/remedies.json`, which
+//! records what happened when their lines were tried with the real clients. It has a row for each
+//! client and remedy.
 
 use super::runs;
 use crate::{REGISTRATION, faults};
@@ -11,6 +13,7 @@ fn rows_of(remedy: &str) -> Vec<Value> {
     rows
 }
 
+/// The result of one trial in a row.
 fn found<'a>(row: &'a Value, case: &str) -> &'a str {
     let trial = row.list("trials").iter().find(|trial| trial.text("case") == case);
     trial.unwrap_or_else(|| panic!("{} lacks the trial “{case}”", row.text("client"))).text("found")
@@ -44,13 +47,10 @@ fn the_risk_of_idempotence_names_what_the_client_refuses() {
         let client = row.text("client");
         let plan = faults::plan(&*runs::run(&format!("kafka?client={client}&idempotent=off&t=0")))
             .unwrap();
-        let remedy = plan
-            .guarantees
-            .iter()
-            .flat_map(|it| &it.remedies)
-            .find(|it| it.name == "idempotence")
-            .unwrap();
+        let mut remedies = plan.guarantees.iter().flat_map(|guarantee| &guarantee.remedies);
+        let remedy = remedies.find(|remedy| remedy.name == "idempotence").unwrap();
         let risk = &remedy.recipe.as_ref().unwrap().risk;
+
         for case in ["without retries", "with more than 5 requests in flight"] {
             assert_eq!(
                 risk.contains(case),

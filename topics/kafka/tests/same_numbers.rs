@@ -1,5 +1,5 @@
-//! In random runs, the pictures and the readouts have the same numbers as an observer who only
-//! watches the partitions.
+//! In random runs, the pictures and the readouts show the same pauses (periods in which nobody
+//! reads a partition) as the test measures by looking at the partitions every few milliseconds.
 
 use crate::picture::tests::world;
 use crate::picture::timeline::Timeline;
@@ -13,7 +13,7 @@ use sim::random::Stream;
 use sim::{MS, Micros, SECOND};
 
 const RUNS: u64 = 30;
-/// How often the observer looks.
+/// How often the test looks at the partitions.
 const STEP: Micros = 20 * MS;
 const CHOICES: &[(&str, &[&str])] = &[
     ("assignor", &["range", "sticky", "cooperative-sticky", "uniform"]),
@@ -41,15 +41,18 @@ fn pick<'a, T>(random: &mut Stream, all: &'a [T]) -> &'a T {
     &all[random.below(all.len() as u32) as usize]
 }
 
+/// All texts in a picture.
 pub fn texts(scene: &Scene) -> Vec<String> {
     scene
         .shapes()
-        .filter_map(|it| if let Shape::Text { text, .. } = it { Some(text.clone()) } else { None })
+        .filter_map(
+            |shape| if let Shape::Text { text, .. } = shape { Some(text.clone()) } else { None },
+        )
         .collect()
 }
 
 fn readout(run: &World, key: &str) -> Readout {
-    run.readouts().into_iter().find(|it| it.key == key).expect(key)
+    run.readouts().into_iter().find(|readout| readout.key == key).expect(key)
 }
 
 fn assert_pictures_agree(run: &World, what: &str) {
@@ -62,9 +65,11 @@ fn assert_pictures_agree(run: &World, what: &str) {
     let description = run.describe(run.now);
     let [longest, unread, rebalances] =
         ["longest", "unread", "rebalances"].map(|key| readout(run, key));
-    let has = |words: &str, time: &Readout| {
-        words.contains(&format!(" {} s", time.text))
-            || words.contains(&format!(" {:.0} ms", 1e3 * time.value.expect("a time")))
+
+    // A time is written in seconds, or in milliseconds if it is brief.
+    let has = |text: &str, time: &Readout| {
+        text.contains(&format!(" {} s", time.text))
+            || text.contains(&format!(" {:.0} ms", 1e3 * time.value.expect("a time")))
     };
     if longest.value != Some(0.0) {
         assert!(has(&lanes, &longest), "{what}: {lanes}");
@@ -88,24 +93,31 @@ fn pictures_and_readouts_count_what_an_observer_counts() {
             CHOICES.iter().map(|(key, values)| (*key, *pick(&mut random, values))).collect();
         let what = format!("run {seed}, {settings:?}");
         let mut run = world(&settings, &[], 0.0);
+
         let mut total = 0;
         let mut longest = 0;
-        let mut current = vec![0; run.cluster().partitions.len()];
+        let mut current_pauses = vec![0; run.cluster().partitions.len()];
         for at in (STEP..=40 * SECOND).step_by(STEP as usize) {
             run.advance(at);
             if [2 * SECOND, 9 * SECOND].contains(&at) {
                 // An action that is impossible now is left out.
                 run.act(at, pick(&mut random, &ACTIONS)).ok();
             }
-            for (partition, pause) in run.partitions().zip(&mut current) {
-                *pause = if partition.holder().reader().is_none() { *pause + STEP } else { 0 };
-                total += STEP.min(*pause);
-                longest = longest.max(*pause);
+            for (partition, pause) in run.partitions().zip(&mut current_pauses) {
+                if partition.holder().reader().is_some() {
+                    *pause = 0;
+                } else {
+                    *pause += STEP;
+                    total += STEP;
+                    longest = longest.max(*pause);
+                }
             }
             if at % (8 * SECOND) == 0 {
                 assert_pictures_agree(&run, &what);
             }
         }
+
+        // The test's measurement of each pause can be off by one step.
         let pauses: u64 = run
             .partitions()
             .map(|partition| partition.history.each_pause(0, run.now).count() as u64)
@@ -118,13 +130,14 @@ fn pictures_and_readouts_count_what_an_observer_counts() {
                 "{what}: {key} is {shown}, but {seen} was seen"
             );
         }
+
         let empty = run.partitions().filter(|partition| partition.log.is_empty()).count();
         assert!(run.settings().keys == 0 || run.keyless().len() == empty, "{what}");
     }
 }
 
 #[test]
-fn a_share_has_its_base() {
+fn the_share_of_the_busiest_partition_comes_with_the_total() {
     let run = world(&[], &[], 0.3);
     let records: usize = run.partitions().map(|partition| partition.log.len()).sum();
     assert!(records > 0 && readout(&run, "busiest").text.ends_with(&format!("% of {records}")));

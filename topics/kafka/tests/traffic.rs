@@ -8,7 +8,7 @@ use explainer::{Readouts, SettingRules};
 use sim::{MS, SECOND};
 
 fn label(run: &World, key: &str) -> String {
-    run.readouts().into_iter().find(|it| it.key == key).expect(key).label
+    run.readouts().into_iter().find(|readout| readout.key == key).expect(key).label
 }
 
 fn has_caveat(run: &World, setting: Setting) -> bool {
@@ -16,8 +16,9 @@ fn has_caveat(run: &World, setting: Setting) -> bool {
 }
 
 #[test]
-fn the_limit_of_records_is_told_where_it_ends_the_traffic() {
+fn a_run_says_when_the_limit_on_records_has_stopped_the_producers() {
     let run = world(&[QUICK_GROUP, &[("rate", "5000"), ("copies", "1")]].concat(), &[], 10.0);
+
     let last = run.observer.fates.last().expect("a record").made;
     let stopped = run.producers_stopped().expect("a stop");
     assert!((last..last + 10 * MS).contains(&stopped) && stopped < 9 * SECOND);
@@ -66,20 +67,16 @@ fn the_capacity_in_the_warning_is_what_a_busy_group_processes() {
             change,
         ];
         let run = world(&busy, &[], 20.0);
-        let told = run.overload().expect("an overload").capacity;
+
+        let stated = run.overload().expect("an overload").capacity;
         let measured = run.observer.stats.processed as f64 / 20.0;
-        assert!((0.95..1.02).contains(&(measured / told)), "{change:?}: {measured} of {told}");
-        assert!(
-            has_caveat(
-                &run,
-                if change == ("batch", "1") {
-                    Setting::MaxPollRecords
-                } else {
-                    Setting::ProcessingTime
-                }
-            ),
-            "{change:?}"
-        );
+        assert!((0.95..1.02).contains(&(measured / stated)), "{change:?}: {measured} of {stated}");
+        let blamed = if change == ("batch", "1") {
+            Setting::MaxPollRecords
+        } else {
+            Setting::ProcessingTime
+        };
+        assert!(has_caveat(&run, blamed), "{change:?}");
     }
 }
 
@@ -93,18 +90,16 @@ fn the_warning_names_round_trips_if_larger_polls_end_the_overload() {
             ("net", net),
             ("process", process),
         ];
-        let [small, large] = ["10", "500"].map(|batch| {
-            world(
-                &[
-                    &busy[..],
-                    &[("partitions", "24"), ("copies", "1"), ("commit", "after"), ("batch", batch)],
-                ]
-                .concat(),
-                &[],
-                8.0,
-            )
-        });
-        assert!(small.overload().is_some() && large.overload().is_none() == is_named, "{busy:?}");
+        let with_batch = |batch| {
+            let more =
+                [("partitions", "24"), ("copies", "1"), ("commit", "after"), ("batch", batch)];
+            world(&[&busy[..], &more].concat(), &[], 8.0)
+        };
+        let small = with_batch("10");
+        let large = with_batch("500");
+
+        assert!(small.overload().is_some(), "{busy:?}");
+        assert_eq!(large.overload().is_none(), is_named, "{busy:?}");
         let [stage, _] = stage_and_strip(&small);
         assert_eq!(stage.contains("round trip"), is_named, "{stage}");
         assert_eq!(label(&small, "lag").contains("round trip"), is_named);
@@ -121,6 +116,7 @@ fn small_polls_cost_nothing_with_automatic_commits() {
 
 #[test]
 fn an_overloaded_group_has_the_throughput_of_its_busy_consumers() {
+    // Two partitions keep two of the three consumers busy, and each handles five records a second.
     let link = "kafka?partitions=2&consumers=3&even=on&rate=80&process=200&net=1&span=10&t=10";
     assert!((9.0..11.0).contains(&super::runs::value_of(link, "throughput")));
 }

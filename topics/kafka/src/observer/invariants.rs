@@ -166,7 +166,8 @@ impl Observation<'_> {
         };
         self.violate(Invariant::Processed, || {
             format!(
-                "C{} begins at {origin} {start} of {name}, but nobody has processed {skipped}{cause}",
+                "C{} begins at {origin} {start} of {name}, but nobody has processed \
+                 {skipped}{cause}",
                 who.number()
             )
         });

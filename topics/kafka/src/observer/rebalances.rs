@@ -181,10 +181,10 @@ impl Observation<'_> {
             Request::ConsumerGroupHeartbeat(heartbeat) => match heartbeat.epoch {
                 JOIN_EPOCH => "joins",
                 LEAVE_EPOCH => "leaves",
-                _ => {
-                    heartbeat.subscribed.as_ref()?;
-                    "changes its subscription"
-                }
+                _ => match heartbeat.subscribed {
+                    Some(_) => "changes its subscription",
+                    None => return None,
+                },
             },
             Request::LeaveGroup(_) => "leaves",
             _ => return None,

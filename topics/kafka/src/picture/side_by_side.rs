@@ -241,6 +241,7 @@ impl Picture<'_> {
 fn winner_note(world: &World, at: Micros) -> Option<Text> {
     let (variant, run) =
         world.side_by_side().into_iter().min_by_key(|(_, run)| run.pauses(0, at).total)?;
+    // There is no winner before that.
     run.deploy.ended?;
     let detail = format!("Its pauses add up to {}.", length(run.pauses(0, at).total));
     Some(note_text(&format!("{} pauses least here.", variant.name), &detail))

@@ -1,5 +1,5 @@
-//! Output of Kafka’s tools in all its forms: of every version, changed by other tools, and wrapped
-//! by a terminal.
+//! Samples of the output of Kafka’s tools: of old versions, with blank fields, without padding, and
+//! with broken lines.
 
 use super::*;
 use explainer::OwnData;
@@ -14,12 +14,11 @@ fn the_example_reads_without_complaint() {
         "own values for subscriptions, brokers, record rates",
         "but no host names",
     ] {
-        assert!(imported.words.contains(said), "{}", imported.words);
+        assert!(imported.report.contains(said), "{}", imported.report);
     }
-    assert_eq!(
-        (set(&imported, "assignor"), set(&imported, "static")),
-        (Some("range"), Some("off"))
-    );
+    assert_eq!(setting_value(&imported, "assignor"), Some("range"));
+    assert_eq!(setting_value(&imported, "static"), Some("off"));
+
     let group = group_of(imported);
     assert_eq!(group.names(), ["billing-a", "billing-b", "billing-c"]);
     assert_eq!((group.coordinator, group.brokers()), (Some(2), vec![1, 2, 3]));
@@ -43,16 +42,18 @@ my-other-topic                 1          7901            8652            751   
 ";
     let imported = read(text);
     assert!(imported.bad.is_empty(), "{:?}", imported.bad);
+
     let first = "3 consumers.\n\
                  1. Fault: No member reads partition 1 of “my-other-topic”. The lag there is 751.";
-    assert!(imported.words.contains(first), "{}", imported.words);
-    assert!(imported.words.contains("17,328 records behind"), "{}", imported.words);
-    assert!(imported.words.contains("no committed offset for partition 1"), "{}", imported.words);
+    assert!(imported.report.contains(first), "{}", imported.report);
+    assert!(imported.report.contains("17,328 records behind"), "{}", imported.report);
+    assert!(imported.report.contains("no committed offset for partition 1"), "{}", imported.report);
     assert!(
-        imported.words.contains("other partitions of “my-other-topic” are not in the paste"),
+        imported.report.contains("other partitions of “my-other-topic” are not in the paste"),
         "{}",
-        imported.words
+        imported.report
     );
+
     let group = group_of(imported);
     assert_eq!((&*group.group, group.members.len(), group.topics.len()), ("shop", 3, 2));
     assert_eq!(
@@ -65,7 +66,7 @@ my-other-topic                 1          7901            8652            751   
 }
 
 #[test]
-fn blank_instance_ids_and_clients_with_spaces() {
+fn instance_ids_may_be_blank_and_client_ids_may_have_spaces() {
     let text = "\
 GROUP           CONSUMER-ID                                       GROUP-INSTANCE-ID HOST            CLIENT-ID       #PARTITIONS     ASSIGNMENT
 shop            node-a-3f2b8a4e-6c1d-4e7a-9b05-d2c4f6a81e37       node-a            /10.0.0.1       my shop app     2               orders(0,1)
@@ -74,12 +75,13 @@ shop            my shop app-0b7e9d14-35ac-47d2-8e61-f2a90c4d7b18                
 ";
     let imported = read(text);
     assert!(imported.bad.is_empty(), "{:?}", imported.bad);
-    assert_eq!(set(&imported, "static"), Some("on"));
+    assert_eq!(setting_value(&imported, "static"), Some("on"));
+
     let group = group_of(imported);
     let members: Vec<_> = group
         .members
         .iter()
-        .map(|one| (one.instance.as_deref(), &*one.client, &*one.host))
+        .map(|member| (member.instance.as_deref(), &*member.client, &*member.host))
         .collect();
     let app = "my shop app";
     assert_eq!(
@@ -89,9 +91,9 @@ shop            my shop app-0b7e9d14-35ac-47d2-8e61-f2a90c4d7b18                
     assert_eq!(group.names(), ["node-a", "10.0.0.2", "10.0.0.3"]);
     assert!(owner(&group, "orders", 1).is_some_and(|id| id.starts_with("node-a")));
     assert!(owner(&group, "payments", 0).is_some_and(|id| id.ends_with("19c2")));
-    assert!(Data { group: Some(group.clone()) }.replaces(knob(Setting::StaticMembership)));
+    assert!(Data { group: Some(group.clone()) }.replaces(spec_of(Setting::StaticMembership)));
     assert!(
-        !Data { group: Some(group) }.replaces(knob(Setting::ReplicationFactor)),
+        !Data { group: Some(group) }.replaces(spec_of(Setting::ReplicationFactor)),
         "the paste has no leaders"
     );
 }
@@ -106,6 +108,7 @@ fn without_padding_fields_are_found_by_counting_words() {
          shop kafka-2:9092 (2) Empty 0\n{}",
         offsets(&[("orders", 0, "5", "9", A)])
     );
+
     let group = group(&text);
     assert_eq!(
         (group.members[0].instance.as_deref(), &*group.members[0].client),
@@ -132,12 +135,14 @@ fn bad_lines_are_named_and_the_rest_loads() {
          \tTopic: orders\tPartition: 1\tLeader: 1\tReplicas: 1,2\tIs",
         offsets(&[("orders", 0, "5", "9", A)])
     );
+
     let imported = read(&text);
-    assert_eq!(lines(&imported), [3, 4, 5, 7, 8], "{:?}", imported.bad);
+    assert_eq!(bad_lines(&imported), [3, 4, 5, 7, 8], "{:?}", imported.bad);
     let why: Vec<&str> = imported.bad.iter().map(|(_, why)| &**why).collect();
     assert!(why[0].contains("9 fields") && why[0].ends_with("there are 5"), "{why:?}");
     assert!(why[3].contains("no group “gone”"), "{why:?}");
     assert!(why[4].contains("Isr"), "{why:?}");
+
     let group = group_of(imported);
     assert_eq!(group.topics[0].partitions.len(), 2);
     assert_eq!((owner(&group, "orders", 0), owner(&group, "orders", 1)), (Some(A), Some(B)));

@@ -1,13 +1,15 @@
 //! Tests of pasted consumer groups: the output of Kafka's tools from 0.9 to 4.3, whole and damaged.
+//! This file has the helpers of all of them, and the tests of how tables add up to one group.
 
 mod changed;
 mod formats;
 mod moments;
 mod print;
+mod random_groups;
 mod whatif;
 
 use crate::import::{
-    self, Data, Described, DescribedMember, DescribedPartition, DescribedTopic, GroupState, IMPORTS,
+    self, Data, Described, DescribedMember, DescribedPartition, GroupState, IMPORTS,
 };
 use crate::settings::Setting;
 use crate::{Holder, Phase, Settings};
@@ -15,58 +17,57 @@ use draw::scene::{Shape, text_width};
 use explainer::{Imported, OwnData, Session, SettingSpec, SettingsSchema, Verdict, View};
 use link::{Complaint, Link};
 use parsers::paste::Paste;
-use print::Kafka;
 use proptest::prelude::*;
 use std::rc::Rc;
 
+/// What the import has made of a paste.
 struct Read {
     found: Imported,
-    words: String,
-    instead: Option<String>,
+    /// The whole report, as the user reads it.
+    report: String,
+    /// The message that is shown instead, if the paste is refused.
+    refusal: Option<String>,
+    /// The first lines that could not be read: each one's number, and the reason.
     bad: Vec<(u64, String)>,
+    /// The number of further such lines.
     more: u64,
 }
 
-fn knob(setting: Setting) -> &'static SettingSpec {
-    crate::Settings::SCHEMA.iter().find(|knob| knob.is(setting)).unwrap()
+fn spec_of(setting: Setting) -> &'static SettingSpec {
+    crate::Settings::SCHEMA.iter().find(|spec| spec.is(setting)).unwrap()
 }
 
+/// Imports a paste that arrives in pieces, as a file does.
 fn read_in(pieces: &[&[u8]]) -> Read {
     let mut reader = Paste::of(&IMPORTS[0]);
-    pieces.iter().for_each(|piece| reader.push(piece));
+    for piece in pieces {
+        reader.push(piece);
+    }
     let answer = reader.finish();
-    let words = answer.words();
+    let report = answer.words();
     let rejected = answer.text.rejected();
     let bad = rejected.lines.into_iter().map(|(line, why)| (line.into(), why)).collect();
-    let instead = answer.result.as_ref().err().cloned();
-    Read { found: answer.result.unwrap_or_default(), words, instead, bad, more: rejected.more }
+    let refusal = answer.result.as_ref().err().cloned();
+    Read { found: answer.result.unwrap_or_default(), report, refusal, bad, more: rejected.more }
 }
 
 fn read(text: &str) -> Read {
     read_in(&[text.as_bytes()])
 }
 
-fn lines(imported: &Read) -> Vec<u64> {
+fn bad_lines(imported: &Read) -> Vec<u64> {
     imported.bad.iter().map(|(line, _)| *line).collect()
 }
 
-fn set<'a>(imported: &'a Read, key: &str) -> Option<&'a str> {
-    imported.found.set.iter().find(|(one, _)| *one == key).map(|(_, value)| &**value)
+/// The value that the import gives to a setting.
+fn setting_value<'a>(imported: &'a Read, wanted: &str) -> Option<&'a str> {
+    imported.found.set.iter().find(|(key, _)| *key == wanted).map(|(_, value)| &**value)
 }
 
 fn group_of(imported: Read) -> Rc<Described> {
     let mut data = Data::default();
     import::adopt(&mut data, imported.found.data.expect("a group"));
     data.group.expect("a group")
-}
-
-/// The part of a group that a link carries: everything but the hosts.
-fn without_hosts(data: &Data) -> Data {
-    let mut data = data.clone();
-    if let Some(group) = &mut data.group {
-        Rc::make_mut(group).members.iter_mut().for_each(|member| member.host.clear());
-    }
-    data
 }
 
 /// Reads a pasted group, and fails if there is a complaint about any line.
@@ -76,16 +77,18 @@ fn group(text: &str) -> Rc<Described> {
     group_of(imported)
 }
 
-fn owner<'a>(group: &'a Described, topic: &str, number: usize) -> Option<&'a str> {
-    let topic = group.topics.iter().find(|one| one.name == topic).expect("a topic");
+/// The member id of a partition's owner.
+fn owner<'a>(group: &'a Described, name: &str, number: usize) -> Option<&'a str> {
+    let topic = group.topics.iter().find(|topic| topic.name == name).expect("a topic");
     topic.partitions[number].owner.map(|owner| &*group.members[owner].id)
 }
 
+// The member ids of two consumers, whose client ids are `orders-1` and `orders-2`.
 const A: &str = "orders-1-3f2b8a4e-6c1d-4e7a-9b05-d2c4f6a81e37";
 const B: &str = "orders-2-91c7d05e-2f48-4b3a-8d66-0a5e3b7f19c2";
 
 /// Prints the table with offsets, but with single spaces between columns, as after a tool that
-/// removes padding.
+/// removes padding. A row has a topic, a partition, the committed offset, the end, and the owner.
 fn offsets(rows: &[(&str, u32, &str, &str, &str)]) -> String {
     let mut out =
         "GROUP TOPIC PARTITION CURRENT-OFFSET LOG-END-OFFSET LAG CONSUMER-ID HOST CLIENT-ID\n"
@@ -104,9 +107,10 @@ fn the_first_of_several_groups_counts() {
     text += "\nConsumer group 'batch' has no active members.\n";
     text += &offsets(&[("audit", 0, "1", "2", "-")]).replace("shop", "batch");
     text += &offsets(&[("audit", 0, "1", "2", B)]).replace("shop", "at");
+
     let imported = read(&text);
     assert!(imported.bad.is_empty(), "{:?}", imported.bad);
-    assert!(imported.words.contains("leaves out 2 other groups"), "{}", imported.words);
+    assert!(imported.report.contains("leaves out 2 other groups"), "{}", imported.report);
     let group = group_of(imported);
     assert_eq!(
         (&*group.group, group.topics.len(), group.members.len(), group.state),
@@ -117,7 +121,7 @@ fn the_first_of_several_groups_counts() {
 #[test]
 fn a_bad_row_has_its_own_message() {
     let header = offsets(&[]);
-    assert!(read(&header).instead.is_some_and(|text| text.contains("header")));
+    assert!(read(&header).refusal.is_some_and(|text| text.contains("header")));
     let bad = read(&offsets(&[("orders", 0, "5", "9", A), ("orders", 1, "5", "9x", A)]));
     assert!(bad.bad[0].1.contains("“9x” stands where a number belongs"), "{:?}", bad.bad);
 }
@@ -135,43 +139,52 @@ fn members_of_one_client_id_have_names_of_their_own() {
         member.host = host.into();
     }
     assert_eq!(group.names(), ["10.1.0.11", "10.1.0.12"]);
+
     let (parts, _) = Data { group: Some(group.into()) }.to_link();
-    assert!(!parts[0].1.contains("10.1.0"), "{}", parts[0].1);
+    let (_, encoded) = &parts[0];
+    assert!(!encoded.contains("10.1.0"), "{encoded}");
 }
 
 #[test]
-fn groups_without_members_and_groups_in_a_rebalance() {
+fn a_group_without_members_is_recognised_with_or_without_the_message() {
     for note in ["Consumer group 'shop' has no active members.\n", ""] {
         let imported = read(&format!("\n{note}\n{}", offsets(&[("orders", 0, "5", "9", "-")])));
         let first = "1. Fault: The group has no members to read “orders”. The lag there is 4.";
-        assert!(imported.words.contains(first), "{}", imported.words);
+        assert!(imported.report.contains(first), "{}", imported.report);
         let group = group_of(imported);
         assert_eq!((group.state, group.members.len()), (Some(GroupState::Empty), 0));
-        assert!(Data { group: Some(group) }.replaces(knob(Setting::Consumers)));
+        assert!(Data { group: Some(group) }.replaces(spec_of(Setting::Consumers)));
     }
+}
+
+#[test]
+fn a_group_in_a_rebalance_is_recognised_by_the_warning() {
     let imported = read(&format!(
         "Warning: Consumer group 'shop' is rebalancing.\n{}",
         offsets(&[("orders", 0, "5", "9", A)])
     ));
-    assert!(imported.words.contains("1. Fault: The group is rebalancing"), "{}", imported.words);
+    assert!(imported.report.contains("1. Fault: The group is rebalancing"), "{}", imported.report);
+
     // During a rebalance, Kafka may list no consumers although the group has members.
     let moving = format!(
         "Warning: Consumer group 'shop' is rebalancing.\n{}",
         offsets(&[("orders", 0, "5", "9", "-")])
     );
     let imported = read(&moving);
-    assert!(imported.words.contains("print it again when it is stable"), "{}", imported.words);
+    assert!(imported.report.contains("print it again when it is stable"), "{}", imported.report);
     assert_eq!(group_of(imported).state, Some(GroupState::PreparingRebalance));
-    // If the paste has topics but no group, the setting “consumers” decides how many consumers
-    // there are.
+}
+
+#[test]
+fn topics_without_a_group_leave_the_number_of_consumers_to_the_setting() {
     let imported = read(
         "Topic:orders\tPartitionCount:3\tReplicationFactor:1\tConfigs:\n\
          Topic: __consumer_offsets\tPartitionCount: 50\n",
     );
-    assert!(imported.words.contains("2 topics, and no consumer group."));
+    assert!(imported.report.contains("2 topics, and no consumer group."));
     let group = group_of(imported);
     assert_eq!((group.partition_count(), group.state), (3, None));
-    assert!(!Data { group: Some(group) }.replaces(knob(Setting::Consumers)));
+    assert!(!Data { group: Some(group) }.replaces(spec_of(Setting::Consumers)));
 }
 
 #[test]
@@ -185,16 +198,18 @@ fn topics_that_the_group_does_not_read_are_left_out() {
          \tTopic: audit\tPartition: 1\tLeader: 9\tReplicas: 1\tIsr: 1\n",
         offsets(&[("orders", 0, "5", "9", A)])
     );
+
     let imported = read(&text);
-    assert_eq!(lines(&imported), [8]);
+    assert_eq!(bad_lines(&imported), [8]);
     assert!(
         imported
-            .words
+            .report
             .contains("1. Fault: Partition 0 of “orders” has replicas that are out of sync"),
         "{}",
-        imported.words
+        imported.report
     );
-    assert!(imported.words.contains("leaves out 1 other topic"), "{}", imported.words);
+    assert!(imported.report.contains("leaves out 1 other topic"), "{}", imported.report);
+
     let group = group_of(imported);
     let partitions = &group.topics[0].partitions;
     assert_eq!((group.topics.len(), partitions.len()), (1, 3));
@@ -215,11 +230,15 @@ fn the_listing_with_offsets_wins_over_that_of_members() {
     let table = offsets(&[("orders", 0, "5", "9", A), ("orders", 0, "6", "9", B)]);
     for text in [format!("{members}{table}"), format!("{table}{members}")] {
         let imported = read(&text);
-        assert!(imported.words.contains("another consumer for 1 partition"), "{}", imported.words);
         assert!(
-            imported.words.contains("The consumer of partition 0 of “orders” has changed"),
+            imported.report.contains("another consumer for 1 partition"),
             "{}",
-            imported.words
+            imported.report
+        );
+        assert!(
+            imported.report.contains("The consumer of partition 0 of “orders” has changed"),
+            "{}",
+            imported.report
         );
         let group = group_of(imported);
         assert_eq!((owner(&group, "orders", 0), owner(&group, "orders", 1)), (Some(A), Some(B)));
@@ -235,13 +254,15 @@ fn kafka_3_8_prints_no_topics_but_a_single_one_can_be_guessed() {
     );
     let group = group(&format!("{members}Topic: orders\tPartitionCount: 4\n"));
     assert_eq!((owner(&group, "orders", 2), owner(&group, "orders", 3)), (Some(A), Some(B)));
+
     let imported = read(&format!(
         "{members}Topic: orders\tPartitionCount: 4\nTopic: audit\tPartitionCount: 4\n"
     ));
-    assert!(imported.words.contains("listing of members has no topics"), "{}", imported.words);
-    assert!(imported.words.contains("who reads which partition"), "{}", imported.words);
+    assert!(imported.report.contains("listing of members has no topics"), "{}", imported.report);
+    assert!(imported.report.contains("who reads which partition"), "{}", imported.report);
+
     let imported = read(&members);
-    assert!(imported.found.data.is_none() && imported.words.contains("has no offsets"));
+    assert!(imported.found.data.is_none() && imported.report.contains("has no offsets"));
 }
 
 #[test]
@@ -266,22 +287,24 @@ fn protocol_and_assignor_follow_from_member_ids_and_state() {
     ] {
         let imported = read(&text);
         assert!(imported.bad.is_empty(), "{:?}", imported.bad);
-        assert_eq!(set(&imported, "assignor"), assignor, "{text}");
+        assert_eq!(setting_value(&imported, "assignor"), assignor, "{text}");
+
         let is_known = assignor.is_some()
             && !text.contains("stream")
             && !text.contains("acme")
             && text != modern;
-        assert_eq!(imported.words.contains("the assignor"), !is_known, "{}", imported.words);
+        assert_eq!(imported.report.contains("the assignor"), !is_known, "{}", imported.report);
         assert_eq!(
-            imported.words.contains("1 of 2 consumers"),
+            imported.report.contains("1 of 2 consumers"),
             text.contains("Stable"),
             "{}",
-            imported.words
+            imported.report
         );
     }
+
     // In the classic protocol, a static member's member id contains its instance id.
     let imported = read(&classic.replace("orders-1-", "node-7-"));
-    assert_eq!(set(&imported, "static"), Some("on"));
+    assert_eq!(setting_value(&imported, "static"), Some("on"));
     assert_eq!(group_of(imported).members[0].instance.as_deref(), Some("node-7"));
 }
 
@@ -294,8 +317,9 @@ fn members_that_share_no_topic_may_subscribe_to_different_ones() {
     };
     // With one partition each, both members may subscribe to both topics. A split of one to three
     // rules that out, because any assignor would have balanced the partitions.
-    let topics =
-        |text: &str| group(text).members.iter().map(|one| one.topics.clone()).collect::<Vec<_>>();
+    let topics = |text: &str| {
+        group(text).members.iter().map(|member| member.topics.clone()).collect::<Vec<_>>()
+    };
     assert_eq!(topics(&rows(1)), [[0, 1], [0, 1]]);
     assert_eq!(topics(&rows(3)), [[0], [1]]);
 }
@@ -303,291 +327,20 @@ fn members_that_share_no_topic_may_subscribe_to_different_ones() {
 /// The whole group as sorted text, so that the order of the paste does not matter.
 fn canonical(group: &Described) -> Vec<String> {
     let name = |owner: Option<usize>| owner.map(|owner| group.members[owner].id.clone());
-    let partition = |(topic, i, partition): (&str, usize, &DescribedPartition)| {
-        let at = partition.committed;
-        let end = partition.end;
-        format!(
-            "{topic}-{i} {at:?} {end:?} {:?} {:?} {:?} {:?}",
-            name(partition.owner),
-            partition.leader,
-            partition.replicas,
-            partition.isr
-        )
+    let describe_partition = |(topic, number, partition): (&str, usize, &DescribedPartition)| {
+        let DescribedPartition { committed, end, leader, replicas, isr, .. } = partition;
+        let owner = name(partition.owner);
+        format!("{topic}-{number} {committed:?} {end:?} {owner:?} {leader:?} {replicas:?} {isr:?}")
     };
-    let member = |one: &DescribedMember| {
-        format!("{} {:?} {} {} {:?}", one.id, one.instance, one.client, one.host, one.epoch)
+    let describe_member = |member: &DescribedMember| {
+        let DescribedMember { id, instance, client, host, epoch, .. } = member;
+        format!("{id} {instance:?} {client} {host} {epoch:?}")
     };
-    let mut all: Vec<String> =
-        print::all(group).map(partition).chain(group.members.iter().map(member)).collect();
-    all.push(format!(
-        "{} {:?} {:?} {:?} {:?}",
-        group.group, group.strategy, group.coordinator, group.state, group.epoch
-    ));
-    all.sort();
-    all
-}
 
-prop_compose! {
-    fn member(place: usize)(uuid in any::<u128>(), client in prop::sample::select(vec!["app", "my app 1", "consumer-shop-1", "é-ü"]),
-                            instance in prop::option::of(Just(format!("node-{place}"))), bare in any::<bool>(),
-                            epoch in prop::option::of(0i32..500), host in 0u8..9) -> DescribedMember {
-        let hex = format!("{uuid:032x}");
-        let uuid = format!("{}-{}-{}-{}-{}", &hex[..8], &hex[8..12], &hex[12..16], &hex[16..20], &hex[20..]);
-        let named = instance.as_deref().unwrap_or(client);
-        let id = if bare && epoch.is_some() { format!("{:.21}{place}", hex) } else { format!("{named}-{uuid}") };
-        DescribedMember { id, instance, client: client.into(), host: format!("/10.0.0.{host}"), epoch, topics: Vec::new() }
-    }
-}
-
-fn partition(members: usize) -> impl Strategy<Value = DescribedPartition> {
-    let brokers = prop::sample::subsequence(vec![3, 1, 4, 1001], 0..=4).prop_shuffle();
-    let owner =
-        prop::option::of(0..members.max(1)).prop_map(move |owner| owner.filter(|_| members > 0));
-    let offset = || prop::option::of(prop_oneof![0u64..1_000, 0u64..i64::MAX as u64]);
-    (offset(), offset(), owner, brokers, any::<prop::sample::Index>(), any::<bool>()).prop_map(
-        |(committed, end, owner, replicas, at, led)| {
-            let isr: Vec<i32> =
-                replicas.iter().skip(at.index(4) % replicas.len().max(1)).copied().collect();
-            let leader = isr.first().copied().filter(|_| led);
-            // If a partition has neither a consumer nor a committed offset, Kafka's tool does not
-            // print its end offset.
-            let end = end.filter(|_| committed.is_some() || owner.is_some());
-            DescribedPartition { number: 0, committed, end, owner, leader, replicas, isr }
-        },
-    )
-}
-
-fn described() -> impl Strategy<Value = Described> {
-    let members = (0usize..7).prop_flat_map(|n| (0..n).map(member).collect::<Vec<_>>());
-    members.prop_flat_map(|members| {
-        let partitions = prop::collection::vec(partition(members.len()), 1..9);
-        let topics = prop::collection::vec(partitions, 1..4);
-        let state = if members.is_empty() {
-            vec![GroupState::Empty]
-        } else {
-            GroupState::ALL[1..].to_vec()
-        };
-        let strategy = prop::option::of(prop::sample::select(vec![
-            "range",
-            "sticky",
-            "uniform",
-            "com.acme.Own",
-        ]));
-        let name = prop::sample::select(vec![
-            "shop",
-            "a.very-long.name.of_a_group.of.more.than.15",
-            "at",
-            "WARN",
-        ]);
-        let state = prop::sample::select(state);
-        (name, topics, state, strategy, 0i32..3000, prop::option::of(0i32..99)).prop_map(
-            move |(name, topics, state, strategy, coordinator, epoch)| {
-                let names = ["orders", "payments.eu", "a_rather-long_name.of_a_topic"];
-                let topic = |(name, mut partitions): (&str, Vec<DescribedPartition>)| {
-                    partitions
-                        .iter_mut()
-                        .zip(0..)
-                        .for_each(|(partition, number)| partition.number = number);
-                    DescribedTopic { name: name.into(), partitions }
-                };
-                Described {
-                    group: name.into(),
-                    topics: names.into_iter().zip(topics).map(topic).collect(),
-                    members: members.clone(),
-                    strategy: strategy.map(Into::into),
-                    coordinator: Some(coordinator),
-                    state: Some(state),
-                    epoch,
-                }
-            },
-        )
-    })
-}
-
-/// The part of a group that can be read back from the output of one version of Kafka's tools.
-fn readable_part(group: &Described, kafka: Kafka) -> Described {
-    let mut readable = group.clone();
-    // Kafka 2.0 names the group only in the message that the group has no members.
-    if kafka == Kafka::V2_0 && !group.members.is_empty() {
-        readable.group = String::new();
-    }
-    // Topics without offsets and consumers are left out, unless all topics are without them.
-    let touched = |topic: &DescribedTopic| {
-        topic.partitions.iter().any(|partition| {
-            partition.committed.or(partition.end).is_some() || partition.owner.is_some()
-        })
-    };
-    if readable.topics.iter().any(touched) {
-        readable.topics.retain(touched);
-    }
-    if kafka != Kafka::V4 {
-        readable.epoch = None;
-    }
-    for member in &mut readable.members {
-        if kafka != Kafka::V4 {
-            member.epoch = None;
-        }
-        if matches!(kafka, Kafka::V2_0 | Kafka::V2_2) {
-            member.instance = None;
-        }
-    }
-    readable
-}
-
-/// Cuts one line of a text after `at` characters.
-fn with_cut_line(text: &str, line: usize, at: usize) -> String {
-    let cut = |(i, one): (usize, &str)| {
-        if i == line { one.chars().take(at).collect() } else { one.to_string() }
-    };
-    text.lines().enumerate().map(cut).collect::<Vec<String>>().join("\n")
-}
-
-fn damaged_output() -> impl Strategy<Value = Vec<u8>> {
-    let text = IMPORTS[0].example;
-    let words: Vec<&str> = text.split([' ', '\t']).collect();
-    let extra = [
-        "Consumer group 'billing' has no active members.\n",
-        "Error: x\n",
-        "at ",
-        "\"(0,1), a(2)\" ",
-        "a:0;b:1 ",
-    ];
-    let word = prop::sample::select(words).prop_map(|word| [word.as_bytes(), b" "].concat());
-    let line = prop::sample::select(text.lines().collect::<Vec<_>>());
-    let one = prop_oneof![
-        word,
-        line.prop_map(|line| [line.as_bytes(), b"\n"].concat()),
-        prop::sample::select(extra.to_vec()).prop_map(|text| text.as_bytes().to_vec()),
-        prop::collection::vec(any::<u8>(), 0..20),
-        Just(b"\r\n".to_vec()),
-    ];
-    prop::collection::vec(one, 0..40).prop_map(|parts| parts.concat())
-}
-
-proptest! {
-    #![proptest_config(ProptestConfig { cases: testkit::tier::count(256), failure_persistence: None, ..ProptestConfig::default() })]
-
-    #[test]
-    fn what_each_version_prints_reads_as_it_was(group in described(), kafka in prop::sample::select(print::ALL.to_vec()),
-                                                verbose in any::<bool>(), crlf in any::<bool>(), turn in 0usize..4) {
-        // Only verbose tables have epochs. Kafka 3.8 prints partition owners only in the table with
-        // offsets.
-        let verbose = verbose || group.epoch.is_some() || group.members.iter().any(|one| one.epoch.is_some());
-        let mut all = [
-            print::members(&group, kafka, verbose),
-            print::offsets(&group, kafka, verbose),
-            print::state(&group, kafka, verbose),
-            print::topics(&group, kafka),
-        ];
-        if group.members.is_empty() {
-            all[0] = format!("\nConsumer group '{}' has no active members.\n", group.group);
-        }
-        all.rotate_left(turn);
-        let text = all.concat();
-        let text = if crlf { text.replace('\n', "\r\n") } else { text };
-        let imported = read(&text);
-        prop_assert!(imported.bad.is_empty(), "{:?}\n{}", imported.bad, text);
-        let found = group_of(imported);
-        prop_assert_eq!(canonical(&found), canonical(&readable_part(&group, kafka)), "{}", text);
-    }
-
-    #[test]
-    fn a_cut_line_spoils_no_other(group in described(), kafka in prop::sample::select(print::ALL.to_vec()),
-                                  line in any::<prop::sample::Index>(), at in 0usize..120) {
-        let text = format!("{}{}", print::topics(&group, kafka), print::offsets(&group, kafka, false));
-        let is_row = |line: &str| !line.contains("PARTITION ") && !line.starts_with("Topic:");
-        let rows: Vec<usize> = text.lines().enumerate().filter(|(_, line)| is_row(line)).map(|(i, _)| i).collect();
-        let line = rows[line.index(rows.len())];
-        let (whole, cut) = (read(&text), read(&with_cut_line(&text, line, at)));
-        prop_assert!(whole.bad.is_empty());
-        prop_assert!(cut.bad.iter().all(|(named, _)| *named == line as u64 + 1), "{:?}", cut.bad);
-        let (whole, cut) = (canonical(&group_of(whole)), canonical(&group_of(cut)));
-        // Truncating one line loses at most two entries: a partition and its consumer, or the
-        // remainder of a topic that has no other row.
-        let told = |one: &&String| one.contains("Some(") && !one.contains(" None None None ");
-        let lost = whole.iter().filter(told).filter(|one| !cut.contains(one)).count();
-        prop_assert!(lost <= 2, "{whole:#?} {cut:#?}");
-    }
-
-    #[test]
-    fn a_link_carries_a_group_exactly(mut group in described(), topics in prop::collection::vec(prop::collection::vec(0u16..3, 0..3), 7),
-                                      odd in "[a-z!~,*%:=./ é-]{1,8}", gap in 0u32..40) {
-        // A pasted text may have only some partitions of a topic.
-        for partition in group.topics.iter_mut().flat_map(|topic| topic.partitions.iter_mut().skip(1)) {
-            partition.number += gap;
-        }
-        for (member, topics) in group.members.iter_mut().zip(topics) {
-            member.topics = topics.into_iter().filter(|topic| usize::from(*topic) < group.topics.len()).collect();
-            member.topics.sort_unstable();
-            member.topics.dedup();
-        }
-        group.group = odd.clone();
-        group.strategy = Some(odd.clone());
-        if let Some(member) = group.members.first_mut() {
-            member.instance = Some(odd.clone());
-            member.client = odd;
-        }
-        let data = Data { group: Some(group.into()) };
-        let (parts, out) = data.to_link();
-        prop_assert!(out.is_none() && parts.len() == 1, "{:?}", out);
-        let mut copy = Data::default();
-        prop_assert_eq!(copy.read_link(parts[0].0, &parts[0].1), Some(Ok(())), "{}", parts[0].1);
-        prop_assert_eq!(copy, without_hosts(&data), "{}", parts[0].1);
-    }
-
-    #[test]
-    fn no_part_of_a_link_panics(group in described(), cuts in prop::collection::vec((any::<prop::sample::Index>(), any::<prop::sample::Index>(), "[0-9.,!~*/@:%-]{0,3}"), 1..4)) {
-        let (parts, _) = Data { group: Some(group.into()) }.to_link();
-        let mut text: Vec<char> = parts[0].1.chars().collect();
-        for (from, to, new) in cuts {
-            let (a, b) = (from.index(text.len() + 1), to.index(text.len() + 1));
-            text.splice(a.min(b)..a.max(b), new.chars());
-        }
-        let text: String = text.into_iter().collect();
-        let mut data = Data::default();
-        match data.read_link(parts[0].0, &text) {
-            // A group parsed from a link is valid and survives another round trip through a link.
-            Some(Ok(())) => {
-                let group = data.group.clone().expect("a group");
-                prop_assert!(group.partition_count() <= 2_000 && group.members.len() <= 500 && group.brokers().len() <= 60);
-                prop_assert!(print::all(&group).all(|(_, _, partition)| partition.owner.is_none_or(|owner| owner < group.members.len())));
-                let (again, _) = data.to_link();
-                let mut copy = Data::default();
-                if let Some((key, text)) = again.first() {
-                    prop_assert_eq!(copy.read_link(key, text), Some(Ok(())));
-                    prop_assert_eq!(copy, without_hosts(&data));
-                }
-            }
-            Some(Err(why)) => prop_assert!(why.contains("this part of the link is damaged")),
-            None => prop_assert!(false),
-        }
-    }
-
-    #[test]
-    fn no_bytes_panic_and_pieces_read_as_the_whole(bytes in damaged_output(), cuts in prop::collection::vec(any::<prop::sample::Index>(), 0..6)) {
-        let whole = read_in(&[&bytes]);
-        let mut at: Vec<usize> = cuts.iter().map(|cut| cut.index(bytes.len() + 1)).collect();
-        at.extend([0, bytes.len()]);
-        at.sort_unstable();
-        let pieces: Vec<&[u8]> = at.windows(2).map(|pair| &bytes[pair[0]..pair[1]]).collect();
-        let pieced = read_in(&pieces);
-        prop_assert_eq!(&pieced.words, &whole.words);
-        prop_assert_eq!((&pieced.bad, pieced.more, &pieced.found.set), (&whole.bad, whole.more, &whole.found.set));
-        let count = bytes.iter().filter(|byte| matches!(**byte, b'\n' | b'\r')).count() as u64 + 1;
-        for (line, why) in &whole.bad {
-            prop_assert!((1..=count).contains(line) && !why.is_empty());
-        }
-        prop_assert_eq!(whole.found.data.is_some(), pieced.found.data.is_some());
-        if whole.found.data.is_some() {
-            let group = group_of(whole);
-            prop_assert_eq!(&group, &group_of(pieced));
-            prop_assert!(group.partition_count() > 0 && group.names().len() == group.members.len());
-            let (parts, out) = Data { group: Some(group.clone()) }.to_link();
-            if out.is_none() {
-                let mut copy = Data::default();
-                prop_assert_eq!(copy.read_link(parts[0].0, &parts[0].1), Some(Ok(())));
-                prop_assert_eq!(copy, without_hosts(&Data { group: Some(group) }));
-            }
-        }
-    }
+    let mut lines: Vec<String> = print::all(group).map(describe_partition).collect();
+    lines.extend(group.members.iter().map(describe_member));
+    let Described { group, strategy, coordinator, state, epoch, .. } = group;
+    lines.push(format!("{group} {strategy:?} {coordinator:?} {state:?} {epoch:?}"));
+    lines.sort();
+    lines
 }

@@ -3,12 +3,14 @@
 use super::*;
 
 const C: &str = "orders-3-c94a5f03-7d2e-4b86-a1f0-58e3d6b7029a";
+/// What the report says if it leaves out a later listing.
 const LATER: &str = "starts from the first listing";
 
 fn before() -> String {
     offsets(&[("orders", 0, "5", "9", A), ("orders", 1, "7", "9", B)])
 }
 
+/// The table of `--members`. A row has a member id and its partitions of `orders`.
 fn members(rows: &[(&str, &str)]) -> String {
     let row = |(id, partitions): &(&str, &str)| {
         format!("shop {id} /10.0.0.1 {} 1 orders({partitions})\n", &id[..8])
@@ -20,7 +22,11 @@ fn members(rows: &[(&str, &str)]) -> String {
 /// Asserts that `text` gives the same group as `part` does alone, and that the summary says `said`.
 fn assert_shows(text: &str, part: &str, said: &str) {
     let imported = read(text);
-    assert!(imported.words.contains(said) && imported.bad.is_empty(), "{text}\n{}", imported.words);
+    assert!(
+        imported.report.contains(said) && imported.bad.is_empty(),
+        "{text}\n{}",
+        imported.report
+    );
     assert_eq!(canonical(&group_of(imported)), canonical(&group(part)), "{text}");
 }
 
@@ -33,6 +39,7 @@ fn of_a_group_before_and_after_a_rebalance_the_first_listing_counts() {
         ("orders", 1, "9", "9", A),
     ]);
     let without_readers = offsets(&[("orders", 0, "8", "9", "-"), ("orders", 1, "9", "9", "-")]);
+
     for after in [
         format!("\n{replaced}"),
         replaced.split_once('\n').expect("a header").1.to_string(),
@@ -42,6 +49,7 @@ fn of_a_group_before_and_after_a_rebalance_the_first_listing_counts() {
     ] {
         assert_shows(&(before() + &after), &before(), LATER);
     }
+
     let empty = format!("Consumer group 'shop' has no active members.\n\n{without_readers}");
     assert_shows(&format!("{empty}\n{}", before()), &empty, LATER);
 }
@@ -62,9 +70,9 @@ fn listings_that_agree_add_up() {
     let payments = offsets(&[("payments", 0, "1", "2", C)]);
     let imported = read(&format!("{}\n{}\n{payments}", before(), before().replace(" 5 ", " 6 ")));
     assert!(
-        !imported.words.contains("has changed") && imported.words.contains("Two runs"),
+        !imported.report.contains("has changed") && imported.report.contains("Two runs"),
         "{}",
-        imported.words
+        imported.report
     );
     let group = group_of(imported);
     assert_eq!((group.members.len(), group.partition_count()), (3, 3));

@@ -26,6 +26,7 @@ fn pad(out: &mut String, text: &str, width: usize) {
     let _ = write!(out, "{text:<width$} ");
 }
 
+/// The width of a column: that of its longest field, but at least `least`.
 fn longest<'a>(least: usize, all: impl Iterator<Item = &'a str>) -> usize {
     all.map(|text| text.chars().count()).fold(least, usize::max)
 }
@@ -44,16 +45,18 @@ pub fn all(group: &Described) -> impl Iterator<Item = (&str, usize, &DescribedPa
 }
 
 /// Prints a table. The first row is the header, and the last column is not padded.
-fn table(out: &mut String, widths: &[usize], rows: &[Vec<String>]) {
+fn table(widths: &[usize], rows: &[Vec<String>]) -> String {
+    let mut out = String::from("\n");
     for row in rows {
         for (i, field) in row.iter().enumerate() {
             match widths.get(i) {
-                Some(width) => pad(out, field, *width),
+                Some(width) => pad(&mut out, field, *width),
                 None => out.push_str(field),
             }
         }
         out.push('\n');
     }
+    out
 }
 
 fn strings(all: &[&str]) -> Vec<String> {
@@ -69,18 +72,21 @@ pub fn offsets(group: &Described, kafka: Kafka, verbose: bool) -> String {
         client: "-".into(),
         ..DescribedMember::default()
     };
-    let of = |partition: &DescribedPartition| {
+    let owner_of = |partition: &DescribedPartition| {
         partition.owner.map_or(&nobody, |owner| &group.members[owner])
     };
+
     // Rows with a consumer come first, sorted by consumer.
     let mut partitions: Vec<_> = all(group)
         .filter(|(_, _, partition)| partition.committed.is_some() || partition.owner.is_some())
         .collect();
     partitions.sort_by_key(|(_, _, partition)| partition.owner.unwrap_or(usize::MAX));
-    let topic = longest(15, partitions.iter().map(|partition| partition.0));
-    let id = longest(15, partitions.iter().map(|partition| &*of(partition.2).id));
-    let host = longest(15, partitions.iter().map(|partition| &*of(partition.2).host));
-    let client = longest(15, partitions.iter().map(|partition| &*of(partition.2).client));
+
+    let owners = || partitions.iter().map(|(_, _, partition)| owner_of(partition));
+    let topic_width = longest(15, partitions.iter().map(|(topic, _, _)| *topic));
+    let id_width = longest(15, owners().map(|owner| &*owner.id));
+    let host_width = longest(15, owners().map(|owner| &*owner.host));
+    let client_width = longest(15, owners().map(|owner| &*owner.client));
     let verbose = verbose && kafka == Kafka::V4;
     let mut header = strings(&[
         "TOPIC",
@@ -92,18 +98,19 @@ pub fn offsets(group: &Described, kafka: Kafka, verbose: bool) -> String {
         "HOST",
         "CLIENT-ID",
     ]);
-    let mut widths = vec![topic, 10, 15, 15, 15, id, host];
+    let mut widths = vec![topic_width, 10, 15, 15, 15, id_width, host_width];
     if verbose {
         header.insert(2, "LEADER-EPOCH".into());
         widths.insert(2, 15);
     }
+
     let mut rows = vec![header];
-    for (topic, i, partition) in partitions {
+    for (topic, number, partition) in partitions {
         let lag = partition.committed.zip(partition.end).map(|(at, end)| end as i64 - at as i64);
-        let owner = of(partition);
+        let owner = owner_of(partition);
         let mut row = vec![
             topic.to_string(),
-            i.to_string(),
+            number.to_string(),
             or_dash(partition.committed),
             or_dash(partition.end),
             or_dash(lag),
@@ -111,16 +118,11 @@ pub fn offsets(group: &Described, kafka: Kafka, verbose: bool) -> String {
         if verbose {
             row.insert(2, "5".into());
         }
-        rows.push(
-            row.into_iter()
-                .chain([owner.id.clone(), owner.host.clone(), owner.client.clone()])
-                .collect(),
-        );
+        row.extend([owner.id.clone(), owner.host.clone(), owner.client.clone()]);
+        rows.push(row);
     }
-    with_group(&mut rows, &mut widths, group, kafka, client);
-    let mut out = String::from("\n");
-    table(&mut out, &widths, &rows);
-    out
+    with_group(&mut rows, &mut widths, group, kafka, client_width);
+    table(&widths, &rows)
 }
 
 /// Adds the column with the group's name, which Kafka 2.0 does not have. It is the last column in
@@ -144,6 +146,7 @@ fn with_group(
     }
 }
 
+/// The partitions of the member with the index `place`, as `--members --verbose` prints them.
 fn assignment(group: &Described, place: usize, kafka: Kafka) -> String {
     let mut by_topic: Vec<String> = Vec::new();
     for topic in &group.topics {
@@ -163,28 +166,30 @@ fn assignment(group: &Described, place: usize, kafka: Kafka) -> String {
         }
     }
     by_topic.sort();
-    match by_topic.is_empty() {
-        true => "-".into(),
-        false => by_topic.join(if kafka == Kafka::V4 { ";" } else { ", " }),
+    if by_topic.is_empty() {
+        return "-".into();
     }
+    by_topic.join(if kafka == Kafka::V4 { ";" } else { ", " })
 }
 
 /// The output of `kafka-consumer-groups.sh --describe --members`, with or without `--verbose`.
 pub fn members(group: &Described, kafka: Kafka, verbose: bool) -> String {
-    let instances = !matches!(kafka, Kafka::V2_0 | Kafka::V2_2)
-        && group.members.iter().any(|one| one.instance.is_some());
-    let id = longest(15, group.members.iter().map(|one| &*one.id));
-    let host = longest(15, group.members.iter().map(|one| &*one.host));
-    let client = longest(15, group.members.iter().map(|one| &*one.client));
-    let instance = longest(17, group.members.iter().filter_map(|one| one.instance.as_deref()));
+    let has_instances = !matches!(kafka, Kafka::V2_0 | Kafka::V2_2)
+        && group.members.iter().any(|member| member.instance.is_some());
+    let id_width = longest(15, group.members.iter().map(|member| &*member.id));
+    let host_width = longest(15, group.members.iter().map(|member| &*member.host));
+    let client_width = longest(15, group.members.iter().map(|member| &*member.client));
+    let instance_width =
+        longest(17, group.members.iter().filter_map(|member| member.instance.as_deref()));
     let name = longest(15, std::iter::once(&*group.group));
+
     let mut header = strings(&["CONSUMER-ID", "HOST", "CLIENT-ID", "#PARTITIONS"]);
-    let mut widths = vec![id, host, client, 15];
+    let mut widths = vec![id_width, host_width, client_width, 15];
     let assignments: Vec<String> =
         (0..group.members.len()).map(|place| assignment(group, place, kafka)).collect();
-    if instances {
+    if has_instances {
         header.insert(1, "GROUP-INSTANCE-ID".into());
-        widths.insert(1, instance);
+        widths.insert(1, instance_width);
     }
     if verbose && kafka == Kafka::V4 {
         header.extend(strings(&[
@@ -198,22 +203,25 @@ pub fn members(group: &Described, kafka: Kafka, verbose: bool) -> String {
     } else if verbose {
         header.push(if kafka == Kafka::V2_2 { "   ASSIGNMENT" } else { "ASSIGNMENT" }.into());
     }
+
     let mut rows = vec![header];
-    for (place, one) in group.members.iter().enumerate() {
-        let has = all(group).filter(|partition| partition.2.owner == Some(place)).count();
-        let mut row = vec![one.id.clone(), one.host.clone(), one.client.clone(), has.to_string()];
-        if instances {
+    for (place, member) in group.members.iter().enumerate() {
+        let owned = all(group).filter(|(_, _, partition)| partition.owner == Some(place)).count();
+        let mut row =
+            vec![member.id.clone(), member.host.clone(), member.client.clone(), owned.to_string()];
+        if has_instances {
             // The instance id of a dynamic member is blank.
-            row.insert(1, one.instance.clone().unwrap_or_default());
+            row.insert(1, member.instance.clone().unwrap_or_default());
         }
         let list = assignments[place].clone();
         if verbose && kafka == Kafka::V4 {
-            row.extend([or_dash(one.epoch), list.clone(), or_dash(one.epoch), list]);
+            row.extend([or_dash(member.epoch), list.clone(), or_dash(member.epoch), list]);
         } else if verbose {
             row.push(if kafka == Kafka::V2_2 { format!("   {list}") } else { list });
         }
         rows.push(row);
     }
+
     if kafka == Kafka::V2_2 {
         // In the output of Kafka 2.2, the group's name comes after the number of partitions.
         widths.push(name);
@@ -223,9 +231,7 @@ pub fn members(group: &Described, kafka: Kafka, verbose: bool) -> String {
     } else {
         with_group(&mut rows, &mut widths, group, kafka, 0);
     }
-    let mut out = String::from("\n");
-    table(&mut out, &widths, &rows);
-    out
+    table(&widths, &rows)
 }
 
 /// The output of `kafka-consumer-groups.sh --describe --state`. From Kafka 4.0 on, `--verbose` adds
@@ -242,6 +248,7 @@ pub fn state(group: &Described, kafka: Kafka, verbose: bool) -> String {
     let state = group.state.map_or("Unknown", |state| state.name());
     let wide = longest(25, std::iter::once(&*coordinator));
     let count = group.members.len().to_string();
+
     let mut header = strings(&["COORDINATOR (ID)", "ASSIGNMENT-STRATEGY", "STATE", "#MEMBERS"]);
     let mut row = vec![coordinator, strategy, state.to_string(), count];
     let mut widths = match kafka {
@@ -257,6 +264,7 @@ pub fn state(group: &Described, kafka: Kafka, verbose: bool) -> String {
         row.splice(3..3, [or_dash(group.epoch), or_dash(group.epoch)]);
         widths.extend([15, 25]);
     }
+
     match kafka {
         Kafka::V2_0 => {}
         Kafka::V2_2 => {
@@ -269,9 +277,7 @@ pub fn state(group: &Described, kafka: Kafka, verbose: bool) -> String {
         }
     }
     widths.truncate(header.len() - 1);
-    let mut out = String::from("\n");
-    table(&mut out, &widths, &[header, row]);
-    out
+    table(&widths, &[header, row])
 }
 
 /// The output of `kafka-topics.sh --describe`.
@@ -303,6 +309,7 @@ pub fn topics(group: &Described, kafka: Kafka) -> String {
                  retention.ms=1,follower.replication.throttled.replicas=0:1,Partition: 7"
             ),
         };
+
         for (i, partition) in topic
             .partitions
             .iter()
@@ -317,6 +324,7 @@ pub fn topics(group: &Described, kafka: Kafka) -> String {
                 ids(&partition.replicas),
                 ids(&partition.isr)
             );
+            // Some partitions are being reassigned, and eligible replicas have two spellings.
             if i % 3 == 1 && !matches!(kafka, Kafka::V2_0 | Kafka::V2_2) {
                 out.push_str("\tAdding Replicas: 8\tRemoving Replicas: ");
             }

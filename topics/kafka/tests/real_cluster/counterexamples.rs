@@ -1,7 +1,7 @@
 //! Counterexamples that the search has found, each run once on a real cluster.
 
 use super::{Outcome, Script, Tolerance, runs};
-use crate::ENTRY;
+use crate::picture::tests::open;
 use explainer::Verdict;
 use testkit::Json;
 
@@ -23,8 +23,12 @@ fn each_breaks_the_same_guarantee_on_kafka() {
         recording.list("scripts").iter().zip(CASES)
     {
         let link = recorded.text("link");
-        let checks = (ENTRY.open)(&link::parse(link).0).0.checks();
-        assert!(checks.iter().any(|it| it.key == check && it.verdict != Verdict::Holds), "{link}");
+        let (_, query) = link.split_once('?').unwrap();
+        let checks = open(query).checks();
+        assert!(
+            checks.iter().any(|own| own.key == check && own.verdict != Verdict::Holds),
+            "{link}"
+        );
         assert!(recorded["outcome"].u64(damage) > 0, "{link}");
 
         let script = Script::read(recorded);
@@ -32,8 +36,9 @@ fn each_breaks_the_same_guarantee_on_kafka() {
         let table = Outcome::of(&script.own_run())
             .beside(&real, &Tolerance::of(&script.inputs), link)
             .to_string();
-        let differences =
-            table.lines().filter_map(|row| row.strip_prefix("≠ ")?.split("  ").next());
-        assert_eq!(differences.into_iter().collect::<Vec<_>>(), known_differences, "{table}");
+        // A row that differs begins with “≠” and its name.
+        let differences: Vec<_> =
+            table.lines().filter_map(|row| row.strip_prefix("≠ ")?.split("  ").next()).collect();
+        assert_eq!(differences, known_differences, "{table}");
     }
 }

@@ -21,6 +21,7 @@ use testkit::{Json, Value, files};
 /// How many samples of a script are tried if the link's own run differs from the real one.
 const SAMPLES: u64 = 300;
 
+/// The settings and timed actions of a link, and the time at which the recording ends.
 struct Script {
     inputs: Inputs,
     until: Micros,
@@ -30,9 +31,9 @@ impl Script {
     fn read(recorded: &Value) -> Script {
         let mut inputs = Inputs::of(recorded.text("link")).unwrap();
         // The model's brokers start at once, so they start when the real ones were ready.
-        let of_brokers = inputs.actions.iter_mut().filter(|it| {
+        let of_brokers = inputs.actions.iter_mut().filter(|(_, action)| {
             matches!(
-                it.1,
+                action,
                 Action::Fail(_) | Action::Repair(_) | Action::Wipe(_) | Action::Replace(_)
             )
         });
@@ -43,6 +44,7 @@ impl Script {
         Script { inputs, until: recorded.u64("until_ms") * MS }
     }
 
+    /// The model's run with the link's own seed.
     fn own_run(&self) -> World {
         let mut world = World::new(&self.inputs.settings, self.inputs.seed, &Data::default());
         for (at, action) in self.actions() {
@@ -68,6 +70,7 @@ fn compare(recorded: &Value) -> Comparison {
     if own.agrees() {
         return own;
     }
+
     let mut samples = (1..=SAMPLES).filter_map(|number| {
         let title = format!(
             "{own}That run differs, but sample {number}, with other member ids and timing, agrees:"
@@ -89,6 +92,8 @@ fn recorded_scripts_end_as_on_a_real_cluster() {
     );
 }
 
+/// One step of a lesson shows the longest pause on real Kafka beside the model's. Those numbers are
+/// in `measured_pauses.txt`, which must match the recording.
 #[test]
 fn readers_see_the_recorded_pauses_beside_ours() {
     const STEP: &str = "partitions=4&consumers=2&rate=6&process=120&copies=1&even=on";
@@ -96,17 +101,18 @@ fn readers_see_the_recorded_pauses_beside_ours() {
     let stored: Value =
         serde_json::from_str(&files::read(&REGISTRATION, "tests/truth/cluster.json")).unwrap();
     let scripts: Vec<_> =
-        stored.list("scripts").iter().filter(|it| it.text("link").contains(STEP)).collect();
+        stored.list("scripts").iter().filter(|script| script.text("link").contains(STEP)).collect();
     assert_eq!(
         scripts.len(),
         3 * 5 + 1,
         "three protocols at five values of the slider, and the step before"
     );
+
     let scripts: Vec<_> =
-        scripts.into_iter().filter(|it| it.text("link").contains("assignor=")).collect();
+        scripts.into_iter().filter(|script| script.text("link").contains("assignor=")).collect();
     let line = |recorded: &&Value| {
-        let real = &recorded["outcome"];
-        format!("{} {}\n", Script::read(recorded).own_run().script.0, real.u64("longest_pause_ms"))
+        let id = Script::read(recorded).own_run().script;
+        format!("{} {}\n", id.0, recorded["outcome"].u64("longest_pause_ms"))
     };
     files::assert_approved(
         &REGISTRATION,
@@ -117,6 +123,8 @@ fn readers_see_the_recorded_pauses_beside_ours() {
     if files::is_updating() {
         return;
     }
+
+    // The real pause is shown only for exactly the recorded settings.
     for recorded in scripts {
         let link = format!("{}&beside=on&t=30", recorded.text("link").trim_start_matches("#/"));
         let real =

@@ -9,7 +9,8 @@ use std::collections::BTreeSet;
 use std::fmt::Debug;
 use testkit::comparison::Comparison;
 
-/// Consumers and brokers count from 1, and 0 is nobody.
+/// How a script has ended, on a real cluster or in the model. Consumers and brokers count from 1,
+/// and 0 is nobody. `owners`, `leaders` and `in_sync` have an entry for each partition.
 #[derive(Deserialize)]
 pub struct Outcome {
     running: Vec<u32>,
@@ -42,21 +43,16 @@ impl Tolerance {
     pub fn of(Inputs { settings, actions, .. }: &Inputs) -> Tolerance {
         let sorts_members =
             matches!(settings.assignor, AssignorChoice::Range | AssignorChoice::RoundRobin);
+        let has_fixed_order = settings.static_membership || settings.client_ids == ClientIds::Own;
+
         let round_trip = 2 * settings.latency();
-        let failover = if actions.iter().any(|it| matches!(it.1, Action::Fail(_) | Action::Wipe(_)))
-        {
-            2 * SECOND
-        } else {
-            0
-        };
+        let has_broker_failure =
+            actions.iter().any(|(_, action)| matches!(action, Action::Fail(_) | Action::Wipe(_)));
+        let failover = if has_broker_failure { 2 * SECOND } else { 0 };
+        let pause = 500 * MS + 4 * round_trip + settings.full_batch_time().min(SECOND) + failover;
         Tolerance {
-            are_owners_fixed: sorts_members
-                && (settings.static_membership || settings.client_ids == ClientIds::Own),
-            pause_ms: (500 * MS
-                + 4 * round_trip
-                + settings.full_batch_time().min(SECOND)
-                + failover)
-                / MS,
+            are_owners_fixed: sorts_members && has_fixed_order,
+            pause_ms: pause / MS,
             records: settings.max_poll_records.clamp(2, 5) as u64,
         }
     }
@@ -69,17 +65,21 @@ impl Outcome {
         let stats = &world.observer.stats;
         let pauses = world.pauses(0, world.now);
         let delays = quantile::sorted_latest(&stats.delays, usize::MAX);
-        let errors: Vec<_> =
-            world.observer.exceptions.iter().map(|it| it.name().to_string()).collect();
+        let errors: Vec<_> = world
+            .observer
+            .exceptions
+            .iter()
+            .map(|exception| exception.name().to_string())
+            .collect();
         Outcome {
             running: world
                 .consumers()
                 .iter()
-                .filter(|it| it.is_running())
-                .map(|it| it.id.number())
+                .filter(|consumer| consumer.is_running())
+                .map(|consumer| consumer.id.number())
                 .collect(),
             owners: partitions()
-                .map(|it| it.holder().reader().map_or(0, |who| who.number()))
+                .map(|partition| partition.holder().reader().map_or(0, |who| who.number()))
                 .collect(),
             evictions: world.observer.stats.evictions.into(),
             poll_timeouts: world.observer.poll_timeouts.into(),
@@ -89,12 +89,14 @@ impl Outcome {
             skipped: stats.skipped,
             lost: stats.lost,
             duplicates: stats.copies,
-            second_group_read: world.second_progress().map_or(0, |it| it.read),
+            second_group_read: world.second_progress().map_or(0, |progress| progress.read),
             longest_pause_ms: pauses.longest / MS,
             total_pause_ms: pauses.total / MS,
             median_delay_ms: quantile::of_sorted(&delays, 0.5).unwrap_or(0),
-            leaders: partitions().map(|it| it.leader.map_or(0, |id| id.number())).collect(),
-            in_sync: partitions().map(|it| it.isr.len()).collect(),
+            leaders: partitions()
+                .map(|partition| partition.leader.map_or(0, |id| id.number()))
+                .collect(),
+            in_sync: partitions().map(|partition| partition.isr.len()).collect(),
         }
     }
 
@@ -110,6 +112,7 @@ impl Outcome {
         names.collect()
     }
 
+    /// How many partitions each running consumer has, in ascending order.
     fn shares(&self) -> Vec<usize> {
         let share = |who: &u32| self.owners.iter().filter(|owner| *owner == who).count();
         let mut shares: Vec<_> = self.running.iter().map(share).collect();
@@ -117,6 +120,7 @@ impl Outcome {
         shares
     }
 
+    /// Compares the model's outcome, `self`, with the real one in a table.
     pub fn beside(&self, real: &Outcome, tolerance: &Tolerance, title: &str) -> Comparison {
         let mut table = Comparison::new(title);
         let mut same = |what, ours: &dyn Debug, real: &dyn Debug| {
@@ -132,6 +136,7 @@ impl Outcome {
         same("in-sync replicas", &self.in_sync, &real.in_sync);
         same("exceptions", &self.exceptions(), &real.exceptions());
         same("evictions", &self.evictions, &real.evictions);
+
         for (what, ours, real, allowed) in [
             ("poll timeouts", self.poll_timeouts, real.poll_timeouts, 0),
             ("records repeated", self.repeated, real.repeated, tolerance.records),
@@ -140,13 +145,10 @@ impl Outcome {
             ("duplicates in the logs", self.duplicates, real.duplicates, tolerance.records),
         ] {
             // Whether it happens at all has no tolerance.
-            table.row(
-                what,
-                ours,
-                real,
-                (ours == 0) == (real == 0) && ours.abs_diff(real) <= allowed.max(real / 4),
-            );
+            let agrees = (ours == 0) == (real == 0) && ours.abs_diff(real) <= allowed.max(real / 4);
+            table.row(what, ours, real, agrees);
         }
+
         let throughput = |records: u64| tolerance.records.max(records / 10);
         let partitions = real.owners.len() as u64;
         let delay = tolerance.pause_ms + real.median_delay_ms / 4;

@@ -45,15 +45,19 @@ pub fn run(script: &Script, number: u64) -> Option<World> {
     settings.network_latency.0 += u64::from(random.below(BROKER_DELAY_MS));
     let mut world =
         World::new(&settings, script.inputs.seed.wrapping_add(number), &Data::default());
+
+    // The records come from the link's own seed.
     let own = RandomStreams::new(script.inputs.seed);
     world.system.random.arrivals = own.arrivals;
     world.system.random.keys = own.keys;
     world.inject(Message::Producers(ProducerMessage::Start));
 
+    // Half of the consumers have no delays at all.
     let longest_delays = (0..MAX_CONSUMERS)
         .map(|_| Micros::from(random.below(CLIENT_DELAY as u32) * random.below(2)))
         .collect();
     let mut sample = Sample { world, random, longest_delays, delayed_to: Vec::new() };
+
     for (at, action) in script.actions() {
         let decides_records = matches!(action, Action::Rate(_) | Action::Hot(_));
         let at = if decides_records {
@@ -73,6 +77,7 @@ impl Sample {
         self.random.below(most as u32 + 1).into()
     }
 
+    /// Advances the world, but first puts off the tasks that are due at each moment.
     fn advance(&mut self, to: Micros) {
         while let Some(next) = self.world.system.net.queue.next_at().filter(|next| *next <= to) {
             if !self.delayed_to.contains(&next) {
@@ -84,6 +89,7 @@ impl Sample {
         self.world.advance(to.max(self.world.now));
     }
 
+    /// `None` if the message is never late.
     fn longest_delay_of(&self, message: &Message) -> Option<Micros> {
         let (who, step) = match message {
             Message::Consumer(who, ConsumerMessage::Step { step, .. }) => (*who, step),
@@ -103,6 +109,7 @@ impl Sample {
         }
     }
 
+    /// Takes the tasks that are due out of the queue, and schedules each again with a random delay.
     fn delay_tasks(&mut self, due: Micros) {
         let tasks: Vec<_> = std::iter::from_fn(|| self.world.system.net.queue.pop(due)).collect();
         for (_, task) in tasks {

@@ -1,5 +1,5 @@
 //! Tests classic protocol rules not covered by the traces recorded from Apache Kafka
-//! (`tests/kafka_trace.rs`).
+//! (`tests/kafka_trace/`).
 //!
 //! Unless a test says otherwise, a session lasts 45 s, and the coordinator waits up to 60 s for the
 //! members to join or to sync. A *static* member has an instance id; the others are *dynamic*.

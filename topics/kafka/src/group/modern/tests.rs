@@ -1,5 +1,5 @@
 //! Tests KIP-848 rules not covered by the traces recorded from Apache Kafka
-//! (`tests/kafka_trace.rs`).
+//! (`tests/kafka_trace/`).
 //!
 //! Members are called `a`, `b` and so on. A *static* member also has an instance id, such as `i1`.
 //! The group's *epoch* begins at 1, and rises with each member that joins or leaves. A session

@@ -278,8 +278,8 @@ impl Observation<'_> {
         let assignor = Assignor::from(self.system.settings.assignor).word();
         let each = if least == most { format!("{most}") } else { format!("{least} to {most}") };
         let text = format!(
-            "All members have joined. C{}, the group’s leader, runs the {assignor} assignor for {}: \
-             {each} partitions each.",
+            "All members have joined. C{}, the group’s leader, runs the {assignor} assignor for \
+             {}: {each} partitions each.",
             who.number(),
             count(members, "member")
         );
