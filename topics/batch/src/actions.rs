@@ -31,7 +31,10 @@ impl Actions for World {
                     "salting needs a job with a shuffle and fewer than {MOST_SALTS} salts"
                 ));
             }
-            Action::Count(text) => (file, settings.input) = (Rc::new(file_of(text)?), Input::Words),
+            Action::Count(text) => {
+                file = Rc::new(file_of(text)?);
+                settings.input = Input::Words;
+            }
             Action::Again => {}
         }
         self.restart(at, Run::new(&settings, self.run.seed, file, &[]));
@@ -47,18 +50,20 @@ impl Actions for World {
     }
 
     fn action_buttons(&self) -> Vec<ActionButton<Action>> {
-        let mut offers = Vec::new();
+        let mut buttons = Vec::new();
         for (harm, label, key) in
             [(Harm::Slow, "Slow a task down", 's'), (Harm::Crash, "Crash a worker", 'c')]
         {
-            let able = (0..self.run.settings.workers).filter(|worker| self.can_harm(*worker, harm));
-            for (place, worker) in able.take(MOST_LISTED).enumerate() {
-                let (own_label, act) = self.button(worker, harm);
+            let eligible =
+                (0..self.run.settings.workers).filter(|worker| self.can_harm(*worker, harm));
+            for (place, worker) in eligible.take(MOST_LISTED).enumerate() {
+                let (worker_label, act) = self.button(worker, harm);
+                // The general button, which has a shortcut, acts on the first eligible worker.
                 if place == 0 {
-                    offers.push(ActionButton::new(label, act.clone(), key));
+                    buttons.push(ActionButton::new(label, act.clone(), key));
                 }
-                offers.push(ActionButton {
-                    label: own_label,
+                buttons.push(ActionButton {
+                    label: worker_label,
                     act,
                     subject: Some(worker_subject(worker)),
                     key: None,
@@ -67,13 +72,14 @@ impl Actions for World {
         }
 
         if self.can_salt() {
-            offers.push(ActionButton::new("Salt the hot key", Action::Salt, 'h'));
+            buttons.push(ActionButton::new("Salt the hot key", Action::Salt, 'h'));
         }
-        offers.push(ActionButton::new("Run the job again", Action::Again, 'a'));
-        offers
+        buttons.push(ActionButton::new("Run the job again", Action::Again, 'a'));
+        buttons
     }
 }
 
+/// A file with one record for each word of a text, in lower case and without punctuation.
 fn file_of(text: &str) -> Result<File, String> {
     let text = text.to_lowercase();
     let words = text.split(|c: char| c.is_whitespace() || c.is_control() || ",;".contains(c));
@@ -92,7 +98,7 @@ impl World {
         !self.run.plan.partitions.is_empty() && self.run.settings.salts < MOST_SALTS
     }
 
-    /// The label and the action.
+    /// The label and the action of the button that slows down or crashes a worker.
     pub fn button(&self, worker: usize, harm: Harm) -> (String, Action) {
         let name = worker_name(worker, &self.run);
         let number = worker as u32 + 1;
@@ -102,6 +108,7 @@ impl World {
         }
     }
 
+    /// Whether the fault would have an effect: now or, after the job, at the start of the next run.
     pub fn can_harm(&self, worker: usize, harm: Harm) -> bool {
         let run = &self.run;
         let at = if self.is_done() { 0 } else { self.elapsed };
@@ -115,6 +122,8 @@ impl World {
         }
     }
 
+    /// Injects a fault into the running job, or runs a finished job again with that fault.
+    /// `number` counts the workers from 1.
     fn harm(&mut self, at: Micros, number: u32, harm: Harm) -> Result<(), String> {
         let run = self.run.clone();
         let worker =
@@ -131,21 +140,20 @@ impl World {
             return Err(format!("worker {} {why}", worker_name(worker, &run)));
         }
 
-        let with = |faults: &[Fault]| Run::new(&run.settings, run.seed, run.file.clone(), faults);
+        let run_with =
+            |faults: &[Fault]| Run::new(&run.settings, run.seed, run.file.clone(), faults);
         if self.is_done() {
             // A crash comes halfway through the worker's first task, so that there is something to
             // lose.
             let halfway = run
                 .running_on(worker, 0)
                 .map_or(0, |first| first.records as u64 * PROCESS_TIME / 2);
-            self.restart(
-                at,
-                with(&[Fault { at: if harm == Harm::Crash { halfway } else { 0 }, worker, harm }]),
-            );
+            let fault_at = if harm == Harm::Crash { halfway } else { 0 };
+            self.restart(at, run_with(&[Fault { at: fault_at, worker, harm }]));
         } else {
-            self.continue_with(with(
-                &[&run.faults[..], &[Fault { at: self.elapsed, worker, harm }]].concat(),
-            ));
+            let mut faults = run.faults.clone();
+            faults.push(Fault { at: self.elapsed, worker, harm });
+            self.continue_with(run_with(&faults));
         }
         Ok(())
     }

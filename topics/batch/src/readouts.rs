@@ -1,4 +1,5 @@
-//! The readouts and checks. All are about the current job.
+//! The numbers below the picture (readouts), and the invariants that are checked. All are about the
+//! current job.
 
 use crate::model::Stage;
 use crate::run::Reason;
@@ -29,13 +30,8 @@ explainer::checks! {
 }
 
 fn seconds(key: &'static str, time: Micros, label: &str) -> Readout {
-    Readout::number(
-        key,
-        Some(time as f64 / SECOND as f64),
-        u32::from(!time.is_multiple_of(SECOND)),
-        "s",
-        label,
-    )
+    let decimals = if time.is_multiple_of(SECOND) { 0 } else { 1 };
+    Readout::number(key, Some(time as f64 / SECOND as f64), decimals, "s", label)
 }
 
 impl Readouts for World {
@@ -66,14 +62,14 @@ impl Readouts for World {
             Readout::count("slow", run.count_attempts(at, &|it| it.is_slow(at)), "tasks were slow"),
             Readout::count(
                 "copies",
-                run.count_attempts(at, &|it| it.reason == Reason::Backup),
+                run.count_attempts(at, &|attempt| attempt.reason == Reason::Backup),
                 "backups were started",
             ),
             Readout::count("crashed", run.crashes(at).count(), "workers have crashed"),
             Readout::count("repeated", run.repeated(Stage::Map, at), "map tasks were repeated"),
             Readout::count(
                 "remote",
-                run.count_attempts(at, &|it| it.is_remote),
+                run.count_attempts(at, &|attempt| attempt.is_remote),
                 "splits were read over the network",
             ),
         ]
@@ -108,10 +104,12 @@ impl Readouts for World {
 
         let first_reducer =
             run.begun(self.elapsed).iter().find(|attempt| attempt.task.stage == Stage::Reduce);
-        if let Some(first) = first_reducer.filter(|_| run.plan.is_skewed()) {
-            let [reducers, most, all] =
-                [run.plan.partitions.len(), run.plan.largest_partition(), run.plan.shuffled()]
-                    .map(number);
+        if let Some(first) = first_reducer
+            && run.plan.is_skewed()
+        {
+            let reducers = number(run.plan.partitions.len());
+            let most = number(run.plan.largest_partition());
+            let all = number(run.plan.shuffled());
             let why = format!("One of {reducers} reducers gets {most} of {all} records.");
             violations.add(Invariant::Balanced, self.started + first.assigned, why);
         }

@@ -108,8 +108,9 @@ impl Settings {
             Job::Broadcast => Operation::BroadcastJoin,
             Job::Convert | Job::Alone | Job::Apart => Operation::MapOnly,
         };
-        let [splits, reducers] =
-            [self.splits, self.reducers].map(|tasks| if tasks == 0 { self.workers } else { tasks });
+        let or_one_per_worker = |tasks| if tasks == 0 { self.workers } else { tasks };
+        let splits = or_one_per_worker(self.splits);
+        let reducers = or_one_per_worker(self.reducers);
         Query { operation, splits, reducers, salts: self.salts, table_rows: self.table }
     }
 }

@@ -1,4 +1,4 @@
-//! The things that the reader can follow, and the picture in words.
+//! Names and descriptions of the workers and tasks in the picture, for tooltips and screen readers.
 
 use crate::model::{File, Stage, Task};
 use crate::run::{Run, State};
@@ -16,6 +16,7 @@ explainer::subject_kinds! {
     }
 }
 
+/// The most workers, or tasks of a stage, that can be followed or clicked one by one.
 pub const MOST_LISTED: usize = 12;
 const LETTERS: usize = 26;
 const LONGEST_KEY: usize = 10;
@@ -49,18 +50,14 @@ impl Subjects for World {
             return Some(task.map_or(idle.into(), |task| format!("runs {task}")));
         }
 
-        Some(
-            match run.leading(self.task(subject)?, at).map(|attempt| (attempt.state(at), attempt)) {
-                Some((State::Running, attempt)) => {
-                    format!("runs on worker {}", worker_name(attempt.worker, run))
-                }
-                Some((State::Done, attempt)) => {
-                    format!("done with {}", count(attempt.records, "record"))
-                }
-                Some(_) => "lost".into(),
-                None => "waits".into(),
-            },
-        )
+        let Some(attempt) = run.leading(self.task(subject)?, at) else {
+            return Some("waits".into());
+        };
+        Some(match attempt.state(at) {
+            State::Running => format!("runs on worker {}", worker_name(attempt.worker, run)),
+            State::Done => format!("done with {}", count(attempt.records, "record")),
+            State::Overtaken | State::FetchFailed | State::Lost => "lost".into(),
+        })
     }
 
     fn describe(&self, _at: Micros) -> String {
@@ -71,7 +68,7 @@ impl Subjects for World {
             count(run.plan.splits.len(), "map task"),
             count(run.plan.partitions.len(), "reducer"),
             count(run.settings.workers, "worker"),
-            self.told().last().map_or("", |notice| &notice.head)
+            self.notices_so_far().last().map_or("", |notice| &notice.head)
         )
     }
 }
@@ -96,10 +93,8 @@ pub fn worker_subject(worker: usize) -> Subject {
 }
 
 pub fn task_subject(task: Task) -> Subject {
-    Subject {
-        kind: if task.stage == Stage::Map { "map" } else { "reducer" },
-        id: task.index as u32 + 1,
-    }
+    let kind = if task.stage == Stage::Map { SubjectKind::Map } else { SubjectKind::Reducer };
+    kind.subject(task.index as u32 + 1)
 }
 
 /// A letter, or a number if there are more workers than letters.

@@ -17,7 +17,9 @@ const SENTENCE: [&str; 12] =
 #[derive(Clone)]
 pub struct World {
     pub run: Rc<Run>,
+    /// All notices of the run, including those that are still to come.
     pub story: Rc<[Notice]>,
+    /// When the current job started, in the simulation's time.
     pub started: Micros,
     /// The time since `started`. It stops at the end of the job.
     pub elapsed: Micros,
@@ -39,7 +41,7 @@ impl Simulation for World {
         });
         let run = Rc::new(Run::new(settings, seed, Rc::new(file), &[]));
         let mut world = World {
-            story: story::tell(&run).into(),
+            story: story::notices(&run).into(),
             run,
             started: 0,
             elapsed: 0,
@@ -50,9 +52,9 @@ impl Simulation for World {
     }
 
     fn advance(&mut self, to: Micros) {
-        let told = self.told().len();
+        let reported = self.notices_so_far().len();
         self.elapsed = self.elapsed.max(self.job_time(to));
-        self.report_from(told);
+        self.report_from(reported);
     }
 
     fn settled(&self) -> Micros {
@@ -73,12 +75,12 @@ impl World {
         self.elapsed == self.run.end
     }
 
-    pub fn told(&self) -> &[Notice] {
+    pub fn notices_so_far(&self) -> &[Notice] {
         &self.story[..self.story.partition_point(|notice| notice.at <= self.elapsed)]
     }
 
     pub fn restart(&mut self, at: Micros, run: Run) {
-        self.story = story::tell(&run).into();
+        self.story = story::notices(&run).into();
         self.run = Rc::new(run);
         self.started = at;
         self.elapsed = 0;
@@ -87,13 +89,14 @@ impl World {
 
     /// Goes on with a run that has the same past, and one more fault at this moment.
     pub fn continue_with(&mut self, run: Run) {
-        self.story = story::tell(&run).into();
+        self.story = story::notices(&run).into();
         self.run = Rc::new(run);
-        self.report_from(self.told().len().saturating_sub(1));
+        self.report_from(self.notices_so_far().len().saturating_sub(1));
     }
 
+    /// Adds the notices so far to the event log, from the one with the index `first` on.
     fn report_from(&mut self, first: usize) {
-        for index in first..self.told().len() {
+        for index in first..self.notices_so_far().len() {
             let Notice { at, tone, head, detail, about } = &self.story[index];
             let subject = about.map(|attempt| worker_subject(attempt.worker));
             self.events.push(Event {

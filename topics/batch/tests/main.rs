@@ -1,4 +1,4 @@
-//! The laws, and this topic's own tests.
+//! The tests that all topics share, and this topic's own.
 #![cfg(test)]
 
 mod recorded;
@@ -7,7 +7,11 @@ mod times;
 use batch::REGISTRATION;
 use testkit::facts::RunFacts;
 
-testkit::suite!(walk_steps: 200, must_hold: must_hold, features: [agreement, imports, pastes, recordings, summary]);
+testkit::suite!(
+    walk_steps: 200,
+    must_hold: must_hold,
+    features: [agreement, imports, pastes, recordings, summary]
+);
 
 /// Whether the model promises a check for a run. The random walk fails if such a check is ever
 /// violated.
@@ -30,7 +34,7 @@ fn a_file_names_only_the_products_that_were_ordered() {
             hot_percent,
             &mut sim::random::stream(1, "orders"),
         );
-        let ordered = std::collections::BTreeSet::from_iter(&file.records);
+        let ordered: std::collections::BTreeSet<_> = file.records.iter().collect();
         assert_eq!(file.keys(), ordered.len(), "{hot_percent}%");
     }
 }

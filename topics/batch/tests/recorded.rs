@@ -1,10 +1,12 @@
-//! Replays what `recorder/record.py` has recorded, on the plan that the explainer runs.
+//! Compares our `Plan` with the jobs that `recorder/record.py` has run on a real Spark: every
+//! result row must come from the same splits, and be written by the same task.
 
 use super::runs;
 use batch::model::{File, Operation, Origin, Plan, Query, Record, combined};
 use serde_json::{Value, json};
 use testkit::Json;
 
+/// The split that a record comes from, once for each of the file's records that it represents.
 fn splits_of(record: &Record) -> Vec<usize> {
     match record.origin {
         Origin::Split(split) => vec![split; record.count],
@@ -17,10 +19,14 @@ fn rows(plan: &Plan, file: &File) -> Vec<Value> {
     let mut rows = Vec::new();
     let is_same = |one: &Record, other: &Record| (one.key, one.salt) == (other.key, other.salt);
     for (task, input) in plan.inputs(plan.writing_stage()).iter().enumerate() {
+        // A count has one row for each key.
         if plan.table.is_empty() {
             for sum in combined(input) {
-                let splits: Vec<_> =
-                    input.iter().filter(|it| is_same(it, &sum)).flat_map(splits_of).collect();
+                let splits: Vec<_> = input
+                    .iter()
+                    .filter(|record| is_same(record, &sum))
+                    .flat_map(splits_of)
+                    .collect();
                 rows.push(json!([
                     Some(sum.salted_key(file)).filter(|key| !key.is_empty()),
                     splits,
@@ -30,14 +36,15 @@ fn rows(plan: &Plan, file: &File) -> Vec<Value> {
             }
         }
 
+        // A join has one row for each record that matches a row of the table.
         let at_hand = if plan.operation == Operation::BroadcastJoin { &plan.table } else { input };
-        for row in at_hand.iter().filter(|it| it.origin == Origin::Table) {
-            let matches = input.iter().filter(|it| it.origin != Origin::Table && is_same(it, row));
-            rows.extend(
-                matches.map(|it| {
-                    json!([it.salted_key(file), splits_of(it), file.name(row.key), task])
-                }),
-            );
+        for row in at_hand.iter().filter(|record| record.origin == Origin::Table) {
+            let matches = input
+                .iter()
+                .filter(|record| record.origin != Origin::Table && is_same(record, row));
+            rows.extend(matches.map(|record| {
+                json!([record.salted_key(file), splits_of(record), file.name(row.key), task])
+            }));
         }
     }
     rows

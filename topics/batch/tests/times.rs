@@ -23,6 +23,7 @@ fn run(settings: &Settings, seed: u64, faults: &[Fault]) -> Run {
 fn times_follow_theory() {
     let mut jobs = 0;
     for workers in 1..=30 {
+        // Equal tasks of 6 s each, which the coordinator starts a quarter of a second apart.
         let equal = Settings {
             workers,
             job: Job::Convert,
@@ -32,6 +33,8 @@ fn times_follow_theory() {
         };
         assert_eq!(run(&equal, 0, &[]).end, 6 * SECOND + workers as u64 * SECOND / 4);
         jobs += 1;
+
+        // Unequal tasks: the reduce stage must stay within Graham's bounds for greedy scheduling.
         for reducers in [1, 7, 40] {
             let run = run(
                 &Settings { workers, reducers, records: 300, keys: 90, ..Settings::new() },
@@ -39,13 +42,14 @@ fn times_follow_theory() {
                 &[],
             );
             let reducing = run.end - 300u64.div_ceil(workers as u64) * SECOND;
-            let [all, longest] =
-                [300, run.plan.largest_partition() as u64].map(|records| records * 3 * SECOND / 2);
+            // A reducer needs 0.5 s to fetch a record, and 1 s to process it.
+            let time_for = |records: u64| records * 3 * SECOND / 2;
+            let all = time_for(300);
+            let longest = time_for(run.plan.largest_partition() as u64);
             let workers = workers as u64;
-            assert!(
-                (longest.max(all / workers)..=(all - longest) / workers + longest)
-                    .contains(&reducing)
-            );
+            let lower_bound = longest.max(all / workers);
+            let upper_bound = (all - longest) / workers + longest;
+            assert!((lower_bound..=upper_bound).contains(&reducing));
             jobs += 1;
         }
     }
@@ -97,11 +101,15 @@ fn faults_change_neither_the_result_nor_the_past() {
         faults.sort_by_key(|fault| fault.at);
         let before = run(&settings, seed, &faults[..3]);
         let after = run(&settings, seed, &faults);
+
+        // The result is complete.
         assert_eq!(after.counted(after.end), settings.records, "seed {seed}");
-        let merged = after.count_attempts(after.end, &|it| {
-            it.task.stage == Stage::Merge && it.outcome == State::Done
+        let merged = after.count_attempts(after.end, &|attempt| {
+            attempt.task.stage == Stage::Merge && attempt.outcome == State::Done
         });
         assert_eq!(merged, after.plan.merges.len(), "seed {seed}");
+
+        // Up to the last fault, the run is the same as without it.
         let at = faults[3].at;
         for (one, other) in before.begun(at).iter().zip(&after.attempts) {
             assert_eq!(
@@ -110,8 +118,11 @@ fn faults_change_neither_the_result_nor_the_past() {
             );
         }
 
-        assert!(after.attempts.iter().all(|it| {
-            after.crashes(it.end).all(|crash| crash.worker != it.worker || crash.at == it.end)
+        // No attempt outlives its worker.
+        assert!(after.attempts.iter().all(|attempt| {
+            after
+                .crashes(attempt.end)
+                .all(|crash| crash.worker != attempt.worker || crash.at == attempt.end)
         }));
     }
 }

@@ -1,4 +1,7 @@
-//! The reader's own keys: how evenly would a shuffle spread them?
+//! Imports the user's own keys, to show how evenly a shuffle would spread them.
+//!
+//! `reading` adds up the records of each key, `rules` turns the totals into findings, and a small
+//! sample in the same proportions becomes the file of the simulated job.
 
 mod guess;
 mod pairs;
@@ -13,7 +16,7 @@ use explainer::words::number;
 use parsers::records::{self, find};
 use std::any::Any;
 
-/// The most records of the reader's that a run plays.
+/// The most imported records that are simulated.
 pub const MOST_IN_RUN: usize = 96;
 const LONGEST_IN_LINK: usize = 4_000;
 const NULL: &str = "NULL";
@@ -24,10 +27,12 @@ pub struct Data(Option<String>);
 
 impl Data {
     pub fn file(&self) -> Option<File> {
-        Some(File::of_words(&self.0.as_ref()?.split('\n').map(hashed_form).collect::<Vec<_>>()))
+        let keys: Vec<_> = self.0.as_ref()?.split('\n').map(hashed_form).collect();
+        Some(File::of_words(&keys))
     }
 }
 
+/// A key as the partitioner takes it, for which NULL is the empty text.
 fn hashed_form(key: &str) -> &str {
     if key == NULL { "" } else { key }
 }
@@ -73,27 +78,25 @@ impl OwnData for Data {
     fn to_link(&self) -> (Vec<(&'static str, String)>, Option<String>) {
         match &self.0 {
             Some(keys) if keys.len() > LONGEST_IN_LINK => (Vec::new(), Some("your keys".into())),
-            keys => {
-                (keys.clone().map(|keys| ("sample", keys)).into_iter().collect::<Vec<_>>(), None)
-            }
+            Some(keys) => (vec![("sample", keys.clone())], None),
+            None => (Vec::new(), None),
         }
     }
 
     fn read_link(&mut self, key: &str, value: &str) -> Option<Result<(), String>> {
-        (key == "sample").then(|| {
-            let is_key = |line: &str| !line.is_empty() && !line.contains(char::is_control);
-            if value.len() > LONGEST_IN_LINK
-                || value.split('\n').count() > MOST_IN_RUN
-                || !value.split('\n').all(is_key)
-            {
-                return Err(format!(
-                    "write 1 to {MOST_IN_RUN} lines with a key each, in at most {} bytes",
-                    number(LONGEST_IN_LINK)
-                ));
-            }
-            self.0 = Some(value.into());
-            Ok(())
-        })
+        if key != "sample" {
+            return None;
+        }
+        let is_key = |line: &str| !line.is_empty() && !line.contains(char::is_control);
+        let is_too_long = value.len() > LONGEST_IN_LINK || value.split('\n').count() > MOST_IN_RUN;
+        if is_too_long || !value.split('\n').all(is_key) {
+            let bytes = number(LONGEST_IN_LINK);
+            return Some(Err(format!(
+                "write 1 to {MOST_IN_RUN} lines with a key each, in at most {bytes} bytes"
+            )));
+        }
+        self.0 = Some(value.into());
+        Some(Ok(()))
     }
 
     fn replaces(&self, setting: &SettingSpec) -> bool {

@@ -1,9 +1,12 @@
 //! Keys and counts as the shells of Python and Scala print them, for example after `countByKey()`.
 
+/// The syntax of a collection of pairs, such as `{'tea': 36, 'jam': 4}`, `Map(tea -> 36)`,
+/// `Array((tea,36), (jam,4))`, or `(tea,36)` on each line.
 #[derive(Clone, Copy)]
 pub struct Pairs {
     /// The text before the first pair. It is empty once it has been passed.
     opening: &'static str,
+    /// The text between a key and its count.
     separator: &'static str,
     /// The texts before and after each pair.
     brackets: [&'static str; 2],
@@ -29,6 +32,8 @@ impl Pairs {
             opening => lines.iter().flat_map(|line| line.matches(opening)).count() == 1,
         };
         let separator = self.separator;
+
+        // For each pair, whether its key is free of further separators.
         let mut plain = Vec::new();
         for line in lines.iter().take(EXAMINED_LINES) {
             // Faulty lines are reported when the whole input is read.
@@ -67,16 +72,20 @@ impl Pairs {
         Ok(body.get(start..))
     }
 
+    /// Splits one pair, without its closing bracket, into the key and the count.
     fn pair<'a>(&self, text: &'a str) -> Option<(&'a str, &'a str)> {
         let text = text.strip_prefix(' ').unwrap_or(text).strip_prefix(self.brackets[0])?;
         let (front, count) =
             text.split_at(text.trim_end_matches(|c: char| c.is_ascii_digit()).len());
         let key = front.trim_end().strip_suffix(self.separator)?;
-        (!count.is_empty()).then(|| (unquoted(key.trim()), count))
+        if count.is_empty() {
+            return None;
+        }
+        Some((unquoted(key.trim()), count))
     }
 }
 
-/// Python's `None` becomes the empty key.
+/// Strips the quotes from `'tea'`, `u'tea'` or `"tea"`. Python's `None` becomes the empty key.
 fn unquoted(key: &str) -> &str {
     let within =
         |quote| key.strip_prefix('u').unwrap_or(key).strip_prefix(quote)?.strip_suffix(quote);

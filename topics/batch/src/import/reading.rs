@@ -1,4 +1,8 @@
-//! Adds up the records of each key.
+//! Reads a pasted text, and adds up the records of each key.
+//!
+//! `read` looks at the first lines to choose a `Shape`, such as a table (`|US|61200|`) or pairs
+//! (`(tea,36)`). `KeyReader` then reads every line in that shape into `Totals`. A `Span` is a place
+//! in the pasted text, which a finding can highlight.
 
 use super::pairs::Pairs;
 use super::rules::{OF_KEYS, OF_PARTITIONS};
@@ -14,9 +18,9 @@ const LONGEST_KEY: usize = 500;
 
 pub struct Total {
     pub records: u64,
-    /// Where the key first stands.
+    /// Where the key first appears.
     pub key_at: Span,
-    /// Where the count stands, if one row has all of it.
+    /// Where the count is written. It is the default if the total comes from several rows.
     pub count_at: Span,
 }
 
@@ -25,6 +29,7 @@ pub struct Total {
 pub struct Totals {
     pub by_key: BTreeMap<String, Total>,
     pub sum: u64,
+    /// How many rows have a count of 0.
     pub empty_rows: usize,
     /// The first text among pairs that is no pair.
     pub unread: Option<Span>,
@@ -36,6 +41,7 @@ struct Table {
     key: Option<Place>,
     /// `None`: each row is one record.
     count: Option<Place>,
+    /// Whether the rows describe partitions rather than keys.
     has_partitions: bool,
     /// Whether the next row has units instead of values.
     expects_units: bool,
@@ -71,13 +77,16 @@ fn is_command(line: &str) -> bool {
 
 pub fn read(text: &Text) -> Result<Reading, String> {
     let mut lines = records::first_lines(text)?;
-    let is_hive = lines.iter().any(|line| is_footer(line))
-        || lines
-            .last()
-            .is_some_and(|line| line.contains(['\t', ' ']) && line.ends_with(char::is_numeric));
-    let ok = lines.iter().position(|line| is_hive && line.trim() == "OK");
-    let end_of_preamble =
-        ok.and_then(|at| lines.drain(..=at).next_back()).map_or(0, |line| text.span(line).line);
+
+    // Hive prints log messages and then `OK` before its rows, and the time taken after them.
+    let is_hive_row = |line: &&str| line.contains(['\t', ' ']) && line.ends_with(char::is_numeric);
+    let may_be_hive =
+        lines.iter().any(|line| is_footer(line)) || lines.last().is_some_and(is_hive_row);
+    let mut end_of_preamble = 0;
+    if may_be_hive && let Some(index) = lines.iter().position(|line| line.trim() == "OK") {
+        end_of_preamble = text.span(lines[index]).line;
+        lines.drain(..=index);
+    }
     lines.retain(|line| !is_footer(line));
     Ok(Reading::Rows(Box::new(KeyReader {
         shape: shape(&lines, text)?,
@@ -86,6 +95,7 @@ pub fn read(text: &Text) -> Result<Reading, String> {
     })))
 }
 
+/// Recognises the format of the first lines, or says why it cannot be read.
 fn shape(lines: &[&str], text: &Text) -> Result<Shape, String> {
     let printed: Vec<_> = lines.iter().copied().filter(|line| !is_command(line)).collect();
     if let Some(pairs) = Pairs::recognise(&printed) {
@@ -108,7 +118,7 @@ fn shape(lines: &[&str], text: &Text) -> Result<Shape, String> {
     let mut fields: Vec<_> = sample
         .fields
         .iter()
-        .filter(|it| matches!(it.place, Place::Column(_) | Place::Member(_)))
+        .filter(|field| matches!(field.place, Place::Column(_) | Place::Member(_)))
         .collect();
     if lines.iter().any(|line| line.trim_start_matches(['[', ' ']).starts_with("Row(")) {
         return Err(
@@ -116,11 +126,9 @@ fn shape(lines: &[&str], text: &Text) -> Result<Shape, String> {
         );
     }
 
-    if !lines.is_empty()
-        && lines
-            .iter()
-            .all(|line| line.trim_start().starts_with("# ") || line.trim_start().starts_with("// "))
-    {
+    let is_comment =
+        |line: &&str| line.trim_start().starts_with("# ") || line.trim_start().starts_with("// ");
+    if !lines.is_empty() && lines.iter().all(is_comment) {
         return Err("Every line is a comment: remove the # or // before each line.".into());
     }
 
@@ -137,6 +145,7 @@ fn shape(lines: &[&str], text: &Text) -> Result<Shape, String> {
     Ok(Shape::Table(Box::new(table(&sample, fields, text)?)))
 }
 
+/// Picks the fields of the count and the key: our guesses, unless the user has chosen others.
 fn table(sample: &Sample, mut fields: Vec<&Field>, text: &Text) -> Result<Table, String> {
     let mut picker = Picker::new(sample, text);
     let expects_units = guess::begins_with_units(&fields);
@@ -151,7 +160,9 @@ fn table(sample: &Sample, mut fields: Vec<&Field>, text: &Text) -> Result<Table,
         Guess::asking_if(fields.len() > 1, guess, "Is this the key by which you join or group?");
     let key = picker.field("key", sample, guess);
     let has_partitions = key.is_none_or(guess::is_partition);
-    let [key, count] = [key, counts].map(|field| field.map(|field| field.place.clone()));
+
+    let key = key.map(|field| field.place.clone());
+    let count = counts.map(|field| field.place.clone());
     if key == count {
         return Err(
             "No key was found: paste keys with their counts, or choose the key’s field.".into()
@@ -176,7 +187,7 @@ impl Table {
             row.unless_total()?;
             let cells = || {
                 [&self.key, &self.count]
-                    .map(|place| place.as_ref().map(|it| row.span(it)).unwrap_or_default())
+                    .map(|place| place.as_ref().map(|place| row.span(place)).unwrap_or_default())
             };
             let count = self.count.as_ref().map_or("1", |place| row.get(Some(place)));
             match &self.key {
@@ -194,6 +205,7 @@ impl Rows for KeyReader {
             return Ok(());
         }
 
+        let sum_so_far = self.totals.sum;
         let mut add = |key: &str, count: &str| {
             let cells = [line.mark(key, "key"), line.mark(count, "count")];
             self.totals.add(key, if count.is_empty() { "1" } else { count }, || cells)
@@ -217,15 +229,15 @@ impl Rows for KeyReader {
                 })
             }
             (Shape::Series, text) => {
-                match guess::series_row(text) {
-                    Some((key, count)) => add(key, count)?,
-                    None if guess::is_counting_call(text) => line.skip("a command"),
-                    None if text.contains("dtype: ")
-                        || (self.totals.sum == 0 && !text.contains([' ', '\t'])) =>
-                    {
-                        line.skip("a label of pandas")
-                    }
-                    None => self.totals.unread = self.totals.unread.or(Some(line.whole())),
+                let is_heading = sum_so_far == 0 && !text.contains([' ', '\t']);
+                if let Some((key, count)) = guess::series_row(text) {
+                    add(key, count)?;
+                } else if guess::is_counting_call(text) {
+                    line.skip("a command");
+                } else if is_heading || text.contains("dtype: ") {
+                    line.skip("a label of pandas");
+                } else {
+                    self.totals.unread = self.totals.unread.or(Some(line.whole()));
                 }
                 Ok(())
             }
@@ -261,6 +273,7 @@ impl Rows for KeyReader {
             );
         }
 
+        // `how` tells the user what was assumed about the format.
         let (how, table) = match &self.shape {
             Shape::Table(table) => ("", Some(table)),
             Shape::Pairs(_) | Shape::Series => (", read as pairs of a key and its count", None),
@@ -268,9 +281,9 @@ impl Rows for KeyReader {
             Shape::List => (", read as one key per line", None),
             Shape::Counted => (", read as a count and a key per line", None),
         };
-        let mut imported = if matches!(self.shape, Shape::Sizes)
-            || table.is_some_and(|table| table.has_partitions)
-        {
+        let has_partitions =
+            matches!(self.shape, Shape::Sizes) || table.is_some_and(|table| table.has_partitions);
+        let mut imported = if has_partitions {
             let summary = format!(
                 "{} that add up to {}",
                 count(keys + totals.empty_rows, "size"),
@@ -289,11 +302,12 @@ impl Rows for KeyReader {
 }
 
 impl Totals {
-    /// `cells` finds the key and the count.
+    /// Adds `count` records to a key. `cells` returns where the key and the count are written.
     fn add(&mut self, key: &str, count: &str, cells: impl Fn() -> [Span; 2]) -> Result<(), String> {
+        // Some tools print large counts as `1.2e+06`.
         let with_exponent = || {
             sim::decimal::parse(count)
-                .filter(|it| *it >= 0.0 && count.contains(['e', 'E']) && count.contains('+'))
+                .filter(|value| *value >= 0.0 && count.contains(['e', 'E']) && count.contains('+'))
         };
         let records = Notation::whole(count)
             .or_else(|| Some(with_exponent()?.round() as u64))
@@ -318,7 +332,7 @@ impl Totals {
         Ok(())
     }
 
-    /// Records at even distances through all keys, in a made-up order.
+    /// A shuffled sample of at most `MOST_IN_RUN` records, in the same proportions as the totals.
     fn sample(&self) -> Data {
         let size = self.sum.min(MOST_IN_RUN as u64);
         let mut keys = Vec::new();
@@ -326,7 +340,9 @@ impl Totals {
         let mut random = sim::random::stream(0, "sample");
         for (key, total) in &self.by_key {
             passed += total.records;
-            while (keys.len() as u64) < (passed * size + self.sum / 2) / self.sum {
+            // Rounding the running total keeps rounding errors from adding up.
+            let wanted = (passed * size + self.sum / 2) / self.sum;
+            while (keys.len() as u64) < wanted {
                 keys.insert(random.below(keys.len() as u32 + 1) as usize, key.as_str());
             }
         }

@@ -1,4 +1,7 @@
 //! What the sizes of keys or partitions mean for a shuffle.
+//!
+//! Each rule looks at the totals of a pasted text, and may return one finding for the user. A key
+//! is "hot" if it has so many records that the one reducer that gets them holds up the job.
 
 use super::reading::{Total, Totals};
 use super::{MOST_IN_RUN, NULL, hashed_form};
@@ -12,9 +15,10 @@ const SPARK_REDUCERS: usize = 200;
 const SKEW: u64 = 2;
 
 pub const OF_KEYS: &[Rule<Totals>] =
-    &[hottest_key, many_nulls, unread_pairs, cut_off_keys, spark_partitions, run];
+    &[hottest_key, many_nulls, unread_pairs, cut_off_keys, spark_partitions, sampled_run];
 pub const OF_PARTITIONS: &[Rule<Totals>] = &[uneven_partitions];
 
+/// Keys that often represent a missing value.
 const PLACEHOLDERS: [&str; 6] = ["-1", "nan", "<na>", "n/a", "none", "unknown"];
 const CHECK_NULLS: &str = "Empty keys count as NULL here; a count with `IS NULL` tells them \
                            apart. Real NULLs match nothing in an inner join on =, but an outer \
@@ -35,10 +39,12 @@ impl Totals {
     fn is_hot(&self, total: &Total) -> bool {
         let smaller =
             self.by_key.values().filter(|other| other.records * SKEW <= total.records).count();
+        // At least a quarter of the other keys must be much smaller.
         let stands_out = smaller * 4 >= self.by_key.len() - 1;
         stands_out && total.records > 1 && total.records * SPARK_REDUCERS as u64 >= self.sum
     }
 
+    /// The first key that the printing tool seems to have truncated.
     fn cut_off(&self) -> Option<&Total> {
         self.by_key
             .iter()
@@ -80,15 +86,20 @@ fn hottest_key(totals: &Totals) -> Option<Finding> {
         count(total.records, "record")
     );
     let finding = finding.because(reason).on([total.key_at]).quoting(total.count_at);
+    // An empty key without a count has no text to highlight, so point at the field instead.
     let is_invisible = total.key_at.from == total.key_at.to && total.count_at.line == 0;
     Some(if is_invisible { finding.on_field("key") } else { finding })
 }
 
+/// Reports NULL keys from 5% of the records on, unless `hottest_key` does so already.
 fn many_nulls(totals: &Totals) -> Option<Finding> {
     let nulls = totals.by_key.get(NULL).filter(|nulls| nulls.records * 20 >= totals.sum)?;
-    let is_hot_key = totals.largest()?.0 == NULL && totals.is_hot(nulls);
+    let (largest_key, _) = totals.largest()?;
+    if largest_key == NULL && totals.is_hot(nulls) {
+        return None;
+    }
     let finding = Finding::note(format!("{} of the records have no key.", totals.share(nulls)));
-    (!is_hot_key).then(|| finding.check(CHECK_NULLS).on([nulls.key_at, nulls.count_at]))
+    Some(finding.check(CHECK_NULLS).on([nulls.key_at, nulls.count_at]))
 }
 
 fn unread_pairs(totals: &Totals) -> Option<Finding> {
@@ -114,6 +125,10 @@ fn spark_partitions(totals: &Totals) -> Option<Finding> {
         return Some(Finding::limit("The run hashes these keys as text.").because(reason));
     }
 
+    if totals.cut_off().is_some() {
+        return None;
+    }
+
     let mut loads = [0; SPARK_REDUCERS];
     for (key, total) in &totals.by_key {
         loads[reducer_of(hashed_form(key), SPARK_REDUCERS)] += total.records;
@@ -124,27 +139,31 @@ fn spark_partitions(totals: &Totals) -> Option<Finding> {
         "With the keys as strings, the largest gets {}.",
         count(loads.into_iter().max()?, "record")
     );
-    totals.cut_off().is_none().then(|| Finding::note(head).because(reason))
+    Some(Finding::note(head).because(reason))
 }
 
-fn run(totals: &Totals) -> Option<Finding> {
-    let words = format!("The run plays {MOST_IN_RUN} records in about the same proportions.");
-    (totals.sum > MOST_IN_RUN as u64).then(|| Finding::limit(words))
+fn sampled_run(totals: &Totals) -> Option<Finding> {
+    if totals.sum <= MOST_IN_RUN as u64 {
+        return None;
+    }
+    Some(Finding::limit(format!(
+        "The run plays {MOST_IN_RUN} records in about the same proportions."
+    )))
 }
 
 fn uneven_partitions(totals: &Totals) -> Option<Finding> {
-    let largest = totals.largest()?.1;
+    let (_, largest) = totals.largest()?;
     let smallest = totals.by_key.values().min_by_key(|total| total.records)?;
     let (least, rest) = match totals.empty_rows {
         0 => (smallest.records, format!("the smallest has {}", number(smallest.records))),
         empty => (0, format!("{} got nothing", count(empty, "partition"))),
     };
-    let (rank, head) = match totals.by_key.len() {
-        1 => (Rank::Risk, "One partition has everything."),
-        _ if largest.records >= least * SKEW => {
-            (Rank::Risk, "The partitions are uneven, and the job waits for the largest.")
-        }
-        _ => (Rank::Note, "None of these partitions is twice as large as another."),
+    let (rank, head) = if totals.by_key.len() == 1 {
+        (Rank::Risk, "One partition has everything.")
+    } else if largest.records >= least * SKEW {
+        (Rank::Risk, "The partitions are uneven, and the job waits for the largest.")
+    } else {
+        (Rank::Note, "None of these partitions is twice as large as another.")
     };
 
     let reason = format!(

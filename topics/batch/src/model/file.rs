@@ -14,8 +14,9 @@ pub struct File {
 }
 
 impl File {
-    /// For short texts: the time grows with the square of their length.
+    /// One record for each word. Only for short texts: the time is quadratic in their length.
     pub fn of_words(words: &[&str]) -> File {
+        // Sorted by how many words differ from this one, so that the most frequent comes first.
         let mut names: Vec<(usize, &str)> = Vec::new();
         for word in words {
             let entry = (words.iter().filter(|other| *other != word).count(), *word);
@@ -41,6 +42,8 @@ impl File {
         let hot = (orders * hot_percent / 100).clamp(orders.div_ceil(products), orders);
         let mut records = vec![HOTTEST; hot];
         records.extend((1..products).cycle().take(orders - hot));
+
+        // A Fisher-Yates shuffle.
         for last in 1..records.len() {
             records.swap(last, random.below(last as u32 + 1) as usize);
         }

@@ -1,4 +1,16 @@
-//! Which record goes to which task. The model knows no clock and no picture.
+//! MapReduce's data flow: which record goes to which task. `run` then schedules these tasks.
+//!
+//! To spread one large file over many machines, it is cut into *splits*, and each is read by one
+//! map task. The *shuffle* then sends every record to the reducer that the hash of its key names,
+//! so equal keys meet in one *partition*, where they can be counted or joined.
+//!
+//! A very frequent key overloads its reducer. There are three remedies. A *combiner* adds up each
+//! split before the shuffle. *Salting* turns `tea` into `tea#0`, `tea#1` and so on, and a last task
+//! merges their counts. A *broadcast* copies a join's table to every worker, and needs no shuffle.
+//!
+//! Invariants: each record is in exactly one split, and all records with the same salted key are in
+//! the same partition. Keys are hashed as Spark SQL hashes strings. Unlike in Spark, a join's table
+//! needs no map tasks, and has exactly one match for each key, even for NULL.
 
 mod file;
 mod partitioner;
@@ -36,9 +48,11 @@ pub enum Origin {
 
 #[derive(Clone, Copy, Debug)]
 pub struct Record {
+    /// The number of its key in the `File`.
     pub key: usize,
     pub salt: Option<usize>,
-    /// How many of the file's records this one stands for.
+    /// How many of the file's records this one represents: more than 1 after combining, and 0 for
+    /// a row of the table.
     pub count: usize,
     pub origin: Origin,
 }
@@ -72,6 +86,7 @@ pub struct Plan {
     pub splits: Vec<Vec<Record>>,
     /// What each reducer gets, in the order of origin.
     pub partitions: Vec<Vec<Record>>,
+    /// The input of the one task that merges a salted key, or nothing if there is no such task.
     pub merges: Vec<Vec<Record>>,
 }
 
@@ -84,6 +99,7 @@ impl Plan {
         let splits = split(file, query.splits, salts);
         let table =
             if joins { table(query.table_rows.max(file.keys()), salts) } else { Vec::new() };
+
         let mut partitions = Vec::new();
         if shuffles {
             partitions.resize(query.reducers, Vec::new());
@@ -96,11 +112,16 @@ impl Plan {
             }
         }
 
-        let salted = partitions.iter().flatten().copied().filter(|record| record.salt.is_some());
-        let merges: Vec<_> = (salts > 1 && !joins)
-            .then(|| combined(&salted.into_iter().collect::<Vec<_>>()))
-            .into_iter()
-            .collect();
+        let mut merges = Vec::new();
+        if salts > 1 && !joins {
+            let salted: Vec<_> = partitions
+                .iter()
+                .flatten()
+                .copied()
+                .filter(|record| record.salt.is_some())
+                .collect();
+            merges.push(combined(&salted));
+        }
         Plan { operation, table, splits, partitions, merges }
     }
 
@@ -125,6 +146,7 @@ impl Plan {
         if self.partitions.is_empty() { Stage::Map } else { Stage::Reduce }
     }
 
+    /// How many records the shuffle moves.
     pub fn shuffled(&self) -> usize {
         self.partitions.iter().map(Vec::len).sum()
     }
@@ -156,7 +178,7 @@ fn split(file: &File, splits: usize, salts: usize) -> Vec<Vec<Record>> {
     (0..splits).map(piece).collect()
 }
 
-/// A salted key needs a copy of its row for each salt.
+/// The rows of a join's table. A salted key needs a copy of its row for each salt.
 fn table(rows: usize, salts: usize) -> Vec<Record> {
     let row = |key, salt| Record { key, salt, count: 0, origin: Origin::Table };
     let copies = (0..salts).map(|salt| row(HOTTEST, (salts > 1).then_some(salt)));
@@ -167,8 +189,8 @@ fn table(rows: usize, salts: usize) -> Vec<Record> {
 pub fn combined(records: &[Record]) -> Vec<Record> {
     let mut sums = BTreeMap::new();
     for record in records {
-        sums.entry((record.key, record.salt)).or_insert(Record { count: 0, ..*record }).count +=
-            record.count;
+        let sum = sums.entry((record.key, record.salt)).or_insert(Record { count: 0, ..*record });
+        sum.count += record.count;
     }
     sums.into_values().collect()
 }

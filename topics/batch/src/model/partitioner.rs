@@ -2,7 +2,7 @@
 
 const SEED: u32 = 42;
 
-/// The empty key stands for NULL, whose hash is the seed.
+/// The reducer that gets a key. The empty key represents NULL, whose hash is the seed.
 pub fn reducer_of(key: &str, reducers: usize) -> usize {
     let hash = if key.is_empty() { SEED } else { spark_murmur3(key.as_bytes()) };
     (hash as i32).rem_euclid(reducers.max(1) as i32) as usize

@@ -1,8 +1,10 @@
 //! A job that is too large to show its records: each task is a cell that fills up.
+//!
+//! The map tasks are a grid at the left, and the reducers a grid at the right.
 
 use super::{Moment, pieces};
 use crate::model::Stage;
-use crate::run::{Attempt, Reason, State};
+use crate::run::{Attempt, Reason, Run, State};
 use crate::subjects::{MOST_LISTED, task_name, task_subject};
 use draw::scene::{Ink, Token};
 use explainer::words::number;
@@ -12,6 +14,7 @@ use sketch::{Area, Path, Place, Point, Sketch, Style, Text, Track, tint};
 
 const CELL_SHARE: f32 = 0.76;
 
+/// What decides the colour of an attempt. `Troubled` means slow or failed.
 #[derive(Clone, Copy, PartialEq)]
 pub enum Kind {
     Map,
@@ -24,13 +27,15 @@ impl Kind {
     pub const ALL: [Kind; 4] = [Kind::Map, Kind::Reduce, Kind::Troubled, Kind::Backup];
 
     pub fn of(attempt: &Attempt, at: Micros) -> Kind {
-        match attempt.task.stage {
-            _ if attempt.has_failed(at) || (attempt.is_slow(at) && at > attempt.start) => {
-                Kind::Troubled
-            }
-            _ if attempt.reason == Reason::Backup => Kind::Backup,
-            Stage::Map => Kind::Map,
-            _ => Kind::Reduce,
+        let is_running_slowly = attempt.is_slow(at) && at > attempt.start;
+        if attempt.has_failed(at) || is_running_slowly {
+            Kind::Troubled
+        } else if attempt.reason == Reason::Backup {
+            Kind::Backup
+        } else if attempt.task.stage == Stage::Map {
+            Kind::Map
+        } else {
+            Kind::Reduce
         }
     }
 
@@ -57,6 +62,19 @@ pub fn draw(sketch: &mut Sketch, body: Area, moment: Moment) -> Option<Point> {
     target
 }
 
+/// `Run::leading` for every task of a stage, in one pass, since there may be a thousand tasks.
+fn leading_attempts(run: &Run, stage: Stage, at: Micros) -> Vec<Option<&Attempt>> {
+    let mut leading: Vec<Option<&Attempt>> = vec![None; run.plan.inputs(stage).len()];
+    for attempt in run.begun(at).iter().filter(|attempt| attempt.task.stage == stage) {
+        let slot = &mut leading[attempt.task.index];
+        if slot.is_none_or(|earlier| earlier.has_failed(at)) {
+            *slot = Some(attempt);
+        }
+    }
+    leading
+}
+
+/// Draws the title and the grid of one stage. Returns where the note points, if it is in this grid.
 fn draw_stage(
     sketch: &mut Sketch,
     area: Area,
@@ -65,11 +83,7 @@ fn draw_stage(
     moment: Moment,
 ) -> Option<Point> {
     let Moment { run, at, .. } = moment;
-    let mut leading: Vec<Option<&Attempt>> = vec![None; run.plan.inputs(stage).len()];
-    for attempt in run.begun(at).iter().filter(|attempt| attempt.task.stage == stage) {
-        let known = &mut leading[attempt.task.index];
-        *known = known.filter(|known| !known.has_failed(at)).or(Some(attempt));
-    }
+    let leading = leading_attempts(run, stage, at);
 
     let done = leading.iter().flatten().filter(|attempt| attempt.state(at) == State::Done).count();
     let tally = [number(done), number(leading.len())].join(" of ");
@@ -95,23 +109,27 @@ fn draw_stage(
     let cell = |index| grid.cell(index).scaled(CELL_SHARE);
     for (task, attempt) in run.plan.tasks(stage).zip(&leading).take(MOST_LISTED) {
         sketch.hit_area(cell(task.index), task_subject(task), &task_name(task));
-        if let Some(attempt) = attempt.filter(|_| leading.len() <= MOST_LISTED) {
+        if let Some(attempt) = attempt
+            && leading.len() <= MOST_LISTED
+        {
             pieces::slow_handle(sketch, cell(task.index), attempt, moment);
         }
     }
 
+    // Grey cells first, and then each task's progress on top of them.
     fill(sketch, &mut (0..leading.len()).map(cell), tint(Token::Soft));
     for kind in Kind::ALL {
         let attempts = leading
             .iter()
             .flatten()
             .filter(|attempt| Kind::of(attempt, at) == kind && attempt.start < at.max(1));
-        let mut levels =
-            attempts.map(|it| cell(it.task.index).bottom_part(cell(0).h * it.progress(at)));
+        let mut levels = attempts
+            .map(|attempt| cell(attempt.task.index).bottom_part(cell(0).h * attempt.progress(at)));
         fill(sketch, &mut levels, kind.ink());
     }
 
-    let noticed = cell(moment.noticed().filter(|it| it.task.stage == stage)?.task.index);
+    let in_note = moment.attempt_in_note().filter(|attempt| attempt.task.stage == stage)?;
+    let noticed = cell(in_note.task.index);
     // From the corner, the note's line runs between the cells.
     Some(moment.facing_note(noticed).right(noticed.w / 2.0 + THIN))
 }

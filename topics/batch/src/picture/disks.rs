@@ -1,5 +1,8 @@
 //! The workers with the splits on their disks. A split reaches its map task from below, or through
 //! the network.
+//!
+//! The network is a band at the top, and the workers are a row of cards below it. Each card has its
+//! map task above its disk. Each split is stored twice, and is drawn as a numbered sheet of paper.
 
 use super::{Moment, pieces};
 use crate::model::Stage;
@@ -15,12 +18,14 @@ const SHEET_WIDTH: Em = Em(2.4);
 const LOWEST_DISK: Em = Em(1.4);
 const HIGHEST_DISK: Em = Em(2.8);
 
+/// Whether the job is small enough for this view.
 pub fn fits(run: &Run) -> bool {
     run.settings.workers <= MOST_WORKERS
         && run.plan.splits.len() <= run.settings.workers
         && run.file.records.len() <= super::flow::MOST_RECORDS
 }
 
+/// The layout of one worker's card. `case` is the whole of it.
 struct Machine {
     case: Area,
     task: Area,
@@ -69,21 +74,24 @@ pub fn draw(sketch: &mut Sketch, area: Area, moment: Moment) {
     }
 
     let latest = |worker| {
-        run.begun(at).iter().rfind(|it| it.worker == worker && it.task.stage == Stage::Map)
+        run.begun(at)
+            .iter()
+            .rfind(|attempt| attempt.worker == worker && attempt.task.stage == Stage::Map)
     };
     let attempts: Vec<_> = (0..workers).filter_map(latest).collect();
+
+    // Each replica of each split, with a route to every task that reads it.
     for split in 0..run.plan.splits.len() {
         for (replica, holder) in holders(split, workers).into_iter().enumerate() {
             let sheet = machines[holder].sheet(replica, sketch.em);
-            let reads = |it: &&&Attempt| {
-                at > it.start && it.task.index == split && replica_of(it, run) == Some(replica)
+            let reads = |attempt: &&Attempt| {
+                at > attempt.start
+                    && attempt.task.index == split
+                    && replica_of(attempt, run) == Some(replica)
             };
-            let readers: Vec<_> = attempts.iter().filter(reads).collect();
-            pieces::sheet(
-                sketch,
-                sheet,
-                readers.first().map_or(Look::Plain, |reader| Look::Tinted(colour(reader))),
-            );
+            let readers: Vec<_> = attempts.iter().copied().filter(reads).collect();
+            let look = readers.first().map_or(Look::Plain, |reader| Look::Tinted(colour(reader)));
+            pieces::sheet(sketch, sheet, look);
             sketch.label(Text::name(&number(split + 1)).small(), Place::at(sheet.middle()));
             for reader in readers {
                 let wire = wires.row(reader.worker, workers).middle().y;
@@ -99,6 +107,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, moment: Moment) {
         }
     }
 
+    // The map tasks, with the records that have reached them.
     for attempt in attempts {
         let area = machines[attempt.worker].task;
         let input = run.plan.input(attempt.task);
@@ -123,6 +132,7 @@ fn colour(reader: &Attempt) -> Token {
     if reader.is_remote { Token::Orange } else { Token::Green }
 }
 
+/// Which replica an attempt reads: its worker's own, or else the first on a live worker.
 fn replica_of(reader: &Attempt, run: &Run) -> Option<usize> {
     let serves = |holder| {
         if reader.is_remote { !run.is_down(holder, reader.start) } else { holder == reader.worker }
@@ -130,6 +140,8 @@ fn replica_of(reader: &Attempt, run: &Run) -> Option<usize> {
     holders(reader.task.index, run.settings.workers).into_iter().position(serves)
 }
 
+/// An arrow from a split to its reader: straight up on the same machine, or else around the card,
+/// along the network at the height `wire_y`, and down into the task.
 fn draw_route(
     sketch: &mut Sketch,
     sheet: Area,

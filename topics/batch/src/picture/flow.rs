@@ -1,4 +1,8 @@
 //! Every record on its way: from the file through a map task and the shuffle to a reducer.
+//!
+//! From left to right, the columns are the file's splits, the map tasks, the shuffle's ribbons, the
+//! reducers and their results. A broadcast join has the copies of its table and the table itself in
+//! place of the shuffle and the reducers. Other jobs without a shuffle leave those columns out.
 
 use super::{Moment, pieces, ribbons};
 use crate::model::{HOTTEST, Origin, Record, Stage, Task};
@@ -32,6 +36,7 @@ pub struct Source<'a> {
     pub area: Area,
 }
 
+/// Whether the job is small enough for this view.
 pub fn fits(sketch: &Sketch, area: Area, run: &Run) -> bool {
     let tasks = run.plan.splits.len().max(run.plan.partitions.len());
     tasks <= MOST_TASKS
@@ -39,27 +44,106 @@ pub fn fits(sketch: &Sketch, area: Area, run: &Run) -> bool {
         && (tasks + 1) as f32 * (LOWEST_ROW * sketch.em) < area.h
 }
 
-/// Returns where the note points.
+/// The picture's columns, from left to right. Those that a job does not need have no width.
+#[derive(Clone, Copy)]
+struct Columns {
+    files: Area,
+    maps: Area,
+    /// The ribbons of a shuffle, or the copies of a broadcast table.
+    transfer: Area,
+    /// The reducers, or the table of a broadcast.
+    reducers: Area,
+    results: Area,
+}
+
+impl Columns {
+    fn new(sketch: &Sketch, body: Area, run: &Run) -> Columns {
+        let shuffles = !run.plan.partitions.is_empty();
+        let broadcasts = run.settings.job == Job::Broadcast;
+        let is_phone = sketch.size == Size::Phone;
+        let has_remarks =
+            run.begun(run.end).iter().any(|attempt| remark(attempt, run.end).is_some());
+
+        let files =
+            Track::fixed(FILES_WIDTH * sketch.em).only_if(!is_phone || !shuffles || has_remarks);
+        let transfer =
+            Track::share(if is_phone { 2.3 } else { 3.2 }).only_if(shuffles || broadcasts);
+        let reducers = Track::share(3.0).only_if(shuffles || broadcasts);
+        let results = Track::share(if shuffles { 1.4 } else { 0.5 })
+            .at_least(RESULT_WIDTH * sketch.em + sketch.space.medium)
+            .only_if(!broadcasts);
+
+        let [files, maps, transfer, reducers, results] =
+            body.columns(0.0, [files, Track::share(3.0), transfer, reducers, results]);
+        let results = results.right_part((results.w - sketch.space.medium).max(0.0));
+        Columns { files, maps, transfer, reducers, results }
+    }
+}
+
+/// Draws the view, and returns where the note points.
 pub fn draw(sketch: &mut Sketch, area: Area, moment: Moment) -> Option<Point> {
     let run = moment.run;
-    let job = moment.run.settings.job;
+    let job = run.settings.job;
     let [head, body] = moment.titled(sketch, area);
+    let columns = Columns::new(sketch, body, run);
+    draw_titles(sketch, head, columns, run);
+
+    let Columns { files, maps, transfer, reducers, results } = columns;
+    let sources = sources(sketch, maps, moment);
+    let is_in_note = |attempt: &Attempt| {
+        moment
+            .attempt_in_note()
+            .is_some_and(|noted| (noted.task, noted.worker) == (attempt.task, attempt.worker))
+    };
+    let mut target = sources
+        .iter()
+        .find(|source| job == Job::Apart || source.attempt.is_some_and(is_in_note))
+        .map(|source| source.area);
+
+    if !run.plan.partitions.is_empty() {
+        let boxes = reducer_boxes(sketch, reducers, moment);
+        ribbons::shuffle(sketch, &sources, &boxes, moment);
+        for (task, area) in run.plan.tasks(Stage::Reduce).zip(boxes) {
+            draw_reducer(sketch, area, task, moment);
+            let beside = Area::between(
+                area.top_right().right(sketch.space.medium),
+                results.in_row(area).bottom_right(),
+            );
+            draw_results(sketch, beside, task, moment);
+            if target.is_none() && shows_final_note(task, moment) {
+                target = Some(area);
+            }
+        }
+    } else if job == Job::Broadcast {
+        let table = reducers.right_part(TABLE_SHARE * reducers.w).flattened_to(body.h / 2.0);
+        ribbons::broadcast(sketch, &sources, transfer.left_part(0.8 * transfer.w), table, moment);
+    } else {
+        for source in &sources {
+            if let Some(attempt) = source.attempt.filter(|attempt| !attempt.has_failed(moment.at)) {
+                draw_results(sketch, results.in_row(source.area), attempt.task, moment);
+            }
+        }
+    }
+
+    for source in &sources {
+        draw_split(sketch, files.in_row(source.area), source, moment);
+        draw_source(sketch, source, moment);
+    }
+
+    // Only point at a box at the edge, since a line to an inner box would cut its neighbours.
+    let point = moment.facing_note(target?);
+    let is_at_edge = (point.y - moment.facing_note(body).y).abs() < sketch.em;
+    is_at_edge.then_some(point)
+}
+
+/// Writes the name of each column into the row `head`.
+fn draw_titles(sketch: &mut Sketch, head: Area, columns: Columns, run: &Run) {
+    let Columns { files, maps, transfer, reducers, results } = columns;
+    let job = run.settings.job;
     let shuffles = !run.plan.partitions.is_empty();
-    let last = Track::share(if shuffles { 1.4 } else { 0.5 })
-        .at_least(RESULT_WIDTH * sketch.em + sketch.space.medium);
-    let middle = Track::share(if sketch.size == Size::Phone { 2.3 } else { 3.2 })
-        .only_if(shuffles || job == Job::Broadcast);
-    let third = Track::share(3.0).only_if(shuffles || job == Job::Broadcast);
-    let has_remarks = run.begun(run.end).iter().any(|attempt| remark(attempt, run.end).is_some());
-    let files = Track::fixed(FILES_WIDTH * sketch.em)
-        .only_if(sketch.size != Size::Phone || !shuffles || has_remarks);
-    let [files, maps, middle, third, results] = body.columns(
-        0.0,
-        [files, Track::share(3.0), middle, third, last.only_if(job != Job::Broadcast)],
-    );
-    let results = results.right_part((results.w - sketch.space.medium).max(0.0));
-    let input = Text::name(if run.plan.splits.len() > 1 { "Splits" } else { "File" }).or("File");
     if !shuffles {
+        let input =
+            Text::name(if run.plan.splits.len() > 1 { "Splits" } else { "File" }).or("File");
         sketch.label(input, Place::left_in(files.in_row(head)));
     }
 
@@ -80,80 +164,44 @@ pub fn draw(sketch: &mut Sketch, area: Area, moment: Moment) -> Option<Point> {
     }
 
     if job == Job::Broadcast {
-        title(middle, "Copies", "");
-        title(
-            third.right_part(TABLE_SHARE * third.w),
-            "Prices",
-            &count(run.plan.table.len(), "row"),
-        );
+        title(transfer, "Copies", "");
+        let table = reducers.right_part(TABLE_SHARE * reducers.w);
+        title(table, "Prices", &count(run.plan.table.len(), "row"));
     } else if !shuffles {
         title(results, "Result", "");
     }
 
     if shuffles {
-        title(third, "Reduce", if job == Job::Join { "+ join" } else { "" });
+        title(reducers, "Reduce", if job == Job::Join { "+ join" } else { "" });
         sketch.label(
             Text::name("Shuffle").then(Text::soft("by key").optional()),
-            Place::inside(middle.in_row(head)),
+            Place::inside(transfer.in_row(head)),
         );
     }
-
-    let sources = sources(sketch, maps, moment);
-    let is_noticed = |it: &Attempt| {
-        moment.noticed().is_some_and(|other| (other.task, other.worker) == (it.task, it.worker))
-    };
-    let mut lit = sources
-        .iter()
-        .find(|it| job == Job::Apart || it.attempt.is_some_and(is_noticed))
-        .map(|it| it.area);
-    if shuffles {
-        let boxes = reducer_boxes(sketch, third, moment);
-        ribbons::shuffle(sketch, &sources, &boxes, moment);
-        for (task, area) in run.plan.tasks(Stage::Reduce).zip(boxes) {
-            draw_reducer(sketch, area, task, moment);
-            let beside = Area::between(
-                area.top_right().right(sketch.space.medium),
-                results.in_row(area).bottom_right(),
-            );
-            draw_results(sketch, beside, task, moment);
-            lit = lit.or(is_decisive(task, moment).then_some(area));
-        }
-    } else if job == Job::Broadcast {
-        let table = third.right_part(TABLE_SHARE * third.w).flattened_to(body.h / 2.0);
-        ribbons::broadcast(sketch, &sources, middle.left_part(0.8 * middle.w), table, moment);
-    } else {
-        for source in &sources {
-            if let Some(attempt) = source.attempt.filter(|attempt| !attempt.has_failed(moment.at)) {
-                draw_results(sketch, results.in_row(source.area), attempt.task, moment);
-            }
-        }
-    }
-
-    for source in &sources {
-        draw_split(sketch, files.in_row(source.area), source, moment);
-        draw_source(sketch, source, moment);
-    }
-    // A line to an inner box would cut its neighbours.
-    lit.map(|area| moment.facing_note(area))
-        .filter(|point| (point.y - moment.facing_note(body).y).abs() < sketch.em)
 }
 
-/// Whether a reducer shows what the last note says: it counted too much, or else has the most
-/// frequent key.
-fn is_decisive(task: Task, Moment { world, run, at, has_note_below, .. }: Moment) -> bool {
+/// Whether the note at the end of the job should point at this reducer: it counted too much, or
+/// else has the most frequent key.
+fn shows_final_note(task: Task, Moment { world, run, at, has_note_below, .. }: Moment) -> bool {
     let has_hottest = run.plan.input(task).iter().any(|record| record.key == HOTTEST);
-    world.is_done()
-        && (surplus(run, task, &run.results(task, at)) > 0 || (has_hottest && !has_note_below))
+    if !world.is_done() {
+        return false;
+    }
+    let counted_too_much = surplus(run, task, &run.results(task, at)) > 0;
+    counted_too_much || (has_hottest && !has_note_below)
 }
 
-/// Each split has a box for its leading attempt, and for the latest other one.
+/// Lays out the map column. A split has one box, or two if it has several attempts and one of the
+/// last two has not failed.
 fn sources<'a>(
     sketch: &Sketch,
     column: Area,
     Moment { run, at, .. }: Moment<'a>,
 ) -> Vec<Source<'a>> {
-    let mut rows: Vec<_> =
-        (run.settings.job == Job::Join).then_some((Origin::Table, None)).into_iter().collect();
+    let mut rows = Vec::new();
+    if run.settings.job == Job::Join {
+        rows.push((Origin::Table, None));
+    }
     for task in run.plan.tasks(Stage::Map) {
         let attempts: Vec<_> =
             run.begun(at).iter().filter(|attempt| attempt.task == task).collect();
@@ -181,10 +229,15 @@ fn row_gap(sketch: &Sketch, column: Area, rows: usize) -> f32 {
     (GAP_SHARE * column.h / rows as f32).min(sketch.space.large)
 }
 
+/// A word and its colour for an attempt that is out of the ordinary.
 fn remark(attempt: &Attempt, at: sim::Micros) -> Option<(&'static str, Token)> {
+    if attempt.state(at) == State::Lost {
+        return Some(("lost", Token::Red));
+    }
+    if attempt.is_slow(at) {
+        return Some(("slow", Token::Red));
+    }
     match attempt.reason {
-        _ if attempt.state(at) == State::Lost => Some(("lost", Token::Red)),
-        _ if attempt.is_slow(at) => Some(("slow", Token::Red)),
         Reason::Backup => Some(("backup", Token::Ink)),
         Reason::Repeat => Some(("again", Token::Ink)),
         Reason::First => None,
@@ -247,7 +300,8 @@ fn draw_source(sketch: &mut Sketch, &Source { origin, attempt, area }: &Source, 
         pieces::plain_box(sketch, area);
         sketch.label(name.optional(), Place::at(label.middle()));
         // The copies for the salts are made when the job starts.
-        let rows = &run.plan.table[if at == 0 { run.settings.salts - 1 } else { 0 }..];
+        let hidden_copies = if at == 0 { run.settings.salts - 1 } else { 0 };
+        let rows = &run.plan.table[hidden_copies..];
         return pieces::records(sketch, room, rows, rows.len(), None, moment);
     };
 
@@ -266,20 +320,22 @@ fn draw_source(sketch: &mut Sketch, &Source { origin, attempt, area }: &Source, 
     pieces::slow_handle(sketch, area, attempt, moment);
 }
 
-/// The boxes are equal at first, and take the size of their input while the map tasks find it.
+/// Lays out the reducers. Their boxes are equal at first. As the map tasks progress, each box
+/// approaches a size in proportion to its input.
 fn reducer_boxes(sketch: &Sketch, column: Area, Moment { run, at, .. }: Moment) -> Vec<Area> {
     let plan = &run.plan;
     let progress = |task| {
         run.begun(at)
             .iter()
-            .filter(|it| it.task == task)
-            .map(|it| it.progress(at))
+            .filter(|attempt| attempt.task == task)
+            .map(|attempt| attempt.progress(at))
             .fold(0.0, f32::max)
     };
 
-    let known = plan.tasks(Stage::Map).map(progress).sum::<f32>() / plan.splits.len() as f32;
+    let mapped_share = plan.tasks(Stage::Map).map(progress).sum::<f32>() / plan.splits.len() as f32;
     let size = |records: &Vec<Record>| {
-        1.0 - known + known * records.len() as f32 / plan.largest_partition().max(1) as f32
+        1.0 - mapped_share
+            + mapped_share * records.len() as f32 / plan.largest_partition().max(1) as f32
     };
     let rows = plan.partitions.len();
     let sizes: Vec<_> = plan.partitions.iter().map(size).collect();
@@ -301,6 +357,8 @@ fn draw_reducer(sketch: &mut Sketch, area: Area, task: Task, moment: Moment) {
     pieces::task_box(sketch, area, task, attempt, moment);
     let room = draw_worker(sketch, area, attempt, moment);
     let Some(attempt) = attempt else { return };
+
+    // Records that were counted twice are drawn a second time, after the real ones.
     let shows_extra = world.is_done() && input.iter().all(|record| record.count == 1);
     let extra = if shows_extra { surplus(run, task, &run.results(task, at)) } else { 0 };
     let counted = [input, input.get(..extra).unwrap_or_default()].concat();
@@ -319,6 +377,7 @@ fn is_hot(run: &Run, task: Task) -> bool {
         && input.len() * run.plan.partitions.len() > run.plan.shuffled()
 }
 
+/// How many more records a task's results count than its input has.
 fn surplus(run: &Run, task: Task, results: &[Record]) -> usize {
     let sum = |records: &[Record]| records.iter().map(|record| record.count).sum::<usize>();
     sum(results).saturating_sub(sum(run.plan.input(task)))
@@ -349,7 +408,7 @@ fn draw_results(sketch: &mut Sketch, area: Area, task: Task, moment: Moment) {
         let sum = number(results.iter().map(|result| result.count).sum::<usize>());
         let verb = if run.settings.job == Job::Join { " priced" } else { " done" };
         return sketch.label(
-            Text::new(&[&sum, verb].concat()).or(&sum).small().optional(),
+            Text::new(&format!("{sum}{verb}")).or(&sum).small().optional(),
             Place::left_in(area),
         );
     }
@@ -358,9 +417,8 @@ fn draw_results(sketch: &mut Sketch, area: Area, task: Task, moment: Moment) {
     let lines = ((area.h / line) as usize).clamp(1, results.len());
     let block =
         Area::around(area.middle(), area.w, (lines as f32 * line * 1.4).min(area.h).max(line));
-    if let Some(warning) =
-        warning(run, task, &results).filter(|_| area.h >= (lines + 1) as f32 * line)
-    {
+    let has_spare_line = area.h >= (lines + 1) as f32 * line;
+    if has_spare_line && let Some(warning) = warning(run, task, &results) {
         let below = block.row(lines - 1, lines).moved(0.0, line);
         sketch.label(warning.small().optional(), Place::starting_at(below.left_middle()));
     }
@@ -369,8 +427,9 @@ fn draw_results(sketch: &mut Sketch, area: Area, task: Task, moment: Moment) {
         let salt = result.salt.map_or(String::new(), |salt| format!("#{salt}"));
         let more = if index + 1 == lines && lines < results.len() { " …" } else { "" };
         let times = if run.settings.input == Input::Words { " × " } else { " " };
-        let words =
-            [&number(result.count), times, &key_name(&run.file, result.key), &salt, more].concat();
+        let count = number(result.count);
+        let key = key_name(&run.file, result.key);
+        let words = format!("{count}{times}{key}{salt}{more}");
         let text = Text::name(&words).ink(moment.colour(result.key));
         let text = sketch
             .clipped(if sketch.width_of(&text) > area.w { text.small() } else { text }, area.w);

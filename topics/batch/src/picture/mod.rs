@@ -1,4 +1,8 @@
 //! The picture: one view of the job, a note, and perhaps what each worker did over time.
+//!
+//! The usual view is `flow`, which draws every record, or `crowd` if the job is too large for that.
+//! `disks`, `scaling` and `timeline` are shown on request. The note is one sentence about the
+//! latest event, with a line to the task that it is about.
 
 mod crowd;
 mod disks;
@@ -21,7 +25,7 @@ use sketch::{Area, Em, Place, Point, Sketch, Text, Track};
 
 const NOTE_GAP: Em = Em(1.2);
 
-/// A job at one moment, which counts from its start.
+/// What all views draw from: the job, the time since its start, and the options of the picture.
 #[derive(Clone, Copy)]
 struct Moment<'a> {
     world: &'a World,
@@ -30,8 +34,8 @@ struct Moment<'a> {
     /// Whether only the most frequent key has a colour.
     follows_one_key: bool,
     names_workers: bool,
-    /// The column titles or the time axis stand on the other side, out of the way of the note's
-    /// line.
+    /// Whether the note is below the view. The column titles or the time axis are drawn on the
+    /// opposite side, so that the note's line does not cross them.
     has_note_below: bool,
 }
 
@@ -41,8 +45,8 @@ impl Moment<'_> {
     }
 
     /// The attempt that the latest notice is about.
-    fn noticed(self) -> Option<Attempt> {
-        self.world.told().last()?.about
+    fn attempt_in_note(self) -> Option<Attempt> {
+        self.world.notices_so_far().last()?.about
     }
 
     /// Divides an area into a line for titles, and the rest.
@@ -55,6 +59,7 @@ impl Moment<'_> {
         [if self.has_note_below { above } else { below }, body]
     }
 
+    /// The middle of the edge of `area` that faces the note.
     fn facing_note(self, area: Area) -> Point {
         if self.has_note_below { area.bottom_middle() } else { area.top_middle() }
     }
@@ -121,7 +126,8 @@ impl Drawing for World {
 
 fn draw_note(sketch: &mut Sketch, band: Area, target: Option<Point>, moment: Moment) {
     let Moment { world, run, .. } = moment;
-    let Some(notice) = world.told().last() else { return };
+    let Some(notice) = world.notices_so_far().last() else { return };
+    // A count that ended without faults or backups gets a note about its hottest key.
     let is_calm_end = world.is_done() && run.settings.job == Job::Count && !moment.has_note_below;
     let key = || key_name(&run.file, HOTTEST);
     let head = match run.settings.salts {

@@ -1,4 +1,7 @@
 //! Records, files and tasks, as all views draw them.
+//!
+//! A record is either a "mark", a small shape in the colour of its key, or a "chip", a label with
+//! its word or its subtotal. A "handle" is an area that the user can click to cause an action.
 
 use super::Moment;
 use crate::model::{Origin, Record, Stage, Task};
@@ -21,11 +24,14 @@ const BOX_CORNER: Em = Em(0.55);
 /// Beyond this, a colour no longer says which key is meant.
 pub const MOST_COLOURED_KEYS: usize = 12;
 
+/// How far a record has come, which decides how its mark is filled.
 #[derive(Clone, Copy, PartialEq)]
 pub enum Fill {
     Waiting,
     Processed,
+    /// Processed by an attempt that has failed.
     Wasted,
+    /// Counted a second time.
     Extra,
 }
 
@@ -37,17 +43,15 @@ pub fn key_colour(key: usize) -> Token {
 
 /// A reducer has the colour of its most frequent key.
 pub fn task_colour(run: &Run, task: Task) -> Token {
-    match task.stage {
-        Stage::Map => Token::Soft,
-        _ if run.file.keys() > MOST_COLOURED_KEYS => Token::Blue,
-        _ => run
-            .plan
-            .input(task)
-            .iter()
-            .map(|record| record.key)
-            .min()
-            .map_or(Token::Soft, key_colour),
+    if task.stage == Stage::Map {
+        return Token::Soft;
     }
+    if run.file.keys() > MOST_COLOURED_KEYS {
+        return Token::Blue;
+    }
+    // Keys are numbered from the most frequent one.
+    let most_frequent = run.plan.input(task).iter().map(|record| record.key).min();
+    most_frequent.map_or(Token::Soft, key_colour)
 }
 
 /// A record in the shape and colour of its key. A row of the table is a price tag, grey if no
@@ -77,7 +81,8 @@ pub fn mark(sketch: &mut Sketch, square: Area, record: &Record, fill: Fill, mome
     }
 }
 
-/// The first `shown` of some records, of which an attempt may have processed a part.
+/// Lays out `all` records, and draws the first `shown`. Those that `attempt` has processed are
+/// filled in.
 pub fn records(
     sketch: &mut Sketch,
     area: Area,
@@ -87,11 +92,16 @@ pub fn records(
     moment: Moment,
 ) {
     let Moment { run, at, .. } = moment;
-    let fill = |index| match attempt.filter(|attempt| index < attempt.processed(at)) {
-        None if attempt.is_some_and(|it| index >= run.plan.input(it.task).len()) => Fill::Extra,
-        None => Fill::Waiting,
-        Some(attempt) if attempt.has_failed(at) => Fill::Wasted,
-        Some(_) => Fill::Processed,
+    let fill = |index| match attempt {
+        Some(attempt) if index < attempt.processed(at) => {
+            if attempt.has_failed(at) {
+                Fill::Wasted
+            } else {
+                Fill::Processed
+            }
+        }
+        Some(attempt) if index >= run.plan.input(attempt.task).len() => Fill::Extra,
+        _ => Fill::Waiting,
     };
     if all.is_empty() {
         return;
@@ -119,16 +129,21 @@ pub fn records(
     }
 }
 
-/// Words and subtotals are written out, if there is room for all.
+/// The place and the text of each record's chip. Returns `None` if a record has nothing to write,
+/// or if there is no room for all.
 fn chips(sketch: &Sketch, area: Area, all: &[Record], run: &Run) -> Option<Vec<(Area, Text)>> {
     let has_subtotals = all.iter().any(|record| record.count > 1);
-    let text = |record: &Record| match (run.settings.input, has_subtotals) {
-        _ if record.origin == Origin::Table => None,
-        (Input::Words, true) => {
-            Some([key_name(&run.file, record.key), number(record.count)].join(" "))
+    let text = |record: &Record| {
+        if record.origin == Origin::Table {
+            return None;
         }
-        (Input::Words, false) => Some(key_name(&run.file, record.key)),
-        (Input::Orders, _) => has_subtotals.then(|| number(record.count)),
+        let key = || key_name(&run.file, record.key);
+        match (run.settings.input, has_subtotals) {
+            (Input::Words, true) => Some(format!("{} {}", key(), number(record.count))),
+            (Input::Words, false) => Some(key()),
+            (Input::Orders, true) => Some(number(record.count)),
+            (Input::Orders, false) => None,
+        }
     };
 
     let texts: Vec<Text> =
@@ -143,6 +158,8 @@ fn chips(sketch: &Sketch, area: Area, all: &[Record], run: &Run) -> Option<Vec<(
     } else {
         area.packed(all.len(), width / height, gap)
     };
+
+    // Without a shuffle there may be room to enlarge the chips.
     let is_roomy = run.plan.partitions.is_empty()
         && fits_one_row
         && grid.cell(0).w > ROOMY_SCALE * width
@@ -154,8 +171,8 @@ fn chips(sketch: &Sketch, area: Area, all: &[Record], run: &Run) -> Option<Vec<(
             .narrowed_to(width.max(WIDEST_CHIP * sketch.em) * scale);
         (chip, if is_roomy { text.scaled(scale) } else { text })
     };
-    (grid.cell(0).w >= width && grid.cell(0).h >= height)
-        .then(|| grid.cells().zip(texts).map(chip).collect())
+    let all_fit = grid.cell(0).w >= width && grid.cell(0).h >= height;
+    if all_fit { Some(grid.cells().zip(texts).map(chip).collect()) } else { None }
 }
 
 /// A piece of the file: a sheet with a folded corner.
@@ -189,6 +206,7 @@ pub fn task_box(
     sketch.rect(area, BOX_CORNER * sketch.em, style);
 }
 
+/// Lets a click on `area` slow down or crash a worker, if that is possible now.
 pub fn harm_handle(
     sketch: &mut Sketch,
     area: Area,

@@ -5,10 +5,12 @@ use super::Moment;
 use super::flow::Source;
 use super::pieces::{self, Fill, MARK_SIZE};
 use crate::model::{Origin, Record, Stage};
-use crate::run::{Attempt, FETCH_TIME, State};
+use crate::run::{Attempt, FETCH_TIME, Run, State};
 use draw::scene::{Ink, Token};
+use sim::Micros;
 use sketch::{Area, Em, Path, Point, Sketch, Style};
 
+/// A strand is the width that one record adds to a ribbon.
 const WIDEST_STRAND: Em = Em(0.6);
 /// How much of a box's height its ribbons may take.
 const MOUTH_SHARE: f32 = 0.8;
@@ -17,7 +19,7 @@ const IN_FLIGHT: u64 = 5;
 const PLANNED_ALPHA: u8 = 45;
 const USED_ALPHA: u8 = 115;
 
-/// Draws a ribbon below two points, and returns its middle line.
+/// Draws a ribbon whose upper edge runs from `from` to `to`, and returns its middle line.
 fn ribbon(sketch: &mut Sketch, from: Point, to: Point, width: f32, ink: Ink) -> Path {
     let outline =
         Path::at(from).sweep_to(to).line_to(to.down(width)).sweep_to(from.down(width)).close();
@@ -35,8 +37,11 @@ fn travelling(
     let arrives = (nth as u64 + 1) * FETCH_TIME;
     let leaves = arrives.saturating_sub(IN_FLIGHT * FETCH_TIME);
     let now = attempt.work_done(at);
-    (at < attempt.end && leaves < now && now < arrives)
-        .then(|| route.point_at(draw::motion::between(now, leaves, arrives)))
+    let is_under_way = at < attempt.end && leaves < now && now < arrives;
+    if !is_under_way {
+        return None;
+    }
+    Some(route.point_at(draw::motion::between(now, leaves, arrives)))
 }
 
 fn draw_travellers(sketch: &mut Sketch, travellers: &[(Point, &Record)], moment: Moment) {
@@ -46,36 +51,46 @@ fn draw_travellers(sketch: &mut Sketch, travellers: &[(Point, &Record)], moment:
     }
 }
 
+/// How many records a source sends to all reducers together.
+fn records_sent(source: &Source, run: &Run) -> usize {
+    run.plan.partitions.iter().flatten().filter(|record| record.origin == source.origin).count()
+}
+
+/// The widest strand at which the ribbons fit the side of every box.
+fn strand_width(em: f32, sources: &[Source], reducers: &[Area], run: &Run) -> f32 {
+    let outputs = sources.iter().map(|source| {
+        let split_size = run.file.records.len() / run.plan.splits.len();
+        (source.area, records_sent(source, run).max(split_size))
+    });
+    let inputs = reducers.iter().copied().zip(run.plan.partitions.iter().map(Vec::len));
+    outputs
+        .chain(inputs)
+        .map(|(area, records)| MOUTH_SHARE * area.h / records.max(1) as f32)
+        .fold(WIDEST_STRAND * em, f32::min)
+}
+
+/// Whether ribbons leave a source. Lost output keeps its ribbons until another attempt replaces it.
+fn has_output(source: &Source, sources: &[Source], at: Micros) -> bool {
+    let Some(attempt) = source.attempt else { return source.origin == Origin::Table && at > 0 };
+    let has_finished = attempt.outcome == State::Done && attempt.end <= at;
+    let has_second_box = sources.iter().filter(|other| other.origin == source.origin).count() > 1;
+    let is_replaced = attempt.has_failed(at) && has_second_box;
+    has_finished && !is_replaced
+}
+
+/// Draws the ribbons from each finished source to the reducers, one for each colour of record.
 pub fn shuffle(sketch: &mut Sketch, sources: &[Source], reducers: &[Area], moment: Moment) {
     let Moment { run, at, .. } = moment;
-    let partitions = &run.plan.partitions;
-    let sent = |source: &Source| {
-        partitions.iter().flatten().filter(|record| record.origin == source.origin).count()
+    let strand = strand_width(sketch.em, sources, reducers, run);
+    let colour = |record: &Record| {
+        if record.origin == Origin::Table { Token::Soft } else { moment.colour(record.key) }
     };
-    let mouths = sources.iter().map(|source| {
-        (source.area, sent(source).max(run.file.records.len() / run.plan.splits.len()))
-    });
-    let mouths = mouths.chain(reducers.iter().copied().zip(partitions.iter().map(Vec::len)));
-    let strand = mouths
-        .map(|(area, records)| MOUTH_SHARE * area.h / records.max(1) as f32)
-        .fold(WIDEST_STRAND * sketch.em, f32::min);
-    let mut travellers = Vec::new();
-    for source in sources {
-        let is_replaced =
-            || sources.iter().filter(|other| other.origin == source.origin).count() > 1;
-        let has_output = match source.attempt {
-            Some(attempt) => {
-                attempt.outcome == State::Done
-                    && attempt.end <= at
-                    && !(attempt.has_failed(at) && is_replaced())
-            }
-            None => source.origin == Origin::Table && at > 0,
-        };
-        if !has_output {
-            continue;
-        }
 
-        let mut from = source.area.right_middle().up(strand * sent(source) as f32 / 2.0);
+    let mut travellers = Vec::new();
+    for source in sources.iter().filter(|source| has_output(source, sources, at)) {
+        // `from` and `to` move down as the ribbons are stacked at both ends.
+        let mut from =
+            source.area.right_middle().up(strand * records_sent(source, run) as f32 / 2.0);
         for (task, area) in run.plan.tasks(Stage::Reduce).zip(reducers) {
             let input = run.plan.input(task);
             let attempt = run.leading(task, at);
@@ -87,17 +102,16 @@ pub fn shuffle(sketch: &mut Sketch, sources: &[Source], reducers: &[Area], momen
             } else {
                 PLANNED_ALPHA
             };
-            let colour = |record: &Record| {
-                if record.origin == Origin::Table { Token::Soft } else { moment.colour(record.key) }
-            };
-            let mut left: Vec<_> = input
+
+            // Take this source's records out of the reducer's input, one colour at a time.
+            let mut remaining: Vec<_> = input
                 .iter()
                 .enumerate()
                 .filter(|(_, record)| record.origin == source.origin)
                 .collect();
-            while let Some(token) = left.first().map(|(_, record)| colour(record)) {
+            while let Some(token) = remaining.first().map(|(_, record)| colour(record)) {
                 let bundle: Vec<_> =
-                    left.extract_if(.., |(_, record)| colour(record) == token).collect();
+                    remaining.extract_if(.., |(_, record)| colour(record) == token).collect();
                 let width = strand * bundle.len() as f32;
                 let alpha = if moment.follows_one_key && token == Token::Soft {
                     PLANNED_ALPHA
@@ -105,7 +119,8 @@ pub fn shuffle(sketch: &mut Sketch, sources: &[Source], reducers: &[Area], momen
                     alpha
                 };
                 let route = ribbon(sketch, from, to, width, Ink::with_alpha(token, alpha));
-                (from, to) = (from.down(width), to.down(width));
+                from = from.down(width);
+                to = to.down(width);
                 travellers.extend(bundle.into_iter().filter_map(|(nth, record)| {
                     Some((travelling(&route, nth, attempt?, moment)?, record))
                 }));
@@ -135,7 +150,9 @@ pub fn broadcast(
             continue;
         };
         let copy = copies.in_row(source.area).padded(gap, 0.0);
-        let fetches_table = attempt.fetches > if attempt.is_remote { attempt.records } else { 0 };
+        // Whatever an attempt fetches beyond a remote split is the table.
+        let split_fetches = if attempt.is_remote { attempt.records } else { 0 };
+        let fetches_table = attempt.fetches > split_fetches;
         if fetches_table {
             let from =
                 table.left_middle().down(width * (index as f32 - sources.len() as f32 / 2.0));

@@ -1,5 +1,5 @@
-//! The time of the same job with more and more workers, up to the chosen number, beside that of one
-//! machine.
+//! A bar chart of the job's time with more and more workers, up to the chosen number. Each bar is
+//! split into work and the overhead of starting tasks. A dashed line is the time of one machine.
 
 use crate::run::Run;
 

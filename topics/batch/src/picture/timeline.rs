@@ -1,4 +1,5 @@
-//! A lane for each worker, with a bar for each attempt.
+//! A Gantt chart: a lane for each worker, with a bar for each attempt at a task. Time runs from
+//! left to right. With many workers, the lanes have no names and the bars are thin lines.
 
 use super::crowd::Kind;
 use super::{Moment, pieces};
@@ -33,6 +34,7 @@ pub fn height(sketch: &Sketch, run: &Run) -> f32 {
     (lane * workers).min(LARGEST_SHARE * room) + LINE_HEIGHT * sketch.em + sketch.space.medium
 }
 
+/// The area of an attempt's bar, as far as it has grown.
 fn bar(scale: TimeScale, attempt: &Attempt, Moment { run, at, .. }: Moment) -> Area {
     let lane = scale.plot.row(attempt.worker, run.settings.workers);
     scale.during(attempt.start.min(at), attempt.end.min(at), lane.flattened_to(BAR_SHARE * lane.h))
@@ -41,20 +43,23 @@ fn bar(scale: TimeScale, attempt: &Attempt, Moment { run, at, .. }: Moment) -> A
 /// Returns where the note points.
 pub fn draw(sketch: &mut Sketch, area: Area, moment: Moment) -> Option<Point> {
     let Moment { run, at, .. } = moment;
-    let is_crowd = run.settings.workers > MOST_LISTED;
-    let shows_launches = is_crowd && !run.settings.launch.is_zero();
+    let has_many_workers = run.settings.workers > MOST_LISTED;
+    let shows_launches = has_many_workers && !run.settings.launch.is_zero();
     let line = sketch.lines(1);
     let [axis, area] = moment.titled(sketch, area);
     let [launches, body] = area.rows(0.0, [line.only_if(shows_launches), Track::rest()]);
     let title = Text::soft("workers");
     let coordinator = Text::soft("coordinator");
     let widest = if shows_launches { &coordinator } else { &title };
-    let names = if is_crowd { sketch.width_of(widest) } else { NAME_WIDTH * sketch.em };
+    let names_width =
+        if has_many_workers { sketch.width_of(widest) } else { NAME_WIDTH * sketch.em };
     let [names, plot, _] = body.columns(
         sketch.space.medium,
-        [Track::fixed(names), Track::rest(), Track::fixed(sketch.space.small)],
+        [Track::fixed(names_width), Track::rest(), Track::fixed(sketch.space.small)],
     );
-    let span = if is_crowd { FIRST_SPAN / 2 } else { FIRST_SPAN };
+
+    // The time axis. Its numbers appear once the job has started.
+    let span = if has_many_workers { FIRST_SPAN / 2 } else { FIRST_SPAN };
     let scale = TimeScale { plot, from: 0, to: span.min(run.time_alone()).max(at) };
     let rule = plot.in_row(Area::of_disc(moment.facing_note(axis), 0.0));
     sketch.line(rule.top_left(), rule.top_right(), Style::line(WIRE, HAIRLINE));
@@ -69,9 +74,9 @@ pub fn draw(sketch: &mut Sketch, area: Area, moment: Moment) -> Option<Point> {
         sketch.label(coordinator, Place::at(names.in_row(launches).middle()));
         draw_launches(sketch, scale, launches, moment);
     }
-    if is_crowd {
+    if has_many_workers {
         sketch.label(title, Place::at(names.middle()));
-        draw_threads(sketch, scale, moment);
+        draw_thin_lanes(sketch, scale, moment);
     } else {
         for worker in 0..run.settings.workers {
             draw_worker(sketch, names.row(worker, run.settings.workers), worker, moment);
@@ -85,7 +90,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, moment: Moment) -> Option<Point> {
         let point =
             scale.point(crash.at, plot.row(crash.worker, run.settings.workers)).right(2.0 * arm);
         sketch.cross(point, arm);
-        if moment.has_note_below && !is_crowd {
+        if moment.has_note_below && !has_many_workers {
             sketch.label(
                 Text::name("crashed").ink(Token::Red).small().optional(),
                 Place::starting_at(point.right(2.0 * arm)),
@@ -94,7 +99,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, moment: Moment) -> Option<Point> {
     }
 
     moment
-        .noticed()
+        .attempt_in_note()
         .filter(|attempt| attempt.start < at)
         .map(|attempt| moment.facing_note(bar(scale, &attempt, moment)))
 }
@@ -107,7 +112,7 @@ fn draw_launches(
     Moment { run, at, .. }: Moment,
 ) {
     let launch = run.settings.launch.micros();
-    for stretch in run.begun(at).chunk_by(|one, next| next.start == one.start + launch) {
+    for stretch in run.begun(at).chunk_by(|earlier, next| next.start == earlier.start + launch) {
         let from = stretch[0].start.saturating_sub(launch);
         let until = from + stretch.len() as u64 * launch;
         let area = scale.during(from.min(at), until.min(at), lane.flattened_to(BAR_SHARE * lane.h));
@@ -116,8 +121,8 @@ fn draw_launches(
     }
 }
 
-/// The words stand at the left, out of the way of the note's line. Returns the room that they leave
-/// in a tall bar.
+/// Draws a bar with a label at its left, out of the way of the note's line. Returns the room that
+/// is left for records, if the bar is large enough to have any.
 fn draw_bar(
     sketch: &mut Sketch,
     area: Area,
@@ -138,8 +143,11 @@ fn draw_bar(
     if is_named {
         sketch.label(text, Place::starting_at(title.left_middle().right(sketch.space.small)));
     }
-    ((is_tall || (!is_named && area.h > HIGHEST_LANE * sketch.em)) && area.w > sketch.em)
-        .then(|| if is_named { rest } else { area }.inset(sketch.space.small))
+
+    let is_high_enough = is_tall || (!is_named && area.h > HIGHEST_LANE * sketch.em);
+    let has_room = is_high_enough && area.w > sketch.em;
+    let room = if is_named { rest } else { area };
+    if has_room { Some(room.inset(sketch.space.small)) } else { None }
 }
 
 /// A dashed line wherever a worker has nothing to do between two tasks, or after its last.
@@ -151,9 +159,18 @@ fn draw_pauses(
 ) {
     let lane = scale.plot.row(worker, run.settings.workers);
     let is_tall = lane.h > TALL_BAR * sketch.em;
-    let attempts = || run.begun(at).iter().filter(|it| it.worker == worker && it.start < it.end);
-    for attempt in attempts().filter(|it| it.end < at && is_tall && !run.is_down(worker, at)) {
-        let next = attempts().find(|it| it.start >= attempt.end).map_or(at, |it| it.start.min(at));
+    if !is_tall || run.is_down(worker, at) {
+        return;
+    }
+
+    let attempts = || {
+        run.begun(at)
+            .iter()
+            .filter(|attempt| attempt.worker == worker && attempt.start < attempt.end)
+    };
+    for attempt in attempts().filter(|attempt| attempt.end < at) {
+        let following = attempts().find(|later| later.start >= attempt.end);
+        let next = following.map_or(at, |later| later.start.min(at));
         let pause = scale.during(attempt.end, next, lane);
         sketch.line(
             pause.left_middle(),
@@ -177,31 +194,53 @@ fn draw_worker(sketch: &mut Sketch, area: Area, worker: usize, moment: Moment) {
     pieces::harm_handle(sketch, area, worker, Harm::Crash, moment);
 }
 
+/// The words on an attempt's bar. Ordinary attempts are labelled only in the first lane.
+fn bar_label(attempt: &Attempt, at: Micros) -> &'static str {
+    let is_slow = attempt.is_slow(at);
+    match attempt.state(at) {
+        State::Overtaken if is_slow => return "slow, then stopped",
+        State::Overtaken => return "stopped",
+        State::Lost => return "lost",
+        State::FetchFailed => return "failed",
+        State::Running | State::Done => {}
+    }
+    if is_slow {
+        return "slow";
+    }
+
+    let is_first_lane = attempt.worker == 0;
+    match (attempt.reason, attempt.task.stage) {
+        (Reason::Backup, _) => "backup",
+        (Reason::Repeat, Stage::Map) => "again",
+        (_, Stage::Merge) => "sum",
+        (_, Stage::Map) if is_first_lane => "map",
+        (_, Stage::Reduce) if is_first_lane => "reduce",
+        _ => "",
+    }
+}
+
+fn bar_style(attempt: &Attempt, at: Micros, colour: Token) -> Style {
+    if attempt.has_failed(at) {
+        return Look::Ghost(Token::Red).style();
+    }
+    if attempt.is_slow(at) {
+        return Look::Tinted(Token::Red).style();
+    }
+    match attempt.task.stage {
+        Stage::Map if attempt.reason == Reason::First => Look::Plain.style(),
+        Stage::Map => Style::filled(Token::Card).outlined(Token::Ink, THICK),
+        Stage::Reduce | Stage::Merge => Look::Tinted(colour).style(),
+    }
+}
+
+/// An attempt's bar, in two pieces: the time spent fetching, and the time spent processing.
 fn draw_attempt(sketch: &mut Sketch, scale: TimeScale, attempt: &Attempt, moment: Moment) {
     let Moment { run, at, .. } = moment;
     let whole = bar(scale, attempt, moment);
     let colour = pieces::task_colour(run, attempt.task);
-    let name = match (attempt.reason, attempt.task.stage) {
-        _ if attempt.state(at) == State::Overtaken && attempt.is_slow(at) => "slow, then stopped",
-        _ if attempt.state(at) == State::Overtaken => "stopped",
-        _ if attempt.state(at) == State::Lost => "lost",
-        _ if attempt.has_failed(at) => "failed",
-        _ if attempt.is_slow(at) => "slow",
-        (Reason::Backup, _) => "backup",
-        (Reason::Repeat, Stage::Map) => "again",
-        (_, Stage::Merge) => "sum",
-        _ if attempt.worker > 0 => "",
-        (_, Stage::Map) => "map",
-        (_, Stage::Reduce) => "reduce",
-    };
+    let name = bar_label(attempt, at);
+    let style = bar_style(attempt, at, colour);
 
-    let style = match attempt.task.stage {
-        _ if attempt.has_failed(at) => Look::Ghost(Token::Red).style(),
-        _ if attempt.is_slow(at) => Look::Tinted(Token::Red).style(),
-        Stage::Map if attempt.reason == Reason::First => Look::Plain.style(),
-        Stage::Map => Style::filled(Token::Card).outlined(Token::Ink, THICK),
-        _ => Look::Tinted(colour).style(),
-    };
     let fetch_width =
         if attempt.has_failed(at) { 0.0 } else { scale.x(attempt.fetch_end()) - whole.x };
     let (fetching, working) = whole.split_left(fetch_width.min(whole.w).max(0.0));
@@ -230,11 +269,14 @@ fn draw_attempt(sketch: &mut Sketch, scale: TimeScale, attempt: &Attempt, moment
 }
 
 /// With many workers, each attempt is a line, and all lines of one colour are one shape.
-fn draw_threads(sketch: &mut Sketch, scale: TimeScale, moment: Moment) {
+fn draw_thin_lanes(sketch: &mut Sketch, scale: TimeScale, moment: Moment) {
     let width = (BAR_SHARE * scale.plot.h / moment.run.settings.workers as f32).max(THIN);
     for kind in Kind::ALL {
-        let attempts =
-            moment.run.begun(moment.at).iter().filter(|it| Kind::of(it, moment.at) == kind);
+        let attempts = moment
+            .run
+            .begun(moment.at)
+            .iter()
+            .filter(|attempt| Kind::of(attempt, moment.at) == kind);
         let bars = attempts.map(|attempt| bar(scale, attempt, moment)).filter(|bar| bar.w > 0.0);
         let lines = bars.fold(Path::default(), |path, bar| {
             path.jump_to(bar.left_middle()).line_to(bar.right_middle())

@@ -3,8 +3,11 @@
 use crate::model::Task;
 use sim::{Micros, SECOND};
 
+/// The time to process one record.
 pub const PROCESS_TIME: Micros = SECOND;
+/// The time to fetch one record.
 pub const FETCH_TIME: Micros = SECOND / 2;
+/// How many times longer a slow attempt takes.
 pub const SLOWDOWN: u64 = 5;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -20,9 +23,9 @@ pub enum State {
     Done,
     /// Another attempt at its task has ended first.
     Overtaken,
-    /// A crash has taken map output that it still had to fetch.
+    /// A crash has destroyed map output that it still had to fetch.
     FetchFailed,
-    /// A crash has taken it, or its map output.
+    /// Its worker has crashed, while it ran or while it kept its map output.
     Lost,
 }
 
@@ -41,16 +44,20 @@ pub struct Attempt {
     /// Whether it reads a split from another worker's disk.
     pub is_remote: bool,
     pub slow_from: Option<Micros>,
+    /// How it ends. Jobs are scheduled in advance, so use `state` for a given moment.
     pub outcome: State,
+    /// When a crash destroys the map output that it has made.
     pub output_lost: Option<Micros>,
 }
 
 impl Attempt {
     pub fn state(&self, at: Micros) -> State {
-        match self.output_lost {
-            _ if at < self.end => State::Running,
-            Some(lost) if lost <= at => State::Lost,
-            _ => self.outcome,
+        if at < self.end {
+            State::Running
+        } else if self.output_lost.is_some_and(|lost| lost <= at) {
+            State::Lost
+        } else {
+            self.outcome
         }
     }
 
@@ -69,8 +76,8 @@ impl Attempt {
     /// The moment at which it has done what takes `work` at full speed.
     fn moment_after(&self, work: Micros) -> Micros {
         let unhindered = self.start + work;
-        unhindered
-            + self.slow_from.map_or(0, |from| unhindered.saturating_sub(from) * (SLOWDOWN - 1))
+        let slowed_work = self.slow_from.map_or(0, |from| unhindered.saturating_sub(from));
+        unhindered + slowed_work * (SLOWDOWN - 1)
     }
 
     pub fn fetch_end(&self) -> Micros {

@@ -1,4 +1,8 @@
-//! Hands tasks to free workers, starts backups, and repeats what a crash has taken.
+//! Hands tasks to free workers, starts backups, and repeats what a crash has destroyed.
+//!
+//! This is a discrete-event simulation of a whole job. `schedule` jumps from one moment to the next
+//! at which an attempt ends, a fault strikes or a backup is due. A backup is a second attempt at a
+//! task that runs late (speculative execution); the first of the two to finish wins.
 
 use super::{Attempt, Fault, Harm, Reason, State, holders};
 use crate::model::{Operation, Origin, Plan, Stage, Task};
@@ -15,18 +19,22 @@ const BACKUP_AFTER_PERCENT: u64 = 150;
 #[derive(Clone, Default)]
 struct Worker {
     is_down: bool,
+    /// Whether it has finished a task, and so has a copy of a broadcast join's table.
     has_table: bool,
     /// An index into the attempts.
     running: Option<usize>,
 }
 
+/// Counts the attempts at one task.
 #[derive(Clone, Default)]
 struct Tries {
     started: usize,
     running: usize,
 }
 
+/// The state of one stage. Its tasks are known by their index.
 struct Progress {
+    /// The tasks that need a worker.
     waiting: Vec<usize>,
     tries: Vec<Tries>,
     unfinished: usize,
@@ -38,6 +46,7 @@ struct Coordinator<'a> {
     plan: &'a Plan,
     settings: &'a Settings,
     seed: u64,
+    /// Chooses a worker's split if data locality is off.
     placement: Stream,
     now: Micros,
     /// When the last task that was handed out starts.
@@ -84,12 +93,19 @@ pub fn schedule(
         coordinator.hand_out();
         let next_backup = coordinator.start_backups();
         let Some(&(next_end, _)) = coordinator.ends.first() else { break };
+
+        // Attempts that end at this very moment finish before a fault can hit them.
         let due = coming.iter().position(|fault| fault.at <= coordinator.now);
-        if let Some(due) = due.filter(|_| next_end > coordinator.now) {
+        if let Some(due) = due
+            && next_end > coordinator.now
+        {
             let fault = coming.remove(due);
-            applied.extend(coordinator.apply_fault(fault).then_some(fault));
+            if coordinator.apply_fault(fault) {
+                applied.push(fault);
+            }
             continue;
         }
+
         coordinator.now =
             coming.iter().map(|fault| fault.at).chain(next_backup).fold(next_end, Micros::min);
         coordinator.collect_finished();
@@ -98,6 +114,7 @@ pub fn schedule(
 }
 
 impl Coordinator<'_> {
+    /// The running attempts, in the order in which they will end.
     fn running(&self) -> impl Iterator<Item = &Attempt> {
         self.ends.iter().filter_map(|(_, worker)| self.attempts.get(self.workers[*worker].running?))
     }
@@ -124,25 +141,32 @@ impl Coordinator<'_> {
     /// it.
     fn open_stage(&self) -> Option<Stage> {
         let [maps, reducers, _] = &self.stages;
-        match (maps.unfinished, reducers.unfinished) {
-            (1.., _) if reducers.tries.is_empty() || !reducers.waiting.is_empty() => {
-                Some(Stage::Map)
-            }
-            (_, 0) => Some(Stage::Merge),
-            (0, _) => Some(Stage::Reduce),
-            _ => None,
+        let are_maps_needed = reducers.tries.is_empty() || !reducers.waiting.is_empty();
+        if maps.unfinished > 0 && are_maps_needed {
+            Some(Stage::Map)
+        } else if reducers.unfinished == 0 {
+            Some(Stage::Merge)
+        } else if maps.unfinished == 0 {
+            Some(Stage::Reduce)
+        } else {
+            None
         }
     }
 
+    /// A free worker whose own disk has this split.
+    fn free_holder(&self, split: usize) -> Option<usize> {
+        holders(split, self.workers.len()).into_iter().find(|worker| self.is_free(*worker))
+    }
+
+    /// Starts waiting tasks on free workers: first where their splits are stored, then anywhere.
     fn hand_out(&mut self) {
         let Some(stage) = self.open_stage() else { return };
         let mut waiting = std::mem::take(&mut self.stages[stage as usize].waiting);
         if stage == Stage::Map && self.settings.locality {
             waiting.retain(|&index| {
-                let holder = holders(index, self.workers.len())
-                    .into_iter()
-                    .find(|worker| self.is_free(*worker));
-                holder.map(|worker| self.start(Task { stage, index }, worker)).is_none()
+                let Some(worker) = self.free_holder(index) else { return true };
+                self.start(Task { stage, index }, worker);
+                false
             });
         }
 
@@ -160,21 +184,27 @@ impl Coordinator<'_> {
         self.stages[stage as usize].waiting = waiting;
     }
 
-    /// Returns the moment at which the next backup is due.
+    /// Starts a backup for each late task. Returns the moment at which the next backup is due, or
+    /// `None` if there is none or no worker is free.
     fn start_backups(&mut self) -> Option<Micros> {
-        let stage = self.open_stage().filter(|_| self.settings.backups)?;
+        if !self.settings.backups {
+            return None;
+        }
+        let stage = self.open_stage()?;
         let Progress { tries, unfinished, durations, .. } = &self.stages[stage as usize];
         if tries.len() - unfinished < tries.len() * BACKUP_QUANTILE_PERCENT / 100 {
             return None;
         }
 
-        let patience = durations.get(durations.len() / 2)? * BACKUP_AFTER_PERCENT / 100;
-        let single =
-            self.running().filter(|it| it.task.stage == stage && tries[it.task.index].running == 1);
+        let median = durations.get(durations.len() / 2)?;
+        let patience = median * BACKUP_AFTER_PERCENT / 100;
+        let without_backup = self.running().filter(|attempt| {
+            attempt.task.stage == stage && tries[attempt.task.index].running == 1
+        });
         let mut late = Vec::new();
         let mut next_due = None;
         let workers = self.workers.len();
-        for attempt in single {
+        for attempt in without_backup {
             let due = attempt.start + patience;
             if due > self.now {
                 next_due = Some(due.min(next_due.unwrap_or(due)));
@@ -188,11 +218,10 @@ impl Coordinator<'_> {
             }
         }
 
+        let prefers_holder = stage == Stage::Map && self.settings.locality;
         for (_, task) in late {
-            let near = holders(task.index, workers)
-                .into_iter()
-                .filter(|_| stage == Stage::Map && self.settings.locality);
-            let worker = near.chain(0..workers).find(|worker| self.is_free(*worker))?;
+            let holder = if prefers_holder { self.free_holder(task.index) } else { None };
+            let worker = holder.or_else(|| (0..workers).find(|worker| self.is_free(*worker)))?;
             self.start(task, worker);
         }
         next_due
@@ -223,6 +252,7 @@ impl Coordinator<'_> {
             fetches += self.plan.table.len();
         }
 
+        // The coordinator launches one task at a time.
         let start = self.busy_until.max(self.now) + self.settings.launch.micros();
         self.busy_until = start;
         let attempt = Attempt {
@@ -264,6 +294,7 @@ impl Coordinator<'_> {
         }
     }
 
+    /// Ends a worker's attempt now. A task whose last attempt a crash has ended waits again.
     fn stop(&mut self, worker: usize, outcome: State) {
         let Some(index) = self.workers[worker].running.take() else { return };
         self.cancel_end(index);
@@ -279,12 +310,9 @@ impl Coordinator<'_> {
     }
 
     fn stop_all(&mut self, outcome: State, matches: &dyn Fn(&Attempt) -> bool) {
-        for worker in self
-            .running()
-            .filter(|attempt| matches(attempt))
-            .map(|attempt| attempt.worker)
-            .collect::<Vec<_>>()
-        {
+        let matching = self.running().filter(|attempt| matches(attempt));
+        let workers: Vec<_> = matching.map(|attempt| attempt.worker).collect();
+        for worker in workers {
             self.stop(worker, outcome);
         }
     }
@@ -320,6 +348,7 @@ impl Coordinator<'_> {
             return;
         }
 
+        // The map tasks that this worker has finished become unfinished again.
         let maps = &mut self.stages[Stage::Map as usize];
         let mut lost = Vec::new();
         for attempt in &mut self.attempts {
@@ -334,6 +363,7 @@ impl Coordinator<'_> {
             }
         }
 
+        // A reducer fails if it has yet to fetch any of their output.
         self.stop_all(State::FetchFailed, &|attempt| {
             let mut missing = plan.input(attempt.task).iter().skip(attempt.fetched(now));
             attempt.task.stage == Stage::Reduce

@@ -1,4 +1,7 @@
-//! One job from its start to its end. All its moments count from its start.
+//! One job from its start to its end. All times count from its start.
+//!
+//! A `Run` is scheduled completely when it is made. Its methods then answer what was true at a time
+//! `at`. A new fault makes a new `Run`, which is the same up to the moment of that fault.
 
 mod attempt;
 mod coordinator;
@@ -14,6 +17,7 @@ use std::rc::Rc;
 
 /// Worker D, which the setting `crash-at` crashes.
 pub const DOOMED_WORKER: usize = 3;
+/// The numbers of workers that `Run::timings` compares.
 const COMPARED_SIZES: [usize; 9] = [1, 2, 4, 8, 16, 32, 64, 128, 256];
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -63,11 +67,15 @@ impl Run {
     pub fn new(settings: &Settings, seed: u64, file: Rc<File>, faults: &[Fault]) -> Run {
         let settings = settings.effective();
         let plan = Plan::new(&file, settings.query());
-        let planned =
-            Fault { at: settings.crash_at.micros(), worker: DOOMED_WORKER, harm: Harm::Crash };
-        let faults: Vec<_> =
-            (planned.at > 0).then_some(planned).into_iter().chain(faults.iter().copied()).collect();
-        let (attempts, faults) = coordinator::schedule(&plan, &settings, seed, &faults);
+
+        let mut all_faults = Vec::new();
+        let crash_at = settings.crash_at.micros();
+        if crash_at > 0 {
+            all_faults.push(Fault { at: crash_at, worker: DOOMED_WORKER, harm: Harm::Crash });
+        }
+        all_faults.extend_from_slice(faults);
+
+        let (attempts, faults) = coordinator::schedule(&plan, &settings, seed, &all_faults);
         Run {
             end: last_end(&attempts),
             settings,
@@ -92,7 +100,8 @@ impl Run {
             let settings = Settings { workers, ..self.settings.clone() }.effective();
             let plan = Plan::new(&self.file, settings.query());
             let time = |settings: &Settings| {
-                last_end(&coordinator::schedule(&plan, settings, self.seed, &[]).0)
+                let (attempts, _) = coordinator::schedule(&plan, settings, self.seed, &[]);
+                last_end(&attempts)
             };
             let total = time(&settings);
             Timing {
@@ -102,6 +111,7 @@ impl Run {
             }
         };
         self.timings.get_or_init(|| {
+            // The chosen size is always among them. It replaces the next larger one.
             let mut sizes = COMPARED_SIZES.to_vec();
             if let Err(place) = sizes.binary_search(&self.settings.workers) {
                 sizes[place.min(COMPARED_SIZES.len() - 1)] = self.settings.workers;
@@ -110,6 +120,7 @@ impl Run {
         })
     }
 
+    /// The attempts that have been handed out by `at`.
     pub fn begun(&self, at: Micros) -> &[Attempt] {
         &self.attempts[..self.attempts.partition_point(|attempt| attempt.assigned <= at)]
     }
@@ -118,7 +129,7 @@ impl Run {
         self.begun(at).iter().find(|attempt| attempt.worker == worker && at < attempt.end)
     }
 
-    /// The attempt that stands for a task: the oldest that has not failed, or else the latest.
+    /// The attempt that represents a task: the oldest that has not failed, or else the latest.
     pub fn leading(&self, task: Task, at: Micros) -> Option<&Attempt> {
         let all = || self.begun(at).iter().filter(|attempt| attempt.task == task);
         all().find(|attempt| !attempt.has_failed(at)).or_else(|| all().next_back())
@@ -142,30 +153,29 @@ impl Run {
         })
     }
 
+    /// How many records have been fetched by `at`.
     pub fn moved(&self, at: Micros) -> usize {
         self.attempts.iter().map(|attempt| attempt.fetched(at)).sum()
     }
 
+    /// The records that an attempt has added to the job's result. With commits, they appear only
+    /// when it succeeds. With direct output they appear at once, and stay even if it fails.
     fn published_by(&self, attempt: &Attempt, at: Micros) -> &[Record] {
         let is_direct = self.settings.output == Output::Direct || self.settings.job == Job::Alone;
         let publishes = attempt.task.stage == self.plan.writing_stage()
             && (is_direct || attempt.state(at) == State::Done);
-        self.plan
-            .input(attempt.task)
-            .get(..attempt.processed(at))
-            .filter(|_| publishes)
-            .unwrap_or_default()
+        if !publishes {
+            return &[];
+        }
+        self.plan.input(attempt.task).get(..attempt.processed(at)).unwrap_or_default()
     }
 
     /// The counts that all attempts at a task have published.
     pub fn results(&self, task: Task, at: Micros) -> Vec<Record> {
         let attempts = self.attempts.iter().filter(|attempt| attempt.task == task);
-        combined(
-            &attempts
-                .flat_map(|attempt| self.published_by(attempt, at))
-                .copied()
-                .collect::<Vec<_>>(),
-        )
+        let published: Vec<_> =
+            attempts.flat_map(|attempt| self.published_by(attempt, at)).copied().collect();
+        combined(&published)
     }
 
     /// How many of the file's records the results contain.

@@ -8,12 +8,14 @@ use explainer::Tone;
 use explainer::words::{count, duration, number};
 use sim::Micros;
 
+/// One event of a job, as the user reads it.
 pub struct Notice {
     pub at: Micros,
     pub tone: Tone,
     /// A sentence that fits one line of a phone.
     pub head: String,
     pub detail: String,
+    /// The attempt that the picture's note points at.
     pub about: Option<Attempt>,
 }
 
@@ -28,9 +30,11 @@ fn notice(at: Micros, head: &str, detail: &str, about: Option<&Attempt>) -> Noti
 }
 
 /// The notices of a whole job, the earliest first.
-pub fn tell(run: &Run) -> Vec<Notice> {
+pub fn notices(run: &Run) -> Vec<Notice> {
     let mut story = vec![opening(run)];
-    for notice in turns(run).into_iter().chain(faults(run)).filter(|notice| notice.at < run.end) {
+    for notice in
+        milestones(run).into_iter().chain(faults(run)).filter(|notice| notice.at < run.end)
+    {
         story.insert(story.partition_point(|other| other.at <= notice.at), notice);
     }
     story.push(ending(run));
@@ -55,12 +59,15 @@ fn opening(run: &Run) -> Notice {
     }
 }
 
-fn turns(run: &Run) -> Vec<Notice> {
-    let mut turns = Vec::new();
+/// A notice for the start of each later stage, and for each stage's first backup and first repeat.
+fn milestones(run: &Run) -> Vec<Notice> {
+    let mut milestones = Vec::new();
     for stage in [Stage::Map, Stage::Reduce, Stage::Merge] {
         for reason in [Reason::First, Reason::Backup, Reason::Repeat] {
-            let Some(first) =
-                run.attempts.iter().find(|it| it.task.stage == stage && it.reason == reason)
+            let Some(first) = run
+                .attempts
+                .iter()
+                .find(|attempt| attempt.task.stage == stage && attempt.reason == reason)
             else {
                 continue;
             };
@@ -79,15 +86,11 @@ fn turns(run: &Run) -> Vec<Notice> {
                     ("A lost task starts again", "It begins with its first record.")
                 }
             };
-            turns.push(notice(
-                first.assigned,
-                head,
-                detail,
-                (reason != Reason::First).then_some(first),
-            ));
+            let about = if reason == Reason::First { None } else { Some(first) };
+            milestones.push(notice(first.assigned, head, detail, about));
         }
     }
-    turns
+    milestones
 }
 
 fn faults(run: &Run) -> impl Iterator<Item = Notice> {
@@ -110,91 +113,108 @@ fn faults(run: &Run) -> impl Iterator<Item = Notice> {
     })
 }
 
-/// Names what has mattered most in this run.
+/// The last notice. It names what has mattered most: a wrong result, a crash, a slow task, or else
+/// the flow of data.
 fn ending(run: &Run) -> Notice {
-    let plan = &run.plan;
-    let end = run.end;
-    let records = run.file.records.len();
-    let find =
-        |matches: &dyn Fn(&Attempt) -> bool| run.attempts.iter().rfind(|attempt| matches(attempt));
-    let say =
-        |head: &str, about| notice(end, head, &format!("The job took {}.", duration(end)), about);
-    let stage_end = |stage| {
-        run.attempts
+    let surplus = run.counted(run.end).saturating_sub(run.file.records.len());
+    if surplus > 0 {
+        let head = format!("The result has {} too many", count(surplus, "record"));
+        return Notice { tone: Tone::Bad, ..final_notice(run, &head, None) };
+    }
+    if run.crashes(run.end).next().is_some() {
+        return ending_after_crash(run);
+    }
+    ending_after_late_task(run).unwrap_or_else(|| ordinary_ending(run))
+}
+
+fn final_notice(run: &Run, head: &str, about: Option<&Attempt>) -> Notice {
+    notice(run.end, head, &format!("The job took {}.", duration(run.end)), about)
+}
+
+fn ending_after_crash(run: &Run) -> Notice {
+    let maps = run.repeated(Stage::Map, run.end);
+    let reducers = run.repeated(Stage::Reduce, run.end);
+    if maps == 0 && reducers == 0 {
+        return final_notice(run, "No map task or reducer ran again", None);
+    }
+
+    let mut tasks = count(maps, "map task");
+    if reducers > 0 {
+        tasks = format!("{tasks} and {}", count(reducers, "reducer"));
+    }
+    let first_repeat = run.attempts.iter().find(|attempt| attempt.reason == Reason::Repeat);
+    final_notice(run, &format!("{tasks} ran again"), first_repeat)
+}
+
+/// `None` if no backup was started, and no stage had to wait for a slow task.
+fn ending_after_late_task(run: &Run) -> Option<Notice> {
+    let backups = || run.attempts.iter().filter(|attempt| attempt.reason == Reason::Backup);
+    if let Some(winner) = backups().rfind(|attempt| attempt.outcome == State::Done) {
+        return Some(final_notice(run, "A backup overtook the late task", Some(winner)));
+    }
+
+    for stage in [Stage::Map, Stage::Reduce] {
+        let last_to_finish = run
+            .attempts
             .iter()
-            .filter(|it| it.task.stage == stage && it.outcome == State::Done)
-            .max_by_key(|it| it.end)
-    };
-    let busiest =
-        find(&|it| it.task.stage == Stage::Reduce && it.records == plan.largest_partition());
+            .filter(|attempt| attempt.task.stage == stage && attempt.outcome == State::Done)
+            .max_by_key(|attempt| attempt.end);
+        if last_to_finish.is_some_and(|attempt| attempt.is_slow(run.end)) {
+            return Some(final_notice(run, "Everybody waited for a straggler", last_to_finish));
+        }
+    }
 
-    if run.counted(end) > records {
+    let loser = backups().next_back()?;
+    Some(final_notice(run, "The backup had the same work, and lost", Some(loser)))
+}
+
+/// The ending of a job in which nothing went wrong.
+fn ordinary_ending(run: &Run) -> Notice {
+    let plan = &run.plan;
+    let records = run.file.records.len();
+    let say = |head: &str| final_notice(run, head, None);
+
+    if run.settings.job == Job::Alone {
+        return say(&format!("One machine read {}", count(records, "record")));
+    }
+    if run.settings.job == Job::Apart {
+        return say("Each task knows only its own counts");
+    }
+    if !run.settings.launch.is_zero() && !plan.is_skewed() {
+        let tasks = count(run.attempts.len(), "task");
+        let starting = duration(run.attempts.len() as u64 * run.settings.launch.micros());
+        return say(&format!("Starting {tasks} took {starting}"));
+    }
+
+    // Jobs without a shuffle.
+    if plan.operation == Operation::MapOnly {
+        let remote_reads = run.count_attempts(run.end, &|attempt| attempt.is_remote);
+        return say(&format!("{} crossed the network", count(remote_reads, "split")));
+    }
+    if plan.operation == Operation::BroadcastJoin {
+        return say(&format!("No shuffle, and {} rows fetched", number(run.moved(run.end))));
+    }
+
+    // Jobs with a shuffle.
+    if !plan.merges.is_empty() {
+        let sum: usize = plan.merges.iter().flatten().map(|record| record.count).sum();
+        let key = key_name(&run.file, HOTTEST);
+        let head = format!("A last task adds up “{key}”: {}", number(sum));
+        return final_notice(run, &head, run.attempts.last());
+    }
+    if plan.operation == Operation::CombinedCount {
+        let subtotals = count(plan.shuffled(), "subtotal");
+        return say(&format!("{subtotals} for {} records", number(records)));
+    }
+    if plan.is_skewed() {
+        let largest = plan.largest_partition();
+        let busiest = run
+            .attempts
+            .iter()
+            .rfind(|attempt| attempt.task.stage == Stage::Reduce && attempt.records == largest);
         let head =
-            format!("The result has {} too many", count(run.counted(end) - records, "record"));
-        return Notice { tone: Tone::Bad, ..say(&head, None) };
+            format!("One reducer got {} of {} records", number(largest), number(plan.shuffled()));
+        return final_notice(run, &head, busiest);
     }
-
-    if run.crashes(end).next().is_some() {
-        return match [Stage::Map, Stage::Reduce].map(|stage| run.repeated(stage, end)) {
-            [0, 0] => say("No map task or reducer ran again", None),
-            [maps, reducers] => {
-                let more = if reducers > 0 {
-                    format!(" and {}", count(reducers, "reducer"))
-                } else {
-                    String::new()
-                };
-                let first = run.attempts.iter().find(|it| it.reason == Reason::Repeat);
-                say(&format!("{}{more} ran again", count(maps, "map task")), first)
-            }
-        };
-    }
-
-    if let Some(winner) = find(&|it| it.reason == Reason::Backup && it.outcome == State::Done) {
-        return say("A backup overtook the late task", Some(winner));
-    }
-    if let Some(slow) =
-        [Stage::Map, Stage::Reduce].into_iter().filter_map(stage_end).find(|it| it.is_slow(end))
-    {
-        return say("Everybody waited for a straggler", Some(slow));
-    }
-
-    if let Some(loser) = find(&|it| it.reason == Reason::Backup) {
-        return say("The backup had the same work, and lost", Some(loser));
-    }
-    let moved = number(run.moved(end));
-    let largest = number(plan.largest_partition());
-    match plan.operation {
-        _ if run.settings.job == Job::Alone => {
-            say(&format!("One machine read {}", count(records, "record")), None)
-        }
-        _ if run.settings.job == Job::Apart => say("Each task knows only its own counts", None),
-        _ if !run.settings.launch.is_zero() && !plan.is_skewed() => {
-            let starting = duration(run.attempts.len() as u64 * run.settings.launch.micros());
-            say(&format!("Starting {} took {starting}", count(run.attempts.len(), "task")), None)
-        }
-        Operation::MapOnly => say(
-            &format!(
-                "{} crossed the network",
-                count(run.count_attempts(end, &|it| it.is_remote), "split")
-            ),
-            None,
-        ),
-        Operation::BroadcastJoin => say(&format!("No shuffle, and {moved} rows fetched"), None),
-        _ if !plan.merges.is_empty() => {
-            let sum: usize = plan.merges.iter().flatten().map(|record| record.count).sum();
-            say(
-                &format!("A last task adds up “{}”: {}", key_name(&run.file, HOTTEST), number(sum)),
-                run.attempts.last(),
-            )
-        }
-        Operation::CombinedCount => say(
-            &format!("{} for {} records", count(plan.shuffled(), "subtotal"), number(records)),
-            None,
-        ),
-        _ if plan.is_skewed() => say(
-            &format!("One reducer got {largest} of {} records", number(plan.shuffled())),
-            busiest,
-        ),
-        _ => say(&format!("The shuffle moved {}", count(plan.shuffled(), "record")), None),
-    }
+    say(&format!("The shuffle moved {}", count(plan.shuffled(), "record")))
 }
