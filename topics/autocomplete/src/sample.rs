@@ -42,6 +42,8 @@ pub fn made_up(how_many: u32, seed: u64) -> Vec<Query> {
             .split(' ')
             .map(|text| Query { text: text.into(), count: (5 + random.below(40)).into() }),
     );
+
+    // Pair each word with the next one, then with the one after that, and so on.
     let words = queries.len();
     for pair in 0..(how_many as usize).saturating_sub(words).min(words * (words - 1)) {
         let first = pair % words;

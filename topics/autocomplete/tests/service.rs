@@ -2,6 +2,8 @@
 
 use super::runs;
 
+/// A readout after 60 s of the run that a link's parameters describe. `do=0s:type(c)` types a "c"
+/// at the start.
 fn value_of(query: &str, key: &str) -> f64 {
     runs::value_of(&format!("autocomplete?{query}&t=60"), key)
 }
@@ -17,6 +19,7 @@ fn the_cost_is_that_of_the_last_keystroke() {
 
 #[test]
 fn edits_count_characters_and_ignore_case() {
+    // Pastes "🙂AFÉ" and replaces its first character with "C", which finds "café".
     assert_eq!(value_of("do=0s:paste(%F0%9F%99%82AF%C3%89);1s:edit(1,0,1,C)", "suggestions"), 1.0);
 }
 
@@ -40,6 +43,8 @@ fn a_trend_needs_fading_scores_and_frequent_rebuilds() {
 
 #[test]
 fn only_dropping_keeps_an_old_answer_off_the_screen() {
+    // The slow response for "c" arrives after that for "co". The readout `answered` is the length
+    // of the text whose response is on the screen.
     let race = "show=network&do=0s:slow;0s:paste(c);1.2s:paste(co)";
     for (settings, letters) in [("debounce=0", 1.0), ("debounce=200", 1.0), ("drop=on", 2.0)] {
         assert_eq!(value_of(&format!("{settings}&{race}"), "answered"), letters, "{settings}");

@@ -1,5 +1,5 @@
 //! Requests and responses on their way, in slow motion. The browser's clock stands still while
-//! nothing is under way.
+//! nothing is under way. `story.tell` records a step of the animation.
 
 use super::{Detail, Service, Stage, free_step};
 use crate::model::{Arrival, Client, Request, Typos};

@@ -25,7 +25,7 @@ pub struct Day {
     /// How often the trend's query was searched.
     pub searches: u64,
     pub is_trending: bool,
-    /// Whether its first letter brought it up.
+    /// Whether typing its first letter made the trie suggest it.
     pub is_suggested: bool,
     pub ends_with_rebuild: bool,
 }
@@ -34,7 +34,9 @@ pub struct Day {
 pub struct Log {
     /// The searches of an ordinary day.
     daily: Built<Vec<Query>>,
+    /// The scores as of today. The trie gets them at its next rebuild.
     pub scores: Built<Vec<Query>>,
+    /// The query that becomes a trend.
     pub trend: String,
     /// The searches for the trend's query on each day of the trend.
     pub peak: u64,
@@ -107,6 +109,8 @@ impl Service {
         Ok(())
     }
 
+    /// Simulates one of the days that are waiting to pass: looks up the trend's first letter, logs
+    /// the day's searches, and checks that the trend was suggested.
     pub(super) fn pass_day(&mut self, story: &mut Story<Service>) {
         let Stage::Log(log) = &mut self.stage else { return };
         let Some(days_to_pass) = log.days_to_pass.checked_sub(1) else { return };

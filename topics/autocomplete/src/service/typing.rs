@@ -1,4 +1,5 @@
-//! Keystrokes, and the lookup that each of them starts.
+//! Keystrokes, and the lookup that each of them starts. `story.tell` records a step of the
+//! animation, and `saying` gives that step its caption.
 
 use super::{Built, Detail, LONGEST_TEXT, Service, Stage, free_step};
 use crate::model::{Lookup, Suggestion};
