@@ -45,7 +45,7 @@ impl Actions for Store {
 
     fn action_buttons(&self) -> Vec<ActionButton<Action>> {
         match self.settings.stage {
-            Stage::Racks => self.rack_offers(),
+            Stage::Racks => self.rack_buttons(),
             Stage::Sum => {
                 let lose = |(rack, key)| {
                     ActionButton::new(&format!("Destroy rack {rack}"), Action::Lose(rack), key)
@@ -82,25 +82,27 @@ impl Actions for Store {
 }
 
 impl Store {
-    fn rack_offers(&self) -> Vec<ActionButton<Action>> {
+    fn rack_buttons(&self) -> Vec<ActionButton<Action>> {
         let on_rack = |label, action: fn(u32) -> Action, rack: u32, key| {
             ActionButton::new(label, action(rack + 1), key)
         };
+        // The general buttons harm the first rack with an intact shard.
         let victim =
             self.object.shards.iter().find(|shard| shard.is_intact()).map(|shard| shard.rack);
-        let mut offers: Vec<_> = victim
-            .map(|rack| on_rack("Destroy a rack", Action::Crash, rack, 'c'))
-            .into_iter()
-            .collect();
-        offers.extend([
-            ActionButton::new("Rebuild", Action::Rebuild, 'e'),
-            ActionButton::new("Store the photo anew", Action::Put, 'n'),
-        ]);
-        offers.extend(victim.map(|rack| on_rack("Damage some bytes", Action::Rot, rack, 'a')));
-        offers.extend([
+        let (result, _) = subjects::main_subject(Stage::Racks);
+
+        let mut buttons = Vec::new();
+        if let Some(rack) = victim {
+            buttons.push(on_rack("Destroy a rack", Action::Crash, rack, 'c'));
+        }
+        buttons.push(ActionButton::new("Rebuild", Action::Rebuild, 'e'));
+        buttons.push(ActionButton::new("Store the photo anew", Action::Put, 'n'));
+        if let Some(rack) = victim {
+            buttons.push(on_rack("Damage some bytes", Action::Rot, rack, 'a'));
+        }
+        buttons.extend([
             ActionButton::new("Download", Action::Get, 'g'),
-            ActionButton::new("Look up the racks", Action::Locate, 'm')
-                .about(subjects::main_thing(Stage::Racks).0),
+            ActionButton::new("Look up the racks", Action::Locate, 'm').about(result),
             ActionButton::new("Scrub", Action::Scrub, 'v'),
             ActionButton::new(
                 if self.settings.zones == 1 { "Flood all racks" } else { "Flood zone 1" },
@@ -116,9 +118,9 @@ impl Store {
 
         let running =
             (0..self.object.racks()).filter(|rack| !self.object.is_rack_dead[*rack as usize]);
-        offers.extend(running.map(|rack| {
+        buttons.extend(running.map(|rack| {
             on_rack("Destroy this rack", Action::Crash, rack, 'o').about(subjects::rack(rack))
         }));
-        offers
+        buttons
     }
 }

@@ -24,7 +24,7 @@ pub fn rack(rack: u32) -> Subject {
 }
 
 /// The thing that a picture is about, and its name.
-pub fn main_thing(stage: Stage) -> (Subject, &'static str) {
+pub fn main_subject(stage: Stage) -> (Subject, &'static str) {
     let (kind, name) = match stage {
         Stage::Racks => (SubjectKind::Result, "The download or rebuild"),
         Stage::Sum => (SubjectKind::Parity, "The parity"),
@@ -43,7 +43,8 @@ impl Subjects for Store {
 
     fn followable(&self) -> Vec<Subject> {
         let racks = if self.settings.stage == Stage::Racks { self.object.racks() } else { 0 };
-        (0..racks).map(rack).chain([main_thing(self.settings.stage).0]).collect()
+        let (main, _) = main_subject(self.settings.stage);
+        (0..racks).map(rack).chain([main]).collect()
     }
 
     fn subject_info(&self, subject: Subject) -> Option<SubjectInfo> {
@@ -51,10 +52,8 @@ impl Subjects for Store {
             return None;
         }
         if !SubjectKind::Rack.includes(subject) {
-            return Some(SubjectInfo {
-                name: main_thing(self.settings.stage).1.into(),
-                state: self.note.clone(),
-            });
+            let (_, name) = main_subject(self.settings.stage);
+            return Some(SubjectInfo { name: name.into(), state: self.note.clone() });
         }
 
         let rack = subject.id - 1;

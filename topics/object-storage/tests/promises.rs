@@ -8,9 +8,11 @@ fn a_photo_survives_exactly_as_many_losses_as_it_has_parity_shards() {
     let file = photo::bytes();
     for (data, parity) in [(1, 2), (2, 0), (4, 2), (6, 3)] {
         let stored = Object::new(Code { data, parity }, &file, true);
+        // Each bit of a pattern says whether one rack is dead.
         for pattern in 0..1_u32 << (data + parity) {
             let mut object = stored.clone();
-            let dead: Vec<_> = (0..data + parity).filter(|rack| pattern >> rack & 1 == 1).collect();
+            let dead: Vec<_> =
+                (0..data + parity).filter(|rack| (pattern >> rack) & 1 == 1).collect();
             dead.iter().for_each(|rack| object.destroy(*rack));
             let survives = pattern.count_ones() <= parity;
             assert_eq!(object.read().as_ref(), survives.then_some(&file));

@@ -5,6 +5,8 @@
 const FIELD_POLYNOMIAL: u16 = 0x11d;
 const NONZERO_BYTES: usize = 255;
 
+/// Every nonzero byte is a power of 2 in the field, so multiplying is adding logarithms. Adding and
+/// subtracting are both XOR.
 struct Tables {
     powers: [u8; NONZERO_BYTES],
     logarithms: [u8; 256],
@@ -43,6 +45,7 @@ pub fn compute_shard(wanted: u32, known: &[(u32, &[u8])]) -> Vec<u8> {
     }
     let mut result = vec![0; known.first().map_or(0, |(_, bytes)| bytes.len())];
     for (shard, bytes) in known {
+        // This shard's weight is the product of (wanted − other) / (shard − other) over the others.
         let others =
             known.iter().filter(|(other, _)| other != shard).map(|(other, _)| point(*other));
         let log_factor = |other: u8| {

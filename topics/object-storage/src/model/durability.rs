@@ -30,7 +30,8 @@ impl Race {
     pub fn gap(self, shard: u32) -> Option<std::ops::Range<u32>> {
         let from = self.failures().nth(shard as usize)?;
         let until = from + self.rebuild_hours;
-        Some(from..if self.lost_at().is_some_and(|lost| lost < until) { u32::MAX } else { until })
+        let is_too_late = self.lost_at().is_some_and(|lost| lost < until);
+        Some(if is_too_late { from..u32::MAX } else { from..until })
     }
 
     pub fn shards_at(self, hour: u32) -> u32 {
@@ -52,6 +53,7 @@ impl Race {
     pub fn yearly_chance(self, dead: u32, yearly_rate: f64) -> f64 {
         let follows = at_least_once(yearly_rate * f64::from(self.rebuild_hours) / HOURS_A_YEAR);
         let others = self.code.total() - 1;
+        // The binomial distribution: the chance that exactly `count` of the others follow.
         let exactly = |count: u32| {
             let ways: f64 =
                 (0..count).map(|taken| f64::from(others - taken) / f64::from(taken + 1)).product();

@@ -1,4 +1,5 @@
-//! Renaming a folder, request by request.
+//! Renames a folder, request by request. A file system changes one entry. An object store has no
+//! folders, only keys that begin alike, so each object must be copied and then deleted.
 
 use std::collections::BTreeSet;
 
@@ -54,6 +55,7 @@ impl Folder {
                 else {
                     return;
                 };
+                // The first request for a file copies it, and the second deletes the original.
                 if keys.insert(key(NEW, file)) {
                     self.copied += 1;
                 } else {

@@ -87,7 +87,7 @@ impl Object {
         let mut same_zone = (0..self.racks())
             .filter(|rack| self.zone_of(*rack, zones) == self.zone_of(old_rack, zones));
         let spare = same_zone.find(|rack| is_running(*rack) && self.shard_in(*rack).is_none());
-        let rack = spare.filter(|_| !is_running(old_rack)).unwrap_or(old_rack);
+        let rack = if is_running(old_rack) { old_rack } else { spare.unwrap_or(old_rack) };
         self.is_rack_dead[rack as usize] = false;
         self.shards[shard].rack = rack;
         self.shards[shard].bytes = Some(bytes.into());

@@ -21,11 +21,12 @@ pub fn bytes() -> Vec<u8> {
 }
 
 fn pixel(column: u32, row: u32) -> u8 {
-    if PEAKS.iter().any(|(x, y)| row >= y + column.abs_diff(*x)) {
+    let is_mountain = PEAKS.iter().any(|(x, y)| row >= y + column.abs_diff(*x));
+    let (sun_x, sun_y) = SUN_CENTRE;
+    let is_sun = column.abs_diff(sun_x).pow(2) + row.abs_diff(sun_y).pow(2) <= SUN_RADIUS_SQUARED;
+    if is_mountain {
         MOUNTAIN
-    } else if column.abs_diff(SUN_CENTRE.0).pow(2) + row.abs_diff(SUN_CENTRE.1).pow(2)
-        <= SUN_RADIUS_SQUARED
-    {
+    } else if is_sun {
         SUN
     } else {
         SKY

@@ -34,8 +34,13 @@ impl Grant<'_> {
             scope.join("/"),
             hex(&Sha256::digest(request))
         );
-        let sign = |key: Vec<u8>, text: &str| hmac_sha256(&key, text.as_bytes()).to_vec();
-        hex(&sign(scope.into_iter().fold(format!("AWS4{secret}").into_bytes(), sign), &message))
+
+        // The signing key is derived from the secret through each part of the scope in turn.
+        let mut signing_key = format!("AWS4{secret}").into_bytes();
+        for part in scope {
+            signing_key = hmac_sha256(&signing_key, part.as_bytes()).to_vec();
+        }
+        hex(&hmac_sha256(&signing_key, message.as_bytes()))
     }
 }
 

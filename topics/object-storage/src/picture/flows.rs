@@ -1,6 +1,8 @@
-//! What is read from the racks: a download, a rebuild or a scrub.
+//! Draws what is read from the racks, in a box below them: a download, the rebuild of a shard, or a
+//! scrub, which checks every shard. Arrows lead from the racks to the box, and shards travel on
+//! them.
 
-use super::mark_main_thing;
+use super::mark_main_subject;
 use super::pixels::{self, DATA, PARITY, PHOTO_ASPECT};
 use crate::settings::Action;
 use crate::store::{Flow, Store};
@@ -15,7 +17,7 @@ pub fn draw(sketch: &mut Sketch, room: Area, racks: &[Area], moment: &Moment<Sto
     let area =
         room.padded(sketch.width_of(&Text::name("Download")) + sketch.em, 0.0).fitted(PHOTO_ASPECT);
     let motion = moment.motion();
-    mark_main_thing(sketch, area, store);
+    mark_main_subject(sketch, area, store);
     match &store.flow {
         Flow::Idle | Flow::Cut | Flow::Spread => {
             pixels::draw_empty(sketch, area);
@@ -40,20 +42,18 @@ pub fn draw(sketch: &mut Sketch, room: Area, racks: &[Area], moment: &Moment<Sto
                 Text::name("Rebuild").then(Text::soft(&read).optional()),
                 Place::inside(name),
             );
-            for (position, shard) in sources.iter().enumerate().filter(|_| 2.0 * motion >= 1.0) {
-                let cell =
-                    inputs.column(position, sources.len()).fitted(pixels::shard_aspect(store));
-                pixels::draw_shard(sketch, cell, store, *shard as usize);
-            }
 
-            draw_reads(
-                sketch,
-                area,
-                racks,
-                store,
-                &sources.iter().copied().map(Some).collect::<Vec<_>>(),
-                2.0 * motion,
-            );
+            // In the first half of the step the sources arrive, and in the second the result leaves.
+            if 2.0 * motion >= 1.0 {
+                for (position, shard) in sources.iter().enumerate() {
+                    let cell =
+                        inputs.column(position, sources.len()).fitted(pixels::shard_aspect(store));
+                    pixels::draw_shard(sketch, cell, store, *shard as usize);
+                }
+            }
+            let shards: Vec<_> = sources.iter().copied().map(Some).collect();
+            draw_reads(sketch, area, racks, store, &shards, 2.0 * motion);
+
             let route = route_back(area, racks[*rack as usize].bottom_middle(), sketch.space.large);
             sketch.arrow_along(&route, Style::line(Token::Green, THICK));
             if let Some(shard) = store.object.shard_in(*rack) {
@@ -64,10 +64,11 @@ pub fn draw(sketch: &mut Sketch, room: Area, racks: &[Area], moment: &Moment<Sto
             sketch.card(area, CARD_CORNER * sketch.em, Look::Plain);
             sketch.magnifier(area.middle(), area.h / 2.0);
             sketch.label(Text::name("Scrub"), Place::left_of(area));
-            let stored = (0..)
+            let stored: Vec<_> = (0..)
                 .zip(&store.object.shards)
-                .map(|(index, shard)| shard.bytes.as_ref().map(|_| index));
-            draw_reads(sketch, area, racks, store, &stored.into_iter().collect::<Vec<_>>(), motion);
+                .map(|(index, shard)| shard.bytes.is_some().then_some(index))
+                .collect();
+            draw_reads(sketch, area, racks, store, &stored, motion);
         }
     }
     area
@@ -93,6 +94,8 @@ fn route_back(from: Area, to: Point, corner: f32) -> Path {
     )
 }
 
+/// An arrow for each shard, which has come `share` of its way. `None` leaves a gap among the
+/// arrows.
 fn draw_reads(
     sketch: &mut Sketch,
     into: Area,
@@ -132,11 +135,11 @@ fn draw_download(
     let Some(file) = file else {
         for strip in 0..strips {
             let cell = area.column(strip, strips);
-            match store.object.shards[strip].bytes.as_deref().filter(|_| is_read(strip)) {
-                Some(bytes) => {
+            match store.object.shards[strip].bytes.as_deref() {
+                Some(bytes) if is_read(strip) => {
                     pixels::draw_compared(sketch, cell, bytes, &store.written[strip], DATA)
                 }
-                None => pixels::draw_gone(sketch, cell),
+                _ => pixels::draw_gone(sketch, cell),
             }
         }
         return sketch

@@ -1,6 +1,6 @@
 //! A rename: objects are copied to new keys one by one, while a tree changes one entry.
 
-use super::{mark_main_thing, pixels};
+use super::{mark_main_subject, pixels};
 use crate::model::folder::{NEW, Names, OLD, key};
 use crate::settings::Action;
 use crate::store::Store;
@@ -20,7 +20,7 @@ const FOLDER_OUTLINE: [(f32, f32); 6] =
 pub fn draw(sketch: &mut Sketch, room: Area, moment: &Moment<Store>) {
     let store = moment.after;
     let [head, body] = room.rows(sketch.space.medium, [sketch.lines(1), Track::rest()]);
-    mark_main_thing(sketch, body, store);
+    mark_main_subject(sketch, body, store);
     let title = match &store.folder.names {
         Names::Flat(keys) => {
             draw_keys(sketch, body, moment, keys);

@@ -13,7 +13,7 @@ mod upload;
 
 use crate::settings::Stage;
 use crate::store::Store;
-use crate::subjects::main_thing;
+use crate::subjects::main_subject;
 use draw::scene::Scene;
 use explainer::{Part, Parts, View};
 use sketch::{Area, Place, Size, Sketch, Text, Track};
@@ -52,6 +52,7 @@ impl Drawing for Store {
             Stage::Prices => prices::draw(&mut sketch, room, store),
         }
 
+        // A lesson's step that shows only the reading and the metadata has its own note.
         let is_lookup = view.parts != Parts::ALL
             && [Extra::Reading, Extra::Metadata].into_iter().all(|part| view.parts.has(part));
         match target {
@@ -64,7 +65,7 @@ impl Drawing for Store {
     }
 }
 
-fn mark_main_thing(sketch: &mut Sketch, area: Area, store: &Store) {
-    let (subject, name) = main_thing(store.settings.stage);
+fn mark_main_subject(sketch: &mut Sketch, area: Area, store: &Store) {
+    let (subject, name) = main_subject(store.settings.stage);
     sketch.hit_area(area, subject, name);
 }

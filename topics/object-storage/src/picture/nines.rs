@@ -1,6 +1,7 @@
-//! The odds of one, two and more dead disks at once, and the nines that follow from them.
+//! Draws a row for one, two and more dead disks at once, each with the shards that are left and its
+//! chance in a year. Below them is the durability that follows, such as 99.9999999%.
 
-use super::{mark_main_thing, pixels};
+use super::{mark_main_subject, pixels};
 use crate::model::durability::nines;
 use crate::store::{FIRE_CHANCE, Store, one_in, rounded};
 use draw::scene::Token;
@@ -22,9 +23,11 @@ pub fn draw(sketch: &mut Sketch, room: Area, store: &Store) {
     sketch.label(Text::soft("Chance in a year"), Place::right_in(odds.union(shards).in_row(head)));
     let by_disks = (1..=code.parity + 1)
         .map(|dead| (count(dead, "dead disk"), dead, store.settings.yearly_chance(dead)));
-    let risks: Vec<_> = by_disks
-        .chain(store.counts_fire.then(|| ("A fire".into(), code.total(), FIRE_CHANCE)))
-        .collect();
+    // Each risk has a name, the number of shards that it destroys, and its yearly chance.
+    let mut risks: Vec<_> = by_disks.collect();
+    if store.counts_fire {
+        risks.push(("A fire".into(), code.total(), FIRE_CHANCE));
+    }
     let rows = ladder.grid(1, risks.len(), sketch.space.small);
     for (index, ((name, dead, chance), row)) in (0..).zip(risks.iter().zip(rows.cells())) {
         let (ground, outcome) = if *dead > code.parity {
@@ -58,7 +61,7 @@ pub fn draw(sketch: &mut Sketch, room: Area, store: &Store) {
         sketch.label(text, Place::right_in(odds.in_row(row)));
     }
 
-    mark_main_thing(sketch, result, store);
+    mark_main_subject(sketch, result, store);
     let loss = store.yearly_loss();
     let percent = match nines(loss) as usize {
         0..=2 => ((100.0 * (1.0 - loss)) as u32).to_string(),

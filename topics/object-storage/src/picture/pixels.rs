@@ -47,14 +47,20 @@ pub fn draw_compared(
         DAMAGED_ALPHAS.map(|alpha| (Token::Red, alpha)),
     ]
     .concat();
-    let ink_of = |(byte, original): (&u8, &u8)| match *byte {
-        _ if byte != original => Some(FIRST_RED + byte % 2),
-        SKY => None,
-        SUN => Some(LIGHT),
-        MOUNTAIN => Some(DARK),
-        mixed => [None, Some(LIGHT), Some(DARK)][usize::from(mixed % 3)],
+    let ink_of = |(byte, original): (&u8, &u8)| {
+        if byte != original {
+            return Some(FIRST_RED + byte % 2);
+        }
+        match *byte {
+            SKY => None,
+            SUN => Some(LIGHT),
+            MOUNTAIN => Some(DARK),
+            // The bytes of parity look like noise.
+            mixed => [None, Some(LIGHT), Some(DARK)][usize::from(mixed % 3)],
+        }
     };
 
+    // To keep the scene small, each ink has one path, with a rectangle for each run of its pixels.
     let pixels: Vec<_> = bytes.iter().zip(original).map(ink_of).collect();
     let rows = ROWS as usize;
     let mut paths: [Option<Path>; 4] = Default::default();

@@ -1,6 +1,6 @@
 //! A month's bill in each storage class: keeping the data, and reading it.
 
-use super::mark_main_thing;
+use super::mark_main_subject;
 use crate::model::prices::{CLASSES, STORED_GB, cheapest};
 use crate::store::Store;
 use draw::scene::Token;
@@ -28,14 +28,16 @@ pub fn draw(sketch: &mut Sketch, room: Area, store: &Store) {
         let dollars = class.monthly_bill(store.billed_gb);
         let mut price = Text::name(&format!("${}", sim::decimal::fixed(dollars, 2)));
         if index == cheapest(store.billed_gb) {
-            mark_main_thing(sketch, row, store);
+            mark_main_subject(sketch, row, store);
             price = price.then(Text::name("cheapest").ink(Token::Green));
         }
 
-        let [kept, all] = [class.monthly_bill(0), dollars]
-            .map(|it| bar.left_part(bar.w * (it / FULL_SCALE_DOLLARS) as f32));
+        let bar_for = |amount: f64| bar.left_part(bar.w * (amount / FULL_SCALE_DOLLARS) as f32);
+        let kept = bar_for(class.monthly_bill(0));
+        let all = bar_for(dollars);
+        let (_, read) = all.split_left(kept.w);
         sketch.rect(kept, 0.0, keeping);
-        sketch.rect(all.split_left(kept.w).1, 0.0, reading);
+        sketch.rect(read, 0.0, reading);
         sketch.label(Text::name(class.name).then(Text::soft(class.remark)), Place::left_in(name));
         sketch.label(price, Place::right_of(all));
     }

@@ -1,6 +1,7 @@
-//! A line through time for each shard, with a gap from its loss to the end of its rebuild.
+//! Draws the race between failures and rebuilds: a bar through 72 hours for each shard, with a gap
+//! from its loss to the end of its rebuild. Below them is the number of shards that are left.
 
-use super::{mark_main_thing, pixels};
+use super::{mark_main_subject, pixels};
 use crate::model::durability::{FAILURE_HOURS, RACE_HOURS};
 use crate::store::Store;
 use draw::scene::Token;
@@ -11,7 +12,7 @@ use steps::Moment;
 const SIDE: Em = Em(3.6);
 const BAR_HEIGHT: Em = Em(1.5);
 
-/// Returns the moment at which the photo is lost.
+/// Returns the point for the note, if the photo is lost.
 pub fn draw(sketch: &mut Sketch, room: Area, moment: &Moment<Store>) -> Option<Point> {
     let store = moment.after;
     let race = store.settings.race();
@@ -60,8 +61,10 @@ pub fn draw(sketch: &mut Sketch, room: Area, moment: &Moment<Store>) -> Option<P
             let is_late = lost_at.is_some_and(|hour| hour < gap.end);
             let (ink, words) = if is_late {
                 (Token::Red, "too late")
+            } else if gap.end <= now {
+                (Token::Green, "done")
             } else {
-                (Token::Green, if gap.end <= now { "done" } else { "running" })
+                (Token::Green, "running")
             };
             sketch.rect(
                 area,
@@ -79,7 +82,7 @@ pub fn draw(sketch: &mut Sketch, room: Area, moment: &Moment<Store>) -> Option<P
         }
     }
 
-    mark_main_thing(sketch, counts, store);
+    mark_main_subject(sketch, counts, store);
     sketch.label(
         Text::soft(store.settings.noun(2)).over(Text::soft("left")),
         Place::inside(side.in_row(counts)),

@@ -1,4 +1,6 @@
-//! The photo and the metadata, over the racks that hold the shards.
+//! The main picture. At the top are the photo, cut into shards, and the metadata that says where
+//! they are. Wires lead to a row of racks, each with one shard. `flows` draws what is read from
+//! them below. Lessons leave out parts, to show only the writing or only the reading.
 
 use super::pixels::{self, DATA, PARITY, PHOTO_ASPECT};
 use super::{Extra, flows};
@@ -72,32 +74,19 @@ pub fn draw(sketch: &mut Sketch, room: Area, moment: &Moment<Store>, view: &View
         ],
     );
 
-    let legend = [Text::soft("saved"), Text::soft("now")];
     let heading =
         [Text::name(if sketch.size == Size::Phone { "check" } else { "checksum" }).small()];
     let is_spare_idle = !has(Extra::Spare)
         && store.object.shards.iter().all(|shard| shard.rack < store.object.code.total());
-    let count = if focus != Focus::Everything && is_spare_idle {
-        store.object.code.total()
-    } else {
-        store.object.racks()
-    } as usize;
+    let hides_spare = focus != Focus::Everything && is_spare_idle;
+    let count = if hides_spare { store.object.code.total() } else { store.object.racks() } as usize;
     let racks = Track::rest().at_most(WIDEST_RACK * sketch.em * count as f32);
     let [side, row] = row
         .columns(sketch.space.small, [sketch.column_for(&heading).only_if(has_checksums), racks]);
     let racks: Vec<_> = row.grid(count, 1, sketch.space.large).cells().collect();
     if has_checksums {
-        let above = Area::between(side.top_left(), checksum_lines(sketch, side)[0].top_right());
         let [heading] = heading;
-        let heading = if sketch.size == Size::Phone {
-            heading.over(Text::name("sum").small())
-        } else {
-            heading
-        };
-        sketch.label(heading, Place::aligned_in(above, 1.0, 1.0));
-        for (text, line) in legend.into_iter().zip(checksum_lines(sketch, side)) {
-            sketch.label(text, Place::right_in(line));
-        }
+        draw_checksum_legend(sketch, side, heading);
     }
 
     if has_zones {
@@ -107,6 +96,8 @@ pub fn draw(sketch: &mut Sketch, room: Area, moment: &Moment<Store>, view: &View
         .zip(&racks)
         .map(|(rack, area)| draw_rack(sketch, *area, store, rack, has_checksums))
         .collect();
+
+    // Where each shard's wire begins.
     let mut origins = Vec::new();
     if has_top {
         let database = Track::rest().at_most(WIDEST_RACK * sketch.em).only_if(has(Extra::Metadata));
@@ -135,8 +126,19 @@ pub fn draw(sketch: &mut Sketch, room: Area, moment: &Moment<Store>, view: &View
         return None;
     }
     let result = flows::draw(sketch, result, &racks, moment);
-    matches!(store.flow, Flow::Download { .. } | Flow::Rebuild { .. })
-        .then(|| result.bottom_middle())
+    let has_note = matches!(store.flow, Flow::Download { .. } | Flow::Rebuild { .. });
+    has_note.then_some(result.bottom_middle())
+}
+
+/// Names the two lines that each rack has: the checksum that was saved, and that of its bytes now.
+fn draw_checksum_legend(sketch: &mut Sketch, side: Area, heading: Text) {
+    let [saved, now] = checksum_lines(sketch, side);
+    let above = Area::between(side.top_left(), saved.top_right());
+    let heading =
+        if sketch.size == Size::Phone { heading.over(Text::name("sum").small()) } else { heading };
+    sketch.label(heading, Place::aligned_in(above, 1.0, 1.0));
+    sketch.label(Text::soft("saved"), Place::right_in(saved));
+    sketch.label(Text::soft("now"), Place::right_in(now));
 }
 
 /// Returns the area from which each shard leaves.
@@ -175,6 +177,7 @@ fn draw_original(sketch: &mut Sketch, room: Area, store: &Store) -> Vec<Area> {
     cells
 }
 
+/// A database with each shard's rack number: red if the shard is gone, and green if it has moved.
 fn draw_metadata(sketch: &mut Sketch, area: Area, store: &Store) {
     let rim = area.top_part(METADATA_RIM * sketch.em);
     let body =

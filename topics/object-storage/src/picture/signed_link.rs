@@ -1,7 +1,7 @@
 //! A link goes from the reader's server through a visitor to the store, which computes its
 //! signature again.
 
-use super::{mark_main_thing, pixels};
+use super::{mark_main_subject, pixels};
 use crate::settings::Action;
 use crate::store::{Answer, Store};
 use draw::scene::Token;
@@ -24,7 +24,7 @@ pub fn draw(sketch: &mut Sketch, room: Area, moment: &Moment<Store>) {
     let tracks = [Track::share(2.2), sketch.lines(1), fields, sketch.lines(1), fields];
     let [actors, title, ticket, subtitle, checks] = room.rows(sketch.space.small, tracks);
     draw_actors(sketch, actors, moment);
-    mark_main_thing(sketch, ticket, store);
+    mark_main_subject(sketch, ticket, store);
     sketch.label(Text::name("The URL says"), Place::left_in(title));
     let cells = ticket.grid(3, 1, sketch.space.small);
     let signed = Look::Tinted(Token::Blue);

@@ -1,7 +1,7 @@
 //! Parity as a sum: four stacks of blocks, and a fifth that is as high as all of them together.
 
 use super::pixels::{CORNER_PX, DATA, PARITY};
-use super::{mark_main_thing, racks::draw_cabinet};
+use super::{mark_main_subject, racks::draw_cabinet};
 use crate::settings::Action;
 use crate::store::{NUMBERS, Store};
 use draw::scene::Token;
@@ -27,7 +27,7 @@ pub fn draw(sketch: &mut Sketch, room: Area, moment: &Moment<Store>) -> Option<P
             .padded(space.large, space.tiny)
     };
     let parity = racks.cell(NUMBERS.len());
-    mark_main_thing(sketch, parity, moment.after);
+    mark_main_subject(sketch, parity, moment.after);
     for ((index, value), rack) in (0..).zip(NUMBERS.into_iter().chain([total])).zip(racks.cells()) {
         let is_lost = sum.lost == Some(index);
         let is_parity = rack == parity;
@@ -46,8 +46,10 @@ pub fn draw(sketch: &mut Sketch, room: Area, moment: &Moment<Store>) -> Option<P
             if is_lost { (sum.recovered, Token::Green) } else { (Some(value), colour) };
         let number = shown.map_or(Text::name("?"), |value| Text::name(&value.to_string()).ink(ink));
         sketch.label(number.scaled(NUMBER_SCALE), Place::inside(rack.in_row(numbers)));
-        for level in (0..value).filter(|_| !is_lost) {
-            sketch.rect(block(rack, level), CORNER_PX, Look::Solid(colour).style());
+        if !is_lost {
+            for level in 0..value {
+                sketch.rect(block(rack, level), CORNER_PX, Look::Solid(colour).style());
+            }
         }
 
         if !is_parity {
@@ -60,6 +62,7 @@ pub fn draw(sketch: &mut Sketch, room: Area, moment: &Moment<Store>) -> Option<P
         }
     }
 
+    // The top blocks of the sum move to the lost rack.
     let (lost, recovered) = sum.lost.zip(sum.recovered)?;
     let from = parity.in_row(block(parity, total - 1)).left_middle();
     let to = block(racks.cell(lost as usize), recovered.max(1) - 1).top_middle().up(names.h);

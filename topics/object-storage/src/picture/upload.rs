@@ -1,6 +1,6 @@
 //! The photo on the reader's computer, and what has reached the store.
 
-use super::{mark_main_thing, pixels};
+use super::{mark_main_subject, pixels};
 use crate::store::Store;
 use draw::scene::Token;
 use sketch::sizes::{BADGE_RADIUS, CARD_CORNER, THICK};
@@ -12,7 +12,7 @@ pub fn draw(sketch: &mut Sketch, room: Area, store: &Store) {
     let upload = store.upload;
     let [computer, network, storage] =
         room.rows(0.0, [Track::share(2.2), Track::rest(), Track::share(2.2)]);
-    mark_main_thing(sketch, storage, store);
+    mark_main_subject(sketch, storage, store);
     let sent = Text::name(COMPUTER).over(Text::soft(&format!("{} MB sent", upload.sent_mb())));
     let wasted = Text::soft(&format!("{} MB in vain", upload.wasted_mb)).ink(Token::Red);
     let source =

@@ -1,4 +1,5 @@
-//! The state of a run. The modules below tell what each action does to it, step by step.
+//! The state of a run. Each action changes it step by step, and records the steps in a `Story`,
+//! which the page plays. One store has the state of all eight pictures, of which a run uses one.
 
 mod client;
 mod odds;
@@ -91,13 +92,13 @@ impl Simulation for Store {
 }
 
 impl Store {
-    /// Tells a step, whose sentence is both its caption and the note in the picture.
+    /// Records a step, whose sentence is both its caption and the note in the picture.
     fn say(&mut self, story: &mut Story<Store>, tone: Tone, head: &str, note: String) {
         self.note = note;
         story.tell(self, Step::new(Touch::Moved, ()).saying(head, &self.note).in_tone(tone));
     }
 
-    /// Tells a short step without a caption.
+    /// Records a short step without a caption.
     fn tick(&self, story: &mut Story<Store>) {
         story.tell(self, Step::new(Touch::Moved, ()).lasting(100 * sim::MS));
     }

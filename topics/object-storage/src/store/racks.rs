@@ -1,4 +1,5 @@
-//! What happens to the photo in its racks.
+//! The actions on the photo in its racks: storing, reading, damaging, repairing and deleting it.
+//! `say` records each step with its caption, and `flow` says which bytes the picture moves in it.
 
 use super::Store;
 use crate::model::photo;
@@ -106,7 +107,8 @@ impl Store {
     pub fn holding_racks(&self) -> String {
         let racks = (0..self.object.racks())
             .filter(|rack| !self.is_deleted && self.object.shard_in(*rack).is_some());
-        match racks.map(|rack| (rack + 1).to_string()).collect::<Vec<_>>().as_slice() {
+        let numbers: Vec<String> = racks.map(|rack| (rack + 1).to_string()).collect();
+        match numbers.as_slice() {
             [] => "no rack".into(),
             [only] => format!("rack {only}"),
             several => format!("racks {}", listed(several)),
@@ -186,9 +188,9 @@ impl Store {
             shard.ok_or_else(|| format!("rack {number} holds nothing; choose another one"))?;
         let bytes = &mut self.object.shards[shard].bytes;
         *bytes = bytes.as_deref().map(|bytes| photo::damaged(bytes).into());
-        let damaged =
-            self.object.shards.iter().filter(|it| it.bytes.is_some() && !it.is_intact()).count()
-                as u32;
+
+        let stored = self.object.shards.iter().filter(|shard| shard.bytes.is_some());
+        let damaged = stored.filter(|shard| !shard.is_intact()).count() as u32;
         self.report_damage(
             story,
             "Bit rot",
@@ -198,8 +200,9 @@ impl Store {
     }
 
     pub fn rebuild(&mut self, story: &mut Story<Store>) {
-        let missing: Vec<_> =
-            (0..self.written.len()).filter(|it| self.object.shards[*it].bytes.is_none()).collect();
+        let missing: Vec<_> = (0..self.written.len())
+            .filter(|shard| self.object.shards[*shard].bytes.is_none())
+            .collect();
         if missing.is_empty() {
             self.flow = Flow::Idle;
             let note =
@@ -254,7 +257,9 @@ impl Store {
     pub fn delete(&mut self, story: &mut Story<Store>) {
         self.is_deleted = true;
         if !self.settings.keeps_versions {
-            self.object.shards.iter_mut().for_each(|shard| shard.bytes = None);
+            for shard in &mut self.object.shards {
+                shard.bytes = None;
+            }
         }
         self.report_damage(
             story,
@@ -264,6 +269,7 @@ impl Store {
         self.get(story);
     }
 
+    /// Brings the photo back if an old version was kept.
     pub fn restore(&mut self, story: &mut Story<Store>) {
         self.is_deleted = self.is_deleted_for_good();
         self.get(story);
