@@ -39,42 +39,38 @@ impl Actions for World {
             Show::Film | Show::Live => {
                 let second = (self.now / SECOND) as u32;
                 let from = if second <= LATEST_STRETCH { second } else { RIDE_SECONDS / 2 };
-                let mut offers = Vec::new();
+                let mut buttons = Vec::new();
                 for (label, kbps, key) in [
                     ("No signal for 20 s", 0, 'n'),
                     ("Weak signal for 20 s", WEAK_KBPS, 'w'),
                     ("Good signal for 20 s", self.settings.bandwidth_mbps * 1_000, 'g'),
                 ] {
-                    if self
-                        .line
-                        .iter()
-                        .skip(from as usize)
-                        .take(STRETCH_SECONDS as usize)
-                        .any(|old| *old != kbps)
-                    {
-                        offers.push(ActionButton::new(
+                    let mut stretch =
+                        self.line.iter().skip(from as usize).take(STRETCH_SECONDS as usize);
+                    if stretch.any(|old| *old != kbps) {
+                        buttons.push(ActionButton::new(
                             label,
                             Action::Draw(from, from + STRETCH_SECONDS, kbps, kbps),
                             key,
                         ));
                     }
                 }
-                offers
+                buttons
             }
             Show::Upload => {
-                let offer = |index: usize| {
-                    let offer = ActionButton::new(
+                let button = |index: usize| {
+                    let button = ActionButton::new(
                         &self.speed_label(index),
                         Action::Slow(index as u32 + 1),
                         'w',
                     );
                     if index == 0 {
-                        offer
+                        button
                     } else {
-                        ActionButton { key: None, ..offer.about(worker(index)) }
+                        ActionButton { key: None, ..button.about(worker(index)) }
                     }
                 };
-                (0..self.is_slow.len()).map(offer).collect()
+                (0..self.is_slow.len()).map(button).collect()
             }
             Show::Catalogue => Vec::new(),
         }
@@ -96,6 +92,7 @@ impl World {
         }
     }
 
+    /// Sets the bandwidth between two seconds to a straight line, and returns a caption's headline.
     pub fn draw_line(
         &mut self,
         from: u32,

@@ -163,12 +163,10 @@ impl SettingRules for Settings {
 
     fn caveats(&self) -> Vec<(Setting, String)> {
         let is_raised = self.matters(Setting::Buffer) && self.room() > self.buffer.micros();
-        is_raised
-            .then(|| {
-                (Setting::Buffer, "The buffer is enlarged, so that it holds two segments.".into())
-            })
-            .into_iter()
-            .collect()
+        if !is_raised {
+            return Vec::new();
+        }
+        vec![(Setting::Buffer, "The buffer is enlarged, so that it holds two segments.".into())]
     }
 }
 

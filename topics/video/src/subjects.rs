@@ -56,7 +56,10 @@ pub fn megabits(bits: impl Into<u64>) -> String {
 impl World {
     /// Only the built-in qualities have a word.
     pub fn quality_word(&self, rung: usize) -> Option<&'static str> {
-        QUALITIES.get(rung).filter(|_| self.playback.ladder == LADDER).map(|quality| quality.0)
+        if self.playback.ladder != LADDER {
+            return None;
+        }
+        QUALITIES.get(rung).map(|(word, _)| *word)
     }
 
     pub fn quality_name(&self, rung: usize) -> String {
@@ -71,7 +74,8 @@ impl World {
     }
 
     pub fn colour(&self, rung: usize) -> Token {
-        QUALITIES[self.grade(rung)].1
+        let (_, colour) = QUALITIES[self.grade(rung)];
+        colour
     }
 
     pub fn screen_state(&self) -> String {
@@ -129,7 +133,7 @@ impl Subjects for World {
             }
             Show::Catalogue => "All videos by their views: a few popular ones, and a long tail. ",
         };
-        [picture, &self.summary()].concat()
+        format!("{picture}{}", self.summary())
     }
 
     fn ink(&self, subject: Subject) -> Option<Token> {

@@ -14,7 +14,7 @@ fn estimates_and_choices_are_the_recorded_ones() {
         let default_ms = Settings::new().interval.micros() / sim::MS;
         let mut rule = ByThroughput::new(
             &ladder,
-            session["interval"].as_u64().map_or(default_ms, |it| it * 1_000),
+            session["interval"].as_u64().map_or(default_ms, |seconds| seconds * 1_000),
         );
         assert_eq!(rule.rung, session.usize("first"), "{ladder:?}");
         for download in session.list("downloads") {

@@ -1,5 +1,6 @@
-//! The reader's own HLS playlist. A master playlist gives the ladder; a media playlist gives the
-//! length of a segment.
+//! Sets the simulation up from the reader's HLS playlist. A master playlist gives the ladder, which
+//! is the bitrates (rungs) that a player can choose from. A media playlist gives the length of a
+//! segment.
 
 mod playlist;
 mod rules;
@@ -50,30 +51,31 @@ impl OwnData for OwnLadder {
     }
 
     fn to_link(&self) -> (Vec<(&'static str, String)>, Option<String>) {
+        if self.0.is_empty() {
+            return (Vec::new(), None);
+        }
         let bitrates: Vec<_> = self.0.iter().map(u32::to_string).collect();
-        (
-            (!bitrates.is_empty())
-                .then(|| (KEY, bitrates.join(",")))
-                .into_iter()
-                .collect::<Vec<_>>(),
-            None,
-        )
+        (vec![(KEY, bitrates.join(","))], None)
     }
 
     fn read_link(&mut self, key: &str, value: &str) -> Option<Result<(), String>> {
-        (key == KEY).then(|| {
-            let bitrates: Option<Vec<u32>> = value.split(',').map(bitrate).collect();
-            self.0 = bitrates
-                .filter(|all| {
-                    all.len() <= MOST_RUNGS && all.is_sorted_by(|lower, higher| lower < higher)
-                })
-                .ok_or(
-                    "write up to 16 rising bitrates, from 10000 to 1000000000 bits a second, with \
-                     commas",
-                )?;
-            Ok(())
-        })
+        if key != KEY {
+            return None;
+        }
+        Some(from_link(value).map(|bitrates| self.0 = bitrates))
     }
+}
+
+fn from_link(text: &str) -> Result<Vec<u32>, String> {
+    let bitrates: Option<Vec<u32>> = text.split(',').map(bitrate).collect();
+    if let Some(bitrates) = bitrates
+        && bitrates.len() <= MOST_RUNGS
+        && bitrates.is_sorted_by(|lower, higher| lower < higher)
+    {
+        return Ok(bitrates);
+    }
+    Err("write up to 16 rising bitrates, from 10000 to 1000000000 bits a second, with commas"
+        .into())
 }
 
 fn read(text: &Text) -> Result<Reading, String> {
@@ -115,29 +117,20 @@ fn read(text: &Text) -> Result<Reading, String> {
     let mut findings = judge(&playlist, rules::RULES);
     findings.push(Finding::limit(limits.join(" ")));
     let parts = [(playlist.variants.len(), "video variant"), (playlist.durations.len(), "segment")];
-    let summary = parts
+    let parts: Vec<String> = parts
         .into_iter()
         .filter(|(many, _)| *many > 0)
         .map(|(many, what)| count(many, what))
-        .collect::<Vec<_>>()
-        .join(" and ");
+        .collect();
 
-    let imported = Imported::new("Your playlist", summary, findings)
+    let has_sizes = playlist.variants.iter().any(|variant| variant.pixels.is_some());
+    let has_segments = !playlist.durations.is_empty();
+    let has_whole_window = playlist.reserve().is_some() && !playlist.skips_segments;
+    let imported = Imported::new("Your playlist", parts.join(" and "), findings)
         .checked_for(["unreadable numbers", "missing quotation marks"])
-        .checked_for(
-            playlist
-                .variants
-                .iter()
-                .find(|it| it.pixels.is_some())
-                .map(|_| "bitrates that do not fit the picture sizes"),
-        )
-        .checked_for(playlist.durations.first().map(|_| "segments above the target duration"))
-        .checked_for(
-            playlist
-                .reserve()
-                .filter(|_| !playlist.skips_segments)
-                .map(|_| "too short a live window"),
-        );
+        .checked_for(has_sizes.then_some("bitrates that do not fit the picture sizes"))
+        .checked_for(has_segments.then_some("segments above the target duration"))
+        .checked_for(has_whole_window.then_some("too short a live window"));
     Ok(Reading::Done(imported.playing(OwnLadder(ladder), set)))
 }
 

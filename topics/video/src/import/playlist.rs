@@ -1,4 +1,6 @@
-//! Reads the tags of a playlist (RFC 8216).
+//! Reads the tags of an HLS playlist (RFC 8216). A master playlist lists the variants of a video
+//! (`#EXT-X-STREAM-INF:BANDWIDTH=2800000,RESOLUTION=1280x720`), and a media playlist lists the
+//! segments of one variant (`#EXTINF:4.0,`).
 
 use super::bitrate;
 use explainer::own_data::{Line, Located, Span, Text};
@@ -17,7 +19,7 @@ const QUOTED_ATTRIBUTES: [&str; 8] =
 
 pub struct Variant {
     pub bitrate: u32,
-    /// Where the bitrate stands.
+    /// Where the bitrate is in the paste.
     pub at: Span,
     pub pixels: Option<u64>,
     /// The family of its video codec, such as `avc`; empty if it names none.
@@ -30,6 +32,7 @@ pub struct Variant {
 #[derive(Default)]
 pub struct Playlist {
     pub variants: Vec<Variant>,
+    /// How many variants have no video.
     pub sound_only: usize,
     /// The attributes that lack their quotation marks.
     pub unquoted: Vec<Located<&'static str>>,
@@ -42,8 +45,10 @@ pub struct Playlist {
     /// An update of a live playlist may leave out the older segments.
     pub skips_segments: bool,
     pub has_more_playlists: bool,
+    /// Why the paste cannot be used at all.
     refusal: Option<&'static str>,
     pub has_bad_tags: bool,
+    /// Whether a playlist of this kind came before the present one in the paste.
     has_earlier_media: bool,
     has_earlier_master: bool,
 }
@@ -120,8 +125,10 @@ impl Playlist {
             line.mark(pair, key);
             let is_bare =
                 name.starts_with("#EXT-X-") && !value.contains('"') && !value.starts_with("&quot;");
-            let known = QUOTED_ATTRIBUTES.into_iter().find(|known| is_bare && *known == key.trim());
-            self.unquoted.extend(known.map(|value| Located { value, at: line.span(pair) }));
+            let needs_quotes = QUOTED_ATTRIBUTES.into_iter().find(|name| *name == key.trim());
+            if is_bare && let Some(name) = needs_quotes {
+                self.unquoted.push(Located { value: name, at: line.span(pair) });
+            }
         }
     }
 
@@ -134,10 +141,12 @@ impl Playlist {
         let written = attribute(attributes, "BANDWIDTH").unwrap_or_default();
         let bitrate = bitrate(written)
             .ok_or("BANDWIDTH was expected in bits a second, from 10000 to 1000000000")?;
+
         let side = |text: &str| text.parse::<u32>().ok().map(u64::from);
         let size =
             attribute(attributes, "RESOLUTION").and_then(|size| size.split_once(['x', 'X', '×']));
         let pixels = size.and_then(|(width, height)| Some(side(width)? * side(height)?));
+
         let codecs = attribute(attributes, "CODECS").unwrap_or_default().to_ascii_lowercase();
         let is_sound = |codec: &str| SOUND_CODECS.iter().any(|sound| codec.starts_with(sound));
         let video = codecs.split(',').map(str::trim).find(|codec| !is_sound(codec));
@@ -195,7 +204,9 @@ impl Playlist {
         let mut playlist = Playlist::default();
         for line in text.lines() {
             playlist.read_line(line);
-            playlist.refusal.map_or(Ok(()), Err)?;
+            if let Some(refusal) = playlist.refusal {
+                return Err(refusal);
+            }
         }
 
         if !playlist.variants.is_empty() || !playlist.durations.is_empty() {
@@ -217,11 +228,10 @@ impl Playlist {
         let codec =
             self.variants.iter().map(|variant| &variant.codec).find(|codec| !codec.is_empty());
         let mut kept: Vec<&Variant> = Vec::new();
-        for variant in self
-            .variants
-            .iter()
-            .filter(|variant| variant.codec.is_empty() || Some(&variant.codec) == codec)
-        {
+        for variant in &self.variants {
+            if !variant.codec.is_empty() && Some(&variant.codec) != codec {
+                continue;
+            }
             let repeats = |other: &&Variant| {
                 let has_same_size = variant.pixels.is_some() && other.pixels == variant.pixels;
                 other.bitrate == variant.bitrate || (has_same_size && other.sound != variant.sound)
@@ -239,14 +249,15 @@ impl Playlist {
 
     /// How long before the end of a live playlist a player should begin.
     pub fn reserve(&self) -> Option<f64> {
-        self.hold_back
-            .or(self.target.map(|target| TARGETS_BEHIND * target.value))
-            .filter(|_| self.is_live())
+        if !self.is_live() {
+            return None;
+        }
+        self.hold_back.or(self.target.map(|target| TARGETS_BEHIND * target.value))
     }
 
     /// The last segment does not count, because it may be only what was left over.
     pub fn usual_duration(&self) -> Option<f64> {
         let whole = &self.durations[..self.durations.len().checked_sub(1)?.max(1)];
-        Some(whole.iter().map(|it| it.value).sum::<f64>() / whole.len() as f64)
+        Some(whole.iter().map(|duration| duration.value).sum::<f64>() / whole.len() as f64)
     }
 }

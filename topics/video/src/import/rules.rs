@@ -1,4 +1,5 @@
-//! What is said about a playlist.
+//! Diagnoses a pasted HLS playlist. Each rule returns one finding, or `None` if it has nothing to
+//! say. `on` and `quoting` point a finding at places in the paste.
 
 use super::playlist::{Playlist, Variant};
 use crate::subjects::megabits;
@@ -6,9 +7,16 @@ use explainer::own_data::{Finding, Rule};
 use explainer::words::{count, listed};
 use sim::decimal::trimmed;
 
-#[rustfmt::skip]
 pub const RULES: &[Rule<Playlist>] = &[
-    unquoted, target_duration, doubtful_bitrate, short_window, loose_target, range, delay, segments, left_out,
+    unquoted,
+    target_duration,
+    doubtful_bitrate,
+    short_window,
+    loose_target,
+    range,
+    delay,
+    segments,
+    left_out,
 ];
 
 /// A live target duration of more than this many times the longest segment is named.
@@ -25,7 +33,7 @@ fn unquoted(Playlist { unquoted, .. }: &Playlist) -> Option<Finding> {
     ))
     .because("HLS requires them, so a strict player may ignore the value or refuse the playlist.")
     .remedy("Put the value between straight double quotes, unless only copying has removed them.");
-    Some(finding.on(unquoted.iter().map(|it| it.at)).lesson("video/buffer.2"))
+    Some(finding.on(unquoted.iter().map(|attribute| attribute.at)).lesson("video/buffer.2"))
 }
 
 fn range(playlist: &Playlist) -> Option<Finding> {
@@ -49,14 +57,17 @@ fn range(playlist: &Playlist) -> Option<Finding> {
 }
 
 fn doubtful_bitrate(playlist: &Playlist) -> Option<Finding> {
-    let outdoes = |other: &Variant, it: &Variant| {
-        let is_comparable =
-            other.codec == it.codec && (other.sound == it.sound || other.bitrate == it.bitrate);
-        is_comparable && other.bitrate <= it.bitrate && other.pixels > it.pixels
+    // Whether `other` has a larger picture than `variant`, with no higher bitrate.
+    let outdoes = |other: &Variant, variant: &Variant| {
+        let is_comparable = other.codec == variant.codec
+            && (other.sound == variant.sound || other.bitrate == variant.bitrate);
+        is_comparable && other.bitrate <= variant.bitrate && other.pixels > variant.pixels
     };
     let all = &playlist.variants;
-    let odd =
-        all.iter().find(|it| it.pixels.is_some() && all.iter().any(|other| outdoes(other, it)))?;
+    let odd = all.iter().find(|variant| {
+        variant.pixels.is_some() && all.iter().any(|other| outdoes(other, variant))
+    })?;
+
     let head = format!(
         "A variant claims {} Mbit/s, and one with a larger picture claims no more.",
         megabits(odd.bitrate)
@@ -92,7 +103,7 @@ fn target_duration(playlist: &Playlist) -> Option<Finding> {
         );
     };
     let too_long: Vec<_> =
-        playlist.durations.iter().filter(|it| it.value.round() > target.value).collect();
+        playlist.durations.iter().filter(|length| length.value.round() > target.value).collect();
     let head = format!(
         "The target duration of {} is exceeded by {}.",
         seconds(target.value),
@@ -108,24 +119,28 @@ fn target_duration(playlist: &Playlist) -> Option<Finding> {
 }
 
 fn delay(playlist: &Playlist) -> Option<Finding> {
-    let usual = playlist
-        .reserve()
-        .map(|it| format!("A live player should begin at least {} before its end.", seconds(it)));
-    let low = playlist
-        .part_hold_back
-        .map(|it| format!("A low-latency player needs only {}.", seconds(it)));
-    let finding =
+    if !playlist.is_live() {
+        return None;
+    }
+    let mut reasons = Vec::new();
+    if let Some(reserve) = playlist.reserve().map(seconds) {
+        reasons.push(format!("A live player should begin at least {reserve} before its end."));
+    }
+    if let Some(reserve) = playlist.part_hold_back.map(seconds) {
+        reasons.push(format!("A low-latency player needs only {reserve}."));
+    }
+    Some(
         Finding::note("There is no #EXT-X-ENDLIST, so it is live, or your paste is cut off.")
-            .on_field("#EXT-X-TARGETDURATION");
-    playlist
-        .is_live()
-        .then(|| finding.because(usual.into_iter().chain(low).collect::<Vec<_>>().join(" ")))
+            .on_field("#EXT-X-TARGETDURATION")
+            .because(reasons.join(" ")),
+    )
 }
 
 fn short_window(playlist: &Playlist) -> Option<Finding> {
-    let reserve = playlist
-        .reserve()
-        .filter(|it| !playlist.skips_segments && total_seconds(playlist).round() < *it)?;
+    let reserve = playlist.reserve()?;
+    if playlist.skips_segments || total_seconds(playlist).round() >= reserve {
+        return None;
+    }
     Some(
         Finding::risk(format!(
             "Less than {} is listed, so a live player risks stalls.",
@@ -137,7 +152,10 @@ fn short_window(playlist: &Playlist) -> Option<Finding> {
 }
 
 fn loose_target(playlist: &Playlist) -> Option<Finding> {
-    let target = playlist.target.filter(|_| playlist.is_live())?;
+    if !playlist.is_live() {
+        return None;
+    }
+    let target = playlist.target?;
     let is_loose = playlist
         .durations
         .iter()
@@ -151,20 +169,30 @@ fn loose_target(playlist: &Playlist) -> Option<Finding> {
 
 fn left_out(playlist: &Playlist) -> Option<Finding> {
     let others = playlist.variants.len() - playlist.ladder().len();
-    let parts = [
-        (others > 0).then(|| {
-            count(others, "variant") + " with another codec, other sound, or a repeated bitrate"
-        }),
-        (playlist.sound_only > 0)
-            .then(|| count(playlist.sound_only, "variant") + " with sound only"),
-        playlist.has_bad_tags.then(|| "lines that were not understood".into()),
-        playlist.has_more_playlists.then(|| "all but the first playlist of each kind".into()),
-        playlist.skips_segments.then(|| "the older segments, which this update skips".into()),
-    ];
+    let mut parts = Vec::new();
+    if others > 0 {
+        parts.push(
+            count(others, "variant") + " with another codec, other sound, or a repeated bitrate",
+        );
+    }
+    if playlist.sound_only > 0 {
+        parts.push(count(playlist.sound_only, "variant") + " with sound only");
+    }
+    if playlist.has_bad_tags {
+        parts.push("lines that were not understood".into());
+    }
+    if playlist.has_more_playlists {
+        parts.push("all but the first playlist of each kind".into());
+    }
+    if playlist.skips_segments {
+        parts.push("the older segments, which this update skips".into());
+    }
 
-    let parts: Vec<_> = parts.into_iter().flatten().collect();
-    (!parts.is_empty()).then(|| {
+    if parts.is_empty() {
+        return None;
+    }
+    Some(
         Finding::note("Not everything is counted.")
-            .because(format!("Left out: {}.", listed(&parts)))
-    })
+            .because(format!("Left out: {}.", listed(&parts))),
+    )
 }

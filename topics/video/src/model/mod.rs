@@ -1,5 +1,13 @@
-//! The algorithms: two rules that choose a quality, the jobs of transcoding, and the bill. None has
-//! a clock.
+//! How a video keeps playing while the bandwidth changes.
+//!
+//! An upload is encoded at several bitrates (`transcoding`), which form a ladder, and cut into
+//! short segments. The player loads segments ahead into a buffer, and chooses a rung of the ladder
+//! for each: by the speed of its past downloads (`by_throughput`), or by how full the buffer is
+//! (`by_buffer`). The buffer buys the time to step down. `bill` prices keeping videos in a CDN.
+//!
+//! Unlike real segments, all those of one rung have the same size, and a download has no round
+//! trip.
+//! The times of transcoding and all prices are assumptions. No model has a clock.
 
 pub mod bill;
 pub mod by_buffer;

@@ -1,4 +1,5 @@
-//! The bandwidth over the ride, with its tunnels, the train, the player's estimate and the stalls.
+//! Draws the bandwidth over a train ride as a green line. Where it is weak, there is a tunnel. A
+//! train marks the present moment, a dashed line is the player's estimate, and stalls are red.
 
 use super::{Focus, Rooms, title};
 use crate::settings::Rule;
@@ -29,7 +30,8 @@ pub fn peak_kbps(world: &World) -> u32 {
 /// The part of the plot from no bandwidth to the peak. The rest is for the train and the names of
 /// tunnels.
 pub fn range(sketch: &Sketch, plot: Area) -> Area {
-    plot.split_top((TRAIN_LENGTH * sketch.em / 2.0).min(plot.h / 2.0)).1
+    let (_, below_train) = plot.split_top((TRAIN_LENGTH * sketch.em / 2.0).min(plot.h / 2.0));
+    below_train
 }
 
 /// Returns the x of the train.
@@ -47,6 +49,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, rooms: &Rooms) -> f32 {
             spells.flat_map(|(from, to, kbps)| [point(from, kbps), point(to.min(end), kbps)]),
         )
     };
+
     sketch.hit_area(rooms.plot, BANDWIDTH, "The bandwidth");
     title(sketch, rooms.bandwidth_title, "Bandwidth", "along the ride, in Mbit/s", "in Mbit/s");
     for (from, to, kbps) in

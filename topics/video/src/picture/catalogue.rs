@@ -1,5 +1,6 @@
-//! All films by their views, with the line up to which the CDN keeps them. Below, the bill for each
-//! place of that line.
+//! Draws a bar for each video, by its views. The CDN keeps those left of a line that can be
+//! dragged, and the origin serves the rest. Two funnels lead up to each one's share of all views.
+//! Below is a chart of the month's bill for every position of that line.
 
 use super::{Extra, title};
 use crate::model::bill::{Bill, FILMS, popularity};
@@ -165,6 +166,8 @@ fn draw_bill(sketch: &mut Sketch, world: &World, rooms: &Rooms) {
     let point = |kept: u32, amount: u32| {
         Point::new(rooms.line_x(kept), plot.bottom() - amount as f32 * per_dollar)
     };
+
+    // The three costs are stacked. `edge` is the top of the lowest few of them.
     let amounts = |bill: &Bill| [bill.delivery, bill.storage, bill.origin];
     let layers: [(&str, Ink); 3] = [
         ("delivery", faded(Token::Soft)),

@@ -58,15 +58,19 @@ fn change_of_ride(
     let second = |point: Point| {
         (((point.x - plot.x) / plot.w * RIDE_SECONDS as f32) as u32).min(RIDE_SECONDS - 1)
     };
+    if rooms.focus == Focus::Segments || !rooms.plot.grown(sketch.space.medium).contains(from) {
+        return None;
+    }
+
     let steps = (plot.bottom() - to.y) / plot.h * peak as f32 / STEP_KBPS as f32;
     let kbps = (steps.round() as u32).saturating_mul(STEP_KBPS).min(peak);
+
+    // A short drag is widened on both sides to `STRETCH_SECONDS`.
     let start = second(from).min(second(to));
     let end = second(from).max(second(to)) + 1;
     let margin = STRETCH_SECONDS.saturating_sub(end - start).div_ceil(2);
     let start = start.saturating_sub(margin).min(RIDE_SECONDS - STRETCH_SECONDS);
-    let line = Change::Line { from: start, to: end.max(start + STRETCH_SECONDS), kbps };
-    (rooms.focus != Focus::Segments && rooms.plot.grown(sketch.space.medium).contains(from))
-        .then_some(line)
+    Some(Change::Line { from: start, to: end.max(start + STRETCH_SECONDS), kbps })
 }
 
 /// The world as it will be if the reader lets go now.

@@ -1,4 +1,5 @@
-//! The film as a ladder of segments, with the player's way through it.
+//! Draws the video as a grid of segments: time runs to the right, and each quality (a rung of the
+//! ladder) has a row. The segments that the player has loaded are filled, and a line joins them.
 
 use super::screen::{draw_frames, draw_landscape, state_badge};
 use super::{Focus, Rooms, title};
@@ -49,31 +50,14 @@ pub fn draw(sketch: &mut Sketch, world: &World, rooms: &Rooms, has_ladder: bool)
         sketch.space.medium,
         [sketch.column_for(&names).only_if(has_ladder), Track::rest()],
     );
-    let rows = match is_close {
-        true => (0..names.len())
-            .rev()
-            .map(|row| plot.row(row, names.len()).padded(0.0, sketch.space.small))
-            .collect(),
-        false => rung_rows(sketch, world, plot, lowest),
+    let rows = if is_close {
+        let from_bottom = (0..names.len()).rev();
+        from_bottom.map(|row| plot.row(row, names.len()).padded(0.0, sketch.space.small)).collect()
+    } else {
+        rung_rows(sketch, world, plot, lowest)
     };
 
-    let scale = match is_live {
-        true => {
-            let window = LIVE_WINDOW.max(playback.delay() * 3 / 2);
-            let to = window.max(playback.camera() + window / 4);
-            TimeScale { plot, from: to - window, to }
-        }
-        false if is_close => {
-            let window =
-                if rooms.has_tank { world.settings.room() + 2 * length } else { FIRST_WINDOW }
-                    .next_multiple_of(length);
-            let to = ((playback.position / length).saturating_sub(1) * length + window)
-                .min(RIDE.next_multiple_of(length));
-            TimeScale { plot, from: to.saturating_sub(window), to }
-        }
-        false => TimeScale { plot, from: 0, to: RIDE.next_multiple_of(length) },
-    };
-
+    let scale = time_in_sight(world, plot, is_close, rooms.has_tank);
     let row_of = |rung: usize| rows.get(rung.saturating_sub(lowest)).copied().unwrap_or(plot);
     for (rung, name) in (lowest..).zip(names) {
         if has_ladder {
@@ -103,7 +87,8 @@ pub fn draw(sketch: &mut Sketch, world: &World, rooms: &Rooms, has_ladder: bool)
 
     if world.settings.is_one_file() && !has_ladder {
         draw_frames(sketch, row_of(lowest), world.grade(lowest), 1.0);
-        let missing = playback.download.map_or(0.0, |it| 1.0 - it.received as f32 / it.bits as f32);
+        let missing =
+            playback.download.map_or(0.0, |file| 1.0 - file.received as f32 / file.bits as f32);
         let strip = row_of(lowest).inset(sketch.space.small);
         sketch.rect(strip.right_part(strip.w * missing), 0.0, Style::filled(VEIL));
     }
@@ -124,14 +109,37 @@ pub fn draw(sketch: &mut Sketch, world: &World, rooms: &Rooms, has_ladder: bool)
     scale.x((playback.loaded_until() + length / 2).min(scale.to - length / 2))
 }
 
+/// The part of the video that is shown: the latest of a broadcast, a close-up around the segment
+/// that is playing, or all of it.
+fn time_in_sight(world: &World, plot: Area, is_close: bool, has_tank: bool) -> TimeScale {
+    let playback = &world.playback;
+    if world.settings.is_live() {
+        let window = LIVE_WINDOW.max(playback.delay() * 3 / 2);
+        let to = window.max(playback.camera() + window / 4);
+        return TimeScale { plot, from: to - window, to };
+    }
+
+    let length = world.settings.segment_length();
+    let end = RIDE.next_multiple_of(length);
+    if !is_close {
+        return TimeScale { plot, from: 0, to: end };
+    }
+    let window = if has_tank { world.settings.room() + 2 * length } else { FIRST_WINDOW };
+    let window = window.next_multiple_of(length);
+    let previous_segment = (playback.position / length).saturating_sub(1) * length;
+    let to = (previous_segment + window).min(end);
+    TimeScale { plot, from: to.saturating_sub(window), to }
+}
+
 fn draw_title(sketch: &mut Sketch, world: &World, row: Area, has_ladder: bool) {
     let length = span(world.settings.segment_length());
     let size = megabits(world.playback.segment_bits(world.playback.best()));
     let form = if world.settings.is_one_file() { "as one file" } else { "in segments" };
     let short = format!("{form} of {length}");
-    let long = match has_ladder {
-        true => format!("{short}, on a bitrate ladder"),
-        false => format!("{short} and {size} megabits"),
+    let long = if has_ladder {
+        format!("{short}, on a bitrate ladder")
+    } else {
+        format!("{short} and {size} megabits")
     };
     title(
         sketch,
@@ -250,9 +258,10 @@ fn draw_delay(sketch: &mut Sketch, world: &World, scale: TimeScale, row: Area) {
             style,
         );
         let text = Text::name(&format!("latency {}", span(playback.delay()))).small();
-        match sketch.width_of(&text) + sketch.em < gap.w {
-            true => sketch.label(text.on_patch(), Place::at(gap.middle())),
-            false => sketch.label(text, Place::left_of(gap).or(Place::right_of(gap))),
+        if sketch.width_of(&text) + sketch.em < gap.w {
+            sketch.label(text.on_patch(), Place::at(gap.middle()));
+        } else {
+            sketch.label(text, Place::left_of(gap).or(Place::right_of(gap)));
         }
     }
 }

@@ -1,5 +1,7 @@
-//! The pictures. In that of the ride, the film lies above the bandwidth line, the buffer and the
-//! screen.
+//! The pictures, and the layout of the main one, in which a viewer watches a video on a train ride.
+//!
+//! The video's segments are at the top. A pipe carries them down into a tank, which is the player's
+//! buffer. The bandwidth over the ride is left of the tank, and the player's screen is right of it.
 
 mod bandwidth;
 mod catalogue;
@@ -30,7 +32,7 @@ const SCREEN_ASPECT: f32 = 1.6;
 const NARROWEST_SCREEN: f32 = 1.3;
 const CLOSE_UP_GAP: Em = Em(1.3);
 
-/// What stands above the buffer and the screen.
+/// What is drawn above the buffer and the screen.
 #[derive(Clone, Copy, PartialEq)]
 enum Focus {
     /// The whole film, with the bandwidth beside the buffer.
@@ -40,9 +42,10 @@ enum Focus {
     Bandwidth,
 }
 
-/// Where the things of the ride stand.
+/// The area of each part of the ride's picture.
 struct Rooms {
     focus: Focus,
+    /// Whether the note fits beside the tank. Otherwise it has a line at the top.
     is_roomy: bool,
     /// Without the tank, the pipe leads to a larger screen.
     has_tank: bool,
@@ -85,9 +88,10 @@ impl Rooms {
             return Rooms::close_up(sketch, Focus::Bandwidth, has_tank, 1.1);
         }
         let live_row = if world.settings.is_live() { LINE_HEIGHT * em } else { 0.0 };
-        let film = match has_ladder(world, view) {
-            true => Track::share(0.8).at_least(LOWEST_LADDER * em + live_row),
-            false => Track::share(if world.settings.is_live() { 0.7 } else { 0.5 }),
+        let film = if has_ladder(world, view) {
+            Track::share(0.8).at_least(LOWEST_LADDER * em + live_row)
+        } else {
+            Track::share(if world.settings.is_live() { 0.7 } else { 0.5 })
         };
         let note = sketch.note_row(1).only_if(!is_roomy);
         let pipe = Track::fixed(space.huge);
@@ -109,8 +113,8 @@ impl Rooms {
         let [chart, tank, right] =
             lower.columns(space.large, [Track::share(2.9), tank, Track::share(1.7)]);
         let (bandwidth_title, chart) = chart.split_top(LINE_HEIGHT * em);
-        let plot = chart.split_left(sketch.width_of(&Text::soft("30")) + space.medium).1;
-        let right = right.split_left(space.large).1;
+        let (_, plot) = chart.split_left(sketch.width_of(&Text::soft("30")) + space.medium);
+        let (_, right) = right.split_left(space.large);
         let (above, screen) = right.split_bottom((right.w / SCREEN_ASPECT).min(right.h * 0.55));
         let screen = if has_tank { screen } else { tank.union(right) };
         let note = if is_roomy { above } else { note };
@@ -150,7 +154,7 @@ impl Rooms {
 
         let screen = right.bottom_part(right.h.min(right.w / NARROWEST_SCREEN));
         let (bandwidth_title, chart) = film.split_top(LINE_HEIGHT * sketch.em);
-        let plot = chart.split_left(sketch.width_of(&Text::soft("30")) + sketch.space.medium).1;
+        let (_, plot) = chart.split_left(sketch.width_of(&Text::soft("30")) + sketch.space.medium);
         let none = names.top_part(0.0);
         Rooms {
             focus,
@@ -203,10 +207,16 @@ impl Drawing for World {
 
 fn draw_ride(sketch: &mut Sketch, world: &World, view: &View) {
     let rooms = Rooms::new(sketch, world, view);
-    let segment = (rooms.focus != Focus::Bandwidth)
-        .then(|| film::draw(sketch, world, &rooms, has_ladder(world, view)));
-    let train = (rooms.focus != Focus::Segments).then(|| bandwidth::draw(sketch, world, &rooms));
-    let source = segment.or(train).unwrap_or_default();
+    // The pipe begins at the next segment, or at the train if the segments are not shown.
+    let source = match rooms.focus {
+        Focus::Segments => film::draw(sketch, world, &rooms, has_ladder(world, view)),
+        Focus::Bandwidth => bandwidth::draw(sketch, world, &rooms),
+        Focus::All => {
+            let segment = film::draw(sketch, world, &rooms, has_ladder(world, view));
+            bandwidth::draw(sketch, world, &rooms);
+            segment
+        }
+    };
     let surface = rooms.has_tank.then(|| tank::draw(sketch, world, &rooms));
     draw_pipe(sketch, world, &rooms, source);
     screen::draw(sketch, world, &rooms);
@@ -230,7 +240,9 @@ fn draw_pipe(sketch: &mut Sketch, world: &World, rooms: &Rooms, source_x: f32) {
     let route = Path::rounded(&corners, band.h / 2.0);
     let width = (PIPE_WIDTH * sketch.em).min(band.h / 2.0);
     sketch.pipe(&route, width);
-    if let Some(download) = world.playback.download.filter(|_| world.bandwidth_kbps() > 0) {
+    if world.bandwidth_kbps() > 0
+        && let Some(download) = world.playback.download
+    {
         let at = route.point_at(download.received as f32 / download.bits as f32);
         sketch.circle(at, width / 2.0, Style::filled(world.colour(download.rung)));
     }
@@ -238,7 +250,10 @@ fn draw_pipe(sketch: &mut Sketch, world: &World, rooms: &Rooms, source_x: f32) {
 
 fn draw_score(sketch: &mut Sketch, world: &World, rooms: &Rooms, is_full: bool) {
     let playback = &world.playback;
-    let Some(started) = playback.started.filter(|_| !rooms.score.is_empty()) else { return };
+    let Some(started) = playback.started else { return };
+    if rooms.score.is_empty() {
+        return;
+    }
     let figure = |long: &str, short: &str, value: &str, ink: Token| {
         let text = Text::new(&format!("{long} {value}")).or(&format!("{short} {value}")).small();
         text.ink(ink).boxed(Style::filled(Token::Wash))
@@ -248,7 +263,9 @@ fn draw_score(sketch: &mut Sketch, world: &World, rooms: &Rooms, is_full: bool) 
         time => figure("Stalled for", "stall", &span(time), Token::Red),
     };
     let mut figures = vec![figure("Started after", "start", &span(started), Token::Ink)];
-    figures.extend((rooms.has_tank || playback.stalled() > 0).then_some(stalls));
+    if rooms.has_tank || playback.stalled() > 0 {
+        figures.push(stalls);
+    }
     if is_full {
         figures.push(figure("Switches:", "switches", &playback.switches().to_string(), Token::Ink));
         figures.push(figure(

@@ -30,10 +30,8 @@ pub fn draw(sketch: &mut Sketch, world: &World, rooms: &Rooms) {
 
     let frame = if playback.state == State::Stalled { Token::Red } else { Token::Ink };
     sketch.rect(screen, CELL_CORNER * sketch.em, Style::line(frame, THICK));
-    let flow = playback
-        .shown()
-        .filter(|_| playback.state == State::Playing)
-        .map(|rung| world.colour(rung));
+    let playing = if playback.state == State::Playing { playback.shown() } else { None };
+    let flow = playing.map(|rung| world.colour(rung));
     if flow.is_none() {
         state_badge(
             sketch,
@@ -78,6 +76,8 @@ pub fn draw_landscape(sketch: &mut Sketch, screen: Area, grade: usize, position:
         sun.w / 2.0 * grade as f32 / (BLOCKS.len() - 1) as f32,
         Style::filled(Token::Orange),
     );
+
+    // The ridge moves to the left as the video plays, and is rounded to whole blocks.
     let mut mountains = Path::at(screen.bottom_left());
     for column in (0..columns).map(f32::from) {
         let way = position as f32 / SLOPE_TIME as f32 + SLOPES_IN_SIGHT * column / across;

@@ -29,8 +29,8 @@ pub fn draw(sketch: &mut Sketch, world: &World, rooms: &Rooms) -> Point {
     let filled_to = |level: Micros| inner.bottom_part(height_of(world, rooms, level));
     sketch.hit_area(walls, BUFFER, "The buffer");
     for (segment, rung) in (0..).zip(&playback.loaded).skip((playback.position / length) as usize) {
-        let [bottom, top] = [segment, segment + 1]
-            .map(|it| filled_to((it * length).saturating_sub(playback.position)));
+        let bottom = filled_to((segment * length).saturating_sub(playback.position));
+        let top = filled_to(((segment + 1) * length).saturating_sub(playback.position));
         let slab = Area::between(top.top_left(), bottom.top_right());
         let slab = slab.padded(0.0, (slab.h / 10.0).min(1.0));
         sketch.rect(slab, CELL_CORNER * sketch.em, Style::filled(world.colour(usize::from(*rung))));
@@ -68,12 +68,10 @@ pub fn draw(sketch: &mut Sketch, world: &World, rooms: &Rooms) -> Point {
         let text = Text::soft(&format!("room for {room}")).or(&format!("room {room}"));
         let place =
             Point::new(walls.right() + sketch.space.small, walls.y.min(rooms.screen.y - sketch.em));
-        match rooms.is_roomy {
-            _ if rooms.focus != Focus::All => {}
-            true => {
-                sketch.label(text.optional(), Place::at(walls.in_row(rooms.room_name).middle()))
-            }
-            false => sketch.label(text, Place::right_of(place.down(sketch.space.small))),
+        if !rooms.is_roomy {
+            sketch.label(text, Place::right_of(place.down(sketch.space.small)));
+        } else if rooms.focus == Focus::All {
+            sketch.label(text.optional(), Place::at(walls.in_row(rooms.room_name).middle()));
         }
     }
 

@@ -29,6 +29,7 @@ pub struct World {
     /// The bandwidth in each second of the ride, in kbit/s.
     pub line: Vec<u32>,
     pub playback: Playback,
+    /// For each transcoding worker, whether the reader has slowed it down.
     pub is_slow: Vec<bool>,
     pub jobs: Vec<Job>,
     pub events: Vec<Event>,
@@ -144,12 +145,13 @@ impl World {
             let head = format!("The player steps {way} to {}", self.quality_name(rung));
             self.report(now, Tone::Plain, &head, &self.summary());
         }
-        match state {
-            _ if state == earlier_state => {}
-            State::Stalled => {
-                self.report(now, Tone::Bad, "The picture stalls", "The buffer is empty.")
-            }
-            _ => self.report(now, Tone::Plain, "The video plays", "A download has arrived."),
+        if state == earlier_state {
+            return;
+        }
+        if state == State::Stalled {
+            self.report(now, Tone::Bad, "The picture stalls", "The buffer is empty.");
+        } else {
+            self.report(now, Tone::Plain, "The video plays", "A download has arrived.");
         }
     }
 }

@@ -1,4 +1,5 @@
-//! A player in time: downloads fill its buffer, and playing drains it.
+//! A video player, in ticks of 10 ms: downloads fill its buffer, and playing drains it. The
+//! "ladder" is the bitrates that it can choose from, and a "rung" is an index into that.
 
 use super::RIDE;
 use crate::model::by_buffer;
@@ -118,7 +119,8 @@ impl Playback {
             return;
         }
 
-        (download.measured_at, download.measured_bits) = (self.now, download.received);
+        download.measured_at = self.now;
+        download.measured_bits = download.received;
         self.throughput.downloaded(&self.ladder, self.now / MS, took / MS, bytes);
         // At the speed just measured, the missing bits would take longer than half the buffer
         // lasts.
@@ -185,9 +187,10 @@ impl Playback {
 
     /// Whether the segment that begins at this position can be downloaded.
     pub fn exists(&self, begins: Micros) -> bool {
-        match self.settings.is_live() {
-            true => begins + self.settings.segment_length() + ENCODING <= self.camera(),
-            false => begins < RIDE,
+        if self.settings.is_live() {
+            begins + self.settings.segment_length() + ENCODING <= self.camera()
+        } else {
+            begins < RIDE
         }
     }
 
