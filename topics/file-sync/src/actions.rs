@@ -4,7 +4,7 @@ use crate::model::service::CHUNKS;
 use crate::run::accounts::Accounts;
 use crate::run::devices::{Devices, LAPTOP, NAMES, PHONE, index_of};
 use crate::run::text::{Editor, MOST_BYTES};
-use crate::run::{Run, State, Teller};
+use crate::run::{Recorder, Run, State};
 use crate::settings::Action;
 use crate::subjects::{SERVER, device};
 use draw::scene::Subject;
@@ -19,42 +19,44 @@ impl Actions for Run {
     fn perform(&mut self, action: &Action, story: &mut Story<Run>) -> Result<(), String> {
         let state = self.state.clone();
         let settings = &self.settings.clone();
-        let teller = &mut Teller { run: self, story };
+        let recorder = &mut Recorder { run: self, story };
         match (state, action) {
             (State::Text(editor), Action::Edit(1, position, deleted, text)) => {
-                editor.edited(settings, *position, *deleted, text)?.conclude(teller, KEYSTROKE);
+                editor.edited(settings, *position, *deleted, text)?.conclude(recorder, KEYSTROKE);
             }
             (State::Text(_), Action::Edit(..)) => {
                 return Err("there is only one text; write 1 as its number".into());
             }
             (State::Text(_), Action::Insert(text, position)) => {
-                Editor::new(settings).edited(settings, *position, 0, text)?.play(teller);
+                Editor::new(settings).edited(settings, *position, 0, text)?.play(recorder);
             }
             (State::Text(_), Action::Replace(text, position)) => {
                 Editor::new(settings)
                     .edited(settings, *position, text.chars().count() as u32, text)?
-                    .play(teller);
+                    .play(recorder);
             }
-            (State::Text(_), Action::Reset) => Editor::new(settings).conclude(teller, KEYSTROKE),
-            (State::Text(editor), Action::Sync) => editor.play(teller),
-            (State::Large(large), Action::Sync) => large.play(teller),
-            (State::Devices(mut all), Action::Change(device, word)) => {
-                all.change(index_of(*device)?, *word, teller)?
+            (State::Text(_), Action::Reset) => Editor::new(settings).conclude(recorder, KEYSTROKE),
+            (State::Text(editor), Action::Sync) => editor.play(recorder),
+            (State::Large(large), Action::Sync) => large.play(recorder),
+            (State::Devices(mut devices), Action::Change(device, word)) => {
+                devices.change(index_of(*device)?, *word, recorder)?
             }
-            (State::Devices(mut all), Action::Interrupt(chunks)) => {
-                all.interrupt(*chunks, teller)?
+            (State::Devices(mut devices), Action::Interrupt(chunks)) => {
+                devices.interrupt(*chunks, recorder)?
             }
-            (State::Devices(mut all), Action::Restore(version)) => all.restore(*version, teller)?,
-            (State::Devices(mut all), Action::Offline(device)) => {
-                all.disconnect(index_of(*device)?, teller)
+            (State::Devices(mut devices), Action::Restore(version)) => {
+                devices.restore(*version, recorder)?
             }
-            (State::Devices(mut all), Action::Online(device)) => {
-                all.connect(index_of(*device)?, teller)
+            (State::Devices(mut devices), Action::Offline(device)) => {
+                devices.disconnect(index_of(*device)?, recorder)
+            }
+            (State::Devices(mut devices), Action::Online(device)) => {
+                devices.connect(index_of(*device)?, recorder)
             }
             (State::Accounts(_), Action::Duplicate) => {
-                Accounts::new(settings.scope).duplicate(teller)
+                Accounts::new(settings.scope).duplicate(recorder)
             }
-            (State::Accounts(_), Action::Guess) => Accounts::new(settings.scope).guess(teller),
+            (State::Accounts(_), Action::Guess) => Accounts::new(settings.scope).guess(recorder),
             _ => {
                 return Err("this action belongs to another picture; change the setting “Show” \
                             first"
@@ -65,7 +67,7 @@ impl Actions for Run {
     }
 
     fn action_buttons(&self) -> Vec<ActionButton<Action>> {
-        let mut offers = match &self.state {
+        let mut buttons = match &self.state {
             State::Text(_) => vec![
                 ActionButton::new("Insert a byte in front", Action::Insert("X".into(), 0), 'a'),
                 ActionButton::new("Replace a byte", Action::Replace("9".into(), 28), 'c'),
@@ -92,23 +94,23 @@ impl Actions for Run {
         };
         match &self.state {
             State::Text(editor) => {
-                offers.extend(insertions(editor).into_iter().map(|(_, offer)| offer))
+                buttons.extend(insertions(editor).into_iter().map(|(_, button)| button))
             }
             State::Devices(devices) => {
-                offers.extend(
+                buttons.extend(
                     [LAPTOP, PHONE]
                         .into_iter()
                         .flat_map(|index| (0..CHUNKS).map(move |slot| change(index, slot))),
                 );
                 // While an upload that will break is playing, the laptop is still shown as online.
-                offers.push(about(device(LAPTOP), "Disconnect the laptop", Action::Offline(1)));
-                offers.extend(
+                buttons.push(about(device(LAPTOP), "Disconnect the laptop", Action::Offline(1)));
+                buttons.extend(
                     devices.latest_rows().iter().filter_map(|row| row.version).map(restore),
                 );
             }
             State::Large(_) | State::Accounts(_) => {}
         }
-        offers
+        buttons
     }
 
     fn text_fields(&self) -> Vec<TextField> {
@@ -148,19 +150,19 @@ pub fn insertions(editor: &Editor) -> Vec<(Range<usize>, ActionButton<Action>)> 
     if editor.new.len() >= MOST_BYTES {
         return Vec::new();
     }
-    let mut all = Vec::new();
+    let mut insertions = Vec::new();
     let mut start = 0;
     for (number, word) in (1..).zip(editor.new.split_inclusive(' ')) {
         let position = editor.new[..start].chars().count() as u32;
-        let offer = about(
+        let button = about(
             device(LAPTOP),
             &format!("X before word {number}"),
             Action::Edit(1, position, 0, "X".into()),
         );
-        all.push((start..start + word.len(), offer));
+        insertions.push((start..start + word.len(), button));
         start += word.len();
     }
-    all
+    insertions
 }
 
 /// A button without a key, which is shown while the reader follows its subject.

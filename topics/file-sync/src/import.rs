@@ -17,7 +17,7 @@ const SMALLEST_CHUNK: usize = 256;
 pub struct Versions(Vec<Rc<[u8]>>);
 
 impl Versions {
-    /// Before an only version, the server has nothing.
+    /// The old and the new version. If there is only one so far, the old one is empty.
     pub fn pair(&self) -> Option<[Rc<[u8]>; 2]> {
         let (new, earlier) = self.0.split_last()?;
         Some([earlier.last().cloned().unwrap_or_default(), new.clone()])
@@ -38,9 +38,8 @@ impl OwnData for Versions {
                text, as “tail -n +1 old new” prints them.",
         example: include_str!("example.txt"),
         fit: |text| {
-            Fit::Likely.only_if(
-                text.trim_start().lines().next().and_then(|it| name_in(it.as_bytes())).is_some(),
-            )
+            let first_line = text.trim_start().lines().next().unwrap_or_default();
+            Fit::Likely.only_if(name_in(first_line.as_bytes()).is_some())
         },
         fields: "",
         input_mode: InputMode::File,
@@ -112,6 +111,7 @@ fn both_files(text: &[u8]) -> Option<[File; 2]> {
 /// Whether the text has the start of a change in one of diff's formats: Git's, unified, context or
 /// normal.
 fn has_diff(text: &[u8]) -> bool {
+    // A command of the normal format, such as `3,5c3`.
     let is_command = |line: &[u8]| {
         let mut letters =
             line.trim_ascii().iter().filter(|byte| !byte.is_ascii_digit() && **byte != b',');
@@ -171,19 +171,20 @@ fn about_one(file: &[u8]) -> Imported {
 fn about_both(old: &File, new: &File) -> Imported {
     let chunk = chunk_size(new.bytes.len());
     let outcomes = compare(chunk, &old.bytes, &new.bytes);
-    let costs = outcomes
+    // The first outcome is that of sending the whole file.
+    let costs: Vec<String> = outcomes
         .iter()
         .skip(1)
-        .map(|it| format!("{} with {}", count(it.delta.uploaded_bytes(), "byte"), it.name));
+        .map(|method| {
+            format!("{} with {}", count(method.delta.uploaded_bytes(), "byte"), method.name)
+        })
+        .collect();
     let [from, to] =
         [old, new].map(|file| format!("“{}” ({})", file.name, count(file.bytes.len(), "byte")));
-    let upload =
-        Finding::note(format!("The upload is {}.", listed(&costs.into_iter().collect::<Vec<_>>())));
-    let mut findings =
-        vec![upload.because(format!(
-            "That is without hashes, at a chunk size of {}.",
-            count(chunk, "byte")
-        ))];
+
+    let upload = Finding::note(format!("The upload is {}.", listed(&costs)))
+        .because(format!("That is without hashes, at a chunk size of {}.", count(chunk, "byte")));
+    let mut findings = vec![upload];
     if new.bytes.len() <= chunk {
         findings.push(Finding::note("The new version fits into one chunk, so try a larger file."));
     }

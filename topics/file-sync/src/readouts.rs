@@ -73,7 +73,7 @@ impl Readouts for Run {
                 Readout::count("stored", accounts.stored(), "chunks are stored"),
                 Readout::count(
                     "found",
-                    accounts.answers.iter().filter(|it| **it).count(),
+                    accounts.answers.iter().filter(|was_there| **was_there).count(),
                     "answers are “have it”",
                 ),
             ],
@@ -90,22 +90,19 @@ impl Readouts for Run {
 }
 
 fn of_devices(Devices { service, traffic, .. }: &Devices) -> Vec<Readout> {
-    let changed = service
-        .newest
-        .1
-        .iter()
-        .zip(&service.metadata[0].hashes)
-        .filter(|(now, first)| now != first);
+    let (_, newest) = &service.newest;
+    let changed =
+        newest.iter().zip(&service.metadata[0].hashes).filter(|(now, first)| now != first);
     let copies = service.metadata.iter().filter(|row| row.version.is_none());
     vec![
         Readout::count(
             "uploaded",
-            traffic.iter().map(|it| it.uploaded).sum(),
+            traffic.iter().map(|device| device.uploaded).sum(),
             "chunks are uploaded",
         ),
         Readout::count(
             "downloaded",
-            traffic.iter().map(|it| it.downloaded).sum(),
+            traffic.iter().map(|device| device.downloaded).sum(),
             "chunks are downloaded",
         ),
         Readout::count("stored", service.store.chunks.len(), "chunks are stored"),
@@ -123,7 +120,7 @@ fn of_devices(Devices { service, traffic, .. }: &Devices) -> Vec<Readout> {
 
 fn of_large(large: &Large, stage: Stage) -> Vec<Readout> {
     let readouts = large.outcomes.iter().enumerate().map(|(index, outcome)| {
-        let smallest = outcome.extremes().0;
+        let (smallest, _) = outcome.extremes();
         let total = outcome.delta.total_bytes();
         let (value, text, label) = match stage {
             Stage::Sizes => (smallest, count(smallest, "byte"), "in the smallest chunk"),

@@ -72,7 +72,11 @@ explainer::settings! {
         #[setting("change", "Change")]
         change: Change = Change::Insert,
         /// The size of the large file's fixed chunks, and the size at which FastCDC aims.
-        #[setting("chunk", "Chunk size of the large file", Kind::log(256, 16_384).with_unit("bytes"))]
+        #[setting(
+            "chunk",
+            "Chunk size of the large file",
+            Kind::log(256, 16_384).with_unit("bytes")
+        )]
         large_chunk: usize = 2_000,
         /// What the server does with an edit that is not based on the newest version.
         #[setting("conflict", "Conflict resolution")]

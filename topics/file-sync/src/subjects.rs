@@ -26,24 +26,24 @@ pub fn method(index: usize) -> Subject {
 }
 
 impl Run {
-    fn things(&self) -> Vec<(Subject, SubjectInfo)> {
-        let thing =
+    fn subject_infos(&self) -> Vec<(Subject, SubjectInfo)> {
+        let info =
             |subject, name: &str, state| (subject, SubjectInfo { name: capitalised(name), state });
         let server =
-            |chunks: usize| thing(SERVER, "server", format!("stores {}", count(chunks, "chunk")));
+            |chunks: usize| info(SERVER, "server", format!("stores {}", count(chunks, "chunk")));
         match &self.state {
             State::Text(editor) => vec![
-                thing(device(0), "laptop", format!("has “{}”", editor.new)),
-                thing(SERVER, "server", format!("has “{OLD}”")),
+                info(device(0), "laptop", format!("has “{}”", editor.new)),
+                info(SERVER, "server", format!("has “{OLD}”")),
             ],
             State::Devices(all) => {
-                let devices = all.service.devices.iter().enumerate().map(|(index, it)| {
+                let devices = all.service.devices.iter().enumerate().map(|(index, state)| {
                     let words =
-                        it.file.map(|hash| it.store.get(hash).unwrap_or("a gap")).join(", ");
-                    thing(
+                        state.file.map(|hash| state.store.get(hash).unwrap_or("a gap")).join(", ");
+                    info(
                         device(index),
                         NAMES[index],
-                        format!("has {words}{}", if it.is_online { "" } else { "; offline" }),
+                        format!("has {words}{}", if state.is_online { "" } else { "; offline" }),
                     )
                 });
                 devices.chain([server(all.service.store.chunks.len())]).collect()
@@ -54,7 +54,7 @@ impl Run {
                 .enumerate()
                 .map(|(index, outcome)| {
                     let sent = count(outcome.delta.uploaded_bytes(), "byte");
-                    thing(
+                    info(
                         method(index),
                         outcome.name,
                         if index < large.shown {
@@ -74,19 +74,22 @@ impl Subjects for Run {
     const KINDS: &'static [&'static str] = SubjectKind::KEYS;
 
     fn followable(&self) -> Vec<Subject> {
-        self.things().into_iter().map(|(subject, _)| subject).collect()
+        self.subject_infos().into_iter().map(|(subject, _)| subject).collect()
     }
 
     fn subject_info(&self, subject: Subject) -> Option<SubjectInfo> {
-        self.things().into_iter().find_map(|(known, thing)| (known == subject).then_some(thing))
+        self.subject_infos()
+            .into_iter()
+            .find_map(|(known, info)| (known == subject).then_some(info))
     }
 
     fn describe(moment: &Moment<Run>) -> String {
-        let things = moment
+        let sentences: String = moment
             .after
-            .things()
+            .subject_infos()
             .into_iter()
-            .map(|(_, thing)| format!("{}: {}. ", thing.name, thing.state));
-        things.into_iter().collect::<String>() + &moment.after.note
+            .map(|(_, info)| format!("{}: {}. ", info.name, info.state))
+            .collect();
+        sentences + &moment.after.note
     }
 }

@@ -57,7 +57,7 @@ fn a_file_after_a_pair_begins_the_next_pair() {
         ("f", ["", "f"]),
     ] {
         versions.adopt(read(text.as_bytes(), HEAD).unwrap().data.unwrap());
-        assert_eq!(versions.pair(), Some(pair.map(|it| it.as_bytes().into())));
+        assert_eq!(versions.pair(), Some(pair.map(|text| text.as_bytes().into())));
     }
 }
 

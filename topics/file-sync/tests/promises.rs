@@ -23,7 +23,7 @@ fn the_server_can_build_the_new_version_from_every_delta() {
         let [old, new] = [(); 2]
             .map(|()| (0..random.below(80)).map(|_| random.below(2) as u8).collect::<Vec<_>>());
         let cut = [Cutter::Whole, Cutter::Fixed(4), Cutter::Below(30)]
-            .map(|it| Delta::by_chunks(it, &old, &new));
+            .map(|cutter| Delta::by_chunks(cutter, &old, &new));
         for delta in cut.into_iter().chain([rolling::delta(5, &old, &new)]) {
             let mut built: Vec<&[u8]> = Vec::new();
             for piece in delta.pieces {
@@ -57,8 +57,8 @@ fn devices_end_with_the_same_whole_files_and_keep_unsaved_edits() {
         let unsaved: Vec<_> = service
             .devices
             .iter()
-            .filter(|it| it.progress != Progress::Saved)
-            .map(|it| it.file)
+            .filter(|device| device.progress != Progress::Saved)
+            .map(|device| device.file)
             .collect();
         service.devices.iter_mut().for_each(|device| device.is_online = true);
         while service.exchange(0).or_else(|| service.exchange(1)).is_some() {}
@@ -80,7 +80,11 @@ fn devices_end_with_the_same_whole_files_and_keep_unsaved_edits() {
 fn no_two_words_show_the_same_hash() {
     let words = WORDS.as_flattened();
     assert_eq!(
-        words.iter().map(|it| ChunkHash::of(it.as_bytes()).short()).collect::<BTreeSet<_>>().len(),
+        words
+            .iter()
+            .map(|word| ChunkHash::of(word.as_bytes()).short())
+            .collect::<BTreeSet<_>>()
+            .len(),
         words.len()
     );
 }

@@ -32,7 +32,7 @@ fn cuts_agree_with_the_recorded_ones() {
         }
         let chunks = Cutter::Fast(sizes).chunks(&content(case.list("file")));
         assert_eq!(
-            chunks.iter().map(|it| it.len() as u32).collect::<Vec<_>>(),
+            chunks.iter().map(|chunk| chunk.len() as u32).collect::<Vec<_>>(),
             case.list_of::<u32>("lengths"),
             "{case}"
         );

@@ -1,4 +1,5 @@
-//! Ways to cut a file into chunks.
+//! Ways to cut a file into chunks. Cuts at fixed positions all move when a byte is inserted. Cuts
+//! that depend on a hash of the nearby bytes move with the content, so the other chunks stay equal.
 
 use super::gear::roll;
 use std::ops::Range;
@@ -79,6 +80,7 @@ impl FastCdc {
     /// A cut is rare early in a chunk, and four times as likely later. That keeps the sizes near
     /// the average.
     fn first_length(self, rest: &[u8]) -> usize {
+        // The power of two nearest to the average. Halving the logarithm of the square rounds it.
         let nearest_power = 1u32 << (self.average.max(2) as u64).pow(2).ilog2().div_ceil(2);
         let strict_until = self.average.saturating_sub(self.least + self.least.div_ceil(2));
         let divisor = |at| if at < strict_until { nearest_power * 2 } else { nearest_power / 2 };

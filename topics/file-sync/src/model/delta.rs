@@ -43,10 +43,8 @@ impl Delta {
         let mut pieces = Vec::new();
         for (index, bytes) in cutter.chunks(new).into_iter().enumerate() {
             let found = *known.entry(&new[bytes.clone()]).or_insert(Source::Earlier(index));
-            pieces.push(Piece {
-                bytes,
-                source: if found == Source::Earlier(index) { Source::Upload } else { found },
-            });
+            let is_new = found == Source::Earlier(index);
+            pieces.push(Piece { bytes, source: if is_new { Source::Upload } else { found } });
         }
         Delta { old_chunks, hash_bytes: pieces.len() * HASH_BYTES, pieces }
     }

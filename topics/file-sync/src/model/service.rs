@@ -1,5 +1,8 @@
 //! Two devices keep a file of four chunks in step, through a server with metadata and a chunk
-//! store.
+//! store. The metadata has a row of chunk hashes for each version.
+//!
+//! After an edit, a device asks which chunks the server lacks, uploads them, and has the version
+//! recorded. The other device is then notified, and downloads the chunks that it lacks.
 
 use super::store::{ChunkHash, Store};
 
@@ -48,13 +51,15 @@ pub enum Exchange {
     Overwrote(u32),
     Conflicted,
     /// The device has learnt that this version is the newest.
-    Told(u32),
+    Notified(u32),
     Downloaded(ChunkHash),
 }
 
 #[derive(Clone, Copy, Debug, Hash)]
 pub struct Rules {
+    /// Whether a version is recorded before its chunks have arrived.
     pub records_first: bool,
+    /// Whether an edit of an outdated version becomes a conflicted copy. Otherwise it overwrites.
     pub checks_base: bool,
 }
 
@@ -120,6 +125,7 @@ impl Service {
             });
         }
 
+        // The next chunk to upload.
         let next = device
             .file
             .iter()
@@ -136,7 +142,7 @@ impl Service {
         }
         device.owed.clear();
         if device.cursor < self.metadata.len() {
-            return Some(self.tell(index));
+            return Some(self.notify(index));
         }
         let chunk = device.holes().find_map(|hash| self.store.get(hash))?;
         Some(Exchange::Downloaded(device.store.put(chunk)))
@@ -147,7 +153,7 @@ impl Service {
         let (newest, hashes) = self.newest;
         device.progress = Progress::Saved;
         if device.file == hashes {
-            return self.tell(index);
+            return self.notify(index);
         }
 
         let is_stale = device.base != newest;
@@ -157,16 +163,17 @@ impl Service {
         }
         self.newest = (newest + 1, device.file);
         self.metadata.push(Row { version: Some(newest + 1), hashes: device.file });
-        self.tell(index);
+        self.notify(index);
         if is_stale { Exchange::Overwrote(newest) } else { Exchange::Recorded(newest + 1) }
     }
 
-    fn tell(&mut self, index: usize) -> Exchange {
+    /// Gives a device the newest version's hashes, and those of any new conflicted copies.
+    fn notify(&mut self, index: usize) -> Exchange {
         let device = &mut self.devices[index];
         let copies = self.metadata[device.cursor..].iter().filter(|row| row.version.is_none());
         device.conflicted_copies.extend(copies.map(|row| row.hashes));
         device.cursor = self.metadata.len();
         (device.base, device.file) = self.newest;
-        Exchange::Told(device.base)
+        Exchange::Notified(device.base)
     }
 }

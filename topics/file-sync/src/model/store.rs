@@ -9,7 +9,10 @@ pub struct ChunkHash(u64);
 impl ChunkHash {
     pub fn of(bytes: &[u8]) -> ChunkHash {
         ChunkHash(
-            Sha256::digest(bytes).iter().take(8).fold(0, |hash, byte| hash << 8 | u64::from(*byte)),
+            Sha256::digest(bytes)
+                .iter()
+                .take(8)
+                .fold(0, |hash, byte| (hash << 8) | u64::from(*byte)),
         )
     }
 

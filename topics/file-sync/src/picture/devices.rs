@@ -1,4 +1,6 @@
-//! A laptop and a phone over the server, with its versions and its chunk store.
+//! Draws a laptop and a phone, each with its copy of a four-word file, and a wire from each to the
+//! server below. The server shows its latest versions: as files, or as lists of hashes that point
+//! into its chunk store. Each word is one chunk, and new chunks are orange.
 
 use super::Extra;
 use super::pieces::{NEW, laptop, old_colour, panel, tile};
@@ -34,9 +36,10 @@ struct Picture<'a> {
 }
 
 pub fn draw(sketch: &mut Sketch, room: Area, all: &Devices, motion: f32, view: &View) -> Remark {
-    let [has_store, is_server_alone] =
-        [Extra::Store, Extra::NoDevices].map(|part| view.parts.has(part));
-    let picture = Picture { all, has_store, travelling: all.exchange.filter(|_| motion < 1.0) };
+    let has_store = view.parts.has(Extra::Store);
+    let is_server_alone = view.parts.has(Extra::NoDevices);
+    let picture =
+        Picture { all, has_store, travelling: if motion < 1.0 { all.exchange } else { None } };
     if is_server_alone {
         return picture.close_up(sketch, room);
     }
@@ -55,7 +58,7 @@ pub fn draw(sketch: &mut Sketch, room: Area, all: &Devices, motion: f32, view: &
 
     if let Some((index, exchange)) = picture.travelling {
         sketch.begin_overlay();
-        let is_upwards = matches!(exchange, Exchange::Downloaded(_) | Exchange::Told(_));
+        let is_upwards = matches!(exchange, Exchange::Downloaded(_) | Exchange::Notified(_));
         let at = wires
             .column(index, NAMES.len())
             .point(0.5, if is_upwards { 1.0 - motion } else { motion });
@@ -67,7 +70,7 @@ pub fn draw(sketch: &mut Sketch, room: Area, all: &Devices, motion: f32, view: &
                     Look::Solid(picture.colour(hash)),
                 );
             }
-            Exchange::Asked { .. } | Exchange::Told(_) => sketch.envelope(
+            Exchange::Asked { .. } | Exchange::Notified(_) => sketch.envelope(
                 Area::around(at, LINE_HEIGHT * sketch.em, sketch.em),
                 Look::Plain,
                 "",
@@ -76,10 +79,10 @@ pub fn draw(sketch: &mut Sketch, room: Area, all: &Devices, motion: f32, view: &
         }
     }
 
-    remark.filter(|_| {
-        matches!(all.exchange, None | Some((_, Exchange::Recorded(_))))
-            && all.service.devices.iter().all(|it| it.progress == Progress::Saved)
-    })
+    // While a device is busy, the step's own sentence is shown instead.
+    let is_at_rest = matches!(all.exchange, None | Some((_, Exchange::Recorded(_))))
+        && all.service.devices.iter().all(|device| device.progress == Progress::Saved);
+    if is_at_rest { remark } else { None }
 }
 
 impl Picture<'_> {
@@ -103,7 +106,7 @@ impl Picture<'_> {
                 exchange == Exchange::Downloaded(*hash)
                     && std::ptr::eq(store, &self.all.service.devices[index].store)
             });
-            let word = store.get(*hash).filter(|_| !is_coming);
+            let word = if is_coming { None } else { store.get(*hash) };
             let (style, ink) = match word {
                 None if self.all.service.store.has(*hash) => {
                     (Look::Ghost(Token::Soft).style(), Token::Soft)
@@ -127,13 +130,13 @@ impl Picture<'_> {
     }
 
     fn device(&self, sketch: &mut Sketch, column: Area, index: usize) {
-        let it = &self.all.service.devices[index];
-        let copy = it.conflicted_copies.last();
+        let state = &self.all.service.devices[index];
+        let copy = state.conflicted_copies.last();
         let (name, body) = column.split_top(LINE_HEIGHT * sketch.em + sketch.space.tiny);
         let body = body.narrowed_to(body.h * ASPECTS[if copy.is_some() { LAPTOP } else { index }]);
         sketch.hit_area(body, device(index), &capitalised(NAMES[index]));
         sketch.label(
-            Text::name(NAMES[index]).then(Text::soft(&format!(" version {}", it.base))),
+            Text::name(NAMES[index]).then(Text::soft(&format!(" version {}", state.base))),
             Place::aligned_in(name, 0.5, 0.0),
         );
         let screen =
@@ -143,14 +146,14 @@ impl Picture<'_> {
             .inset(sketch.space.tiny)
             .columns(sketch.space.medium, [sheet, sheet.only_if(copy.is_some())]);
         let is_crowded = sketch.size == Size::Phone && (self.has_store || copy.is_some());
-        self.file(sketch, file, &it.file, &it.store, !is_crowded);
+        self.file(sketch, file, &state.file, &state.store, !is_crowded);
         if let Some(copy) = copy {
-            self.file(sketch, beside, copy, &it.store, false);
+            self.file(sketch, beside, copy, &state.store, false);
         }
 
         for slot in 0..CHUNKS {
-            let offer = change(index, slot);
-            sketch.handle(file.row(slot, CHUNKS), &offer.label, &offer.act);
+            let button = change(index, slot);
+            sketch.handle(file.row(slot, CHUNKS), &button.label, &button.act);
         }
     }
 
@@ -159,8 +162,8 @@ impl Picture<'_> {
         let bottom = area.bottom_middle();
         let Traffic { uploaded, downloaded } = self.all.traffic[index];
         let handle = area.narrowed_to(LINE_HEIGHT * sketch.em);
-        let offer = switch(self.all, index);
-        sketch.handle(handle, &offer.label, &offer.act);
+        let button = switch(self.all, index);
+        sketch.handle(handle, &button.label, &button.act);
         if !self.all.service.devices[index].is_online {
             sketch.line(top, bottom, Style::line(WIRE, THIN).dashed());
             sketch.failure_badge(area.middle(), BADGE_RADIUS * sketch.em);
@@ -192,7 +195,8 @@ impl Picture<'_> {
             area.inset(gap).rows(gap, [sketch.lines(1), Track::rest(), sketch.lines(1)]);
         sketch.label(Text::name("Metadata: lists of hashes"), Place::inside(head));
         sketch.label(Text::name("Chunk store"), Place::inside(foot));
-        self.versions(sketch, body).filter(|_| self.travelling.is_none())
+        let remark = self.versions(sketch, body);
+        if self.travelling.is_none() { remark } else { None }
     }
 
     fn server(&self, sketch: &mut Sketch, area: Area) -> Remark {
@@ -216,17 +220,16 @@ impl Picture<'_> {
         let space = sketch.space;
         let (names, body) = body.split_top(LINE_HEIGHT * sketch.em + space.small);
         let rows = self.all.latest_rows();
+        let (newest, _) = service.newest;
         let mut remark = if self.has_store { self.store(sketch, body) } else { None };
         for (column, row) in body.grid(rows.len(), 1, space.huge).cells().zip(rows) {
             let name = row.version.map_or("copy".into(), |number| format!("version {number}"));
             sketch.label(Text::new(&name).small(), Place::inside(column.in_row(names)));
-            if let Some(offer) =
-                row.version.filter(|number| *number < service.newest.0).map(restore)
-            {
+            if let Some(button) = row.version.filter(|number| *number < newest).map(restore) {
                 sketch.handle(
                     column.in_row(names.union(body.row(0, CHUNKS))),
-                    &offer.label,
-                    &offer.act,
+                    &button.label,
+                    &button.act,
                 );
             }
 
@@ -274,8 +277,9 @@ impl Picture<'_> {
             }
         }
 
+        let (_, newest_hashes) = service.newest;
         let is_one_new = service.store.chunks.len() == CHUNKS + 1
-            && service.newest.1.iter().all(|it| service.store.has(*it));
+            && newest_hashes.iter().all(|hash| service.store.has(*hash));
         is_one_new.then(|| {
             (
                 "Only this chunk is new. The versions share the rest.",

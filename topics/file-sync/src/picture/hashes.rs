@@ -1,4 +1,5 @@
-//! The hash of each window over the text, and the cut line, which the reader can drag.
+//! Plots the hash of each four-byte window above the text. The text is cut wherever a hash is below
+//! the threshold, a dashed line that the reader can drag.
 
 use super::text::Layout;
 use crate::model::cuts::{HASH_VALUES, WINDOW, window_hash};
@@ -33,6 +34,7 @@ pub fn draw(
     view: &View,
 ) -> Option<Point> {
     let plot = layout.plot;
+    // While the reader drags the line, the picture shows where it is held.
     let held = view.drag.map_or(cut_line, |drag| line_at(plot, drag.to.1));
     // The line lies between the highest hash that cuts and the lowest that does not.
     let low = plot.bottom_part(plot.bottom() - y_of(plot, held as f32 - 0.5));

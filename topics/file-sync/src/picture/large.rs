@@ -1,4 +1,5 @@
-//! A large file: what each method uploads of it, and the sizes of its chunks.
+//! The pictures of a large file. `draw_uploads` has a strip of the file for each method, in which
+//! what must be uploaded is orange. `draw_sizes` has a bar for the size of each chunk.
 
 use super::pieces::NEW;
 use crate::model::delta::Delta;
@@ -112,7 +113,7 @@ fn strip(sketch: &mut Sketch, area: Area, delta: &Delta, length: usize, progress
     for next in delta
         .uploads()
         .map(|piece| span(area, &piece.bytes, length))
-        .filter(|it| it.x < done.right())
+        .filter(|upload| upload.x < done.right())
     {
         match runs.last_mut() {
             Some(last) if next.x <= last.right() + HAIRLINE / 2.0 => *last = last.union(next),
@@ -120,7 +121,9 @@ fn strip(sketch: &mut Sketch, area: Area, delta: &Delta, length: usize, progress
         }
     }
 
-    runs.into_iter().for_each(|run| sketch.rect(run, 0.0, Style::filled(NEW)));
+    for run in runs {
+        sketch.rect(run, 0.0, Style::filled(NEW));
+    }
     if delta.pieces.len() as f32 * NARROWEST_CHUNK_PX <= area.w {
         for piece in delta.pieces.iter().skip(1).map(|piece| span(area, &piece.bytes, length)) {
             if piece.x < done.right() && piece.w > MEDIUM {

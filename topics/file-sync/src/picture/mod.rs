@@ -53,7 +53,10 @@ impl Drawing for Run {
             }
             State::Large(file) if file.is_waiting => large::draw_waiting(&mut sketch, room, file),
             State::Large(file) => {
-                let is_growing = matches!(&moment.before.state, State::Large(before) if before.shown < file.shown);
+                let is_growing = match &moment.before.state {
+                    State::Large(before) => before.shown < file.shown,
+                    _ => false,
+                };
                 large::draw_uploads(&mut sketch, room, file, if is_growing { motion } else { 1.0 });
             }
             State::Accounts(both) => accounts::draw(&mut sketch, room, both),

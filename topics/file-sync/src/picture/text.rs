@@ -1,5 +1,6 @@
-//! The new version above the old one, a bar for each byte. Ribbons join equal chunks, and the
-//! others cross the wire.
+//! Draws a short text on the laptop above its old version on the server. Each chunk is a card, with
+//! a bar for each byte. Ribbons join equal chunks, and an arrow marks each chunk that is uploaded.
+//! A frame (the "window") shows the bytes that the method is looking at.
 
 use super::pieces::{NEW, laptop, old_colour};
 use super::{Extra, hashes};
@@ -54,11 +55,10 @@ pub struct Layout {
 impl Layout {
     pub fn new(sketch: &Sketch, view: &View, method: Method, editor: &Editor) -> Layout {
         let is_phone = sketch.size == Size::Phone;
-        let [has_plot, has_server] =
-            [Extra::Matching, Extra::Cutting].map(|part| !view.parts.has(part));
-        let [note, room] = sketch
-            .stage()
-            .rows(sketch.space.medium, [sketch.note_row(1 + usize::from(is_phone)), Track::rest()]);
+        let has_plot = !view.parts.has(Extra::Matching);
+        let has_server = !view.parts.has(Extra::Cutting);
+        let note_row = sketch.note_row(if is_phone { 2 } else { 1 });
+        let [note, room] = sketch.stage().rows(sketch.space.medium, [note_row, Track::rest()]);
         let gutter = Track::fixed(GUTTER * sketch.em).only_if(!is_phone);
         let [gutter, room] = room
             .padded(sketch.space.tiny, 0.0)
@@ -129,8 +129,8 @@ pub fn draw(sketch: &mut Sketch, editor: &Editor, moment: &Moment<Run>, view: &V
             .delta
             .pieces
             .iter()
-            .rfind(|it| it.source != Source::Upload)
-            .map(|it| it.bytes.clone()),
+            .rfind(|piece| piece.source != Source::Upload)
+            .map(|last_match| last_match.bytes.clone()),
         (_, Method::Fixed) => None,
     };
 
@@ -154,13 +154,13 @@ pub fn draw(sketch: &mut Sketch, editor: &Editor, moment: &Moment<Run>, view: &V
         picture
             .uploads(sketch, if editor.phase == Phase::Uploading { moment.motion() } else { 1.0 });
     }
-    match cut.filter(|_| !has_server) {
-        Some(cut) => sketch.note(
+    match cut {
+        Some(cut) if !has_server => sketch.note(
             picture.layout.note,
             Text::note("A hash below the threshold makes a cut."),
             cut,
         ),
-        None => picture.note(sketch, &moment.after.note),
+        _ => picture.note(sketch, &moment.after.note),
     }
 }
 
@@ -232,7 +232,7 @@ impl Picture<'_> {
         for piece in delta.pieces.iter().filter(|piece| piece.bytes.end <= self.editor.decided) {
             let Source::Old(index) = piece.source else { continue };
             let [from, to] = [&piece.bytes, &delta.old_chunks[index]]
-                .map(|it| layout.span(layout.wire, it).padded(sketch.space.tiny, 0.0));
+                .map(|bytes| layout.span(layout.wire, bytes).padded(sketch.space.tiny, 0.0));
             let outline = Path::through([from.top_left(), from.left_middle()])
                 .sweep_upright_to(to.bottom_left())
                 .line_to(to.bottom_right())
@@ -261,7 +261,7 @@ impl Picture<'_> {
         let delta = &self.editor.delta;
         for (index, chunk) in delta.old_chunks.iter().enumerate() {
             let is_unused = self.editor.has_uploaded()
-                && delta.pieces.iter().all(|it| it.source != Source::Old(index));
+                && delta.pieces.iter().all(|piece| piece.source != Source::Old(index));
             let content = Content { bytes: &OLD.as_bytes()[chunk.clone()], is_typed: &[] };
             let look = Look::Tinted(if is_unused { Token::Soft } else { old_colour(index) });
             self.card(
@@ -300,8 +300,8 @@ impl Picture<'_> {
             }
         }
 
-        for (word, offer) in insertions(editor) {
-            sketch.handle(layout.span(layout.new, &word), &offer.label, &offer.act);
+        for (word, button) in insertions(editor) {
+            sketch.handle(layout.span(layout.new, &word), &button.label, &button.act);
         }
     }
 
@@ -341,10 +341,9 @@ impl Picture<'_> {
         let sum = Checksum::of(&bytes[start..end]).sum;
         let is_full =
             self.editor.delta.old_chunks.first().is_some_and(|chunk| chunk.len() == end - start);
-        if start == 0
-            || !is_full
-            || !self.editor.delta.uploads().any(|piece| piece.bytes.contains(&(start - 1)))
-        {
+        let has_slid = start > 0
+            && self.editor.delta.uploads().any(|piece| piece.bytes.contains(&(start - 1)));
+        if !is_full || !has_slid {
             return format!("sum {sum}");
         }
 
@@ -434,10 +433,8 @@ impl Picture<'_> {
 fn phrases(sketch: &mut Sketch, row: Area, bytes: &[u8]) {
     let words: Vec<_> = bytes.split_inclusive(|byte| *byte == b' ').collect();
     let mut rest = row;
-    for phrase in words
-        .chunks(if bytes.len() > LONGEST_PHRASE { 2 } else { LONGEST_PHRASE })
-        .map(|it| it.concat())
-    {
+    let words_in_phrase = if bytes.len() > LONGEST_PHRASE { 2 } else { LONGEST_PHRASE };
+    for phrase in words.chunks(words_in_phrase).map(|phrase| phrase.concat()) {
         let (area, after) = rest.split_left(row.w * phrase.len() as f32 / bytes.len() as f32);
         let text = Text::new(phrase.into_iter().map(letter).collect::<String>().trim()).optional();
         let text = if sketch.size == Size::Phone {

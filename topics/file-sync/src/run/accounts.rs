@@ -1,6 +1,6 @@
 //! Deduplication between two accounts, and what it gives away.
 
-use super::{State, Teller};
+use super::{Recorder, State};
 use crate::model::store::{ChunkHash, Store};
 use crate::readouts::Invariant;
 use crate::settings::Scope;
@@ -39,18 +39,18 @@ impl Accounts {
         self.stores.iter().map(|store| store.chunks.len()).sum()
     }
 
-    pub fn duplicate(mut self, teller: &mut Teller) {
-        self.ask_for_each("Another user saves the same file.", teller);
+    pub fn duplicate(mut self, recorder: &mut Recorder) {
+        self.ask_for_each("Another user saves the same file.", recorder);
         let note =
             format!("The server stores {} for the two files.", count(self.stored(), "chunk"));
-        teller.say(State::Accounts(self), STEP, "Both files are saved", &note);
+        recorder.say(State::Accounts(self), STEP, "Both files are saved", &note);
     }
 
-    pub fn guess(mut self, teller: &mut Teller) {
+    pub fn guess(mut self, recorder: &mut Recorder) {
         self.is_guessing = true;
-        self.ask_for_each("Another user offers the hash of each guess.", teller);
+        self.ask_for_each("Another user offers the hash of each guess.", recorder);
         let Some(found) = self.answers.iter().position(|was_there| *was_there) else {
-            return teller.say(
+            return recorder.say(
                 State::Accounts(self),
                 STEP,
                 "Nothing leaks",
@@ -58,11 +58,11 @@ impl Accounts {
             );
         };
         let note = format!("The other user now knows that somebody has stored {}.", GUESSES[found]);
-        teller.fail(State::Accounts(self), Invariant::Private, "The answer leaks", &note);
+        recorder.fail(State::Accounts(self), Invariant::Private, "The answer leaks", &note);
     }
 
-    fn ask_for_each(&mut self, note: &str, teller: &mut Teller) {
-        teller.say(State::Accounts(self.clone()), STEP, "A second account", note);
+    fn ask_for_each(&mut self, note: &str, recorder: &mut Recorder) {
+        recorder.say(State::Accounts(self.clone()), STEP, "A second account", note);
         for chunk in self.offered() {
             let Some(store) = self.stores.last_mut() else { return };
             self.answers.push(store.has(ChunkHash::of(chunk.as_bytes())));
@@ -70,7 +70,7 @@ impl Accounts {
             if !self.is_guessing {
                 store.put(chunk);
             }
-            teller.show(State::Accounts(self.clone()), QUESTION);
+            recorder.show(State::Accounts(self.clone()), QUESTION);
         }
     }
 }

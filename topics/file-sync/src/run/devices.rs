@@ -1,6 +1,8 @@
-//! A shopping list on a laptop and a phone. Each word is one fixed chunk of four bytes.
+//! The reader's actions on a shopping list that a laptop and a phone share. Each word is one fixed
+//! chunk of four bytes. After an action, each exchange with the server is recorded as one step of
+//! the animation, with its caption.
 
-use super::{State, Teller};
+use super::{Recorder, State};
 use crate::model::service::{CHUNKS, Exchange, Progress, Row, Rules, Service};
 use crate::readouts::Invariant;
 use crate::settings::{Conflict, First, Settings};
@@ -41,7 +43,7 @@ pub struct Devices {
 pub fn index_of(device: u32) -> Result<usize, String> {
     (device as usize)
         .checked_sub(1)
-        .filter(|it| *it < NAMES.len())
+        .filter(|index| *index < NAMES.len())
         .ok_or_else(|| no_such("device", device, NAMES.len()))
 }
 
@@ -55,16 +57,22 @@ impl Devices {
         Devices { service, traffic: Default::default(), exchange: None, overwritten: None }
     }
 
-    pub fn change(&mut self, index: usize, word: u32, teller: &mut Teller) -> Result<(), String> {
+    pub fn change(
+        &mut self,
+        index: usize,
+        word: u32,
+        recorder: &mut Recorder,
+    ) -> Result<(), String> {
         let slot = within(word, 1..=CHUNKS as u32, "the number of the word")? as usize - 1;
         self.check_room()?;
         let word = self.write_next(index, slot);
-        self.begin(&format!("You write “{word}” on the {}.", NAMES[index]), teller);
-        self.settle(index, teller);
+        self.begin(&format!("You write “{word}” on the {}.", NAMES[index]), recorder);
+        self.settle(index, recorder);
         Ok(())
     }
 
-    pub fn interrupt(&mut self, chunks: u32, teller: &mut Teller) -> Result<(), String> {
+    /// Changes every word on the laptop, and cuts its connection after `chunks` uploads.
+    pub fn interrupt(&mut self, chunks: u32, recorder: &mut Recorder) -> Result<(), String> {
         let chunks =
             within(chunks, 1..=CHUNKS as u32 - 1, "the number of chunks that arrive")? as usize;
         self.check_room()?;
@@ -72,41 +80,41 @@ impl Devices {
             self.write_next(LAPTOP, slot);
         }
 
-        self.begin("You change every word on the laptop.", teller);
-        while self.traffic[LAPTOP].uploaded < chunks && self.play_exchange(LAPTOP, teller) {}
+        self.begin("You change every word on the laptop.", recorder);
+        while self.traffic[LAPTOP].uploaded < chunks && self.play_exchange(LAPTOP, recorder) {}
         self.service.devices[LAPTOP].disconnect();
         self.exchange = None;
-        teller.say(
+        recorder.say(
             self.state(),
             STEP,
             "The connection breaks",
             "The laptop has lost its connection.",
         );
-        self.settle(PHONE, teller);
+        self.settle(PHONE, recorder);
         Ok(())
     }
 
-    pub fn restore(&mut self, version: u32, teller: &mut Teller) -> Result<(), String> {
+    pub fn restore(&mut self, version: u32, recorder: &mut Recorder) -> Result<(), String> {
         self.check_room()?;
         let row = self.service.metadata.iter().find(|row| row.version == Some(version));
         let row = row.ok_or_else(|| no_such("version", version, self.service.newest.0 as usize))?;
         let laptop = &mut self.service.devices[LAPTOP];
         laptop.file = row.hashes;
         laptop.progress = Progress::Edited;
-        self.begin(&format!("You restore version {version} on the laptop."), teller);
-        self.settle(LAPTOP, teller);
+        self.begin(&format!("You restore version {version} on the laptop."), recorder);
+        self.settle(LAPTOP, recorder);
         Ok(())
     }
 
-    pub fn disconnect(&mut self, index: usize, teller: &mut Teller) {
+    pub fn disconnect(&mut self, index: usize, recorder: &mut Recorder) {
         self.service.devices[index].disconnect();
-        self.begin(&format!("The {} is offline.", NAMES[index]), teller);
+        self.begin(&format!("The {} is offline.", NAMES[index]), recorder);
     }
 
-    pub fn connect(&mut self, index: usize, teller: &mut Teller) {
+    pub fn connect(&mut self, index: usize, recorder: &mut Recorder) {
         self.service.devices[index].is_online = true;
-        self.begin(&format!("The {} is online again.", NAMES[index]), teller);
-        self.settle(index, teller);
+        self.begin(&format!("The {} is online again.", NAMES[index]), recorder);
+        self.settle(index, recorder);
     }
 
     pub fn latest_rows(&self) -> &[Row] {
@@ -120,6 +128,7 @@ impl Devices {
         Ok(())
     }
 
+    /// Replaces a word by the next of its `WORDS`, and returns that.
     fn write_next(&mut self, index: usize, slot: usize) -> &'static str {
         let device = &mut self.service.devices[index];
         let words = WORDS[slot];
@@ -134,16 +143,17 @@ impl Devices {
         State::Devices(self.clone().into())
     }
 
-    fn begin(&mut self, note: &str, teller: &mut Teller) {
-        (self.traffic, self.exchange) = Default::default();
-        teller.say(self.state(), STEP, "On a device", note);
+    fn begin(&mut self, note: &str, recorder: &mut Recorder) {
+        self.traffic = Default::default();
+        self.exchange = None;
+        recorder.say(self.state(), STEP, "On a device", note);
     }
 
     /// Lets one device and then the other do all that they can.
-    fn settle(&mut self, first: usize, teller: &mut Teller) {
-        let overwritten = self.overwritten;
+    fn settle(&mut self, first: usize, recorder: &mut Recorder) {
+        let overwritten_before = self.overwritten;
         for index in [first, 1 - first] {
-            while self.play_exchange(index, teller) {}
+            while self.play_exchange(index, recorder) {}
         }
 
         self.exchange = None;
@@ -152,15 +162,17 @@ impl Devices {
             devices.iter().position(|device| device.is_online && device.holes().next().is_some())
         {
             let note = format!("The {} needs a chunk that has never arrived.", NAMES[index]);
-            teller.fail(self.state(), Invariant::Complete, "A version cannot be read", &note);
-        } else if let Some(version) = self.overwritten.filter(|_| self.overwritten != overwritten) {
+            recorder.fail(self.state(), Invariant::Complete, "A version cannot be read", &note);
+        } else if self.overwritten != overwritten_before
+            && let Some(version) = self.overwritten
+        {
             let note =
                 format!("Version {version} was overwritten by a device that had never seen it.");
-            teller.fail(self.state(), Invariant::Kept, "An edit is overwritten", &note);
+            recorder.fail(self.state(), Invariant::Kept, "An edit is overwritten", &note);
         } else if devices.iter().all(|device| device.is_online) {
             let copy =
                 if devices[first].conflicted_copies.is_empty() { "" } else { " and the copy" };
-            teller.say(
+            recorder.say(
                 self.state(),
                 STEP,
                 "In sync",
@@ -170,7 +182,7 @@ impl Devices {
     }
 
     /// Returns whether the device had something to do.
-    fn play_exchange(&mut self, index: usize, teller: &mut Teller) -> bool {
+    fn play_exchange(&mut self, index: usize, recorder: &mut Recorder) -> bool {
         let Some(exchange) = self.service.exchange(index) else { return false };
         self.exchange = Some((index, exchange));
         let name = NAMES[index];
@@ -210,11 +222,11 @@ impl Devices {
                     format!("The {name} has edited version {base}, but the newest is {newest}."),
                 )
             }
-            Exchange::Told(_) => {
+            Exchange::Notified(_) => {
                 ("A notification", format!("The server tells the {name} what is new."))
             }
         };
-        teller.say(self.state(), STEP, head, &note);
+        recorder.say(self.state(), STEP, head, &note);
         true
     }
 }

@@ -1,6 +1,6 @@
 //! All methods on one large file, which is made from the seed or is the reader's own.
 
-use super::{State, Teller};
+use super::{Recorder, State};
 use crate::import::Versions;
 use crate::model::cuts::{Cutter, FastCdc};
 use crate::model::delta::Delta;
@@ -101,7 +101,8 @@ fn noise(seed: u64, purpose: &str, length: usize) -> Vec<u8> {
 /// The old and the new version, and where the new one was edited.
 fn made_up(change: Change, seed: u64) -> ([Rc<[u8]>; 2], Vec<Range<usize>>) {
     let mut old = noise(seed, "file", FILE_BYTES);
-    let (mut new, mut edits) = (old.clone(), Vec::new());
+    let mut new = old.clone();
+    let mut edits = Vec::new();
     if change == Change::Scatter {
         let gap = FILE_BYTES / SCATTERED_BYTES;
         for at in (gap / 2..FILE_BYTES).step_by(gap) {
@@ -140,25 +141,22 @@ impl Large {
         let chunk = settings.large_chunk;
         let outcomes =
             if is_about_sizes { compare_sizes(chunk, &new) } else { compare(chunk, &old, &new) };
-        let conclusion = match outcomes.iter().min_by_key(|it| it.delta.total_bytes()) {
-            _ if is_about_sizes => {
-                format!("Each bar is a chunk. Both rules aim at {}.", count(chunk, "byte"))
-            }
-            _ if is_waiting => "One more step: the new version is still missing.".into(),
-            _ if old == new => "Your two versions are equal, so only hashes are sent.".into(),
-            _ if new.len() <= chunk => {
-                "The new version fits into one chunk. Try a larger file.".into()
-            }
-            _ if outcomes.iter().all(|it| it.delta.uploaded_bytes() == new.len()) => {
-                "No chunk can be reused, so every method sends the whole file.".into()
-            }
-            best => {
-                format!(
-                    "Chunks of {}. The least traffic: {}.",
-                    count(chunk, "byte"),
-                    best.map_or("", |it| it.name)
-                )
-            }
+        let reuses_nothing =
+            outcomes.iter().all(|outcome| outcome.delta.uploaded_bytes() == new.len());
+        let conclusion = if is_about_sizes {
+            format!("Each bar is a chunk. Both rules aim at {}.", count(chunk, "byte"))
+        } else if is_waiting {
+            "One more step: the new version is still missing.".into()
+        } else if old == new {
+            "Your two versions are equal, so only hashes are sent.".into()
+        } else if new.len() <= chunk {
+            "The new version fits into one chunk. Try a larger file.".into()
+        } else if reuses_nothing {
+            "No chunk can be reused, so every method sends the whole file.".into()
+        } else {
+            let best = outcomes.iter().min_by_key(|outcome| outcome.delta.total_bytes());
+            let name = best.map_or("", |outcome| outcome.name);
+            format!("Chunks of {}. The least traffic: {name}.", count(chunk, "byte"))
         };
 
         let title = match data.pair() {
@@ -178,9 +176,9 @@ impl Large {
         }
     }
 
-    pub fn play(mut self, teller: &mut Teller) {
+    pub fn play(mut self, recorder: &mut Recorder) {
         if self.is_waiting {
-            return teller.say(
+            return recorder.say(
                 State::Large(self.clone()),
                 STEP,
                 "Nothing to compare yet",
@@ -192,13 +190,18 @@ impl Large {
         self.shown = 1;
         let note = format!(
             "The same file, in chunks of {}.",
-            count(teller.run.settings.large_chunk, "byte")
+            count(recorder.run.settings.large_chunk, "byte")
         );
-        teller.say(State::Large(self.clone()), STEP, "The file is saved", &note);
+        recorder.say(State::Large(self.clone()), STEP, "The file is saved", &note);
         while self.shown < self.outcomes.len() {
             self.shown += 1;
-            teller.show(State::Large(self.clone()), STEP);
+            recorder.show(State::Large(self.clone()), STEP);
         }
-        teller.say(State::Large(self.clone()), STEP, "The methods are compared", &self.conclusion);
+        recorder.say(
+            State::Large(self.clone()),
+            STEP,
+            "The methods are compared",
+            &self.conclusion,
+        );
     }
 }

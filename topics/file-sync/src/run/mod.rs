@@ -1,5 +1,5 @@
-//! The state of a run. Each module below is one stage, and tells what the actions do to it, step by
-//! step.
+//! The state of a run. Each module below is one picture, and records what the actions do to it,
+//! step by step.
 
 pub mod accounts;
 pub mod devices;
@@ -78,29 +78,29 @@ impl Simulation for Run {
 }
 
 /// Turns the states of a stage into the steps of a story.
-pub struct Teller<'a> {
+pub struct Recorder<'a> {
     pub run: &'a mut Run,
     pub story: &'a mut Story<Run>,
 }
 
-impl Teller<'_> {
-    /// Tells a step, whose sentence is both its caption and the note in the picture.
+impl Recorder<'_> {
+    /// Records a step, whose sentence is both its caption and the note in the picture.
     fn say(&mut self, state: State, duration: Micros, head: &str, note: &str) {
-        self.tell(state, Step::new(Touch::Moved, ()).lasting(duration).saying(head, note));
+        self.record(state, Step::new(Touch::Moved, ()).lasting(duration).saying(head, note));
     }
 
-    /// Tells a step that breaks a check.
+    /// Records a step that breaks a check.
     fn fail(&mut self, state: State, claim: Invariant, head: &str, note: &str) {
         self.story.violate(claim, note.into());
-        self.tell(state, Step::new(Touch::Moved, ()).saying(head, note).in_tone(Tone::Bad));
+        self.record(state, Step::new(Touch::Moved, ()).saying(head, note).in_tone(Tone::Bad));
     }
 
-    /// Tells a step that keeps the note.
+    /// Records a step that keeps the note.
     fn show(&mut self, state: State, duration: Micros) {
-        self.tell(state, Step::new(Touch::Moved, ()).lasting(duration));
+        self.record(state, Step::new(Touch::Moved, ()).lasting(duration));
     }
 
-    fn tell(&mut self, state: State, step: Step<()>) {
+    fn record(&mut self, state: State, step: Step<()>) {
         self.run.state = state;
         if let Some((_, note)) = &step.caption {
             self.run.note.clone_from(note);

@@ -1,6 +1,6 @@
 //! A short text that the reader edits. The server keeps its first version.
 
-use super::{State, Teller};
+use super::{Recorder, State};
 use crate::model::cuts::{Cutter, WINDOW};
 use crate::model::delta::{Delta, Source};
 use crate::model::rolling;
@@ -102,8 +102,9 @@ impl Editor {
         matches!(self.phase, Phase::Uploading | Phase::Done)
     }
 
-    pub fn play(mut self, teller: &mut Teller) {
-        let Settings { method, text_chunk, .. } = teller.run.settings;
+    /// Animates the comparison of the two versions, window by window, and then the upload.
+    pub fn play(mut self, recorder: &mut Recorder) {
+        let Settings { method, text_chunk, .. } = recorder.run.settings;
         let note = match method {
             Method::Whole => "The laptop has a new version to save.",
             Method::Fixed => "The server looks for each chunk’s hash.",
@@ -112,23 +113,27 @@ impl Editor {
         };
         self.phase = Phase::Edited;
         self.decided = 0;
-        teller.say(State::Text(self.clone()), STEP, "The file is saved", note);
+        recorder.say(State::Text(self.clone()), STEP, "The file is saved", note);
         let delta = self.delta.clone();
         let length = self.new.len();
         let mut look = |window: Range<usize>, decided: usize, duration: Micros| {
             self.phase = Phase::Comparing(window);
             self.decided = decided;
-            teller.show(State::Text(self.clone()), duration);
+            recorder.show(State::Text(self.clone()), duration);
         };
         for piece in &delta.pieces {
             let Range { start, end } = piece.bytes;
             match (method, piece.source) {
-                (Method::Content, _) => (WINDOW.max(start + 1)..=end).for_each(|at| {
-                    look(at - WINDOW..at, if at == end { end } else { start }, SLIDE)
-                }),
+                (Method::Content, _) => {
+                    // The window slides byte by byte, and the chunk is decided at its cut.
+                    for at in WINDOW.max(start + 1)..=end {
+                        look(at - WINDOW..at, if at == end { end } else { start }, SLIDE);
+                    }
+                }
                 (Method::Rsync, Source::Upload) => {
-                    (start..end)
-                        .for_each(|at| look(at..length.min(at + text_chunk), start, COMPARISON));
+                    for at in start..end {
+                        look(at..length.min(at + text_chunk), start, COMPARISON);
+                    }
                 }
                 _ => look(start..end, end, COMPARISON),
             }
@@ -136,13 +141,14 @@ impl Editor {
 
         self.phase = Phase::Uploading;
         self.decided = length;
-        self.conclude(teller, STEP);
+        self.conclude(recorder, STEP);
     }
 
-    pub fn conclude(self, teller: &mut Teller, duration: Micros) {
+    /// Records the last step, which says what is uploaded.
+    pub fn conclude(self, recorder: &mut Recorder, duration: Micros) {
         let sent = self.delta.uploaded_bytes();
         let pieces = &self.delta.pieces;
-        let note = match teller.run.settings.method {
+        let note = match recorder.run.settings.method {
             _ if sent == 0 => format!("{}, and nothing to upload.", count(pieces.len(), "chunk")),
             Method::Whole => format!("Uploaded: the whole file, {}.", count(sent, "byte")),
             Method::Rsync => format!("Uploaded: {sent} of {}.", count(self.new.len(), "byte")),
@@ -153,6 +159,6 @@ impl Editor {
                 count(self.new.len(), "byte")
             ),
         };
-        teller.say(State::Text(self), duration, "The versions are compared", &note);
+        recorder.say(State::Text(self), duration, "The versions are compared", &note);
     }
 }
