@@ -55,28 +55,42 @@ impl Readouts for Town {
             return vec![Readout::count("crossings", cost.compared as usize, "edges crossed")];
         }
 
-        let mut all = Vec::new();
+        let mut readouts = Vec::new();
         if town.is_driving() {
-            all.push(Readout::count("rewrites", cost.written as usize, "index entries rewritten"));
-            all.push(Readout::count("reports", cost.moved as usize, "positions reported"));
+            readouts.push(Readout::count(
+                "rewrites",
+                cost.written as usize,
+                "index entries rewritten",
+            ));
+            readouts.push(Readout::count("reports", cost.moved as usize, "positions reported"));
         } else {
-            all.push(Readout::count("read", cost.compared as usize, "places read"));
-            all.push(whole("found", answer.map(|search| search.found.len()), "places found"));
-            all.push(whole("missed", answer.map(|search| search.missed.len()), "places missed"));
+            readouts.push(Readout::count("read", cost.compared as usize, "places read"));
+            readouts.push(whole("found", answer.map(|search| search.found.len()), "places found"));
+            readouts.push(whole(
+                "missed",
+                answer.map(|search| search.missed.len()),
+                "places missed",
+            ));
             if !index.nodes.is_empty() {
                 let label = if index.method.is_tree() { "nodes read" } else { "cells read" };
-                all.push(Readout::count("cells", cost.visited as usize, label));
+                readouts.push(Readout::count("cells", cost.visited as usize, label));
             }
             let nearest = answer.and_then(|search| Some(search.metres_to(index, search.nearest?)));
-            all.push(Readout::number("nearest", nearest, 0, "m", "to the nearest place found"));
+            readouts.push(Readout::number(
+                "nearest",
+                nearest,
+                0,
+                "m",
+                "to the nearest place found",
+            ));
         }
 
         if index.method.has_cells() {
-            all.push(Readout::count("scans", town.opened().len(), "range scans"));
+            readouts.push(Readout::count("scans", town.opened().len(), "range scans"));
             let apart =
                 answer.and_then(|search| search.cells_apart(index)).map(|cells| cells as usize);
-            all.push(whole("apart", apart, "cells to the nearest, in the index"));
-            all.push(Readout::number(
+            readouts.push(whole("apart", apart, "cells to the nearest, in the index"));
+            readouts.push(Readout::number(
                 "mean-scans",
                 Some(mean_scans(town)),
                 1,
@@ -91,23 +105,23 @@ impl Readouts for Town {
             } else {
                 "places in the fullest cell"
             };
-            all.push(Readout::count("fullest", fullest, label));
+            readouts.push(Readout::count("fullest", fullest, label));
         }
 
         if town.settings.sharding != Sharding::None {
-            all.push(Readout::count(
+            readouts.push(Readout::count(
                 "asked",
                 (0..SHARDS).filter(|shard| town.asks(*shard)).count(),
                 "shards asked",
             ));
-            all.push(whole(
+            readouts.push(whole(
                 "largest",
                 town.shard_sizes().into_iter().max(),
                 "places on the fullest shard",
             ));
         }
-        all.push(Readout::count("places", index.places.len(), "places"));
-        all
+        readouts.push(Readout::count("places", index.places.len(), "places"));
+        readouts
     }
 
     fn checks(&self) -> &'static [Claim] {
@@ -129,7 +143,8 @@ fn mean_scans(town: &Town) -> f64 {
     for cell in &town.index.nodes {
         let reads = town.index.reads(Circle { centre: cell.area.middle(), metres: 0 }, Cover::Nine);
         if reads.iter().map(|read| read.nodes.len()).sum::<usize>() == 9 {
-            (scans, searches) = (scans + reads.len(), searches + 1);
+            scans += reads.len();
+            searches += 1;
         }
     }
     scans as f64 / f64::from(searches)

@@ -19,10 +19,12 @@ impl Search {
         let reads = index.reads(circle, cover);
         let found = index.matches(&reads, circle);
         let mut is_found = vec![false; index.places.len()];
-        found.iter().for_each(|id| is_found[*id as usize] = true);
-        let scanned = (0..).zip(&index.places).zip(is_found);
-        let missed = scanned.filter(|((_, at), is_found)| !is_found && circle.contains(**at));
-        let missed: Vec<u32> = missed.map(|((id, _), _)| id).collect();
+        for id in &found {
+            is_found[*id as usize] = true;
+        }
+        let missed: Vec<u32> = (0..index.places.len() as u32)
+            .filter(|id| !is_found[*id as usize] && circle.contains(index.position(*id)))
+            .collect();
         let millimetres =
             |id: &u32| (circle.centre.metres_to(index.position(*id)) * 1_000.0) as u64;
         let nearest = found.iter().copied().min_by_key(millimetres);
@@ -37,10 +39,8 @@ impl Search {
 
     /// How far the nearest place's cell is from the searcher's, in the order of the index.
     pub fn cells_apart(&self, index: &Index) -> Option<u32> {
-        Some(
-            index
-                .rank(self.circle.centre)?
-                .abs_diff(index.rank(index.position(self.truly_nearest?))?),
-        )
+        let own = index.rank(self.circle.centre)?;
+        let nearest = index.rank(index.position(self.truly_nearest?))?;
+        Some(own.abs_diff(nearest))
     }
 }

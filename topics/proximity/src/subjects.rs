@@ -31,7 +31,9 @@ impl Subjects for Town {
     }
 
     fn subject_info(&self, subject: Subject) -> Option<SubjectInfo> {
-        self.followable().contains(&subject).then_some(())?;
+        if !self.followable().contains(&subject) {
+            return None;
+        }
         let (name, state) = match SubjectKind::of(subject) {
             Some(SubjectKind::You) if self.settings.show == Show::Zone => {
                 ("You".into(), "at the start of the ray".into())

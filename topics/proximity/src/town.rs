@@ -1,4 +1,6 @@
-//! The places with their index, and the stories of searches, drives and rays.
+//! The state of a run: the places with their index, and the reader's position. Its three animations
+//! are a search, a drive in which all places move and the index is rewritten, and a ray that tests
+//! whether the reader is in a zone. Each records its steps in a `Story`, which the page plays.
 
 use crate::import::OwnPlaces;
 use crate::model::{Circle, Grid, Index, Method, Position, zone};
@@ -20,7 +22,7 @@ const FIRST_SPOT: (u32, u32) = (485, 375);
 const FIRST_RADIUS: f64 = 0.1475;
 const STRIDE: f64 = 0.02;
 const MOST_REPORTS: u32 = 10;
-/// The time for all reads of a search, which are told in at most `MOST_BATCHES` batches.
+/// The time for all reads of a search, which are shown in at most `MOST_BATCHES` batches.
 const READING: Micros = 2_400 * MS;
 const MOST_BATCHES: usize = 12;
 const BRIEF: Micros = 400 * MS;
@@ -61,9 +63,10 @@ pub struct Town {
 
 /// “90 m”, “2.5 km”.
 pub fn length(metres: f64) -> String {
-    match metres < 2_000.0 {
-        true => format!("{}\u{a0}m", number((metres + 0.5) as usize)),
-        false => format!("{}\u{a0}km", quantity(metres / 1_000.0)),
+    if metres < 2_000.0 {
+        format!("{}\u{a0}m", number((metres + 0.5) as usize))
+    } else {
+        format!("{}\u{a0}km", quantity(metres / 1_000.0))
     }
 }
 
@@ -74,7 +77,7 @@ impl Simulation for Town {
     type Data = OwnPlaces;
 
     fn new(settings: &Settings, seed: u64, own: &OwnPlaces) -> Town {
-        let own = own.positions().filter(|_| settings.show == Show::Search);
+        let own = if settings.show == Show::Search { own.positions() } else { None };
         let is_own = own.is_some();
         let grid = own.as_deref().map_or_else(terrain::grid, Grid::around);
         let places =
@@ -146,7 +149,7 @@ impl Town {
 
     /// The search, once it has ended.
     pub fn answer(&self) -> Option<&Search> {
-        self.search.as_deref().filter(|_| self.stage == Stage::Answered)
+        if self.stage == Stage::Answered { self.search.as_deref() } else { None }
     }
 
     /// The reads that have begun.
@@ -164,6 +167,7 @@ impl Town {
         let middle = self.index.grid.area.middle();
         match self.settings.sharding {
             Sharding::None => 0,
+            // The quarters are numbered south-west, north-west, south-east, north-east.
             Sharding::Region => 2 * usize::from(at.x >= middle.x) + usize::from(at.y >= middle.y),
             Sharding::Id => id as usize % SHARDS,
         }
@@ -171,7 +175,9 @@ impl Town {
 
     pub fn shard_sizes(&self) -> [usize; SHARDS] {
         let mut sizes = [0; SHARDS];
-        self.index.order.iter().for_each(|id| sizes[self.shard_of(*id)] += 1);
+        for id in &self.index.order {
+            sizes[self.shard_of(*id)] += 1;
+        }
         sizes
     }
 
@@ -226,8 +232,8 @@ impl Town {
         self.rewritten = Rc::default();
     }
 
-    /// Cells and nodes are told as `Visited`, and places as `Compared`.
-    pub fn tell_search(&mut self, story: &mut Story<Town>) {
+    /// Cells and nodes are recorded as `Visited`, and places as `Compared`.
+    pub fn animate_search(&mut self, story: &mut Story<Town>) {
         self.answer_now();
         let Some(search) = self.search.clone() else { return };
         let step = |touch, times: usize, duration| {
@@ -315,8 +321,8 @@ impl Town {
         }
     }
 
-    /// Reports are told as `Moved`, and rewritten index entries as `Written`.
-    pub fn tell_drive(&mut self, reports: u32, story: &mut Story<Town>) {
+    /// Reports are recorded as `Moved`, and rewritten index entries as `Written`.
+    pub fn animate_drive(&mut self, reports: u32, story: &mut Story<Town>) {
         self.search = None;
         let grid = self.index.grid;
         let drivers = self.index.places.len();
@@ -327,6 +333,7 @@ impl Town {
                 sim::random::stream(self.seed.wrapping_add(self.rounds / 8), "headings");
             self.rounds += 1;
             let drive = |from: &Position| {
+                // A driver turns round at the sea or the edge of the map.
                 let heading = headings.unit();
                 let ends = [heading, heading + 0.5]
                     .into_iter()
@@ -362,8 +369,8 @@ impl Town {
         }
     }
 
-    /// Crossed edges are told as `Compared`.
-    pub fn tell_ray(&mut self, story: &mut Story<Town>) {
+    /// Crossed edges are recorded as `Compared`.
+    pub fn animate_ray(&mut self, story: &mut Story<Town>) {
         let crossings = self.crossings().len() as u32;
         self.stage = Stage::Casting(0);
         let begin = Step::new(Touch::Visited, ()).times(0).lasting(BRIEF);

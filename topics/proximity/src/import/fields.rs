@@ -1,4 +1,6 @@
-//! Settles where each record has its place: in two fields, or in one.
+//! Works out from a sample of pasted records where their coordinates are: in two fields
+//! (`lat`, `lon`), in one (`POINT (13.4 52.5)`), or as whole lines. Where that or the order of the
+//! two numbers is in doubt, the `Picker` asks the reader.
 
 use super::point::{self, Order, Point};
 use explainer::Fit;
@@ -26,14 +28,15 @@ fn is_pair(text: &str) -> bool {
     text.matches(['.', ',']).count() > 1 && point::read(text).is_ok()
 }
 
+/// The fields with angles whose names have one of these words.
 fn named<'s>(sample: &'s Sample, words: &str) -> Vec<&'s Field> {
     let has_angles = |field: &Field| {
-        !field.is_mostly(is_pair) && field.filled().any(|it| point::degrees(it).is_some())
+        !field.is_mostly(is_pair) && field.filled().any(|text| point::degrees(text).is_some())
     };
     let mut fields: Vec<_> = sample
         .fields
         .iter()
-        .filter(|it| names::has_word(&it.name, words) && has_angles(it))
+        .filter(|field| names::has_word(&field.name, words) && has_angles(field))
         .collect();
     if fields.iter().any(|field| !names::has_word(&field.name, BOX)) {
         fields.retain(|field| !names::has_word(&field.name, BOX));
@@ -41,6 +44,7 @@ fn named<'s>(sample: &'s Sample, words: &str) -> Vec<&'s Field> {
     fields
 }
 
+/// Whether two different fields have these names.
 fn has_axes(sample: &Sample, [latitude, longitude]: [&str; 2]) -> bool {
     let longitudes = named(sample, longitude);
     named(sample, latitude)
@@ -48,7 +52,7 @@ fn has_axes(sample: &Sample, [latitude, longitude]: [&str; 2]) -> bool {
         .any(|one| longitudes.iter().any(|other| one.place != other.place))
 }
 
-/// Of a JSON array, a sample has only the first number.
+/// Whether a field is a JSON array of two angles. A sample has only the first of its numbers.
 fn is_array(field: &Field) -> bool {
     let is_named = names::has_word(field.name.rsplit('.').next().unwrap_or_default(), POINT);
     let is_angle = |text: &str| {
@@ -58,12 +62,13 @@ fn is_array(field: &Field) -> bool {
     matches!(field.place, Place::Member(_)) && is_named && field.is_mostly(is_angle)
 }
 
+/// The fields that hold whole points. Those with other shapes come last.
 fn point_fields<'s>(sample: &'s Sample) -> Vec<&'s Field> {
     let is_whole = |field: &&Field| {
         !field.name.is_empty() || matches!(field.place, Place::Column(_) | Place::Member(_))
     };
     let has_points = |field: &&Field| {
-        is_array(field) || field.is_mostly(|it| is_pair(it) || point::is_geometry(it))
+        is_array(field) || field.is_mostly(|text| is_pair(text) || point::is_geometry(text))
     };
     let mut fields: Vec<_> = sample.fields.iter().filter(is_whole).filter(has_points).collect();
     fields.sort_by_key(|field| {
@@ -72,10 +77,11 @@ fn point_fields<'s>(sample: &'s Sample) -> Vec<&'s Field> {
     fields
 }
 
+/// Whether most lines are points by themselves.
 fn are_points(lines: &[&str]) -> bool {
     let is_point = |line: &str| {
         (is_pair(line) && line.starts_with('('))
-            || point::read(line).is_ok_and(|it| it.order.is_some())
+            || point::read(line).is_ok_and(|point| point.order.is_some())
     };
     let is_whole = |line: &&&str| !line.starts_with('{') && is_point(line);
     2 * lines.iter().filter(is_whole).count() > lines.len()
@@ -123,8 +129,12 @@ fn settle_order(
     let is_longitude = |at: usize| {
         2 * points.iter().filter(|point| point.numbers[at].abs() > 90.0).count() > points.len()
     };
-    let possible =
-        (is_longitude(0) != is_longitude(1)).then(|| ORDERS[usize::from(is_longitude(0))]);
+    // A number above 90 cannot be a latitude.
+    let possible = match (is_longitude(0), is_longitude(1)) {
+        (true, false) => Some(Order::LongitudeFirst),
+        (false, true) => Some(Order::LatitudeFirst),
+        _ => None,
+    };
     let stated = points.iter().find_map(|point| point.order).or(stated);
     let order = possible.or(stated).unwrap_or(usual);
     let is_doubtful = stated.or(possible) != Some(order);
@@ -142,9 +152,11 @@ fn settle_point(sample: &Sample, field: &Field, picker: &mut Picker) -> Source {
         let shape = sample.field(&Place::Member(format!("{outer}type")));
         shape.is_some_and(|shape| shape.filled().any(|name| name.eq_ignore_ascii_case("point")))
     });
-    let stated = (is_geojson || field.is_mostly(point::is_geometry))
-        .then_some(Order::LongitudeFirst)
-        .or(order_in_name(&field.name));
+    let stated = if is_geojson || field.is_mostly(point::is_geometry) {
+        Some(Order::LongitudeFirst)
+    } else {
+        order_in_name(&field.name)
+    };
     // MongoDB and Elasticsearch put the longitude first in an array.
     let usual = if is_array(field) { Order::LongitudeFirst } else { Order::LatitudeFirst };
     Source::Point(field.place.clone(), settle_order(&points, stated, usual, picker))
@@ -157,9 +169,10 @@ fn settle_axes(sample: &Sample, picker: &mut Picker) -> Result<Source, &'static 
         let has_several = |record: usize| {
             named.iter().filter(|field| !field.values[record].is_empty()).count() > 1
         };
-        let question = match is_plane {
-            true => format!("Is {words} the {role}, in degrees?"),
-            false => format!("Several fields may be the {role}. Is it this one?"),
+        let question = if is_plane {
+            format!("Is {words} the {role}, in degrees?")
+        } else {
+            format!("Several fields may be the {role}. Is it this one?")
         };
         let guess = Guess::asking_if(
             is_plane || (0..sample.len()).any(has_several),
@@ -177,7 +190,7 @@ fn settle_axes(sample: &Sample, picker: &mut Picker) -> Result<Source, &'static 
     }
     // Overpass gives a node its own position, and a way that of its centre.
     let overpass = [["lat", "lon"], ["center.lat", "center.lon"]]
-        .map(|it| it.map(|name| Place::Member(name.into())));
+        .map(|pair| pair.map(|name| Place::Member(name.into())));
     let others = if overpass.contains(&chosen) { overpass.to_vec() } else { Vec::new() };
     Ok(Source::Axes([vec![chosen], others].concat()))
 }

@@ -14,7 +14,7 @@ pub struct GeoJson {
 }
 
 /// Whether the text is GeoJSON itself, and not records that have a point in a field.
-pub fn is(sample: &Sample, lines: &[&str]) -> bool {
+pub fn is_geojson(sample: &Sample, lines: &[&str]) -> bool {
     let has = |word: &str| lines.iter().any(|line| line.contains(word));
     let is_geometry = sample.named("coordinates").is_some() && has("Point\"");
     let is_whole =
@@ -32,13 +32,15 @@ fn list(value: &Value) -> &[Value] {
 impl GeoJson {
     fn read_all(&mut self, text: &str) -> Result<(), String> {
         for document in serde_json::Deserializer::from_str(text.trim_end()).into_iter::<Value>() {
-            let broken = |error: serde_json::Error| match error.is_eof() {
-                true => "The JSON ends too early: paste the whole file.".to_string(),
-                false => format!(
+            let broken = |error: serde_json::Error| {
+                if error.is_eof() {
+                    return "The JSON ends too early: paste the whole file.".to_string();
+                }
+                format!(
                     "The JSON is broken in line {}, near column {}.",
                     error.line(),
                     error.column()
-                ),
+                )
             };
             self.read(&document.map_err(broken)?)?;
         }
@@ -60,29 +62,30 @@ impl GeoJson {
         }
 
         match value["type"].as_str() {
-            Some("FeatureCollection") => {
-                list(&value["features"]).iter().try_for_each(|it| self.read(it))
-            }
-            Some("GeometryCollection") => {
-                list(&value["geometries"]).iter().try_for_each(|it| self.read(it))
-            }
+            Some("FeatureCollection") => self.read_each(&value["features"]),
+            Some("GeometryCollection") => self.read_each(&value["geometries"]),
             Some("Feature") => self.read(&value["geometry"]),
             Some("Point") => self.point(&value["coordinates"]),
             Some("MultiPoint") => {
-                list(&value["coordinates"]).iter().try_for_each(|it| self.point(it))
+                list(&value["coordinates"]).iter().try_for_each(|pair| self.point(pair))
             }
-            _ if value.is_array() => list(value).iter().try_for_each(|it| self.read(it)),
+            None if value.is_array() => self.read_each(value),
+            // An object without a type may wrap GeoJSON, as the reply of an API does.
             None if value.is_object() => {
                 let members = value.as_object().into_iter().flat_map(|object| object.values());
                 members
-                    .filter(|it| it.is_object() || it[0].is_object())
-                    .try_for_each(|it| self.read(it))
+                    .filter(|member| member.is_object() || member[0].is_object())
+                    .try_for_each(|member| self.read(member))
             }
             _ => {
                 self.other_shapes += 1;
                 Ok(())
             }
         }
+    }
+
+    fn read_each(&mut self, array: &Value) -> Result<(), String> {
+        list(array).iter().try_for_each(|element| self.read(element))
     }
 
     fn point(&mut self, pair: &Value) -> Result<(), String> {
@@ -107,7 +110,7 @@ impl GeoJson {
     }
 }
 
-/// Marks the coordinates of each Point and MultiPoint, in whose object no further object stands.
+/// Highlights each Point and MultiPoint in the paste. They contain no further braces.
 fn mark_points(text: &Text) {
     for object in text.as_str().split(['{', '}']).filter(|object| object.contains("Point\"")) {
         text.mark(object, "point");

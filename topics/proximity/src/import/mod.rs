@@ -1,4 +1,4 @@
-//! The reader's own places.
+//! Reads the reader's own places, from GeoJSON or from a table, and carries them in links.
 
 mod fields;
 mod geojson;
@@ -63,12 +63,10 @@ fn imported(
 
     let (latitude, longitude) =
         *places.first().ok_or("No places were found: no record has a usable point.")?;
-    let degrees = |value: i32, sides: [char; 2]| {
-        format!(
-            "{}° {}",
-            sim::decimal::trimmed(f64::from(value.abs()) / MILLION, 6),
-            sides[usize::from(value < 0)]
-        )
+    let degrees = |value: i32, [positive, negative]: [char; 2]| {
+        let angle = sim::decimal::trimmed(f64::from(value.abs()) / MILLION, 6);
+        let side = if value < 0 { negative } else { positive };
+        format!("{angle}° {side}")
     };
 
     let north = degrees(latitude, ['N', 'S']);
@@ -81,13 +79,13 @@ fn imported(
 
 fn fit(lines: &[&str]) -> Fit {
     let sample = table::sample(lines);
-    if geojson::is(&sample, lines) { Fit::Likely } else { fields::fit(&sample, lines) }
+    if geojson::is_geojson(&sample, lines) { Fit::Likely } else { fields::fit(&sample, lines) }
 }
 
 fn read(text: &Text) -> Result<Reading, String> {
     let lines = &records::first_lines(text)?;
     let sample = table::sample(lines);
-    if geojson::is(&sample, lines) {
+    if geojson::is_geojson(&sample, lines) {
         Ok(Reading::Rows(Box::<geojson::GeoJson>::default()))
     } else {
         table::open(&sample, lines, text)
@@ -138,19 +136,19 @@ impl OwnData for OwnPlaces {
             let (latitude, longitude) = text.split_once('_')?;
             coordinates(degrees(latitude)?, degrees(longitude)?).ok()
         };
-        (key == LINK_KEY).then(|| {
-            let places: Option<Vec<Coordinates>> =
-                value.split('.').take(MOST_IN_LINK + 1).map(pair).collect();
-            let expected = || {
-                format!(
-                    "write up to {MOST_IN_LINK} pairs of latitude_longitude, in millionths of a \
-                     degree"
-                )
-            };
-            self.0 =
-                places.filter(|places| places.len() <= MOST_IN_LINK).ok_or_else(expected)?.into();
-            Ok(())
-        })
+        if key != LINK_KEY {
+            return None;
+        }
+
+        let places: Option<Vec<Coordinates>> =
+            value.split('.').take(MOST_IN_LINK + 1).map(pair).collect();
+        let Some(places) = places.filter(|places| places.len() <= MOST_IN_LINK) else {
+            return Some(Err(format!(
+                "write up to {MOST_IN_LINK} pairs of latitude_longitude, in millionths of a degree"
+            )));
+        };
+        self.0 = places.into();
+        Some(Ok(()))
     }
 
     fn replaces(&self, setting: &SettingSpec) -> bool {

@@ -55,7 +55,7 @@ pub fn is_geometry(text: &str) -> bool {
         Ok(point) => point.order.is_some(),
         Err(why) => {
             why == OTHER_SYSTEM
-                || ["POLYGON", "LINESTRING", "MULTIPOINT"].iter().any(|it| text.contains(it))
+                || ["POLYGON", "LINESTRING", "MULTIPOINT"].iter().any(|shape| text.contains(shape))
         }
     }
 }
@@ -69,6 +69,7 @@ fn first_two(text: &str) -> Option<[f64; 2]> {
     Some([numbers.next()??, numbers.next()??])
 }
 
+/// Reads `POINT (13.4 52.5)`, perhaps after `SRID=4326;`.
 fn well_known_text(text: &str) -> Option<Located> {
     let (system, shape) =
         text.strip_prefix("SRID=").and_then(|rest| rest.split_once(';')).unwrap_or(("0", text));
@@ -78,9 +79,13 @@ fn well_known_text(text: &str) -> Option<Located> {
         .strip_prefix('(')?
         .strip_suffix(')')?;
     let has_decimal_commas = inner.matches(',').count() > 1;
-    Some((system.parse().ok()?, first_two(inner).filter(|_| !has_decimal_commas)?))
+    if has_decimal_commas {
+        return None;
+    }
+    Some((system.parse().ok()?, first_two(inner)?))
 }
 
+/// Reads hexadecimal WKB: a byte for the byte order, the type, perhaps the system, and two doubles.
 fn binary(text: &str) -> Option<Located> {
     const POINT: u64 = 1;
     const TYPE_MASK: u64 = 0xffff;
@@ -98,8 +103,10 @@ fn binary(text: &str) -> Option<Located> {
 }
 
 fn geojson(text: &str) -> Option<Located> {
-    let (_, array) = text.strip_prefix('{')?.split_once("COORDINATES")?.1.split_once('[')?;
-    Some((0, first_two(array.split_once(']')?.0)?))
+    let (_, value) = text.strip_prefix('{')?.split_once("COORDINATES")?;
+    let (_, array) = value.split_once('[')?;
+    let (numbers, _) = array.split_once(']')?;
+    Some((0, first_two(numbers)?))
 }
 
 /// Two angles, which may stand in brackets after an address.

@@ -21,7 +21,9 @@ fn in_antarctica(places: &[Coordinates]) -> Option<Finding> {
 }
 
 fn extent(places: &[Coordinates]) -> Option<Finding> {
-    let degrees = f64::from(places.iter().max()?.0 - places.iter().min()?.0) / MILLION;
+    let (north, _) = places.iter().max()?;
+    let (south, _) = places.iter().min()?;
+    let degrees = f64::from(north - south) / MILLION;
     let head =
         format!("The places span {} km from north to south.", quantity(degrees * KM_PER_DEGREE));
     (degrees > 0.0).then(|| Finding::note(head).on_field("latitude"))

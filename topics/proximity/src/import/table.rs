@@ -25,9 +25,13 @@ struct Table {
 pub fn sample<'a>(lines: &'a [&'a str]) -> Sample<'a> {
     let sample = Sample::of(lines);
     let may_have_header = !sample.layout.format.is_json() && !fields::has_places(&sample);
-    let has_names = |it: &Sample| !it.fields.iter().any(|field| point::read(&field.name).is_ok());
-    let with_header = may_have_header.then(|| Sample::with_header(lines)).flatten();
-    with_header.filter(|it| has_names(it) && fields::has_places(it)).unwrap_or(sample)
+    if may_have_header && let Some(with_header) = Sample::with_header(lines) {
+        let has_names = with_header.fields.iter().all(|field| point::read(&field.name).is_err());
+        if has_names && fields::has_places(&with_header) {
+            return with_header;
+        }
+    }
+    sample
 }
 
 fn reports_abort(line: &str) -> bool {
@@ -76,10 +80,10 @@ fn degrees(text: &str) -> Result<f64, &'static str> {
 }
 
 fn in_order([first, second]: [f64; 2], order: Order) -> Result<Coordinates, String> {
+    if first.abs().min(second.abs()) > 360.0 {
+        return Err("degrees; export the places as WGS 84 (EPSG:4326)".into());
+    }
     match order {
-        _ if first.abs().min(second.abs()) > 360.0 => {
-            Err("degrees; export the places as WGS 84 (EPSG:4326)".into())
-        }
         Order::LatitudeFirst => coordinates(first, second),
         Order::LongitudeFirst => coordinates(second, first),
     }
@@ -104,7 +108,9 @@ impl Rows for Table {
     fn line(&mut self, line: Line) -> Result<(), String> {
         let text = line.text.trim();
         let Table { records, source, places, seen, abort } = self;
-        *abort = abort.or(reports_abort(text).then(|| line.mark(text, "remark")));
+        if reports_abort(text) {
+            abort.get_or_insert(line.mark(text, "remark"));
+        }
         let is_title = *seen == 0 && !text.contains(|c: char| c.is_ascii_digit());
         let mut add = |place: Result<Coordinates, String>| {
             *seen += 1;
@@ -124,7 +130,7 @@ impl Rows for Table {
                 line.mark(text, "point");
                 add(point::read(text)
                     .map_err(String::from)
-                    .and_then(|it| in_order(it.numbers, *order)))
+                    .and_then(|point| in_order(point.numbers, *order)))
             }
         }
     }

@@ -51,7 +51,7 @@ impl Cell {
 
     /// The cell's number, counted row by row.
     pub fn row_key(self) -> u64 {
-        (self.row << self.bits.div_ceil(2) | self.column) as u64
+        ((self.row << self.bits.div_ceil(2)) | self.column) as u64
     }
 
     /// The cell's number in Z-order: the bits of its column and its row in turn.
@@ -59,7 +59,8 @@ impl Cell {
         let Rect { west, south, .. } = self.area();
         (0..self.bits).fold(0, |key, bit| {
             let coordinate = if bit % 2 == 0 { west } else { south };
-            key << 1 | (coordinate >> (BITS - 1 - bit / 2) & 1) as u64
+            let next = (coordinate >> (BITS - 1 - bit / 2)) & 1;
+            (key << 1) | next as u64
         })
     }
 
@@ -69,7 +70,7 @@ impl Cell {
         let mut row = self.row;
         let mut key = 0;
         for level in (0..self.bits.div_ceil(2)).rev() {
-            let quadrant = (column >> level & 1, row >> level & 1);
+            let quadrant = ((column >> level) & 1, (row >> level) & 1);
             // The curve enters the first and the last quadrant mirrored, so that its pieces join.
             let (rank, turned) = match quadrant {
                 (0, 0) => (0, (row, column)),
@@ -78,7 +79,7 @@ impl Cell {
                 _ => (3, (!row, !column)),
             };
             (column, row) = turned;
-            key = key << 2 | rank;
+            key = (key << 2) | rank;
         }
         key
     }
@@ -86,8 +87,9 @@ impl Cell {
     /// The geohash, if the cell's bits make whole characters.
     pub fn geohash(self) -> Option<String> {
         let key = self.z_key();
-        let character =
-            |place: u32| char::from(ALPHABET[(key >> (place * BITS_PER_CHARACTER) & 31) as usize]);
+        let character = |place: u32| {
+            char::from(ALPHABET[((key >> (place * BITS_PER_CHARACTER)) & 31) as usize])
+        };
         let places = (0..self.bits / BITS_PER_CHARACTER).rev();
         self.bits.is_multiple_of(BITS_PER_CHARACTER).then(|| places.map(character).collect())
     }

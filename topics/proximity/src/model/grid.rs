@@ -5,7 +5,8 @@ use super::earth::{Position, Rect, WORLD};
 
 const ROWS: i64 = 4;
 /// Cells get narrower towards the poles, so a map there has more columns.
-const COLUMNS: (f64, f64) = (8.0, 32.0);
+const FEWEST_COLUMNS: f64 = 8.0;
+const MOST_COLUMNS: f64 = 32.0;
 /// The bits of a map's cells range from those of the whole world to those of a few houses.
 const COARSEST: u32 = 5;
 const FINEST: u32 = 41;
@@ -22,25 +23,31 @@ impl Grid {
     pub fn around(positions: &[Position]) -> Grid {
         let west = west_end(positions);
         let taken = Rect::around(positions.iter().map(|position| east_of(west, *position)));
-        let fitting = |bits: u32| {
-            let (width, height) = cell::size(bits);
-            let columns = (COLUMNS.0 / libm::cos(taken.middle().latitude()) + 0.5)
-                .clamp(COLUMNS.0, COLUMNS.1) as i64;
-            let needed = (
-                (taken.east - 1) / width - taken.west / width + 1,
-                (taken.north - 1) / height - taken.south / height + 1,
-            );
-            let columns = columns.min(WORLD / width);
-            let west = ((taken.west / width - (columns - needed.0) / 2) * width).rem_euclid(WORLD);
-            let south = ((taken.south / height - (ROWS - needed.1) / 2) * height)
-                .clamp(0, WORLD - ROWS * height);
-            let area =
-                Rect { west, south, east: west + columns * width, north: south + ROWS * height };
-            (needed.0 <= columns && needed.1 <= ROWS).then_some(Grid { area, bits })
-        };
         let world =
             Grid { area: Rect { west: 0, south: 0, east: WORLD, north: WORLD }, bits: COARSEST };
-        (COARSEST + 2..=FINEST).rev().step_by(2).find_map(fitting).unwrap_or(world)
+        let mut finest_first = (COARSEST + 2..=FINEST).rev().step_by(2);
+        finest_first.find_map(|bits| Grid::centred_on(taken, bits)).unwrap_or(world)
+    }
+
+    /// The map with cells of this size that has `taken` in its middle, unless that does not fit.
+    fn centred_on(taken: Rect, bits: u32) -> Option<Grid> {
+        let (width, height) = cell::size(bits);
+        let columns = FEWEST_COLUMNS / libm::cos(taken.middle().latitude()) + 0.5;
+        let columns = (columns.clamp(FEWEST_COLUMNS, MOST_COLUMNS) as i64).min(WORLD / width);
+
+        let first_column = taken.west / width;
+        let first_row = taken.south / height;
+        let needed_columns = (taken.east - 1) / width - first_column + 1;
+        let needed_rows = (taken.north - 1) / height - first_row + 1;
+        if needed_columns > columns || needed_rows > ROWS {
+            return None;
+        }
+
+        let west = ((first_column - (columns - needed_columns) / 2) * width).rem_euclid(WORLD);
+        let south =
+            ((first_row - (ROWS - needed_rows) / 2) * height).clamp(0, WORLD - ROWS * height);
+        let area = Rect { west, south, east: west + columns * width, north: south + ROWS * height };
+        Some(Grid { area, bits })
     }
 
     /// The same place on Earth, with the `x` that it has on this map.

@@ -1,4 +1,7 @@
 //! Seven ways to store places, and what each reads to find those in a circle.
+//!
+//! Every index is one list of ids, `order`, in which the places of a cell or a leaf are next to
+//! each other. A search therefore reads ranges of that list, which are called slots.
 
 use super::{Cell, Circle, Grid, Position, Rect};
 use std::ops::Range;
@@ -37,7 +40,7 @@ impl Method {
 #[derive(Clone, Debug, Hash)]
 pub struct Node {
     pub area: Rect,
-    /// Where its places stand in `Index::order`.
+    /// Where its places are in `Index::order`.
     pub slots: Range<u32>,
     /// A cell's key.
     pub key: u64,
@@ -133,7 +136,7 @@ impl Index {
 
     /// The rank of a position's cell among the cells of the map.
     pub fn rank(&self, position: Position) -> Option<u32> {
-        self.number_of(self.grid.cell(position)).filter(|_| self.method.has_cells())
+        if self.method.has_cells() { self.number_of(self.grid.cell(position)) } else { None }
     }
 
     pub fn position(&self, id: u32) -> Position {
@@ -201,6 +204,7 @@ impl Index {
         cells.chunk_by(|cell, next| node(cell).key + 1 == node(next).key).filter_map(scan).collect()
     }
 
+    /// Walks a tree depth first, and skips each node that is outside the bounds, with all below it.
     fn descend(&self, bounds: Rect) -> Vec<Read> {
         let mut reads = Vec::new();
         let mut path = Vec::new();

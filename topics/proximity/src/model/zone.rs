@@ -7,12 +7,12 @@ pub type Corner = (i64, i64);
 /// “inside”.
 pub fn crossings(polygon: &[Corner], (x, y): Corner) -> Vec<f64> {
     let mut found: Vec<f64> = Vec::new();
-    for (from, to) in polygon.iter().zip(polygon.iter().cycle().skip(1)) {
+    for (&(from_x, from_y), &(to_x, to_y)) in polygon.iter().zip(polygon.iter().cycle().skip(1)) {
         // A corner on the ray counts as below it, so that its two edges do not both count where the
         // outline passes.
-        if (from.1 > y) != (to.1 > y) {
+        if (from_y > y) != (to_y > y) {
             let at =
-                from.0 as f64 + ((y - from.1) * (to.0 - from.0)) as f64 / (to.1 - from.1) as f64;
+                from_x as f64 + ((y - from_y) * (to_x - from_x)) as f64 / (to_y - from_y) as f64;
             if at > x as f64 {
                 found.insert(found.partition_point(|nearer| *nearer < at), at);
             }

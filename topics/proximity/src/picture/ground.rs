@@ -46,8 +46,11 @@ fn draw_sea(sketch: &mut Sketch, layout: &Layout) {
     const CORNERS: u8 = 24;
     let shore = (0..=CORNERS)
         .map(|nth| Point::new(1.0, 0.0).on_circle(1.0, -f32::from(nth) / f32::from(4 * CORNERS)));
-    let shore =
-        shore.map(|it| layout.at((1.0 - SEA.0 * f64::from(1.0 - it.x), SEA.1 * f64::from(-it.y))));
+    // The quarter of a unit circle is stretched to the sea's ellipse.
+    let (width, height) = SEA;
+    let shore = shore.map(|Point { x, y }| {
+        layout.at((1.0 - width * f64::from(1.0 - x), height * f64::from(-y)))
+    });
     let sea = Path::through(shore).line_to(layout.map.bottom_right()).close();
     sketch.path(&sea, Style::filled(Token::Card));
     sketch.path(&sea, Style::filled(WATER));

@@ -1,4 +1,5 @@
-//! Where the parts of the picture stand, and where a position is on the map.
+//! Lays out the picture: a note, the map, a strip with the places as they are stored, and a legend.
+//! It also converts between positions and pixels. A close-up zooms the map in on the search.
 
 use super::Extra;
 use crate::model::{Cover, Method, Position, Rect};
@@ -72,12 +73,16 @@ impl Layout {
             town.index
                 .leaves()
                 .map(|leaf| self.area(leaf.area))
-                .find(|it| it.grown(HAIRLINE).contains(at))
+                .find(|area| area.grown(HAIRLINE).contains(at))
                 .unwrap_or(circle)
         };
+        if town.index.method == Method::Quadtree {
+            return circle.scaled(AROUND_QUADTREE);
+        }
+        if !town.index.method.has_cells() {
+            return circle.scaled(AROUND_CIRCLE);
+        }
         match town.settings.cover {
-            _ if town.index.method == Method::Quadtree => circle.scaled(AROUND_QUADTREE),
-            _ if !town.index.method.has_cells() => circle.scaled(AROUND_CIRCLE),
             Cover::Nine => cell(circle.middle()).scaled(3.0).union(circle).scaled(AROUND_CELLS),
             Cover::Own => cell(circle.middle())
                 .union(circle.scaled(AROUND_CIRCLE / 2.0))
@@ -98,6 +103,7 @@ impl Layout {
         Layout { map, whole: Area { x, y, ..self.whole.scaled(zoom) }, ..self }
     }
 
+    /// Whether all of the map is in sight, and not a close-up.
     pub fn is_whole(&self) -> bool {
         self.whole.w <= self.map.w
     }

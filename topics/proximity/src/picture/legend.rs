@@ -29,7 +29,9 @@ impl Picture<'_> {
                 key("read", Mark::Read(Token::Blue)),
                 key("found", Mark::Found(Token::Blue)),
             ]);
-            keys.extend(self.marks.contains(&Mark::Missed).then(|| key("missed", Mark::Missed)));
+            if self.marks.contains(&Mark::Missed) {
+                keys.push(key("missed", Mark::Missed));
+            }
         }
         self.sketch.legend(self.layout.legend, keys);
     }

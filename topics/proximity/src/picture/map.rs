@@ -1,4 +1,5 @@
-//! The cells, the places and the circle on the map.
+//! Draws on the map: the outlines of the index's cells, tinted where the search has read them, a
+//! dot for each place, the search's circle with its handle, and the cells' names.
 
 use super::marks::{Mark, draw_marks, draw_star};
 use super::{FEW_PLACES, Picture, read_colour};
@@ -76,11 +77,7 @@ impl Picture<'_> {
             self.sketch.path(&outlines(true), Style::filled(LEAF_SHADE));
         }
 
-        let line = if index.method.is_tree() && index.method != Method::RTree {
-            faded(Token::Soft)
-        } else {
-            GRID_LINE
-        };
+        let line = if index.method == Method::Quadtree { faded(Token::Soft) } else { GRID_LINE };
         self.sketch.path(&outlines(true), Style::line(line, HAIRLINE));
 
         for (number, read) in town.opened().iter().enumerate().take(MOST_OUTLINES) {
@@ -117,12 +114,12 @@ impl Picture<'_> {
             .nodes
             .iter()
             .filter_map(|node| index.nodes.get(*node as usize))
-            .filter(|it| it.below == 0);
+            .filter(|node| node.below == 0);
         leaves
-            .map(|it| it.area)
+            .map(|leaf| leaf.area)
             .chain(band)
-            .map(|it| self.layout.area(it))
-            .filter(|it| !it.is_empty())
+            .map(|rect| self.layout.area(rect))
+            .filter(|area| !area.is_empty())
             .collect()
     }
 
@@ -138,7 +135,7 @@ impl Picture<'_> {
         let cells = &self.town.index.nodes;
         for (cell, next) in cells.iter().zip(cells.iter().skip(1)) {
             let path = if cell.key + 1 == next.key { &mut joined } else { &mut interrupted };
-            let [from, to] = [cell, next].map(|it| self.layout.point(it.area.middle()));
+            let [from, to] = [cell, next].map(|end| self.layout.point(end.area.middle()));
             *path = std::mem::take(path).jump_to(from).line_to(to);
         }
         self.sketch.path(&joined, Style::line(faded(Token::Ink), MEDIUM));
@@ -175,10 +172,10 @@ impl Picture<'_> {
             (PLACE_RADIUS * spacing).min(LARGEST_PLACE * sketch.em).max(HAIRLINE),
         );
 
-        if let Some(nearest) = town
-            .answer()
-            .and_then(|search| search.nearest)
-            .filter(|_| layout.is_whole() && !has_spokes)
+        let nearest = town.answer().and_then(|search| search.nearest);
+        if layout.is_whole()
+            && !has_spokes
+            && let Some(nearest) = nearest
         {
             sketch.line(centre, at(nearest), Style::line(Token::Ink, THIN));
             draw_star(
@@ -251,14 +248,14 @@ impl Picture<'_> {
     pub(super) fn node_colours(&self) -> Vec<Option<Token>> {
         let mut colours = vec![None; self.town.index.nodes.len()];
         for (number, read) in self.town.opened().iter().enumerate() {
-            read.nodes
-                .iter()
-                .for_each(|node| colours[*node as usize] = Some(read_colour(self.town, number)));
+            for node in &read.nodes {
+                colours[*node as usize] = Some(read_colour(self.town, number));
+            }
         }
         colours
     }
 
-    /// Places and lines lie all over the map, so every name has a ground of its own.
+    /// Places and lines lie all over the map, so every name has a background of its own.
     fn name_cells(&mut self, places: &[(Point, Mark)]) {
         let cells = &self.town.index.nodes;
         let you = self.layout.point(self.town.circle().centre);

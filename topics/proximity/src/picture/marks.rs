@@ -43,11 +43,12 @@ pub fn marks(town: &Town) -> Vec<Mark> {
         }
     }
 
-    town.answer()
-        .iter()
-        .flat_map(|search| &search.missed)
-        .for_each(|id| marks[*id as usize] = Mark::Missed);
-    town.rewritten.iter().for_each(|id| marks[*id as usize] = Mark::Found(Token::Orange));
+    for id in town.answer().iter().flat_map(|search| &search.missed) {
+        marks[*id as usize] = Mark::Missed;
+    }
+    for id in town.rewritten.iter() {
+        marks[*id as usize] = Mark::Found(Token::Orange);
+    }
     marks
 }
 

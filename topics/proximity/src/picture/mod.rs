@@ -148,11 +148,9 @@ fn note_with(town: &Town, reach: &str) -> String {
     } else if index.method.is_tree() {
         let nodes: usize = search.reads.iter().map(|read| read.nodes.len()).sum();
         format!("{} and {read} read to find {found}.", count(nodes, "node"))
-    } else if let Some(name) = index
-        .grid
-        .cell(search.circle.centre)
-        .geohash()
-        .filter(|_| index.method == Method::Geohash && town.settings.cover == Cover::Own)
+    } else if index.method == Method::Geohash
+        && town.settings.cover == Cover::Own
+        && let Some(name) = index.grid.cell(search.circle.centre).geohash()
     {
         format!("All keys here begin with {name}.")
     } else {
@@ -167,14 +165,17 @@ impl Picture<'_> {
         let Picture { town, layout, .. } = *self;
         let reach = format!(" within {}", length(town.radius.into()));
         let text = Text::note(&note_with(town, &reach)).or(&note(town));
-        let search = town.answer().filter(|_| town.settings.show != Show::Zone);
-        let missed = search.and_then(|it| it.truly_nearest.filter(|id| it.nearest != Some(*id)));
-        let areas = search.iter().flat_map(|it| &it.reads).flat_map(|read| self.areas_of(read));
+
+        let search = if town.settings.show == Show::Zone { None } else { town.answer() };
+        let missed =
+            search.and_then(|search| search.truly_nearest.filter(|id| search.nearest != Some(*id)));
+        let above_missed = missed
+            .map(|id| layout.point(town.index.position(id)).up(NOTE_ABOVE_CROSS * self.sketch.em));
+        let reads = search.iter().flat_map(|search| &search.reads);
+        let areas = reads.flat_map(|read| self.areas_of(read));
         let highest = areas.reduce(|best, other| if other.y < best.y { other } else { best });
-        match missed
-            .map(|id| layout.point(town.index.position(id)).up(NOTE_ABOVE_CROSS * self.sketch.em))
-            .or(highest.map(|it| it.point(NOTE_ALONG_EDGE, 0.0)))
-        {
+
+        match above_missed.or(highest.map(|area| area.point(NOTE_ALONG_EDGE, 0.0))) {
             Some(target) => self.sketch.note(layout.note, text, target),
             None => self.sketch.label(text, Place::left_in(layout.note)),
         }

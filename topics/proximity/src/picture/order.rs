@@ -23,13 +23,13 @@ impl Picture<'_> {
         let colours = self.node_colours();
         let sketch = &mut self.sketch;
         for (cell, next) in cells.iter().zip(cells.iter().skip(1)) {
-            let [from, to] = [cell, next].map(|it| layout.point(it.area.middle()));
+            let [from, to] = [cell, next].map(|end| layout.point(end.area.middle()));
             let line = Style::line(Token::Ink, MEDIUM);
             if cell.key + 1 == next.key {
                 sketch.line(from, to, line);
             } else {
                 let [exit, entry] =
-                    [from, to].map(|it| Point { y: layout.map.y + sketch.space.small, ..it });
+                    [from, to].map(|end| Point { y: layout.map.y + sketch.space.small, ..end });
                 sketch.path(&Path::through([from, exit, entry, to]), line.dashed());
             }
         }

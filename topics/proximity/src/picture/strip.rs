@@ -1,4 +1,6 @@
-//! The places as they are stored: a pile for each cell, leaf or shard.
+//! The strip under the map, which shows the places in the order in which they are stored: a pile of
+//! dots for each cell, leaf or shard. A bar under the piles is coloured where the search has read.
+//! A line above them (the "jump") shows how far the nearest place is stored from the reader's cell.
 
 use super::Picture;
 use super::map::cell_name;
@@ -177,9 +179,8 @@ impl Picture<'_> {
             if let Some(colour) = colour {
                 self.sketch.rect(area, HAIRLINE, Style::filled(colour));
             }
-            if let Some(name) = cell_name(town, rank, leaf)
-                .filter(|_| has_names && (self.names_all_cells || colour.is_some()))
-            {
+            let is_named = has_names && (self.names_all_cells || colour.is_some());
+            if is_named && let Some(name) = cell_name(town, rank, leaf) {
                 let ink = colour.map_or(Token::Soft, Token::text_on);
                 self.sketch.label(
                     Text::soft(&name).ink(ink).optional_if(colour.is_none()),
@@ -193,7 +194,10 @@ impl Picture<'_> {
     fn draw_jump(&mut self, row: Area, keys: Area) {
         let index = &self.town.index;
         let sketch = &mut self.sketch;
-        let Some(search) = self.town.answer().filter(|_| !row.is_empty()) else { return };
+        let Some(search) = self.town.answer() else { return };
+        if row.is_empty() {
+            return;
+        }
         let over =
             |position| Some(row.column(index.rank(position)? as usize, index.nodes.len()).middle());
         let nearest = search
