@@ -2,23 +2,22 @@
 //! nanoseconds.
 //!
 //! A limiter keeps a client to `limit` requests in a `window`, on average. The algorithms differ in
-//! the bursts that they let through, and in the memory that they need. Each is explained in its own
-//! module. None needs a timer: the state catches up with the time when a request arrives. Decisions
-//! use only integers.
+//! the bursts that they let through, and in the memory that they need. None needs a timer: the
+//! state catches up with the time when a request arrives. Decisions use only integers.
 //!
-//! Use a [`Limiter`] with one algorithm, and with timestamps that never decrease.
+//! - A token bucket holds up to `burst` tokens, and gains `limit` of them in each `window`. A
+//!   request takes tokens, or is refused. The leaky bucket is its mirror image: the tokens that are
+//!   missing are the requests that wait, and they leave at the rate of the refill.
+//! - GCRA is a token bucket that stores only one number. Each request moves a moment in the future
+//!   on by the interval between two requests at the allowed rate. A request is refused if that
+//!   moment would then be more than `burst` intervals ahead.
+//! - A fixed window allows `limit` requests, and then starts again at 0. So twice the limit can
+//!   pass around a boundary. The sliding window counter avoids most of that: it also counts the
+//!   previous window, with a weight that falls from 1 to 0 during the current one.
+//! - The sliding window log keeps the timestamp of each request for one window. That is exact, but
+//!   needs memory for `limit` timestamps.
 
-mod bucket;
-mod gcra;
-mod sliding_log;
-mod window;
-
-use bucket::Bucket;
-use gcra::Gcra;
-use sliding_log::SlidingLog;
 use std::collections::VecDeque;
-use std::hash::{Hash, Hasher};
-use window::WindowCounter;
 
 pub type Nanos = u64;
 
@@ -65,77 +64,124 @@ pub enum Decision {
     Never,
 }
 
-/// What every algorithm does. All methods but `catch_up` expect it to have caught up with `now`.
-trait Meter {
-    /// Advances to `now`: refills the bucket, starts a new window or drops expired log entries.
-    fn catch_up(&mut self, rule: Rule, now: Nanos);
-    /// How long it is until a request of this cost would pass. The cost is within the capacity.
-    fn wait(&self, rule: Rule, now: Nanos, cost: u64) -> Nanos;
-    /// Counts a request towards the limit.
-    fn count(&mut self, rule: Rule, now: Nanos, cost: u64);
-    /// How many requests could pass now.
-    fn allowance(&self, rule: Rule, now: Nanos) -> f64;
-}
-
-/// The state for one client. It is created without a rule, so it has a field for each family of
-/// algorithms. Only one of them is used, and the others stay zero or empty.
-#[derive(Clone, Debug, Default)]
+/// The state for one client. It is created without a rule, so the algorithms share its fields.
+#[derive(Clone, Debug, Default, Hash)]
 pub struct Limiter {
-    bucket: Bucket,
-    gcra: Gcra,
-    window: WindowCounter,
-    log: SlidingLog,
-}
-
-/// Merges the families' fields, so that the unused ones add nothing to a snapshot's digest or size.
-impl Hash for Limiter {
-    fn hash<H: Hasher>(&self, state: &mut H) {
-        let used = self.bucket.missing + self.window.current;
-        (self.deadline(), used, self.window.previous, self.log()).hash(state);
-    }
+    /// Depends on the algorithm: a bucket's last refill time, GCRA's theoretical arrival time, or
+    /// the end of the current window.
+    time: Nanos,
+    /// Depends on the algorithm: the tokens missing from the bucket (scaled by `window`), or the
+    /// request count of the current window.
+    used: u64,
+    /// The request count of the previous window.
+    previous: u64,
+    /// A sliding log's timestamps, the oldest first. A request has one for each unit of its cost.
+    log: VecDeque<Nanos>,
 }
 
 impl Limiter {
-    fn meter(&self, rule: Rule) -> &dyn Meter {
-        match rule.algorithm {
-            Algorithm::TokenBucket | Algorithm::LeakyQueue => &self.bucket,
-            Algorithm::Gcra => &self.gcra,
-            Algorithm::SlidingLog => &self.log,
-            Algorithm::FixedWindow | Algorithm::WindowFromFirst | Algorithm::SlidingCounter => {
-                &self.window
+    /// Advances the limiter to `now`: refills the bucket, starts a new window or drops expired log
+    /// entries.
+    fn catch_up(&mut self, Rule { algorithm, limit, window, .. }: Rule, now: Nanos) {
+        match algorithm {
+            Algorithm::TokenBucket | Algorithm::LeakyQueue => {
+                let refill = now.saturating_sub(self.time) * limit;
+                self.used = self.used.saturating_sub(refill);
+                self.time = now;
+            }
+            Algorithm::Gcra => self.time = self.time.max(now),
+            Algorithm::SlidingLog => {
+                while self.log.pop_front_if(|at| *at + window < now).is_some() {}
+            }
+            _ if now < self.time => {}
+            Algorithm::WindowFromFirst => {
+                self.time = now + window;
+                self.used = 0;
+            }
+            Algorithm::FixedWindow | Algorithm::SlidingCounter => {
+                self.previous = if now < self.time + window { self.used } else { 0 };
+                self.time = (now / window + 1) * window;
+                self.used = 0;
             }
         }
     }
 
-    fn meter_mut(&mut self, rule: Rule) -> &mut dyn Meter {
-        match rule.algorithm {
-            Algorithm::TokenBucket | Algorithm::LeakyQueue => &mut self.bucket,
-            Algorithm::Gcra => &mut self.gcra,
-            Algorithm::SlidingLog => &mut self.log,
-            Algorithm::FixedWindow | Algorithm::WindowFromFirst | Algorithm::SlidingCounter => {
-                &mut self.window
+    /// How long it is until a request of this cost would pass.
+    fn wait(
+        &self,
+        Rule { algorithm, limit, window, burst, .. }: Rule,
+        now: Nanos,
+        cost: u64,
+    ) -> Nanos {
+        match algorithm {
+            Algorithm::TokenBucket => {
+                (self.used + cost * window).saturating_sub(burst * window).div_ceil(limit)
             }
+            // A queue admits a request while at most `burst` others are ahead of it.
+            Algorithm::LeakyQueue => self.used.saturating_sub(burst * window).div_ceil(limit),
+            Algorithm::Gcra => self.time.saturating_sub(now + (burst - cost) * (window / limit)),
+            Algorithm::FixedWindow | Algorithm::WindowFromFirst => {
+                if self.used + cost > limit {
+                    self.time - now
+                } else {
+                    0
+                }
+            }
+            Algorithm::SlidingLog => {
+                // Only the newest `limit − cost` entries may stay, so the one before has to expire.
+                let blocking = self.log.iter().nth_back((limit - cost) as usize);
+                blocking.map_or(0, |at| at + window + 1 - now)
+            }
+            Algorithm::SlidingCounter => self.wait_of_sliding_counter(window, now, limit - cost),
+        }
+    }
+
+    /// How long it is until the weighted count of both windows is at most `allowed`.
+    fn wait_of_sliding_counter(&self, window: Nanos, now: Nanos, allowed: u64) -> Nanos {
+        // If the current count leaves room, the previous window has to fade. Otherwise the current
+        // one has to, during the next window.
+        let (fading, room, faded_at) = match allowed.checked_sub(self.used) {
+            Some(room) => (self.previous, room, self.time),
+            None => (self.used, allowed, self.time + window),
+        };
+        if fading == 0 {
+            return 0;
+        }
+        // The weighted count is `fading × overlap ÷ window`, rounded down. It must be at most
+        // `room`.
+        let longest_overlap = ((room + 1) * window - 1) / fading;
+        (faded_at - now).saturating_sub(longest_overlap)
+    }
+
+    /// Counts a request towards the limit.
+    fn count(&mut self, rule: Rule, now: Nanos, cost: u64) {
+        match rule.algorithm {
+            Algorithm::TokenBucket | Algorithm::LeakyQueue => self.used += cost * rule.window,
+            Algorithm::Gcra => self.time += cost * (rule.window / rule.limit),
+            Algorithm::SlidingLog => {
+                self.log.extend((0..cost).map(|_| now));
+                self.log.drain(..self.log.len().saturating_sub(rule.limit as usize));
+            }
+            _ => self.used += cost,
         }
     }
 
     /// Decides on a request that arrives now, and counts it. An ordinary request has the cost 1.
     pub fn decide(&mut self, rule: Rule, now: Nanos, cost: u64) -> Decision {
-        self.meter_mut(rule).catch_up(rule, now);
+        self.catch_up(rule, now);
         let capacity = if rule.is_bucket() { rule.burst } else { rule.limit };
         let is_possible = cost <= capacity;
-        let passes = is_possible && self.meter(rule).wait(rule, now, cost) == 0;
-        let is_queue = rule.algorithm == Algorithm::LeakyQueue;
-        let delay = if is_queue { self.bucket.time_to_drain(rule) } else { 0 };
-
+        let passes = is_possible && self.wait(rule, now, cost) == 0;
+        let delay =
+            if rule.algorithm == Algorithm::LeakyQueue { self.used / rule.limit } else { 0 };
         if passes || (rule.counts_refused && !rule.is_bucket()) {
-            self.meter_mut(rule).count(rule, now, cost);
+            self.count(rule, now, cost);
         }
-
         if passes {
             Decision::Pass(delay)
         } else if is_possible {
             // Counting a refused request may have made the wait longer.
-            Decision::Refuse(self.meter(rule).wait(rule, now, cost))
+            Decision::Refuse(self.wait(rule, now, cost))
         } else {
             Decision::Never
         }
@@ -149,35 +195,47 @@ impl Limiter {
     /// A copy that has caught up with `now`.
     pub fn at(&self, rule: Rule, now: Nanos) -> Limiter {
         let mut limiter = self.clone();
-        limiter.meter_mut(rule).catch_up(rule, now);
+        limiter.catch_up(rule, now);
         limiter
     }
 
     /// Like `remaining`, for a limiter that has caught up with `now`.
     pub fn allowance(&self, rule: Rule, now: Nanos) -> f64 {
-        self.meter(rule).allowance(rule, now)
+        let Limiter { time, used, previous, ref log } = *self;
+        let Rule { limit, window, burst, .. } = rule;
+        match rule.algorithm {
+            Algorithm::TokenBucket => burst as f64 - used as f64 / window as f64,
+            // The request that is leaving takes no place in the queue.
+            Algorithm::LeakyQueue => (burst + 1 - used.div_ceil(window).max(1)) as f64,
+            Algorithm::Gcra => burst as f64 - (time - now) as f64 / (window / limit) as f64,
+            Algorithm::SlidingLog => limit as f64 - log.len() as f64,
+            Algorithm::SlidingCounter => {
+                limit.saturating_sub(used + previous * (time - now) / window) as f64
+            }
+            _ => limit.saturating_sub(used) as f64,
+        }
     }
 
     /// How many tokens have spilled over a full bucket since its last request. Negative while
     /// tokens are missing.
     pub fn surplus(&self, rule: Rule, now: Nanos) -> f64 {
-        self.bucket.surplus(rule, now)
+        (now.saturating_sub(self.time) as f64 * rule.limit as f64 - self.used as f64)
+            / rule.window as f64
     }
 
-    /// The end of the current window, or GCRA's theoretical arrival time. For a bucket, its last
-    /// refill.
+    /// The end of the current window, or GCRA's theoretical arrival time.
     pub fn deadline(&self) -> Nanos {
-        self.window.ends.max(self.gcra.full_at).max(self.bucket.refilled_at)
+        self.time
     }
 
     /// The counts of the previous and the current window.
     pub fn window_counts(&self) -> (u64, u64) {
-        (self.window.previous, self.window.current)
+        (self.previous, self.used)
     }
 
     /// The timestamps of a sliding window log, the oldest first.
     pub fn log(&self) -> &VecDeque<Nanos> {
-        &self.log.timestamps
+        &self.log
     }
 }
 
