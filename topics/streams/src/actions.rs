@@ -1,4 +1,7 @@
-//! The reader's actions and their buttons.
+//! Applies the user's actions to the running job, and lists the buttons that trigger them.
+//!
+//! A "view" is one event of the stream: somebody has watched a video. Each action returns a caption
+//! for the event log, or the reason why it is not possible now.
 
 use crate::model::dataflow::Dataflow;
 use crate::model::storage::{Keep, Replay, STEPS, Storage};
@@ -15,11 +18,12 @@ use explainer::words::{no_such, within};
 use explainer::{ActionButton, Actions, SettingRules, Tone};
 use sim::{Micros, SECOND};
 
-pub const MOST_DELAY_SECONDS: u32 = 47;
-/// How much longer a button or a click keeps a view on its way.
-const HOLD_SECONDS: Ms = 10;
-/// The event time that a wrong clock gives, and the last moment at which that is far ahead.
+pub const MAX_DELAY_SECONDS: u32 = 47;
+/// How much a button or a click adds to a view's delay.
+const EXTRA_DELAY_SECONDS: Ms = 10;
+/// The event time that a phone with a wrong clock reports.
 const WRONG_TIME_MS: Ms = SPAN_MS - SECOND_MS;
+/// The last moment at which `WRONG_TIME_MS` is still far enough in the future.
 const LAST_WRONG_CLOCK_MS: Ms = 35 * SECOND_MS;
 const ENDED: &str = "the input has ended; go back to an earlier moment";
 
@@ -30,7 +34,7 @@ impl Actions for World {
             (Job::Windows(run), Action::Delay(view, seconds)) => delay(run, *view, *seconds),
             (Job::Windows(run), Action::WrongClock) => wrong_clock(run),
             (Job::Windows(run), Action::Silence | Action::Resume) => {
-                switch(run, *action == Action::Silence)
+                set_silence(run, *action == Action::Silence)
             }
             (Job::Storage(storage), Action::Bug | Action::Fix) => {
                 deploy(storage, *action == Action::Bug)
@@ -43,6 +47,8 @@ impl Actions for World {
             }
             _ => Err("this action needs show=windows".into()),
         }?;
+
+        // A replay can restart a job that had finished. Its next step is then counted from now.
         if was_done && !self.job.is_done() {
             self.stepped = at;
         }
@@ -54,12 +60,12 @@ impl Actions for World {
 
     fn action_buttons(&self) -> Vec<ActionButton<Action>> {
         match &self.job {
-            Job::Windows(run) => window_offers(run),
+            Job::Windows(run) => window_buttons(run),
             Job::Storage(storage) => {
-                deploy_offer(storage).into_iter().chain(replay_offer(storage)).collect()
+                deploy_button(storage).into_iter().chain(replay_button(storage)).collect()
             }
             Job::Workers(flow) => {
-                (0..flow.workers.len()).filter_map(|worker| crash_offer(flow, worker)).collect()
+                (0..flow.workers.len()).filter_map(|worker| crash_button(flow, worker)).collect()
             }
         }
     }
@@ -69,41 +75,41 @@ impl Actions for World {
     }
 }
 
-/// The action that keeps a view on its way for longer.
-pub fn hold_up(run: &Windowing, view: usize) -> Action {
-    let seconds =
-        (run.views[view].delay() / SECOND_MS + HOLD_SECONDS).clamp(0, MOST_DELAY_SECONDS.into());
+/// The action that adds to a view's delay.
+pub fn delay_further(run: &Windowing, view: usize) -> Action {
+    let seconds = (run.views[view].delay() / SECOND_MS + EXTRA_DELAY_SECONDS)
+        .clamp(0, MAX_DELAY_SECONDS.into());
     Action::Delay(view as u32 + 1, seconds as u32)
 }
 
-fn window_offers(run: &Windowing) -> Vec<ActionButton<Action>> {
+fn window_buttons(run: &Windowing) -> Vec<ActionButton<Action>> {
     let latest = run
         .fates
         .iter()
         .rfind(|(_, fate)| *fate == Fate::OnTime)
         .map_or(0, |(view, _)| *view as usize);
-    let mut offers = vec![ActionButton::new("Delay the latest view", hold_up(run, latest), 'd')];
+    let mut buttons =
+        vec![ActionButton::new("Delay the latest view", delay_further(run, latest), 'd')];
     if run.now <= LAST_WRONG_CLOCK_MS {
-        offers.push(ActionButton::new("Send a view from the future", Action::WrongClock, 'w'));
+        buttons.push(ActionButton::new("Send a view from the future", Action::WrongClock, 'w'));
     }
 
     if run.settings.matters(Setting::Idle) && !run.is_done() {
-        offers.push(if run.is_silent() {
+        buttons.push(if run.is_silent() {
             ActionButton::new("Resume partition 2", Action::Resume, 'i')
         } else {
             ActionButton::new("Silence partition 2", Action::Silence, 'i')
         });
     }
 
-    let of_view = |view| {
-        ActionButton::new("Delay this view", hold_up(run, view), 'v')
-            .about(nth(SubjectKind::View, view))
-    };
-    offers.extend((0..run.views.len()).map(of_view));
-    offers
+    for view in 0..run.views.len() {
+        let button = ActionButton::new("Delay this view", delay_further(run, view), 'v');
+        buttons.push(button.about(nth(SubjectKind::View, view)));
+    }
+    buttons
 }
 
-pub fn deploy_offer(storage: &Storage) -> Option<ActionButton<Action>> {
+pub fn deploy_button(storage: &Storage) -> Option<ActionButton<Action>> {
     if storage.has_bug {
         Some(ActionButton::new("Fix the bug", Action::Fix, 'b'))
     } else if storage.keep != Keep::Raw && storage.step < STEPS {
@@ -113,12 +119,12 @@ pub fn deploy_offer(storage: &Storage) -> Option<ActionButton<Action>> {
     }
 }
 
-pub fn replay_offer(storage: &Storage) -> Option<ActionButton<Action>> {
+pub fn replay_button(storage: &Storage) -> Option<ActionButton<Action>> {
     let can_replay = storage.keep == Keep::Kappa && !matches!(storage.replay, Replay::At(_));
     can_replay.then(|| ActionButton::new("Replay the log", Action::Replay, 'a'))
 }
 
-pub fn crash_offer(flow: &Dataflow, worker: usize) -> Option<ActionButton<Action>> {
+pub fn crash_button(flow: &Dataflow, worker: usize) -> Option<ActionButton<Action>> {
     if flow.crashed.is_some() || flow.is_done {
         return None;
     }
@@ -132,11 +138,14 @@ pub fn crash_offer(flow: &Dataflow, worker: usize) -> Option<ActionButton<Action
     })
 }
 
+/// Sets the delay of a view, numbered from 1, and repeats the run so far with it.
 fn delay(run: &mut Windowing, number: u32, seconds: u32) -> Result<Caption, String> {
+    // Number 0 wraps to an index that is out of range.
     let index = (number as usize).wrapping_sub(1);
     let views = run.views.len();
     let view = run.views.get_mut(index).ok_or_else(|| no_such("view", number, views))?;
-    let seconds = within(seconds, 0..=MOST_DELAY_SECONDS, "the delay in seconds")?;
+    let seconds = within(seconds, 0..=MAX_DELAY_SECONDS, "the delay in seconds")?;
+
     *view = Times::delayed(view.happened, Ms::from(seconds) * SECOND_MS);
     let head = format!(
         "The view from second {} arrives at {}",
@@ -149,6 +158,7 @@ fn delay(run: &mut Windowing, number: u32, seconds: u32) -> Result<Caption, Stri
         .about(nth(SubjectKind::View, index)))
 }
 
+/// Adds a view that arrives in the next step, with an event time in the future.
 fn wrong_clock(run: &mut Windowing) -> Result<Caption, String> {
     if run.now > LAST_WRONG_CLOCK_MS {
         return Err("the picture has no future left; go back to an earlier moment".into());
@@ -160,12 +170,16 @@ fn wrong_clock(run: &mut Windowing) -> Result<Caption, String> {
     Ok(Caption::new(Tone::Warn, "A phone’s clock is ahead", &text))
 }
 
-fn switch(run: &mut Windowing, to_silent: bool) -> Result<Caption, String> {
+/// Stops or resumes the flow of views through the second partition.
+fn set_silence(run: &mut Windowing, to_silent: bool) -> Result<Caption, String> {
+    if !run.settings.matters(Setting::Idle) {
+        return Err("this action needs partitions=2 and clock=event".into());
+    }
+    if run.is_done() {
+        return Err(ENDED.into());
+    }
+
     let caption = match (run.is_silent(), to_silent) {
-        _ if !run.settings.matters(Setting::Idle) => {
-            Err("this action needs partitions=2 and clock=event")
-        }
-        _ if run.is_done() => Err(ENDED),
         (true, true) => Err("partition 2 is already silent; resume it first"),
         (false, false) => Err("partition 2 is not silent; silence it first"),
         (false, true) => Ok(Caption::new(
@@ -181,11 +195,13 @@ fn switch(run: &mut Windowing, to_silent: bool) -> Result<Caption, String> {
     Ok(caption)
 }
 
+/// Deploys the stream job's code, with or without the bug that counts every view twice.
 fn deploy(storage: &mut Storage, with_bug: bool) -> Result<Caption, String> {
+    if storage.keep == Keep::Raw {
+        return Err("raw events need no stream job; store counts, or both".into());
+    }
+
     let caption = match (storage.has_bug, with_bug) {
-        _ if storage.keep == Keep::Raw => {
-            Err("raw events need no stream job; store counts, or both")
-        }
         (true, true) => Err("the bug is already deployed; fix it first"),
         (false, false) => Err("there is no bug to fix; deploy one first"),
         (false, true) if storage.step >= STEPS => Err(ENDED),

@@ -1,8 +1,9 @@
-//! The readouts, checks and charts.
+//! The numbers beside the picture, the chart, and the checks, which compare the stream job's counts
+//! of video views with those of a batch job that sees all views at once.
 
 use crate::model::dataflow::Dataflow;
 use crate::model::windows::Fate;
-use crate::settings::{MOST_LAG_SECONDS, Settings};
+use crate::settings::{MAX_LAG_SECONDS, Settings};
 use crate::workload::END_MS;
 use crate::world::windowing::{Windowing, in_seconds, span};
 use crate::world::{Job, World};
@@ -64,27 +65,26 @@ impl Readouts for World {
     }
 
     fn checks(&self) -> Vec<Check> {
+        // Compares two lists of counts, but only once the job is done.
         let at_end = |place: &str, found: &[u32], wanted: &[u32]| {
             if !self.job.is_done() || found == wanted {
                 return Verdict::Holds;
             }
             let [found, wanted] = [found, wanted].map(|counts| counts.iter().sum::<u32>());
-            let why = match found == wanted {
-                true => format!(
-                    "The counts {place} are too high for some videos, and too low for others."
-                ),
-                false => format!("The counts {place} add up to {found}, for {wanted} views."),
+            let why = if found == wanted {
+                format!("The counts {place} are too high for some videos, and too low for others.")
+            } else {
+                format!("The counts {place} add up to {found}, for {wanted} views.")
             };
             Verdict::Broken(self.stepped, why)
         };
+
         match &self.job {
             Job::Windows(run) => vec![Invariant::Batch.judged(window_verdict(run))],
-            Job::Storage(it) => {
-                vec![Invariant::Batch.judged(at_end(
-                    "on the page",
-                    &[it.shown_total()],
-                    &[it.true_total()],
-                ))]
+            Job::Storage(storage) => {
+                let verdict =
+                    at_end("on the page", &[storage.shown_total()], &[storage.true_total()]);
+                vec![Invariant::Batch.judged(verdict)]
             }
             Job::Workers(flow) => vec![
                 Invariant::Batch.judged(at_end("in the database", &flow.database, &flow.batch())),
@@ -117,8 +117,12 @@ fn window_readouts(run: &Windowing) -> Vec<Readout> {
         Readout::count("kept", run.counter.windows_in_memory(), "windows are in memory"),
         Readout::count("views", run.fates.len(), "views have arrived"),
         Readout::count("windows", panes.len(), ""),
-        total("sum", panes.iter().map(|it| it.count), ""),
-        total("first", panes.iter().min_by_key(|it| it.window.start).map(|it| it.count), ""),
+        total("sum", panes.iter().map(|pane| pane.count), ""),
+        total(
+            "first",
+            panes.iter().min_by_key(|pane| pane.window.start).map(|pane| pane.count),
+            "",
+        ),
     ]
 }
 
@@ -171,6 +175,6 @@ fn dropped_by_lag(run: &Windowing) -> Chart {
         "The same views, counted to the end with each lag.",
         Axis::from_zero("watermark lag, in seconds"),
         Axis::from_zero("dropped views"),
-        vec![Series::measured("dropped", Token::Red, (0..=MOST_LAG_SECONDS).map(point).collect())],
+        vec![Series::measured("dropped", Token::Red, (0..=MAX_LAG_SECONDS).map(point).collect())],
     )
 }

@@ -7,7 +7,7 @@ use crate::model::{Ms, SECOND_MS};
 use explainer::{Assignment, Kind, Percent, Seconds, SettingRules};
 use serde::{Deserialize, Serialize};
 
-pub const MOST_LAG_SECONDS: i64 = 20;
+pub const MAX_LAG_SECONDS: i64 = 20;
 
 explainer::choice! {
     pub enum Show {
@@ -47,7 +47,7 @@ explainer::settings! {
         #[setting("show", "Picture")]
         show: Show = Show::Windows,
         /// How far the watermark stays behind the newest event time, in seconds.
-        #[setting("lag", "Watermark lag", Kind::linear(0, MOST_LAG_SECONDS))]
+        #[setting("lag", "Watermark lag", Kind::linear(0, MAX_LAG_SECONDS))]
         lag: Seconds = 4,
         /// How far the watermark may pass a window's end before the job forgets the window, in
         /// seconds.

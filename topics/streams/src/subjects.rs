@@ -1,4 +1,5 @@
-//! The things that the reader can follow, and the picture in words.
+//! Names and descriptions of the objects in the picture, for tooltips, the event log and screen
+//! readers. A "view" is one event of the stream: somebody has watched a video.
 
 use crate::model::dataflow::{Counts, PARTITIONS, Saves, VIDEOS};
 use crate::model::storage::{Keep, WINDOWS};
@@ -44,33 +45,30 @@ pub fn name(subject: Subject) -> String {
     }
 }
 
+/// Lists counts in words, such as "3 for cake and 5 for jazz".
 fn by_video(counts: &Counts, videos: impl IntoIterator<Item = usize>) -> String {
-    listed(
-        &videos
-            .into_iter()
-            .map(|video| format!("{} for {}", counts[video], VIDEOS[video]))
-            .collect::<Vec<_>>(),
-    )
+    let phrase = |video: usize| format!("{} for {}", counts[video], VIDEOS[video]);
+    let phrases: Vec<_> = videos.into_iter().map(phrase).collect();
+    listed(&phrases)
 }
 
 impl Subjects for World {
     const KINDS: &'static [&'static str] = SubjectKind::KEYS;
 
     fn followable(&self) -> Vec<Subject> {
-        const VIEWS_OFFERED: usize = 12;
-        let mut all = vec![WATERMARK, LOG, JOB, PAGE, DATABASE, CHECKPOINT];
-        all.extend((0..PARTITIONS).map(|index| nth(SubjectKind::Partition, index)));
-        all.extend((0..VIDEOS.len()).map(|index| nth(SubjectKind::Worker, index)));
+        const FOLLOWABLE_VIEWS: usize = 12;
+        let mut subjects = vec![WATERMARK, LOG, JOB, PAGE, DATABASE, CHECKPOINT];
+        subjects.extend((0..PARTITIONS).map(|index| nth(SubjectKind::Partition, index)));
+        subjects.extend((0..VIDEOS.len()).map(|index| nth(SubjectKind::Worker, index)));
         if let Job::Windows(run) = &self.job {
-            all.extend(
-                run.fates
-                    .iter()
-                    .take(VIEWS_OFFERED)
-                    .map(|(view, _)| nth(SubjectKind::View, *view as usize)),
-            );
+            for (view, _) in run.fates.iter().take(FOLLOWABLE_VIEWS) {
+                subjects.push(nth(SubjectKind::View, *view as usize));
+            }
         }
-        all.retain(|subject| self.state(*subject).is_some());
-        all
+
+        // Only the subjects of the current picture have a state.
+        subjects.retain(|subject| self.state(*subject).is_some());
+        subjects
     }
 
     fn name(&self, subject: Subject) -> Option<String> {
@@ -92,15 +90,16 @@ impl Subjects for World {
             (Job::Windows(run), Some(SubjectKind::Watermark), 0)
                 if run.settings.has_watermark() =>
             {
-                match run.is_done() {
-                    true => "past all windows".into(),
-                    false => format!("at second {}", in_seconds(run.watermarks.combined.max(0))),
+                if run.is_done() {
+                    "past all windows".into()
+                } else {
+                    format!("at second {}", in_seconds(run.watermarks.combined.max(0)))
                 }
             }
             (Job::Storage(storage), Some(SubjectKind::Log), 0) => {
                 let kept = (0..WINDOWS)
-                    .filter(|it| storage.is_in_log(*it))
-                    .map(|it| storage.true_count(it));
+                    .filter(|window| storage.is_in_log(*window))
+                    .map(|window| storage.true_count(window));
                 format!("keeps {}", count(kept.sum::<u32>(), "view"))
             }
             (Job::Storage(storage), Some(SubjectKind::Job), 0) if storage.keep != Keep::Raw => {
@@ -132,7 +131,7 @@ impl Subjects for World {
     }
 
     fn describe(&self, _at: Micros) -> String {
-        let (layout, things): (&str, &[Subject]) = match self.job {
+        let (layout, subjects): (&str, &[Subject]) = match self.job {
             Job::Windows(_) => {
                 ("Views are placed by when they arrived and when they happened.", &[WATERMARK])
             }
@@ -147,13 +146,11 @@ impl Subjects for World {
         };
 
         let mut sentences = vec![layout.to_string()];
-        sentences.extend(things.iter().filter_map(|thing| self.about(*thing)));
+        sentences.extend(subjects.iter().filter_map(|subject| self.about(*subject)));
         if let Job::Windows(run) = &self.job {
-            sentences.extend(
-                run.results()
-                    .iter()
-                    .map(|it| format!("Window {} has sent {}.", span(it.window), it.count)),
-            );
+            for pane in run.results() {
+                sentences.push(format!("Window {} has sent {}.", span(pane.window), pane.count));
+            }
         }
         sentences.join(" ")
     }

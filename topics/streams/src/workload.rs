@@ -1,4 +1,4 @@
-//! The views that a run gets.
+//! Generates the input of each of the three simulations. An event is one view of a video.
 
 use crate::model::dataflow::{LOG_LENGTH, PARTITIONS};
 use crate::model::{Ms, SECOND_MS, storage};
@@ -11,7 +11,7 @@ pub const SPAN_MS: Ms = 40 * SECOND_MS;
 /// The input ends at this time, which closes all windows.
 pub const END_MS: Ms = 48 * SECOND_MS;
 pub const LAST_ARRIVAL_MS: Ms = END_MS - SECOND_MS;
-pub const MOST_VIEWS: usize = 150;
+pub const MAX_VIEWS: usize = 150;
 const RANDOM_VIEWS: Ms = 100;
 
 /// When each view happened and arrived, in tenths of a second.
@@ -68,18 +68,18 @@ pub fn timed_views(settings: &Settings, seed: u64) -> Vec<Times> {
     match settings.workload {
         Workload::Example => EXAMPLE.iter().map(times).collect(),
         Workload::Prompt => {
-            EXAMPLE.iter().map(times).filter(|it| it.delay() <= PROMPT_MS).collect()
+            EXAMPLE.iter().map(times).filter(|view| view.delay() <= PROMPT_MS).collect()
         }
         Workload::Visits => VISITS.iter().map(times).collect(),
         Workload::Random => (0..RANDOM_VIEWS).map(random_view).collect(),
     }
 }
 
-pub const MOST_PER_SECOND: u32 = 4;
+pub const MAX_PER_SECOND: u32 = 4;
 
 pub fn views_per_second(seed: u64) -> Vec<u32> {
     let mut random = stream(seed, "views per second");
-    (0..storage::STEPS).map(|_| 1 + random.below(MOST_PER_SECOND)).collect()
+    (0..storage::STEPS).map(|_| 1 + random.below(MAX_PER_SECOND)).collect()
 }
 
 /// The video of each view in each partition. Cats get their share, and the other videos take turns.
@@ -88,6 +88,7 @@ pub fn logs(settings: &Settings, seed: u64) -> [Vec<u8>; PARTITIONS] {
     const OTHERS: [u8; 3] = [0, 3, 1];
     let mut random = stream(seed, "videos");
     std::array::from_fn(|_| {
+        // Each view adds the cats' percentage to a credit, and each full 100 is a view of cats.
         let mut credit = u64::from(random.below(100));
         let mut turn = random.below(3) as usize;
         let next_video = |_| {

@@ -1,4 +1,4 @@
-//! The laws, and this topic's own tests.
+//! The test suite that all topics share, and this topic's own tests.
 #![cfg(test)]
 
 mod promises;
@@ -21,6 +21,7 @@ fn must_hold(facts: &RunFacts, check: &str) -> bool {
         return !facts.is("keep", &["raw"]) && !facts.did(&["bug"]);
     }
     let is_undisturbed = !facts.is("views", &["random"]) && !facts.did(&["delay", "wrong-clock"]);
+    // With a long enough lag, even the slowest of the example views is on time.
     is_undisturbed && facts.is("clock", &["event"]) && facts.n("lag") > 13
 }
 

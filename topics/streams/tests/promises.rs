@@ -1,4 +1,7 @@
-//! What the lessons claim beyond their own runs.
+//! Checks claims of the lessons in runs that the lessons themselves do not show.
+//!
+//! A run is given as a link: its settings, the user's actions (`do=22s:crash(1)`), and the second
+//! at which it is inspected (`t=90`). The workers' log has 40 views in all.
 
 use super::runs;
 use explainer::{Drawn, View};
@@ -55,14 +58,16 @@ fn a_replay_repairs_nothing_that_is_deleted_before_it_gets_there() {
 fn views_and_the_watermark_can_be_dragged() {
     let player = runs::run("streams?t=43");
     let view = View::sized(760.0, 460.0);
+
+    // Try the same drag, to the left and down, from every tenth pixel.
     let points = (0..76).flat_map(|x| (0..46).map(move |y| (x as f32 * 10.0, y as f32 * 10.0)));
     let drawn: Vec<_> = points
         .filter_map(|(x, y)| player.stroke(&view, (x, y), (x - 150.0, y + 47.0)).ok())
         .collect();
-    assert!(
-        drawn.contains(&Drawn::Act("delay(6,7)".into()))
-            && drawn.contains(&Drawn::Set(vec![Setting::Lag.to(9)]))
-    );
+
+    // One drag shortens the delay of the late view 6 to 7 s, and another raises the lag to 9 s.
+    assert!(drawn.contains(&Drawn::Act("delay(6,7)".into())));
+    assert!(drawn.contains(&Drawn::Set(vec![Setting::Lag.to(9)])));
     assert_eq!(runs::value_of("streams?do=43s:delay(6,7)&t=43", "dropped"), 0.0);
 }
 

@@ -1,4 +1,5 @@
-//! The model against the answers of Flink and Beam.
+//! Compares the model with recorded answers of Apache Flink and Apache Beam. `runs::truth` loads a
+//! recording, and `runs::agrees` reports how many cases matched. A pane is a window with its count.
 
 use super::runs;
 use serde_json::Value;
@@ -36,7 +37,9 @@ fn panes(case: &Value) -> Vec<Vec<Ms>> {
     sent_at.resize(sent.len(), Ms::MAX);
     sent.iter()
         .zip(sent_at)
-        .map(|(it, at)| vec![it.window.start, it.window.end, it.count.into(), as_in_flink(at)])
+        .map(|(pane, at)| {
+            vec![pane.window.start, pane.window.end, pane.count.into(), as_in_flink(at)]
+        })
         .collect()
 }
 
@@ -77,6 +80,7 @@ fn partitions_combine_as_in_flink() {
     for case in truth.list("partitioned") {
         let mut watermarks = Watermarks::new(case.usize("partitions"), case.i64("lag"));
         for (index, step) in case.list("steps").iter().enumerate() {
+            // A step is `[partition, event time]`, where -1 means that the partition goes idle.
             match step.i64(1) {
                 -1 => watermarks.mark_idle(step.usize(0)),
                 time => watermarks.observe(step.usize(0), time),

@@ -2,37 +2,42 @@
 
 use super::{DAY_MS, Excerpt, HOUR_MS, MINUTE_MS, length};
 use crate::model::{Ms, SECOND_MS};
-use crate::workload::{LAST_ARRIVAL_MS, MOST_VIEWS, SPAN_MS, Times};
+use crate::workload::{LAST_ARRIVAL_MS, MAX_VIEWS, SPAN_MS, Times};
 use explainer::own_data::Span;
 use explainer::words::count;
 use sim::order::sorted_indices;
 
-/// The lengths in the log for which a window of the run can stand.
+/// The lengths of time in the log that one window of the run can represent.
 const WINDOW_SIZES: [Ms; 6] =
     [SECOND_MS, 10 * SECOND_MS, MINUTE_MS, 10 * MINUTE_MS, HOUR_MS, DAY_MS];
-/// Two times that are further apart are no delay. Usually, one of them is not set, and says 1970.
+/// The longest plausible delay. Beyond it, one of the two times is usually unset, and says 1970.
 const YEAR_MS: Ms = 365 * DAY_MS;
 const WINDOW_SECONDS: Ms = 10;
 const WINDOWS_PLAYED: Ms = SPAN_MS / SECOND_MS / WINDOW_SECONDS;
 
-/// The least value that this many per cent of some values do not exceed.
+/// The nearest-rank percentile of `values`, which must not be empty.
 pub fn percentile(values: &[Ms], percent: usize) -> Ms {
-    let order =
-        sorted_indices(&values.iter().map(|value| value.abs_diff(Ms::MIN)).collect::<Vec<_>>());
-    values[order[(values.len() * percent).div_ceil(100).max(1) - 1] as usize]
+    // The distance from `Ms::MIN` is an unsigned key with the same order as the signed value.
+    let keys: Vec<_> = values.iter().map(|value| value.abs_diff(Ms::MIN)).collect();
+    let order = sorted_indices(&keys);
+    let rank = (values.len() * percent).div_ceil(100).max(1);
+    values[order[rank - 1] as usize]
 }
 
-/// Events with the same arrival time stay in the order of the log, which may have the newest first.
+/// Sorts by arrival time. Ties keep the order of the log, read from its oldest end.
 fn in_order_of_arrival(mut events: Vec<(Times, Span)>) -> (Vec<Times>, Vec<Span>) {
-    if events.first().map(|it| it.0.arrived) > events.last().map(|it| it.0.arrived) {
+    let arrival = |(times, _): &(Times, Span)| times.arrived;
+    let has_newest_first = events.first().map(arrival) > events.last().map(arrival);
+    if has_newest_first {
         events.reverse();
     }
-    let order = sorted_indices(&events.iter().map(|it| it.0.arrived as u64).collect::<Vec<_>>());
-    order.into_iter().map(|index| events[index as usize]).collect()
+
+    let arrivals: Vec<_> = events.iter().map(|event| arrival(event) as u64).collect();
+    sorted_indices(&arrivals).into_iter().map(|index| events[index as usize]).collect()
 }
 
-/// How far each event is behind the newest one before it. With that lag, it is on time in every
-/// window.
+/// How far each event's time is behind the newest event time that arrived before it. A watermark
+/// lag of that length keeps the event from being late.
 fn disorder(events: &[Times]) -> Vec<Ms> {
     let mut newest = Ms::MIN;
     let behind = |event: &Times| {
@@ -47,24 +52,28 @@ pub fn lag_for_any_tie_order(events: &[Times]) -> Ms {
     let mut newest = Ms::MIN;
     let mut lag = 0;
     for tied in events.chunk_by(|one, next| one.arrived == next.arrived) {
-        newest = tied.iter().map(|it| it.happened).fold(newest, Ms::max);
-        lag = tied.iter().map(|it| newest - it.happened).fold(lag, Ms::max);
+        newest = tied.iter().map(|event| event.happened).fold(newest, Ms::max);
+        lag = tied.iter().map(|event| newest - event.happened).fold(lag, Ms::max);
     }
     lag
 }
 
-/// An arrival time in whole seconds can lie just before its event, although no clock is wrong.
+/// The delay of each event. An arrival time that is cut to whole seconds can lie just before its
+/// event although no clock is wrong, so such a negative delay counts as 0.
 fn delays(events: &[Times]) -> Vec<Ms> {
-    let has_whole_seconds = events.iter().all(|it| it.arrived % SECOND_MS == 0);
+    let has_whole_seconds = events.iter().all(|event| event.arrived % SECOND_MS == 0);
     let is_rounding = |delay: Ms| has_whole_seconds && (1 - SECOND_MS..0).contains(&delay);
-    events.iter().map(|it| if is_rounding(it.delay()) { 0 } else { it.delay() }).collect()
+    events.iter().map(|event| if is_rounding(event.delay()) { 0 } else { event.delay() }).collect()
 }
 
-/// At least one event. The first four lists are in the order of arrival.
+/// A pasted log with at least one event. The first four lists have an entry for each event, in the
+/// order of arrival.
 pub struct Log {
     pub events: Vec<Times>,
+    /// Where each event time is in the pasted text.
     pub cells: Vec<Span>,
     pub delays: Vec<Ms>,
+    /// How far each event is out of order; see [`disorder`].
     pub behind: Vec<Ms>,
     /// The events whose times are too far apart to be used.
     pub left_out: Vec<Span>,
@@ -76,15 +85,15 @@ impl Log {
             return Err("Fewer than two events have both times: paste more of the log.");
         }
         let (kept, left_out): (Vec<_>, Vec<_>) =
-            all.into_iter().partition(|it| it.0.delay().abs() <= YEAR_MS);
+            all.into_iter().partition(|(times, _)| times.delay().abs() <= YEAR_MS);
         if kept.len() <= left_out.len() {
             return Err("The two times are more than a year apart: choose other fields, or write \
                         both with their dates.");
         }
 
         let (events, cells) = in_order_of_arrival(kept);
-        // Two units of one time can be rounded to neighbouring milliseconds.
-        if events.iter().all(|it| it.delay().abs() <= 1) {
+        // The same time, written in two units, can differ by a millisecond after rounding.
+        if events.iter().all(|event| event.delay().abs() <= 1) {
             return Err("Both fields have the same times, so no delay can be seen: choose a \
                         field that the receiver writes.");
         }
@@ -101,7 +110,7 @@ impl Log {
             cells,
             delays,
             behind,
-            left_out: left_out.into_iter().map(|it| it.1).collect(),
+            left_out: left_out.into_iter().map(|(_, cell)| cell).collect(),
         })
     }
 
@@ -115,21 +124,27 @@ impl Log {
         let events = &self.events;
         let worst = self.events[self.worst()];
         let size = window_size(events, &self.delays);
-        let first = events.iter().map(|it| it.happened / size).min().unwrap_or(0);
-        let start = (worst.happened / size - 1).max(first) * size;
+
+        // Start one window before that of the worst event, but not before the log does.
+        let first_window = events.iter().map(|event| event.happened / size).min().unwrap_or(0);
+        let start = (worst.happened / size - 1).max(first_window) * size;
         let within: Vec<_> = events
             .iter()
-            .filter(|it| (start..start + WINDOWS_PLAYED * size).contains(&it.happened))
+            .filter(|event| (start..start + WINDOWS_PLAYED * size).contains(&event.happened))
             .collect();
-        let stride = within.len().div_ceil(MOST_VIEWS).max(1);
-        let skipped = within.iter().position(|it| **it == worst).unwrap_or(0) % stride;
+
+        // If there are too many events, take an even sample that includes the worst one.
+        let stride = within.len().div_ceil(MAX_VIEWS).max(1);
+        let skipped = within.iter().position(|event| **event == worst).unwrap_or(0) % stride;
+
         let second_ms = size / WINDOW_SECONDS;
         let scaled = |time: Ms| (time - start) * SECOND_MS / second_ms;
-        let view = |it: &&Times| Times {
-            happened: scaled(it.happened),
-            arrived: scaled(it.arrived).clamp(0, LAST_ARRIVAL_MS),
+        let to_view = |event: &&Times| Times {
+            happened: scaled(event.happened),
+            arrived: scaled(event.arrived).clamp(0, LAST_ARRIVAL_MS),
         };
-        let views: Vec<_> = within.iter().skip(skipped).step_by(stride).map(view).collect();
+        let views: Vec<_> = within.iter().skip(skipped).step_by(stride).map(to_view).collect();
+
         let sample = if stride > 1 { "a sample of " } else { "" };
         let mut sentences = vec![format!(
             "The run plays {sample}{} in windows of {}",
@@ -143,7 +158,7 @@ impl Log {
             ));
         }
 
-        if views.iter().any(|it| it.arrived == LAST_ARRIVAL_MS) {
+        if views.iter().any(|event| event.arrived == LAST_ARRIVAL_MS) {
             sentences.push("Arrivals after its end are moved to its last second".into());
         }
         (Excerpt { second_ms, views }, sentences.join(". ") + ".")

@@ -12,8 +12,10 @@ pub enum Console {
     Ksql,
     /// The OpenTelemetry Collector's debug exporter, which has a line for each field.
     OpenTelemetry {
+        /// The `ObservedTimestamp` of the current record, kept until its `Timestamp` line comes.
         observed: Option<String>,
     },
+    /// Any other text. Its lines are passed on unchanged.
     Other,
 }
 
@@ -43,13 +45,9 @@ impl Console {
                     *observed = Some(time.into());
                     return None;
                 }
-                Some(
-                    format!(
-                        r#"{{"ObservedTimestamp":"{}","Timestamp":"{time}"}}"#,
-                        observed.take()?
-                    )
-                    .into(),
-                )
+                let observed = observed.take()?;
+                let json = format!(r#"{{"ObservedTimestamp":"{observed}","Timestamp":"{time}"}}"#);
+                Some(json.into())
             }
             Console::Other => Some(line.into()),
         }
@@ -60,6 +58,7 @@ impl Console {
     }
 }
 
+/// Turns `CreateTime:17 {"ts":15}` into `{"CreateTime":17,"ts":15}`.
 fn kafka_record(line: &str) -> Option<String> {
     let (name, rest) =
         line.split_once(':').filter(|(name, _)| matches!(*name, "CreateTime" | "LogAppendTime"))?;
@@ -68,6 +67,7 @@ fn kafka_record(line: &str) -> Option<String> {
     Some(format!(r#"{{"{name}":{time},{members}"#))
 }
 
+/// Turns `rowtime: T, key: k, value: {"ts":15}, partition: 0` into `{"rowtime":"T","ts":15}`.
 fn ksql_record(line: &str) -> Option<String> {
     let (time, rest) = line.trim_ascii_start().strip_prefix("rowtime: ")?.split_once(", key: ")?;
     let (members, _) = rest.split_once(", value: {")?.1.rsplit_once('}')?;

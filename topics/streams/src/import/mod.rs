@@ -1,4 +1,8 @@
-//! The reader's own log, with two times for each event.
+//! Imports a log that the user pastes, in which each event says when it happened and when it
+//! arrived.
+//!
+//! `reading` finds the two times, `analysis` measures the delays, and `rules` reports on them. An
+//! [`Excerpt`] of the log then replaces the built-in events ("views"), and is stored in the link.
 
 mod analysis;
 mod consoles;
@@ -7,7 +11,7 @@ mod rules;
 
 use crate::model::{Ms, SECOND_MS};
 use crate::settings::Setting;
-use crate::workload::{LAST_ARRIVAL_MS, MOST_VIEWS, SPAN_MS, Times};
+use crate::workload::{LAST_ARRIVAL_MS, MAX_VIEWS, SPAN_MS, Times};
 use explainer::SettingSpec;
 use explainer::own_data::{Import, InputMode, OwnData};
 use parsers::records;
@@ -55,20 +59,21 @@ impl OwnData for Data {
     fn to_link(&self) -> (Vec<(&'static str, String)>, Option<String>) {
         let Some(excerpt) = &self.0 else { return (Vec::new(), None) };
         let mut text = excerpt.second_ms.to_string();
-        text.extend(
-            excerpt.views.iter().map(|view| format!("_{}-{}", view.happened, view.arrived)),
-        );
+        for Times { happened, arrived } in &excerpt.views {
+            text += &format!("_{happened}-{arrived}");
+        }
         (vec![("log", text)], None)
     }
 
     fn read_link(&mut self, key: &str, value: &str) -> Option<Result<(), String>> {
-        (key == "log").then(|| {
-            self.0 = Some(
-                from_link(value)
-                    .ok_or("the events in this link are damaged; paste the log again")?,
-            );
-            Ok(())
-        })
+        if key != "log" {
+            return None;
+        }
+        let Some(excerpt) = from_link(value) else {
+            return Some(Err("the events in this link are damaged; paste the log again".into()));
+        };
+        self.0 = Some(excerpt);
+        Some(Ok(()))
     }
 
     fn replaces(&self, setting: &SettingSpec) -> bool {
@@ -76,6 +81,7 @@ impl OwnData for Data {
     }
 }
 
+/// Parses what `to_link` writes. `None` if it is malformed or out of range.
 fn from_link(text: &str) -> Option<Excerpt> {
     let number =
         |text: &str, most: Ms| text.parse().ok().filter(|number| (0..=most).contains(number));
@@ -88,9 +94,9 @@ fn from_link(text: &str) -> Option<Excerpt> {
     };
     let (scale, views) = text.split_once('_')?;
     let views: Vec<Times> =
-        views.split('_').take(MOST_VIEWS + 1).map(view).collect::<Option<_>>()?;
+        views.split('_').take(MAX_VIEWS + 1).map(view).collect::<Option<_>>()?;
     let second_ms = number(scale, DAY_MS).filter(|scale| *scale > 0)?;
-    (views.len() <= MOST_VIEWS).then_some(Excerpt { second_ms, views })
+    (views.len() <= MAX_VIEWS).then_some(Excerpt { second_ms, views })
 }
 
 /// A length of time in the unit that fits. It is rounded up, so that a lag of that length is
@@ -98,5 +104,6 @@ fn from_link(text: &str) -> Option<Excerpt> {
 pub fn length(time: Ms) -> String {
     let units = [(HOUR_MS, " h"), (MINUTE_MS, " min"), (SECOND_MS, " s")];
     let (size, unit) = units.into_iter().find(|(size, _)| time >= *size).unwrap_or((1, " ms"));
-    sim::decimal::trimmed(((time * 10 + size - 1) / size) as f64 / 10.0, 1) + unit
+    let tenths_rounded_up = (time * 10 + size - 1) / size;
+    sim::decimal::trimmed(tenths_rounded_up as f64 / 10.0, 1) + unit
 }

@@ -1,4 +1,12 @@
-//! Finds the two times in a log or table, and reads them.
+//! Finds the event time and the arrival time in a pasted log or table, and reads them.
+//!
+//! ```text
+//! event_time,received_at
+//! 2026-03-14T10:00:02Z,2026-03-14T10:00:03Z
+//! ```
+//!
+//! The two fields are guessed from a `Sample` of the first lines. The `Picker` lets the user
+//! override each guess. Then `EventReader` reads all lines.
 
 use super::analysis::Log;
 use super::consoles::Console;
@@ -11,12 +19,13 @@ use explainer::settings::Choice;
 use explainer::words::number;
 use parsers::records::{self, Field, Guess, Picker, Place, Records, Sample, Timeline, find, names};
 
-const MOST_EVENTS: usize = 200_000;
-const MOST_TIME_FIELDS: usize = 12;
-/// Words in the names of the two times.
+const MAX_EVENTS: usize = 200_000;
+const MAX_TIME_FIELDS: usize = 12;
+/// Words that suggest that a field holds the arrival time.
 const ARRIVAL: &str = "arrival arrived received receive receipt ingest ingested ingestion \
                        indextime processing processed proctime collector server enqueued observed \
                        inserted loaded append publish";
+/// Words that suggest that a field holds the event time.
 const EVENT: &str =
     "event happened occurred created client device dvce generated original source rowtime";
 const NEEDS_TWO: &str =
@@ -32,13 +41,16 @@ fn time_fields<'s>(sample: &'s Sample, lines: &[&str]) -> Vec<&'s Field> {
     rest.fields
         .retain(|field| field.filled().any(|value| value.contains(|c: char| c.is_ascii_digit())));
     let mut found: Vec<&Field> = Vec::new();
-    for _ in 0..MOST_TIME_FIELDS {
-        let Some(field) = find::time(&rest).value.and_then(|it| sample.field(&it.place)) else {
-            break;
-        };
-        rest.fields.retain(|it| it.place != field.place);
+    for _ in 0..MAX_TIME_FIELDS {
+        let guess = find::time(&rest).value;
+        let Some(field) = guess.and_then(|best| sample.field(&best.place)) else { break };
+        rest.fields.retain(|candidate| candidate.place != field.place);
+
         let is_copy = found.iter().any(|earlier| repeats(field, earlier));
-        if !is_copy && found.first().is_none_or(|first| is_relative(first) == is_relative(field)) {
+        // A Unix time cannot be compared with an offset from an unknown start.
+        let is_comparable =
+            found.first().is_none_or(|first| is_relative(first) == is_relative(field));
+        if !is_copy && is_comparable {
             found.push(field);
         }
     }
@@ -60,11 +72,13 @@ fn repeats(field: &Field, earlier: &Field) -> bool {
     }
     let without_unit = |name: &str| {
         let mut words = names::words(name);
-        words.pop_if(|last| names::unit(last).is_some()).map(|_| words)
+        words.pop_if(|last| names::unit(last).is_some())?;
+        Some(words)
     };
     without_unit(&field.name).is_some_and(|stem| Some(stem) == without_unit(&earlier.name))
 }
 
+/// How likely it is that the pasted lines are a log of events with two times.
 pub fn fit(sample: &Sample, lines: &[&str]) -> Fit {
     let console = Console::of(lines);
     if !matches!(console, Console::Other) {
@@ -75,19 +89,23 @@ pub fn fit(sample: &Sample, lines: &[&str]) -> Fit {
     match &time_fields(sample, lines)[..] {
         [] | [_] => Fit::No,
         fields if is_relative(fields[0]) => {
-            Fit::Possible.only_if(fields.iter().any(|it| is_arrival(it)))
+            Fit::Possible.only_if(fields.iter().any(|field| is_arrival(field)))
         }
-        fields if fields.iter().any(|it| is_arrival(it)) => Fit::Likely,
+        fields if fields.iter().any(|field| is_arrival(field)) => Fit::Likely,
         _ => Fit::Possible,
     }
 }
 
 /// Whether the first field mostly has the later time.
-fn is_later(sample: &Sample, one: &Field, other: &Field) -> bool {
+fn is_later(sample: &Sample, first: &Field, second: &Field) -> bool {
     let mut picker = Picker::new(sample, &Text::default());
-    let mut pairs = Pairs::new(Timeline::new(sample, one, &mut picker));
-    one.values.iter().zip(&other.values).for_each(|(one, other)| _ = pairs.push([one, other]));
-    pairs.finish(&mut picker).iter().map(|it| it.delay().signum()).sum::<Ms>() < 0
+    let mut pairs = Pairs::new(Timeline::new(sample, first, &mut picker));
+    for (first_time, second_time) in first.values.iter().zip(&second.values) {
+        // A row that cannot be read has no vote.
+        _ = pairs.push([first_time, second_time]);
+    }
+    let votes: Ms = pairs.finish(&mut picker).iter().map(|times| times.delay().signum()).sum();
+    votes < 0
 }
 
 /// The fields that say when an event happened and when it arrived.
@@ -96,11 +114,18 @@ fn pick_times<'s>(
     fields: &[&Field],
     picker: &mut Picker,
 ) -> Option<(&'s Field, &'s Field)> {
-    let mut event =
-        fields.iter().copied().min_by_key(|it| (is_arrival(it), !names::has_word(&it.name, EVENT)));
-    let others =
-        fields.iter().copied().filter(|it| event.is_some_and(|event| event.place != it.place));
-    let mut arrival = others.min_by_key(|it| !is_arrival(it));
+    // Guess by the names. `false` is less than `true`, so each key lists what is not wanted.
+    let mut event = fields
+        .iter()
+        .copied()
+        .min_by_key(|field| (is_arrival(field), !names::has_word(&field.name, EVENT)));
+    let others = fields
+        .iter()
+        .copied()
+        .filter(|field| event.is_some_and(|event| event.place != field.place));
+    let mut arrival = others.min_by_key(|field| !is_arrival(field));
+
+    // If the names do not decide, the field with the later times is the arrival.
     let is_named = arrival.is_some_and(is_arrival) && !event.is_some_and(is_arrival);
     if !is_named
         && event.zip(arrival).is_some_and(|(event, arrival)| is_later(sample, event, arrival))
@@ -156,9 +181,10 @@ pub fn read(text: &Text) -> Result<Reading, String> {
     Ok(Reading::Rows(Box::new(reader)))
 }
 
-/// Both times go on one timeline, so that they share its origin.
+/// Collects the two times of each event. Both go on one timeline, so that they share its origin.
 struct Pairs {
     timeline: Timeline,
+    /// The number of times on the timeline, including those whose partner could not be read.
     pushed: usize,
     /// The position on the timeline after each complete pair.
     ends: Vec<usize>,
@@ -190,11 +216,13 @@ impl Pairs {
 struct EventReader {
     console: Console,
     records: Records,
+    /// Where a row has its event time, and where its arrival time.
     places: [Place; 2],
     picker: Picker,
     pairs: Pairs,
     /// Where each event says when it happened.
     cells: Vec<Span>,
+    /// Whether the log has more than `MAX_EVENTS` events.
     has_more: bool,
 }
 
@@ -202,7 +230,7 @@ impl Rows for EventReader {
     fn line(&mut self, line: Line) -> Result<(), String> {
         let Some(record) = self.console.record(line.text) else { return Ok(()) };
         self.records.line(line.with_text(&record), &mut |row| {
-            self.has_more = self.cells.len() == MOST_EVENTS;
+            self.has_more = self.cells.len() == MAX_EVENTS;
             if self.has_more || row.is_heading() {
                 row.skip("not read as an event");
                 return Ok(());
@@ -218,8 +246,8 @@ impl Rows for EventReader {
     }
 
     fn finish(mut self: Box<Self>, _: &Text) -> Result<Imported, String> {
-        let log =
-            Log::of(self.pairs.finish(&mut self.picker).into_iter().zip(self.cells).collect())?;
+        let events = self.pairs.finish(&mut self.picker);
+        let log = Log::of(events.into_iter().zip(self.cells).collect())?;
         let mut findings = judge(&log, RULES);
         findings.extend(self.records.shortfall());
         if self.pairs.timeline.lacks_seconds() {
@@ -231,7 +259,7 @@ impl Rows for EventReader {
         if self.has_more {
             findings.push(Finding::note(format!(
                 "Only the first {} events were read.",
-                number(MOST_EVENTS)
+                number(MAX_EVENTS)
             )));
         }
 

@@ -1,4 +1,7 @@
-//! Which watermark lag a log needs, and what else its delays show.
+//! The findings about a pasted log: which watermark lag it needs, and what else its delays show.
+//!
+//! The lag is how long a stream job waits for events that are out of order. Each rule returns a
+//! finding if it applies; `on` and `on_field` say which parts of the paste to highlight.
 
 use super::analysis::{Log, lag_for_any_tie_order, percentile};
 use super::{HOUR_MS, length};
@@ -11,8 +14,10 @@ pub const RULES: &[Rule<Log>] =
 
 fn clock_ahead(log: &Log) -> Option<Finding> {
     let least = log.delays.iter().min().filter(|delay| **delay < 0)?;
-    let early: Vec<_> =
-        log.delays.iter().zip(&log.cells).filter(|it| *it.0 < 0).map(|it| *it.1).collect();
+    let early: Vec<_> = (log.delays.iter().zip(&log.cells))
+        .filter(|(delay, _)| **delay < 0)
+        .map(|(_, cell)| *cell)
+        .collect();
     let head = format!(
         "For {}, the clock was ahead, by up to {}.",
         count(early.len(), "event"),
@@ -25,6 +30,7 @@ fn clock_ahead(log: &Log) -> Option<Finding> {
     )
 }
 
+/// If every event takes half an hour or more, the two fields may be in different time zones.
 fn time_zone(log: &Log) -> Option<Finding> {
     let least = log.delays.iter().min().filter(|delay| **delay >= HOUR_MS / 2)?;
     let finding = Finding::risk(format!("Even the quickest event takes {}.", length(*least)));
@@ -36,26 +42,33 @@ fn time_zone(log: &Log) -> Option<Finding> {
     )
 }
 
+/// Compares the delays in the first third of the log with those in the last third.
 fn growing_delay(log: &Log) -> Option<Finding> {
-    let third = Some(log.delays.len() / 3).filter(|third| *third > 0)?;
-    let late = log.delays.len() - third;
-    let first = percentile(&log.delays[..third], 50).max(0);
-    let last = percentile(&log.delays[late..], 10);
-    (last > 2 * first + 5 * SECOND_MS && last - first > 2 * log.behind[log.worst()]).then(|| {
-        Finding::risk("The pipeline is falling behind.")
-            .because(format!(
-                "The delay grows from about {} to {} or more.",
-                length(first),
-                length(last)
-            ))
-            .check("A watermark lag does not cure that: look for the stage that cannot keep up.")
-            .on(log.cells[late..].iter().copied())
-    })
+    let third = log.delays.len() / 3;
+    if third == 0 {
+        return None;
+    }
+
+    let last_third = log.delays.len() - third;
+    let usual_at_first = percentile(&log.delays[..third], 50).max(0);
+    let short_at_last = percentile(&log.delays[last_third..], 10);
+    let has_grown = short_at_last > 2 * usual_at_first + 5 * SECOND_MS;
+    let exceeds_disorder = short_at_last - usual_at_first > 2 * log.behind[log.worst()];
+    if !has_grown || !exceeds_disorder {
+        return None;
+    }
+
+    let from = length(usual_at_first);
+    let to = length(short_at_last);
+    let finding = Finding::risk("The pipeline is falling behind.")
+        .because(format!("The delay grows from about {from} to {to} or more."))
+        .check("A watermark lag does not cure that: look for the stage that cannot keep up.");
+    Some(finding.on(log.cells[last_third..].iter().copied()))
 }
 
 fn needed_lag(log: &Log) -> Option<Finding> {
     let all = number(log.behind.len());
-    let overtaken = log.behind.iter().filter(|it| **it > 0).count();
+    let overtaken = log.behind.iter().filter(|behind| **behind > 0).count();
     if overtaken == 0 {
         let head = format!("These {all} events arrived in order, so they need no watermark lag.");
         let check = "If a window does not close, look for a silent partition: only newer events \
@@ -81,12 +94,16 @@ fn needed_lag(log: &Log) -> Option<Finding> {
                 length(most)
             ))
             .label(log.cells[log.worst()], format!("{} behind", length(most)));
-    Some(finding.on(log.behind.iter().zip(&log.cells).filter(|it| *it.0 > 0).map(|it| *it.1)))
+    let out_of_order = log.behind.iter().zip(&log.cells).filter(|(behind, _)| **behind > 0);
+    Some(finding.on(out_of_order.map(|(_, cell)| *cell)))
 }
 
+/// Warns if events with the same arrival time would need a longer lag in another order.
 fn tied_arrivals(log: &Log) -> Option<Finding> {
-    let lag =
-        Some(lag_for_any_tie_order(&log.events)).filter(|lag| *lag > log.behind[log.worst()])?;
+    let lag = lag_for_any_tie_order(&log.events);
+    if lag <= log.behind[log.worst()] {
+        return None;
+    }
     let reason = format!(
         "They were taken in the log’s order. In another, they need a lag of up to {}.",
         length(lag)
@@ -95,12 +112,15 @@ fn tied_arrivals(log: &Log) -> Option<Finding> {
 }
 
 fn left_out(log: &Log) -> Option<Finding> {
+    if log.left_out.is_empty() {
+        return None;
+    }
     let head = format!(
         "This leaves out {} whose times are more than a year apart.",
         count(log.left_out.len(), "event")
     );
     let finding = Finding::risk(head).check("Look for a time that is not set, or a wrong clock.");
-    (!log.left_out.is_empty()).then(|| finding.on(log.left_out.clone()))
+    Some(finding.on(log.left_out.clone()))
 }
 
 fn usual_delay(log: &Log) -> Option<Finding> {

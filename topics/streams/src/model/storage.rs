@@ -1,4 +1,9 @@
 //! A view counter that keeps raw events, counts, or both. A step takes in the views of one second.
+//!
+//! A stream job counts the views of each window of ten seconds, and a web page shows their sum. If
+//! a bug spoils the counts, they can be recounted as long as the log still has the raw events: by a
+//! periodic batch job (the Lambda architecture), or by a new stream job that replays the log
+//! (Kappa).
 
 use std::ops::Range;
 
@@ -54,21 +59,21 @@ pub struct Storage {
     pub replay: Replay,
 }
 
+/// The steps that belong to a window.
 pub fn steps_of(window: usize) -> Range<u32> {
     window as u32 * WINDOW_STEPS..(window as u32 + 1) * WINDOW_STEPS
 }
 
 impl Storage {
     pub fn new(keep: Keep, retention: u32, views: Vec<u32>) -> Storage {
-        let (stream, recount) = Default::default();
         Storage {
             keep,
             retention,
             views,
             step: 0,
             has_bug: false,
-            stream,
-            recount,
+            stream: Table::default(),
+            recount: Table::default(),
             replay: Replay::NotStarted,
         }
     }
@@ -76,16 +81,18 @@ impl Storage {
     /// Returns whether a recount has ended.
     pub fn take_step(&mut self) -> bool {
         if self.keep != Keep::Raw {
-            self.count(
-                self.step,
-                if self.replay == Replay::CaughtUp { Origin::Recount } else { Origin::Stream },
-            );
+            // Once a replay has caught up, its job takes over the new views.
+            let table =
+                if self.replay == Replay::CaughtUp { Origin::Recount } else { Origin::Stream };
+            self.count(self.step, table);
         }
 
         self.step += 1;
         if let Replay::At(from) = self.replay {
             let to = (from + REPLAY_SPEED).min(self.head());
-            (from..to).for_each(|step| self.replay_step(step));
+            for step in from..to {
+                self.replay_step(step);
+            }
             self.replay = if to == self.head() { Replay::CaughtUp } else { Replay::At(to) };
             return self.replay == Replay::CaughtUp;
         }
@@ -104,17 +111,20 @@ impl Storage {
     /// A window that is deleted before the replay has read all of it keeps its old count.
     fn replay_step(&mut self, step: u32) {
         let window = (step / WINDOW_STEPS) as usize;
-        match self.is_in_log(window) {
-            true => self.count(step, Origin::Recount),
-            false => self.recount[window] = None,
+        if self.is_in_log(window) {
+            self.count(step, Origin::Recount);
+        } else {
+            self.recount[window] = None;
         }
     }
 
+    /// Adds the views of one step to their window's count, in the table `into`.
     fn count(&mut self, step: u32, into: Origin) {
         let table = if into == Origin::Recount { &mut self.recount } else { &mut self.stream };
         if let Some(views) = self.views.get(step as usize) {
-            *table[(step / WINDOW_STEPS) as usize].get_or_insert(0) +=
-                if self.has_bug { 2 * views } else { *views };
+            let window = (step / WINDOW_STEPS) as usize;
+            let counted = if self.has_bug { 2 * views } else { *views };
+            *table[window].get_or_insert(0) += counted;
         }
     }
 
@@ -147,15 +157,19 @@ impl Storage {
             .sum()
     }
 
+    /// The count that the page shows for a window, and where it comes from.
     pub fn served(&self, window: usize) -> Option<(Origin, u32)> {
         if self.keep == Keep::Raw {
             let has_rows = self.is_in_log(window) && steps_of(window).start < self.step;
             return has_rows.then(|| (Origin::Log, self.true_count(window)));
         }
-        let recount = self.recount[window].filter(|_| !matches!(self.replay, Replay::At(_)));
-        recount
-            .map(|count| (Origin::Recount, count))
-            .or(self.stream[window].map(|count| (Origin::Stream, count)))
+
+        // The page switches to the counts of a replay only when it has caught up.
+        let is_replaying = matches!(self.replay, Replay::At(_));
+        if !is_replaying && let Some(count) = self.recount[window] {
+            return Some((Origin::Recount, count));
+        }
+        self.stream[window].map(|count| (Origin::Stream, count))
     }
 
     pub fn all_served(&self) -> impl Iterator<Item = (Origin, u32)> {
@@ -170,6 +184,7 @@ impl Storage {
         (0..WINDOWS).map(|window| self.true_count(window)).sum()
     }
 
+    /// The rows that the page reads for one visitor: one for each raw event or stored count.
     pub fn rows_read(&self) -> u32 {
         self.all_served().map(|(origin, count)| if origin == Origin::Log { count } else { 1 }).sum()
     }

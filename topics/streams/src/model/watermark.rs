@@ -11,6 +11,7 @@ pub struct Partition {
 
 #[derive(Clone, Hash)]
 pub struct Watermarks {
+    /// How far a partition's watermark stays behind its newest event time.
     lag: Ms,
     pub partitions: Vec<Partition>,
     /// The job's watermark, which never falls.
@@ -35,10 +36,16 @@ impl Watermarks {
         self.combine();
     }
 
-    /// The lowest partition that is not idle decides. If all are idle, none holds the highest back.
+    /// Raises the job's watermark to the lowest one among the active partitions or, if all are
+    /// idle, to the highest one.
     fn combine(&mut self) {
-        let lowest = self.partitions.iter().filter(|it| !it.is_idle).map(|it| it.watermark).min();
-        let highest = self.partitions.iter().map(|it| it.watermark).max();
+        let lowest = self
+            .partitions
+            .iter()
+            .filter(|partition| !partition.is_idle)
+            .map(|partition| partition.watermark)
+            .min();
+        let highest = self.partitions.iter().map(|partition| partition.watermark).max();
         self.combined = self.combined.max(lowest.or(highest).unwrap_or(Ms::MIN));
     }
 }

@@ -1,4 +1,8 @@
 //! Counting by windows of event time, by the rules of Flink's window operator.
+//!
+//! A window closes, and sends its count, when the watermark (the job's guess of how far event time
+//! has got) reaches its end. It stays in memory for the allowed lateness, during which a late event
+//! sends a corrected count. After that, its events are dropped.
 
 use super::Ms;
 use std::collections::VecDeque;
@@ -41,7 +45,7 @@ impl Assigner {
         let starts = (0..).map(move |back| latest - back * slide);
         starts
             .map(move |start| Window { start, end: start + size })
-            .take_while(move |it| it.contains(time))
+            .take_while(move |window| window.contains(time))
     }
 }
 
@@ -86,15 +90,18 @@ impl Counter {
             .unwrap_or(Fate::Dropped)
     }
 
+    /// Counts an event in one of its windows.
     fn add_to(&mut self, window: Window, sent: &mut Vec<Pane>) -> Fate {
-        // A session joins all that it touches, and any other window only its equal.
+        // Find the kept windows to merge with. A session merges with all that it touches, and any
+        // other window only with an identical one.
         let (least_end, most_start) = match self.assigner {
             Assigner::Sessions { .. } => (window.start, window.end),
             Assigner::Sliding { .. } => (window.end, window.start),
         };
-        let first = self.kept.partition_point(|it| it.window.end < least_end);
+        let first = self.kept.partition_point(|pane| pane.window.end < least_end);
         let joined =
-            self.kept.range(first..).take_while(|it| it.window.start <= most_start).count();
+            self.kept.range(first..).take_while(|pane| pane.window.start <= most_start).count();
+
         let mut pane = Pane { window, count: 1 };
         for other in self.kept.drain(first..first + joined) {
             pane.window.start = pane.window.start.min(other.window.start);
@@ -115,9 +122,9 @@ impl Counter {
 
     /// Raises the watermark, and appends the counts of the windows that close to `sent`.
     pub fn advance(&mut self, watermark: Ms, sent: &mut Vec<Pane>) {
-        sent.extend(self.open().take_while(|it| it.window.end <= watermark));
+        sent.extend(self.open().take_while(|pane| pane.window.end <= watermark));
         self.watermark = self.watermark.max(watermark);
-        while self.kept.front().is_some_and(|it| self.has_forgotten(it.window)) {
+        while self.kept.front().is_some_and(|pane| self.has_forgotten(pane.window)) {
             self.kept.pop_front();
         }
     }
@@ -126,8 +133,10 @@ impl Counter {
         window.end + self.lateness <= self.watermark
     }
 
+    /// The windows whose end the watermark has not reached.
     pub fn open(&self) -> impl Iterator<Item = Pane> {
-        self.kept.range(self.kept.partition_point(|it| it.window.end <= self.watermark)..).copied()
+        let first_open = self.kept.partition_point(|pane| pane.window.end <= self.watermark);
+        self.kept.range(first_open..).copied()
     }
 
     pub fn windows_in_memory(&self) -> usize {

@@ -1,4 +1,5 @@
-//! The three pictures, and the marks that they share.
+//! Chooses among the three pictures (`windows`, `storage` and `workers`), and has the drawing
+//! helpers that they share. In all three, a small mark is one view of a video.
 
 mod dragging;
 mod plot;
@@ -43,6 +44,7 @@ impl Drawing for World {
     }
 }
 
+/// The optional column at the right, which shows what a batch job counts for comparison.
 fn batch_column(sketch: &Sketch, view: &View) -> Track {
     Track::fixed(BATCH_WIDTH * sketch.em).only_if(view.parts.has(Extra::Batch))
 }
@@ -75,13 +77,14 @@ fn hollow(colour: Token) -> Style {
     Style::filled(Token::Card).outlined(colour, sketch::sizes::THIN)
 }
 
-fn add_thing(sketch: &mut Sketch, area: Area, subject: Subject) {
+fn add_subject(sketch: &mut Sketch, area: Area, subject: Subject) {
     sketch.hit_area(area, subject, &name(subject));
 }
 
-fn add_handle(sketch: &mut Sketch, area: Area, offer: Option<ActionButton<Action>>) {
-    if let Some(offer) = offer {
-        sketch.handle(area, &offer.label, &offer.act);
+/// Makes an area clickable, if there is an action for it.
+fn add_handle(sketch: &mut Sketch, area: Area, button: Option<ActionButton<Action>>) {
+    if let Some(button) = button {
+        sketch.handle(area, &button.label, &button.act);
     }
 }
 

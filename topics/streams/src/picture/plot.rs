@@ -1,4 +1,5 @@
-//! The plane of the two times: arrival to the right, and event time upwards.
+//! The layout, coordinates and axes of the plot of events ("views"): the time of arrival runs to
+//! the right, and the time at which the event happened runs upwards.
 
 use super::{Extra, batch_column};
 use crate::import::length;
@@ -21,9 +22,11 @@ pub struct Plot {
     /// The times at the upper right corner of the field.
     pub limits: Times,
     pub heading: Area,
+    /// The area between the axes.
     pub field: Area,
     /// The field and the room for the last counts.
     pub room: Area,
+    /// The column of a batch job's counts. It is empty when they are hidden.
     pub batch: Area,
     ticks: Area,
     footer: Area,
@@ -33,10 +36,13 @@ impl Plot {
     pub fn new(sketch: &Sketch, view: &View, now: Ms) -> Plot {
         let line = || sketch.lines(1);
         let stage = sketch.stage();
-        let limits = match view.parts.has(Extra::First30Seconds) && now <= CLOSE_UP_MS {
-            true => Times { arrived: CLOSE_UP_MS, happened: CLOSE_UP_MS },
-            false => Times { arrived: END_MS, happened: SPAN_MS },
+        let is_close_up = view.parts.has(Extra::First30Seconds) && now <= CLOSE_UP_MS;
+        let limits = if is_close_up {
+            Times { arrived: CLOSE_UP_MS, happened: CLOSE_UP_MS }
+        } else {
+            Times { arrived: END_MS, happened: SPAN_MS }
         };
+
         let gap = Track::fixed(sketch.em / 2.0);
         let [heading, _, body, ticks, footer] =
             stage.rows(sketch.space.tiny, [line(), gap, Track::rest(), line(), line()]);
@@ -61,12 +67,13 @@ impl Plot {
             .point(share(arrived, self.limits.arrived), 1.0 - share(happened, self.limits.happened))
     }
 
-    /// A view that is still on its way moves along with the present.
+    /// Where a view is drawn, once it has happened. Until it arrives, it moves right with `now`.
     pub fn of_view(&self, view: Times, now: Ms) -> Option<Point> {
         (view.happened.min(view.arrived) <= now)
             .then(|| self.at(view.arrived.min(now), view.happened))
     }
 
+    /// The inverse of `at`. It also works up to one field's size outside the field.
     pub fn times_at(&self, point: Point) -> Times {
         let time = |share: f32, of: Ms| (share.clamp(-1.0, 2.0) * of as f32) as Ms;
         Times {

@@ -1,8 +1,12 @@
 //! The log of raw views, the counts that jobs make of it, and the page that adds them up. Each
 //! window is a column.
+//!
+//! From top to bottom: a note, the log with a mark for each view of the video, the stream job's
+//! counts, the counts of the batch job or replay, and the video's web page with the total. The
+//! names of the rows are at the left.
 
-use super::{add_handle, add_thing, draw_mark, draw_note};
-use crate::actions::{deploy_offer, replay_offer};
+use super::{add_handle, add_subject, draw_mark, draw_note};
+use crate::actions::{deploy_button, replay_button};
 use crate::model::storage::{
     Keep, Origin, Replay, STEPS, Storage, WINDOW_STEPS, WINDOWS, steps_of,
 };
@@ -23,6 +27,7 @@ const PAGE_WIDTH: Em = Em(24.0);
 const GEAR_RADIUS: Em = Em(1.0);
 /// The width of a count, as a share of its column.
 const COUNT_WIDTH: f32 = 0.56;
+/// The radius of a view's mark, as a share of its place in the log.
 const MARK_SHARE: f32 = 0.36;
 const PLAY_SIGN: [(f32, f32); 3] = [(0.4, 0.28), (0.66, 0.5), (0.4, 0.72)];
 
@@ -36,6 +41,13 @@ struct Picture<'a> {
     /// The room in which the page's reads come together.
     reads: Area,
     page: Area,
+}
+
+/// The two sentences above the picture, and the point that they refer to.
+struct Note {
+    head: &'static str,
+    text: &'static str,
+    target: Point,
 }
 
 pub fn draw(sketch: &mut Sketch, storage: &Storage) {
@@ -60,7 +72,7 @@ pub fn draw(sketch: &mut Sketch, storage: &Storage) {
     picture.draw_log();
     picture.draw_jobs();
     picture.draw_page();
-    let (head, text, target) = picture.note();
+    let Note { head, text, target } = picture.note();
     draw_note(sketch, note, head, text, Some(target));
 }
 
@@ -87,8 +99,8 @@ impl Picture<'_> {
         );
     }
 
-    /// Views flow into their count. The band to the page is as wide as the number of rows that it
-    /// reads.
+    /// Draws what the page reads of each window: a wide band from the log for raw events, or a thin
+    /// line from a stored count.
     fn draw_reads(&mut self) {
         for window in 0..WINDOWS {
             let Some((origin, views)) = self.storage.served(window) else { continue };
@@ -121,48 +133,51 @@ impl Picture<'_> {
         self.storage
             .views
             .chunks(WINDOW_STEPS as usize)
-            .map(|it| it.iter().sum::<u32>() as usize)
+            .map(|window| window.iter().sum::<u32>() as usize)
             .fold(1, usize::max)
     }
 
     fn draw_log(&mut self) {
-        let storage = self.storage;
-        let em = self.sketch.em;
-        add_thing(self.sketch, self.log, LOG);
-        let name = match storage.keep {
+        add_subject(self.sketch, self.log, LOG);
+        let name = match self.storage.keep {
             Keep::Counts => Text::name("Views").over(Text::soft("not kept")),
             _ => Text::name("Log").over(Text::soft("raw events").or("events")),
         };
         self.sketch.label(name, Place::left_in(self.names.in_row(self.log)));
         for window in 0..WINDOWS {
-            let cell = self.cell(Origin::Log, window);
-            let steps = steps_of(window);
-            let colour = hue(window);
-            let is_kept = storage.is_in_log(window);
-            let ground = if is_kept {
-                Style::filled(tint(colour))
-            } else {
-                Style::line(faded(Token::Soft), HAIRLINE).dashed()
-            };
-            self.sketch.rect(cell, CARD_CORNER * em, ground);
-            let (title, stacks) = cell.inset(self.sketch.space.small).split_top(LINE_HEIGHT * em);
-            let span = Text::soft(&format!("{} to {} s", steps.start, steps.end))
-                .or(&format!("{}–{}", steps.start, steps.end));
-            let is_deleted = !is_kept && storage.keep != Keep::Counts;
-            let deleted =
-                Text::soft(&format!("{}–{} deleted", steps.start, steps.end)).or("deleted");
-            self.sketch.label(if is_deleted { deleted } else { span }, Place::inside(title));
-            let places = stacks.packed(self.most_views(), 1.0, 0.0);
-            let style = if is_kept { Style::filled(colour) } else { Style::filled(faded(colour)) };
-            for place in places.cells().take(storage.true_count(window) as usize) {
-                draw_mark(
-                    self.sketch,
-                    place.middle(),
-                    MARK_SHARE * place.shorter_side(),
-                    window,
-                    style,
-                );
-            }
+            self.draw_window_in_log(window);
+        }
+    }
+
+    /// A box with the window's span of time and its views, faded if the log does not keep them.
+    fn draw_window_in_log(&mut self, window: usize) {
+        let storage = self.storage;
+        let em = self.sketch.em;
+        let cell = self.cell(Origin::Log, window);
+        let colour = hue(window);
+        let is_kept = storage.is_in_log(window);
+        let background = if is_kept {
+            Style::filled(tint(colour))
+        } else {
+            Style::line(faded(Token::Soft), HAIRLINE).dashed()
+        };
+        self.sketch.rect(cell, CARD_CORNER * em, background);
+
+        let (title, stacks) = cell.inset(self.sketch.space.small).split_top(LINE_HEIGHT * em);
+        let std::ops::Range { start, end } = steps_of(window);
+        let is_deleted = !is_kept && storage.keep != Keep::Counts;
+        let span = if is_deleted {
+            Text::soft(&format!("{start}–{end} deleted")).or("deleted")
+        } else {
+            Text::soft(&format!("{start} to {end} s")).or(&format!("{start}–{end}"))
+        };
+        self.sketch.label(span, Place::inside(title));
+
+        let places = stacks.packed(self.most_views(), 1.0, 0.0);
+        let style = if is_kept { Style::filled(colour) } else { Style::filled(faded(colour)) };
+        for place in places.cells().take(storage.true_count(window) as usize) {
+            let radius = MARK_SHARE * place.shorter_side();
+            draw_mark(self.sketch, place.middle(), radius, window, style);
         }
     }
 
@@ -173,9 +188,9 @@ impl Picture<'_> {
         }
 
         let [stream, recount] = [self.stream, self.recount].map(|row| self.names.in_row(row));
-        add_thing(self.sketch, stream.union(self.stream), JOB);
-        add_handle(self.sketch, stream, deploy_offer(storage));
-        add_handle(self.sketch, recount, replay_offer(storage));
+        add_subject(self.sketch, stream.union(self.stream), JOB);
+        add_handle(self.sketch, stream, deploy_button(storage));
+        add_handle(self.sketch, recount, replay_button(storage));
         match storage.replay {
             Replay::CaughtUp => self.draw_job(Origin::Stream, "Old", None),
             _ => self.draw_job(Origin::Stream, "Stream", Some(storage.head())),
@@ -192,6 +207,7 @@ impl Picture<'_> {
         }
     }
 
+    /// The point on the log's upper edge that corresponds to a step.
     fn in_log(&self, step: u32) -> Point {
         self.log.padded(self.sketch.space.medium, 0.0).point(step as f32 / STEPS as f32, 0.0)
     }
@@ -239,55 +255,56 @@ impl Picture<'_> {
     fn draw_page(&mut self) {
         let page = self.page;
         let storage = self.storage;
-        add_thing(self.sketch, page, PAGE);
+        add_subject(self.sketch, page, PAGE);
         self.sketch
             .label(Text::name("Page"), Place::ending_at(page.left_middle().left(self.sketch.em)));
         self.sketch.card(page, CARD_CORNER * self.sketch.em, Look::Plain);
         let (video, words) = page.inset(self.sketch.space.small).split_left(1.2 * page.h);
         self.sketch.rect(video, self.sketch.space.small, Style::filled(Token::Ink));
         self.sketch.path(&Path::in_area(video, &PLAY_SIGN).close(), Style::filled(Token::Card));
+
         let total = Text::name(&count(storage.shown_total(), "view")).scaled(1.25);
-        let text = match storage.shown_total() == storage.true_total() {
-            true => total.then(Text::soft(&format!("from {}", count(storage.rows_read(), "row")))),
-            false => {
-                total.ink(Token::Red).then(Text::soft(&format!("really {}", storage.true_total())))
-            }
+        let text = if storage.shown_total() == storage.true_total() {
+            total.then(Text::soft(&format!("from {}", count(storage.rows_read(), "row"))))
+        } else {
+            total.ink(Token::Red).then(Text::soft(&format!("really {}", storage.true_total())))
         };
         self.sketch.label(text, Place::inside(words));
     }
 
-    fn note(&self) -> (&'static str, &'static str, Point) {
+    /// The note about what matters most at the moment.
+    fn note(&self) -> Note {
         let storage = self.storage;
-        let wrong = (0..WINDOWS).find(|&window| {
+        let shown_wrongly = (0..WINDOWS).find(|&window| {
             storage.served(window).is_some_and(|(_, views)| views != storage.true_count(window))
         });
-        let above = |window| self.cell(Origin::Log, window).top_middle();
-        let spoiled =
+        let overcounted_by_stream =
             (0..WINDOWS).find(|&window| storage.stream[window] > Some(storage.true_count(window)));
+        let above = |window| self.cell(Origin::Log, window).top_middle();
         let newest = above((storage.head().saturating_sub(1) / WINDOW_STEPS) as usize);
-        match (storage.replay, wrong, spoiled) {
-            (Replay::At(step), ..) => (
-                "The new job has read up to here",
-                "The page still uses the old counts.",
-                self.in_log(step),
-            ),
-            _ if storage.has_bug => ("The job has a bug", "It counts every view twice.", newest),
-            (_, Some(window), _) => {
-                ("A bug counted these views twice", "The count is still too high.", above(window))
-            }
-            (.., Some(window)) => (
+
+        let note = |head, text, target| Note { head, text, target };
+        if let Replay::At(step) = storage.replay {
+            let target = self.in_log(step);
+            note("The new job has read up to here", "The page still uses the old counts.", target)
+        } else if storage.has_bug {
+            note("The job has a bug", "It counts every view twice.", newest)
+        } else if let Some(window) = shown_wrongly {
+            note("A bug counted these views twice", "The count is still too high.", above(window))
+        } else if let Some(window) = overcounted_by_stream {
+            note(
                 "These views were counted anew",
                 "The page uses the repaired count.",
                 above(window),
-            ),
-            _ if storage.keep == Keep::Raw => {
-                ("The page reads every single view", "It does so for each visitor.", newest)
-            }
-            _ => (
+            )
+        } else if storage.keep == Keep::Raw {
+            note("The page reads every single view", "It does so for each visitor.", newest)
+        } else {
+            note(
                 "Each view adds 1 to its window’s count",
                 "The page reads only the counts.",
                 newest,
-            ),
+            )
         }
     }
 }

@@ -1,8 +1,14 @@
-//! Views in the plane of their two times. Windows are bands, which end where the watermark's stairs
-//! reach their top.
+//! Draws how events ("views" of a video) are counted in windows of time.
+//!
+//! Each view is a mark in a plot, with its arrival time to the right and the time at which it
+//! happened upwards. The watermark, the job's guess of how far event time has got, is a rising
+//! staircase ("stairs"). Each window is a horizontal band, which ends where the stairs reach its
+//! top: there the window closes, and a tag shows its count. Late views have a ring.
+//!
+//! When the job counts by arrival time, there is no watermark, and windows are vertical strips.
 
 use super::plot::Plot;
-use super::{Extra, add_thing, dragging, draw_batch_count, draw_mark, hollow, window_note};
+use super::{Extra, add_subject, dragging, draw_batch_count, draw_mark, hollow, window_note};
 use crate::model::Ms;
 use crate::model::windows::{Assigner, Fate, Pane, Window};
 use crate::settings::{Shape, ms};
@@ -22,7 +28,7 @@ const BESIDE_DIAGONAL: Em = Em(2.0);
 const SMALL_MARK_RADIUS: Em = Em(0.35);
 const KNOB_RADIUS: Em = Em(0.42);
 const COUNT_ARROW: Em = Em(0.9);
-/// Reaches past late views that are in the way.
+/// The longer arrow to a count, which reaches past late views that are in the way.
 const LONG_COUNT_ARROW: Em = Em(4.5);
 const BRACKET_WIDTH: Em = Em(0.45);
 const NAME_GAP: Em = Em(0.85);
@@ -42,7 +48,9 @@ struct Picture<'a> {
     run: &'a Windowing,
     plot: &'a Plot,
     now: Ms,
+    /// Every closed or open window, with its latest count.
     panes: Vec<Pane>,
+    /// The radius of a view's mark.
     radius: f32,
     hides_counts: bool,
 }
@@ -51,8 +59,9 @@ pub fn draw(sketch: &mut Sketch, world: &World, run: &Windowing, at: Micros, vie
     let plot = &Plot::new(sketch, view, run.now);
     let dragged = view.drag.and_then(|drag| dragging::preview(run, plot, drag));
     let run = dragged.as_ref().unwrap_or(run);
-    let radius =
-        if sketch.size == Size::Phone { SMALL_MARK_RADIUS } else { MARK_RADIUS } * sketch.em;
+
+    let full_size = if sketch.size == Size::Phone { SMALL_MARK_RADIUS } else { MARK_RADIUS };
+    let radius = full_size * sketch.em;
     let radius = if run.views.len() > FEW_VIEWS { radius / 2.0 } else { radius };
     plot.draw_axes(sketch, world.second_ms);
     let hides_counts = view.parts.has(Extra::HideCounts);
@@ -94,7 +103,7 @@ impl Picture<'_> {
                 time.div_euclid(slide).rem_euclid(COLOURS_AND_SHAPES) as usize
             }
             Assigner::Sessions { .. } => {
-                self.panes.iter().filter(|it| it.window.end <= time).count()
+                self.panes.iter().filter(|pane| pane.window.end <= time).count()
             }
         }
     }
@@ -103,9 +112,16 @@ impl Picture<'_> {
         hue(self.identity(window.start))
     }
 
+    fn is_phone(&self) -> bool {
+        self.sketch.size == Size::Phone
+    }
+
+    fn has_many_views(&self) -> bool {
+        self.run.views.len() > FEW_VIEWS
+    }
+
     fn draw_bands(&mut self) {
         let run = self.run;
-        let em = self.sketch.em;
         for Pane { window, .. } in self.panes.clone() {
             let colour = self.colour(window);
             let closed = run.reached(window.end).unwrap_or(self.now);
@@ -113,30 +129,39 @@ impl Picture<'_> {
             let alpha =
                 if run.settings.shape == Shape::Sliding { BAND_ALPHA / 2 } else { BAND_ALPHA };
             self.sketch.rect(band, 0.0, Style::filled(Ink::with_alpha(colour, alpha)));
+
+            // A paler band goes on while the closed window is kept for late views.
             let forgotten = run.reached(window.end + ms(run.settings.lateness)).unwrap_or(self.now);
             if forgotten > closed {
                 let kept = self.plot.band(window, closed, forgotten).padded(0.0, 1.0);
                 self.sketch.rect(kept, 0.0, Style::filled(Ink::with_alpha(colour, BAND_ALPHA / 2)));
             }
 
-            match run.settings.assigner() {
-                Assigner::Sliding { size, slide } if slide < size => {
-                    let lane = (window.start / slide).rem_euclid((size + slide - 1) / slide);
-                    let bracket = band.left_part(BRACKET_WIDTH * em);
-                    let bracket = bracket
-                        .moved((lane as f32 + 0.5) * (bracket.w + self.sketch.space.tiny), 0.0);
-                    self.sketch.rect(bracket, em, Style::filled(colour));
-                }
-                _ if self.sketch.size == Size::Phone
-                    && self.panes.iter().any(|it| it.window.end > window.end) => {}
-                _ => self.name_band(window, band),
+            let is_latest = self.panes.iter().all(|pane| pane.window.end <= window.end);
+            if let Assigner::Sliding { size, slide } = run.settings.assigner()
+                && slide < size
+            {
+                // Overlapping windows get brackets side by side, in place of names.
+                let lanes = (size + slide - 1) / slide;
+                let lane = (window.start / slide).rem_euclid(lanes);
+                self.draw_bracket(band, lane, colour);
+            } else if is_latest || !self.is_phone() {
+                self.name_band(window, band);
             }
         }
     }
 
+    /// An upright bar at the left of a band. `lane` counts the bars from the axis.
+    fn draw_bracket(&mut self, band: Area, lane: i64, colour: Token) {
+        let em = self.sketch.em;
+        let bracket = band.left_part(BRACKET_WIDTH * em);
+        let offset = (lane as f32 + 0.5) * (bracket.w + self.sketch.space.tiny);
+        self.sketch.rect(bracket.moved(offset, 0.0), em, Style::filled(colour));
+    }
+
     fn name_band(&mut self, window: Window, band: Area) {
         let noun = if self.run.settings.shape == Shape::Session { "session " } else { "window " };
-        let name = Text::name(&[noun, &span(window)].concat())
+        let name = Text::name(&format!("{noun}{}", span(window)))
             .or(&span(window))
             .small()
             .ink(self.colour(window));
@@ -165,28 +190,25 @@ impl Picture<'_> {
                 .plot
                 .band(whole, window.start, window.end)
                 .padded(0.0, self.sketch.space.small);
+            // Views gather near the diagonal, so early strips are free at the top (0.0), and late
+            // ones at the bottom (1.0).
             let end_without_views =
                 if window.start + window.end < SPAN_MS * 3 / 2 { 0.0 } else { 1.0 };
             self.sketch.label(text, Place::aligned_in(room, 0.5, end_without_views));
         }
     }
 
+    /// The tag with a window's count. `look` is `Ghost` for an open window, `Solid` for the latest
+    /// count of a closed one, and `Tinted` for a count that has been replaced.
     fn count_tag(&self, count: u32, look: Look) -> Text {
         let number = count.to_string();
+        let has_watermark = self.run.settings.has_watermark();
+        let lacks_room =
+            self.is_phone() && (self.run.count_of(Fate::Dropped) > 1 || !has_watermark);
         let words = match look {
             Look::Tinted(_) => number.clone(),
-            Look::Solid(_)
-                if self.sketch.size == Size::Phone
-                    && (self.run.count_of(Fate::Dropped) > 1
-                        || !self.run.settings.has_watermark()) =>
-            {
-                number.clone()
-            }
-            Look::Ghost(_)
-                if self.sketch.size == Size::Phone && self.run.settings.has_watermark() =>
-            {
-                "open".into()
-            }
+            Look::Solid(_) if lacks_room => number.clone(),
+            Look::Ghost(_) if self.is_phone() && has_watermark => "open".into(),
             Look::Ghost(_) => format!("{count} so far"),
             _ => format!("count {count}"),
         };
@@ -198,12 +220,14 @@ impl Picture<'_> {
             .optional_if(is_crowded || self.run.settings.window_shape() == Shape::Sliding)
     }
 
-    /// The latest counts get their room first.
+    /// Draws the counts from the newest to the oldest, because earlier labels get the best places.
     fn draw_counts(&mut self) {
         let run = self.run;
         let note_needs_room = run.is_silent() && self.plot.limits.arrived < END_MS;
-        for pane in run.counter.open().filter(|_| !note_needs_room) {
-            self.draw_count(pane, self.now, Look::Ghost(self.colour(pane.window)));
+        if !note_needs_room {
+            for pane in run.counter.open() {
+                self.draw_count(pane, self.now, Look::Ghost(self.colour(pane.window)));
+            }
         }
 
         for sent in run.sent.iter().rev() {
@@ -219,6 +243,7 @@ impl Picture<'_> {
         }
     }
 
+    /// Puts a count to the right of its band at the moment `at`, with an arrow if it has been sent.
     fn draw_count(&mut self, pane: Pane, at: Ms, look: Look) {
         if self.hides_counts {
             return;
@@ -226,6 +251,7 @@ impl Picture<'_> {
         let em = self.sketch.em;
         let edge = self.plot.band(pane.window, at, at);
 
+        // A place `arrow` away from the edge, and `share` of the way down from the band's top.
         let beside = |share: f32, arrow: Em| {
             let start = edge.point(0.0, share).right(arrow * em);
             let width = (self.plot.room.right() - start.x).max(0.0);
@@ -246,7 +272,7 @@ impl Picture<'_> {
         let text = self.count_tag(pane.count, look);
         let text = if self.panes.contains(&pane) { text } else { text.optional() };
         self.sketch.label_then(text, place, move |sketch, pill| {
-            if let Some(pill) = pill.filter(|_| !is_open) {
+            if !is_open && let Some(pill) = pill {
                 let tip = pill.left_middle();
                 let neck = tip.left(COUNT_ARROW * em);
                 let style = Style::line(look.colour(), THIN);
@@ -271,12 +297,13 @@ impl Picture<'_> {
         }
         let knob = self.plot.at(self.now, run.watermarks.combined);
         let radius = KNOB_RADIUS * self.sketch.em;
-        add_thing(self.sketch, Area::of_disc(knob, radius), WATERMARK);
+        add_subject(self.sketch, Area::of_disc(knob, radius), WATERMARK);
         let width = if self.sketch.is_lit(WATERMARK) { 2.0 * THICK } else { THICK };
         self.sketch.path(&self.stairs(&run.stairs), Style::line(Token::Ink, width));
         self.sketch.circle(knob, radius, Style::filled(Token::Ink).outlined(Token::Card, THIN));
     }
 
+    /// The dashed diagonal, on which a view without any delay would lie.
     fn draw_guides(&mut self) {
         let plot = self.plot;
         let top = self.plot.limits.happened.min(self.now);
@@ -302,19 +329,17 @@ impl Picture<'_> {
             let subject = nth(SubjectKind::View, index);
             let colour = hue(identity);
             let area = Area::of_disc(at, self.radius);
-            add_thing(self.sketch, area, subject);
-            self.sketch.keep_clear(if fate > Some(Fate::OnTime) {
-                area.scaled(RING)
-            } else {
-                area
-            });
-            if self.run.views.len() > FEW_VIEWS && fate == Some(Fate::Dropped) {
+            add_subject(self.sketch, area, subject);
+            let is_unusual = fate.is_some_and(|fate| fate != Fate::OnTime);
+            self.sketch.keep_clear(if is_unusual { area.scaled(RING) } else { area });
+            if self.has_many_views() && fate == Some(Fate::Dropped) {
                 self.sketch.circle(at, self.radius, Style::filled(Token::Red));
                 continue;
             }
 
-            let fill = if self.run.views.len() > FEW_VIEWS { VIEW_IN_CROWD } else { colour.into() };
-            if fate.is_none() || self.sketch.is_lit(subject) || !self.run.settings.has_watermark() {
+            // A line from the diagonal to the mark shows the view's delay.
+            let is_under_way = fate.is_none();
+            if is_under_way || self.sketch.is_lit(subject) || !self.run.settings.has_watermark() {
                 self.sketch.line(
                     self.plot.at(view.happened, view.happened),
                     at,
@@ -327,7 +352,9 @@ impl Picture<'_> {
                 self.sketch.circle(at, RING * self.radius, Style::filled(Token::Card));
                 self.sketch.circle(at, RING * self.radius, ring);
             }
-            let style = fate.map_or(hollow(colour), |_| Style::filled(fill));
+
+            let fill = if self.has_many_views() { VIEW_IN_CROWD } else { colour.into() };
+            let style = if is_under_way { hollow(colour) } else { Style::filled(fill) };
             draw_mark(self.sketch, at, self.radius, identity, style);
         }
     }
@@ -339,11 +366,8 @@ impl Picture<'_> {
         }
 
         if run.settings.partitions > 1 {
-            let names = ["partition 1", "partition 2"].into_iter().take(if run.is_silent() {
-                1
-            } else {
-                2
-            });
+            let named = if run.is_silent() { 1 } else { 2 };
+            let names = ["partition 1", "partition 2"].into_iter().take(named);
             for ((stairs, colour), name) in
                 run.partition_stairs.iter().zip(PARTITION_COLOURS).zip(names)
             {
@@ -352,35 +376,38 @@ impl Picture<'_> {
         }
     }
 
-    /// The name stands beside the highest step that has room, or else above the end.
+    /// Labels a watermark at the first free place: beside its end, below its end, at the foot of a
+    /// step (the highest first), or above its end.
     fn name_stairs(&mut self, stairs: &Stairs, name: &str, colour: Token) {
         let corners = self.plot.corners(stairs, self.now);
+        let Some(&end) = corners.last() else { return };
         let gap = NAME_GAP * self.sketch.em;
         let text = Text::name(name).small().ink(colour).optional();
-        let floor = self.plot.field.bottom() - 2.0 * gap;
-        let feet = corners
-            .iter()
-            .skip(1)
-            .step_by(2)
-            .rev()
-            .skip(if self.run.is_silent() { corners.len() / 5 } else { 1 })
-            .filter(|foot| foot.y < floor && self.run.views.len() <= FEW_VIEWS);
 
-        let places = feet.map(|foot| Place::starting_at(foot.right(gap / 2.0).down(gap / 2.0)));
-        let has_room =
-            |end: &&Point| end.x + gap + self.sketch.width_of(&text) < self.plot.room.right();
-        let beside_end =
-            corners.last().filter(has_room).map(|end| Place::starting_at(end.right(gap)));
-        let below_end = corners.last().filter(|_| !self.run.is_silent() && !self.run.is_done());
-        let below_end = below_end.map(|end| Place::starting_at(end.right(THIN).down(gap + THICK)));
-        let end = corners.last().map(|end| Place::at(end.up(gap + THICK)));
-        if let Some(place) =
-            beside_end.into_iter().chain(below_end).chain(places).chain(end).reduce(Place::or)
-        {
+        let mut places = Vec::new();
+        if end.x + gap + self.sketch.width_of(&text) < self.plot.room.right() {
+            places.push(Place::starting_at(end.right(gap)));
+        }
+        if !self.run.is_silent() && !self.run.is_done() {
+            places.push(Place::starting_at(end.right(THIN).down(gap + THICK)));
+        }
+        if !self.has_many_views() {
+            let floor = self.plot.field.bottom() - 2.0 * gap;
+            // After the origin, the corners alternate between the foot and the top of a step.
+            let feet = corners.iter().skip(1).step_by(2);
+            let skipped = if self.run.is_silent() { corners.len() / 5 } else { 1 };
+            for foot in feet.rev().skip(skipped).filter(|foot| foot.y < floor) {
+                places.push(Place::starting_at(foot.right(gap / 2.0).down(gap / 2.0)));
+            }
+        }
+        places.push(Place::at(end.up(gap + THICK)));
+
+        if let Some(place) = places.into_iter().reduce(Place::or) {
             self.sketch.label(text, place);
         }
     }
 
+    /// The column at the right, which compares each window with a batch job's count.
     fn draw_batch(&mut self) {
         let column = self.plot.batch;
         self.sketch
@@ -388,7 +415,7 @@ impl Picture<'_> {
 
         for pane in self.run.batch() {
             let is_open = self.run.counter.open().any(|open| open.window.end == pane.window.end);
-            let agrees = (!is_open).then(|| self.panes.contains(&pane));
+            let agrees = if is_open { None } else { Some(self.panes.contains(&pane)) };
             let cell = column.in_row(self.plot.band(pane.window, 0, 0)).padded(0.0, 1.0);
             let ground = Style::filled(Ink::with_alpha(self.colour(pane.window), BAND_ALPHA));
             self.sketch.rect(cell, self.sketch.space.small, ground);

@@ -1,10 +1,16 @@
-//! Two partitions, their channels to the workers, and the database, above the checkpoints. Each
-//! video is a row.
+//! Draws the parallel job that counts the views of each video.
+//!
+//! From left to right: the log's two partitions, the channels that carry views and checkpoint
+//! barriers, the workers, and the database. In the last two, each video has a row. A note is above
+//! all this, and the latest checkpoints are below.
 
-use super::{add_handle, add_thing, batch_column, draw_batch_count, draw_mark, draw_note, hollow};
-use crate::actions::crash_offer;
+use super::{
+    add_handle, add_subject, batch_column, draw_batch_count, draw_mark, draw_note, hollow,
+};
+use crate::actions::crash_button;
 use crate::model::dataflow::{
-    CHANNEL_ROOM, Checkpoint, Dataflow, Item, LOG_LENGTH, PARTITIONS, Saves, Sink, TRANSIT, VIDEOS,
+    CHANNEL_CAPACITY, Checkpoint, Dataflow, Item, LOG_LENGTH, PARTITIONS, Saves, Sink, TRANSIT,
+    VIDEOS,
 };
 use crate::subjects::SubjectKind;
 use crate::subjects::{CHECKPOINT, DATABASE, name, nth};
@@ -80,8 +86,12 @@ pub fn draw(sketch: &mut Sketch, world: &World, flow: &Dataflow, at: Micros, vie
         database,
     };
     picture.draw_channels();
-    (0..PARTITIONS).for_each(|partition| picture.draw_partition(partition));
-    (0..flow.workers.len()).for_each(|worker| picture.draw_worker(worker));
+    for partition in 0..PARTITIONS {
+        picture.draw_partition(partition);
+    }
+    for worker in 0..flow.workers.len() {
+        picture.draw_worker(worker);
+    }
     picture.draw_database(batch);
     if !checkpoints.is_empty() {
         picture.draw_checkpoints(checkpoints);
@@ -107,6 +117,7 @@ impl Picture<'_> {
             .unwrap_or(self.workers)
     }
 
+    /// Every channel, as `(partition, worker)`.
     fn channels(&self) -> impl DoubleEndedIterator<Item = (usize, usize)> + use<> {
         let workers = self.flow.workers.len();
         (0..PARTITIONS)
@@ -125,28 +136,35 @@ impl Picture<'_> {
             let route = Path::through([from.left(self.radius), from, to, to.right(self.radius)]);
             self.sketch.pipe(&route, PITCH * self.radius);
         }
-        self.channels().for_each(|(partition, worker)| self.draw_items(partition, worker));
+        for (partition, worker) in self.channels() {
+            self.draw_items(partition, worker);
+        }
     }
 
     /// Items travel at the channel's speed until they meet the queue at its end.
     fn draw_items(&mut self, partition: usize, worker: usize) {
         let channel = &self.flow.workers[worker].channels[partition];
         let [from, to] = self.ends(partition, worker);
+        // Distances and positions are shares of the channel's length.
         let pitch =
-            (PITCH * self.radius / from.distance_to(to)).min(1.0 / (CHANNEL_ROOM + 2) as f32);
-        let held = (channel.has_barrier && self.flow.saves == Saves::Aligned)
-            .then_some((0, Item::Barrier));
-        let mut ahead = 1.0 + pitch / 3.0;
-        for (due, item) in held.iter().chain(&channel.items) {
+            (PITCH * self.radius / from.distance_to(to)).min(1.0 / (CHANNEL_CAPACITY + 2) as f32);
+        // While the worker waits for the other barrier, this one is drawn at the queue's head.
+        let is_blocked = channel.has_barrier && self.flow.saves == Saves::Aligned;
+        let held_barrier = if is_blocked { Some((0, Item::Barrier)) } else { None };
+
+        let mut position = 1.0 + pitch / 3.0;
+        for (due, item) in held_barrier.iter().chain(&channel.items) {
             let travelled = 1.0 - (*due as f32 - self.step) / TRANSIT[partition] as f32;
-            ahead = travelled.max(pitch / 2.0).min(ahead - pitch).max(0.0);
-            let at = from.along(to, ahead);
+            let behind_previous = position - pitch;
+            position = travelled.max(pitch / 2.0).min(behind_previous).max(0.0);
+            let at = from.along(to, position);
             match *item {
                 Item::View(video) => self.draw_video(at, video.into()),
                 Item::Barrier => {
-                    let [one, other] = [-0.25, 0.25]
+                    // A bar across the channel: a quarter turn to either side.
+                    let [left, right] = [-0.25, 0.25]
                         .map(|turn| at.on_circle(2.0 * self.radius, from.turn_to(to) + turn));
-                    self.sketch.line(one, other, Style::line(Token::Ink, 2.0 * THICK));
+                    self.sketch.line(left, right, Style::line(Token::Ink, 2.0 * THICK));
                 }
             }
         }
@@ -163,7 +181,7 @@ impl Picture<'_> {
         let em = self.sketch.em;
         let subject = nth(SubjectKind::Partition, partition);
         let position = flow.positions[partition];
-        add_thing(self.sketch, area, subject);
+        add_subject(self.sketch, area, subject);
         self.sketch.card(area, CARD_CORNER * em, Look::Plain);
         let name_line = self.sketch.lines(1).only_if(self.sketch.size != Size::Phone);
         let [title, views, footer] = area
@@ -194,8 +212,8 @@ impl Picture<'_> {
         let area = self.worker(worker);
         let flow = self.flow;
         let em = self.sketch.em;
-        add_thing(self.sketch, area, nth(SubjectKind::Worker, worker));
-        add_handle(self.sketch, area, crash_offer(flow, worker));
+        add_subject(self.sketch, area, nth(SubjectKind::Worker, worker));
+        add_handle(self.sketch, area, crash_button(flow, worker));
         self.sketch.card(
             area,
             CARD_CORNER * em,
@@ -213,6 +231,7 @@ impl Picture<'_> {
             let count =
                 if flow.crashed.is_some() { "–".into() } else { flow.counts[video].to_string() };
             self.sketch.label(Text::name(&count), Place::right_in(words));
+
             let bar = row.flattened_to(self.radius * 0.7).moved(0.0, em);
             if bar.bottom() < row.bottom() {
                 let most = flow.batch().into_iter().fold(LOG_LENGTH, u32::max);
@@ -228,7 +247,7 @@ impl Picture<'_> {
     fn draw_database(&mut self, batch: Area) {
         let flow = self.flow;
         let area = self.database;
-        add_thing(self.sketch, area, DATABASE);
+        add_subject(self.sketch, area, DATABASE);
 
         // A flatter lid than that of `Sketch::database` leaves room for the first row.
         let lid = area.top_part(area.h / 18.0);
@@ -236,6 +255,7 @@ impl Picture<'_> {
             Path::default().arc(lid, -0.25, 0.25).arc(area.bottom_part(lid.h), 0.25, 0.75).close();
         self.sketch.path(&body, Look::Plain.style());
         self.sketch.path(&Path::default().arc(lid, 0.25, 0.75), Style::line(Token::Soft, THIN));
+
         for (video, wanted) in flow.batch().into_iter().enumerate() {
             let row = self.video_row(video);
             let stored = flow.database[video];
@@ -263,12 +283,12 @@ impl Picture<'_> {
     }
 
     fn draw_checkpoints(&mut self, area: Area) {
-        add_thing(self.sketch, area, CHECKPOINT);
-        let saved =
-            (self.flow.saved.number > 0).then_some((self.flow.saved, Look::Tinted(Token::Sky)));
-        let saving = self.flow.saving.map(|it| (it, Look::Ghost(Token::Soft)));
+        add_subject(self.sketch, area, CHECKPOINT);
+        let has_saved = self.flow.saved.number > 0;
+        let saved = has_saved.then_some((self.flow.saved, Look::Tinted(Token::Sky)));
+        let saving = self.flow.saving.map(|checkpoint| (checkpoint, Look::Ghost(Token::Soft)));
         let rows = area.grid(1, 2, self.sketch.space.small);
-        if saved.or(saving).is_none() {
+        if saved.is_none() && saving.is_none() {
             self.sketch.card(rows.cell(0), CARD_CORNER * self.sketch.em, Look::Ghost(Token::Line));
             self.sketch.label(Text::soft("no checkpoint yet"), Place::inside(rows.cell(0)));
         }
@@ -276,9 +296,12 @@ impl Picture<'_> {
         for ((checkpoint, look), row) in saved.into_iter().chain(saving).zip(rows.cells()) {
             self.draw_checkpoint(row, checkpoint, look);
         }
+
+        // After a crash, the second row explains the rings in the log, if it is free.
+        let is_second_row_free = saved.is_none() || saving.is_none();
         let [first, second] = &self.flow.rewound;
         let again = first.len() + second.len();
-        if again > 0 && saved.and(saving).is_none() {
+        if again > 0 && is_second_row_free {
             let back = format!("back to {} + {}", first.start, second.start);
             let words =
                 Text::soft(&format!("{again} read again: after the crash, the job went {back}"))
@@ -316,45 +339,42 @@ impl Picture<'_> {
                 videos.column(video, VIDEOS.len()).split_left((PITCH + 1.0) * self.radius);
             self.draw_video(sign.middle(), video);
             self.sketch.label(
-                Text::name(&count.map_or("?".into(), |it| it.to_string())).small(),
+                Text::name(&count.map_or("?".into(), |count| count.to_string())).small(),
                 Place::left_in(words),
             );
         }
     }
 
+    /// Points at a barrier that has arrived or at a long queue, or else repeats the latest event.
     fn draw_note(&mut self, world: &World, band: Area) {
         let flow = self.flow;
+        let Some(event) = world.events.last() else { return };
         let channel =
             |(partition, worker): &(usize, usize)| &flow.workers[*worker].channels[*partition];
-        let queued = |it: &(usize, usize)| {
-            channel(it).items.iter().filter(|(due, _)| *due <= flow.step).count()
+        let queue_length = |id: &(usize, usize)| {
+            channel(id).items.iter().filter(|(due, _)| *due <= flow.step).count()
         };
-        let door = |(partition, worker)| {
+        let above_end = |(partition, worker)| {
             let [from, to] = self.ends(partition, worker);
             Some(to.towards(from, 2.0 * self.radius).up(2.0 * self.radius))
         };
-        let barred = self.channels().rev().filter(|it| channel(it).has_barrier).max_by_key(queued);
-        let jammed = self.channels().find(|it| queued(it) > 2 && flow.saves == Saves::Nothing);
-        let Some(event) = world.events.last() else { return };
-        let (head, text, target) = match (barred, jammed) {
-            (Some(it), _) if flow.saves == Saves::Aligned => (
-                "One barrier is here",
-                "The views behind it wait until the other one has come.",
-                door(it),
-            ),
-            (Some(it), _) => (
-                "One barrier has passed",
-                "The worker goes on counting the views behind it.",
-                door(it),
-            ),
-            (None, Some(it)) => {
-                ("Views pile up", "This worker gets more than it can count.", door(it))
-            }
-            (None, None) => (
-                &*event.head,
-                &*event.text,
-                flow.crashed.map(|(worker, _)| self.worker(worker).top_left()),
-            ),
+        let with_barrier =
+            self.channels().rev().filter(|id| channel(id).has_barrier).max_by_key(queue_length);
+        let jammed =
+            self.channels().find(|id| queue_length(id) > 2 && flow.saves == Saves::Nothing);
+
+        let (head, text, target) = if let Some(id) = with_barrier {
+            let (head, text) = if flow.saves == Saves::Aligned {
+                ("One barrier is here", "The views behind it wait until the other one has come.")
+            } else {
+                ("One barrier has passed", "The worker goes on counting the views behind it.")
+            };
+            (head, text, above_end(id))
+        } else if let Some(id) = jammed {
+            ("Views pile up", "This worker gets more than it can count.", above_end(id))
+        } else {
+            let crashed = flow.crashed.map(|(worker, _)| self.worker(worker).top_left());
+            (event.head.as_str(), event.text.as_str(), crashed)
         };
         draw_note(self.sketch, band, head, text, target);
     }

@@ -1,4 +1,5 @@
-//! What happens, in words. The log and the notes in the pictures share them.
+//! The captions that describe each step of a job, for the event log and the notes in the pictures.
+//! A "view" is one event of the stream: somebody has watched a video.
 
 use super::Job;
 use super::windowing::{Sent, Windowing, in_seconds, span};
@@ -63,10 +64,12 @@ pub fn arrival(run: &Windowing, view: u32, fate: Fate) -> Caption {
 
 pub fn closing(run: &Windowing, sent: &Sent) -> Caption {
     let end = in_seconds(sent.pane.window.end);
-    let head = match sent.at {
-        END_MS => "The input ends".into(),
-        _ if run.settings.has_watermark() => format!("The watermark has reached {end}"),
-        _ => format!("The job’s clock has reached {end}"),
+    let head = if sent.at == END_MS {
+        "The input ends".into()
+    } else if run.settings.has_watermark() {
+        format!("The watermark has reached {end}")
+    } else {
+        format!("The job’s clock has reached {end}")
     };
     let text = format!(
         "Window {} closes with {}.",
@@ -77,14 +80,17 @@ pub fn closing(run: &Windowing, sent: &Sent) -> Caption {
 }
 
 pub fn storage_step(storage: &Storage, has_recounted: bool) -> Option<Caption> {
-    let (tone, head) = match storage.keep {
-        Keep::Lambda if has_recounted => (Tone::Plain, "The batch job has counted the log"),
-        _ if has_recounted => (Tone::Plain, "The new job has caught up"),
-        _ if storage.is_done() => (Tone::Plain, "All views are in"),
-        _ if storage.step.is_multiple_of(WINDOW_STEPS) && storage.step == storage.head() => {
-            (Tone::Minor, "A window ends")
-        }
-        _ => return None,
+    let ends_window = storage.step.is_multiple_of(WINDOW_STEPS) && storage.step == storage.head();
+    let (tone, head) = if has_recounted && storage.keep == Keep::Lambda {
+        (Tone::Plain, "The batch job has counted the log")
+    } else if has_recounted {
+        (Tone::Plain, "The new job has caught up")
+    } else if storage.is_done() {
+        (Tone::Plain, "All views are in")
+    } else if ends_window {
+        (Tone::Minor, "A window ends")
+    } else {
+        return None;
     };
 
     let text = format!(
@@ -124,7 +130,7 @@ pub fn progress(flow: &Dataflow, progress: Progress) -> Caption {
         Progress::Restored => (format!("The job is back at checkpoint {number}"), holds),
         Progress::Done => {
             let [views, counted, stored] =
-                [flow.batch(), flow.counts, flow.database].map(|it| it.iter().sum::<u32>());
+                [flow.batch(), flow.counts, flow.database].map(|counts| counts.iter().sum::<u32>());
             let tone = if flow.database == flow.batch() { Tone::Plain } else { Tone::Bad };
             let text =
                 format!("The workers have counted {counted}, and the database says {stored}.");

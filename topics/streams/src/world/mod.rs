@@ -1,4 +1,5 @@
-//! The models in simulated time.
+//! Runs one of the three models of a counter of video views in simulated time, step by step, and
+//! logs what happens.
 
 pub mod captions;
 pub mod windowing;
@@ -16,7 +17,7 @@ use windowing::Windowing;
 
 pub const DATAFLOW_STEP: Micros = 250 * MS;
 
-/// The side of the view counter that a run shows.
+/// The model that a run simulates.
 #[derive(Clone, Hash)]
 pub enum Job {
     Windows(Box<Windowing>),
@@ -50,18 +51,17 @@ impl Job {
                 let arrivals = run.fates[arrived..]
                     .iter()
                     .map(|(view, fate)| captions::arrival(run, *view, *fate));
-                let closed = run.sent[sent..].iter().filter(|it| !it.is_correction);
+                let closed = run.sent[sent..].iter().filter(|sent| !sent.is_correction);
                 arrivals.chain(closed.map(|sent| captions::closing(run, sent))).collect()
             }
             Job::Storage(storage) => {
                 let has_recounted = storage.take_step();
                 captions::storage_step(storage, has_recounted).into_iter().collect::<Vec<_>>()
             }
-            Job::Workers(flow) => flow
-                .take_step()
-                .map(|progress| captions::progress(flow, progress))
-                .into_iter()
-                .collect::<Vec<_>>(),
+            Job::Workers(flow) => match flow.take_step() {
+                Some(progress) => vec![captions::progress(flow, progress)],
+                None => Vec::new(),
+            },
         }
     }
 }
@@ -84,11 +84,13 @@ impl Simulation for World {
     type Data = Data;
 
     fn new(settings: &Settings, seed: u64, data: &Data) -> World {
-        let own = data.0.as_ref();
+        let imported = data.0.as_ref();
         let job = match settings.show {
             Show::Windows => {
-                let views = own
-                    .map_or_else(|| workload::timed_views(settings, seed), |it| it.views.clone());
+                let views = match imported {
+                    Some(excerpt) => excerpt.views.clone(),
+                    None => workload::timed_views(settings, seed),
+                };
                 Job::Windows(Windowing::new(settings, views).into())
             }
             Show::Storage => {
@@ -110,7 +112,7 @@ impl Simulation for World {
             job,
             stepped: 0,
             ends: 0,
-            second_ms: own.map_or(SECOND_MS, |it| it.second_ms),
+            second_ms: imported.map_or(SECOND_MS, |excerpt| excerpt.second_ms),
             events,
         };
         world.find_end();
@@ -135,6 +137,7 @@ impl Simulation for World {
 }
 
 impl World {
+    /// Updates `ends`, by running a copy of the job until it is done.
     pub fn find_end(&mut self) {
         let mut job = self.job.clone();
         self.ends = self.stepped;

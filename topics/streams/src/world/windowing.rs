@@ -1,4 +1,6 @@
-//! The windowed counter in simulated time, with the trail that the picture shows.
+//! Feeds events ("views" of a video) to the windowed counter in steps of simulated time, and
+//! records the history that the picture shows: what became of each view, how the watermarks rose,
+//! and which counts were sent. A pane is a window together with its count.
 
 use crate::model::watermark::Watermarks;
 use crate::model::windows::{self, Counter, Fate, Pane, Window};
@@ -13,6 +15,7 @@ pub const SECOND_PARTITION: usize = 1;
 /// Each moment at which a watermark rose, with its new value.
 pub type Stairs = Vec<(Ms, Ms)>;
 
+/// A count that the job has emitted.
 #[derive(Clone, Copy, Hash)]
 pub struct Sent {
     pub at: Ms,
@@ -35,12 +38,15 @@ pub struct Windowing {
     pub fates: Vec<(u32, Fate)>,
     pub counter: Counter,
     pub watermarks: Watermarks,
+    /// When each partition last delivered a view.
     last_heard: Vec<Ms>,
+    /// The history of the job's watermark.
     pub stairs: Stairs,
     pub partition_stairs: Vec<Stairs>,
     pub sent: Vec<Sent>,
 }
 
+/// Adds a step to the stairs if the watermark has risen.
 fn climb(stairs: &mut Stairs, now: Ms, watermark: Ms) {
     if watermark > stairs.last().map_or(0, |(_, height)| *height) {
         stairs.push((now, watermark));
@@ -49,11 +55,10 @@ fn climb(stairs: &mut Stairs, now: Ms, watermark: Ms) {
 
 impl Windowing {
     pub fn new(settings: &Settings, views: Vec<Times>) -> Windowing {
+        let arrivals: Vec<_> = views.iter().map(|view| view.arrived as u64).collect();
         Windowing {
             settings: settings.clone(),
-            order: sim::order::sorted_indices(
-                &views.iter().map(|it| it.arrived as u64).collect::<Vec<_>>(),
-            ),
+            order: sim::order::sorted_indices(&arrivals),
             views,
             switches: Vec::new(),
             edited: None,
@@ -99,11 +104,14 @@ impl Windowing {
             }
         }
 
-        self.close_up_to(match self.settings.clock {
-            _ if self.is_done() => Ms::MAX,
-            Clock::Event => self.watermarks.combined,
-            Clock::Arrival => self.now,
-        });
+        let complete_up_to = if self.is_done() {
+            Ms::MAX
+        } else if self.settings.clock == Clock::Event {
+            self.watermarks.combined
+        } else {
+            self.now
+        };
+        self.close_up_to(complete_up_to);
     }
 
     fn receive(&mut self, view: u32) {
@@ -116,7 +124,10 @@ impl Windowing {
             pane,
             is_correction: true,
         }));
+
         if self.settings.has_watermark() {
+            // The partitions take turns, unless the second is silent: after an odd number of
+            // switches.
             let is_silent = self.switches.iter().filter(|at| **at < self.now).count() % 2 == 1;
             let partition = if is_silent { 0 } else { view as usize % self.settings.partitions };
             self.last_heard[partition] = self.now;
