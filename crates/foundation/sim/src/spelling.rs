@@ -19,8 +19,7 @@ impl Lowercase for str {
     }
 }
 
-/// Whether two words differ by at most one letter that is missing, added or wrong. They must not
-/// both be empty.
+/// Whether two words differ by at most one letter that is missing, added or wrong.
 pub fn differs_by_one_letter(a: &str, b: &str) -> bool {
     let a: Vec<char> = a.chars().collect();
     let b: Vec<char> = b.chars().collect();
@@ -29,5 +28,17 @@ pub fn differs_by_one_letter(a: &str, b: &str) -> bool {
 
     // Together, the prefix and the suffix must cover all but one letter of the longer word.
     let longer = a.len().max(b.len());
-    a.len().abs_diff(b.len()) <= 1 && common_prefix + common_suffix >= longer - 1
+    a.len().abs_diff(b.len()) <= 1 && common_prefix + common_suffix + 1 >= longer
+}
+
+#[cfg(test)]
+mod tests {
+    use super::differs_by_one_letter;
+
+    #[test]
+    fn empty_words_can_be_compared() {
+        assert!(differs_by_one_letter("", ""));
+        assert!(differs_by_one_letter("", "a"));
+        assert!(!differs_by_one_letter("ab", ""));
+    }
 }
