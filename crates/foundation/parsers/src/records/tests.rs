@@ -2,7 +2,7 @@
 //! records, in which the field `ware` is “tea pot” and “rug”.
 
 use super::parser::Parser;
-use super::{Filter, Notation, Records, Sample};
+use super::{Filter, Notation, Picker, Records, Sample, find};
 use explainer::own_data::{Mark, Text};
 
 #[derive(Debug)]
@@ -321,5 +321,20 @@ fn values_are_marked_in_every_printed_form() {
     for paste in PRINTED {
         let marks = marked_texts(paste, "ware");
         assert!(marks.contains(":tea") && marks.contains(":rug"), "{paste}: {marks}");
+    }
+}
+
+#[test]
+fn a_delay_has_the_unit_that_its_name_states() {
+    for (name, micros) in [("latency_ms", 1e3), ("latency_seconds", 1e6), ("latency_hours", 3.6e9)]
+    {
+        let paste = format!("path,{name}\n/cart,2\n/search,3\n");
+        let text = Text::new(&paste, "");
+        let lines: Vec<&str> = paste.lines().collect();
+        let sample = Sample::of(&lines);
+        let field = sample.fields.iter().find(|field| field.name == name).unwrap();
+
+        let unit = find::delay_unit(&sample, field, &mut Picker::new(&sample, &text));
+        assert_eq!(unit, micros, "{name}");
     }
 }

@@ -170,6 +170,10 @@ pub fn delay_unit(sample: &Sample, field: &Field, picker: &mut Picker) -> f64 {
 
     let question = "Nothing names the unit of these delays. Which is it?";
     let guess = if let Some(unit) = stated_unit(sample, field) {
+        // A rare unit, such as hours, is not among the choices. The picker would take the first.
+        if UNITS.iter().all(|(_, choice)| *choice != unit) {
+            return unit;
+        }
         Guess::sure(unit)
     } else if is_like_nginx(sample, field) {
         Guess::doubtful(SECONDS, question)
