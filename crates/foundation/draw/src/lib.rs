@@ -15,7 +15,7 @@
 //!
 //! # Example
 //!
-//! ```ignore
+//! ```test_harness
 #![doc = include_str!("example.rs")]
 //! ```
 

@@ -30,7 +30,7 @@
 //!
 //! # Example
 //!
-//! ```ignore
+//! ```test_harness
 #![doc = include_str!("example.rs")]
 //! ```
 

@@ -16,7 +16,7 @@
 //!
 //! # Example
 //!
-//! ```ignore
+//! ```test_harness
 #![doc = include_str!("example.rs")]
 //! ```
 

@@ -43,7 +43,7 @@
 //!
 //! # Example
 //!
-//! ```ignore
+//! ```test_harness
 #![doc = include_str!("example.rs")]
 //! ```
 

@@ -18,7 +18,7 @@
 //!
 //! # Example
 //!
-//! ```ignore
+//! ```test_harness
 #![doc = include_str!("example.rs")]
 //! ```
 
