@@ -41,7 +41,16 @@ impl OwnData for Data {
         hint: "Paste a log, a table (CSV) or JSON with two times for each event: when it \
                happened, and when it arrived. You learn which watermark lag these events need. Up \
                to 200,000 events or 64 MB are read, and the run plays four windows of them.",
-        example: "event_time,received_at\n2026-03-14T10:00:02Z,2026-03-14T10:00:03Z\n2026-03-14T10:00:06Z,2026-03-14T10:00:08Z\n2026-03-14T10:00:12Z,2026-03-14T10:00:13Z\n2026-03-14T10:00:17Z,2026-03-14T10:00:18Z\n2026-03-14T10:00:09Z,2026-03-14T10:00:21Z\n2026-03-14T10:00:23Z,2026-03-14T10:00:24Z\n2026-03-14T10:00:19Z,2026-03-14T10:00:25Z\n2026-03-14T10:00:28Z,2026-03-14T10:00:30Z\n2026-03-14T10:00:35Z,2026-03-14T10:00:36Z\n",
+        example: "event_time,received_at\n\
+                  2026-03-14T10:00:02Z,2026-03-14T10:00:03Z\n\
+                  2026-03-14T10:00:06Z,2026-03-14T10:00:08Z\n\
+                  2026-03-14T10:00:12Z,2026-03-14T10:00:13Z\n\
+                  2026-03-14T10:00:17Z,2026-03-14T10:00:18Z\n\
+                  2026-03-14T10:00:09Z,2026-03-14T10:00:21Z\n\
+                  2026-03-14T10:00:23Z,2026-03-14T10:00:24Z\n\
+                  2026-03-14T10:00:19Z,2026-03-14T10:00:25Z\n\
+                  2026-03-14T10:00:28Z,2026-03-14T10:00:30Z\n\
+                  2026-03-14T10:00:35Z,2026-03-14T10:00:36Z\n",
         fit: |text| records::fit(text, reading::fit),
         fields: include_str!("fields.tsv"),
         input_mode: InputMode::TimedRows,
