@@ -1,4 +1,5 @@
-//! The reader's actions and their buttons.
+//! The user's actions and their buttons. An action changes which segments the network loses, and
+//! plays the scene again from its start.
 
 use crate::settings::{Action, Setting};
 use crate::world::World;
@@ -35,35 +36,34 @@ impl Actions for World {
     }
 
     fn action_buttons(&self) -> Vec<ActionButton<Action>> {
-        let spared: Vec<_> = (1..=self.transfer.segments.len() as u32)
-            .filter(|it| !self.lost.contains(it))
+        let not_lost: Vec<_> = (1..=self.transfer.segments.len() as u32)
+            .filter(|number| !self.lost.contains(number))
             .collect();
         let choices = [
-            ("an early", spared.get(2), 'e'),
-            ("a middle", spared.get(spared.len() / 2), 'm'),
-            ("the last", spared.last(), 'z'),
+            ("an early", not_lost.get(2), 'e'),
+            ("a middle", not_lost.get(not_lost.len() / 2), 'm'),
+            ("the last", not_lost.last(), 'z'),
         ];
-        let lose = |(which, number, key): (&str, Option<&u32>, char)| {
-            Some(ActionButton::new(
-                &format!("Lose {which} {}", self.settings.unit()),
-                Action::Lose(*number?),
-                key,
-            ))
-        };
+
+        let mut buttons = Vec::new();
+        for (which, number, key) in choices {
+            if let Some(&number) = number {
+                let label = format!("Lose {which} {}", self.settings.unit());
+                buttons.push(ActionButton::new(&label, Action::Lose(number), key));
+            }
+        }
 
         let again = if self.settings.has_segments() { "Again, without loss" } else { "Send again" };
-        let each =
-            self.single_segments().map(|subject| self.toggle_loss(subject.id).about(subject));
-        choices
-            .into_iter()
-            .filter_map(lose)
-            .chain([ActionButton::new(again, Action::Again, 'a')])
-            .chain(each)
-            .collect()
+        buttons.push(ActionButton::new(again, Action::Again, 'a'));
+        for segment in self.single_segments() {
+            buttons.push(self.toggle_loss(segment.id).about(segment));
+        }
+        buttons
     }
 }
 
 impl World {
+    /// The button that loses a segment, counted from 1, or stops losing it.
     pub fn toggle_loss(&self, number: u32) -> ActionButton<Action> {
         let verb = if self.lost.contains(&number) { "Do not lose" } else { "Lose" };
         let label = format!("{verb} {} {number}", self.settings.unit());

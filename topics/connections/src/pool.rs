@@ -5,14 +5,17 @@ use sim::Micros;
 
 pub const REQUESTS: u32 = 12;
 
+/// The time during which one request occupies a connection.
 #[derive(Clone, Copy, Hash)]
 pub struct Turn {
+    /// The index of the connection.
     pub lane: u32,
     pub begins: Micros,
     pub opens_connection: bool,
     pub ends: Micros,
 }
 
+/// Gives each request, in order, to the connection that is free first.
 pub fn turns(settings: &Settings) -> Vec<Turn> {
     let mut free_from = vec![0; settings.pool as usize];
     let take_turn = |_| {

@@ -1,4 +1,5 @@
-//! The readouts and checks.
+//! The numbers that are shown beside each of the four scenes, and the checks that apply to it.
+//! `story.rs` decides when a check is violated.
 
 use crate::settings::Show;
 use crate::transfer::Fate;
@@ -54,6 +55,7 @@ impl Readouts for World {
         let transfer = &self.transfer;
         let took = self.is_done().then_some(now);
         let sent = || transfer.packets.iter().filter(|packet| packet.leaves <= now);
+        // The moments at which the complete files were completed.
         let files = || {
             (0..self.settings.files)
                 .map(|file| transfer.file_ends(file))
@@ -66,18 +68,18 @@ impl Readouts for World {
                     .labelled("round trips"),
                 Readout::count(
                     "handed",
-                    self.count(State::Handed),
+                    self.count(State::Delivered),
                     "segments are delivered to the page",
                 ),
                 Readout::count("waiting", self.count(State::Waiting), "segments wait in the phone"),
                 Readout::count(
                     "resent",
-                    sent().filter(|it| it.is_repeat).count(),
+                    sent().filter(|packet| packet.is_repeat).count(),
                     "segments were retransmitted",
                 ),
                 Readout::count(
                     "dropped",
-                    sent().filter(|it| it.fate == Fate::Dropped).count(),
+                    sent().filter(|packet| packet.fate == Fate::Dropped).count(),
                     "segments were dropped",
                 ),
                 Readout::count("complete", files().count(), "files are complete"),
@@ -85,7 +87,7 @@ impl Readouts for World {
             ],
             Show::Call => vec![
                 Readout::count("missed", self.count(State::Missed), "packets are not played"),
-                Readout::count("handed", self.count(State::Handed), "packets are in time"),
+                Readout::count("handed", self.count(State::Delivered), "packets are in time"),
             ],
             Show::Pool => vec![
                 Readout::ms("time", took, "until all requests are answered"),

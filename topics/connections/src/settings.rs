@@ -5,7 +5,7 @@ use crate::model::tls::{Stranger, Tls};
 use explainer::{Assignment, Kind, Millis, SettingRules};
 use serde::{Deserialize, Serialize};
 
-pub const MOST_KILOBYTES: i64 = 2_000;
+pub const MAX_KILOBYTES: i64 = 2_000;
 pub const LONGEST_TRIP_MS: i64 = 600;
 pub const LONGEST_WORK_MS: i64 = 5_000;
 const CALL_PIECES: u32 = 16;
@@ -47,7 +47,7 @@ explainer::settings! {
         #[setting("rtt", "Round-trip time", Kind::linear(1, LONGEST_TRIP_MS))]
         rtt: Millis = 100,
         /// The size of all files of the page together.
-        #[setting("size", "Page size", Kind::log(1, MOST_KILOBYTES).with_unit("kB"))]
+        #[setting("size", "Page size", Kind::log(1, MAX_KILOBYTES).with_unit("kB"))]
         kilobytes: u32 = 100,
         /// Whether a connection stays open for the next request. A page then follows an earlier one
         /// of the same size.
@@ -156,14 +156,16 @@ impl Settings {
         if self.is_call() { "packet" } else { "segment" }
     }
 
+    /// The round trips before the first request.
     pub fn handshakes(&self) -> &'static [Handshake] {
+        let is_kept_alive = self.show == Show::Page && self.connection == Connection::Kept;
+        if self.is_call() || is_kept_alive {
+            return &[];
+        }
+        if self.is_quic() {
+            return &[Handshake::Both];
+        }
         match self.tls {
-            _ if self.is_call()
-                || (self.show == Show::Page && self.connection == Connection::Kept) =>
-            {
-                &[]
-            }
-            _ if self.is_quic() => &[Handshake::Both],
             Tls::None => &[Handshake::Connect],
             Tls::V12 => &[Handshake::Connect, Handshake::Keys, Handshake::Keys],
             Tls::V13 => &[Handshake::Connect, Handshake::Keys],
@@ -207,7 +209,9 @@ impl SettingRules for Settings {
     }
 
     fn has_use_for(&self, name: &str) -> bool {
-        self.show == if name == "seed" { Show::Stranger } else { Show::Page }
+        // The seed only makes the cipher's key. All other options belong to the picture of a page.
+        let scene = if name == "seed" { Show::Stranger } else { Show::Page };
+        self.show == scene
     }
 }
 

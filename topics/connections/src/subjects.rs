@@ -1,4 +1,5 @@
-//! The things that the reader can follow, and the picture in words.
+//! Names and descriptions of the objects in the picture, for tooltips, the event log and screen
+//! readers.
 
 use crate::settings::{Handshake, Show};
 use crate::world::{State, World};
@@ -24,14 +25,14 @@ pub const STRANGER: Subject = SubjectKind::Stranger.subject(1);
 pub const REQUESTS: Subject = SubjectKind::Requests.subject(1);
 
 /// With more segments, neighbours in the same state are one bar.
-pub const MOST_CELLS: usize = 150;
+pub const MAX_CELLS: usize = 150;
 
 impl World {
     /// The segments that can be pointed at.
     pub fn single_segments(&self) -> impl Iterator<Item = Subject> {
-        let count =
-            Some(self.transfer.segments.len()).filter(|count| (2..=MOST_CELLS).contains(count));
-        (1..=count.unwrap_or(0) as u32).map(|id| SubjectKind::Segment.subject(id))
+        let segments = self.transfer.segments.len();
+        let drawn_as_cells = if (2..=MAX_CELLS).contains(&segments) { segments } else { 0 };
+        (1..=drawn_as_cells as u32).map(|id| SubjectKind::Segment.subject(id))
     }
 }
 
@@ -67,7 +68,7 @@ impl Subjects for World {
                 State::Coming => "not there yet",
                 State::Missing => "lost",
                 State::Waiting => "has arrived, and waits",
-                State::Handed => "delivered",
+                State::Delivered => "delivered",
                 State::Missed => "not played",
             },
             Some(SubjectKind::Handshake)
@@ -92,7 +93,7 @@ impl Subjects for World {
             Show::Page | Show::Call => format!(
                 "Messages cross between a server and a phone, and time runs to the right. \
                  Delivered: {}. Waiting: {}.",
-                self.count(State::Handed),
+                self.count(State::Delivered),
                 self.count(State::Waiting)
             ),
             Show::Pool => {

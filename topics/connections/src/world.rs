@@ -1,4 +1,5 @@
-//! Plays a scene, and says what has happened so far.
+//! The state of the simulation. A scene (a page load, a call, a pool of connections, or a message
+//! that passes an attacker) is computed whole when it begins. Advancing the time only reveals it.
 
 use crate::import::Timings;
 use crate::model::cipher::Cipher;
@@ -6,14 +7,14 @@ use crate::model::tls::Exchange;
 use crate::pool::{self, Turn};
 use crate::readouts::Invariant;
 use crate::settings::{Action, Settings, Show};
-use crate::story::{self, Beat};
-use crate::transfer::{PIECE, Segment, Transfer};
+use crate::story::{self, StoryEvent};
+use crate::transfer::{SOUND_PER_PACKET, Segment, Transfer};
 use explainer::report::Violations;
 use explainer::{Event, Simulation};
 use sim::{MS, Micros};
 use std::rc::Rc;
 
-/// The moments of the scene with the stranger.
+// The moments of the scene with the attacker ("stranger").
 pub const KEYS_AGREED: Micros = 150 * MS;
 pub const AT_STRANGER: Micros = 300 * MS;
 pub const AT_SERVER: Micros = 450 * MS;
@@ -30,8 +31,10 @@ pub struct World {
     pub turns: Vec<Turn>,
     pub exchange: Exchange,
     pub violations: Violations<Invariant>,
-    story: Rc<Vec<Beat>>,
-    told: usize,
+    /// All events of the scene, including those still to come.
+    story: Rc<Vec<StoryEvent>>,
+    /// How many of them have been copied to `events`.
+    logged: usize,
     events: Vec<Event>,
 }
 
@@ -39,9 +42,11 @@ pub struct World {
 #[derive(Clone, Copy, PartialEq)]
 pub enum State {
     Coming,
+    /// It should have arrived by now, but was lost.
     Missing,
+    /// It has arrived, but the application has not read it.
     Waiting,
-    Handed,
+    Delivered,
     /// A piece of sound that was not handed over when it had to be played.
     Missed,
 }
@@ -57,7 +62,7 @@ impl Simulation for World {
             Cipher { key: std::array::from_fn(|_| random.next_u32() as u8), nonce: [0; 12] };
         let mut world = World {
             settings: settings.clone(),
-            lost: (settings.lose > 0).then_some(settings.lose).into_iter().collect(),
+            lost: if settings.lose > 0 { vec![settings.lose] } else { Vec::new() },
             began: 0,
             elapsed: 0,
             transfer: Rc::default(),
@@ -65,7 +70,7 @@ impl Simulation for World {
             exchange: Exchange::new(settings.tls, settings.stranger, settings.verify, &cipher),
             violations: Violations::default(),
             story: Rc::default(),
-            told: 0,
+            logged: 0,
             events: Vec::new(),
         };
         world.begin(0);
@@ -74,16 +79,16 @@ impl Simulation for World {
 
     fn advance(&mut self, to: Micros) {
         self.elapsed = to.saturating_sub(self.began).min(self.length());
-        while let Some(beat) =
-            self.story.get(self.told).filter(|beat| beat.event.at <= self.elapsed)
+        while let Some(entry) =
+            self.story.get(self.logged).filter(|entry| entry.event.at <= self.elapsed)
         {
-            let at = self.began + beat.event.at;
-            if let Some(claim) = beat.breaks {
+            let at = self.began + entry.event.at;
+            if let Some(claim) = entry.breaks {
                 self.violations
-                    .add_with(claim, at, || format!("{}. {}", beat.event.head, beat.event.text));
+                    .add_with(claim, at, || format!("{}. {}", entry.event.head, entry.event.text));
             }
-            self.events.push(Event { at, ..beat.event.clone() });
-            self.told += 1;
+            self.events.push(Event { at, ..entry.event.clone() });
+            self.logged += 1;
         }
     }
 
@@ -97,22 +102,26 @@ impl Simulation for World {
 }
 
 impl World {
+    /// Computes the scene with the current losses, and starts it at `at`.
     pub fn begin(&mut self, at: Micros) {
         if self.settings.has_segments() {
             self.transfer = Rc::new(Transfer::new(&self.settings, &self.lost));
         }
         self.story = Rc::new(story::of(self));
         self.began = at;
-        self.told = 0;
+        self.logged = 0;
         self.advance(at);
     }
 
     pub fn length(&self) -> Micros {
         match self.settings.show {
             Show::Page => self.transfer.ends,
-            Show::Call => {
-                self.transfer.segments.last().map_or(0, |it| self.due(it)).max(self.transfer.ends)
-            }
+            Show::Call => self
+                .transfer
+                .segments
+                .last()
+                .map_or(0, |segment| self.due(segment))
+                .max(self.transfer.ends),
             Show::Pool => self.turns.iter().map(|turn| turn.ends).max().unwrap_or(0),
             Show::Stranger if self.exchange.is_sent() => AT_SERVER,
             Show::Stranger => KEYS_AGREED,
@@ -126,21 +135,24 @@ impl World {
     /// When a piece of sound has to be played.
     pub fn due(&self, piece: &Segment) -> Micros {
         let first = self.transfer.segments.first().map_or(0, |first| first.expected);
-        first + Micros::from(piece.place_in_file) * PIECE + self.settings.delay.micros()
+        first + Micros::from(piece.place_in_file) * SOUND_PER_PACKET + self.settings.delay.micros()
     }
 
     pub fn state_of(&self, segment: &Segment) -> State {
-        match self.elapsed {
-            now if self.settings.is_call()
-                && now >= self.due(segment)
-                && segment.handed > self.due(segment) =>
-            {
-                State::Missed
-            }
-            now if now >= segment.handed => State::Handed,
-            now if now >= segment.arrives => State::Waiting,
-            now if now >= segment.expected => State::Missing,
-            _ => State::Coming,
+        let now = self.elapsed;
+        let has_missed_turn = self.settings.is_call()
+            && now >= self.due(segment)
+            && segment.delivered > self.due(segment);
+        if has_missed_turn {
+            State::Missed
+        } else if now >= segment.delivered {
+            State::Delivered
+        } else if now >= segment.arrives {
+            State::Waiting
+        } else if now >= segment.expected {
+            State::Missing
+        } else {
+            State::Coming
         }
     }
 
@@ -152,6 +164,7 @@ impl World {
         self.settings.handshakes().len() + self.transfer.flights() as usize
     }
 
+    /// How many connections the pool has opened so far.
     pub fn opened(&self) -> usize {
         self.turns
             .iter()

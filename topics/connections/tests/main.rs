@@ -1,4 +1,4 @@
-//! The laws, and this topic's own tests.
+//! The test suite that all topics share, and this topic's own tests.
 #![cfg(test)]
 
 mod own_data;
@@ -8,7 +8,11 @@ mod transfers;
 use connections::REGISTRATION;
 use testkit::facts::RunFacts;
 
-testkit::suite!(walk_steps: 150, must_hold: must_hold, features: [agreement, imports, pastes, recordings, summary]);
+testkit::suite!(
+    walk_steps: 150,
+    must_hold: must_hold,
+    features: [agreement, imports, pastes, recordings, summary]
+);
 
 /// Whether the model promises a check for a run. The random walk fails if such a check is ever
 /// violated.
@@ -30,16 +34,15 @@ fn settings(values: &[(&str, i64)]) -> connections::settings::Settings {
     use explainer::SettingsSchema;
     let mut settings = Settings::new();
     for (key, value) in values {
-        settings.set(Settings::SCHEMA.iter().position(|knob| knob.key == *key).unwrap(), *value);
+        let index = Settings::SCHEMA.iter().position(|setting| setting.key == *key).unwrap();
+        settings.set(index, *value);
     }
     settings
 }
 
 #[test]
 fn the_note_announces_a_chosen_loss() {
-    assert!(
-        runs::texts("connections?lose=40&do=500ms:lose(3)&t=640ms")
-            .join(" ")
-            .contains("will lose segment 3.")
-    );
+    // At 500 ms the user chooses to lose segment 3, which restarts the page load.
+    let texts = runs::texts("connections?lose=40&do=500ms:lose(3)&t=640ms").join(" ");
+    assert!(texts.contains("will lose segment 3."));
 }

@@ -27,27 +27,20 @@ fn no_secret_of_a_har_file_reaches_a_link_or_a_message() {
 
 #[test]
 fn phases_become_settings() {
-    for (text, expected) in
-        [(HAR, ["80", "51", "64"]), (Timings::IMPORTS[0].example, ["82", "40", "84"])]
-    {
+    let curl = Timings::IMPORTS[0].example;
+    for (text, expected) in [(HAR, ["80", "51", "64"]), (curl, ["82", "40", "84"])] {
         let set = import(text).result.unwrap().set;
-        assert_eq!(
-            ["rtt", "work", "size"].map(|key| &set.iter().find(|it| it.0 == key).unwrap().1),
-            expected
-        );
+        let value_of = |wanted| &set.iter().find(|(key, _)| *key == wanted).unwrap().1;
+        assert_eq!(["rtt", "work", "size"].map(value_of), expected);
     }
 }
 
 #[test]
 fn similar_names_in_a_body_or_in_curls_json_are_no_times() {
     assert!(import(include_str!("pastes/timings/body-before.txt")).words().contains("1,871 ms"));
-    assert!(
-        import(include_str!("pastes/timings/json.txt"))
-            .result
-            .unwrap()
-            .set
-            .contains(&("size", "30".into()))
-    );
+
+    let from_json = import(include_str!("pastes/timings/json.txt")).result.unwrap();
+    assert!(from_json.set.contains(&("size", "30".into())));
     assert!(import("{\n \"total\": 17\n}\nConnect: 0.1\nTTFB: 0.2\nTotal: 0.3").result.is_err());
 }
 

@@ -1,4 +1,5 @@
-//! Replays what the real systems did.
+//! Compares the model with recordings of Linux's TCP, OpenSSL, aioquic and Python's cryptography.
+//! `runs::truth` loads a recording, and `runs::agrees` reports how many cases matched.
 
 use super::{runs, settings};
 use connections::model::SEGMENT_BYTES;
@@ -15,8 +16,13 @@ const PAUSE_SLACK_MS: i64 = 10;
 /// real kernel.
 fn first_race(transfer: &Transfer, rtt: Micros) -> Option<Micros> {
     const TIMER_SLACK: Micros = 5 * MS;
-    let acks =
-        || transfer.packets.iter().filter(|it| it.fate == Fate::Arrives).map(|it| it.leaves + rtt);
+    let acks = || {
+        transfer
+            .packets
+            .iter()
+            .filter(|packet| packet.fate == Fate::Arrives)
+            .map(|packet| packet.leaves + rtt)
+    };
     transfer.loss_deadlines.iter().find_map(|due| {
         acks().find(|ack| ack.abs_diff(*due) < TIMER_SLACK).map(|ack| ack.min(*due))
     })
@@ -26,7 +32,7 @@ fn first_race(transfer: &Transfer, rtt: Micros) -> Option<Micros> {
 fn segments_leave_as_recorded_from_linux() {
     let truth = runs::truth("linux");
     let mut wrong = Vec::new();
-    let mut whole = 0;
+    let mut compared_to_end = 0;
     for case in truth.list("cases") {
         let idle = case["idle_ms"].as_i64();
         let after_pause = |pause: i64| {
@@ -43,16 +49,21 @@ fn segments_leave_as_recorded_from_linux() {
             ])
         };
 
+        // Skip a case whose pause ends too close to a timeout.
         let pause = idle.unwrap_or(0);
         let window_after = |pause| Transfer::new(&after_pause(pause), &[]).windows[0].congestion;
         if window_after(pause - PAUSE_SLACK_MS) != window_after(pause + PAUSE_SLACK_MS) {
             continue;
         }
 
+        // Compare each packet's segment, and the number of acks that came before it was sent.
         let settings = after_pause(pause);
         let transfer = Transfer::new(&settings, &case.list_of::<u32>("lost"));
-        let ours: Vec<_> =
-            transfer.packets.iter().map(|it| (it.segment + 1, it.acks_before)).collect();
+        let ours: Vec<_> = transfer
+            .packets
+            .iter()
+            .map(|packet| (packet.segment + 1, packet.acks_before))
+            .collect();
         let real: Vec<_> = case
             .list_of::<u32>("sent")
             .into_iter()
@@ -62,10 +73,11 @@ fn segments_leave_as_recorded_from_linux() {
         let real_took = case.u64("took_ms");
         let agrees = match first_race(&transfer, settings.rtt.micros()) {
             Some(race) => {
-                real.starts_with(&ours[..transfer.packets.partition_point(|it| it.leaves < race)])
+                let before_race = transfer.packets.partition_point(|packet| packet.leaves < race);
+                real.starts_with(&ours[..before_race])
             }
             None => {
-                whole += 1;
+                compared_to_end += 1;
                 ours == real && took.abs_diff(real_took) <= 50 + took / 20
             }
         };
@@ -80,13 +92,13 @@ fn segments_leave_as_recorded_from_linux() {
 
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
     assert!(
-        whole * 100 >= truth.list("cases").len() * 95,
-        "only {whole} transfers were compared to their end"
+        compared_to_end * 100 >= truth.list("cases").len() * 95,
+        "only {compared_to_end} transfers were compared to their end"
     );
     let what = "transfers: Linux with Reno and an ack for each segment: which segment leaves \
                 after which ack, with losses, pauses and small receive windows; not counted are \
                 those in which a timer coincides with an ack or the end of a pause";
-    runs::agrees(what, whole);
+    runs::agrees(what, compared_to_end);
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! What holds for every transfer.
+//! Checks the invariants of a transfer, with random settings and random losses.
 
 use super::settings;
 use connections::model::PACKET_BITS;
@@ -27,6 +27,7 @@ fn every_segment_arrives_once_and_within_the_limits_of_link_and_buffer() {
         let count = settings.segments_per_file() * settings.files;
         let lost: Vec<_> = (0..random.below(12)).map(|_| 1 + random.below(count)).collect();
         let transfer = Transfer::new(&settings, &lost);
+
         let arrivals =
             transfer.packets.iter().filter(|packet| packet.fate == Fate::Arrives).count();
         assert_eq!(
@@ -34,13 +35,16 @@ fn every_segment_arrives_once_and_within_the_limits_of_link_and_buffer() {
             [count as usize; 2],
             "{settings:?} {lost:?}"
         );
-        assert!(transfer.ends >= u64::from(count) * (PACKET_BITS / u64::from(settings.megabits)));
+        let time_per_packet = PACKET_BITS / u64::from(settings.megabits);
+        assert!(transfer.ends >= u64::from(count) * time_per_packet);
+
+        // Whenever a segment arrives, the unread segments fit into the receive buffer.
         for segment in &transfer.segments {
-            assert!((segment.arrives..=transfer.ends).contains(&segment.handed));
+            assert!((segment.arrives..=transfer.ends).contains(&segment.delivered));
             let held = transfer
                 .segments
                 .iter()
-                .filter(|it| (it.arrives..it.handed).contains(&segment.arrives));
+                .filter(|other| (other.arrives..other.delivered).contains(&segment.arrives));
             assert!(held.count() <= settings.buffer as usize, "{settings:?} {lost:?}");
         }
     }

@@ -1,5 +1,16 @@
-//! The times of `curl -w`, under curl's names or the usual labels. Each counts from the start of
-//! the request.
+//! Parses the timings that `curl -w` prints, and splits each request into its phases.
+//!
+//! ```text
+//! time_namelookup: 0.012
+//! time_connect: 0.094
+//! TTFB: 0.305
+//! ```
+//!
+//! The user chooses the format of `-w`, so three layouts are read: labelled values as above, a
+//! table with a header, and bare numbers whose order the pasted command gives. Each of curl's times
+//! counts from the start of the request, so a phase is the difference of two of them.
+//!
+//! `Text::mark` records which part of the paste was read as which field, for highlighting.
 
 use super::rules::explanation;
 use super::{FIELDS, HOUR_MS, Request, Requests, ms, slowest};
@@ -9,7 +20,7 @@ use parsers::http::status_line;
 use quantity::{Number, Separators};
 use std::collections::BTreeMap;
 
-const MOST_BYTES: usize = 1 << 20;
+const MAX_BYTES: usize = 1 << 20;
 /// No server answers this soon.
 const INSTANT_MS: f64 = 0.02;
 /// Older versions of curl give a reused connection a few microseconds.
@@ -21,7 +32,8 @@ const ALL_TIMES: &str =
     "`curl -so /dev/null -w '%{json}' URL` prints all times of one request (from curl 7.70).";
 const ADVICE: &str = "Paste what curl -so /dev/null -w '%{json}' URL prints, or a HAR file.";
 
-/// Times are in ms.
+/// The values of one request by curl's field names, each with its place in the paste. Times are in
+/// ms.
 #[derive(Default)]
 struct Row(BTreeMap<&'static str, (f64, Span)>);
 
@@ -38,12 +50,14 @@ impl Row {
         self.0.iter().filter(|(field, _)| is_time(field)).map(|(_, cell)| *cell)
     }
 
+    /// The time from sending the request to the first byte of the answer.
     fn wait(&self) -> Option<f64> {
-        Some(self.get("time_starttransfer")? - self.get("time_pretransfer")?)
-            .filter(|wait| *wait >= 0.0)
+        let wait = self.get("time_starttransfer")? - self.get("time_pretransfer")?;
+        (wait >= 0.0).then_some(wait)
     }
 
     fn set(&mut self, field: &'static str, (number, unit): (f64, &str), at: Span) {
+        // A time without a unit is in seconds.
         let factor = duration::unit(unit).map_or(1_000.0, |micros| micros / MILLISECOND);
         self.0.insert(field, (if is_time(field) { number * factor } else { number }, at));
     }
@@ -53,10 +67,11 @@ fn is_time(field: &str) -> bool {
     field.starts_with("time_")
 }
 
-/// curl's fields, which `fields.tsv` has with the endings of other labels. The first match counts.
+/// Recognises which of curl's fields a label such as "TTFB" means.
 struct Labels {
+    /// `(ending of a label, curl's field)`, from `fields.tsv`. The first match counts.
     endings: Vec<(&'static str, &'static str)>,
-    /// Those of curl's names that the text has. For their fields, no other label counts.
+    /// The fields that the text calls by curl's own name. No other label counts for these.
     exact: Vec<&'static str>,
 }
 
@@ -64,7 +79,7 @@ impl Labels {
     fn of(lines: &[&str]) -> Labels {
         let fields = || Meaning::all_in(FIELDS).filter(|field| field.name().contains('_'));
         let endings = fields().flat_map(|field| {
-            field.names().filter_map(move |it| Some((it.strip_prefix('*')?, field.name())))
+            field.names().filter_map(move |alias| Some((alias.strip_prefix('*')?, field.name())))
         });
         let exact = fields()
             .map(|field| field.name())
@@ -75,7 +90,7 @@ impl Labels {
     fn field(&self, label: &str) -> Option<&'static str> {
         let letters = label
             .to_ascii_lowercase()
-            .replace(|it: char| !it.is_ascii_alphabetic(), "")
+            .replace(|c: char| !c.is_ascii_alphabetic(), "")
             .replace("time", "");
         let (_, name) = self.endings.iter().find(|(ending, _)| letters.ends_with(ending))?;
         (label.contains(name) || !self.exact.contains(name)).then_some(name)
@@ -93,12 +108,13 @@ fn number(word: &str) -> Option<(f64, &str)> {
     Some((Number::parse(digits, Separators::Ungrouped).ok()?.value, &word[digits.len()..]))
 }
 
+/// Splits a line into labels and numbers, without punctuation.
 fn words(line: &str) -> Vec<&str> {
-    let words = line.split(|it: char| it.is_whitespace() || ":=|;\"'{}".contains(it));
+    let words = line.split(|c: char| c.is_whitespace() || ":=|;\"'{}".contains(c));
     // A comma between digits is a decimal sign, unless the word also has points or names.
     let parts = words.flat_map(|word| {
         let is_number = number(word.trim_matches(',')).is_some();
-        word.trim_matches(',').split(move |it| it == ',' && !is_number)
+        word.trim_matches(',').split(move |c| c == ',' && !is_number)
     });
     parts.filter(|word| !word.is_empty()).collect()
 }
@@ -110,13 +126,15 @@ fn is_output(line: &str) -> bool {
     !is_json_body && !line.contains("%{") && !line.starts_with("* ") && !line.starts_with("< ")
 }
 
+/// Reads a row for each request, in whichever of the three layouts the text has.
 fn rows(text: &Text) -> Vec<Row> {
     let lines: Vec<_> = text.as_str().lines().filter(|line| is_output(line)).collect();
     let labels = Labels::of(&lines);
     let mut rows = Vec::new();
     let mut header = Vec::new();
     for words in lines.into_iter().map(words) {
-        if words.iter().all(|word| number(word).is_none()) {
+        let may_be_header = words.iter().all(|word| number(word).is_none());
+        if may_be_header {
             let fields: Vec<_> = words.iter().map(|word| labels.field(word)).collect();
             if fields.contains(&Some("time_connect")) && fields.contains(&Some("time_total")) {
                 for (word, field) in words.iter().zip(&fields) {
@@ -130,16 +148,18 @@ fn rows(text: &Text) -> Vec<Row> {
             rows.push(table_row(&header, &words, text));
         }
     }
+
+    // Labelled values at the end, such as a second size, are no request unless they have a time.
     rows.pop_if(|last| header.is_empty() && last.times().next().is_none());
     if rows.is_empty() { rows_by_format(&labels, text) } else { rows }
 }
 
-/// Any line may be a command without its prompt.
+/// The pasted commands, and then every line, since a command may have been copied without a prompt.
 fn commands(text: &Text) -> impl Iterator<Item = &str> {
     text.commands.iter().map(|(_, command)| command.as_str()).chain(text.as_str().lines())
 }
 
-/// Numbers without known labels stand in the order of the variables in the command.
+/// Reads bare numbers, by the order of the `%{…}` variables in the pasted command.
 fn rows_by_format(labels: &Labels, text: &Text) -> Vec<Row> {
     let Some(format) = commands(text).find(|line| line.contains("%{time_")) else {
         return Vec::new();
@@ -155,20 +175,28 @@ fn rows_by_format(labels: &Labels, text: &Text) -> Vec<Row> {
         .collect()
 }
 
-/// A field that the last row has already begins the next row.
+/// Adds a line's pairs of label and number to `rows`. A field that repeats begins a new row.
 fn read_labelled(words: &[&str], labels: &Labels, rows: &mut Vec<Row>, text: &Text) {
-    let mut start = 0;
+    let mut label_start = 0;
     for (index, word) in words.iter().enumerate() {
-        let Some((number, unit)) = number(word) else { continue };
-        let label = &words[std::mem::replace(&mut start, index + 1)..index];
-        let Some(last) = label.last() else { continue };
-        let is_plain_size = last.eq_ignore_ascii_case("size") && is_size_of_body(&label.concat());
-        let Some(field) =
-            labels.field(&label.concat()).or(is_plain_size.then_some("size_download"))
-        else {
-            continue;
+        let Some((number, attached_unit)) = number(word) else { continue };
+
+        // The label is all the words since the previous number.
+        let label_words = &words[label_start..index];
+        label_start = index + 1;
+        let Some(last) = label_words.last() else { continue };
+        let label = label_words.concat();
+        let is_plain_size = last.eq_ignore_ascii_case("size") && is_size_of_body(&label);
+        let field = match labels.field(&label) {
+            Some(field) => field,
+            None if is_plain_size => "size_download",
+            None => continue,
         };
-        let unit = words.get(index + 1).filter(|_| unit.is_empty()).unwrap_or(&unit);
+        let unit = match words.get(index + 1) {
+            Some(next_word) if attached_unit.is_empty() => next_word,
+            _ => attached_unit,
+        };
+
         let mut row = rows.pop_if(|row| row.get(field).is_none()).unwrap_or_default();
         text.mark(last, field);
         row.set(field, (number, unit), text.mark(word, field));
@@ -179,7 +207,10 @@ fn read_labelled(words: &[&str], labels: &Labels, rows: &mut Vec<Row>, text: &Te
 /// A row with more or fewer cells than the header stays empty, because its values may have shifted.
 fn table_row(header: &[Option<&'static str>], cells: &[&str], text: &Text) -> Row {
     let mut row = Row::default();
-    for (field, cell) in header.iter().zip(cells).filter(|_| header.len() == cells.len()) {
+    if header.len() != cells.len() {
+        return row;
+    }
+    for (field, cell) in header.iter().zip(cells) {
         if let Some((field, number)) = field.zip(number(cell)) {
             row.set(field, number, text.mark(cell, field));
         }
@@ -187,20 +218,22 @@ fn table_row(header: &[Option<&'static str>], cells: &[&str], text: &Text) -> Ro
     row
 }
 
+/// Whether the text has two of curl's times that belong together.
 pub fn has_times(text: &str) -> bool {
-    let has_two = |row: &Row| {
-        row.get("time_starttransfer").or(row.get("time_namelookup")).and(row.get("time_connect"))
-    };
-    rows(&Text::new(text, "")).iter().any(|row| has_two(row).or(row.wait()).is_some())
+    rows(&Text::new(text, "")).iter().any(|row| {
+        let has = |field| row.get(field).is_some();
+        let has_neighbour = has("time_starttransfer") || has("time_namelookup");
+        (has("time_connect") && has_neighbour) || row.wait().is_some()
+    })
 }
 
 /// Whether a line has only rising numbers with as many decimals as curl prints. The command may
 /// name them.
 pub fn has_bare_times(line: &str) -> bool {
     let time = |word: &str| {
-        number(word)
-            .filter(|_| word.split_once(['.', ',']).is_some_and(|it| matches!(it.1.len(), 3 | 6)))
-            .map(|it| it.0)
+        let (value, _) = number(word)?;
+        let (_, decimals) = word.split_once(['.', ','])?;
+        matches!(decimals.len(), 3 | 6).then_some(value)
     };
     let times: Option<Vec<_>> = words(line)
         .into_iter()
@@ -210,6 +243,7 @@ pub fn has_bare_times(line: &str) -> bool {
     times.is_some_and(|times| times.len() > 2 && times.is_sorted())
 }
 
+/// The finding for a row from which only the wait for the first byte can be computed.
 fn wait_alone(row: &Row, awaits_continue: bool) -> Option<Finding> {
     let (reason, advice) = explanation(if awaits_continue { "continue" } else { "wait alone" })?;
     let head = format!(
@@ -222,9 +256,11 @@ fn wait_alone(row: &Row, awaits_continue: bool) -> Option<Finding> {
 /// A request without an answer has stopped in the first phase whose time is still 0.
 fn failure(row: &Row) -> Option<Finding> {
     let is_zero = |field| row.get(field) == Some(0.0);
-    let (head, advice) = explanation(if !is_zero("time_starttransfer") && !is_zero("http_code") {
+    if !is_zero("time_starttransfer") && !is_zero("http_code") {
         return None;
-    } else if is_zero("time_connect") && is_zero("time_namelookup") {
+    }
+
+    let cause = if is_zero("time_connect") && is_zero("time_namelookup") {
         "no address"
     } else if is_zero("time_connect") {
         "no connection"
@@ -232,7 +268,8 @@ fn failure(row: &Row) -> Option<Finding> {
         "no TLS"
     } else {
         "no answer"
-    })?;
+    };
+    let (head, advice) = explanation(cause)?;
     let end = row
         .get("time_total")
         .map_or(String::new(), |total| format!("It ended after {}.", ms(total)));
@@ -245,69 +282,70 @@ fn sends_body(command: &str) -> bool {
         .any(|word| UPLOAD_OPTIONS.contains(&word) || word.starts_with("--data"))
 }
 
+/// With redirects, curl adds up the times of several requests, so the phases cannot be computed.
+fn redirects(row: &Row, connect: f64, total: f64) -> Option<Finding> {
+    let time = row.get("time_redirect").filter(|time| *time > 0.0)?;
+    let finding = Finding::risk(format!("Redirects took {} of {}.", ms(time), ms(total)))
+        .quoting(row.at("time_redirect"));
+    let reason = format!(
+        "The other times add up several requests, such as {} until they were connected.",
+        ms(connect)
+    );
+    Some(finding.because(reason).check("Measure the final address, without -L."))
+}
+
+/// The phases of a row's request, or the finding that says why they cannot be computed.
 fn request(row: &Row, has_body: bool) -> Result<Request, Box<Finding>> {
-    failure(row).map_or(Ok(()), Err)?;
-    let fields = [
-        "time_queue",
-        "time_namelookup",
-        "time_connect",
-        "time_appconnect",
-        "time_starttransfer",
-        "time_total",
-    ];
+    if let Some(finding) = failure(row) {
+        return Err(finding.into());
+    }
 
-    let [_, dns, connect, tls, first_byte, total] = fields.map(|field| row.get(field));
-    let has_body = has_body || row.get("size_upload") > Some(0.0);
+    let dns = row.get("time_namelookup");
+    let tls = row.get("time_appconnect");
+    let first_byte = row.get("time_starttransfer");
+    let total = row.get("time_total").or(first_byte);
+    let has_body = has_body || row.get("size_upload").is_some_and(|bytes| bytes > 0.0);
     let awaits_continue = has_body && row.wait().is_some_and(|wait| CONTINUE_MS.contains(&wait));
-    let Some((connect, total)) = connect.zip(total.or(first_byte)) else {
-        return Err(wait_alone(row, awaits_continue)
-            .unwrap_or(Finding::risk("A time is missing or is no number.").check(ALL_TIMES))
-            .into());
+    let (Some(connect), Some(total)) = (row.get("time_connect"), total) else {
+        let missing = Finding::risk("A time is missing or is no number.").check(ALL_TIMES);
+        return Err(wait_alone(row, awaits_continue).unwrap_or(missing).into());
     };
+    if let Some(finding) = redirects(row, connect, total) {
+        return Err(finding.into());
+    }
+
+    // The moments at which the phases end. `ready` is when the request can be sent.
     let is_quic = row.get("http_version") == Some(3.0);
-    let ready = connect.max(tls.unwrap_or(0.0)).max(dns.unwrap_or(0.0));
     let resolved = dns.unwrap_or(0.0);
+    let ready = connect.max(tls.unwrap_or(0.0)).max(resolved);
     let connected = if is_quic || connect == 0.0 { ready } else { connect };
+    let secured = tls.filter(|time| *time > 0.0).unwrap_or(ready);
     let first = first_byte.unwrap_or(total);
-    if let Some(time) = row.get("time_redirect").filter(|time| *time > 0.0) {
-        let finding = Finding::risk(format!("Redirects took {} of {}.", ms(time), ms(total)))
-            .quoting(row.at("time_redirect"));
-        let reason = format!(
-            "The other times add up several requests, such as {} until they were connected.",
-            ms(connect)
-        );
-        return Err(finding.because(reason).check("Measure the final address, without -L.").into());
+    if ![resolved, connected, secured, first, total].is_sorted() {
+        let head = "The times do not rise from DNS to the total, although curl counts each from \
+                    the start.";
+        return Err(Finding::risk(head).check(ALL_TIMES).into());
     }
 
-    if ![resolved, connected, tls.filter(|it| *it > 0.0).unwrap_or(ready), first, total].is_sorted()
-    {
-        return Err(Finding::risk(
-            "The times do not rise from DNS to the total, although curl counts each from the \
-             start.",
-        )
-        .check(ALL_TIMES)
-        .into());
-    }
-
-    // With a body to send, many versions of curl stop this clock when the upload begins, or at “100
-    // Continue”.
+    // With a body to send, many versions of curl take `time_starttransfer` when the upload begins,
+    // or at “100 Continue”. Then the wait cannot be separated from the transfer.
     let is_instant = row.get("time_pretransfer").is_some_and(|asked| first - asked < INSTANT_MS);
     let has_upload = has_body || is_instant;
     let is_undivided = first_byte.is_none() || (has_upload && total - first > first - ready);
     let answered = if is_undivided { total } else { first };
     let is_reused =
         (connect == 0.0 && !is_quic) || (connected == resolved && connected < REUSED_MS);
-    let [queue_at, dns_at, connect_at, tls_at, first_at, total_at] =
-        fields.map(|field| row.at(field));
+
+    let field_of_each_phase = [
+        "time_queue",
+        "time_namelookup",
+        "time_connect",
+        "time_appconnect",
+        if is_undivided { "time_total" } else { "time_starttransfer" },
+        "time_total",
+    ];
     Ok(Request {
-        cells: [
-            queue_at,
-            dns_at,
-            connect_at,
-            tls_at,
-            if is_undivided { total_at } else { first_at },
-            total_at,
-        ],
+        cells: field_of_each_phase.map(|field| row.at(field)),
         dns,
         connect: connected - resolved,
         tls: tls.map(|_| ready - connected),
@@ -317,66 +355,82 @@ fn request(row: &Row, has_body: bool) -> Result<Request, Box<Finding>> {
         is_quic,
         is_undivided,
         awaits_continue,
-        open_trip: is_reused.then_some(answered - ready),
+        reused_rtt: is_reused.then_some(answered - ready),
         ..Request::default()
     })
 }
 
 pub fn read(text: &Text) -> Result<Requests, String> {
-    if text.as_str().len() > MOST_BYTES {
+    if text.as_str().len() > MAX_BYTES {
         return Err(format!(
             "This is no HAR file, and curl’s times are read only up to 1 MB. {ADVICE}"
         ));
     }
 
     let mut rows = rows(text);
-    let times = || rows.iter().flat_map(Row::times);
-    let are_whole = times().all(|(_, at)| text.at(at).parse::<u32>().is_ok());
-    let is_in_microseconds = are_whole && times().any(|(time, _)| time >= HOUR_MS);
+    let is_in_microseconds = is_in_microseconds(&rows, text);
     if is_in_microseconds {
-        let cells = rows.iter_mut().flat_map(|row| &mut row.0).filter(|(field, _)| is_time(field));
-        cells.for_each(|(_, (time, _))| *time /= 1e6);
+        for (field, (value, _)) in rows.iter_mut().flat_map(|row| &mut row.0) {
+            if is_time(field) {
+                *value /= 1e6;
+            }
+        }
     }
-
-    if rows.is_empty() {
-        return Err(format!("No time with a name such as time_connect was found. {ADVICE}"));
-    } else if rows
-        .iter()
-        .any(|row| row.get("time_connect").or(row.wait()).is_none() || row.times().count() == 1)
-    {
-        return Err(format!(
-            "A time such as time_connect or time_total is missing, or stands twice. {ADVICE}"
-        ));
-    } else if rows.iter().flat_map(Row::times).any(|(time, _)| !(0.0..HOUR_MS).contains(&time)) {
-        return Err("A time is negative or longer than an hour. Times must be in seconds.".into());
-    }
+    validate(&rows)?;
 
     let has_body = commands(text).any(|line| line.contains("curl") && sends_body(line));
-    let mut all = Requests { count: rows.len(), is_in_microseconds, ..Requests::default() };
+    let mut requests = Requests { count: rows.len(), is_in_microseconds, ..Requests::default() };
     for (number, row) in (1..).zip(&rows) {
         match request(row, has_body) {
-            Ok(request) => all.answered.push(Request { number, ..request }),
-            Err(why) => all.unusable.push(why.on(row.times().map(|(_, at)| at))),
+            Ok(request) => requests.answered.push(Request { number, ..request }),
+            Err(why) => requests.unusable.push(why.on(row.times().map(|(_, at)| at))),
         }
-        all.statuses.extend(
-            row.get("http_code")
-                .filter(|it| *it > 0.0)
-                .map(|it| (number, it as u32, row.at("http_code"))),
-        );
+        if let Some(status) = row.get("http_code").filter(|status| *status > 0.0) {
+            requests.statuses.push((number, status as u32, row.at("http_code")));
+        }
     }
 
-    let logged = text
+    // A single request without `http_code` may have its status in the log of `curl -v`.
+    let logged_status = text
         .lines()
         .filter_map(|line| Some((status_line(line.text.trim_start_matches("< "))?, line)))
         .last();
-    if let Some((status, line)) = logged.filter(|_| rows.len() == 1 && all.statuses.is_empty()) {
-        all.statuses.push((1, status.into(), line.mark(line.text, "http_code")));
+    let lacks_status = rows.len() == 1 && requests.statuses.is_empty();
+    if lacks_status && let Some((status, line)) = logged_status {
+        requests.statuses.push((1, status.into(), line.mark(line.text, "http_code")));
     }
 
-    let error = text.lines().find(|it| {
-        it.text.contains("curl: (") || it.text.replace(' ', "").contains("\"errormsg\":\"")
+    let error = text.lines().find(|line| {
+        line.text.contains("curl: (") || line.text.replace(' ', "").contains("\"errormsg\":\"")
     });
-    all.curls_error = error.map(|line| line.mark(line.text, "errormsg"));
-    all.played = slowest(all.answered.iter().filter(|it| it.open_trip.is_none())).copied();
-    Ok(all)
+    requests.curls_error = error.map(|line| line.mark(line.text, "errormsg"));
+    let on_new_connections =
+        requests.answered.iter().filter(|request| request.reused_rtt.is_none());
+    requests.played = slowest(on_new_connections).copied();
+    Ok(requests)
+}
+
+/// curl 7.74.0 prints microseconds: whole numbers that would be absurdly long as seconds.
+fn is_in_microseconds(rows: &[Row], text: &Text) -> bool {
+    let times = || rows.iter().flat_map(Row::times);
+    let are_whole = times().all(|(_, at)| text.at(at).parse::<u32>().is_ok());
+    are_whole && times().any(|(time, _)| time >= HOUR_MS)
+}
+
+/// Refuses a paste whose times are missing or implausible.
+fn validate(rows: &[Row]) -> Result<(), String> {
+    if rows.is_empty() {
+        return Err(format!("No time with a name such as time_connect was found. {ADVICE}"));
+    }
+    let is_incomplete =
+        |row: &Row| row.get("time_connect").or(row.wait()).is_none() || row.times().count() == 1;
+    if rows.iter().any(is_incomplete) {
+        return Err(format!(
+            "A time such as time_connect or time_total is missing, or stands twice. {ADVICE}"
+        ));
+    }
+    if rows.iter().flat_map(Row::times).any(|(time, _)| !(0.0..HOUR_MS).contains(&time)) {
+        return Err("A time is negative or longer than an hour. Times must be in seconds.".into());
+    }
+    Ok(())
 }

@@ -5,7 +5,7 @@ mod curl;
 mod har;
 mod rules;
 
-use crate::settings::{LONGEST_TRIP_MS, LONGEST_WORK_MS, MOST_KILOBYTES, Setting};
+use crate::settings::{LONGEST_TRIP_MS, LONGEST_WORK_MS, MAX_KILOBYTES, Setting};
 use explainer::own_data::{
     Finding, Fit, Import, Imported, InputMode, OwnData, Reading, Span, Text, judge,
 };
@@ -14,7 +14,7 @@ use explainer::words::{count, quantity};
 const FIELDS: &str = include_str!("fields.tsv");
 const HOUR_MS: f64 = 3_600_000.0;
 /// Within a shorter round trip, computing takes more of a handshake than travelling does.
-const SHORTEST_TELLING_TRIP_MS: f64 = 10.0;
+const SHORTEST_RELIABLE_TRIP_MS: f64 = 10.0;
 /// A TLS handshake of this many round trips looks like TLS 1.2.
 const TRIPS_OF_OLD_TLS: f64 = 1.8;
 
@@ -71,7 +71,7 @@ enum Phase {
 struct Request {
     /// Counted from 1.
     number: usize,
-    /// Where the time of each `Phase` stood.
+    /// Where the time of each `Phase` is in the pasted text.
     cells: [Span; 6],
     queued: Option<f64>,
     dns: Option<f64>,
@@ -81,28 +81,31 @@ struct Request {
     download: f64,
     bytes: Option<f64>,
     is_quic: bool,
-    /// The wait cannot be told from the transfer, so `wait` holds both.
+    /// The wait cannot be separated from the transfer, so `wait` holds both.
     is_undivided: bool,
+    /// Whether curl seems to have waited in vain for “100 Continue” before it sent the body.
     awaits_continue: bool,
-    /// If the connection was open already: a time that stands in for the round trip.
-    open_trip: Option<f64>,
+    /// If the connection was open already: an estimate of the round trip, which no handshake shows.
+    reused_rtt: Option<f64>,
 }
 
 #[derive(Default)]
 struct Requests {
     count: usize,
     answered: Vec<Request>,
+    /// The request that the simulation imitates.
     played: Option<Request>,
     /// The requests whose times cannot be used, each with the cause.
     unusable: Vec<Finding>,
     /// Each request's number and its status, which is 0 without an answer.
     statuses: Vec<(usize, u32, Span)>,
     is_in_microseconds: bool,
+    /// The line in which curl reports an error.
     curls_error: Option<Span>,
 }
 
 fn slowest<'a>(requests: impl IntoIterator<Item = &'a Request>) -> Option<&'a Request> {
-    requests.into_iter().max_by(|one, other| one.total().total_cmp(&other.total()))
+    requests.into_iter().max_by(|a, b| a.total().total_cmp(&b.total()))
 }
 
 fn read(text: &Text) -> Result<Reading, String> {
@@ -110,21 +113,22 @@ fn read(text: &Text) -> Result<Reading, String> {
         Some(json) => har::read(json, text)?,
         None => curl::read(text)?,
     };
-    let mut imported = Imported::new(
-        "Your timings",
-        count(requests.count, "request"),
-        judge(&requests, rules::RULES),
-    )
-    .checked_for([
-        "requests without an answer",
-        "a phase of half a second or more",
-        "slow handshakes",
-    ])
-    .checked_for(requests.statuses.first().map(|_| "an error status"));
+
+    let findings = judge(&requests, rules::RULES);
+    let status_check = if requests.statuses.is_empty() { None } else { Some("an error status") };
+    let mut imported = Imported::new("Your timings", count(requests.count, "request"), findings)
+        .checked_for([
+            "requests without an answer",
+            "a phase of half a second or more",
+            "slow handshakes",
+        ])
+        .checked_for(status_check);
+
     if let Some(request) = requests.played {
         let (set, mut assumptions) = request.settings();
-        assumptions
-            .extend((requests.count > 1).then(|| format!("It plays request {}", request.number)));
+        if requests.count > 1 {
+            assumptions.push(format!("It plays request {}", request.number));
+        }
         imported.findings.push(Finding::limit(assumptions.join(". ") + "."));
         imported = imported.playing(Timings, set);
     }
@@ -148,21 +152,18 @@ impl Request {
             + self.download
     }
 
-    /// Each with its time and its name.
+    /// Each phase with its time and its name in messages, in the order of `Phase`.
     fn phases(&self) -> [(Phase, f64, &'static str); 6] {
         let wait = if self.is_undivided {
             "the request with its answer"
         } else {
             "the wait for the first byte"
         };
+        let connect = if self.dns.is_some() { "connecting" } else { "DNS with connecting" };
         [
             (Phase::Queue, self.queued.unwrap_or(0.0), "a stall in the browser"),
             (Phase::Dns, self.dns.unwrap_or(0.0), "DNS"),
-            (
-                Phase::Connect,
-                self.connect,
-                if self.dns.is_some() { "connecting" } else { "DNS with connecting" },
-            ),
+            (Phase::Connect, self.connect, connect),
             (Phase::Tls, self.tls.unwrap_or(0.0), "TLS"),
             (Phase::Wait, self.wait, wait),
             (Phase::Download, self.download, "the transfer"),
@@ -170,17 +171,19 @@ impl Request {
     }
 
     fn time(&self, phase: Phase) -> f64 {
-        self.phases()[phase as usize].1
+        let (_, time, _) = self.phases()[phase as usize];
+        time
     }
 
-    /// The settings of a like run, and sentences about what they assume.
+    /// The settings of a simulation that resembles this request, and sentences that say what they
+    /// assume.
     fn settings(&self) -> (Vec<(&'static str, String)>, Vec<String>) {
-        // Both phases take at least one round trip.
+        // Connecting and waiting each take at least one round trip, so the shorter is closest.
         let shorter = if self.wait > 0.0 { self.connect.min(self.wait) } else { self.connect };
-        let rtt = self.open_trip.unwrap_or(shorter);
+        let rtt = self.reused_rtt.unwrap_or(shorter);
         let tls = match self.tls.filter(|time| *time > 0.0) {
             None => "none",
-            Some(time) if rtt >= SHORTEST_TELLING_TRIP_MS && time >= TRIPS_OF_OLD_TLS * rtt => {
+            Some(time) if rtt >= SHORTEST_RELIABLE_TRIP_MS && time >= TRIPS_OF_OLD_TLS * rtt => {
                 "1.2"
             }
             Some(_) => "1.3",
@@ -191,7 +194,7 @@ impl Request {
              leaves out DNS, and assumes 100 Mbit/s without loss",
             ms(rtt)
         )];
-        if self.open_trip.is_some() {
+        if self.reused_rtt.is_some() {
             sentences.push(
                 "No handshake is shown, so the shortest wait stands in for the round trip".into(),
             );
@@ -211,7 +214,7 @@ impl Request {
         let http = if self.is_quic { "3" } else { "2" };
         let fixed = [
             (Setting::Show, "page"),
-            (Setting::Connection, if self.open_trip.is_some() { "kept" } else { "new" }),
+            (Setting::Connection, if self.reused_rtt.is_some() { "kept" } else { "new" }),
             (Setting::Idle, "0"),
             (Setting::Tls, tls),
             (Setting::Http, http),
@@ -226,11 +229,12 @@ impl Request {
         ];
 
         let mut set = Vec::from(fixed.map(|(setting, value)| (setting.key(), value.to_string())));
-        for (setting, value, least, most, unit) in [
+        let measured = [
             (Setting::Rtt, rtt, 1, LONGEST_TRIP_MS, "ms for a round trip"),
             (Setting::Work, self.wait - rtt, 0, LONGEST_WORK_MS, "ms of work"),
-            (Setting::Kilobytes, self.bytes.unwrap_or(0.0) / 1_000.0, 1, MOST_KILOBYTES, "kB"),
-        ] {
+            (Setting::Kilobytes, self.bytes.unwrap_or(0.0) / 1_000.0, 1, MAX_KILOBYTES, "kB"),
+        ];
+        for (setting, value, least, most, unit) in measured {
             let value = value.round() as i64;
             if value > most {
                 sentences.push(format!("It shows at most {} {unit}", quantity(most as f64)));

@@ -3,10 +3,17 @@
 
 use std::collections::VecDeque;
 
+/// A segment's place in its stream.
+#[derive(Clone)]
+struct Slot {
+    segment: u32,
+    has_arrived: bool,
+}
+
 #[derive(Default)]
 pub struct Receiver {
-    /// For each stream, the segments that are not yet handed over, and whether each has arrived.
-    streams: Vec<VecDeque<(u32, bool)>>,
+    /// For each stream, the segments that the application does not have yet, in order.
+    streams: Vec<VecDeque<Slot>>,
 }
 
 impl Receiver {
@@ -14,15 +21,20 @@ impl Receiver {
     /// header.
     pub fn assign(&mut self, stream: usize, segment: u32) {
         self.streams.resize(self.streams.len().max(stream + 1), VecDeque::new());
-        self.streams[stream].push_back((segment, false));
+        self.streams[stream].push_back(Slot { segment, has_arrived: false });
     }
 
     /// Returns the segments that the application can have now.
     pub fn receive(&mut self, stream: usize, segment: u32) -> Vec<u32> {
-        let Some(places) = self.streams.get_mut(stream) else { return Vec::new() };
-        if let Ok(place) = places.binary_search_by_key(&segment, |place| place.0) {
-            places[place].1 = true;
+        let Some(slots) = self.streams.get_mut(stream) else { return Vec::new() };
+        if let Ok(index) = slots.binary_search_by_key(&segment, |slot| slot.segment) {
+            slots[index].has_arrived = true;
         }
-        std::iter::from_fn(|| places.pop_front_if(|place| place.1)).map(|place| place.0).collect()
+
+        let mut in_order = Vec::new();
+        while let Some(slot) = slots.pop_front_if(|slot| slot.has_arrived) {
+            in_order.push(slot.segment);
+        }
+        in_order
     }
 }

@@ -1,5 +1,10 @@
 //! A TCP sender: Reno (RFC 5681) with selective acks and proportional rate reduction (RFC 6937), as
 //! Linux runs it.
+//!
+//! The congestion window limits the segments in flight. It doubles in each round trip up to a
+//! threshold (slow start), and then grows by one per round trip. A segment is *overtaken* when a
+//! later one is acknowledged first, and *lost* when the sender stops waiting for it. A loss halves
+//! the window gradually, and a timeout sets it to 1.
 
 use std::collections::{BTreeSet, VecDeque};
 
@@ -10,6 +15,7 @@ const LEAST_THRESHOLD: u32 = 2;
 
 #[derive(Clone, Copy, Default)]
 enum Phase {
+    /// No loss is being repaired.
     #[default]
     Open,
     /// The window shrinks ack by ack, until all segments before `until` have arrived.
@@ -24,6 +30,7 @@ enum Phase {
 struct Usage {
     was_full: bool,
     most_outstanding: u32,
+    /// The round trip ends when all segments before this one are acknowledged.
     until: u32,
 }
 
@@ -40,10 +47,11 @@ pub struct Sender {
     usage: Usage,
     pub first_unacked: u32,
     acked_behind_hole: BTreeSet<u32>,
-    /// In the order in which they were sent.
+    /// The segments in flight that are not overtaken, in the order in which they were sent.
     travelling: VecDeque<u32>,
     /// Segments without an ack, although one that was sent later has its ack.
     overtaken: Vec<u32>,
+    /// The segments that wait to be sent again.
     lost: BTreeSet<u32>,
 }
 
@@ -55,11 +63,9 @@ impl Sender {
     /// The same connection, for its next response. The window halves for each timeout that has
     /// passed in silence.
     pub fn reused(&self, initial_window: u32, silent_timeouts: u32) -> Sender {
-        let window = self
-            .window
-            .checked_shr(silent_timeouts)
-            .unwrap_or(0)
-            .max(initial_window.min(self.window));
+        let halved = self.window.checked_shr(silent_timeouts).unwrap_or(0);
+        let window = halved.max(initial_window.min(self.window));
+        // After a pause, slow start may go on at least to three quarters of the old window.
         let remembered = if silent_timeouts > 0 { self.window / 2 + self.window / 4 } else { 0 };
         Sender { window, threshold: self.threshold.max(remembered), ..Sender::default() }
     }
@@ -68,6 +74,7 @@ impl Sender {
         (self.travelling.len() + self.overtaken.len()) as u32
     }
 
+    /// The number of segments from the first unacknowledged one to the last that was sent.
     pub fn outstanding(&self) -> u32 {
         self.next - self.first_unacked
     }
@@ -85,7 +92,7 @@ impl Sender {
     pub fn send(&mut self, written: u32, limit: u32) -> Vec<u32> {
         let has_backlog = self.next < written;
         let has_new_data = self.next < limit;
-        let is_testing = match &mut self.phase {
+        let is_testing_timeout = match &mut self.phase {
             Phase::TimedOut { is_doubted, .. } if self.window > 1 => {
                 std::mem::take(is_doubted) && has_new_data
             }
@@ -94,7 +101,7 @@ impl Sender {
 
         let mut leaving = Vec::new();
         while self.in_flight() < self.window {
-            let repeat = if is_testing { None } else { self.lost.pop_first() };
+            let repeat = if is_testing_timeout { None } else { self.lost.pop_first() };
             let Some(segment) = repeat.or_else(|| self.take_new(limit)) else { break };
             self.travelling.push_back(segment);
             leaving.push(segment);
@@ -103,29 +110,35 @@ impl Sender {
         if let Phase::Recovery { sent, .. } = &mut self.phase {
             *sent += leaving.len() as u32;
         }
+
         let was_full = self.in_flight() >= self.window;
-        let is_record = !self.usage.was_full && self.outstanding() > self.usage.most_outstanding;
-        if (has_backlog && was_full)
-            || (has_new_data && (is_record || self.first_unacked >= self.usage.until))
-        {
+        let is_limited_by_window = has_backlog && was_full;
+        let is_new_peak = !self.usage.was_full && self.outstanding() > self.usage.most_outstanding;
+        let is_new_round = self.first_unacked >= self.usage.until;
+        if is_limited_by_window || (has_new_data && (is_new_peak || is_new_round)) {
             self.usage = Usage { was_full, most_outstanding: self.outstanding(), until: self.next };
         }
         leaving
     }
 
     fn take_new(&mut self, limit: u32) -> Option<u32> {
-        (self.next < limit).then(|| {
-            self.next += 1;
-            self.next - 1
-        })
+        if self.next >= limit {
+            return None;
+        }
+        let segment = self.next;
+        self.next += 1;
+        Some(segment)
     }
 
     /// `is_overdue` says whether an overtaken segment was sent too long before this one to be
     /// merely out of order.
     pub fn acknowledge(&mut self, segment: u32, is_overdue: impl Fn(u32) -> bool) {
-        let Some(position) = self.travelling.iter().position(|it| *it == segment) else { return };
+        let Some(position) = self.travelling.iter().position(|sent| *sent == segment) else {
+            return;
+        };
         self.overtaken.extend(self.travelling.drain(..position));
         self.travelling.pop_front();
+
         let has_advanced = segment == self.first_unacked;
         self.acked_behind_hole.insert(segment);
         while self.acked_behind_hole.remove(&self.first_unacked) {
@@ -134,7 +147,8 @@ impl Sender {
 
         match self.phase {
             Phase::Recovery { until, .. } if self.first_unacked >= until => {
-                (self.phase, self.window) = (Phase::Open, self.threshold);
+                self.phase = Phase::Open;
+                self.window = self.threshold;
             }
             Phase::TimedOut { until, .. } if self.first_unacked >= until => {
                 self.phase = Phase::Open
@@ -159,8 +173,8 @@ impl Sender {
         }
     }
 
-    /// No acks come. One more segment goes out to provoke one: a new one, or else the last one
-    /// again.
+    /// The tail loss probe: when no acks come, one more segment is sent to provoke one. It is a new
+    /// segment, or else the last one again.
     pub fn probe(&mut self, limit: u32) -> Option<u32> {
         let segment = self.take_new(limit).or_else(|| self.travelling.pop_back())?;
         self.travelling.push_back(segment);
@@ -178,12 +192,13 @@ impl Sender {
         self.acks_towards_growth = 0;
     }
 
-    /// Returns whether any of the overtaken segments is lost.
+    /// Marks overtaken segments as lost, and returns whether there were any. The first loss begins
+    /// a recovery.
     fn declare_lost(&mut self, is_lost: impl Fn(u32) -> bool) -> bool {
-        let known = self.lost.len();
+        let lost_before = self.lost.len();
         self.lost.extend(self.overtaken.iter().filter(|segment| is_lost(**segment)));
         self.overtaken.retain(|segment| !is_lost(*segment));
-        let finds_loss = self.lost.len() > known;
+        let finds_loss = self.lost.len() > lost_before;
         if finds_loss && self.is_open() {
             self.threshold = (self.window / 2).max(LEAST_THRESHOLD);
             self.acks_towards_growth = 0;
@@ -197,23 +212,36 @@ impl Sender {
         finds_loss
     }
 
+    /// Proportional rate reduction: sets the window after an ack during recovery. `is_healing` says
+    /// that the ack closed a hole and revealed no new loss.
     fn shrink(&mut self, is_healing: bool) {
         let in_flight = self.in_flight();
         let Phase::Recovery { window_before, delivered, sent, .. } = &mut self.phase else {
             return;
         };
         *delivered += 1;
-        let allowed = match self.threshold.checked_sub(in_flight) {
-            None => (self.threshold * *delivered).div_ceil(*window_before).saturating_sub(*sent),
-            Some(room) => room.min(delivered.saturating_sub(*sent).max(1) + u32::from(is_healing)),
+
+        let allowed = if in_flight > self.threshold {
+            // Send a share of what is acknowledged, so that the flight shrinks to the threshold.
+            (self.threshold * *delivered).div_ceil(*window_before).saturating_sub(*sent)
+        } else {
+            // The flight has shrunk too far, so let it grow back, no faster than in slow start.
+            let replacements = delivered.saturating_sub(*sent).max(1);
+            let growth = if is_healing { 1 } else { 0 };
+            (self.threshold - in_flight).min(replacements + growth)
         };
-        self.window = in_flight + allowed.max(u32::from(*sent == 0));
+        // The first retransmission always leaves at once.
+        let allowed = if *sent == 0 { allowed.max(1) } else { allowed };
+        self.window = in_flight + allowed;
     }
 
+    /// Grows the window after an ack, if it is being used.
     fn grow(&mut self) {
-        if self.window < self.threshold {
-            self.window +=
-                u32::from(self.usage.was_full || self.window < 2 * self.usage.most_outstanding);
+        let is_slow_start = self.window < self.threshold;
+        if is_slow_start {
+            if self.usage.was_full || self.window < 2 * self.usage.most_outstanding {
+                self.window += 1;
+            }
         } else if self.usage.was_full {
             self.acks_towards_growth += 1;
             if self.acks_towards_growth >= self.window {

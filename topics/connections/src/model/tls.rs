@@ -1,4 +1,5 @@
-//! What a stranger on the way can do to one message, with and without TLS.
+//! What an attacker (the "stranger") between a phone and a server can do to one message, with and
+//! without TLS.
 
 use super::cipher::Cipher;
 
@@ -26,7 +27,9 @@ explainer::choice! {
 pub struct Exchange {
     /// The message as it leaves the stranger. Empty if the phone has refused to send it.
     pub at_stranger: Vec<u8>,
+    /// Whether the stranger could read the message.
     pub is_read: bool,
+    /// The message that the server accepts, if any.
     pub accepted: Option<Vec<u8>>,
 }
 
@@ -58,6 +61,7 @@ impl Exchange {
 
         let is_read = record.starts_with(MESSAGE);
         if stranger == Stranger::Changes {
+            // Flip the bits that turn “pay 10” into “pay 90”.
             record[CHANGED_BYTE] ^= b'1' ^ b'9';
         }
         Exchange { accepted: open(&record), at_stranger: record, is_read }

@@ -1,6 +1,10 @@
-//! The server's line, the phone's line, and every message between them.
+//! Draws the "ladder": a sequence diagram in which time runs to the right, with the server's line
+//! at the top, the phone's at the bottom, and a slanted line for each message between them.
+//!
+//! Handshakes come first, then the request, then the data packets. A *flight* is the packets that
+//! the server sends within one round trip. Labels go in a row above the server's line.
 
-use super::{FILES, Lower, Picture, signs};
+use super::{FILES, Lower, Picture, file_colour, signs};
 use crate::settings::Handshake;
 use crate::subjects::SubjectKind;
 use crate::subjects::{PHONE, SERVER};
@@ -15,14 +19,15 @@ use sketch::{Area, Em, Look, Path, Place, Point, Sketch, Style, Text, faded, tin
 const LARGEST_SIGN: Em = Em(2.3);
 const LARGEST_DEVICE: Em = Em(2.9);
 /// A narrower round trip has no room for words and acks.
-const NARROWEST_TOLD_TRIP: Em = Em(2.2);
+const NARROWEST_LABELLED_TRIP: Em = Em(2.2);
 /// Over narrower round trips, the flights share one label.
 const NARROWEST_NAMED_FLIGHT: Em = Em(7.0);
-/// How far a lost segment gets, and how far one that the router drops.
+/// The share of its way that a lost segment travels.
 const LOST_AT: f32 = 0.45;
+/// The share of its way that a segment travels if the router drops it.
 const DROPPED_AT: f32 = 0.18;
-const MOST_SOLID_LINES: usize = 20;
-const MOST_BADGES: usize = 40;
+const MAX_SOLID_LINES: usize = 20;
+const MAX_BADGES: usize = 40;
 
 impl Picture<'_> {
     pub(super) fn draw_ladder(&self, sketch: &mut Sketch) {
@@ -49,17 +54,30 @@ impl Picture<'_> {
     }
 
     fn has_room_for_words(&self, sketch: &Sketch) -> bool {
-        self.trip_width() >= NARROWEST_TOLD_TRIP * sketch.em
+        self.trip_width() >= NARROWEST_LABELLED_TRIP * sketch.em
     }
 
+    /// The share of its way that a message has travelled by now, from 0 to 1.
     fn progress(&self, leaves: Micros) -> f32 {
         between(self.now, leaves, leaves + self.one_way)
     }
 
+    /// A point on the line of a message from the phone to the server.
     fn way_up(&self, leaves: Micros, share: f32) -> Point {
         self.phone(leaves).along(self.server(leaves + self.one_way), share)
     }
 
+    /// Whether a packet has reached the phone, or the point at which it is lost.
+    fn has_ended(&self, packet: &Packet) -> bool {
+        self.progress(packet.leaves) >= reach(packet)
+    }
+
+    /// Where a packet is now, or where its way has ended.
+    fn tip(&self, packet: &Packet) -> Point {
+        self.way_down(packet.leaves, self.progress(packet.leaves).min(reach(packet)))
+    }
+
+    /// A point on the line of a message from the server to the phone.
     fn way_down(&self, leaves: Micros, share: f32) -> Point {
         self.server(leaves).along(self.phone(leaves + self.one_way), share)
     }
@@ -76,17 +94,20 @@ impl Picture<'_> {
         if progress > 0.0 {
             sketch.arrow(self.phone(leaves), self.way_up(leaves, progress), style);
         }
-        if let Some((text, share)) =
-            words.filter(|(_, share)| progress > *share && self.has_room_for_words(sketch))
+        if let Some((text, share)) = words
+            && progress > share
+            && self.has_room_for_words(sketch)
         {
             sketch.label(text.on_patch().optional(), Place::at(self.way_up(leaves, share)));
         }
     }
 
+    /// The place for a label above the server's line.
     fn head(&self, at: Micros) -> Place {
         Place::at(self.scale.point(at, self.heads))
     }
 
+    /// The server and the phone, each with its line.
     fn draw_ends(&self, sketch: &mut Sketch) {
         let plot = self.scale.plot;
         let line = LINE_HEIGHT * sketch.em;
@@ -111,6 +132,7 @@ impl Picture<'_> {
         sketch.label(Text::name("phone"), Place::above(phone).or(Place::below(phone)));
     }
 
+    /// Marks the first round trip on the phone's line, with a knob that can be dragged.
     fn draw_round_trip(&self, sketch: &mut Sketch) {
         let start = self.phone(0);
         let knob = self.phone(2 * self.one_way);
@@ -121,13 +143,9 @@ impl Picture<'_> {
 
     /// A bar under each finished round trip.
     pub(super) fn draw_trips(&self, sketch: &mut Sketch) {
-        for trip in 0..self.finished_trips().min(MOST_BADGES) {
-            let colour = self
-                .world
-                .settings
-                .handshakes()
-                .get(trip)
-                .map_or(Token::Blue, |it| signs::colour(*it));
+        for trip in 0..self.finished_trips().min(MAX_BADGES) {
+            let handshake = self.world.settings.handshakes().get(trip);
+            let colour = handshake.map_or(Token::Blue, |handshake| signs::colour(*handshake));
             let bar = self.trip_bar(trip);
             let look = Look::Solid(colour);
             let nth = number(trip + 1);
@@ -153,16 +171,17 @@ impl Picture<'_> {
 
     fn draw_handshakes(&self, sketch: &mut Sketch) {
         for (id, &handshake) in (1..).zip(self.world.settings.handshakes()) {
-            let [begins, turns, ends] =
-                [2, 1, 0].map(|before| (2 * Micros::from(id) - before) * self.one_way);
+            let ends = 2 * Micros::from(id) * self.one_way;
+            let turns = ends - self.one_way;
+            let begins = turns - self.one_way;
             let area = self.scale.during(begins, ends, self.scale.plot);
             let colour = signs::colour(handshake);
             sketch.hit_area(area, SubjectKind::Handshake.subject(id), "A handshake");
             if self.now >= ends {
-                let tent =
+                let triangle =
                     Path::through([self.phone(begins), self.server(turns), self.phone(ends)])
                         .close();
-                sketch.path(&tent, Style::filled(tint(colour)));
+                sketch.path(&triangle, Style::filled(tint(colour)));
                 let size = (LARGEST_SIGN * sketch.em).min(area.shorter_side() / 2.5);
                 signs::handshake(sketch, Area::around(area.point(0.5, 0.7), size, size), handshake);
             }
@@ -227,72 +246,88 @@ impl Picture<'_> {
         }
     }
 
+    /// Red for a loss or retransmission, orange for a packet that had to wait behind a gap, and
+    /// otherwise the colour of its file.
     fn colour_of(&self, packet: &Packet) -> Token {
         let segment = &self.world.transfer.segments[packet.segment as usize];
-        let has_waited = match self.world.settings.is_call() {
-            true => self.is_held(segment),
-            false => segment.in_order > segment.arrives && self.now >= segment.arrives,
+        let has_waited = if self.world.settings.is_call() {
+            self.is_held(segment)
+        } else {
+            segment.in_order > segment.arrives && self.now >= segment.arrives
         };
-        if packet.is_repeat
-            || (packet.fate != Fate::Arrives && self.progress(packet.leaves) >= reach(packet))
-        {
+        let is_gone = packet.fate != Fate::Arrives && self.has_ended(packet);
+        if packet.is_repeat || is_gone {
             Token::Red
         } else if packet.fate == Fate::Arrives && has_waited {
             Token::Orange
         } else {
-            FILES[segment.file as usize].1
+            file_colour(segment)
         }
     }
 
     fn draw_packets(&self, sketch: &mut Sketch) {
         let packets = &self.world.transfer.packets;
-        let gap = |pair: &[Packet]| self.scale.x(pair[1].leaves) - self.scale.x(pair[0].leaves);
-        let width = packets.windows(2).next().map_or(THICK, |pair| line_width(gap(pair)));
         let sent = &packets[..packets.partition_point(|packet| packet.leaves < self.now)];
-        let tip = |packet: &Packet| {
-            self.way_down(packet.leaves, self.progress(packet.leaves).min(reach(packet)))
-        };
-        if let ([answer], 1) = (sent, packets.len()) {
-            return sketch.arrow(
-                self.server(answer.leaves),
-                tip(answer),
-                Style::line(Token::Blue, THICK),
-            );
+        if packets.len() == 1
+            && let [answer] = sent
+        {
+            let style = Style::line(Token::Blue, THICK);
+            sketch.arrow(self.server(answer.leaves), self.tip(answer), style);
+            return;
         }
 
-        for colour in FILES.map(|file| file.1).into_iter().chain([Token::Orange, Token::Red]) {
-            let own: Vec<_> =
-                sent.iter().filter(|packet| self.colour_of(packet) == colour).collect();
-            if own.is_empty() {
-                continue;
-            }
-
-            let width =
-                if colour == Token::Red && self.has_room_for_words(sketch) { THICK } else { width };
-            let lines = own.iter().fold(Path::default(), |path, it| {
-                path.jump_to(self.server(it.leaves)).line_to(tip(it))
-            });
-            let is_band = colour != Token::Red && packets.len() > MOST_SOLID_LINES;
-            sketch.path(
-                &lines,
-                Style::line(if is_band { faded(colour) } else { colour.into() }, width),
-            );
-            let travelling =
-                own.into_iter().filter(|packet| self.progress(packet.leaves) < reach(packet));
-            sketch.dots(travelling.map(tip), THICK, colour);
+        let file_colours = FILES.map(|(_, colour)| colour);
+        for colour in file_colours.into_iter().chain([Token::Orange, Token::Red]) {
+            self.draw_packets_of_colour(sketch, sent, colour);
         }
-
         if packets.iter().any(|packet| packet.fate == Fate::Dropped) {
             self.draw_router(sketch);
         }
-        let gone = sent
-            .iter()
-            .filter(|it| it.fate != Fate::Arrives && self.progress(it.leaves) >= reach(it));
-        let between_lines = packets.windows(2).next().map_or(0.0, gap) - THICK;
+        self.draw_loss_badges(sketch, sent);
+    }
+
+    /// The distance between the lines of the first two packets.
+    fn packet_spacing(&self) -> Option<f32> {
+        let [first, second] = self.world.transfer.packets.first_chunk()?;
+        Some(self.scale.x(second.leaves) - self.scale.x(first.leaves))
+    }
+
+    /// Draws all packets of one colour as a single path, with a dot for each that still travels.
+    fn draw_packets_of_colour(&self, sketch: &mut Sketch, sent: &[Packet], colour: Token) {
+        let packets: Vec<_> =
+            sent.iter().filter(|packet| self.colour_of(packet) == colour).collect();
+        if packets.is_empty() {
+            return;
+        }
+
+        let mut lines = Path::default();
+        for packet in &packets {
+            lines = lines.jump_to(self.server(packet.leaves)).line_to(self.tip(packet));
+        }
+        let width = if colour == Token::Red && self.has_room_for_words(sketch) {
+            THICK
+        } else {
+            self.packet_spacing().map_or(THICK, line_width)
+        };
+        let is_band = colour != Token::Red && self.world.transfer.packets.len() > MAX_SOLID_LINES;
+        let ink = if is_band { faded(colour) } else { colour.into() };
+        sketch.path(&lines, Style::line(ink, width));
+
+        let travelling = packets.into_iter().filter(|packet| !self.has_ended(packet));
+        sketch.dots(travelling.map(|packet| self.tip(packet)), THICK, colour);
+    }
+
+    /// A badge where each lost packet ends, unless it would cover the previous badge.
+    fn draw_loss_badges(&self, sketch: &mut Sketch, sent: &[Packet]) {
+        let between_lines = self.packet_spacing().unwrap_or(0.0) - THICK;
         let radius = BADGE_RADIUS * sketch.em;
         let radius = if between_lines > THICK { radius.min(between_lines) } else { radius };
+
+        let gone =
+            sent.iter().filter(|packet| packet.fate != Fate::Arrives && self.has_ended(packet));
         let mut free_from = 0.0;
-        for at in gone.map(tip).take(MOST_BADGES) {
+        for packet in gone.take(MAX_BADGES) {
+            let at = self.tip(packet);
             if at.x >= free_from {
                 sketch.failure_badge(at, radius);
                 sketch.keep_clear(Area::of_disc(at, radius));
@@ -311,84 +346,93 @@ impl Picture<'_> {
     /// The size of each flight, and the first of the acks that release the next one.
     fn draw_flights(&self, sketch: &mut Sketch) {
         let transfer = &self.world.transfer;
-        let mut earlier: Option<&Packet> = None;
+
         let is_narrow =
             self.trip_width() < NARROWEST_NAMED_FLIGHT * sketch.em && transfer.segments.len() > 1;
         if is_narrow {
             self.name_all_flights(sketch);
         }
 
-        for flight in transfer.packets.chunk_by(|one, next| one.flight == next.flight) {
-            let first = &flight[0];
-            let last = &flight[flight.len() - 1];
-            if let Some(acked) = earlier.filter(|_| !first.is_repeat) {
-                let words = (acked.flight == 1
-                    && self.world.lost.is_empty()
-                    && self.lower == Lower::Segments)
-                    .then(|| (Text::soft("acks"), 0.55));
-                self.draw_upward(
-                    sketch,
-                    acked.leaves + self.one_way,
-                    Style::line(Token::Soft, THIN).dashed(),
-                    words,
-                );
+        // The first packet of the previous flight that arrived.
+        let mut acked: Option<&Packet> = None;
+        for flight in transfer.packets.chunk_by(|a, b| a.flight == b.flight) {
+            if !flight[0].is_repeat
+                && let Some(acked) = acked
+            {
+                self.draw_releasing_ack(sketch, acked);
             }
-
-            earlier = flight.iter().find(|packet| packet.fate == Fate::Arrives);
-            let sent = flight.iter().filter(|packet| packet.leaves < self.now).count();
-            if !is_narrow && sent > 0 && flight.iter().any(|packet| !packet.is_repeat) {
-                let doubled = u64::from(self.world.settings.initial).checked_shl(first.flight - 1);
-                let is_whole_window = doubled == Some(sent as u64)
-                    && flight.len() < transfer.segments.len()
-                    && self.world.lost.is_empty();
-                let text = match first.flight {
-                    _ if is_whole_window => Text::name(&format!("window {sent}")).or(&number(sent)),
-                    _ if transfer.segments.len() == 1 => Text::name("response"),
-                    1 => Text::name(&count(sent, "segment")).or(&number(sent)),
-                    _ => Text::name(&number(sent)),
-                };
-                sketch.label(
-                    text.ink(Token::Blue).optional(),
-                    self.head(first.leaves.midpoint(last.leaves)).within(self.trip_width()),
-                );
+            acked = flight.iter().find(|packet| packet.fate == Fate::Arrives);
+            if !is_narrow {
+                self.name_flight(sketch, flight);
             }
         }
     }
 
+    /// The ack for `acked`, which lets the next flight leave. Only the very first has a label.
+    fn draw_releasing_ack(&self, sketch: &mut Sketch, acked: &Packet) {
+        let is_labelled =
+            acked.flight == 1 && self.world.lost.is_empty() && self.lower == Lower::Segments;
+        let words = if is_labelled { Some((Text::soft("acks"), 0.55)) } else { None };
+        let style = Style::line(Token::Soft, THIN).dashed();
+        self.draw_upward(sketch, acked.leaves + self.one_way, style, words);
+    }
+
+    /// Says how many packets of a flight have left, unless all of them are retransmissions.
+    fn name_flight(&self, sketch: &mut Sketch, flight: &[Packet]) {
+        let sent = flight.iter().filter(|packet| packet.leaves < self.now).count();
+        if sent == 0 || flight.iter().all(|packet| packet.is_repeat) {
+            return;
+        }
+
+        let first = &flight[0];
+        let last = &flight[flight.len() - 1];
+        let segments = self.world.transfer.segments.len();
+        // In slow start, the window doubles with each flight.
+        let window = u64::from(self.world.settings.initial).checked_shl(first.flight - 1);
+        let is_whole_window =
+            window == Some(sent as u64) && flight.len() < segments && self.world.lost.is_empty();
+        let text = if is_whole_window {
+            Text::name(&format!("window {sent}")).or(&number(sent))
+        } else if segments == 1 {
+            Text::name("response")
+        } else if first.flight == 1 {
+            Text::name(&count(sent, "segment")).or(&number(sent))
+        } else {
+            Text::name(&number(sent))
+        };
+        let place = self.head(first.leaves.midpoint(last.leaves)).within(self.trip_width());
+        sketch.label(text.ink(Token::Blue).optional(), place);
+    }
+
+    /// One label such as "10 + 20 + 40 segments", for the flights before any retransmission.
     fn name_all_flights(&self, sketch: &mut Sketch) {
         let packets = &self.world.transfer.packets;
-        let sent =
-            packets.split(|it| it.is_repeat || it.leaves >= self.now).next().unwrap_or_default();
+        let sent = packets
+            .split(|packet| packet.is_repeat || packet.leaves >= self.now)
+            .next()
+            .unwrap_or_default();
         let [first, .., last] = sent else { return };
-        let sizes: Vec<_> = sent
-            .chunk_by(|one, next| one.flight == next.flight)
-            .map(|it| number(it.len()))
-            .collect();
+        let sizes: Vec<_> =
+            sent.chunk_by(|a, b| a.flight == b.flight).map(|flight| number(flight.len())).collect();
         let text = Text::name(&(sizes.join(" + ") + " segments")).or(&count(sent.len(), "segment"));
         let start = self.scale.point(first.leaves, self.heads).left(sketch.em);
         let place = self.head(first.leaves.midpoint(last.leaves)).or(Place::starting_at(start));
         sketch.label(text.small().ink(Token::Blue).optional(), place);
     }
 
-    /// How the server learns of the first loss.
+    /// Labels the first retransmission, and shows the ack or the timer that caused it.
     fn draw_repair(&self, sketch: &mut Sketch) {
         let packets = &self.world.transfer.packets;
         let Some(repeat) = packets.iter().find(|packet| packet.is_repeat) else { return };
         if self.now > repeat.leaves {
             let text = Text::name("retransmit").or("resend").ink(Token::Red).optional();
-            sketch.label(
-                text,
-                self.head(repeat.leaves).or(Place::right_in(self.scale.during(
-                    0,
-                    repeat.leaves + self.one_way,
-                    self.heads,
-                ))),
-            );
+            let until_arrival = self.scale.during(0, repeat.leaves + self.one_way, self.heads);
+            sketch.label(text, self.head(repeat.leaves).or(Place::right_in(until_arrival)));
         }
 
         let last_acked = packets
             .iter()
-            .filter(|it| it.fate == Fate::Arrives)
+            .filter(|packet| packet.fate == Fate::Arrives)
             .take(repeat.acks_before as usize)
             .last();
         if let Some(since) = repeat.silence_since {
@@ -396,7 +440,7 @@ impl Picture<'_> {
         }
 
         if let Some(acked) =
-            last_acked.filter(|it| self.progress(it.leaves + self.one_way) > LOST_AT)
+            last_acked.filter(|packet| self.progress(packet.leaves + self.one_way) > LOST_AT)
         {
             let words = match repeat.silence_since {
                 Some(_) => format!("ack for {}", acked.segment + 1),

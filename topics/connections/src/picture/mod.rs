@@ -1,5 +1,8 @@
-//! The pictures. A page or a call is a ladder of messages over time, above the segments as the
-//! phone holds them.
+//! Chooses the picture for the scene, and lays out the one for loading a page or making a call.
+//!
+//! That picture has, from top to bottom: a time axis, a row of labels, the "ladder" (a sequence
+//! diagram of the messages between a server and a phone), a strip that usually shows the segments
+//! in the phone, a row of counts, and a note.
 
 mod ladder;
 mod notes;
@@ -10,6 +13,7 @@ mod strip;
 mod windows;
 
 use crate::settings::{Action, LONGEST_TRIP_MS, Setting, Settings, Show};
+use crate::transfer::Segment;
 use crate::world::World;
 use draw::scene::{Scene, Token};
 use explainer::{Drawing, Drawn, Gesture, Part, Strokes, View};
@@ -21,6 +25,7 @@ const NAMES_WIDTH: Em = Em(3.7);
 const PLOT_MARGIN: Em = Em(0.7);
 const LOWEST_ROW: Em = Em(1.4);
 const KNOB_REACH: Em = Em(1.3);
+/// The name and the colour of each file of the page.
 const FILES: [(&str, Token); 3] =
     [("data", Token::Blue), ("style", Token::Pink), ("photo", Token::Sky)];
 
@@ -52,18 +57,8 @@ impl Drawing for World {
                 picture.draw_ladder(&mut sketch);
                 picture.draw_note(&mut sketch);
                 if let Some(drag) = view.drag {
-                    let rtt = picture.rtt_ms_at(drag.to.0) as Micros * MS;
-                    sketch.begin_overlay();
-                    sketch.line(
-                        picture.phone(0),
-                        picture.phone(rtt),
-                        Style::line(Token::Blue, THICK),
-                    );
-                    sketch.circle(
-                        picture.phone(rtt),
-                        DOT_RADIUS * sketch.em,
-                        Style::filled(Token::Blue),
-                    );
+                    let (x, _) = drag.to;
+                    picture.draw_dragged_knob(&mut sketch, x);
                 }
             }
         }
@@ -71,23 +66,34 @@ impl Drawing for World {
     }
 }
 
-/// What stands under the ladder.
+fn file_colour(segment: &Segment) -> Token {
+    let (_, colour) = FILES[segment.file as usize];
+    colour
+}
+
+/// What the strip under the ladder shows.
 #[derive(Clone, Copy, PartialEq)]
 enum Lower {
+    /// A numbered bar for each round trip.
     Trips,
+    /// The segments as the phone has them.
     Segments,
+    /// A chart of the congestion and receive windows.
     Windows,
 }
 
 struct Picture<'a> {
     world: &'a World,
     now: Micros,
+    /// Half the round-trip time.
     one_way: Micros,
     lower: Lower,
     /// Its plot reaches from the server's line down to the phone's.
     scale: TimeScale,
+    /// The column at the left, with the server and the phone.
     names: Area,
     axis: Area,
+    /// The row of labels above the server's line.
     heads: Area,
     strip: Area,
     counts: Area,
@@ -97,23 +103,23 @@ struct Picture<'a> {
 impl<'a> Picture<'a> {
     fn new(sketch: &Sketch, world: &'a World, view: &View) -> Picture<'a> {
         let settings = &world.settings;
-        let (lower, strip_share) = match world.transfer.segments.len() {
-            _ if view.parts.has(Extra::Windows) && !settings.is_call() => (Lower::Windows, 7.0),
-            segments if segments == 1 || view.parts.has(Extra::CountTrips) => (Lower::Trips, 0.0),
-            _ => (Lower::Segments, settings.file_count() as f32),
+        let (lower, strip_share) = if view.parts.has(Extra::Windows) && !settings.is_call() {
+            (Lower::Windows, 7.0)
+        } else if world.transfer.segments.len() == 1 || view.parts.has(Extra::CountTrips) {
+            (Lower::Trips, 0.0)
+        } else {
+            (Lower::Segments, settings.file_count() as f32)
         };
+
+        // Funnels lead from the phone's line to the segments of a single file.
+        let has_funnels = lower == Lower::Segments && settings.file_count() == 1;
         let row = LOWEST_ROW * sketch.em;
         let has_lower = lower != Lower::Trips;
         let tracks = [
             sketch.lines(1),
             sketch.lines(1),
             Track::share(5.0),
-            Track::share(if lower == Lower::Segments && settings.file_count() == 1 {
-                1.6
-            } else {
-                0.1
-            })
-            .at_least(row + sketch.space.medium),
+            Track::share(if has_funnels { 1.6 } else { 0.1 }).at_least(row + sketch.space.medium),
             Track::share(strip_share)
                 .at_least(row * settings.file_count() as f32)
                 .only_if(has_lower),
@@ -151,6 +157,15 @@ impl<'a> Picture<'a> {
         self.server(at).down(self.scale.plot.h)
     }
 
+    /// Previews the round trip that the user is dragging the knob to.
+    fn draw_dragged_knob(&self, sketch: &mut Sketch, x: f32) {
+        let knob = self.phone(self.rtt_ms_at(x) as Micros * MS);
+        sketch.begin_overlay();
+        sketch.line(self.phone(0), knob, Style::line(Token::Blue, THICK));
+        sketch.circle(knob, DOT_RADIUS * sketch.em, Style::filled(Token::Blue));
+    }
+
+    /// The round-trip time that would put the knob at `x`.
     fn rtt_ms_at(&self, x: f32) -> i64 {
         let share = (x - self.scale.plot.x) / self.scale.plot.w;
         ((share * (self.scale.to / MS) as f32) as i64).clamp(1, LONGEST_TRIP_MS)
@@ -162,7 +177,7 @@ fn time_scale(world: &World, view: &View, plot: Area) -> TimeScale {
     TimeScale { plot, from: 0, to: shortest.max(world.length() + world.length() / 30) }
 }
 
-/// The knob at the end of the first round trip.
+/// Lets the user change the round-trip time, by dragging the knob at the first round trip's end.
 pub struct Distance;
 
 impl Strokes<World> for Distance {
@@ -185,11 +200,10 @@ impl Strokes<World> for Distance {
         _: Micros,
         view: &View,
         _: (f32, f32),
-        to: (f32, f32),
+        (x, _): (f32, f32),
     ) -> Result<Drawn<Action>, &'static str> {
-        Ok(Drawn::Set(vec![
-            Setting::Rtt.to(Picture::new(&Sketch::new(view), world, view).rtt_ms_at(to.0)),
-        ]))
+        let rtt_ms = Picture::new(&Sketch::new(view), world, view).rtt_ms_at(x);
+        Ok(Drawn::Set(vec![Setting::Rtt.to(rtt_ms)]))
     }
 
     fn hint(&self, settings: &Settings) -> &'static str {

@@ -1,8 +1,9 @@
-//! The sentence under a page or a call.
+//! The sentence under the picture of a page load or a call. It points at the first "hole" (a
+//! segment that is missing in the phone), or else says how far the transfer has got.
 
 use super::{Lower, Picture};
 use crate::settings::{Connection, Handshake};
-use crate::transfer::{Fate, PIECE};
+use crate::transfer::{Fate, SOUND_PER_PACKET};
 use crate::world::State;
 use explainer::words::{count, duration, milliseconds, number};
 use sim::Micros;
@@ -12,31 +13,30 @@ impl Picture<'_> {
     pub(super) fn draw_note(&self, sketch: &mut Sketch) {
         let world = self.world;
         let is_hole = |state| matches!(state, State::Missing | State::Missed);
-        let hole = (1..).zip(&world.transfer.segments).find(|(_, it)| is_hole(world.state_of(it)));
-        match hole.filter(|_| self.lower == Lower::Segments) {
-            Some((number, segment)) => {
-                let cell = self.cell(sketch, segment);
-                // The line passes beside the numbers of the cells below.
-                let target = if world.settings.file_count() > 1 {
-                    cell.point(0.1, 1.0)
-                } else {
-                    cell.bottom_middle()
-                };
-                sketch.note(self.note, Text::note(&self.about_hole(number)), target);
-            }
-            None if world.is_done()
-                && self.lower != Lower::Windows
-                && world.settings.file_count() == 1 =>
-            {
-                let target = match self.lower {
-                    Lower::Trips => {
-                        self.trip_bar(self.finished_trips().saturating_sub(1)).point(0.95, 1.0)
-                    }
-                    _ => self.strip.point(0.81, 1.0),
-                };
-                sketch.note(self.note, Text::note(&self.about_progress()), target);
-            }
-            None => sketch.label(Text::note(&self.about_progress()), Place::inside(self.note)),
+        let hole = (1..)
+            .zip(&world.transfer.segments)
+            .find(|(_, segment)| is_hole(world.state_of(segment)));
+        if self.lower == Lower::Segments
+            && let Some((number, segment)) = hole
+        {
+            let cell = self.cell(sketch, segment);
+            // With several rows, the line must pass beside the numbers of the cells below.
+            let has_rows = world.settings.file_count() > 1;
+            let target = if has_rows { cell.point(0.1, 1.0) } else { cell.bottom_middle() };
+            sketch.note(self.note, Text::note(&self.about_hole(number)), target);
+            return;
+        }
+
+        let text = Text::note(&self.about_progress());
+        let points_at_result =
+            world.is_done() && self.lower != Lower::Windows && world.settings.file_count() == 1;
+        if !points_at_result {
+            sketch.label(text, Place::inside(self.note));
+        } else if self.lower == Lower::Trips {
+            let last_trip = self.trip_bar(self.finished_trips().saturating_sub(1));
+            sketch.note(self.note, text, last_trip.point(0.95, 1.0));
+        } else {
+            sketch.note(self.note, text, self.strip.point(0.81, 1.0));
         }
     }
 
@@ -53,7 +53,7 @@ impl Picture<'_> {
             (missed, _) => {
                 format!(
                     "Over {transport}, the listener misses {} of sound.",
-                    milliseconds(missed as Micros * PIECE)
+                    milliseconds(missed as Micros * SOUND_PER_PACKET)
                 )
             }
         }
@@ -92,7 +92,11 @@ impl Picture<'_> {
     /// The segment that the user has last chosen to lose, until the phone misses it.
     fn awaited_loss(&self) -> Option<u32> {
         let world = self.world;
-        let number = *world.lost.last().filter(|_| world.began > 0)?;
+        let has_user_acted = world.began > 0;
+        if !has_user_acted {
+            return None;
+        }
+        let number = *world.lost.last()?;
         let segment = world.transfer.segments.get(number as usize - 1)?;
         (world.state_of(segment) == State::Coming).then_some(number)
     }
@@ -101,6 +105,7 @@ impl Picture<'_> {
         self.world.settings.connection == Connection::Kept && self.world.settings.idle.micros() > 0
     }
 
+    /// How long the page took, with the main reason.
     fn result(&self) -> String {
         let world = self.world;
         let settings = &self.world.settings;
@@ -124,7 +129,7 @@ impl Picture<'_> {
             ": only this round trip carried the page".into()
         } else if self.lower == Lower::Segments
             && world.lost.is_empty()
-            && packets.last().is_some_and(|it| it.flight > 1)
+            && packets.last().is_some_and(|last| last.flight > 1)
         {
             format!(": {trips}, while the window doubled")
         } else {

@@ -1,4 +1,7 @@
-//! A pool: a small ladder for each connection.
+//! Draws a pool of connections from a server to a database.
+//!
+//! Time runs to the right, and each connection has a row ("lane"). A round trip is a triangle that
+//! goes up to the database and down again: first the handshakes, and then the numbered requests.
 
 use super::{signs, time_scale};
 use crate::pool::Turn;
@@ -34,30 +37,13 @@ pub fn draw(sketch: &mut Sketch, world: &World, view: &View) {
     signs::axis(sketch, scale, axis);
     sketch.hit_area(plot, REQUESTS, "The requests");
     for (nth, lane) in (1_u32..).zip((0..world.settings.pool).map(row)) {
-        let [database, server] = [0, 2].map(|third| ends.in_row(lane).row(third, 3).fitted(1.0));
-        sketch.line(
-            database.bottom_middle(),
-            server.top_middle(),
-            Style::line(Token::Blue, MEDIUM),
-        );
-        sketch.database(database, Look::Tinted(Token::Blue), "");
-        sketch.server(server, Look::Plain);
-        let over = lane.top_part(lane.h / 4.0).moved(0.0, -lane.h / 4.0);
-        sketch.label(
-            Text::soft(&format!("connection {nth}")).optional(),
-            Place::left_in(over.union(ends.in_row(over))),
-        );
-        sketch.line(lane.bottom_left(), lane.bottom_right(), Style::line(WIRE, HAIRLINE));
+        draw_lane(sketch, lane, ends, nth);
     }
 
     for (index, turn) in world.turns.iter().enumerate() {
-        draw_turn(
-            sketch,
-            world,
-            TimeScale { plot: row(turn.lane), ..scale },
-            turn,
-            Text::new(&number(index + 1)).small().optional(),
-        );
+        let lane_scale = TimeScale { plot: row(turn.lane), ..scale };
+        let name = Text::new(&number(index + 1)).small().optional();
+        draw_turn(sketch, world, lane_scale, turn, name);
     }
 
     let ready = world.settings.handshakes().len() as Micros * world.settings.rtt.micros();
@@ -69,18 +55,31 @@ pub fn draw(sketch: &mut Sketch, world: &World, view: &View) {
         Text::name("requests").small().ink(Token::Blue),
         Place::starting_at(scale.point(ready, heads).right(sketch.em)),
     );
-    let words = match world.is_done() {
-        true => format!(
-            "With {}, the last response comes after {}.",
-            count(world.opened(), "connection"),
-            milliseconds(world.elapsed)
-        ),
-        false => "A request waits until a connection is free.".into(),
+
+    let words = if world.is_done() {
+        let connections = count(world.opened(), "connection");
+        let time = milliseconds(world.elapsed);
+        format!("With {connections}, the last response comes after {time}.")
+    } else {
+        "A request waits until a connection is free.".into()
     };
     sketch.note(note, Text::note(&words), scale.during(0, world.elapsed, plot).bottom_right());
 }
 
-/// Each round trip goes up to the server and down again.
+/// A connection's name and base line, and its two machines in the column `ends`.
+fn draw_lane(sketch: &mut Sketch, lane: Area, ends: Area, nth: u32) {
+    let [database, server] = [0, 2].map(|third| ends.in_row(lane).row(third, 3).fitted(1.0));
+    sketch.line(database.bottom_middle(), server.top_middle(), Style::line(Token::Blue, MEDIUM));
+    sketch.database(database, Look::Tinted(Token::Blue), "");
+    sketch.server(server, Look::Plain);
+
+    let above = lane.top_part(lane.h / 4.0).moved(0.0, -lane.h / 4.0);
+    let name = Text::soft(&format!("connection {nth}")).optional();
+    sketch.label(name, Place::left_in(above.union(ends.in_row(above))));
+    sketch.line(lane.bottom_left(), lane.bottom_right(), Style::line(WIRE, HAIRLINE));
+}
+
+/// The round trips of one request, as far as they have got: any handshakes, and the request itself.
 fn draw_turn(sketch: &mut Sketch, world: &World, scale: TimeScale, turn: &Turn, name: Text) {
     let rtt = world.settings.rtt.micros();
     let handshakes = if turn.opens_connection { world.settings.handshakes() } else { &[] };
@@ -89,6 +88,8 @@ fn draw_turn(sketch: &mut Sketch, world: &World, scale: TimeScale, turn: &Turn, 
         let area = scale.during(begins, begins + rtt, scale.plot);
         let colour =
             handshakes.get(trip).map_or(Token::Blue, |handshake| signs::colour(*handshake));
+
+        // The triangle up to now. Its peak is halfway through the round trip.
         let share = between(world.elapsed, begins, begins + rtt);
         let way = Path::through(
             [0.0, share.min(0.5), share].map(|x| area.point(x, (1.0 - 2.0 * x).abs())),

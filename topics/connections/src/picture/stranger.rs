@@ -1,4 +1,8 @@
-//! One message, byte by byte, as the phone, a stranger and the server see it.
+//! Draws one message, byte by byte, on its way from a phone past an attacker (the "stranger") to a
+//! server.
+//!
+//! Each of the three has a row, with the phone at the bottom. A row has an icon, the bytes as they
+//! are seen there, and, with TLS, a column for keys and certificates.
 
 use super::signs;
 use crate::model::tls::{CHANGED_BYTE, MESSAGE, Stranger, Tls};
@@ -12,26 +16,37 @@ use sketch::sizes::{CARD_CORNER, LINE_HEIGHT, THICK, THIN};
 use sketch::{Area, Em, Look, Place, Size, Sketch, Style, Text, Track, WIRE};
 
 const NAMES_WIDTH: Em = Em(4.6);
-const PAPERS_WIDTH: Em = Em(6.2);
+const CREDENTIALS_WIDTH: Em = Em(6.2);
 const KEY_LENGTH: Em = Em(2.2);
-/// The seal is as wide as this many bytes.
-const SEAL_CELLS: usize = 2;
+/// The authentication tag is drawn as wide as this many bytes.
+const TAG_CELLS: usize = 2;
 
 pub fn draw(sketch: &mut Sketch, world: &World) {
-    let now = world.elapsed;
-    let exchange = &world.exchange;
     let is_encrypted = world.settings.tls != Tls::None;
     let [body, note] =
         sketch.stage().rows(sketch.space.medium, [Track::rest(), sketch.note_row(2)]);
     let tracks = [
         Track::share(1.0).at_least(NAMES_WIDTH * sketch.em),
         Track::share(4.5),
-        Track::share(1.4).at_least(PAPERS_WIDTH * sketch.em).only_if(is_encrypted),
+        Track::share(1.4).at_least(CREDENTIALS_WIDTH * sketch.em).only_if(is_encrypted),
     ];
-    let [names, bytes, papers] = body.columns(sketch.space.medium, tracks);
-    for (row, (subject, title)) in
-        [(SERVER, "server"), (STRANGER, "attacker"), (PHONE, "phone")].into_iter().enumerate()
-    {
+    let [names, bytes, credentials] = body.columns(sketch.space.medium, tracks);
+
+    draw_parties(sketch, names);
+    draw_message(sketch, world, bytes);
+    if is_encrypted {
+        draw_credentials(sketch, world, credentials);
+    }
+    if let Some(event) = world.events().last() {
+        let head = format!("{}.", event.head);
+        sketch.label(Text::note(&format!("{head} {}", event.text)).or(&head), Place::inside(note));
+    }
+}
+
+/// The icons and names of the server, the attacker and the phone.
+fn draw_parties(sketch: &mut Sketch, names: Area) {
+    let parties = [(SERVER, "server"), (STRANGER, "attacker"), (PHONE, "phone")];
+    for (row, (subject, title)) in parties.into_iter().enumerate() {
         let (icon, name) = names
             .row(row, 3)
             .padded(0.0, sketch.space.medium)
@@ -45,12 +60,19 @@ pub fn draw(sketch: &mut Sketch, world: &World) {
         }
         sketch.label(Text::name(title), Place::inside(name));
     }
+}
 
-    let cells = MESSAGE.len() + if is_encrypted { SEAL_CELLS } else { 0 };
+/// The message in each row that it has reached, and the arrows between the rows.
+fn draw_message(sketch: &mut Sketch, world: &World, bytes: Area) {
+    let now = world.elapsed;
+    let exchange = &world.exchange;
+    let is_encrypted = world.settings.tls != Tls::None;
+    let cells = MESSAGE.len() + if is_encrypted { TAG_CELLS } else { 0 };
     let width = bytes.w * MESSAGE.len() as f32 / cells as f32;
     let [server, stranger, phone] =
         [0, 1, 2].map(|row| bytes.row(row, 3).flattened_to(bytes.h / 6.5).left_part(width));
     draw_bytes(sketch, phone, MESSAGE, false);
+
     let is_changed = world.settings.stranger == Stranger::Changes;
     let at_server = exchange.accepted.as_ref().unwrap_or(&exchange.at_stranger);
     let legs = [
@@ -87,24 +109,17 @@ pub fn draw(sketch: &mut Sketch, world: &World) {
             );
         }
 
-        if content.len() > MESSAGE.len() {
-            let seal = bytes.in_row(to).split_left(width).1.padded(sketch.space.tiny, 0.0);
+        // The server's row shows a sealed record only if the server has refused it.
+        let is_sealed = content.len() > MESSAGE.len();
+        if is_sealed {
+            let (_, beside_bytes) = bytes.in_row(to).split_left(width);
+            let tag = beside_bytes.padded(sketch.space.tiny, 0.0);
             let (words, colour) =
                 if time.end == AT_SERVER { ("bad tag", Token::Red) } else { ("tag", Token::Green) };
-            sketch.card(seal, CARD_CORNER * sketch.em, Look::Solid(colour));
-            sketch.label(
-                Text::name(words).or("bad").ink(Look::Solid(colour).text()),
-                Place::inside(seal),
-            );
+            let look = Look::Solid(colour);
+            sketch.card(tag, CARD_CORNER * sketch.em, look);
+            sketch.label(Text::name(words).or("bad").ink(look.text()), Place::inside(tag));
         }
-    }
-
-    if is_encrypted {
-        draw_papers(sketch, world, papers);
-    }
-    if let Some(event) = world.events().last() {
-        let head = format!("{}.", event.head);
-        sketch.label(Text::note(&format!("{head} {}", event.text)).or(&head), Place::inside(note));
     }
 }
 
@@ -128,35 +143,33 @@ fn draw_bytes(sketch: &mut Sketch, row: Area, bytes: &[u8], is_changed: bool) {
 }
 
 /// Who holds the phone's key, and the certificates if the stranger shows one.
-fn draw_papers(sketch: &mut Sketch, world: &World, column: Area) {
+fn draw_credentials(sketch: &mut Sketch, world: &World, column: Area) {
     let poses = world.settings.stranger == Stranger::Poses;
     let [server, stranger, phone] = [0, 1, 2].map(|row| column.row(row, 3));
     let line = LINE_HEIGHT * sketch.em;
-    let papers = |row: Area| row.flattened_to(3.5 * line).split_top(2.3 * line);
-    let certificate = |sketch: &mut Sketch, row: Area, words: &str, colour: Token| {
-        sketch.card(papers(row).0, CARD_CORNER * sketch.em, Look::Tinted(colour));
-        sketch.label(
-            Text::new("certificate").small().over(Text::name(words).small().ink(colour)),
-            Place::inside(papers(row).0),
-        );
+    // A row has room for a certificate, and for a key below it.
+    let split = |row: Area| row.flattened_to(3.5 * line).split_top(2.3 * line);
+    let (server_card, _) = split(server);
+    let (stranger_card, stranger_key) = split(stranger);
+    let (phone_card, phone_key) = split(phone);
+    let certificate = |sketch: &mut Sketch, card: Area, words: &str, colour: Token| {
+        sketch.card(card, CARD_CORNER * sketch.em, Look::Tinted(colour));
+        let text = Text::new("certificate").small().over(Text::name(words).small().ink(colour));
+        sketch.label(text, Place::inside(card));
     };
 
     let is_agreed = world.elapsed >= KEYS_AGREED;
     if poses {
-        certificate(sketch, server, "trusted", Token::Green);
-        certificate(sketch, stranger, "self-signed", Token::Orange);
+        certificate(sketch, server_card, "trusted", Token::Green);
+        certificate(sketch, stranger_card, "self-signed", Token::Orange);
         if is_agreed {
-            certificate(
-                sketch,
-                phone,
-                if world.exchange.is_sent() { "unchecked" } else { "refused" },
-                Token::Red,
-            );
+            let verdict = if world.exchange.is_sent() { "unchecked" } else { "refused" };
+            certificate(sketch, phone_card, verdict, Token::Red);
         }
 
         if !is_agreed || !world.exchange.is_sent() {
-            let start = papers(stranger).0.bottom_middle();
-            let end = papers(phone).0.top_middle();
+            let start = stranger_card.bottom_middle();
+            let end = phone_card.top_middle();
             sketch.arrow(
                 start,
                 start.along(end, between(world.elapsed, 0, KEYS_AGREED).max(0.3)),
@@ -168,7 +181,8 @@ fn draw_papers(sketch: &mut Sketch, world: &World, column: Area) {
     }
 
     if is_agreed && world.exchange.is_sent() {
-        for place in if poses { [papers(stranger).1, papers(phone).1] } else { [server, phone] } {
+        let key_holders = if poses { [stranger_key, phone_key] } else { [server, phone] };
+        for place in key_holders {
             let length = KEY_LENGTH * sketch.em;
             sketch.key(place.middle().left(length / 2.0), length, Token::Green);
             sketch.label(
