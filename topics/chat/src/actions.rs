@@ -1,11 +1,18 @@
-//! The reader's actions. Each button keeps its place, and one that would be undone turns into its
-//! opposite.
+//! The buttons and text fields with which the reader acts on the simulation.
+//!
+//! A pair of opposite actions, such as crashing and restarting a server, shares one button, so the
+//! buttons keep their positions. The last argument of a button is its keyboard shortcut.
 
 use crate::settings::{Action, Settings, Show};
 use crate::world::talk::{SERVERS, Talk};
 use crate::world::{END, Stage, World, device_subject, server_subject};
 use explainer::{ActionButton, Actions, TextAction};
 use sim::Micros;
+
+// The indices of the phones of users A and B, and of the server to which B first connects.
+const PHONE_A: usize = 0;
+const PHONE_B: usize = 1;
+const SERVER_OF_B: usize = 1;
 
 impl Actions for World {
     const TEXT_ACTIONS: &'static [TextAction] = &[
@@ -36,7 +43,7 @@ impl Actions for World {
     fn action_buttons(&self) -> Vec<ActionButton<Action>> {
         match &self.stage {
             Stage::Talk(talk) if talk.is_over() => Vec::new(),
-            Stage::Talk(talk) => of_talk(talk),
+            Stage::Talk(talk) => conversation_buttons(talk),
             Stage::Channel(_) => {
                 vec![
                     ActionButton::new("Post a comment", Action::Post(1), 'p'),
@@ -46,7 +53,7 @@ impl Actions for World {
             Stage::Presence(presence) => {
                 vec![
                     ActionButton::new("Make the signal flap", Action::Flap(4), 'f'),
-                    signal("B", 1, presence.has_signal(), 'o'),
+                    signal_button("B", PHONE_B, presence.has_signal(), 'o'),
                 ]
             }
         }
@@ -62,7 +69,8 @@ pub fn number_of(index: usize) -> u32 {
     index as u32 + 1
 }
 
-fn signal(name: &str, device: usize, has_signal: bool, key: char) -> ActionButton<Action> {
+/// The button that takes a device offline, or brings it back.
+fn signal_button(name: &str, device: usize, has_signal: bool, key: char) -> ActionButton<Action> {
     if has_signal {
         ActionButton::new(&format!("Take {name} offline"), Action::Offline(number_of(device)), key)
     } else {
@@ -70,50 +78,62 @@ fn signal(name: &str, device: usize, has_signal: bool, key: char) -> ActionButto
     }
 }
 
-fn power(talk: &Talk, server: usize, key: char) -> Option<ActionButton<Action>> {
+/// The button that crashes or restarts a server. The last running server has none.
+fn server_button(talk: &Talk, server: usize, key: char) -> Option<ActionButton<Action>> {
     let number = number_of(server);
-    match talk.servers[server].crashed {
-        Some(_) => Some(ActionButton::new(
-            &format!("Restart server {number}"),
-            Action::Restart(number),
-            key,
-        )),
-        None => talk.can_crash(server).then(|| {
-            ActionButton::new(&format!("Crash server {number}"), Action::Crash(number), key)
-        }),
+    if talk.servers[server].crashed.is_some() {
+        Some(ActionButton::new(&format!("Restart server {number}"), Action::Restart(number), key))
+    } else if talk.can_crash(server) {
+        Some(ActionButton::new(&format!("Crash server {number}"), Action::Crash(number), key))
+    } else {
+        None
     }
 }
 
-fn of_talk(talk: &Talk) -> Vec<ActionButton<Action>> {
-    const B: usize = 1;
-    let say = |device: usize, key| {
-        let label = format!("{} writes", talk.clients[device].name);
-        (!talk.is_full()).then(|| ActionButton::new(&label, Action::Say(number_of(device)), key))
-    };
-    let toggle = |device: usize, key| {
-        Some(signal(talk.clients[device].name, device, talk.clients[device].has_signal, key))
-    };
-    let read = |device: usize, key| {
-        let label = format!("{} reads", talk.clients[device].name);
-        (!talk.clients[device].unread.is_empty())
-            .then(|| ActionButton::new(&label, Action::Read(number_of(device)), key))
-    };
-    let mut offers = vec![
-        say(0, 'a'),
-        toggle(B, 'o'),
-        power(talk, B, 'c'),
-        say(B, 'b'),
-        toggle(0, 'l'),
-        read(B, 'r'),
-    ];
-    for device in (0..talk.clients.len()).filter(|device| *device != B) {
-        let own = if device == 0 { [None, None] } else { [say(device, 'w'), toggle(device, 'g')] };
-        let own = own.into_iter().chain([read(device, 'e')]);
-        offers.extend(own.map(|offer| Some(offer?.about(device_subject(device)))));
+fn write_button(talk: &Talk, device: usize, key: char) -> Option<ActionButton<Action>> {
+    if talk.is_full() {
+        return None;
     }
+    let label = format!("{} writes", talk.clients[device].name);
+    Some(ActionButton::new(&label, Action::Say(number_of(device)), key))
+}
 
-    let others = (0..SERVERS).filter(|server| *server != B);
-    offers
-        .extend(others.map(|server| Some(power(talk, server, 'x')?.about(server_subject(server)))));
-    offers.into_iter().flatten().collect()
+fn read_button(talk: &Talk, device: usize, key: char) -> Option<ActionButton<Action>> {
+    let client = &talk.clients[device];
+    if client.unread.is_empty() {
+        return None;
+    }
+    let label = format!("{} reads", client.name);
+    Some(ActionButton::new(&label, Action::Read(number_of(device)), key))
+}
+
+fn conversation_buttons(talk: &Talk) -> Vec<ActionButton<Action>> {
+    let toggle_signal = |device: usize, key| {
+        let client = &talk.clients[device];
+        signal_button(client.name, device, client.has_signal, key)
+    };
+
+    let mut buttons = Vec::new();
+    buttons.extend(write_button(talk, PHONE_A, 'a'));
+    buttons.push(toggle_signal(PHONE_B, 'o'));
+    buttons.extend(server_button(talk, SERVER_OF_B, 'c'));
+    buttons.extend(write_button(talk, PHONE_B, 'b'));
+    buttons.push(toggle_signal(PHONE_A, 'l'));
+    buttons.extend(read_button(talk, PHONE_B, 'r'));
+
+    // The remaining buttons are each attached to one device or server in the picture.
+    for device in (0..talk.clients.len()).filter(|device| *device != PHONE_B) {
+        let attach = |button: ActionButton<Action>| button.about(device_subject(device));
+        if device != PHONE_A {
+            buttons.extend(write_button(talk, device, 'w').map(attach));
+            buttons.push(attach(toggle_signal(device, 'g')));
+        }
+        buttons.extend(read_button(talk, device, 'e').map(attach));
+    }
+    for server in (0..SERVERS).filter(|server| *server != SERVER_OF_B) {
+        if let Some(button) = server_button(talk, server, 'x') {
+            buttons.push(button.about(server_subject(server)));
+        }
+    }
+    buttons
 }

@@ -1,5 +1,8 @@
 //! Chat and presence: how a message reaches every device once and in order, although phones come
 //! and go.
+//!
+//! [`model`] has the algorithms, [`world`] runs them in simulated time, and [`picture`] draws them.
+//! This file registers the explainer, with its texts and links.
 
 mod actions;
 mod listing;
@@ -71,20 +74,20 @@ impl Explainer for World {
     };
     const RELATED: &'static [Related] = &[
         ("Change this design and load-test it", "#/design?example=chat&play=1"),
-        ("Consistent hashing: the ring that names a user’s server", picture::plan::RING_DOOR),
-        ("Unique ids: how a Snowflake id is made", picture::plan::IDS_DOOR),
+        ("Consistent hashing: the ring that names a user’s server", picture::plan::RING_LINK),
+        ("Unique ids: how a Snowflake id is made", picture::plan::IDS_LINK),
         ("Clocks: why two servers disagree about the time", "#/clocks?lesson=skew.1"),
-        ("Notifications: waking a phone that is not connected", picture::plan::NOTIFICATIONS_DOOR),
+        ("Notifications: waking a phone that is not connected", picture::plan::NOTIFICATIONS_LINK),
         ("News feed: the same fan-out, for posts", "#/news-feed"),
     ];
     const DIAGRAM: Option<&'static dyn Diagram<World>> =
         Some(&blueprint::PlanPicture(|world, _| picture::plan::of(world)));
 
     fn related(&self) -> Vec<RelatedLink> {
+        // The links of the architecture map come first, except those that `RELATED` repeats.
+        let is_listed = |url: &str| Self::RELATED.iter().any(|(_, listed)| *listed == url);
         let mut links = picture::plan::of(self).links();
-        links.retain(
-            |it| !matches!(it, RelatedLink::Link(_, link) if Self::RELATED.iter().any(|known| known.1 == link)),
-        );
+        links.retain(|link| !matches!(link, RelatedLink::Link(_, url) if is_listed(url)));
         links.extend(RelatedLink::links(Self::RELATED));
         links
     }

@@ -1,11 +1,14 @@
-//! The readouts and checks.
+//! The numbers that are shown beside the picture (readouts), and the invariants that a run checks.
+//!
+//! A readout has a key, a value, and the words that follow the value. Each invariant has a key, its
+//! wording while it holds, and its wording once it is violated.
 
 use crate::model::{Mark, MessageId};
 use crate::picture::plan::ESTIMATE;
 use crate::settings::Show;
 use crate::world::channel::Channel;
 use crate::world::presence::Presence;
-use crate::world::talk::{Client, Talk, USERS};
+use crate::world::talk::{Message, Talk, USERS};
 use crate::world::{Stage, World};
 use explainer::{Check, Ranked, Readout, Readouts};
 
@@ -64,9 +67,9 @@ impl Readouts for World {
 
     fn readouts(&self) -> Vec<Readout> {
         let mut readouts = match &self.stage {
-            Stage::Talk(talk) => of_talk(talk),
-            Stage::Channel(channel) => of_channel(channel),
-            Stage::Presence(presence) => of_presence(presence),
+            Stage::Talk(talk) => talk_readouts(talk),
+            Stage::Channel(channel) => channel_readouts(channel),
+            Stage::Presence(presence) => presence_readouts(presence),
         };
         readouts.extend(
             ["messages", "online", "servers", "history", "heartbeats"]
@@ -95,60 +98,49 @@ pub fn mark_name(mark: Mark) -> &'static str {
     }
 }
 
-fn of_talk(talk: &Talk) -> Vec<Readout> {
-    let over_devices = |count: &dyn Fn(&Client) -> usize| talk.clients.iter().map(count).sum();
-    let all = 0..talk.messages.len() as MessageId;
-    let extra = |client: &Client| {
-        all.clone().map(|message| client.device.copies(message).saturating_sub(1)).sum()
-    };
+fn talk_readouts(talk: &Talk) -> Vec<Readout> {
+    let message_ids = 0..talk.messages.len() as MessageId;
+    let mut missing = 0;
+    let mut duplicates = 0;
+    for client in &talk.clients {
+        missing += client.missing.len();
+        for message in message_ids.clone() {
+            duplicates += client.device.copies(message).saturating_sub(1);
+        }
+    }
+
+    let delivery_time = |message: &Message| Some(message.first_shown? - message.written);
+    let ack_time = |message: &Message| Some(message.acked? - message.written);
     let last = talk.messages.last();
-    let a = talk.clients.first();
-    let b = talk.clients.get(1);
-    let own = all.clone().rfind(|message| talk.message(*message).user == 0);
-    let mark = a.zip(own).map(|(a, message)| talk.mark(a, message));
-    let top = b.and_then(|b| b.device.screen().first()).map(|bubble| bubble.message);
+
+    let phone_a = talk.clients.first();
+    let last_by_a = message_ids.clone().rfind(|message| talk.message(*message).user == 0);
+    let mark = phone_a.zip(last_by_a).map(|(phone, message)| talk.mark(phone, message));
+
+    let screen_b = talk.clients.get(1).map(|phone| phone.device.screen()).unwrap_or_default();
+    let top = screen_b.first().map(|bubble| {
+        let author = USERS[talk.message(bubble.message).user];
+        (f64::from(bubble.message + 1), format!("{author}’s message"))
+    });
+
     vec![
-        Readout::count(
-            "missing",
-            over_devices(&|client| client.missing.len()),
-            "messages are missing on a device",
-        ),
-        Readout::count("twice", over_devices(&extra), "duplicates are on the screens"),
+        Readout::count("missing", missing, "messages are missing on a device"),
+        Readout::count("twice", duplicates, "duplicates are on the screens"),
         Readout::count("stored", talk.log.entries().len(), "messages are in the log"),
-        Readout::ms(
-            "delivery",
-            last.and_then(|it| Some(it.first_shown? - it.written)),
-            "from writing to a recipient",
-        ),
-        Readout::ms(
-            "ack",
-            last.and_then(|it| Some(it.acked? - it.written)),
-            "from writing to the ack",
-        ),
-        Readout::ms(
-            "longest-delivery",
-            talk.messages.iter().filter_map(|it| Some(it.first_shown? - it.written)).max(),
-            "",
-        ),
-        Readout::ms(
-            "longest-ack",
-            talk.messages.iter().filter_map(|it| Some(it.acked? - it.written)).max(),
-            "",
-        ),
-        Readout::count(
-            "shown",
-            b.map_or(0, |b| b.device.screen().len()),
-            "messages are on B’s phone",
-        ),
+        Readout::ms("delivery", last.and_then(delivery_time), "from writing to a recipient"),
+        Readout::ms("ack", last.and_then(ack_time), "from writing to the ack"),
+        Readout::ms("longest-delivery", talk.messages.iter().filter_map(delivery_time).max(), ""),
+        Readout::ms("longest-ack", talk.messages.iter().filter_map(ack_time).max(), ""),
+        Readout::count("shown", screen_b.len(), "messages are on B’s phone"),
         Readout::count(
             "fetched",
-            talk.last_fetch.map_or(0, |(_, fetched)| fetched),
+            talk.last_fetch.map_or(0, |fetch| fetch.messages),
             "messages were fetched",
         ),
         Readout::count("moved", talk.moved_users, "users have changed their server"),
         Readout::count(
             "tries",
-            last.map_or(0, |it| it.tries as usize),
+            last.map_or(0, |message| message.tries as usize),
             "attempts for the last message",
         ),
         Readout::word(
@@ -156,17 +148,11 @@ fn of_talk(talk: &Talk) -> Vec<Readout> {
             mark.map(|mark| (f64::from(mark as u8), mark_name(mark).into())),
             "is what A sees",
         ),
-        Readout::word(
-            "top",
-            top.map(|it| {
-                (f64::from(it + 1), format!("{}’s message", USERS[talk.message(it).user]))
-            }),
-            "is at the top of B’s phone",
-        ),
+        Readout::word("top", top, "is at the top of B’s phone"),
     ]
 }
 
-fn of_channel(channel: &Channel) -> Vec<Readout> {
+fn channel_readouts(channel: &Channel) -> Vec<Readout> {
     let waiting = channel.servers.iter().map(|server| server.backlog.waiting()).max().unwrap_or(0);
     let writes = channel.settings.fanout.writes(channel.settings.readers);
     vec![
@@ -177,7 +163,7 @@ fn of_channel(channel: &Channel) -> Vec<Readout> {
     ]
 }
 
-fn of_presence(presence: &Presence) -> Vec<Readout> {
+fn presence_readouts(presence: &Presence) -> Vec<Readout> {
     vec![
         Readout::count("updates", presence.updates(), "updates have gone to friends"),
         Readout::count("changes", presence.status_changes.len(), "changes of B’s status"),

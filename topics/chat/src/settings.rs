@@ -1,4 +1,4 @@
-//! What the reader can set and do.
+//! The settings that the reader can change, and the actions that the reader can take.
 
 use crate::model::{Detection, Fanout, Order};
 use explainer::{Assignment, Kind, Measure, Millis, Seconds, SettingRules};
@@ -124,9 +124,12 @@ impl SettingRules for Settings {
     fn caveats(&self) -> Vec<(Setting, String)> {
         let is_too_short =
             self.matters(Setting::Timeout) && self.timeout.micros() <= self.beat.micros();
+        if !is_too_short {
+            return Vec::new();
+        }
         let warning =
             "The timeout ends before the next heartbeat comes. Make it longer than the interval.";
-        is_too_short.then(|| (Setting::Timeout, warning.into())).into_iter().collect()
+        vec![(Setting::Timeout, warning.into())]
     }
 }
 

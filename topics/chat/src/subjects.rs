@@ -1,4 +1,4 @@
-//! The things that the reader can follow, and the picture in words.
+//! Names and descriptions of the devices and servers, for tooltips and screen readers.
 
 use crate::model::Status;
 use crate::settings::Show;
@@ -20,15 +20,15 @@ impl Subjects for World {
     const KINDS: &'static [&'static str] = SubjectKind::KEYS;
 
     fn followable(&self) -> Vec<Subject> {
-        things(self).into_iter().map(|thing| thing.0).collect()
+        descriptions(self).into_iter().map(|entry| entry.subject).collect()
     }
 
     fn name(&self, subject: Subject) -> Option<String> {
-        things(self).into_iter().find(|thing| thing.0 == subject).map(|thing| thing.1)
+        Some(description_of(self, subject)?.name)
     }
 
     fn state(&self, subject: Subject) -> Option<String> {
-        things(self).into_iter().find(|thing| thing.0 == subject).map(|thing| thing.2)
+        Some(description_of(self, subject)?.state)
     }
 
     fn describe(&self, _at: Micros) -> String {
@@ -42,68 +42,77 @@ impl Subjects for World {
                 "B’s phone is connected to a server, which tells B’s friends whether B is online."
             }
         };
-        things(self)
-            .iter()
-            .fold(picture.into(), |text, (_, name, state)| format!("{text} {name} {state}."))
+        let mut text = String::from(picture);
+        for Description { name, state, .. } in descriptions(self) {
+            text += &format!(" {name} {state}.");
+        }
+        text
     }
 }
 
-/// Everything that the reader can follow, with its name and its state.
-pub fn things(world: &World) -> Vec<(Subject, String, String)> {
-    let server = |index: usize, state: String| (server_subject(index), server_name(index), state);
+/// A device or a server in words.
+struct Description {
+    subject: Subject,
+    name: String,
+    /// What follows the name in a sentence, such as "is offline".
+    state: String,
+}
+
+impl Description {
+    fn of_device(index: usize, name: &str, state: String) -> Description {
+        Description { subject: device_subject(index), name: name.into(), state }
+    }
+
+    fn of_server(index: usize, state: String) -> Description {
+        Description { subject: server_subject(index), name: server_name(index), state }
+    }
+}
+
+fn description_of(world: &World, subject: Subject) -> Option<Description> {
+    descriptions(world).into_iter().find(|entry| entry.subject == subject)
+}
+
+/// Describes every device and server in the picture.
+fn descriptions(world: &World) -> Vec<Description> {
+    let mut list = Vec::new();
     match &world.stage {
         Stage::Talk(talk) => {
-            let devices = talk.clients.iter().enumerate();
-            let devices = devices.map(|(index, client)| {
-                (device_subject(index), client.name.into(), state(talk, client))
-            });
-            let servers = talk.servers.iter().enumerate().map(|(index, it)| {
-                let held = talk
-                    .clients
-                    .iter()
-                    .filter(|client| client.is_attached && client.server == index)
-                    .count();
-                server(
-                    index,
-                    if it.crashed.is_some() {
-                        "has crashed".into()
-                    } else {
-                        format!("holds {}", count(held, "connection"))
-                    },
-                )
-            });
-            devices.chain(servers).collect()
+            for (index, client) in talk.clients.iter().enumerate() {
+                list.push(Description::of_device(index, client.name, device_state(talk, client)));
+            }
+            for index in 0..talk.servers.len() {
+                list.push(Description::of_server(index, server_state(talk, index)));
+            }
         }
-        Stage::Channel(channel) => channel
-            .servers
-            .iter()
-            .enumerate()
-            .map(|(index, it)| {
-                let comments = it.backlog.delivered() as usize;
-                let readers = it.readers as usize;
-                server(
-                    index,
-                    format!(
-                        "has pushed {} to its {}",
-                        count(comments, "comment"),
-                        count(readers, "reader")
-                    ),
-                )
-            })
-            .collect::<Vec<_>>(),
+        Stage::Channel(channel) => {
+            for (index, server) in channel.servers.iter().enumerate() {
+                let comments = count(server.backlog.delivered() as usize, "comment");
+                let readers = count(server.readers as usize, "reader");
+                let state = format!("has pushed {comments} to its {readers}");
+                list.push(Description::of_server(index, state));
+            }
+        }
         Stage::Presence(presence) => {
             let signal = if presence.has_signal() { "has a signal" } else { "has no signal" };
             let status =
                 if presence.tracker.status() == Status::Online { "online" } else { "offline" };
-            vec![
-                (device_subject(presence::PHONE), "B".into(), signal.into()),
-                server(presence::SERVER, format!("counts B as {status}")),
-            ]
+            list.push(Description::of_device(presence::PHONE, "B", signal.into()));
+            list.push(Description::of_server(presence::SERVER, format!("counts B as {status}")));
         }
     }
+    list
 }
 
-fn state(talk: &Talk, client: &Client) -> String {
+fn server_state(talk: &Talk, server: usize) -> String {
+    if talk.servers[server].crashed.is_some() {
+        return "has crashed".into();
+    }
+    let is_attached_here = |client: &&Client| client.is_attached && client.server == server;
+    let connections = talk.clients.iter().filter(is_attached_here).count();
+    format!("holds {}", count(connections, "connection"))
+}
+
+fn device_state(talk: &Talk, client: &Client) -> String {
     let link = match (client.has_signal, client.is_attached) {
         (false, _) => "is offline".into(),
         (true, false) => "is not connected".into(),

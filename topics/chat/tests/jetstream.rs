@@ -1,5 +1,5 @@
 //! Replays what `recorder/record.py` did to NATS JetStream against the log, and compares every
-//! answer.
+//! answer. A recorded step either sends a message, or reads a page of `[number, message]` rows.
 
 use super::runs;
 use chat::model::{Cursor, Log};
@@ -29,7 +29,7 @@ fn the_log_answers_as_the_recorded_jetstream() {
                 let ours = page
                     .iter()
                     .map(|entry| (entry.number.map(u64::from), Some(u64::from(entry.message))));
-                let theirs = step.list("page").iter().map(|it| (it[0].as_u64(), it[1].as_u64()));
+                let theirs = step.list("page").iter().map(|row| (row[0].as_u64(), row[1].as_u64()));
                 assert!(ours.eq(theirs), "case {number}: {step} against {page:?}");
             }
             answers += 1;

@@ -1,4 +1,7 @@
-//! The laws, and this topic's own tests.
+//! The test suite that all topics share, and this topic's own tests.
+//!
+//! A run is written as a link. In `chat?devices=2&do=0s:offline(2);1s:say(1)&t=1.3`, device 2 goes
+//! offline at once, device 1 writes after a second, and the run is inspected at 1.3 s.
 #![cfg(test)]
 
 mod jetstream;
@@ -38,14 +41,16 @@ fn the_estimate_is_computed_from_its_sheet() {
         &results,
         "estimate",
     );
+
+    // The lesson links to the same calculation.
     let lesson = include_str!("../lessons/01-design.md");
     let link =
         lesson.split_once("calculation](").and_then(|(_, rest)| rest.split_once(')')).unwrap().0;
     assert_eq!(link, ESTIMATE.link().replace('(', "%28").replace(')', "%29"));
 }
 
-/// Writes, takes devices offline and crashes servers in quick succession. Then everything is
-/// repaired.
+/// Writes, takes devices offline and crashes servers in quick succession. Then all devices come
+/// back online, and the run goes on until nothing more happens.
 fn after_chaos(settings: &Settings, seed: u64) -> Talk {
     let mut talk = Talk::new(settings);
     let mut at = 0;
@@ -67,7 +72,9 @@ fn after_chaos(settings: &Settings, seed: u64) -> Talk {
         _ = talk.act(at, &action);
     }
 
-    (1..=4).for_each(|device| _ = talk.act(at, &Action::Online(device)));
+    for device in 1..=4 {
+        _ = talk.act(at, &Action::Online(device));
+    }
     talk.advance(talk.settled());
     talk
 }
@@ -88,12 +95,10 @@ fn after_any_faults_every_screen_equals_the_log() {
             assert!(client.device.outbox().is_empty(), "seed {seed}");
         }
 
-        assert!(
-            talk.journal
-                .events
-                .iter()
-                .all(|event| event.tone != explainer::Tone::Bad || event.head.ends_with("crashes"))
-        );
+        // Violations are logged as bad events. The only other bad events are crashes.
+        for event in &talk.journal.events {
+            assert!(event.tone != explainer::Tone::Bad || event.head.ends_with("crashes"));
+        }
     }
 }
 
@@ -116,12 +121,13 @@ fn the_same_faults_break_the_weaker_designs() {
 
 #[test]
 fn a_message_takes_the_sum_of_its_hops() {
+    // A hop to or from a phone takes 150 ms, and one between machines 100 ms. The log adds two.
     assert_eq!(runs::value_of("chat?design=relay&do=0s:say(1)", "delivery"), 150.0 + 100.0 + 150.0);
     assert_eq!(runs::value_of("chat?do=0s:say(1)", "delivery"), 150.0 + 3.0 * 100.0 + 150.0);
 }
 
 #[test]
-fn a_mark_waits_for_the_slowest_recipient() {
+fn the_delivery_status_waits_for_the_slowest_recipient() {
     let mark = |actions: &str| {
         runs::value_of(&format!("chat?do=0s:offline(3);0s:say(1);1s:read(2){actions}"), "mark")
     };
@@ -147,6 +153,8 @@ fn every_reader_has_one_server() {
 
 #[test]
 fn fan_out_takes_its_work_divided_by_its_speed() {
+    // A server makes 50,000 pushes a second, and the store 20,000 writes. Before that, a comment
+    // takes 0.2 s to reach the servers.
     let round = f64::from(spread_readers(100_000, 4).into_iter().max().unwrap()) / 50_000.0;
     for (run, expected) in [
         ("fanout=inbox&do=0s:post(2)", 2.0 * 100_000.0 / 20_000.0),
@@ -163,30 +171,24 @@ fn heartbeats_hide_short_gaps_and_report_long_ones() {
     for seed in 1..20 {
         let run = format!("chat?show=presence&seed={seed}&do=1s:flap(7)&t=40");
         assert_eq!(runs::value_of(&run, "updates"), 0.0);
+        // Without heartbeats, each of 7 gaps sends 2 updates to 200 friends.
         assert_eq!(
             runs::value_of(&run.replace("&do", "&detect=connection&do"), "updates"),
             2.0 * 7.0 * 200.0
         );
     }
+
+    // The last heartbeat leaves 0.5 s before the signal goes, and takes 0.15 s to arrive.
     let noticed = runs::value_of("chat?show=presence&timeout=4&do=2.5s:offline(2)&t=10", "noticed");
     assert!((noticed - (4.0 + 0.15 - 0.5)).abs() < 1e-9, "{noticed}");
 }
 
 #[test]
-fn an_offline_device_yields_the_note_to_an_action() {
-    assert!(
-        runs::texts("chat?devices=2&do=0s:offline(2);1s:say(1)&t=1.3")
-            .join(" ")
-            .contains("A keeps")
-    );
-    assert!(
-        runs::texts("chat?devices=2&do=0s:offline(2);1s:offline(1)&t=1.3")
-            .join(" ")
-            .contains("A is offline")
-    );
-    assert!(
-        runs::texts("chat?devices=2&do=0s:offline(2);1s:crash(2)&t=1.3")
-            .join(" ")
-            .contains("2 has crashed")
-    );
+fn the_note_describes_the_latest_action_although_another_device_is_offline() {
+    let texts_after = |action: &str| {
+        runs::texts(&format!("chat?devices=2&do=0s:offline(2);1s:{action}&t=1.3")).join(" ")
+    };
+    assert!(texts_after("say(1)").contains("A keeps"));
+    assert!(texts_after("offline(1)").contains("A is offline"));
+    assert!(texts_after("crash(2)").contains("2 has crashed"));
 }

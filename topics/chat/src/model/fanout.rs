@@ -17,9 +17,11 @@ impl Fanout {
     }
 }
 
-/// The comments that one server still owes its readers. In a round, it pushes to each of them once.
+/// The comments that one server has yet to push. It works in rounds: in each, it makes one push to
+/// every reader, with one comment or a batch of them.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Backlog {
+    /// How many comments have reached the server.
     arrived: u32,
     /// The comments of the current round, counted from 0. All before them have reached every
     /// reader.

@@ -13,7 +13,7 @@ pub struct Entry {
     pub number: Option<u32>,
 }
 
-/// How far a device has got.
+/// How much of the log a device has received.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Cursor {
     /// It has this number, and all before it.
@@ -32,13 +32,13 @@ pub struct Appended {
 #[derive(Clone, Debug, Hash)]
 pub struct Log {
     entries: Vec<Entry>,
-    knows_ids: bool,
+    deduplicates: bool,
 }
 
 impl Log {
-    /// A log that `knows_ids` recognises a message that is sent again.
-    pub fn new(knows_ids: bool) -> Log {
-        Log { entries: Vec::new(), knows_ids }
+    /// A log that `deduplicates` recognises a retry by its message id, and stores it only once.
+    pub fn new(deduplicates: bool) -> Log {
+        Log { entries: Vec::new(), deduplicates }
     }
 
     pub fn entries(&self) -> &[Entry] {
@@ -47,17 +47,17 @@ impl Log {
 
     /// Stores a message under the next number. A duplicate gets the answer that its first try got.
     pub fn append(&mut self, message: MessageId, stamp: u64) -> Appended {
-        if let Some(known) =
-            self.entries.iter().find(|entry| self.knows_ids && entry.message == message)
+        if self.deduplicates
+            && let Some(stored) = self.entries.iter().find(|entry| entry.message == message)
         {
-            return Appended { entry: *known, is_duplicate: true };
+            return Appended { entry: *stored, is_duplicate: true };
         }
         let entry = Entry { message, stamp, number: Some(self.entries.len() as u32 + 1) };
         self.entries.push(entry);
         Appended { entry, is_duplicate: false }
     }
 
-    /// The answer to a device that catches up.
+    /// The entries after a cursor, which a device fetches to catch up.
     pub fn after(&self, cursor: Cursor) -> Vec<Entry> {
         let is_later = |entry: &Entry| match cursor {
             Cursor::Number(number) => entry.number > Some(number),

@@ -34,9 +34,10 @@ impl Tracker {
 
     /// When the user will count as offline, unless a heartbeat comes.
     pub fn deadline(&self) -> Option<u64> {
-        self.heard
-            .filter(|_| self.detection == Detection::Heartbeat)
-            .map(|heard| heard.saturating_add(self.timeout))
+        match self.detection {
+            Detection::Heartbeat => self.heard.map(|heard| heard.saturating_add(self.timeout)),
+            Detection::Connection => None,
+        }
     }
 
     /// A heartbeat or a new connection has arrived.

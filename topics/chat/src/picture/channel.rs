@@ -1,5 +1,8 @@
-//! A channel: the store at the top, the servers, and under each the crowd of its readers, coloured
-//! by their latest comment.
+//! Draws a channel with many readers.
+//!
+//! At the top, the authors post into the store. Under it is a row of servers, and under each server
+//! a crowd of dots: its readers, coloured by the latest comment that they have received. On wide
+//! screens, the phone of the reader who is served last is on the right. Comments count from 1.
 
 use super::{draw_store_frame, phone};
 use crate::model::Fanout;
@@ -15,7 +18,7 @@ use sketch::{
     Area, Em, Entry, Look, Path, Place, Point, Size, Sketch, Style, Text, Track, WIRE, hue,
 };
 
-/// The most dots that stand for all readers together.
+/// The most dots that represent all readers together.
 const MOST_DOTS: u32 = 1_000;
 /// The width of the system, as a multiple of the last reader's phone.
 const SYSTEM_WEIGHT: f32 = 3.9;
@@ -37,24 +40,25 @@ const RACK_ASPECT: f32 = 1.25;
 const COMMENT_WIDTH: Em = Em(3.2);
 const COMMENT_PITCH: Em = Em(2.1);
 
-/// The colour of the comment with this number, which is counted from 1. A reader without a comment
-/// is grey.
+/// The colour of a comment. The number 0 means that no comment has arrived yet, and is grey.
 fn colour(comment: u32) -> Ink {
-    comment
-        .checked_sub(1)
-        .map_or(Ink::with_alpha(Token::Soft, 90), |index| hue(index as usize).into())
+    match comment.checked_sub(1) {
+        Some(index) => hue(index as usize).into(),
+        None => Ink::with_alpha(Token::Soft, 90),
+    }
 }
 
 fn comment_look(comment: u32) -> Look {
     Look::Solid(hue(comment.saturating_sub(1) as usize))
 }
 
+/// Draws the channel in `stage`, and a sentence about it in `note`.
 pub fn draw(sketch: &mut Sketch, channel: &Channel, at: Micros, note: Area, stage: Area) {
     let em = sketch.em;
     let space = sketch.space;
     let phone = Track::rest().at_most(WIDEST_PHONE * em).only_if(sketch.size != Size::Phone);
     let [system, phone] = stage.columns(space.large, [Track::share(SYSTEM_WEIGHT), phone]);
-    let [top, servers, crowds, key] = system.rows(
+    let [top, servers, crowds, legend] = system.rows(
         0.0,
         [
             Track::rest().at_least(LOWEST_STORE * em),
@@ -69,15 +73,16 @@ pub fn draw(sketch: &mut Sketch, channel: &Channel, at: Micros, note: Area, stag
 
     let inlet = draw_authors(sketch, channel, authors);
     draw_store(sketch, channel, at, store);
-    let mut ways = Vec::new();
+
+    let mut wires = Vec::new();
     for index in 0..channel.servers.len() {
         let column = system.grid(SERVERS, 1, space.medium).cell(index);
         let (crowd, caption) = column.in_row(crowds).split_bottom(LINE_HEIGHT * em);
         let rack = draw_server(sketch, channel, index, column.in_row(servers), crowd);
-        let way = Path::at(store.column(index, SERVERS).bottom_middle())
+        let wire = Path::at(store.column(index, SERVERS).bottom_middle())
             .sweep_upright_to(rack.top_middle());
-        sketch.wire(&way);
-        ways.push(way);
+        sketch.wire(&wire);
+        wires.push(wire);
         draw_crowd(sketch, channel, &channel.servers[index], at, crowd, per_dot);
         let readers = channel.servers[index].readers as usize;
         sketch.label(
@@ -86,14 +91,8 @@ pub fn draw(sketch: &mut Sketch, channel: &Channel, at: Micros, note: Area, stag
         );
     }
 
-    draw_new_comments(sketch, channel, at, &inlet, &ways);
-    let dot = format!("A dot is {}", count(per_dot as usize, "reader"));
-    let ending = |end: &str| [&dot, end].concat();
-    let words = Text::soft(&ending(", in the colour of the latest comment received."));
-    sketch.label(
-        words.or(&ending(". Colour: latest comment.")).or(&ending(".")),
-        Place::left_in(key),
-    );
+    draw_new_comments(sketch, channel, at, &inlet, &wires);
+    draw_legend(sketch, legend, per_dot);
 
     let words = Text::note(&remark(channel, at));
     if phone.is_empty() {
@@ -104,6 +103,16 @@ pub fn draw(sketch: &mut Sketch, channel: &Channel, at: Micros, note: Area, stag
     }
 }
 
+/// Says what a dot means, in the longest wording that fits.
+fn draw_legend(sketch: &mut Sketch, area: Area, per_dot: u32) {
+    let dot = format!("A dot is {}", count(per_dot as usize, "reader"));
+    let text = Text::soft(&format!("{dot}, in the colour of the latest comment received."))
+        .or(&format!("{dot}. Colour: latest comment."))
+        .or(&format!("{dot}."));
+    sketch.label(text, Place::left_in(area));
+}
+
+/// The sentence above the picture, which says how long readers wait.
 fn remark(channel: &Channel, at: Micros) -> String {
     match (channel.lag(at), channel.longest) {
         (Some(lag), Some(longest)) => {
@@ -117,14 +126,14 @@ fn remark(channel: &Channel, at: Micros) -> String {
     }
 }
 
-/// The comments that wait at a server or for the inboxes.
+/// The label for a number of queued comments, with shorter forms for narrow places.
 fn waiting_words(waiting: u32) -> Text {
     let bare = waiting.to_string();
-    let verb = if waiting == 1 { " waits" } else { " wait" };
-    Text::name(&format!("{bare} waiting")).or(&[&bare, verb].concat()).or(&bare).small()
+    let verb = if waiting == 1 { "waits" } else { "wait" };
+    Text::name(&format!("{bare} waiting")).or(&format!("{bare} {verb}")).or(&bare).small()
 }
 
-/// Returns the way from the authors to the store.
+/// Draws the authors, and returns the path from them to the store.
 fn draw_authors(sketch: &mut Sketch, channel: &Channel, area: Area) -> Path {
     let size = (area.h / 2.0).min(LARGEST_AUTHOR * sketch.em);
     let person = area.left_part(size + sketch.space.small).flattened_to(size);
@@ -134,6 +143,8 @@ fn draw_authors(sketch: &mut Sketch, channel: &Channel, area: Area) -> Path {
         Place::below(person),
     );
     sketch.arrow(person.right_middle(), area.right_middle(), Style::line(WIRE, THIN));
+
+    // With inboxes, the store is the bottleneck, so the comments queue in front of it.
     let waiting = channel.servers.first().map_or(0, |server| server.backlog.waiting());
     if channel.settings.fanout == Fanout::Inbox && waiting > 0 {
         sketch
@@ -148,23 +159,31 @@ fn draw_new_comments(
     channel: &Channel,
     at: Micros,
     inlet: &Path,
-    ways: &[Path],
+    wires: &[Path],
 ) {
     const MOST_SHOWN: usize = 4;
-    /// The share of a way at each end that a comment stays clear of.
+    /// The share of a path at each end that a comment stays clear of.
     const MARGIN: f32 = 0.3;
-    let is_under_way = |(posted, _): &(&Micros, u32)| at < **posted + 2 * INNER_DELAY;
-    let latest = channel.posted.iter().rev().zip((1..=channel.posted.len() as u32).rev());
-    for (posted, comment) in latest.take_while(is_under_way).take(MOST_SHOWN) {
-        let legs_done = 2.0 * between(at, *posted, posted + 2 * INNER_DELAY);
-        let ways = match channel.settings.fanout {
-            _ if legs_done < 1.0 => std::slice::from_ref(inlet),
-            Fanout::Inbox => &[],
-            Fanout::Log | Fanout::Batch => ways,
+
+    for (index, &posted) in channel.posted.iter().enumerate().rev().take(MOST_SHOWN) {
+        let reaches_servers = posted + 2 * INNER_DELAY;
+        if at >= reaches_servers {
+            break;
+        }
+
+        // The first leg leads to the store, and the second to the servers.
+        let legs_done = 2.0 * between(at, posted, reaches_servers);
+        let paths: &[Path] = if legs_done < 1.0 {
+            std::slice::from_ref(inlet)
+        } else if channel.settings.fanout == Fanout::Inbox {
+            &[]
+        } else {
+            wires
         };
-        for way in ways {
-            let at = way.point_at(lerp(MARGIN, 1.0 - MARGIN, legs_done.fract()));
-            sketch.message(at, &comment_name(comment), comment_look(comment));
+        let comment = index as u32 + 1;
+        for path in paths {
+            let point = path.point_at(lerp(MARGIN, 1.0 - MARGIN, legs_done.fract()));
+            sketch.message(point, &comment_name(comment), comment_look(comment));
         }
     }
 }
@@ -196,18 +215,19 @@ fn draw_store(sketch: &mut Sketch, channel: &Channel, at: Micros, area: Area) {
         let comment = (stored.saturating_sub(slots) + slot + 1) as u32;
         let entry =
             Entry { head: &comment_name(comment), content: "", look: comment_look(comment) };
-        sketch.log_cell(
-            body.column(slot, slots).inset(THIN),
-            Some(entry).filter(|_| comment as usize <= stored),
-        );
+        let content = if comment as usize <= stored { Some(entry) } else { None };
+        sketch.log_cell(body.column(slot, slots).inset(THIN), content);
     }
 }
 
+/// A grid of inboxes, each in the colour of the latest comment that was written to it.
 fn draw_inboxes(sketch: &mut Sketch, channel: &Channel, at: Micros, title: Area, area: Area) {
     const NARROWEST: Em = Em(0.9);
     const LOWEST: Em = Em(0.7);
     const MOST_ROWS: u32 = 4;
     const MOST_IN_ONE_ROW: u32 = 40;
+
+    // With inboxes, all servers advance at the pace of the store, so any of them will do.
     let Some(server) = channel.servers.first() else { return };
     let readers = channel.settings.readers;
     let rows = ((area.h / (LOWEST * sketch.em)) as u32)
@@ -253,13 +273,9 @@ fn draw_server(
     }
 
     let round = backlog.round();
-    sketch.path(
-        &fan,
-        Style::line(
-            if round.is_empty() { Token::Line.into() } else { colour(round.end) },
-            HAIRLINE,
-        ),
-    );
+    let fan_ink = if round.is_empty() { Token::Line.into() } else { colour(round.end) };
+    sketch.path(&fan, Style::line(fan_ink, HAIRLINE));
+
     sketch.hit_area(rack, server_subject(index), &server_name(index));
     sketch.server(rack, Look::Plain);
     if channel.settings.fanout != Fanout::Inbox && backlog.waiting() > 0 {
@@ -271,6 +287,7 @@ fn draw_server(
     rack
 }
 
+/// The readers of one server. The dots change colour one by one as the current round reaches them.
 fn draw_crowd(
     sketch: &mut Sketch,
     channel: &Channel,
@@ -282,24 +299,26 @@ fn draw_crowd(
     /// A dot's radius, as a share of its cell's shorter side.
     const DOT_SHARE: f32 = 0.36;
     const REPLACED_OPACITY: f32 = 0.35;
+
+    // All crowds use the grid of the largest, so that their sizes can be compared.
     let dots = server.readers.div_ceil(per_dot) as usize;
-    let most =
-        channel.servers.iter().map(|server| server.readers).max().unwrap_or(0).div_ceil(per_dot)
-            as usize;
+    let most_readers = channel.servers.iter().map(|server| server.readers).max().unwrap_or(0);
+    let most = most_readers.div_ceil(per_dot) as usize;
+
     let columns = ((most as f32 * area.w / area.h.max(1.0)).sqrt().ceil() as usize).max(1);
     let grid = area.grid(columns, most.div_ceil(columns), 0.0);
     let place = |dot: usize| grid.cell(dot).middle();
     let radius = (DOT_SHARE * grid.cell(0).shorter_side()).min(ICON * sketch.em / 2.0);
+
     let round = server.backlog.round();
     let reached = (server.progress(at) * dots as f32) as usize;
     let earlier = colour(server.backlog.delivered());
     let is_replaced = !round.is_empty() && round.start > 0;
     sketch.dots((0..reached).map(place), radius, colour(round.end));
-    sketch.dots(
-        (reached..dots).map(place),
-        radius,
-        if is_replaced { fade(earlier, REPLACED_OPACITY) } else { earlier },
-    );
+    let unreached_ink = if is_replaced { fade(earlier, REPLACED_OPACITY) } else { earlier };
+    sketch.dots((reached..dots).map(place), radius, unreached_ink);
+
+    // A tag with the comments of the round moves down the crowd.
     if !round.is_empty() {
         let words = match round.len() {
             1 => comment_name(round.end),
@@ -316,9 +335,8 @@ fn draw_last_reader(sketch: &mut Sketch, channel: &Channel, area: Area) {
         phone::draw(sketch, area, Text::name("last reader").or("last"), Token::Ink, true).screen;
     let (list, foot) = screen.split_bottom(PILL_HEIGHT * sketch.em);
     let rows = ((list.h / (COMMENT_PITCH * sketch.em)) as u32).max(1);
-    for (row, comment) in
-        (channel.delivered.saturating_sub(rows) + 1..=channel.delivered).enumerate()
-    {
+    let first_shown = channel.delivered.saturating_sub(rows) + 1;
+    for (row, comment) in (first_shown..=channel.delivered).enumerate() {
         let name = comment_name(comment);
         let words = Text::new(&format!("comment {name}")).or(&name);
         let pill = list.row(row, rows as usize).padded(0.0, sketch.space.tiny);

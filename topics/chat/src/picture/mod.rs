@@ -1,4 +1,5 @@
-//! The first picture: the mechanism of the stage that runs.
+//! The main picture: a one-sentence note above a conversation, a channel or a user's presence,
+//! whichever is being simulated. [`plan`] is the second picture, an overview of the whole design.
 
 mod channel;
 mod phone;

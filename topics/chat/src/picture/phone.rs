@@ -1,4 +1,4 @@
-//! A phone, its signal, and the marks of its messages.
+//! Draws a phone with its signal bars, and the ticks that show a message's delivery status.
 
 use crate::model::Mark;
 use draw::scene::Token;
@@ -28,6 +28,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, name: Text, colour: Token, has_sign
         head.columns(space.tiny, [Track::fixed(em), Track::rest(), Track::fixed(em)]);
     sketch.person(face.middle(), em - HAIRLINE, colour);
     sketch.label(name.small(), Place::left_in(words));
+
     let bars = Area::of_disc(signal.middle(), MARK_ARM * em + HAIRLINE);
     for index in 0..SIGNAL_BARS {
         let bar = bars
@@ -46,8 +47,8 @@ pub fn draw(sketch: &mut Sketch, area: Area, name: Text, colour: Token, has_sign
 /// A clock while a message waits, one tick for sent, two for delivered, and two on a disc for read.
 pub fn mark(sketch: &mut Sketch, at: Point, mark: Mark) {
     let arm = DOT_RADIUS * sketch.em;
-    let tick =
-        |at: Point| Path::in_area(Area::of_disc(at, arm), &[(0.0, 0.5), (0.35, 0.9), (1.0, 0.05)]);
+    let tick_shape = [(0.0, 0.5), (0.35, 0.9), (1.0, 0.05)];
+    let tick = |centre: Point| Path::in_area(Area::of_disc(centre, arm), &tick_shape);
     if mark == Mark::Read {
         sketch.rect(
             Area::around(at, MARK_WIDTH * sketch.em, 3.6 * arm),
@@ -61,19 +62,19 @@ pub fn mark(sketch: &mut Sketch, at: Point, mark: Mark) {
     match mark {
         Mark::Waiting => {
             sketch.circle(at, 1.5 * arm, style);
-            sketch.path(
-                &Path::in_area(Area::of_disc(at, arm), &[(0.5, 0.05), (0.5, 0.5), (0.9, 0.5)]),
-                style,
-            );
+            let hands = [(0.5, 0.05), (0.5, 0.5), (0.9, 0.5)];
+            sketch.path(&Path::in_area(Area::of_disc(at, arm), &hands), style);
         }
         Mark::Sent => sketch.path(&tick(at), style),
         Mark::Delivered | Mark::Read => {
-            [-0.7, 0.7].into_iter().for_each(|side| sketch.path(&tick(at.right(side * arm)), style))
+            for side in [-0.7, 0.7] {
+                sketch.path(&tick(at.right(side * arm)), style);
+            }
         }
     }
 }
 
-/// A user's words, which lose their end where room is short.
+/// A text with ever shorter fallbacks that end in an ellipsis. The longest that fits is drawn.
 pub fn cut_to_fit(words: &str) -> Text {
     let mut text = Text::new(words);
     let mut kept = String::from(words);

@@ -1,4 +1,7 @@
-//! The second picture: the requirements, the estimate, and the map of all parts.
+//! The overview of the design: its requirements, a capacity estimate, and a map of its components.
+//!
+//! The `blueprint` crate draws it. A block of the map may link to the explainer of that component,
+//! and the wire between two blocks carries a rate of traffic.
 
 use crate::model::{Fanout, Order, Status};
 use crate::world::channel::{self, Channel};
@@ -10,13 +13,13 @@ use draw::scene::Token;
 use explainer::words::count;
 use sim::SECOND;
 
-pub const RING_DOOR: &str = "#/hash-ring?servers=3&vnodes=1&hash=xxhash64";
-pub const IDS_DOOR: &str = "#/ids?scheme=snowflake&machines=3";
-pub const NOTIFICATIONS_DOOR: &str = "#/notifications";
-const CONNECTIONS_DOOR: &str = "#/push";
-const STORE_DOOR: &str = "#/lsm-tree";
-const PRESENCE_DOOR: &str = "#/gossip?lesson=dead.1";
-const QUEUE_DOOR: &str = "#/queues?lesson=backlog.1";
+pub const RING_LINK: &str = "#/hash-ring?servers=3&vnodes=1&hash=xxhash64";
+pub const IDS_LINK: &str = "#/ids?scheme=snowflake&machines=3";
+pub const NOTIFICATIONS_LINK: &str = "#/notifications";
+const CONNECTIONS_LINK: &str = "#/push";
+const STORE_LINK: &str = "#/lsm-tree";
+const PRESENCE_LINK: &str = "#/gossip?lesson=dead.1";
+const QUEUE_LINK: &str = "#/queues?lesson=backlog.1";
 
 const BRIEF: Brief = Brief {
     does: &[
@@ -61,61 +64,49 @@ pub fn of(world: &World) -> Plan {
     Plan { brief: &BRIEF, estimate: &ESTIMATE, map }
 }
 
-fn with_door(sign: Sign, name: &str, detail: &str, door: &str) -> Block {
-    Block { door: Some(door.into()), ..Block::new(sign, name, detail) }
+/// A block that links to another explainer.
+fn linked_block(sign: Sign, name: &str, detail: &str, link: &str) -> Block {
+    Block { door: Some(link.into()), ..Block::new(sign, name, detail) }
 }
 
-/// A part of the design that does not run in this stage.
-fn standing_by(block: Block) -> Block {
+/// Greys out a component that is part of the design, but is not being simulated.
+fn greyed_out(block: Block) -> Block {
     Block { look: Look::Ghost(Token::Soft), ..block }
 }
 
 fn map_of_talk(talk: &Talk) -> Map {
+    // The positions of the blocks, row by row.
     let seats = &[["Devices", "Connections", "Log"], ["Hash ring", "Presence", "Notifications"]];
     let mut map = Map { seats, ..Map::default() };
+    let rate = if talk.messages.is_empty() { 0.0 } else { 1.0 };
+
     let connected = talk.clients.iter().filter(|client| client.is_connected()).count();
     let running = talk.servers.iter().filter(|server| server.crashed.is_none()).count();
-    let rate = if talk.messages.is_empty() { 0.0 } else { 1.0 };
+    let running = count(running, "server");
+    let on_ring = count(talk.directory.points.len(), "server");
     let devices = map.add(Block::new(Sign::Phone, "Devices", &format!("{connected} connected")));
-    let servers = map.add(with_door(
-        Sign::Server,
-        "Connections",
-        &count(running, "server"),
-        CONNECTIONS_DOOR,
-    ));
-
-    let ring = map.add(with_door(
-        Sign::Ring,
-        "Hash ring",
-        &count(talk.directory.points.len(), "server"),
-        RING_DOOR,
-    ));
+    let servers = map.add(linked_block(Sign::Server, "Connections", &running, CONNECTIONS_LINK));
+    let ring = map.add(linked_block(Sign::Ring, "Hash ring", &on_ring, RING_LINK));
     map.join(devices, servers, rate);
     map.join(servers, ring, rate);
+
     if talk.settings.order_in_use() == Order::Clock {
-        let ids = map.add(with_door(Sign::Keys, "Ids by clock", "Snowflake", IDS_DOOR));
+        let ids = map.add(linked_block(Sign::Keys, "Ids by clock", "Snowflake", IDS_LINK));
         map.join(servers, ids, rate);
     }
 
     if talk.settings.has_log() {
-        let log = map.add(with_door(
-            Sign::Database,
-            "Log",
-            &count(talk.log.entries().len(), "message"),
-            STORE_DOOR,
-        ));
+        let stored = count(talk.log.entries().len(), "message");
+        let log = map.add(linked_block(Sign::Database, "Log", &stored, STORE_LINK));
         map.join(servers, log, rate);
-        let waking = map.add(standing_by(with_door(
-            Sign::Cloud,
-            "Notifications",
-            "wake a phone",
-            NOTIFICATIONS_DOOR,
-        )));
-        map.join(log, waking, 0.0);
+
+        let block = linked_block(Sign::Cloud, "Notifications", "wake a phone", NOTIFICATIONS_LINK);
+        let notifications = map.add(greyed_out(block));
+        map.join(log, notifications, 0.0);
     }
 
     let presence =
-        map.add(standing_by(with_door(Sign::Cache, "Presence", "who is online", PRESENCE_DOOR)));
+        map.add(greyed_out(linked_block(Sign::Cache, "Presence", "who is online", PRESENCE_LINK)));
     map.join(servers, presence, 0.0);
     map
 }
@@ -124,42 +115,34 @@ fn map_of_channel(channel: &Channel) -> Map {
     let mut map = Map::default();
     let settings = &channel.settings;
     let rate = f64::from(settings.rate);
-    let slowest = channel.servers.iter().map(|server| server.round_time).max().unwrap_or(0) as f64
-        / SECOND as f64;
-    let rounds = if settings.fanout == Fanout::Batch { rate.min(1.0 / slowest) } else { rate };
-    let load = Some((rounds * slowest) as f32);
-    let authors =
-        map.add(Block::new(Sign::People, "Authors", &format!("{} a second", settings.rate)));
-    let servers = with_door(
-        Sign::Server,
-        "Connections",
-        &count(channel::SERVERS, "server"),
-        CONNECTIONS_DOOR,
-    );
 
-    let (store, servers) = match settings.fanout {
-        Fanout::Inbox => (
-            Block { load, ..with_door(Sign::Queue, "Inboxes", "one per reader", QUEUE_DOOR) },
-            servers,
-        ),
-        _ => {
-            (with_door(Sign::Database, "Log", "one for all", STORE_DOOR), Block { load, ..servers })
-        }
+    // In a round, a server pushes once to each of its readers. Batches save rounds.
+    let slowest_round = channel.servers.iter().map(|server| server.round_time).max().unwrap_or(0);
+    let round_seconds = slowest_round as f64 / SECOND as f64;
+    let rounds =
+        if settings.fanout == Fanout::Batch { rate.min(1.0 / round_seconds) } else { rate };
+    let load = Some((rounds * round_seconds) as f32);
+
+    // The load is shown on the bottleneck: the inboxes if there are any, or else the servers.
+    let server_count = count(channel::SERVERS, "server");
+    let mut servers = linked_block(Sign::Server, "Connections", &server_count, CONNECTIONS_LINK);
+    let store = if settings.fanout == Fanout::Inbox {
+        Block { load, ..linked_block(Sign::Queue, "Inboxes", "one per reader", QUEUE_LINK) }
+    } else {
+        servers.load = load;
+        linked_block(Sign::Database, "Log", "one for all", STORE_LINK)
     };
 
+    let authors =
+        map.add(Block::new(Sign::People, "Authors", &format!("{} a second", settings.rate)));
     let store = map.add(store);
     let servers = map.add(servers);
-    let crowd = map.add(Block::new(
-        Sign::Phone,
-        "Readers",
-        &explainer::words::number(settings.readers as usize),
-    ));
+    let readers = explainer::words::number(settings.readers as usize);
+    let crowd = map.add(Block::new(Sign::Phone, "Readers", &readers));
+
+    let copies = settings.fanout.writes(settings.readers).max(channel::SERVERS as u32);
     map.join(authors, store, rate);
-    map.join(
-        store,
-        servers,
-        rate * f64::from(settings.fanout.writes(settings.readers).max(channel::SERVERS as u32)),
-    );
+    map.join(store, servers, rate * f64::from(copies));
     map.join(servers, crowd, rounds * f64::from(settings.readers));
     map
 }
@@ -173,12 +156,12 @@ fn map_of_presence(presence: &Presence) -> Map {
         "B’s phone",
         if presence.has_signal() { "has a signal" } else { "no signal" },
     ));
-    let server = map.add(with_door(Sign::Server, "Connections", "B’s server", CONNECTIONS_DOOR));
-    let status = with_door(
+    let server = map.add(linked_block(Sign::Server, "Connections", "B’s server", CONNECTIONS_LINK));
+    let status = linked_block(
         Sign::Cache,
         "Presence",
         if is_online { "B is online" } else { "B is offline" },
-        PRESENCE_DOOR,
+        PRESENCE_LINK,
     );
 
     let status = map.add(Block {

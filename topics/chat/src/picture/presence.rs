@@ -1,4 +1,8 @@
-//! Presence: B's phone, the server's timer and B's friends, above the history of signal and status.
+//! Draws how a server decides whether user B is online.
+//!
+//! From left to right: B's phone, the server inside a ring that counts down the heartbeat timeout,
+//! and a dot for each of B's friends. Below them is a timeline of the phone's signal, its
+//! heartbeats, B's status, and the updates that were sent to the friends.
 
 use super::phone;
 use crate::model::Status;
@@ -25,7 +29,7 @@ const FRIENDS_WEIGHT: f32 = 2.05;
 const PHONE_ASPECT: f32 = 0.53;
 /// The timer's greatest width, as a share of its column's.
 const TIMER_SHARE: f32 = 0.6;
-/// A smaller timer holds only the server, and the history tells B's status.
+/// A smaller timer holds only the server, and B's status is left to the timeline.
 const TIMER_WITH_STATUS: Em = Em(7.5);
 const RACK_ASPECT: f32 = 1.3;
 const FAN_INK: Ink = Ink::with_alpha(Token::Soft, 110);
@@ -47,16 +51,17 @@ pub fn draw(sketch: &mut Sketch, presence: &Presence, at: Micros, note: Area, st
     sketch.note(note, Text::note(&remark(presence)), timer.top_middle());
 }
 
+/// The sentence above the picture.
 fn remark(presence: &Presence) -> String {
     let has_signal = presence.has_signal();
     let gaps = presence.signal_changes.len() / 2;
     match (presence.tracker.status(), has_signal) {
         (Status::Online, false) => "B has no signal, but still counts as online.".into(),
-        (Status::Offline, _) => match presence.noticed_after.filter(|_| !has_signal) {
-            Some(after) => {
+        (Status::Offline, _) => match presence.noticed_after {
+            Some(after) if !has_signal => {
                 format!("B counts as offline, {} after the signal was lost.", seconds(after))
             }
-            None => "B counts as offline.".into(),
+            _ => "B counts as offline.".into(),
         },
         (Status::Online, true) if gaps > 0 => {
             let changes = count(presence.status_changes.len(), "change");
@@ -104,13 +109,13 @@ fn draw_connection(
         sketch.failure_badge(phone.along(server, 0.5), radius);
     }
 
-    if let Some(sent) =
-        presence.beats.last().filter(|sent| at < **sent + OUTER_DELAY && presence.has_heartbeats())
+    // The latest heartbeat, while it travels to the server.
+    if presence.has_heartbeats()
+        && let Some(&sent) = presence.beats.last()
+        && at < sent + OUTER_DELAY
     {
-        sketch.heart(
-            phone.right(radius).along(server, between(at, *sent, sent + OUTER_DELAY)),
-            radius,
-        );
+        let progress = between(at, sent, sent + OUTER_DELAY);
+        sketch.heart(phone.right(radius).along(server, progress), radius);
     }
 }
 
@@ -144,15 +149,15 @@ fn draw_server(sketch: &mut Sketch, presence: &Presence, at: Micros, ring: Area)
     }
 }
 
-/// A dot for each friend. Those who are told stand first, and have the colour of the status that
-/// they know.
+/// A dot for each friend. Those who get updates come first, and have the colour of the status that
+/// they last received. Updates travel to them from `source`.
 fn draw_friends(sketch: &mut Sketch, presence: &Presence, at: Micros, area: Area, source: Point) {
     /// A dot's radius, as a share of its cell's shorter side.
     const DOT_SHARE: f32 = 0.34;
     /// The hole in the dot of a friend who sees B offline, as a share of the dot.
     const HOLE_SHARE: f32 = 0.65;
     let friends = presence.settings.friends as usize;
-    let told = presence.audience();
+    let audience = presence.audience();
     let [title, crowd, foot] =
         area.rows(sketch.space.medium, [sketch.lines(1), Track::rest(), sketch.lines(1)]);
     let rows = ((friends as f32 * crowd.h / crowd.w.max(1.0)).sqrt().ceil() as usize).max(1);
@@ -162,41 +167,48 @@ fn draw_friends(sketch: &mut Sketch, presence: &Presence, at: Micros, area: Area
     let grid = crowd.grid(friends.div_ceil(rows), rows, 0.0);
     let place = |friend: usize| grid.at(friend / rows, friend % rows).middle();
     let radius = DOT_SHARE * grid.cell(0).shorter_side();
-    let fan = (0..told.min(rows))
-        .fold(Path::default(), |fan, friend| fan.jump_to(source).sweep_to(place(friend)));
+
+    let mut fan = Path::default();
+    for friend in 0..audience.min(rows) {
+        fan = fan.jump_to(source).sweep_to(place(friend));
+    }
     sketch.path(&fan, Style::line(FAN_INK, HAIRLINE));
 
+    // B starts online, so an even number of status changes means online.
     let ink_after =
         |changes: usize| if changes.is_multiple_of(2) { Token::Green } else { Token::Ink };
-    let known = presence.status_changes.partition_point(|change| change + OUTER_DELAY <= at);
-    let is_seen_online = known.is_multiple_of(2);
-    sketch.dots((told..friends).map(place), radius, Token::Line);
-    sketch.dots((0..told).map(place), radius, ink_after(known));
+    let changes_received =
+        presence.status_changes.partition_point(|change| change + OUTER_DELAY <= at);
+    let is_seen_online = changes_received.is_multiple_of(2);
+    sketch.dots((audience..friends).map(place), radius, Token::Line);
+    sketch.dots((0..audience).map(place), radius, ink_after(changes_received));
     if !is_seen_online {
-        sketch.dots((0..told).map(place), HOLE_SHARE * radius, Token::Card);
+        sketch.dots((0..audience).map(place), HOLE_SHARE * radius, Token::Card);
     }
 
-    if let Some(change) = presence.status_changes.get(known) {
+    // The next change, if there is one, is still on its way to the friends.
+    if let Some(change) = presence.status_changes.get(changes_received) {
         let share = between(at, *change, change + OUTER_DELAY);
         sketch.dots(
-            (0..told).map(|friend| source.along(place(friend), share)),
+            (0..audience).map(|friend| source.along(place(friend), share)),
             radius / 2.0,
-            ink_after(known + 1),
+            ink_after(changes_received + 1),
         );
     }
 
     sketch.label(Text::name(&count(friends, "friend")).small(), Place::inside(title));
-    let who = if told == friends { "all".into() } else { number(told) };
+    let who = if audience == friends { "all".into() } else { number(audience) };
     let seen = who + if is_seen_online { " see B online" } else { " see B offline" };
     sketch.label(Text::soft(&seen), Place::inside(foot));
 }
 
-/// The part of the present gap in which the timeout has kept B online.
+/// The start and end of the time for which B was still shown as online after losing the signal.
+/// `None` once the signal is back.
 fn misleading_stretch(presence: &Presence, at: Micros) -> Option<(Micros, Micros)> {
-    let lost = *presence
-        .signal_changes
-        .last()
-        .filter(|_| presence.has_heartbeats() && !presence.has_signal())?;
+    if !presence.has_heartbeats() || presence.has_signal() {
+        return None;
+    }
+    let lost = *presence.signal_changes.last()?;
     let end = match presence.tracker.status() {
         Status::Online => at,
         Status::Offline => *presence.status_changes.last()?,
@@ -207,6 +219,8 @@ fn misleading_stretch(presence: &Presence, at: Micros) -> Option<(Micros, Micros
 fn draw_history(sketch: &mut Sketch, presence: &Presence, at: Micros, area: Area) {
     let em = sketch.em;
     let from = at.saturating_sub(SPAN);
+
+    // A lane without a name is left out.
     let lane = |name: &str| (Text::soft(name), Track::rest().only_if(!name.is_empty()));
     let names =
         ["signal", if presence.has_heartbeats() { "heartbeats" } else { "" }, "status", "updates"];
@@ -220,13 +234,17 @@ fn draw_history(sketch: &mut Sketch, presence: &Presence, at: Micros, area: Area
 
     let looks = [(Look::Solid(hue(PHONE)), ""), (Look::Ghost(Token::Red), "none")];
     draw_states(sketch, scale, signal, &presence.signal_changes, at, looks);
-    for beat in presence.beats.iter().filter(|beat| **beat >= from && presence.has_heartbeats()) {
-        sketch.heart(scale.point(*beat, beats), MARK_ARM * em);
+    if presence.has_heartbeats() {
+        for beat in presence.beats.iter().filter(|beat| **beat >= from) {
+            sketch.heart(scale.point(*beat, beats), MARK_ARM * em);
+        }
     }
 
     let looks = [(Look::Solid(Token::Green), "online"), (Look::Plain, "offline")];
     draw_states(sketch, scale, status, &presence.status_changes, at, looks);
-    if let Some((start, end)) = misleading_stretch(presence, at).filter(|(_, end)| *end > from) {
+    if let Some((start, end)) = misleading_stretch(presence, at)
+        && end > from
+    {
         sketch.rect(
             scale.during(start, end, status),
             CELL_CORNER * em,
@@ -236,7 +254,8 @@ fn draw_history(sketch: &mut Sketch, presence: &Presence, at: Micros, area: Area
     draw_updates(sketch, presence, scale, updates);
 }
 
-/// Bars for two states that take turns at each change.
+/// Bars for two states that alternate at each of `changes`. `looks` has the style and the label of
+/// each state, beginning with the initial one.
 fn draw_states(
     sketch: &mut Sketch,
     scale: TimeScale,
@@ -263,20 +282,19 @@ fn draw_states(
     }
 }
 
-/// A bar for each change of the status, as high as the share of the friends who are told.
+/// A bar for each change of the status, as high as the share of the friends who get the update.
 fn draw_updates(sketch: &mut Sketch, presence: &Presence, scale: TimeScale, row: Area) {
     const LEAST_SHARE: f32 = 0.2;
     let changes = &presence.status_changes;
     let share = (presence.audience() as f32 / presence.settings.friends as f32).max(LEAST_SHARE);
-    let told = number(presence.audience());
+    let audience = number(presence.audience());
     for change in changes.iter().filter(|change| **change >= scale.from) {
         let column = Area::around(scale.point(*change, row), DOT_RADIUS * sketch.em, row.h);
         sketch.rect(column.bottom_part(share * row.h), HAIRLINE, Style::filled(Token::Blue));
         sketch.keep_clear(column);
         let is_last_of_many = changes.len() > 2 && changes.last() == Some(change);
-        let words =
-            Text::soft(&[told.as_str(), if is_last_of_many { " each" } else { "" }].concat())
-                .or(&told);
+        let suffix = if is_last_of_many { " each" } else { "" };
+        let words = Text::soft(&format!("{audience}{suffix}")).or(&audience);
         sketch.label(words.optional(), Place::right_of(column));
     }
 }

@@ -1,5 +1,7 @@
-//! A channel with many readers. Readers are counted, not simulated one by one: a server goes
-//! through them at an even pace.
+//! Simulates a channel whose comments go through a store and four servers to many readers.
+//!
+//! Each server works in rounds, and makes one push to each of its readers in a round. Readers are
+//! counted, not simulated one by one: a server goes through them at an even pace.
 
 use super::{END, INNER_DELAY, Journal, belongs_elsewhere};
 use crate::model::{Backlog, Fanout, spread_readers};
@@ -9,6 +11,7 @@ use explainer::Tone;
 use explainer::words::{count, seconds, within};
 use sim::{Micros, Queue, SECOND};
 
+/// The time within which a comment should reach every reader.
 pub const DEADLINE: Micros = 2 * SECOND;
 pub const SERVERS: usize = 4;
 /// The assumed number of inboxes that the store writes to in a second.
@@ -28,10 +31,13 @@ pub struct Server {
 
 #[derive(Clone, Hash)]
 enum Due {
-    /// The comment with this index of those that come by themselves is posted.
+    /// The background traffic posts its comment with this number.
     Regular(u64),
+    /// A comment reaches the servers.
     Arrival,
+    /// This server has pushed to the last of its readers.
     RoundEnd(usize),
+    /// The comment with this index should have reached every reader by now.
     Deadline(u32),
 }
 
@@ -53,12 +59,10 @@ pub struct Channel {
 impl Server {
     /// The share of its readers that the current round has reached.
     pub fn progress(&self, at: Micros) -> f32 {
-        match self.backlog.round().is_empty() {
-            true => 0.0,
-            false => {
-                draw::motion::between(at, self.round_began, self.round_began + self.round_time)
-            }
+        if self.backlog.round().is_empty() {
+            return 0.0;
         }
+        draw::motion::between(at, self.round_began, self.round_began + self.round_time)
     }
 }
 
@@ -75,13 +79,8 @@ impl Channel {
 
         let mut journal = Journal::default();
         let text = format!("{SERVERS} servers hold their connections.");
-        journal.tell(
-            0,
-            Tone::Plain,
-            None,
-            &(count(settings.readers as usize, "reader") + " are connected"),
-            &text,
-        );
+        let head = count(settings.readers as usize, "reader") + " are connected";
+        journal.record(0, Tone::Plain, None, &head, &text);
 
         let mut agenda = Queue::default();
         if settings.rate > 0 {
@@ -105,15 +104,13 @@ impl Channel {
         let Action::Post(comments) = action else { return Err(belongs_elsewhere(action)) };
         let comments = within(*comments, 1..=MOST_AT_ONCE, "the number of comments")?;
         self.now = at;
-        (0..comments).for_each(|_| self.post());
+        for _ in 0..comments {
+            self.post();
+        }
+
+        let head = format!("A posts {}", count(comments as usize, "comment"));
         let text = format!("The channel has {}.", count(self.settings.readers as usize, "reader"));
-        self.journal.tell(
-            at,
-            Tone::Plain,
-            None,
-            &format!("A posts {}", count(comments as usize, "comment")),
-            &text,
-        );
+        self.journal.record(at, Tone::Plain, None, &head, &text);
         Ok(())
     }
 
@@ -135,11 +132,12 @@ impl Channel {
                     }
                 }
                 Due::RoundEnd(server) => self.end_round(server),
-                Due::Deadline(comment) => self.judge(comment),
+                Due::Deadline(comment) => self.check_deadline(comment),
             }
         }
     }
 
+    /// When the last comment will have been delivered, found by running a copy to its end.
     pub fn settled(&self) -> Micros {
         if self.settings.rate > 0 {
             return END;
@@ -189,32 +187,36 @@ impl Channel {
     fn end_round(&mut self, server: usize) {
         self.servers[server].backlog.end_round();
         self.begin_round(server);
+
+        // A comment counts as delivered when the slowest server has finished with it.
         let delivered =
             self.servers.iter().map(|server| server.backlog.delivered()).min().unwrap_or(0);
-        if let Some(took) = self.lag(self.now).filter(|_| delivered > self.delivered) {
-            let first = self.delivered + 1;
-            let (head, text) = match first == delivered {
-                true => (format!("Comment #{first} has reached all readers"), "That took"),
-                false => (
-                    format!("Comments #{first}–{delivered} have reached all readers"),
-                    "The oldest took",
-                ),
-            };
-            let tone = if took > DEADLINE { Tone::Warn } else { Tone::Plain };
-            self.journal.tell(self.now, tone, None, &head, &format!("{text} {}.", seconds(took)));
-            self.longest = self.longest.max(Some(took));
-            self.delivered = delivered;
+        if delivered <= self.delivered {
+            return;
         }
+        let Some(took) = self.lag(self.now) else { return };
+
+        let first = self.delivered + 1;
+        let (head, text) = if first == delivered {
+            (format!("Comment #{first} has reached all readers"), "That took")
+        } else {
+            (format!("Comments #{first}–{delivered} have reached all readers"), "The oldest took")
+        };
+        let tone = if took > DEADLINE { Tone::Warn } else { Tone::Plain };
+        self.journal.record(self.now, tone, None, &head, &format!("{text} {}.", seconds(took)));
+        self.longest = self.longest.max(Some(took));
+        self.delivered = delivered;
     }
 
-    fn judge(&mut self, comment: u32) {
+    /// Reports the first comment that misses its deadline.
+    fn check_deadline(&mut self, comment: u32) {
         if comment >= self.delivered && !self.journal.violations.contains(Invariant::Prompt) {
             let why = format!(
                 "After {}, some readers still lack comment #{}.",
                 seconds(DEADLINE),
                 comment + 1
             );
-            self.journal.tell(self.now, Tone::Bad, None, "A comment is late", &why);
+            self.journal.record(self.now, Tone::Bad, None, "A comment is late", &why);
             self.journal.violations.add_with(Invariant::Prompt, self.now, || why);
         }
     }

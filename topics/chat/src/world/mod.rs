@@ -1,4 +1,5 @@
-//! The models in simulated time. A run shows one of three stages.
+//! Runs the models in simulated time. A run simulates one of three scenarios, called stages: a
+//! conversation ([`talk`]), a channel with many readers, or one user's presence.
 
 pub mod channel;
 pub mod presence;
@@ -37,7 +38,7 @@ pub struct World {
     pub last_action: Micros,
 }
 
-/// What a stage has reported.
+/// A stage's event log, and the invariants that it has violated.
 #[derive(Clone, Default, Hash)]
 pub struct Journal {
     pub events: Vec<Event>,
@@ -45,7 +46,8 @@ pub struct Journal {
 }
 
 impl Journal {
-    pub fn tell(
+    /// Adds an event with a headline and a sentence of detail.
+    pub fn record(
         &mut self,
         at: Micros,
         tone: Tone,
@@ -69,7 +71,7 @@ pub fn server_name(server: usize) -> String {
     format!("Server {}", server + 1)
 }
 
-/// The refusal of an action that belongs to another stage.
+/// The error message for an action that belongs to another stage.
 fn belongs_elsewhere(action: &Action) -> String {
     let (what, show) = match action {
         Action::Post(_) => ("a channel", "channel"),

@@ -1,4 +1,5 @@
-//! B's phone, the server that tracks it, and the friends who are told.
+//! Simulates presence: user B's phone loses and regains its signal, a server decides whether B
+//! counts as online, and B's friends get an update whenever that status changes.
 
 use super::{END, Journal, OUTER_DELAY, belongs_elsewhere, device_subject};
 use crate::model::{Detection, Status, Tracker};
@@ -8,7 +9,9 @@ use explainer::Tone;
 use explainer::words::{count, seconds, within};
 use sim::{MS, Micros, Queue, SECOND};
 
+/// A shorter gap in the signal should not show B as offline.
 const SHORT_GAP: Micros = 2 * SECOND;
+/// After a gap of this length, B should no longer be shown as online.
 const LONG_GAP: Micros = 5 * SECOND;
 /// B's phone, as in a conversation.
 pub const PHONE: usize = 1;
@@ -17,22 +20,27 @@ pub const SERVER: usize = 1;
 /// One friend in this many has B on screen.
 pub const FRIENDS_PER_WATCHER: u32 = 20;
 const MOST_FLAPS: u32 = 20;
-/// The shortest time between two changes of a flapping signal, and how much longer it can be.
-const FLAP_MS: (u32, u32) = (400, 1_000);
+/// The shortest time between two changes of a flapping signal.
+const SHORTEST_FLAP_MS: u32 = 400;
+/// The bound of the random time that is added to it.
+const FLAP_SPREAD_MS: u32 = 1_000;
 
+/// A scheduled event. `changes` is the number of signal changes when it was scheduled: a later
+/// change cancels the event.
 #[derive(Clone, Hash)]
 enum Due {
-    /// The phone sends a heartbeat, if its signal has not changed since.
-    Beat {
-        changes: u32,
-    },
+    /// The phone sends a heartbeat.
+    Beat { changes: u32 },
+    /// A heartbeat or a new connection reaches the server.
     Heard,
+    /// The server learns that the connection has broken.
     Broken,
+    /// The heartbeat timeout may have run out.
     Expiry,
+    /// A flapping signal comes back (`true`) or goes.
     Signal(bool),
-    LongGap {
-        changes: u32,
-    },
+    /// The phone has had no signal for `LONG_GAP`.
+    LongGap { changes: u32 },
 }
 
 #[derive(Clone, Hash)]
@@ -48,6 +56,7 @@ pub struct Presence {
     /// How long after the loss of the signal B last came to count as offline.
     pub noticed_after: Option<Micros>,
     pub journal: Journal,
+    /// When the signal will stop flapping.
     flaps_until: Micros,
     seed: u64,
     agenda: Queue<Due>,
@@ -71,7 +80,7 @@ impl Presence {
         };
 
         let text = format!("B has {}.", count(settings.friends as usize, "friend"));
-        presence.journal.tell(0, Tone::Plain, None, "B is online", &text);
+        presence.journal.record(0, Tone::Plain, None, "B is online", &text);
         if presence.has_heartbeats() {
             presence.beat();
         }
@@ -110,41 +119,45 @@ impl Presence {
 
     pub fn act(&mut self, at: Micros, action: &Action) -> Result<(), String> {
         match *action {
-            Action::Offline(device) | Action::Online(device) if device as usize != PHONE + 1 => {
-                Err(format!("presence has only B’s phone, which is device {}", PHONE + 1))
-            }
-            Action::Offline(_) | Action::Online(_) => {
+            Action::Offline(device) | Action::Online(device) => {
+                if device as usize != PHONE + 1 {
+                    return Err(format!(
+                        "presence has only B’s phone, which is device {}",
+                        PHONE + 1
+                    ));
+                }
                 let has_signal = matches!(action, Action::Online(_));
                 if has_signal == self.has_signal() {
-                    return Err(format!(
-                        "B’s phone has {} signal already",
-                        if has_signal { "a" } else { "no" }
-                    ));
+                    let article = if has_signal { "a" } else { "no" };
+                    return Err(format!("B’s phone has {article} signal already"));
                 }
                 self.stop_flapping(at);
                 self.set_signal(has_signal);
                 Ok(())
             }
-            Action::Flap(times) => {
-                let times = within(times, 1..=MOST_FLAPS, "the number of gaps")?;
-                self.stop_flapping(at);
-                let mut random = sim::random::stream(self.seed ^ at, "flaps");
-                for change in 1..2 * times {
-                    self.flaps_until += u64::from(FLAP_MS.0 + random.below(FLAP_MS.1)) * MS;
-                    self.agenda.schedule(self.flaps_until, Due::Signal(change % 2 == 1));
-                }
-
-                match self.has_signal() {
-                    true => self.set_signal(false),
-                    false => self.tell(
-                        Tone::Plain,
-                        "B’s signal will come and go",
-                        "It is gone at the moment.",
-                    ),
-                }
+            Action::Flap(gaps) => {
+                let gaps = within(gaps, 1..=MOST_FLAPS, "the number of gaps")?;
+                self.start_flapping(at, gaps);
                 Ok(())
             }
             _ => Err(belongs_elsewhere(action)),
+        }
+    }
+
+    /// Interrupts the signal `gaps` times. The first gap begins now.
+    fn start_flapping(&mut self, at: Micros, gaps: u32) {
+        self.stop_flapping(at);
+        let mut random = sim::random::stream(self.seed ^ at, "flaps");
+        for change in 1..2 * gaps {
+            self.flaps_until += u64::from(SHORTEST_FLAP_MS + random.below(FLAP_SPREAD_MS)) * MS;
+            let comes_back = change % 2 == 1;
+            self.agenda.schedule(self.flaps_until, Due::Signal(comes_back));
+        }
+
+        if self.has_signal() {
+            self.set_signal(false);
+        } else {
+            self.record(Tone::Plain, "B’s signal will come and go", "It is gone at the moment.");
         }
     }
 
@@ -154,19 +167,18 @@ impl Presence {
             let before = self.tracker.status();
             let changes_so_far = self.signal_changes.len() as u32;
             match due {
-                Due::Beat { changes } if changes == changes_so_far => self.beat(),
-                Due::LongGap { changes }
-                    if changes == changes_so_far && before == Status::Online =>
-                {
-                    self.violate(
-                        Invariant::Fresh,
-                        &format!(
-                            "B has been gone for {}, and is shown as online.",
-                            seconds(LONG_GAP)
-                        ),
-                    );
+                Due::Beat { changes } => {
+                    if changes == changes_so_far {
+                        self.beat();
+                    }
                 }
-                Due::Beat { .. } | Due::LongGap { .. } => {}
+                Due::LongGap { changes } => {
+                    if changes == changes_so_far && before == Status::Online {
+                        let gap = seconds(LONG_GAP);
+                        let why = format!("B has been gone for {gap}, and is shown as online.");
+                        self.violate(Invariant::Fresh, &why);
+                    }
+                }
                 Due::Heard => {
                     self.tracker.hear(at);
                     if let Some(deadline) = self.tracker.deadline() {
@@ -203,7 +215,7 @@ impl Presence {
         let lasted = self.now - self.signal_changes.last().copied().unwrap_or(0);
         self.signal_changes.push(self.now);
         if has_signal {
-            self.tell(
+            self.record(
                 Tone::Plain,
                 "B’s phone has a signal again",
                 &format!("The gap lasted {}.", seconds(lasted)),
@@ -216,7 +228,7 @@ impl Presence {
                 );
             }
         } else {
-            self.tell(Tone::Warn, "B’s phone loses its signal", "Its connection breaks.");
+            self.record(Tone::Warn, "B’s phone loses its signal", "Its connection breaks.");
             self.agenda.schedule(self.now + OUTER_DELAY, Due::Broken);
             self.agenda.schedule(
                 self.now + LONG_GAP,
@@ -225,19 +237,25 @@ impl Presence {
         }
     }
 
+    /// Sends B's new status to the friends, and checks that an offline status is justified.
     fn announce(&mut self) {
         self.status_changes.push(self.now);
         let is_online = self.tracker.status() == Status::Online;
         let head = if is_online { "B counts as online" } else { "B counts as offline" };
-        self.tell(
+        self.record(
             Tone::Plain,
             head,
             &format!("An update goes to {}.", count(self.audience(), "friend")),
         );
+        if is_online {
+            return;
+        }
+
         let since = self.signal_changes.last().copied();
-        if !is_online && !self.has_signal() {
+        let server_could_know = since.is_none_or(|since| since + OUTER_DELAY < self.now);
+        if !self.has_signal() {
             self.noticed_after = since.map(|since| self.now - since);
-        } else if !is_online && since.is_none_or(|since| since + OUTER_DELAY < self.now) {
+        } else if server_could_know {
             self.violate(
                 Invariant::Steady,
                 "B is shown as offline, although the phone has a signal.",
@@ -247,12 +265,12 @@ impl Presence {
 
     fn violate(&mut self, claim: Invariant, why: &str) {
         if !self.journal.violations.contains(claim) {
-            self.tell(Tone::Bad, "The status misleads", why);
+            self.record(Tone::Bad, "The status misleads", why);
             self.journal.violations.add_with(claim, self.now, || why.into());
         }
     }
 
-    fn tell(&mut self, tone: Tone, head: &str, text: &str) {
-        self.journal.tell(self.now, tone, Some(device_subject(PHONE)), head, text);
+    fn record(&mut self, tone: Tone, head: &str, text: &str) {
+        self.journal.record(self.now, tone, Some(device_subject(PHONE)), head, text);
     }
 }

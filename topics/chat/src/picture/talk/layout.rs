@@ -1,10 +1,11 @@
-//! Where the parts of a conversation stand, and the ways between them.
+//! Computes where the phones, the servers (drawn as racks), the hash ring and the log of a
+//! conversation go, and the paths of the wires between them.
 
 use crate::world::talk::{Place, SERVERS, Talk};
 use sketch::sizes::{HAIRLINE, ICON};
 use sketch::{Area, Em, Path, Point, Size, Sketch, Track};
 
-/// The devices from left to right. Those of one user stand together.
+/// The devices from left to right. B's tablet (3) is next to B's phone (1).
 const LEFT_TO_RIGHT: [usize; 4] = [0, 1, 3, 2];
 // The heights of the rows, as multiples of the store's.
 const PHONES_WEIGHT: f32 = 2.2;
@@ -12,7 +13,7 @@ const SERVERS_WEIGHT: f32 = 1.3;
 const LOWEST_SERVERS: Em = Em(4.8);
 const LOWEST_RING: Em = Em(4.9);
 const LOWEST_LOG: Em = Em(4.3);
-/// A phone is as wide as its head needs, and wider by a share of its height.
+/// A phone is as wide as its title bar needs, and wider by a share of its height.
 const PHONE_HEAD_WIDTH: Em = Em(7.0);
 const PHONE_WIDENING: f32 = 0.6;
 const WIDEST_PHONE: Em = Em(16.0);
@@ -51,16 +52,23 @@ pub struct Layout {
 
 impl Layout {
     pub fn of(sketch: &Sketch, talk: &Talk, stage: Area, has_ring: bool) -> Layout {
+        let each_has_own_server =
+            talk.clients.iter().enumerate().all(|(index, client)| client.server == index);
+        let all_servers_run = talk.servers.iter().all(|server| server.crashed.is_none());
+        let needs_only_two_servers = talk.clients.len() == 2
+            && each_has_own_server
+            && talk.moved_users == 0
+            && all_servers_run;
+        if needs_only_two_servers && !has_ring {
+            Layout::pair(sketch, talk, stage)
+        } else {
+            Layout::rows(sketch, talk, stage, has_ring)
+        }
+    }
+
+    fn rows(sketch: &Sketch, talk: &Talk, stage: Area, has_ring: bool) -> Layout {
         let em = sketch.em;
         let space = sketch.space;
-        let is_third_idle =
-            talk.clients.iter().enumerate().all(|(index, client)| client.server == index)
-                && talk.moved_users == 0
-                && talk.servers.iter().all(|server| server.crashed.is_none());
-        if talk.clients.len() == 2 && is_third_idle && !has_ring {
-            return Layout::pair(sketch, talk, stage);
-        }
-
         let store = match (has_ring, talk.settings.has_log()) {
             (true, _) => Track::rest().at_least(LOWEST_RING * em),
             (false, true) => Track::rest().at_least(LOWEST_LOG * em),
@@ -79,12 +87,9 @@ impl Layout {
         let devices = talk.clients.len();
         let widest = (PHONE_HEAD_WIDTH * em + PHONE_WIDENING * phones.h).min(WIDEST_PHONE * em);
         let phone = |device: usize| {
-            let place = LEFT_TO_RIGHT
-                .iter()
-                .filter(|it| **it < devices)
-                .position(|it| *it == device)
-                .unwrap_or(0);
-            phones.column(place, devices).padded(space.tiny + HAIRLINE, 0.0).narrowed_to(widest)
+            let mut in_use = LEFT_TO_RIGHT.into_iter().filter(|index| *index < devices);
+            let column = in_use.position(|index| index == device).unwrap_or(0);
+            phones.column(column, devices).padded(space.tiny + HAIRLINE, 0.0).narrowed_to(widest)
         };
 
         let column_width = servers.w / SERVERS as f32;
@@ -111,6 +116,7 @@ impl Layout {
             gap,
             [Track::rest(), Track::share(0.8).only_if(talk.settings.has_log()), Track::rest()],
         );
+
         let phones = [left, right].map(|column| column.narrowed_to(PAIR_ASPECT * upper.h));
         let racks = phones.map(|phone| phone.in_row(racks).fitted(RACK_ASPECT)).into();
         let none = stage.top_part(0.0);
@@ -125,29 +131,30 @@ impl Layout {
         }
     }
 
-    /// The way between two places, and whether a packet from the first to the second goes along it
-    /// backwards.
-    pub fn way(&self, from: Place, to: Place) -> (Path, bool) {
-        let is_backwards = match (from, to) {
-            (Place::Server(left), Place::Server(right)) => left > right,
-            (Place::Server(_), Place::Client(_)) | (Place::Log, Place::Server(_)) => true,
-            _ => false,
-        };
-        (
-            if is_backwards { self.way_forwards(to, from) } else { self.way_forwards(from, to) },
-            is_backwards,
-        )
+    /// The wire between two places. It is the same path for both directions.
+    pub fn wire(&self, from: Place, to: Place) -> Path {
+        if runs_backwards(from, to) { self.path(to, from) } else { self.path(from, to) }
     }
 
-    fn way_forwards(&self, from: Place, to: Place) -> Path {
+    /// The point that a packet has reached after this share of its trip.
+    pub fn point_on_wire(&self, from: Place, to: Place, share: f32) -> Point {
+        let along = if runs_backwards(from, to) { 1.0 - share } else { share };
+        self.wire(from, to).point_at(along)
+    }
+
+    /// The path of a wire, given its ends in the path's direction. It is empty if an end is a
+    /// server that is not drawn.
+    fn path(&self, from: Place, to: Place) -> Path {
+        let is_hidden =
+            |place| matches!(place, Place::Server(server) if server >= self.racks.len());
+        if is_hidden(from) || is_hidden(to) {
+            return Path::default();
+        }
+
         let is_pair = self.arrangement == Arrangement::Pair;
         match (from, to) {
-            (Place::Server(server), _) | (_, Place::Server(server))
-                if server >= self.racks.len() =>
-            {
-                Path::default()
-            }
             (Place::Server(server), Place::Log) if is_pair => {
+                // The wire leaves the side of the rack that faces the log.
                 let start = self.racks[server].point(1.0 - server as f32, 0.25);
                 let end = self.log.column(server, 2).bottom_middle();
                 let bend = Point::new(end.x, start.y);
@@ -179,6 +186,16 @@ impl Layout {
             }
             _ => Path::default(),
         }
+    }
+}
+
+/// Whether a packet travels against the direction of its wire's path. Paths lead from a phone to a
+/// server, from a server to the log, and between servers from left to right.
+fn runs_backwards(from: Place, to: Place) -> bool {
+    match (from, to) {
+        (Place::Server(sender), Place::Server(receiver)) => sender > receiver,
+        (Place::Server(_), Place::Client(_)) | (Place::Log, Place::Server(_)) => true,
+        _ => false,
     }
 }
 

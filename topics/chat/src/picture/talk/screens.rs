@@ -1,4 +1,7 @@
-//! What a device shows.
+//! Draws one device of a conversation: a phone whose screen has a chat bubble for each message.
+//!
+//! The user's own messages are on the right, with their delivery ticks. Red marks a message that is
+//! missing, duplicated or above the one that it answers.
 
 use crate::actions::number_of;
 use crate::model::{Bubble, Entry, Order};
@@ -26,7 +29,7 @@ const FULL_BUBBLE: Em = Em(7.0);
 /// In a higher bubble, the words grow.
 const ORDINARY_BUBBLE: Em = Em(3.4);
 
-/// What places an entry: its number, or the time in its id.
+/// The key by which an entry is sorted, as text: its sequence number or its timestamp.
 pub fn position(talk: &Talk, entry: Entry) -> String {
     match talk.settings.order_in_use() {
         Order::Clock => seconds(stamp_time(entry.stamp)),
@@ -36,17 +39,19 @@ pub fn position(talk: &Talk, entry: Entry) -> String {
     }
 }
 
-/// Returns the point for a note about this device.
+/// Draws the device with this index, and returns where a note about it should point.
 pub fn draw(sketch: &mut Sketch, talk: &Talk, index: usize, area: Area, shows_ids: bool) -> Point {
     let em = sketch.em;
     let client = &talk.clients[index];
-    let name =
-        Text::name(client.name).or(if client.name == USERS[client.user] { "" } else { "tablet" });
+    let is_tablet = client.name != USERS[client.user];
+    let name = Text::name(client.name).or(if is_tablet { "tablet" } else { "" });
     let state = if client.has_signal { "" } else { "offline" };
     sketch.hit_area(area, device_subject(index), client.name);
     let name = name.then(Text::soft(state).optional());
     let Phone { signal, screen } =
         phone::draw(sketch, area, name, hue(client.user), client.has_signal);
+
+    // A click on the signal bars takes the device offline or online.
     let number = number_of(index);
     let (verb, action) = if client.has_signal {
         ("offline", Action::Offline(number))
@@ -57,11 +62,12 @@ pub fn draw(sketch: &mut Sketch, talk: &Talk, index: usize, area: Area, shows_id
 
     let missing = client.missing.iter().map(|message| Bubble { message: *message, entry: None });
     let bubbles: Vec<_> = client.device.screen().iter().copied().chain(missing).collect();
+
     // Bubbles have the same size on all devices, so that their screens can be compared.
     let most = talk
         .clients
         .iter()
-        .map(|it| it.device.screen().len() + it.missing.len())
+        .map(|client| client.device.screen().len() + client.missing.len())
         .fold(FEWEST_ROWS, usize::max);
     let pitch = (screen.h / most as f32).min(HIGHEST_ROW * em).max(LINE_HEIGHT * em);
     let hidden = bubbles.len().saturating_sub(((screen.h + THICK) / pitch) as usize);
@@ -71,11 +77,13 @@ pub fn draw(sketch: &mut Sketch, talk: &Talk, index: usize, area: Area, shows_id
     }
 
     if bubbles.len() < FEWEST_ROWS && screen.h > screen.w {
-        for key in screen.row(2, 3).inset(sketch.space.small).grid(KEYS_IN_A_ROW, 3, THICK).cells()
-        {
+        // A keyboard fills the lower third of an almost empty screen.
+        let keyboard = screen.row(2, 3).inset(sketch.space.small);
+        for key in keyboard.grid(KEYS_IN_A_ROW, 3, THICK).cells() {
             sketch.rect(key, THICK, Style::filled(Token::Wash));
         }
     }
+
     let is_about_top = bubbles.len() == 1 || talk.early_answer(client).is_some();
     if is_about_top && client.has_signal { screen.top_middle() } else { area.top_middle() }
 }
@@ -95,45 +103,33 @@ fn draw_bubble(
     let is_missing = client.missing.contains(&bubble.message);
     let width = (row.w - INDENT_SHARE * row.w).max(FULL_BUBBLE * em);
     let area = if is_own { row.right_part(width) } else { row.left_part(width) };
-    let look = match bubble.entry {
-        _ if is_missing => Look::Ghost(Token::Red),
-        None => Look::Ghost(hue(message.user)),
-        Some(_) => Look::Tinted(hue(message.user)),
+    let look = if is_missing {
+        Look::Ghost(Token::Red)
+    } else if bubble.entry.is_none() {
+        Look::Ghost(hue(message.user))
+    } else {
+        Look::Tinted(hue(message.user))
     };
     let corner = (area.h / 3.0).min(CARD_CORNER * em);
     sketch.rect(area, corner, look.style());
-    if client.device.copies(bubble.message) > 1
-        || talk.early_answer(client).is_some_and(|it| it.0 == bubble.message)
-    {
+
+    let is_duplicate = client.device.copies(bubble.message) > 1;
+    let is_early = talk.early_answer(client).is_some_and(|(answer, _)| answer == bubble.message);
+    if is_duplicate || is_early {
         sketch.rect(area, corner, Style::line(Token::Red, THICK));
     }
 
-    let inside = area.padded((area.w / 16.0).min(corner), 0.0);
-    let words =
-        phone::cut_to_fit(&message.text).ink(if is_missing { Token::Soft } else { Token::Ink });
-    let detail = match bubble.entry {
-        _ if is_missing => "missing".into(),
-        _ if shows_ids && is_own => format!("id {}", talk.id_of(bubble.message)),
-        Some(entry) if talk.settings.order_in_use() == Order::Clock || talk.clients.len() > 2 => {
-            if sketch.size == Size::Phone && talk.settings.has_log() {
-                String::new()
-            } else {
-                position(talk, entry)
-            }
-        }
-        _ if is_own && bubble.message as usize + 1 == talk.messages.len() => {
-            mark_name(talk.mark(client, bubble.message)).into()
-        }
-        _ => String::new(),
-    };
-
+    // The text takes the first line, and a detail the second if there is room. The last line ends
+    // with the delivery ticks or a cross.
+    let detail = bubble_detail(talk, client, bubble, sketch.size, shows_ids);
     let lines = if area.h > TWO_LINE_BUBBLE * em && !detail.is_empty() { 2 } else { 1 };
+    let inside = area.padded((area.w / 16.0).min(corner), 0.0);
     let inside = inside.flattened_to((BUBBLE_SHARE * inside.h).max(LINE_HEIGHT * em));
-    let (last, sign) = inside.row(lines - 1, lines).split_right(if is_own || is_missing {
-        phone::MARK_WIDTH * em
-    } else {
-        0.0
-    });
+    let sign_width = if is_own || is_missing { phone::MARK_WIDTH * em } else { 0.0 };
+    let (last, sign) = inside.row(lines - 1, lines).split_right(sign_width);
+
+    let ink = if is_missing { Token::Soft } else { Token::Ink };
+    let words = phone::cut_to_fit(&message.text).ink(ink);
     let words = words.scaled((area.h / (ORDINARY_BUBBLE * em)).max(1.0)).shrinking();
     sketch.label(words, Place::left_in(if lines == 1 { last } else { inside.row(0, lines) }));
     if lines > 1 {
@@ -145,4 +141,34 @@ fn draw_bubble(
     } else if is_own {
         phone::mark(sketch, sign.middle(), talk.mark(client, bubble.message));
     }
+}
+
+/// The small print under a bubble's text. It may be empty.
+fn bubble_detail(
+    talk: &Talk,
+    client: &Client,
+    bubble: Bubble,
+    size: Size,
+    shows_ids: bool,
+) -> String {
+    if client.missing.contains(&bubble.message) {
+        return "missing".into();
+    }
+
+    let is_own = talk.message(bubble.message).user == client.user;
+    if shows_ids && is_own {
+        return format!("id {}", talk.id_of(bubble.message));
+    }
+
+    let is_about_order = talk.settings.order_in_use() == Order::Clock || talk.clients.len() > 2;
+    if is_about_order && let Some(entry) = bubble.entry {
+        let is_left_to_log = size == Size::Phone && talk.settings.has_log();
+        return if is_left_to_log { String::new() } else { position(talk, entry) };
+    }
+
+    let is_latest = bubble.message as usize + 1 == talk.messages.len();
+    if is_own && is_latest {
+        return mark_name(talk.mark(client, bubble.message)).into();
+    }
+    String::new()
 }

@@ -1,10 +1,12 @@
-//! What all servers share: the ring that names a user's server, and the log with the cursors of the
-//! devices.
+//! Draws what all servers share: the hash ring that assigns users to servers, and the message log.
+//!
+//! The log is a row of cells under the servers, or a column between two phones. A flag for each
+//! device marks its cursor: the point up to which it has received the log.
 
 use super::layout::{Arrangement, Layout};
 use super::screens::position;
 use crate::model::{Cursor, Entry, Order};
-use crate::picture::plan::RING_DOOR;
+use crate::picture::plan::RING_LINK;
 use crate::picture::{draw_store_frame, phone};
 use crate::world::talk::{Talk, USERS};
 use draw::scene::Token;
@@ -17,8 +19,8 @@ use sketch::{Area, Em, Look, Path, Place, Point, Sketch, Style, Text, Track, WIR
 const SIGN_SHARE: f32 = 0.2;
 const SMALLEST_SIGN: Em = Em(1.05);
 const LARGEST_SIGN: Em = Em(1.5);
-/// The height of a row with a door.
-const DOOR_ROW: Em = Em(1.8);
+/// The height of the row with the link to the explainer of hash rings.
+const LINK_ROW: Em = Em(1.8);
 const SHORT_NAME_WIDTH: Em = Em(2.5);
 const ENTRY_WIDTH: Em = Em(4.6);
 const ENTRY_HEIGHT: Em = Em(1.7);
@@ -28,6 +30,7 @@ const FLAG_SIDE: Em = Em(1.15);
 
 /// The share of the ring that lies before a position.
 fn turn(position: u64) -> f32 {
+    // An `f32` has room for the top 24 bits.
     (position >> 40) as f32 / (1 << 24) as f32
 }
 
@@ -46,53 +49,45 @@ pub fn draw_ring(sketch: &mut Sketch, talk: &Talk, square: Area, caption: Area) 
     };
     let directory = &talk.directory;
     sketch.circle(ring.middle(), ring.w / 2.0, Style::line(WIRE, THIN));
-    for (user, (position, server)) in directory.users.iter().enumerate() {
-        let Some((point, _)) = directory.points.iter().find(|point| Some(point.1) == *server)
-        else {
-            continue;
-        };
-        let start = turn(*position);
-        let arc = Path::default().arc(ring, start, start + turn(point.wrapping_sub(*position)));
-        sketch.path(&arc, Style::line(hue(user), DOT_RADIUS * em));
+
+    // An arc leads from each user clockwise to the user's server.
+    for (index, user) in directory.users.iter().enumerate() {
+        let owner = directory.points.iter().find(|point| Some(point.server) == user.server);
+        let Some(owner) = owner else { continue };
+        let start = turn(user.position);
+        let length = turn(owner.position.wrapping_sub(user.position));
+        let arc = Path::default().arc(ring, start, start + length);
+        sketch.path(&arc, Style::line(hue(index), DOT_RADIUS * em));
     }
 
-    for (position, server) in &directory.points {
-        let outline = if talk.servers[*server].crashed.is_some() { Token::Red } else { Token::Ink };
+    for point in &directory.points {
+        let has_crashed = talk.servers[point.server].crashed.is_some();
+        let outline = if has_crashed { Token::Red } else { Token::Ink };
         let style = Style::filled(Token::Card).outlined(outline, THIN);
-        draw_sign(
-            sketch,
-            sign(*position),
-            CELL_CORNER * em,
-            style,
-            &(server + 1).to_string(),
-            Token::Ink,
-        );
+        let digit = (point.server + 1).to_string();
+        draw_sign(sketch, sign(point.position), CELL_CORNER * em, style, &digit, Token::Ink);
     }
 
-    for (user, (position, _)) in directory.users.iter().enumerate() {
-        draw_sign(
-            sketch,
-            sign(*position),
-            side,
-            Style::filled(hue(user)),
-            USERS[user],
-            hue(user).text_on(),
-        );
+    for (index, user) in directory.users.iter().enumerate() {
+        let colour = hue(index);
+        let style = Style::filled(colour);
+        draw_sign(sketch, sign(user.position), side, style, USERS[index], colour.text_on());
     }
 
     if caption.is_empty() {
         return sketch.label(Text::soft("ring"), Place::at(ring.middle()));
     }
-    let [door, words] =
-        caption.rows(sketch.space.small, [Track::fixed(DOOR_ROW * em), sketch.lines(3).optional()]);
-    sketch.door(door.left_middle(), "ring", RING_DOOR);
+    let [link, words] =
+        caption.rows(sketch.space.small, [Track::fixed(LINK_ROW * em), sketch.lines(3).optional()]);
+    sketch.door(link.left_middle(), "ring", RING_LINK);
     sketch.label(
         Text::soft("a user’s server is the next one clockwise").wrapping().optional(),
         Place::left_in(words),
     );
 }
 
-/// Returns the point for a note about a fetch or a resend, if a line can reach it.
+/// Draws the latest entries of the log, and highlights those that were just fetched or sent again.
+/// Returns where a note about that should point, if the layout leaves room for its line.
 pub fn draw_log(
     sketch: &mut Sketch,
     talk: &Talk,
@@ -118,43 +113,40 @@ pub fn draw_log(
     let slot =
         |index: usize| if is_upright { list.row(index, slots) } else { list.column(index, slots) };
     let shown = &entries[entries.len().saturating_sub(slots)..];
+
+    // A fetch stays highlighted until a new message has travelled.
+    let is_fetch_latest = talk.trail.iter().all(|hop| hop.message.is_none());
     let mut target = None;
     for (index, entry) in shown.iter().enumerate() {
         let cell = slot(index).inset(THIN);
-        let fetch = talk.last_fetch.filter(|(_, fetched)| {
-            index + fetched >= shown.len() && talk.trail.iter().all(|hop| hop.2.is_none())
-        });
+        let fetched_by = match talk.last_fetch {
+            Some(fetch) if is_fetch_latest && index + fetch.messages >= shown.len() => {
+                Some(fetch.client)
+            }
+            _ => None,
+        };
         let is_resent = talk.recognised.contains(&entry.message);
-        let look = if fetch.is_some() || is_resent { Look::Solid } else { Look::Tinted };
-        draw_entry(
-            sketch,
-            talk,
-            cell,
-            *entry,
-            look(hue(talk.message(entry.message).user)),
-            shows_ids,
-        );
-        if let Some((client, _)) = fetch.filter(|_| is_upright) {
-            let from = cell.point(client as f32, 0.5);
-            let to = layout.phones[client].in_row(cell).point(1.0 - client as f32, 0.5);
-            sketch.arrow(from, to, Style::line(hue(client), THICK));
+        let colour = hue(talk.message(entry.message).user);
+        let is_highlighted = fetched_by.is_some() || is_resent;
+        let look = if is_highlighted { Look::Solid(colour) } else { Look::Tinted(colour) };
+        draw_entry(sketch, talk, cell, *entry, look, shows_ids);
+
+        if is_upright && let Some(client) = fetched_by {
+            draw_fetch_arrow(sketch, cell, layout.phones[client], client);
             target = Some(layout.phones[client].top_middle());
         } else if is_resent && is_upright && entries.len() == 1 && slots > 1 {
             target = Some(cell.point(0.85, 0.0));
-            let dropped = slot(1).inset(THIN).moved(0.0, foot.h).split_top(sketch.space.small).1;
-            sketch.rect(dropped, CELL_CORNER * em, Look::Ghost(Token::Soft).style());
-            sketch.label(
-                Text::soft("same id:").optional().over(Text::soft("dropped")),
-                Place::inside(dropped),
-            );
+            draw_dropped_retry(sketch, slot(1).inset(THIN).moved(0.0, foot.h));
         }
     }
-
     if !shows_cursors {
         return target;
     }
-    let next = |cursor: Cursor| slot(shown.len().saturating_sub(talk.log.after(cursor).len()));
-    let nexts: Vec<_> = talk.clients.iter().map(|client| next(client.device.cursor())).collect();
+
+    let first_lacking =
+        |cursor: Cursor| slot(shown.len().saturating_sub(talk.log.after(cursor).len()));
+    let nexts: Vec<_> =
+        talk.clients.iter().map(|client| first_lacking(client.device.cursor())).collect();
     draw_cursors(sketch, talk, layout, &nexts, foot.flattened_to(FLAG_SIDE * em));
     let place = if is_upright {
         Place::inside(slot(shown.len()).top_part(foot.h))
@@ -165,15 +157,31 @@ pub fn draw_log(
     target
 }
 
+/// An arrow from a cell of the upright log to the phone on its left (client 0) or right (client 1).
+fn draw_fetch_arrow(sketch: &mut Sketch, cell: Area, phone: Area, client: usize) {
+    let side = client as f32;
+    let from = cell.point(side, 0.5);
+    let to = phone.in_row(cell).point(1.0 - side, 0.5);
+    sketch.arrow(from, to, Style::line(hue(client), THICK));
+}
+
+/// The outline of the entry that a retry would have become, had the log not recognised its id.
+fn draw_dropped_retry(sketch: &mut Sketch, slot: Area) {
+    let (_, cell) = slot.split_top(sketch.space.small);
+    sketch.rect(cell, CELL_CORNER * sketch.em, Look::Ghost(Token::Soft).style());
+    let text = Text::soft("same id:").optional().over(Text::soft("dropped"));
+    sketch.label(text, Place::inside(cell));
+}
+
+/// The entries of the log, sorted by timestamp if that is the chosen order.
 fn in_order(talk: &Talk) -> Vec<Entry> {
+    if talk.settings.order != Order::Clock {
+        return talk.log.entries().to_vec();
+    }
     let mut sorted: Vec<Entry> = Vec::new();
     for entry in talk.log.entries() {
-        sorted.insert(
-            sorted.partition_point(|other| {
-                talk.settings.order != Order::Clock || other.stamp < entry.stamp
-            }),
-            *entry,
-        );
+        let index = sorted.partition_point(|earlier| earlier.stamp < entry.stamp);
+        sorted.insert(index, *entry);
     }
     sorted
 }
@@ -189,9 +197,10 @@ fn draw_entry(
     sketch.rect(cell, CELL_CORNER * sketch.em, look.style());
     let place = position(talk, entry);
     let id = talk.id_of(entry.message);
-    let head = match shows_ids {
-        true => Text::name(&format!("{place} · id {id}")).or(&format!("{place} {id}")).or(&place),
-        false => Text::name(&place),
+    let head = if shows_ids {
+        Text::name(&format!("{place} · id {id}")).or(&format!("{place} {id}")).or(&place)
+    } else {
+        Text::name(&place)
     };
     let words = phone::cut_to_fit(&talk.message(entry.message).text);
     let is_flat = cell.h < TWO_LINE_ENTRY * sketch.em && cell.w > 2.0 * cell.h && !shows_ids;
@@ -203,9 +212,11 @@ fn draw_entry(
 fn draw_cursors(sketch: &mut Sketch, talk: &Talk, layout: &Layout, nexts: &[Area], foot: Area) {
     for (index, (client, next)) in talk.clients.iter().zip(nexts).enumerate() {
         let (from, to, flag) = if layout.arrangement == Arrangement::Pair {
+            // The flag is on the side of its phone.
             let end = next.padded(-foot.h / 2.0, 0.0).point(index as f32, 0.0);
             (next.top_middle(), end, Area::around(end, foot.h, foot.h))
         } else {
+            // The flags of devices with the same cursor are side by side.
             let sharing = |slots: &[Area]| slots.iter().filter(|other| *other == next).count();
             let group = Area::around(
                 Point { x: next.x, ..foot.middle() },
@@ -216,7 +227,9 @@ fn draw_cursors(sketch: &mut Sketch, talk: &Talk, layout: &Layout, nexts: &[Area
             (next.top_left(), next.bottom_left(), flag.padded(HAIRLINE / 2.0, 0.0))
         };
         sketch.line(from, to, Style::line(Token::Ink, MEDIUM));
-        let letter = if client.name == USERS[client.user] { client.name } else { "t" };
+
+        let is_tablet = client.name != USERS[client.user];
+        let letter = if is_tablet { "t" } else { client.name };
         let look = Look::Solid(hue(client.user));
         draw_sign(sketch, flag, CELL_CORNER * sketch.em, look.style(), letter, look.text());
         sketch.keep_clear(flag);

@@ -1,7 +1,8 @@
-//! Connections, and the packets on them.
+//! Draws the wires between the phones, servers and log of a conversation, and a tag for each packet
+//! that travels on them or was lost there.
 
 use super::layout::Layout;
-use crate::model::Cursor;
+use crate::model::{Cursor, MessageId};
 use crate::readouts::mark_name;
 use crate::world::talk::{Flight, Packet, Place, Talk, USERS, stamp_time};
 use draw::motion::{between, lerp};
@@ -24,53 +25,58 @@ const TRAIL_ALPHA: u8 = 55;
 const SERVER_WIRE: Ink = Ink::with_alpha(Token::Soft, 110);
 
 pub fn draw_wires(sketch: &mut Sketch, talk: &Talk, layout: &Layout) {
-    for (from, to, message) in &talk.trail {
-        let colour = message.map_or(Token::Ink, |message| hue(talk.message(message).user));
-        sketch.path(
-            &layout.way(*from, *to).0,
-            Style::line(Ink::with_alpha(colour, TRAIL_ALPHA), TRAIL_WIDTH * sketch.em),
-        );
+    // A wide, pale trail shows where the latest message has been.
+    for hop in &talk.trail {
+        let colour = hop.message.map_or(Token::Ink, |message| hue(talk.message(message).user));
+        let style = Style::line(Ink::with_alpha(colour, TRAIL_ALPHA), TRAIL_WIDTH * sketch.em);
+        sketch.path(&layout.wire(hop.from, hop.to), style);
     }
-
     for lost in &talk.losses {
-        sketch.path(&layout.way(lost.from, lost.to).0, Style::line(WIRE, THIN).dashed());
-    }
-    for server in 0..layout.racks.len() {
-        let is_down = |server: usize| talk.servers[server].crashed.is_some();
-        for other in
-            (server + 1..layout.racks.len()).filter(|other| !is_down(server) && !is_down(*other))
-        {
-            let way = layout.way(Place::Server(server), Place::Server(other)).0;
-            sketch.path(&way, Style::line(SERVER_WIRE, HAIRLINE));
-        }
-        if talk.settings.has_log() && !is_down(server) {
-            sketch.wire(&layout.way(Place::Server(server), Place::Log).0);
-        }
+        sketch.path(&layout.wire(lost.from, lost.to), Style::line(WIRE, THIN).dashed());
     }
 
+    draw_server_wires(sketch, talk, layout);
+    draw_connections(sketch, talk, layout);
+
+    // A wire that carries messages takes the colour of their tag.
+    for flight in talk.flights.iter() {
+        let shows_ids = false;
+        if let (_, Look::Solid(colour)) = packet_tag(talk, &flight.cargo.packet, shows_ids) {
+            sketch.path(&layout.wire(flight.from, flight.to), Style::line(colour, MEDIUM));
+        }
+    }
+}
+
+/// The wires from each running server to the other running servers, and to the log.
+fn draw_server_wires(sketch: &mut Sketch, talk: &Talk, layout: &Layout) {
+    let servers = layout.racks.len();
+    let is_running = |server: &usize| talk.servers[*server].crashed.is_none();
+    for server in (0..servers).filter(is_running) {
+        for peer in (server + 1..servers).filter(is_running) {
+            let wire = layout.wire(Place::Server(server), Place::Server(peer));
+            sketch.path(&wire, Style::line(SERVER_WIRE, HAIRLINE));
+        }
+        if talk.settings.has_log() {
+            sketch.wire(&layout.wire(Place::Server(server), Place::Log));
+        }
+    }
+}
+
+/// The wire from each device to its server, which is dashed while the connection is down.
+fn draw_connections(sketch: &mut Sketch, talk: &Talk, layout: &Layout) {
+    let is_simplest_design = !talk.settings.has_log() && layout.racks.len() == 2;
     for (index, client) in talk.clients.iter().enumerate() {
         let style = if client.is_connected() {
             Style::line(hue(client.user), THICK)
         } else {
             Style::line(WIRE, THIN).dashed()
         };
-        let way = layout.way(Place::Client(index), Place::Server(client.server)).0;
-        sketch.path(&way, style);
-        if client.is_connected()
-            && client.missing.is_empty()
-            && !talk.settings.has_log()
-            && layout.racks.len() == 2
-        {
-            sketch.label(
-                Text::soft("WebSocket").optional(),
-                sketch::Place::right_of(way.point_at(0.5).right(sketch.space.medium)),
-            );
-        }
-    }
+        let wire = layout.wire(Place::Client(index), Place::Server(client.server));
+        sketch.path(&wire, style);
 
-    for flight in talk.flights.iter() {
-        if let (_, Look::Solid(colour)) = content(talk, &flight.cargo.packet, false) {
-            sketch.path(&layout.way(flight.from, flight.to).0, Style::line(colour, MEDIUM));
+        if is_simplest_design && client.is_connected() && client.missing.is_empty() {
+            let beside = wire.point_at(0.5).right(sketch.space.medium);
+            sketch.label(Text::soft("WebSocket").optional(), sketch::Place::right_of(beside));
         }
     }
 }
@@ -83,10 +89,12 @@ pub fn draw_packets(
     shows_ids: bool,
 ) {
     let em = sketch.em;
+
+    // Without a log, a missed message is gone for good. A badge stays where it was lost.
     for (index, client) in talk.clients.iter().enumerate() {
         if !client.missing.is_empty() && talk.losses.is_empty() && !talk.settings.has_log() {
-            let at =
-                layout.way(Place::Client(index), Place::Server(client.server)).0.point_at(LOST_AT);
+            let wire = layout.wire(Place::Client(index), Place::Server(client.server));
+            let at = wire.point_at(LOST_AT);
             sketch.failure_badge(at, BADGE_RADIUS * em);
             sketch.label(
                 Text::name("lost here").ink(Token::Red).optional(),
@@ -96,9 +104,9 @@ pub fn draw_packets(
     }
 
     for lost in &talk.losses {
-        let (words, _) = content(talk, &lost.cargo.packet, shows_ids);
+        let (words, _) = packet_tag(talk, &lost.cargo.packet, shows_ids);
         let tag = Text::tag(&words, Look::Ghost(Token::Red));
-        sketch.label_then(tag, place_on_way(layout, lost, LOST_AT, em), |sketch, pill| {
+        sketch.label_then(tag, place_on_wire(layout, lost, LOST_AT, em), |sketch, pill| {
             let Some(pill) = pill else { return };
             let radius = BADGE_RADIUS * sketch.em;
             sketch.failure_badge(pill.left_middle().left(radius + 2.0 * THICK), radius);
@@ -106,18 +114,17 @@ pub fn draw_packets(
     }
 
     for flight in talk.flights.iter() {
-        let (words, look) = content(talk, &flight.cargo.packet, shows_ids);
+        let (words, look) = packet_tag(talk, &flight.cargo.packet, shows_ids);
         let tag =
             Text::tag(&words, look).optional_if(matches!(flight.cargo.packet, Packet::Receipts(_)));
         let share = lerp(MARGIN, 1.0 - MARGIN, between(at, flight.left, flight.arrives));
-        sketch.label(tag, place_on_way(layout, flight, share, em));
+        sketch.label(tag, place_on_wire(layout, flight, share, em));
     }
 }
 
-/// The place after a share of a packet's way, and the places beside it.
-fn place_on_way(layout: &Layout, flight: &Flight, share: f32, em: f32) -> sketch::Place {
-    let (way, is_backwards) = layout.way(flight.from, flight.to);
-    let at = way.point_at(if is_backwards { 1.0 - share } else { share });
+/// Where a packet's tag goes after a share of its trip, with fallbacks to the right and left.
+fn place_on_wire(layout: &Layout, flight: &Flight, share: f32, em: f32) -> sketch::Place {
+    let at = layout.point_on_wire(flight.from, flight.to, share);
     let mut place = sketch::Place::at(at);
     for aside in (1..=MOST_STEPS).map(|steps| STEP_ASIDE * em * f32::from(steps)) {
         place = place.or(sketch::Place::at(at.right(aside))).or(sketch::Place::at(at.left(aside)));
@@ -125,25 +132,29 @@ fn place_on_way(layout: &Layout, flight: &Flight, share: f32, em: f32) -> sketch
     place
 }
 
-fn content(talk: &Talk, packet: &Packet, shows_ids: bool) -> (String, Look) {
+/// The text and style of the tag for a chat message: its first few characters, in its author's
+/// colour.
+fn message_tag(talk: &Talk, id: MessageId, shows_ids: bool) -> (String, Look) {
     const LONGEST: usize = 8;
-    let colour = |message| hue(talk.message(message).user);
-    let text = |message| {
-        let text = &talk.message(message).text;
-        let start: String = text.chars().take(LONGEST).collect();
-        let id = if shows_ids { talk.id_of(message) + ": " } else { String::new() };
-        (
-            [id.as_str(), &start, if start.len() < text.len() { "…" } else { "" }].concat(),
-            Look::Solid(colour(message)),
-        )
-    };
+    let message = talk.message(id);
+    let prefix = if shows_ids { talk.id_of(id) + ": " } else { String::new() };
+    let start: String = message.text.chars().take(LONGEST).collect();
+    let ellipsis = if start.len() < message.text.len() { "…" } else { "" };
+    (format!("{prefix}{start}{ellipsis}"), Look::Solid(hue(message.user)))
+}
+
+/// The text and style of a packet's tag. It is solid if the packet carries messages.
+fn packet_tag(talk: &Talk, packet: &Packet, shows_ids: bool) -> (String, Look) {
     match packet {
-        Packet::Send(message) => text(*message),
-        Packet::Append(_, entry) | Packet::Deliver { entry, .. } => text(entry.message),
-        Packet::Ack(_, entry) => (
-            format!("ack {}", super::screens::position(talk, *entry)).trim_end().into(),
-            Look::Tinted(colour(entry.message)),
-        ),
+        Packet::Send(message) => message_tag(talk, *message, shows_ids),
+        Packet::Append(_, entry) | Packet::Deliver { entry, .. } => {
+            message_tag(talk, entry.message, shows_ids)
+        }
+        Packet::Ack(_, entry) => {
+            // Without a log, an entry has no position.
+            let text = format!("ack {}", super::screens::position(talk, *entry));
+            (text.trim_end().into(), Look::Tinted(hue(talk.message(entry.message).user)))
+        }
         Packet::Sync(..) if !talk.settings.has_log() => ("connect".into(), Look::Plain),
         Packet::Sync(_, Cursor::Number(number)) => (format!("after #{number}?"), Look::Plain),
         Packet::Sync(_, Cursor::Stamp(stamp)) => {

@@ -1,4 +1,5 @@
-//! What the reader does to a conversation.
+//! Applies the reader's actions to a conversation: writing and reading messages, taking devices
+//! offline, and crashing servers. An impossible action changes nothing, and returns the reason.
 
 use super::{DETECTION, Due, Message, Packet, Place, Receipt, SERVERS, Talk};
 use crate::model::{Mark, MessageId};
@@ -18,6 +19,7 @@ const SMALL_TALK: [&str; 12] = [
     "Ciao",
 ];
 
+/// Turns the number of a device or server, from 1 to `of`, into its index.
 fn index_of(what: &str, number: u32, of: usize) -> Result<usize, String> {
     (number as usize)
         .checked_sub(1)
@@ -54,7 +56,10 @@ impl Talk {
             Action::Restart(number) => server(number).and_then(|server| self.restart(server)),
             Action::Post(_) | Action::Flap(_) => Err(belongs_elsewhere(action)),
         };
-        result.inspect_err(|_| self.now = before)?;
+        if result.is_err() {
+            self.now = before;
+            return result;
+        }
         self.acted_on = match action {
             Action::Send(_) => Some(Place::Client(0)),
             Action::Reply(_) => Some(Place::Client(1)),
@@ -75,6 +80,7 @@ impl Talk {
         self.messages.len() >= MOST_MESSAGES
     }
 
+    /// Whether the server runs, and is not the last one that does.
     pub fn can_crash(&self, server: usize) -> bool {
         let is_running = |server: &usize| self.servers[*server].crashed.is_none();
         is_running(&server) && (0..SERVERS).filter(is_running).count() > 1
@@ -112,16 +118,14 @@ impl Talk {
         let answers = client
             .device
             .entries()
-            .map(|it| it.message)
-            .filter(|it| self.message(*it).user != user)
+            .map(|entry| entry.message)
+            .filter(|shown| self.message(*shown).user != user)
             .last();
 
-        let text = text.into();
-        let written = self.now;
         self.messages.push(Message {
-            text,
+            text: text.into(),
             user,
-            written,
+            written: self.now,
             answers,
             tries: 0,
             acked: None,
@@ -129,12 +133,13 @@ impl Talk {
         });
         self.clients[index].device.write(message);
         self.last_fetch = None;
+
         let text = if has_signal {
             "It waits for the ack."
         } else {
             "The message waits on the device for a signal."
         };
-        self.tell_of(index, Tone::Plain, &format!("writes {}", self.quoted(message)), text);
+        self.record_about(index, Tone::Plain, &format!("writes {}", self.quoted(message)), text);
         self.try_to_send(index, message);
         self.mark_read(index);
         Ok(())
@@ -151,7 +156,12 @@ impl Talk {
         } else {
             "No receipt can leave."
         };
-        self.tell_of(client, Tone::Plain, &format!("reads {}", count(unread, "message")), text);
+        self.record_about(
+            client,
+            Tone::Plain,
+            &format!("reads {}", count(unread, "message")),
+            text,
+        );
         self.last_fetch = None;
         self.mark_read(client);
         Ok(())
@@ -162,7 +172,7 @@ impl Talk {
         let receipt = |message| Receipt { message, user, mark: Mark::Read };
         let receipts: Vec<_> = self.clients[client].unread.drain(..).map(receipt).collect();
         if !receipts.is_empty() {
-            self.send_up(client, Packet::Receipts(receipts));
+            self.send_to_server(client, Packet::Receipts(receipts));
         }
     }
 
@@ -178,10 +188,15 @@ impl Talk {
         self.clients[client].has_signal = has_signal;
         if has_signal {
             self.losses.retain(|lost| lost.to != Place::Client(client));
-            self.tell_of(client, Tone::Plain, "has a signal again", "It opens a new connection.");
+            self.record_about(
+                client,
+                Tone::Plain,
+                "has a signal again",
+                "It opens a new connection.",
+            );
             self.connect(client);
         } else {
-            self.tell_of(client, Tone::Warn, "goes offline", "Its server does not notice.");
+            self.record_about(client, Tone::Warn, "goes offline", "Its server does not notice.");
         }
         Ok(())
     }
@@ -203,7 +218,7 @@ impl Talk {
         self.agenda.schedule(self.now + DETECTION, Due::Detection);
         let head = server_name(server) + " crashes";
         let text = "It stays on the ring until the crash is noticed.";
-        self.journal.tell(self.now, Tone::Bad, Some(server_subject(server)), &head, text);
+        self.journal.record(self.now, Tone::Bad, Some(server_subject(server)), &head, text);
         Ok(())
     }
 
@@ -213,7 +228,7 @@ impl Talk {
         }
         self.losses.retain(|lost| lost.to != Place::Server(server));
         let head = server_name(server) + " runs again";
-        self.journal.tell(
+        self.journal.record(
             self.now,
             Tone::Plain,
             Some(server_subject(server)),

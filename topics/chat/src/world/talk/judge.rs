@@ -1,11 +1,12 @@
-//! The checks of a conversation. They look at the screens, as a user would.
+//! Checks the invariants of a conversation by looking at the screens, as a user would: no message
+//! is missing or duplicated, no answer is above its question, and all devices agree on the order.
 
 use super::{Client, Talk};
 use crate::model::MessageId;
 use crate::readouts::Invariant;
 use explainer::Tone;
 
-/// The accepted messages on a screen from top to bottom. One that stands there twice has no clear
+/// The accepted messages on a screen from top to bottom. One that is there twice has no clear
 /// place, and is left out.
 fn placed(client: &Client) -> Vec<MessageId> {
     client
@@ -17,16 +18,17 @@ fn placed(client: &Client) -> Vec<MessageId> {
 }
 
 impl Talk {
+    /// The last message that is on the device's screen more than once.
     pub fn shown_twice(&self, client: &Client) -> Option<MessageId> {
         client
             .device
             .entries()
             .map(|entry| entry.message)
-            .filter(|it| client.device.copies(*it) > 1)
+            .filter(|message| client.device.copies(*message) > 1)
             .last()
     }
 
-    /// An answer, and the message that it answers and stands above.
+    /// The first pair of an answer and its question in which the answer is higher on the screen.
     pub fn early_answer(&self, client: &Client) -> Option<(MessageId, MessageId)> {
         let placed = placed(client);
         placed.iter().enumerate().find_map(|(place, answer)| {
@@ -51,40 +53,43 @@ impl Talk {
         })
     }
 
-    pub(super) fn judge_screen(&mut self, index: usize) {
+    /// Checks a screen after it has changed. Each invariant is reported only the first time.
+    pub(super) fn check_screen(&mut self, index: usize) {
         let client = &self.clients[index];
         let twice =
             self.shown_twice(client).map(|message| format!("shows {} twice", self.quoted(message)));
         let above =
             |upper, lower| format!("shows {} above {}", self.quoted(upper), self.quoted(lower));
         let early = self.early_answer(client).map(|(answer, question)| above(answer, question));
-        let other = self
+        let disagreeing = self
             .disagreement(client)
             .map(|(upper, lower, name)| above(upper, lower) + ", unlike " + name);
+
         for (claim, fault, text) in [
             (Invariant::Once, twice, "Nothing tells the retry from a new message."),
             (Invariant::Causal, early, "The answer stands before its question."),
-            (Invariant::SameOrder, other, "Each device keeps the order of arrival."),
+            (Invariant::SameOrder, disagreeing, "Each device keeps the order of arrival."),
         ] {
-            if let Some(fault) = fault.filter(|_| !self.journal.violations.contains(claim)) {
+            if let Some(fault) = fault
+                && !self.journal.violations.contains(claim)
+            {
                 self.violate(claim, index, &fault, text);
             }
         }
     }
 
-    /// While no packet is under way, nothing will bring a connected device what it lacks.
-    pub(super) fn judge_at_rest(&mut self) {
+    /// Looks for acknowledged messages that a connected device lacks. They count as missing only
+    /// when no packet is under way, because nothing can bring them then.
+    pub(super) fn check_for_missing_messages(&mut self) {
         if !self.flights.is_empty() {
             return;
         }
         for index in 0..self.clients.len() {
             for message in 0..self.messages.len() as MessageId {
                 let client = &self.clients[index];
-                let is_due = client.is_connected() && self.message(message).acked.is_some();
-                if is_due
-                    && client.device.copies(message) == 0
-                    && !client.missing.contains(&message)
-                {
+                let should_have = client.is_connected() && self.message(message).acked.is_some();
+                let is_reported = client.missing.contains(&message);
+                if should_have && !is_reported && client.device.copies(message) == 0 {
                     self.clients[index].missing.push(message);
                     let fault = format!("lacks {}", self.quoted(message));
                     self.violate(
@@ -102,6 +107,6 @@ impl Talk {
         self.journal
             .violations
             .add_with(claim, self.now, || format!("{} {fault}.", self.clients[client].name));
-        self.tell_of(client, Tone::Bad, fault, text);
+        self.record_about(client, Tone::Bad, fault, text);
     }
 }

@@ -1,4 +1,7 @@
-//! One conversation: its devices, the servers that hold their connections, and its log.
+//! Simulates one conversation: its devices, the servers that hold their connections, and its log.
+//!
+//! This file has the state, [`Talk`], and the event loop. `actions` applies what the reader does,
+//! `network` carries packets, `protocol` handles them, and `judge` checks the screens.
 
 mod actions;
 mod judge;
@@ -27,7 +30,7 @@ pub const RESEND_AFTER: Micros = SECOND;
 const HANDSHAKE: Micros = 2 * super::OUTER_DELAY;
 /// How long a crashed server stays on the ring.
 pub const DETECTION: Micros = 1_200 * MS;
-/// What a right clock shows at the start, in ms since the epoch of the ids.
+/// What a correct clock shows at the start, in ms since the epoch of the ids.
 const CLOCK_AT_START_MS: u64 = 10_000;
 const ID_LAYOUT: Layout = Layout::TWITTER;
 
@@ -37,15 +40,17 @@ pub struct Message {
     pub text: String,
     pub user: usize,
     pub written: Micros,
-    /// The last message of another user that stood on the screen when this one was written.
+    /// The last message of another user that was on the screen when this one was written.
     pub answers: Option<MessageId>,
+    /// How many times it has been sent.
     pub tries: u32,
+    /// When its sender first got an acknowledgement.
     pub acked: Option<Micros>,
     /// When a device of another user first showed it.
     pub first_shown: Option<Micros>,
 }
 
-/// That a user's device has a message, or that the user has read it.
+/// A confirmation that a user's device has received a message, or that the user has read it.
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Receipt {
     pub message: MessageId,
@@ -53,6 +58,7 @@ pub struct Receipt {
     pub mark: Mark,
 }
 
+/// A device with the state of its connection.
 #[derive(Clone, Hash)]
 pub struct Client {
     pub user: usize,
@@ -73,20 +79,37 @@ pub struct Client {
 
 #[derive(Clone, Hash)]
 pub struct Server {
+    /// When it crashed. `None` while it runs.
     pub crashed: Option<Micros>,
     ids: Snowflake,
 }
 
+/// A scheduled event.
 #[derive(Clone, Hash)]
 enum Due {
-    /// The earliest flight arrives.
+    /// The earliest packet in flight arrives.
     Arrival,
-    Resend {
-        client: usize,
-        message: MessageId,
-        tries: u32,
-    },
+    /// A device sends a message again, unless it has got an ack or has made another try since.
+    Resend { client: usize, message: MessageId, tries: u32 },
+    /// The servers notice a crash.
     Detection,
+}
+
+/// One step that a packet has made, which the picture highlights.
+#[derive(Clone, Hash)]
+pub struct Hop {
+    pub from: Place,
+    pub to: Place,
+    /// `None` if the packet was a page of fetched messages.
+    pub message: Option<MessageId>,
+}
+
+/// A device's catching up with the log.
+#[derive(Clone, Copy, Hash)]
+pub struct Fetch {
+    pub client: usize,
+    /// How many messages it fetched.
+    pub messages: usize,
 }
 
 #[derive(Clone, Hash)]
@@ -101,17 +124,16 @@ pub struct Talk {
     pub messages: Vec<Message>,
     /// The packets under way, in the order of their arrival.
     pub flights: InFlight<Place, Cargo>,
-    /// The latest packet that was lost on each way.
+    /// The latest packet that was lost on the way to each place.
     pub losses: Vec<Flight>,
     /// The hops that the latest message, or the latest answer with fetched messages, has made.
-    pub trail: Vec<(Place, Place, Option<MessageId>)>,
+    pub trail: Vec<Hop>,
     /// The messages that the log has recognised as resends.
     pub recognised: Vec<MessageId>,
     /// How many users got another server when the ring last changed.
     pub moved_users: usize,
-    /// The device that has caught up since anything else of note happened, and how many messages it
-    /// fetched.
-    pub last_fetch: Option<(usize, usize)>,
+    /// The latest fetch, until a message is written or read, or the log recognises a resend.
+    pub last_fetch: Option<Fetch>,
     /// The device or server of the user's latest action.
     pub acted_on: Option<Place>,
     pub journal: Journal,
@@ -150,7 +172,7 @@ impl Talk {
         let server =
             |index: usize| Server { crashed: None, ids: Snowflake::new(ID_LAYOUT, index as u64) };
         let mut journal = Journal::default();
-        journal.tell(
+        journal.record(
             0,
             Tone::Plain,
             None,
@@ -182,15 +204,16 @@ impl Talk {
         while let Some((at, due)) = self.agenda.pop(to) {
             self.now = at;
             match due {
-                Due::Arrival => self.land(),
+                Due::Arrival => self.handle_arrival(),
                 Due::Resend { client, message, tries } => self.resend(client, message, tries),
                 Due::Detection => self.update_ring(),
             }
-            self.judge_at_rest();
+            self.check_for_missing_messages();
         }
     }
 
-    /// Everything ends by itself, because a device without a signal sends nothing again.
+    /// When the last event will happen, found by running a copy to its end. There is an end,
+    /// because a device without a signal does not retry.
     pub fn settled(&self) -> Micros {
         let mut ahead = self.clone();
         ahead.advance(sim::time::MAX);
@@ -206,14 +229,15 @@ impl Talk {
         const LONGEST: usize = 16;
         let text = &self.message(message).text;
         let start: String = text.chars().take(LONGEST).collect();
-        format!("“{start}{}", if start.len() < text.len() { "…”" } else { "”" })
+        let ellipsis = if start.len() < text.len() { "…" } else { "" };
+        format!("“{start}{ellipsis}”")
     }
 
     /// A message's id as its sender would make it: the sender's letter, and a count.
     pub fn id_of(&self, message: MessageId) -> String {
         let user = self.message(message).user;
-        let count =
-            self.messages.iter().take(message as usize + 1).filter(|it| it.user == user).count();
+        let so_far = self.messages.iter().take(message as usize + 1);
+        let count = so_far.filter(|message| message.user == user).count();
         format!("{}{count}", USERS[user].to_ascii_lowercase())
     }
 
@@ -230,8 +254,10 @@ impl Talk {
             return Mark::Waiting;
         }
         let mark_of = |user: usize| {
-            let receipts =
-                client.receipts.iter().filter(|it| it.message == message && it.user == user);
+            let receipts = client
+                .receipts
+                .iter()
+                .filter(|receipt| receipt.message == message && receipt.user == user);
             receipts.map(|receipt| receipt.mark).max().unwrap_or(Mark::Sent)
         };
         (0..self.directory.users.len())

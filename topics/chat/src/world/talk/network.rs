@@ -1,6 +1,8 @@
-//! Packets on their way, and what loses them.
+//! Carries packets between the devices, the servers and the log, with fixed delays.
+//!
+//! A packet is lost if, when it arrives, its server has crashed or its connection has closed.
 
-use super::{Due, Receipt, Talk};
+use super::{Due, Hop, Receipt, Talk};
 use crate::model::{Cursor, Entry, MessageId};
 use crate::world::{INNER_DELAY, OUTER_DELAY, device_subject, server_name, server_subject};
 use explainer::Tone;
@@ -12,7 +14,7 @@ pub enum Place {
     Log,
 }
 
-/// The connection for which a server asks the log.
+/// Identifies one connection of one device, so that an answer can be sent back on it.
 #[derive(Clone, Copy, Hash)]
 pub struct Caller {
     pub client: usize,
@@ -21,18 +23,19 @@ pub struct Caller {
 
 #[derive(Clone, Hash)]
 pub enum Packet {
+    /// A device sends a message to its server.
     Send(MessageId),
+    /// A server asks the log to store a message.
     Append(Caller, Entry),
     /// The message is accepted. The log says so to the server, and the server to the device.
     Ack(Caller, Entry),
     /// A message for the devices of a server. It leaves out the device that wrote it.
-    Deliver {
-        author: usize,
-        entry: Entry,
-    },
+    Deliver { author: usize, entry: Entry },
     /// Opens a connection if none is open, and asks for everything after the cursor.
     Sync(Caller, Cursor),
+    /// The answer to `Sync`: the entries after the cursor, and all stored receipts.
     Page(Caller, Vec<Entry>, Vec<Receipt>),
+    /// Delivery or read receipts on their way to the authors of the messages.
     Receipts(Vec<Receipt>),
 }
 
@@ -72,17 +75,19 @@ impl Talk {
     }
 
     /// Sends a packet from a device to its server, if the device has a signal.
-    pub(super) fn send_up(&mut self, client: usize, packet: Packet) {
+    pub(super) fn send_to_server(&mut self, client: usize, packet: Packet) {
         if self.clients[client].has_signal {
             self.send(Place::Client(client), Place::Server(self.clients[client].server), packet);
         }
     }
 
-    pub(super) fn land(&mut self) {
+    /// Hands the packet that arrives now to its receiver, or loses it.
+    pub(super) fn handle_arrival(&mut self) {
         let Some(flight) = self.flights.take_arrival(self.now) else { return };
         let is_to_crashed =
             matches!(flight.to, Place::Server(server) if self.servers[server].crashed.is_some());
-        if is_to_crashed || flight.cargo.link.is_some_and(|link| !self.is_open(link)) {
+        let is_connection_closed = flight.cargo.link.is_some_and(|link| !self.is_open(link));
+        if is_to_crashed || is_connection_closed {
             return self.lose(flight);
         }
         self.losses.retain(|lost| lost.to != flight.to);
@@ -94,6 +99,8 @@ impl Talk {
         }
     }
 
+    /// Records a hop of the latest message for the picture. A packet with messages that comes from
+    /// a device or from the log begins a new trail.
     fn extend_trail(&mut self, flight: &Flight) {
         let message = match &flight.cargo.packet {
             Packet::Send(message) => Some(*message),
@@ -105,11 +112,13 @@ impl Talk {
         if is_start {
             self.trail.clear();
         }
-        if self.trail.first().map_or(is_start, |hop| hop.2 == message) {
-            self.trail.push((flight.from, flight.to, message));
+        let continues_trail = self.trail.first().is_some_and(|hop| hop.message == message);
+        if is_start || continues_trail {
+            self.trail.push(Hop { from: flight.from, to: flight.to, message });
         }
     }
 
+    /// Reports a lost message or ack, and keeps it for the picture. Other packets vanish silently.
     fn lose(&mut self, flight: Flight) {
         let what = match &flight.cargo.packet {
             Packet::Send(message) | Packet::Deliver { entry: Entry { message, .. }, .. } => {
@@ -124,7 +133,7 @@ impl Talk {
             Place::Log => return,
         };
         let head = format!("{what} does not arrive");
-        self.journal.tell(
+        self.journal.record(
             self.now,
             Tone::Warn,
             Some(subject),

@@ -1,16 +1,22 @@
-//! What devices, servers and the log do with a packet.
+//! The chat protocol: what devices, servers and the log do with each packet.
+//!
+//! A device sends a message to its server, and retries until it gets an ack. The server appends the
+//! message to the log, acknowledges it, and routes it to the servers of the recipients, which push
+//! it to their devices. Those answer with receipts. A device that reconnects, or sees a gap in the
+//! sequence numbers, catches up by asking the log for everything after its cursor.
 
 use super::network::Caller;
 use super::{
-    DETECTION, Due, HANDSHAKE, ID_LAYOUT, Packet, Place, RESEND_AFTER, Receipt, SERVERS, Talk,
-    USERS, stamp_time,
+    DETECTION, Due, Fetch, HANDSHAKE, ID_LAYOUT, Packet, Place, RESEND_AFTER, Receipt, SERVERS,
+    Talk, USERS, stamp_time,
 };
-use crate::model::{Directory, Entry, Mark, MessageId, Order};
+use crate::model::{Appended, Directory, Entry, Mark, MessageId, Order};
 use crate::world::{device_subject, server_name};
 use explainer::Tone;
 use explainer::words::{count, seconds};
 use sim::MS;
 
+/// Adds the receipts that are not known yet.
 fn remember(known: &mut Vec<Receipt>, receipts: &[Receipt]) {
     for receipt in receipts {
         if !known.contains(receipt) {
@@ -20,9 +26,10 @@ fn remember(known: &mut Vec<Receipt>, receipts: &[Receipt]) {
 }
 
 impl Talk {
-    pub(super) fn tell_of(&mut self, client: usize, tone: Tone, does: &str, text: &str) {
+    /// Logs an event about a device. The headline is the device's name, followed by `does`.
+    pub(super) fn record_about(&mut self, client: usize, tone: Tone, does: &str, text: &str) {
         let head = format!("{} {does}", self.clients[client].name);
-        self.journal.tell(self.now, tone, Some(device_subject(client)), &head, text);
+        self.journal.record(self.now, tone, Some(device_subject(client)), &head, text);
     }
 
     pub(super) fn try_to_send(&mut self, client: usize, message: MessageId) {
@@ -31,28 +38,31 @@ impl Talk {
         }
         self.messages[message as usize].tries += 1;
         let tries = self.message(message).tries;
-        self.send_up(client, Packet::Send(message));
+        self.send_to_server(client, Packet::Send(message));
         self.agenda.schedule(self.now + RESEND_AFTER, Due::Resend { client, message, tries });
     }
 
+    /// Handles the retry timer that was set when the message had been sent `tries` times.
     pub(super) fn resend(&mut self, client: usize, message: MessageId, tries: u32) {
         let sender = &self.clients[client];
-        if sender.has_signal
-            && sender.device.outbox().contains(&message)
-            && self.message(message).tries == tries
-        {
-            let sends = format!("sends {}", self.quoted(message));
-            match tries {
-                0 => self.tell_of(
-                    client,
-                    Tone::Plain,
-                    &sends,
-                    "The message has waited for a connection.",
-                ),
-                _ => self.tell_of(client, Tone::Warn, &(sends + " again"), "No ack has come."),
-            }
-            self.try_to_send(client, message);
+        let awaits_ack = sender.device.outbox().contains(&message);
+        let is_latest_timer = self.message(message).tries == tries;
+        if !(sender.has_signal && awaits_ack && is_latest_timer) {
+            return;
         }
+
+        let sends = format!("sends {}", self.quoted(message));
+        if tries == 0 {
+            self.record_about(
+                client,
+                Tone::Plain,
+                &sends,
+                "The message has waited for a connection.",
+            );
+        } else {
+            self.record_about(client, Tone::Warn, &(sends + " again"), "No ack has come.");
+        }
+        self.try_to_send(client, message);
     }
 
     /// Opens a new connection to the user's server, catches up, and sends what waits in the outbox.
@@ -70,7 +80,7 @@ impl Talk {
     }
 
     fn catch_up(&mut self, client: usize) {
-        self.send_up(
+        self.send_to_server(
             client,
             Packet::Sync(self.caller(client), self.clients[client].device.cursor()),
         );
@@ -93,7 +103,7 @@ impl Talk {
             before.users.iter().zip(&self.directory.users).filter(|(old, new)| old != new).count();
         let text = format!("That changes the server of {}.", count(self.moved_users, "user"));
         let head = format!("The ring now has {}", count(self.directory.points.len(), "server"));
-        self.journal.tell(self.now, Tone::Plain, None, &head, &text);
+        self.journal.record(self.now, Tone::Plain, None, &head, &text);
         for index in 0..self.clients.len() {
             let client = &self.clients[index];
             if client.has_signal && self.directory.server_of(client.user) != Some(client.server) {
@@ -111,15 +121,17 @@ impl Talk {
                 let Ok(stamp) = self.servers[server].ids.generate(clock_ms) else { return };
                 let caller = self.caller(client);
                 let entry = Entry { message, stamp, number: None };
-                match self.settings.has_log() {
-                    true => self.send(here, Place::Log, Packet::Append(caller, entry)),
-                    false => self.accept(server, caller, entry),
+                if self.settings.has_log() {
+                    self.send(here, Place::Log, Packet::Append(caller, entry));
+                } else {
+                    self.accept(server, caller, entry);
                 }
             }
             (Place::Client(client), Packet::Sync(caller, cursor)) => {
-                if !std::mem::replace(&mut self.clients[client].is_attached, true) {
+                if !self.clients[client].is_attached {
+                    self.clients[client].is_attached = true;
                     let text = format!("{} holds its connection.", server_name(server));
-                    self.tell_of(client, Tone::Plain, "is connected", &text);
+                    self.record_about(client, Tone::Plain, "is connected", &text);
                 }
                 if self.settings.has_log() {
                     self.send(here, Place::Log, Packet::Sync(caller, cursor));
@@ -144,17 +156,20 @@ impl Talk {
         self.route(server, &Packet::Deliver { author: caller.client, entry });
     }
 
+    /// Sends a packet back to a device, unless that has opened another connection since it asked.
     fn answer(&mut self, server: usize, caller: Caller, packet: Packet) {
         if self.clients[caller.client].connection == caller.connection {
             self.send(Place::Server(server), Place::Client(caller.client), packet);
         }
     }
 
+    /// Whether the device is among the packet's recipients.
     fn is_for(&self, client: usize, packet: &Packet) -> bool {
         match packet {
             Packet::Deliver { author, .. } => client != *author,
-            Packet::Receipts(all) => {
-                all.iter().any(|it| self.message(it.message).user == self.clients[client].user)
+            Packet::Receipts(receipts) => {
+                let user = self.clients[client].user;
+                receipts.iter().any(|receipt| self.message(receipt.message).user == user)
             }
             _ => false,
         }
@@ -166,15 +181,16 @@ impl Talk {
         for other in (0..SERVERS).filter(|other| *other != server) {
             let is_there =
                 |client: usize| self.directory.server_of(self.clients[client].user) == Some(other);
-            if (0..self.clients.len()).any(|client| is_there(client) && self.is_for(client, packet))
-            {
+            let has_recipient = (0..self.clients.len())
+                .any(|client| is_there(client) && self.is_for(client, packet));
+            if has_recipient {
                 self.send(Place::Server(server), Place::Server(other), packet.clone());
             }
         }
     }
 
-    /// A server does not know that a device has lost its signal, and pushes into the dead
-    /// connection.
+    /// Sends a packet to its recipients on this server. The server does not know if a device has
+    /// lost its signal, and pushes into the dead connection.
     fn push(&mut self, server: usize, packet: &Packet) {
         for index in 0..self.clients.len() {
             let client = &self.clients[index];
@@ -187,42 +203,41 @@ impl Talk {
     pub(super) fn log_receives(&mut self, server: Place, packet: Packet) {
         match packet {
             Packet::Append(caller, Entry { message, stamp, .. }) => {
-                let appended = self.log.append(message, stamp);
-                let quoted = self.quoted(message);
-                let place = match self.settings.order_in_use() {
-                    Order::Clock => {
-                        format!("the time {}", seconds(stamp_time(appended.entry.stamp)))
-                    }
-                    Order::Number | Order::Arrival => {
-                        format!("number {}", appended.entry.number.unwrap_or(0))
-                    }
-                };
-
-                let (head, text) = match appended.is_duplicate {
-                    true => (
-                        format!("The log knows {quoted}"),
-                        format!("It keeps {place}, and is not stored again."),
-                    ),
-                    false => {
-                        (format!("The log stores {quoted}"), format!("It goes in under {place}."))
-                    }
-                };
-                self.journal.tell(self.now, Tone::Plain, None, &head, &text);
-                if appended.is_duplicate {
-                    self.recognised.push(message);
-                    self.last_fetch = None;
-                }
-                self.send(Place::Log, server, Packet::Ack(caller, appended.entry));
+                let stored = self.append_to_log(message, stamp);
+                self.send(Place::Log, server, Packet::Ack(caller, stored));
             }
             Packet::Sync(caller, cursor) => {
-                self.send(
-                    Place::Log,
-                    server,
-                    Packet::Page(caller, self.log.after(cursor), self.receipts.clone()),
-                );
+                let page = Packet::Page(caller, self.log.after(cursor), self.receipts.clone());
+                self.send(Place::Log, server, page);
             }
             _ => {}
         }
+    }
+
+    /// Stores a message unless the log recognises it as a resend, and returns its entry.
+    fn append_to_log(&mut self, message: MessageId, stamp: u64) -> Entry {
+        let Appended { entry, is_duplicate } = self.log.append(message, stamp);
+        let quoted = self.quoted(message);
+        let place = match self.settings.order_in_use() {
+            Order::Clock => format!("the time {}", seconds(stamp_time(entry.stamp))),
+            Order::Number | Order::Arrival => {
+                debug_assert!(entry.number.is_some(), "the log numbers every entry");
+                format!("number {}", entry.number.unwrap_or(0))
+            }
+        };
+
+        let (head, text) = if is_duplicate {
+            self.recognised.push(message);
+            self.last_fetch = None;
+            (
+                format!("The log knows {quoted}"),
+                format!("It keeps {place}, and is not stored again."),
+            )
+        } else {
+            (format!("The log stores {quoted}"), format!("It goes in under {place}."))
+        };
+        self.journal.record(self.now, Tone::Plain, None, &head, &text);
+        entry
     }
 
     pub(super) fn client_receives(&mut self, client: usize, packet: Packet) {
@@ -230,7 +245,7 @@ impl Talk {
             Packet::Ack(_, entry) => {
                 self.clients[client].device.acknowledge(entry);
                 self.messages[entry.message as usize].acked.get_or_insert(self.now);
-                self.tell_of(
+                self.record_about(
                     client,
                     Tone::Plain,
                     "gets the ack",
@@ -239,28 +254,26 @@ impl Talk {
                 self.after_change(client);
             }
             Packet::Deliver { entry, .. } => {
-                if self.take(client, &[entry]) > 0 {
-                    let text = format!(
-                        "It came through {}.",
-                        server_name(self.clients[client].server).to_ascii_lowercase()
-                    );
-                    self.tell_of(
+                if self.show_entries(client, &[entry]) > 0 {
+                    let server = server_name(self.clients[client].server).to_ascii_lowercase();
+                    let does = format!("shows {}", self.quoted(entry.message));
+                    self.record_about(
                         client,
                         Tone::Plain,
-                        &format!("shows {}", self.quoted(entry.message)),
-                        &text,
+                        &does,
+                        &format!("It came through {server}."),
                     );
                 }
                 self.after_change(client);
             }
             Packet::Page(_, entries, receipts) => {
-                self.take(client, &entries);
-                self.last_fetch = Some((client, entries.len()));
+                self.show_entries(client, &entries);
+                self.last_fetch = Some(Fetch { client, messages: entries.len() });
                 remember(&mut self.clients[client].receipts, &receipts);
                 let text =
                     format!("The log had {} after its cursor.", count(entries.len(), "message"));
-                self.tell_of(client, Tone::Plain, "has caught up", &text);
-                self.judge_screen(client);
+                self.record_about(client, Tone::Plain, "has caught up", &text);
+                self.check_screen(client);
             }
             Packet::Receipts(receipts) => self.take_receipts(client, &receipts),
             _ => {}
@@ -268,13 +281,16 @@ impl Talk {
     }
 
     pub fn is_catching_up(&self, client: usize) -> bool {
-        let mut packets = self.flights.iter().map(|flight| &flight.cargo.packet);
-        packets.any(|packet| matches!(packet, Packet::Sync(it, _) | Packet::Page(it, ..) if it.client == client))
+        self.flights.iter().any(|flight| match &flight.cargo.packet {
+            Packet::Sync(caller, _) | Packet::Page(caller, ..) => caller.client == client,
+            _ => false,
+        })
     }
 
+    /// After a screen has changed: catches up if the numbers have a gap, and checks the invariants.
     fn after_change(&mut self, client: usize) {
         if self.clients[client].device.has_gap() && !self.is_catching_up(client) {
-            self.tell_of(
+            self.record_about(
                 client,
                 Tone::Plain,
                 "sees a gap in the numbers",
@@ -282,12 +298,12 @@ impl Talk {
             );
             self.catch_up(client);
         }
-        self.judge_screen(client);
+        self.check_screen(client);
     }
 
     /// Shows the entries that are new, and sends receipts for those of other users. Returns how
     /// many were new.
-    fn take(&mut self, index: usize, entries: &[Entry]) -> usize {
+    fn show_entries(&mut self, index: usize, entries: &[Entry]) -> usize {
         let mut shown = 0;
         let mut receipts = Vec::new();
         let client = &mut self.clients[index];
@@ -310,11 +326,13 @@ impl Talk {
         }
 
         if !receipts.is_empty() {
-            self.send_up(index, Packet::Receipts(receipts));
+            self.send_to_server(index, Packet::Receipts(receipts));
         }
         shown
     }
 
+    /// Stores receipts on a device, and logs an event if they advance the delivery status of the
+    /// last of the user's messages that they name.
     fn take_receipts(&mut self, client: usize, receipts: &[Receipt]) {
         let user = self.clients[client].user;
         let Some(last) =
@@ -328,7 +346,7 @@ impl Talk {
         if after > before {
             let text =
                 format!("{} is {}.", self.quoted(last.message), crate::readouts::mark_name(after));
-            self.tell_of(client, Tone::Plain, "gets a receipt", &text);
+            self.record_about(client, Tone::Plain, "gets a receipt", &text);
         }
     }
 }
