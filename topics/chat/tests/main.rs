@@ -15,7 +15,11 @@ use explainer::SettingsSchema;
 use sim::MS;
 use testkit::facts::RunFacts;
 
-testkit::suite!(walk_steps: 200, must_hold: must_hold, features: [agreement, recordings, script, summary]);
+testkit::suite!(
+    walk_steps: 200,
+    must_hold: must_hold,
+    features: [agreement, recordings, script, summary]
+);
 
 /// Whether the model promises a check for a run. The random walk fails if such a check is ever
 /// violated.

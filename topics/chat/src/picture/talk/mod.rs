@@ -90,7 +90,7 @@ fn draw_servers(sketch: &mut Sketch, talk: &Talk, at: Micros, layout: &Layout) {
             let ink = if clock < talk.clock(0, at) { Token::Red } else { Token::Ink };
             label = Text::name(&format!("clock: {time}")).or(&time).small().ink(ink);
             if layout.arrangement == Arrangement::Pair {
-                // The dial is on the outer side: left (0) of the first rack, right (1) of the second.
+                // The dial is to the left (0) of the first rack, and right (1) of the second.
                 let side = index as f32;
                 let outer_corner = layout.phones[index].in_row(rack).point(side, 0.0);
                 let beside = Area::between(outer_corner, rack.point(side, 1.0));
