@@ -1,4 +1,5 @@
-//! The reader's actions and their buttons.
+//! Performs the reader's actions, and lists the buttons of each pattern. The last argument of a
+//! button is its keyboard shortcut.
 
 use crate::model::books::Service;
 use crate::settings::Action;
@@ -15,7 +16,7 @@ impl Actions for Shop {
             Shop::Outbox(outbox) => shop::act_on_outbox(outbox, action),
             Shop::EventLog(log) => shop::act_on_log(log, action),
         }?;
-        self.tell(story, Cause::Action, Some(caption));
+        self.record_step(story, Cause::Action, Some(caption));
         Ok(())
     }
 
@@ -42,7 +43,7 @@ impl Actions for Shop {
                     .about(SHIPPING),
             ],
             Shop::Outbox(outbox) => {
-                let mut offers = vec![
+                let mut buttons = vec![
                     order,
                     ActionButton::new(
                         "Crash the order service",
@@ -51,14 +52,11 @@ impl Actions for Shop {
                     ),
                     ActionButton::new("Order that commits late", Action::SlowOrder, 'a'),
                 ];
-                if outbox.publish.reader().is_some() {
-                    offers.push(ActionButton::new(
-                        "Crash the relay",
-                        Action::Crash("relay".into()),
-                        'x',
-                    ));
+                if outbox.publish.has_relay() {
+                    let crash = Action::Crash("relay".into());
+                    buttons.push(ActionButton::new("Crash the relay", crash, 'x'));
                 }
-                offers
+                buttons
             }
             Shop::EventLog(_) => vec![
                 ActionButton::new(&format!("Withdraw ${AMOUNT}"), Action::Withdraw, 'w'),

@@ -1,4 +1,5 @@
-//! What happens in the models, in words.
+//! Turns what the models report into the captions that the reader sees: a headline, a sentence of
+//! explanation, and a tone that says how serious it is.
 
 use crate::model::Breach;
 use crate::model::books::{Line, Outcome, PRICE, Repeat, Service};
@@ -24,8 +25,10 @@ impl Caption {
         Caption { tone: Tone::Warn, ..Caption::plain(head, text) }
     }
 
-    /// One caption for a beat: the gravest, followed by the head of one other.
+    /// Merges the captions of one beat into the most serious one, and appends the headline of the
+    /// first of the others.
     pub fn joined(mut captions: Vec<Caption>) -> Option<Caption> {
+        // Searching backwards makes the earliest win a tie.
         let gravest = (0..captions.len()).rev().max_by_key(|index| captions[*index].tone as u8)?;
         let mut caption = captions.remove(gravest);
         if let Some(other) = captions.first() {
@@ -40,7 +43,7 @@ pub fn crash(name: &str) -> Caption {
     Caption { tone: Tone::Bad, ..Caption::plain(format!("{name} crashes"), text) }
 }
 
-/// What has remained wrong at the end of a run.
+/// The caption for an invariant that is still violated at the end of a run.
 pub fn of_breach((claim, why): &Breach) -> Caption {
     let head = match *claim {
         Invariant::Ends => "A saga never ends",
@@ -51,7 +54,7 @@ pub fn of_breach((claim, why): &Breach) -> Caption {
         Invariant::Once => "One parcel too many",
         Invariant::Fresh => "An answer was stale",
         Invariant::Faithful => "The read model is wrong",
-        _ => "Too much was withdrawn",
+        Invariant::Covered => "Too much was withdrawn",
     };
     Caption { tone: Tone::Bad, ..Caption::plain(head, why) }
 }
@@ -60,14 +63,17 @@ fn restart(name: &str) -> Caption {
     Caption::plain(format!("{name} runs again"), "It knows only what is on disk.")
 }
 
-/// A line of a service's books, as a sentence without its full stop.
+/// A line of a service's ledger, as a sentence without its full stop.
 pub fn of_line(service: Service, Line { order, outcome, repeat }: Line) -> String {
     let words::Words { name, refusal, .. } = words::of(service);
-    let again = if repeat == Repeat::Twice { " again" } else { "" };
+    let again = match repeat {
+        Repeat::Recognised => return format!("{name} knows the key of order {order}"),
+        Repeat::Empty => return format!("{name} has nothing to undo for order {order}"),
+        Repeat::Overtaken => return format!("{name} refuses order {order}: already undone"),
+        Repeat::Twice => " again",
+        Repeat::First => "",
+    };
     match (outcome, service) {
-        _ if repeat == Repeat::Recognised => format!("{name} knows the key of order {order}"),
-        _ if repeat == Repeat::Empty => format!("{name} has nothing to undo for order {order}"),
-        _ if repeat == Repeat::Overtaken => format!("{name} refuses order {order}: already undone"),
         (Outcome::Refused, _) => format!("{name} refuses order {order}: {refusal}"),
         (Outcome::Done, Service::Payment) => {
             format!("Payment charges ${PRICE} for order {order}{again}")
@@ -86,6 +92,43 @@ pub fn of_line(service: Service, Line { order, outcome, repeat }: Line) -> Strin
     }
 }
 
+fn of_commit(service: Service, line: Line) -> Caption {
+    let (tone, text) = match line.repeat {
+        Repeat::Twice => (Tone::Bad, "Without a key, the request looks new."),
+        Repeat::Recognised => (Tone::Plain, "The first outcome stands."),
+        Repeat::Empty => (Tone::Plain, "The command has had no effect so far."),
+        Repeat::Overtaken => (Tone::Plain, "The compensation arrived before this command."),
+        Repeat::First => match line.outcome {
+            Outcome::Done => {
+                (Tone::Plain, "This local transaction is committed, and everybody can see it.")
+            }
+            Outcome::Undone => (Tone::Plain, "The compensation is a new transaction."),
+            Outcome::Refused => (Tone::Warn, "The saga cannot go forward."),
+            Outcome::Irreversible => (Tone::Bad, "This step has no compensation."),
+        },
+    };
+    Caption { tone, ..Caption::plain(of_line(service, line), text) }
+}
+
+fn of_new_status(saga: &Saga, order: u32, status: Status) -> Caption {
+    let head = format!("Order {order} is {}", words::status(status));
+    match status {
+        Status::Doing(step) => {
+            let command = words::of(saga.service(step)).command;
+            let text = format!("The next command is “{command}”.");
+            Caption::plain(format!("Order {order} goes forward"), text)
+        }
+        Status::Undoing(step) => {
+            let undo = words::of(saga.service(step)).undo;
+            let text = format!("The next compensation is “{undo}”.");
+            Caption::plain(format!("Order {order} goes back"), text)
+        }
+        Status::Complete => Caption::plain(head, "All three steps are committed."),
+        Status::Undone => Caption::plain(head, "No step is left to compensate."),
+        _ => Caption::warning(head, "A person has to settle it."),
+    }
+}
+
 pub fn of_saga(saga: &Saga, happening: saga::Happening) -> Caption {
     use saga::Happening::*;
     match happening {
@@ -97,43 +140,8 @@ pub fn of_saga(saga: &Saga, happening: saga::Happening) -> Caption {
                 _ => "Its saga begins.",
             },
         ),
-        Committed(service, line) => {
-            let (tone, text) = match (line.repeat, line.outcome) {
-                (Repeat::Twice, _) => (Tone::Bad, "Without a key, the request looks new."),
-                (Repeat::Recognised, _) => (Tone::Plain, "The first outcome stands."),
-                (Repeat::Empty, _) => (Tone::Plain, "The command has had no effect so far."),
-                (Repeat::Overtaken, _) => {
-                    (Tone::Plain, "The compensation arrived before this command.")
-                }
-                (_, Outcome::Done) => {
-                    (Tone::Plain, "This local transaction is committed, and everybody can see it.")
-                }
-                (_, Outcome::Undone) => (Tone::Plain, "The compensation is a new transaction."),
-                (_, Outcome::Refused) => (Tone::Warn, "The saga cannot go forward."),
-                (_, Outcome::Irreversible) => (Tone::Bad, "This step has no compensation."),
-            };
-            Caption { tone, ..Caption::plain(of_line(service, line), text) }
-        }
-        Moved(order, status) => {
-            let head = format!("Order {order} is {}", words::status(status));
-            match status {
-                Status::Doing(step) => {
-                    let text =
-                        format!("The next command is “{}”.", words::of(saga.service(step)).command);
-                    Caption::plain(format!("Order {order} goes forward"), text)
-                }
-                Status::Undoing(step) => {
-                    let text = format!(
-                        "The next compensation is “{}”.",
-                        words::of(saga.service(step)).undo
-                    );
-                    Caption::plain(format!("Order {order} goes back"), text)
-                }
-                Status::Complete => Caption::plain(head, "All three steps are committed."),
-                Status::Undone => Caption::plain(head, "No step is left to compensate."),
-                _ => Caption::warning(head, "A person has to settle it."),
-            }
-        }
+        Committed(service, line) => of_commit(service, line),
+        Moved(order, status) => of_new_status(saga, order, status),
         TimedOut(order) => Caption::warning(
             format!("No response comes for order {order}"),
             match saga.rules.on_timeout {
@@ -167,7 +175,7 @@ pub fn of_saga(saga: &Saga, happening: saga::Happening) -> Caption {
 
 pub fn of_outbox(model: &Outbox, happening: outbox::Happening) -> Caption {
     use outbox::Happening::*;
-    let has_outbox = model.publish.reader().is_some();
+    let has_outbox = model.publish.has_relay();
     match happening {
         Began(id) => Caption::plain(
             format!("Order {id} is inserted"),
@@ -223,14 +231,11 @@ pub fn of_log(log: &EventLog, happening: event_log::Happening) -> Caption {
                 Basis::ReadModel => "It was checked against the read model.",
             },
         ),
-        Appended(amount) => Caption::plain(
-            format!(
-                "A {} of {} is appended",
-                if amount < 0 { "withdrawal" } else { "deposit" },
-                dollars(amount.abs())
-            ),
-            format!("It is event {} of the log.", log.version()),
-        ),
+        Appended(amount) => {
+            let kind = if amount < 0 { "withdrawal" } else { "deposit" };
+            let head = format!("A {kind} of {} is appended", dollars(amount.abs()));
+            Caption::plain(head, format!("It is event {} of the log.", log.version()))
+        }
         Rejected(amount) => Caption::warning(
             format!("A withdrawal of {} is rejected", dollars(-amount)),
             match log.rules.basis {

@@ -1,5 +1,7 @@
-//! For each pattern: the guarantees, the workload and the faults with which the search for failures
-//! works.
+//! Configures the automatic search for failures, for each of the three patterns.
+//!
+//! The search combines ordinary operations (the workload) with a few faults, and looks for a run
+//! that breaks a guarantee. A remedy is a change of settings that it then tries on that run.
 
 use crate::model::books::Service;
 use crate::model::outbox::Publish;
@@ -66,23 +68,23 @@ fn saga(settings: &Settings) -> Plan {
 /// Each missing safeguard alone, and then all of them together.
 fn saga_remedies(settings: &Settings) -> Vec<Remedy> {
     let is_orchestrated = settings.lead == Lead::Orchestration;
-    let safeguards = [
-        (!settings.keys, remedy("idempotency keys", Setting::Keys.to(true))),
-        (is_orchestrated && !settings.log, remedy("a saga log", Setting::Log.to(true))),
-        (
-            is_orchestrated && settings.on_timeout != OnTimeout::Retry,
-            remedy("retries", Setting::OnTimeout.to(OnTimeout::Retry)),
-        ),
-        (
-            settings.sequence != Sequence::ShipLast,
-            remedy("shipping last", Setting::Sequence.to(Sequence::ShipLast)),
-        ),
-    ];
+    let mut remedies = Vec::new();
+    if !settings.keys {
+        remedies.push(remedy("idempotency keys", Setting::Keys.to(true)));
+    }
+    if is_orchestrated && !settings.log {
+        remedies.push(remedy("a saga log", Setting::Log.to(true)));
+    }
+    if is_orchestrated && settings.on_timeout != OnTimeout::Retry {
+        remedies.push(remedy("retries", Setting::OnTimeout.to(OnTimeout::Retry)));
+    }
+    if settings.sequence != Sequence::ShipLast {
+        remedies.push(remedy("shipping last", Setting::Sequence.to(Sequence::ShipLast)));
+    }
 
-    let mut remedies: Vec<_> =
-        safeguards.into_iter().filter(|(is_missing, _)| *is_missing).map(|(_, it)| it).collect();
     if remedies.len() > 1 {
-        let name = listed(&remedies.iter().map(|remedy| remedy.name.as_str()).collect::<Vec<_>>());
+        let names: Vec<_> = remedies.iter().map(|remedy| remedy.name.as_str()).collect();
+        let name = listed(&names);
         remedies.push(Remedy::together(name, &remedies));
     }
     if is_orchestrated && settings.on_timeout == OnTimeout::Compensate && !settings.refuses_late {
@@ -94,7 +96,9 @@ fn saga_remedies(settings: &Settings) -> Vec<Remedy> {
 fn outbox(settings: &Settings) -> Plan {
     let polling = remedy("an outbox of unsent rows", Setting::Publish.to(Publish::Unsent));
     let mut crashes = vec![crash(ORDERS)];
-    crashes.extend(settings.publish.reader().map(|_| crash(RELAY)));
+    if settings.publish.has_relay() {
+        crashes.push(crash(RELAY));
+    }
     Plan {
         setup: format!("{}, {}", settings.publish.label(), keys(settings)),
         workload_settings: vec![Setting::Orders.to(0)],
@@ -171,8 +175,8 @@ fn event_sourcing(settings: &Settings) -> Plan {
     }
 }
 
-/// The log's headlines do not say what is special about an order, and a waiting fault takes an
-/// order's headline.
+/// Describes a move of a run that the search has found. Most moves use their entry in the event
+/// log. Orders do not: their entry omits what is special about them, or is that of a waiting fault.
 fn sentence(step: &Move, events: &[Event]) -> String {
     let orders = [
         (Action::Order, "A customer places an order."),
@@ -190,11 +194,12 @@ fn keys(settings: &Settings) -> &'static str {
     if settings.keys { "idempotency keys" } else { "no idempotency keys" }
 }
 
-/// A crashed part restarts by itself.
+/// Crashes a component. No move is needed to restart it, because it does so by itself.
 fn crash(part: Subject) -> Move {
     Move::fault(Action::Crash(part.kind.into()), "Crash").about(part)
 }
 
+/// A kind of fault whose occurrences are each a single move. With no moves, it is never injected.
 fn kind(name: &'static str, moves: impl IntoIterator<Item = Move>) -> FaultKind {
     FaultKind {
         name,

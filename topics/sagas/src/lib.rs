@@ -1,5 +1,7 @@
-//! The explainer of sagas, the transactional outbox and event sourcing. It plays three models on
-//! the steps kit.
+//! The explainer of sagas, the transactional outbox and event sourcing.
+//!
+//! [`model`] has the three mechanisms. `shop` runs the chosen one on the `steps` crate, which plays
+//! a simulation as a series of captioned steps. `captions` words them, and `picture` draws them.
 
 mod actions;
 mod captions;

@@ -1,8 +1,12 @@
-//! The readouts and checks of each pattern.
+//! The numbers that are shown beside the picture (readouts), and the invariants of each pattern.
+//!
+//! A readout has a key, a value, and the words that follow the value. An invariant has a key, its
+//! wording while it holds, and its wording once it is violated.
 
 use crate::model::books::{PRICE, Service};
-use crate::model::outbox::Handling;
-use crate::model::saga::Status;
+use crate::model::event_log::EventLog;
+use crate::model::outbox::{Handling, Outbox};
+use crate::model::saga::{Saga, Status};
 use crate::shop::Shop;
 use crate::words::dollars;
 use explainer::report::Claim;
@@ -30,6 +34,13 @@ explainer::checks! {
         ),
     }
 }
+
+const SAGA_CHECKS: &[Claim] =
+    &[Invariant::Ends.claim(), Invariant::Books.claim(), Invariant::Isolated.claim()];
+const OUTBOX_CHECKS: &[Claim] =
+    &[Invariant::Kept.claim(), Invariant::Real.claim(), Invariant::Once.claim()];
+const EVENT_LOG_CHECKS: &[Claim] =
+    &[Invariant::Fresh.claim(), Invariant::Faithful.claim(), Invariant::Covered.claim()];
 
 impl Readouts for Shop {
     const RANKING: &'static [Ranked] = &[
@@ -66,121 +77,70 @@ impl Readouts for Shop {
     };
 
     fn readouts(moment: &Moment<Shop>) -> Vec<Readout> {
-        let shop = moment.after;
-        match shop {
-            Shop::Saga(saga) => {
-                let orders =
-                    |status| saga.orders.iter().filter(|order| order.status == status).count();
-                let refunds = saga
-                    .book(Service::Payment)
-                    .lines
-                    .iter()
-                    .filter(|line| line.change() < 0)
-                    .count();
-
-                let complete = orders(Status::Complete);
-                let undone = orders(Status::Undone);
-                let closed = saga.orders.iter().filter(|order| !order.status.is_open());
-                let wrong =
-                    closed.filter(|order| !saga.adds_up(order.number, order.status)).count();
-                vec![
-                    Readout::count("complete", complete, "orders are complete"),
-                    Readout::count("undone", undone, "orders are undone"),
-                    Readout::count(
-                        "unfinished",
-                        saga.orders.len() - complete - undone,
-                        "orders are unfinished",
-                    ),
-                    money(
-                        "taken",
-                        Some(saga.book(Service::Payment).total() * PRICE),
-                        "taken by payment",
-                    ),
-                    Readout::number(
-                        "left",
-                        Some(f64::from(saga.on_shelf())),
-                        0,
-                        "",
-                        "left in stock",
-                    ),
-                    Readout::count(
-                        "parcels",
-                        saga.book(Service::Shipping).total().max(0) as usize,
-                        "parcels were sent",
-                    ),
-                    Readout::count(
-                        "lines",
-                        saga.book(Service::Payment).lines.len(),
-                        "entries in payment’s ledger",
-                    ),
-                    Readout::count("refunds", refunds, "refunds were paid"),
-                    Readout::count("messages", saga.sent as usize, "messages were sent"),
-                    Readout::count("wrong", wrong, ""),
-                ]
-            }
-            Shop::Outbox(outbox) => {
-                let parcels = outbox
-                    .handled
-                    .iter()
-                    .filter(|(_, handling)| *handling != Handling::Skipped)
-                    .count();
-                vec![
-                    Readout::count(
-                        "committed",
-                        outbox.tables.commits.len(),
-                        "orders are committed",
-                    ),
-                    Readout::count("published", outbox.broker.len(), "events are in the broker"),
-                    Readout::count("parcels", parcels, "parcels were sent"),
-                    Readout::count("lost", outbox.lost().len(), "events are lost"),
-                ]
-            }
-            Shop::EventLog(log) => vec![
-                money("balance", Some(log.balance()), "according to the log"),
-                money("shown", Some(log.shown), "in the read model"),
-                Readout::count("lag", log.lag() as usize, "events are not applied yet"),
-                Readout::count("events", log.events.len(), "events are in the log"),
-                money("gap", Some((log.shown - log.balance()).abs()), "between read model and log"),
-                money(
-                    "answer",
-                    log.query.and_then(|query| Some(query.answer?.0)),
-                    "answered to the query",
-                ),
-                Readout::count("rejected", log.rejected as usize, "withdrawals were rejected"),
-                Readout::count(
-                    "missed",
-                    log.query.map_or(0, |query| query.missed_events() as usize),
-                    "",
-                ),
-            ],
+        match moment.after {
+            Shop::Saga(saga) => saga_readouts(saga),
+            Shop::Outbox(outbox) => outbox_readouts(outbox),
+            Shop::EventLog(log) => event_log_readouts(log),
         }
     }
 
     fn checks(&self) -> &'static [Claim] {
         match self {
-            Shop::Saga(_) => {
-                const {
-                    &[
-                        Invariant::Ends.claim(),
-                        Invariant::Books.claim(),
-                        Invariant::Isolated.claim(),
-                    ]
-                }
-            }
-            Shop::Outbox(_) => {
-                const { &[Invariant::Kept.claim(), Invariant::Real.claim(), Invariant::Once.claim()] }
-            }
-            Shop::EventLog(_) => {
-                const {
-                    &[
-                        Invariant::Fresh.claim(),
-                        Invariant::Faithful.claim(),
-                        Invariant::Covered.claim(),
-                    ]
-                }
-            }
+            Shop::Saga(_) => SAGA_CHECKS,
+            Shop::Outbox(_) => OUTBOX_CHECKS,
+            Shop::EventLog(_) => EVENT_LOG_CHECKS,
         }
     }
+}
+
+fn saga_readouts(saga: &Saga) -> Vec<Readout> {
+    let orders_with = |status| saga.orders.iter().filter(|order| order.status == status).count();
+    let complete = orders_with(Status::Complete);
+    let undone = orders_with(Status::Undone);
+    let unfinished = saga.orders.len() - complete - undone;
+    let closed = saga.orders.iter().filter(|order| !order.status.is_open());
+    let wrong = closed.filter(|order| !saga.adds_up(order.number, order.status)).count();
+
+    let payment = saga.book(Service::Payment);
+    let refunds = payment.lines.iter().filter(|line| line.change() < 0).count();
+    let parcels = saga.book(Service::Shipping).total().max(0) as usize;
+    vec![
+        Readout::count("complete", complete, "orders are complete"),
+        Readout::count("undone", undone, "orders are undone"),
+        Readout::count("unfinished", unfinished, "orders are unfinished"),
+        money("taken", Some(payment.total() * PRICE), "taken by payment"),
+        Readout::number("left", Some(f64::from(saga.on_shelf())), 0, "", "left in stock"),
+        Readout::count("parcels", parcels, "parcels were sent"),
+        Readout::count("lines", payment.lines.len(), "entries in payment’s ledger"),
+        Readout::count("refunds", refunds, "refunds were paid"),
+        Readout::count("messages", saga.sent as usize, "messages were sent"),
+        Readout::count("wrong", wrong, ""),
+    ]
+}
+
+fn outbox_readouts(outbox: &Outbox) -> Vec<Readout> {
+    let shipped = outbox.handled.iter().filter(|(_, handling)| *handling != Handling::Skipped);
+    vec![
+        Readout::count("committed", outbox.tables.commits.len(), "orders are committed"),
+        Readout::count("published", outbox.broker.len(), "events are in the broker"),
+        Readout::count("parcels", shipped.count(), "parcels were sent"),
+        Readout::count("lost", outbox.lost().len(), "events are lost"),
+    ]
+}
+
+fn event_log_readouts(log: &EventLog) -> Vec<Readout> {
+    let answer = log.query.and_then(|query| query.answer);
+    let missed = log.query.map_or(0, |query| query.missed_events() as usize);
+    vec![
+        money("balance", Some(log.balance()), "according to the log"),
+        money("shown", Some(log.shown), "in the read model"),
+        Readout::count("lag", log.lag() as usize, "events are not applied yet"),
+        Readout::count("events", log.events.len(), "events are in the log"),
+        money("gap", Some((log.shown - log.balance()).abs()), "between read model and log"),
+        money("answer", answer.map(|answer| answer.balance), "answered to the query"),
+        Readout::count("rejected", log.rejected as usize, "withdrawals were rejected"),
+        Readout::count("missed", missed, ""),
+    ]
 }
 
 fn money(key: &'static str, amount: Option<i32>, label: &str) -> Readout {

@@ -1,4 +1,4 @@
-//! What the reader can set and do.
+//! The settings that the reader can change, and the actions that the reader can take.
 
 use crate::model::event_log::Basis;
 use crate::model::outbox::Publish;

@@ -1,4 +1,7 @@
-//! Runs the chosen model: a step of the story for each beat, and one for each action.
+//! Runs the chosen model, and applies the reader's actions to it.
+//!
+//! The `steps` crate plays a run as a [`Story`]: a series of states, each with a caption. Every
+//! beat (one tick of a model) adds a step to it, and so does every action.
 
 use crate::captions::{self, Caption};
 use crate::model::books::Service;
@@ -13,12 +16,13 @@ use steps::{Simulation, Step, Story, Touch};
 const BEAT: Micros = SECOND;
 /// The dollars that the reader deposits or withdraws.
 pub const AMOUNT: i32 = 40;
-/// For how many beats after an action the note still tells it.
+/// For how many beats after an action the picture's note still mentions it.
 const NEWS_BEATS: u8 = 2;
 const MOST_MESSAGES: usize = 24;
 /// How far the play bar looks ahead.
 const MOST_BEATS: Micros = 200;
 
+/// The model of the pattern that runs.
 #[derive(Clone, Hash)]
 pub enum Shop {
     Saga(Saga),
@@ -26,7 +30,7 @@ pub enum Shop {
     EventLog(EventLog),
 }
 
-/// Messages travel during a beat, and stand still while an action is shown.
+/// What has caused a step. Messages travel during a beat, and stand still while an action is shown.
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Cause {
     Beat,
@@ -40,41 +44,30 @@ impl Simulation for Shop {
     type Data = ();
 
     fn new(settings: &Settings, _seed: u64, _data: &()) -> Shop {
-        let &Settings {
-            lead,
-            sequence,
-            on_timeout,
-            keys,
-            log,
-            stock,
-            orders,
-            basis,
-            expects_version,
-            refuses_late,
-            ..
-        } = settings;
         match settings.pattern {
             Pattern::Saga => {
                 let rules = saga::Rules {
-                    lead,
-                    sequence,
-                    on_timeout,
-                    has_keys: keys,
-                    has_log: log,
-                    refuses_late,
-                    stock,
+                    lead: settings.lead,
+                    sequence: settings.sequence,
+                    on_timeout: settings.on_timeout,
+                    has_keys: settings.keys,
+                    has_log: settings.log,
+                    refuses_late: settings.refuses_late,
+                    stock: settings.stock,
                 };
-                Shop::Saga(Saga::new(rules, orders, settings.flaw))
+                Shop::Saga(Saga::new(rules, settings.orders, settings.flaw))
             }
             Pattern::Outbox => {
-                Shop::Outbox(Outbox::new(settings.publish, keys, orders, settings.slow))
+                let outbox =
+                    Outbox::new(settings.publish, settings.keys, settings.orders, settings.slow);
+                Shop::Outbox(outbox)
             }
             Pattern::EventSourcing => {
                 let rules = event_log::Rules {
-                    basis,
+                    basis: settings.basis,
                     beats_per_event: settings.apply,
                     queries_wait: settings.wait,
-                    expects_version,
+                    expects_version: settings.expects_version,
                 };
                 Shop::EventLog(EventLog::new(rules, settings.commands, settings.bug))
             }
@@ -102,19 +95,24 @@ impl Simulation for Shop {
             return;
         }
         let captions: Vec<Caption> = match self {
-            Shop::Saga(saga) => {
-                saga.beat().into_iter().map(|it| captions::of_saga(saga, it)).collect()
-            }
-            Shop::Outbox(outbox) => {
-                outbox.beat().into_iter().map(|it| captions::of_outbox(outbox, it)).collect()
-            }
+            Shop::Saga(saga) => saga
+                .beat()
+                .into_iter()
+                .map(|happening| captions::of_saga(saga, happening))
+                .collect(),
+            Shop::Outbox(outbox) => outbox
+                .beat()
+                .into_iter()
+                .map(|happening| captions::of_outbox(outbox, happening))
+                .collect(),
             Shop::EventLog(log) => {
-                log.beat().into_iter().map(|it| captions::of_log(log, it)).collect()
+                log.beat().into_iter().map(|happening| captions::of_log(log, happening)).collect()
             }
         };
-        self.tell(story, Cause::Beat, Caption::joined(captions));
+        self.record_step(story, Cause::Beat, Caption::joined(captions));
     }
 
+    /// The time until nothing more happens, found by running a copy.
     fn work_left(&self) -> Micros {
         let mut shop = self.clone();
         let mut beats = 0;
@@ -139,7 +137,8 @@ impl Shop {
         }
     }
 
-    pub fn tell(&self, story: &mut Story<Shop>, cause: Cause, caption: Option<Caption>) {
+    /// Adds the present state to the story as a step, and reports the invariants that it violates.
+    pub fn record_step(&self, story: &mut Story<Shop>, cause: Cause, caption: Option<Caption>) {
         let breaches = match self {
             Shop::Saga(saga) => saga.breaches(),
             Shop::Outbox(outbox) => outbox.breaches(),
@@ -151,7 +150,9 @@ impl Shop {
             (Some(_), Some(breach)) if self.is_quiet() => Some(captions::of_breach(breach)),
             (caption, _) => caption,
         };
-        breaches.into_iter().for_each(|(claim, why)| story.violate(claim, why));
+        for (invariant, why) in breaches {
+            story.violate(invariant, why);
+        }
         let mut step = Step::new(Touch::Written, cause).lasting(BEAT);
         if let Some(Caption { head, text, tone }) = caption {
             step = step.saying(head, text).in_tone(tone);
@@ -170,6 +171,7 @@ fn no_such_part(names: &str) -> String {
 pub fn act_on_saga(saga: &mut Saga, action: &Action) -> Result<Caption, String> {
     let place = |saga: &mut Saga, flaw| {
         let order = saga.place(flaw)?;
+        // A waiting fault hits the order's first message, and is then what the caption reports.
         let happening = saga.strike_next().unwrap_or(saga::Happening::Placed(order));
         Ok(announce(saga, happening))
     };
@@ -183,9 +185,10 @@ pub fn act_on_saga(saga: &mut Saga, action: &Action) -> Result<Caption, String> 
             Err(format!("{MOST_MESSAGES} messages are on their way; let some of them arrive first"))
         }
         Action::Duplicate => Ok(strike(saga, Fault::Duplicate)),
-        Action::Crash(name) if name == "orders" => saga
-            .crash_order_service()
-            .map(|()| announce(saga, saga::Happening::Crashed(Node::Orders))),
+        Action::Crash(name) if name == "orders" => {
+            saga.crash_order_service()?;
+            Ok(announce(saga, saga::Happening::Crashed(Node::Orders)))
+        }
         Action::Crash(name) => {
             let service = match name.as_str() {
                 "payment" => Service::Payment,
@@ -194,17 +197,20 @@ pub fn act_on_saga(saga: &mut Saga, action: &Action) -> Result<Caption, String> 
                 _ => return Err(no_such_part("orders, payment, stock or shipping")),
             };
             let node = Node::Step(saga.step_of(service));
-            saga.crash_service(service).map(|()| announce(saga, saga::Happening::Crashed(node)))
+            saga.crash_service(service)?;
+            Ok(announce(saga, saga::Happening::Crashed(node)))
         }
         _ => Err(OTHER_PATTERN.into()),
     }
 }
 
+/// Returns the caption for the effect of an action, and keeps that effect for the picture's note.
 fn announce(saga: &mut Saga, happening: saga::Happening) -> Caption {
     saga.news = Some(News { happening, beats_left: NEWS_BEATS });
     captions::of_saga(saga, happening)
 }
 
+/// Applies a fault to the oldest message in flight, or else to the next one that is sent.
 fn strike(saga: &mut Saga, fault: Fault) -> Caption {
     saga.news = None;
     saga.next_fault = Some(fault);
@@ -231,14 +237,13 @@ pub fn act_on_outbox(outbox: &mut Outbox, action: &Action) -> Result<Caption, St
 
 pub fn act_on_log(log: &mut EventLog, action: &Action) -> Result<Caption, String> {
     match action {
-        Action::Deposit => log.command(AMOUNT).map(|it| captions::of_log(log, it)),
-        Action::Withdraw => log.command(-AMOUNT).map(|it| captions::of_log(log, it)),
-        Action::Race => log.race(-AMOUNT).map(|()| {
-            Caption::plain(
-                "Two withdrawals arrive at once",
-                "Servers A and B both read the same balance.",
-            )
-        }),
+        Action::Deposit => log.command(AMOUNT).map(|happening| captions::of_log(log, happening)),
+        Action::Withdraw => log.command(-AMOUNT).map(|happening| captions::of_log(log, happening)),
+        Action::Race => {
+            log.race(-AMOUNT)?;
+            let text = "Servers A and B both read the same balance.";
+            Ok(Caption::plain("Two withdrawals arrive at once", text))
+        }
         Action::Query => Ok(match log.ask() {
             Some(answer) => captions::of_log(log, answer),
             None => Caption::plain(

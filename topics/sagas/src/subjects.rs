@@ -1,4 +1,4 @@
-//! The things that the reader can follow, and the picture in words.
+//! Names and descriptions of the components in the picture, for tooltips and screen readers.
 
 use crate::model::books::Service;
 use crate::shop::Shop;
@@ -35,22 +35,24 @@ impl Subjects for Shop {
     const KINDS: &'static [&'static str] = SubjectKind::KEYS;
 
     fn followable(&self) -> Vec<Subject> {
-        things(self).into_iter().map(|(subject, _)| subject).collect()
+        components(self).into_iter().map(|(subject, _)| subject).collect()
     }
 
     fn subject_info(&self, subject: Subject) -> Option<SubjectInfo> {
-        things(self).into_iter().find(|(known, _)| *known == subject).map(|(_, thing)| thing)
+        let (_, info) = components(self).into_iter().find(|(listed, _)| *listed == subject)?;
+        Some(info)
     }
 
     fn describe(moment: &Moment<Shop>) -> String {
-        let things = things(moment.after).into_iter();
-        things
-            .map(|(_, thing)| format!("{}: {}.", thing.name, thing.state))
-            .collect::<Vec<_>>()
-            .join(" ")
+        let sentences: Vec<_> = components(moment.after)
+            .into_iter()
+            .map(|(_, info)| format!("{}: {}.", info.name, info.state))
+            .collect();
+        sentences.join(" ")
     }
 }
 
+/// The subject of a kind of which there is only one.
 const fn only(kind: SubjectKind) -> Subject {
     kind.subject(1)
 }
@@ -63,42 +65,44 @@ pub fn subject(service: Service) -> Subject {
     }
 }
 
-pub fn things(shop: &Shop) -> Vec<(Subject, SubjectInfo)> {
-    let thing =
+/// Every component of the pattern that runs, with its name and its state.
+fn components(shop: &Shop) -> Vec<(Subject, SubjectInfo)> {
+    let component =
         |subject, name: &str, state: String| (subject, SubjectInfo { name: name.into(), state });
     let running = |is_down: bool| String::from(if is_down { "down" } else { "running" });
     match shop {
         Shop::Saga(saga) => {
             let open = saga.orders.iter().filter(|order| order.status.is_open()).count();
-            let mut things = vec![thing(ORDERS, words::leader(saga), count(open, "open order"))];
+            let mut list = vec![component(ORDERS, words::leader(saga), count(open, "open order"))];
             for service in [Service::Payment, Service::Stock, Service::Shipping] {
-                things.push(thing(
+                list.push(component(
                     subject(service),
                     words::of(service).name,
                     words::holdings(saga, service),
                 ));
             }
-            things
+            list
         }
         Shop::Outbox(outbox) => {
-            let mut things = vec![
-                thing(ORDERS, "The order service", running(outbox.service_downtime.is_down())),
-                thing(
+            let mut list = vec![
+                component(ORDERS, "The order service", running(outbox.service_downtime.is_down())),
+                component(
                     DATABASE,
                     "The database",
                     count(outbox.tables.commits.len(), "committed order"),
                 ),
-                thing(BROKER, "The broker", count(outbox.broker.len(), "event")),
-                thing(SHIPPING, "Shipping", count(outbox.handled.len(), "handled event")),
+                component(BROKER, "The broker", count(outbox.broker.len(), "event")),
+                component(SHIPPING, "Shipping", count(outbox.handled.len(), "handled event")),
             ];
-            let relay = thing(RELAY, "The relay", running(outbox.relay_downtime.is_down()));
-            things.extend(outbox.publish.reader().map(|_| relay));
-            things
+            if outbox.publish.has_relay() {
+                list.push(component(RELAY, "The relay", running(outbox.relay_downtime.is_down())));
+            }
+            list
         }
         Shop::EventLog(log) => vec![
-            thing(LOG, "The event log", count(log.events.len(), "event")),
-            thing(PROJECTOR, "The projector", running(log.downtime.is_down())),
-            thing(
+            component(LOG, "The event log", count(log.events.len(), "event")),
+            component(PROJECTOR, "The projector", running(log.downtime.is_down())),
+            component(
                 READ_MODEL,
                 "The read model",
                 format!("{} after event {}", dollars(log.shown), log.position),

@@ -3,6 +3,7 @@
 use crate::model::books::{Outcome, PRICE, Service};
 use crate::model::saga::{Content, Fault, Message, Node, Saga, Status};
 
+/// The vocabulary of one service.
 pub struct Words {
     pub name: &'static str,
     pub command: &'static str,
@@ -30,20 +31,22 @@ pub fn outcome(service: Service, outcome: Outcome) -> &'static str {
     }
 }
 
-/// Such as “charge 1”.
+/// A message's content and the number of its order, such as “charge 1”.
 pub fn message(saga: &Saga, message: Message) -> String {
     format!("{} {}", content(saga, message), message.order)
 }
 
+/// One word for what a message says, such as “charge” or “refunded”.
 pub fn content(saga: &Saga, message: Message) -> &'static str {
     match (message.from, message.to, message.content) {
-        (Node::Step(step), _, Content::Report(it)) => outcome(saga.service(step), it),
+        (Node::Step(step), _, Content::Report(result)) => outcome(saga.service(step), result),
         (_, Node::Step(step), Content::Undo) => of(saga.service(step)).undo,
         (_, Node::Step(step), _) if saga.is_orchestrated() => of(saga.service(step)).command,
         _ => "placed",
     }
 }
 
+/// The name of the service that takes orders.
 pub fn leader(saga: &Saga) -> &'static str {
     if saga.is_orchestrated() { "The orchestrator" } else { "The order service" }
 }
@@ -78,7 +81,7 @@ pub fn change(amount: i32) -> String {
     format!("{}{}", if amount < 0 { "" } else { "+" }, dollars(amount))
 }
 
-/// A fault that waits for a message.
+/// The announcement of a fault that waits for the next message.
 pub fn armed(fault: Fault) -> String {
     let fate = match fault {
         Fault::Loss => "lost",

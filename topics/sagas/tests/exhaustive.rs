@@ -12,36 +12,49 @@ use std::hash::Hash;
 /// A run that is longer than this does not end.
 const MOST_BEATS: u32 = 100;
 
+/// The most messages of a saga that are under way at once in these tests.
+const MOST_MESSAGES: usize = 8;
+const SERVICES: [Service; 3] = [Service::Payment, Service::Stock, Service::Shipping];
+
+// A saga's faults are numbered: first the crash of the order service and of each other service,
+// then the loss of each message, and then the duplication of each.
+const FIRST_LOSS: usize = 1 + SERVICES.len();
+const FIRST_DUPLICATE: usize = FIRST_LOSS + MOST_MESSAGES;
+
+/// What the search needs from each of the three models.
 trait Model: Clone + Hash {
     /// Faults are numbered from 0 to below this.
     const FAULTS: usize;
-    /// Returns whether the fault is possible now.
-    fn suffer(&mut self, fault: usize) -> bool;
-    /// Returns `false`, and does nothing, if the model is quiet.
-    fn go_on(&mut self) -> bool;
+    /// Injects a fault, and returns whether that was possible.
+    fn inject(&mut self, fault: usize) -> bool;
+    /// Runs one beat. Returns `false`, and does nothing, if nothing is left to happen.
+    fn step(&mut self) -> bool;
     fn broken(&self) -> Vec<Breach>;
 }
 
 impl Model for Saga {
-    /// Four crashes, and the loss or the duplication of each message that may travel.
-    const FAULTS: usize = 4 + 2 * 8;
-    fn suffer(&mut self, fault: usize) -> bool {
-        assert!(self.messages.len() <= 8);
+    const FAULTS: usize = FIRST_DUPLICATE + MOST_MESSAGES;
+
+    fn inject(&mut self, fault: usize) -> bool {
+        assert!(self.messages.len() <= MOST_MESSAGES);
         match fault {
             0 => self.crash_order_service().is_ok(),
-            1..=3 => self
-                .crash_service([Service::Payment, Service::Stock, Service::Shipping][fault - 1])
-                .is_ok(),
-            4..=11 => self.strike(fault - 4, Fault::Loss).is_some(),
-            _ => self.strike(fault - 12, Fault::Duplicate).is_some(),
+            1..FIRST_LOSS => self.crash_service(SERVICES[fault - 1]).is_ok(),
+            FIRST_LOSS..FIRST_DUPLICATE => self.strike(fault - FIRST_LOSS, Fault::Loss).is_some(),
+            _ => self.strike(fault - FIRST_DUPLICATE, Fault::Duplicate).is_some(),
         }
     }
-    fn go_on(&mut self) -> bool {
-        let goes_on = (!self.is_quiet()).then(|| self.beat()).is_some();
+
+    fn step(&mut self) -> bool {
+        if self.is_quiet() {
+            return false;
+        }
+        self.beat();
         // Runs that differ only in their past are one state of the search.
         self.trail.clear();
-        goes_on
+        true
     }
+
     fn broken(&self) -> Vec<Breach> {
         self.breaches()
     }
@@ -49,20 +62,32 @@ impl Model for Saga {
 
 impl Model for Outbox {
     const FAULTS: usize = 2;
-    fn suffer(&mut self, fault: usize) -> bool {
-        if fault == 0 { self.crash_service() } else { self.crash_relay() }.is_ok()
+
+    fn inject(&mut self, fault: usize) -> bool {
+        match fault {
+            0 => self.crash_service().is_ok(),
+            _ => self.crash_relay().is_ok(),
+        }
     }
-    fn go_on(&mut self) -> bool {
-        (!self.is_quiet()).then(|| self.beat()).is_some()
+
+    fn step(&mut self) -> bool {
+        if self.is_quiet() {
+            return false;
+        }
+        self.beat();
+        true
     }
+
     fn broken(&self) -> Vec<Breach> {
         self.breaches()
     }
 }
 
 impl Model for EventLog {
+    /// Beside a crash, a withdrawal, a rebuild and a query can each come at any moment.
     const FAULTS: usize = 4;
-    fn suffer(&mut self, fault: usize) -> bool {
+
+    fn inject(&mut self, fault: usize) -> bool {
         match fault {
             0 => return self.crash_projector().is_ok(),
             1 => return self.command(-40).is_ok(),
@@ -71,9 +96,15 @@ impl Model for EventLog {
         }
         true
     }
-    fn go_on(&mut self) -> bool {
-        (!self.is_quiet()).then(|| self.beat()).is_some()
+
+    fn step(&mut self) -> bool {
+        if self.is_quiet() {
+            return false;
+        }
+        self.beat();
+        true
     }
+
     fn broken(&self) -> Vec<Breach> {
         self.breaches()
     }
@@ -93,13 +124,17 @@ fn breakable<M: Model>(start: M, faults: u32) -> Vec<&'static str> {
         }
 
         broken.extend(model.broken().into_iter().map(|(claim, _)| claim.key()));
-        for fault in (0..M::FAULTS).filter(|_| faults > 0) {
-            let mut next = model.clone();
-            if next.suffer(fault) {
-                open.push((next, faults - 1, beats));
+
+        // From each state, the search branches into every possible fault, and into the next beat.
+        if faults > 0 {
+            for fault in 0..M::FAULTS {
+                let mut next = model.clone();
+                if next.inject(fault) {
+                    open.push((next, faults - 1, beats));
+                }
             }
         }
-        if model.go_on() {
+        if model.step() {
             open.push((model, faults, beats + 1));
         }
     }
@@ -115,14 +150,15 @@ const SAFE: Rules = Rules {
     refuses_late: false,
     stock: 1,
 };
-const HOLD: [&str; 0] = [];
+/// No check breaks.
+const ALL_HOLD: [&str; 0] = [];
 
 #[test]
 fn a_saga_with_log_keys_and_retries_survives_every_placement_of_faults() {
     for lead in [Lead::Orchestration, Lead::Choreography] {
         for flaw in [Flaw::None, Flaw::Address, Flaw::Card] {
             let rules = Rules { lead, ..SAFE };
-            assert_eq!(breakable(Saga::new(rules, 1, flaw), 3), HOLD, "{lead:?} {flaw:?}");
+            assert_eq!(breakable(Saga::new(rules, 1, flaw), 3), ALL_HOLD, "{lead:?} {flaw:?}");
             // Two orders compete for one item.
             let expected: &[&str] = if flaw == Flaw::Address { &["isolated"] } else { &[] };
             assert_eq!(breakable(Saga::new(rules, 2, flaw), 2), expected, "{lead:?} {flaw:?}");
@@ -145,18 +181,18 @@ fn a_saga_needs_each_of_its_rules() {
 }
 
 #[test]
-fn only_unsent_rows_and_the_log_give_exactly_the_committed_events() {
+fn only_polling_unsent_rows_and_cdc_publish_exactly_the_committed_events() {
     let broken =
         |publish, has_keys, is_slow| breakable(Outbox::new(publish, has_keys, 3, is_slow), 3);
     for is_slow in [false, true] {
         assert_eq!(broken(Publish::CommitFirst, true, is_slow), ["kept"]);
         assert_eq!(broken(Publish::PublishFirst, true, is_slow), ["real"]);
         for publish in [Publish::Unsent, Publish::Cdc] {
-            assert_eq!(broken(publish, true, is_slow), HOLD);
+            assert_eq!(broken(publish, true, is_slow), ALL_HOLD);
             assert_eq!(broken(publish, false, is_slow), ["once"]);
         }
     }
-    assert_eq!(broken(Publish::LastId, true, false), HOLD);
+    assert_eq!(broken(Publish::LastId, true, false), ALL_HOLD);
     assert_eq!(broken(Publish::LastId, true, true), ["kept"]);
 }
 
@@ -169,7 +205,7 @@ fn a_read_model_may_lag_if_queries_wait_and_commands_check_the_log() {
         expects_version: false,
     };
     let broken = |rules, has_bug| breakable(EventLog::new(rules, 4, has_bug), 3);
-    assert_eq!(broken(safe, false), HOLD);
+    assert_eq!(broken(safe, false), ALL_HOLD);
     assert_eq!(broken(safe, true), ["faithful"]);
     assert_eq!(broken(event_log::Rules { queries_wait: false, ..safe }, false), ["fresh"]);
     assert_eq!(broken(event_log::Rules { basis: Basis::ReadModel, ..safe }, false), ["covered"]);
@@ -181,13 +217,13 @@ fn concurrent_withdrawals_need_an_expected_version() {
         let rules =
             event_log::Rules { basis, beats_per_event: 1, queries_wait: true, expects_version };
         let mut log = EventLog::new(rules, 1, false);
-        while log.go_on() {}
+        while log.step() {}
         log.race(-40).expect("the log has room");
         breakable(log, 3)
     };
     for basis in [Basis::Log, Basis::ReadModel] {
         assert_eq!(broken(basis, false), ["covered"]);
-        assert_eq!(broken(basis, true), HOLD);
+        assert_eq!(broken(basis, true), ALL_HOLD);
     }
 }
 
@@ -198,7 +234,7 @@ fn a_delayed_command_must_be_retried_or_refused_after_its_compensation() {
         saga.next_fault = Some(Fault::Delay);
         breakable(saga, 2)
     };
-    assert_eq!(broken(OnTimeout::Retry, false), HOLD);
+    assert_eq!(broken(OnTimeout::Retry, false), ALL_HOLD);
     assert_eq!(broken(OnTimeout::Compensate, false), ["books"]);
-    assert_eq!(broken(OnTimeout::Compensate, true), HOLD);
+    assert_eq!(broken(OnTimeout::Compensate, true), ALL_HOLD);
 }

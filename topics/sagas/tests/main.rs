@@ -1,4 +1,7 @@
-//! The laws, and this topic's own tests.
+//! The test suite that all topics share, and this topic's own tests.
+//!
+//! A run is written as a link. In `sagas?keys=off&do=0ms:duplicate&t=20`, idempotency keys are off,
+//! the action `duplicate` happens at the start, and the run is inspected after 20 s.
 #![cfg(test)]
 
 mod exhaustive;
@@ -29,6 +32,7 @@ fn must_hold(facts: &RunFacts, check: &str) -> bool {
 
 #[test]
 fn a_withdrawal_is_checked_against_the_log() {
+    // Five automatic commands leave $40, which covers only one of two withdrawals of $40.
     let run = "sagas?pattern=events&do=5s:withdraw;6s:withdraw&t=7";
     assert_eq!((runs::value_of(run, "rejected"), runs::value_of(run, "balance")), (1.0, 0.0));
 }
@@ -36,15 +40,19 @@ fn a_withdrawal_is_checked_against_the_log() {
 #[test]
 fn an_orchestrator_needs_a_command_and_an_answer_for_each_step() {
     assert_eq!(runs::value_of("sagas?t=7", "messages"), 6.0);
+    // A bad address adds two compensations, each with its answer.
     assert_eq!(runs::value_of("sagas?flaw=address&t=11", "messages"), 10.0);
 }
 
 #[test]
 fn a_fault_waits_for_the_next_message() {
+    // The duplicated command charges $20 twice.
     assert_eq!(runs::value_of("sagas?keys=off&do=0ms:duplicate&t=20", "taken"), 40.0);
+    // The lost command is sent again, on top of the usual six messages.
     assert_eq!(runs::value_of("sagas?do=0ms:lose&t=20", "messages"), 7.0);
 }
 
+/// Whether some text in the picture of this run contains the words.
 fn shows(query: &str, words: &str) -> bool {
     let (mut player, _) = testkit::steps::open(&sagas::REGISTRATION, query);
     let scene = player.scene(&explainer::View::sized(900.0, 440.0));

@@ -5,10 +5,14 @@ use sagas::model::tables::{Reader, Tables};
 use serde_json::Value;
 use testkit::Json;
 
+/// Publishes every row that the reader finds, and returns their ids as a JSON array.
 fn drain(tables: &mut Tables, reader: Reader) -> Value {
-    Value::from_iter(std::iter::from_fn(|| {
-        tables.next(reader).inspect(|id| tables.confirm(reader, *id))
-    }))
+    let mut ids = Vec::new();
+    while let Some(id) = tables.next(reader) {
+        tables.confirm(reader, id);
+        ids.push(id);
+    }
+    Value::from(ids)
 }
 
 #[test]
@@ -23,12 +27,15 @@ fn relays_find_the_rows_recorded_from_postgresql() {
                 "insert" => assert_eq!(tables.insert(), id(), "{case}"),
                 "commit" => tables.commit(id()),
                 "rollback" => tables.roll_back(id()),
+                // Any other step is a poll, by each of the three kinds of relay.
                 _ => {
                     assert_eq!(drain(&mut tables, Reader::Unsent), step["unsent"], "{case}");
                     assert_eq!(drain(&mut tables, Reader::AboveLastId), step["last_id"], "{case}");
                     assert_eq!(drain(&mut tables, Reader::Log), step["log"], "{case}");
                     polls += 1;
-                    skips += usize::from(step["last_id"] != step["unsent"]);
+                    if step["last_id"] != step["unsent"] {
+                        skips += 1;
+                    }
                 }
             }
         }

@@ -1,4 +1,7 @@
-//! The services of a saga, and the books in which each keeps its local transactions.
+//! The services of a saga, and the ledger ([`Book`]) in which each records its local transactions.
+//!
+//! A request is either a command, such as charging a card, or its compensation, such as a refund.
+//! Each request adds one line, even if it has no effect.
 
 use super::saga::Rules;
 
@@ -23,15 +26,18 @@ pub enum Outcome {
 }
 
 impl Outcome {
+    /// Whether this is the outcome of a compensation, and not of a command.
     pub fn answers_undo(self) -> bool {
         matches!(self, Outcome::Undone | Outcome::Irreversible)
     }
 }
 
+/// How a request relates to the earlier requests for its order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Repeat {
+    /// The ordinary case.
     First,
-    /// The key was known, so the line changes nothing.
+    /// The idempotency key was known, so the line changes nothing.
     Recognised,
     /// The same request took effect again.
     Twice,
@@ -49,6 +55,7 @@ pub struct Line {
 }
 
 impl Line {
+    /// The effect on the number of charges, reservations or parcels: 1, 0 or -1.
     pub fn change(&self) -> i32 {
         match (self.outcome, self.repeat) {
             (_, Repeat::Recognised | Repeat::Empty)
@@ -65,7 +72,7 @@ pub struct Book {
 }
 
 impl Book {
-    /// The charges, reservations or parcels that stand.
+    /// The charges, reservations or parcels that have not been undone.
     pub fn total(&self) -> i32 {
         self.lines.iter().map(Line::change).sum()
     }
@@ -77,41 +84,55 @@ impl Book {
     /// Commits a request. With idempotency keys, a repeated request gets its first outcome, even if
     /// that was a refusal.
     pub(super) fn commit(&mut self, order: u32, outcome: Outcome, rules: Rules) -> Line {
-        let earlier = || self.lines.iter().filter(|line| line.order == order);
-        let is_empty = outcome.answers_undo() && !earlier().any(|line| line.change() > 0);
-        let is_overtaken =
-            !outcome.answers_undo() && earlier().any(|line| line.repeat == Repeat::Empty);
-        let is_same = |line: &&Line| {
-            line.order == order && line.outcome.answers_undo() == outcome.answers_undo()
-        };
-        let line = Line { order, outcome, repeat: Repeat::First };
-        let line = match self.lines.iter().find(is_same) {
-            Some(first) if rules.has_keys => Line { repeat: Repeat::Recognised, ..*first },
-            _ if is_empty => Line { order, outcome: Outcome::Undone, repeat: Repeat::Empty },
-            _ if is_overtaken && rules.refuses_late => {
-                Line { order, outcome: Outcome::Refused, repeat: Repeat::Overtaken }
-            }
-            Some(first) if first.change() != 0 && line.change() != 0 => {
-                Line { repeat: Repeat::Twice, ..line }
-            }
-            _ => line,
-        };
+        let line = self.line_for(order, outcome, rules);
         self.lines.push(line);
+        line
+    }
+
+    /// The line for a request that would have this `outcome` if the order had no earlier lines.
+    fn line_for(&self, order: u32, outcome: Outcome, rules: Rules) -> Line {
+        let earlier = || self.lines.iter().filter(|line| line.order == order);
+        let is_compensation = outcome.answers_undo();
+        let first_try = earlier().find(|line| line.outcome.answers_undo() == is_compensation);
+        if rules.has_keys
+            && let Some(first_try) = first_try
+        {
+            return Line { repeat: Repeat::Recognised, ..*first_try };
+        }
+
+        let command_took_effect = earlier().any(|line| line.change() > 0);
+        if is_compensation && !command_took_effect {
+            return Line { order, outcome: Outcome::Undone, repeat: Repeat::Empty };
+        }
+
+        let compensation_came_first = earlier().any(|line| line.repeat == Repeat::Empty);
+        if !is_compensation && compensation_came_first && rules.refuses_late {
+            return Line { order, outcome: Outcome::Refused, repeat: Repeat::Overtaken };
+        }
+
+        let line = Line { order, outcome, repeat: Repeat::First };
+        let took_effect_before = first_try.is_some_and(|first| first.change() != 0);
+        if took_effect_before && line.change() != 0 {
+            return Line { repeat: Repeat::Twice, ..line };
+        }
         line
     }
 
     /// An order that was refused while another held a reservation that it gave back later, and that
     /// other order.
     pub(super) fn needless_refusal(&self) -> Option<(u32, u32)> {
-        self.lines.iter().enumerate().find_map(|(index, refusal)| {
+        for (index, refusal) in self.lines.iter().enumerate() {
+            if refusal.outcome != Outcome::Refused || refusal.repeat != Repeat::First {
+                continue;
+            }
             let (before, after) = self.lines.split_at(index);
             let was_held =
                 |order: u32| before.iter().any(|line| line.order == order && line.change() > 0);
-            let is_refusal = refusal.outcome == Outcome::Refused && refusal.repeat == Repeat::First;
-            let release = after
-                .iter()
-                .find(|line| is_refusal && line.change() < 0 && was_held(line.order))?;
-            Some((refusal.order, release.order))
-        })
+            let release = after.iter().find(|line| line.change() < 0 && was_held(line.order));
+            if let Some(release) = release {
+                return Some((refusal.order, release.order));
+            }
+        }
+        None
     }
 }

@@ -1,4 +1,9 @@
-//! An account as a log of events, and a read model that a projector builds from it.
+//! Event sourcing with a separate read model (CQRS), for one bank account.
+//!
+//! Commands append deposits and withdrawals to a log, whose length is its version. A projector
+//! applies the events one by one to the read model, a stored balance that answers queries. Because
+//! it lags, a query can be stale, and a withdrawal that is checked against it can overdraw the
+//! account. So can two concurrent withdrawals, unless an append must name the version it expects.
 
 use super::{Breach, Downtime};
 use crate::readouts::Invariant;
@@ -18,7 +23,9 @@ explainer::choice! {
 pub struct Rules {
     /// The balance against which a withdrawal is checked.
     pub basis: Basis,
+    /// How long the projector takes to apply an event.
     pub beats_per_event: u32,
+    /// Whether a query waits until the read model has all events that came before it.
     pub queries_wait: bool,
     /// Whether an append fails if the log has grown since its command was checked.
     pub expects_version: bool,
@@ -48,25 +55,37 @@ pub enum Progress {
 pub struct Query {
     /// The length of the log when the query was asked.
     pub version: u32,
-    /// The balance, and the position of the read model that gave it.
-    pub answer: Option<(i32, u32)>,
+    /// `None` while the query waits.
+    pub answer: Option<Answer>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct Answer {
+    pub balance: i32,
+    /// How many events the read model had applied.
+    pub position: u32,
 }
 
 impl Query {
     /// How many of the events before the query its answer lacks.
     pub fn missed_events(self) -> u32 {
-        self.answer.map_or(0, |(_, position)| self.version.saturating_sub(position))
+        self.answer.map_or(0, |answer| self.version.saturating_sub(answer.position))
     }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Happening {
+    /// An event with this amount is in the log.
     Appended(i32),
+    /// A withdrawal of this negative amount was not covered.
     Rejected(i32),
     /// An append has failed, because it expected this version.
     Conflict(u32),
+    /// The projector has applied the event with this number.
     Applied(u32),
+    /// The query has got this balance.
     Answered(i32),
+    /// The projector runs again.
     Restarted,
 }
 
@@ -75,17 +94,21 @@ pub struct EventLog {
     pub rules: Rules,
     /// Deposits and withdrawals, in dollars.
     pub events: Vec<i32>,
-    /// The read model: a balance, which is stored together with the number of events in it.
+    /// The balance in the read model.
     pub shown: i32,
+    /// How many events the read model has applied. It is stored together with the balance.
     pub position: u32,
     /// Whether the projector ignores withdrawals.
     pub has_bug: bool,
     pub query: Option<Query>,
+    /// How many withdrawals have failed, for lack of money or for their version.
     pub rejected: u32,
     /// The servers of the latest concurrent commands.
     pub writers: Vec<Writer>,
     pub downtime: Downtime,
+    /// The beats that the projector has spent on its current event.
     worked: u32,
+    /// The commands that have yet to arrive, with the next one last.
     commands: Vec<i32>,
 }
 
@@ -122,6 +145,7 @@ impl EventLog {
         self.balance_at(self.version())
     }
 
+    /// Whether nothing more will happen without an action.
     pub fn is_quiet(&self) -> bool {
         self.commands.is_empty()
             && self.pending() == 0
@@ -134,6 +158,7 @@ impl EventLog {
         self.writers.iter().filter(|writer| writer.progress == Progress::Checked).count()
     }
 
+    /// Fails if the log could not hold this many more commands.
     fn admit(&self, commands: usize) -> Result<(), String> {
         if self.events.len() + self.commands.len() + self.pending() + commands > MOST_EVENTS {
             return Err(format!("a run has at most {MOST_EVENTS} events; start a new run"));
@@ -144,7 +169,7 @@ impl EventLog {
     /// Checks a command and appends its event, with nothing in between.
     pub fn command(&mut self, amount: i32) -> Result<Happening, String> {
         self.admit(1)?;
-        Ok(self.decide(amount))
+        Ok(self.check_and_append(amount))
     }
 
     /// Two servers each check a command, before either appends.
@@ -157,13 +182,16 @@ impl EventLog {
         Ok(())
     }
 
+    /// Reads the balance, and decides whether it covers the amount.
     fn check(&mut self, amount: i32) -> Writer {
         let (balance, version) = match self.rules.basis {
             Basis::Log => (self.balance(), self.version()),
             Basis::ReadModel => (self.shown, self.position),
         };
         let is_covered = amount >= 0 || balance + amount >= 0;
-        self.rejected += u32::from(!is_covered);
+        if !is_covered {
+            self.rejected += 1;
+        }
         Writer {
             amount,
             balance,
@@ -172,6 +200,7 @@ impl EventLog {
         }
     }
 
+    /// Lets the first of the concurrent servers that has checked its command try to append it.
     fn append_pending(&mut self) -> Option<Happening> {
         let version = self.version();
         let writer = self.writers.iter_mut().find(|writer| writer.progress == Progress::Checked)?;
@@ -185,7 +214,7 @@ impl EventLog {
         Some(Happening::Appended(writer.amount))
     }
 
-    fn decide(&mut self, amount: i32) -> Happening {
+    fn check_and_append(&mut self, amount: i32) -> Happening {
         let Writer { progress, version, .. } = self.check(amount);
         if progress == Progress::Rejected {
             return Happening::Rejected(amount);
@@ -210,7 +239,7 @@ impl EventLog {
         if self.rules.queries_wait && self.position < query.version {
             return None;
         }
-        query.answer = Some((self.shown, self.position));
+        query.answer = Some(Answer { balance: self.shown, position: self.position });
         Some(Happening::Answered(self.shown))
     }
 
@@ -229,19 +258,28 @@ impl EventLog {
     }
 
     pub fn beat(&mut self) -> Vec<Happening> {
-        let mut happenings: Vec<_> =
-            self.downtime.beat().then_some(Happening::Restarted).into_iter().collect();
+        let mut happenings = Vec::new();
+        if self.downtime.beat() {
+            happenings.push(Happening::Restarted);
+        }
         happenings.extend(self.project());
         happenings.extend(self.answer());
-        happenings.extend(
-            self.append_pending().or_else(|| self.commands.pop().map(|amount| self.decide(amount))),
-        );
+
+        // The log handles one command in a beat, and those that are already checked go first.
+        if let Some(happening) = self.append_pending() {
+            happenings.push(happening);
+        } else if let Some(amount) = self.commands.pop() {
+            happenings.push(self.check_and_append(amount));
+        }
         happenings
     }
 
+    /// Lets the projector work for one beat on the next event.
     fn project(&mut self) -> Option<Happening> {
-        let amount =
-            *self.events.get(self.position as usize).filter(|_| !self.downtime.is_down())?;
+        if self.downtime.is_down() {
+            return None;
+        }
+        let amount = *self.events.get(self.position as usize)?;
         self.worked += 1;
         if self.worked < self.rules.beats_per_event {
             return None;
@@ -254,7 +292,7 @@ impl EventLog {
 
     pub fn breaches(&self) -> Vec<Breach> {
         let mut breaches = Vec::new();
-        if let Some(Query { version, answer: Some((_, position)) }) = self.query
+        if let Some(Query { version, answer: Some(Answer { position, .. }) }) = self.query
             && position < version
         {
             breaches.push((

@@ -1,5 +1,18 @@
-//! The three mechanisms. Each advances in beats: in one beat, every message makes one hop and every
-//! part does one piece of work. Faults fall between beats.
+//! Three ways to keep data consistent where no transaction spans all the systems that hold it.
+//!
+//! - [`saga`]: each service commits its step alone, and a failure is repaired by compensating the
+//!   earlier steps. Every order ends complete or undone if each step is recorded, is idempotent,
+//!   and can be compensated or comes last. [`books`] has the services' ledgers.
+//! - [`outbox`]: an order and its event are written in one transaction, and a relay publishes the
+//!   event later, at least once. [`tables`] has the database.
+//! - [`event_log`]: the events themselves are the record, and a read model follows them.
+//!
+//! Each model advances in ticks that are called beats: in one, every message makes one hop and
+//! every component does one piece of work. Faults fall between beats. A model's `beat` returns what
+//! has happened, and its `breaches` the invariants that are violated.
+//!
+//! Unlike in real systems, the broker and the disks never fail, timeouts have no backoff, and
+//! idempotency keys never expire. Only [`tables`] is compared with a real system, PostgreSQL.
 
 pub mod books;
 pub mod event_log;
@@ -18,7 +31,7 @@ pub const MOST_ORDERS: u32 = 12;
 /// A check that does not hold, and why.
 pub type Breach = (Invariant, String);
 
-/// Whether a part runs.
+/// Whether a component is down after a crash, and for how much longer.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Downtime {
     /// The beats until it runs again.
@@ -51,6 +64,7 @@ impl Downtime {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 struct Arrivals {
     left: u32,
+    /// The beats until the next one.
     wait: u8,
 }
 
@@ -69,14 +83,14 @@ impl Arrivals {
         arrives
     }
 
-    /// Says why the reader cannot add an order to those that were placed.
+    /// Checks that the reader may add an order to those that were placed and those still to come.
     fn admit(self, placed: usize, service: Downtime) -> Result<(), String> {
         if service.is_down() {
             return Err("the part that takes orders is down; wait until it runs again".into());
         }
-        match placed as u32 + self.left < MOST_ORDERS {
-            true => Ok(()),
-            false => Err(format!("a run has at most {MOST_ORDERS} orders; start a new run")),
+        if placed as u32 + self.left >= MOST_ORDERS {
+            return Err(format!("a run has at most {MOST_ORDERS} orders; start a new run"));
         }
+        Ok(())
     }
 }

@@ -1,5 +1,10 @@
 //! A service that stores an order and has to publish its event: by a dual write, or through an
 //! outbox.
+//!
+//! A dual write commits to the database and publishes to the broker separately, so a crash between
+//! the two loses an event, or publishes one without an order. With an outbox, the event is a row in
+//! the order's own transaction, and a relay publishes it afterwards. A relay that crashes may
+//! publish it twice, so the consumer, shipping, has to remember ids. An event has its order's id.
 
 use super::tables::{Reader, State, Tables};
 use super::{Arrivals, Breach, Downtime};
@@ -19,7 +24,11 @@ explainer::choice! {
 }
 
 impl Publish {
-    /// `None` for a dual write, which has no relay.
+    pub fn has_relay(self) -> bool {
+        self.reader().is_some()
+    }
+
+    /// How the relay finds new events. `None` for a dual write, which has no relay.
     pub fn reader(self) -> Option<Reader> {
         match self {
             Publish::CommitFirst | Publish::PublishFirst => None,
@@ -42,23 +51,30 @@ pub enum Relay {
 /// A request in the order service's memory.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 enum Job {
+    /// An open transaction that commits after this many beats.
     Commit { id: u32, beats: u8 },
+    /// The second half of a dual write that commits first.
     Publish(u32),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Handling {
     Shipped,
+    /// The event was recognised as a duplicate.
     Skipped,
     ShippedAgain,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Happening {
+    /// The order's transaction has begun.
     Began(u32),
     Committed(u32),
+    /// The event is on its way to the broker.
     Sent(u32),
+    /// The broker has the event.
     Stored(u32),
+    /// The relay has recorded in the database that the event was sent.
     Confirmed(u32),
     Handled(u32, Handling),
     ServiceRestarted,
@@ -72,11 +88,13 @@ pub struct Outbox {
     pub relay: Relay,
     /// The events on their way to the broker.
     pub travelling: Vec<u32>,
+    /// The events that the broker has stored.
     pub broker: Vec<u32>,
     /// What the consumer did with each event of the broker.
     pub handled: Vec<(u32, Handling)>,
     pub service_downtime: Downtime,
     pub relay_downtime: Downtime,
+    /// Whether the consumer remembers the ids that it has handled.
     has_keys: bool,
     jobs: Vec<Job>,
     arrivals: Arrivals,
@@ -114,10 +132,13 @@ impl Outbox {
 
     fn begin(&mut self, is_slow: bool) -> u32 {
         let id = self.tables.insert();
-        let publishes = self.publish == Publish::PublishFirst;
-        self.travelling.extend(publishes.then_some(id));
-        // A service that publishes first waits for the broker before it commits.
-        let beats = if is_slow { SLOW_BEATS } else { 1 + u8::from(publishes) };
+        let mut usual_beats = 1;
+        if self.publish == Publish::PublishFirst {
+            self.travelling.push(id);
+            // The service waits for the broker before it commits.
+            usual_beats += 1;
+        }
+        let beats = if is_slow { SLOW_BEATS } else { usual_beats };
         self.jobs.push(Job::Commit { id, beats });
         id
     }
@@ -133,12 +154,15 @@ impl Outbox {
     }
 
     pub fn crash_relay(&mut self) -> Result<(), String> {
-        self.publish.reader().ok_or("a dual write has no relay; choose an outbox first")?;
+        if !self.publish.has_relay() {
+            return Err("a dual write has no relay; choose an outbox first".into());
+        }
         self.relay_downtime.crash()?;
         self.relay = Relay::Idle;
         Ok(())
     }
 
+    /// Whether nothing more will happen without an action.
     pub fn is_quiet(&self) -> bool {
         let is_running = !self.service_downtime.is_down() && !self.relay_downtime.is_down();
         let has_row =
@@ -152,8 +176,13 @@ impl Outbox {
         let mut happenings: Vec<_> = self.consume().into_iter().collect();
         happenings.extend(self.travelling.iter().map(|id| Happening::Stored(*id)));
         self.broker.append(&mut self.travelling);
-        happenings.extend(self.relay_downtime.beat().then_some(Happening::RelayRestarted));
-        happenings.extend(self.service_downtime.beat().then_some(Happening::ServiceRestarted));
+
+        if self.relay_downtime.beat() {
+            happenings.push(Happening::RelayRestarted);
+        }
+        if self.service_downtime.beat() {
+            happenings.push(Happening::ServiceRestarted);
+        }
         happenings.extend(self.run_relay());
         for job in std::mem::take(&mut self.jobs) {
             happenings.extend(self.run_job(job));
@@ -167,17 +196,23 @@ impl Outbox {
 
     fn consume(&mut self) -> Option<Happening> {
         let id = *self.broker.get(self.handled.len())?;
-        let handling = match self.handled.iter().any(|(known, _)| *known == id) {
-            false => Handling::Shipped,
-            true if self.has_keys => Handling::Skipped,
-            true => Handling::ShippedAgain,
+        let is_duplicate = self.handled.iter().any(|(earlier, _)| *earlier == id);
+        let handling = if !is_duplicate {
+            Handling::Shipped
+        } else if self.has_keys {
+            Handling::Skipped
+        } else {
+            Handling::ShippedAgain
         };
         self.handled.push((id, handling));
         Some(Happening::Handled(id, handling))
     }
 
     fn run_relay(&mut self) -> Option<Happening> {
-        let reader = self.publish.reader().filter(|_| !self.relay_downtime.is_down())?;
+        if self.relay_downtime.is_down() {
+            return None;
+        }
+        let reader = self.publish.reader()?;
         match self.relay {
             Relay::Idle => {
                 let id = self.tables.next(reader)?;
@@ -201,8 +236,9 @@ impl Outbox {
         match job {
             Job::Commit { id, beats: ..=1 } => {
                 self.tables.commit(id);
-                self.jobs
-                    .extend((self.publish == Publish::CommitFirst).then_some(Job::Publish(id)));
+                if self.publish == Publish::CommitFirst {
+                    self.jobs.push(Job::Publish(id));
+                }
                 Some(Happening::Committed(id))
             }
             Job::Commit { id, beats } => {
@@ -218,12 +254,10 @@ impl Outbox {
 
     /// The committed orders whose event is not in the broker, once nothing is under way.
     pub fn lost(&self) -> Vec<u32> {
-        self.tables
-            .commits
-            .iter()
-            .copied()
-            .filter(|id| self.is_quiet() && !self.broker.contains(id))
-            .collect()
+        if !self.is_quiet() {
+            return Vec::new();
+        }
+        self.tables.commits.iter().copied().filter(|id| !self.broker.contains(id)).collect()
     }
 
     /// The events in the broker whose order was rolled back.
@@ -233,21 +267,21 @@ impl Outbox {
     }
 
     pub fn breaches(&self) -> Vec<Breach> {
-        let lost = self.lost().into_iter().map(|id| {
-            (Invariant::Kept, format!("The event of committed order {id} is never published."))
-        });
-        let phantoms = self
-            .phantoms()
-            .into_iter()
-            .map(|id| (Invariant::Real, format!("Event {id} is out, but has no order.")));
-        let again = self.handled.iter().filter(|(_, handling)| *handling == Handling::ShippedAgain);
-        lost.chain(phantoms)
-            .chain(again.map(|(id, _)| {
-                (
-                    Invariant::Once,
-                    format!("Event {id} was published again, so its order was shipped twice."),
-                )
-            }))
-            .collect()
+        let mut breaches = Vec::new();
+        for id in self.lost() {
+            let why = format!("The event of committed order {id} is never published.");
+            breaches.push((Invariant::Kept, why));
+        }
+        for id in self.phantoms() {
+            breaches.push((Invariant::Real, format!("Event {id} is out, but has no order.")));
+        }
+        for (id, handling) in &self.handled {
+            if *handling == Handling::ShippedAgain {
+                let why =
+                    format!("Event {id} was published again, so its order was shipped twice.");
+                breaches.push((Invariant::Once, why));
+            }
+        }
+        breaches
     }
 }

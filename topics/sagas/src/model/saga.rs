@@ -1,4 +1,9 @@
-//! A saga of three local transactions, led by an orchestrator or passed on by events.
+//! A saga: an order that takes a local transaction in each of payment, stock and shipping. If one
+//! service refuses, the earlier steps are compensated (undone) in reverse order.
+//!
+//! In an orchestration, the order service sends each command, and waits for its report with a
+//! timeout. In a choreography, each report is an event that a broker delivers to the next service.
+//! Time passes in beats, in each of which a message makes one hop.
 
 use super::books::{Book, Line, Outcome, PRICE, Repeat, Service};
 use super::{Arrivals, Breach, Downtime};
@@ -46,7 +51,9 @@ pub struct Rules {
     pub lead: Lead,
     pub sequence: Sequence,
     pub on_timeout: OnTimeout,
+    /// Whether the services recognise a repeated request by its idempotency key.
     pub has_keys: bool,
+    /// Whether the orchestrator keeps the state of each order on disk, where it survives a crash.
     pub has_log: bool,
     /// Whether a service refuses a command whose compensation it has already handled.
     pub refuses_late: bool,
@@ -69,6 +76,13 @@ pub enum Content {
     Report(Outcome),
 }
 
+impl Content {
+    /// Whether the message moves its order towards completion, and not towards being undone.
+    pub fn is_forward(self) -> bool {
+        matches!(self, Content::Do | Content::Report(Outcome::Done))
+    }
+}
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Message {
     pub order: u32,
@@ -79,7 +93,7 @@ pub struct Message {
     pub held: u8,
 }
 
-/// A message whose way has ended.
+/// A message that has arrived or was lost, which is kept for the picture.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Trace {
     pub message: Message,
@@ -98,7 +112,9 @@ pub enum Fault {
 /// What the order service knows of an order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Status {
+    /// The orchestrator waits for the result of this step.
     Doing(u8),
+    /// The orchestrator waits for the compensation of this step.
     Undoing(u8),
     /// In a choreography, the order service only hears of the end.
     Pending,
@@ -106,6 +122,7 @@ pub enum Status {
     Undone,
     /// The compensation of this step failed.
     Stuck(u8),
+    /// An orchestrator without a log crashed while the order was open.
     Forgotten,
 }
 
@@ -114,7 +131,7 @@ impl Status {
         matches!(self, Status::Doing(_) | Status::Undoing(_) | Status::Pending)
     }
 
-    /// The way back from a step that has no effect, or none any more.
+    /// The status after `step` has failed or was undone: the step before it is compensated next.
     fn back_from(step: u8) -> Status {
         step.checked_sub(1).map_or(Status::Undone, Status::Undoing)
     }
@@ -135,8 +152,10 @@ pub struct Order {
 pub enum Happening {
     Placed(u32),
     Committed(Service, Line),
+    /// The order with this number has a new status.
     Moved(u32, Status),
     TimedOut(u32),
+    /// The message was lost, or its receiver was down.
     Missed(Message),
     Duplicated(Message),
     Delayed(Message),
@@ -144,7 +163,7 @@ pub enum Happening {
     Crashed(Node),
 }
 
-/// What an action has done, for as long as the picture tells it.
+/// The effect of the reader's last action, which the picture mentions for a few beats.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct News {
     pub happening: Happening,
@@ -156,10 +175,11 @@ pub struct Saga {
     pub rules: Rules,
     pub orders: Vec<Order>,
     pub messages: Vec<Message>,
-    /// The latest messages whose way has ended. No decision depends on them.
+    /// The latest messages that have arrived or were lost. No decision depends on them.
     pub trail: Vec<Trace>,
     /// The service that has committed last.
     pub latest: Option<Service>,
+    /// How many messages have been sent.
     pub sent: u32,
     /// The fault that waits for the next message.
     pub next_fault: Option<Fault>,
@@ -206,6 +226,7 @@ impl Saga {
         &self.books[service as usize]
     }
 
+    /// How many items are left in stock.
     pub fn on_shelf(&self) -> i32 {
         self.rules.stock as i32 - self.book(Service::Stock).total()
     }
@@ -225,9 +246,10 @@ impl Saga {
         self.rules.lead == Lead::Orchestration
     }
 
+    /// Whether nothing more will happen without an action.
     pub fn is_quiet(&self) -> bool {
         let is_running =
-            !self.order_service.is_down() && !self.services.iter().any(|it| it.is_down());
+            !self.order_service.is_down() && !self.services.iter().any(|service| service.is_down());
         let has_open_order = self.orders.iter().any(|order| order.status.is_open());
         is_running && !has_open_order && self.messages.is_empty() && self.arrivals.left == 0
     }
@@ -245,8 +267,9 @@ impl Saga {
     pub fn crash_order_service(&mut self) -> Result<(), String> {
         self.order_service.crash()?;
         if self.is_orchestrated() && !self.rules.has_log {
-            let open = self.orders.iter_mut().filter(|order| order.status.is_open());
-            open.for_each(|order| order.status = Status::Forgotten);
+            for order in self.orders.iter_mut().filter(|order| order.status.is_open()) {
+                order.status = Status::Forgotten;
+            }
         }
         Ok(())
     }
@@ -269,9 +292,12 @@ impl Saga {
 
     pub fn beat(&mut self) -> Vec<Happening> {
         let mut happenings = Vec::new();
-        self.news = self
-            .news
-            .and_then(|news| Some(News { beats_left: news.beats_left.checked_sub(1)?, ..news }));
+        self.news = match self.news {
+            Some(news) if news.beats_left > 0 => {
+                Some(News { beats_left: news.beats_left - 1, ..news })
+            }
+            _ => None,
+        };
 
         for step in 0..STEPS {
             if self.services[self.service(step) as usize].beat() {
@@ -281,31 +307,20 @@ impl Saga {
 
         let restarts = self.order_service.beat();
         if !self.order_service.is_down() {
-            self.orders.iter_mut().for_each(|order| order.timer = order.timer.saturating_sub(1));
-        }
-        for message in std::mem::take(&mut self.messages) {
-            match message.to {
-                _ if message.held > 0 => {
-                    self.messages.push(Message { held: message.held - 1, ..message })
-                }
-                to if self.is_down(to) => {
-                    self.miss(message);
-                    happenings.push(Happening::Missed(message));
-                }
-                Node::Orders => {
-                    self.trace(message, false);
-                    happenings.extend(self.hear(message));
-                }
-                Node::Step(step) => {
-                    self.trace(message, false);
-                    happenings.push(self.serve(step, message));
-                }
+            for order in &mut self.orders {
+                order.timer = order.timer.saturating_sub(1);
             }
         }
 
+        for message in std::mem::take(&mut self.messages) {
+            happenings.extend(self.deliver(message));
+        }
+
         if !self.order_service.is_down() {
-            happenings.extend(restarts.then_some(Happening::Restarted(Node::Orders)));
-            self.chase(restarts, &mut happenings);
+            if restarts {
+                happenings.push(Happening::Restarted(Node::Orders));
+            }
+            self.handle_unanswered(restarts, &mut happenings);
             if self.arrivals.beat() {
                 let flaw = std::mem::replace(&mut self.first_flaw, Flaw::None);
                 happenings.push(Happening::Placed(self.begin(flaw)));
@@ -313,6 +328,24 @@ impl Saga {
         }
         happenings.extend(self.strike_next());
         happenings
+    }
+
+    /// Hands a message to its receiver, unless it is still held back or the receiver is down.
+    fn deliver(&mut self, message: Message) -> Option<Happening> {
+        if message.held > 0 {
+            self.messages.push(Message { held: message.held - 1, ..message });
+            return None;
+        }
+        if self.is_down(message.to) {
+            self.miss(message);
+            return Some(Happening::Missed(message));
+        }
+
+        self.trace(Trace { message, is_lost: false });
+        match message.to {
+            Node::Orders => self.handle_report(message),
+            Node::Step(step) => Some(self.serve(step, message)),
+        }
     }
 
     /// Lets the waiting fault strike, if a message travels.
@@ -340,46 +373,64 @@ impl Saga {
         self.messages.push(Message { order, from, to, content, held: 0 });
     }
 
-    /// A command or an answer is gone. An event stays in the broker, which delivers it again.
+    /// Handles a message that does not arrive. In an orchestration it is gone. In a choreography it
+    /// stays in the broker, which delivers it again.
     fn miss(&mut self, message: Message) {
         match self.rules.lead {
-            Lead::Orchestration => self.trace(message, true),
+            Lead::Orchestration => self.trace(Trace { message, is_lost: true }),
             Lead::Choreography => self.messages.push(Message { held: TIMEOUT - 1, ..message }),
         }
     }
 
-    fn trace(&mut self, message: Message, is_lost: bool) {
+    fn trace(&mut self, trace: Trace) {
         if self.trail.len() == LONGEST_TRAIL {
             self.trail.remove(0);
         }
-        self.trail.push(Trace { message, is_lost });
+        self.trail.push(trace);
     }
 
     pub fn order(&self, number: u32) -> Option<Order> {
         self.orders.iter().find(|order| order.number == number).copied()
     }
 
-    fn serve(&mut self, step: u8, Message { order, content, .. }: Message) -> Happening {
-        let service = self.service(step);
-        let is_forward = matches!(content, Content::Do | Content::Report(Outcome::Done));
-        let outcome = match (service, self.order(order).map(|order| order.flaw)) {
-            (Service::Shipping, _) if !is_forward => Outcome::Irreversible,
-            _ if !is_forward => Outcome::Undone,
-            (Service::Payment, Some(Flaw::Card)) | (Service::Shipping, Some(Flaw::Address)) => {
-                Outcome::Refused
-            }
-            (Service::Stock, _) if self.on_shelf() <= 0 => Outcome::Refused,
-            _ => Outcome::Done,
+    /// What a service makes of a request, before it looks at its ledger for earlier ones.
+    fn outcome_of(&self, service: Service, Message { order, content, .. }: Message) -> Outcome {
+        if !content.is_forward() {
+            return if service == Service::Shipping {
+                Outcome::Irreversible
+            } else {
+                Outcome::Undone
+            };
+        }
+        let flaw = self.order(order).map(|order| order.flaw);
+        let refuses = match service {
+            Service::Payment => flaw == Some(Flaw::Card),
+            Service::Stock => self.on_shelf() <= 0,
+            Service::Shipping => flaw == Some(Flaw::Address),
         };
+        if refuses { Outcome::Refused } else { Outcome::Done }
+    }
 
-        let line = self.books[service as usize].commit(order, outcome, self.rules);
-        self.latest = Some(service);
-        let listener = match line.outcome {
-            _ if self.is_orchestrated() => Node::Orders,
+    /// Who receives the report of a step's outcome.
+    fn listener(&self, step: u8, outcome: Outcome) -> Node {
+        if self.is_orchestrated() {
+            return Node::Orders;
+        }
+        match outcome {
             Outcome::Done if step + 1 < STEPS => Node::Step(step + 1),
             Outcome::Refused | Outcome::Undone if step > 0 => Node::Step(step - 1),
             _ => Node::Orders,
-        };
+        }
+    }
+
+    /// The service of a step handles a request: it commits a local transaction, and reports it.
+    fn serve(&mut self, step: u8, message: Message) -> Happening {
+        let order = message.order;
+        let service = self.service(step);
+        let outcome = self.outcome_of(service, message);
+        let line = self.books[service as usize].commit(order, outcome, self.rules);
+        self.latest = Some(service);
+        let listener = self.listener(step, line.outcome);
 
         // An event was committed with the first request, so only an orchestrator needs the answer
         // again.
@@ -389,29 +440,32 @@ impl Saga {
         Happening::Committed(service, line)
     }
 
-    /// The order service ignores a report for which it does not wait.
-    fn hear(&mut self, message: Message) -> Option<Happening> {
+    /// The order service handles a report. It ignores one for which it is not waiting.
+    fn handle_report(&mut self, message: Message) -> Option<Happening> {
         let (Node::Step(step), Content::Report(outcome)) = (message.from, message.content) else {
             return None;
         };
         let awaited =
             if outcome.answers_undo() { Status::Undoing(step) } else { Status::Doing(step) };
         let status = self.order(message.order)?.status;
+        if status != awaited && status != Status::Pending {
+            return None;
+        }
+
         let next = match outcome {
             Outcome::Done if step + 1 < STEPS => Status::Doing(step + 1),
             Outcome::Done => Status::Complete,
             Outcome::Refused | Outcome::Undone => Status::back_from(step),
             Outcome::Irreversible => Status::Stuck(step),
         };
-        (status == awaited || status == Status::Pending).then(|| self.enter(message.order, next))
+        Some(self.enter(message.order, next))
     }
 
     /// Records the status, and then sends the command that belongs to it.
     fn enter(&mut self, number: u32, status: Status) -> Happening {
         if let Some(order) = self.orders.iter_mut().find(|order| order.number == number) {
-            if let (Status::Doing(step), Status::Undoing(_) | Status::Undone) =
-                (order.status, status)
-            {
+            let turns_back = matches!(status, Status::Undoing(_) | Status::Undone);
+            if turns_back && let Status::Doing(step) = order.status {
                 order.failed_step = Some(step);
             }
             order.status = status;
@@ -429,7 +483,7 @@ impl Saga {
     }
 
     /// Deals with commands that have no answer after a timeout or a restart.
-    fn chase(&mut self, restarts: bool, happenings: &mut Vec<Happening>) {
+    fn handle_unanswered(&mut self, restarts: bool, happenings: &mut Vec<Happening>) {
         for Order { number, status, timer, .. } in self.orders.clone() {
             let after_timeout = match (status, self.rules.on_timeout) {
                 (Status::Doing(step), OnTimeout::GiveUp) => Status::back_from(step),
@@ -438,6 +492,8 @@ impl Saga {
                 (Status::Doing(_) | Status::Undoing(_), _) => status,
                 _ => continue,
             };
+
+            // A full timer means that the command has only just been sent, in this beat.
             if restarts && timer < TIMEOUT {
                 self.enter(number, status);
             } else if timer == 0 {
@@ -451,6 +507,7 @@ impl Saga {
     pub fn adds_up(&self, number: u32, status: Status) -> bool {
         let totals = self.books.each_ref().map(|book| book.total_of(number));
         let expected = match status {
+            // One charge, one reservation and one parcel.
             Status::Complete => 1,
             Status::Undone => 0,
             _ => totals[0],
@@ -458,12 +515,11 @@ impl Saga {
         totals == [expected; 3]
     }
 
-    /// Open orders may have uneven books, so those are judged once nothing is under way.
+    /// The invariants that are violated, each with the reason.
     pub fn breaches(&self) -> Vec<Breach> {
         let mut breaches = Vec::new();
-        if let Some(line) =
-            self.books.iter().flat_map(|book| &book.lines).find(|line| line.repeat == Repeat::Twice)
-        {
+        let mut lines = self.books.iter().flat_map(|book| &book.lines);
+        if let Some(line) = lines.find(|line| line.repeat == Repeat::Twice) {
             breaches.push((
                 Invariant::Books,
                 format!("A request for order {} came twice, and took effect twice.", line.order),
@@ -476,7 +532,11 @@ impl Saga {
             breaches.push((Invariant::Isolated, why));
         }
 
-        for &Order { number, status, .. } in self.orders.iter().filter(|_| self.is_quiet()) {
+        // The ledgers may disagree about an open order, so they are compared only at rest.
+        if !self.is_quiet() {
+            return breaches;
+        }
+        for &Order { number, status, .. } in &self.orders {
             if !matches!(status, Status::Complete | Status::Undone) {
                 breaches.push((
                     Invariant::Ends,

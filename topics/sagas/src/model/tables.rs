@@ -1,4 +1,7 @@
 //! The order service's database, and the three ways in which a relay finds new rows of its outbox.
+//!
+//! Rows get their ids in one order and may commit in another. So a relay that polls above the last
+//! id can skip a row that commits late, which the other two cannot.
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum State {
@@ -30,6 +33,7 @@ pub struct Tables {
     pub rows: Vec<Row>,
     /// The ids in the order of their commits.
     pub commits: Vec<u32>,
+    /// The last id that `Reader::AboveLastId` has confirmed.
     pub last_id: u32,
     /// How many commits the log's reader has confirmed.
     pub confirmed: u32,
@@ -70,10 +74,13 @@ impl Tables {
         }
     }
 
+    /// Records that the row was published, in the way of this reader.
     pub fn confirm(&mut self, reader: Reader, id: u32) {
         match reader {
             Reader::Unsent => {
-                self.rows.iter_mut().filter(|row| row.id == id).for_each(|row| row.is_sent = true)
+                if let Some(row) = self.rows.iter_mut().find(|row| row.id == id) {
+                    row.is_sent = true;
+                }
             }
             Reader::AboveLastId => self.last_id = id,
             Reader::Log => self.confirmed += 1,

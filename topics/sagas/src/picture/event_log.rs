@@ -1,8 +1,11 @@
-//! Event sourcing: the log under the balance after each event, the projector on its way along it,
-//! and the read model.
+//! Draws event sourcing for a bank account.
+//!
+//! From top to bottom: cards for two concurrent servers, if there are any; a bar for the balance
+//! after each event; the log as a row of cells, with the commands on its right; the projector, a
+//! gear that moves along the log; and the read model, a database, with the query on its right.
 
-use super::wire;
-use crate::model::event_log::{Basis, EventLog, Progress, Query};
+use super::wire_style;
+use crate::model::event_log::{Answer, Basis, EventLog, Progress, Query};
 use crate::subjects::{LOG, PROJECTOR, READ_MODEL};
 use crate::words::{change, dollars};
 use draw::scene::Token;
@@ -19,6 +22,7 @@ const LARGEST_GEAR: Em = Em(4.6);
 const LARGEST_PERSON: Em = Em(3.6);
 /// A person's height, as a share of its row.
 const PERSON_SHARE: f32 = 0.7;
+/// The gear turns once while it applies this many events.
 const EVENTS_FOR_A_TURN: f32 = 8.0;
 /// The scale of the bars reaches at least this many dollars.
 const LEAST_TOP_BALANCE: i32 = 100;
@@ -31,7 +35,7 @@ struct Cells {
 }
 
 impl Cells {
-    /// Where the log has this many events behind it.
+    /// The x coordinate to the right of this many events.
     fn x_after(self, events: f32) -> f32 {
         self.row.x + self.row.w * events / self.count as f32
     }
@@ -105,10 +109,13 @@ fn draw_events(sketch: &mut Sketch, cells: Cells, log: &EventLog) {
             sketch.log_cell(cell, None);
             continue;
         };
+
+        // Events that the projector has applied are pale.
         let colour = if amount < 0 { Token::Pink } else { Token::Blue };
         let look =
             if index < log.position as usize { Look::Tinted(colour) } else { Look::Solid(colour) };
         sketch.log_cell(cell, Some(Entry { head: "", content: "", look }));
+
         let sign = if amount < 0 { "−" } else { "+" };
         let amount = change(amount);
         let amount =
@@ -131,14 +138,16 @@ fn draw_balances(sketch: &mut Sketch, area: Area, cells: Cells, log: &EventLog, 
     let y_of =
         |amount: i32| plot.y + plot.h * (highest - amount) as f32 / (highest - lowest) as f32;
     let level = y_of(log.shown);
-    let line = LINE_HEIGHT * sketch.em;
+    let line_height = LINE_HEIGHT * sketch.em;
     for (index, balance) in balances.iter().copied().enumerate() {
         let cell = cells.cell(sketch, index);
         let end = Area { y: y_of(balance), h: 0.0, ..cell };
         let bar = end.union(Area { y: y_of(0), ..end });
-        let [ground, ink] = if balance < 0 { [Token::Red; 2] } else { [Token::Soft, Token::Ink] };
+        let (ground, ink) =
+            if balance < 0 { (Token::Red, Token::Red) } else { (Token::Soft, Token::Ink) };
         sketch.rect(bar, CELL_CORNER * sketch.em, Style::filled(tint(ground)));
         sketch.line(end.top_left(), end.top_right(), Style::line(ink, MEDIUM));
+
         let words = dollars(balance);
         let is_last = index + 1 == balances.len();
         let text = if is_last {
@@ -146,12 +155,14 @@ fn draw_balances(sketch: &mut Sketch, area: Area, cells: Cells, log: &EventLog, 
         } else {
             Text::soft(&words).optional()
         };
-        let is_under_line =
-            index >= log.position as usize && (bar.y - line..bar.y).contains(&level);
-        sketch
-            .label(text, Place::above(if is_under_line { Area { y: level, ..end } } else { bar }));
+        // The label moves above the read model's line if that would cross it.
+        let is_crossed =
+            index >= log.position as usize && (bar.y - line_height..bar.y).contains(&level);
+        let anchor = if is_crossed { Area { y: level, ..end } } else { bar };
+        sketch.label(text, Place::above(anchor));
     }
 
+    // The read model's balance is a dashed line from the projector's position to the right edge.
     if log.position > 0 {
         let colour = read_model_colour(log);
         let start = Point::new(cells.x_after(position), level);
@@ -162,11 +173,10 @@ fn draw_balances(sketch: &mut Sketch, area: Area, cells: Cells, log: &EventLog, 
             .or("read model")
             .small()
             .ink(colour);
-        let place = Place::ending_at(end.up(line / 2.0)).or(Place::ending_at(end.down(line / 2.0)));
-        sketch.label(
-            name,
-            place.within(end.x - cells.x_after(balances.len() as f32) + sketch.space.medium),
-        );
+        let above = Place::ending_at(end.up(line_height / 2.0));
+        let below = Place::ending_at(end.down(line_height / 2.0));
+        let free_width = end.x - cells.x_after(balances.len() as f32) + sketch.space.medium;
+        sketch.label(name, above.or(below).within(free_width));
     }
 }
 
@@ -188,10 +198,12 @@ fn draw_projector(
     sketch.path(&feed, Style::line(Token::Green, THICK));
     sketch.line(Point { y: cells.row.y, ..read_head }, read_head, Style::line(Token::Ink, THICK));
 
-    let look = match (log.downtime.is_down(), log.has_bug) {
-        (true, _) => Look::Down,
-        (_, true) => Look::Tinted(Token::Red),
-        _ => Look::Plain,
+    let look = if log.downtime.is_down() {
+        Look::Down
+    } else if log.has_bug {
+        Look::Tinted(Token::Red)
+    } else {
+        Look::Plain
     };
     sketch.hit_area(gear, PROJECTOR, "The projector");
     sketch.circle(gear.middle(), gear.w / 2.0, Style::filled(Token::Card));
@@ -215,6 +227,7 @@ fn draw_projector(
     }
 }
 
+/// Green if the read model equals the sum of the events that it has applied, and red if not.
 fn read_model_colour(log: &EventLog) -> Token {
     if log.shown == log.balance_at(log.position) { Token::Green } else { Token::Red }
 }
@@ -230,19 +243,19 @@ fn draw_person(sketch: &mut Sketch, row: Area, name: Text, place: fn(Area) -> Pl
     person
 }
 
-/// The remarks about the commands stand in the row below.
+/// The person who sends commands to the log. Remarks about the commands go in the row `below`.
 fn draw_commands(sketch: &mut Sketch, area: Area, below: Area, log: &EventLog) {
     let person = draw_person(sketch, area, Text::name("Commands").small(), Place::below);
-    sketch.arrow(person.left_middle(), area.left_middle(), wire());
+    sketch.arrow(person.left_middle(), area.left_middle(), wire_style());
     let [_, rejected, basis] = area
         .in_row(below)
         .rows(0.0, [sketch.lines(1), sketch.lines(1).only_if(log.rejected > 0), Track::rest()]);
 
-    // The card of a concurrent server already tells of its own rejection.
+    // The card of a concurrent server already shows its own rejection.
     let on_cards = log
         .writers
         .iter()
-        .filter(|it| matches!(it.progress, Progress::Conflict | Progress::Rejected));
+        .filter(|writer| matches!(writer.progress, Progress::Conflict | Progress::Rejected));
     if log.rejected as usize > on_cards.count() {
         sketch.label(
             Text::name(&format!("{} rejected", log.rejected)).small().ink(Token::Red),
@@ -275,34 +288,39 @@ fn draw_read_model(sketch: &mut Sketch, name: Area, model: Area, log: &EventLog)
 fn draw_query(sketch: &mut Sketch, area: Area, log: &EventLog) {
     let Some(Query { version, answer }) = log.query else { return };
     let person = draw_person(sketch, area, Text::name("Query").small(), Place::above);
-    let way = area.left_part(person.x - area.x);
+    let arrow_area = area.left_part(person.x - area.x);
     let tag = match answer {
-        Some((balance, position)) if position < version => {
+        Some(Answer { balance, position }) if position < version => {
             Text::tag(&format!("{}, stale", dollars(balance)), Look::Solid(Token::Red))
         }
-        Some((balance, _)) => Text::tag(&dollars(balance), Look::Solid(Token::Green)),
+        Some(Answer { balance, .. }) => Text::tag(&dollars(balance), Look::Solid(Token::Green)),
         None => Text::tag(&format!("waits for {version}"), Look::Ghost(Token::Soft)),
     };
-    sketch.arrow(way.left_middle(), way.right_middle(), wire());
-    sketch.label(tag, Place::at(way.middle().left(sketch.space.small)));
+    sketch.arrow(arrow_area.left_middle(), arrow_area.right_middle(), wire_style());
+    sketch.label(tag, Place::at(arrow_area.middle().left(sketch.space.small)));
     if log.rules.queries_wait && answer.is_some() {
         let waited =
             Text::soft(&format!("waited for event {version}")).or(&format!("waited for {version}"));
-        sketch.label(waited, Place::below(way.flattened_to(PILL_HEIGHT * sketch.em)).within(way.w));
+        sketch.label(
+            waited,
+            Place::below(arrow_area.flattened_to(PILL_HEIGHT * sketch.em)).within(arrow_area.w),
+        );
     }
 }
 
+/// The sentence under the picture, which compares the read model with the log.
 fn note_words(log: &EventLog) -> Option<String> {
-    let applied = log.balance_at(log.position);
-    match log.lag() {
-        _ if log.events.is_empty() => None,
-        _ if log.balance() < 0 && log.shown >= 0 => {
-            Some("The read model does not know of the overdraft.".into())
-        }
-        _ if log.shown != applied => {
-            Some(format!("The same events add up to {} in the log.", dollars(applied)))
-        }
-        0 => Some("The read model has caught up with the log.".into()),
-        _ => Some(format!("The read model has {} of {} events.", log.position, log.version())),
+    if log.events.is_empty() {
+        return None;
     }
+    let applied = log.balance_at(log.position);
+    Some(if log.balance() < 0 && log.shown >= 0 {
+        "The read model does not know of the overdraft.".into()
+    } else if log.shown != applied {
+        format!("The same events add up to {} in the log.", dollars(applied))
+    } else if log.lag() == 0 {
+        "The read model has caught up with the log.".into()
+    } else {
+        format!("The read model has {} of {} events.", log.position, log.version())
+    })
 }

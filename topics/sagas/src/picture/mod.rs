@@ -1,4 +1,5 @@
-//! One picture for each pattern.
+//! Chooses the picture of the pattern that runs (saga, outbox or event log), and has the colours
+//! and small shapes that the three pictures share.
 
 mod event_log;
 mod network;
@@ -33,6 +34,8 @@ impl Drawing for Shop {
 
     fn scene(moment: &Moment<Shop>, view: &View, _view_cache: &mut ()) -> Scene {
         let mut sketch = Sketch::new(view);
+
+        // How far messages have got on their wires, from 0 to 1. They move only during a beat.
         let is_beat = moment.step().is_some_and(|step| step.detail == Cause::Beat);
         let travelled = if is_beat { moment.motion() } else { 1.0 };
         match (moment.before, moment.after) {
@@ -55,6 +58,7 @@ impl Drawing for Shop {
     }
 }
 
+/// The colour of an order. Orders are numbered from 1.
 fn colour(order: u32) -> Token {
     hue(order.saturating_sub(1) as usize)
 }
@@ -65,7 +69,7 @@ fn latest<T>(items: &[T], room: usize) -> &[T] {
 }
 
 /// The arrows between the parts.
-fn wire() -> Style {
+fn wire_style() -> Style {
     Style::line(WIRE, MEDIUM)
 }
 
@@ -73,17 +77,19 @@ fn machine_look(is_down: bool) -> Look {
     if is_down { Look::Down } else { Look::Plain }
 }
 
-/// What a crash has left of a part, as a word. It is empty if there was no crash.
+/// The label "down" or "restarted" for a component. It is empty if that has never crashed.
 fn crash_mark(downtime: Downtime) -> Text {
-    let word = match downtime {
-        _ if !downtime.has_crashed => "",
-        _ if downtime.is_down() => "down",
-        _ => "restarted",
+    let word = if !downtime.has_crashed {
+        ""
+    } else if downtime.is_down() {
+        "down"
+    } else {
+        "restarted"
     };
     Text::name(word).small().ink(Token::Red)
 }
 
-/// A parcel on its way to the customer, in the middle of an area.
+/// A delivery van, which represents a shipped parcel, in the middle of `room`.
 fn draw_van(sketch: &mut Sketch, room: Area, look: Look, number: &str) {
     const OUTLINE: [(f32, f32); 7] = [
         (0.0, 0.8),
@@ -97,14 +103,11 @@ fn draw_van(sketch: &mut Sketch, room: Area, look: Look, number: &str) {
 
     let van = room.fitted(VAN_ASPECT);
     sketch.path(&Path::in_area(van, &OUTLINE).close(), look.style());
+    let tyre = if matches!(look, Look::Solid(_)) { Token::Ink } else { Token::Soft };
     for axle in [van.point(0.22, 0.83), van.point(0.78, 0.83)] {
-        sketch.circle(
-            axle,
-            0.16 * van.h,
-            Style::filled(if matches!(look, Look::Solid(_)) { Token::Ink } else { Token::Soft })
-                .outlined(Token::Card, THIN),
-        );
+        sketch.circle(axle, 0.16 * van.h, Style::filled(tyre).outlined(Token::Card, THIN));
     }
+
     let load = Area::between(van.point(0.0, 0.1), van.point(0.64, 0.64));
     sketch.label(Text::name(number).ink(look.text()).shrinking().optional(), Place::inside(load));
 }

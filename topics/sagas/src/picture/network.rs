@@ -1,4 +1,8 @@
-//! The messages of a saga: those that travel, and the trail that one order has left.
+//! Draws the messages of a saga, between the order service above and the three services below.
+//!
+//! Vertical wires join the order service to each service. In a choreography, arches join the
+//! services to each other. A message in flight is a tag on its wire. The past messages of one order
+//! stay as thick arrows: its trail.
 
 use super::colour;
 use crate::model::books::Outcome;
@@ -9,7 +13,7 @@ use draw::scene::Token;
 use sketch::sizes::{CARD_CORNER, THICK, THIN};
 use sketch::{Area, Look, Path, Place, Size, Sketch, Style, Text, WIRE};
 
-// Where the upright wires stand, as shares of their service's width.
+// The x positions of the vertical wires, as shares of their service's width.
 const COMMAND: f32 = 0.22;
 const ANSWER: f32 = 0.56;
 const COMPENSATION: f32 = 0.77;
@@ -24,17 +28,17 @@ struct Arch {
     top: f32,
 }
 
-/// The way forward arches over the way back.
+/// The wire to the next step arches over the wire to the previous one.
 const FORWARD: Arch = Arch { leaves: 0.58, arrives: 0.42, top: 0.36 };
 const BACK: Arch = Arch { leaves: 0.2, arrives: 0.8, top: 0.7 };
 
-// Where things stand on a wire, as shares of its length.
+// The positions of tags and labels on a wire, as shares of its length.
 const DEPARTURE: f32 = 0.2;
 const ARRIVAL: f32 = 0.55;
 const HALFWAY: f32 = 0.5;
 const NAME: f32 = 0.42;
 
-/// The way of a message. An orchestrator's compensations have wires of their own.
+/// The wire on which a message travels. An orchestrator's compensations have wires of their own.
 #[derive(Clone, Copy, PartialEq)]
 struct Wire {
     from: Node,
@@ -46,7 +50,8 @@ impl Wire {
     fn of(Message { from, to, content, .. }: Message) -> Wire {
         let is_compensation = match content {
             Content::Report(outcome) => outcome.answers_undo(),
-            command => command == Content::Undo,
+            Content::Undo => true,
+            Content::Do => false,
         };
         Wire { from, to, is_compensation }
     }
@@ -65,10 +70,12 @@ impl Network {
         let column = |step: u8| self.area.column(step.into(), STEPS.into());
         match (from, to) {
             (Node::Orders, Node::Step(step)) => {
-                let x = match self.is_orchestrated {
-                    _ if is_compensation => COMPENSATION,
-                    true => COMMAND,
-                    false => FIRST_EVENT,
+                let x = if is_compensation {
+                    COMPENSATION
+                } else if self.is_orchestrated {
+                    COMMAND
+                } else {
+                    FIRST_EVENT
                 };
                 Path::through([column(step).point(x, 0.0), column(step).point(x, 1.0)])
             }
@@ -91,17 +98,19 @@ impl Network {
     }
 }
 
+/// `travelled` says how far the messages have got in this beat, from 0 to 1.
 pub fn draw(sketch: &mut Sketch, area: Area, saga: &Saga, travelled: f32) {
     let network =
         Network { area, is_orchestrated: saga.is_orchestrated(), corner: CARD_CORNER * sketch.em };
     let trail = trail(saga);
     draw_idle_wires(sketch, network);
     for Trace { message, is_lost } in &trail {
-        let is_forward = matches!(message.content, Content::Do | Content::Report(Outcome::Done));
-        let style = match (is_lost, is_forward) {
-            (true, _) => Style::line(Token::Red, THICK).dashed(),
-            (_, true) => Style::line(colour(message.order), THICK),
-            (_, false) => Style::line(Token::Ink, THICK),
+        let style = if *is_lost {
+            Style::line(Token::Red, THICK).dashed()
+        } else if message.content.is_forward() {
+            Style::line(colour(message.order), THICK)
+        } else {
+            Style::line(Token::Ink, THICK)
         };
         sketch.arrow_along(&network.route(Wire::of(*message)), style);
     }
@@ -144,9 +153,10 @@ fn trail(saga: &Saga) -> Vec<Trace> {
 fn draw_idle_wires(sketch: &mut Sketch, network: Network) {
     let [first, second, third] = [0, 1, 2].map(Node::Step);
     let orders = Node::Orders;
-    let wires: &[(Node, Node)] = match network.is_orchestrated {
-        true => &[(orders, first), (orders, second), (orders, third)],
-        false => &[(orders, first), (first, second), (second, third), (third, orders)],
+    let wires: &[(Node, Node)] = if network.is_orchestrated {
+        &[(orders, first), (orders, second), (orders, third)]
+    } else {
+        &[(orders, first), (first, second), (second, third), (third, orders)]
     };
     for &(from, to) in wires {
         sketch.arrow_along(
@@ -165,11 +175,15 @@ fn draw_message(
 ) {
     let route = network.route(Wire::of(message));
     let colour = colour(message.order);
-    let look = match message.content {
-        _ if message.held > 0 => Look::Ghost(colour),
-        Content::Do | Content::Report(Outcome::Done) => Look::Solid(colour),
-        Content::Undo | Content::Report(_) => Look::Tinted(colour),
+    let look = if message.held > 0 {
+        Look::Ghost(colour)
+    } else if message.content.is_forward() {
+        Look::Solid(colour)
+    } else {
+        Look::Tinted(colour)
     };
+
+    // If the tag's position is taken, it tries both ends of the wire, and then the space beside it.
     let share = if message.held > 0 { DEPARTURE } else { lerp(DEPARTURE, ARRIVAL, travelled) };
     let [here, behind, ahead] =
         [share, DEPARTURE, 1.0 - DEPARTURE].map(|share| Place::at(route.point_at(share)));
@@ -188,33 +202,38 @@ fn label_trail(sketch: &mut Sketch, network: Network, saga: &Saga, trail: &[Trac
     for (index, Trace { message, .. }) in trail.iter().enumerate() {
         let wire = Wire::of(*message);
         let is_on_wire = |trace: &&Trace| Wire::of(trace.message) == wire;
+
+        // A wire is labelled once, and not while a message is on it.
         let is_busy = saga.messages.iter().any(|message| Wire::of(*message) == wire);
-        if is_busy || trail.iter().take(index).any(|trace| is_on_wire(&trace)) {
+        let is_labelled = trail.iter().take(index).any(|trace| is_on_wire(&trace));
+        if is_busy || is_labelled {
             continue;
         }
 
         let route = network.route(wire);
         let sent = trail.iter().filter(is_on_wire).count();
         let lost = trail.iter().filter(is_on_wire).filter(|trace| trace.is_lost).count();
-        let is_plain = sketch.size == Size::Phone
-            && if saga.is_orchestrated() {
-                !wire.is_compensation
-            } else {
-                message.content != Content::Report(Outcome::Done)
-            };
+        let arrived = sent - lost;
 
-        let word = if lost > 0 || is_plain { "" } else { words::content(saga, *message) };
-        let times = if sent - lost > 1 { format!("{}×", sent - lost) } else { String::new() };
-        let name = Text::new([&times, word].join(" ").trim()).or(&times);
+        // A small screen has room to name only some of the messages.
+        let is_named_on_phone = if saga.is_orchestrated() {
+            wire.is_compensation
+        } else {
+            message.content == Content::Report(Outcome::Done)
+        };
+        let is_named = lost == 0 && (sketch.size != Size::Phone || is_named_on_phone);
+        let word = if is_named { words::content(saga, *message) } else { "" };
+        let times = if arrived > 1 { format!("{arrived}×") } else { String::new() };
+        let name = Text::new(format!("{times} {word}").trim()).or(&times);
         let is_arch = wire.from != Node::Orders && wire.to != Node::Orders;
         let place = Place::at(route.point_at(if is_arch { HALFWAY } else { NAME }));
         sketch.label(name.small().on_patch().optional_if(times.is_empty()), place);
+
         if lost > 0 {
-            sketch.label(
-                Text::tag(if sent > lost { "retried" } else { "lost" }, Look::Solid(Token::Red)),
-                Place::along(&route)
-                    .or(Place::around(Area::of_disc(route.point_at(HALFWAY), sketch.space.large))),
-            );
+            let tag =
+                Text::tag(if arrived > 0 { "retried" } else { "lost" }, Look::Solid(Token::Red));
+            let middle = Area::of_disc(route.point_at(HALFWAY), sketch.space.large);
+            sketch.label(tag, Place::along(&route).or(Place::around(middle)));
         }
     }
 }

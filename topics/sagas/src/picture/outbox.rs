@@ -1,9 +1,12 @@
-//! The way of an event: from the order service and its database on top, through the broker, to
-//! shipping's vans.
+//! Draws how an order's event gets from the order service to shipping.
+//!
+//! With an outbox, the top row has the service (a gear), its database and the relay (another gear).
+//! With a dual write, the service takes the relay's place. Below, events are envelopes that move
+//! leftwards through the broker (a pipe) to shipping, where each parcel is a van.
 
 use super::{
     ENVELOPE_ASPECT, VAN_ASPECT, colour, crash_mark, draw_van, latest, machine_look, order_disc,
-    tables, wire,
+    tables, wire_style,
 };
 use crate::model::Downtime;
 use crate::model::outbox::{Handling, Outbox, Publish, Relay};
@@ -38,25 +41,28 @@ pub fn draw(sketch: &mut Sketch, outbox: &Outbox, travelled: f32) {
     let [left, middle, right] = top.columns(0.0, [side, Track::share(3.0), side]);
     let [shipping, broker] = bottom.columns(sketch.space.huge, [Track::rest(), Track::share(1.5)]);
 
-    let has_relay = outbox.publish.reader().is_some();
+    let has_relay = outbox.publish.has_relay();
     let database = if has_relay { middle } else { shipping.in_row(middle) };
-    let [service, sender] = [gear_in(left, 0.0), gear_in(right, 1.0)];
+    let service = gear_in(left, 0.0);
+    let sender = gear_in(right, 1.0);
     tables::draw(sketch, database, outbox);
     let (pipe, newest) = draw_broker(sketch, broker, outbox);
     draw_shipping(sketch, shipping, outbox);
-    sketch.arrow(pipe.left_middle(), shipping.in_row(pipe).right_middle(), wire());
+    sketch.arrow(pipe.left_middle(), shipping.in_row(pipe).right_middle(), wire_style());
 
-    let way = [sender.bottom_middle(), sender.in_row(pipe).top_middle()];
-    if has_relay || outbox.lost().is_empty() || !outbox.travelling.is_empty() {
-        sketch.arrow(way[0], way[1], wire());
+    // The arrow down to the broker is drawn as broken if a dual write has lost an event.
+    let from = sender.bottom_middle();
+    let to = sender.in_row(pipe).top_middle();
+    let is_broken = !has_relay && !outbox.lost().is_empty() && outbox.travelling.is_empty();
+    if is_broken {
+        sketch.arrow(from, to, Style::line(Token::Red, THIN).dashed());
+        sketch.failure_badge(from.along(to, DEPARTURE), sketch.em);
     } else {
-        sketch.arrow(way[0], way[1], Style::line(Token::Red, THIN).dashed());
-        sketch.failure_badge(way[0].along(way[1], DEPARTURE), sketch.em);
+        sketch.arrow(from, to, wire_style());
     }
 
     let height = TRAVELLING_HEIGHT * sketch.em;
-    let envelope_at =
-        |share| Area::around(way[0].along(way[1], share), ENVELOPE_ASPECT * height, height);
+    let envelope_at = |share| Area::around(from.along(to, share), ENVELOPE_ASPECT * height, height);
     for id in &outbox.travelling {
         sketch.envelope(
             envelope_at(lerp(DEPARTURE, ARRIVAL, travelled)),
@@ -67,7 +73,7 @@ pub fn draw(sketch: &mut Sketch, outbox: &Outbox, travelled: f32) {
 
     if has_relay {
         draw_service(sketch, service, outbox);
-        sketch.arrow(service.right_middle(), database.left_middle(), wire());
+        sketch.arrow(service.right_middle(), database.left_middle(), wire_style());
         draw_relay(sketch, sender, database, outbox);
     } else {
         draw_service(sketch, sender, outbox);
@@ -86,6 +92,7 @@ fn gear_in(column: Area, side: f32) -> Area {
     Area::around(column.point(lerp(0.5 - OFF_CENTRE, 0.5 + OFF_CENTRE, side), 0.5), size, size)
 }
 
+/// A process as a gear, under its name or, if that does not fit, its short name.
 fn draw_gear(
     sketch: &mut Sketch,
     gear: Area,
@@ -107,7 +114,7 @@ fn draw_service(sketch: &mut Sketch, gear: Area, outbox: &Outbox) {
     draw_gear(sketch, gear, ORDERS, ["Order service", "Service"], outbox.service_downtime);
 }
 
-/// The service's own commit, and the numbers of its two writes.
+/// The arrow from the service to the database, and labels with the order of the two writes.
 fn draw_dual_write(
     sketch: &mut Sketch,
     service: Area,
@@ -120,7 +127,7 @@ fn draw_dual_write(
     } else {
         ["2. commit", "1. publish"]
     };
-    sketch.arrow(service.left_middle(), database.right_middle(), wire());
+    sketch.arrow(service.left_middle(), database.right_middle(), wire_style());
     sketch.label(
         Text::soft(commit),
         Place::above(Area::between(service.left_middle(), database.right_middle())),
@@ -132,6 +139,7 @@ fn draw_dual_write(
 fn draw_relay(sketch: &mut Sketch, gear: Area, database: Area, outbox: &Outbox) {
     /// Where the write-ahead log is, as a share of the database's height.
     const LOG: f32 = 0.82;
+    /// The room for a label inside the gear, as a share of its size.
     const HUB: f32 = 0.8;
     let reads_log = outbox.publish == Publish::Cdc;
     draw_gear(
@@ -143,7 +151,7 @@ fn draw_relay(sketch: &mut Sketch, gear: Area, database: Area, outbox: &Outbox) 
     );
 
     let source = if reads_log { database.point(1.0, LOG) } else { database.right_middle() };
-    sketch.arrow(source, gear.middle().towards(source, gear.w / 2.0), wire());
+    sketch.arrow(source, gear.middle().towards(source, gear.w / 2.0), wire_style());
     if let Relay::Publishing(id) | Relay::Acknowledged(id) = outbox.relay {
         order_disc(sketch, gear, id);
     } else if outbox.publish == Publish::LastId && !outbox.relay_downtime.is_down() {
@@ -177,13 +185,16 @@ fn draw_broker(sketch: &mut Sketch, area: Area, outbox: &Outbox) -> (Area, Optio
     );
     sketch.label(Text::name("Broker"), Place::inside(caption));
 
-    let stored =
-        outbox.broker.iter().enumerate().map(|(index, id)| match index < outbox.handled.len() {
-            true => (*id, Look::Tinted(colour(*id))),
-            false => (*id, Look::Solid(colour(*id))),
-        });
-    let events: Vec<_> =
-        stored.chain(outbox.lost().first().map(|id| (*id, Look::Ghost(Token::Red)))).collect();
+    // Events that shipping has handled are pale. A lost one is a red outline at the end.
+    let mut events = Vec::new();
+    for (index, &id) in outbox.broker.iter().enumerate() {
+        let is_handled = index < outbox.handled.len();
+        let look = if is_handled { Look::Tinted(colour(id)) } else { Look::Solid(colour(id)) };
+        events.push((id, look));
+    }
+    if let Some(&id) = outbox.lost().first() {
+        events.push((id, Look::Ghost(Token::Red)));
+    }
     let queue = pipe
         .padded(end + sketch.space.small, 0.0)
         .flattened_to((FILLED * pipe.h).max(ICON * sketch.em));
@@ -230,17 +241,19 @@ fn draw_shipping(sketch: &mut Sketch, area: Area, outbox: &Outbox) {
         let icon = Track::rest().at_least(LOWEST_VAN * sketch.em).at_most(place.w / VAN_ASPECT);
         let [icon, caption] = place.rows(0.0, [icon, sketch.lines(1).optional()]);
         let icon = icon.padded(sketch.space.small, sketch.space.tiny);
-        match handling {
-            Handling::Skipped => {
-                sketch.envelope(icon.fitted(ENVELOPE_ASPECT), look, &id.to_string())
-            }
-            _ if outbox.expected_orders() == 1 => draw_van(sketch, icon, look, ""),
-            _ => draw_van(sketch, icon, look, &id.to_string()),
+        if *handling == Handling::Skipped {
+            sketch.envelope(icon.fitted(ENVELOPE_ASPECT), look, &id.to_string());
+        } else if outbox.expected_orders() == 1 {
+            draw_van(sketch, icon, look, "");
+        } else {
+            draw_van(sketch, icon, look, &id.to_string());
         }
         sketch.label(Text::new(word).small().optional_if(places.rows > 1), Place::inside(caption));
     }
 }
 
+/// The sentence between the two rows, and where it points: to the database, or to the newest event
+/// in the broker.
 fn note(outbox: &Outbox, database: Point, newest: Option<Point>) -> Option<(String, Point)> {
     if let Some(id) = outbox.lost().first() {
         return Some((
@@ -258,29 +271,28 @@ fn note(outbox: &Outbox, database: Point, newest: Option<Point>) -> Option<(Stri
         return Some((format!("The relay has published event {id} again."), newest?));
     }
 
+    let has_relay = outbox.publish.has_relay();
     let open = outbox.tables.rows.iter().find(|row| row.state == State::Open);
-    let words = match (open, outbox.publish.reader()) {
-        (Some(row), Some(_)) => {
-            format!("One open transaction holds order {0} and event {0}.", row.id)
-        }
-        (Some(row), None) => format!("The open transaction holds only order {}.", row.id),
-        (None, Some(_)) if outbox.broker.is_empty() => {
-            let row = outbox.tables.rows.last()?;
-            let fate = if row.state == State::Committed { "committed" } else { "rolled back" };
-            format!("Order {0} and event {0} were {fate} together.", row.id)
-        }
-        (None, Some(_)) if outbox.service_downtime.is_down() => {
-            return Some((
-                "The service is down, but the relay has sent its event.".into(),
-                newest?,
-            ));
-        }
-        (None, _) => {
-            return Some((
-                format!("Event {} has reached the broker.", outbox.broker.last()?),
-                newest?,
-            ));
-        }
+    if let Some(id) = open.map(|row| row.id) {
+        let words = if has_relay {
+            format!("One open transaction holds order {id} and event {id}.")
+        } else {
+            format!("The open transaction holds only order {id}.")
+        };
+        return Some((words, database));
+    }
+
+    if has_relay && outbox.broker.is_empty() {
+        let row = outbox.tables.rows.last()?;
+        let id = row.id;
+        let fate = if row.state == State::Committed { "committed" } else { "rolled back" };
+        return Some((format!("Order {id} and event {id} were {fate} together."), database));
+    }
+
+    let words = if has_relay && outbox.service_downtime.is_down() {
+        "The service is down, but the relay has sent its event.".into()
+    } else {
+        format!("Event {} has reached the broker.", outbox.broker.last()?)
     };
-    Some((words, database))
+    Some((words, newest?))
 }

@@ -1,5 +1,5 @@
-//! The saga: the order service on top, the three services with their books below, and the messages
-//! between them.
+//! Lays out the picture of a saga: the order service on top, the three services with their ledgers
+//! below, the messages between them, and a one-sentence note at the bottom.
 
 use super::{colour, latest, network, saga_log, services};
 use crate::model::books::{Outcome, PRICE, Repeat, Service};
@@ -15,18 +15,19 @@ const LOWEST_WIRES: Em = Em(4.0);
 
 pub fn draw(sketch: &mut Sketch, saga: &Saga, travelled: f32) {
     let [parts, band] = sketch.stage().rows(sketch.em, [Track::rest(), sketch.note_row(1)]);
-    let orders = Track::share(if saga.orders.len() > 1 { 1.6 } else { 1.0 })
-        .at_least(LOWEST_ORDER_SERVICE * sketch.em);
+    let orders_weight = if saga.orders.len() > 1 { 1.6 } else { 1.0 };
+    let services_weight = if saga.is_orchestrated() { 3.0 } else { 2.0 };
     let [orders, wires, services] = parts.rows(
         0.0,
         [
-            orders,
+            Track::share(orders_weight).at_least(LOWEST_ORDER_SERVICE * sketch.em),
             Track::rest().at_least(LOWEST_WIRES * sketch.em),
-            Track::share(if saga.is_orchestrated() { 3.0 } else { 2.0 }),
+            Track::share(services_weight),
         ],
     );
-
     saga_log::draw(sketch, orders, saga);
+
+    // A note about the reader's action takes the place of one about a service.
     let note = match action_note(saga) {
         Some(text) => {
             sketch.label(text, Place::inside(band));
@@ -38,7 +39,8 @@ pub fn draw(sketch: &mut Sketch, saga: &Saga, travelled: f32) {
         (0..STEPS).zip(services.grid(STEPS.into(), 1, sketch.space.medium).cells())
     {
         let latest_line = services::draw(sketch, column, saga, step);
-        if let Some(((service, words), target)) = note.as_ref().zip(latest_line)
+        if let Some((service, words)) = &note
+            && let Some(target) = latest_line
             && *service == saga.service(step)
         {
             sketch.note(band, Text::note(words), target);
@@ -47,7 +49,8 @@ pub fn draw(sketch: &mut Sketch, saga: &Saga, travelled: f32) {
     network::draw(sketch, wires, saga, travelled);
 }
 
-/// Stock alone: its entries from left to right, each under the customer who caused it.
+/// A close-up of the stock service: its entries from left to right, each under the customer who
+/// caused it.
 pub fn draw_stock(sketch: &mut Sketch, saga: &Saga) {
     const PLACES: usize = 3;
     let [names, people, _, stock, band] = sketch.stage().rows(
@@ -57,6 +60,7 @@ pub fn draw_stock(sketch: &mut Sketch, saga: &Saga) {
     let stock = stock.split_bottom(sketch.em / 2.0).0.narrowed_to(2.6 * stock.h);
     let step = saga.step_of(Service::Stock);
     let books = services::draw_database(sketch, stock, saga, step);
+
     let mut newest = stock;
     for (place, line) in latest(&saga.book(Service::Stock).lines, PLACES).iter().enumerate() {
         let cell = books.column(place, PLACES);
@@ -66,6 +70,7 @@ pub fn draw_stock(sketch: &mut Sketch, saga: &Saga) {
             Text::name(&format!("order {} {deed}", line.order)).ink(colour),
             Place::inside(cell.in_row(names)),
         );
+
         let customer = cell.in_row(people);
         sketch.person(customer.middle(), customer.h, colour);
         sketch.arrow(
@@ -73,7 +78,8 @@ pub fn draw_stock(sketch: &mut Sketch, saga: &Saga) {
             cell.in_row(stock).top_middle(),
             Style::line(colour, THICK),
         );
-        newest = services::draw_entry(sketch, cell, Service::Stock, *line, true);
+        let is_named = true;
+        newest = services::draw_entry(sketch, cell, Service::Stock, *line, is_named);
     }
 
     let words = match note(saga) {
@@ -85,17 +91,20 @@ pub fn draw_stock(sketch: &mut Sketch, saga: &Saga) {
 
 /// What the latest action has done, or will do.
 fn action_note(saga: &Saga) -> Option<Text> {
-    if let Some(news) = saga.news.filter(|_| !saga.is_quiet()) {
+    if let Some(news) = saga.news
+        && !saga.is_quiet()
+    {
         let captions::Caption { head, text, .. } = captions::of_saga(saga, news.happening);
         return Some(Text::note(&format!("{head}. {text}")).or(&format!("{head}.")));
     }
     Some(Text::note(&(words::armed(saga.next_fault?) + ".")))
 }
 
-/// The service that deserves the note: for money that it should not have, a repeated request, an
-/// order that it found sold out, or else the latest commit.
+/// The most notable fact about a service, and that service.
 fn note(saga: &Saga) -> Option<(Service, String)> {
     let payment = saga.book(Service::Payment);
+
+    // Payment has kept the money of an order that failed.
     let mut failed = saga
         .orders
         .iter()
@@ -109,6 +118,7 @@ fn note(saga: &Saga) -> Option<(Service, String)> {
         ));
     }
 
+    // Stock has refused an order just before another gave its item back.
     if let [.., refusal, release] = saga.book(Service::Stock).lines[..]
         && (refusal.outcome, release.outcome) == (Outcome::Refused, Outcome::Undone)
     {
@@ -118,15 +128,20 @@ fn note(saga: &Saga) -> Option<(Service, String)> {
         ));
     }
 
-    if let ([order], [_, refund]) = (&saga.orders[..], &payment.lines[..])
+    // The only order was charged, and then refunded.
+    if let [order] = &saga.orders[..]
+        && let [_charge, refund] = &payment.lines[..]
         && order.status == Status::Undone
         && (refund.outcome, refund.repeat) == (Outcome::Undone, Repeat::First)
     {
         return Some((Service::Payment, "A step failed, so the money goes back.".into()));
     }
+
+    // Otherwise, describe a service's last line. One that is not an ordinary request comes first.
     let ends_in_repeat = |service: &Service| {
         saga.book(*service).lines.last().is_some_and(|line| line.repeat != Repeat::First)
     };
     let service = (0..STEPS).map(|step| saga.service(step)).find(ends_in_repeat).or(saga.latest)?;
-    Some((service, captions::of_line(service, *saga.book(service).lines.last()?) + "."))
+    let line = *saga.book(service).lines.last()?;
+    Some((service, captions::of_line(service, line) + "."))
 }

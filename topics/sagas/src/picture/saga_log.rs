@@ -1,4 +1,7 @@
-//! The order service, with a row for each order: its way through the steps, and the way back.
+//! Draws the order service as a card with a row for each order.
+//!
+//! An orchestrator's row has a pill for each of the three steps, joined by arrows forward and,
+//! after a failure, back. In a choreography, the row is a single pill with the order's status.
 
 use super::{CRASH_BADGE_RADIUS, colour, crash_mark, latest, machine_look, order_disc};
 use crate::model::books::{Line, Outcome, Repeat};
@@ -27,20 +30,17 @@ pub fn draw(sketch: &mut Sketch, area: Area, saga: &Saga) {
 
     let [head, body] =
         area.padded(0.0, sketch.space.small).rows(0.0, [sketch.lines(1), Track::rest()]);
-    let shown =
-        shown_orders(saga, ((body.h / (LOWEST_ROW * sketch.em)) as usize).clamp(1, MOST_ORDERS));
-    write_head(
-        sketch,
-        head.padded(CARD_CORNER * sketch.em + sketch.space.small, 0.0),
-        saga,
-        shown.len(),
-    );
+    let room = ((body.h / (LOWEST_ROW * sketch.em)) as usize).clamp(1, MOST_ORDERS);
+    let shown = shown_orders(saga, room);
+    let head = head.padded(CARD_CORNER * sketch.em + sketch.space.small, 0.0);
+    write_head(sketch, head, saga, shown.len());
     for (index, order) in shown.iter().enumerate() {
         let row = body.row(index, shown.len()).padded(0.0, sketch.space.tiny);
         draw_order(sketch, row.flattened_to(HIGHEST_ROW * sketch.em), saga, *order);
     }
 }
 
+/// The card's title, and on the right how many orders are shown, or how the only one ended.
 fn write_head(sketch: &mut Sketch, head: Area, saga: &Saga, shown: usize) {
     let hides_orders = shown < saga.orders.len();
     if hides_orders {
@@ -54,15 +54,15 @@ fn write_head(sketch: &mut Sketch, head: Area, saga: &Saga, shown: usize) {
         sketch.label(status.optional(), Place::right_in(head));
     }
 
-    let remark = match (saga.is_orchestrated(), saga.rules.has_log) {
-        (true, true) => Text::soft(if saga.downtime(Node::Orders).has_crashed {
-            "saga log on disk"
-        } else {
-            ""
-        }),
-        (true, false) => Text::soft("log only in memory"),
-        (false, _) => Text::soft("hears only the last event"),
-    };
+    let remark = Text::soft(if !saga.is_orchestrated() {
+        "hears only the last event"
+    } else if !saga.rules.has_log {
+        "log only in memory"
+    } else if saga.downtime(Node::Orders).has_crashed {
+        "saga log on disk"
+    } else {
+        ""
+    });
     let name = Text::name(if saga.is_orchestrated() { "Orchestrator" } else { "Order service" });
     let title =
         name.then(crash_mark(saga.downtime(Node::Orders))).then(remark.optional_if(hides_orders));
@@ -91,11 +91,11 @@ fn draw_order(sketch: &mut Sketch, row: Area, saga: &Saga, order: Order) {
     }
 
     let colour = colour(order.number);
-    let is_bad = matches!(order.status, Status::Stuck(_) | Status::Forgotten);
+
     let status = Text::name(words::status(order.status));
     if !saga.is_orchestrated() || order.status == Status::Forgotten {
         let look = match order.status {
-            _ if is_bad => Look::Ghost(Token::Red),
+            Status::Stuck(_) | Status::Forgotten => Look::Ghost(Token::Red),
             Status::Complete => Look::Solid(colour),
             Status::Undone => Look::Tinted(colour),
             _ => Look::Ghost(colour),
@@ -107,36 +107,45 @@ fn draw_order(sketch: &mut Sketch, row: Area, saga: &Saga, order: Order) {
         let (look, word) = step_as_known(saga, order, step);
         sketch.pill(cell, look, Text::new(word));
     }
-    draw_way(sketch, Area::between(first.top_right(), second.bottom_left()), saga, order, 1);
-    draw_way(sketch, Area::between(second.top_right(), third.bottom_left()), saga, order, 2);
+    draw_gap(sketch, Area::between(first.top_right(), second.bottom_left()), saga, order, 1);
+    draw_gap(sketch, Area::between(second.top_right(), third.bottom_left()), saga, order, 2);
 }
 
-/// The room before a step: the arrows to it and back, and the timer of a step beside it that waits
-/// for its answer.
-fn draw_way(sketch: &mut Sketch, area: Area, saga: &Saga, order: Order, step: u8) {
+/// Fills the gap to the left of `step`: an arrow forward, an arrow back if the order has returned,
+/// and the timer of a step that waits for its answer.
+fn draw_gap(sketch: &mut Sketch, area: Area, saga: &Saga, order: Order, step: u8) {
     let colour = colour(order.number);
-    let mut way = area.padded(sketch.space.tiny, 0.0);
-    // The first step has no way before it, so its timer stands behind it.
+    let mut arrow_area = area.padded(sketch.space.tiny, 0.0);
+
+    // A timer is on the left of its step. Step 0 has no gap there, so its timer is on its right.
     if let Status::Doing(awaited) | Status::Undoing(awaited) = order.status
         && awaited.max(1) == step
         && !saga.is_down(Node::Orders)
     {
-        let size = (TIMER_SIZE * sketch.em).min(way.h).min(way.w / 2.0);
-        let timer = if awaited == 0 { way.left_part(size) } else { way.right_part(size) };
-        way = if awaited == 0 { way.right_part(way.w - size) } else { way.left_part(way.w - size) };
+        let size = (TIMER_SIZE * sketch.em).min(arrow_area.h).min(arrow_area.w / 2.0);
+        let timer =
+            if awaited == 0 { arrow_area.left_part(size) } else { arrow_area.right_part(size) };
+        arrow_area = if awaited == 0 {
+            arrow_area.right_part(arrow_area.w - size)
+        } else {
+            arrow_area.left_part(arrow_area.w - size)
+        };
         draw_timer(sketch, timer.flattened_to(size).inset(MEDIUM), order);
     }
 
-    if step_as_known(saga, order, step).0 == Look::Down {
+    let (look, _) = step_as_known(saga, order, step);
+    let is_reached = look != Look::Down;
+    if !is_reached {
         return;
     }
-    let has_returned = order.failed_step.is_some()
-        && step_as_known(saga, order, step - 1).0 != Look::Solid(colour);
-    let way = way.padded(sketch.space.tiny, 0.0);
-    let there = if has_returned { way.row(0, 2) } else { way };
+    let (previous_look, _) = step_as_known(saga, order, step - 1);
+    let is_previous_still_done = previous_look == Look::Solid(colour);
+    let has_returned = order.failed_step.is_some() && !is_previous_still_done;
+    let arrow_area = arrow_area.padded(sketch.space.tiny, 0.0);
+    let there = if has_returned { arrow_area.row(0, 2) } else { arrow_area };
     sketch.arrow(there.left_middle(), there.right_middle(), Style::line(colour, THICK));
     if has_returned {
-        let back = way.row(1, 2);
+        let back = arrow_area.row(1, 2);
         sketch.arrow(back.right_middle(), back.left_middle(), Style::line(Token::Ink, MEDIUM));
     }
 }
@@ -147,15 +156,19 @@ fn draw_timer(sketch: &mut Sketch, ring: Area, order: Order) {
     sketch.timer_ring(ring.middle(), ring.w / 2.0, left, colour(order.number));
 }
 
-/// What the orchestrator believes about a step. The books may say otherwise.
+/// The look and word of a step's pill, as the orchestrator knows it. The ledgers may say otherwise.
+///
+/// A step is `Down` if it was not reached, `Ghost` while it is awaited, `Solid` when it is done,
+/// and `Tinted` when it has failed or is undone.
 fn step_as_known(saga: &Saga, order: Order, step: u8) -> (Look, &'static str) {
     let words = words::of(saga.service(step));
     let colour = colour(order.number);
     match (order.status, order.failed_step) {
         (_, Some(failed)) if step == failed => {
             let is_refusal = |line: &Line| {
-                (line.order, line.outcome, line.repeat)
-                    == (order.number, Outcome::Refused, Repeat::First)
+                line.order == order.number
+                    && line.outcome == Outcome::Refused
+                    && line.repeat == Repeat::First
             };
             let is_refused = saga.book(saga.service(step)).lines.iter().any(is_refusal);
             (Look::Tinted(Token::Red), if is_refused { "refused" } else { "gave up" })

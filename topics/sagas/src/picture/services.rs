@@ -1,5 +1,5 @@
-//! A service of the saga as its own database, with a coin, a crate or a van for each entry in its
-//! books.
+//! Draws one service of a saga as a database cylinder. Inside it is an icon (a "sign") for each
+//! entry of its ledger: a coin for payment, a crate for stock, and a van for shipping.
 
 use super::{
     CRASH_BADGE_RADIUS, VAN_ASPECT, colour, crash_mark, draw_van, latest, machine_look, tables,
@@ -22,7 +22,7 @@ const SMALLEST_SIGN: Em = Em(1.4);
 /// The width that an entry's word needs.
 const WORD_WIDTH: Em = Em(4.6);
 
-/// Returns the room for the entries.
+/// Draws the empty cylinder with its title, and returns the room for the entries.
 pub fn draw_database(sketch: &mut Sketch, column: Area, saga: &Saga, step: u8) -> Area {
     let service = saga.service(step);
     let name = words::of(service).name;
@@ -48,7 +48,7 @@ pub fn draw_database(sketch: &mut Sketch, column: Area, saga: &Saga, step: u8) -
     books
 }
 
-/// Returns the lower edge of the latest entry.
+/// Draws the service of a step with its entries, and returns the lower edge of the latest one.
 pub fn draw(sketch: &mut Sketch, column: Area, saga: &Saga, step: u8) -> Option<Point> {
     let service = saga.service(step);
     let books = draw_database(sketch, column, saga, step);
@@ -75,11 +75,14 @@ pub fn draw(sketch: &mut Sketch, column: Area, saga: &Saga, step: u8) -> Option<
         let is_named = !(is_phone && is_planned && saga.is_orchestrated());
         newest = Some(draw_entry(sketch, cell, service, *line, is_named));
     }
-    Some(newest?.point(0.5, if service == Service::Shipping { 0.8 } else { 1.0 }))
+
+    // A van's body ends above its wheels.
+    let lower_edge = if service == Service::Shipping { 0.8 } else { 1.0 };
+    Some(newest?.point(0.5, lower_edge))
 }
 
-/// What a service has now. Once payment has refused an order, it matters where the step without a
-/// compensation stands.
+/// The text beside a service's name: the money taken, or the items left. Once payment has refused
+/// an order, shipping is marked as the pivot: the step that cannot be compensated.
 fn remark(saga: &Saga, service: Service, size: Size) -> Text {
     let has_refused = saga
         .book(Service::Payment)
@@ -96,6 +99,7 @@ fn remark(saga: &Saga, service: Service, size: Size) -> Text {
     }
 }
 
+/// Draws one line of a ledger, under a word for it if `is_named`. Returns the sign's area.
 pub fn draw_entry(
     sketch: &mut Sketch,
     cell: Area,
@@ -104,49 +108,50 @@ pub fn draw_entry(
     is_named: bool,
 ) -> Area {
     let word = words::outcome(service, line.outcome);
-    let own = colour(line.order);
+    let order_colour = colour(line.order);
     let refused = Look::Ghost(Token::Red);
     let (look, text) = match (line.repeat, line.outcome) {
         (Repeat::Twice, _) => {
             (Look::Solid(Token::Red), Text::new(&format!("{word} again")).or("again"))
         }
-        (Repeat::Recognised, _) => (Look::Ghost(own), Text::new("key is known").or("known")),
-        (Repeat::Empty, _) => (Look::Ghost(own), Text::new("nothing to undo").or("no effect")),
+        (Repeat::Recognised, _) => {
+            (Look::Ghost(order_colour), Text::new("key is known").or("known"))
+        }
+        (Repeat::Empty, _) => {
+            (Look::Ghost(order_colour), Text::new("nothing to undo").or("no effect"))
+        }
         (Repeat::Overtaken, _) => (refused, Text::new("already undone").or(word)),
-        (_, Outcome::Done) => (Look::Solid(own), Text::new(word)),
-        (_, Outcome::Undone) => (Look::Tinted(own), Text::new(word)),
+        (_, Outcome::Done) => (Look::Solid(order_colour), Text::new(word)),
+        (_, Outcome::Undone) => (Look::Tinted(order_colour), Text::new(word)),
         (_, Outcome::Refused) => (refused, Text::new(words::of(service).refusal).or(word)),
         (_, Outcome::Irreversible) => (refused, Text::new("irreversible").or(word)),
     };
 
-    let sign = draw_sign(sketch, cell, service, look, is_named.then(|| text.small()));
-    let face = Area::of_disc(
-        sign.point(if service == Service::Shipping { 0.35 } else { 0.5 }, 0.5),
-        sign.h / 4.0,
-    );
+    let caption = if is_named { Some(text.small()) } else { None };
+    let sign = draw_sign(sketch, cell, service, look, caption);
+
+    // A symbol on the sign shows a known key, a refusal or a compensation. On a van, it is on the
+    // cargo box, which is off centre.
+    let is_van = service == Service::Shipping;
+    let face = Area::of_disc(sign.point(if is_van { 0.35 } else { 0.5 }, 0.5), sign.h / 4.0);
     if line.repeat == Repeat::Recognised {
-        sketch.key(face.middle(), face.w, own);
+        sketch.key(face.middle(), face.w, order_colour);
     } else if look == refused {
-        sketch.cross(
-            face.point(0.5, if service == Service::Shipping { 0.25 } else { 0.5 }),
-            face.w / 3.0,
-        );
-    } else if look == Look::Tinted(own) {
-        let turn = [
-            face.point(0.3, 1.0),
-            face.bottom_right(),
-            face.point(1.0, 0.2),
-            face.point(-0.1, 0.2),
-        ];
-        sketch.arrow_along(
-            &Path::rounded(&turn, face.w / 2.5),
-            Style::line(Token::Ink, if face.w > sketch.em { THICK } else { MEDIUM }),
-        );
+        sketch.cross(face.point(0.5, if is_van { 0.25 } else { 0.5 }), face.w / 3.0);
+    } else if look == Look::Tinted(order_colour) {
+        draw_undo_arrow(sketch, face);
     }
     sign
 }
 
-/// What a service deals in, under a word. Returns the sign's area.
+fn draw_undo_arrow(sketch: &mut Sketch, area: Area) {
+    let u_turn =
+        [area.point(0.3, 1.0), area.bottom_right(), area.point(1.0, 0.2), area.point(-0.1, 0.2)];
+    let width = if area.w > sketch.em { THICK } else { MEDIUM };
+    sketch.arrow_along(&Path::rounded(&u_turn, area.w / 2.5), Style::line(Token::Ink, width));
+}
+
+/// Draws a coin, a crate or a van, under its word if there is room. Returns the sign's area.
 fn draw_sign(
     sketch: &mut Sketch,
     cell: Area,
@@ -164,7 +169,9 @@ fn draw_sign(
         [caption, Track::rest().at_least(SMALLEST_SIGN * sketch.em).at_most(largest)],
     );
     let sign = sign.fitted(aspect);
-    if let Some(word) = word.filter(|_| !caption.is_empty()) {
+    if let Some(word) = word
+        && !caption.is_empty()
+    {
         sketch.label(word, Place::inside(caption));
     }
 
@@ -192,6 +199,8 @@ fn draw_crate(sketch: &mut Sketch, item: Area, look: Look) {
     let ink =
         if let Look::Tinted(colour) | Look::Ghost(colour) = look { colour } else { look.text() };
     sketch.rect(item, tape, look.style());
+
+    // The edge of the lid, and a strip of tape that is short where a symbol needs the room.
     sketch.line(item.point(0.0, 0.2), item.point(1.0, 0.2), Style::line(ink, HAIRLINE));
     let end = if matches!(look, Look::Solid(_)) { 0.42 } else { 0.2 };
     sketch.line(item.point(0.5, 0.02), item.point(0.5, end), Style::line(ink, tape));

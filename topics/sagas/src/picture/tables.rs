@@ -1,5 +1,8 @@
-//! The order service's database: its tables, the transaction around each pair of rows, and the
-//! write-ahead log.
+//! Draws the order service's database as a cylinder.
+//!
+//! Each transaction is an outline around two icons ("signs"): a slip of paper for the order and,
+//! with an outbox, an envelope for its event. With change data capture, the write-ahead log is a
+//! row of cells at the bottom.
 
 use super::{ENVELOPE_ASPECT, colour, latest};
 use crate::model::outbox::Outbox;
@@ -37,15 +40,12 @@ pub fn draw(sketch: &mut Sketch, area: Area, outbox: &Outbox) {
     for (name, table) in names.iter().zip(tables.grid(names.len(), 1, sketch.space.small).cells()) {
         sketch.label(Text::name(name).small(), Place::inside(table.in_row(head)));
     }
+
     let room = ((body.h / (LOWEST_ROW * sketch.em + sketch.space.medium)) as usize).max(1);
     let places = body.grid(1, outbox.expected_orders().min(room), sketch.space.tiny);
     for (index, row) in latest(&outbox.tables.rows, room).iter().enumerate() {
-        let cells = draw_transaction(
-            sketch,
-            places.cell(index),
-            row.state,
-            places.rows == 1 && reader.is_some(),
-        );
+        let is_named = places.rows == 1 && reader.is_some();
+        let cells = draw_transaction(sketch, places.cell(index), row.state, is_named);
         draw_row(sketch, cells, outbox, *row);
     }
 
@@ -100,9 +100,13 @@ fn draw_row(sketch: &mut Sketch, area: Area, outbox: &Outbox, Row { id, state, i
         State::Committed => (Look::Solid(colour), "committed"),
         State::RolledBack => (Look::Down, "rolled back"),
     };
-    let cell = |index: usize| area.column(index, 1 + usize::from(reader.is_some()));
+    let tables = if reader.is_some() { 2 } else { 1 };
+    let cell = |index: usize| area.column(index, tables);
     let slip = place_sign(sketch, cell(0), SLIP_ASPECT, remark);
     draw_order(sketch, slip, look, id);
+
+    // The outbox row looks like its order, unless there is more to say about the relay's progress.
+    // `last_id` moves only for a relay that polls above it.
     let Some(reader) = reader else { return };
     let is_passed = id <= outbox.tables.last_id;
     let (look, remark) = match state {
@@ -122,10 +126,14 @@ fn draw_row(sketch: &mut Sketch, area: Area, outbox: &Outbox, Row { id, state, i
 /// Writes a row's state under its sign, or beside it if that leaves the sign much larger. Returns
 /// the room of the sign, which is `aspect` times as wide as high.
 fn place_sign(sketch: &mut Sketch, cell: Area, aspect: f32, state: &str) -> Area {
+    /// The text goes under the sign if the sign then keeps this share of the height that it would
+    /// have with the text beside it.
     const LEAST_STACKED: f32 = 0.8;
     let text = Text::new(state).or(if state == "not committed" { "open" } else { "" }).shrinking();
     let cell = cell.padded(sketch.space.tiny, sketch.space.small);
     let highest = cell.h.min(HIGHEST_SIGN * sketch.em);
+
+    // Lay out both arrangements, and compare the sizes of their signs.
     let sign = Track::rest().at_most(highest);
     let [over, under] = cell.rows(0.0, [sign, Track::fixed(sketch.em + sketch.space.small)]);
     let sign = Track::rest()
@@ -135,10 +143,14 @@ fn place_sign(sketch: &mut Sketch, cell: Area, aspect: f32, state: &str) -> Area
         cell.columns(sketch.space.small, [sign, Track::content(0.0, STATE_WIDTH * sketch.em)]);
     let is_stacked =
         over.fitted(ENVELOPE_ASPECT).h >= LEAST_STACKED * left.fitted(ENVELOPE_ASPECT).h;
-    sketch.label(text, if is_stacked { Place::inside(under) } else { Place::left_in(right) });
-    if is_stacked { over.padded(sketch.space.medium, 0.0) } else { left }
-        .fitted(ENVELOPE_ASPECT)
-        .fitted(aspect)
+
+    let (room, text_place) = if is_stacked {
+        (over.padded(sketch.space.medium, 0.0), Place::inside(under))
+    } else {
+        (left, Place::left_in(right))
+    };
+    sketch.label(text, text_place);
+    room.fitted(ENVELOPE_ASPECT).fitted(aspect)
 }
 
 /// An order, as a slip with a folded corner. A large one has lines of writing.
@@ -172,7 +184,8 @@ fn draw_log(sketch: &mut Sketch, area: Area, outbox: &Outbox) {
     let confirmed = outbox.tables.confirmed as usize;
     let room = ((log.w / log.h.max(NARROWEST_COMMIT * sketch.em)) as usize).max(1);
     let shown = latest(&outbox.tables.commits, room);
-    let passed = confirmed.saturating_sub(outbox.tables.commits.len() - shown.len());
+    let hidden = outbox.tables.commits.len() - shown.len();
+    let passed = confirmed.saturating_sub(hidden);
     for (place, id) in shown.iter().enumerate() {
         let look =
             if place < passed { Look::Tinted(colour(*id)) } else { Look::Solid(colour(*id)) };
@@ -182,6 +195,7 @@ fn draw_log(sketch: &mut Sketch, area: Area, outbox: &Outbox) {
 
     let position = log.column(passed, room);
     sketch.line(position.top_left(), position.bottom_left(), Style::line(Token::Ink, THICK));
-    let free = log.split_left(log.column(shown.len(), room).x - log.x + sketch.space.small).1;
+    let used_width = log.column(shown.len(), room).x - log.x;
+    let (_, free) = log.split_left(used_width + sketch.space.small);
     sketch.label(Text::soft(&format!("position {confirmed}")).optional(), Place::left_in(free));
 }
