@@ -1,4 +1,8 @@
 //! What the reader's actions do, and the buttons for them.
+//!
+//! An edit changes one replica at once and is broadcast to the others. The other actions disturb
+//! the network or drop tombstones (the markers of deleted items). A site is a replica (A, B or C)
+//! or the server. An action that cannot be done returns a message for the reader.
 
 use crate::model::Author;
 use crate::model::ot::{Applied, Operation};
@@ -6,7 +10,7 @@ use crate::network::Content;
 use crate::replica::Replica;
 use crate::settings::{Action, DataType};
 use crate::story;
-use crate::words::{name, object, quoted};
+use crate::words::{name, name_in_sentence, quoted};
 use crate::workload::{CITIES, GROCERIES, WORDS};
 use crate::world::{Change, World, subject};
 use explainer::words::{count, no_such, within};
@@ -19,6 +23,7 @@ use std::rc::Rc;
 const MOST_CHARACTERS: usize = 2_000;
 /// The most characters in a register's value or a set's item.
 const LONGEST_VALUE: usize = 12;
+/// The server's number in actions, which count sites from 1.
 const SERVER: u32 = Author::Server as u32 + 1;
 
 /// An edit of a counter, a register or a set.
@@ -60,15 +65,8 @@ impl Actions for World {
     ];
 
     fn act(&mut self, at: Micros, action: &Action) -> Result<(), String> {
-        let replica = |number: &u32| {
-            let found =
-                (*number as usize).checked_sub(1).and_then(|index| self.replicas().get(index));
-            found.copied().ok_or_else(|| no_such("replica", *number, self.replicas().len()))
-        };
-        let site = |number: &u32| match *number == SERVER && self.settings.has_server() {
-            true => Ok(Author::Server),
-            false => replica(number),
-        };
+        let replica = |number: &u32| replica_numbered(self, *number);
+        let site = |number: &u32| site_numbered(self, *number);
         let amount = |amount: &u32| within(*amount, 1..=1_000, "the amount");
         match action {
             Action::Edit(number, position, deleted, text) => {
@@ -81,34 +79,35 @@ impl Actions for World {
                 change_state(self, at, replica(number)?, Intent::Subtract(amount(less)?))
             }
             Action::Write(number, value) => {
-                change_state(self, at, replica(number)?, Intent::Write(short(value)?))
+                change_state(self, at, replica(number)?, Intent::Write(checked_value(value)?))
             }
             Action::Put(number, item) => {
-                change_state(self, at, replica(number)?, Intent::Put(short(item)?))
+                change_state(self, at, replica(number)?, Intent::Put(checked_value(item)?))
             }
             Action::Remove(number, item) => {
-                change_state(self, at, replica(number)?, Intent::Remove(short(item)?))
+                change_state(self, at, replica(number)?, Intent::Remove(checked_value(item)?))
             }
             Action::WriteA(value) => {
-                change_state(self, at, Author::A, Intent::Write(short(value)?))
+                change_state(self, at, Author::A, Intent::Write(checked_value(value)?))
             }
             Action::WriteB(value) => {
-                change_state(self, at, Author::B, Intent::Write(short(value)?))
+                change_state(self, at, Author::B, Intent::Write(checked_value(value)?))
             }
-            Action::PutA(item) => change_state(self, at, Author::A, Intent::Put(short(item)?)),
+            Action::PutA(item) => {
+                change_state(self, at, Author::A, Intent::Put(checked_value(item)?))
+            }
             Action::RemoveB(item) => {
-                change_state(self, at, Author::B, Intent::Remove(short(item)?))
+                change_state(self, at, Author::B, Intent::Remove(checked_value(item)?))
             }
             Action::Offline(number) => set_offline(self, at, site(number)?, true),
             Action::Online(number) => set_offline(self, at, site(number)?, false),
             Action::Repeat(number) => repeat(self, at, site(number)?),
-            Action::Delay(from, to, ms) => set_delay(
-                self,
-                at,
-                site(from)?,
-                site(to)?,
-                within(*ms, 100..=30_000, "the delay in ms")?,
-            ),
+            Action::Delay(from, to, ms) => {
+                let from = site(from)?;
+                let to = site(to)?;
+                let ms = within(*ms, 100..=30_000, "the delay in ms")?;
+                set_delay(self, at, from, to, ms)
+            }
             Action::Forget(number) => forget(self, at, replica(number)?),
         }
     }
@@ -118,12 +117,14 @@ impl Actions for World {
         let mut always = Vec::new();
         let mut followed = Vec::new();
         for site in self.sites() {
-            let who = object(site);
+            let who = name_in_sentence(site);
             let number = number_of(site);
-            let [adding, taking] =
-                if site == Author::Server { [None, None] } else { edits(self, site) };
+            let [adding, removing] =
+                if site == Author::Server { [None, None] } else { suggested_edits(self, site) };
+
+            // The buttons with a keyboard shortcut are those that are always shown.
             let is_set = self.settings.data_type == DataType::Set;
-            let keys = match site {
+            let [adding_key, removing_key, toggle_key] = match site {
                 Author::A => [Some('a'), None, None],
                 Author::B if is_set => [None, Some('b'), Some('o')],
                 Author::B => [Some('b'), None, Some('o')],
@@ -132,13 +133,17 @@ impl Actions for World {
 
             let repeat = (format!("Repeat {who}’s latest message"), Action::Repeat(number));
             let forget = (format!("Drop {who}’s tombstones"), Action::Forget(number));
-            let repeat = self.network.has_sent(site).then_some(repeat);
-            let forget = (self.replica(site).tombstones() > 0).then_some(forget);
-            for (index, offer) in
-                [adding, taking, Some(switch(self, site)), repeat, forget].into_iter().enumerate()
-            {
-                let Some((label, act)) = offer else { continue };
-                match keys.get(index).copied().flatten() {
+            let has_tombstones = self.replica(site).tombstones() > 0;
+            let candidates = [
+                (adding, adding_key),
+                (removing, removing_key),
+                (Some(toggle_online(self, site)), toggle_key),
+                (self.network.has_sent(site).then_some(repeat), None),
+                (has_tombstones.then_some(forget), None),
+            ];
+            for (button, key) in candidates {
+                let Some((label, act)) = button else { continue };
+                match key {
                     Some(key) => always.push(ActionButton::new(&label, act, key)),
                     None => followed.push(ActionButton {
                         label,
@@ -153,32 +158,44 @@ impl Actions for World {
     }
 
     fn text_fields(&self) -> Vec<TextField> {
+        if self.settings.data_type != DataType::Text {
+            return Vec::new();
+        }
         let field = |site: &Author| TextField {
             label: format!("Type on {}", name(*site)),
             text: self.replica(*site).value(),
             act: "edit",
             number: number_of(*site),
         };
-        self.replicas()
-            .iter()
-            .filter(|_| self.settings.data_type == DataType::Text)
-            .map(field)
-            .collect()
+        self.replicas().iter().map(field).collect()
     }
 }
 
-fn short(value: &str) -> Result<&str, String> {
-    within(
-        value.chars().count() as u32,
-        1..=LONGEST_VALUE as u32,
-        "the number of characters in a value",
-    )?;
+fn replica_numbered(world: &World, number: u32) -> Result<Author, String> {
+    let replicas = world.replicas();
+    let found = (number as usize).checked_sub(1).and_then(|index| replicas.get(index));
+    found.copied().ok_or_else(|| no_such("replica", number, replicas.len()))
+}
+
+fn site_numbered(world: &World, number: u32) -> Result<Author, String> {
+    if number == SERVER && world.settings.has_server() {
+        return Ok(Author::Server);
+    }
+    replica_numbered(world, number)
+}
+
+/// Refuses a value that is empty or too long.
+fn checked_value(value: &str) -> Result<&str, String> {
+    let length = value.chars().count() as u32;
+    within(length, 1..=LONGEST_VALUE as u32, "the number of characters in a value")?;
     Ok(value)
 }
 
-fn needs(world: &World, data_type: DataType) -> Result<(), String> {
+fn require_data_type(world: &World, data_type: DataType) -> Result<(), String> {
+    if data_type == world.settings.data_type {
+        return Ok(());
+    }
     let word = match data_type {
-        _ if data_type == world.settings.data_type => return Ok(()),
         DataType::Text => "text",
         DataType::Counter => "counter",
         DataType::Register => "register",
@@ -187,6 +204,7 @@ fn needs(world: &World, data_type: DataType) -> Result<(), String> {
     Err(format!("this action changes a {word}; choose that data type first"))
 }
 
+/// Edits a replica's text: at `position`, deletes `deleted` characters and inserts `text`.
 pub fn edit(
     world: &mut World,
     at: Micros,
@@ -195,7 +213,7 @@ pub fn edit(
     deleted: u32,
     text: &str,
 ) -> Result<(), String> {
-    needs(world, DataType::Text)?;
+    require_data_type(world, DataType::Text)?;
     let length = world.replica(site).size();
     let inserted = text.chars().count();
     if i64::from(position) + i64::from(deleted) > length {
@@ -254,20 +272,21 @@ pub fn edit(
     Ok(())
 }
 
+/// Edits a replica's counter, register or set, and broadcasts its whole new state.
 pub fn change_state(
     world: &mut World,
     at: Micros,
     site: Author,
     intent: Intent,
 ) -> Result<(), String> {
-    let (data_type, deed) = match intent {
+    let (data_type, verb_phrase) = match intent {
         Intent::Add(amount) => (DataType::Counter, format!("adds {amount}")),
         Intent::Subtract(amount) => (DataType::Counter, format!("subtracts {amount}")),
         Intent::Write(value) => (DataType::Register, format!("writes {}", quoted(value))),
         Intent::Put(item) => (DataType::Set, format!("adds {}", quoted(item))),
         Intent::Remove(item) => (DataType::Set, format!("removes {}", quoted(item))),
     };
-    needs(world, data_type)?;
+    require_data_type(world, data_type)?;
     let before = world.replica(site).clone();
 
     // A refusal is a result of the rule, so it is an event: the same actions run under every rule.
@@ -275,20 +294,31 @@ pub fn change_state(
         world.refused += 1;
         world.node_mut(site).latest = None;
         world.note = Some((site, why));
-        world.tell(at, site, Tone::Warn, head, "Nothing changes, and no message is sent.".into());
+        world.add_event(
+            at,
+            site,
+            Tone::Warn,
+            head,
+            "Nothing changes, and no message is sent.".into(),
+        );
         return Ok(());
     }
 
     let timestamp = world.clock(site, at);
     let mut state = before.clone();
     let Some(mut reference) = world.node(site).reference.clone() else { return Ok(()) };
+
+    // The edit also goes to the reference, the copy with a lossless rule that the checks compare
+    // with. Only the replica that is shown adds to the history in `world.everything`.
     for (replica, is_shown) in [(&mut state, true), (&mut reference, false)] {
         match (replica, intent) {
             (Replica::Counter(counter), Intent::Add(amount)) => counter.add(site, amount),
             (Replica::Counter(counter), Intent::Subtract(amount)) => counter.subtract(site, amount),
             (Replica::Register(register), Intent::Write(value)) => {
                 let write = register.write(site, value, timestamp);
-                world.everything.writes.extend(is_shown.then_some(write));
+                if is_shown {
+                    world.everything.writes.push(write);
+                }
             }
             (Replica::Set(set), Intent::Put(item)) => {
                 let member = set.add(site, item);
@@ -310,7 +340,7 @@ pub fn change_state(
     node.reference = Some(reference);
     node.sent = Some(content);
     let change = Change { before, message: None, applied: Vec::new() };
-    world.record(at, site, format!("{} {deed}", name(site)), note, change);
+    world.record(at, site, format!("{} {verb_phrase}", name(site)), note, change);
     Ok(())
 }
 
@@ -326,12 +356,14 @@ fn set_offline(
         return Err(format!("{who} is already {word}; choose another replica"));
     }
     world.network.set_offline(at, site, is_offline);
-    let (tone, text) = match is_offline {
-        true => (Tone::Warn, "Every replica still accepts edits. Messages to and from it wait."),
-        false => (Tone::Plain, "Messages that have waited for it are sent now."),
+
+    let (tone, text) = if is_offline {
+        (Tone::Warn, "Every replica still accepts edits. Messages to and from it wait.")
+    } else {
+        (Tone::Plain, "Messages that have waited for it are sent now.")
     };
     world.note = None;
-    world.tell(at, site, tone, format!("{who} goes {word}"), text.into());
+    world.add_event(at, site, tone, format!("{who} goes {word}"), text.into());
     Ok(())
 }
 
@@ -342,7 +374,13 @@ fn repeat(world: &mut World, at: Micros, site: Author) -> Result<(), String> {
     world.network.repeat(at, site);
     world.note = None;
     let text = "A sender does this when it hears no acknowledgement.".into();
-    world.tell(at, site, Tone::Warn, format!("{} repeats its latest message", name(site)), text);
+    world.add_event(
+        at,
+        site,
+        Tone::Warn,
+        format!("{} repeats its latest message", name(site)),
+        text,
+    );
     Ok(())
 }
 
@@ -363,17 +401,22 @@ fn set_delay(
 
     let delay = Micros::from(ms) * MS;
     world.network.set_delay(from, to, delay);
-    let head = format!("Messages from {} take {}", object(from), explainer::words::duration(delay));
-    world.tell(
+    let head = format!(
+        "Messages from {} take {}",
+        name_in_sentence(from),
+        explainer::words::duration(delay)
+    );
+    world.add_event(
         at,
         from,
         Tone::Plain,
         head,
-        format!("This holds for new messages to {}.", object(to)),
+        format!("This holds for new messages to {}.", name_in_sentence(to)),
     );
     Ok(())
 }
 
+/// Drops a replica's tombstones.
 fn forget(world: &mut World, at: Micros, site: Author) -> Result<(), String> {
     let before = world.replica(site).clone();
     let tombstones = before.tombstones();
@@ -394,8 +437,8 @@ fn number_of(site: Author) -> u32 {
 }
 
 /// The action that takes a site offline, or brings it back.
-pub fn switch(world: &World, site: Author) -> (String, Action) {
-    let who = object(site);
+pub fn toggle_online(world: &World, site: Author) -> (String, Action) {
+    let who = name_in_sentence(site);
     let number = number_of(site);
     if world.network.is_offline(site) {
         (format!("Bring {who} online"), Action::Online(number))
@@ -405,25 +448,25 @@ pub fn switch(world: &World, site: Author) -> (String, Action) {
 }
 
 /// Two edits for a replica, each with its label: one that adds, and one that takes away.
-fn edits(world: &World, site: Author) -> [Option<(String, Action)>; 2] {
+fn suggested_edits(world: &World, site: Author) -> [Option<(String, Action)>; 2] {
     let who = name(site);
     let number = number_of(site);
     let replica = world.replica(site);
-    let offer = |deed: &str, act: Action| Some((format!("{who} {deed}"), act));
+    let button = |verb_phrase: &str, act: Action| Some((format!("{who} {verb_phrase}"), act));
     match replica {
         Replica::Counter(_) => [
-            offer("adds 1", Action::Add(number, 1)),
-            offer("subtracts 1", Action::Subtract(number, 1)),
+            button("adds 1", Action::Add(number, 1)),
+            button("subtracts 1", Action::Subtract(number, 1)),
         ],
         Replica::Register(_) => {
             let city = CITIES[world.everything.writes.len() % CITIES.len()];
-            [offer("writes a city", Action::Write(number, city.into())), None]
+            [button("writes a city", Action::Write(number, city.into())), None]
         }
         Replica::Set(_) => {
             let item = GROCERIES[0];
             [
-                offer(&format!("adds {item}"), Action::Put(number, item.into())),
-                offer(&format!("removes {item}"), Action::Remove(number, item.into())),
+                button(&format!("adds {item}"), Action::Put(number, item.into())),
+                button(&format!("removes {item}"), Action::Remove(number, item.into())),
             ]
         }
         Replica::Sequence(_) | Replica::Positions(_) => {
@@ -431,9 +474,9 @@ fn edits(world: &World, site: Author) -> [Option<(String, Action)>; 2] {
             let length = replica.size() as u32;
             let last = length.checked_sub(1);
             let delete = last.and_then(|last| {
-                offer("deletes a character", Action::Edit(number, last, 1, String::new()))
+                button("deletes a character", Action::Edit(number, last, 1, String::new()))
             });
-            [offer("types a word", Action::Edit(number, length, 0, format!(" {word}"))), delete]
+            [button("types a word", Action::Edit(number, length, 0, format!(" {word}"))), delete]
         }
     }
 }

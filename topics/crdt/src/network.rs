@@ -33,12 +33,15 @@ pub struct Cargo {
 }
 
 impl Cargo {
-    /// The content that the picture tells about. Of several updates, the first insert has the
+    /// The content that the picture explains. Of several updates, the first insert has the
     /// neighbours that others may share. Of several edits by position, only the last one's position
     /// still holds afterwards.
-    pub fn told(&self) -> Option<&Content> {
+    pub fn representative(&self) -> Option<&Content> {
         let contents = || self.contents.iter().map(|content| &**content);
-        let inserts = |content: &&Content| matches!(content, Content::Update(update) if !update.inserted.is_empty());
+        let inserts = |content: &&Content| match content {
+            Content::Update(update) => !update.inserted.is_empty(),
+            _ => false,
+        };
         contents().find(inserts).or(contents().next_back())
     }
 }
@@ -46,10 +49,12 @@ impl Cargo {
 #[derive(Clone, Hash)]
 pub struct Network {
     pub travelling: InFlight<Author, Cargo>,
-    /// At most one for each sender and receiver.
+    /// Messages that wait because an end is offline: at most one for each sender and receiver.
     pub held: Vec<Message>,
     is_offline: [bool; SITES],
+    /// Indexed by sender, then receiver.
     delays: [[Micros; SITES]; SITES],
+    /// What each sender last sent to each receiver, for `repeat`.
     latest: [[Option<Rc<Content>>; SITES]; SITES],
     sent: u32,
 }
@@ -106,11 +111,14 @@ impl Network {
     pub fn set_offline(&mut self, at: Micros, site: Author, is_offline: bool) {
         self.is_offline[site.index()] = is_offline;
         let is_affected = |message: &Message| message.from == site || message.to == site;
-        let affected = match is_offline {
-            true => self.travelling.take_if(is_affected),
-            false => self.held.extract_if(.., |message| is_affected(message)).collect(),
+        let affected = if is_offline {
+            self.travelling.take_if(is_affected)
+        } else {
+            self.held.extract_if(.., |message| is_affected(message)).collect()
         };
-        affected.into_iter().for_each(|message| self.dispatch(at, message));
+        for message in affected {
+            self.dispatch(at, message);
+        }
     }
 
     fn dispatch(&mut self, at: Micros, message: Message) {

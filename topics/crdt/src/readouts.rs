@@ -1,9 +1,10 @@
-//! The readouts and checks.
+//! The numbers shown beside the picture (what each replica reads, and figures that depend on the
+//! data type), and the results of the checks.
 
 use crate::model::Author;
 use crate::replica::Replica;
 use crate::settings::DataType;
-use crate::words::{different, name, reading};
+use crate::words::{count_distinct, name, reading};
 use crate::world::World;
 use explainer::{Check, Ranked, Readout, Readouts};
 
@@ -23,18 +24,22 @@ impl Readouts for World {
         let value = |key, replica: &Replica, label: &str| {
             Readout::word(key, Some((number(replica), reading(replica))), label)
         };
-        let mut all = vec![Readout::count(
+        let mut readouts = vec![Readout::count(
             "values",
             self.different_values(),
             "versions are held by the replicas",
         )];
         for (key, site) in ["a", "b", "c"].into_iter().zip(self.replicas()) {
-            all.push(value(key, self.replica(*site), &format!("is what {} reads", name(*site))));
+            readouts.push(value(
+                key,
+                self.replica(*site),
+                &format!("is what {} reads", name(*site)),
+            ));
         }
 
         let first = self.replica(Author::A);
         if self.settings.has_tombstones() {
-            all.push(Readout::count(
+            readouts.push(Readout::count(
                 "tombstones",
                 first.tombstones(),
                 "tombstones are stored on A",
@@ -42,31 +47,40 @@ impl Readouts for World {
         }
 
         if self.settings.data_type == DataType::Text {
-            all.push(Readout::count(
+            readouts.push(Readout::count(
                 "length",
                 first.size() as usize,
                 "characters are visible on A",
             ));
             let waiting = self.sites().into_iter().map(|site| self.replica(site).waiting()).sum();
             let unit = if matches!(first, Replica::Sequence(_)) { "characters" } else { "edits" };
-            all.push(Readout::count("waiting", waiting, &format!("{unit} wait for another edit")));
+            readouts.push(Readout::count(
+                "waiting",
+                waiting,
+                &format!("{unit} wait for another edit"),
+            ));
         } else {
             let results: Vec<_> =
                 self.merge_orders().iter().map(|(_, merged)| merged.value()).collect();
-            all.push(Readout::count(
+            readouts.push(Readout::count(
                 "results",
-                different(&results),
+                count_distinct(&results),
                 "results are possible, over all orders of merging",
             ));
         }
 
         if self.settings.data_type == DataType::Set {
-            all.push(Readout::count("items", first.size() as usize, "items are in A’s set"));
+            readouts.push(Readout::count("items", first.size() as usize, "items are in A’s set"));
         }
         if self.settings.data_type == DataType::Register {
             let latest = self.everything.writes.last();
-            let has_latest = |site: &&Author| matches!(self.replica(**site), Replica::Register(it) if it.writes.iter().any(|write| Some(write) == latest));
-            all.push(Readout::count(
+            let has_latest = |site: &&Author| match self.replica(**site) {
+                Replica::Register(register) => {
+                    register.writes.iter().any(|write| Some(write) == latest)
+                }
+                _ => false,
+            };
+            readouts.push(Readout::count(
                 "latest",
                 self.replicas().iter().filter(has_latest).count(),
                 "replicas have the latest write",
@@ -80,7 +94,7 @@ impl Readouts for World {
                 .and_then(|(site, _)| self.node(*site).latest.as_ref()?.applied.last());
             let position =
                 latest.and_then(|applied| applied.edit.operation.position()).map(f64::from);
-            all.push(Readout::number(
+            readouts.push(Readout::number(
                 "position",
                 position,
                 0,
@@ -90,18 +104,24 @@ impl Readouts for World {
         }
 
         if let Some(mut total @ Replica::Counter(_)) = self.node(Author::A).reference.clone() {
-            self.replicas()
-                .iter()
-                .flat_map(|site| &self.node(*site).reference)
-                .for_each(|other| total.merge(other));
-            all.push(value("total", &total, "is the true count"));
-            all.push(Readout::count("refused", self.refused as usize, "subtractions were refused"));
+            // The lossless reference counters of all replicas merge into the true count.
+            for site in self.replicas() {
+                if let Some(reference) = &self.node(*site).reference {
+                    total.merge(reference);
+                }
+            }
+            readouts.push(value("total", &total, "is the true count"));
+            readouts.push(Readout::count(
+                "refused",
+                self.refused as usize,
+                "subtractions were refused",
+            ));
         }
-        all
+        readouts
     }
 
     fn checks(&self) -> Vec<Check> {
-        self.violations.check_each(self.claims())
+        self.violations.check_each(self.invariants())
     }
 }
 

@@ -14,7 +14,9 @@ pub enum Replica {
     Counter(Counter),
     Register(Register),
     Set(Set),
+    /// A text as a CRDT, whose edits name characters by id.
     Sequence(Sequence),
+    /// A text whose edits name positions, as in operational transformation.
     Positions(Site),
 }
 

@@ -1,4 +1,7 @@
 //! The note in the picture: why an edit or a merge has the result that it has.
+//!
+//! These functions only choose sentences, by comparing a replica's state before and after a change.
+//! `who` is always the name of that replica. A tombstone is the marker that a deleted item leaves.
 
 use crate::actions::Intent;
 use crate::model::Author;
@@ -9,15 +12,16 @@ use crate::model::set::{Member, Set, SetRule};
 use crate::network::{Content, Message};
 use crate::replica::Replica;
 use crate::settings::TextRule;
-use crate::words::{id, name, object, quoted, times_of_day};
+use crate::words::{id, name, name_in_sentence, quoted, times_of_day};
 use crate::world::{Change, World};
 use sim::Micros;
 
-/// The caption's head for a message that arrives.
+/// The headline of the event for a message that arrives.
 pub fn arrival(message: &Message) -> String {
     let to = name(message.to);
-    let from = object(message.from);
-    match message.cargo.contents.iter().map(|content| &**content).collect::<Vec<_>>()[..] {
+    let from = name_in_sentence(message.from);
+    let contents: Vec<&Content> = message.cargo.contents.iter().map(|content| &**content).collect();
+    match contents[..] {
         [Content::State { .. }] => format!("{to} merges {from}’s state"),
         [Content::Edit(edit)] if edit.id.author != message.from => {
             format!("{to} gets {}’s edit from {from}", name(edit.id.author))
@@ -27,6 +31,7 @@ pub fn arrival(message: &Message) -> String {
     }
 }
 
+/// Where a run of characters was typed, such as “between A1 and B2”.
 fn neighbours(first: &Item, last: &Item) -> String {
     match (first.left.map(id), last.right.map(id)) {
         (Some(left), Some(right)) => format!("between {left} and {right}"),
@@ -40,6 +45,7 @@ fn characters(items: &[Item]) -> String {
     quoted(&items.iter().map(|item| item.character).collect::<String>())
 }
 
+/// The note for a text edit that a site has just made.
 pub fn typing(site: Author, content: &Content) -> String {
     let who = name(site);
     match content {
@@ -60,7 +66,7 @@ pub fn typing(site: Author, content: &Content) -> String {
     }
 }
 
-/// The caption's head and the reason, if a replica's rule forbids an edit.
+/// The event's headline and the reason, if a replica's rule forbids an edit.
 pub fn refusal(world: &World, site: Author, intent: Intent) -> Option<(String, String)> {
     let who = name(site);
     match (world.replica(site), intent) {
@@ -137,14 +143,12 @@ pub fn own_change(
     }
 }
 
+/// The note for a message that a site has just merged.
 pub fn merge(world: &World, site: Author, change: &Change) -> String {
     let who = name(site);
     let now = world.replica(site);
-    let note = match (
-        &change.before,
-        now,
-        change.message.as_ref().and_then(|message| message.cargo.told()),
-    ) {
+    let content = change.message.as_ref().and_then(|message| message.cargo.representative());
+    let note = match (&change.before, now, content) {
         (Replica::Counter(before), Replica::Counter(now), Some(Content::State { state, .. })) => {
             Some(counter_merge(who, before, now, state))
         }
@@ -158,29 +162,31 @@ pub fn merge(world: &World, site: Author, change: &Change) -> String {
             let text = if update.inserted.is_empty() { &update.deleted } else { &update.inserted };
             (before != now).then(|| sequence_merge(who, before, now, text))
         }
-        _ if now.waiting() > change.before.waiting() => {
-            Some("The edit waits for an earlier one.".into())
-        }
-        _ => change.applied.last().map(|applied| {
-            let sent = applied.received.position().unwrap_or(0);
-            let position = applied.edit.operation.position();
-            match position {
-                None => {
-                    "Another edit has deleted the same characters, so nothing is left to do.".into()
-                }
-                Some(_) if world.settings.text == TextRule::Plain => {
-                    format!("{who} applies the edit at position {sent}, whatever stands there now.")
-                }
-                Some(position) if position == sent => {
-                    format!("{who} applies the edit at position {sent}, as it was sent.")
-                }
-                Some(position) => {
-                    format!("{who} shifts the edit from position {sent} to {position}.")
-                }
-            }
-        }),
+        _ => positions_merge(world, who, change, now),
     };
     note.unwrap_or_else(|| format!("{who} knows all of this already, so nothing changes."))
+}
+
+/// The note for an edit that names a position. `None` if the edit was a duplicate.
+fn positions_merge(world: &World, who: &str, change: &Change, now: &Replica) -> Option<String> {
+    if now.waiting() > change.before.waiting() {
+        return Some("The edit waits for an earlier one.".into());
+    }
+
+    let applied = change.applied.last()?;
+    let sent = applied.received.position().unwrap_or(0);
+    let Some(position) = applied.edit.operation.position() else {
+        return Some(
+            "Another edit has deleted the same characters, so nothing is left to do.".into(),
+        );
+    };
+    Some(if world.settings.text == TextRule::Plain {
+        format!("{who} applies the edit at position {sent}, whatever stands there now.")
+    } else if position == sent {
+        format!("{who} applies the edit at position {sent}, as it was sent.")
+    } else {
+        format!("{who} shifts the edit from position {sent} to {position}.")
+    })
 }
 
 fn counter_merge(who: &str, before: &Counter, now: &Counter, arrived: &Replica) -> String {
@@ -205,10 +211,17 @@ fn register_merge(
     now: &Register,
     arrived: &Replica,
 ) -> Option<String> {
-    let is_known = matches!(arrived, Replica::Register(arrived) if arrived.writes == before.writes);
-    let kept = quoted(&now.writes.first().filter(|_| !is_known)?.value);
+    if let Replica::Register(arrived) = arrived
+        && arrived.writes == before.writes
+    {
+        return None;
+    }
+    let kept = quoted(&now.writes.first()?.value);
+    if before.writes.is_empty() {
+        return Some(format!("{who} had no value, and takes {kept}."));
+    }
+
     Some(match now.rule {
-        _ if before.writes.is_empty() => format!("{who} had no value, and takes {kept}."),
         RegisterRule::Arrival => format!("{who} takes {kept}, because it has arrived last."),
         RegisterRule::Lww => format!("{who} keeps {kept}, the write with the higher timestamp."),
         RegisterRule::Multi if before.writes == now.writes => return None,
@@ -236,7 +249,7 @@ fn set_merge(
         return Some(format!("The remove left a tombstone, which cancels this {}.", quoted(item)));
     }
 
-    // The note is about the change in the first column.
+    // Of several changed members, the note is about the one that is drawn furthest left.
     let column = |member: &&Member| {
         world.everything.members.iter().position(|first| first.is_same_add(member))
     };
@@ -252,40 +265,38 @@ fn set_merge(
     let item = quoted(&changed.item);
     let same_item = || now.members.iter().filter(|member| member.item == changed.item);
     let survivor = same_item().find(|member| !member.is_tombstone).and_then(|member| member.tag);
-    Some(match survivor {
-        Some(tag) if same_item().any(|member| member.is_tombstone) => {
-            format!("No remove has seen the tag {}, so {item} is in the set.", id(tag))
-        }
-        _ if changed.is_tombstone => format!("{who} stores the tombstone of {item}."),
-        _ if now.rule == SetRule::Union && world.missed_value().is_some() => {
-            format!("A remove leaves no trace, so {item} looks new to {who}.")
-        }
-        _ if now.rule == SetRule::Union => {
-            format!("{who} takes {item}, because the other set has it.")
-        }
-        _ => format!("{who} takes {item}, because it has no tombstone for it."),
+    let has_tombstone = same_item().any(|member| member.is_tombstone);
+    Some(if has_tombstone && let Some(tag) = survivor {
+        format!("No remove has seen the tag {}, so {item} is in the set.", id(tag))
+    } else if changed.is_tombstone {
+        format!("{who} stores the tombstone of {item}.")
+    } else if now.rule != SetRule::Union {
+        format!("{who} takes {item}, because it has no tombstone for it.")
+    } else if world.expected_if_wrong().is_some() {
+        format!("A remove leaves no trace, so {item} looks new to {who}.")
+    } else {
+        format!("{who} takes {item}, because the other set has it.")
     })
 }
 
 /// `items` are the characters that an edit inserts, or else those that it deletes.
 fn sequence_merge(who: &str, before: &Sequence, now: &Sequence, items: &[Item]) -> String {
-    let (Some(first), Some(last), text) = (items.first(), items.last(), characters(items)) else {
+    let (Some(first), Some(last)) = (items.first(), items.last()) else {
         return String::new();
     };
+    let text = characters(items);
     let is_here = |wanted| now.items.iter().any(|item| item.id == wanted);
     if first.is_tombstone {
-        return match is_here(first.id) {
-            true => format!("{who} finds {text} by its id, and marks it as a tombstone."),
-            false => format!("{who} does not have {text}, so there is nothing to mark."),
+        return if is_here(first.id) {
+            format!("{who} finds {text} by its id, and marks it as a tombstone.")
+        } else {
+            format!("{who} does not have {text}, so there is nothing to mark.")
         };
     }
 
     if !is_here(first.id) {
-        return match [first.left, first.right]
-            .into_iter()
-            .flatten()
-            .find(|neighbour| !is_here(*neighbour))
-        {
+        let mut neighbour_ids = [first.left, first.right].into_iter().flatten();
+        return match neighbour_ids.find(|neighbour| !is_here(*neighbour)) {
             Some(missing) => {
                 format!("{text} waits, because {who} does not have its neighbour {}.", id(missing))
             }
@@ -293,18 +304,21 @@ fn sequence_merge(who: &str, before: &Sequence, now: &Sequence, items: &[Item]) 
         };
     }
 
-    let is_rival = |item: &&Item| {
+    // Another author has inserted between the same two neighbours.
+    let competes = |item: &&Item| {
         item.id.author != first.id.author && (item.left, item.right) == (first.left, first.right)
     };
     let place = neighbours(first, last);
-    let twins =
-        || before.items.iter().filter(|item| items.len() == 1 && item.character == first.character);
-    let is_doubled = twins().any(|it| it.is_tombstone)
-        && twins().any(|it| !it.is_tombstone && name(it.id.author) == who);
-    match before.items.iter().find(is_rival).map(|rival| rival.id.author) {
-        Some(rival) => {
-            let earlier = name(rival.min(first.id.author));
-            let later = name(rival.max(first.id.author));
+
+    // Two users who move the same character both delete it and both type it anew.
+    let copies = || before.items.iter().filter(|item| item.character == first.character);
+    let is_doubled = items.len() == 1
+        && copies().any(|copy| copy.is_tombstone)
+        && copies().any(|copy| !copy.is_tombstone && name(copy.id.author) == who);
+    match before.items.iter().find(competes).map(|competitor| competitor.id.author) {
+        Some(competitor) => {
+            let earlier = name(competitor.min(first.id.author));
+            let later = name(competitor.max(first.id.author));
             format!("Two edits go {place}. Every replica puts {earlier}’s before {later}’s.")
         }
         None if now.waiting.len() < before.waiting.len() => {

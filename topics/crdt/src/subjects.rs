@@ -1,4 +1,4 @@
-//! The things that the reader can follow, and the picture in words.
+//! The sites that the reader can select and follow, and the picture's text for screen readers.
 
 use crate::model::Author;
 use crate::picture;

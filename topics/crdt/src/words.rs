@@ -1,4 +1,4 @@
-//! Names, ids and users' text as they stand in sentences and labels.
+//! Names, ids and users' text as they are written in sentences and labels.
 
 use crate::model::ot::{Operation, Step};
 use crate::model::{Author, Id};
@@ -13,7 +13,7 @@ pub fn name(site: Author) -> &'static str {
 }
 
 /// A site within a sentence.
-pub fn object(site: Author) -> &'static str {
+pub fn name_in_sentence(site: Author) -> &'static str {
     if site == Author::Server { "the server" } else { letter(site) }
 }
 
@@ -28,7 +28,9 @@ pub fn id(id: Id) -> String {
 /// At most this many characters of a text, without control characters.
 pub fn clipped(text: &str, most: usize) -> String {
     let is_too_long = text.chars().nth(most).is_some();
-    let kept = text.chars().take(most.saturating_sub(usize::from(is_too_long)));
+    // The ellipsis takes the place of one character.
+    let room = if is_too_long { most.saturating_sub(1) } else { most };
+    let kept = text.chars().take(room);
     let is_unprintable =
         |character: char| character.is_control() || matches!(character, '\u{fffe}' | '\u{ffff}');
     let printable =
@@ -93,7 +95,7 @@ pub fn operation(operation: &Operation) -> String {
 }
 
 /// How many different values there are.
-pub fn different(values: &[String]) -> usize {
+pub fn count_distinct(values: &[String]) -> usize {
     values.iter().enumerate().filter(|(index, value)| !values[..*index].contains(value)).count()
 }
 

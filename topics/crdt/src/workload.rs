@@ -13,12 +13,14 @@ const DURATION: Micros = 60 * SECOND;
 /// A text with this many words gets no more: an edit replaces one.
 const ENOUGH_WORDS: usize = 3;
 
+/// When the next random edit is due, if any is left.
 pub fn next_moment(world: &World) -> Option<Micros> {
     let done = world.random_edits;
     let all = world.settings.edits;
     (done < all).then(|| SECOND / 2 + DURATION * Micros::from(done) / Micros::from(all))
 }
 
+/// When the last random edit is due, unless it has been made.
 pub fn last_moment(world: &World) -> Option<Micros> {
     let all = Micros::from(world.settings.edits);
     next_moment(world).map(|_| SECOND / 2 + DURATION * (all - 1) / all)

@@ -1,4 +1,7 @@
 //! The replicas in simulated time: what arrives, what it changes, and what the checks make of it.
+//!
+//! A site is a replica (A, B or C) or the server. The network is quiet when no message is in flight
+//! or waiting; only then must the replicas agree.
 
 use crate::model::Author;
 use crate::model::ot::Applied;
@@ -51,6 +54,7 @@ const CLOCK_AT_START: Micros = 30 * SECOND;
 #[derive(Clone, Hash)]
 pub struct Node {
     pub replica: Replica,
+    /// A hidden copy that gets the same edits under a rule that loses nothing, for the checks.
     pub reference: Option<Replica>,
     pub latest: Option<Rc<Change>>,
     /// The state that it sent after its own latest edit.
@@ -75,7 +79,7 @@ pub struct Growth {
     pub tombstones: u32,
 }
 
-/// All that any replica has ever held. It gives each thing the same column on all replicas.
+/// All that any replica has ever held. It gives each entry the same column on all replicas.
 #[derive(Clone, Hash)]
 pub struct Everything {
     pub characters: Sequence,
@@ -208,9 +212,10 @@ impl World {
         sites
     }
 
-    pub fn are_linked(&self, one: Author, other: Author) -> bool {
-        one != other
-            && (!self.settings.has_server() || one == Author::Server || other == Author::Server)
+    /// Whether two sites exchange messages. With a server, replicas talk only to the server.
+    pub fn are_linked(&self, from: Author, to: Author) -> bool {
+        let involves_server = from == Author::Server || to == Author::Server;
+        from != to && (involves_server || !self.settings.has_server())
     }
 
     /// What a replica's clock shows, in whole tenths of a second.
@@ -219,7 +224,7 @@ impl World {
         (CLOCK_AT_START + at).saturating_sub(behind) / (100 * MS) * (100 * MS)
     }
 
-    pub fn claims(&self) -> &'static [Invariant] {
+    pub fn invariants(&self) -> &'static [Invariant] {
         match self.settings.data_type {
             DataType::Text => &[Invariant::Agree],
             DataType::Counter => &[Invariant::Agree, Invariant::Exact, Invariant::Floor],
@@ -230,15 +235,17 @@ impl World {
 
     /// How many different values the replicas read.
     pub fn different_values(&self) -> usize {
-        words::different(
-            &self.replicas().iter().map(|site| self.replica(*site).value()).collect::<Vec<_>>(),
-        )
+        let values: Vec<_> =
+            self.replicas().iter().map(|site| self.replica(*site).value()).collect();
+        words::count_distinct(&values)
     }
 
     /// The value that the edits add up to, if all have arrived and some replica reads another one.
-    pub fn missed_value(&self) -> Option<&Replica> {
-        let reference =
-            self.node(Author::A).reference.as_ref().filter(|_| self.network.is_quiet())?;
+    pub fn expected_if_wrong(&self) -> Option<&Replica> {
+        if !self.network.is_quiet() {
+            return None;
+        }
+        let reference = self.node(Author::A).reference.as_ref()?;
         let is_same = |replica: &Replica| match (replica, reference) {
             (Replica::Register(own), Replica::Register(all)) => own.writes == all.writes,
             _ => replica.value() == reference.value(),
@@ -269,7 +276,9 @@ impl World {
                 }
                 (replica, Content::State { state, reference }) => {
                     replica.merge(state);
-                    node.reference.iter_mut().for_each(|own| own.merge(reference));
+                    if let Some(own) = &mut node.reference {
+                        own.merge(reference);
+                    }
                 }
                 _ => {}
             }
@@ -293,7 +302,7 @@ impl World {
         self.record(at, site, head, note, change);
     }
 
-    /// Tells of a change, and checks its result.
+    /// Stores a change, checks its result, and adds an event with the headline `head`.
     pub fn record(&mut self, at: Micros, site: Author, head: String, note: String, change: Change) {
         let before = change.before.value();
         let verb = if before == self.replica(site).value() { "still" } else { "now" };
@@ -314,15 +323,15 @@ impl World {
             }
             None => {}
         }
-        self.tell(at, site, if fault.is_some() { Tone::Bad } else { Tone::Plain }, head, text);
+        self.add_event(at, site, if fault.is_some() { Tone::Bad } else { Tone::Plain }, head, text);
     }
 
-    pub fn tell(&mut self, at: Micros, site: Author, tone: Tone, head: String, text: String) {
+    pub fn add_event(&mut self, at: Micros, site: Author, tone: Tone, head: String, text: String) {
         self.events.push(Event { at, head, text, tone, subject: Some(subject(site)) });
     }
 
-    /// Returns the first thing that is wrong now. Users' text stays out of it, because a verdict
-    /// may contain links.
+    /// Records every violated invariant, and returns the explanation of the first. It never quotes
+    /// users' text, because links in an explanation are rendered.
     fn check(&mut self, at: Micros, site: Author) -> Option<String> {
         let mut faults = Vec::new();
         if self.network.is_quiet() && self.different_values() > 1 {
@@ -332,7 +341,7 @@ impl World {
             ));
         }
 
-        match self.missed_value() {
+        match self.expected_if_wrong() {
             Some(total @ Replica::Counter(_)) => {
                 faults.push((Invariant::Exact, format!("The true count is {}.", total.value())))
             }
@@ -365,7 +374,9 @@ impl World {
             ));
         }
         let first = faults.first().map(|(_, why)| why.clone());
-        faults.into_iter().for_each(|(claim, why)| self.violations.add_with(claim, at, || why));
+        for (invariant, why) in faults {
+            self.violations.add_with(invariant, at, || why);
+        }
         first
     }
 
@@ -391,6 +402,8 @@ impl World {
         let states: Vec<_> = self.replicas().iter().copied().filter_map(state).collect();
         let mut orders: Vec<_> =
             states.iter().map(|(site, state)| (vec![*site], (*state).clone())).collect();
+
+        // Each round extends every order by each site that it does not contain yet.
         for _ in 1..states.len() {
             for (order, so_far) in std::mem::take(&mut orders) {
                 for (site, state) in states.iter().filter(|(site, _)| !order.contains(site)) {

@@ -12,6 +12,7 @@ use serde_json::{Value, json};
 use std::collections::VecDeque;
 use testkit::Json;
 
+/// Reads ot-text-unicode's format: `[2, "x", {"d": 1}]` keeps 2, inserts “x” and deletes 1.
 fn operation(steps: &Value) -> Operation {
     let step = |step: &Value| match step {
         Value::String(inserted) => Step::Insert(inserted.as_str().into()),
@@ -27,6 +28,8 @@ fn the_sequence_has_the_recorded_text_of_yjs_after_every_step() {
     for session in &sessions {
         let mut replicas = Author::REPLICAS.map(|_| Sequence::new(session.text("start")));
         let mut updates = Vec::new();
+        // A step is `["edit", replica, position, deleted, inserted, text afterwards]`, or else it
+        // delivers the update whose index is its third field.
         for step in session.list("steps") {
             let author = Author::REPLICAS[step.usize(1)];
             let replica = &mut replicas[step.usize(1)];
@@ -70,7 +73,9 @@ fn the_server_and_its_clients_have_the_recorded_texts() {
         let start = session.text("start");
         let mut server = Site::new(Author::Server, start, &Author::REPLICAS);
         let mut clients = Author::REPLICAS.map(|own| Site::new(own, start, &[Author::Server]));
-        let (mut up, mut down): ([VecDeque<Edit>; 3], [VecDeque<Edit>; 3]) = Default::default();
+        // For each client, the messages on their way up to the server and down from it.
+        let mut up: [VecDeque<Edit>; 3] = Default::default();
+        let mut down: [VecDeque<Edit>; 3] = Default::default();
         for step in session.list("steps") {
             let client = step.usize(1);
             let changed = match step.text(0) {
@@ -126,10 +131,11 @@ fn counter_register_and_set_have_the_recorded_values_of_automerge() {
                 "put" => drop(set.add(author, argument.to::<&str>())),
                 "remove" => set.remove(argument.to::<&str>()),
                 _ => {
-                    let other = &others[argument.to::<usize>()];
-                    counter.merge(&other.0);
-                    register.merge(&other.1);
-                    set.merge(&other.2);
+                    let (other_counter, other_register, other_set) =
+                        &others[argument.to::<usize>()];
+                    counter.merge(other_counter);
+                    register.merge(other_register);
+                    set.merge(other_set);
                 }
             }
 

@@ -1,4 +1,4 @@
-//! The laws, and this topic's own tests. `src/lib.rs` includes this module.
+//! The tests that every topic must pass, and this topic's own. `src/lib.rs` includes this module.
 
 mod libraries;
 mod whole_runs;

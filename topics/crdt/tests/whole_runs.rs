@@ -1,4 +1,7 @@
 //! Whole runs: typing, limits, and random edits under the rules that promise agreement.
+//!
+//! A run is given as a link: settings, then `do=` with timed actions, and `t=` for the second at
+//! which it stops. In an action such as `edit(1,0,0,abc)`, the first number is the replica.
 
 use super::runs;
 use draw::scene::Shape;
@@ -55,10 +58,14 @@ fn replicas_agree_after_random_edits_outages_delays_and_repeats() {
                 ["offline", "online", "online", "repeat"].map(|fault| format!("{fault}({site})"));
             let action = faults.get(random.below(6) as usize).cloned();
             player.seek(second * SECOND);
+            // Some random actions are impossible and get refused, which does no harm.
             let _ = player.act(&action.unwrap_or(format!("delay({site},{other},{delay})")));
         }
 
-        (1..=4).for_each(|site| drop(player.act(&format!("online({site})"))));
+        // Reconnect every site, and replay the run to its end. `[2..]` drops the link's `#/`.
+        for site in 1..=4 {
+            let _ = player.act(&format!("online({site})"));
+        }
         let link = link::write(&link::Link { at: None, ..player.link() });
         assert_eq!(runs::value_of(&link[2..], "values"), 1.0, "{link}");
         assert!(

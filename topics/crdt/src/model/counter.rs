@@ -1,4 +1,10 @@
 //! Counters that are merged by their whole state.
+//!
+//! A G-counter (grow-only) has an entry for each replica, which only that replica raises. A merge
+//! keeps the larger number of each entry, so no increment is lost or counted twice. A PN-counter
+//! (positive-negative) has a second such entry for decrements. A bounded counter also limits each
+//! replica to its own share, so the sum stays at or above zero. `Max` and `Sum` keep a single
+//! total, and are wrong on purpose.
 
 use super::{Author, MOST_REPLICAS};
 
@@ -43,7 +49,8 @@ impl Counter {
     pub fn share(&self, author: Author, replicas: usize) -> i64 {
         let own = author.index();
         let replicas = replicas.max(1) as i64;
-        let dealt = self.base / replicas + i64::from((own as i64) < self.base % replicas);
+        let gets_remainder = (own as i64) < self.base % replicas;
+        let dealt = self.base / replicas + if gets_remainder { 1 } else { 0 };
         dealt + self.added[own] - self.subtracted[own]
     }
 

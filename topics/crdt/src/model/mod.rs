@@ -1,4 +1,18 @@
-//! The replicated data types. They know no clock, no network and no picture.
+//! Replicated data types: every replica accepts edits without asking the others, and replicas that
+//! have received the same edits must still end up equal.
+//!
+//! A conflict-free replicated data type (CRDT) achieves this with a merge whose result depends
+//! neither on the order of messages nor on their repetition:
+//!
+//! - [`counter`], [`register`] and [`set`] send and merge their whole state. Each also has rules
+//!   that are wrong on purpose, to show what breaks.
+//! - [`sequence`] is a text that gives each character a permanent id, and sends single edits.
+//!
+//! [`ot`] (operational transformation) is the alternative for text: edits name positions, which
+//! the receiver adjusts.
+//!
+//! Unlike real systems, these types send no deltas of their state, store each character by itself,
+//! and keep a tombstone (a marker) for whatever was deleted. The caller delivers the messages.
 
 pub mod counter;
 pub mod ot;
@@ -49,6 +63,7 @@ impl Seen {
         id.number <= self.of(id.author)
     }
 
+    /// Whether every change that `other` has seen has been seen here too.
     pub fn includes(&self, other: &Seen) -> bool {
         self.0.iter().zip(other.0).all(|(own, other)| *own >= other)
     }
@@ -60,6 +75,8 @@ impl Seen {
     }
 
     pub fn merge(&mut self, other: &Seen) {
-        self.0.iter_mut().zip(other.0).for_each(|(own, other)| *own = other.max(*own));
+        for (own, other) in self.0.iter_mut().zip(other.0) {
+            *own = other.max(*own);
+        }
     }
 }

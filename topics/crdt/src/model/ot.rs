@@ -38,8 +38,12 @@ impl Operation {
     }
 
     /// The operation that does the same after `other`, which was made on the same text.
+    ///
+    /// Both operations walk through that text side by side. What `other` inserts must be skipped,
+    /// and what it deletes needs no step any more.
     pub fn transformed(&self, other: &Operation, tie: Tie) -> Operation {
         let mut result = Operation::default();
+        // A stack of this operation's remaining steps, with the next one on top.
         let mut rest: Vec<_> = self.0.iter().rev().cloned().collect();
         for step in &other.0 {
             let (mut length, is_kept) = match step {
@@ -55,6 +59,8 @@ impl Operation {
                     continue;
                 }
             };
+
+            // Consume own steps for the `length` characters that `other` keeps or deletes.
             while length > 0 {
                 let (own_length, kind): (u32, fn(u32) -> Step) = match rest.pop() {
                     Some(Step::Keep(own_length)) => (own_length, Step::Keep),
@@ -76,7 +82,10 @@ impl Operation {
                 length -= shared;
             }
         }
-        rest.into_iter().rev().for_each(|step| result.push(step));
+
+        for step in rest.into_iter().rev() {
+            result.push(step);
+        }
         result.trimmed()
     }
 
@@ -99,6 +108,7 @@ impl Operation {
         }
     }
 
+    /// Appends a step, unless it is empty. Two steps of the same kind are joined.
     fn push(&mut self, step: Step) {
         match (self.0.last_mut(), step) {
             (_, Step::Keep(0) | Step::Delete(0)) => {}
@@ -114,6 +124,7 @@ impl Operation {
         }
     }
 
+    /// Drops a final `Keep`, which is implied.
     fn trimmed(mut self) -> Operation {
         self.0.pop_if(|last| matches!(last, Step::Keep(_)));
         self
@@ -147,7 +158,7 @@ pub struct Site {
     own: Author,
     seen: Seen,
     /// For each site that sends to this one: the edits that were applied here, and that it is not
-    /// known to have seen.
+    /// known to have seen. `None` if that site's edits are not transformed.
     unseen: [Option<Vec<(Id, Operation)>>; MOST_REPLICAS + 1],
 }
 
@@ -184,6 +195,8 @@ impl Site {
             let Edit { id, sender, after, operation: received } = self.waiting.remove(ready);
             let mut operation = received.clone();
             if let Some(unseen) = &mut self.unseen[sender.index()] {
+                // The edits that the sender had not seen are concurrent with this one. Each
+                // pair is transformed both ways, ready for the sender's next edit.
                 unseen.retain(|(other, _)| !after.has(*other));
                 for (other_id, other) in unseen {
                     let is_first = id.author < other_id.author;
@@ -203,12 +216,15 @@ impl Site {
         applied
     }
 
+    /// Applies an operation, and remembers it as unseen by every site but its sender.
     fn perform(&mut self, author: Author, sender: Author, operation: Operation) -> Edit {
         let after = self.seen;
         let id = self.seen.count_next(author);
         operation.apply(author, &mut self.text);
         for (site, unseen) in Author::ALL.iter().zip(&mut self.unseen) {
-            if let Some(unseen) = unseen.as_mut().filter(|_| *site != sender) {
+            if *site != sender
+                && let Some(unseen) = unseen
+            {
                 unseen.push((id, operation.clone()));
             }
         }

@@ -43,21 +43,24 @@ impl Register {
     pub fn write(&mut self, author: Author, value: &str, timestamp: u64) -> Write {
         let id = self.seen.count_next(author);
         let write = Write { id, value: value.into(), timestamp, seen: self.seen };
-        self.offer(&write);
+        self.merge_write(&write);
         write
     }
 
     pub fn merge(&mut self, other: &Register) {
         self.seen.merge(&other.seen);
-        other.writes.iter().for_each(|write| self.offer(write));
+        for write in &other.writes {
+            self.merge_write(write);
+        }
     }
 
-    fn offer(&mut self, new: &Write) {
+    /// Stores a write unless a held one replaces it, and drops the held ones that it replaces.
+    fn merge_write(&mut self, new: &Write) {
         let rule = self.rule;
-        let replaces = |one: &Write, other: &Write| match rule {
-            RegisterRule::Lww => (one.timestamp, one.id) >= (other.timestamp, other.id),
-            RegisterRule::Multi => one.seen.has(other.id),
-            RegisterRule::Arrival => one.id == new.id,
+        let replaces = |winner: &Write, loser: &Write| match rule {
+            RegisterRule::Lww => (winner.timestamp, winner.id) >= (loser.timestamp, loser.id),
+            RegisterRule::Multi => winner.seen.has(loser.id),
+            RegisterRule::Arrival => winner.id == new.id,
         };
         if self.writes.iter().any(|held| replaces(held, new)) {
             return;

@@ -1,4 +1,8 @@
 //! A sequence CRDT for text, which orders concurrent inserts as Yjs does (YATA).
+//!
+//! Each character has a permanent id and names the two neighbours between which it was typed, so
+//! an insert means the same on every replica. A deleted character stays as a tombstone, because a
+//! concurrent insert may name it. A character that arrives before its neighbours waits for them.
 
 use super::{Author, Id, Seen};
 use std::collections::VecDeque;
@@ -79,13 +83,15 @@ impl Sequence {
         update
     }
 
+    /// Applies another replica's edit: its inserts, then inserts that have waited, then deletes.
     pub fn apply(&mut self, update: &Update) {
         let awaited = self.awaited;
         self.place_all(&update.inserted);
         // As in Yjs, a character may wait longer than it has to, if another one's gap is noticed
         // before its own.
-        let has_arrived =
-            |author: &Author| awaited[author.index()].is_some_and(|it| it <= self.seen.of(*author));
+        let has_arrived = |author: &Author| {
+            awaited[author.index()].is_some_and(|number| number <= self.seen.of(*author))
+        };
         if Author::ALL.iter().any(has_arrived) {
             self.awaited = Default::default();
             let waiting = std::mem::take(&mut self.waiting);
@@ -115,14 +121,16 @@ impl Sequence {
     /// Places what it can of these characters, which are sorted by id. The others wait.
     fn place_all(&mut self, items: &[Item]) {
         let mut queues = Author::ALL
-            .map(|author| items.iter().filter(|it| it.id.author == author).copied().collect());
+            .map(|author| items.iter().filter(|item| item.id.author == author).copied().collect());
         for author in Author::ALL.into_iter().rev() {
             while self.place_next(author, &mut queues).is_some() {}
         }
     }
 
     /// Places the first character of an author's queue. If that fails, the whole queue waits.
+    /// Returns `None` if nothing was placed.
     fn place_next(&mut self, author: Author, queues: &mut [VecDeque<Item>; AUTHORS]) -> Option<()> {
+        // The queue is taken out meanwhile, so that the recursion through `place` cannot loop.
         let mut queue = std::mem::take(&mut queues[author.index()]);
         if self.place(queue.front()?, queues).is_some() {
             queue.pop_front();
@@ -138,6 +146,7 @@ impl Sequence {
     }
 
     /// Places a character, after those of its neighbours that are still in the queues.
+    /// Returns `None` if it has to wait.
     fn place(&mut self, item: &Item, queues: &mut [VecDeque<Item>; AUTHORS]) -> Option<()> {
         if self.seen.has(item.id) {
             return Some(());
@@ -148,7 +157,8 @@ impl Sequence {
             return None;
         }
 
-        for neighbour @ Id { author, .. } in [item.left, item.right].into_iter().flatten() {
+        for neighbour in [item.left, item.right].into_iter().flatten() {
+            let author = neighbour.author;
             while !self.seen.has(neighbour) {
                 if queues[author.index()].is_empty() {
                     self.wait_for(Id { author, number: self.seen.of(author) + 1 });
@@ -166,11 +176,18 @@ impl Sequence {
         *awaited = Some(awaited.map_or(id.number, |number| number.min(id.number)));
     }
 
-    /// Where a character belongs, or `None` if a neighbour was forgotten. All that stands between
+    /// Where a character belongs, or `None` if a neighbour was forgotten. Everything between
     /// its two neighbours was typed concurrently with it.
     fn place_for(&self, new: &Item) -> Option<usize> {
-        let start = new.left.map_or(Some(0), |left| Some(self.find(left)? + 1))?;
-        let end = new.right.map_or(Some(self.items.len()), |right| self.find(right))?;
+        let start = match new.left {
+            Some(left) => self.find(left)? + 1,
+            None => 0,
+        };
+        let end = match new.right {
+            Some(right) => self.find(right)?,
+            None => self.items.len(),
+        };
+
         let mut place = start;
         for scanned in start..end {
             let other = &self.items[scanned];

@@ -1,4 +1,8 @@
 //! Sets that are merged by their whole state.
+//!
+//! A removed member stays as a tombstone, so that a merge cannot bring it back. An observed-remove
+//! set (OR-set) gives each add a unique tag, and a remove marks only the tags that it has seen, so
+//! a concurrent add wins. A two-phase set has no tags, so a removed item can never return.
 
 use super::{Author, Id, Seen};
 use std::rc::Rc;
@@ -58,17 +62,20 @@ impl Set {
 
     /// Removes the item as far as this replica has seen it added.
     pub fn remove(&mut self, item: &str) {
-        self.members
-            .iter_mut()
-            .filter(|member| *member.item == *item)
-            .for_each(|member| member.is_tombstone = true);
+        for member in &mut self.members {
+            if *member.item == *item {
+                member.is_tombstone = true;
+            }
+        }
         if self.rule == SetRule::Union {
             self.forget_tombstones();
         }
     }
 
     pub fn merge(&mut self, other: &Set) {
-        other.members.iter().for_each(|member| self.join(member));
+        for member in &other.members {
+            self.join(member);
+        }
     }
 
     /// This is safe only after every replica has seen the removes, and no older message is on its
@@ -86,6 +93,7 @@ impl Set {
             .binary_search_by(|held| (held.tag, &held.item).cmp(&(member.tag, &member.item)))
     }
 
+    /// Merges one member. A tombstone wins over the live member with the same tag and item.
     fn join(&mut self, new: &Member) {
         match self.find(new) {
             Ok(place) => self.members[place].is_tombstone |= new.is_tombstone,

@@ -1,8 +1,12 @@
 //! The inner state of a replica as a list of entries, whatever the data type.
+//!
+//! An entry is a character of a text, a member of a set, a write in a register, or one number of a
+//! counter. `tiles` draws each entry as a tile with a caption under it.
 
 use crate::model::counter::{Counter, CounterRule};
 use crate::model::register::{RegisterRule, Write};
 use crate::model::sequence::Item;
+use crate::model::set::Set;
 use crate::model::{Author, Id};
 use crate::replica::Replica;
 use crate::words::{clipped, glyphs, id, letter, quoted, times_of_day};
@@ -21,7 +25,7 @@ pub struct Entry {
     /// The same on all replicas.
     pub key: u32,
     /// An id, a timestamp or a name, and a shorter wording of it.
-    pub heads: [String; 2],
+    pub captions: [String; 2],
     pub body: String,
     pub author: Option<Author>,
     pub status: Status,
@@ -29,6 +33,7 @@ pub struct Entry {
     pub amount: Option<i64>,
 }
 
+/// A number that is unique to this id.
 fn key(id: Id) -> u32 {
     id.number * Author::ALL.len() as u32 + id.author.index() as u32
 }
@@ -37,7 +42,7 @@ impl Entry {
     fn new(key: u32, head: String, body: String, author: Option<Author>) -> Entry {
         Entry {
             key,
-            heads: [head, String::new()],
+            captions: [head, String::new()],
             body,
             author,
             status: Status::Live,
@@ -48,10 +53,10 @@ impl Entry {
     pub fn character(item: &Item) -> Entry {
         let status = if item.is_tombstone { Status::Tombstone } else { Status::Live };
         // In a narrow tile, the colour alone says whose number it is.
-        let heads = [id(item.id), item.id.number.to_string()];
+        let captions = [id(item.id), item.id.number.to_string()];
         Entry {
             status,
-            heads,
+            captions,
             ..Entry::new(key(item.id), String::new(), glyph(item.character), typist(item.id.author))
         }
     }
@@ -61,6 +66,7 @@ fn glyph(character: char) -> String {
     glyphs(character.encode_utf8(&mut [0; 4]))
 }
 
+/// Who typed a character. `None` for the starting text, whose author is nominally the server.
 fn typist(author: Author) -> Option<Author> {
     (author != Author::Server).then_some(author)
 }
@@ -71,21 +77,7 @@ pub fn entries(world: &World, replica: &Replica) -> Vec<Entry> {
         Replica::Register(register) => {
             register.writes.iter().map(|write| write_entry(world, write)).collect()
         }
-        Replica::Set(set) => world
-            .everything
-            .members
-            .iter()
-            .enumerate()
-            .filter_map(|(column, add)| {
-                let member = set.members.iter().find(|it| it.is_same_add(add))?;
-                let tag = member.tag.map(id).unwrap_or_default();
-                let heads = [tag, String::new()];
-                let status = if member.is_tombstone { Status::Tombstone } else { Status::Live };
-                let body = clipped(&member.item, 12);
-                let author = member.tag.map(|tag| tag.author);
-                Some(Entry { key: column as u32, heads, body, author, status, amount: None })
-            })
-            .collect::<Vec<_>>(),
+        Replica::Set(set) => set_entries(world, set),
         Replica::Sequence(sequence) => {
             let waiting = sequence
                 .waiting
@@ -102,12 +94,28 @@ pub fn entries(world: &World, replica: &Replica) -> Vec<Entry> {
     }
 }
 
+/// The members in the order in which they were first added, which is the same on all replicas.
+fn set_entries(world: &World, set: &Set) -> Vec<Entry> {
+    let mut entries = Vec::new();
+    for (column, add) in world.everything.members.iter().enumerate() {
+        let Some(member) = set.members.iter().find(|member| member.is_same_add(add)) else {
+            continue;
+        };
+        let tag = member.tag.map(id).unwrap_or_default();
+        let author = member.tag.map(|tag| tag.author);
+        let status = if member.is_tombstone { Status::Tombstone } else { Status::Live };
+        let entry = Entry::new(column as u32, tag, clipped(&member.item, 12), author);
+        entries.push(Entry { status, ..entry });
+    }
+    entries
+}
+
 fn counter_entries(world: &World, counter: &Counter) -> Vec<Entry> {
     let mut entries = Vec::new();
-    let mut add = |heads: [String; 2], amount: i64, author| {
+    let mut add = |captions: [String; 2], amount: i64, author| {
         let entry =
             Entry::new(entries.len() as u32, String::new(), explainer::grouped(amount), author);
-        entries.push(Entry { heads, amount: Some(amount), ..entry });
+        entries.push(Entry { captions, amount: Some(amount), ..entry });
     };
     if matches!(counter.rule, CounterRule::Max | CounterRule::Sum) {
         add(["total".into(), String::new()], counter.base, None);
@@ -120,11 +128,17 @@ fn counter_entries(world: &World, counter: &Counter) -> Vec<Entry> {
     let halves = [("added", "+", counter.added), ("subtracted", "−", counter.subtracted)];
 
     // A stock that has only been sold from needs no columns of zeros for what was added.
-    let has_added = |site: &Author| matches!(world.replica(*site), Replica::Counter(it) if it.added[site.index()] > 0);
-    let shown = match counter.rule {
-        CounterRule::G => &halves[..1],
-        _ if counter.base > 0 && !world.replicas().iter().any(has_added) => &halves[1..],
-        _ => &halves[..],
+    let has_added = |site: &Author| match world.replica(*site) {
+        Replica::Counter(own) => own.added[site.index()] > 0,
+        _ => false,
+    };
+    let is_only_sold_from = counter.base > 0 && !world.replicas().iter().any(has_added);
+    let shown = if counter.rule == CounterRule::G {
+        &halves[..1]
+    } else if is_only_sold_from {
+        &halves[1..]
+    } else {
+        &halves[..]
     };
     for (verb, sign, amounts) in shown {
         for author in world.replicas() {
@@ -136,34 +150,35 @@ fn counter_entries(world: &World, counter: &Counter) -> Vec<Entry> {
 }
 
 fn write_entry(world: &World, write: &Write) -> Entry {
-    let heads = match world.settings.register {
+    let captions = match world.settings.register {
         RegisterRule::Lww => times_of_day(write.timestamp),
         RegisterRule::Multi => {
             let latest = world
                 .replicas()
                 .iter()
                 .map(|author| Id { author: *author, number: write.seen.of(*author) });
-            let seen: Vec<_> =
-                latest.filter(|it| it.number > 0 && it.author != write.id.author).map(id).collect();
+            let seen: Vec<_> = latest
+                .filter(|seen| seen.number > 0 && seen.author != write.id.author)
+                .map(id)
+                .collect();
             let own = id(write.id);
-            [
-                if seen.is_empty() {
-                    own.clone()
-                } else {
-                    format!("{own}, saw {}", seen.join(" "))
-                },
-                own,
-            ]
+            let long = if seen.is_empty() {
+                own.clone()
+            } else {
+                format!("{own}, saw {}", seen.join(" "))
+            };
+            [long, own]
         }
         RegisterRule::Arrival => [format!("by {}", letter(write.id.author)), String::new()],
     };
     Entry {
-        heads,
+        captions,
         ..Entry::new(key(write.id), String::new(), clipped(&write.value, 12), Some(write.id.author))
     }
 }
 
-/// Which of a site's entries the note about its latest change means.
+/// The index of the entry in `now` to highlight: the one that the site's latest change, which
+/// `note` explains, has affected.
 pub fn focus(world: &World, site: Author, now: &[Entry], note: &str) -> Option<usize> {
     let change = world.node(site).latest.as_ref()?;
     if let Replica::Positions(_) = change.before {
@@ -172,13 +187,15 @@ pub fn focus(world: &World, site: Author, now: &[Entry], note: &str) -> Option<u
     }
 
     let before = entries(world, &change.before);
-    let mut known = before.iter().peekable();
-    let first_changed = now
-        .iter()
-        .position(|entry| {
-            known.next_if(|old| old.key == entry.key).is_none() && entry.status != Status::Tombstone
-        })
+    // Walk through both lists in step. An entry that is not the next old one is new.
+    let mut old_entries = before.iter().peekable();
+    let first_added = now.iter().position(|entry| {
+        let is_new = old_entries.next_if(|old| old.key == entry.key).is_none();
+        is_new && entry.status != Status::Tombstone
+    });
+    let first_changed = first_added
         .or_else(|| now.iter().enumerate().position(|(nth, entry)| before.get(nth) != Some(entry)));
+
     match change.before {
         // A merge of sets can change several items, and the note names one of them, which may be
         // unchanged.

@@ -1,4 +1,5 @@
-//! Under the slips: the server's log and the optional parts.
+//! The rows at the bottom of the picture, each shown only when it applies: the server's log of
+//! edits, a box for the result of each order of merging, and a chart of visible and deleted items.
 
 use super::{Extra, colour};
 use crate::replica::Replica;
@@ -58,7 +59,9 @@ fn draw_log(sketch: &mut Sketch, world: &World, line: Area) {
     let [name, edits] =
         line.columns(sketch.space.medium, [name, Track::rest().at_least(FEWEST_EDITS * pitch)]);
     sketch.label(title, Place::left_in(name));
-    let places = edits.grid(((edits.w + 1.0) / pitch) as usize, 1, sketch.space.small);
+
+    let fitting = ((edits.w + 1.0) / pitch) as usize;
+    let places = edits.grid(fitting, 1, sketch.space.small);
     let latest = world.log.iter().enumerate().skip(world.log.len().saturating_sub(places.columns));
     for ((index, entry), place) in latest.zip(places.cells()) {
         let author = entry.edit.id.author;
@@ -69,15 +72,16 @@ fn draw_log(sketch: &mut Sketch, world: &World, line: Area) {
     }
 }
 
+/// A box for each order of merging, such as “A → C → B”, with the value that results.
 fn draw_orders(sketch: &mut Sketch, world: &World, area: Area) {
     const FEWEST_BOXES: usize = 3;
     let [title, boxes] = area.rows(0.0, [sketch.lines(1), Track::rest()]);
     let text = Text::soft("The states after each replica’s latest edit, merged in every order");
     sketch.label(text.or("Merged in every order"), Place::left_in(title));
+
     let orders = world.merge_orders();
-    for ((order, merged), cell) in
-        orders.iter().zip(boxes.grid(orders.len().max(FEWEST_BOXES), 1, sketch.space.small).cells())
-    {
+    let grid = boxes.grid(orders.len().max(FEWEST_BOXES), 1, sketch.space.small);
+    for ((order, merged), cell) in orders.iter().zip(grid.cells()) {
         let look = match merged {
             Replica::Register(register) if register.writes.len() == 1 => {
                 Look::Tinted(colour(register.writes[0].id.author))
@@ -99,6 +103,7 @@ fn draw_orders(sketch: &mut Sketch, world: &World, area: Area) {
     }
 }
 
+/// A chart of how many visible items and tombstones replica A stores over time.
 fn draw_growth(sketch: &mut Sketch, world: &World, at: Micros, area: Area) {
     let Some(latest) = world.growth.last() else { return };
     let values = |value: fn(&Growth) -> u32| {

@@ -54,10 +54,8 @@ impl Drawing for World {
     }
 
     fn still_until(&self, at: Micros) -> Micros {
-        match self.settings.has_clocks() || !self.network.travelling.is_empty() {
-            true => at,
-            false => workload::next_moment(self).unwrap_or(sim::time::MAX),
-        }
+        let is_moving = self.settings.has_clocks() || !self.network.travelling.is_empty();
+        if is_moving { at } else { workload::next_moment(self).unwrap_or(sim::time::MAX) }
     }
 }
 

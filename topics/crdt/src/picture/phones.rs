@@ -1,9 +1,10 @@
-//! The replicas as phones, each under its user and its signal.
+//! The top row of the picture: a phone for each replica. The line above a phone (its head) has a
+//! user's icon, the replica's name, a caption, and a signal icon that takes it offline or online.
 
 use super::entries::entries;
-use super::tiles::{Surface, Tray};
+use super::tiles::{Surface, TileGroup};
 use super::{colour, signs, wires};
-use crate::actions::switch;
+use crate::actions::toggle_online;
 use crate::model::Author;
 use crate::model::counter::CounterRule;
 use crate::network::Content;
@@ -18,10 +19,12 @@ use sketch::{Area, Em, Look, Place, Sketch, Style, Text, Track};
 const HIGHEST_HEAD: Em = Em(2.2);
 const NARROWEST_WITH_USER: Em = Em(10.0);
 
-pub fn draw(sketch: &mut Sketch, world: &World, at: Micros, row: Area) -> Vec<Tray> {
+/// Draws the phones, and returns where their tiles are. After a merge a phone still shows its
+/// earlier state, because the result is drawn below it.
+pub fn draw(sketch: &mut Sketch, world: &World, at: Micros, row: Area) -> Vec<TileGroup> {
     let sites = world.sites();
     let head = Track::rest().at_least(LINE_HEIGHT * sketch.em).at_most(HIGHEST_HEAD * sketch.em);
-    let mut trays = Vec::new();
+    let mut groups = Vec::new();
     for (site, column) in
         sites.iter().copied().zip(row.grid(sites.len(), 1, sketch.space.large).cells())
     {
@@ -30,26 +33,25 @@ pub fn draw(sketch: &mut Sketch, world: &World, at: Micros, row: Area) -> Vec<Tr
             .node(site)
             .latest
             .as_ref()
-            .filter(|it| it.message.is_some() && !wires::awaits(world, site));
+            .filter(|change| change.message.is_some() && !wires::has_incoming(world, site));
         sketch.hit_area(body, subject(site), name(site));
         let caption = caption(world, at, site, merge.is_some());
         draw_head(sketch, world, site, head.padded(sketch.space.small, 0.0), caption);
         let screen = draw_case(sketch, site, body);
-        let held = entries(
-            world,
-            match (merge, world.node(site).sent.as_deref()) {
-                // Among three, the state before the latest merge would already hide what this user
-                // did.
-                (Some(_), Some(Content::State { state, .. })) if sites.len() > 2 => state,
-                (Some(change), _) => &change.before,
-                (None, _) => world.replica(site),
-            },
-        );
-        let tray = Tray::new(sketch, Surface::Phone(site), body, screen, held, None);
-        tray.draw(sketch, world);
-        trays.push(tray);
+
+        let shown = match (merge, world.node(site).sent.as_deref()) {
+            // With three replicas, the state before the latest merge may include an earlier merge,
+            // which would hide this user's own edit.
+            (Some(_), Some(Content::State { state, .. })) if sites.len() > 2 => state,
+            (Some(change), _) => &change.before,
+            (None, _) => world.replica(site),
+        };
+        let held = entries(world, shown);
+        let group = TileGroup::new(sketch, Surface::Phone(site), body, screen, held, None);
+        group.draw(sketch, world);
+        groups.push(group);
     }
-    trays
+    groups
 }
 
 /// A phone on its side, or the server's box. Returns the screen.
@@ -80,27 +82,31 @@ pub fn draw_head(sketch: &mut Sketch, world: &World, site: Author, head: Area, c
     let who =
         Text::name(if site == Author::Server { "Server" } else { letter(site) }).or(letter(site));
     sketch.label(who.ink(colour(site)).then(caption.optional()), Place::left_in(words));
-    let (label, act) = switch(world, site);
+    let (label, act) = toggle_online(world, site);
     sketch.handle(signal, &label, &act);
     signs::signal(sketch, signal, world.network.is_offline(site));
 }
 
+/// The text beside a replica's name: its share of a counter, its clock, or its status.
 pub fn caption(world: &World, at: Micros, site: Author, has_merged: bool) -> Text {
-    match world.replica(site) {
-        Replica::Counter(counter) if counter.rule == CounterRule::Bounded => {
-            Text::soft(&format!("share {}", counter.share(site, world.sites().len())))
-        }
-        _ if world.settings.has_clocks() => {
-            let [long, short] = times_of_day(world.clock(site, at));
-            let is_behind = world.clock(site, at) < world.clock(Author::A, at);
-            Text::soft(&format!("clock {long}")).or(&long).or(&short).ink(if is_behind {
-                Token::Red
-            } else {
-                Token::Soft
-            })
-        }
-        _ if has_merged => Text::soft("before merging").or("before"),
-        _ if world.network.is_offline(site) => Text::soft("offline").ink(Token::Red),
-        _ => Text::soft("online"),
+    if let Replica::Counter(counter) = world.replica(site)
+        && counter.rule == CounterRule::Bounded
+    {
+        return Text::soft(&format!("share {}", counter.share(site, world.sites().len())));
+    }
+
+    if world.settings.has_clocks() {
+        let [long, short] = times_of_day(world.clock(site, at));
+        let is_behind = world.clock(site, at) < world.clock(Author::A, at);
+        let ink = if is_behind { Token::Red } else { Token::Soft };
+        return Text::soft(&format!("clock {long}")).or(&long).or(&short).ink(ink);
+    }
+
+    if has_merged {
+        Text::soft("before merging").or("before")
+    } else if world.network.is_offline(site) {
+        Text::soft("offline").ink(Token::Red)
+    } else {
+        Text::soft("online")
     }
 }

@@ -2,7 +2,7 @@
 //! the phones.
 
 use super::entries::{entries, focus};
-use super::tiles::{Surface, Tray};
+use super::tiles::{Surface, TileGroup};
 use super::{phones, slips, wires};
 use crate::model::Author;
 use crate::words::name;
@@ -57,11 +57,11 @@ fn draw_phone(sketch: &mut Sketch, world: &World, site: Author, frame: Area, not
 
     let held = entries(world, world.replica(site));
     let words = world.note.as_ref().filter(|(noted, _)| *noted == site).map(|(_, words)| words);
-    let lit = words.and_then(|words| focus(world, site, &held, words));
-    let tray = Tray::new(sketch, Surface::Present, frame, room, held, lit);
-    tray.draw(sketch, world);
+    let highlighted = words.and_then(|words| focus(world, site, &held, words));
+    let group = TileGroup::new(sketch, Surface::Present, frame, room, held, highlighted);
+    group.draw(sketch, world);
     if let Some(words) = words {
-        let tile = if tray.is_one_row() { tray.lit.unwrap_or(frame) } else { frame };
+        let tile = if group.is_one_row() { group.highlighted.unwrap_or(frame) } else { frame };
         sketch.note(note, Text::note(words), tile.bottom_middle());
     }
 }

@@ -1,4 +1,5 @@
-//! Small drawings. Their points are shares of a square.
+//! Icons: groceries for a set, a heart for a counter, and a wireless signal. Coordinates are
+//! fractions of the icon's square, from its top left corner.
 
 use draw::scene::Token;
 use sketch::sizes::{MEDIUM, THICK, THIN};

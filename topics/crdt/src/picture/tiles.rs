@@ -1,4 +1,5 @@
-//! The entries on a phone or a slip: likes, groceries, letters or cities.
+//! Draws a replica's entries as tiles, on its phone or on the slip of paper that shows the result
+//! of a merge. A counter is drawn as hearts, a set as groceries, and a text or a register as cards.
 
 use super::entries::{Entry, Status};
 use super::{colour, signs, slips};
@@ -20,6 +21,7 @@ const LARGEST_TEXT: f32 = 3.0;
 const STRIKE: Ink = Ink::with_alpha(Token::Red, 96);
 
 #[derive(Clone, Copy, PartialEq)]
+/// What the tiles are drawn on.
 pub enum Surface {
     Phone(Author),
     Slip(Author),
@@ -29,36 +31,44 @@ pub enum Surface {
 }
 
 /// The entries of one state, each with its place.
-pub struct Tray {
+pub struct TileGroup {
     pub surface: Surface,
     pub frame: Area,
     pub tiles: Vec<(Entry, Area)>,
-    pub lit: Option<Area>,
+    pub highlighted: Option<Area>,
 }
 
-impl Tray {
+impl TileGroup {
+    /// Lays out the entries in `room`, which lies inside the phone's or slip's `frame`: in one row if
+    /// they fit, or else in a grid. `highlighted` is an index into `entries`.
     pub fn new(
         sketch: &Sketch,
         surface: Surface,
         frame: Area,
         room: Area,
-        all: Vec<Entry>,
-        lit: Option<usize>,
-    ) -> Tray {
-        let first = lit
-            .unwrap_or(0)
-            .saturating_sub(MOST_TILES / 2)
-            .min(all.len().saturating_sub(MOST_TILES));
-        let count = all.len().clamp(1, MOST_TILES);
-        let aspect = if all.iter().any(|entry| entry.amount.is_some()) { 4.0 } else { 1.8 };
-        let grid = match room.w / count as f32 >= NARROWEST_IN_ONE_ROW * sketch.em {
-            true => room
-                .narrowed_to(aspect * room.h.max(3.0 * (LOWEST_LINE * sketch.em)) * count as f32)
-                .grid(count, 1, 0.0),
-            false => room.packed(count, 1.0, 0.0),
+        entries: Vec<Entry>,
+        highlighted: Option<usize>,
+    ) -> TileGroup {
+        let centred_start = highlighted.unwrap_or(0).saturating_sub(MOST_TILES / 2);
+        let first = centred_start.min(entries.len().saturating_sub(MOST_TILES));
+        let count = entries.len().clamp(1, MOST_TILES);
+
+        let fits_one_row = room.w / count as f32 >= NARROWEST_IN_ONE_ROW * sketch.em;
+        let grid = if fits_one_row {
+            let aspect = if entries.iter().any(|entry| entry.amount.is_some()) { 4.0 } else { 1.8 };
+            let widest_tile = aspect * room.h.max(3.0 * (LOWEST_LINE * sketch.em));
+            room.narrowed_to(widest_tile * count as f32).grid(count, 1, 0.0)
+        } else {
+            room.packed(count, 1.0, 0.0)
         };
-        let lit = lit.map(|index| grid.cell(index.saturating_sub(first)));
-        Tray { surface, frame, lit, tiles: all.into_iter().skip(first).zip(grid.cells()).collect() }
+
+        let highlighted = highlighted.map(|index| grid.cell(index.saturating_sub(first)));
+        TileGroup {
+            surface,
+            frame,
+            highlighted,
+            tiles: entries.into_iter().skip(first).zip(grid.cells()).collect(),
+        }
     }
 
     pub fn is_one_row(&self) -> bool {
@@ -69,7 +79,7 @@ impl Tray {
         /// The margin of a tile, as a share of its shorter side.
         const MARGIN: f32 = 0.07;
         let is_phone = matches!(self.surface, Surface::Phone(_));
-        if let Some(tile) = self.lit {
+        if let Some(tile) = self.highlighted {
             let hue = if slips::is_wrong(world) { Token::Red } else { Token::Green };
             sketch.rect(
                 tile,
@@ -90,7 +100,8 @@ impl Tray {
             let body = Track::share(2.0).at_least(LOWEST_LINE * sketch.em).at_most(tile.w);
             let [body, foot] = tile.rows(sketch.space.tiny, [body, foot]);
             let body = if foot.is_empty() { tile } else { body };
-            let [long, short] = &entry.heads;
+
+            let [long, short] = &entry.captions;
             let mut caption = Text::soft(long).or(short);
             match world.replica(Author::A) {
                 Replica::Counter(_) => {
@@ -107,9 +118,10 @@ impl Tray {
                 Replica::Register(_) => draw_word(sketch, body, entry),
                 Replica::Sequence(_) | Replica::Positions(_) => {
                     draw_word(sketch, body.narrowed_to(body.h), entry);
-                    if entry.author.is_none()
-                        && !matches!(self.surface, Surface::SharedSlip | Surface::Present)
-                    {
+                    let is_starting_text = entry.author.is_none();
+                    let captions_all =
+                        matches!(self.surface, Surface::SharedSlip | Surface::Present);
+                    if is_starting_text && !captions_all {
                         continue;
                     }
                 }
@@ -131,23 +143,19 @@ fn look(entry: &Entry) -> Look {
     }
 }
 
+/// A card with the entry's text, or only a block of colour if it is too small to read.
 fn draw_word(sketch: &mut Sketch, area: Area, entry: &Entry) {
+    /// The text's height, as a share of the card's shorter side.
     const OF_SIDE: f32 = 0.62;
-    let is_dead = entry.status == Status::Tombstone;
+    let is_tombstone = entry.status == Status::Tombstone;
     if area.h < SMALLEST_LETTER * sketch.em {
-        return sketch.rect(
-            area,
-            THIN,
-            Style::filled(if is_dead {
-                Token::Line
-            } else {
-                entry.author.map_or(Token::Soft, colour)
-            }),
-        );
+        let fill =
+            if is_tombstone { Token::Line } else { entry.author.map_or(Token::Soft, colour) };
+        return sketch.rect(area, THIN, Style::filled(fill));
     }
 
     sketch.card(area, CELL_CORNER * sketch.em, look(entry));
-    if is_dead {
+    if is_tombstone {
         sketch.line(area.bottom_left(), area.top_right(), Style::line(STRIKE, MEDIUM));
     }
     let text = Text::name(&entry.body).ink(look(entry).text());
@@ -158,13 +166,16 @@ fn draw_word(sketch: &mut Sketch, area: Area, entry: &Entry) {
 
 /// An item of a set, over its tag or its name.
 fn draw_item(sketch: &mut Sketch, body: Area, foot: Area, entry: &Entry) {
-    let [tag, _] = &entry.heads;
-    let is_dead = entry.status == Status::Tombstone;
-    if body.h < sketch.em || !signs::grocery(sketch, body.fitted(1.0), &entry.body, is_dead) {
+    let [tag, _] = &entry.captions;
+    let is_tombstone = entry.status == Status::Tombstone;
+    let is_too_small = body.h < sketch.em;
+    let drew_icon =
+        !is_too_small && signs::grocery(sketch, body.fitted(1.0), &entry.body, is_tombstone);
+    if !drew_icon {
         draw_word(sketch, body, entry);
     } else if tag.is_empty() {
         sketch.label(
-            Text::soft(if is_dead { "tombstone" } else { &entry.body }).optional(),
+            Text::soft(if is_tombstone { "tombstone" } else { &entry.body }).optional(),
             Place::inside(foot),
         );
     }
@@ -184,8 +195,9 @@ fn draw_amount(sketch: &mut Sketch, world: &World, area: Area, entry: &Entry, is
     const FEWEST_PLACES: usize = 3;
     let amount = entry.amount.unwrap_or(0);
     let is_total = !is_phone && entry.author.is_none() && world.settings.stock == 0;
-    let meant = world.missed_value().filter(|_| is_total).map_or(amount, Replica::size);
-    let count = amount.max(meant).clamp(1, MOST_HEARTS) as usize;
+    let expected =
+        if is_total { world.expected_if_wrong().map_or(amount, Replica::size) } else { amount };
+    let count = amount.max(expected).clamp(1, MOST_HEARTS) as usize;
     let grid = area.packed(count.max(FEWEST_PLACES), 1.0, 0.0);
     let side = grid.cell(0).shorter_side();
     let columns = grid.columns.min(count).max(1);
@@ -193,7 +205,9 @@ fn draw_amount(sketch: &mut Sketch, world: &World, area: Area, entry: &Entry, is
     let pile = Area::around(area.middle(), side * columns as f32, side * rows as f32);
     for (nth, cell) in (0..count as i64).zip(pile.grid(columns, rows, 0.0).cells()) {
         let hue = entry.author.map_or(Token::Pink, colour);
-        let style = match (nth < amount, nth < meant) {
+        let is_counted = nth < amount;
+        let is_expected = nth < expected;
+        let style = match (is_counted, is_expected) {
             (true, true) => Style::filled(hue),
             (true, false) => Style::filled(Token::Card).outlined(Token::Red, MEDIUM),
             (false, true) => Style::line(Token::Red, MEDIUM).dashed(),

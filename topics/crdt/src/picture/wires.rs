@@ -1,9 +1,9 @@
-//! Between phones and slips: the messages on their way, and an arrow from where each merged entry
-//! came.
+//! The middle of the picture, between the replicas' phones above and the slips of paper with the
+//! merged results below: messages in flight, and arrows that show where each merged entry is from.
 
 use super::colour;
 use super::entries::{Entry, Status, entries};
-use super::tiles::{Surface, Tray};
+use super::tiles::{Surface, TileGroup};
 use crate::model::Author;
 use crate::model::counter::CounterRule;
 use crate::model::sequence::Item;
@@ -16,6 +16,7 @@ use draw::scene::Token;
 use sim::Micros;
 use sketch::sizes::{DOT_RADIUS, THICK, THIN};
 use sketch::{Area, Em, Look, Path, Place, Point, Sketch, Style, Text, WIRE};
+use std::rc::Rc;
 
 /// More messages than this cannot be told apart.
 const MOST_MESSAGES: usize = 24;
@@ -28,26 +29,29 @@ const SHIFTS: [f32; 6] = [-0.06, 0.06, -0.12, 0.12, -0.18, 0.18];
 const WIDEST_MESSAGE: Em = Em(9.0);
 
 /// Whether a message to this site has yet to arrive.
-pub fn awaits(world: &World, site: Author) -> bool {
+pub fn has_incoming(world: &World, site: Author) -> bool {
     world.network.travelling.iter().chain(&world.network.held).any(|message| message.to == site)
 }
 
-/// It ends with a straight piece, so that an arrow's head points down.
+/// A downward curve. It ends with a straight piece, so that an arrow's head points down.
 fn wire(from: Point, to: Point) -> Path {
     Path::at(from).sweep_upright_to(to.up((to.y - from.y) / 4.0)).line_to(to.up(THIN))
 }
 
-pub fn draw_flows(sketch: &mut Sketch, world: &World, phones: &[Tray], slip: &Tray) {
-    let is_noted =
+/// Draws an arrow to each entry of `slip` from the phone that contributed it. A phone without such
+/// an arrow gets a plain one to its slip.
+pub fn draw_flows(sketch: &mut Sketch, world: &World, phones: &[TileGroup], slip: &TileGroup) {
+    let changed_last =
         world.note.as_ref().is_some_and(|(site, _)| slip.surface == Surface::Slip(*site));
-    let has_arrows = (slip.surface == Surface::SharedSlip
-        || (is_noted && world.network.is_quiet()))
-        && slip.is_one_row()
-        && phones.iter().all(Tray::is_one_row);
+    let is_final =
+        slip.surface == Surface::SharedSlip || (changed_last && world.network.is_quiet());
+    let are_single_rows = slip.is_one_row() && phones.iter().all(TileGroup::is_one_row);
+    let traced_tiles = if is_final && are_single_rows { &slip.tiles[..] } else { &[] };
+
     for phone in phones {
         let Surface::Phone(site) = phone.surface else { continue };
         let mut needs_arrow = [Surface::Slip(site), Surface::SharedSlip].contains(&slip.surface);
-        for (entry, tile) in slip.tiles.iter().filter(|_| has_arrows) {
+        for (entry, tile) in traced_tiles {
             let Some(source) = source(world, phones, phone, entry) else { continue };
             let hue = if entry.status == Status::Tombstone { Token::Red } else { colour(site) };
             let from = source.in_row(phone.frame).bottom_middle();
@@ -70,29 +74,25 @@ pub fn draw_flows(sketch: &mut Sketch, world: &World, phones: &[Tray], slip: &Tr
 }
 
 /// The tile on a phone from which a merged entry comes, unless all had it already.
-fn source(world: &World, phones: &[Tray], phone: &Tray, entry: &Entry) -> Option<Area> {
+fn source(world: &World, phones: &[TileGroup], phone: &TileGroup, entry: &Entry) -> Option<Area> {
     let has_ids = !matches!(world.replica(Author::A), Replica::Positions(_));
     let is_same = |own: &Entry| {
         if has_ids { own == entry } else { own.body == entry.body && own.author == entry.author }
     };
     let find =
-        |phone: &Tray| phone.tiles.iter().find(|(own, _)| is_same(own)).map(|(_, tile)| *tile);
-    match phones.iter().filter_map(find).count() {
-        _ if world.settings.counter == CounterRule::Sum && entry.amount.is_some() => {
-            Some(phone.frame)
-        }
-        1 => find(phone),
-        holders
-            if holders < phones.len()
-                && entry.author.map(Surface::Phone) == Some(phone.surface) =>
-        {
-            find(phone)
-        }
-        _ => None,
+        |phone: &TileGroup| phone.tiles.iter().find(|(own, _)| is_same(own)).map(|(_, tile)| *tile);
+
+    // Adding the totals takes something from every phone.
+    if world.settings.counter == CounterRule::Sum && entry.amount.is_some() {
+        return Some(phone.frame);
     }
+
+    let holders = phones.iter().filter_map(find).count();
+    let is_author = entry.author.map(Surface::Phone) == Some(phone.surface);
+    if holders == 1 || (holders < phones.len() && is_author) { find(phone) } else { None }
 }
 
-/// The entries of a counter or a set, and a summary as their shortest wording.
+/// The label of a message with a counter or a set: its entries, or a summary if they do not fit.
 fn state_tag(world: &World, state: &Replica, look: Look) -> Text {
     let entries = entries(world, state);
     let word = |entry: &Entry| {
@@ -113,8 +113,8 @@ fn tag(world: &World, message: &network::Message, look: Look) -> Text {
         [sign, &glyphs(&items.iter().take(6).map(|item| item.character).collect::<String>())]
             .concat()
     };
-    let words = match message.cargo.contents.iter().map(|content| &**content).collect::<Vec<_>>()[..]
-    {
+    let contents: Vec<&Content> = message.cargo.contents.iter().map(Rc::as_ref).collect();
+    let words = match contents[..] {
         [Content::Edit(edit)] => words::operation(&edit.operation),
         [Content::Update(update)] if update.inserted.is_empty() => characters("−", &update.deleted),
         [Content::Update(update)] => characters("+", &update.inserted),
@@ -133,7 +133,12 @@ fn tag(world: &World, message: &network::Message, look: Look) -> Text {
 }
 
 /// The wire from the sender's phone to the receiver's slip.
-pub fn to_slip(phones: &[Tray], slips: Area, sender: Author, receiver: Author) -> Option<Path> {
+pub fn to_slip(
+    phones: &[TileGroup],
+    slips: Area,
+    sender: Author,
+    receiver: Author,
+) -> Option<Path> {
     let frame = |site| {
         phones.iter().find(|phone| phone.surface == Surface::Phone(site)).map(|phone| phone.frame)
     };
@@ -155,12 +160,10 @@ pub fn draw_messages(
 
     // Sets show what they will merge into instead.
     let shows_held = !matches!(world.replica(Author::A), Replica::Set(_));
-    let held = world
-        .network
-        .held
-        .iter()
-        .map(|message| (message, HELD, Look::Ghost(colour(author(message)))));
-    for (message, share, look) in travelling.chain(held.filter(|_| shows_held)) {
+    let held = if shows_held { &world.network.held[..] } else { &[] };
+    let held = held.iter().map(|message| (message, HELD, Look::Ghost(colour(author(message)))));
+
+    for (message, share, look) in travelling.chain(held) {
         let Some(path) = route(message.from, message.to) else { continue };
         sketch.path(&path, Style::line(WIRE, THIN).dashed());
         let at = path.point_at(share);
@@ -182,7 +185,7 @@ pub fn draw_messages(
 
 /// A message has the colour of the edit's author, also when the server passes it on.
 fn author(message: &network::Message) -> Author {
-    match message.cargo.told() {
+    match message.cargo.representative() {
         Some(Content::Edit(edit)) => edit.id.author,
         _ => message.from,
     }
