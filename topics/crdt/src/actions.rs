@@ -154,7 +154,8 @@ impl Actions for World {
                 }
             }
         }
-        [always, followed].concat()
+        always.extend(followed);
+        always
     }
 
     fn text_fields(&self) -> Vec<TextField> {

@@ -25,8 +25,8 @@ impl Explainer for World {
         slug: "crdt",
         title: "CRDTs and editing together",
         question: "How do replicas that changed apart converge, without a leader?",
-        claim: "If order and repetition make no difference to a merge, replicas with the same edits agree, though not \
-                always on what their users meant.",
+        claim: "If order and repetition make no difference to a merge, replicas with the same \
+                edits agree, though not always on what their users meant.",
         pace: SECOND,
         first: "do=0:offline(3);200ms:edit(1,4,0,big%20);600ms:edit(2,7,0,s);1.2s:edit(3,0,3,my);5s:online(3)&t=1.3&play=1",
         opening: "start=cat&do=0:offline(3);200ms:edit(2,3,0,s);400ms:edit(3,0,1,);1s:edit(1,2,0,r);4s:online(3)&t=3.1",

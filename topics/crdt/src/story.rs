@@ -198,10 +198,13 @@ fn counter_merge(who: &str, before: &Counter, now: &Counter, arrived: &Replica) 
         }
         CounterRule::Max => format!("{who} keeps the larger of {own} and {other}."),
         CounterRule::Sum => format!("{who} adds {other} to its own {own}."),
-        _ if before == now => {
-            format!("No entry in the message is larger, so {who} changes nothing.")
+        CounterRule::Pn | CounterRule::G | CounterRule::Bounded => {
+            if before == now {
+                format!("No entry in the message is larger, so {who} changes nothing.")
+            } else {
+                format!("Entry by entry, {who} keeps the larger number.")
+            }
         }
-        _ => format!("Entry by entry, {who} keeps the larger number."),
     }
 }
 

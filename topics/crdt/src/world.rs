@@ -409,7 +409,9 @@ impl World {
                 for (site, state) in states.iter().filter(|(site, _)| !order.contains(site)) {
                     let mut merged = so_far.clone();
                     merged.merge(state);
-                    orders.push(([&order[..], &[*site]].concat(), merged));
+                    let mut longer_order = order.clone();
+                    longer_order.push(*site);
+                    orders.push((longer_order, merged));
                 }
             }
         }

@@ -5,7 +5,11 @@ mod whole_runs;
 
 use testkit::facts::RunFacts;
 
-testkit::suite!(walk_steps: 2_000, must_hold: must_hold, features: [agreement, recordings, script, summary]);
+testkit::suite!(
+    walk_steps: 2_000,
+    must_hold: must_hold,
+    features: [agreement, recordings, script, summary]
+);
 
 /// Whether the model promises a check for a run. The random walk fails if such a check is ever
 /// violated.

@@ -118,7 +118,7 @@ impl Operation {
                 *last = last.saturating_add(more);
             }
             (Some(Step::Insert(last)), Step::Insert(more)) => {
-                *last = [&**last, &*more].concat().into()
+                *last = format!("{last}{more}").into()
             }
             (_, step) => self.0.push(step),
         }

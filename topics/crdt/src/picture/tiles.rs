@@ -39,8 +39,8 @@ pub struct TileGroup {
 }
 
 impl TileGroup {
-    /// Lays out the entries in `room`, which lies inside the phone's or slip's `frame`: in one row if
-    /// they fit, or else in a grid. `highlighted` is an index into `entries`.
+    /// Lays out the entries in `room`, which lies inside the phone's or slip's `frame`: in one row
+    /// if they fit, or else in a grid. `highlighted` is an index into `entries`.
     pub fn new(
         sketch: &Sketch,
         surface: Surface,
@@ -107,7 +107,7 @@ impl TileGroup {
                 Replica::Counter(_) => {
                     draw_amount(sketch, world, body, entry, is_phone);
                     caption = Text::name(&format!("{long} {}", entry.body))
-                        .or(&[short.as_str(), &entry.body].concat())
+                        .or(&format!("{short}{}", entry.body))
                         .or(&entry.body)
                         .small();
                 }

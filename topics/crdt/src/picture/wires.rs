@@ -96,13 +96,16 @@ fn source(world: &World, phones: &[TileGroup], phone: &TileGroup, entry: &Entry)
 fn state_tag(world: &World, state: &Replica, look: Look) -> Text {
     let entries = entries(world, state);
     let word = |entry: &Entry| {
-        [if entry.status == Status::Tombstone { "−" } else { "" }, &entry.body].concat()
+        let sign = if entry.status == Status::Tombstone { "−" } else { "" };
+        format!("{sign}{}", entry.body)
     };
     let words: Vec<_> = entries.iter().map(word).collect();
-    let summary = match state {
-        Replica::Counter(_) => format!("sum {}", clipped(&state.value(), 6)),
-        _ if words.is_empty() => return Text::tag("empty", look),
-        _ => explainer::words::entries(words.len() as u64),
+    let summary = if matches!(state, Replica::Counter(_)) {
+        format!("sum {}", clipped(&state.value(), 6))
+    } else if words.is_empty() {
+        return Text::tag("empty", look);
+    } else {
+        explainer::words::entries(words.len() as u64)
     };
     Text::tag(&words.join(" | "), look).or(&words.join("|")).or(&summary)
 }
@@ -110,8 +113,8 @@ fn state_tag(world: &World, state: &Replica, look: Look) -> Text {
 /// What a message carries, in a few characters.
 fn tag(world: &World, message: &network::Message, look: Look) -> Text {
     let characters = |sign: &str, items: &[Item]| {
-        [sign, &glyphs(&items.iter().take(6).map(|item| item.character).collect::<String>())]
-            .concat()
+        let text: String = items.iter().take(6).map(|item| item.character).collect();
+        format!("{sign}{}", glyphs(&text))
     };
     let contents: Vec<&Content> = message.cargo.contents.iter().map(Rc::as_ref).collect();
     let words = match contents[..] {
