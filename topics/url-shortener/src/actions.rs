@@ -26,6 +26,7 @@ impl Actions for Site {
     ];
 
     fn perform(&mut self, action: &Action, story: &mut Story<Site>) -> Result<(), String> {
+        // The model's clock counts seconds, and starts one link lifetime before day 0.
         self.now = (u64::from(self.settings.lifetime) + self.day) * DAY + story.now() / SECOND;
         match action {
             Action::Shorten(typed) => self.shorten(&read_address(typed)?, story),
@@ -33,6 +34,7 @@ impl Actions for Site {
                 let address = self.example_address();
                 self.shorten(&address, story)
             }
+            // The ranges say who asks for the alias: user 0 is A, and user 1 is B.
             Action::Name(name) => self.claim(name, 0..1, story),
             Action::Rival(name) => self.claim(name, 1..2, story),
             Action::Race(name) => self.claim(name, 0..2, story),
@@ -48,7 +50,7 @@ impl Actions for Site {
     }
 
     fn action_buttons(&self) -> Vec<ActionButton<Action>> {
-        let mut offers = vec![
+        let mut buttons = vec![
             ActionButton::new("Follow the link", Action::Click(2), 'c'),
             ActionButton::new("Go viral", Action::Viral, 'v'),
             ActionButton::new("Guess keys", Action::Guess, 'g'),
@@ -58,20 +60,20 @@ impl Actions for Site {
             ActionButton::new("Wait 30 days", Action::Wait(30), 'w'),
         ];
         if self.settings.lifetime > 0 {
-            offers.push(ActionButton::new("Clean up expired links", Action::Sweep, 'e'));
+            buttons.push(ActionButton::new("Clean up expired links", Action::Sweep, 'e'));
         }
 
         if self.stored_link().state == State::Stored {
-            offers.push(ActionButton::new("Delete the link", Action::Delete, 'd'));
+            buttons.push(ActionButton::new("Delete the link", Action::Delete, 'd'));
         }
         let again = Action::Shorten(self.link.address.to_string());
-        offers.push(
+        buttons.push(
             ActionButton::new("Shorten the same URL again", again, 'h').about(subjects::LINK),
         );
-        offers.push(
+        buttons.push(
             ActionButton::new("Follow the link as A", Action::Click(1), 'o')
                 .about(subjects::user(0)),
         );
-        offers
+        buttons
     }
 }

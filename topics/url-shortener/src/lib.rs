@@ -1,4 +1,7 @@
 //! The whole design of a URL shortener, built on the steps kit.
+//!
+//! `model` is the service itself. `site` adds its users, and turns each of the reader's actions
+//! into a series of animation steps, which `picture` draws.
 
 mod actions;
 mod listing;

@@ -1,14 +1,21 @@
-//! The readouts, those of the stage first, and the checks.
+//! The numbers shown beside the picture, and which checks apply. Numbers about the latest action
+//! come first, then totals, the odds of a collision, and results of the capacity estimate.
 
 use crate::model::base62::keys_of_length;
 use crate::model::{Scheme, State};
 use crate::picture::plan::ESTIMATE;
 use crate::site::Invariant;
-use crate::site::{Fate, Page, Site, Stage, USERS};
+use crate::site::{Outcome, Page, Site, Stage, USERS};
 use explainer::report::Claim;
 use explainer::{Ranked, Readout};
 use steps::{Moment, Readouts};
 use unique_ids::birthday;
+
+const SAME_PAGE: Claim = Invariant::SamePage.claim();
+const GONE: Claim = Invariant::Gone.claim();
+const COUNTED: Claim = Invariant::Counted.claim();
+const AVAILABLE: Claim = Invariant::Available.claim();
+const UNGUESSED: Claim = Invariant::Unguessed.claim();
 
 impl Readouts for Site {
     const RANKING: &'static [Ranked] = &[
@@ -24,15 +31,7 @@ impl Readouts for Site {
         Ranked::lower_is_better("lookups", "lookups before writes"),
     ];
 
-    const CHECKS: &'static [Claim] = const {
-        &[
-            Invariant::SamePage.claim(),
-            Invariant::Gone.claim(),
-            Invariant::Counted.claim(),
-            Invariant::Available.claim(),
-            Invariant::Unguessed.claim(),
-        ]
-    };
+    const CHECKS: &'static [Claim] = &[SAME_PAGE, GONE, COUNTED, AVAILABLE, UNGUESSED];
 
     fn readouts(moment: &Moment<Site>) -> Vec<Readout> {
         let site = moment.after;
@@ -55,16 +54,8 @@ impl Readouts for Site {
                 vec![Readout::count("granted", granted, "users were given the alias")]
             }
             Stage::Following(trip) => {
-                let page =
-                    trip.user.and_then(|user| site.tabs.get(user)).and_then(|tab| match tab.page {
-                        Page::Blank | Page::Loading => None,
-                        Page::NotFound => Some((0.0, "404".into())),
-                        Page::Shown(_) => Some((1.0, "the page".into())),
-                        Page::Wrong(ref address) if *address == site.link.address => {
-                            Some((1.0, "A’s page".into()))
-                        }
-                        Page::Wrong(_) => Some((2.0, "another page".into())),
-                    });
+                let tab = trip.user.and_then(|user| site.tabs.get(user));
+                let page = tab.and_then(|tab| destination(site, &tab.page));
                 vec![Readout::word("lands", page, "is where the click ends")]
             }
             Stage::Space(space) => {
@@ -74,7 +65,7 @@ impl Readouts for Site {
                 Readout::count("failed", crowd.failed(), "clicks have failed"),
                 Readout::count(
                     "load",
-                    crowd.latest().rate(&[Fate::Read, Fate::Failed]) as usize,
+                    crowd.latest().rate(&[Outcome::Read, Outcome::Failed]) as usize,
                     "reads a second are asked of the database",
                 ),
             ],
@@ -94,6 +85,7 @@ impl Readouts for Site {
         ]);
         if site.settings.scheme != Scheme::Counter {
             let keys = keys_of_length(site.settings.length) as f64;
+            // The birthday bound: how many links make a collision as likely as not.
             let even_for_needed = ESTIMATE
                 .result("characters")
                 .map(|(length, _)| birthday::ids_for(0.5, keys_of_length(length as u32) as f64));
@@ -135,46 +127,21 @@ impl Readouts for Site {
     /// Load and guessing are checked only once they have been tried.
     fn checks(&self) -> &'static [Claim] {
         match (self.has_had_crowd, self.has_had_guesser) {
-            (false, false) => {
-                const {
-                    &[
-                        Invariant::SamePage.claim(),
-                        Invariant::Gone.claim(),
-                        Invariant::Counted.claim(),
-                    ]
-                }
-            }
-            (true, false) => {
-                const {
-                    &[
-                        Invariant::SamePage.claim(),
-                        Invariant::Gone.claim(),
-                        Invariant::Counted.claim(),
-                        Invariant::Available.claim(),
-                    ]
-                }
-            }
-            (false, true) => {
-                const {
-                    &[
-                        Invariant::SamePage.claim(),
-                        Invariant::Gone.claim(),
-                        Invariant::Counted.claim(),
-                        Invariant::Unguessed.claim(),
-                    ]
-                }
-            }
-            (true, true) => {
-                const {
-                    &[
-                        Invariant::SamePage.claim(),
-                        Invariant::Gone.claim(),
-                        Invariant::Counted.claim(),
-                        Invariant::Available.claim(),
-                        Invariant::Unguessed.claim(),
-                    ]
-                }
-            }
+            (false, false) => &[SAME_PAGE, GONE, COUNTED],
+            (true, false) => &[SAME_PAGE, GONE, COUNTED, AVAILABLE],
+            (false, true) => &[SAME_PAGE, GONE, COUNTED, UNGUESSED],
+            (true, true) => Self::CHECKS,
         }
+    }
+}
+
+/// Where a click has ended: a number that lessons can compare, and the text that readers see.
+fn destination(site: &Site, page: &Page) -> Option<(f64, String)> {
+    match page {
+        Page::Blank | Page::Loading => None,
+        Page::NotFound => Some((0.0, "404".into())),
+        Page::Shown(_) => Some((1.0, "the page".into())),
+        Page::Wrong(address) if *address == site.link.address => Some((1.0, "A’s page".into())),
+        Page::Wrong(_) => Some((2.0, "another page".into())),
     }
 }

@@ -1,7 +1,7 @@
-//! The things in the picture, in words.
+//! What the reader can select in the picture, with names and states, and text for screen readers.
 
 use crate::model::{Guard, Scheme, State};
-use crate::site::{Page, Site, Stage, USERS, brief};
+use crate::site::{Page, Site, Stage, USERS, abbreviated};
 use draw::scene::Subject;
 use explainer::words::count;
 use steps::{Moment, SubjectInfo, Subjects};
@@ -25,15 +25,15 @@ impl Subjects for Site {
     const KINDS: &'static [&'static str] = SubjectKind::KEYS;
 
     fn followable(&self) -> Vec<Subject> {
-        let mut things = vec![LINK, DATABASE];
+        let mut subjects = vec![LINK, DATABASE];
         match &self.stage {
-            Stage::Making(_) => things.extend([SOURCE, WHEELS]),
-            Stage::Naming(naming) => things.extend(naming.users.clone().map(user)),
-            Stage::Following(_) => things.extend([user(0), user(1), SERVER]),
-            Stage::Space(_) => things.push(SQUARE),
-            Stage::Crowd(_) => things.extend([CROWD, SERVER]),
+            Stage::Making(_) => subjects.extend([SOURCE, WHEELS]),
+            Stage::Naming(naming) => subjects.extend(naming.users.clone().map(user)),
+            Stage::Following(_) => subjects.extend([user(0), user(1), SERVER]),
+            Stage::Space(_) => subjects.push(SQUARE),
+            Stage::Crowd(_) => subjects.extend([CROWD, SERVER]),
         }
-        things
+        subjects
     }
 
     fn subject_info(&self, subject: Subject) -> Option<SubjectInfo> {
@@ -42,7 +42,7 @@ impl Subjects for Site {
         let (name, state) = match subject {
             DATABASE => ("The database", count(table.count(State::Stored), "link")),
             LINK if self.stored_link().is_live(self.now) => {
-                ("A’s link", format!("leads to {}", brief(&self.link.address)))
+                ("A’s link", format!("leads to {}", abbreviated(&self.link.address)))
             }
             LINK => ("A’s link", "has ended".into()),
             SERVER => ("The server", format!("answers with {}", settings.redirect().status)),
@@ -69,7 +69,7 @@ impl Subjects for Site {
                     Page::Loading => "waits for a page".into(),
                     Page::NotFound => "sees a 404".into(),
                     Page::Shown(address) | Page::Wrong(address) => {
-                        format!("sees {}", brief(address))
+                        format!("sees {}", abbreviated(address))
                     }
                 };
                 (USERS[index], state)
@@ -98,7 +98,7 @@ impl Subjects for Site {
         format!(
             "{stage} The database holds {links}. A’s link is {}, made for {}.",
             site.short_link(),
-            brief(&site.link.address)
+            abbreviated(&site.link.address)
         )
     }
 }

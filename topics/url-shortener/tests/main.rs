@@ -1,4 +1,4 @@
-//! The laws, and this topic's own tests.
+//! The tests that every topic must pass, and this topic's own tests.
 #![cfg(test)]
 
 mod promises;
@@ -7,7 +7,11 @@ mod recorded;
 use testkit::facts::RunFacts;
 use url_shortener::REGISTRATION;
 
-testkit::suite!(walk_steps: 150, must_hold: must_hold, features: [agreement, recordings, script, summary]);
+testkit::suite!(
+    walk_steps: 150,
+    must_hold: must_hold,
+    features: [agreement, recordings, script, summary]
+);
 
 /// Whether the model promises a check for a run. The random walk fails if such a check is ever
 /// violated.

@@ -1,10 +1,12 @@
-//! What theory and the design promise.
+//! What theory and the design promise. Some tests give a run as a link: settings, then `do=` with
+//! timed actions. Every run starts with one link of user A's.
 
 use super::runs;
 use unique_ids::birthday;
 use url_shortener::model::{Design, Guard, Scheme, Shortener, read_address};
 use url_shortener::settings::Settings;
 
+/// The number of keys with two characters: 62 × 62.
 const KEYS: f64 = 3_844.0;
 
 fn service(scheme: Scheme, guard: Guard) -> Shortener {
@@ -25,9 +27,9 @@ fn hashed_keys_collide_as_the_birthday_bound_says() {
     for links in [30, 74, 120] {
         let collides = |trial: &usize| {
             let mut service = service(Scheme::Hash, Guard::Unique);
-            (0..links).for_each(|page| {
-                drop(service.shorten(&format!("https://example.com/{trial}/{page}"), 0))
-            });
+            for page in 0..links {
+                let _ = service.shorten(&format!("https://example.com/{trial}/{page}"), 0);
+            }
             service.tally.collisions > 0
         };
         let share = (0..TRIALS).filter(collides).count() as f64 / TRIALS as f64;
@@ -44,7 +46,7 @@ fn every_guarded_link_leads_to_its_own_address() {
                 (0..3_500).map(|page| format!("https://example.com/{page}")).collect();
             let keys: Vec<_> = addresses
                 .iter()
-                .map(|it| service.shorten(it, 0).unwrap().pop().unwrap().candidate.key)
+                .map(|address| service.shorten(address, 0).unwrap().pop().unwrap().candidate.key)
                 .collect();
             for (key, address) in keys.into_iter().zip(&addresses) {
                 assert_eq!(service.follow(key, 0).as_deref(), Some(address.as_str()));
@@ -56,6 +58,7 @@ fn every_guarded_link_leads_to_its_own_address() {
 
 #[test]
 fn the_counter_skips_a_name_that_spells_its_next_number() {
+    // A's first link is number 10, or “a”. User B then takes the alias “b”, which spells 11.
     let link = "url-shortener?start=10&links=0&do=0s:rival(b);0s:another";
     assert_eq!(runs::value_of(link, "collisions"), 1.0);
     assert!(runs::broken(link).is_empty());

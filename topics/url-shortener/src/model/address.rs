@@ -11,9 +11,11 @@ pub fn read_address(typed: &str) -> Result<String, String> {
         return Err("this URL has more than 2,000 characters; use a shorter one".into());
     }
 
-    if typed.contains(|it: char| it.is_whitespace() || it.is_control()) {
+    if typed.contains(|character: char| character.is_whitespace() || character.is_control()) {
         return Err("a URL has no spaces or line breaks; write a space as %20".into());
     }
+
+    // Take `scheme://host:port/path` apart. A `://` later on, as in a query, ends no scheme.
     let is_word = |scheme: &str| scheme.bytes().all(|byte| byte.is_ascii_alphanumeric());
     let with_scheme = typed.split_once("://").filter(|(scheme, _)| is_word(scheme));
     let (scheme, rest) = with_scheme.unwrap_or(("https", typed));
@@ -22,13 +24,15 @@ pub fn read_address(typed: &str) -> Result<String, String> {
         .rsplit_once(':')
         .filter(|(_, port)| port.bytes().all(|byte| byte.is_ascii_digit()));
     let host = without_port.map_or(authority, |(host, _)| host);
+
+    // Without a scheme, the text must look like a domain name.
+    let is_allowed = |character: char| character.is_alphanumeric() || "-._".contains(character);
     let is_host = match with_scheme {
         Some(_) => !host.is_empty(),
-        None => {
-            host.contains('.') && host.chars().all(|it| it.is_alphanumeric() || "-._".contains(it))
-        }
+        None => host.contains('.') && host.chars().all(is_allowed),
     };
-    if !is_host || !["http", "https"].iter().any(|web| scheme.eq_ignore_ascii_case(web)) {
+    let is_web = scheme.eq_ignore_ascii_case("http") || scheme.eq_ignore_ascii_case("https");
+    if !is_host || !is_web {
         return Err(
             "this is not the URL of a web page; write one such as https://example.com/page".into(),
         );

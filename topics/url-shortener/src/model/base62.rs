@@ -38,11 +38,14 @@ impl Alphabet {
 
     /// `None` for an empty text, a foreign character, or a number beyond 128 bits.
     pub fn decode(self, text: &str) -> Option<u128> {
+        if text.is_empty() {
+            return None;
+        }
         let append = |number: u128, byte: u8| {
             let digit = self.characters().iter().position(|known| *known == byte)?;
             number.checked_mul(BASE.into())?.checked_add(digit as u128)
         };
-        text.bytes().try_fold(0, append).filter(|_| !text.is_empty())
+        text.bytes().try_fold(0, append)
     }
 }
 

@@ -46,12 +46,12 @@ impl Browser {
     pub fn recall(&self, key: Key, now: u64) -> Option<Rc<str>> {
         self.redirects
             .iter()
-            .find(|known| known.key == key && now < known.until)
-            .map(|known| known.address.clone())
+            .find(|entry| entry.key == key && now < entry.until)
+            .map(|entry| entry.address.clone())
     }
 
     pub fn receive(&mut self, key: Key, redirect: Redirect, address: Rc<str>, now: u64) {
-        self.redirects.retain(|known| known.key != key);
+        self.redirects.retain(|entry| entry.key != key);
         if redirect.lifetime() > 0 {
             self.redirects.push(Remembered {
                 key,

@@ -1,4 +1,5 @@
-//! Keys, and three ways to make them.
+//! Keys, and three ways to make them: from a counter, from a hash of the address, or from a stock
+//! of random keys that were drawn in advance. Each yields a number, which is written in base 62.
 
 use super::base62::{Alphabet, keys_of_length};
 use super::{Design, Table};
@@ -26,7 +27,9 @@ impl Key {
             ));
         }
         let mut key = Key::default();
-        key.0.iter_mut().zip(text.bytes()).for_each(|(place, byte)| *place = byte);
+        for (place, byte) in key.0.iter_mut().zip(text.bytes()) {
+            *place = byte;
+        }
         Ok(key)
     }
 
@@ -54,7 +57,8 @@ pub struct Candidate {
 /// the address.
 pub fn digest(address: &str, retry: u32) -> u128 {
     let suffix = if retry == 0 { String::new() } else { format!("#{retry}") };
-    let words = hashes::functions::md5([address, &suffix].concat().as_bytes());
+    let words = hashes::functions::md5(format!("{address}{suffix}").as_bytes());
+    // MD5's four words are little-endian. Swapping gives the number that its usual hex form spells.
     words.iter().fold(0, |number, word| number << 32 | u128::from(word.swap_bytes()))
 }
 
@@ -94,11 +98,12 @@ impl KeyMaker {
         match self.scheme {
             Scheme::Counter => self.counter.generate().map(|number| self.spell(number)),
             Scheme::Hash => {
-                Some(self.spell(
-                    (digest(address, retry) % u128::from(keys_of_length(self.length))) as u64,
-                ))
+                let key_count = u128::from(keys_of_length(self.length));
+                let number = digest(address, retry) % key_count;
+                Some(self.spell(number as u64))
             }
-            Scheme::Stock => (!self.stock.is_empty()).then(|| self.stock.remove(0)),
+            Scheme::Stock if self.stock.is_empty() => None,
+            Scheme::Stock => Some(self.stock.remove(0)),
         }
     }
 

@@ -38,6 +38,7 @@ pub struct Design {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+/// The result of trying to store an address under a key.
 pub enum Verdict {
     Stored,
     /// Stored in place of another link, which is lost.
@@ -77,7 +78,9 @@ pub struct Shortener {
     pub tally: Tally,
     maker: KeyMaker,
     table: Table,
+    /// Every key that was ever written.
     filter: Rc<Bloom>,
+    /// Tracks the ids of the links in `cached`, and chooses the least recently used one to evict.
     eviction: Rc<Cache>,
     cached: Vec<Link>,
 }
@@ -112,24 +115,31 @@ impl Shortener {
         &self.cached
     }
 
-    /// Tries keys until one leads to the address. It is that of the last attempt.
+    /// Tries keys until one leads to the address. The last attempt has the successful key.
     pub fn shorten(&mut self, address: &str, now: u64) -> Result<Vec<Attempt>, String> {
         let mut attempts = Vec::new();
         for retry in 0..MOST_ATTEMPTS {
             self.maker.restock(&self.table);
-            let Some(candidate @ Candidate { key, number }) = self.maker.next(address, retry)
-            else {
-                break;
-            };
+            let Some(candidate) = self.maker.next(address, retry) else { break };
+            let Candidate { key, number } = candidate;
+
             let was_looked_up = self.needs_lookup(key);
             let is_taken = was_looked_up && !self.look_up(key);
-            let verdict = match self.table.get(key) {
-                Some(link) if link.is_live(now) && *link.address == *address => Verdict::Known,
-                _ if is_taken => Verdict::Taken,
-                _ => self.write(key, Some(number), address, now)?,
+            let is_known = self
+                .table
+                .get(key)
+                .is_some_and(|link| link.is_live(now) && *link.address == *address);
+            let verdict = if is_known {
+                Verdict::Known
+            } else if is_taken {
+                Verdict::Taken
+            } else {
+                self.write(key, Some(number), address, now)?
             };
-            self.tally.collisions +=
-                usize::from(matches!(verdict, Verdict::Taken | Verdict::Overwrote));
+
+            if matches!(verdict, Verdict::Taken | Verdict::Overwrote) {
+                self.tally.collisions += 1;
+            }
             attempts.push(Attempt { candidate, was_looked_up, verdict });
             if verdict != Verdict::Taken {
                 self.maker.restock(&self.table);
@@ -173,19 +183,18 @@ impl Shortener {
             Some(link) if link.is_live(now) => Verdict::Overwrote,
             _ => Verdict::Stored,
         };
-        self.tally.overwritten += usize::from(verdict == Verdict::Overwrote);
-        self.table.put(
-            key,
-            number,
-            address,
-            self.design.lifetime.map(|lifetime| now.saturating_add(lifetime)),
-        );
+        if verdict == Verdict::Overwrote {
+            self.tally.overwritten += 1;
+        }
+
+        let expires = self.design.lifetime.map(|lifetime| now.saturating_add(lifetime));
+        self.table.put(key, number, address, expires);
         Rc::make_mut(&mut self.filter).insert(key.text().as_bytes());
         self.invalidate(key);
         Ok(verdict)
     }
 
-    /// Which part would answer a click on this key.
+    /// Whether the cache or the database would answer a click on this key.
     pub fn answerer(&self, key: Key, now: u64) -> Answerer {
         let is_cached = self.cached.iter().any(|copy| copy.key == key && copy.is_live(now));
         if is_cached { Answerer::Cache } else { Answerer::Database }
@@ -201,7 +210,11 @@ impl Shortener {
             }
         };
         self.table.count_click(&link);
-        if self.design.cache_entries > 0 && !Rc::make_mut(&mut self.eviction).hit(link.id) {
+
+        // A hit marks the entry as recently used. A miss fills the cache.
+        let is_miss =
+            self.design.cache_entries > 0 && !Rc::make_mut(&mut self.eviction).hit(link.id);
+        if is_miss {
             let mut evicted = Vec::new();
             Rc::make_mut(&mut self.eviction).insert(link.id, 1, &mut evicted);
             self.cached.retain(|copy| evicted.iter().all(|(id, _)| *id != copy.id));
@@ -211,8 +224,8 @@ impl Shortener {
     }
 
     pub fn delete(&mut self, key: Key) {
-        self.table
-            .set_state(key, if self.design.reuses_keys { State::Removed } else { State::Retired });
+        let state = if self.design.reuses_keys { State::Removed } else { State::Retired };
+        self.table.set_state(key, state);
         self.invalidate(key);
     }
 

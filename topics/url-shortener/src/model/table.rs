@@ -37,7 +37,9 @@ impl Link {
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Table {
     links: Rc<Vec<Link>>,
+    /// For each key that is taken, its position in `links`.
     index: Rc<BTreeMap<Key, u32>>,
+    /// The clicks on each of `links`. They are separate, so that a click does not copy the links.
     clicks: Rc<Vec<u32>>,
 }
 

@@ -1,9 +1,12 @@
 //! A crowd clicks A's link. Streams of clicks run through the server, and those that fail heap up.
+//!
+//! From left to right: the visitors, the server, and the cache. The database is below. Without a
+//! cache, its place shows the heap of failed clicks.
 
 use super::Context;
-use super::parts::{Backend, OWN, Wire};
+use super::parts::{Backend, COLOUR_OF_A, Wire};
 use crate::model::Answerer;
-use crate::site::{Crowd, Fate};
+use crate::site::{Crowd, Outcome};
 use crate::subjects::CROWD;
 use draw::scene::Token;
 use explainer::words::number;
@@ -24,19 +27,23 @@ pub fn draw(sketch: &mut Sketch, context: &Context, crowd: &Crowd) {
     draw_visitors(sketch, people.split_right(sketch.space.small).0, crowd);
 
     let [read, cached, failed] =
-        [Fate::Read, Fate::Cached, Fate::Failed].map(|fate| tick.rate(&[fate]));
+        [Outcome::Read, Outcome::Cached, Outcome::Failed].map(|outcome| tick.rate(&[outcome]));
     let entrance = backend.server.left_middle();
     let has_cache = site.settings.cache > 0;
+    let to_server = Wire { from: Point { x: rest.x, ..entrance }, to: entrance };
     let streams = [
-        (Wire { from: Point { x: rest.x, ..entrance }, to: entrance }, read + cached + failed, OWN),
-        (backend.to_table, read + if has_cache { failed } else { 0 }, OWN),
+        (to_server, read + cached + failed, COLOUR_OF_A),
+        (backend.to_table, if has_cache { read + failed } else { read }, COLOUR_OF_A),
         if has_cache {
             (backend.to_cache, cached, Token::Green)
         } else {
             (backend.to_cache, failed, Token::Red)
         },
     ];
-    for (wire, rate, colour) in streams.into_iter().filter(|stream| stream.1 > 0) {
+    for (wire, rate, colour) in streams {
+        if rate == 0 {
+            continue;
+        }
         let band = draw_stream(sketch, wire, rate, colour, context.moment.now);
         let place = if wire.is_upright() {
             Place::left_of(band)
@@ -50,18 +57,19 @@ pub fn draw(sketch: &mut Sketch, context: &Context, crowd: &Crowd) {
     if !has_cache && failed > 0 {
         draw_failures(sketch, backend.cache, crowd);
     }
+
     let is_cached = site.service.answerer(site.link.key, site.now) == Answerer::Cache;
-    let (words, target) = match failed {
-        1.. => (
-            "The database cannot keep up, so clicks fail.",
-            Some(backend.cache).filter(|_| !has_cache),
-        ),
-        _ if !crowd.is_viral() => ("Clicks are spread over many links.", None),
-        _ if tick.of(Fate::Remembered) > 0 => {
-            ("Browsers that cached the 301 no longer ask.", Some(people))
-        }
-        _ if is_cached => ("The cache absorbs the spike with one entry.", Some(backend.cache)),
-        _ => ("The database keeps up with the clicks.", None),
+    let (words, target) = if failed > 0 {
+        let heap = if has_cache { None } else { Some(backend.cache) };
+        ("The database cannot keep up, so clicks fail.", heap)
+    } else if !crowd.is_viral() {
+        ("Clicks are spread over many links.", None)
+    } else if tick.of(Outcome::Remembered) > 0 {
+        ("Browsers that cached the 301 no longer ask.", Some(people))
+    } else if is_cached {
+        ("The cache absorbs the spike with one entry.", Some(backend.cache))
+    } else {
+        ("The database keeps up with the clicks.", None)
     };
     context.note(sketch, words, target.map(Area::top_middle));
 }
@@ -74,24 +82,24 @@ fn draw_visitors(sketch: &mut Sketch, area: Area, crowd: &Crowd) {
     sketch.label(Text::name("visitors").small(), Place::inside(caption));
     let columns = if room.w > room.h { 6 } else { 4 };
     for (index, cell) in room.grid(columns, PERSONS / columns, THIN).cells().enumerate() {
-        let colour = match crowd
-            .visitors
-            .get(((index as f32 * GOLDEN_ANGLE).fract() * crowd.visitors.len() as f32) as usize)
-        {
-            Some(Some(Fate::Failed)) => Token::Red,
-            Some(Some(Fate::Remembered)) => Token::Pink,
-            Some(Some(_)) => OWN,
+        let share = (index as f32 * GOLDEN_ANGLE).fract();
+        let visitor = (share * crowd.visitors.len() as f32) as usize;
+        let colour = match crowd.visitors.get(visitor) {
+            Some(Some(Outcome::Failed)) => Token::Red,
+            Some(Some(Outcome::Remembered)) => Token::Pink,
+            Some(Some(_)) => COLOUR_OF_A,
             _ => Token::Line,
         };
         sketch.person(cell.middle(), 0.9 * cell.shorter_side(), colour);
     }
 }
 
+/// A heap of crosses that grows from the bottom, with one for every few failed clicks.
 fn draw_failures(sketch: &mut Sketch, area: Area, crowd: &Crowd) {
     const CLICKS_OF_CROSS: usize = 25;
     const COLUMNS: usize = 6;
     const ROWS: usize = 8;
-    let failed: usize = crowd.ticks.iter().map(|tick| tick.of(Fate::Failed) as usize).sum();
+    let failed = crowd.failed();
     sketch.rect(area, sketch.space.medium, Style::filled(tint(Token::Red)));
     let (caption, room) = area.inset(sketch.space.small).split_top(2.0 * (LINE_HEIGHT * sketch.em));
     sketch.label(
@@ -118,6 +126,8 @@ fn draw_stream(sketch: &mut Sketch, wire: Wire, rate: u32, colour: Token, now: M
         line.padded(0.0, -width / 2.0)
     };
     sketch.rect(band, 0.0, Style::filled(tint(colour)));
+
+    // Each dot runs the length of the band once a second, at its own distance from the middle.
     let travelled = (now % SECOND) as f32 / SECOND as f32;
     let dots = (band.w * band.h / sketch.em / sketch.em) as u32 + 1;
     let place = |dot: u32| {

@@ -1,7 +1,8 @@
-//! Two browsers, and the way of a click through the server, the cache and the database.
+//! The picture of one click: two browser windows on the left, the server in the middle, the cache
+//! on the right and the database below. Each request or answer (a hop) is an arrow along a wire.
 
 use super::Context;
-use super::parts::{Backend, OWN, Wire, draw_photo, write_address};
+use super::parts::{Backend, COLOUR_OF_A, Wire, draw_photo, write_address};
 use crate::model::DOMAIN;
 use crate::settings::Action;
 use crate::site::{Following, Hop, Leg, Page, Site, USERS};
@@ -19,7 +20,8 @@ pub fn draw(sketch: &mut Sketch, context: &Context, trip: &Following) {
     let is_blank = |user: usize| {
         context.site.tabs.get(user).is_some_and(|tab| matches!(tab.page, Page::Blank))
     };
-    let first = usize::from(context.hides_idle && is_blank(0));
+    // The first user whose browser is drawn.
+    let first: usize = if context.hides_idle && is_blank(0) { 1 } else { 0 };
     let windows = browsers.grid(1, USERS.len() - first, sketch.space.medium);
     let window = |user: usize| windows.cell(user.saturating_sub(first));
     let backend = Backend::new(sketch, context, rest);
@@ -27,12 +29,10 @@ pub fn draw(sketch: &mut Sketch, context: &Context, trip: &Following) {
         Leg::Browser(user) => {
             let to =
                 backend.server.row(user.saturating_sub(first), USERS.len() - first).left_middle();
-            Wire {
-                from: Area::from(to)
-                    .moved_into(window(user).padded(0.0, window(user).h / 4.0))
-                    .middle(),
-                to,
-            }
+            // The wire starts at the nearest point in the middle half of the window's height.
+            let middle_half = window(user).padded(0.0, window(user).h / 4.0);
+            let from = Area::from(to).moved_into(middle_half).middle();
+            Wire { from, to }
         }
         Leg::Cache => backend.to_cache,
         Leg::Database => backend.to_table,
@@ -42,10 +42,12 @@ pub fn draw(sketch: &mut Sketch, context: &Context, trip: &Following) {
     }
 
     backend.draw(sketch, context);
+
+    // Wires without a hop are plain lines. A click that ends with no hop never left the browser.
+    let was_remembered = trip.hops.is_empty() && !trip.note.is_empty();
     let cache = context.shows_cache.then_some(Leg::Cache);
     for leg in (first..USERS.len()).map(Leg::Browser).chain(cache).chain([Leg::Database]) {
-        if trip.user.map(Leg::Browser) == Some(leg) && trip.hops.is_empty() && !trip.note.is_empty()
-        {
+        if was_remembered && trip.user.map(Leg::Browser) == Some(leg) {
             draw_u_turn(sketch, wire_of(leg));
         } else if trip.hops.iter().all(|hop| hop.leg != leg) {
             wire_of(leg).draw(sketch);
@@ -53,19 +55,16 @@ pub fn draw(sketch: &mut Sketch, context: &Context, trip: &Following) {
     }
 
     let colour = hue(trip.user.unwrap_or(0));
-    for (age, hop) in trip
-        .hops
-        .iter()
-        .rev()
-        .enumerate()
-        .filter(|(_, hop)| context.shows_cache || hop.leg != Leg::Cache)
-    {
+    for (age, hop) in trip.hops.iter().rev().enumerate() {
+        if hop.leg == Leg::Cache && !context.shows_cache {
+            continue;
+        }
         let progress = if age == 0 && trip.is_moving { context.moment.motion() } else { 1.0 };
         draw_hop(sketch, hop, wire_of(hop.leg), progress, colour);
     }
 
     // A line to the lower browser would cross the upper one.
-    let target = trip.user.filter(|user| *user == first).map(|_| browsers.top_middle());
+    let target = if trip.user == Some(first) { Some(browsers.top_middle()) } else { None };
     context.note(sketch, trip.note, target);
 }
 
@@ -75,18 +74,18 @@ fn draw_u_turn(sketch: &mut Sketch, wire: Wire) {
         x: wire.from.x,
         ..Area::around(wire.from, (wire.to.x - wire.from.x) / 3.0, 2.0 * (LINE_HEIGHT * sketch.em))
     };
-    let way = Path::rounded(
+    let route = Path::rounded(
         &[turn.top_left(), turn.top_right(), turn.bottom_right(), turn.bottom_left()],
         turn.h / 2.0,
     );
-    sketch.arrow_along(&way, Style::line(Token::Pink, THICK));
+    sketch.arrow_along(&route, Style::line(Token::Pink, THICK));
     sketch.label(
         Text::name("no request").small().ink(Token::Pink).optional(),
         Place::right_of(turn).within(2.0 * turn.w),
     );
 }
 
-/// A request's arrow grows beside that of its answer.
+/// Draws a hop as a labelled arrow. Requests and answers run on opposite sides of the wire.
 fn draw_hop(sketch: &mut Sketch, hop: &Hop, wire: Wire, progress: f32, colour: Token) {
     const ASIDE: Em = Em(0.45);
     const WIDEST: Em = Em(4.4);
@@ -96,22 +95,29 @@ fn draw_hop(sketch: &mut Sketch, hop: &Hop, wire: Wire, progress: f32, colour: T
     let [from, to] =
         ends.map(|end| if wire.is_upright() { end.right(aside) } else { end.up(aside) });
     sketch.arrow(from, from.along(to, progress.max(0.2)), Style::line(colour, THICK));
-    let way = Area::between(from, to).grown(THICK);
+    let route = Area::between(from, to).grown(THICK);
     let place = match (wire.is_upright(), hop.is_answer) {
-        (true, false) => Place::right_of(way).within(WIDEST * sketch.em),
-        (true, true) => Place::left_of(way).or(Place::left_of(way.row(3, 4))),
-        (false, false) => Place::above(way).within(way.w),
-        (false, true) => Place::below(way).within(way.w),
+        (true, false) => Place::right_of(route).within(WIDEST * sketch.em),
+        (true, true) => Place::left_of(route).or(Place::left_of(route.row(3, 4))),
+        (false, false) => Place::above(route).within(route.w),
+        (false, true) => Place::below(route).within(route.w),
     };
 
+    // The label for when the whole one does not fit.
     let shorter = match hop.leg {
         Leg::Browser(_) => hop.words.split(' ').next().unwrap_or_default(),
-        _ if hop.words.ends_with('?') => "key?",
-        _ => "",
+        Leg::Cache | Leg::Database => {
+            if hop.words.ends_with('?') {
+                "key?"
+            } else {
+                ""
+            }
+        }
     };
     sketch.label(Text::soft(&hop.words).ink(Token::Ink).or(shorter), place);
 }
 
+/// A window with a title, an address bar, the page, and a badge if it has cached the redirect.
 fn draw_browser(sketch: &mut Sketch, site: &Site, window: Area, number: usize) {
     const HIGHEST_BAR: Em = Em(1.8);
     /// The margin in a window, as a share of its height.
@@ -163,7 +169,7 @@ fn draw_page(sketch: &mut Sketch, area: Area, page: &Page) {
         Page::Blank => Text::soft("no page yet"),
         Page::Loading => Text::soft("loading"),
         Page::NotFound => Text::name("404").scaled((area.h / 2.0 / sketch.em).min(LARGEST_STATUS)),
-        Page::Shown(_) => return draw_photo(sketch, area, OWN),
+        Page::Shown(_) => return draw_photo(sketch, area, COLOUR_OF_A),
         Page::Wrong(_) => return draw_photo(sketch, area, Token::Red),
     };
     sketch.label(text, Place::inside(area));

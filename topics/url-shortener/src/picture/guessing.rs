@@ -1,7 +1,7 @@
 //! A stranger tries the keys before A's. Each is a ticket, which turns into a page if it is taken.
 
 use super::Context;
-use super::parts::{OWN, draw_photo, draw_ticket};
+use super::parts::{COLOUR_OF_A, draw_photo, draw_ticket};
 use crate::site::Space;
 use crate::subjects::SQUARE;
 use draw::scene::Token;
@@ -31,7 +31,7 @@ pub fn draw(sketch: &mut Sketch, context: &Context, space: &Space) {
     sketch.label(Text::new("A stranger counts down from A’s key:"), Place::left_in(words));
     let tickets = tickets.grid(3, 1, sketch.space.medium);
     let key = space.centre.key.text();
-    draw_ticket(sketch, tickets.cell(0), Look::Solid(OWN), key);
+    draw_ticket(sketch, tickets.cell(0), Look::Solid(COLOUR_OF_A), key);
     for (ticket, (number, is_found)) in tickets.cells().skip(1).zip(&space.guesses) {
         let guess = context.site.service.design.alphabet.encode((*number).into(), key.len());
         draw_ticket(
@@ -47,6 +47,7 @@ pub fn draw(sketch: &mut Sketch, context: &Context, space: &Space) {
         space.guesses.len(),
         count(space.found(), "page")
     );
-    let lit = space.guesses.iter().take(SIDE).position(|guess| guess.1);
-    context.note(sketch, &words, lit.map(|index| cells.cell(index).top_middle()));
+    // The note points at the first hit in the top row.
+    let first_hit = space.guesses.iter().take(SIDE).position(|(_, is_found)| *is_found);
+    context.note(sketch, &words, first_hit.map(|index| cells.cell(index).top_middle()));
 }

@@ -1,8 +1,10 @@
-//! How an address gets its key: from its source onto wheels of 62 characters, and from there into
-//! the table.
+//! The picture of how an address gets its key. From top to bottom: the address that user A typed,
+//! the key's source (counter, hash or pool), the short link, and an arrow into the database table.
+//!
+//! Each character of the key is on a wheel, as in an odometer. The wheels stop from right to left.
 
-use super::parts::{DOOR_ROW, OWN, draw_ticket, write_address};
-use super::plan::FILTER_DOOR;
+use super::parts::{COLOUR_OF_A, LINK_BUTTON_HEIGHT, draw_ticket, write_address};
+use super::plan::FILTER_EXPLAINER_URL;
 use super::{Context, sources};
 use crate::model::base62::BASE;
 use crate::model::{DOMAIN, Guard, Scheme, Verdict};
@@ -46,11 +48,14 @@ pub fn draw(sketch: &mut Sketch, context: &Context, making: &Making, own: Option
     let em = sketch.em;
     let settings = &context.site.settings;
     let has_filter = settings.guard == Guard::Filter;
-    let strip = Track::rest().at_least(DOOR_ROW * em).at_most(HIGHEST_STRIP * em);
+    let strip = Track::rest().at_least(LINK_BUTTON_HEIGHT * em).at_most(HIGHEST_STRIP * em);
     let is_short = settings.scheme == Scheme::Counter
         && making.attempt.candidate.key.text().len() <= SHORT_KEY;
-    let source =
-        if is_short { Track::share(1.8).at_least(DOOR_ROW * em) } else { Track::share(6.0) };
+    let source = if is_short {
+        Track::share(1.8).at_least(LINK_BUTTON_HEIGHT * em)
+    } else {
+        Track::share(6.0)
+    };
     let key = Track::share(3.8).at_least(LOWEST_WHEEL * em).at_most(HIGHEST_WHEEL * em);
     let foot = if has_filter { strip } else { sketch.lines(1) };
     let [request, source, key, foot] =
@@ -69,20 +74,23 @@ pub fn draw(sketch: &mut Sketch, context: &Context, making: &Making, own: Option
 
     draw_verdict(sketch, context, making, &wheels, own);
     if !has_filter {
-        let target = own.filter(|_| making.phase == Phase::Judged).map(Area::bottom_middle);
+        let target =
+            if making.phase == Phase::Judged { own.map(Area::bottom_middle) } else { None };
         return context.note(sketch, about_key(settings.scheme, making), target);
     }
 
     draw_filter(sketch, foot.left_part(source.w - VERDICT_WIDTH * em), making);
     if making.phase >= Phase::Filtered {
-        let words = match making.attempt.was_looked_up {
-            true => "All bits are set: ask the database.",
-            false => "A bit is not set, so the key is free.",
+        let words = if making.attempt.was_looked_up {
+            "All bits are set: ask the database."
+        } else {
+            "A bit is not set, so the key is free."
         };
         context.note(sketch, words, None);
     }
 }
 
+/// The note that explains the current step.
 fn about_key(scheme: Scheme, making: &Making) -> &'static str {
     let is_judged = making.phase == Phase::Judged;
     let is_retry = !making.earlier.is_empty();
@@ -102,9 +110,9 @@ fn about_key(scheme: Scheme, making: &Making) -> &'static str {
 fn draw_request(sketch: &mut Sketch, area: Area, making: &Making) {
     let tracks = [Track::fixed(area.h), Track::fixed(sketch.em), Track::rest()];
     let [user, name, field] = area.columns(sketch.space.tiny, tracks);
-    sketch.person(user.middle(), user.inset(1.0).h, OWN);
+    sketch.person(user.middle(), user.inset(1.0).h, COLOUR_OF_A);
     sketch.label(Text::name("A"), Place::left_in(name));
-    sketch.rect(field, field.h, Style::filled(Token::Card).outlined(OWN, MEDIUM));
+    sketch.rect(field, field.h, Style::filled(Token::Card).outlined(COLOUR_OF_A, MEDIUM));
     write_address(sketch, field.padded(field.h / 2.0, 0.0), &making.address, Token::Ink);
 }
 
@@ -116,7 +124,7 @@ fn draw_link(sketch: &mut Sketch, context: &Context, row: Area, making: &Making)
     let count = making.attempt.candidate.key.text().len().max(1);
     let widest = WHEEL_PITCH * em * count as f32;
     let ticket = row.narrowed_to(DOMAIN_WIDTH * em + widest);
-    draw_ticket(sketch, ticket, Look::Tinted(OWN), "");
+    draw_ticket(sketch, ticket, Look::Tinted(COLOUR_OF_A), "");
     let row = ticket.padded(ticket.h / 4.0, sketch.space.small + THIN);
     let domain = Text::new(&format!("{DOMAIN}/"));
     let least = Track::rest().at_least(sketch.width_of(&domain).max(DOMAIN_SHARE * row.w));
@@ -148,7 +156,7 @@ fn draw_wheels(sketch: &mut Sketch, context: &Context, making: &Making, wheels: 
     for place in 0..wheels.count {
         let wheel = wheels.wheel(place);
         let corner = wheel.shorter_side() / 4.0;
-        let look = if place < known { Look::Solid(OWN) } else { Look::Plain };
+        let look = if place < known { Look::Solid(COLOUR_OF_A) } else { Look::Plain };
         let window = if has_neighbours { wheel.flattened_to(WINDOW * wheel.h) } else { wheel };
         if has_neighbours {
             sketch.rect(wheel, corner, Look::Plain.style());
@@ -161,21 +169,21 @@ fn draw_wheels(sketch: &mut Sketch, context: &Context, making: &Making, wheels: 
             } else {
                 0
             };
+            // Adding whole turns changes no character, and keeps the subtractions above zero.
             let digit = number % BASE + 2 * BASE - to_turn;
             let scale = (CHARACTER * window.shorter_side() / sketch.em).min(LARGEST_CHARACTER);
             sketch.label(
                 Text::name(&character(digit)).ink(look.text()).scaled(scale),
                 Place::inside(window),
             );
-            let rim = (wheel.h - window.h) / 2.0;
-            for (neighbour, room) in
-                [(digit - 1, wheel.top_part(rim)), (digit + 1, wheel.bottom_part(rim))]
-            {
-                if has_neighbours {
-                    sketch.label(
-                        Text::soft(&character(neighbour)).scaled(scale / 2.0).optional(),
-                        Place::inside(room),
-                    );
+
+            if has_neighbours {
+                let rim = (wheel.h - window.h) / 2.0;
+                let neighbours =
+                    [(digit - 1, wheel.top_part(rim)), (digit + 1, wheel.bottom_part(rim))];
+                for (neighbour, room) in neighbours {
+                    let text = Text::soft(&character(neighbour)).scaled(scale / 2.0).optional();
+                    sketch.label(text, Place::inside(room));
                 }
             }
         }
@@ -196,17 +204,19 @@ fn draw_verdict(
     let place = Place::left_of(
         Area::between(from, to).bottom_part(PILL_HEIGHT * sketch.em).grown(sketch.space.small),
     );
+    if making.phase != Phase::Judged {
+        return sketch.arrow(from, to, Style::line(WIRE, THIN).dashed());
+    }
+
     let (words, colour) = match making.attempt.verdict {
-        _ if making.phase != Phase::Judged => {
-            return sketch.arrow(from, to, Style::line(WIRE, THIN).dashed());
-        }
-        Verdict::Stored => ("stored", OWN),
-        Verdict::Known => ("known", OWN),
+        Verdict::Stored => ("stored", COLOUR_OF_A),
+        Verdict::Known => ("known", COLOUR_OF_A),
         Verdict::Taken => ("taken", Token::Red),
         Verdict::Overwrote => ("overwrites", Token::Red),
     };
 
-    let way = match own.filter(|card| colour == OWN && card.x > from.x) {
+    // After a success the arrow bends to A's row, if that lies further right.
+    let route = match own.filter(|card| colour == COLOUR_OF_A && card.x > from.x) {
         Some(card) => {
             let bends = Area::between(from, Point { y: to.y, ..card.middle() });
             Path::rounded(
@@ -216,33 +226,32 @@ fn draw_verdict(
         }
         None => Path::through([from, to]),
     };
-    sketch.arrow_along(&way, Style::line(colour, MEDIUM));
+    sketch.arrow_along(&route, Style::line(colour, MEDIUM));
     sketch.label(Text::name(words).small().ink(colour), place);
 }
 
-/// The stretches of the Bloom filter around the key's bits.
+/// Draws a short stretch of the Bloom filter around each bit that the key hashes to.
 fn draw_filter(sketch: &mut Sketch, row: Area, making: &Making) {
     /// A stretch of this width shows the bit with two neighbours on each side.
     const WIDE_STRETCH: Em = Em(6.0);
     const BITS_IN_WIDE_STRETCH: usize = 5;
-    let door = sketch.door(row.left_middle(), "Bloom filter", FILTER_DOOR);
+    let door = sketch.door(row.left_middle(), "Bloom filter", FILTER_EXPLAINER_URL);
     let strip = row.split_left(door.w + sketch.space.medium).1;
     sketch.hit_area(strip, FILTER, "The Bloom filter");
     let filter = &making.filter;
     let stretches = strip.grid(filter.shape().hashes() as usize, 1, sketch.space.small);
     let is_asked = making.phase >= Phase::Filtered;
 
-    for (index, bit) in
-        filter.shape().positions(making.attempt.candidate.key.text().as_bytes()).enumerate()
-    {
+    let key = making.attempt.candidate.key.text();
+    for (index, bit) in filter.shape().positions(key.as_bytes()).enumerate() {
         let stretch = stretches.cell(index);
         let reach = if stretch.w >= WIDE_STRETCH * sketch.em { BITS_IN_WIDE_STRETCH } else { 1 };
         for place in 0..reach {
             let cell = stretch.column(place, reach).inset(1.0);
-            let is_keys = is_asked && place == reach / 2;
+            let is_bit_of_key = is_asked && place == reach / 2;
             let is_set = filter.is_set((bit + place as u32).wrapping_sub(reach as u32 / 2));
             let (digit, colour) = if is_set { ("1", Token::Orange) } else { ("0", Token::Green) };
-            let look = if is_keys { Look::Solid(colour) } else { Look::Plain };
+            let look = if is_bit_of_key { Look::Solid(colour) } else { Look::Plain };
             sketch.labelled_bar(cell, look, Text::new(if is_asked { digit } else { "" }));
         }
     }

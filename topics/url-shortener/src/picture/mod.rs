@@ -1,4 +1,5 @@
-//! The picture: the stage of the latest action, over the database as the rail of a cloakroom.
+//! The picture. Its upper part, the stage, depends on the latest action, and each kind of stage has
+//! a module. Below it is the database table, drawn as a cloakroom rail with a ticket for each key.
 
 mod crowd;
 mod following;
@@ -60,6 +61,7 @@ impl<'a> Context<'a> {
         }
     }
 
+    /// Writes a sentence of explanation, with a line to `target` if there is one.
     fn note(&self, sketch: &mut Sketch, words: &str, target: Option<Point>) {
         if self.band.is_empty() || words.is_empty() {
             return;

@@ -1,4 +1,5 @@
-//! Requests for a name, from top to bottom, between the users and the name's row.
+//! A sequence diagram of the requests for a custom alias. Time runs downwards. User A (0) is on the
+//! left, B (1) on the right, and a column between them shows who holds the alias's database row.
 
 use super::Context;
 use crate::model::Verdict;
@@ -8,7 +9,7 @@ use draw::scene::Token;
 use sketch::sizes::{HAIRLINE, ICON, MEDIUM, PILL_HEIGHT, THIN};
 use sketch::{Area, Em, Look, Place, Point, Sketch, Style, Text, Track, WIRE, hue};
 
-/// A stage of this height has a row of large signs above the names.
+/// A stage of this height has a row of large icons above the names.
 const HEIGHT_WITH_SIGNS: Em = Em(20.0);
 const SIGN_HEIGHT: Em = Em(3.2);
 /// A sign's width, as a share of its height.
@@ -44,7 +45,7 @@ pub fn draw(sketch: &mut Sketch, context: &Context, naming: &Naming) {
     let tracks = [signs, Track::fixed(ICON * em), Track::rest(), Track::fixed(PILL_HEIGHT * em)];
     let [signs, names, body, outcomes] = context.stage.rows(sketch.space.small, tracks);
 
-    // The row stands between two users, and far from a single one.
+    // The column is midway between two users, or on the far side from a single one.
     let across = match (naming.users.start, naming.users.len()) {
         (0, 1) => 0.8,
         (_, 1) => 0.2,
@@ -62,9 +63,14 @@ pub fn draw(sketch: &mut Sketch, context: &Context, naming: &Naming) {
     let owner = draw_exchanges(sketch, &chart, naming, motion);
     for asker in naming.users.clone() {
         draw_user(sketch, &chart, asker);
-        let answered =
-            naming.exchanges.iter().rposition(|it| it.user == asker && it.verdict.is_some());
-        if answered.is_some_and(|last| last + 1 < naming.exchanges.len() || motion >= 1.0) {
+
+        // The outcome appears once the user's last answer has arrived.
+        let last_answer = naming
+            .exchanges
+            .iter()
+            .rposition(|exchange| exchange.user == asker && exchange.verdict.is_some());
+        let has_arrived = |index: usize| index + 1 < naming.exchanges.len() || motion >= 1.0;
+        if last_answer.is_some_and(has_arrived) {
             let (words, colour) = match (naming.is_granted(asker), owner == Some(asker)) {
                 (true, true) => ("has it", hue(asker)),
                 (true, false) => ("has lost it", Token::Red),
@@ -77,7 +83,12 @@ pub fn draw(sketch: &mut Sketch, context: &Context, naming: &Naming) {
         }
     }
 
-    let Some(latest) = naming.exchanges.last().filter(|_| motion > 0.5) else { return };
+    // The note waits until the request has reached the database, halfway through the step.
+    let has_reached_database = motion > 0.5;
+    let Some(latest) = naming.exchanges.last() else { return };
+    if !has_reached_database {
+        return;
+    }
     let words = match latest.verdict {
         None => "A lookup does not reserve the alias.",
         Some(Verdict::Taken) => "The alias is taken, and stays so.",
@@ -160,7 +171,7 @@ fn draw_exchanges(
     owner
 }
 
-/// Says who holds the row down to a point. Returns the rest of the column.
+/// Fills the column down to `until` with a bar that names the row's owner. Returns the rest.
 fn draw_holder(sketch: &mut Sketch, column: Area, until: Point, owner: Option<usize>) -> Area {
     let (look, words) = match owner.map(|owner| (owner, USERS.get(owner))) {
         None => (Look::Ghost(Token::Soft), "free"),

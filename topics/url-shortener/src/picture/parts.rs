@@ -2,9 +2,9 @@
 //! long.
 
 use super::Context;
-use super::plan::CACHE_DOOR;
+use super::plan::CACHE_EXPLAINER_URL;
 use crate::model::{Link, State};
-use crate::site::{Site, Stage, brief};
+use crate::site::{Site, Stage, abbreviated};
 use crate::subjects::{CACHE, SERVER};
 use draw::pen::truncate;
 use draw::scene::Token;
@@ -14,9 +14,9 @@ use sketch::{
 };
 
 /// The colour of A and of A's link.
-pub const OWN: Token = hue(0);
-/// The height of a row with a door.
-pub const DOOR_ROW: Em = Em(1.8);
+pub const COLOUR_OF_A: Token = hue(0);
+/// The height of a row with a button that links to another explainer (`Sketch::door`).
+pub const LINK_BUTTON_HEIGHT: Em = Em(1.8);
 /// A server's width, as a share of its height.
 const SERVER_ASPECT: f32 = 0.66;
 const NARROWEST_CACHE: Em = Em(7.2);
@@ -26,27 +26,25 @@ const HIGHEST_SLOT: Em = Em(2.4);
 
 /// A's link has A's colour, and a name that B has chosen has B's.
 pub fn look_of(site: &Site, link: &Link) -> Look {
-    match link.number {
-        _ if link.address == site.link.address => Look::Tinted(OWN),
-        None if site.is_rivals(link) => Look::Tinted(hue(1)),
-        _ => Look::Plain,
+    let is_alias = link.number.is_none();
+    if link.address == site.link.address {
+        Look::Tinted(COLOUR_OF_A)
+    } else if is_alias && site.belongs_to_b(link) {
+        Look::Tinted(hue(1))
+    } else {
+        Look::Plain
     }
 }
 
 /// Writes an address, or as much of it as fits into a row.
 pub fn write_address(sketch: &mut Sketch, row: Area, address: &str, ink: Token) {
-    let whole = brief(address);
+    let whole = abbreviated(address);
     let text = Text::soft(&whole).ink(ink);
     let size = sketch.height_of(&text, row.w);
-    let site = whole.split('/').next().unwrap_or_default();
-    sketch.label(
-        text.or(&truncate(
-            if row.w < WIDTH_WITH_PATH * sketch.em { site } else { &whole }.into(),
-            row.w,
-            size,
-        )),
-        Place::left_in(row),
-    );
+    let host = whole.split('/').next().unwrap_or_default();
+    let shorter = if row.w < WIDTH_WITH_PATH * sketch.em { host } else { &whole };
+    let fallback = truncate(shorter.into(), row.w, size);
+    sketch.label(text.or(&fallback), Place::left_in(row));
 }
 
 /// A key is a ticket, with a notch at each end.
@@ -65,7 +63,7 @@ pub fn draw_ticket(sketch: &mut Sketch, area: Area, look: Look, key: &str) {
     );
 }
 
-/// The photo by which a web page is known.
+/// A picture of hills and a sun, which represents a web page.
 pub fn draw_photo(sketch: &mut Sketch, area: Area, colour: Token) {
     const HILLS: [(f32, f32); 5] =
         [(0.06, 0.92), (0.34, 0.34), (0.54, 0.72), (0.7, 0.52), (0.94, 0.92)];
@@ -105,6 +103,7 @@ pub struct Backend {
 
 impl Backend {
     pub fn new(sketch: &Sketch, context: &Context, area: Area) -> Backend {
+        // The column on the right holds the cache, or else a crowd's heap of failed clicks.
         let has_side = context.shows_cache || matches!(context.site.stage, Stage::Crowd(_));
         let cache = Track::share(1.1).at_least(NARROWEST_CACHE * sketch.em).only_if(has_side);
         let tracks = [
@@ -139,8 +138,8 @@ impl Backend {
 fn draw_cache(sketch: &mut Sketch, site: &Site, area: Area) {
     sketch.hit_area(area, CACHE, "The cache");
     sketch.rect(area, CARD_CORNER * sketch.em, Look::Tinted(Token::Green).style());
-    let (head, slots) = area.inset(sketch.space.small).split_top(DOOR_ROW * sketch.em);
-    sketch.door(head.left_middle(), "cache", CACHE_DOOR);
+    let (head, slots) = area.inset(sketch.space.small).split_top(LINK_BUTTON_HEIGHT * sketch.em);
+    sketch.door(head.left_middle(), "cache", CACHE_EXPLAINER_URL);
     let count = site.settings.cache as usize;
     for index in 0..count {
         let slot = slots
@@ -153,11 +152,15 @@ fn draw_cache(sketch: &mut Sketch, site: &Site, area: Area) {
             continue;
         };
         let row = site.service.table().history().get(copy.id as usize);
-        let (look, words) = match row.is_some_and(|row| row.state != State::Stored) {
-            _ if !copy.is_live(site.now) => (Look::Ghost(Token::Soft), "expired"),
-            true => (Look::Solid(Token::Red), "stale"),
-            false if copy.id == site.link.id => (Look::Solid(OWN), copy.key.text()),
-            false => (look_of(site, copy), copy.key.text()),
+        let is_stale = row.is_some_and(|row| row.state != State::Stored);
+        let (look, words) = if !copy.is_live(site.now) {
+            (Look::Ghost(Token::Soft), "expired")
+        } else if is_stale {
+            (Look::Solid(Token::Red), "stale")
+        } else if copy.id == site.link.id {
+            (Look::Solid(COLOUR_OF_A), copy.key.text())
+        } else {
+            (look_of(site, copy), copy.key.text())
         };
         draw_ticket(sketch, slot, look, words);
     }

@@ -2,7 +2,7 @@
 
 use super::parts::draw_ticket;
 use crate::model::{Guard, Scheme, State};
-use crate::site::{Fate, Site, Stage};
+use crate::site::{Outcome, Site, Stage};
 use crate::subjects::{CACHE, DATABASE, FILTER, SERVER, SOURCE};
 use blueprint::{Block, Brief, Estimate, Heap, Look, Map, Plan, Sign, icons};
 use draw::scene::Token;
@@ -29,11 +29,11 @@ pub const ESTIMATE: Estimate = Estimate {
     rule: "Each character multiplies the keys by 62",
 };
 
-pub const CACHE_DOOR: &str = "#/cache?read=aside&rule=lru&capacity=4";
-pub const COUNTER_DOOR: &str = "#/ids?lesson=counters.1";
-pub const RANDOM_DOOR: &str = "#/ids?lesson=random.1";
-pub const FILTER_DOOR: &str = "#/sketches?lesson=bloom.1";
-const DATABASE_DOOR: &str = "#/b-tree";
+pub const CACHE_EXPLAINER_URL: &str = "#/cache?read=aside&rule=lru&capacity=4";
+pub const COUNTER_EXPLAINER_URL: &str = "#/ids?lesson=counters.1";
+pub const RANDOM_EXPLAINER_URL: &str = "#/ids?lesson=random.1";
+pub const FILTER_EXPLAINER_URL: &str = "#/sketches?lesson=bloom.1";
+const DATABASE_EXPLAINER_URL: &str = "#/b-tree";
 
 const BRIEF: Brief = Brief {
     does: &[
@@ -61,12 +61,15 @@ fn draw_wheel(sketch: &mut Sketch, area: Area, colour: Token) {
     sketch.label(choices, Place::at(area.middle()));
 }
 
+/// The requirements, the estimate, and a map of the components with their current traffic.
 pub fn plan(site: &Site) -> Plan {
     let Site { settings, service, .. } = site;
     let tick =
         if let Stage::Crowd(crowd) = &site.stage { crowd.latest() } else { Default::default() };
-    let cached = tick.rate(&[Fate::Cached]);
-    let asked = tick.rate(&[Fate::Read, Fate::Failed]);
+    let cached = tick.rate(&[Outcome::Cached]);
+    let asked = tick.rate(&[Outcome::Read, Outcome::Failed]);
+
+    // A block's `door` is its link to the explainer about that component, if there is one.
     let block = |sign, name: &str, detail: &str, subject, door: &str| Block {
         subject: Some(subject),
         door: (!door.is_empty()).then(|| door.into()),
@@ -76,6 +79,7 @@ pub fn plan(site: &Site) -> Plan {
         if rate > 0 { format!("{rate} {what}/s") } else { idle }
     };
 
+    // Where each block goes in the map's grid, by name.
     let seats = &[["browsers", "server", "cache"], ["counter", "", "database"]];
     let mut map = Map { seats, ..Map::default() };
     let browsers = map.add(Block::new(
@@ -92,14 +96,19 @@ pub fn plan(site: &Site) -> Plan {
     ));
     map.join(browsers, server, (cached + asked).into());
     let keys = map.add(match settings.scheme {
-        Scheme::Counter => block(Sign::Keys, "counter", "base 62", SOURCE, COUNTER_DOOR),
-        Scheme::Hash => block(Sign::Keys, "hash", "MD5, cut", SOURCE, RANDOM_DOOR),
-        Scheme::Stock => block(Sign::Keys, "key pool", "random", SOURCE, RANDOM_DOOR),
+        Scheme::Counter => block(Sign::Keys, "counter", "base 62", SOURCE, COUNTER_EXPLAINER_URL),
+        Scheme::Hash => block(Sign::Keys, "hash", "MD5, cut", SOURCE, RANDOM_EXPLAINER_URL),
+        Scheme::Stock => block(Sign::Keys, "key pool", "random", SOURCE, RANDOM_EXPLAINER_URL),
     });
     map.join(server, keys, 0.0);
     if settings.guard == Guard::Filter {
-        let filter =
-            map.add(block(Sign::Limiter, "Bloom filter", "taken keys", FILTER, FILTER_DOOR));
+        let filter = map.add(block(
+            Sign::Limiter,
+            "Bloom filter",
+            "taken keys",
+            FILTER,
+            FILTER_EXPLAINER_URL,
+        ));
         map.join(server, filter, 0.0);
     }
 
@@ -107,15 +116,17 @@ pub fn plan(site: &Site) -> Plan {
         let detail = rate_or(cached, "hits", count(service.cached().len(), "link"));
         let cache = map.add(Block {
             look: Look::Tinted(Token::Green),
-            ..block(Sign::Cache, "cache", &detail, CACHE, CACHE_DOOR)
+            ..block(Sign::Cache, "cache", &detail, CACHE, CACHE_EXPLAINER_URL)
         });
         map.join(server, cache, cached.into());
     }
 
     let detail = rate_or(asked, "reads", count(service.table().count(State::Stored), "link"));
     let load = Some(asked as f32 / settings.database as f32);
-    let database = map
-        .add(Block { load, ..block(Sign::Database, "database", &detail, DATABASE, DATABASE_DOOR) });
+    let database = map.add(Block {
+        load,
+        ..block(Sign::Database, "database", &detail, DATABASE, DATABASE_EXPLAINER_URL)
+    });
     map.join(server, database, asked.into());
     Plan { brief: &BRIEF, estimate: &ESTIMATE, map }
 }

@@ -1,10 +1,10 @@
-//! Where a key comes from: a counter, a hash or the stock. Each fills an area that ends on top of
-//! the wheels.
+//! Where a key comes from: a counter, a hash or the stock. Each is drawn directly above the
+//! wheels, which show the key's characters as an odometer does (see `making`).
 
 use super::Context;
 use super::making::Wheels;
-use super::parts::{DOOR_ROW, OWN, draw_ticket};
-use super::plan::{COUNTER_DOOR, RANDOM_DOOR};
+use super::parts::{COLOUR_OF_A, LINK_BUTTON_HEIGHT, draw_ticket};
+use super::plan::{COUNTER_EXPLAINER_URL, RANDOM_EXPLAINER_URL};
 use crate::model::base62::BASE;
 use crate::model::digest;
 use crate::site::Making;
@@ -22,7 +22,7 @@ pub fn draw_funnel(sketch: &mut Sketch, area: Area, making: &Making) {
     const FUNNEL: [(f32, f32); 4] = [(0.06, 0.0), (0.94, 0.0), (0.72, 1.0), (0.28, 1.0)];
     const WIDTH: Em = Em(12.0);
     sketch.path(&Path::in_area(area, &FUNNEL).close(), Style::filled(Token::Wash));
-    let row = Area::around(area.middle(), WIDTH * sketch.em, DOOR_ROW * sketch.em);
+    let row = Area::around(area.middle(), WIDTH * sketch.em, LINK_BUTTON_HEIGHT * sketch.em);
     draw_counter(sketch, row, making.attempt.candidate.number);
 }
 
@@ -30,12 +30,14 @@ pub fn draw_funnel(sketch: &mut Sketch, area: Area, making: &Making) {
 pub fn draw_divisions(sketch: &mut Sketch, area: Area, making: &Making, wheels: &Wheels) {
     const HIGHEST_COUNTER: Em = Em(3.4);
     const LOWEST_STEP: Em = Em(1.1);
-    let head = Track::rest().at_least(DOOR_ROW * sketch.em).at_most(HIGHEST_COUNTER * sketch.em);
+    let head =
+        Track::rest().at_least(LINK_BUTTON_HEIGHT * sketch.em).at_most(HIGHEST_COUNTER * sketch.em);
     let [head, stair] = area.rows(sketch.space.small, [head, Track::share(4.0)]);
     let mut rest = making.attempt.candidate.number;
     draw_counter(sketch, head, rest);
 
-    // Without room for a stair, the remainders stand in a row under the latest division.
+    // Each division gets a line of its own, like the steps of a stair. Without room for that, only
+    // the latest division is written, over a single row of remainders.
     let has_stair = stair.h >= LOWEST_STEP * sketch.em * wheels.count as f32;
     let (latest, row) = stair.split_bottom(LINE_HEIGHT * sketch.em + sketch.space.tiny);
     let known = making.known_characters();
@@ -43,7 +45,7 @@ pub fn draw_divisions(sketch: &mut Sketch, area: Area, making: &Making, wheels: 
         let wheel = wheels.wheel(place);
         let dividend = grouped(rest as i64);
         let remainder = (rest % BASE).to_string();
-        let result = Text::name(&remainder).ink(OWN);
+        let result = Text::name(&remainder).ink(COLOUR_OF_A);
         let step = if has_stair { stair.row(place, wheels.count) } else { row };
         let spot = sketch.area_of(&result, wheel.in_row(step).middle());
         sketch.label(result, Place::inside(spot));
@@ -51,7 +53,7 @@ pub fn draw_divisions(sketch: &mut Sketch, area: Area, making: &Making, wheels: 
         if has_stair {
             let start =
                 Point { y: (spot.bottom() + sketch.space.tiny).min(wheel.y), ..spot.middle() };
-            sketch.arrow(start, wheel.top_middle(), Style::line(faded(OWN), THIN));
+            sketch.arrow(start, wheel.top_middle(), Style::line(faded(COLOUR_OF_A), THIN));
             let words = format!("{dividend} ÷ 62 leaves");
             let division = Text::new(&words).shrinking();
             sketch.label(division, Place::left_of(spot).within(spot.x - area.x));
@@ -77,7 +79,7 @@ fn draw_counter(sketch: &mut Sketch, row: Area, number: u64) {
     let door_width = sketch.door_area(row.middle(), "counter").w;
     let tracks = [Track::rest().at_least(door_width), Track::content(0.0, ASPECT * row.h)];
     let [door, counter] = row.columns(sketch.space.medium, tracks);
-    sketch.door(door.right_part(door_width).left_middle(), "counter", COUNTER_DOOR);
+    sketch.door(door.right_part(door_width).left_middle(), "counter", COUNTER_EXPLAINER_URL);
     sketch.hit_area(counter, SOURCE, "The counter");
     sketch.rect(counter, CARD_CORNER * sketch.em, Style::filled(Token::Ink));
     let digits =
@@ -107,7 +109,8 @@ pub fn draw_hashes(
     for (row, retry) in (tries - shown..tries).enumerate() {
         let is_latest = retry + 1 == tries;
         let is_taken = !is_latest || making.is_contested();
-        let (fate, colour) = if is_taken { ("taken", Token::Red) } else { ("kept", OWN) };
+        let (outcome, colour) =
+            if is_taken { ("taken", Token::Red) } else { ("kept", COLOUR_OF_A) };
         let row = rows.row(row, shown);
         let (above, cells) = row.split_bottom(row.h / 2.0);
         let input = match retry {
@@ -115,16 +118,21 @@ pub fn draw_hashes(
             _ => Text::soft(&format!("MD5 of the URL + “#{retry}”:")),
         };
         let caption = above.bottom_part(LINE_HEIGHT * sketch.em);
-        sketch.label(input.then(Text::name(fate).small().ink(colour)), Place::right_in(caption));
+        sketch.label(input.then(Text::name(outcome).small().ink(colour)), Place::right_in(caption));
 
         let alphabet = context.site.service.design.alphabet;
         let hash = alphabet.encode(digest(&making.address, retry as u32), DIGEST_CHARACTERS);
         draw_hash(sketch, cells, &hash, wheels.count, colour);
-        for place in 0..if is_latest { making.known_characters() } else { 0 } {
+
+        if !is_latest {
+            continue;
+        }
+        // A curve leads from each kept character down to its wheel.
+        for place in 0..making.known_characters() {
             let from =
                 cells.column(DIGEST_CHARACTERS - 1 - place, DIGEST_CHARACTERS).bottom_middle();
-            let way = Path::at(from).sweep_upright_to(wheels.wheel(place).top_middle());
-            sketch.path(&way, Style::line(faded(colour), THIN));
+            let route = Path::at(from).sweep_upright_to(wheels.wheel(place).top_middle());
+            sketch.path(&route, Style::line(faded(colour), THIN));
         }
     }
 }
@@ -159,10 +167,10 @@ pub fn draw_stock(sketch: &mut Sketch, area: Area, making: &Making) {
     let tray = Track::share(6.0).at_least(LOWEST_ROW * sketch.em);
     let [head, tray, chute] = area.rows(
         sketch.space.small,
-        [Track::fixed(DOOR_ROW * sketch.em).optional(), tray, Track::rest()],
+        [Track::fixed(LINK_BUTTON_HEIGHT * sketch.em).optional(), tray, Track::rest()],
     );
     if !head.is_empty() {
-        let door = sketch.door(head.left_middle(), "random", RANDOM_DOOR);
+        let door = sketch.door(head.left_middle(), "random", RANDOM_EXPLAINER_URL);
         let words = head.split_left(door.w + sketch.space.medium).1;
         sketch.label(
             Text::soft("a key pool, made in advance").or("a key pool"),
@@ -177,17 +185,20 @@ pub fn draw_stock(sketch: &mut Sketch, area: Area, making: &Making) {
     for (place, waiting) in making.stock.iter().enumerate().take(rows * COLUMNS) {
         let pill = cells.cell(rows * COLUMNS - 1 - place).flattened_to(HIGHEST_KEY * sketch.em);
         let is_chosen = *waiting == making.attempt.candidate;
-        let look = match is_chosen {
-            true if making.known_characters() > 0 => Look::Ghost(OWN),
-            true => Look::Solid(OWN),
-            false => Look::Tinted(Token::Soft),
+        let has_left_pool = making.known_characters() > 0;
+        let look = if !is_chosen {
+            Look::Tinted(Token::Soft)
+        } else if has_left_pool {
+            Look::Ghost(COLOUR_OF_A)
+        } else {
+            Look::Solid(COLOUR_OF_A)
         };
         draw_ticket(sketch, pill, look, waiting.key.text());
         if is_chosen {
             sketch.arrow(
                 pill.bottom_middle(),
                 pill.in_row(chute).bottom_middle(),
-                Style::line(OWN, MEDIUM),
+                Style::line(COLOUR_OF_A, MEDIUM),
             );
         }
     }

@@ -1,7 +1,10 @@
 //! A square of 62 × 62 keys, which differ only in their last two characters.
+//!
+//! The second-last character picks the row, and the last one the column. Taken keys are grey,
+//! collisions are red, and user A's key has a ring.
 
 use super::Context;
-use super::parts::OWN;
+use super::parts::COLOUR_OF_A;
 use crate::model::base62::{BASE, keys_of_length};
 use crate::model::{Guard, Scheme, State};
 use crate::site::{Site, Space};
@@ -17,7 +20,7 @@ const KEYS: u64 = BASE * BASE;
 const MOST_SINGLE_CELLS: usize = 1_500;
 /// Lower cells have no gaps between them.
 const LOWEST_SINGLE_CELL_PX: f32 = 5.0;
-/// The digits that are written beside the square, the most telling first.
+/// The digits that are written beside the square, the most important first.
 const TICKS: [u64; 6] = [0, 10, 35, 61, 23, 48];
 const TAKEN: Ink = Ink::with_alpha(Token::Soft, 190);
 
@@ -42,24 +45,28 @@ impl Square {
         }
 
         let has_gaps = self.cell(0).h >= LOWEST_SINGLE_CELL_PX;
-        let joins = !has_gaps || is_marked.iter().filter(|it| **it).count() > MOST_SINGLE_CELLS;
+        let marked = is_marked.iter().filter(|marked| **marked).count();
+        let joins_neighbours = !has_gaps || marked > MOST_SINGLE_CELLS;
+        let inset = if has_gaps { 0.5 } else { 0.0 };
+
+        // One rectangle for each run of joined cells in a row.
         let mut path = Path::default();
-        let mut start = None;
+        let mut run_start = None;
         for place in (0..KEYS).filter(|place| is_marked[*place as usize]) {
-            let first = *start.get_or_insert(place);
-            if !(joins && place % BASE + 1 < BASE && is_marked[place as usize + 1]) {
-                let run = self.cell(first).union(self.cell(place)).inset(if has_gaps {
-                    0.5
-                } else {
-                    0.0
-                });
-                path = path
-                    .jump_to(run.top_left())
-                    .line_to(run.top_right())
-                    .line_to(run.bottom_right());
-                path = path.line_to(run.bottom_left()).close();
-                start = None;
+            let first = *run_start.get_or_insert(place);
+            let ends_row = place % BASE + 1 == BASE;
+            if joins_neighbours && !ends_row && is_marked[place as usize + 1] {
+                continue;
             }
+
+            let run = self.cell(first).union(self.cell(place)).inset(inset);
+            path = path
+                .jump_to(run.top_left())
+                .line_to(run.top_right())
+                .line_to(run.bottom_right())
+                .line_to(run.bottom_left())
+                .close();
+            run_start = None;
         }
         sketch.path(&path, Style::filled(ink));
     }
@@ -94,8 +101,8 @@ pub fn draw(sketch: &mut Sketch, context: &Context, space: &Space) {
     square.paint(sketch, &mut space.collisions.iter().copied(), Token::Red.into());
     let radius = BADGE_RADIUS * sketch.em;
     let own = sketch.disc_inside(square.cell(space.centre.number).middle(), radius);
-    sketch.circle(own, radius, Style::line(OWN, MEDIUM));
-    sketch.legend(legend, keys(site, space));
+    sketch.circle(own, radius, Style::line(COLOUR_OF_A, MEDIUM));
+    sketch.legend(legend, legend_entries(site, space));
     context.note(sketch, about(site, space, squares), None);
 }
 
@@ -109,7 +116,8 @@ fn title_of(key: &str, squares: u64) -> Text {
         .or(&format!("Keys {prefix}··: one square of {squares}"))
 }
 
-fn keys(site: &Site, space: &Space) -> Vec<Key<'static>> {
+/// `Key` here is an entry of a legend, not the key of a link.
+fn legend_entries(site: &Site, space: &Space) -> Vec<Key<'static>> {
     let mut keys = Vec::new();
     let mut add = |words: &str, ink: Ink| {
         keys.push(Key::square(Text::new(words).small(), Style::filled(ink)))
@@ -122,22 +130,28 @@ fn keys(site: &Site, space: &Space) -> Vec<Key<'static>> {
         keys.push(Key::words(Text::name(&count(site.service.tally.lookups, "lookup")).small()));
     }
     let own = Text::new(&format!("A’s key {}", space.centre.key.text())).or("A’s key").small();
-    keys.push(Key::dot(own, Style { fill: None, ..Look::Tinted(OWN).style() }));
+    keys.push(Key::dot(own, Style { fill: None, ..Look::Tinted(COLOUR_OF_A).style() }));
     keys
 }
 
+/// The note that explains the pattern of taken keys. It is empty until links have been added.
 fn about(site: &Site, space: &Space, squares: u64) -> &'static str {
-    match (site.settings.scheme, space.collisions.is_empty()) {
-        _ if space.added == 0 => "",
-        (Scheme::Counter, _) => "A counter fills the keys in order, without gaps.",
-        (_, false) if site.settings.guard == Guard::Filter => {
-            "A key is looked up only if the filter says “maybe taken”."
-        }
-        (_, false) if site.settings.guard == Guard::Nothing => {
-            "At each red key, one link has replaced another."
-        }
-        (_, false) => "Each red key was chosen by more than one link.",
-        (_, true) if squares > 1 => "The other links lie scattered over the other squares.",
-        (_, true) => "The links lie scattered over all possible keys.",
+    if space.added == 0 {
+        return "";
+    }
+    if site.settings.scheme == Scheme::Counter {
+        return "A counter fills the keys in order, without gaps.";
+    }
+    if space.collisions.is_empty() {
+        return if squares > 1 {
+            "The other links lie scattered over the other squares."
+        } else {
+            "The links lie scattered over all possible keys."
+        };
+    }
+    match site.settings.guard {
+        Guard::Filter => "A key is looked up only if the filter says “maybe taken”.",
+        Guard::Nothing => "At each red key, one link has replaced another.",
+        Guard::Unique | Guard::Lookup => "Each red key was chosen by more than one link.",
     }
 }

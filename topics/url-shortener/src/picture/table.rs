@@ -23,8 +23,11 @@ pub fn draw(sketch: &mut Sketch, context: &Context) -> Option<Area> {
     }
 
     // A request for a name reaches the database in the middle of its step.
-    let is_on_its_way = matches!(&context.site.stage, Stage::Naming(it) if !it.exchanges.is_empty())
-        && context.moment.motion() <= 0.5;
+    let has_request = match &context.site.stage {
+        Stage::Naming(naming) => !naming.exchanges.is_empty(),
+        _ => false,
+    };
+    let is_on_its_way = has_request && context.moment.motion() <= 0.5;
     let site = if is_on_its_way { context.moment.before } else { context.site };
     sketch.hit_area(context.table, DATABASE, "The database");
     sketch.rect(
@@ -43,26 +46,28 @@ pub fn draw(sketch: &mut Sketch, context: &Context) -> Option<Area> {
     let places = places.min(links.len().max(LEAST_HANGERS));
     let mut own = None;
     for place in 0..places {
-        let (hanger, coat) = body
+        let (hanger, card) = body
             .column(places - 1 - place, places)
             .padded(sketch.space.small, THIN)
             .split_top(body.h / 6.0);
         sketch.path(&Path::in_area(hanger, &HANGER), Style::line(WIRE, THIN));
         let Some(link) = links.get(place) else { continue };
         if link.id == site.link.id {
-            sketch.hit_area(coat, LINK, "A’s link");
-            own = Some(coat);
+            sketch.hit_area(card, LINK, "A’s link");
+            own = Some(card);
         }
-        draw_link(sketch, site, link, coat);
+        draw_link(sketch, site, link, card);
     }
     own
 }
 
 fn draw_head(sketch: &mut Sketch, site: &Site, words: Area) {
-    let state = match &site.stage {
-        Stage::Crowd(_) => format!("can answer {} reads a second", site.settings.database),
-        _ if site.day > 0 || site.settings.lifetime > 0 => format!("on day {}", site.day),
-        _ => String::new(),
+    let state = if matches!(site.stage, Stage::Crowd(_)) {
+        format!("can answer {} reads a second", site.settings.database)
+    } else if site.day > 0 || site.settings.lifetime > 0 {
+        format!("on day {}", site.day)
+    } else {
+        String::new()
     };
     sketch.label(Text::name("Database").then(Text::soft(&state)), Place::left_in(words));
 }
@@ -76,6 +81,8 @@ fn shown(site: &Site, places: usize) -> Vec<&Link> {
         Stage::Following(trip) => Some(trip.key),
         Stage::Space(_) | Stage::Crowd(_) => None,
     };
+
+    // A's link and the row that the stage is about come first. The latest rows fill the rest.
     let wanted = [Some(site.stored_link()), key.and_then(|key| table.get(key))];
     let mut rows: Vec<&Link> = Vec::new();
     for link in wanted.into_iter().flatten().chain(table.history().iter().rev()) {
@@ -92,7 +99,10 @@ fn shown(site: &Site, places: usize) -> Vec<&Link> {
 /// How a row looks, and what it says about its link.
 fn state_of(site: &Site, link: &Link) -> (Look, String) {
     let clicks = site.service.table().clicks(link) as usize;
-    let is_contested = matches!(&site.stage, Stage::Making(making) if making.contested() == Some(link.key) && link.id != site.link.id);
+    let is_contested = match &site.stage {
+        Stage::Making(making) => making.contested() == Some(link.key) && link.id != site.link.id,
+        _ => false,
+    };
     match link.state {
         State::Overwritten => (Look::Ghost(Token::Red), "overwritten".into()),
         State::Removed if site.service.table().get(link.key).is_some() => {
@@ -112,14 +122,14 @@ fn state_of(site: &Site, link: &Link) -> (Look, String) {
     }
 }
 
-/// A page over its ticket. A remark takes the place of the page's photo, or stands beside it.
-fn draw_link(sketch: &mut Sketch, site: &Site, link: &Link, coat: Area) {
+/// A page over its ticket. A remark takes the place of the page's photo, or is written beside it.
+fn draw_link(sketch: &mut Sketch, site: &Site, link: &Link, card: Area) {
     let (look, remark) = state_of(site, link);
     let outline = Style { fill: Some(Token::Card.into()), ..look.style() };
-    sketch.rect(coat, CELL_CORNER * sketch.em, outline);
+    sketch.rect(card, CELL_CORNER * sketch.em, outline);
     let ticket = Track::fixed(LINE_HEIGHT * sketch.em + THIN);
     let [page, ticket] =
-        coat.inset(sketch.space.small + THIN).rows(sketch.space.small, [Track::rest(), ticket]);
+        card.inset(sketch.space.small + THIN).rows(sketch.space.small, [Track::rest(), ticket]);
     let remark = Text::soft(&remark).ink(Token::Ink);
     let words = Track::fixed(sketch.width_of(&remark));
     let photo =

@@ -1,7 +1,7 @@
 //! A's link goes viral, on top of the ordinary clicks on all other links. Every click runs through
 //! the model.
 
-use super::{Site, Stage, say};
+use super::{Caption, Site, Stage, say};
 use crate::model::{Answerer, Browser, Key, Link};
 use crate::site::Invariant;
 use explainer::Tone;
@@ -14,6 +14,8 @@ use steps::Story;
 pub const TICKS_A_SECOND: u32 = 4;
 pub const TICK: Micros = SECOND / TICKS_A_SECOND as Micros;
 pub const TICKS: u32 = 6 * TICKS_A_SECOND;
+const LAST_TICK: u32 = TICKS - 1;
+/// The tick in which the link goes viral.
 pub const VIRAL_FROM: u32 = 2 * TICKS_A_SECOND;
 /// Clicks in a tick. The ordinary ones are about a hundredth of the estimate's reads.
 const ORDINARY_CLICKS: u32 = 30;
@@ -23,31 +25,36 @@ const STRIDE: usize = 7_919;
 
 /// What became of a click.
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
-pub enum Fate {
+pub enum Outcome {
+    /// The browser had cached the redirect, and sent no request.
     Remembered,
+    /// The server's cache answered.
     Cached,
+    /// The database answered.
     Read,
+    /// The database had no capacity left in this tick.
     Failed,
 }
 
-/// The clicks of one tick, by their fate.
+/// The clicks of one tick, by their outcome.
 #[derive(Clone, Copy, Default, Hash)]
 pub struct Tick([u32; 4]);
 
 impl Tick {
-    pub fn of(&self, fate: Fate) -> u32 {
-        self.0[fate as usize]
+    pub fn of(&self, outcome: Outcome) -> u32 {
+        self.0[outcome as usize]
     }
 
-    pub fn rate(&self, fates: &[Fate]) -> u32 {
-        fates.iter().map(|fate| self.of(*fate) * TICKS_A_SECOND).sum()
+    /// The clicks a second with any of these outcomes.
+    pub fn rate(&self, outcomes: &[Outcome]) -> u32 {
+        outcomes.iter().map(|outcome| self.of(*outcome) * TICKS_A_SECOND).sum()
     }
 }
 
 #[derive(Clone, Hash)]
 pub struct Crowd {
-    /// The fate of each visitor's latest click on A's link.
-    pub visitors: Vec<Option<Fate>>,
+    /// The outcome of each visitor's latest click on A's link.
+    pub visitors: Vec<Option<Outcome>>,
     pub ticks: Vec<Tick>,
     /// The clicks a second on the links of other people.
     pub ordinary_rate: u32,
@@ -59,7 +66,7 @@ impl Crowd {
     }
 
     pub fn failed(&self) -> usize {
-        self.ticks.iter().map(|tick| tick.of(Fate::Failed) as usize).sum()
+        self.ticks.iter().map(|tick| tick.of(Outcome::Failed) as usize).sum()
     }
 
     pub fn is_viral(&self) -> bool {
@@ -68,6 +75,7 @@ impl Crowd {
 }
 
 impl Site {
+    /// Simulates a few seconds of traffic, with one animation step for each tick.
     pub fn go_viral(&mut self, story: &mut Story<Site>) -> Result<(), String> {
         self.has_had_crowd = true;
         let visitors =
@@ -90,29 +98,31 @@ impl Site {
         let mut visitor = 0;
         for number in 0..TICKS {
             let mut tick = Tick::default();
+            // A difference of running totals, so that rounding loses no reads.
             let capacity = self.settings.database * (number + 1) / TICKS_A_SECOND
                 - self.settings.database * number / TICKS_A_SECOND;
             let mut viral = if number >= VIRAL_FROM { VIRAL_CLICKS } else { 0 };
+
+            // Viral and ordinary clicks come in random order: `viral` of the `left` ones are viral.
             for left in (1..=viral + ORDINARY_CLICKS).rev() {
-                let can_read = tick.of(Fate::Read) < capacity;
-                let fate = if self.random.below(left) < viral {
+                let can_read = tick.of(Outcome::Read) < capacity;
+                let outcome = if self.random.below(left) < viral {
                     viral -= 1;
                     visitor = (visitor + STRIDE) % visitors;
-                    *crowd.visitors[visitor].insert(self.visit(
-                        &mut browsers[visitor],
-                        can_read,
-                        story,
-                    ))
+                    let outcome = self.visit(&mut browsers[visitor], can_read, story);
+                    crowd.visitors[visitor] = Some(outcome);
+                    outcome
                 } else {
                     let Some(key) = self.popular(&others) else { continue };
-                    self.serve(key, can_read).0
+                    let (outcome, _) = self.serve(key, can_read);
+                    outcome
                 };
-                tick.0[fate as usize] += 1;
+                tick.0[outcome as usize] += 1;
             }
 
             crowd.ticks.push(tick);
-            if tick.of(Fate::Failed) > 0 {
-                let asked = tick.rate(&[Fate::Read, Fate::Failed]);
+            if tick.of(Outcome::Failed) > 0 {
+                let asked = tick.rate(&[Outcome::Read, Outcome::Failed]);
                 story.violate(
                     Invariant::Available,
                     format!(
@@ -133,22 +143,23 @@ impl Site {
                     "A’s link goes viral",
                     format!("It gets {} clicks a second.", VIRAL_CLICKS * TICKS_A_SECOND),
                 ),
-                _ if number + 1 < TICKS => None,
-                _ => {
-                    let tone = if crowd.failed() > 0 { Tone::Bad } else { Tone::Plain };
-                    let counted = count(self.service.table().clicks(&self.link) as usize, "click");
-                    let head = match crowd.failed() {
-                        0 => "No click failed".into(),
-                        failed => {
-                            format!("{} failed, on all links together", count(failed, "click"))
-                        }
-                    };
-                    say(tone, head, format!("The server has counted {counted} on A’s link."))
-                }
+                LAST_TICK => self.crowd_summary(&crowd),
+                _ => None,
             };
-            self.tell(story, Stage::Crowd(crowd.clone()), TICK, caption);
+            self.show_step(story, Stage::Crowd(crowd.clone()), TICK, caption);
         }
         Ok(())
+    }
+
+    fn crowd_summary(&self, crowd: &Crowd) -> Option<Caption> {
+        let (tone, head) = match crowd.failed() {
+            0 => (Tone::Plain, "No click failed".into()),
+            failed => {
+                (Tone::Bad, format!("{} failed, on all links together", count(failed, "click")))
+            }
+        };
+        let counted = count(self.service.table().clicks(&self.link) as usize, "click");
+        say(tone, head, format!("The server has counted {counted} on A’s link."))
     }
 
     /// Draws a key, roughly by Zipf's law: the first ones are the most popular.
@@ -156,7 +167,8 @@ impl Site {
         keys.get(LogUniform::new(keys.len() as u32).key(self.random.unit()) as usize).copied()
     }
 
-    fn visit(&mut self, browser: &mut Browser, can_read: bool, story: &mut Story<Site>) -> Fate {
+    /// One visitor clicks A's link. `can_read` says whether the database has capacity left.
+    fn visit(&mut self, browser: &mut Browser, can_read: bool, story: &mut Story<Site>) -> Outcome {
         let key = self.link.key;
         self.clicks += 1;
         if browser.recall(key, self.now).is_some() {
@@ -164,22 +176,22 @@ impl Site {
                 Invariant::Counted,
                 "A visitor’s browser follows a redirect that it has cached.".into(),
             );
-            return Fate::Remembered;
+            return Outcome::Remembered;
         }
 
-        let (fate, address) = self.serve(key, can_read);
+        let (outcome, address) = self.serve(key, can_read);
         if let Some(address) = address {
-            self.judge(key, &address, story);
+            self.check_destination(key, &address, story);
             browser.receive(key, self.settings.redirect(), address, self.now);
         }
-        fate
+        outcome
     }
 
-    fn serve(&mut self, key: Key, can_read: bool) -> (Fate, Option<Rc<str>>) {
+    fn serve(&mut self, key: Key, can_read: bool) -> (Outcome, Option<Rc<str>>) {
         match self.service.answerer(key, self.now) {
-            Answerer::Cache => (Fate::Cached, self.service.follow(key, self.now)),
-            Answerer::Database if can_read => (Fate::Read, self.service.follow(key, self.now)),
-            Answerer::Database => (Fate::Failed, None),
+            Answerer::Cache => (Outcome::Cached, self.service.follow(key, self.now)),
+            Answerer::Database if can_read => (Outcome::Read, self.service.follow(key, self.now)),
+            Answerer::Database => (Outcome::Failed, None),
         }
     }
 }

@@ -1,6 +1,9 @@
 //! A browser follows a link, and links are deleted or expire.
+//!
+//! Each action runs on the model and appends animation steps to a `Story`: one step for each hop,
+//! which is a request or an answer between the server and a browser, the cache or the database.
 
-use super::{Caption, Site, Stage, USERS, brief, say};
+use super::{Caption, Site, Stage, USERS, abbreviated, say};
 use crate::model::{Answerer, Browser, Key, State};
 use crate::settings::DAY;
 use crate::site::Invariant;
@@ -32,6 +35,7 @@ pub struct Hop {
 
 #[derive(Clone, Default)]
 #[derive_where(Hash)]
+/// The progress of one click or deletion, as the picture shows it.
 pub struct Following {
     pub key: Key,
     pub user: Option<usize>,
@@ -62,19 +66,23 @@ pub struct Tab {
 }
 
 impl Site {
+    /// Opens a key in browser 1 (user A's) or 2 (user B's).
     pub fn click(&mut self, browser: u32, key: Key, story: &mut Story<Site>) -> Result<(), String> {
         let user = (browser as usize).checked_sub(1).filter(|user| *user < USERS.len());
         let user = user.ok_or_else(|| no_such("browser", browser, USERS.len()))?;
         let name = USERS[user];
-        self.clicks += u32::from(key == self.link.key);
-        (self.tabs[user].key, self.tabs[user].page) = (key, Page::Loading);
+        if key == self.link.key {
+            self.clicks += 1;
+        }
+        self.tabs[user].key = key;
+        self.tabs[user].page = Page::Loading;
         let mut trip = Following { key, user: Some(user), ..Following::default() };
         let caption = say(
             Tone::Plain,
             format!("{name} opens /{}", key.text()),
             "The browser has only the key, and needs the URL.",
         );
-        self.tell(story, Stage::Following(trip.clone()), HOP, caption);
+        self.show_step(story, Stage::Following(trip.clone()), HOP, caption);
 
         let remembered = self.tabs[user].browser.recall(key, self.now);
         let (how, note) = match (&remembered, self.service.answerer(key, self.now)) {
@@ -99,7 +107,8 @@ impl Site {
         }
 
         let address = remembered.or_else(|| self.ask_server(user, &mut trip, story));
-        let fault = address.as_ref().and_then(|address| self.judge(key, address, story));
+        let fault =
+            address.as_ref().and_then(|address| self.check_destination(key, address, story));
         let (page, caption) = match (address, fault) {
             (None, _) => (
                 Page::NotFound,
@@ -110,20 +119,23 @@ impl Site {
             }
             (Some(address), None) => (
                 Page::Shown(address.clone()),
-                say(Tone::Plain, format!("{name} lands on {}", brief(&address)), how),
+                say(Tone::Plain, format!("{name} lands on {}", abbreviated(&address)), how),
             ),
         };
-        trip.note = match page {
-            Page::NotFound => "No live link has this key.",
-            _ => fault.filter(|_| !trip.hops.is_empty()).unwrap_or(note),
+
+        let asked_server = !trip.hops.is_empty();
+        trip.note = match (&page, fault) {
+            (Page::NotFound, _) => "No live link has this key.",
+            (_, Some(fault)) if asked_server => fault,
+            _ => note,
         };
         self.tabs[user].page = page;
-        self.tell(story, Stage::Following(trip), HOP, caption);
+        self.show_step(story, Stage::Following(trip), HOP, caption);
         Ok(())
     }
 
-    /// Says what is wrong if a click on this key lands on this address.
-    pub(super) fn judge(
+    /// If a click on this key must not land on this address, records the violation and returns why.
+    pub(super) fn check_destination(
         &self,
         key: Key,
         address: &str,
@@ -132,7 +144,7 @@ impl Site {
         if key == self.link.key && *address != *self.link.address {
             story.violate(
                 Invariant::SamePage,
-                format!("A’s link {} leads to {}.", key.text(), brief(address)),
+                format!("A’s link {} leads to {}.", key.text(), abbreviated(address)),
             );
             return Some("A’s link now leads to somebody else’s page.");
         }
@@ -142,15 +154,15 @@ impl Site {
             .table()
             .get(key)
             .is_some_and(|row| row.is_live(self.now) && *row.address == *address);
-        (!is_current).then(|| {
-            story.violate(
-                Invariant::Gone,
-                format!("The link {} is gone, but a stored copy still redirects.", key.text()),
-            );
-            "The link is gone, but a copy of it still redirects."
-        })
+        if is_current {
+            return None;
+        }
+        let why = format!("The link {} is gone, but a stored copy still redirects.", key.text());
+        story.violate(Invariant::Gone, why);
+        Some("The link is gone, but a copy of it still redirects.")
     }
 
+    /// Sends a click to the server, with a step for each hop. Returns `None` for a 404.
     fn ask_server(
         &mut self,
         user: usize,
@@ -160,39 +172,46 @@ impl Site {
         let key = trip.key;
         let redirect = self.settings.redirect();
         let answerer = self.service.answerer(key, self.now);
+
+        // The click runs on a copy, so that its effects appear only with the last hop.
         let mut after = self.service.clone();
         let address = after.follow(key, self.now);
-        let row = match after.table().get(key) {
-            _ if address.is_some() => "URL",
-            Some(link) if link.state == State::Stored => "expired",
-            Some(_) => "deleted",
-            None => "no row",
+        let row = if address.is_some() {
+            "URL"
+        } else {
+            match after.table().get(key) {
+                Some(link) if link.state == State::Stored => "expired",
+                Some(_) => "deleted",
+                None => "no row",
+            }
         };
 
-        let mut hops = vec![(Leg::Browser(user), false, format!("GET /{}", key.text()))];
+        let request = |leg, words: String| Hop { leg, is_answer: false, words };
+        let answer = |leg, words: &str| Hop { leg, is_answer: true, words: words.into() };
+        let mut hops = vec![request(Leg::Browser(user), format!("GET /{}", key.text()))];
         let question = format!("{}?", key.text());
         if self.settings.cache > 0 {
-            let answer = if answerer == Answerer::Cache { "hit" } else { "miss" };
-            hops.extend([(Leg::Cache, false, question.clone()), (Leg::Cache, true, answer.into())]);
+            let result = if answerer == Answerer::Cache { "hit" } else { "miss" };
+            hops.extend([request(Leg::Cache, question.clone()), answer(Leg::Cache, result)]);
         }
-
         if answerer == Answerer::Database {
-            hops.extend([(Leg::Database, false, question), (Leg::Database, true, row.into())]);
+            hops.extend([request(Leg::Database, question), answer(Leg::Database, row)]);
         }
-        for (leg, is_answer, words) in hops {
-            self.tell_hop(trip, Hop { leg, is_answer, words }, None, story);
+        for hop in hops {
+            self.show_hop(trip, hop, None, story);
         }
 
         self.service = after;
         let words =
             if address.is_some() { format!("{} + URL", redirect.status) } else { "404".into() };
-        self.tell_hop(trip, Hop { leg: Leg::Browser(user), is_answer: true, words }, None, story);
-        address.inspect(|address| {
-            self.tabs[user].browser.receive(key, redirect, address.clone(), self.now)
-        })
+        self.show_hop(trip, Hop { leg: Leg::Browser(user), is_answer: true, words }, None, story);
+        if let Some(address) = &address {
+            self.tabs[user].browser.receive(key, redirect, address.clone(), self.now);
+        }
+        address
     }
 
-    fn tell_hop(
+    fn show_hop(
         &mut self,
         trip: &mut Following,
         hop: Hop,
@@ -200,7 +219,7 @@ impl Site {
         story: &mut Story<Site>,
     ) {
         trip.hops.push(hop);
-        self.tell(
+        self.show_step(
             story,
             Stage::Following(Following { is_moving: true, ..trip.clone() }),
             HOP,
@@ -215,18 +234,18 @@ impl Site {
         let mut trip = Following { key: self.link.key, ..Following::default() };
         let hop = |leg| Hop { leg, is_answer: false, words: "delete".into() };
         let caption = say(Tone::Plain, "A deletes the link", "The server tells the database.");
-        self.tell_hop(&mut trip, hop(Leg::Database), caption, story);
+        self.show_hop(&mut trip, hop(Leg::Database), caption, story);
         if self.settings.cache > 0 && self.settings.invalidates {
-            self.tell_hop(&mut trip, hop(Leg::Cache), None, story);
+            self.show_hop(&mut trip, hop(Leg::Cache), None, story);
         }
 
         self.service.delete(trip.key);
         trip.note = match self.service.answerer(trip.key, self.now) {
             Answerer::Cache => "Nobody has told the cache.",
-            Answerer::Database => self.fate_of_keys(),
+            Answerer::Database => self.key_reuse_note(),
         };
         let caption = say(Tone::Plain, "The link is deleted", trip.note);
-        self.tell(story, Stage::Following(trip), HOP, caption);
+        self.show_step(story, Stage::Following(trip), HOP, caption);
         Ok(())
     }
 
@@ -243,14 +262,20 @@ impl Site {
         };
         let stage =
             Stage::Following(Following { key: self.link.key, note, ..Following::default() });
-        self.tell(story, stage, STEP, say(Tone::Plain, format!("It is day {}", self.day), text));
+        self.show_step(
+            story,
+            stage,
+            STEP,
+            say(Tone::Plain, format!("It is day {}", self.day), text),
+        );
         Ok(())
     }
 
+    /// Runs the cleanup job, which deletes all expired links.
     pub fn sweep(&mut self, story: &mut Story<Site>) -> Result<(), String> {
         let mut trip = Following { key: self.link.key, ..Following::default() };
         let caption = say(Tone::Plain, "A cleanup job begins", "It looks for expired links.");
-        self.tell_hop(
+        self.show_hop(
             &mut trip,
             Hop { leg: Leg::Database, is_answer: false, words: "delete".into() },
             caption,
@@ -258,19 +283,21 @@ impl Site {
         );
 
         let expired = self.service.expired(self.now);
-        expired.iter().for_each(|key| self.service.delete(*key));
+        for key in &expired {
+            self.service.delete(*key);
+        }
         trip.note =
-            if expired.is_empty() { "No stored link has expired." } else { self.fate_of_keys() };
+            if expired.is_empty() { "No stored link has expired." } else { self.key_reuse_note() };
         let caption = say(
             Tone::Plain,
             format!("The cleanup job deletes {}", count(expired.len(), "link")),
             trip.note,
         );
-        self.tell(story, Stage::Following(trip), HOP, caption);
+        self.show_step(story, Stage::Following(trip), HOP, caption);
         Ok(())
     }
 
-    fn fate_of_keys(&self) -> &'static str {
+    fn key_reuse_note(&self) -> &'static str {
         if self.settings.reuses_keys {
             "A deleted link’s key is free again."
         } else {

@@ -1,6 +1,8 @@
-//! A shortens an address.
+//! User A shortens an address. The model tries keys until one is free, and each attempt becomes
+//! animation steps: the key is spelled out, perhaps tested in the Bloom filter, and stored or
+//! refused.
 
-use super::{Site, Stage, brief, say};
+use super::{Site, Stage, abbreviated, say};
 use crate::model::{Attempt, Candidate, Guard, Key, Scheme, Verdict};
 use crate::site::Invariant;
 use explainer::Tone;
@@ -10,19 +12,23 @@ use sim::{MS, Micros};
 use std::rc::Rc;
 use steps::{STEP, Story};
 
+/// How long the step for one division by 62 lasts.
 const DIVISION: Micros = 400 * MS;
-/// Of a longer row of collisions, only the first ones and the success are told.
-const MOST_TOLD: usize = 3;
+/// Of a longer row of collisions, only the first ones and the success are shown.
+const MOST_SHOWN: usize = 3;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Phase {
     /// This many characters of the key are known, from the right.
     Spelling(u8),
+    /// The Bloom filter has been asked.
     Filtered,
+    /// The database has accepted or refused the key.
     Judged,
 }
 
 #[derive(Clone, Hash)]
+/// One attempt to find a key for an address, as the picture shows it.
 pub struct Making {
     pub address: Rc<str>,
     pub earlier: Vec<Attempt>,
@@ -56,6 +62,7 @@ impl Making {
 }
 
 impl Site {
+    /// Gives A the link that exists when the run starts, without any animation.
     pub(super) fn make_first_link(&mut self) {
         let address = self.example_address();
         let stock = self.service.maker().stock().to_vec();
@@ -75,11 +82,12 @@ impl Site {
     }
 
     pub fn shorten(&mut self, address: &str, story: &mut Story<Site>) -> Result<(), String> {
+        // The model runs on a copy, so that the new row appears only with the successful attempt.
         let mut after = self.service.clone();
         let attempts = after.shorten(address, self.now)?;
         let stock = self.service.maker().stock().to_vec();
         for (retry, attempt) in attempts.iter().copied().enumerate() {
-            if retry >= MOST_TOLD && attempt.verdict == Verdict::Taken {
+            if retry >= MOST_SHOWN && attempt.verdict == Verdict::Taken {
                 continue;
             }
             let earlier = attempts[..retry].to_vec();
@@ -91,17 +99,17 @@ impl Site {
                 stock: stock.clone(),
                 filter: self.service.filter().clone(),
             };
-            self.tell_key(&making, story);
+            self.show_key(&making, story);
             if attempt.verdict != Verdict::Taken {
                 self.service = after.clone();
                 self.adopt(attempt.candidate.key);
             }
-            self.tell_verdict(making, story);
+            self.show_verdict(making, story);
         }
         Ok(())
     }
 
-    fn tell_key(&mut self, making: &Making, story: &mut Story<Site>) {
+    fn show_key(&mut self, making: &Making, story: &mut Story<Site>) {
         let stage = |phase| Stage::Making(Making { phase, ..making.clone() });
         let Candidate { key, number } = making.attempt.candidate;
         let length = key.text().len() as u8;
@@ -121,36 +129,40 @@ impl Site {
                 ("A key is taken from the pool".into(), "It was drawn at random beforehand.".into())
             }
         };
-        self.tell(story, stage(Phase::Spelling(0)), STEP, say(Tone::Plain, head, text));
+        self.show_step(story, stage(Phase::Spelling(0)), STEP, say(Tone::Plain, head, text));
         match self.settings.scheme {
-            Scheme::Counter => (1..=length)
-                .for_each(|known| self.tell(story, stage(Phase::Spelling(known)), DIVISION, None)),
+            Scheme::Counter => {
+                for known in 1..=length {
+                    self.show_step(story, stage(Phase::Spelling(known)), DIVISION, None);
+                }
+            }
             Scheme::Hash | Scheme::Stock => {
-                self.tell(story, stage(Phase::Spelling(length)), STEP, None)
+                self.show_step(story, stage(Phase::Spelling(length)), STEP, None)
             }
         }
 
         if self.settings.guard == Guard::Filter {
-            let caption = match making.attempt.was_looked_up {
-                true => say(
+            let caption = if making.attempt.was_looked_up {
+                say(
                     Tone::Plain,
                     "The Bloom filter says “maybe taken”",
                     "All bits of the key are set, so the server asks the database.",
-                ),
-                false => say(
+                )
+            } else {
+                say(
                     Tone::Plain,
                     "The Bloom filter says “free”",
                     "A bit of the key is not set, so no lookup is needed.",
-                ),
+                )
             };
-            self.tell(story, stage(Phase::Filtered), STEP, caption);
+            self.show_step(story, stage(Phase::Filtered), STEP, caption);
         }
     }
 
-    fn tell_verdict(&mut self, making: Making, story: &mut Story<Site>) {
+    fn show_verdict(&mut self, making: Making, story: &mut Story<Site>) {
         let key = making.attempt.candidate.key;
         let key = key.text();
-        let address = brief(&making.address);
+        let address = abbreviated(&making.address);
         let caption = match making.attempt.verdict {
             Verdict::Stored => say(
                 Tone::Plain,
@@ -173,6 +185,6 @@ impl Site {
                 say(Tone::Bad, "A link is overwritten", why)
             }
         };
-        self.tell(story, Stage::Making(making), STEP, caption);
+        self.show_step(story, Stage::Making(making), STEP, caption);
     }
 }

@@ -1,4 +1,8 @@
-//! The shortener with its users. Each action is told step by step, on the stage that shows it best.
+//! The shortener with its two users, A and B.
+//!
+//! Each of the reader's actions runs on the model and appends animation steps to a `Story`. A step
+//! is a snapshot of the [`Site`], whose [`Stage`] says what the picture shows. Each stage has a
+//! module.
 
 mod crowd;
 mod following;
@@ -6,7 +10,7 @@ mod making;
 mod naming;
 mod space;
 
-pub use crowd::{Crowd, Fate};
+pub use crowd::{Crowd, Outcome};
 pub use following::{Following, Hop, Leg, Page, Tab};
 pub use making::{Making, Phase};
 pub use naming::Naming;
@@ -82,7 +86,11 @@ pub struct Site {
 }
 
 /// The caption of a step.
-struct Caption(Tone, String, String);
+struct Caption {
+    tone: Tone,
+    head: String,
+    text: String,
+}
 
 impl Simulation for Site {
     type Settings = Settings;
@@ -129,7 +137,7 @@ impl Simulation for Site {
     }
 
     fn introduction(&self) -> (String, String) {
-        ("A has a short link".into(), format!("It stands for {}.", brief(&self.link.address)))
+        ("A has a short link".into(), format!("It stands for {}.", abbreviated(&self.link.address)))
     }
 
     fn bytes(&self, earlier: &Site) -> usize {
@@ -157,7 +165,8 @@ impl Site {
     /// Makes the link with this key A's latest one.
     fn adopt(&mut self, key: Key) {
         if let Some(link) = self.service.table().get(key).filter(|link| **link != self.link) {
-            (self.link, self.clicks) = (link.clone(), self.service.table().clicks(link));
+            self.link = link.clone();
+            self.clicks = self.service.table().clicks(link);
         }
     }
 
@@ -173,7 +182,8 @@ impl Site {
         format!("https://example.org/doc/{}", self.next_page)
     }
 
-    fn tell(
+    /// Switches to a stage, and appends the site as it is now to the story, as one animation step.
+    fn show_step(
         &mut self,
         story: &mut Story<Site>,
         stage: Stage,
@@ -183,7 +193,7 @@ impl Site {
         self.stage = stage;
         let step = Step::new(Touch::Visited, ()).lasting(duration);
         match caption {
-            Some(Caption(tone, head, text)) => {
+            Some(Caption { tone, head, text }) => {
                 story.tell(self, step.saying(head, text).in_tone(tone))
             }
             None => story.tell(self, step),
@@ -191,22 +201,23 @@ impl Site {
     }
 }
 
+/// A caption, in the form that `show_step` takes.
 fn say(tone: Tone, head: impl Into<String>, text: impl Into<String>) -> Option<Caption> {
-    Some(Caption(tone, head.into(), text.into()))
+    Some(Caption { tone, head: head.into(), text: text.into() })
 }
 
 /// Reads a key, alone or as a whole short link.
 pub fn read_key(typed: &str) -> Result<Key, String> {
-    let typed = plain(typed.trim());
+    let typed = without_https(typed.trim());
     Key::read(typed.strip_prefix(DOMAIN).and_then(|rest| rest.strip_prefix('/')).unwrap_or(typed))
 }
 
 /// An address without `https://`.
-pub fn plain(address: &str) -> &str {
+pub fn without_https(address: &str) -> &str {
     address.strip_prefix("https://").unwrap_or(address)
 }
 
 /// An address for a sentence.
-pub fn brief(address: &str) -> String {
-    link::shorten(plain(address))
+pub fn abbreviated(address: &str) -> String {
+    link::shorten(without_https(address))
 }

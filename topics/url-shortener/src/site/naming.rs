@@ -1,4 +1,6 @@
-//! Users choose a name for their link, alone or at the same moment.
+//! Users choose a name (a custom alias) for their link, alone or at the same moment. If both
+//! servers look the name up before either writes it, both find it free, and the second write
+//! replaces the first.
 
 use super::{Site, Stage, USERS, read_key, say};
 use crate::model::{Guard, Key, Link, Verdict};
@@ -9,8 +11,11 @@ use std::ops::Range;
 use steps::Story;
 
 const EXCHANGE: Micros = 1_200 * MS;
+// Users, as indices into `USERS`.
+const USER_A: usize = 0;
+const USER_B: usize = 1;
 const SOMEBODY_ELSE: usize = USERS.len();
-const RIVAL_ADDRESS: &str = "https://example.net/casino";
+const ADDRESS_OF_B: &str = "https://example.net/casino";
 
 /// A request to the database, with its answer.
 #[derive(Clone, Copy, Hash)]
@@ -36,17 +41,31 @@ pub struct Naming {
 impl Naming {
     /// Whether a user was told that the name is theirs.
     pub fn is_granted(&self, user: usize) -> bool {
-        self.exchanges.iter().any(|it| {
-            it.user == user && it.verdict.is_some_and(|verdict| verdict != Verdict::Taken)
+        self.exchanges.iter().any(|exchange| {
+            exchange.user == user
+                && exchange.verdict.is_some_and(|verdict| verdict != Verdict::Taken)
         })
     }
 }
 
 impl Site {
-    pub fn is_rivals(&self, link: &Link) -> bool {
-        *link.address == *RIVAL_ADDRESS
+    pub fn belongs_to_b(&self, link: &Link) -> bool {
+        *link.address == *ADDRESS_OF_B
     }
 
+    fn owner_of(&self, link: &Link) -> usize {
+        if !link.is_live(self.now) {
+            SOMEBODY_ELSE
+        } else if self.belongs_to_b(link) {
+            USER_B
+        } else if link.address == self.link.address {
+            USER_A
+        } else {
+            SOMEBODY_ELSE
+        }
+    }
+
+    /// These users ask for the alias `typed` at the same moment.
     /// Each user has a server of their own. All lookups come before the first write.
     pub fn claim(
         &mut self,
@@ -55,12 +74,7 @@ impl Site {
         story: &mut Story<Site>,
     ) -> Result<(), String> {
         let name = read_key(typed)?;
-        let first_owner = self.service.table().get(name).map(|link| match link {
-            _ if !link.is_live(self.now) => SOMEBODY_ELSE,
-            _ if self.is_rivals(link) => 1,
-            _ if link.address == self.link.address => 0,
-            _ => SOMEBODY_ELSE,
-        });
+        let first_owner = self.service.table().get(name).map(|link| self.owner_of(link));
         let looks_first = matches!(self.settings.guard, Guard::Lookup | Guard::Filter);
         let most_exchanges = users.len() * if looks_first { 2 } else { 1 };
         let mut naming = Naming {
@@ -76,7 +90,9 @@ impl Site {
             format!("The alias “{}” is wanted", name.text()),
             "A custom alias is a key like any other.",
         );
-        self.tell(story, Stage::Naming(naming.clone()), 400 * MS, caption);
+        self.show_step(story, Stage::Naming(naming.clone()), 400 * MS, caption);
+
+        // A user whose lookup finds the name taken does not go on to write.
         let mut writers: Vec<_> = users.clone().collect();
         if looks_first {
             for user in users {
@@ -94,14 +110,15 @@ impl Site {
                 };
                 let caption =
                     say(Tone::Plain, format!("{}’s server looks the alias up", USERS[user]), text);
-                self.tell(story, Stage::Naming(naming.clone()), EXCHANGE, caption);
+                self.show_step(story, Stage::Naming(naming.clone()), EXCHANGE, caption);
             }
         }
 
         for user in writers {
-            let address = if user == 0 { self.link.address.clone() } else { RIVAL_ADDRESS.into() };
+            let address =
+                if user == USER_A { self.link.address.clone() } else { ADDRESS_OF_B.into() };
             let verdict = self.service.write(name, None, &address, self.now)?;
-            if user == 0 && verdict != Verdict::Taken {
+            if user == USER_A && verdict != Verdict::Taken {
                 self.adopt(name);
             }
 
@@ -124,7 +141,7 @@ impl Site {
                     say(Tone::Bad, format!("{user} overwrites a link"), why)
                 }
             };
-            self.tell(story, Stage::Naming(naming.clone()), EXCHANGE, caption);
+            self.show_step(story, Stage::Naming(naming.clone()), EXCHANGE, caption);
         }
         Ok(())
     }

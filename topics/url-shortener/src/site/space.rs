@@ -8,6 +8,7 @@ use explainer::words::{count, within};
 use sim::{MS, Micros};
 use steps::Story;
 
+/// Both actions are shown in this many animation steps, each of which lasts `BATCH`.
 const BATCHES: u32 = 10;
 const BATCH: Micros = 300 * MS;
 const GUESSES: u64 = 100;
@@ -36,6 +37,7 @@ impl Site {
         Space { centre: self.service.maker().spell(latest.unwrap_or(0)), ..Space::default() }
     }
 
+    /// Other people shorten this many addresses.
     pub fn fill(&mut self, links: u32, story: &mut Story<Site>) -> Result<(), String> {
         let links = within(links, 1..=3_000, "the number of links")?;
         let mut space = self.space();
@@ -44,7 +46,7 @@ impl Site {
             format!("Other people shorten {}", count(links as usize, "page")),
             "Each needs a key of its own.",
         );
-        self.tell(story, Stage::Space(space.clone()), BATCH, caption);
+        self.show_step(story, Stage::Space(space.clone()), BATCH, caption);
         for batch in 1..=BATCHES {
             while space.added < (links * batch / BATCHES) as usize {
                 let address = self.others_address();
@@ -65,24 +67,23 @@ impl Site {
                 space.added += 1;
             }
 
-            let text = format!("They met {}.", count(space.collisions.len(), "collision"));
-            let caption =
-                say(Tone::Plain, format!("{} made", count(space.added, "new link")), text);
-            self.tell(
-                story,
-                Stage::Space(space.clone()),
-                BATCH,
-                caption.filter(|_| batch == BATCHES),
-            );
+            let caption = if batch == BATCHES {
+                let text = format!("They met {}.", count(space.collisions.len(), "collision"));
+                say(Tone::Plain, format!("{} made", count(space.added, "new link")), text)
+            } else {
+                None
+            };
+            self.show_step(story, Stage::Space(space.clone()), BATCH, caption);
         }
         Ok(())
     }
 
+    /// A stranger counts down from the latest key, and tries each one.
     pub fn guess(&mut self, story: &mut Story<Site>) -> Result<(), String> {
         let mut space = self.space();
         self.has_had_guesser = true;
         let head = format!("A stranger has seen the key {}", space.centre.key.text());
-        self.tell(
+        self.show_step(
             story,
             Stage::Space(space.clone()),
             BATCH,
@@ -108,16 +109,14 @@ impl Site {
                 space.guesses.push((number, is_found));
             }
 
-            let tone = if space.found() > 0 { Tone::Bad } else { Tone::Plain };
-            let text = format!("The stranger has tried {}.", count(space.guesses.len(), "key"));
-            let caption =
-                say(tone, format!("Guessing finds {}", count(space.found(), "link")), text);
-            self.tell(
-                story,
-                Stage::Space(space.clone()),
-                BATCH,
-                caption.filter(|_| batch == BATCHES),
-            );
+            let caption = if batch == BATCHES {
+                let tone = if space.found() > 0 { Tone::Bad } else { Tone::Plain };
+                let text = format!("The stranger has tried {}.", count(space.guesses.len(), "key"));
+                say(tone, format!("Guessing finds {}", count(space.found(), "link")), text)
+            } else {
+                None
+            };
+            self.show_step(story, Stage::Space(space.clone()), BATCH, caption);
         }
         Ok(())
     }
