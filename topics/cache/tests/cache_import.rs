@@ -514,7 +514,7 @@ proptest! {
         cuts.sort_unstable();
         let pieces: Vec<&[u8]> = cuts.windows(2).map(|pair| &text[pair[0]..pair[1]]).collect();
 
-let whole = read_in(&[text]);
+        let whole = read_in(&[text]);
         let parts = read_in(&pieces);
         prop_assert_eq!(whole.words(), parts.words());
         prop_assert_eq!(whole.text.rejected().lines, parts.text.rejected().lines);

@@ -40,14 +40,14 @@ fn a_request_is_where_its_messages_are() {
             world.advance(at);
             for request in world.requests.iter().filter(|request| request.is_open()) {
                 open += 1;
-                agrees(&world, request, at);
+                assert_phase_matches_messages(&world, request, at);
             }
         }
         assert!(open > 30, "{open} in {link}");
     }
 }
 
-fn agrees(world: &World, request: &Request, at: u64) {
+fn assert_phase_matches_messages(world: &World, request: &Request, at: u64) {
     let mine = |message: &Message| message.request == Some(request.id);
     let flying: Vec<&Message> = world.in_flight(at).filter(|message| mine(message)).collect();
     let jobs = world.db.serving.iter().chain(&world.db.waiting);
@@ -55,9 +55,10 @@ fn agrees(world: &World, request: &Request, at: u64) {
     let at_db = jobs.clone().any(|job| mine(&job.message) && job.message.from == here);
     let at_db_for_cache = jobs.clone().any(|job| mine(&job.message) && job.message.from != here);
     let between = |other: fn(&Place) -> bool| {
-        flying
-            .iter()
-            .any(|it| (it.from == here && other(&it.to)) || (it.to == here && other(&it.from)))
+        flying.iter().any(|message| {
+            (message.from == here && other(&message.to))
+                || (message.to == here && other(&message.from))
+        })
     };
     let with_db = at_db || between(|place| *place == Place::Db);
     let node = world.home(request.key).and_then(|home| world.node(home));
@@ -149,9 +150,12 @@ fn an_answer_that_waits_for_a_paused_client_is_said_to() {
 #[test]
 fn hits_and_others_are_told_apart() {
     let world = run("rate=400&keys=100&capacity=60&warm=5000&span=500");
-    let s = world.stats();
-    assert_eq!(s.hit_latency.len() as u64, s.hits);
-    assert_eq!((s.hit_latency.len() + s.miss_latency.len()) as u64, s.reads - s.failed_reads);
+    let stats = world.stats();
+    assert_eq!(stats.hit_latency.len() as u64, stats.hits);
+    assert_eq!(
+        (stats.hit_latency.len() + stats.miss_latency.len()) as u64,
+        stats.reads - stats.failed_reads
+    );
     assert_eq!(readout(&world, "p99-hits"), 2.0);
     assert!(
         readout(&world, "p99-misses") >= 24.0
@@ -159,7 +163,11 @@ fn hits_and_others_are_told_apart() {
     );
     // Without a cache there are no hits, so their latency has no value.
     let world = run("read=none&span=200");
-    assert!(World::readouts(&world).iter().any(|it| it.key == "p99-hits" && it.value.is_none()));
+    assert!(
+        World::readouts(&world)
+            .iter()
+            .any(|readout| readout.key == "p99-hits" && readout.value.is_none())
+    );
 }
 
 /// A scan lowers the hit ratio of other reads with LRU, but not with S3-FIFO.
@@ -171,24 +179,31 @@ fn a_scan_and_what_it_does_to_others() {
         readout(&run(&format!("{more}&{rest}")), key)
     };
     let world = run("work=scan&rate=400&keys=200&capacity=20&warm=2000&span=500");
-    let s = world.stats();
-    let scans =
-        world.requests.iter().filter(|it| it.is_in_scan && it.kind == OpKind::Read).count() as u64;
-    assert_eq!(s.scan_reads, scans);
-    assert!(scans * 10 > s.reads * 4 && scans * 10 < s.reads * 6, "{scans} of {}", s.reads);
+    let stats = world.stats();
+    let scans = world
+        .requests
+        .iter()
+        .filter(|readout| readout.is_in_scan && readout.kind == OpKind::Read)
+        .count() as u64;
+    assert_eq!(stats.scan_reads, scans);
+    assert!(
+        scans * 10 > stats.reads * 4 && scans * 10 < stats.reads * 6,
+        "{scans} of {}",
+        stats.reads
+    );
     assert!(
         world
             .requests
             .iter()
-            .filter(|it| it.is_in_scan)
-            .zip(world.requests.iter().filter(|it| it.is_in_scan).skip(1))
+            .filter(|request| request.is_in_scan)
+            .zip(world.requests.iter().filter(|request| request.is_in_scan).skip(1))
             .all(|(a, b)| b.key == (a.key + 1) % 200)
     );
     let lru = (hits("rule=lru", "hits"), hits("rule=lru&work=scan", "hits-others"));
     let s3 = (hits("rule=s3-fifo", "hits"), hits("rule=s3-fifo&work=scan", "hits-others"));
     assert!(lru.0 > lru.1 + 8.0, "{lru:?}");
     assert!(s3.0 < s3.1 + 3.0 && s3.1 > lru.1 + 20.0, "{s3:?}");
-    assert!(World::readouts(&run("span=100")).iter().all(|it| it.key != "hits-others"));
+    assert!(World::readouts(&run("span=100")).iter().all(|readout| readout.key != "hits-others"));
 }
 
 /// The default alternative strategy in the “Compare” view must give different results from the

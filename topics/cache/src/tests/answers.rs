@@ -43,7 +43,7 @@ fn the_note_follows_an_action_until_playback_rests() {
             for at in [run.now() + 3 * MS, run.settled_at()] {
                 let scene = frame(&mut *run, at);
                 assert!(
-                    wordings.iter().any(|it| says(&scene, it)),
+                    wordings.iter().any(|wording| says(&scene, wording)),
                     "{action} at {moment} ms, seen at {at} µs"
                 );
             }
@@ -61,7 +61,7 @@ fn the_workload_yields_to_a_request_and_then_returns() {
         scene
             .hits()
             .filter_map(|(_, hit)| hit.subject)
-            .filter(|it| SubjectKind::Request.includes(*it))
+            .filter(|subject| SubjectKind::Request.includes(*subject))
             .collect::<Vec<_>>()
     });
     assert!(first.len() == 1 && held == first && later.len() == 2, "{first:?} {held:?} {later:?}");
@@ -116,9 +116,9 @@ fn a_faster_database_has_a_shorter_bar() {
     let [fast, slow] = [5, 24].map(|db| {
         let scene = at_rest(&mut *open(&format!("{STILL}&db={db}&do=1ms:read(1,1)")));
         let bars = scene.shapes().filter(
-            |it| matches!(it, Shape::Rect { fill, .. } if *fill == Some(Token::Pink.into())),
+            |shape| matches!(shape, Shape::Rect { fill, .. } if *fill == Some(Token::Pink.into())),
         );
-        bars.map(|it| it.bounds().2 - it.bounds().0).fold(0.0, f32::max)
+        bars.map(|shape| shape.bounds().2 - shape.bounds().0).fold(0.0, f32::max)
     });
     assert!(slow > 3.0 * fast, "{fast} and {slow} px");
 }
@@ -126,7 +126,11 @@ fn a_faster_database_has_a_shorter_bar() {
 #[test]
 fn the_three_lanes_offer_only_what_they_show() {
     let buttons = |query| {
-        run_until(query, 10 * MS).action_buttons().into_iter().map(|it| it.act).collect::<Vec<_>>()
+        run_until(query, 10 * MS)
+            .action_buttons()
+            .into_iter()
+            .map(|button| button.act)
+            .collect::<Vec<_>>()
     };
     assert_eq!(buttons("rate=0&lanes=on"), [Action::Write(2, 1), Action::Crash(1)]);
     assert_eq!(buttons("rate=0&lanes=on&crash=62&do=6ms:write(1,1)"), []);
@@ -171,7 +175,7 @@ fn a_crash_after_the_workload_leaves_the_database_in_its_place() {
         scene
             .hits()
             .find(|(_, hit)| hit.subject == Some(crate::subjects::DB))
-            .map(|it| format!("{:?}", it.1))
+            .map(|(_, hit)| format!("{hit:?}"))
             .unwrap()
     };
     let mut run = open(World::META.first);
@@ -193,5 +197,5 @@ fn an_expired_dirty_entry_promises_no_miss() {
 fn settings_learn_what_actions_have_changed() {
     let world = run("rate=0&unit=bytes&do=1ms:resize(3);2ms:slowdb(5)");
     assert_eq!(query_of(&world.present_values()), "capacity=3&db=100");
-    assert!(world.key_results().iter().all(|it| it.value.is_some()));
+    assert!(world.key_results().iter().all(|result| result.value.is_some()));
 }

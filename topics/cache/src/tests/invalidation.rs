@@ -11,7 +11,7 @@ const TWO_READERS: &str =
 fn versions_read(settings: &str, actions: &str) -> Vec<Version> {
     user_reads(&run(&format!("rate=0&warm=0&clients=2&{settings}&do={actions}")))
         .iter()
-        .map(|it| it.2)
+        .map(|&(_, _, version, _)| version)
         .collect()
 }
 

@@ -53,10 +53,12 @@ fn any_action(kind: u8, a: u16, b: u16) -> Action {
 }
 
 /// Checks properties that a run has at every moment.
-fn sound(world: &World) {
+fn assert_consistent(world: &World) {
     for (node, id) in world.nodes.iter().zip(0..) {
-        let held: Vec<KeyId> =
-            (0..).zip(node.entries.iter()).filter(|it| it.1.is_some()).map(|it| it.0).collect();
+        let held: Vec<KeyId> = (0..)
+            .zip(node.entries.iter())
+            .filter_map(|(key, entry)| entry.is_some().then_some(key))
+            .collect();
         let size: u64 = held.iter().map(|key| u64::from(world.size(*key))).sum();
         assert_eq!((node.entry_count as usize, node.used), (held.len(), size));
         assert!(node.used <= world.capacity, "{} in {}", node.used, world.capacity);
@@ -78,6 +80,7 @@ fn sound(world: &World) {
             node.up || (node.entry_count == 0 && node.dirty.is_empty() && node.leases.is_empty())
         );
     }
+
     let db = &world.db;
     assert!(db.serving.len() <= db.slots && db.waiting.len() <= world.setup.settings.queue_limit);
     assert!(db.waiting.is_empty() || db.serving.len() == db.slots);
@@ -90,73 +93,98 @@ fn sound(world: &World) {
             "k{key} {row:?}"
         );
     }
+
     // Write-back: every write that a cache has accepted is in the database, on its way there,
     // dirty, or lost.
     let held = world
         .nodes
         .iter()
         .flat_map(|node| &node.dirty)
-        .map(|it| it.writes + it.in_flight.map_or(0, |flush| flush.writes));
-    let orphaned = world.orphans.iter().map(|it| it.writes);
-    let s = world.stats();
+        .map(|write| write.writes + write.in_flight.map_or(0, |flush| flush.writes));
+    let orphaned = world.orphans.iter().map(|orphan| orphan.writes);
+    let stats = world.stats();
     assert_eq!(
-        s.write_back_writes,
-        s.flushed_writes + s.lost_writes + u64::from(held.chain(orphaned).sum::<u32>())
+        stats.write_back_writes,
+        stats.flushed_writes + stats.lost_writes + u64::from(held.chain(orphaned).sum::<u32>())
     );
+
     for (client, id) in world.clients.iter().zip(0..) {
-        let open = world.requests.iter().filter(|it| it.client == id && it.is_open()).count();
+        let open = world
+            .requests
+            .iter()
+            .filter(|request| request.client == id && request.is_open())
+            .count();
         assert_eq!(client.open_requests as usize, open);
         assert!(client.open_requests <= 1_001);
     }
 }
 
 /// Checks that each request has ended once, in exactly one way.
-fn conserved(world: &World) {
+fn assert_requests_accounted_for(world: &World) {
     let count = |fits: &dyn Fn(&Request) -> bool| {
-        world.requests.iter().filter(|it| fits(it)).count() as u64
+        world.requests.iter().filter(|request| fits(request)).count() as u64
     };
-    assert_eq!(count(&|it| it.is_open()), 0);
-    let s = world.stats();
-    let reads = |outcome| count(&|it| it.kind == OpKind::Read && it.outcome == Some(outcome));
-    let all = [s.hits, s.misses, s.shared, s.early, s.filtered, s.direct, s.failed_reads];
+    assert_eq!(count(&|request| request.is_open()), 0);
+    let stats = world.stats();
+    let reads = |outcome| {
+        count(&|request| request.kind == OpKind::Read && request.outcome == Some(outcome))
+    };
+    let all = [
+        stats.hits,
+        stats.misses,
+        stats.shared,
+        stats.early,
+        stats.filtered,
+        stats.direct,
+        stats.failed_reads,
+    ];
     use Outcome::*;
     assert_eq!(all, [Hit, Miss, Shared, Early, Filtered, Direct, Failed].map(reads));
-    assert_eq!(all.iter().sum::<u64>(), s.reads);
-    assert_eq!(s.reads, count(&|it| it.kind == OpKind::Read));
-    assert_eq!(s.writes, count(&|it| it.kind == OpKind::Write));
-    assert_eq!(s.read_latency.len() as u64, s.reads - s.failed_reads);
-    assert_eq!(world.clients.iter().map(|it| u64::from(it.open_requests)).sum::<u64>(), 0);
+    assert_eq!(all.iter().sum::<u64>(), stats.reads);
+    assert_eq!(stats.reads, count(&|request| request.kind == OpKind::Read));
+    assert_eq!(stats.writes, count(&|request| request.kind == OpKind::Write));
+    assert_eq!(stats.read_latency.len() as u64, stats.reads - stats.failed_reads);
+
+    assert_eq!(world.clients.iter().map(|client| u64::from(client.open_requests)).sum::<u64>(), 0);
     assert!(world.db.serving.is_empty() && world.db.waiting.is_empty());
     assert!(
         (0..world.all_keys()).all(|key| world.history(key).loads == 0),
         "a load never came back"
     );
-    assert!(world.nodes.iter().all(|it| it.loads.is_empty() && it.pending_writes.is_empty()));
-    assert_eq!(s.stale, count(&|it| world.is_stale(it)));
+    assert!(world.nodes.iter().all(|node| node.loads.is_empty() && node.pending_writes.is_empty()));
+    assert_eq!(stats.stale, count(&|request| world.is_stale(request)));
+
     // An acknowledged write that is not lost is in the database or dirty.
     for (key, row) in (0..).zip(world.db.rows.iter()) {
         let dirty = world
             .home(key)
             .and_then(|id| world.node(id))
             .and_then(|node| node.dirty(key))
-            .map(|it| it.version);
+            .map(|write| write.version);
         assert!(
-            s.lost_writes > 0 || world.history(key).acked <= row.version.max(dirty.unwrap_or(0)),
+            stats.lost_writes > 0
+                || world.history(key).acked <= row.version.max(dirty.unwrap_or(0)),
             "k{key} {row:?} {dirty:?}"
         );
     }
     assert!(world.orphans.is_empty());
-    assert_eq!(s.lost_writes > 0, !counterexample(world, "durable").is_empty());
-    assert!(s.lost_writes == 0 || world.setup.settings.write_strategy() == WriteStrategy::Back);
+    assert_eq!(stats.lost_writes > 0, !counterexample(world, "durable").is_empty());
+    assert!(stats.lost_writes == 0 || world.setup.settings.write_strategy() == WriteStrategy::Back);
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: ::testkit::tier::count(200), ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig {
+        cases: ::testkit::tier::count(200),
+        ..ProptestConfig::default()
+    })]
 
     #[test]
-    fn nothing_breaks_what_must_hold(
+    fn any_actions_keep_the_world_consistent(
         picks in prop::collection::vec((any::<u16>(), any::<u16>()), 0..16),
-        acts in prop::collection::vec((any::<u8>(), any::<u16>(), any::<u16>(), 0u64..40_000), 0..24),
+        acts in prop::collection::vec(
+            (any::<u8>(), any::<u16>(), any::<u16>(), 0u64..40_000),
+            0..24,
+        ),
         seed in any::<u64>(),
     ) {
         let settings = any_settings(&picks);
@@ -173,39 +201,50 @@ proptest! {
                 before.advance(at);
                 prop_assert_eq!(digest(&before), digest(&world), "{:?} {}", action, why);
             }
-            sound(&world);
+            assert_consistent(&world);
         }
         for _ in 0..7 {
             at += 60_000;
             world.advance(at);
-            sound(&world);
+            assert_consistent(&world);
         }
+
         // The run also ends if the database is down and dirty values cannot be flushed.
         advance_to_end(&mut world);
         // A delayed store can begin a stale entry's life, which jitter can double.
-        let timers = settings.store_delay.micros() + (2 * settings.ttl.micros()).max(settings.staleness_bound.micros());
+        let longest_life = (2 * settings.ttl.micros()).max(settings.staleness_bound.micros());
+        let timers = settings.store_delay.micros() + longest_life;
         prop_assert!(world.now <= at + 120 * SECOND + timers, "ends at {}", world.now);
-        sound(&world);
-        conserved(&world);
+        assert_consistent(&world);
+        assert_requests_accounted_for(&world);
         prop_assert!(counterexample(&world, "capacity").is_empty());
-        prop_assert!(world.messages().len() <= crate::observer::KEPT_MESSAGES || world.messages().iter().any(|it| it.in_flight(world.now)));
-        prop_assert!(world.events().iter().all(|it| !it.head.trim().is_empty() && !it.text.trim().is_empty()));
+
+        let is_any_in_flight = world.messages().iter().any(|message| message.in_flight(world.now));
+        prop_assert!(world.messages().len() <= crate::observer::KEPT_MESSAGES || is_any_in_flight);
+        for event in world.events() {
+            prop_assert!(!event.head.trim().is_empty() && !event.text.trim().is_empty());
+        }
         prop_assert!(world.events().windows(2).all(|pair| pair[0].at <= pair[1].at));
         for subject in world.followable() {
-            prop_assert!(world.name(subject).is_some() && world.state(subject).is_some(), "{:?}", subject);
+            prop_assert!(world.name(subject).is_some(), "{:?}", subject);
+            prop_assert!(world.state(subject).is_some(), "{:?}", subject);
         }
         prop_assert!(!world.describe(world.now).is_empty() && !world.readouts().is_empty());
-        let _ = World::scene(&world, world.now, &View::sized(400.0, 600.0), &mut Default::default());
+
+        // Drawing must not panic.
+        let view = View::sized(400.0, 600.0);
+        let _ = World::scene(&world, world.now, &view, &mut Default::default());
     }
 
     /// Advancing a run in several steps gives the same result as advancing it in one.
     #[test]
-    fn steps_do_not_matter(
+    fn the_step_size_does_not_change_the_result(
         picks in prop::collection::vec((any::<u16>(), any::<u16>()), 0..12),
         stops in prop::collection::vec(0u64..300_000, 0..12),
     ) {
         let settings = any_settings(&picks);
-        let (mut direct, mut stepped) = (World::new(&settings, 3, &Default::default()), World::new(&settings, 3, &Default::default()));
+        let mut direct = World::new(&settings, 3, &Default::default());
+        let mut stepped = World::new(&settings, 3, &Default::default());
         let mut at = 0;
         for stop in stops {
             at = stop.max(at);
@@ -231,7 +270,7 @@ fn the_largest_runs_end() {
          2s:crash(1)",
     ] {
         let world = run(query);
-        conserved(&world);
+        assert_requests_accounted_for(&world);
         assert!(world.requests.len() <= 41_000, "{query}: {}", world.requests.len());
         assert!(world.now < 30 * SECOND, "{query}: {}", world.now);
         assert!(world.events().len() <= 2_000);

@@ -24,7 +24,7 @@ fn shown(world: &World, key: &str) -> Readout {
     world
         .readouts()
         .into_iter()
-        .find(|it| it.key == key)
+        .find(|readout| readout.key == key)
         .unwrap_or_else(|| panic!("no readout {key}"))
 }
 
@@ -59,19 +59,22 @@ fn a_run_shows_each_share_with_the_base_that_its_requests_give() {
             ],
         );
         let world = run_until(&query, MS * Micros::from(150 + random.below(1_200)));
-        let reads: Vec<_> =
-            world.requests.iter().filter(|it| it.kind == OpKind::Read && !it.is_open()).collect();
+        let reads: Vec<_> = world
+            .requests
+            .iter()
+            .filter(|request| request.kind == OpKind::Read && !request.is_open())
+            .collect();
         let answered: Vec<_> =
-            reads.iter().filter(|it| it.outcome != Some(Outcome::Failed)).collect();
-        let hits = reads.iter().filter(|it| it.outcome == Some(Outcome::Hit)).count();
+            reads.iter().filter(|read| read.outcome != Some(Outcome::Failed)).collect();
+        let hits = reads.iter().filter(|read| read.outcome == Some(Outcome::Hit)).count();
         let age = |read: &&&Request| {
             let replaced =
-                world.commits_of(read.key).filter(|it| it.version > read.version).last()?;
+                world.commits_of(read.key).filter(|commit| commit.version > read.version).last()?;
             Some((read.ended? - replaced.at) as f64 / MS as f64)
         };
         let ages: Vec<_> = answered
             .iter()
-            .filter(|it| it.version < world.freshness(it).newest)
+            .filter(|read| read.version < world.freshness(read).newest)
             .filter_map(age)
             .collect();
         stale_reads += ages.len();
@@ -146,7 +149,9 @@ fn the_steady_state_says_the_same_everywhere() {
         }
         let [stale, hits] = ["stale-share", "hits"].map(|key| shown(&world, key));
         assert!(
-            [&stale, &hits].iter().all(|it| it.value.is_some_and(|it| (0.0..=100.0).contains(&it))),
+            [&stale, &hits].iter().all(|readout| readout
+                .value
+                .is_some_and(|percent| (0.0..=100.0).contains(&percent))),
             "{query}"
         );
         let [mean, longest] = ["stale-age", "stale-longest"].map(|key| shown(&world, key).value);
@@ -168,7 +173,7 @@ fn the_steady_state_says_the_same_everywhere() {
             assert!(says(&picture, &claim), "{query}");
             assert_eq!(fault(&picture), None, "{query}");
             assert_eq!(
-                picture.left_out().find(|it| !it.is_optional).map(|it| it.words),
+                picture.left_out().find(|label| !label.is_optional).map(|label| label.words),
                 None,
                 "{query}, {width} px"
             );
@@ -176,7 +181,7 @@ fn the_steady_state_says_the_same_everywhere() {
         let cell = format!("{}%", stale.text);
         let has_cell = scene(&world, 838.0, 460.0)
             .shapes()
-            .any(|it| matches!(it, Shape::Text { text, .. } if **text == *cell));
+            .any(|shape| matches!(shape, Shape::Text { text, .. } if **text == *cell));
         assert!(has_cell || cell.len() > "0.0042%".len(), "{query}: {cell}");
     }
 }

@@ -49,7 +49,7 @@ fn a_key_has_the_same_short_form_on_the_shelf_and_in_the_database() {
         let count = |word| {
             scene
                 .shapes()
-                .filter(|it| matches!(it, Shape::Text { text, .. } if text == word))
+                .filter(|shape| matches!(shape, Shape::Text { text, .. } if text == word))
                 .count()
         };
         assert_eq!(["48213", rate, client].map(count), [2, 1, 1], "at {width} px");

@@ -140,7 +140,7 @@ fn expiry_alone_and_deletes_each_show_the_other_one_s_share() {
         [(around, "stale-with-deletes", delete), (delete, "stale-without-deletes", around)]
     {
         assert!(
-            other.readouts().iter().all(|it| it.key != key),
+            other.readouts().iter().all(|readout| readout.key != key),
             "a comparison would pair opposite measures"
         );
         assert_eq!(readout(own, key), readout(other, "stale-share"));
@@ -235,8 +235,12 @@ const OWN_NUMBERS: &str =
 #[test]
 fn a_short_and_overloaded_run_says_both_and_leads_to_the_steady_state() {
     let world = run(&format!("{OWN_NUMBERS}&capacity=5&span=600&skew=120&warm=12"));
-    let label =
-        world.readouts().into_iter().find(|it| it.key == "stale-share").expect("a share").label;
+    let label = world
+        .readouts()
+        .into_iter()
+        .find(|readout| readout.key == "stale-share")
+        .expect("a share")
+        .label;
     let failed_reads = readout(&world, "reads") - world.answered_reads() as f64;
     assert!(
         label.contains("too short") && label.contains(&format!("{failed_reads} more failed")),

@@ -55,15 +55,16 @@ fn hits_are_those_of_the_rule_when_nothing_overlaps() {
             let world = run(&query);
             let mut busy = 0;
             // The numbers of hits are exactly equal only if no reads overlap.
-            let overlaps = world.requests.iter().any(|it| {
-                let overlaps = it.began <= busy + 2 * MS;
-                busy = it.ended.expect("over");
+            let overlaps = world.requests.iter().any(|request| {
+                let overlaps = request.began <= busy + 2 * MS;
+                busy = request.ended.expect("over");
                 overlaps
             });
             let settings = &world.setup.settings;
             let lots = sim::random::stream(7, "cache eviction").next_u64();
             let mut alone = Cache::new(settings.eviction.policy(), settings.node_capacity(), lots);
-            let hits = world.requests.iter().filter(|it| alone.request(it.key)).count() as u64;
+            let hits =
+                world.requests.iter().filter(|request| alone.request(request.key)).count() as u64;
             assert!(world.stats().reads > 100);
             if !overlaps {
                 assert_eq!(world.stats().hits, hits, "{query}");
@@ -84,9 +85,13 @@ fn each_strategy_goes_its_way() {
     let paths = |write: &str| {
         let world = run(&format!("{query}&write={write}"));
         let paths: Vec<(Version, Outcome)> =
-            user_reads(&world).iter().map(|it| (it.2, it.3)).collect();
-        let latencies: Vec<Micros> =
-            world.requests.iter().filter_map(Request::latency).map(|it| it / MS).collect();
+            user_reads(&world).iter().map(|&(_, _, version, outcome)| (version, outcome)).collect();
+        let latencies: Vec<Micros> = world
+            .requests
+            .iter()
+            .filter_map(Request::latency)
+            .map(|latency| latency / MS)
+            .collect();
         (paths, latencies)
     };
     use Outcome::{Hit, Miss};
@@ -166,7 +171,7 @@ fn the_database_turns_away_what_its_queue_has_no_room_for() {
     assert_eq!(world.stats().direct, 5);
     let world = run("rate=0&warm=0&do=1ms:dbdown;2ms:read(1,1);9ms:dbup;20ms:read(1,1)");
     assert_eq!(
-        user_reads(&world).iter().map(|it| it.3).collect::<Vec<_>>(),
+        user_reads(&world).iter().map(|&(.., outcome)| outcome).collect::<Vec<_>>(),
         [Outcome::Failed, Outcome::Miss]
     );
 }

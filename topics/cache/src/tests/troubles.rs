@@ -40,7 +40,8 @@ fn a_value_set_after_a_delete_is_stale() {
         world
             .events()
             .iter()
-            .any(|it| it.head == "Ann stores $8 for the mug in the cache, but $9 is the newest")
+            .any(|event| event.head
+                == "Ann stores $8 for the mug in the cache, but $9 is the newest")
     );
     // The entry is stale until it is removed, at the latest by its time to live.
     let world = still(&format!("{STALE_SET}&ttl=40&bound=50"));
@@ -66,7 +67,10 @@ fn read_through_has_the_same_race_and_the_same_remedy() {
     let race = "read=through&replica=30&do=1ms:write(2,1);15ms:read(1,1);60ms:read(2,1)";
     let world = still(race);
     assert_eq!(user_reads(&world), [(0, 0, 0, Outcome::Miss), (1, 0, 0, Outcome::Hit)]);
-    assert_eq!((readout(&world, "stale"), world.entry(0).map(|it| it.version)), (1.0, Some(0)));
+    assert_eq!(
+        (readout(&world, "stale"), world.entry(0).map(|entry| entry.version)),
+        (1.0, Some(0))
+    );
     let world = still(&format!("{race}&flight=lease"));
     assert_eq!(user_reads(&world)[1].2, 1);
     assert_eq!((readout(&world, "stale"), readout(&world, "refused-sets")), (0.0, 1.0));
@@ -76,7 +80,7 @@ fn read_through_has_the_same_race_and_the_same_remedy() {
 fn two_writers_set_in_another_order_than_the_database() {
     let race = "do=1ms:write(1,1);2ms:write(2,1);10ms:pause(1,40);100ms:read(2,1)";
     let world = still(&format!("write=set&{race}"));
-    assert_eq!((world.row(0).version, world.entry(0).map(|it| it.version)), (2, Some(1)));
+    assert_eq!((world.row(0).version, world.entry(0).map(|entry| entry.version)), (2, Some(1)));
     assert_eq!(user_reads(&world), [(1, 0, 1, Outcome::Hit)]);
     assert!(counterexample(&world, "ryw").contains("returned $9"));
     // If both writers delete the entry instead of setting it, their order does not matter.
@@ -149,10 +153,13 @@ fn a_dirty_victim_is_read_from_the_flush_buffer() {
     );
     let node = world.node(0).expect("a node");
     assert_eq!(
-        (node.entry_count, world.tally(node).victims.back().map(|it| (it.key, it.dirty))),
+        (
+            node.entry_count,
+            world.tally(node).victims.back().map(|victim| (victim.key, victim.dirty))
+        ),
         (1, Some((0, true)))
     );
-    assert_eq!(node.flush_buffer().map(|it| it.key).collect::<Vec<_>>(), [0]);
+    assert_eq!(node.flush_buffer().map(|write| write.key).collect::<Vec<_>>(), [0]);
     assert_eq!(user_reads(&world), [(1, 0, 1, Outcome::Hit)]);
 }
 
@@ -165,8 +172,8 @@ fn a_cold_restart_loads_the_database() {
             .stats()
             .samples
             .iter()
-            .filter(|it| it.at > from && it.at <= to)
-            .map(|it| it.db_operations)
+            .filter(|sample| sample.at > from && sample.at <= to)
+            .map(|sample| sample.db_operations)
             .sum()
     };
     let warm = run(&format!("{busy}&warm=20000"));
@@ -235,8 +242,8 @@ fn jitter_spreads_what_was_loaded_at_once() {
             .stats()
             .samples
             .iter()
-            .filter(|it| it.at > 900 * MS)
-            .map(|it| it.db_operations)
+            .filter(|sample| sample.at > 900 * MS)
+            .map(|sample| sample.db_operations)
             .max()
             .unwrap_or(0)
     };
@@ -258,12 +265,15 @@ fn absent_keys_go_through_to_the_database() {
     assert!(2 * negative < plain, "{negative} of {plain}");
     // The Bloom filter stops all reads of absent keys except for false positives: 0.8% in theory,
     // with ten bits per key.
-    let absent = filtered.requests.iter().filter(|it| filtered.is_absent(it.key)).count() as f64;
+    let absent =
+        filtered.requests.iter().filter(|request| filtered.is_absent(request.key)).count() as f64;
     assert!(2 * bloom < plain, "{bloom} of {plain}");
     assert_eq!((filtered.stats().filtered + filtered.stats().false_positives) as f64, absent);
     assert!((filtered.stats().false_positives as f64) < 0.1 * absent);
-    let existing = filtered.requests.iter().filter(|it| !filtered.is_absent(it.key));
-    assert!(existing.map(|it| it.outcome).all(|outcome| outcome != Some(Outcome::Filtered)));
+    let existing = filtered.requests.iter().filter(|request| !filtered.is_absent(request.key));
+    assert!(
+        existing.map(|request| request.outcome).all(|outcome| outcome != Some(Outcome::Filtered))
+    );
 }
 
 #[test]
@@ -284,12 +294,13 @@ fn a_change_log_that_lags_leaves_stale_entries_for_so_long() {
     let race = "write=log&do=1ms:read(1,1);50ms:write(2,1);100ms:read(1,1);200ms:read(1,1)";
     let world = still(&format!("{race}&log=60&bound=80"));
     // The write was committed at 71 ms, and the entry was deleted at 132 ms.
-    let versions: Vec<Version> = user_reads(&world).iter().map(|it| it.2).collect();
+    let versions: Vec<Version> =
+        user_reads(&world).iter().map(|&(_, _, version, _)| version).collect();
     assert_eq!((versions, counterexample(&world, "bounded")), (vec![0, 0, 1], String::new()));
     assert_eq!(world.stats().stale, 1);
     assert!(!counterexample(&still(&format!("{race}&log=60&bound=60")), "bounded").is_empty());
     let around = still(&race.replace("log", "around"));
-    assert_eq!(user_reads(&around).last().map(|it| it.2), Some(0));
+    assert_eq!(user_reads(&around).last().map(|&(_, _, version, _)| version), Some(0));
     assert!(!counterexample(&around, "bounded").is_empty());
 }
 
@@ -312,11 +323,11 @@ fn a_cache_can_make_reads_slower() {
 #[test]
 fn failed_misses_are_misses() {
     let world = run("rate=5000&writes=0");
-    let s = world.stats();
-    assert!(s.failed_reads > 1_000, "{}", s.failed_reads);
-    let asked = world.requests.iter().filter(|it| it.ended.is_some()).count() as u64;
-    assert_eq!((world.cache_lookups(), s.failed_misses), (asked, s.failed_reads));
-    assert!((readout(&world, "hits") - s.hits as f64 * 100.0 / asked as f64).abs() < 1e-9);
-    let samples = s.samples.iter().map(|it| u64::from(it.failed_misses)).sum::<u64>();
-    assert!(samples > 0 && samples <= s.failed_misses);
+    let stats = world.stats();
+    assert!(stats.failed_reads > 1_000, "{}", stats.failed_reads);
+    let asked = world.requests.iter().filter(|request| request.ended.is_some()).count() as u64;
+    assert_eq!((world.cache_lookups(), stats.failed_misses), (asked, stats.failed_reads));
+    assert!((readout(&world, "hits") - stats.hits as f64 * 100.0 / asked as f64).abs() < 1e-9);
+    let samples = stats.samples.iter().map(|sample| u64::from(sample.failed_misses)).sum::<u64>();
+    assert!(samples > 0 && samples <= stats.failed_misses);
 }

@@ -24,7 +24,7 @@ fn a_stampede_has_all_reads_that_arrive_during_a_slow_query() {
     assert!(shows(&world, &format!("{} loads at once", world.stats().peak_loads)));
 
     let shared = run_until(&format!("{SLOW_QUERY}&flight=single"), 2_900 * MS);
-    let waiting = shared.requests.iter().filter(|it| it.phase != Phase::Cache).count();
+    let waiting = shared.requests.iter().filter(|request| request.phase != Phase::Cache).count();
     assert!(
         waiting > 250 && shows(&shared, &format!("{waiting} reads share 3 loads")),
         "{waiting}"
@@ -88,7 +88,8 @@ fn a_stampede_says_that_the_run_has_a_lower_rate_than_was_chosen() {
             &format!("rate={rate}&db=50&hot=100&writes=0&slots=1000&do=20ms:expire(1)"),
             60 * MS,
         );
-        let label = world.readouts().into_iter().find(|it| it.key == "loads").unwrap().label;
+        let label =
+            world.readouts().into_iter().find(|readout| readout.key == "loads").unwrap().label;
         assert_eq!(label.contains("only 5,000 of your"), is_capped, "{label}");
         assert_eq!(shows(&world, "only 5,000 of your"), is_capped);
     }
@@ -96,8 +97,9 @@ fn a_stampede_says_that_the_run_has_a_lower_rate_than_was_chosen() {
 
 #[test]
 fn a_hit_ratio_says_that_the_run_has_fewer_keys_than_were_chosen() {
-    let label =
-        |query| run(query).readouts().into_iter().find(|it| it.key == "hits").unwrap().label;
+    let label = |query| {
+        run(query).readouts().into_iter().find(|readout| readout.key == "hits").unwrap().label
+    };
     assert!(label("keys=1000000").contains("only 4,000 of your 1,000,000 keys"));
     assert!(!label("keys=4000").contains("only"));
 }
