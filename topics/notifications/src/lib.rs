@@ -1,5 +1,9 @@
 //! Notifications: a whole design, in which a campaign and a login code share queues, workers and
 //! providers.
+//!
+//! A campaign sends a marketing message (an *offer*) to millions of users, while one of them, user
+//! A, waits for a login code. `model` has the rate limits and the autoscaler, `world` runs the
+//! service in simulated time, and `picture` draws it.
 
 mod actions;
 mod listing;
@@ -74,29 +78,24 @@ impl Explainer for World {
         Some(&blueprint::PlanPicture(picture::plan::plan));
 
     fn related(&self) -> Vec<RelatedLink> {
-        let mut links = vec![RelatedLink::Link(
-            "Open the estimate as a sheet".into(),
-            picture::plan::ESTIMATE.link(),
-        )];
+        let link = |text: &str, url: String| RelatedLink::Link(text.into(), url);
         let design = "#/design?example=notifications&play=1";
-        links.push(RelatedLink::Link("Change this design and load-test it".into(), design.into()));
-        links.push(RelatedLink::Link(
-            "Queues: priorities and backlogs".into(),
-            picture::plan::queue_door(&self.settings),
-        ));
-        links.push(RelatedLink::Link(
-            "Retries: backoff and jitter".into(),
-            picture::plan::retries_door(&self.settings),
-        ));
+        let mut links = vec![
+            link("Open the estimate as a sheet", picture::plan::ESTIMATE.link()),
+            link("Change this design and load-test it", design.into()),
+            link("Queues: priorities and backlogs", picture::plan::queue_link(&self.settings)),
+            link("Retries: backoff and jitter", picture::plan::retries_link(&self.settings)),
+        ];
+
         for channel in self.lanes().map(|lane| lane.channel) {
             let text = format!("Rate limiting: the limit of the {} provider", channel.noun());
-            links.push(RelatedLink::Link(text, picture::plan::limit_door(channel)));
+            links.push(RelatedLink::Link(text, picture::plan::limit_link(channel)));
         }
 
         if self.cap.is_some() {
             links.push(RelatedLink::Link(
                 "Rate limiting: the frequency cap".into(),
-                picture::plan::cap_door(&self.settings),
+                picture::plan::cap_link(&self.settings),
             ));
         }
         links

@@ -1,4 +1,4 @@
-//! The readouts and checks.
+//! The numbers that are shown beside the picture (readouts), and the invariants that a run checks.
 
 use crate::picture::plan::ESTIMATE;
 use crate::world::{Content, Flaw, World};
@@ -47,6 +47,9 @@ impl Readouts for World {
         });
         let lane = self.lane(self.settings.codes);
         let funnel = funnel(self);
+        let in_our_queues = self.lanes().map(|lane| lane.messages_in(lane.waiting())).sum();
+        let at_providers =
+            self.lanes().map(|lane| lane.messages_in(lane.at_provider.iter().copied())).sum();
         vec![
             Readout::number("wait", wait, 0, "s", "until the login code arrived"),
             messages("sent", funnel.sent, "messages were sent"),
@@ -54,21 +57,13 @@ impl Readouts for World {
             messages("twice", shown_duplicates(self), "duplicates were shown"),
             messages("lost", self.total(|tally| tally.lost), "messages were lost"),
             messages("refused", self.total(|tally| tally.throttled), "refusals because of a limit"),
-            messages(
-                "waiting",
-                self.lanes().map(|lane| lane.messages_in(lane.waiting())).sum(),
-                "messages wait in our queues",
-            ),
-            messages(
-                "held",
-                self.lanes().map(|lane| lane.messages_in(lane.at_provider.iter().copied())).sum(),
-                "messages wait at a provider",
-            ),
+            messages("waiting", in_our_queues, "messages wait in our queues"),
+            messages("held", at_providers, "messages wait at a provider"),
             messages("abandoned", self.total(|tally| tally.given_up), "messages were given up"),
             messages("dead", self.total(|tally| tally.dead), "messages went to dead tokens"),
             messages("delivered", funnel.delivered, "messages were delivered"),
             messages("opened", funnel.opened, "messages were opened"),
-            Readout::count("shown", self.shown(), "notifications on A’s phone"),
+            Readout::count("shown", self.shown_notifications(), "notifications on A’s phone"),
             Readout::count(
                 "workers",
                 lane.workers as usize,
@@ -96,11 +91,13 @@ impl Readouts for World {
 /// The longest time that a login code took to arrive, in seconds.
 fn longest_wait(world: &World) -> Option<f64> {
     let originals = world
-        .cards
+        .notifications
         .iter()
-        .filter(|card| !matches!(card.flaw, Some(Flaw::Duplicate | Flaw::Hidden)));
-    let longest =
-        originals.filter(|card| card.content == Content::Code).map(|card| card.took).max()?;
+        .filter(|notification| !matches!(notification.flaw, Some(Flaw::Duplicate | Flaw::Hidden)));
+    let longest = originals
+        .filter(|notification| notification.content == Content::Code)
+        .map(|notification| notification.took)
+        .max()?;
     Some(longest as f64 / SECOND as f64)
 }
 
@@ -123,6 +120,7 @@ pub fn funnel(world: &World) -> Funnel {
     }
 }
 
+/// How many duplicates users have seen, which leaves out those that the app hides.
 pub fn shown_duplicates(world: &World) -> u64 {
     world
         .lanes()

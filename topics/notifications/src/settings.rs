@@ -1,4 +1,5 @@
-//! What the reader can set and do.
+//! The settings and actions that the reader controls. An *offer* is a marketing message, a
+//! *campaign* sends one to each of many users, and user A is the one whose phone is in the picture.
 
 use crate::model::Channel;
 use explainer::{Assignment, Kind, Measure, Percent, Seconds, SettingRules};
@@ -54,7 +55,11 @@ explainer::settings! {
         call: Seconds = 2,
         /// Autoscaling aims at one worker for this many waiting batches, up to 16 workers. 0: no
         /// autoscaling.
-        #[setting("scale", "Batches for each worker", Kind::linear(0, 200).measuring(Measure::Ratio))]
+        #[setting(
+            "scale",
+            "Batches for each worker",
+            Kind::linear(0, 200).measuring(Measure::Ratio)
+        )]
         scale: u32 = 0,
         /// The share of calls that time out. Half of them never reach the provider; of the others,
         /// only the response is lost.
@@ -116,6 +121,7 @@ impl Settings {
     }
 
     pub fn is_pacer_too_slow(&self) -> bool {
+        // The campaign's duration on a channel, or `None` if there is no throttle.
         let seconds = |channel: Channel| {
             (u64::from(self.audience(channel) / channel.limit()) * 100).checked_div(self.pace.0)
         };
@@ -172,7 +178,7 @@ impl SettingRules for Settings {
     fn caveats(&self) -> Vec<(Setting, String)> {
         let too_slow =
             "At this pace a campaign would take more than five hours, so it cannot be started.";
-        self.is_pacer_too_slow().then(|| (Setting::Pace, too_slow.into())).into_iter().collect()
+        if self.is_pacer_too_slow() { vec![(Setting::Pace, too_slow.into())] } else { Vec::new() }
     }
 
     fn has_use_for(&self, name: &str) -> bool {

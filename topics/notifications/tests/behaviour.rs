@@ -9,7 +9,7 @@ use sim::random::stream;
 use sim::{SECOND, time};
 
 #[test]
-fn every_message_comes_to_exactly_one_end() {
+fn every_queued_message_is_counted_once_as_sent_dead_lost_or_withdrawn() {
     let actions = [
         Action::Campaign,
         Action::Code,
@@ -61,7 +61,7 @@ fn every_message_comes_to_exactly_one_end() {
 }
 
 #[test]
-fn priority_and_a_pacer_keep_a_code_prompt_at_every_moment() {
+fn priority_and_a_pacer_deliver_a_login_code_within_six_seconds() {
     for (channel, workers) in
         Channel::EACH.into_iter().flat_map(|channel| [1, 2, 16].map(|workers| (channel, workers)))
     {
@@ -77,6 +77,7 @@ fn priority_and_a_pacer_keep_a_code_prompt_at_every_moment() {
 
         let mut world = World::new(&settings, 1, &Default::default());
         world.act(0, &Action::Campaign).unwrap();
+        // Every 6.1 s, so that the codes fall at different points of the workers' calls.
         for at in (0..30).map(|step| step * 6_100_000) {
             world.advance(at);
             world.act(at, &Action::Code).unwrap();
@@ -87,25 +88,30 @@ fn priority_and_a_pacer_keep_a_code_prompt_at_every_moment() {
 }
 
 #[test]
-fn a_digest_tells_of_every_like_and_keeps_the_cap() {
+fn digests_cover_every_like_without_exceeding_the_cap() {
     let mut random = stream(1, "likes");
     let mut cap = Cap::new(3, true);
     let mut sends = Vec::new();
-    let mut told = 0;
+    let mut announced = 0;
     let mut now = 0;
     for _ in 0..500 {
         now += random.exponential(5 * SECOND);
-        if let Release::Send(likes) = cap.offer(now, 1) {
+        if let Release::Send(likes) = cap.submit(now, 1) {
             sends.push(now);
-            told += likes;
+            announced += likes;
         }
     }
-    assert_eq!(told + cap.held(), 500);
-    assert!(sends.len() > 50 && sends.windows(4).all(|four| four[3] - four[0] >= 60 * SECOND));
+
+    assert_eq!(announced + cap.held(), 500);
+    assert!(sends.len() > 50);
+    // With a cap of three, no four notifications fall within one minute.
+    assert!(sends.windows(4).all(|four| four[3] - four[0] >= 60 * SECOND));
 }
 
 #[test]
 fn the_app_cannot_drop_a_duplicate_sms() {
+    // A lost answer makes the worker send the code twice. By push, no check is violated. By SMS,
+    // the check that nobody sees a message twice is.
     assert_eq!(
         runs::broken("notifications?push=0&dedup=on&do=0s:lose-answer;1s:code&t=30"),
         [""; 0]
@@ -118,6 +124,7 @@ fn the_app_cannot_drop_a_duplicate_sms() {
 
 #[test]
 fn an_outage_holds_up_only_its_own_channel() {
+    // The SMS provider is down for 200 s, yet the million pushes have all been sent after 110 s.
     let link = "notifications?push=1000000&sms=10000&codes=sms&retries=6&do=0s:outage(200);0s:\
                 campaign&t=110";
     assert_eq!(runs::value_of(link, "sent"), 1_000_000.0);

@@ -1,4 +1,7 @@
-//! The laws, and this topic's own tests.
+//! The test suite that all topics share, and tests of this topic's picture.
+//!
+//! A query such as `do=0s:campaign;200s:code&t=205` describes a run: a campaign starts at 0 s, user
+//! A asks for a login code at 200 s, and the picture is taken at 205 s.
 #![cfg(test)]
 
 mod behaviour;
@@ -33,8 +36,9 @@ fn the_estimate_has_its_computed_results() {
 }
 
 #[test]
-fn nothing_makes_room_when_calls_begin_to_fail() {
+fn the_provider_does_not_move_when_calls_begin_to_fail() {
     use explainer::View;
+    // The shapes that the reader can click to stop the provider.
     let places = |query: &str| {
         let (mut player, _) = testkit::steps::open(&notifications::REGISTRATION, query);
         let view = View { parts: player.first_parts(), ..View::sized(838.0, 518.0) };
@@ -44,6 +48,7 @@ fn nothing_makes_room_when_calls_begin_to_fail() {
             scene.hits().filter(|(_, hit)| hit.act.as_ref().is_some_and(is_handle_of_provider));
         handles.map(|(shape, _)| format!("{shape:?}")).collect::<Vec<_>>()
     };
+
     let before = places("do=0s:campaign&t=5");
     assert_eq!(before.len(), 1);
     assert_eq!(places("do=0s:campaign;6s:outage(60)&t=20"), before);
@@ -64,6 +69,7 @@ fn an_offer_that_a_worker_drops_stays_in_the_picture() {
     assert!(!shows_offer("queued"));
 }
 
+/// Whether any text in the picture of this run contains the words.
 fn shows(query: &str, words: &str) -> bool {
     let (mut player, _) = testkit::steps::open(&notifications::REGISTRATION, query);
     let scene = player.scene(&explainer::View::sized(900.0, 440.0));
@@ -73,7 +79,7 @@ fn shows(query: &str, words: &str) -> bool {
 }
 
 #[test]
-fn an_armed_loss_is_shown_until_it_strikes_and_yields_to_later_actions() {
+fn a_pending_loss_is_announced_until_it_happens_or_another_action_follows() {
     assert!(shows("do=0s:campaign;200s:code;204s:lose-answer&t=205", "will be lost"));
     assert!(!shows("push=0&do=0s:lose-answer;1s:code&t=30", "will be lost"));
     assert!(shows("do=0s:lose-answer;1s:outage(60)&t=2", "every call fails"));
@@ -92,6 +98,6 @@ fn a_waiting_code_does_not_hide_an_action() {
 }
 
 #[test]
-fn a_code_passes_no_offers_after_the_campaign() {
+fn after_the_campaign_the_note_does_not_claim_that_a_code_overtakes_offers() {
     assert!(shows("push=100000&priority=on&do=0s:campaign;100s:code&t=110", "The code took"));
 }

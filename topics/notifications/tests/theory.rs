@@ -19,6 +19,7 @@ fn campaign_on(channel: Channel, users: u32) -> Settings {
     }
 }
 
+/// Runs a campaign to its end. User A asks for a login code at `code_at`, if that is given.
 fn finished(mut world: World, code_at: Option<Micros>) -> World {
     world.act(0, &Action::Campaign).unwrap();
     if let Some(at) = code_at {
@@ -92,11 +93,16 @@ fn duplicates_and_losses_have_their_expected_shares() {
             World::new(&settings, timeouts + u64::from(retries), &Default::default()),
             None,
         );
+
+        // A call times out with probability p. In half of those cases the request is lost, so the
+        // provider accepts a call with probability 1 - p/2. A message is lost if all of its
+        // requests are, and every accepted copy but the first is a duplicate.
         let p = timeouts as f64 / 100.0;
         let most_tries = f64::from(retries + 1);
-        let tries = (1.0 - libm::pow(p, most_tries)) / (1.0 - p);
+        let mean_tries = (1.0 - libm::pow(p, most_tries)) / (1.0 - p);
         let lost = libm::pow(p / 2.0, most_tries);
-        let duplicates = tries * (1.0 - p / 2.0) - (1.0 - lost);
+        let duplicates = mean_tries * (1.0 - p / 2.0) - (1.0 - lost);
+
         let tally = world.lane(Channel::Sms).tally;
         for (counted, expected) in [
             (tally.lost, lost),
@@ -133,17 +139,22 @@ fn batches_take_as_long_as_single_messages() {
             ..campaign_on(Channel::Sms, 6_000)
         };
 
-        // A worker that has a batch under way stands for one worker for each of its messages.
+        // A worker that has a batch under way represents one worker for each of its messages.
         let single = Settings { workers: workers * Channel::Sms.limit(), ..batched.clone() };
-        let worlds =
-            [World::new(&batched, 1, &Default::default()), World::with_batches(&single, 1, |_| 1)]
-                .map(|world| finished(world, Some(10 * SECOND)));
-        let [batched, single] = worlds
-            .each_ref()
-            .map(|world| (seconds_taken(world), world.code.unwrap().arrived.unwrap()));
+        let run = |world: World| {
+            let world = finished(world, Some(10 * SECOND));
+            (seconds_taken(&world), world.code.unwrap().arrived.unwrap())
+        };
+        let (batched_seconds, batched_code) = run(World::new(&batched, 1, &Default::default()));
+        let (single_seconds, single_code) = run(World::with_batches(&single, 1, |_| 1));
+
         assert!(
-            (batched.0 - single.0).abs() <= 2.0 && batched.1.abs_diff(single.1) <= 2 * SECOND,
-            "{batched:?} and {single:?}"
+            (batched_seconds - single_seconds).abs() <= 2.0,
+            "{batched_seconds} and {single_seconds}"
+        );
+        assert!(
+            batched_code.abs_diff(single_code) <= 2 * SECOND,
+            "{batched_code} and {single_code}"
         );
     }
 }

@@ -1,5 +1,5 @@
-//! Workers by queue length, as the manual of Kubernetes' Horizontal Pod Autoscaler describes its
-//! default behaviour.
+//! Chooses the number of workers from the length of their queue, as the manual of Kubernetes'
+//! Horizontal Pod Autoscaler describes its default behaviour.
 
 use sim::{Micros, SECOND};
 use std::collections::VecDeque;
@@ -9,7 +9,7 @@ use std::ops::RangeInclusive;
 const TOLERANCE_PERCENT: u64 = 10;
 /// One step may double the workers, or add this many, whichever is more.
 const STEP: u32 = 4;
-/// The workers shrink only to the highest recommendation of this long a time.
+/// Scaling down stops at the highest recommendation that was made within this window.
 const STABILISATION: Micros = 300 * SECOND;
 
 #[derive(Clone, Debug, Hash)]
@@ -17,6 +17,7 @@ pub struct Autoscaler {
     /// The wanted queue length for each worker.
     target: u64,
     bounds: RangeInclusive<u32>,
+    /// When each recent recommendation was made, and its number of workers. The oldest is first.
     recommendations: VecDeque<(Micros, u32)>,
 }
 
@@ -36,17 +37,15 @@ impl Autoscaler {
             <= wanted.saturating_mul(TOLERANCE_PERCENT);
         let recommended = if is_close { workers } else { waiting.div_ceil(self.target) as u32 };
 
-        while self
-            .recommendations
-            .pop_front_if(|(at, _)| now.saturating_sub(*at) >= STABILISATION)
-            .is_some()
-        {}
-
+        let has_expired = |(at, _): &mut (Micros, u32)| now.saturating_sub(*at) >= STABILISATION;
+        while self.recommendations.pop_front_if(has_expired).is_some() {}
         self.recommendations.push_back((now, recommended));
+
         let next = if recommended > workers {
             recommended.min(workers.saturating_add(workers.max(STEP)))
         } else {
-            self.recommendations.iter().map(|(_, count)| *count).fold(0, u32::max).min(workers)
+            let highest = self.recommendations.iter().map(|(_, count)| *count).fold(0, u32::max);
+            highest.min(workers)
         };
         next.min(*self.bounds.end()).max(*self.bounds.start())
     }

@@ -1,4 +1,5 @@
-//! A frequency cap for one user, which drops what is too much or collects it for a digest.
+//! A frequency cap, which limits how many notifications one user gets in any minute. Events beyond
+//! the limit are dropped, or held for a *digest*: one later notification that covers all of them.
 
 use super::NANOS_PER_MICRO;
 use sim::{Micros, SECOND};
@@ -6,12 +7,14 @@ use traffic_control::limiting::{Algorithm, Decision, Limiter, Rule};
 
 const WINDOW: Micros = 60 * SECOND;
 
+/// What the cap does with the events that are submitted to it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Release {
-    /// One notification goes out, and tells of this many events.
+    /// One notification goes out, and covers this many events.
     Send(u32),
-    /// The events are collected. Offer none after this delay, to get their digest.
+    /// The events are held. Submit 0 events after this delay, to get their digest.
     Hold(Micros),
+    /// There were no events, or they have been dropped.
     Nothing,
 }
 
@@ -39,7 +42,7 @@ impl Cap {
     }
 
     /// Decides about new events, together with those that are held.
-    pub fn offer(&mut self, now: Micros, events: u32) -> Release {
+    pub fn submit(&mut self, now: Micros, events: u32) -> Release {
         self.held = self.held.saturating_add(events);
         if self.held == 0 {
             return Release::Nothing;

@@ -39,6 +39,8 @@ impl Channel {
         }
     }
 
+    /// How the provider enforces its limit: push has a quota for each minute, SMS has a long queue
+    /// that drains at the limit, and email has a token bucket.
     fn rule(self) -> Rule {
         let limit = u64::from(self.limit());
         match self {
@@ -71,6 +73,7 @@ pub enum Admission {
     Throttled(Micros),
 }
 
+/// An outside service that delivers the messages of one channel, such as FCM or Twilio.
 #[derive(Clone, Debug, Hash)]
 pub struct Provider {
     channel: Channel,

@@ -1,8 +1,9 @@
-//! The workers, and their calls on the way to the provider and back.
+//! Draws the workers, between the queue and the provider. Each is a gear that turns while it is
+//! busy, with a wire on which its request travels to the provider and the answer comes back.
 
-use super::layout::{Places, Seat};
-use super::{colour, draw_job, wording};
-use crate::world::{Answer, Call, Lane, TIMEOUT, Thing, World};
+use super::layout::{Places, WorkerPlace};
+use super::{colour, draw_job, label_for_size};
+use crate::world::{Answer, Call, Component, Lane, TIMEOUT, World};
 use draw::motion::between;
 use draw::scene::Token;
 use explainer::words::count;
@@ -20,21 +21,19 @@ const RADIUS_WITH_TIMER: Em = Em(0.7);
 /// The share of a wire at each end on which no call is drawn.
 const WIRE_END: f32 = 0.4;
 
-/// The workers, and those that the autoscaler has removed but that still finish a call.
-fn shown(lane: &Lane) -> usize {
-    lane.calls
-        .iter()
-        .rposition(Option::is_some)
-        .map_or(0, |last| last + 1)
-        .max(lane.workers as usize)
+/// How many workers are drawn. One that the autoscaler has removed stays until its call ends.
+fn shown_workers(lane: &Lane) -> usize {
+    let last_busy = lane.calls.iter().rposition(Option::is_some);
+    last_busy.map_or(0, |last| last + 1).max(lane.workers as usize)
 }
 
+/// Draws the wires from the queue to each worker, and from there to the provider.
 pub fn draw_wires(sketch: &mut Sketch, lane: &Lane, places: &Places) {
-    let count = shown(lane);
-    let thing = Thing::Workers(lane.channel);
-    sketch.hit_area(places.workers, thing.subject(), &thing.name());
+    let count = shown_workers(lane);
+    let component = Component::Workers(lane.channel);
+    sketch.hit_area(places.workers, component.subject(), &component.name());
     for index in 0..count {
-        let Seat { centre, radius, from, to, .. } = places.worker(index, count, sketch.em);
+        let WorkerPlace { centre, radius, from, to, .. } = places.worker(index, count, sketch.em);
         let bend = Point { y: centre.y, ..places.fork };
         sketch.wire(&Path::rounded(
             &[places.fork, bend, centre.left(radius)],
@@ -45,7 +44,7 @@ pub fn draw_wires(sketch: &mut Sketch, lane: &Lane, places: &Places) {
 }
 
 pub fn draw(sketch: &mut Sketch, world: &World, lane: &Lane, at: Micros, places: &Places) {
-    let shown = shown(lane);
+    let shown = shown_workers(lane);
     let name = Text::soft(&count(lane.workers as usize, "worker")).optional();
     let row = Area { y: places.workers.bottom(), h: places.foot.h, ..places.foot };
     let below = Point { y: row.middle().y, ..places.worker(0, shown, sketch.em).centre };
@@ -53,7 +52,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, lane: &Lane, at: Micros, places:
 
     let calls = || lane.calls.iter().take(shown).enumerate();
     for (index, call) in calls() {
-        let Seat { centre, radius, .. } = places.worker(index, shown, sketch.em);
+        let WorkerPlace { centre, radius, .. } = places.worker(index, shown, sketch.em);
         let Some(call) = call else {
             sketch.gear(centre, radius, 0.0, Look::Plain);
             continue;
@@ -61,19 +60,17 @@ pub fn draw(sketch: &mut Sketch, world: &World, lane: &Lane, at: Micros, places:
         let hue = colour(lane.job(call.job).content);
         sketch.circle(centre, HUB * radius, Style::filled(Token::Card));
         sketch.gear(centre, radius, (at % TURN) as f32 / TURN as f32, Look::Tinted(hue));
+
+        // A ring in the gear counts down to the call's timeout.
         let is_overdue = at > call.began + world.settings.call.micros();
-        let left = 1.0 - between(at, call.began, call.began + TIMEOUT);
         if radius > RADIUS_WITH_TIMER * sketch.em || is_overdue {
-            sketch.timer_ring(
-                centre,
-                TIMER * radius,
-                left,
-                if is_overdue { Token::Red } else { hue },
-            );
+            let time_left = 1.0 - between(at, call.began, call.began + TIMEOUT);
+            let ring_colour = if is_overdue { Token::Red } else { hue };
+            sketch.timer_ring(centre, TIMER * radius, time_left, ring_colour);
         }
     }
 
-    // What is for user A is drawn first, so that it keeps its label.
+    // The calls for user A are drawn first, so that their labels win where labels overlap.
     for is_for_a in [true, false] {
         for (index, call) in calls() {
             if let Some(call) = call.filter(|call| lane.job(call.job).is_for_a == is_for_a) {
@@ -83,26 +80,40 @@ pub fn draw(sketch: &mut Sketch, world: &World, lane: &Lane, at: Micros, places:
     }
 }
 
-fn draw_call(sketch: &mut Sketch, world: &World, lane: &Lane, at: Micros, call: Call, seat: &Seat) {
+/// Draws a call on its wire: first the request, then the answer, or a badge if either is lost.
+fn draw_call(
+    sketch: &mut Sketch,
+    world: &World,
+    lane: &Lane,
+    at: Micros,
+    call: Call,
+    wire: &WorkerPlace,
+) {
     let job = lane.job(call.job);
-    let is_dot = seat.is_crowded && !job.is_for_a;
+    // Where the wires are close together, only the calls for user A are drawn in full.
+    let is_dot = wire.is_crowded && !job.is_for_a;
     let takes = world.settings.call.micros();
-    let worker = seat.from.along(seat.to, WIRE_END);
-    let provider = seat.to.along(seat.from, WIRE_END);
+    let worker = wire.from.along(wire.to, WIRE_END);
+    let provider = wire.to.along(wire.from, WIRE_END);
     let middle = worker.along(provider, 0.5);
     let badge = BADGE_RADIUS * sketch.em;
+
     let (words, hue) = match call.answer {
         None => {
             let place = worker.along(provider, between(at, call.began, call.began + takes / 2));
-            return match is_dot {
-                true => sketch.message(place, "", Look::Solid(Token::Blue)),
-                false => draw_job(sketch, place, job),
-            };
+            if is_dot {
+                sketch.message(place, "", Look::Solid(Token::Blue));
+            } else {
+                draw_job(sketch, place, job);
+            }
+            return;
         }
         Some(Answer::Accepted) if is_dot => ("", Token::Green),
-        Some(Answer::Accepted) if job.dead > 0 => (wording(sketch, "ok, 404", "ok"), Token::Green),
+        Some(Answer::Accepted) if job.dead > 0 => {
+            (label_for_size(sketch, "ok, 404", "ok"), Token::Green)
+        }
         Some(Answer::Accepted) => ("ok", Token::Green),
-        Some(Answer::Throttled(_)) => (wording(sketch, "429 refused", "429"), Token::Red),
+        Some(Answer::Throttled(_)) => (label_for_size(sketch, "429 refused", "429"), Token::Red),
         Some(Answer::Unavailable) => ("503", Token::Red),
         Some(Answer::RequestLost) => return sketch.failure_badge(middle, badge),
         Some(Answer::ReplyLost) if is_dot => return sketch.failure_badge(middle, badge),

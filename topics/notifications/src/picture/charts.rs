@@ -1,6 +1,7 @@
-//! The optional strips under the mechanism: backlog and workers over time, and the funnel.
+//! The optional charts at the bottom of the picture: the backlog and the workers over time, and the
+//! funnel, whose bars show how many messages were queued, sent, delivered and opened.
 
-use super::amount;
+use super::count_label;
 use super::layout::Layout;
 use crate::readouts::funnel;
 use crate::world::{Lane, Sample, World};
@@ -13,16 +14,18 @@ use sketch::{Area, Band, Em, Place, Series, Size, Sketch, Style, Text, TimeChart
 const SPAN_STEP: Micros = 300 * SECOND;
 const MOST_POINTS: usize = 300;
 
-fn history(world: &World, lane: &Lane, at: Micros, of: fn(Sample) -> u32) -> Vec<(Micros, f64)> {
+/// One value of a lane over time, thinned out to about `MOST_POINTS` and ending with the present.
+fn history(
+    world: &World,
+    lane: &Lane,
+    at: Micros,
+    value_of: fn(Sample) -> u32,
+) -> Vec<(Micros, f64)> {
     let step = world.samples.len().div_ceil(MOST_POINTS).max(1);
-    let past = world
-        .samples
-        .iter()
-        .step_by(step)
-        .map(|(then, samples)| (*then, samples[lane.channel as usize]));
-    past.chain([(at, Sample::of(lane))])
-        .map(|(then, sample)| (then, f64::from(of(sample))))
-        .collect()
+    let thinned = world.samples.iter().step_by(step);
+    let past = thinned.map(|(time, samples)| (*time, samples[lane.channel as usize]));
+    let present = (at, Sample::of(lane));
+    past.chain([present]).map(|(time, sample)| (time, f64::from(value_of(sample)))).collect()
 }
 
 fn draw_chart(
@@ -40,7 +43,8 @@ fn draw_chart(
     );
 }
 
-/// With an autoscaler, the workers stand beside the backlog, or take its place in a narrow picture.
+/// Draws the chart of the backlog. With an autoscaler, a chart of the workers is drawn beside it,
+/// or instead of it in a narrow picture.
 pub fn draw_over_time(sketch: &mut Sketch, world: &World, at: Micros, layout: &Layout) {
     let area = layout.backlog;
     if world.settings.scale == 0 {
@@ -91,10 +95,11 @@ fn draw_workers(sketch: &mut Sketch, world: &World, at: Micros, area: Area) {
 }
 
 pub fn draw_funnel(sketch: &mut Sketch, world: &World, area: Area) {
-    // The columns do not depend on the figures, so that the bars stand still.
+    // The columns do not depend on the figures, so that the bars do not move.
     const NAMES_WIDTH: Em = Em(5.2);
     const FIGURES_WIDTH: Em = Em(6.0);
     let funnel = funnel(world);
+    // The name, the number of messages, and the opacity of the bar.
     let stages = [
         ("queued", funnel.queued, 70),
         ("sent", funnel.sent, 120),
@@ -111,7 +116,7 @@ pub fn draw_funnel(sketch: &mut Sketch, world: &World, area: Area) {
     for (index, (name, messages, alpha)) in stages.into_iter().enumerate() {
         let row = area.row(index, stages.len());
         sketch.label(Text::name(name).small(), Place::left_in(names.in_row(row)));
-        sketch.label(amount("", messages, ""), Place::right_in(figures.in_row(row)));
+        sketch.label(count_label(messages, ""), Place::right_in(figures.in_row(row)));
         let bar =
             bars.in_row(row).narrowed_to(bars.w * messages as f32 / funnel.queued.max(1) as f32);
         let style = Style::filled(Ink::with_alpha(Token::Blue, alpha));

@@ -1,5 +1,6 @@
 //! The picture: for each channel a winding queue, its workers and its provider, and the phone of
-//! user A.
+//! user A. Marketing messages (*offers*) are blue price tags, a login code is an orange key, and
+//! likes are pink. This file puts the picture together, and has the shapes that its modules share.
 
 mod calls;
 mod charts;
@@ -22,7 +23,7 @@ use sim::{Micros, decimal};
 use sketch::sizes::THIN;
 use sketch::{Area, Em, Look, Path, Point, Size, Sketch, Style, Text};
 
-/// The colour of batches that once stood before a login code.
+/// The colour of batches that were ahead of a late login code, and have left the queue since.
 const TRAIL: Ink = Ink::with_alpha(Token::Blue, 90);
 const CODE_HEIGHT: Em = Em(1.6);
 
@@ -56,10 +57,12 @@ impl Drawing for World {
                 return sketch.finish();
             }
 
-            front.get_or_insert(match layout.focus {
+            let front_of_lane = match layout.focus {
                 Focus::Tries => tries::draw(&mut sketch, self, lane, at, places),
                 _ => queue::draw(&mut sketch, self, lane, at, places),
-            });
+            };
+            // The note may point at the first lane.
+            front.get_or_insert(front_of_lane);
             if layout.focus == Focus::All {
                 calls::draw_wires(&mut sketch, lane, places);
                 calls::draw(&mut sketch, self, lane, at, places);
@@ -85,24 +88,23 @@ pub fn short(messages: u64) -> String {
     match messages {
         0..10_000 => decimal::grouped(messages as i64),
         10_000..1_000_000 => {
-            decimal::trimmed(messages as f64 / 1e3, u32::from(messages < 100_000)) + "\u{a0}k"
+            let decimals = if messages < 100_000 { 1 } else { 0 };
+            decimal::trimmed(messages as f64 / 1e3, decimals) + "\u{a0}k"
         }
         _ => {
-            decimal::trimmed(messages as f64 / 1e6, 1 + u32::from(messages < 10_000_000))
-                + "\u{a0}M"
+            let decimals = if messages < 10_000_000 { 2 } else { 1 };
+            decimal::trimmed(messages as f64 / 1e6, decimals) + "\u{a0}M"
         }
     }
 }
 
-/// A number of messages between two words: in full, or else in few characters.
-fn amount(before: &str, messages: u64, after: &str) -> Text {
-    Text::new(&[before, &number(messages), after].concat())
-        .or(&[before, &short(messages), after].concat())
-        .small()
+/// A label with a number of messages and a suffix. The number is abbreviated if room is short.
+fn count_label(messages: u64, suffix: &str) -> Text {
+    Text::new(&(number(messages) + suffix)).or(&(short(messages) + suffix)).small()
 }
 
-/// The words of a message, whose pill would cover too much of a phone's picture with the long ones.
-fn wording(sketch: &Sketch, long: &'static str, short: &'static str) -> &'static str {
+/// Chooses a message's label. On a small screen, the long one would cover too much of the picture.
+fn label_for_size(sketch: &Sketch, long: &'static str, short: &'static str) -> &'static str {
     if sketch.size == Size::Phone { short } else { long }
 }
 
@@ -114,14 +116,16 @@ fn colour(content: Content) -> Token {
     }
 }
 
-/// Draws a job that is on its way, or that stands out from a pile: what is for user A says so.
+/// Draws a single job: a batch for other users as a price tag, a login code as a key, and anything
+/// else for user A as a labelled pill.
 fn draw_job(sketch: &mut Sketch, at: Point, job: Job) {
     let look = Look::Solid(colour(job.content));
     let words = match job.content {
         Content::Offer if !job.is_for_a => {
-            return sketch.path(&with_tag(Path::default(), at, at.right(sketch.em)), look.style());
+            return sketch
+                .path(&with_price_tag(Path::default(), at, at.right(sketch.em)), look.style());
         }
-        Content::Offer => wording(sketch, "A’s offer", "for A"),
+        Content::Offer => label_for_size(sketch, "A’s offer", "for A"),
         Content::Code => return draw_code(sketch, at, CODE_HEIGHT * sketch.em, look),
         Content::Likes(_) => &job.content.name(),
     };
@@ -144,10 +148,12 @@ fn draw_code(sketch: &mut Sketch, at: Point, height: f32, look: Look) {
 
 /// Adds the sign of offers to a path: a price tag with a hole, which points at `ahead` and nearly
 /// reaches it.
-fn with_tag(mut path: Path, middle: Point, ahead: Point) -> Path {
+fn with_price_tag(mut path: Path, middle: Point, ahead: Point) -> Path {
+    // The corners, as distances along and across the line from `middle` to `ahead`.
     const OUTLINE: &[(f32, f32)] =
         &[(0.86, 0.0), (0.36, 0.54), (-0.78, 0.54), (-0.78, -0.54), (0.36, -0.54)];
     const HOLE: &[(f32, f32)] = &[(0.5, 0.0), (0.34, -0.16), (0.18, 0.0), (0.34, 0.16)];
+
     let x = ahead.x - middle.x;
     let y = ahead.y - middle.y;
     for corners in [OUTLINE, HOLE] {
@@ -160,6 +166,7 @@ fn with_tag(mut path: Path, middle: Point, ahead: Point) -> Path {
     path
 }
 
-fn draw_door_around(sketch: &mut Sketch, middle: Point, name: &str, link: &str) {
+/// Draws a link to another explainer, centred on `middle`.
+fn draw_link_around(sketch: &mut Sketch, middle: Point, name: &str, link: &str) {
     sketch.door(middle.left(sketch.door_area(middle, name).w / 2.0), name, link);
 }

@@ -1,4 +1,5 @@
-//! The one sentence that says what matters now.
+//! The note at the top of the picture: one sentence about what matters most now, with a line to the
+//! place that it is about. Each `about_*` function returns a note if its subject has news.
 
 use super::layout::Layout;
 use super::phone::{outlet, whole_seconds};
@@ -12,13 +13,15 @@ use sim::{Micros, SECOND};
 use sketch::sizes::{HAIRLINE, THICK};
 use sketch::{Path, Place, Point, Sketch, Style, Text};
 
-/// How long a note tells of a notification while a campaign goes on.
-const NEWS: Micros = 30 * SECOND;
+/// How long the note stays on a new notification while a campaign goes on.
+const NOTIFICATION_NOTE_DURATION: Micros = 30 * SECOND;
 /// How long a note stays with an action.
-const ACTION_TOLD_FOR: Micros = 6 * SECOND;
+const ACTION_NOTE_DURATION: Micros = 6 * SECOND;
 
+/// What a note points at.
 #[derive(Clone, Copy, PartialEq)]
 enum About {
+    /// The lane as a whole, so the note has no line.
     Lane,
     Queue,
     Priority,
@@ -26,20 +29,20 @@ enum About {
     Phone,
 }
 
+/// The most important note at this moment.
+fn choose_note(world: &World, at: Micros) -> Option<(String, About)> {
+    let lane = world.lane(world.settings.codes);
+    about_action(world, lane, at)
+        .or_else(|| about_code(world, lane, world.awaited_code()?, at))
+        .or_else(|| about_notification(world, at))
+        .or_else(|| world.lanes().find_map(|lane| about_lane(world, lane, at)))
+        .or_else(|| about_pending_loss(world))
+        .or_else(|| about_campaign(world))
+}
+
 /// `front` is a point on the front of the first queue.
 pub fn draw(sketch: &mut Sketch, world: &World, at: Micros, layout: &Layout, front: Option<Point>) {
-    let lane = world.lane(world.settings.codes);
-    let awaited = world.code.filter(|code| code.arrived.is_none());
-    let note = about_action(world, lane, at);
-    let note = note.or_else(|| about_code(world, lane, awaited?, at));
-    let note = note
-        .or_else(|| about_card(world, at))
-        .or_else(|| world.lanes().find_map(|lane| about_lane(world, lane, at)));
-    let Some((words, about)) =
-        note.or_else(|| about_armed_loss(world)).or_else(|| about_campaign(world))
-    else {
-        return;
-    };
+    let Some((words, about)) = choose_note(world, at) else { return };
 
     // A line is drawn only where it crosses nothing.
     let target = match (about, layout.lanes.as_slice()) {
@@ -73,17 +76,25 @@ fn time_until(end: Micros, at: Micros) -> String {
 
 /// The latest action comes before all else, even a login code that waits for minutes.
 fn about_action(world: &World, lane: &Lane, at: Micros) -> Option<(String, About)> {
-    let has_new_card = world.cards.last().is_some_and(|card| card.at > world.last_action);
-    let words = match world.latest_action? {
-        Action::LoseAnswer => return about_armed_loss(world),
-        _ if at >= world.last_action + ACTION_TOLD_FOR => return None,
+    let has_new_notification = world
+        .notifications
+        .last()
+        .is_some_and(|notification| notification.at > world.latest_action_at);
+    let action = world.latest_action?;
+    // The note about a response that will be lost stays until the loss has happened.
+    if action != Action::LoseAnswer && at >= world.latest_action_at + ACTION_NOTE_DURATION {
+        return None;
+    }
+
+    let words = match action {
+        Action::LoseAnswer => return about_pending_loss(world),
         Action::Outage(_) => return about_lane(world, lane, at),
         Action::Code => {
-            let code = world.code.filter(|code| code.arrived.is_none())?;
+            let code = world.awaited_code()?;
             return about_code(world, lane, code, at)
                 .or(Some(("The code is on its way.".into(), About::Lane)));
         }
-        Action::Likes(_) if has_new_card || world.cap.is_some() => return None,
+        Action::Likes(_) if has_new_notification || world.cap.is_some() => return None,
         Action::Likes(_) => "The likes join the end of the push queue.",
         Action::OptOut => "This phone’s user opts out of offers.",
         Action::OptIn => "This phone’s user wants offers again.",
@@ -92,61 +103,71 @@ fn about_action(world: &World, lane: &Lane, at: Micros) -> Option<(String, About
     Some((words.into(), About::Lane))
 }
 
-fn about_armed_loss(world: &World) -> Option<(String, About)> {
+fn about_pending_loss(world: &World) -> Option<(String, About)> {
     if !world.loses_next_answer {
         return None;
     }
     Some(("The next “ok” for this phone will be lost.".into(), About::Provider))
 }
 
+/// Says what holds up a login code that has not arrived yet.
 fn about_code(world: &World, lane: &Lane, code: Code, at: Micros) -> Option<(String, About)> {
-    let ahead = |jobs: &mut dyn Iterator<Item = u32>| {
-        lane.messages_in(jobs.take_while(|id| *id != code.job))
-    };
-    let answer =
-        lane.calls.iter().flatten().find(|call| call.job == code.job).and_then(|call| call.answer);
+    if lane.waiting().any(|id| id == code.job) {
+        return Some(about_queued_code(lane, code));
+    }
+
+    let has_other_first = lane.at_provider.front().is_some_and(|id| *id != code.job);
+    if has_other_first && lane.at_provider.contains(&code.job) {
+        return Some(("The code waits in the provider’s own queue.".into(), About::Provider));
+    }
+
+    let call = lane.calls.iter().flatten().find(|call| call.job == code.job);
+    let is_refused = matches!(call.and_then(|call| call.answer), Some(Answer::Throttled(_)));
     let retry = world.agenda.iter().find(|(_, due)| **due == Due::Retry(lane.channel, code.job));
-    Some(if lane.waiting().any(|id| id == code.job) {
-        let codes = lane.waiting().filter(|id| lane.job(*id).content == Content::Code).count();
-        match ahead(&mut lane.waiting()) {
-            _ if codes > 1 => {
-                (format!("{codes} codes now wait. The new one is the last."), About::Queue)
-            }
-            0 => ("The code is next, when a worker is free.".into(), About::Lane),
-            1 => ("One message stands before the code.".into(), About::Queue),
-            messages => (number(messages) + " messages stand before the code.", About::Queue),
-        }
-    } else if lane.at_provider.front().is_some_and(|id| *id != code.job)
-        && lane.at_provider.contains(&code.job)
-    {
-        ("The code waits in the provider’s own queue.".into(), About::Provider)
-    } else if matches!(answer, Some(Answer::Throttled(_)))
-        || (retry.is_some() && at < lane.throttled_until)
-    {
-        ("No quota is left, not even for the code.".into(), About::Provider)
+    let awaits_quota = retry.is_some() && at < lane.throttled_until;
+    if is_refused || awaits_quota {
+        Some(("No quota is left, not even for the code.".into(), About::Provider))
     } else if let Some((due, _)) = retry {
-        (format!("The code is retried in {}.", time_until(due, at)), About::Lane)
+        Some((format!("The code is retried in {}.", time_until(due, at)), About::Lane))
     } else if lane.dead_letters.iter().any(|id| *id == code.job) {
-        ("No retry is left: the code is given up.".into(), About::Lane)
+        Some(("No retry is left: the code is given up.".into(), About::Lane))
     } else {
-        return None;
-    })
+        None
+    }
 }
 
-fn about_card(world: &World, at: Micros) -> Option<(String, About)> {
-    let is_recent = |then: Micros| at < then + NEWS;
-    let card = world.cards.last().filter(|card| world.campaign.is_none() || is_recent(card.at))?;
-    let words = match (card.flaw, card.content) {
+fn about_queued_code(lane: &Lane, code: Code) -> (String, About) {
+    let codes = lane.waiting().filter(|id| lane.job(*id).content == Content::Code).count();
+    if codes > 1 {
+        return (format!("{codes} codes now wait. The new one is the last."), About::Queue);
+    }
+
+    let jobs_ahead = lane.waiting().take_while(|id| *id != code.job);
+    match lane.messages_in(jobs_ahead) {
+        0 => ("The code is next, when a worker is free.".into(), About::Lane),
+        1 => ("One message stands before the code.".into(), About::Queue),
+        messages => (number(messages) + " messages stand before the code.", About::Queue),
+    }
+}
+
+/// Explains the latest notification on the phone of user A.
+fn about_notification(world: &World, at: Micros) -> Option<(String, About)> {
+    let notification = world.notifications.last()?;
+    if world.campaign.is_some() && at >= notification.at + NOTIFICATION_NOTE_DURATION {
+        return None;
+    }
+
+    let was_refused =
+        world.code.is_some_and(|code| code.job == notification.job && code.was_refused);
+    let words = match (notification.flaw, notification.content) {
         (Some(Flaw::Duplicate), _) => "The retry has sent it a second time.".into(),
         (Some(Flaw::Hidden), _) => "The app knows the id, and hides this copy.".into(),
         (Some(Flaw::Unwanted), _) => "This offer was queued before the opt-out.".into(),
-        (_, Content::Code) if world.is_unconfirmed(card) => {
+        (_, Content::Code) if world.is_unconfirmed(notification) => {
             "The code is here, but the worker does not know.".into()
         }
-        (_, Content::Code)
-            if world.code.is_some_and(|code| code.job == card.job && code.was_refused) =>
-        {
-            format!("Refused at first, the code took {}.", whole_seconds(card.took))
+        (_, Content::Code) if was_refused => {
+            format!("Refused at first, the code took {}.", whole_seconds(notification.took))
         }
         (Some(Flaw::Late), _) if world.code.is_some_and(|code| code.behind_in_queue > 0) => {
             return Some(("All these offers went out before the code.".into(), About::Queue));
@@ -154,13 +175,11 @@ fn about_card(world: &World, at: Micros) -> Option<(String, About)> {
         (None, Content::Code) if world.settings.has_priority && world.is_sending_campaign() => {
             return Some(("With priority, the code passes them all.".into(), About::Priority));
         }
-        (_, Content::Code) => format!("The code took {}.", whole_seconds(card.took)),
+        (_, Content::Code) => format!("The code took {}.", whole_seconds(notification.took)),
         (_, Content::Likes(_)) => {
-            format!(
-                "{} so far, {}.",
-                count(world.likes as usize, "like"),
-                count(world.shown(), "notification")
-            )
+            let likes = count(world.likes as usize, "like");
+            let notifications = count(world.shown_notifications(), "notification");
+            format!("{likes} so far, {notifications}.")
         }
         (_, Content::Offer) => return None,
     };

@@ -1,10 +1,13 @@
-//! The phone of user A with its notifications, and the phones of everybody else.
+//! Draws the receiving end: the large phone of user A on the right, with a banner for each
+//! notification, and below the provider a grid of small phones (the *crowd*) for all other users.
 
 use super::layout::Places;
-use super::{colour, draw_code, with_tag};
+use super::{colour, draw_code, with_price_tag};
 use crate::readouts::shown_duplicates;
 use crate::settings::Action;
-use crate::world::{CODE_DEADLINE, Card, Content, Due, Flaw, LAST_MILE, Lane, Thing, World};
+use crate::world::{
+    CODE_DEADLINE, Component, Content, Due, Flaw, LAST_MILE, Lane, Notification, World,
+};
 use draw::motion::between;
 use draw::scene::{Ink, Token};
 use sim::{Micros, SECOND, decimal};
@@ -15,21 +18,22 @@ use sketch::{Area, Em, Look, Path, Place, Point, Sketch, Style, Text, Track, WIR
 
 const LOWEST_BANNER: Em = Em(2.3);
 const BEST_BANNER: Em = Em(5.6);
+/// The outline of the hills on the wallpaper, as shares of its width and height.
 const HILLS: [(f32, f32); 7] =
     [(0.0, 0.76), (0.28, 0.62), (0.5, 0.74), (0.74, 0.58), (1.0, 0.72), (1.0, 1.0), (0.0, 1.0)];
 const WALLPAPER: Ink = Ink::with_alpha(Token::Blue, 70);
 
-/// A time in whole seconds, as the figure beside the picture has it.
+/// A time in whole seconds, rounded like the readout beside the picture.
 pub fn whole_seconds(time: Micros) -> String {
     decimal::grouped((time as f64 / SECOND as f64).round_ties_even() as i64) + "\u{a0}s"
 }
 
-/// Where the way from a provider to the phone begins.
+/// Where the arrow from a provider to the phone begins.
 pub fn outlet(sketch: &Sketch, places: &Places, phone: Area) -> Point {
     Area::from(phone.point(0.0, 0.28)).moved_into(places.provider.padded(0.0, sketch.em)).middle()
 }
 
-/// Draws the ways from a provider to the phones, and what is on them.
+/// Draws the arrows from a provider to the phones, with a dot for each message on its way to A.
 pub fn draw_last_mile(
     sketch: &mut Sketch,
     world: &World,
@@ -43,12 +47,14 @@ pub fn draw_last_mile(
     }
     let from = outlet(sketch, places, phone);
     let to = Point { x: phone.x, ..from };
-    let latest = world.cards.last().filter(|card| card.channel == lane.channel);
-    sketch.arrow(
-        from,
-        to,
-        latest.map_or(Style::line(WIRE, MEDIUM), |card| Style::line(colour(card.content), THICK)),
-    );
+    let latest =
+        world.notifications.last().filter(|notification| notification.channel == lane.channel);
+    let style = match latest {
+        Some(notification) => Style::line(colour(notification.content), THICK),
+        None => Style::line(WIRE, MEDIUM),
+    };
+    sketch.arrow(from, to, style);
+
     for (arrives, due) in world.agenda.iter().take_while(|(due_at, _)| *due_at <= at + LAST_MILE) {
         if let Due::Arrive(channel, id) = *due
             && channel == lane.channel
@@ -74,38 +80,40 @@ struct Banner {
     content: Content,
 }
 
-fn banner(card: &Card) -> Banner {
-    let hue = colour(card.content);
-    let after = match (card.took / SECOND + 30) / 60 {
-        minutes @ 3.. => format!("after {minutes} min"),
-        _ => format!("after {}", whole_seconds(card.took)),
+fn banner(notification: &Notification) -> Banner {
+    let hue = colour(notification.content);
+    let rounded_minutes = (notification.took / SECOND + 30) / 60;
+    let after = if rounded_minutes >= 3 {
+        format!("after {rounded_minutes} min")
+    } else {
+        format!("after {}", whole_seconds(notification.took))
     };
-    let (detail, look) = match card.flaw {
-        None if card.content == Content::Code => (after, Look::Tinted(hue)),
-        None => (format!("by {}", card.channel.noun()), Look::Tinted(hue)),
+    let (detail, look) = match notification.flaw {
+        None if notification.content == Content::Code => (after, Look::Tinted(hue)),
+        None => (format!("by {}", notification.channel.noun()), Look::Tinted(hue)),
         Some(Flaw::Late) => (after, Look::Tinted(Token::Red)),
         Some(Flaw::Duplicate) => ("duplicate".into(), Look::Tinted(Token::Red)),
         Some(Flaw::Unwanted) => ("unwanted".into(), Look::Tinted(Token::Red)),
         Some(Flaw::Hidden) => ("not shown".into(), Look::Ghost(Token::Soft)),
     };
 
-    let title = match card.content {
+    let title = match notification.content {
         Content::Code => Text::name("481 516"),
         Content::Offer => Text::name("20% off"),
-        Content::Likes(_) => Text::name(&card.content.name()),
+        Content::Likes(_) => Text::name(&notification.content.name()),
     };
-    Banner { title, detail, look, content: card.content }
+    Banner { title, detail, look, content: notification.content }
 }
 
-/// The latest first, beginning with the code that A waits for.
+/// The phone's banners, the latest first. A code that A still waits for has a placeholder on top.
 fn banners(world: &World, at: Micros, most: usize) -> Vec<Banner> {
-    let awaited = world.code.filter(|code| code.arrived.is_none()).map(|code| Banner {
+    let awaited = world.awaited_code().map(|code| Banner {
         title: Text::name("No code"),
         detail: format!("for {}", whole_seconds(at.saturating_sub(code.asked))),
         look: Look::Ghost(if at > code.asked + CODE_DEADLINE { Token::Red } else { Token::Orange }),
         content: Content::Code,
     });
-    awaited.into_iter().chain(world.cards.iter().rev().map(banner)).take(most).collect()
+    awaited.into_iter().chain(world.notifications.iter().rev().map(banner)).take(most).collect()
 }
 
 pub fn draw(sketch: &mut Sketch, world: &World, at: Micros, phone: Area) {
@@ -117,13 +125,14 @@ pub fn draw(sketch: &mut Sketch, world: &World, at: Micros, phone: Area) {
     let Sketch { em, space, .. } = *sketch;
     let corner = phone.w / 7.0;
     let screen = phone.inset(phone.w / 32.0);
-    sketch.hit_area(phone, Thing::Phone.subject(), &Thing::Phone.name());
+    sketch.hit_area(phone, Component::Phone.subject(), &Component::Phone.name());
     sketch.rect(phone, corner, Style::filled(Token::Night).outlined(Token::Soft, HAIRLINE));
     sketch.rect(screen, 0.8 * corner, Style::filled(WALLPAPER));
     sketch.path(
         &Path::in_area(screen.split_bottom(corner).0, &HILLS).close(),
         Style::filled(WALLPAPER),
     );
+
     let tracks =
         [Track::share(0.04), Track::share(0.18), Track::rest(), Track::fixed(PILL_HEIGHT * em)];
     let [notch, clock, list, button] =
@@ -134,9 +143,11 @@ pub fn draw(sketch: &mut Sketch, world: &World, at: Micros, phone: Area) {
         time.scaled(CLOCK_SHARE * clock.h / em).shrinking().optional(),
         Place::inside(clock),
     );
+
     let button = button.padded(corner, 0.0);
     sketch.handle(button, "Ask for a login code", &Action::Code);
     sketch.pill(button, Look::Plain, Text::new("Log in"));
+
     let banners = banners(world, at, (list.h / (LOWEST_BANNER * em)) as usize);
     let list = list.top_part(BEST_BANNER * em * banners.len() as f32);
     for (cell, banner) in list.grid(1, banners.len().max(1), space.small).cells().zip(banners) {
@@ -144,31 +155,24 @@ pub fn draw(sketch: &mut Sketch, world: &World, at: Micros, phone: Area) {
     }
 }
 
-/// The sign stands beside the words, or above them on a narrow phone.
+/// Draws a banner with its icon beside the text, or above it on a narrow phone.
 fn draw_banner(sketch: &mut Sketch, area: Area, banner: Banner) {
     const WORDS_HEIGHT: Em = Em(3.1);
-    const SIGN_BESIDE: Em = Em(11.0);
+    const ICON_BESIDE: Em = Em(11.0);
     const LARGEST_TITLE: f32 = 1.4;
+
     sketch.card(area, CARD_CORNER * sketch.em, banner.look);
     let inner = area.inset(sketch.space.small);
-    let is_wide = area.w > SIGN_BESIDE * sketch.em;
-    let (sign, words) = if is_wide {
+    let is_wide = area.w > ICON_BESIDE * sketch.em;
+    let (icon, words) = if is_wide {
         inner.split_left(inner.w / 3.0)
     } else {
         inner.split_bottom(WORDS_HEIGHT * sketch.em)
     };
-    let sign = sign.fitted(1.4).scaled(0.8);
-    let look = if matches!(banner.look, Look::Ghost(_)) {
-        banner.look
-    } else {
-        Look::Solid(colour(banner.content))
-    };
-    match banner.content {
-        _ if sign.w < sketch.em => {}
-        Content::Code => draw_code(sketch, sign.middle(), sign.h, look),
-        Content::Offer => sketch
-            .path(&with_tag(Path::default(), sign.middle(), sign.right_middle()), look.style()),
-        Content::Likes(_) => sketch.heart(sign.middle(), sign.h / 2.0),
+    let icon = icon.fitted(1.4).scaled(0.8);
+    let is_too_small = icon.w < sketch.em;
+    if !is_too_small {
+        draw_icon(sketch, icon, &banner);
     }
 
     let title = banner.title.scaled(LARGEST_TITLE).ink(banner.look.text());
@@ -178,21 +182,39 @@ fn draw_banner(sketch: &mut Sketch, area: Area, banner: Banner) {
     );
 }
 
+fn draw_icon(sketch: &mut Sketch, area: Area, banner: &Banner) {
+    let look = match banner.look {
+        Look::Ghost(_) => banner.look,
+        _ => Look::Solid(colour(banner.content)),
+    };
+    match banner.content {
+        Content::Code => draw_code(sketch, area.middle(), area.h, look),
+        Content::Offer => {
+            let tag = with_price_tag(Path::default(), area.middle(), area.right_middle());
+            sketch.path(&tag, look.style());
+        }
+        Content::Likes(_) => sketch.heart(area.middle(), area.h / 2.0),
+    }
+}
+
+/// Each small phone represents an equal share of the campaign's users. It lights up in blue when
+/// the offer has been sent to them, and in red for duplicates.
 fn draw_crowd(sketch: &mut Sketch, world: &World, area: Area) {
     const COLUMNS: usize = 4;
     const ROWS: usize = 4;
     const PHONE_ASPECT: f32 = 0.6;
-    let (room, caption) = area.split_bottom(LINE_HEIGHT * sketch.em);
-    let (users, reached) = world.reach();
-    let phones = |messages: u64| {
+
+    let (users, reached) = world.campaign_progress();
+    // Rounds to the nearest number of phones. Without users, none is lit.
+    let phones_for = |messages: u64| {
         (messages * (COLUMNS * ROWS) as u64 + users / 2).checked_div(users).unwrap_or(0) as usize
     };
-    let twice = shown_duplicates(world);
-    let lit = phones(reached);
-    let doubled = phones(twice);
-    for (index, cell) in
-        room.padded(0.0, THICK).grid(COLUMNS, ROWS, sketch.space.small).cells().enumerate()
-    {
+    let lit = phones_for(reached);
+    let doubled = phones_for(shown_duplicates(world));
+
+    let (room, caption) = area.split_bottom(LINE_HEIGHT * sketch.em);
+    let grid = room.padded(0.0, THICK).grid(COLUMNS, ROWS, sketch.space.small);
+    for (index, cell) in grid.cells().enumerate() {
         let hue = if index + doubled < lit { Token::Blue } else { Token::Red };
         let phone = cell.fitted(PHONE_ASPECT);
         sketch.rect(phone, CELL_CORNER * sketch.em, Style::line(WIRE, HAIRLINE));

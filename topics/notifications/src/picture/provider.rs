@@ -1,11 +1,12 @@
-//! A provider, with the quota that it has left, or with its own queue.
+//! Draws a provider as a card. From the top, it has a radio mast, a name, and a status with a
+//! caption. The status is the remaining quota, the provider's own queue, or a cross if it is down.
 
-use super::amount;
+use super::count_label;
 use super::layout::Places;
-use super::queue::Line;
+use super::queue::PipeContents;
 use crate::model::Channel;
 use crate::settings::Action;
-use crate::world::{Lane, Thing, World};
+use crate::world::{Component, Lane, World};
 use draw::scene::{Ink, Token};
 use sim::Micros;
 use sketch::sizes::{CARD_CORNER, MEDIUM, THIN};
@@ -16,23 +17,24 @@ const HIGHEST_MAST: Em = Em(5.0);
 
 pub fn draw(sketch: &mut Sketch, world: &World, lane: &Lane, at: Micros, places: &Places) {
     let area = places.provider;
-    let thing = Thing::Provider(lane.channel);
+    let component = Component::Provider(lane.channel);
     let is_down = lane.is_down(at);
-    sketch.hit_area(area, thing.subject(), &thing.name());
+    sketch.hit_area(area, component.subject(), &component.name());
     let plain = Style::filled(Token::Card).outlined(Token::Soft, MEDIUM);
     sketch.rect(
         area,
         CARD_CORNER * sketch.em,
         if is_down { Look::Tinted(Token::Red).style() } else { plain },
     );
-    let has_store = is_down || world.settings.has_campaign();
+
+    let has_status = is_down || world.settings.has_campaign();
     let mast = Track::share(0.5)
         .at_least(LOWEST_MAST * sketch.em)
         .at_most(HIGHEST_MAST * sketch.em)
         .optional();
-    let store = Track::rest().at_least(sketch.em).only_if(has_store);
-    let tracks = [mast, sketch.lines(1), store, sketch.lines(1).only_if(has_store)];
-    let [mast, name, store, state] = area.padded(THIN, sketch.space.medium).rows(0.0, tracks);
+    let status = Track::rest().at_least(sketch.em).only_if(has_status);
+    let tracks = [mast, sketch.lines(1), status, sketch.lines(1).only_if(has_status)];
+    let [mast, name, status, caption] = area.padded(THIN, sketch.space.medium).rows(0.0, tracks);
     if !mast.is_empty() {
         draw_mast(sketch, mast.inset(THIN).fitted(1.0));
     }
@@ -40,22 +42,14 @@ pub fn draw(sketch: &mut Sketch, world: &World, lane: &Lane, at: Micros, places:
     let title = if world.lanes().count() > 1 { lane.channel.noun() } else { "Provider" };
     sketch.label(Text::name(title).small(), Place::inside(name));
     if lane.channel == world.settings.codes {
-        sketch.handle(
-            if has_store { store } else { name },
-            "Stop the provider",
-            &Action::Outage(60),
-        );
+        let clickable = if has_status { status } else { name };
+        sketch.handle(clickable, "Stop the provider", &Action::Outage(60));
     }
 
-    if has_store {
-        let words = draw_store(
-            sketch,
-            world,
-            lane,
-            at,
-            store.padded(sketch.space.medium, sketch.space.tiny),
-        );
-        sketch.label(words.small(), Place::inside(state));
+    if has_status {
+        let status = status.padded(sketch.space.medium, sketch.space.tiny);
+        let words = draw_status(sketch, world, lane, at, status);
+        sketch.label(words.small(), Place::inside(caption));
     }
 }
 
@@ -66,6 +60,8 @@ fn draw_mast(sketch: &mut Sketch, area: Area) {
     let top = area.point(0.5, 0.3);
     sketch.path(&Path::in_area(area, &FRAME), style);
     sketch.circle(top, 0.07 * area.w, Style::filled(Token::Soft));
+
+    // Two radio waves on each side. Angles are in full turns.
     for (radius, turn) in [(0.2, 0.13), (0.34, 0.13), (0.2, 0.63), (0.34, 0.63)] {
         sketch.path(
             &Path::default().arc(Area::of_disc(top, radius * area.w), turn, turn + 0.24),
@@ -75,7 +71,7 @@ fn draw_mast(sketch: &mut Sketch, area: Area) {
 }
 
 /// Draws the quota or the provider's own queue, and returns its caption.
-fn draw_store(sketch: &mut Sketch, world: &World, lane: &Lane, at: Micros, area: Area) -> Text {
+fn draw_status(sketch: &mut Sketch, world: &World, lane: &Lane, at: Micros, area: Area) -> Text {
     if lane.is_down(at) {
         sketch.cross(area.middle(), area.shorter_side() / 3.0);
         return Text::name("is down");
@@ -83,12 +79,10 @@ fn draw_store(sketch: &mut Sketch, world: &World, lane: &Lane, at: Micros, area:
 
     if lane.channel == Channel::Sms {
         let trail = world.late_code(lane.channel).map_or(0, |code| code.behind_at_provider);
-        Line { jobs: lane.at_provider.iter().copied().collect(), trail }
-            .draw(sketch, world, lane, area);
-        return amount("", lane.messages_in(lane.at_provider.iter().copied()), " waiting")
-            .or("queue")
-            .bold()
-            .ink(Token::Blue);
+        let pipe = PipeContents { jobs: lane.at_provider.iter().copied().collect(), trail };
+        pipe.draw(sketch, world, lane, area);
+        let waiting = lane.messages_in(lane.at_provider.iter().copied());
+        return count_label(waiting, " waiting").or("queue").bold().ink(Token::Blue);
     }
 
     draw_quota(sketch, lane, at, area);

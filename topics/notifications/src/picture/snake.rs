@@ -25,6 +25,8 @@ pub struct Snake {
 }
 
 impl Snake {
+    /// The widest pipe that fits into the area and has places for `capacity` tags. A tag is the
+    /// icon of a batch.
     pub fn holding(capacity: usize, area: Area, em: f32) -> Snake {
         let with_pitch = |pitch: f32| {
             let row_pitch = ROW_SPACING * pitch + WALLS_PX;
@@ -32,6 +34,7 @@ impl Snake {
             let row_pitch = (area.h / most_rows as f32).min(MOST_STRETCH * row_pitch);
             Snake { area, rows: most_rows, row_pitch, pitch }
         };
+
         let mut pitch =
             (WIDEST * em).min(area.w / 5.0).min(area.h - WALLS_PX).max(SMALLEST_PITCH_PX);
         while pitch > SMALLEST_PITCH_PX && with_pitch(pitch).capacity() < capacity {
@@ -40,14 +43,17 @@ impl Snake {
         with_pitch(pitch)
     }
 
+    /// The length of the straight part of a row.
     fn straight(&self) -> f32 {
         (self.area.w - 2.0 * self.row_pitch).max(1.0)
     }
 
+    /// The length of the half circle between two rows.
     fn bend(&self) -> f32 {
         PI * self.row_pitch / 2.0
     }
 
+    /// The extra length of the first row, at the head.
     fn lead(&self) -> f32 {
         LEAD * self.row_pitch
     }
@@ -69,11 +75,14 @@ impl Snake {
         let within = distance - row as f32 * (straight + self.bend());
         let left = self.area.top_left().moved(self.row_pitch, self.row_pitch * (row as f32 + 0.5));
         let turn = 0.5 * (within - straight) / self.bend();
-        match (row.is_multiple_of(2), within <= straight) {
-            (true, true) => left.right(straight - within),
-            (false, true) => left.right(within),
-            (true, false) => left.down(radius).on_circle(radius, -turn),
-            (false, false) => left.moved(straight, radius).on_circle(radius, turn),
+
+        let runs_left = row.is_multiple_of(2);
+        if within <= straight {
+            left.right(if runs_left { straight - within } else { within })
+        } else if runs_left {
+            left.down(radius).on_circle(radius, -turn)
+        } else {
+            left.moved(straight, radius).on_circle(radius, turn)
         }
     }
 
@@ -90,31 +99,32 @@ impl Snake {
         self.pitch + 2.0
     }
 
-    /// The place of the nth tag from the head, and its tip.
+    /// The middle and the tip of the tag with this index. Tags point towards the head.
     pub fn place(&self, index: usize) -> [Point; 2] {
-        let [middle, ahead] =
-            [0.0, 1.0].map(|pixels| self.point((index as f32 + 0.5) * self.pitch - pixels));
+        let distance = (index as f32 + 0.5) * self.pitch;
+        let middle = self.point(distance);
+        let ahead = self.point(distance - 1.0);
         [middle, middle.on_circle(0.45 * self.pitch, middle.turn_to(ahead))]
     }
 
-    /// The middle of the pipe, clear behind so many tags.
+    /// A point in the pipe that is far enough behind the first `index` tags not to cover them.
     pub fn middle_at(&self, index: usize) -> Point {
         self.point(index as f32 * self.pitch + 0.6 * self.width())
     }
 
+    /// The centre line of the pipe, from the outlet to the tail.
     pub fn route(&self, outlet: Point) -> Path {
         let radius = self.row_pitch / 2.0;
-        (0..self.rows).fold(Path::at(outlet), |path, row| {
-            let end = self.point(
-                self.lead() + row as f32 * (self.straight() + self.bend()) + self.straight(),
-            );
-            let path = path.line_to(end);
-            let turn = if row.is_multiple_of(2) { -0.5 } else { 0.5 };
+        let mut path = Path::at(outlet);
+        for row in 0..self.rows {
+            let row_start = self.lead() + row as f32 * (self.straight() + self.bend());
+            let end = self.point(row_start + self.straight());
+            path = path.line_to(end);
             if row + 1 < self.rows {
-                path.arc(Area::of_disc(end.down(radius), radius), 0.0, turn)
-            } else {
-                path
+                let turn = if row.is_multiple_of(2) { -0.5 } else { 0.5 };
+                path = path.arc(Area::of_disc(end.down(radius), radius), 0.0, turn);
             }
-        })
+        }
+        path
     }
 }

@@ -1,9 +1,10 @@
-//! What is put aside: batches that wait for a retry or are given up, offers dropped after an
-//! opt-out, and likes that the cap holds back.
+//! Draws the trays below a lane, which hold the messages that were set aside: batches that wait for
+//! a retry or were given up, offers (marketing messages) dropped after an opt-out, and pushes to
+//! the dead tokens of uninstalled apps. Also draws the frequency cap, with its own tray for likes.
 
 use super::layout::Places;
-use super::plan::cap_door;
-use super::{amount, draw_door_around, draw_job, short, with_tag};
+use super::plan::cap_link;
+use super::{count_label, draw_job, draw_link_around, short, with_price_tag};
 use crate::model::{Cap, Channel};
 use crate::settings::{Consent, MOST_WORKERS};
 use crate::world::{Content, Due, Job, JobId, Lane, World};
@@ -18,7 +19,7 @@ const MOST_IN_TRAY: usize = 150;
 const BATCHES_IN_TRAY: usize = 10;
 
 /// Whether calls of this lane have failed, or are bound to.
-pub fn has_trouble(world: &World, lane: &Lane) -> bool {
+pub fn expects_failures(world: &World, lane: &Lane) -> bool {
     let has_failed = world.has_lost_answers || lane.down_until > 0 || lane.tally.throttled > 0;
     has_failed || world.settings.timeouts.0 > 0 || outruns_limit(world, lane)
 }
@@ -44,14 +45,15 @@ pub fn checks_opt_outs(world: &World, lane: &Lane) -> bool {
 }
 
 pub fn draw(sketch: &mut Sketch, world: &World, lane: &Lane, at: Micros, places: &Places) {
-    if let Some(cap) = world.cap.as_ref().filter(|_| !places.cap.is_empty()) {
+    if let Some(cap) = &world.cap
+        && !places.cap.is_empty()
+    {
         draw_cap(sketch, world, cap, at, places.cap);
     }
     if places.trays.is_empty() {
         return;
     }
 
-    let for_tokens = Track::rest().only_if(has_dead_tokens(world, lane));
     let retrying: Vec<_> = world
         .agenda
         .iter()
@@ -62,20 +64,23 @@ pub fn draw(sketch: &mut Sketch, world: &World, lane: &Lane, at: Micros, places:
         .collect();
 
     let lost: Vec<_> = lane.dead_letters.iter().copied().collect();
-    let is_over = !lost.is_empty() && retrying.is_empty() && lane.calls.iter().all(Option::is_none);
-    let [for_retries, for_lost] =
-        [!is_over, !lost.is_empty()].map(|it| Track::rest().only_if(it && places.has_retry_trays));
-    let for_opt_outs = Track::rest().only_if(checks_opt_outs(world, lane));
-    let [retries, given_up, dropped, dead] =
-        places.trays.columns(sketch.space.small, [for_retries, for_lost, for_opt_outs, for_tokens]);
-    for (area, jobs, name, ink) in
-        [(retries, retrying, " to retry", Token::Blue), (given_up, lost, " given up", Token::Red)]
-    {
-        if !area.is_empty() {
-            draw_jobs(sketch, lane, area, &jobs, name, ink);
-        }
-    }
 
+    // Once batches have been given up and nothing is under way, the tray for retries goes away.
+    let is_over = !lost.is_empty() && retrying.is_empty() && lane.calls.iter().all(Option::is_none);
+    let tracks = [
+        Track::rest().only_if(places.has_retry_trays && !is_over),
+        Track::rest().only_if(places.has_retry_trays && !lost.is_empty()),
+        Track::rest().only_if(checks_opt_outs(world, lane)),
+        Track::rest().only_if(has_dead_tokens(world, lane)),
+    ];
+    let [retries, given_up, dropped, dead] = places.trays.columns(sketch.space.small, tracks);
+
+    if !retries.is_empty() {
+        draw_jobs(sketch, lane, retries, &retrying, " to retry", Token::Blue);
+    }
+    if !given_up.is_empty() {
+        draw_jobs(sketch, lane, given_up, &lost, " given up", Token::Red);
+    }
     if checks_opt_outs(world, lane) {
         draw_dropped_offer(sketch, lane, dropped, places);
     }
@@ -98,15 +103,17 @@ fn inside_of(tray: Area) -> Area {
     tray.padded((tray.h / 5.0).min(tray.w / 4.0) + WALL_PX, WALL_PX)
 }
 
+/// Draws a tray with a price tag for each batch, and on top the last job that is not a batch.
 fn draw_jobs(sketch: &mut Sketch, lane: &Lane, area: Area, jobs: &[JobId], name: &str, ink: Token) {
     let messages = lane.messages_in(jobs.iter().copied());
-    let tray = draw_tray(sketch, area, amount("", messages, name).or(name).ink(ink));
+    let tray = draw_tray(sketch, area, count_label(messages, name).or(name).ink(ink));
     let is_batch = |id: &&JobId| lane.job(**id).content == Content::Offer;
     let batches = jobs.iter().filter(is_batch).count().min(MOST_IN_TRAY);
     let cells = inside_of(tray).packed(batches.max(BATCHES_IN_TRAY), 1.2, 0.0);
     let tags = cells.cells().take(batches).map(|cell| cell.fitted(1.0));
-    let path =
-        tags.fold(Path::default(), |path, cell| with_tag(path, cell.middle(), cell.right_middle()));
+    let path = tags.fold(Path::default(), |path, cell| {
+        with_price_tag(path, cell.middle(), cell.right_middle())
+    });
     sketch.path(&path, Style::filled(ink));
     if let Some(id) = jobs.iter().rfind(|id| !is_batch(id)) {
         draw_job(sketch, tray.middle(), lane.job(*id));
@@ -125,6 +132,7 @@ fn draw_dropped_offer(sketch: &mut Sketch, lane: &Lane, area: Area, places: &Pla
         return;
     }
 
+    // An arrow is drawn only if it can go straight down from the workers to the tray's middle.
     let from = places.workers.bottom_middle().down(places.foot.h);
     let mut offer = tray.middle();
     let middle_third = tray.column(1, 3);
@@ -139,8 +147,9 @@ fn draw_dead_tokens(sketch: &mut Sketch, world: &World, lane: &Lane, area: Area)
     let dead = short(lane.tally.dead);
     let plain = format!("{dead} to dead tokens");
     let fate = if world.settings.prunes { ", which are deleted" } else { ", which are kept" };
-    let caption = Text::soft(&[&plain, fate].concat()).or(&plain).or(&(dead + " dead")).or("dead");
+    let caption = Text::soft(&format!("{plain}{fate}")).or(&plain).or(&(dead + " dead")).or("dead");
     let tray = draw_tray(sketch, area, caption);
+
     let batches = |messages: u64| (messages / u64::from(lane.batch_size)) as usize;
     let all_dead = u64::from(world.settings.push) * world.settings.dead.0 / 100;
     sketch.pile(
@@ -152,7 +161,7 @@ fn draw_dead_tokens(sketch: &mut Sketch, world: &World, lane: &Lane, area: Area)
     );
 }
 
-/// The cap, and under it the likes that found no seat in it.
+/// Draws the frequency cap, and below it a tray with the likes that it has held back or dropped.
 fn draw_cap(sketch: &mut Sketch, world: &World, cap: &Cap, at: Micros, area: Area) {
     const LIKES_IN_TRAY: usize = 12;
     const LARGEST_LIKE: Em = Em(0.7);
@@ -165,16 +174,19 @@ fn draw_cap(sketch: &mut Sketch, world: &World, cap: &Cap, at: Micros, area: Are
         return;
     }
 
-    let (likes, fates, ink) = match world.settings.has_digest {
-        true => (cap.held() as usize, [" held for a digest", " held"], Token::Pink),
-        false => (cap.dropped() as usize, [" dropped", " dropped"], Token::Soft),
+    let (likes, long_fate, short_fate, ink) = if world.settings.has_digest {
+        (cap.held() as usize, " held for a digest", " held", Token::Pink)
+    } else {
+        (cap.dropped() as usize, " dropped", " dropped", Token::Soft)
     };
-    let [long, brief] = fates.map(|fate| count(likes, "like") + fate);
-    let tray = draw_tray(sketch, tray, Text::soft(&long).or(&brief).or(fates[1]));
+    let long = count(likes, "like") + long_fate;
+    let brief = count(likes, "like") + short_fate;
+    let tray = draw_tray(sketch, tray, Text::soft(&long).or(&brief).or(short_fate));
     sketch.pile(inside_of(tray), likes, LIKES_IN_TRAY, LARGEST_LIKE * sketch.em, ink);
 }
 
-/// The cap has a seat for each notification of the last minute.
+/// Draws the cap as a box with a circle (a seat) for each notification that it allows in a minute.
+/// All but the `free` ones are filled.
 fn draw_gate(sketch: &mut Sketch, world: &World, free: usize, gate: Area) {
     const LARGEST_SEAT: Em = Em(1.3);
     const SEAT_SHARE: f32 = 0.4;
@@ -184,12 +196,14 @@ fn draw_gate(sketch: &mut Sketch, world: &World, free: usize, gate: Area) {
         CARD_CORNER * sketch.em,
         Style::filled(Token::Card).outlined(Token::Pink, MEDIUM),
     );
+
+    // The title is a link above the seats if that fits, and otherwise a plain label beside them.
     let inner = gate.inset(sketch.space.small);
     let words = format!("cap: {seats} a minute");
-    let door = sketch.door_area(inner.middle(), &words);
-    let row = if inner.h > door.h + sketch.em && door.w <= inner.w {
-        let (head, row) = inner.split_top(door.h);
-        draw_door_around(sketch, head.middle(), &words, &cap_door(&world.settings));
+    let link = sketch.door_area(inner.middle(), &words);
+    let row = if inner.h > link.h + sketch.em && link.w <= inner.w {
+        let (head, row) = inner.split_top(link.h);
+        draw_link_around(sketch, head.middle(), &words, &cap_link(&world.settings));
         row
     } else {
         let name = Text::name(&words).or(&format!("cap: {}/min", seats)).or("cap").small();
@@ -199,6 +213,7 @@ fn draw_gate(sketch: &mut Sketch, world: &World, free: usize, gate: Area) {
         sketch.label(name, Place::left_in(head.in_row(gate)));
         row
     };
+
     for seat in 0..seats {
         let cell = row.column(seat, seats);
         let look =

@@ -1,4 +1,6 @@
-//! One channel: its queue, its workers and its provider.
+//! A *lane* is the state of one channel (push, SMS or email): its queue, its workers and its
+//! provider. Its unit of work is the [`Job`]. *Offers* are the marketing messages of a campaign,
+//! and user A is the one user whose phone is simulated.
 
 use crate::model::{Autoscaler, Channel, Pacer, Provider};
 use crate::settings::{MOST_WORKERS, Settings};
@@ -22,7 +24,7 @@ pub enum Content {
 #[derive(Clone, Copy, Debug, Default, Hash)]
 pub struct Job {
     pub content: Content,
-    pub born: Micros,
+    pub created: Micros,
     pub messages: u32,
     /// How many of the messages go to dead tokens.
     pub dead: u32,
@@ -31,9 +33,13 @@ pub struct Job {
     pub is_urgent: bool,
     /// Whether user A had opted out when a worker last took the job.
     pub is_unwanted: bool,
+    /// How many retries the job has used up.
     pub failures: u32,
+    /// Whether the provider has accepted a copy. The worker may not know it.
     pub is_accepted: bool,
+    /// Whether a copy has left the provider, so that any further one is a duplicate.
     pub has_left: bool,
+    /// Whether a copy has reached the phone of user A.
     pub has_arrived: bool,
 }
 
@@ -81,8 +87,8 @@ pub struct Lane {
     jobs: CowVec<Job>,
     queue: Queue,
     pub pacer: Option<Pacer>,
-    /// Whether the agenda has the moment at which the pacer has tokens again.
-    pub(super) is_waking: bool,
+    /// Whether a `Due::Wake` is scheduled for the moment at which the pacer has tokens again.
+    pub(super) is_wake_scheduled: bool,
     pub workers: u32,
     /// The call of each worker. A worker that the autoscaler has removed still finishes its call.
     pub calls: Vec<Option<Call>>,
@@ -97,7 +103,7 @@ pub struct Lane {
     pub retrying: u32,
     /// The jobs that have used up their retries.
     pub dead_letters: CowVec<JobId>,
-    /// The offers that have not come to an end yet.
+    /// How many offers have been neither sent, lost nor withdrawn yet.
     pub open_offers: u64,
     /// How many offers of the latest campaign have been sent.
     pub offers_sent: u64,
@@ -112,7 +118,7 @@ impl Lane {
             jobs: CowVec::default(),
             queue: Queue::default(),
             pacer: (settings.pace.0 > 0).then(|| Pacer::new(channel, settings.pace.0)),
-            is_waking: false,
+            is_wake_scheduled: false,
             workers: settings.workers,
             calls: vec![None; settings.workers.max(MOST_WORKERS) as usize],
             autoscaler: Autoscaler::new(settings.scale, settings.workers..=MOST_WORKERS),
@@ -190,6 +196,7 @@ impl Lane {
             (u64::from(job.dead) * u64::from(messages)).div_ceil(job.messages.max(1).into()) as u32;
         job.messages -= messages;
         job.dead -= dead;
+
         let part = Job { messages, dead, is_for_a: false, ..*job };
         let part = self.jobs.push(part) as JobId;
         // A copy that waits at the provider goes on under the old id, so the new part is counted
@@ -217,7 +224,7 @@ impl Lane {
         self.close(job, job.messages);
     }
 
-    /// Notes that these messages of a job have come to an end.
+    /// Records that this many messages of a job are finished: sent, lost or withdrawn.
     pub(super) fn close(&mut self, job: Job, messages: u32) {
         if job.content == Content::Offer {
             self.open_offers -= u64::from(messages);

@@ -1,16 +1,21 @@
-//! The service in simulated time: a lane for each channel, and the phone of user A.
+//! Runs the notification service as a discrete-event simulation.
+//!
+//! Each channel (push, SMS, email) has a [`Lane`]: a queue, workers and a provider. A campaign
+//! fills the queues with marketing messages (*offers*), in batches. Only one user, A, is simulated
+//! individually. `sending` moves jobs to the provider, and `phone` records what A receives.
 
 mod lane;
 mod phone;
 mod sending;
 
 pub use lane::{Answer, Call, Content, Job, JobId, Lane, Tally};
-pub use phone::{CODE_DEADLINE, Card, Code, Flaw};
+pub use phone::{CODE_DEADLINE, Code, Flaw, Notification};
 pub use sending::{BACKOFF, LAST_MILE, TIMEOUT};
 
 use crate::model::{Autoscaler, Cap, Channel};
 use crate::readouts::Invariant;
 use crate::settings::{Action, Settings};
+use crate::subjects::SubjectKind;
 use draw::scene::Subject;
 use explainer::report::Violations;
 use explainer::words::count;
@@ -26,38 +31,37 @@ const SAMPLE_INTERVAL: Micros = 5 * SECOND;
 /// overdue.
 const PLAYED_AFTER_ACTION: Micros = 40 * SECOND;
 
-/// A thing in the picture.
+/// A component of the service that the reader can point at, and that events are about.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Thing {
+pub enum Component {
     Queue(Channel),
     Workers(Channel),
     Provider(Channel),
     Phone,
 }
 
-impl Thing {
-    pub const KINDS: [&str; 4] = ["queue", "workers", "provider", "phone"];
-
+impl Component {
     pub fn subject(self) -> Subject {
         let (kind, index) = match self {
-            Thing::Queue(channel) => ("queue", channel as u32),
-            Thing::Workers(channel) => ("workers", channel as u32),
-            Thing::Provider(channel) => ("provider", channel as u32),
-            Thing::Phone => ("phone", 0),
+            Component::Queue(channel) => (SubjectKind::Queue, channel as u32),
+            Component::Workers(channel) => (SubjectKind::Workers, channel as u32),
+            Component::Provider(channel) => (SubjectKind::Provider, channel as u32),
+            Component::Phone => (SubjectKind::Phone, 0),
         };
-        Subject { kind, id: index + 1 }
+        kind.subject(index + 1)
     }
 
     pub fn name(self) -> String {
         match self {
-            Thing::Queue(channel) => format!("The {} queue", channel.noun()),
-            Thing::Workers(channel) => format!("The {} workers", channel.noun()),
-            Thing::Provider(channel) => format!("The {} provider", channel.noun()),
-            Thing::Phone => "The phone of user A".into(),
+            Component::Queue(channel) => format!("The {} queue", channel.noun()),
+            Component::Workers(channel) => format!("The {} workers", channel.noun()),
+            Component::Provider(channel) => format!("The {} provider", channel.noun()),
+            Component::Phone => "The phone of user A".into(),
         }
     }
 }
 
+/// A scheduled event of the simulation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Due {
     /// The pacer has tokens again.
@@ -69,12 +73,19 @@ pub enum Due {
     Retry(Channel, JobId),
     /// A job leaves the provider's own queue.
     Leave(Channel, JobId),
+    /// A job reaches the phones.
     Arrive(Channel, JobId),
+    /// The provider's outage ends.
     Recover(Channel),
+    /// This login code becomes overdue.
     CodeDeadline(JobId),
+    /// Somebody likes the post of user A.
     Like,
+    /// The frequency cap has room for the likes that it has held back.
     Digest,
+    /// The autoscaler looks at the queues.
     Scale,
+    /// The charts get their next point.
     Sample,
 }
 
@@ -107,27 +118,29 @@ impl Sample {
 pub struct World {
     pub settings: Settings,
     lanes: [Lane; 3],
+    /// The scheduled events, in order of time.
     pub agenda: Queue<Due>,
     pub campaign: Option<Campaign>,
     /// The latest login code.
     pub code: Option<Code>,
     /// What the phone of user A has received, the oldest first.
-    pub cards: CowVec<Card>,
+    pub notifications: CowVec<Notification>,
     pub has_opted_out: bool,
     pub loses_next_answer: bool,
-    /// The action at the moment `last_action`.
+    /// The action at the moment `latest_action_at`.
     pub latest_action: Option<Action>,
     /// Whether the reader has ever had an answer lost.
     pub has_lost_answers: bool,
     pub cap: Option<Cap>,
     pub likes: u32,
-    /// The times in which a provider is down.
+    /// The start and the end of each outage of a provider.
     pub outages: Vec<(Micros, Micros)>,
     /// Each lane over time.
     pub samples: CowVec<(Micros, [Sample; 3])>,
     pub events: Vec<Event>,
     pub violations: Violations<Invariant>,
-    pub last_action: Micros,
+    pub latest_action_at: Micros,
+    /// The random numbers that decide which calls time out.
     network: Stream,
     jitter: Stream,
 }
@@ -146,7 +159,7 @@ impl Simulation for World {
         while let Some((at, due)) = self.agenda.pop(to) {
             match due {
                 Due::Wake(channel) => {
-                    self.lane_mut(channel).is_waking = false;
+                    self.lane_mut(channel).is_wake_scheduled = false;
                     self.dispatch(at, channel);
                 }
                 Due::Reach(channel, worker) => self.reach_provider(at, channel, worker),
@@ -158,7 +171,7 @@ impl Simulation for World {
                 Due::Leave(channel, job) => self.leave_provider(at, channel, job),
                 Due::Arrive(channel, job) => self.arrive(at, channel, job),
                 Due::Recover(channel) => {
-                    let provider = Thing::Provider(channel);
+                    let provider = Component::Provider(channel);
                     self.report(
                         at,
                         Tone::Plain,
@@ -187,11 +200,12 @@ impl Simulation for World {
     }
 
     fn played_until(&self) -> Option<Micros> {
-        self.is_sending_campaign().then_some(self.last_action + PLAYED_AFTER_ACTION)
+        self.is_sending_campaign().then_some(self.latest_action_at + PLAYED_AFTER_ACTION)
     }
 }
 
 impl World {
+    /// A world with any size of batch. Tests use this to compare batches with single messages.
     pub fn with_batches(settings: &Settings, seed: u64, batch_size: fn(Channel) -> u32) -> World {
         let mut world = World {
             settings: settings.clone(),
@@ -199,7 +213,7 @@ impl World {
             agenda: Queue::default(),
             campaign: None,
             code: None,
-            cards: CowVec::default(),
+            notifications: CowVec::default(),
             has_opted_out: false,
             loses_next_answer: false,
             latest_action: None,
@@ -210,7 +224,7 @@ impl World {
             samples: CowVec::default(),
             events: Vec::new(),
             violations: Violations::default(),
-            last_action: 0,
+            latest_action_at: 0,
             network: stream(seed, "network"),
             jitter: stream(seed, "jitter"),
         };
@@ -221,7 +235,7 @@ impl World {
             Tone::Plain,
             "The service has started".into(),
             text,
-            Thing::Queue(settings.codes),
+            Component::Queue(settings.codes),
         );
         world
     }
@@ -239,23 +253,24 @@ impl World {
         self.lanes.iter().filter(|lane| self.settings.uses(lane.channel))
     }
 
-    pub fn total(&self, of: fn(&Tally) -> u64) -> u64 {
-        self.lanes.iter().map(|lane| of(&lane.tally)).sum()
+    /// The sum of one counter over all lanes.
+    pub fn total(&self, counter: fn(&Tally) -> u64) -> u64 {
+        self.lanes.iter().map(|lane| counter(&lane.tally)).sum()
     }
 
-    pub fn things(&self) -> impl Iterator<Item = Thing> {
-        let parts = |lane: &Lane| {
-            [Thing::Queue, Thing::Workers, Thing::Provider].map(|part| part(lane.channel))
+    pub fn components(&self) -> impl Iterator<Item = Component> {
+        let of_lane = |&Lane { channel, .. }: &Lane| {
+            [Component::Queue(channel), Component::Workers(channel), Component::Provider(channel)]
         };
-        self.lanes().flat_map(parts).chain([Thing::Phone])
+        self.lanes().flat_map(of_lane).chain([Component::Phone])
     }
 
-    pub fn thing(&self, subject: Subject) -> Option<Thing> {
-        self.things().find(|thing| thing.subject() == subject)
+    pub fn component(&self, subject: Subject) -> Option<Component> {
+        self.components().find(|component| component.subject() == subject)
     }
 
     /// How many users a campaign is meant for, and to how many the latest one has been sent.
-    pub fn reach(&self) -> (u64, u64) {
+    pub fn campaign_progress(&self) -> (u64, u64) {
         let users = Channel::EACH.map(|channel| u64::from(self.settings.audience(channel)));
         (users.iter().sum(), self.lanes.iter().map(|lane| lane.offers_sent).sum())
     }
@@ -264,8 +279,9 @@ impl World {
         self.campaign.is_some_and(|campaign| campaign.ended.is_none())
     }
 
+    /// Schedules an event, unless the same one is already scheduled for any time.
     pub fn schedule_once(&mut self, at: Micros, due: Due) {
-        if self.agenda.iter().all(|(_, known)| *known != due) {
+        if self.agenda.iter().all(|(_, scheduled)| *scheduled != due) {
             self.agenda.schedule(at, due);
         }
     }
@@ -298,20 +314,17 @@ impl World {
             let after = lane.autoscaler.decide(at, before, waiting as u32);
             lane.workers = after;
             if after != before {
-                let head = format!(
-                    "The autoscaler {} {} workers",
-                    if after > before { "adds" } else { "removes" },
-                    channel.noun()
-                );
+                let verb = if after > before { "adds" } else { "removes" };
+                let head = format!("The autoscaler {verb} {} workers", channel.noun());
                 let text = format!("It goes from {before} to {}.", count(after as usize, "worker"));
-                self.report(at, Tone::Plain, head, &text, Thing::Workers(channel));
+                self.report(at, Tone::Plain, head, &text, Component::Workers(channel));
                 self.dispatch(at, channel);
             }
         }
 
         self.record_sample(at);
-        if self.lanes.iter().any(|lane| lane.workers > self.settings.workers || lane.backlog() > 0)
-        {
+        let may_change = |lane: &Lane| lane.workers > self.settings.workers || lane.backlog() > 0;
+        if self.lanes.iter().any(may_change) {
             self.wake_autoscaler(at);
         }
     }
@@ -326,12 +339,20 @@ impl World {
                 Tone::Plain,
                 "The campaign has ended".into(),
                 text,
-                Thing::Queue(self.settings.codes),
+                Component::Queue(self.settings.codes),
             );
         }
     }
 
-    pub fn report(&mut self, at: Micros, tone: Tone, head: String, text: &str, thing: Thing) {
+    /// Adds an entry to the event log that the reader sees.
+    pub fn report(
+        &mut self,
+        at: Micros,
+        tone: Tone,
+        head: String,
+        text: &str,
+        component: Component,
+    ) {
         // A caption that only repeats the one before it says nothing new.
         if self.events.last().is_none_or(|last| last.head != head || last.text != text) {
             self.events.push(Event {
@@ -339,7 +360,7 @@ impl World {
                 head,
                 text: text.into(),
                 tone,
-                subject: Some(thing.subject()),
+                subject: Some(component.subject()),
             });
         }
     }

@@ -1,6 +1,8 @@
-//! What user A sees, and the promises that are made to users.
+//! Records the notifications that reach user A, the one user whose phone is simulated, and detects
+//! what is wrong with them: a late login code, a duplicate, or an offer (a marketing message) after
+//! an opt-out.
 
-use super::{Answer, Content, Due, Job, JobId, Thing, World};
+use super::{Answer, Component, Content, Due, Job, JobId, World};
 use crate::model::{Channel, Release};
 use crate::readouts::Invariant;
 use explainer::Tone;
@@ -9,6 +11,7 @@ use sim::{Micros, SECOND};
 
 pub const CODE_DEADLINE: Micros = 30 * SECOND;
 
+/// A login code that user A has asked for.
 #[derive(Clone, Copy, Debug, Hash)]
 pub struct Code {
     pub job: JobId,
@@ -28,12 +31,13 @@ pub enum Flaw {
     Duplicate,
     /// A duplicate that the app has recognised, and does not show.
     Hidden,
+    /// An offer that was sent after A had opted out.
     Unwanted,
 }
 
 /// A notification on the phone.
 #[derive(Clone, Copy, Debug, Hash)]
-pub struct Card {
+pub struct Notification {
     pub at: Micros,
     pub channel: Channel,
     pub job: JobId,
@@ -59,22 +63,33 @@ impl World {
 
     /// The latest login code, if it has arrived too late on this channel.
     pub fn late_code(&self, channel: Channel) -> Option<Code> {
-        let is_late =
-            |code: &Code| code.arrived.is_some_and(|arrived| arrived > code.asked + CODE_DEADLINE);
-        self.code.filter(is_late).filter(|_| channel == self.settings.codes)
+        let code = self.code?;
+        let is_late = code.arrived? > code.asked + CODE_DEADLINE;
+        if is_late && channel == self.settings.codes { Some(code) } else { None }
+    }
+
+    /// The latest login code, if it has not arrived yet.
+    pub fn awaited_code(&self) -> Option<Code> {
+        self.code.filter(|code| code.arrived.is_none())
     }
 
     /// How many notifications the phone of user A shows.
-    pub fn shown(&self) -> usize {
-        self.cards.iter().filter(|card| card.flaw != Some(Flaw::Hidden)).count()
+    pub fn shown_notifications(&self) -> usize {
+        self.notifications
+            .iter()
+            .filter(|notification| notification.flaw != Some(Flaw::Hidden))
+            .count()
     }
 
     /// Whether the answer to the call that brought a notification is lost, so that a retry is to be
     /// expected.
-    pub fn is_unconfirmed(&self, card: &Card) -> bool {
-        let mut calls = self.lane(card.channel).calls.iter().flatten();
-        calls.any(|call| call.job == card.job && call.answer == Some(Answer::ReplyLost))
-            || self.agenda.iter().any(|(_, due)| *due == Due::Retry(card.channel, card.job))
+    pub fn is_unconfirmed(&self, notification: &Notification) -> bool {
+        let mut calls = self.lane(notification.channel).calls.iter().flatten();
+        calls.any(|call| call.job == notification.job && call.answer == Some(Answer::ReplyLost))
+            || self
+                .agenda
+                .iter()
+                .any(|(_, due)| *due == Due::Retry(notification.channel, notification.job))
     }
 
     pub(super) fn notice_duplicate(&mut self, at: Micros, channel: Channel) {
@@ -88,7 +103,7 @@ impl World {
                 Tone::Bad,
                 "The provider sends a duplicate".into(),
                 text,
-                Thing::Provider(channel),
+                Component::Provider(channel),
             );
         }
     }
@@ -99,8 +114,9 @@ impl World {
             return;
         }
 
+        // `job` is a copy, so it still says whether the message had arrived before.
         self.lane_mut(channel).job_mut(id).has_arrived = true;
-        let took = at - job.born;
+        let took = at - job.created;
         let flaw = match job {
             Job { has_arrived: true, .. } if self.hides_duplicates(channel) => Some(Flaw::Hidden),
             Job { has_arrived: true, .. } => Some(Flaw::Duplicate),
@@ -108,7 +124,14 @@ impl World {
             Job { content: Content::Code, .. } if took > CODE_DEADLINE => Some(Flaw::Late),
             _ => None,
         };
-        self.cards.push(Card { at, channel, job: id, content: job.content, took, flaw });
+        self.notifications.push(Notification {
+            at,
+            channel,
+            job: id,
+            content: job.content,
+            took,
+            flaw,
+        });
         if job.content == Content::Code {
             self.agenda.retain(|_, due| *due != Due::CodeDeadline(id));
             if let Some(code) = self.code.as_mut().filter(|code| code.job == id) {
@@ -122,7 +145,11 @@ impl World {
             });
         }
 
-        let (tone, head, text) = match (flaw, job.content) {
+        self.report_arrival(at, job.content, flaw);
+    }
+
+    fn report_arrival(&mut self, at: Micros, content: Content, flaw: Option<Flaw>) {
+        let (tone, head, text) = match (flaw, content) {
             (Some(Flaw::Hidden), _) => {
                 (Tone::Plain, "The app drops a duplicate", "It has seen this id before.")
             }
@@ -150,7 +177,7 @@ impl World {
                 "It tells of all likes that the cap has held back.",
             ),
         };
-        self.report(at, tone, head.into(), text, Thing::Phone);
+        self.report(at, tone, head.into(), text, Component::Phone);
     }
 
     pub(super) fn miss_deadline(&mut self, at: Micros, id: JobId) {
@@ -163,17 +190,21 @@ impl World {
             "The provider did not accept it in time."
         };
         self.violations.add_with(Invariant::Prompt, at, || format!("A login code is late. {why}"));
-        self.report(at, Tone::Bad, "The login code is overdue".into(), why, Thing::Phone);
+        self.report(at, Tone::Bad, "The login code is overdue".into(), why, Component::Phone);
     }
 
     /// Passes new likes, and those that are held for a digest, through the cap.
     pub(super) fn announce_likes(&mut self, at: Micros, likes: u32) {
         self.likes += likes;
-        match self.cap.as_mut().map_or(Release::Send(likes), |cap| cap.offer(at, likes)) {
+        let release = match &mut self.cap {
+            Some(cap) => cap.submit(at, likes),
+            None => Release::Send(likes),
+        };
+        match release {
             Release::Send(likes) => {
                 let job = Job {
                     content: Content::Likes(likes),
-                    born: at,
+                    created: at,
                     messages: 1,
                     is_for_a: true,
                     ..Job::default()
@@ -188,7 +219,7 @@ impl World {
                     Tone::Plain,
                     "The cap is reached".into(),
                     "Further likes are held for a digest.",
-                    Thing::Phone,
+                    Component::Phone,
                 );
             }
             Release::Nothing if likes > 0 => {
@@ -197,7 +228,7 @@ impl World {
                     Tone::Warn,
                     "The cap is reached".into(),
                     "Further likes are dropped.",
-                    Thing::Phone,
+                    Component::Phone,
                 );
             }
             Release::Nothing => {}

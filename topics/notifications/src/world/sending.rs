@@ -1,6 +1,10 @@
-//! A job's way from the queue through a worker to the provider, and what follows from each answer.
+//! Moves a job from the queue through a worker to the provider, and handles each kind of answer.
+//!
+//! The steps are `dispatch`, `reach_provider` (halfway through the call) and `end_call`. A job that
+//! was refused or has failed returns to the queue after a wait. *Offers* are marketing messages,
+//! and user A is the one user whose phone is simulated.
 
-use super::{Answer, Call, Content, Due, JobId, Thing, World};
+use super::{Answer, Call, Component, Content, Due, JobId, World};
 use crate::model::{Admission, Channel};
 use crate::readouts::Invariant;
 use crate::settings::Consent;
@@ -22,9 +26,14 @@ impl World {
             let idle = lane.calls.iter().take(lane.workers as usize).position(Option::is_none);
             let (Some(worker), Some(id)) = (idle, lane.waiting().next()) else { return };
             let job = lane.job(id);
-            let pacer = lane.pacer.as_mut().filter(|_| job.content != Content::Code);
-            if let Some(Err(wait)) = pacer.map(|pacer| pacer.take(at, job.messages)) {
-                if !std::mem::replace(&mut lane.is_waking, true) {
+
+            // Login codes bypass the pacer.
+            if job.content != Content::Code
+                && let Some(pacer) = &mut lane.pacer
+                && let Err(wait) = pacer.take(at, job.messages)
+            {
+                if !lane.is_wake_scheduled {
+                    lane.is_wake_scheduled = true;
                     self.agenda.schedule(at + wait, Due::Wake(channel));
                 }
                 return;
@@ -70,7 +79,7 @@ impl World {
             Tone::Plain,
             "A worker drops the offer for A".into(),
             text,
-            Thing::Workers(channel),
+            Component::Workers(channel),
         );
         rest
     }
@@ -80,12 +89,15 @@ impl World {
         // One draw in 200 for each percent loses the request, and another one the answer.
         let draw = u64::from(self.network.below(200));
         let timeouts = self.settings.timeouts.0;
+        let loses_request = draw < timeouts;
+        let loses_reply = (timeouts..2 * timeouts).contains(&draw);
         let mut answer =
-            if draw < timeouts { Answer::RequestLost } else { self.admit(at, channel, call.job) };
-        let is_chosen = answer == Answer::Accepted
+            if loses_request { Answer::RequestLost } else { self.admit(at, channel, call.job) };
+
+        let is_lost_by_action = answer == Answer::Accepted
             && self.lane(channel).job(call.job).is_for_a
             && self.loses_next_answer;
-        if is_chosen {
+        if is_lost_by_action {
             self.loses_next_answer = false;
             let text = "The provider has accepted the message, but the worker cannot know that.";
             self.report(
@@ -93,11 +105,11 @@ impl World {
                 Tone::Warn,
                 "The response is lost".into(),
                 text,
-                Thing::Workers(channel),
+                Component::Workers(channel),
             );
         }
 
-        if is_chosen || (timeouts..2 * timeouts).contains(&draw) {
+        if is_lost_by_action || loses_reply {
             answer = Answer::ReplyLost;
         }
         let times_out = matches!(answer, Answer::RequestLost | Answer::ReplyLost);
@@ -106,18 +118,20 @@ impl World {
         self.agenda.schedule(ends, Due::Return(channel, worker));
     }
 
+    /// Hands a job to the provider, and returns the provider's answer.
     fn admit(&mut self, at: Micros, channel: Channel, id: JobId) -> Answer {
         let lane = self.lane_mut(channel);
         if lane.is_down(at) {
             return Answer::Unavailable;
         }
 
-        // The last of a minute's quota goes to a part of the batch, so that no scrap of it is left
-        // for a login code.
+        // If only a part of a push batch fits into the minute's quota, that part is accepted and
+        // the rest is refused. Otherwise a login code could slip through on the unused remainder.
         let messages = lane.job(id).messages;
         let room = lane.provider.room(at);
-        let is_split = channel == Channel::Push && (1..messages).contains(&room);
-        let refused = is_split.then(|| lane.split_off(id, messages - room));
+        let fits_partly = channel == Channel::Push && (1..messages).contains(&room);
+        let refused = if fits_partly { Some(lane.split_off(id, messages - room)) } else { None };
+
         let delay = match lane.provider.admit(at, lane.job(id).messages) {
             Admission::Accepted(delay) => delay,
             Admission::Throttled(wait) => return Answer::Throttled(at + wait),
@@ -125,6 +139,7 @@ impl World {
         lane.job_mut(id).is_accepted = true;
         let ahead = lane.at_provider.len() as u32;
         lane.at_provider.push_back(id);
+        // The quota is now used up, so asking for one more message tells when it is renewed.
         let refusal = refused.map(|part| (part, lane.provider.admit(at, 1)));
         self.agenda.schedule(at + delay, Due::Leave(channel, id));
         if let Some(code) =
@@ -136,18 +151,17 @@ impl World {
         if let Some((part, Admission::Throttled(wait))) = refusal {
             self.await_quota(at, channel, part, at + wait);
         }
+
         let lane = self.lane(channel);
-        if lane.job(id).content == Content::Offer
-            && lane.waiting().len() == 0
-            && ahead > 2 * lane.workers
-        {
+        let has_backlog_moved = lane.waiting().len() == 0 && ahead > 2 * lane.workers;
+        if lane.job(id).content == Content::Offer && has_backlog_moved {
             let head = format!("Our {} queue is empty", channel.noun());
             self.report(
                 at,
                 Tone::Warn,
                 head,
                 "The offers now wait at the provider.",
-                Thing::Provider(channel),
+                Component::Provider(channel),
             );
         }
         Answer::Accepted
@@ -178,6 +192,7 @@ impl World {
         self.dispatch(at, channel);
     }
 
+    /// Sets a refused job aside until the provider has room again. This uses up no retry.
     fn await_quota(&mut self, at: Micros, channel: Channel, id: JobId, until: Micros) {
         let lane = self.lane_mut(channel);
         lane.tally.throttled += u64::from(lane.job(id).messages);
@@ -186,7 +201,8 @@ impl World {
         let is_code = lane.job(id).content == Content::Code;
         let is_first = lane.retrying == 1 && channel == Channel::Push;
         self.agenda.schedule(until.max(at), Due::Retry(channel, id));
-        let provider = Thing::Provider(channel);
+
+        let provider = Component::Provider(channel);
         if is_code {
             if let Some(code) = self.code.as_mut().filter(|code| code.job == id) {
                 code.was_refused = true;
@@ -205,6 +221,7 @@ impl World {
         }
     }
 
+    /// After an error or a timeout: schedules a retry, or gives the job up if none is left.
     fn fail(&mut self, at: Micros, channel: Channel, id: JobId) {
         let job = self.lane(channel).job(id);
         if job.failures < self.settings.retries {
@@ -213,13 +230,15 @@ impl World {
             let lane = self.lane_mut(channel);
             lane.job_mut(id).failures += 1;
             lane.retrying += 1;
-            return self.agenda.schedule(at + wait, Due::Retry(channel, id));
+            self.agenda.schedule(at + wait, Due::Retry(channel, id));
+            return;
         }
 
         let lane = self.lane_mut(channel);
         lane.dead_letters.push(id);
         lane.tally.given_up += u64::from(job.messages);
         if job.is_accepted {
+            // Only answers were lost: the messages themselves go out.
             return;
         }
 
@@ -234,7 +253,7 @@ impl World {
                 Tone::Bad,
                 "The workers begin to give up messages".into(),
                 "No retry is left for them.",
-                Thing::Workers(channel),
+                Component::Workers(channel),
             );
         }
     }
