@@ -183,7 +183,7 @@ fn a_scan_and_what_it_does_to_others() {
     let scans = world
         .requests
         .iter()
-        .filter(|readout| readout.is_in_scan && readout.kind == OpKind::Read)
+        .filter(|request| request.is_in_scan && request.kind == OpKind::Read)
         .count() as u64;
     assert_eq!(stats.scan_reads, scans);
     assert!(

@@ -10,7 +10,7 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 /// A form feed, which comes before each file in a bundle.
 const SEPARATOR: char = '\u{c}';
 
-/// The file with a topic's questions for the Explore screen. It is bundle_entry with the lessons.
+/// The file with a topic's questions for the Explore screen. It is bundled with the lessons.
 pub const QUESTIONS_FILE: &str = "questions.md";
 
 #[derive(Clone, Copy)]

@@ -136,10 +136,10 @@ impl State {
     /// The mean time for a message on the fastest machine of these workers. A slow machine slows
     /// only its own work, not its calls.
     fn least_time_of_message(&self, plan: &Plan, workers: usize, request: &Request) -> Micros {
-        let part_plan = plan.work(workers, request);
+        let work_time = plan.work(workers, request);
         let slowed =
-            self.nodes[workers].machines.iter().map(|machine| machine.slowed(part_plan)).min();
-        plan.least_time(workers, request) - part_plan + slowed.unwrap_or(part_plan)
+            self.nodes[workers].machines.iter().map(|machine| machine.slowed(work_time)).min();
+        plan.least_time(workers, request) - work_time + slowed.unwrap_or(work_time)
     }
 
     /// Whether calls on a wire have failed since the last fault began or ended. The first second
