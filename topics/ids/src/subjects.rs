@@ -14,8 +14,6 @@ explainer::subject_kinds! {
         Machine = "machine",
         Server = "server",
         Id = "id",
-    }
-    not_in_links {
         Bits = "bits",
     }
 }
