@@ -95,11 +95,6 @@ impl World {
                 if settings.is_bucketed {
                     factors.push(count(settings.series_per_cell() / settings.users, "counter"));
                 }
-                factors.extend(
-                    settings
-                        .is_bucketed
-                        .then(|| count(settings.series_per_cell() / settings.users, "counter")),
-                );
                 format!("{} = {} series.", factors.join(" × "), number(settings.series()))
             }
             Experiment::Alerts(watches) => {
