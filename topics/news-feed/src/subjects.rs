@@ -14,8 +14,6 @@ use sim::Micros;
 explainer::subject_kinds! {
     pub enum SubjectKind {
         User = "user",
-    }
-    not_in_links {
         Queue = "queue",
         Phone = "phone",
         Person = "person",
