@@ -1,4 +1,5 @@
-//! The reader's actions and their buttons.
+//! Carries out the reader's actions, and lists their buttons. Most actions belong to one of the
+//! topic's pictures (a `Mechanism`), and are refused in the others.
 
 use crate::model::web::{CALENDAR, HOME, Host, Link, Page};
 use crate::settings::{Action, MOST_WORKERS, Queues, Setting, Settings};
@@ -17,6 +18,7 @@ impl Actions for World {
         &[TextAction { label: "Try a URL", hint: "/cart/help", act: "try", is_main: true }];
 
     fn act(&mut self, at: Micros, action: &Action) -> Result<(), String> {
+        // Each action yields the headline of its entry in the event log.
         let head = match (&mut self.mechanism, action) {
             (_, Action::Again) => {
                 self.seed = self.seed.wrapping_add(1);
@@ -90,17 +92,23 @@ impl Actions for World {
         let again = |label| ActionButton::new(label, Action::Again, 'a');
         match &self.mechanism {
             Mechanism::Crawl(_) => {
-                [crawl_offers(&self.settings), vec![again("Crawl anew")]].concat()
+                let mut buttons = crawl_buttons(&self.settings);
+                buttons.push(again("Crawl anew"));
+                buttons
             }
             Mechanism::Robots(_) | Mechanism::Addresses(_) => vec![again("Start anew")],
             Mechanism::Copies(_) => vec![again("Another page")],
             Mechanism::Revisits(_) => vec![again("Another month")],
             Mechanism::Workers(workers) => {
-                let join = (workers.count < MOST_WORKERS)
-                    .then(|| ActionButton::new("Add a worker", Action::Join, 'w'));
-                let leave = (workers.count > 1)
-                    .then(|| ActionButton::new("Remove a worker", Action::Leave, 'x'));
-                [join, leave, Some(again("Another ring"))].into_iter().flatten().collect()
+                let mut buttons = Vec::new();
+                if workers.count < MOST_WORKERS {
+                    buttons.push(ActionButton::new("Add a worker", Action::Join, 'w'));
+                }
+                if workers.count > 1 {
+                    buttons.push(ActionButton::new("Remove a worker", Action::Leave, 'x'));
+                }
+                buttons.push(again("Another ring"));
+                buttons
             }
         }
     }
@@ -110,6 +118,7 @@ impl Actions for World {
     }
 }
 
+/// The button that hands the crawler a link to this page.
 pub fn submit(page: Page) -> ActionButton<Action> {
     let label = format!("Submit {}", Link::to(page).address().trim_start_matches("https://"));
     ActionButton {
@@ -128,23 +137,25 @@ pub fn limit(host: Host, key: char) -> ActionButton<Action> {
     ActionButton::new(&format!("Give up on {}", host.name()), Action::Limit(host), key)
 }
 
-fn crawl_offers(settings: &Settings) -> Vec<ActionButton<Action>> {
-    let mut offers = vec![ActionButton::new("Submit the home page", Action::Submit(1), 'u')];
+fn crawl_buttons(settings: &Settings) -> Vec<ActionButton<Action>> {
+    let mut buttons = vec![ActionButton::new("Submit the home page", Action::Submit(1), 'u')];
+    // Delaying the news site and giving up on the calendar are general buttons. For other hosts,
+    // the button belongs to that host in the picture.
     for &host in settings.hosts() {
         let subject = host_subject(host);
         if settings.queues == Queues::Hosts {
-            offers.push(if host == Host::News {
+            buttons.push(if host == Host::News {
                 slow(host, 'w')
             } else {
                 slow(host, 'b').about(subject)
             });
         }
-        offers.push(if host == Host::Calendar {
+        buttons.push(if host == Host::Calendar {
             limit(host, 'c')
         } else {
             limit(host, 'x').about(subject)
         });
     }
-    offers.extend((HOME + 1..CALENDAR).map(submit));
-    offers
+    buttons.extend((HOME + 1..CALENDAR).map(submit));
+    buttons
 }

@@ -1,4 +1,7 @@
-//! The sentence about what happens now, for the picture and for captions.
+//! Chooses the *note*: one sentence about what happens now, for the picture and the event log.
+//!
+//! The crawled web has three small hosts (news, blog, shop), whose pages are called useful, and may
+//! have an endless calendar.
 
 use crate::model::simhash::{BITS, NEAR};
 use crate::model::web::{CALENDAR, CART, HOME, Host, Page, STORY};
@@ -11,16 +14,17 @@ use explainer::words::{count, duration, shortened, whole_percent};
 
 pub fn summary(world: &World) -> String {
     match (&world.mechanism, world.is_done) {
-        (Mechanism::Crawl(crawl), _) => of_crawl(crawl).0,
+        (Mechanism::Crawl(crawl), _) => {
+            let (words, _) = of_crawl(crawl);
+            words
+        }
         (Mechanism::Robots(_), false) => "Each path is compared with the rules.".into(),
         (Mechanism::Robots(trials), true) => trials.shown.last().map(of_ruling).unwrap_or_default(),
         (Mechanism::Addresses(_), false) => "The seen set compares letter by letter.".into(),
         (Mechanism::Addresses(trials), true) => {
-            format!(
-                "For {}, the crawler sends {}.",
-                count(trials.shown.len(), "link"),
-                count(trials.distinct(), "request")
-            )
+            let links = count(trials.shown.len(), "link");
+            let requests = count(trials.distinct(), "request");
+            format!("For {links}, the crawler sends {requests}.")
         }
         (Mechanism::Copies(_), false) => "A filled cell is a bit that is set.".into(),
         (Mechanism::Copies(copies), true) => {
@@ -39,20 +43,21 @@ pub fn summary(world: &World) -> String {
             format!("On average, a copy is fresh {} of the time.", whole_percent(pages.freshness()))
         }
         (Mechanism::Workers(_), false) => "A page goes to the worker whose arc it touches.".into(),
-        (Mechanism::Workers(workers), true) => match (workers.moved_hosts(), workers.asking_news())
-        {
-            (0, 1) => "One worker has all pages of news, and its only timer.".into(),
-            (0, asking) => format!("{asking} workers ask news, each by its own timer."),
-            (moved, _) => format!("Pages of {moved} of the {HOSTS} hosts have moved."),
-        },
+        (Mechanism::Workers(workers), true) => {
+            match (workers.moved_hosts(), workers.workers_with_news()) {
+                (0, 1) => "One worker has all pages of news, and its only timer.".into(),
+                (0, asking) => format!("{asking} workers ask news, each by its own timer."),
+                (moved, _) => format!("Pages of {moved} of the {HOSTS} hosts have moved."),
+            }
+        }
     }
 }
 
 fn of_ruling(trial: &Trial) -> String {
-    let reason = match trial.ruling.0.len() {
+    let reason = match trial.ruling.matches.len() {
         0 => "no rule of its group matches",
         1 => "one rule matches",
-        _ if trial.ruling.is_tie() => "Allow wins a tie",
+        2.. if trial.ruling.is_tie() => "Allow wins a tie",
         _ => "the longest rule wins",
     };
     format!("{} is {}: {reason}.", shortened(&trial.typed, 20), verdict(trial.ruling.allows()))
@@ -62,14 +67,18 @@ pub fn verdict(allows: bool) -> &'static str {
     if allows { "allowed" } else { "disallowed" }
 }
 
-/// The most important fact about a crawl, and the page at which it shows.
+/// The most important fact about a crawl, and the page that it is about. Problems come first.
 pub fn of_crawl(crawl: &Crawl) -> (String, Option<Page>) {
-    trouble(crawl).map(|(words, page)| (words, Some(page))).unwrap_or_else(|| routine(crawl))
+    match worst_problem(crawl) {
+        Some((words, page)) => (words, Some(page)),
+        None => progress(crawl),
+    }
 }
 
 /// What has become of the link that the user has just submitted, and its page.
 pub fn of_submission(crawl: &Crawl) -> Option<(&'static str, Page)> {
-    let submission = crawl.submission.filter(|it| crawl.now <= it.at + AFTER_ACTION)?;
+    let submission =
+        crawl.submission.filter(|submission| crawl.now <= submission.at + AFTER_ACTION)?;
     let words = match submission.fate {
         None => "Your link is being examined.",
         Some(Fate::Accepted) => "Your link was accepted for the frontier.",
@@ -107,30 +116,28 @@ pub fn of_queues(crawl: &Crawl) -> Option<(String, Host)> {
     Some((format!("This queue waits for its timer, so the {} site can rest.", host.name()), host))
 }
 
-fn trouble(crawl: &Crawl) -> Option<(String, Page)> {
-    let busiest = crawl
-        .fetching
-        .iter()
-        .map(|(link, _)| (crawl.at_once(link.host()), link))
-        .max_by_key(|it| it.0);
-    if let Some((at_once @ 2.., link)) = busiest {
-        return Some((
-            format!("The {} site gets {at_once} requests at once.", link.host().name()),
-            link.page,
-        ));
+fn worst_problem(crawl: &Crawl) -> Option<(String, Page)> {
+    let links = crawl.fetching.iter().map(|fetch| fetch.link);
+    if let Some(busiest) = links.max_by_key(|link| crawl.open_requests(link.host())) {
+        let requests = crawl.open_requests(busiest.host());
+        if requests > 1 {
+            let host = busiest.host().name();
+            return Some((
+                format!("The {host} site gets {requests} requests at once."),
+                busiest.page,
+            ));
+        }
     }
 
-    if let fetches @ 2.. = crawl.page(HOME).fetches {
+    let fetches = crawl.page(HOME).fetches;
+    if fetches > 1 {
         return Some((format!("The home page has been fetched {fetches} times."), HOME));
     }
     if let Some(page) = crawl.with_fate(Fate::Lost).next() {
-        return Some((
-            format!(
-                "Lost: its red bits were already set. {} of {CALENDAR} fetched.",
-                crawl.useful()
-            ),
-            page,
-        ));
+        // The calendar's first page number is also the number of useful pages.
+        let useful = crawl.useful();
+        let words = format!("Lost: its red bits were already set. {useful} of {CALENDAR} fetched.");
+        return Some((words, page));
     }
 
     if let Some(page) = crawl.with_fate(Fate::OverBudget).next() {
@@ -155,9 +162,13 @@ fn trouble(crawl: &Crawl) -> Option<(String, Page)> {
     }
 }
 
-fn routine(crawl: &Crawl) -> (String, Option<Page>) {
+/// The note for a crawl without problems.
+fn progress(crawl: &Crawl) -> (String, Option<Page>) {
     let is_ranked = crawl.settings.order == Order::Links;
-    let story = crawl.frontier.queue(Host::News).position(|waiting| waiting.link.page == STORY);
+    let pages_before_story =
+        crawl.frontier.queue(Host::News).position(|waiting| waiting.link.page == STORY);
+    // After three fetches, both pages that link to the story have been read.
+    let is_after_third_fetch = crawl.fetching.is_empty() && crawl.fetches() == 3;
     if crawl.is_finished() {
         let took = duration(crawl.last_answer - crawl.started);
         (format!("The frontier is empty: {} in {took}.", count(crawl.fetches(), "page")), None)
@@ -167,11 +178,9 @@ fn routine(crawl: &Crawl) -> (String, Option<Page>) {
         ("The home page’s URL has set the blue bits.".into(), Some(HOME))
     } else if crawl.fetches() == 1 {
         ("The home page is fetched. Its links join the frontier.".into(), Some(HOME))
-    } else if let Some(turn) = crawl.story_turn.filter(|_| is_ranked) {
+    } else if is_ranked && let Some(turn) = crawl.story_turn {
         (format!("This story was fetch number {turn} from news."), Some(STORY))
-    } else if let Some(ahead @ 1..) =
-        story.filter(|_| crawl.fetching.is_empty() && crawl.fetches() == 3)
-    {
+    } else if is_after_third_fetch && let Some(ahead @ 1..) = pages_before_story {
         (
             format!("Two pages link to this story. It waits behind {}.", count(ahead, "page")),
             Some(STORY),

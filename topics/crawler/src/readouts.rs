@@ -1,4 +1,5 @@
-//! The readouts and checks.
+//! The numbers that are shown beside the picture (readouts), and the invariants that a crawl
+//! checks. *Useful* pages are those outside the endless calendar.
 
 use crate::model::web::{HOME, Host};
 use crate::picture::plan::ESTIMATE;
@@ -33,6 +34,7 @@ impl Readouts for World {
     ];
 
     fn readouts(&self) -> Vec<Readout> {
+        // A readout that has a value only once the animation has ended.
         let result = |key, value: f64, unit, label| {
             Readout::number(key, self.is_done.then_some(value), 0, unit, "").labelled(label)
         };
@@ -66,7 +68,12 @@ impl Readouts for World {
                 )]
             }
             Mechanism::Workers(workers) => vec![
-                result("asking", workers.asking_news() as f64, "", "workers have pages of news"),
+                result(
+                    "asking",
+                    workers.workers_with_news() as f64,
+                    "",
+                    "workers have pages of news",
+                ),
                 result("moved", workers.moved_hosts() as f64, "", "hosts have moved"),
             ],
         }
@@ -74,7 +81,9 @@ impl Readouts for World {
 
     fn checks(&self) -> Vec<Check> {
         let mut claims = vec![Invariant::Once, Invariant::Polite, Invariant::Complete];
-        claims.extend((self.settings.rules != Rules::Absent).then_some(Invariant::Obedient));
+        if self.settings.rules != Rules::Absent {
+            claims.push(Invariant::Obedient);
+        }
         self.crawl().map(|crawl| crawl.violations.check_each(&claims)).unwrap_or_default()
     }
 }

@@ -1,4 +1,5 @@
-//! What the reader can set and do.
+//! The settings and actions that the reader controls. `show` chooses one of six pictures, and most
+//! other settings matter for only one of them.
 
 use crate::model::web::Host;
 use explainer::{Assignment, Kind, Measure, Seconds, SettingRules};

@@ -1,4 +1,5 @@
-//! The things that the reader can follow, and the picture in words.
+//! Names and descriptions of the objects in the picture, for tooltips, the event log and screen
+//! readers.
 
 use crate::model::web::Host;
 use crate::notes::summary;
@@ -26,18 +27,23 @@ impl Subjects for World {
     const KINDS: &'static [&'static str] = SubjectKind::KEYS;
 
     fn followable(&self) -> Vec<Subject> {
-        let hosts = self.settings.hosts().iter().copied().map(host_subject);
-        let seen = (self.settings.memory != Memory::None).then_some(SEEN);
-        if self.settings.show == Show::Web {
-            hosts.chain([FRONTIER]).chain(seen).collect()
-        } else {
-            Vec::new()
+        if self.settings.show != Show::Web {
+            return Vec::new();
         }
+        let mut subjects: Vec<_> =
+            self.settings.hosts().iter().copied().map(host_subject).collect();
+        subjects.push(FRONTIER);
+        if self.settings.memory != Memory::None {
+            subjects.push(SEEN);
+        }
+        subjects
     }
 
     fn name(&self, subject: Subject) -> Option<String> {
+        if !self.followable().contains(&subject) {
+            return None;
+        }
         match subject {
-            _ if !self.followable().contains(&subject) => None,
             FRONTIER => Some("The frontier".into()),
             SEEN => Some("The seen set".into()),
             _ => host_of(subject).map(|host| format!("The host {}", host.name())),

@@ -1,4 +1,8 @@
-//! The laws, and this topic's own tests.
+//! The test suite that all topics share, and this topic's own tests.
+//!
+//! A link such as `crawler?trap=on&do=15s:submit(1)&t=23` describes a run: its settings, the
+//! actions with their times, and the second at which it is examined. Without the endless calendar
+//! (`trap`), the web has 23 pages on three hosts.
 #![cfg(test)]
 
 mod recorded;
@@ -14,7 +18,11 @@ use explainer::{Fit, OwnData, SettingsSchema};
 use sim::SECOND;
 use testkit::facts::RunFacts;
 
-testkit::suite!(walk_steps: 150, must_hold: must_hold, features: [agreement, imports, pastes, recordings, summary]);
+testkit::suite!(
+    walk_steps: 150,
+    must_hold: must_hold,
+    features: [agreement, imports, pastes, recordings, summary]
+);
 
 /// Whether the model promises a check for a run. The random walk fails if such a check is ever
 /// violated.
@@ -40,8 +48,9 @@ fn the_estimate_is_up_to_date() {
 }
 
 #[test]
-fn a_host_gets_one_request_for_each_fetch_and_pause() {
+fn a_host_is_fetched_one_page_at_a_time_with_a_pause_in_between() {
     for pause in 1..=4 {
+        // The first tick, then ten fetches of a second each, with nine pauses between them.
         let last_answer_of_news = 0.5 + 10.0 + 9.0 * f64::from(pause);
         assert_eq!(
             runs::value_of(
@@ -69,7 +78,7 @@ fn a_budget_ends_the_calendar() {
 }
 
 #[test]
-fn another_spelling_fetches_each_home_page_again() {
+fn without_normalising_each_of_the_three_home_pages_is_fetched_twice() {
     assert_eq!(runs::value_of("crawler?normalise=off&t=60", "fetches"), 23.0 + 3.0);
 }
 
@@ -94,7 +103,7 @@ fn hosts_move_whole_and_only_to_the_new_worker() {
         let mut workers = Workers::new(3, Split::Host, seed);
         workers.resize(4, Split::Host, seed);
         assert!(workers.pages.iter().all(|page| page.has_moved() == (page.worker == 3)));
-        assert_eq!(workers.asking_news(), 1);
+        assert_eq!(workers.workers_with_news(), 1);
     }
 }
 
@@ -127,6 +136,7 @@ fn only_opposite_rules_of_the_greatest_length_tie() {
     );
 }
 
+/// Whether any text in the picture of this run contains the words.
 fn shows(query: &str, words: &str) -> bool {
     let (mut player, _) = testkit::steps::open(&crawler::REGISTRATION, query);
     let scene = player.scene(&explainer::View::sized(900.0, 440.0));

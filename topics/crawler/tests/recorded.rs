@@ -13,7 +13,10 @@ fn rulings_are_those_of_protego() {
     for case in runs::truth("protego").list("vectors") {
         let robots = Robots::parse(case.text("file"));
         for asked in case.list("asked") {
-            let allows = robots.judge(&robots.groups_for(asked.text(1)), asked.text(0)).allows();
+            // Each entry is a URL, the crawler's name, and Protego's answer.
+            let url = asked.text(0);
+            let agent = asked.text(1);
+            let allows = robots.judge(&robots.groups_for(agent), url).allows();
             assert_eq!(allows, asked.bool(2), "{asked} in {:?}", case.text("file"));
             compared += 1;
             refused += usize::from(!allows);

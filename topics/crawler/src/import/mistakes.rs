@@ -6,28 +6,36 @@ use crate::model::robots::{Field, Line, Robots};
 const GROUP_WITHOUT_RULE: &str = "the group above has no Allow or Disallow, so Googlebot and RFC \
                                   9309 give it this group’s rules, unlike Scrapy and the picture";
 
-/// The file with the groups of RFC 9309, where only a rule ends a list of agents, and its slips.
+/// Regroups the file as RFC 9309 does, and lists its likely mistakes.
+///
+/// `Robots::parse` follows Scrapy, where a line such as `Crawl-delay` also ends a list of agents.
+/// In the RFC only a rule does, so a group without a rule is merged with the next one.
 pub fn standardised(mut robots: Robots) -> (Robots, LineErrors) {
     let mut faults = LineErrors::new();
-    let mut group = 0;
-    let mut written_group = 0;
+    let mut merged_group = 0;
+    let mut parsed_group = 0;
     let mut has_rule = true;
     for line in &mut robots.lines {
-        faults.extend(slip(line).map(|why| (line.number, why)));
-        if line.group != written_group && has_rule {
-            group = line.group;
+        if let Some(why) = mistake_in(line) {
+            faults.push((line.number, why));
+        }
+
+        let starts_group = line.group != parsed_group;
+        if starts_group && has_rule {
+            merged_group = line.group;
             has_rule = false;
-        } else if line.group != written_group {
+        } else if starts_group {
             faults.push((line.number, GROUP_WITHOUT_RULE));
         }
         has_rule |= line.field.is_rule();
-        written_group = std::mem::replace(&mut line.group, group);
+        parsed_group = line.group;
+        line.group = merged_group;
     }
     (robots, faults)
 }
 
 /// Why a line probably does not do what its author meant.
-fn slip(line: &Line) -> Option<&'static str> {
+fn mistake_in(line: &Line) -> Option<&'static str> {
     match line.field {
         Field::Unknown => Some(
             "this is neither a standard rule nor a URL that begins with https:// or /; it blocks \
@@ -40,18 +48,24 @@ fn slip(line: &Line) -> Option<&'static str> {
             "crawlers disagree about a name with a version or a space; it should be one word, \
              such as Googlebot",
         ),
-        _ if !line.field.is_rule() || line.value.is_empty() => None,
-        _ if line.group == 0 => Some("a rule before the first User-agent applies to no crawler"),
-        _ if !line.value.starts_with(['/', '*']) => {
-            Some("a rule must be a path that begins with / or *")
-        }
-        _ if line.value.contains(char::is_whitespace) => {
-            Some("a rule takes one path; the space is read as part of it")
-        }
-        _ if line.value.trim_end_matches('*').ends_with('%') => Some(
+        Field::Allow | Field::Disallow if !line.value.is_empty() => mistake_in_rule(line),
+        _ => None,
+    }
+}
+
+fn mistake_in_rule(line: &Line) -> Option<&'static str> {
+    if line.group == 0 {
+        Some("a rule before the first User-agent applies to no crawler")
+    } else if !line.value.starts_with(['/', '*']) {
+        Some("a rule must be a path that begins with / or *")
+    } else if line.value.contains(char::is_whitespace) {
+        Some("a rule takes one path; the space is read as part of it")
+    } else if line.value.trim_end_matches('*').ends_with('%') {
+        Some(
             "here, as in Scrapy, a final % also matches signs such as ? and &; for Googlebot it \
              does not",
-        ),
-        _ => None,
+        )
+    } else {
+        None
     }
 }

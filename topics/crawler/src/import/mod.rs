@@ -1,12 +1,20 @@
-//! The reader's own `robots.txt` and addresses. Nothing is ever fetched.
+//! Reads a `robots.txt` and URLs that the reader pastes. Nothing is ever fetched.
+//!
+//! ```text
+//! User-agent: *
+//! Disallow: /admin
+//! https://example.com/admin/logo.png
+//! ```
+//!
+//! The text may also be the output of `curl`, with HTTP headers. `rules` makes the findings.
 
+mod mistakes;
 mod rules;
-mod slips;
 
 use crate::model::address::Address;
 use crate::model::robots::{Field, Line, Robots, directive, numbered_lines};
 use crate::settings::Setting;
-use crate::world::trials::spellings;
+use crate::world::trials::full_and_normal_form;
 use explainer::own_data::{Fit, Import, Imported, InputMode, OwnData, Reading, Text, judge};
 use explainer::words::count;
 use parsers::http::{Printed, status_line};
@@ -21,6 +29,7 @@ const BYTE_ORDER_MARK: char = '\u{feff}';
 
 #[derive(Clone, Default, Hash)]
 pub struct Pasted {
+    /// The paste without headers and comment lines, as it is stored in a link.
     text: Rc<str>,
     pub robots: Option<Rc<Robots>>,
     pub addresses: Rc<Vec<String>>,
@@ -65,37 +74,37 @@ impl OwnData for Pasted {
     }
 
     fn read_link(&mut self, key: &str, value: &str) -> Option<Result<(), String>> {
-        (key == KEY).then(|| parse(value).map(|(pasted, _)| *self = pasted))
+        if key != KEY {
+            return None;
+        }
+        Some(parse(value).map(|(pasted, _)| *self = pasted))
     }
 }
 
-/// HTTP headers also have `User-Agent` and `Allow`, so a rule must look like a path.
+/// How likely it is that a pasted text is meant for this importer.
 fn fit(text: &str) -> Fit {
-    let robots = Robots::parse(text);
+    // HTTP headers also have `User-Agent` and `Allow`, so a rule must look like a path.
     let is_rule = |line: &Line| {
         line.field.is_rule() && (line.value.is_empty() || line.value.starts_with(['/', '*']))
     };
-    if robots
-        .lines
-        .iter()
-        .any(|line| line.group > 0 && (is_rule(line) || line.value.contains("Disallow: /")))
-    {
+    let has_rule_in_group =
+        |line: &Line| line.group > 0 && (is_rule(line) || line.value.contains("Disallow: /"));
+    if Robots::parse(text).lines.iter().any(has_rule_in_group) {
         return Fit::Certain;
     }
 
-    Fit::Possible.only_if(
-        !text.trim().is_empty()
-            && text.split_whitespace().all(|word| Address::parse(word).is_some()),
-    )
+    let has_only_urls = text.split_whitespace().all(|word| Address::parse(word).is_some());
+    Fit::Possible.only_if(!text.trim().is_empty() && has_only_urls)
 }
 
+/// Splits a paste into its `robots.txt` and its URLs. Also returns the lines that are wrong.
 fn parse(text: &str) -> Result<(Pasted, LineErrors), String> {
     if text.len() > MOST_BYTES {
         return Err("the text has more than 512 kB; paste only the groups that matter".into());
     }
 
-    // `rules` and `kept` have every line, perhaps empty, so that line numbers stay. Headers may
-    // hold cookies.
+    // `rules` collects the robots.txt, and `kept` the text for the link. A dropped line stays as
+    // an empty one in both, so that line numbers do not change.
     let mut rules = String::new();
     let mut kept = String::new();
     let mut addresses = Vec::new();
@@ -108,9 +117,13 @@ fn parse(text: &str) -> Result<(Pasted, LineErrors), String> {
             Printed::Plain(line) | Printed::Received(line) => line.trim(),
             _ => "",
         };
+
+        // HTTP headers, from a status line to the next empty line, are dropped: they may hold
+        // cookies.
         status = status_line(line).or(status);
         is_in_head = status_line(line).is_some() || (is_in_head && !line.is_empty());
         let line = if is_in_head || line.starts_with('#') { "" } else { line };
+
         match read_line(line) {
             Ok(Content::Address) => {
                 if lacks_value {
@@ -136,32 +149,45 @@ fn parse(text: &str) -> Result<(Pasted, LineErrors), String> {
         kept.push('\n');
     }
 
-    let robots = Robots::parse(&rules);
-    let has_groups = robots.agents().next().is_some();
     if let Some(status @ 300..) = status {
+        let meaning = meaning_of(status);
         return Err(format!(
-            "the host answered with status {status}, and not with its robots.txt; {}",
-            meaning_of(status)
+            "the host answered with status {status}, and not with its robots.txt; {meaning}"
         ));
-    } else if addresses.len() > MOST_ADDRESSES {
-        return Err(format!("there are more than {MOST_ADDRESSES} URLs; paste fewer"));
-    } else if text.trim_start().starts_with('<') && !has_groups {
-        return Err("this is HTML or XML; paste the plain text of robots.txt".into());
-    } else if robots.agents().any(|line| line.value.to_ascii_lowercase().contains("allow:")) {
-        return Err("a rule stands in the same line as User-agent; give each its own line".into());
-    } else if !has_groups && robots.lines.iter().any(|line| line.field.is_rule()) {
-        return Err(
-            "the rules apply to no crawler; put a line such as “User-agent: *” above them".into()
-        );
-    } else if !has_groups && addresses.is_empty() {
-        let first = faults
-            .first()
-            .map(|(number, why)| format!(" (line {number}: {why})"))
-            .unwrap_or_default();
-        return Err(format!("there is no User-agent line and no URL{first}"));
     }
+    let robots = Robots::parse(&rules);
+    check_usable(text, &robots, &addresses, &faults)?;
+
+    let has_groups = robots.agents().next().is_some();
     let robots = has_groups.then(|| Rc::new(robots));
     Ok((Pasted { text: kept.trim_end().into(), robots, addresses: Rc::new(addresses) }, faults))
+}
+
+/// Refuses a paste that cannot be used at all, and says why.
+fn check_usable(
+    text: &str,
+    robots: &Robots,
+    addresses: &[String],
+    faults: &LineErrors,
+) -> Result<(), String> {
+    let has_groups = robots.agents().next().is_some();
+    if addresses.len() > MOST_ADDRESSES {
+        Err(format!("there are more than {MOST_ADDRESSES} URLs; paste fewer"))
+    } else if text.trim_start().starts_with('<') && !has_groups {
+        Err("this is HTML or XML; paste the plain text of robots.txt".into())
+    } else if robots.agents().any(|line| line.value.to_ascii_lowercase().contains("allow:")) {
+        Err("a rule stands in the same line as User-agent; give each its own line".into())
+    } else if !has_groups && robots.lines.iter().any(|line| line.field.is_rule()) {
+        Err("the rules apply to no crawler; put a line such as “User-agent: *” above them".into())
+    } else if !has_groups && addresses.is_empty() {
+        let first_fault = match faults.first() {
+            Some((number, why)) => format!(" (line {number}: {why})"),
+            None => String::new(),
+        };
+        Err(format!("there is no User-agent line and no URL{first_fault}"))
+    } else {
+        Ok(())
+    }
 }
 
 /// What RFC 9309 tells a crawler that gets this status in place of the file.
@@ -174,6 +200,7 @@ fn meaning_of(status: u16) -> &'static str {
     }
 }
 
+/// What one line of the paste holds.
 enum Content {
     Nothing,
     Address,
@@ -192,14 +219,18 @@ fn read_line(line: &str) -> Result<Content, &'static str> {
     } else if line.contains(char::is_whitespace) {
         Err("a URL must stand alone in its line; write a space as %20")
     } else {
-        spellings(line).map(|_| Content::Address)
+        full_and_normal_form(line).map(|_| Content::Address)
     }
 }
 
+/// Parses a paste, marks how each line was understood, and reports the findings.
 fn read(text: &Text) -> Result<Reading, String> {
     let (pasted, faults) =
         parse(text.as_str()).map_err(|why| format!("This cannot be read: {why}."))?;
-    faults.into_iter().for_each(|(line, why)| text.reject(line, why));
+
+    for (line, why) in faults {
+        text.reject(line, why);
+    }
     for (line, kept) in text.lines().zip(pasted.text.lines().chain(std::iter::repeat(""))) {
         match read_line(kept) {
             Ok(Content::Address) => _ = line.mark(kept, "address"),
@@ -210,7 +241,7 @@ fn read(text: &Text) -> Result<Reading, String> {
     }
 
     let links = count(pasted.addresses.len(), "link");
-    let (imported, set) = match &pasted.robots {
+    let (imported, settings) = match &pasted.robots {
         Some(robots) => {
             let rules =
                 count(robots.lines.iter().filter(|line| line.field.is_rule()).count(), "rule");
@@ -229,12 +260,11 @@ fn read(text: &Text) -> Result<Reading, String> {
             [(Setting::Show, "addresses"), (Setting::Normalises, "on")],
         ),
     };
-    Ok(Reading::Done(
-        imported.playing(pasted, set.map(|(setting, value)| (setting.key(), value.into())).into()),
-    ))
+    let settings = settings.map(|(setting, value)| (setting.key(), value.into()));
+    Ok(Reading::Done(imported.playing(pasted, settings.into())))
 }
 
-/// The name of a line's field in the table, even if it is misspelt.
+/// The name of a line's field in `fields.tsv`, even if it is misspelt.
 fn name_of(field: Field, line: &str) -> &str {
     match field {
         Field::Agent => "User-agent",

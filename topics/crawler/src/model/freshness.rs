@@ -12,18 +12,19 @@ pub struct History {
 impl History {
     /// The copy is fresh from each visit to the next change or visit.
     pub fn fresh_spans(&self, until: u64) -> impl Iterator<Item = Range<u64>> {
+        // The first of the moments that is later than `after`, but `until` at the latest.
         let next = move |moments: &[u64], after: u64| {
-            moments
-                .get(moments.partition_point(|at| *at <= after))
-                .map_or(until, |at| until.min(*at))
+            let index = moments.partition_point(|at| *at <= after);
+            moments.get(index).map_or(until, |at| until.min(*at))
         };
-        let made = self.visits.iter().filter(move |visit| **visit < until);
-        made.map(move |visit| *visit..next(&self.changes, *visit).min(next(&self.visits, *visit)))
+        let past_visits = self.visits.iter().filter(move |visit| **visit < until);
+        past_visits
+            .map(move |&visit| visit..next(&self.changes, visit).min(next(&self.visits, visit)))
     }
 
     pub fn fresh_share(&self, until: u64) -> f64 {
-        self.fresh_spans(until).map(|span| span.end - span.start).sum::<u64>() as f64
-            / until.max(1) as f64
+        let fresh_time: u64 = self.fresh_spans(until).map(|span| span.end - span.start).sum();
+        fresh_time as f64 / until.max(1) as f64
     }
 }
 

@@ -1,4 +1,5 @@
-//! The addresses that wait, and the memory of those that were seen.
+//! A crawler's two main data structures: the *frontier*, which holds the URLs that wait to be
+//! fetched, and the *seen set*, which remembers every URL so that none is queued twice.
 
 use super::web::{Host, Link};
 use hashes::bloom::Bloom;

@@ -1,4 +1,14 @@
-//! `robots.txt` (RFC 9309), with the results of Protego, which also forgives common slips.
+//! Parses `robots.txt` (RFC 9309), and decides whether a crawler may fetch a URL. The results are
+//! those of Protego, Scrapy's parser, which also forgives common mistakes.
+//!
+//! ```text
+//! User-agent: *
+//! Disallow: /cart
+//! Allow: /cart/help
+//! ```
+//!
+//! A *group* is a run of `User-agent` lines with the *rules* (`Allow`, `Disallow`) below them. A
+//! crawler obeys the groups that name it best, and within them the longest matching rule.
 
 use super::address::{Address, cut};
 use super::escapes::{decode, encode};
@@ -8,7 +18,7 @@ pub enum Field {
     Agent,
     Allow,
     Disallow,
-    /// A wish about speed or hours, such as `Crawl-delay`.
+    /// A request about speed or hours, such as `Crawl-delay`.
     Pace,
     /// It belongs to no group, such as `Sitemap`.
     SiteWide,
@@ -56,7 +66,7 @@ impl Line {
             Field::Disallow => "Disallow: ",
             _ => "",
         };
-        [name, &self.value].concat()
+        format!("{name}{}", self.value)
     }
 
     /// The length of a rule if only bytes outside ASCII are escaped. Protego also escapes signs
@@ -87,20 +97,23 @@ pub struct Match {
     pub allows: bool,
 }
 
-/// All rules that fit an address.
+/// The answer to whether an address may be fetched.
 #[derive(Clone, Default, Hash)]
-pub struct Ruling(pub Vec<Match>);
+pub struct Ruling {
+    /// All rules that match the address.
+    pub matches: Vec<Match>,
+}
 
 impl Ruling {
     /// The longest rule decides, and `Allow` wins a tie.
     pub fn winner(&self) -> Option<&Match> {
-        self.0.iter().max_by_key(|rule| (rule.length, rule.allows))
+        self.matches.iter().max_by_key(|rule| (rule.length, rule.allows))
     }
 
     /// Whether an `Allow` and a `Disallow` share the greatest length.
     pub fn is_tie(&self) -> bool {
         let Some(winner) = self.winner() else { return false };
-        self.0.iter().any(|rule| rule.length == winner.length && rule.allows != winner.allows)
+        self.matches.iter().any(|rule| rule.length == winner.length && rule.allows != winner.allows)
     }
 
     pub fn allows(&self) -> bool {
@@ -115,7 +128,9 @@ impl Robots {
         let mut previous = Field::Unknown;
         for (number, line) in numbered_lines(text) {
             let Some((field, value)) = directive(line) else { continue };
-            group += u32::from(field == Field::Agent && previous != Field::Agent);
+            if field == Field::Agent && previous != Field::Agent {
+                group += 1;
+            }
             if field != Field::SiteWide {
                 previous = field;
             }
@@ -131,9 +146,12 @@ impl Robots {
     /// The groups that a crawler obeys, in order: those with the longest name that fits it.
     pub fn groups_for(&self, agent: &str) -> Vec<u32> {
         let agent = agent.trim().to_ascii_lowercase();
-        let signs =
-            agent.match_indices(|sign: char| !sign.is_ascii_alphanumeric() && !"-_".contains(sign));
-        let word_starts: Vec<_> = signs.map(|(at, sign)| at + sign.len()).chain([0]).collect();
+        // A name fits if the agent has it at the start of any of its words.
+        let is_separator = |c: char| !c.is_ascii_alphanumeric() && !"-_".contains(c);
+        let separators = agent.match_indices(is_separator);
+        let word_starts: Vec<_> =
+            separators.map(|(at, separator)| at + separator.len()).chain([0]).collect();
+
         let mut best = String::new();
         for name in self.agents().flat_map(Line::names) {
             let fits =
@@ -151,28 +169,29 @@ impl Robots {
 
     /// Judges an address or a path by the rules of the groups from `groups_for`.
     pub fn judge(&self, groups: &[u32], address: &str) -> Ruling {
-        let target = Address::parse(address).map_or(cut(address, '#').0, |address| address.target);
-        let (file, parameters) = cut(cut(target, '?').0, ';');
+        let (without_fragment, _) = cut(address, '#');
+        let target = Address::parse(address).map_or(without_fragment, |address| address.target);
+
+        // robots.txt itself may always be fetched.
+        let (without_query, _) = cut(target, '?');
+        let (file, parameters) = cut(without_query, ';');
         if file == "/robots.txt" && !parameters.contains('/') {
             return Ruling::default();
         }
 
-        let path = format!("/{}", uniform(target.strip_prefix('/').unwrap_or(target), b"/%"));
-        let obeyed = self
-            .lines
-            .iter()
-            .enumerate()
-            .filter(|(_, line)| groups.binary_search(&line.group).is_ok());
-        let matches = obeyed.filter_map(|(index, line)| {
-            let length = line
-                .patterns
-                .iter()
-                .filter(|pattern| fits(pattern, &path))
-                .map(String::len)
-                .max()?;
-            Some(Match { line: index, length, allows: line.field == Field::Allow })
-        });
-        Ruling(matches.collect())
+        let path =
+            format!("/{}", normalise_escapes(target.strip_prefix('/').unwrap_or(target), b"/%"));
+        let mut matches = Vec::new();
+        for (index, line) in self.lines.iter().enumerate() {
+            if groups.binary_search(&line.group).is_err() {
+                continue;
+            }
+            let fitting = line.patterns.iter().filter(|pattern| fits(pattern, &path));
+            if let Some(length) = fitting.map(String::len).max() {
+                matches.push(Match { line: index, length, allows: line.field == Field::Allow });
+            }
+        }
+        Ruling { matches }
     }
 }
 
@@ -183,41 +202,52 @@ pub fn numbered_lines(text: &str) -> impl Iterator<Item = (u32, &str)> {
 
 /// The field and value of a line. A known field may lack its colon.
 pub fn directive(line: &str) -> Option<(Field, String)> {
-    let line = cut(line, '#').0.trim();
+    let (without_comment, _) = cut(line, '#');
+    let line = without_comment.trim();
     if let Some((name, value)) = line.split_once(':') {
         let field = Field::named(name);
         if field.is_some() || value.chars().next().is_none_or(char::is_whitespace) {
             return Some((field.unwrap_or(Field::Unknown), value.trim().into()));
         }
     }
+
+    // The colon may be missing, so try the first word, and then the first two, as the field's name.
     let words: Vec<_> = line.split_whitespace().collect();
-    let with_name_of = |count: usize| {
-        Some((Field::named(&words.get(..count)?.join(" "))?, words[count..].join(" ")))
-    };
-    with_name_of(1)
-        .or_else(|| with_name_of(2))
-        .or(line.contains(':').then_some((Field::Unknown, String::new())))
+    for name_length in [1, 2] {
+        if let Some((name, value)) = words.split_at_checked(name_length)
+            && let Some(field) = Field::named(&name.join(" "))
+        {
+            return Some((field, value.join(" ")));
+        }
+    }
+    if line.contains(':') { Some((Field::Unknown, String::new())) } else { None }
 }
 
-/// Spells escapes in one way. A sign in `distinct` is not the same as its escape.
-fn uniform(text: &str, distinct: &[u8]) -> String {
-    encode(String::from_utf8_lossy(&decode(text, distinct)).as_bytes(), &[distinct, b"="].concat())
+/// Spells percent-escapes in one way. A character in `distinct` means something else than its
+/// escape, so both stay as they are.
+fn normalise_escapes(text: &str, distinct: &[u8]) -> String {
+    let decoded = decode(text, distinct);
+    let safe = [distinct, b"="].concat();
+    encode(String::from_utf8_lossy(&decoded).as_bytes(), &safe)
 }
 
+/// The patterns that a rule's value may mean. The rule matches if any of them does.
 fn patterns(field: Field, value: &str) -> Vec<String> {
     if !field.is_rule() || value.is_empty() {
         return Vec::new();
     }
     let slash =
         if value.starts_with("http://") || value.starts_with("https://") { "/" } else { "" };
-    let spelled = |value: &str| [slash, &uniform(value, b"/%*")].concat();
-    // A final `$` is read both as the sign itself and as the end of the address.
+    let spelled = |value: &str| format!("{slash}{}", normalise_escapes(value, b"/%*"));
+
+    // A final `$` is read both as the character itself and as the end of the address.
     let literal = spelled(value);
     let anchored = value.strip_suffix('$').map(|start| spelled(start) + "$");
-    let folder = literal
-        .strip_suffix("/index.html")
-        .filter(|_| field == Field::Allow)
-        .map(|it| format!("{it}/$"));
+    // Allowing `/docs/index.html` also allows exactly `/docs/`.
+    let folder = match literal.strip_suffix("/index.html") {
+        Some(folder) if field == Field::Allow => Some(format!("{folder}/$")),
+        _ => None,
+    };
     [Some(literal), anchored, folder].into_iter().flatten().collect()
 }
 
@@ -225,8 +255,18 @@ fn patterns(field: Field, value: &str) -> Vec<String> {
 fn fits(pattern: &str, path: &str) -> bool {
     let is_anchored = pattern.ends_with('$');
     let mut pieces = pattern.trim_end_matches('$').split('*');
-    let Some(rest) = pieces.next().and_then(|first| path.strip_prefix(first)) else { return false };
-    let Some(last) = pieces.next_back() else { return !is_anchored || rest.is_empty() };
-    let rest = pieces.try_fold(rest, |rest, piece| Some(rest.split_once(piece)?.1));
-    rest.is_some_and(|rest| if is_anchored { rest.ends_with(last) } else { rest.contains(last) })
+    let Some(mut rest) = pieces.next().and_then(|first| path.strip_prefix(first)) else {
+        return false;
+    };
+    let Some(last) = pieces.next_back() else {
+        // The pattern has no `*`.
+        return !is_anchored || rest.is_empty();
+    };
+
+    // Each piece between two stars is matched as early as possible.
+    for piece in pieces {
+        let Some((_, after)) = rest.split_once(piece) else { return false };
+        rest = after;
+    }
+    if is_anchored { rest.ends_with(last) } else { rest.contains(last) }
 }

@@ -1,4 +1,7 @@
 //! SimHash (Charikar 2002): similar texts get similar fingerprints.
+//!
+//! Each word is hashed, and each bit of the fingerprint is the majority of that bit over all words.
+//! Changing a few words therefore flips only the bits whose vote was close.
 
 use hashes::functions::md5;
 
@@ -14,7 +17,7 @@ pub fn hash(text: &str) -> u64 {
 
 /// Whether a bit is 1. The highest bit has position 0.
 pub fn is_set(hash: u64, position: usize) -> bool {
-    hash << position >> (BITS - 1) == 1
+    (hash << position) >> (BITS - 1) == 1
 }
 
 /// For each bit, the words whose hash has a 1 there, less those with a 0.

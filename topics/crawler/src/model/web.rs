@@ -39,27 +39,34 @@ impl TryFrom<String> for Host {
     }
 }
 
+/// The number of a page. Pages are numbered host by host, and each host begins with its home page.
 pub type Page = u32;
 
 pub const HOME: Page = 0;
+/// A news page that two others link to. It shows the effect of fetching by number of links.
 pub const STORY: Page = 7;
 const BLOG: Page = 10;
 const SHOP: Page = 17;
+/// The page that the shop's `robots.txt` disallows.
 pub const CART: Page = 22;
 /// The calendar's first page, which is also the number of pages of the other hosts.
 pub const CALENDAR: Page = 23;
 /// Each page of the calendar links to this many new ones.
 pub const BRANCHES: u32 = 3;
 
-pub const SHOP_ROBOTS: &str = "User-agent: *\nDisallow: /*.pdf$\nDisallow: /cart\nAllow: /cart/help\n\
+pub const SHOP_ROBOTS: &str = "User-agent: *\nDisallow: /*.pdf$\n\
+                               Disallow: /cart\nAllow: /cart/help\n\
                                User-agent: PhotoBot\nDisallow: /tea\n";
 
 /// The pages that each page links to.
 #[rustfmt::skip]
 const LINKS: [&[Page]; CALENDAR as usize] = [
-    &[1, 2, 3, 4, 5, 6], &[HOME, STORY], &[HOME, STORY], &[HOME, 8, BLOG], &[HOME, SHOP, CALENDAR], &[HOME, 9], &[HOME],
-    &[], &[], &[],
+    // The news site.
+    &[1, 2, 3, 4, 5, 6], &[HOME, STORY], &[HOME, STORY], &[HOME, 8, BLOG],
+    &[HOME, SHOP, CALENDAR], &[HOME, 9], &[HOME], &[], &[], &[],
+    // The blog.
     &[11, 12, SHOP], &[BLOG, 13, 14, 15], &[BLOG, 15, 16], &[], &[], &[], &[],
+    // The shop.
     &[18, 19], &[SHOP, 20, 21], &[SHOP, 21, CART], &[], &[], &[],
 ];
 
@@ -86,11 +93,9 @@ impl Link {
             CART => "cart".into(),
             page => (page + 1).to_string(),
         };
-        format!(
-            "https://{}.test/{path}{}",
-            self.host().name(),
-            if self.has_fragment { "#top" } else { "" }
-        )
+        let host = self.host().name();
+        let fragment = if self.has_fragment { "#top" } else { "" };
+        format!("https://{host}.test/{path}{fragment}")
     }
 }
 
@@ -99,6 +104,7 @@ pub fn links(from: Page) -> Vec<Link> {
     match LINKS.get(from as usize) {
         Some(pages) => pages.iter().map(|&page| Link { page, has_fragment: page < from }).collect(),
         None => {
+            // The calendar is an endless tree, whose pages are numbered level by level.
             let earlier = (from - CALENDAR).saturating_mul(BRANCHES);
             (1..=BRANCHES)
                 .map(|branch| Link::to(earlier.saturating_add(CALENDAR + branch)))

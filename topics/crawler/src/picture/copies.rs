@@ -1,4 +1,7 @@
-//! Two pages, the votes of their words, and their fingerprints face to face.
+//! The picture of near-duplicates: a page at the top, its slightly changed copy at the bottom, and
+//! between them their 64-bit fingerprints, with the differing bits marked in red. Beside each page
+//! is how its fingerprint is computed: by one hash, or by SimHash, where the words vote on each
+//! bit.
 
 use super::heading;
 use crate::model::simhash::{BITS, is_set, votes};
@@ -12,6 +15,7 @@ use sketch::{Area, Em, Path, Place, Sketch, Style, Text, Track, WIRE, faded, tin
 const MARGIN_WIDTH: Em = Em(5.8);
 const WORDS_IN_LINE: usize = 10;
 
+/// `progress`, from 0 to 1, says how much of the copy's fingerprint has been computed.
 pub fn draw(sketch: &mut Sketch, stage: Area, copies: &Copies, method: Fingerprint, progress: f32) {
     let line = sketch.lines(1);
     let rest = Track::rest();
@@ -19,6 +23,7 @@ pub fn draw(sketch: &mut Sketch, stage: Area, copies: &Copies, method: Fingerpri
         stage.rows(sketch.space.small, [line, rest, line, line, line, rest, line]);
     let [margin, bits] =
         stage.columns(sketch.space.medium, [Track::fixed(MARGIN_WIDTH * sketch.em), rest]);
+
     let words = copies.original.hashes.len();
     sketch.label(heading("Original", &count(words, "word")), Place::left_in(upper_title));
     sketch.label(
@@ -35,10 +40,8 @@ pub fn draw(sketch: &mut Sketch, stage: Area, copies: &Copies, method: Fingerpri
     if progress >= 1.0 {
         sketch
             .label(Text::soft("different").ink(Token::Red), Place::left_in(margin.in_row(between)));
-        for column in (0..BITS)
-            .filter(|bit| is_set(copies.difference(), *bit))
-            .map(|bit| bits.column(bit, BITS))
-        {
+        let differing = (0..BITS).filter(|bit| is_set(copies.difference(), *bit));
+        for column in differing.map(|bit| bits.column(bit, BITS)) {
             if method == Fingerprint::SimHash {
                 sketch.rect(
                     column.in_row(upper.union(lower)),
@@ -51,6 +54,7 @@ pub fn draw(sketch: &mut Sketch, stage: Area, copies: &Copies, method: Fingerpri
         }
     }
 
+    // The original is complete from the start. Only the copy is animated.
     for (page, row, strip, progress) in
         [(&copies.original, upper, upper_bits, 1.0), (&copies.copy, lower, lower_bits, progress)]
     {
@@ -67,14 +71,7 @@ pub fn draw(sketch: &mut Sketch, stage: Area, copies: &Copies, method: Fingerpri
             }
             Fingerprint::Hash => {
                 draw_sheet(sketch, sheet, page);
-                let end = if strip.y > row.y { work.bottom_middle() } else { work.top_middle() };
-                let route = Path::rounded(&[work.left_middle(), work.middle(), end], sketch.em);
-                sketch.arrow_along(&route, Style::line(WIRE, MEDIUM));
-                sketch.message(
-                    work.point(0.15 + 0.15 * progress, 0.5),
-                    "hash",
-                    sketch::Look::Plain,
-                );
+                draw_hash_arrow(sketch, work, strip, progress);
             }
         }
 
@@ -88,6 +85,15 @@ pub fn draw(sketch: &mut Sketch, stage: Area, copies: &Copies, method: Fingerpri
     }
 }
 
+/// An arrow from the page to the strip of its fingerprint, with a label that moves along it.
+fn draw_hash_arrow(sketch: &mut Sketch, area: Area, strip: Area, progress: f32) {
+    let end = if strip.y > area.y { area.bottom_middle() } else { area.top_middle() };
+    let route = Path::rounded(&[area.left_middle(), area.middle(), end], sketch.em);
+    sketch.arrow_along(&route, Style::line(WIRE, MEDIUM));
+    sketch.message(area.point(0.15 + 0.15 * progress, 0.5), "hash", sketch::Look::Plain);
+}
+
+/// A row of cells, one for each bit, which is filled if the bit is set.
 fn draw_bits(sketch: &mut Sketch, strip: Area, hash: u64, ink: Ink) {
     for bit in 0..BITS {
         let fill = if is_set(hash, bit) { ink } else { tint(Token::Soft) };
@@ -115,6 +121,7 @@ fn draw_sheet(sketch: &mut Sketch, area: Area, page: &Document) {
     sketch.path(&dashes, Style::line(WIRE, HAIRLINE));
 }
 
+/// A row for each word of a short page. The first `counted` words show the bits of their hash.
 fn draw_words(sketch: &mut Sketch, names: Area, strips: Area, page: &Document, counted: usize) {
     for (index, (word, hash)) in page.first_words.iter().zip(&page.hashes).enumerate() {
         let ink = if index < page.changed { Token::Orange } else { Token::Soft };
@@ -129,9 +136,8 @@ fn draw_words(sketch: &mut Sketch, names: Area, strips: Area, page: &Document, c
 fn draw_votes(sketch: &mut Sketch, area: Area, page: &Document, counted: usize) {
     // A lead is rarely more than three standard deviations.
     let longest = 3.0 * (page.hashes.len() as f32).sqrt();
-    for (bit, lead) in
-        votes(&page.hashes[..counted]).into_iter().enumerate().filter(|(_, lead)| *lead != 0)
-    {
+    let leads = votes(&page.hashes[..counted]);
+    for (bit, lead) in leads.into_iter().enumerate().filter(|(_, lead)| *lead != 0) {
         let column = area.column(bit, BITS).padded(HAIRLINE / 2.0, 0.0);
         let tip = column.point(1.0, (0.5 - 0.5 * lead as f32 / longest).clamp(0.0, 1.0));
         let ink = if lead > 0 { Token::Blue.into() } else { faded(Token::Soft) };

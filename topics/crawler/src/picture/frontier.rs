@@ -1,15 +1,17 @@
-//! The frontier: one queue, or a queue and a timer for each host.
+//! Draws the *frontier*, the URLs that wait to be fetched, below the web. It is either one queue
+//! with a gear for each fetcher, or a queue and a crawl-delay timer below each host. A fetch under
+//! way is a dashed line up to its page.
 
 use super::web::Layout;
-use super::{heading, hollow, page_sign};
+use super::{draw_page_icon, heading, hollow};
 use crate::actions::{limit, slow};
 use crate::model::frontier::Waiting;
-use crate::model::web::{Host, Link, STORY};
+use crate::model::web::{Host, STORY};
 use crate::notes;
 use crate::settings::{Order, Queues};
 use crate::subjects::{FRONTIER, colour};
-use crate::world::crawl::{Crawl, FETCH_TIME};
-use crate::world::share;
+use crate::world::crawl::{Crawl, FETCH_TIME, Fetch};
+use crate::world::elapsed_share;
 use draw::scene::Token;
 use explainer::words::count;
 use sim::{Micros, SECOND};
@@ -17,14 +19,14 @@ use sketch::sizes::{CARD_CORNER, DOT_RADIUS, MEDIUM, THIN};
 use sketch::{Area, Em, Look, Place, Point, Sketch, Style, Text, Track, WIRE};
 
 const LARGEST_ADDRESS: Em = Em(0.95);
-/// In a lower frontier, a timer stands beside its queue.
+/// In a lower frontier, a timer is drawn beside its queue, and not above it.
 const HEIGHT_FOR_STACK: Em = Em(6.0);
 /// A smaller timer has no room for its number.
 const SMALLEST_WITH_NUMBER: Em = Em(1.3);
 const FEWEST_SLOTS: usize = 4;
 const MOST_SLOTS: usize = 120;
 
-/// Returns the queue of each host.
+/// Draws the frontier, and returns the area of each host's queue.
 pub fn draw(
     sketch: &mut Sketch,
     area: Area,
@@ -43,29 +45,33 @@ pub fn draw(
     for (host, site) in layout.hosts() {
         let room = site.in_row(body);
         let gap = sketch.space.medium;
-        let [timer, lane] = match room.h >= HEIGHT_FOR_STACK * sketch.em {
-            true => room.rows(gap, [Track::share(0.8), Track::rest()]),
-            false => room.columns(gap, [Track::share(0.7).at_most(room.h), Track::rest()]),
+        let [timer, lane] = if room.h >= HEIGHT_FOR_STACK * sketch.em {
+            room.rows(gap, [Track::share(0.8), Track::rest()])
+        } else {
+            room.columns(gap, [Track::share(0.7).at_most(room.h), Track::rest()])
         };
         let timer = timer.fitted(1.0);
+
         let caption = draw_host_queue(sketch, lane, crawl, host);
         let row =
             if lane.w > 2.0 * sketch.width_of(&caption) { lane } else { site }.in_row(captions);
         sketch.label(caption.ink(colour(host)), Place::left_in(row));
+
         draw_timer(sketch, timer, crawl, host, at);
-        for fetch in crawl.fetching.iter().filter(|fetch| fetch.0.host() == host) {
+        for fetch in crawl.fetching.iter().filter(|fetch| fetch.link.host() == host) {
             draw_fetch(sketch, timer.top_middle(), fetch, layout, at);
         }
 
-        for (area, offer) in [(timer, slow(host, ' ')), (lane.column(3, 4), limit(host, ' '))] {
-            sketch.handle(area, &offer.label, &offer.act);
+        // A click on the timer delays the host, and one on the queue's last quarter gives up on it.
+        for (area, button) in [(timer, slow(host, ' ')), (lane.column(3, 4), limit(host, ' '))] {
+            sketch.handle(area, &button.label, &button.act);
         }
         lanes[host as usize] = lane;
     }
     lanes
 }
 
-/// The queues without their timers.
+/// Draws the queues without their timers, to show each host's budget. Returns their areas.
 pub fn draw_budgets(sketch: &mut Sketch, area: Area, crawl: &Crawl, layout: &Layout) -> [Area; 4] {
     sketch.hit_area(area, FRONTIER, "The frontier");
     let [body, captions] = area.rows(sketch.space.tiny, [Track::rest(), sketch.lines(1)]);
@@ -94,19 +100,20 @@ fn draw_shared(
     sketch.label(Text::name(&count(fetchers, "fetcher")), Place::inside(gears.in_row(captions)));
 
     // Fetches are matched to the gears from left to right, so that their lines do not cross.
-    let mut from_left: Vec<&(Link, Micros)> = Vec::new();
+    let x_of = |fetch: &Fetch| layout.page_area(fetch.link.page).x;
+    let mut from_left: Vec<&Fetch> = Vec::new();
     for fetch in &crawl.fetching {
-        from_left.insert(
-            from_left.partition_point(|it| layout.sign(it.0.page).x < layout.sign(fetch.0.page).x),
-            fetch,
-        );
+        let place = from_left.partition_point(|earlier| x_of(earlier) < x_of(fetch));
+        from_left.insert(place, fetch);
     }
 
     for index in 0..fetchers {
         let gear = gears.column(index, fetchers).fitted(1.0).scaled(0.9);
         let fetch = from_left.get(index).copied();
-        let (turns, look) = fetch
-            .map_or((0.0, Look::Plain), |it| (gear_turns(at), Look::Tinted(colour(it.0.host()))));
+        let (turns, look) = match fetch {
+            Some(fetch) => (gear_turns(at), Look::Tinted(colour(fetch.link.host()))),
+            None => (0.0, Look::Plain),
+        };
         sketch.gear(gear.middle(), gear.w / 2.0, turns, look);
         if let Some(fetch) = fetch {
             draw_fetch(sketch, gear.top_middle(), fetch, layout, at);
@@ -134,11 +141,11 @@ fn draw_shared(
 fn draw_fetch(
     sketch: &mut Sketch,
     from: Point,
-    (link, began): &(Link, Micros),
+    Fetch { link, began }: &Fetch,
     layout: &Layout,
     at: Micros,
 ) {
-    let page = layout.sign(link.page);
+    let page = layout.page_area(link.page);
     let ink = colour(link.host());
     let to = if page.is_empty() {
         layout.site(link.host()).bottom_middle()
@@ -147,7 +154,7 @@ fn draw_fetch(
     };
     sketch.line_behind_labels(from, to, Style::line(ink, MEDIUM).dashed());
     sketch.circle(
-        from.along(to, share(at, *began, FETCH_TIME)),
+        from.along(to, elapsed_share(at, *began, FETCH_TIME)),
         DOT_RADIUS * sketch.em,
         Style::filled(ink),
     );
@@ -178,23 +185,26 @@ fn draw_host_queue(sketch: &mut Sketch, lane: Area, crawl: &Crawl, host: Host) -
         return Text::soft(&format!("{} waiting", waiting.len())).or(&waiting.len().to_string());
     };
 
+    // Fetched pages are filled, accepted ones are outlined, and the unused budget is grey.
     let fetched = state.fetches as usize;
+    let pending = waiting.len() + crawl.open_requests(host);
     for (index, (at, radius)) in slots(sketch, lane, budget as usize).into_iter().enumerate() {
-        let style = match index.checked_sub(fetched) {
-            None => Style::filled(colour(host)),
-            Some(place) if place < waiting.len() + crawl.at_once(host) => {
-                Style::line(colour(host), THIN)
-            }
-            Some(_) => Style::filled(Token::Line),
+        let style = if index < fetched {
+            Style::filled(colour(host))
+        } else if index < fetched + pending {
+            Style::line(colour(host), THIN)
+        } else {
+            Style::filled(Token::Line)
         };
-        page_sign(sketch, host, at, radius, style);
+        draw_page_icon(sketch, host, at, radius, style);
     }
     Text::soft(&format!("{} of {budget}", state.accepted))
 }
 
 fn draw_waiting(sketch: &mut Sketch, lane: Area, waiting: &[Waiting], crawl: &Crawl) {
     for (entry, (at, radius)) in waiting.iter().zip(slots(sketch, lane, waiting.len())) {
-        page_sign(sketch, entry.link.host(), at, radius, hollow(entry.link.host()));
+        draw_page_icon(sketch, entry.link.host(), at, radius, hollow(entry.link.host()));
+        // The news story is circled while the note is about it.
         if entry.link.page == STORY
             && crawl.settings.queues == Queues::Hosts
             && notes::of_crawl(crawl).1 == Some(STORY)
@@ -211,6 +221,8 @@ fn draw_waiting(sketch: &mut Sketch, lane: Area, waiting: &[Waiting], crawl: &Cr
     }
 }
 
+/// A ring that empties as the host's delay runs out. Inside is a gear during a fetch, a tick when
+/// the host is ready, and otherwise the seconds that are left.
 fn draw_timer(sketch: &mut Sketch, area: Area, crawl: &Crawl, host: Host, at: Micros) {
     let state = crawl.host(host);
     let middle = area.middle();
@@ -219,10 +231,10 @@ fn draw_timer(sketch: &mut Sketch, area: Area, crawl: &Crawl, host: Host, at: Mi
     let left = if wait == 0 {
         0.0
     } else {
-        1.0 - share(at, state.paused_at, state.ready_at - state.paused_at)
+        1.0 - elapsed_share(at, state.paused_at, state.ready_at - state.paused_at)
     };
     sketch.timer_ring(middle, radius, left, colour(host));
-    if crawl.at_once(host) > 0 {
+    if crawl.open_requests(host) > 0 {
         sketch.gear(middle, 0.6 * radius, gear_turns(at), Look::Solid(colour(host)));
     } else if wait == 0 {
         sketch.tick(middle, radius / 3.0);
@@ -234,5 +246,5 @@ fn draw_timer(sketch: &mut Sketch, area: Area, crawl: &Crawl, host: Host, at: Mi
 
 fn gear_turns(at: Micros) -> f32 {
     const TURN: Micros = 4 * SECOND;
-    share(at % TURN, 0, TURN)
+    elapsed_share(at % TURN, 0, TURN)
 }

@@ -1,4 +1,5 @@
-//! The pictures: the crawl, and five of its decisions by themselves.
+//! Chooses one of six pictures: the crawl itself, or a close look at `robots.txt`, URL spellings,
+//! near-duplicates, revisits or workers. Also has the small shapes that they share.
 
 mod copies;
 mod crawl;
@@ -19,7 +20,7 @@ use sim::Micros;
 use sketch::sizes::{MEDIUM, THIN};
 use sketch::{Area, Path, Place, Point, Size, Sketch, Style, Text, Track};
 
-/// What a step shows of the crawl.
+/// The part of the crawl on which a step of a lesson zooms in.
 #[derive(Clone, Copy, PartialEq)]
 enum Focus {
     All,
@@ -72,29 +73,29 @@ impl Drawing for World {
         let shows_groups = view.parts.has(Extra::Groups);
 
         match &self.mechanism {
-            Mechanism::Crawl(it) => {
-                crawl::draw(&mut sketch, it, Focus::of(view), at.min(self.ends));
+            Mechanism::Crawl(crawl) => {
+                crawl::draw(&mut sketch, crawl, Focus::of(view), at.min(self.ends));
                 return sketch.finish();
             }
-            Mechanism::Robots(it) => trials::draw_rules(
+            Mechanism::Robots(trials) => {
+                let agent = self.settings.agent;
+                trials::draw_rules(&mut sketch, stage, trials, agent, shows_groups, progress)
+            }
+            Mechanism::Addresses(trials) => trials::draw_spellings(
                 &mut sketch,
                 stage,
-                it,
-                self.settings.agent,
-                shows_groups,
+                trials,
+                self.settings.normalises,
                 progress,
             ),
-            Mechanism::Addresses(it) => {
-                trials::draw_spellings(&mut sketch, stage, it, self.settings.normalises, progress)
+            Mechanism::Copies(copies) => {
+                copies::draw(&mut sketch, stage, copies, self.settings.fingerprint, progress)
             }
-            Mechanism::Copies(it) => {
-                copies::draw(&mut sketch, stage, it, self.settings.fingerprint, progress)
+            Mechanism::Revisits(pages) => {
+                revisits::draw(&mut sketch, stage, pages, at.saturating_sub(self.began))
             }
-            Mechanism::Revisits(it) => {
-                revisits::draw(&mut sketch, stage, it, at.saturating_sub(self.began))
-            }
-            Mechanism::Workers(it) => {
-                workers::draw(&mut sketch, stage, it, self.settings.split, progress)
+            Mechanism::Workers(workers) => {
+                workers::draw(&mut sketch, stage, workers, self.settings.split, progress)
             }
         }
         sketch.label(Text::note(&notes::summary(self)), Place::left_in(band));
@@ -106,8 +107,8 @@ impl Drawing for World {
     }
 }
 
-/// A page or its address, in the shape of its host.
-fn page_sign(sketch: &mut Sketch, host: Host, at: Point, radius: f32, style: Style) {
+/// Draws a page or its URL. Each host has its own shape: circle, triangle, square or diamond.
+fn draw_page_icon(sketch: &mut Sketch, host: Host, at: Point, radius: f32, style: Style) {
     let area = Area::of_disc(at, radius);
     let outline = |corners: &[(f32, f32)]| Path::in_area(area.scaled(1.15), corners).close();
     match host {
@@ -129,7 +130,7 @@ fn host_name(host: Host) -> Text {
     Text::name(host.name()).ink(colour(host))
 }
 
-/// A name, and a detail that may give way.
+/// A name, and a detail that is left out if room is short.
 fn heading(name: &str, detail: &str) -> Text {
     Text::name(name).then(Text::soft(detail).optional())
 }

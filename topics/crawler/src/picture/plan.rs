@@ -1,4 +1,5 @@
-//! The second picture: the requirements, the estimate, and the map of all parts.
+//! The design overview: the requirements, a rough estimate of the load, and a block diagram of the
+//! crawler. The `blueprint` crate draws it.
 
 use crate::subjects::{FRONTIER, SEEN};
 use crate::world::World;
@@ -37,13 +38,16 @@ const BRIEF: Brief = Brief {
 };
 
 pub fn plan(world: &World) -> Plan {
-    let number = |of: fn(&Crawl) -> usize| world.crawl().map_or(0, of);
-    let waiting = number(|it| it.frontier.waiting.len());
-    let busy = number(|it| it.fetching.len());
+    // The other pictures have no crawl, so their numbers are 0.
+    let waiting = world.crawl().map_or(0, |crawl| crawl.frontier.waiting.len());
+    let busy = world.crawl().map_or(0, |crawl| crawl.fetching.len());
+    let fetched = world.crawl().map_or(0, Crawl::fetches);
+
+    // Where the blocks go, row by row. Each block links to the explainer of its subject.
     let seats = &[["Frontier", "Fetchers", "The web"], ["Seen set", "", "Page store"]];
     let mut map = Map { seats, ..Map::default() };
-    let mut add = |sign, name, detail: &str, door: &str, subject| {
-        map.add(Block { door: Some(door.into()), subject, ..Block::new(sign, name, detail) })
+    let mut add = |sign, name, detail: &str, link: &str, subject| {
+        map.add(Block { door: Some(link.into()), subject, ..Block::new(sign, name, detail) })
     };
     let frontier =
         add(Sign::Queue, "Frontier", &format!("{waiting} waiting"), "#/queues", Some(FRONTIER));
@@ -51,13 +55,9 @@ pub fn plan(world: &World) -> Plan {
     let seen = add(Sign::Cache, "Seen set", "deduplicates", "#/sketches", Some(SEEN));
     let hosts =
         add(Sign::Cloud, "The web", &count(world.settings.hosts().len(), "host"), "#/dns", None);
-    let store = add(
-        Sign::Database,
-        "Page store",
-        &count(number(Crawl::fetches), "page"),
-        "#/object-storage",
-        None,
-    );
+    let store =
+        add(Sign::Database, "Page store", &count(fetched, "page"), "#/object-storage", None);
+
     for (from, to) in [
         (frontier, fetchers),
         (fetchers, hosts),

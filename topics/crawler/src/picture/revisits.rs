@@ -1,10 +1,12 @@
-//! A month of three pages: changes above, visits below, and between them whether our copy is fresh.
+//! The picture of recrawling: a timeline of one month for each of three pages. Dots above it are
+//! the page's changes, and arrows below it the crawler's visits. The bar between them is coloured
+//! while the stored copy is up to date.
 
 use super::host_name;
 use crate::model::web::Host;
 use crate::subjects::colour;
+use crate::world::elapsed_share;
 use crate::world::revisits::{MONTH, Revisits};
-use crate::world::share;
 use draw::scene::Token;
 use explainer::words::{count, whole_percent};
 use sim::Micros;
@@ -17,6 +19,7 @@ pub fn draw(sketch: &mut Sketch, stage: Area, pages: &Revisits, elapsed: Micros)
     let now = elapsed.min(MONTH);
     let [legend, body, axis] =
         stage.rows(sketch.space.small, [sketch.lines(1), Track::rest(), sketch.lines(1)]);
+
     let visit = Style::line(Token::Ink, MEDIUM);
     let keys = vec![
         Key::dot(Text::soft("change"), Style::filled(Token::Ink)),
@@ -30,11 +33,13 @@ pub fn draw(sketch: &mut Sketch, stage: Area, pages: &Revisits, elapsed: Micros)
     sketch.label(Text::soft("day 1"), Place::left_in(axis));
     sketch.label(Text::soft("day 30"), Place::right_in(axis));
 
-    for (page, host) in pages.0.iter().zip(Host::ALL) {
-        let row =
-            body.row(host as usize, pages.0.len()).padded(sketch.space.small, sketch.space.small);
+    for (page, host) in pages.histories.iter().zip(Host::ALL) {
+        let row = body
+            .row(host as usize, pages.histories.len())
+            .padded(sketch.space.small, sketch.space.small);
         let [title, changes, bar, visits] =
             row.rows(0.0, [sketch.lines(1), Track::rest(), Track::share(1.6), Track::share(1.2)]);
+
         let counts = format!(
             "{}, {}",
             count(page.changes.len(), "change"),
@@ -48,7 +53,7 @@ pub fn draw(sketch: &mut Sketch, stage: Area, pages: &Revisits, elapsed: Micros)
             );
         }
 
-        let x = |at: Micros| share(at, 0, MONTH);
+        let x = |at: Micros| elapsed_share(at, 0, MONTH);
         sketch.rect(bar.left_part(bar.w * x(now)), 0.0, Style::filled(Token::Line));
         for span in page.fresh_spans(now) {
             let fresh = Area::between(bar.point(x(span.start), 0.0), bar.point(x(span.end), 1.0));

@@ -1,8 +1,10 @@
-//! Addresses on the left, each joined to its rule of `robots.txt` or to its entry in the seen set.
+//! Two pictures with the same layout: URLs on cards on the left, each joined by a wire to a sheet
+//! on the right. In `draw_rules`, the sheet is a `robots.txt`, and the wire ends at the deciding
+//! rule. In `draw_spellings`, it is the seen set (the URLs that the crawler already knows).
 
 use super::heading;
 use crate::model::address::Address;
-use crate::model::robots::Field;
+use crate::model::robots::{Field, Match};
 use crate::notes::verdict;
 use crate::settings::Agent;
 use crate::world::trials::Trials;
@@ -40,20 +42,18 @@ fn card_area(sketch: &Sketch, column: Area, trials: &Trials, index: usize) -> Ar
     row.flattened_to(row.h.min(CARD_HEIGHT * sketch.em))
 }
 
-/// Words of any length, over a remark if there is one.
-fn write(sketch: &mut Sketch, area: Area, words: &str, ink: Token, remark: &str) {
+/// Draws a text, cut off where it does not fit, with a remark below it if there is one.
+fn draw_text(sketch: &mut Sketch, area: Area, words: &str, ink: Token, remark: &str) {
     let area = area.padded(sketch.space.medium, 0.0);
     let text = Text::new(&shortened(words, LONGEST_TEXT)).ink(ink);
-    let text = sketch
-        .clipped(if sketch.size == Size::Phone { text.small() } else { text.scaled(1.15) }, area.w);
-    sketch.label(
-        if remark.is_empty() { text } else { text.over(Text::soft(remark).optional()) },
-        Place::left_in(area),
-    );
+    let text = if sketch.size == Size::Phone { text.small() } else { text.scaled(1.15) };
+    let text = sketch.clipped(text, area.w);
+    let text = if remark.is_empty() { text } else { text.over(Text::soft(remark).optional()) };
+    sketch.label(text, Place::left_in(area));
 }
 
-/// A wire that ends in an arrow once the address has travelled it.
-fn draw_way(sketch: &mut Sketch, from: Point, to: Point, progress: f32, style: Style) {
+/// Draws a dot that travels from one point to the other, and an arrow once it has arrived.
+fn draw_wire(sketch: &mut Sketch, from: Point, to: Point, progress: f32, style: Style) {
     let route = Path::at(from).sweep_to(to);
     if progress >= 1.0 {
         sketch.arrow_along(&route, style);
@@ -76,42 +76,45 @@ pub fn draw_spellings(
     let (links, set) = draw_columns(sketch, stage, titles, 1.05);
     let corner = CARD_CORNER * sketch.em;
     for (index, trial) in trials.shown.iter().enumerate() {
-        let first = trials.first_like(index);
+        let first = trials.first_with_same_key(index);
         let progress = trials.progress_of(index, progress);
         let card = card_area(sketch, links, trials, index);
         let entry = card_area(sketch, set, trials, first);
-        let (remark, style) = match first == index {
-            _ if progress < 1.0 => ("", Style::line(WIRE, THIN)),
-            true => ("new: fetched", Style::line(Token::Orange, THICK)),
-            false => ("seen before", Style::line(WIRE, THIN).dashed()),
+        let (remark, style) = if progress < 1.0 {
+            ("", Style::line(WIRE, THIN))
+        } else if first == index {
+            ("new: fetched", Style::line(Token::Orange, THICK))
+        } else {
+            ("seen before", Style::line(WIRE, THIN).dashed())
         };
         sketch.rect(card, corner, style);
-        write(sketch, card, trial.typed.trim_start_matches("https://"), Token::Ink, remark);
-        draw_way(sketch, card.right_middle(), entry.left_middle(), progress, style);
+        draw_text(sketch, card, trial.typed.trim_start_matches("https://"), Token::Ink, remark);
+        draw_wire(sketch, card.right_middle(), entry.left_middle(), progress, style);
         if first == index && progress >= 1.0 {
             sketch.rect(
                 entry,
                 corner,
                 Style::filled(tint(Token::Orange)).outlined(Token::Orange, THIN),
             );
-            write(sketch, entry, trial.key.trim_start_matches("https://"), Token::Ink, "");
+            draw_text(sketch, entry, trial.key.trim_start_matches("https://"), Token::Ink, "");
         }
     }
 }
 
-/// The lines that there is room for, in order. Deciding rules have the first claim, then the
-/// crawler's groups.
+/// The sorted indices of the lines of `robots.txt` that are shown. If there is no room for all,
+/// deciding rules are preferred, then the groups that the crawler obeys.
 fn chosen_lines(trials: &Trials, shows_others: bool) -> Vec<usize> {
     let lines = &trials.robots.lines;
     let winners = trials.shown.iter().filter_map(|trial| Some(trial.ruling.winner()?.line));
-    let all = (0..lines.len())
+    let rules_and_agents = (0..lines.len())
         .filter(|line| lines[*line].field.is_rule() || lines[*line].field == Field::Agent);
-    let obeyed =
-        all.clone().filter(|line| trials.groups.binary_search(&lines[*line].group).is_ok());
+    let is_obeyed = |line: &usize| trials.groups.binary_search(&lines[*line].group).is_ok();
+    let shows_all = shows_others || trials.groups.is_empty();
+    let obeyed = rules_and_agents.clone().filter(is_obeyed);
+    let others = rules_and_agents.filter(|line| shows_all && !is_obeyed(line));
+
     let mut chosen = Vec::new();
-    for line in
-        winners.chain(obeyed).chain(all.filter(|_| shows_others || trials.groups.is_empty()))
-    {
+    for line in winners.chain(obeyed).chain(others) {
         if let Err(place) = chosen.binary_search(&line) {
             chosen.insert(place, line);
         }
@@ -122,10 +125,43 @@ fn chosen_lines(trials: &Trials, shows_others: bool) -> Vec<usize> {
     chosen
 }
 
+/// Draws one line of `robots.txt`. It is dimmed if the crawler does not obey its group, and green
+/// or red if it is among the `matches`.
+fn draw_robots_line(
+    sketch: &mut Sketch,
+    row: Area,
+    trials: &Trials,
+    index: usize,
+    matches: &[Match],
+) {
+    let line = &trials.robots.lines[index];
+    let is_obeyed = trials.groups.binary_search(&line.group).is_ok();
+    if is_obeyed {
+        sketch.rect(row, 0.0, Style::filled(Token::Card));
+        if line.field == Field::Agent {
+            sketch.rect(row, 0.0, Style::filled(tint(Token::Blue)));
+        }
+    }
+
+    let mut remark = String::new();
+    if let Some(rule) = matches.iter().find(|rule| rule.line == index) {
+        let highlight = Style::filled(tint(verdict_colour(rule.allows)));
+        sketch.rect(row.inset(THIN), CELL_CORNER * sketch.em, highlight);
+        // The length matters only where several rules compete.
+        if matches.len() > 1 {
+            remark = format!("matches, length {}", rule.length);
+        }
+    }
+
+    let ink = if is_obeyed { Token::Ink } else { Token::Soft };
+    draw_text(sketch, row, &line.text(), ink, &remark);
+}
+
 fn verdict_colour(allows: bool) -> Token {
     if allows { Token::Green } else { Token::Red }
 }
 
+/// `shows_others` adds the groups that are meant for other crawlers.
 pub fn draw_rules(
     sketch: &mut Sketch,
     stage: Area,
@@ -142,38 +178,16 @@ pub fn draw_rules(
     let row_of = |line: usize| {
         Some(file.row(chosen.binary_search(&line).ok()?, chosen.len().max(FEWEST_ROWS)))
     };
-    let latest =
-        trials.shown.last().filter(|_| progress >= 1.0).map_or(&[][..], |trial| &trial.ruling.0);
 
-    for (index, row) in chosen.iter().filter_map(|index| Some((*index, row_of(*index)?))) {
-        let line = &trials.robots.lines[index];
-        let is_obeyed = trials.groups.binary_search(&line.group).is_ok();
-        if is_obeyed {
-            sketch.rect(row, 0.0, Style::filled(Token::Card));
-            if line.field == Field::Agent {
-                sketch.rect(row, 0.0, Style::filled(tint(Token::Blue)));
-            }
+    // The rules that match the latest path are highlighted, once it has been judged.
+    let matches: &[Match] = match trials.shown.last() {
+        Some(latest) if progress >= 1.0 => &latest.ruling.matches,
+        _ => &[],
+    };
+    for &index in &chosen {
+        if let Some(row) = row_of(index) {
+            draw_robots_line(sketch, row, trials, index, matches);
         }
-
-        let fitting = latest.iter().find(|rule| rule.line == index);
-        if let Some(rule) = fitting {
-            sketch.rect(
-                row.inset(THIN),
-                CELL_CORNER * sketch.em,
-                Style::filled(tint(verdict_colour(rule.allows))),
-            );
-        }
-
-        let length = fitting
-            .filter(|_| latest.len() > 1)
-            .map(|rule| format!("matches, length {}", rule.length));
-        write(
-            sketch,
-            row,
-            &line.text(),
-            if is_obeyed { Token::Ink } else { Token::Soft },
-            &length.unwrap_or_default(),
-        );
     }
 
     for (index, trial) in trials.shown.iter().enumerate() {
@@ -188,9 +202,10 @@ pub fn draw_rules(
             CARD_CORNER * sketch.em,
             if is_judged { style } else { Style::line(WIRE, THIN) },
         );
+
         let (words, mark) = card.split_right(ICON * sketch.em);
         let path = Address::parse(&trial.typed).map_or(&trial.typed[..], |address| address.target);
-        write(
+        draw_text(
             sketch,
             words,
             if path.is_empty() { "/" } else { path },
@@ -203,7 +218,7 @@ pub fn draw_rules(
         }
 
         if let Some(row) = trial.ruling.winner().and_then(|rule| row_of(rule.line)) {
-            draw_way(sketch, card.right_middle(), row.left_middle(), progress, style);
+            draw_wire(sketch, card.right_middle(), row.left_middle(), progress, style);
         }
     }
 }

@@ -1,6 +1,8 @@
-//! The made-up web, as far as the crawler has come.
+//! Draws the made-up web: a tinted box (a *site*) for each host, with its pages and their links. A
+//! page is grey until it is found, outlined while it waits, filled once it is fetched, and crossed
+//! out if it was dropped. The pages of the endless calendar form rings around its first page.
 
-use super::{Focus, hollow, host_name, page_sign};
+use super::{Focus, draw_page_icon, hollow, host_name};
 use crate::actions::submit;
 use crate::model::web::{self, BRANCHES, CALENDAR, CART, HOME, Host, Page};
 use crate::subjects::{colour, host_subject};
@@ -14,10 +16,11 @@ const SIGN_WIDTH: Em = Em(9.0);
 const GROUND_ALPHA: u8 = 16;
 /// Each host's share of the width.
 const WIDTHS: [f32; 4] = [1.45, 1.0, 1.0, 1.7];
-/// Where each page stands in its host, in per cent.
+/// Where each page is drawn within its site, in per cent of the width and height.
 #[rustfmt::skip]
 const PLACES: [(u8, u8); CALENDAR as usize] = [
-    (50, 40), (2, 50), (26, 12), (98, 52), (80, 2), (38, 88), (68, 97), (0, 4), (94, 100), (2, 100),
+    (50, 40), (2, 50), (26, 12), (98, 52), (80, 2),
+    (38, 88), (68, 97), (0, 4), (94, 100), (2, 100),
     (50, 26), (18, 54), (88, 54), (0, 82), (20, 100), (46, 86), (100, 100),
     (50, 14), (22, 56), (78, 56), (0, 100), (50, 100), (100, 100),
 ];
@@ -36,11 +39,12 @@ const HOUSE: [(f32, f32); 11] = [
 const HOUSE_SCALE: f32 = 1.6;
 
 pub struct Layout {
-    /// The ground of each host, which is empty if the host is not shown.
+    /// The box of each host, which is empty if the host is not shown.
     sites: [Area; 4],
     names: Area,
     graph: Area,
     radius: f32,
+    /// Whether one host fills the whole picture.
     pub is_close_up: bool,
 }
 
@@ -78,7 +82,7 @@ impl Layout {
     }
 
     /// The square of a page. That of a page too deep in the calendar is empty.
-    pub fn sign(&self, page: Page) -> Area {
+    pub fn page_area(&self, page: Page) -> Area {
         let site = self.site(Host::of(page));
         let room = site.in_row(self.graph).padded(site.w / 8.0, 1.5 * self.radius);
         if let Some((x, y)) = PLACES.get(page as usize) {
@@ -89,11 +93,15 @@ impl Layout {
             );
         }
 
+        // The calendar is a tree. Find the page's level, the number of pages on that level (its
+        // width), and the page's index among them.
         let mut index = page - CALENDAR;
         let mut width = 1;
         let mut level = 0;
         while index >= width {
-            (index, width, level) = (index - width, width.saturating_mul(BRANCHES), level + 1);
+            index -= width;
+            width = width.saturating_mul(BRANCHES);
+            level += 1;
         }
         let (distance, size) = LEVELS.get(level).copied().unwrap_or(BEYOND_LEVELS);
         let shares = Point::new(0.5, 0.5).on_circle(distance, (index as f32 + 0.5) / width as f32);
@@ -113,7 +121,7 @@ impl Layout {
             sketch.rect(
                 site,
                 CARD_CORNER * sketch.em,
-                if crawl.at_once(host) > 1 { flooded } else { ground },
+                if crawl.open_requests(host) > 1 { flooded } else { ground },
             );
             sketch.label(
                 host_name(host),
@@ -122,8 +130,12 @@ impl Layout {
         }
 
         let pages = (HOME..DRAWN_PAGES).filter(|page| self.shows(*page));
-        pages.clone().for_each(|page| self.draw_links(sketch, crawl, page));
-        pages.for_each(|page| self.draw_page(sketch, crawl, page));
+        for page in pages.clone() {
+            self.draw_links(sketch, crawl, page);
+        }
+        for page in pages {
+            self.draw_page(sketch, crawl, page);
+        }
         if self.is_close_up && self.shows(CART) {
             self.draw_signpost(sketch);
         }
@@ -131,7 +143,7 @@ impl Layout {
 
     /// The shop's robots.txt, as a sign that points at the cart.
     fn draw_signpost(&self, sketch: &mut Sketch) {
-        let cart = self.sign(CART);
+        let cart = self.page_area(CART);
         let width = SIGN_WIDTH * sketch.em;
         let board = Area::around(cart.in_row(self.graph).top_middle(), width, width / 2.0)
             .moved_into(self.site(Host::Shop).inset(sketch.em));
@@ -153,66 +165,74 @@ impl Layout {
     }
 
     fn draw_links(&self, sketch: &mut Sketch, crawl: &Crawl, page: Page) {
-        let from = self.sign(page).middle();
+        let from = self.page_area(page).middle();
         for link in web::links(page).into_iter().filter(|link| self.shows(link.page)) {
-            let sign = self.sign(link.page);
+            let square = self.page_area(link.page);
+            let is_too_deep = square.is_empty() && !self.is_close_up;
+            // A link back to an earlier page is drawn only once that page has been fetched twice.
+            let is_harmless_back_link = link.page < page && crawl.page(link.page).fetches < 2;
+            if is_too_deep || is_harmless_back_link {
+                continue;
+            }
+
             let known = Style::line(faded(colour(Host::of(page))), THIN);
             let to = if link.page == CALENDAR {
                 Point::new(self.site(Host::Calendar).x, from.y)
             } else {
-                sign.middle()
+                square.middle()
             };
-            match crawl.page(page).fetches {
-                _ if sign.is_empty() && !self.is_close_up => {}
-                _ if link.page < page && crawl.page(link.page).fetches < 2 => {}
-                0 => sketch.line(from, to, Style::line(Token::Line, HAIRLINE)),
-                _ if link.page == CALENDAR => sketch.arrow(from, to, known),
-                _ if crawl.settings.has_trap => sketch.line(from, to, known),
-                _ => sketch.arrow(
-                    from.towards(to, 0.6 * self.sign(page).w),
-                    to.towards(from, 0.7 * sign.w),
-                    known,
-                ),
+            if crawl.page(page).fetches == 0 {
+                sketch.line(from, to, Style::line(Token::Line, HAIRLINE));
+            } else if link.page == CALENDAR {
+                sketch.arrow(from, to, known);
+            } else if crawl.settings.has_trap {
+                sketch.line(from, to, known);
+            } else {
+                let start = from.towards(to, 0.6 * self.page_area(page).w);
+                sketch.arrow(start, to.towards(from, 0.7 * square.w), known);
             }
         }
     }
 
+    /// Draws a page, with a halo while it is being fetched, and a red ring if it was fetched twice.
     fn draw_page(&self, sketch: &mut Sketch, crawl: &Crawl, page: Page) {
-        let sign = self.sign(page);
+        let square = self.page_area(page);
         let host = Host::of(page);
         let state = crawl.page(page);
-        let at = sign.middle();
-        let radius = sign.w / 2.0;
-        if crawl.fetching.iter().any(|(link, _)| link.page == page) {
+        let at = square.middle();
+        let radius = square.w / 2.0;
+        if crawl.fetching.iter().any(|fetch| fetch.link.page == page) {
             sketch.circle(at, 1.7 * radius, Style::filled(tint(colour(host))));
         }
 
         if state.fetches > 1 {
             sketch.circle(at, 1.4 * radius, Style::filled(Token::Card).outlined(Token::Red, THICK));
         }
-        match state.fate {
-            _ if page == HOME => {
-                let style =
-                    if state.fetches > 0 { Style::filled(colour(host)) } else { hollow(host) };
-                sketch.path(&Path::in_area(Area::of_disc(at, radius), &HOUSE).close(), style);
-            }
-            _ if state.fetches > 0 && self.is_close_up && host == Host::Shop => {
-                blueprint::icons::page(sketch, sign, colour(host))
-            }
-            _ if state.fetches > 0 => {
-                page_sign(sketch, host, at, radius, Style::filled(colour(host)))
-            }
-            None => page_sign(sketch, host, at, 0.8 * radius, Style::filled(Token::Line)),
-            Some(Fate::Accepted) => page_sign(sketch, host, at, 0.9 * radius, hollow(host)),
-            Some(_) => {
-                page_sign(sketch, host, at, radius, Style::filled(Token::Line));
-                sketch.cross(at, 0.7 * radius);
+
+        let is_fetched = state.fetches > 0;
+        if page == HOME {
+            let style = if is_fetched { Style::filled(colour(host)) } else { hollow(host) };
+            sketch.path(&Path::in_area(Area::of_disc(at, radius), &HOUSE).close(), style);
+        } else if is_fetched && self.is_close_up && host == Host::Shop {
+            blueprint::icons::page(sketch, square, colour(host));
+        } else if is_fetched {
+            draw_page_icon(sketch, host, at, radius, Style::filled(colour(host)));
+        } else {
+            match state.fate {
+                None => draw_page_icon(sketch, host, at, 0.8 * radius, Style::filled(Token::Line)),
+                Some(Fate::Accepted) => {
+                    draw_page_icon(sketch, host, at, 0.9 * radius, hollow(host))
+                }
+                Some(_) => {
+                    draw_page_icon(sketch, host, at, radius, Style::filled(Token::Line));
+                    sketch.cross(at, 0.7 * radius);
+                }
             }
         }
 
         if page < CALENDAR {
-            let offer = submit(page);
-            sketch.handle(Area::of_disc(at, 1.5 * radius), &offer.label, &offer.act);
+            let button = submit(page);
+            sketch.handle(Area::of_disc(at, 1.5 * radius), &button.label, &button.act);
         }
     }
 }

@@ -1,4 +1,6 @@
-//! Pages on the hash ring, and the workers that get them.
+//! The picture of several workers: on the left a hash ring with pages as dots around it, and on the
+//! right a tray for each worker, into which its pages fly. The news site's pages are blue, to show
+//! whether one worker or several fetch from that host.
 
 use crate::settings::Split;
 use crate::world::workers::{PAGES_OF_HOST, Placed, Workers};
@@ -15,6 +17,7 @@ const PAGE: f32 = 0.036;
 const PAGE_TURNS: f32 = 0.014;
 const TRAY_HEIGHT: Em = Em(4.0);
 
+/// A position on the ring as a fraction of a full turn.
 fn turn(position: u64) -> f32 {
     position as f32 / u64::MAX as f32
 }
@@ -43,6 +46,7 @@ pub fn draw(sketch: &mut Sketch, stage: Area, workers: &Workers, split: Split, p
         .map(|worker| draw_worker(sketch, list, workers, worker, progress >= 1.0))
         .collect();
     for (index, page) in workers.pages.iter().enumerate().rev() {
+        // Pages at nearly the same position are stacked outwards.
         let is_below =
             |earlier: &&Placed| (turn(earlier.position) - turn(page.position)).abs() < PAGE_TURNS;
         let height = workers.pages[..index].iter().filter(is_below).count().min(PAGES_OF_HOST - 1);
@@ -51,13 +55,15 @@ pub fn draw(sketch: &mut Sketch, stage: Area, workers: &Workers, split: Split, p
         let style = if index < PAGES_OF_HOST { news } else { other };
         let style = if page.has_moved() { style.outlined(Token::Ink, THIN) } else { style };
         sketch.circle(on_ring, PAGE * room, style);
+
+        // A second dot flies to the worker's tray, unless the page was there already.
         let slot =
             workers.pages[..index].iter().filter(|earlier| earlier.worker == page.worker).count();
         let cell = trays[page.worker as usize].cell(slot);
-        let way = if page.before == Some(page.worker) { 1.0 } else { progress };
-        if way > 0.0 {
+        let flown = if page.before == Some(page.worker) { 1.0 } else { progress };
+        if flown > 0.0 {
             sketch.circle(
-                on_ring.along(cell.middle(), way),
+                on_ring.along(cell.middle(), flown),
                 (PAGE * room).min(0.45 * cell.shorter_side()),
                 style,
             );
@@ -80,7 +86,7 @@ fn draw_ring(sketch: &mut Sketch, centre: Point, room: f32, workers: &Workers) {
     }
 }
 
-/// Returns the places for the worker's pages.
+/// Draws a worker's name and tray, and returns the places for its pages.
 fn draw_worker(
     sketch: &mut Sketch,
     list: Area,
@@ -93,13 +99,14 @@ fn draw_worker(
         .rows(sketch.space.tiny, [sketch.lines(1), Track::rest().at_most(TRAY_HEIGHT * sketch.em)]);
     let [tray, timer] =
         body.columns(sketch.space.medium, [Track::rest(), Track::fixed(ICON * sketch.em)]);
+
     let colour = COLOURS[worker as usize];
     sketch.label(
         Text::name(&format!("Worker {}", char::from(b'A' + worker as u8))).ink(colour),
         Place::left_in(title),
     );
     sketch.rect(tray, CARD_CORNER * sketch.em, Style::filled(tint(colour)).outlined(colour, THIN));
-    if has_pages && workers.asks_news(worker) {
+    if has_pages && workers.has_news_pages(worker) {
         sketch.timer_ring(timer.middle(), timer.shorter_side() / 2.0, 0.7, Token::Blue);
         sketch.label(
             Text::soft("timer for news").or("timer").ink(Token::Blue),

@@ -1,4 +1,5 @@
-//! A page and its slightly changed copy.
+//! The state of the picture of near-duplicates: a made-up page, a copy with a few changed words,
+//! and their fingerprints.
 
 use crate::model::simhash::{fingerprint, hash};
 use crate::settings::{Fingerprint, Settings};
@@ -26,30 +27,38 @@ pub struct Copies {
     pub copy: Document,
 }
 
+impl Document {
+    /// The page of this seed, with its first `changed` words replaced.
+    fn new(settings: &Settings, seed: u64, changed: usize) -> Document {
+        let mut random = stream(seed, "words");
+        let mut words = Vec::new();
+        for index in 0..settings.words {
+            let version = if index < changed { 1 } else { 0 };
+            // Every word draws a number, including the first ones, which do not use it.
+            let number = random.next_u32();
+            words.push(match FIRST_WORDS.get(index) {
+                Some(versions) => versions[version].into(),
+                None => format!("{number}-{version}"),
+            });
+        }
+
+        let hashes: Vec<_> = words.iter().map(|word| hash(word)).collect();
+        let fingerprint = match settings.fingerprint {
+            Fingerprint::Hash => hash(&words.join(" ")),
+            Fingerprint::SimHash => fingerprint(&hashes),
+        };
+        words.truncate(SHORT);
+        Document { first_words: words, hashes, changed, fingerprint }
+    }
+}
+
 impl Copies {
     pub fn new(settings: &Settings, seed: u64) -> Copies {
-        let document = |changed: usize| {
-            let mut random = stream(seed, "words");
-            let mut words: Vec<_> = (0..settings.words)
-                .map(|index| {
-                    let version = usize::from(index < changed);
-                    FIRST_WORDS
-                        .get(index)
-                        .map_or(format!("{}-{version}", random.next_u32()), |word| {
-                            word[version].into()
-                        })
-                })
-                .collect();
-
-            let hashes: Vec<_> = words.iter().map(|word| hash(word)).collect();
-            let fingerprint = match settings.fingerprint {
-                Fingerprint::Hash => hash(&words.join(" ")),
-                Fingerprint::SimHash => fingerprint(&hashes),
-            };
-            words.truncate(SHORT);
-            Document { first_words: words, hashes, changed, fingerprint }
-        };
-        Copies { original: document(0), copy: document(settings.changed.min(settings.words)) }
+        let changed = settings.changed.min(settings.words);
+        Copies {
+            original: Document::new(settings, seed, 0),
+            copy: Document::new(settings, seed, changed),
+        }
     }
 
     /// A 1 for each bit in which the fingerprints differ.

@@ -1,4 +1,8 @@
-//! The loop of a crawler: fetch a page, sift its links, queue the new ones.
+//! Simulates the loop of a crawler: fetch a page, examine its links, and queue the new ones.
+//!
+//! Time advances in ticks. A link moves one stage in each: from `found` (on a fetched page) to
+//! `examined` (checked against `robots.txt`, the host's budget of URLs and the set of seen URLs),
+//! and if it is accepted to the `frontier`, the queue from which fetches start.
 
 use crate::model::address::normalise;
 use crate::model::frontier::{Frontier, Seen};
@@ -17,6 +21,7 @@ pub const TICK: Micros = SECOND / 2;
 pub const FETCH_TIME: Micros = SECOND;
 /// An endless crawl stops this long after the latest action.
 const HORIZON: Micros = 60 * SECOND;
+/// How many bits each URL sets in the Bloom filter.
 const HASHES: u32 = 2;
 /// The pages whose state is kept for the picture: the three small hosts, and four levels of the
 /// calendar.
@@ -47,7 +52,15 @@ pub struct HostState {
     /// The host's timer runs between these two moments.
     pub paused_at: Micros,
     pub ready_at: Micros,
+    /// How many URLs of this host are accepted at most.
     pub budget: Option<u32>,
+}
+
+/// A request that has not been answered yet.
+#[derive(Clone, Copy, Hash)]
+pub struct Fetch {
+    pub link: Link,
+    pub began: Micros,
 }
 
 /// A link that the user has submitted.
@@ -55,7 +68,7 @@ pub struct HostState {
 pub struct Submission {
     pub page: Page,
     pub at: Micros,
-    /// `None` until the link is sifted.
+    /// `None` until the link is examined.
     pub fate: Option<Fate>,
 }
 
@@ -67,18 +80,20 @@ pub struct Crawl {
     pub now: Micros,
     pub frontier: Frontier,
     pub seen: Seen,
-    /// The fetches under way, and when each began.
-    pub fetching: Vec<(Link, Micros)>,
+    /// The fetches under way, the oldest first.
+    pub fetching: Vec<Fetch>,
     /// Links on their way to the seen set, each with the page that had it.
     pub found: Vec<(Page, Link)>,
     /// Links that have just left the seen set.
-    pub sifted: Vec<(Link, Fate)>,
+    pub examined: Vec<(Link, Fate)>,
     pub submission: Option<Submission>,
     /// The host that the user has just delayed or given up on, and until when the note says so.
     pub restricted: Option<(Host, Micros)>,
     pub pages: Vec<PageState>,
     pub hosts: [HostState; Host::ALL.len()],
+    /// How many links were dropped because their page was already known.
     pub seen_before: usize,
+    /// The most requests that one host has had at the same time.
     pub most_at_once: usize,
     /// Which of its host's fetches was that of the story, counted from 1.
     pub story_turn: Option<u32>,
@@ -92,6 +107,7 @@ pub struct Crawl {
 impl Crawl {
     pub fn new(settings: &Settings, at: Micros) -> Crawl {
         let budget = (settings.budget > 0).then_some(settings.budget);
+        let shop_robots = if settings.rules == Rules::Absent { "" } else { SHOP_ROBOTS };
         let mut crawl = Crawl {
             settings: settings.clone(),
             started: at,
@@ -104,7 +120,7 @@ impl Crawl {
             },
             fetching: Vec::new(),
             found: Vec::new(),
-            sifted: Vec::new(),
+            examined: Vec::new(),
             submission: None,
             restricted: None,
             pages: vec![PageState::default(); DRAWN_PAGES as usize],
@@ -115,13 +131,9 @@ impl Crawl {
             last_answer: at,
             last_useful_answer: at,
             violations: Violations::default(),
-            shop_rules: Rc::new(Robots::parse(if settings.rules == Rules::Absent {
-                ""
-            } else {
-                SHOP_ROBOTS
-            })),
+            shop_rules: Rc::new(Robots::parse(shop_robots)),
         };
-        crawl.sift(Link::to(HOME));
+        crawl.examine(Link::to(HOME));
         crawl.frontier.push(Link::to(HOME));
         crawl
     }
@@ -142,14 +154,16 @@ impl Crawl {
         self.frontier.waiting.is_empty()
             && self.fetching.is_empty()
             && self.found.is_empty()
-            && self.sifted.is_empty()
+            && self.examined.is_empty()
     }
 
-    /// When all is fetched and all timers have run out, or else the horizon.
+    /// Simulates ahead to find when everything is fetched and all timers have run out. An endless
+    /// crawl is cut off after `HORIZON`.
     pub fn end(&self) -> Micros {
         let mut ahead = self.clone();
-        let is_at_rest =
-            |it: &Crawl| it.is_finished() && it.hosts.iter().all(|host| host.ready_at <= it.now);
+        let is_at_rest = |crawl: &Crawl| {
+            crawl.is_finished() && crawl.hosts.iter().all(|host| host.ready_at <= crawl.now)
+        };
         while !is_at_rest(&ahead) && ahead.now < self.now + HORIZON {
             ahead.tick();
         }
@@ -160,7 +174,7 @@ impl Crawl {
     pub fn tick(&mut self) -> Option<&'static str> {
         self.now += TICK;
         let mut news = None;
-        for (link, fate) in take(&mut self.sifted) {
+        for (link, fate) in take(&mut self.examined) {
             match fate {
                 Fate::Accepted => self.frontier.push(link),
                 Fate::SeenBefore if self.settings.order == Order::Links => {
@@ -172,17 +186,18 @@ impl Crawl {
         }
 
         for (_, link) in take(&mut self.found) {
-            let fate = self.sift(link);
-            self.sifted.push((link, fate));
+            let fate = self.examine(link);
+            self.examined.push((link, fate));
             news = Some("Links are examined");
         }
 
         if let Some(Submission { fate: fate @ None, .. }) = &mut self.submission {
             // No link is found between a submission and the next tick.
-            *fate = self.sifted.last().map(|(_, fate)| *fate);
+            *fate = self.examined.last().map(|(_, fate)| *fate);
         }
-        while self.fetching.first().is_some_and(|(_, began)| began + FETCH_TIME <= self.now) {
-            let (link, _) = self.fetching.remove(0);
+
+        while self.fetching.first().is_some_and(|fetch| fetch.began + FETCH_TIME <= self.now) {
+            let Fetch { link, .. } = self.fetching.remove(0);
             self.receive(link);
             news = Some("A page has arrived");
         }
@@ -194,16 +209,18 @@ impl Crawl {
         news
     }
 
+    /// Takes the next link from the frontier, if a fetcher is free and its host may be asked.
     fn take_next(&mut self) -> Option<Link> {
-        let has_rested = |host| self.at_once(host) == 0 && self.host(host).ready_at <= self.now;
+        let has_rested =
+            |host| self.open_requests(host) == 0 && self.host(host).ready_at <= self.now;
         let ready = Host::ALL.map(|host| self.settings.queues == Queues::One || has_rested(host));
         let has_fetcher = self.fetching.len() < self.settings.fetchers;
         if has_fetcher { self.frontier.take(|host| ready[host as usize]) } else { None }
     }
 
     fn request(&mut self, link: Link) {
-        self.fetching.push((link, self.now));
-        let at_once = self.at_once(link.host());
+        self.fetching.push(Fetch { link, began: self.now });
+        let at_once = self.open_requests(link.host());
         self.most_at_once = self.most_at_once.max(at_once);
         if at_once > 1 && !self.violations.contains(Invariant::Polite) {
             let why = format!(
@@ -261,15 +278,17 @@ impl Crawl {
     pub fn limit(&mut self, host: Host) {
         self.hosts[host as usize].budget = Some(0);
         let mut dropped: Vec<_> = self.frontier.queue(host).map(|waiting| waiting.link).collect();
-        dropped.extend(
-            self.sifted
-                .iter()
-                .filter(|it| it.0.host() == host && it.1 == Fate::Accepted)
-                .map(|it| it.0),
-        );
+        for &(link, fate) in &self.examined {
+            if link.host() == host && fate == Fate::Accepted {
+                dropped.push(link);
+            }
+        }
+
         self.frontier.waiting.retain(|waiting| waiting.link.host() != host);
-        self.sifted.retain(|(link, _)| link.host() != host);
-        dropped.into_iter().for_each(|link| self.record(link, Fate::OverBudget));
+        self.examined.retain(|(link, _)| link.host() != host);
+        for link in dropped {
+            self.record(link, Fate::OverBudget);
+        }
     }
 
     fn is_disallowed(&self, link: Link) -> bool {
@@ -284,7 +303,8 @@ impl Crawl {
         if self.settings.normalises { normalise(&address).unwrap_or(address) } else { address }
     }
 
-    fn sift(&mut self, link: Link) -> Fate {
+    /// Decides whether a link is queued or dropped, and counts the result.
+    fn examine(&mut self, link: Link) -> Fate {
         let HostState { budget, accepted, .. } = self.host(link.host());
         let is_known = self.page(link.page).fate == Some(Fate::Accepted);
         let fate = if self.settings.rules == Rules::Obeyed && self.is_disallowed(link) {
@@ -298,14 +318,20 @@ impl Crawl {
         } else {
             Fate::Lost
         };
-        self.hosts[link.host() as usize].accepted += u32::from(fate == Fate::Accepted);
-        self.seen_before += usize::from(fate == Fate::SeenBefore);
+
+        match fate {
+            Fate::Accepted => self.hosts[link.host() as usize].accepted += 1,
+            Fate::SeenBefore => self.seen_before += 1,
+            Fate::Lost | Fate::Disallowed | Fate::OverBudget => {}
+        }
         if !is_known {
             self.record(link, fate);
         }
         fate
     }
 
+    /// Stores the fate of a page that has not been fetched. Dropping a page outside the calendar
+    /// violates completeness.
     fn record(&mut self, link: Link, fate: Fate) {
         let Some(page) = self.pages.get_mut(link.page as usize).filter(|page| page.fetches == 0)
         else {
@@ -327,8 +353,8 @@ impl Crawl {
         self.hosts[host as usize]
     }
 
-    pub fn at_once(&self, host: Host) -> usize {
-        self.fetching.iter().filter(|(link, _)| link.host() == host).count()
+    pub fn open_requests(&self, host: Host) -> usize {
+        self.fetching.iter().filter(|fetch| fetch.link.host() == host).count()
     }
 
     pub fn fetches(&self) -> usize {

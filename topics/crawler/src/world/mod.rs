@@ -1,4 +1,6 @@
-//! The part of the crawler that is shown, in simulated time.
+//! The simulation behind the topic's six pictures. Only the one that is shown has any state. The
+//! crawl advances tick by tick; the others are computed at once, and time only drives their
+//! animation.
 
 pub mod copies;
 pub mod crawl;
@@ -19,6 +21,7 @@ use workers::Workers;
 /// How long an action plays in a crawl that goes on.
 pub const AFTER_ACTION: Micros = 8 * SECOND;
 
+/// The state of the picture that is shown.
 #[derive(Clone, Hash)]
 pub enum Mechanism {
     Crawl(Box<Crawl>),
@@ -110,7 +113,12 @@ impl Simulation for World {
     }
 
     fn played_until(&self) -> Option<Micros> {
-        self.crawl().filter(|_| self.began > 0).map(|_| self.ends.min(self.began + AFTER_ACTION))
+        let follows_action = self.began > 0;
+        if self.crawl().is_some() && follows_action {
+            Some(self.ends.min(self.began + AFTER_ACTION))
+        } else {
+            None
+        }
     }
 
     fn events(&self) -> &[Event] {
@@ -119,15 +127,18 @@ impl Simulation for World {
 }
 
 impl World {
+    /// Starts the work that follows an action or the start of the run, and logs it under `head`.
     pub fn begin(&mut self, at: Micros, head: String) {
-        (self.began, self.ends, self.is_done) = (at, self.mechanism.end(at), false);
+        self.began = at;
+        self.ends = self.mechanism.end(at);
+        self.is_done = false;
         self.report(at, Tone::Plain, head);
         self.advance(at);
     }
 
     /// How much of the latest work is done, from 0 to 1.
     pub fn progress(&self, at: Micros) -> f32 {
-        share(at, self.began, self.ends - self.began)
+        elapsed_share(at, self.began, self.ends - self.began)
     }
 
     pub fn crawl(&self) -> Option<&Crawl> {
@@ -146,6 +157,6 @@ impl World {
 }
 
 /// How much of a span has passed, from 0 to 1.
-pub fn share(at: Micros, start: Micros, length: Micros) -> f32 {
+pub fn elapsed_share(at: Micros, start: Micros, length: Micros) -> f32 {
     (at.saturating_sub(start) as f32 / length.max(1) as f32).min(1.0)
 }

@@ -1,4 +1,5 @@
-//! Single addresses that are judged by a `robots.txt`, or normalised.
+//! The state of the pictures of `robots.txt` and of URL spellings. A *trial* is one URL that is
+//! tried out: it is judged by the `robots.txt`, and normalised. The latest few are shown.
 
 use crate::import::Pasted;
 use crate::model::address::normalise;
@@ -46,19 +47,26 @@ impl Trials {
             normalises: settings.normalises,
         };
 
-        let own: Vec<_> = pasted.addresses.iter().take(MOST_SHOWN).map(String::as_str).collect();
-        let first = match settings.show {
-            _ if !own.is_empty() => &own[..],
+        let pasted_addresses: Vec<_> =
+            pasted.addresses.iter().take(MOST_SHOWN).map(String::as_str).collect();
+        let examples = match settings.show {
             Show::Robots if pasted.robots.is_some() => &["/"],
             Show::Robots => PATHS,
             _ => SPELLINGS,
         };
-        trials.recent = first.iter().filter(|typed| trials.add(typed).is_ok()).count();
+        let first = if pasted_addresses.is_empty() { examples } else { &pasted_addresses[..] };
+        let mut added = 0;
+        for typed in first {
+            if trials.add(typed).is_ok() {
+                added += 1;
+            }
+        }
+        trials.recent = added;
         trials
     }
 
     pub fn add(&mut self, typed: &str) -> Result<(), &'static str> {
-        let (whole, normal) = spellings(typed)?;
+        let (whole, normal) = full_and_normal_form(typed)?;
         let ruling = Rc::new(self.robots.judge(&self.groups, &whole));
         if self.shown.len() == MOST_SHOWN {
             self.shown.remove(0);
@@ -83,17 +91,18 @@ impl Trials {
     }
 
     /// The index of the first address with the same key.
-    pub fn first_like(&self, index: usize) -> usize {
+    pub fn first_with_same_key(&self, index: usize) -> usize {
         self.shown.iter().position(|trial| trial.key == self.shown[index].key).unwrap_or(index)
     }
 
+    /// How many different keys the shown addresses have.
     pub fn distinct(&self) -> usize {
-        (0..self.shown.len()).filter(|index| self.first_like(*index) == *index).count()
+        (0..self.shown.len()).filter(|index| self.first_with_same_key(*index) == *index).count()
     }
 }
 
 /// The whole address and its normal form. What was typed may lack the scheme, or be only a path.
-pub fn spellings(typed: &str) -> Result<(String, String), &'static str> {
+pub fn full_and_normal_form(typed: &str) -> Result<(String, String), &'static str> {
     if typed.is_empty() || typed.len() > LONGEST_ADDRESS || typed.contains(char::is_control) {
         return Err("a URL must have 1 to 1,000 bytes, and no tabs");
     }
@@ -104,6 +113,6 @@ pub fn spellings(typed: &str) -> Result<(String, String), &'static str> {
         // Read as a host, `cart` or `menu.pdf` would get the ruling of a home page.
         _ => return Err("begin a path with /, or a whole URL with https://"),
     };
-    let whole = [start, typed].concat();
+    let whole = format!("{start}{typed}");
     normalise(&whole).map(|normal| (whole, normal))
 }

@@ -1,4 +1,5 @@
-//! Pages shared out over workers by a hash ring.
+//! The state of the picture of several workers: pages are assigned to them by consistent hashing of
+//! the URL or of the host. The first host is the news site, which the picture highlights.
 
 use crate::settings::Split;
 use placement::{HashFn, Method, Placement, Point, Server};
@@ -49,18 +50,17 @@ impl Workers {
 
     pub fn resize(&mut self, count: u32, split: Split, seed: u64) {
         let earlier = std::mem::replace(self, Workers::new(count, split, seed));
-        self.pages
-            .iter_mut()
-            .zip(earlier.pages)
-            .for_each(|(page, earlier)| page.before = Some(earlier.worker));
+        for (page, earlier) in self.pages.iter_mut().zip(earlier.pages) {
+            page.before = Some(earlier.worker);
+        }
     }
 
-    pub fn asks_news(&self, worker: u32) -> bool {
+    pub fn has_news_pages(&self, worker: u32) -> bool {
         self.pages.iter().take(PAGES_OF_HOST).any(|page| page.worker == worker)
     }
 
-    pub fn asking_news(&self) -> usize {
-        (0..self.count).filter(|worker| self.asks_news(*worker)).count()
+    pub fn workers_with_news(&self) -> usize {
+        (0..self.count).filter(|worker| self.has_news_pages(*worker)).count()
     }
 
     /// How many hosts have a page that has changed its worker.
