@@ -13,8 +13,6 @@ use sim::Micros;
 explainer::subject_kinds! {
     pub enum SubjectKind {
         Host = "host",
-    }
-    not_in_links {
         Frontier = "frontier",
         Seen = "seen",
     }
