@@ -21,7 +21,7 @@ fn every_term_has_a_definition_and_a_step_that_teaches_it() {
             .and_then(|lesson| lesson.steps.get(number - 1))
             .expect(&term.name);
         assert!(
-            step.is_told() || number > 1,
+            step.is_in_article() || number > 1,
             "{} leads to the head of a chapter that skips its step",
             term.name
         );
@@ -52,7 +52,7 @@ fn every_step_has_its_figure_or_a_forwarding_link_on_the_main_page() {
                 let leads_to = |to: String| {
                     pages[0].html.contains(&format!("\"{to}\" class=\"forward\" id=\"{id}\""))
                 };
-                if !step.is_told() {
+                if !step.is_in_article() {
                     assert!(
                         index == 0 || leads_to(escaped(&link::write(&lesson.link(index)))),
                         "{id}"

@@ -169,7 +169,7 @@ fn forward(entry: &Entry, lesson: &Lesson, index: usize) -> Html {
     let step = &lesson.steps[index];
     let way = if index == 0 {
         link(&address::near_step(step.topic, lesson, 0)).text(lesson.title)
-    } else if step.is_told() {
+    } else if step.is_in_article() {
         link(&address::near_step(step.topic, lesson, index)).text(step.title)
     } else {
         link(&link::write(&lesson.link(index))).text(step.title)
@@ -187,7 +187,7 @@ fn chapter(entry: &Entry, lesson: &'static Lesson, head: Html, pictures: &mut Pi
         button("add-chapter needs-program").text("Add all to my lecture"),
     ]);
     // Some steps are only in the step-by-step lesson, and not in the article.
-    let skipped = (1..lesson.steps.len()).filter(|index| !lesson.steps[*index].is_told());
+    let skipped = (1..lesson.steps.len()).filter(|index| !lesson.steps[*index].is_in_article());
     tag("section")
         .class("part")
         .attr("id", &step_id(entry, lesson, 0))
@@ -200,7 +200,7 @@ fn chapter(entry: &Entry, lesson: &'static Lesson, head: Html, pictures: &mut Pi
         ])
         .children(
             lesson
-                .told_steps()
+                .article_steps()
                 .into_iter()
                 .map(|(index, _)| section::section(entry, lesson, index, pictures)),
         )

@@ -59,7 +59,7 @@ fn stand_in(topic: &Registration) -> Option<(&'static Lesson, usize)> {
         std::cmp::Reverse((has_control, is_topics_thumbnail, step.metadata.thumbnail.is_some()))
     };
     let of_lesson = |lesson: &'static Lesson| {
-        lesson.told_steps().into_iter().map(move |(index, _)| (lesson, index))
+        lesson.article_steps().into_iter().map(move |(index, _)| (lesson, index))
     };
     outline(topic.entry).main.iter().flat_map(of_lesson).min_by_key(merits)
 }

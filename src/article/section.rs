@@ -34,8 +34,8 @@ pub fn section(
     let words = Words { readouts: &readouts, run: Some(&*run) };
     let (before, after) = step.texts();
     let mut before = div("prose").child(words.blocks(before));
-    if step.ask.is_some() && !step.told_prompt().is_empty() {
-        before = before.child(tag("p").child(words.line(step.told_prompt())));
+    if step.ask.is_some() && !step.article_prompt().is_empty() {
+        before = before.child(tag("p").child(words.line(step.article_prompt())));
     }
     let after = div("after")
         .children(pictures.add_charts(Plots::of(entry, step), step.topic, &name))

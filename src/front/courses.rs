@@ -112,7 +112,7 @@ mod build {
         }
 
         // A course's file is called `NUMBER-NAME.md`, and the number gives the order.
-        let folder = explainer::clone_folder().join("courses");
+        let folder = explainer::repository_root().join("courses");
         let mut names: Vec<_> = fs::read_dir(&folder)?
             .flatten()
             .filter_map(|file| file.file_name().into_string().ok())

@@ -156,7 +156,7 @@ fn step_record(lesson: &Lesson, index: usize) -> String {
     texts.extend(step.ask.iter().flat_map(|ask| ask.remarks));
     texts.extend(terms.iter().map(|term| term.definition.as_str()));
     let written =
-        &if step.is_told() { address::page_of(step.topic, lesson) } else { String::new() };
+        &if step.is_in_article() { address::page_of(step.topic, lesson) } else { String::new() };
     Passage { title: step.title, written, names, heading: step.title, texts: &texts }
         .record(Place::Step(index))
 }

@@ -151,7 +151,7 @@ mod tests {
     #[test]
     fn recorded_histories_get_the_same_schedule() {
         let file =
-            std::fs::read_to_string(explainer::clone_folder().join("tests/fsrs/recorded.txt"))
+            std::fs::read_to_string(explainer::repository_root().join("tests/fsrs/recorded.txt"))
                 .unwrap();
         let histories: Vec<_> = file.split("\n\n").skip(1).collect();
         assert!(histories.len() >= 20);

@@ -54,8 +54,8 @@ pub fn real_systems(page: &str) -> String {
 
 /// Where a step is read. If the article skips it, that is the head of its chapter.
 pub fn near_step(topic: &str, lesson: &Lesson, step: usize) -> String {
-    let is_told = lesson.steps.get(step).is_some_and(|step| step.is_told());
-    on_page(&page_of(topic, lesson), &step_name(lesson.slug, if is_told { step } else { 0 }))
+    let is_in_article = lesson.steps.get(step).is_some_and(|step| step.is_in_article());
+    on_page(&page_of(topic, lesson), &step_name(lesson.slug, if is_in_article { step } else { 0 }))
 }
 
 pub fn id(topic: &str, place: &str) -> String {

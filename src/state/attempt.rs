@@ -18,8 +18,12 @@ impl PageState {
     /// The step whose text is shown beside the run. Changes of the run are then the user's attempt
     /// at that step.
     pub(super) fn guided_step(&self) -> Option<&'static Step> {
-        let is_told = self.environment.shows(Show::LESSON) && !self.lesson.is_altered;
-        if is_told || self.lesson.own_figure.is_some() { self.lesson.shown_step() } else { None }
+        let is_in_article = self.environment.shows(Show::LESSON) && !self.lesson.is_altered;
+        if is_in_article || self.lesson.own_figure.is_some() {
+            self.lesson.shown_step()
+        } else {
+            None
+        }
     }
 
     /// The guided step, unless its question is still open: that is about the step's own run.

@@ -140,7 +140,7 @@ fn screen(mut link: Link, bad: Vec<Complaint>, open_page: OpenPage) -> AnyView {
     let opens_topic =
         topics::find(&link.slug).is_some() || (own_text.is_some() && link.slug.is_empty());
 
-    if let Some(included) = site::only_figures() {
+    if let Some(included) = site::included_topics() {
         let is_included = link.slug.is_empty() || included.split(' ').any(|slug| slug == link.slug);
         if !(opens_topic && is_included) {
             let slug = link::shorten(&link.slug);

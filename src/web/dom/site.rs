@@ -20,13 +20,13 @@ pub fn is_single_file() -> bool {
 
 /// If this is a saved figure or lecture, or a copy made with `--only`: the slugs of the topics that
 /// it contains, separated by spaces.
-pub fn only_figures() -> Option<String> {
+pub fn included_topics() -> Option<String> {
     browser::of_page("data-figures")
 }
 
 /// Whether this page is a lecture that a teacher has saved for students.
 pub fn is_students_file() -> bool {
-    only_figures().is_some() && frame::kind() == Kind::Present
+    included_topics().is_some() && frame::kind() == Kind::Present
 }
 
 /// Whether this site has an HTTP address for links to share. A local file has none, unless it names
@@ -60,7 +60,7 @@ struct Destination {
 
 impl Destination {
     fn of(fragment: &str) -> Destination {
-        if frame::embedded() || only_figures().is_some() {
+        if frame::embedded() || included_topics().is_some() {
             Destination {
                 href: whole_site(fragment),
                 target: Some("_blank"),

@@ -73,7 +73,7 @@ fn show(load: Load) -> AnyView {
 
 #[component]
 fn Failure(why: &'static str, on_retry: impl Fn() + 'static) -> impl IntoView {
-    let has_other_screens = !frame::embedded() && site::only_figures().is_none();
+    let has_other_screens = !frame::embedded() && site::included_topics().is_none();
     let needs_navigation = has_other_screens && !browser::exists("header, main, .ways-back");
     view! {
         {needs_navigation.then(FallbackNavigation)}

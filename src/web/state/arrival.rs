@@ -35,7 +35,7 @@ thread_local! {
 }
 
 /// Follows a link and builds its page anew, even if it is the link that is open.
-pub fn go_and(fragment: &str, arrival: Option<Arrival>) {
+pub fn open_anew(fragment: &str, arrival: Option<Arrival>) {
     ARRIVAL.set(arrival);
     IS_ANEW.set(true);
     browser::push_fragment(fragment);
@@ -44,7 +44,7 @@ pub fn go_and(fragment: &str, arrival: Option<Arrival>) {
     }
 }
 
-/// Whether `go_and` has made the latest change of the address. This resets the flag.
+/// Whether `open_anew` has made the latest change of the address. This resets the flag.
 pub fn take_is_anew() -> bool {
     IS_ANEW.take()
 }

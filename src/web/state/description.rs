@@ -51,7 +51,7 @@ impl PaneHandle {
     }
 
     /// Lists the elements of the picture, with the texts of their tooltips.
-    pub fn list_things(&self) -> String {
+    pub fn describe_elements(&self) -> String {
         let list = self.with_scene(|run, scene| {
             let hits = distinct_labelled_hits(scene);
             let mut texts: Vec<_> =

@@ -20,7 +20,7 @@ fn has_authors_words(run: &dyn Player) -> bool {
 pub fn AuthorshipNotice() -> impl IntoView {
     let page = use_page();
     let is_hosted_by_author =
-        (frame::embedded() && host::window().is_some()) || site::only_figures().is_some();
+        (frame::embedded() && host::window().is_some()) || site::included_topics().is_some();
     let is_needed = move || {
         !is_hosted_by_author
             && page.sides().any(|side| page.run_on(side).with(has_authors_words) == Some(true))

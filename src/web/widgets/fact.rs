@@ -46,7 +46,7 @@ fn shown_evidence(page: PageContext) -> Option<Evidence> {
     let outcome = page.with_untracked(PageState::outcome);
     let found = page.run().with(|player| evidence(player, step, &outcome))??;
     let is_original_run = page.attempt().is_none() && !page.is_altered();
-    if is_original_run && found.is_told_by(step) {
+    if is_original_run && found.is_quoted_by(step) {
         return None;
     }
 

@@ -176,7 +176,7 @@ fn description(page: PageContext, side: Side, which: PaneKind) -> Option<String>
         }
         PaneKind::Diagram => {
             let what = page.run().with(|player| player.diagram_description()).unwrap_or_default();
-            let things = page.pane(side, which).list_things();
+            let things = page.pane(side, which).describe_elements();
             let content = if things.is_empty() { "It is still empty" } else { &things };
             Some(format!("{what} {content}."))
         }

@@ -74,7 +74,7 @@ impl Actions for Rules {
             for (number, _) in visitors {
                 let action = Action::Move(number.into(), u32::from(replica) + 1);
                 let button =
-                    world.node_offer(replica, &format!("Move client {number} to @"), action, 'm');
+                    world.node_button(replica, &format!("Move client {number} to @"), action, 'm');
                 buttons.push(ActionButton { key: None, ..button });
             }
         }

@@ -1,7 +1,7 @@
 //! The simulation's state: the same site in seven stores, one for each layout.
 //!
 //! An action runs an operation, or a *mix* of many, on all stores at once. It is animated by adding
-//! steps to a `Story`: each call of `story.tell` records the current state, with a caption and a
+//! steps to a `Story`: each call of `story.record` records the current state, with a caption and a
 //! duration.
 
 use crate::choice::{Comparison, Needs, Question, Round};
@@ -243,7 +243,8 @@ impl Stores {
         let (answer, traces) = self.run(operation);
         let why = words::disagreement(operation, &answer, &traces);
         self.activity = Activity::One { operation, answer, traces: Rc::new(traces) };
-        story.tell(self, step(RUNNING).saying(words::title(operation), words::purpose(operation)));
+        story
+            .record(self, step(RUNNING).saying(words::title(operation), words::purpose(operation)));
         self.play_result(why, story);
     }
 
@@ -255,7 +256,7 @@ impl Stores {
         self.round = None;
         for layout in Layout::EVERY {
             self.toured = Some(layout);
-            story.tell(self, step(TOUR_STOP).saying(layout.label(), words::arrangement(layout)));
+            story.record(self, step(TOUR_STOP).saying(layout.label(), words::arrangement(layout)));
         }
     }
 
@@ -263,7 +264,7 @@ impl Stores {
         let why = self.run_mix(self.needs, &mut |stores, task| {
             let times = count(stores.mix.times(task) as usize, "time");
             let text = format!("This part of the mix runs {times} in every layout.");
-            story.tell(stores, step(BATCH).saying(task.label(), text));
+            story.record(stores, step(BATCH).saying(task.label(), text));
         })?;
         self.play_result(why, story);
         Ok(())
@@ -283,7 +284,7 @@ impl Stores {
         for round in rounds {
             self.round = Some(round);
             let (head, text) = comparison.caption(round);
-            story.tell(self, step(ROUND).saying(head, text));
+            story.record(self, step(ROUND).saying(head, text));
         }
         Ok(())
     }
@@ -330,7 +331,7 @@ impl Stores {
                 step(RESULT).saying(head, text)
             }
         };
-        story.tell(self, result);
+        story.record(self, result);
     }
 }
 

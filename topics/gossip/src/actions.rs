@@ -53,9 +53,9 @@ impl Actions for Rules {
         let request_label = format!("Ask @ for a key of {}", world.name(key_owner));
         for (id, _) in active(world) {
             let request = Action::Request(number_of(id), number_of(key_owner));
-            buttons.push(world.node_offer(id, &request_label, request, 'q'));
+            buttons.push(world.node_button(id, &request_label, request, 'q'));
             let lossy = Action::Lossy(number_of(id), 30);
-            buttons.push(world.node_offer(id, "Drop 30% of @’s messages", lossy, 'y'));
+            buttons.push(world.node_button(id, "Drop 30% of @’s messages", lossy, 'y'));
         }
         buttons
     }

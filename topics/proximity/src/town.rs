@@ -241,7 +241,7 @@ impl Town {
         };
         let within = length(self.radius.into());
         self.stage = Stage::Reading { opened: 0, measured: 0 };
-        story.tell(
+        story.record(
             self,
             step(Touch::Visited, 0, BRIEF).saying(format!("Searches within {within}"), self.plan()),
         );
@@ -252,13 +252,13 @@ impl Town {
         for batch in batches {
             let opened = measured + batch.len() as u32;
             self.stage = Stage::Reading { opened, measured };
-            story.tell(
+            story.record(
                 self,
                 step(Touch::Visited, batch.iter().map(|read| read.nodes.len()).sum(), each / 3),
             );
             measured = opened;
             self.stage = Stage::Reading { opened, measured };
-            story.tell(
+            story.record(
                 self,
                 step(
                     Touch::Compared,
@@ -278,7 +278,7 @@ impl Town {
             missed => (format!("A scan of all places finds {} more.", number(missed)), Tone::Bad),
         };
         let head = format!("Finds {} within {within}", count(search.found.len(), "place"));
-        story.tell(self, step(Touch::Visited, 0, BRIEF).saying(head, text).in_tone(tone));
+        story.record(self, step(Touch::Visited, 0, BRIEF).saying(head, text).in_tone(tone));
     }
 
     fn plan(&self) -> &'static str {
@@ -353,7 +353,7 @@ impl Town {
                 Index::new(self.settings.method, grid, &moved, self.settings.capacity as usize)
                     .into();
             let step = Step::new(Touch::Moved, ()).times(drivers as u32).lasting(BRIEF);
-            story.tell(
+            story.record(
                 self,
                 step.saying(
                     "The drivers report",
@@ -362,7 +362,7 @@ impl Town {
             );
             self.stage = Stage::Rewriting;
             self.rewritten = rewritten.into();
-            story.tell(
+            story.record(
                 self,
                 Step::new(Touch::Written, ()).times(self.rewritten.len() as u32).lasting(BRIEF),
             );
@@ -374,7 +374,7 @@ impl Town {
         let crossings = self.crossings().len() as u32;
         self.stage = Stage::Casting(0);
         let begin = Step::new(Touch::Visited, ()).times(0).lasting(BRIEF);
-        story.tell(
+        story.record(
             self,
             begin
                 .clone()
@@ -382,7 +382,7 @@ impl Town {
         );
         for crossed in 1..=crossings {
             self.stage = Stage::Casting(crossed);
-            story.tell(
+            story.record(
                 self,
                 Step::new(Touch::Compared, ()).lasting(READING / Micros::from(crossings)),
             );
@@ -390,7 +390,7 @@ impl Town {
 
         self.stage = Stage::Answered;
         let head = if crossings % 2 == 1 { "Inside the zone" } else { "Outside the zone" };
-        story.tell(
+        story.record(
             self,
             begin.saying(head, format!("The ray crosses {}.", count(crossings as usize, "edge"))),
         );

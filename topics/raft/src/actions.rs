@@ -219,7 +219,7 @@ fn main_buttons(world: &World) -> Vec<ActionButton<Action>> {
     buttons
 }
 
-// `node_offer` makes a button that appears while its server is selected. It replaces the `@` in the
+// `node_button` makes a button that appears while its server is selected. It replaces the `@` in the
 // label with the server's name.
 
 /// The buttons that add a member, remove one, or make one the leader.
@@ -237,10 +237,10 @@ fn add_member_buttons(buttons: &mut Vec<ActionButton<Action>>, world: &World, le
     for (id, member) in world.nodes().filter(|(_, server)| members.contains(server.id)) {
         let number = number_of(id);
         if can_change && members.size() > 1 {
-            buttons.push(world.node_offer(id, "Remove @", Action::Remove(number), 'm'));
+            buttons.push(world.node_button(id, "Remove @", Action::Remove(number), 'm'));
         }
         if member.id != leader.id && world.is_up(id) && can_take_over(member.id) {
-            buttons.push(world.node_offer(id, "Hand over to @", Action::HandOver(number), 'o'));
+            buttons.push(world.node_button(id, "Hand over to @", Action::HandOver(number), 'o'));
         }
     }
 }
@@ -252,7 +252,7 @@ fn add_server_buttons(
     server: &Server,
 ) {
     let number = number_of(id);
-    let mut add = |label, action, key| buttons.push(world.node_offer(id, label, action, key));
+    let mut add = |label, action, key| buttons.push(world.node_button(id, label, action, key));
     if server.role == Role::Leader {
         add("Write to @", Action::WriteTo(number), 'g');
         add("Read from @", Action::ReadFrom(number), 'o');

@@ -65,7 +65,7 @@ impl Actions for Lab {
                 memory.take_sample(self.settings.samples);
                 let sampled = Stage::Eviction { memory: memory.clone(), refused: 0 };
                 memory.evict();
-                story.tell(
+                story.record(
                     &Lab { stage: sampled, ..self.clone() },
                     steps::Step::new(steps::Touch::Compared, ()),
                 );
@@ -83,7 +83,7 @@ impl Actions for Lab {
             }
             _ => return Err(OTHER_PICTURE.into()),
         };
-        story.tell(self, self.step(head));
+        story.record(self, self.step(head));
         Ok(())
     }
 

@@ -416,7 +416,7 @@ fn server_buttons(world: &World) -> Vec<ActionButton<Action>> {
     let mut buttons = Vec::new();
     for (id, node) in world.running().filter(|(id, _)| *id < world.settings.servers()) {
         let number = u32::from(id) + 1;
-        let mut button = |label, act, key| buttons.push(world.node_offer(id, label, act, key));
+        let mut button = |label, act, key| buttons.push(world.node_button(id, label, act, key));
         match world.settings.leaders {
             Leaders::Two => button("Set @’s clock ahead", Action::Skew(number, 500), 'z'),
             Leaders::One if node.replica.is_leader => {

@@ -157,7 +157,7 @@ impl Shop {
         if let Some(Caption { head, text, tone }) = caption {
             step = step.saying(head, text).in_tone(tone);
         }
-        story.tell(self, step);
+        story.record(self, step);
     }
 }
 

@@ -64,7 +64,7 @@ impl Actions for Experiment {
                 } else {
                     ("The service recovers.", "From now on, responses are as fast as at first.")
                 };
-                story.tell(
+                story.record(
                     self,
                     Step::new(Touch::Moved, None).saying(head, text).in_tone(Tone::Warn),
                 );

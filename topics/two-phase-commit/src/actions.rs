@@ -54,13 +54,13 @@ impl Actions for Rules {
         // In these labels, `@` is replaced by the node's name.
         for id in record::blocked(world) {
             let number = u32::from(id) + 1;
-            buttons.push(world.node_offer(
+            buttons.push(world.node_button(
                 id,
                 "Commit on @ by hand",
                 Action::CommitPrepared(number),
                 'y',
             ));
-            buttons.push(world.node_offer(
+            buttons.push(world.node_button(
                 id,
                 "Roll back on @ by hand",
                 Action::RollbackPrepared(number),

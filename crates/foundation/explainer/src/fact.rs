@@ -65,7 +65,7 @@ fn readout_evidence(
 impl Evidence {
     /// Whether the step's text quotes this readout, so that it need not be shown under the picture
     /// as well.
-    pub fn is_told_by(&self, step: &Step) -> bool {
+    pub fn is_quoted_by(&self, step: &Step) -> bool {
         let Evidence::Readout(readout) = self else { return false };
         let is_quote =
             |piece: &Piece| matches!(piece, Piece::Readout(key, _) if *key == readout.key);

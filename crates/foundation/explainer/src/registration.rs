@@ -68,7 +68,7 @@ macro_rules! register {
 
 /// The root of the repository in which this program was compiled.
 #[cfg(not(target_arch = "wasm32"))]
-pub fn clone_folder() -> std::path::PathBuf {
+pub fn repository_root() -> std::path::PathBuf {
     let this_crate = std::path::Path::new(env!("CARGO_MANIFEST_DIR"));
     // Three folders up from `crates/foundation/explainer`.
     this_crate.ancestors().nth(3).unwrap_or(this_crate).to_path_buf()
@@ -76,5 +76,5 @@ pub fn clone_folder() -> std::path::PathBuf {
 
 #[cfg(not(target_arch = "wasm32"))]
 pub fn topic_folder(slug: &str) -> std::path::PathBuf {
-    clone_folder().join("topics").join(slug)
+    repository_root().join("topics").join(slug)
 }

@@ -28,7 +28,7 @@ mod shrink;
 mod simulator;
 
 pub use basis::Basis;
-pub use report::{Counterexample, Finding, Kind, Offer, Report, Stage, ToldStep};
+pub use report::{Counterexample, DescribedStep, Finding, Kind, Offer, Report, Stage};
 
 use explainer::faults::Planner;
 use explainer::player::Version;

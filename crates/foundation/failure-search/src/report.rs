@@ -68,7 +68,7 @@ pub enum Offer {
 pub struct Counterexample {
     /// Opens the run at the failure, with the layers that show it.
     pub link: Link,
-    pub steps: Vec<ToldStep>,
+    pub steps: Vec<DescribedStep>,
     /// The number of steps before shrinking.
     pub random_steps: usize,
     pub broken_at: Micros,
@@ -78,7 +78,7 @@ pub struct Counterexample {
 
 /// A step of a counterexample, with the sentence that describes it to the user.
 #[derive(Clone, Debug, PartialEq)]
-pub struct ToldStep {
+pub struct DescribedStep {
     pub at: Micros,
     pub what: Move,
     pub sentence: String,

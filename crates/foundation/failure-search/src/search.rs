@@ -2,7 +2,7 @@
 //! tries remedies for the guarantees that broke. Both write their progress into the shared
 //! `Report`.
 
-use crate::report::{Counterexample, Finding, Kind, Offer, Report, Stage, ToldStep};
+use crate::report::{Counterexample, DescribedStep, Finding, Kind, Offer, Report, Stage};
 use crate::script::{self, Script};
 use crate::simulator::{Failure, Outcome, Simulator, computed};
 use crate::{Basis, RUNS, shrink};
@@ -171,7 +171,7 @@ impl<'a> Searcher<'a> {
 
             let caused = events.get(first_caused..).unwrap_or_default();
             let sentence = (self.simulator.plan.sentence)(&step.what, caused);
-            steps.push(ToldStep { at: step.at, what: step.what.clone(), sentence });
+            steps.push(DescribedStep { at: step.at, what: step.what.clone(), sentence });
         }
 
         // The link names the picture's optional layers only if they are not the default ones.

@@ -255,7 +255,7 @@ pub fn faults_of_topic(exercises: &[Exercise], entry: &Entry) -> Vec<String> {
         let step = taught_in.and_then(|(slug, step)| {
             outline.main.iter().find(|lesson| lesson.slug == slug)?.steps.get(*step)
         });
-        demand(step.is_some_and(|step| step.is_told()), &not_taught);
+        demand(step.is_some_and(|step| step.is_in_article()), &not_taught);
         demand(names.contains(&exercise.remembers.as_str()), &not_remembered);
         let same_name = exercises.iter().filter(|other| other.origin == exercise.origin);
         demand(same_name.count() == 1, "another file has its name");

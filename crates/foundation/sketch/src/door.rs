@@ -1,5 +1,5 @@
-//! Buttons in a picture that open another explainer. Such a button is called a door after its icon.
-//! From left to right, it shows the icon of an open door, a name, and a chevron.
+//! Buttons in a picture that open another explainer.
+//! From left to right, such a button shows the icon of an open door, a name, and a chevron.
 
 use crate::sizes::{CARD_CORNER, THIN};
 use crate::{Area, Em, Path, Place, Point, Sketch, Style, Text};
@@ -15,8 +15,8 @@ const CHEVRON_ARM: Em = Em(0.28);
 const RIGHTWARDS: f32 = 0.25;
 
 impl Sketch {
-    /// The area of a door with this name, whose left edge has its middle at a point.
-    pub fn door_area(&self, left: Point, name: &str) -> Area {
+    /// The area of a link button with this name, whose left edge has its middle at a point.
+    pub fn link_button_area(&self, left: Point, name: &str) -> Area {
         let w = SIGN_WIDTH * self.em
             + self.width_of(&Text::name(name).small())
             + CHEVRON_WIDTH * self.em;
@@ -25,28 +25,28 @@ impl Sketch {
 
     /// Draws a component's name on a button that opens `link`, such as `#/cache?size=20`, and
     /// returns its area. The explainer must list the same link as `related`. Labels avoid it.
-    pub fn door(&mut self, left: Point, name: &str, link: &str) -> Area {
-        let area = self.door_area(left, name);
+    pub fn link_button(&mut self, left: Point, name: &str, link: &str) -> Area {
+        let area = self.link_button_area(left, name);
         let (icon, rest) = area.split_left(SIGN_WIDTH * self.em);
         let (words, chevron) = rest.split_right(CHEVRON_WIDTH * self.em);
 
         let button_style = Style::filled(Token::Card).outlined(Token::Ink, THIN);
         self.rect(area, CARD_CORNER * self.em, button_style);
-        self.door_sign(icon.middle(), self.em);
+        self.link_icon(icon.middle(), self.em);
         self.label(Text::name(name).small().important(), Place::left_in(words));
         self.chevron(chevron.middle(), CHEVRON_ARM * self.em, RIGHTWARDS, Token::Ink);
         self.keep_clear(area);
-        self.door_handle(area, name, link);
+        self.make_link(area, name, link);
         area
     }
 
-    /// Makes a click in an area open a link. Draw a `door_sign` in it.
-    pub fn door_handle(&mut self, area: Area, name: &str, link: &str) {
+    /// Makes a click in an area open a link. Draw a `link_icon` in it.
+    pub fn make_link(&mut self, area: Area, name: &str, link: &str) {
         self.clickable(area, &format!("Open the explainer: {name}"), link.into());
     }
 
     /// The icon of an open door, `size` high.
-    pub fn door_sign(&mut self, middle: Point, size: f32) {
+    pub fn link_icon(&mut self, middle: Point, size: f32) {
         let area = Area::around(middle, size, size);
         let frame = Path::in_area(area, &[(0.14, 1.0), (0.14, 0.0), (0.86, 0.0), (0.86, 1.0)]);
         let frame_and_floor = frame.jump_to(area.point(-0.04, 1.0)).line_to(area.point(1.04, 1.0));

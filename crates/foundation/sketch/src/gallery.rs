@@ -159,7 +159,7 @@ fn widgets_with_text(sketch: &mut Sketch, area: Area) {
             }),
             ("tally", &|sketch, area| sketch.tally(area.flattened_to(20.0), tally)),
             ("door", &|sketch, area| {
-                _ = sketch.door(area.left_middle().right(16.0), "cache", "#/cache")
+                _ = sketch.link_button(area.left_middle().right(16.0), "cache", "#/cache")
             }),
             ("legend", &|sketch, area| sketch.legend(area, keys())),
         ],

@@ -246,7 +246,7 @@ impl Sketch {
 
     /// Makes a click in an area perform an action, such as `Crash(2)`. The explainer must also have
     /// an ordinary button for the same action.
-    pub fn handle(&mut self, area: Area, label: &str, action: &impl LinkAction) {
+    pub fn action_button(&mut self, area: Area, label: &str, action: &impl LinkAction) {
         self.clickable(area, label, action.to_link());
     }
 

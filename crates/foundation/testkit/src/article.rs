@@ -92,7 +92,11 @@ pub fn the_main_way_is_short(topic: &Registration) {
 
 pub fn a_chapter_has_a_figure_and_at_most_one_guess(topic: &Registration) {
     for lesson in (topic.entry.lessons)() {
-        assert!(!lesson.told_steps().is_empty(), "{}: the article skips every step", lesson.file);
+        assert!(
+            !lesson.article_steps().is_empty(),
+            "{}: the article skips every step",
+            lesson.file
+        );
         let guesses = lesson.steps.iter().filter(|step| !step.metadata.guess.is_empty()).count();
         assert!(guesses <= 1, "{} has {guesses} guesses", lesson.file);
     }
@@ -101,7 +105,7 @@ pub fn a_chapter_has_a_figure_and_at_most_one_guess(topic: &Registration) {
         let step = at.step;
         let Ok(Some(guess)) = Variation::read(&step.metadata) else { continue };
         assert!(
-            step.is_told() && step.task.is_none(),
+            step.is_in_article() && step.task.is_none(),
             "{place}: a task or a skipped step shows no guess"
         );
         assert!(

@@ -69,7 +69,7 @@ impl Failures {
                 for screen in [Screen::in_article(at.step), Screen::ARTICLE_PHONE] {
                     let scene = snapshots::of_step(&mut *player, at.step, screen);
                     self.add(fault(&scene, screen), &place(screen));
-                    if at.step.is_told() {
+                    if at.step.is_in_article() {
                         self.check_labels(&scene, moment, &place(screen));
                     }
                 }

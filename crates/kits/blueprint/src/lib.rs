@@ -13,7 +13,7 @@ mod sheet;
 mod tests;
 
 pub use brief::Brief;
-pub use map::{Block, DOOR_RADIUS, Map, Sign, Wire, door_badge};
+pub use map::{Block, LINK_BADGE_RADIUS, Map, Sign, Wire, link_badge};
 pub use sheet::{Estimate, Heap};
 pub use sketch::Look;
 

@@ -26,7 +26,7 @@ const SMALLEST_SIGN: Em = Em(1.3);
 const LARGEST_SIGN: Em = Em(5.0);
 const LARGEST_SIGN_BESIDE: Em = Em(2.8);
 const METER_HEIGHT: Em = Em(0.26);
-pub const DOOR_RADIUS: Em = Em(0.65);
+pub const LINK_BADGE_RADIUS: Em = Em(0.65);
 /// How many pixels wider a wire is for each digit of its rate.
 const WIDTH_PER_DIGIT: f32 = 2.5;
 const SHORTEST_WITH_DOTS: Em = Em(3.0);
@@ -197,9 +197,9 @@ impl Block {
             Place::inside(words),
         );
         if let Some(link) = &self.door {
-            let radius = DOOR_RADIUS * sketch.em;
+            let radius = LINK_BADGE_RADIUS * sketch.em;
             let centre = sign.bottom_right().moved(radius + sketch.space.small, -radius);
-            door_badge(sketch, centre, &self.name, link);
+            link_badge(sketch, centre, &self.name, link);
         }
     }
 
@@ -231,7 +231,7 @@ impl Block {
             sketch.meter(meter, load.min(1.0), if load >= 1.0 { Token::Red } else { Token::Blue });
         }
         if let Some(link) = &self.door {
-            door_badge(sketch, place.top_right().left(sketch.space.tiny), &self.name, link);
+            link_badge(sketch, place.top_right().left(sketch.space.tiny), &self.name, link);
         }
     }
 
@@ -252,7 +252,7 @@ impl Block {
             .at_most(LARGEST_SIGN_BESIDE * sketch.em)
             .optional();
         let caption = Track::rest().at_least(sketch.width_of(&words.clone().small()));
-        let door = Track::fixed(DOOR_RADIUS * sketch.em / 2.0).only_if(self.door.is_some());
+        let door = Track::fixed(LINK_BADGE_RADIUS * sketch.em / 2.0).only_if(self.door.is_some());
         let [beside, caption, _] = inside.columns(sketch.space.tiny, [sign, caption, door]);
         if beside.is_empty() {
             let [caption, meter] = caption.rows(0.0, [Track::rest(), meter]);
@@ -265,14 +265,14 @@ impl Block {
 }
 
 /// A small round button that opens `link`, for the corner of a part.
-pub fn door_badge(sketch: &mut Sketch, centre: Point, name: &str, link: &str) {
-    let radius = DOOR_RADIUS * sketch.em;
+pub fn link_badge(sketch: &mut Sketch, centre: Point, name: &str, link: &str) {
+    let radius = LINK_BADGE_RADIUS * sketch.em;
     let badge = sketch.inside(Area::of_disc(centre, radius));
     sketch.circle(
         badge.middle(),
         radius,
         Style::filled(Token::Card).outlined(Token::Soft, HAIRLINE),
     );
-    sketch.door_sign(badge.middle(), radius);
-    sketch.door_handle(badge, name, link);
+    sketch.link_icon(badge.middle(), radius);
+    sketch.make_link(badge, name, link);
 }

@@ -127,7 +127,7 @@ impl Estimate {
 
         let grown = between(at, GROWS_FROM, GROWN);
         self.draw_heap(sketch, result_heap, [title, key, result], Token::Orange, grown);
-        sketch.door(key.left_middle(), "estimate", &self.link());
+        sketch.link_button(key.left_middle(), "estimate", &self.link());
     }
 
     /// `grown` is the share of the icons that are there.

@@ -345,7 +345,7 @@ impl<P: Protocol> World<P> {
 
     /// Creates a button shown while node `id` is selected. `@` is replaced by the node's name in
     /// `label`.
-    pub fn node_offer(
+    pub fn node_button(
         &self,
         id: NodeId,
         label: &str,
@@ -363,7 +363,8 @@ impl<P: Protocol> World<P> {
 
         // These buttons need no selected node.
         if let Some((id, _)) = self.nodes().find(|(id, _)| !self.is_up(*id)) {
-            let restart = self.node_offer(id, "Restart @", Fault::Restart(node(id).id).into(), 'b');
+            let restart =
+                self.node_button(id, "Restart @", Fault::Restart(node(id).id).into(), 'b');
             out.push(ActionButton { subject: None, key: None, ..restart });
         }
         if !self.network.is_whole() {
@@ -380,7 +381,7 @@ impl<P: Protocol> World<P> {
         for id in 0..count as NodeId {
             let number = node(id).id;
             let mut add = |label: &str, fault: Fault, key| {
-                out.push(self.node_offer(id, label, fault.into(), key))
+                out.push(self.node_button(id, label, fault.into(), key))
             };
             if self.is_up(id) {
                 add("Crash @", Fault::Crash(number), 'c');

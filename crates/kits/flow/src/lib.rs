@@ -39,4 +39,4 @@ pub use system::{Hop, Outcome, Place, Request, RequestKind, SubjectKind, System}
 pub use timer::Timer;
 pub use topic::{Actions, Drawing, Readouts, Simulation, Subjects, Topic};
 pub use traffic::{Distribution, HasTraffic, Pattern, Traffic};
-pub use world::{ACTION_TOLD_FOR, Lane, World};
+pub use world::{ACTION_NOTE_DURATION, Lane, World};

@@ -15,7 +15,7 @@ use sim::time::ms;
 use std::rc::Rc;
 
 /// How long the picture's note describes the latest action.
-pub const ACTION_TOLD_FOR: Micros = 2_500 * sim::MS;
+pub const ACTION_NOTE_DURATION: Micros = 2_500 * sim::MS;
 
 #[derive(Clone, Hash)]
 pub struct Lane<T> {
@@ -146,7 +146,9 @@ impl<T: Topic> World<T> {
     pub fn recent_action(&self) -> Option<RecentAction<'_, T::Action>> {
         let (action, index) = self.logged_action.as_ref()?;
         let has_traffic = self.arrivals.next != Micros::MAX;
-        if !has_traffic || self.last_action == 0 || self.now() >= self.last_action + ACTION_TOLD_FOR
+        if !has_traffic
+            || self.last_action == 0
+            || self.now() >= self.last_action + ACTION_NOTE_DURATION
         {
             return None;
         }

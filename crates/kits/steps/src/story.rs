@@ -109,7 +109,7 @@ impl<S: Simulation> Story<S> {
     }
 
     /// Adds a step that has led to this state.
-    pub fn tell(&mut self, after: &S, step: Step<S::Detail>) {
+    pub fn record(&mut self, after: &S, step: Step<S::Detail>) {
         let begins = self.ends;
         let broken = std::mem::take(&mut self.broken);
         self.ends = begins.saturating_add(step.duration.max(SHORTEST_STEP));

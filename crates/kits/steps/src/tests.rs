@@ -65,7 +65,7 @@ impl Simulation for Counter {
     fn work(&mut self, story: &mut Story<Self>) {
         if self.count > self.floor {
             self.count -= 1;
-            story.tell(self, Step::new(Touch::Moved, ()));
+            story.record(self, Step::new(Touch::Moved, ()));
         }
     }
 }
@@ -77,7 +77,7 @@ impl Actions for Counter {
             if self.count == 3 {
                 story.violate(SMALL, "It is 3.".into());
             }
-            story.tell(self, Step::new(Touch::Written, ()).saying(self.count.to_string(), ""));
+            story.record(self, Step::new(Touch::Written, ()).saying(self.count.to_string(), ""));
         }
         if self.count > 9 { Err("too many".into()) } else { Ok(()) }
     }

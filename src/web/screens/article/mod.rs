@@ -73,7 +73,7 @@ async fn open(entry: &'static Entry) -> Result<Build, Missing> {
     let fragment = browser::fragment();
     let named_place = fragment.rsplit('/').next().and_then(|name| place_named(entry, name));
     let name = match named_place {
-        Some(place) if place.step > 0 && place.get().is_some_and(|step| !step.is_told()) => {
+        Some(place) if place.step > 0 && place.get().is_some_and(|step| !step.is_in_article()) => {
             return Ok(Box::new(move || {
                 browser::redirect_to(&link::write(&place.lesson.link(place.step)));
                 ().into_any()
@@ -154,7 +154,7 @@ fn find_passages(entry: &Entry, root: &Bound, chapters: &[Chapter]) -> Vec<Passa
     for &chapter in chapters {
         let Some(chapter_section) = chapter.section(root) else { continue };
         let sections = chapter_section.find_all(".passage");
-        for ((step, _), section) in chapter.lesson.told_steps().into_iter().zip(sections) {
+        for ((step, _), section) in chapter.lesson.article_steps().into_iter().zip(sections) {
             let spot = Spot::InChapter(Place { lesson: chapter.lesson, step });
             passages.push(Passage { spot, section, chapter: Some(chapter) });
         }

@@ -8,7 +8,7 @@ use crate::exam::{Exam, Page, paper, read_students, read_title};
 use crate::web::dom::owned::{Tasks, effect};
 use crate::web::dom::signal::State;
 use crate::web::dom::{browser, site};
-use crate::web::state::arrival::go_and;
+use crate::web::state::arrival::open_anew;
 use leptos::html;
 use leptos::prelude::*;
 
@@ -21,7 +21,7 @@ pub fn ExamCard(exam: State<Exam>, heading: NodeRef<html::H2>) -> impl IntoView 
     let students_mistake = State::new(None);
     let renew = move |_| {
         let renewed = Exam { seed: fresh_seed(), secret: fresh_secret(), ..exam.get_untracked() };
-        go_and(&renewed.fragment(Page::Choice), None);
+        open_anew(&renewed.fragment(Page::Choice), None);
     };
     view! {
         <div class="exam-card">

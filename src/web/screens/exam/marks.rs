@@ -12,7 +12,7 @@ use crate::exam::{Exam, Page, archive, gradebook, table};
 use crate::web::dom::hosting::{self, Reload};
 use crate::web::dom::markup::markup;
 use crate::web::dom::signal::State;
-use crate::web::state::arrival::go_and;
+use crate::web::state::arrival::open_anew;
 use crate::web::state::homework::{erase_received, received, would_reload_lose_received};
 use crate::web::tools::authoring::dropping::{FileButton, FolderButton};
 use explainer::csv::Dialect;
@@ -212,7 +212,7 @@ fn Summary(marks: Rc<ClassMarks>) -> impl IntoView {
     let here = marks.exam.fragment(Page::Marks);
     let erase = move |_| {
         erase_received();
-        go_and(&here, None);
+        open_anew(&here, None);
     };
     // A gradebook is offered for each platform that some of the files came from.
     let has_students = |platform: &Platform| {

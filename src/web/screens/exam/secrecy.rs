@@ -8,7 +8,7 @@ use crate::exam::secret::Secret;
 use crate::exam::{Exam, Page, SECRET};
 use crate::web::dom::browser;
 use crate::web::dom::storage::Store;
-use crate::web::state::arrival::go_and;
+use crate::web::state::arrival::open_anew;
 use leptos::prelude::*;
 use link::Link;
 
@@ -40,7 +40,7 @@ pub fn SecretWarning(exam: impl Fn() -> Exam + 'static) -> impl IntoView {
         return None;
     }
     let add =
-        move |_| go_and(&Exam { secret: fresh_secret(), ..exam() }.fragment(Page::Choice), None);
+        move |_| open_anew(&Exam { secret: fresh_secret(), ..exam() }.fragment(Page::Choice), None);
     Some(view! {
         <div class="exam-exposed" role="note">
             <p>{EXPOSED}</p>

@@ -95,7 +95,7 @@ fn Correction(markdown: String, why: String) -> impl IntoView {
     let edit = move |event| _ = draft.set(event_target_value(&event));
     let open = move |_| {
         let markdown = course::with_files(&draft.get_untracked(), &[]);
-        arrival::go_and(&course::fragment_of_own(&markdown), None);
+        arrival::open_anew(&course::fragment_of_own(&markdown), None);
     };
     view! {
         <Problem title="This course has a mistake" why />

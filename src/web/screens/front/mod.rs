@@ -109,7 +109,8 @@ fn FrontPage(root: Bound) -> impl IntoView {
     growth::bind(root.find(".growth"));
     // The button about embedding opens the Share dialog of the first figure's topic, as an example.
     let sample = format!("#/{}", HEADLINES[0].figure.topic);
-    root.find(".to-embed").on(ev::click, move |_| arrival::go_and(&sample, Some(Arrival::Share)));
+    root.find(".to-embed")
+        .on(ev::click, move |_| arrival::open_anew(&sample, Some(Arrival::Share)));
     root.find(".present-ready").on(ev::click, |_| {
         browser::fullscreen(true);
         authoring::request(Task::PresentReadyLecture);

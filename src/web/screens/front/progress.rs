@@ -192,7 +192,7 @@ fn SaveOrErase() -> impl IntoView {
     let erase = move |_| {
         if is_asking.get_untracked() {
             erase_progress();
-            arrival::go_and(OVERVIEW, None);
+            arrival::open_anew(OVERVIEW, None);
         } else {
             is_asking.set(true);
         }

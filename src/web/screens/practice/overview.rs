@@ -11,7 +11,7 @@ use crate::markup::address::topic_thumbnail;
 use crate::web::dom::site::Thumbnail;
 use crate::web::dom::{browser, frame};
 use crate::web::loading::topics::{CARDS, Card};
-use crate::web::state::arrival::go_and;
+use crate::web::state::arrival::open_anew;
 use crate::web::state::progress::{is_progress_kept, now, read_progress};
 use crate::web::widgets::save_progress::SaveProgress;
 use explainer::words::count;
@@ -134,7 +134,7 @@ fn RoundLink(
     let begin = move |event: ev::MouseEvent| {
         if browser::fragment() == fragment {
             event.prevent_default();
-            go_and(&fragment, None);
+            open_anew(&fragment, None);
         }
     };
     view! { <a class=class href=href on:click=begin>{children()}</a> }

@@ -10,7 +10,7 @@ use crate::learning::writing::{READY_LECTURE, Writing};
 use crate::markup::address;
 use crate::web::dom::{browser, notice};
 use crate::web::loading::topics;
-use crate::web::state::arrival::{Arrival, go_and};
+use crate::web::state::arrival::{Arrival, open_anew};
 use crate::web::state::{PageContext, Place};
 use explainer::Lesson;
 use explainer::lesson::draft::DraftStep;
@@ -58,13 +58,13 @@ pub fn present(fragment: &str) {
 
 fn present_from(origin: String, fragment: &str) {
     way_back::set(origin);
-    go_and(fragment, Some(Arrival::Present));
+    open_anew(fragment, Some(Arrival::Present));
 }
 
 /// Opens a lecture with the Share dialog.
 pub fn share(fragment: &str) {
     way_back::set(lecture_fragment());
-    go_and(fragment, Some(Arrival::Share));
+    open_anew(fragment, Some(Arrival::Share));
 }
 
 fn markdown_of(lesson: &Lesson) -> String {
@@ -83,7 +83,7 @@ pub fn edit(desk: Desk, text: String, slide: usize) {
 
 fn show_lecture_page() {
     if !browser::exists(".lecture") {
-        go_and(&lecture_fragment(), None);
+        open_anew(&lecture_fragment(), None);
     }
 }
 
@@ -202,5 +202,5 @@ pub fn change_simulation(desk: Desk) {
     let at = link.at.max(Some(step.until));
     let paused_at_end = link::Link { at, play: false, versus: None, ..link };
     notice::dismiss();
-    go_and(&link::write(&paused_at_end), Some(Arrival::Write));
+    open_anew(&link::write(&paused_at_end), Some(Arrival::Write));
 }

@@ -13,7 +13,7 @@ use crate::exam::{Page, archive, code_of, no_explainer};
 use crate::web::dom::notice::{announce, dismiss};
 use crate::web::dom::{browser, hosting};
 use crate::web::loading::topics;
-use crate::web::state::arrival::go_and;
+use crate::web::state::arrival::open_anew;
 use crate::web::state::homework;
 use link::Link;
 use practice::Exercise;
@@ -50,10 +50,10 @@ pub async fn open_exercises(files: Vec<(String, String)>) {
     let mut here = here();
     let practice = url::with_exercises(PRACTICE, &exercises);
     if here.slug != EXAM {
-        return go_and(&link::write(&practice), None);
+        return open_anew(&link::write(&practice), None);
     }
     here.parts.extend(practice.parts);
-    go_and(&Page::Choice.fragment(here), None);
+    open_anew(&Page::Choice.fragment(here), None);
 }
 
 /// Reads an exercise and draws a variant, which shows the mistakes in its formulas and runs.
@@ -129,7 +129,7 @@ fn mark(homework: Link, files: Vec<Received>) {
         ));
     }
     homework::set_received(hand_ins);
-    go_and(&Page::Marks.fragment(homework), None);
+    open_anew(&Page::Marks.fragment(homework), None);
 }
 
 /// A student goes on with the answers in their file, unless this browser has later ones.
@@ -144,7 +144,7 @@ fn resume(file: &str, work: &HandIn) {
         );
     }
     if homework::store(work) {
-        go_and(&link::write(&Link { slug: HOMEWORK.into(), ..work.homework.clone() }), None)
+        open_anew(&link::write(&Link { slug: HOMEWORK.into(), ..work.homework.clone() }), None)
     } else {
         refuse(file, "this browser lets the page store nothing, so it cannot take these answers")
     }

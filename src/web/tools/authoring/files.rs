@@ -16,7 +16,7 @@ use crate::learning::progress::Progress;
 use crate::web::dom::browser;
 use crate::web::dom::notice::announce;
 use crate::web::loading::topics;
-use crate::web::state::arrival::go_and;
+use crate::web::state::arrival::open_anew;
 use crate::web::state::progress::change_progress;
 use crate::web::tools::data::{Source, offer_data};
 use explainer::lesson::{self, own};
@@ -116,14 +116,14 @@ fn open(texts: Vec<(String, String)>) {
         Ok(Opened::Exercises(files)) => {
             leptos::task::spawn_local(exam_files::open_exercises(files))
         }
-        Ok(Opened::Course(text)) => go_and(&course::fragment_of_own(&text), None),
+        Ok(Opened::Course(text)) => open_anew(&course::fragment_of_own(&text), None),
         Ok(Opened::Progress(text)) => match Progress::read(&text) {
             (_, Some((line, why))) => {
                 refuse(&name, &format!("line {line}: {why}. Nothing was changed"))
             }
             (opened, None) => {
                 change_progress(|progress| progress.merge(opened));
-                go_and(&format!("#/{}", course::SLUG), None);
+                open_anew(&format!("#/{}", course::SLUG), None);
             }
         },
         Err(why) => refuse(&name, &why),
@@ -149,7 +149,7 @@ async fn open_lesson(mut text: String) {
         Err(_) => false,
     };
     if is_playable {
-        go_and(&link::write(&own::link(&text, 0)), None)
+        open_anew(&link::write(&own::link(&text, 0)), None)
     } else {
         commands::run(Task::Edit(text))
     }

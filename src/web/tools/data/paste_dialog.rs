@@ -15,7 +15,7 @@ use crate::web::dom::signal::State;
 use crate::web::dom::site::Thumbnail;
 use crate::web::dom::visit::use_visit;
 use crate::web::dom::{browser, notice};
-use crate::web::state::arrival::{Arrival, go_and};
+use crate::web::state::arrival::{Arrival, open_anew};
 use crate::web::widgets::modal::{Modal, Sheet};
 use explainer::Import;
 use leptos::html;
@@ -56,7 +56,7 @@ impl Carrier {
         let current = browser::fragment();
         let fragment =
             if slug_of(&current) == topic.slug { current } else { format!("#/{}", topic.slug) };
-        go_and(&fragment, Some(arrival));
+        open_anew(&fragment, Some(arrival));
     }
 }
 

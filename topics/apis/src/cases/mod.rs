@@ -156,7 +156,7 @@ impl Demo {
                 story.violate(claim, why.into());
                 step = step.in_tone(Tone::Bad);
             }
-            story.tell(self, step);
+            story.record(self, step);
         }
     }
 }

@@ -37,7 +37,7 @@ impl Frame<'_> {
     /// Lets a click on the area perform the action, if that is possible now.
     fn make_clickable(&self, sketch: &mut Sketch, area: Area, action: &Action) {
         if let Some(button) = self.buttons.iter().find(|button| button.act == *action) {
-            sketch.handle(area, &button.label, action);
+            sketch.action_button(area, &button.label, action);
         }
     }
 }

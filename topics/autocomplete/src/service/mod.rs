@@ -1,7 +1,7 @@
 //! The simulation: a search box and the service behind it.
 //!
 //! Each action runs the model at once and records a `Story`: a list of steps, each with a duration
-//! and perhaps a caption, which the steps kit plays back. `story.tell` appends one step, with the
+//! and perhaps a caption, which the steps kit plays back. `story.record` appends one step, with the
 //! service's state at that moment.
 
 mod network;

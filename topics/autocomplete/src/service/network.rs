@@ -1,5 +1,5 @@
 //! Requests and responses on their way, in slow motion. The browser's clock stands still while
-//! nothing is under way. `story.tell` records a step of the animation.
+//! nothing is under way. `story.record` records a step of the animation.
 
 use super::{Detail, Service, Stage, free_step};
 use crate::model::{Arrival, Client, Request, Typos};
@@ -76,7 +76,7 @@ impl Service {
         };
         network.is_next_slow = true;
         let text = format!("It will take {HOLD_UP_MS} ms longer than the others.");
-        story.tell(
+        story.record(
             self,
             free_step(Detail::Time).lasting(MS).saying("The next response will be slow", text),
         );
@@ -89,7 +89,7 @@ impl Service {
         let is_typing = !self.to_type.is_empty();
         if let Some(request) = network.send() {
             let head = format!("The browser asks for “{}”", request.text);
-            story.tell(
+            story.record(
                 self,
                 free_step(Detail::Ask).lasting(MS).saying(head, "The request is on its way."),
             );
@@ -101,8 +101,10 @@ impl Service {
             self.type_next(story);
         } else if is_typing || network.client.busy_until().is_some() {
             network.now_ms += TICK_MS;
-            story
-                .tell(self, free_step(Detail::Time).lasting(Micros::from(TICK_MS * SLOWDOWN) * MS));
+            story.record(
+                self,
+                free_step(Detail::Time).lasting(Micros::from(TICK_MS * SLOWDOWN) * MS),
+            );
         }
     }
 
@@ -122,6 +124,6 @@ impl Service {
         if request.arrival != Some(Arrival::Dropped) {
             self.suggestions = Some(self.trie.lookup(&request.text, Typos::default()).suggestions);
         }
-        story.tell(self, free_step(Detail::Answer).lasting(MS).saying(head, text).in_tone(tone));
+        story.record(self, free_step(Detail::Answer).lasting(MS).saying(head, text).in_tone(tone));
     }
 }

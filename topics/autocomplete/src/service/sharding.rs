@@ -77,14 +77,14 @@ impl Service {
         let Stage::Shards(sharding) = &self.stage else { return };
         let prefix = self.prefix();
         let asked = sharding.shards.asked(&prefix).len();
-        story.tell(self, Step::new(Touch::Visited, Detail::Ask).times(asked as u32));
+        story.record(self, Step::new(Touch::Visited, Detail::Ask).times(asked as u32));
         self.suggestions = Some(sharding.shards.suggestions(&prefix));
         let how = if asked == 1 {
             "No other shard can have this prefix."
         } else {
             "Their lists are merged."
         };
-        story.tell(
+        story.record(
             self,
             free_step(Detail::Answer)
                 .saying(format!("“{prefix}” asks {}", count(asked, "shard")), how),
@@ -107,13 +107,14 @@ impl Service {
         self.to_type = String::new();
         self.suggestions = None;
         let step = free_step(Detail::Replay).lasting(2 * SECOND);
-        story.tell(self, step.saying("All searches are typed again", "Each letter is a request."));
+        story
+            .record(self, step.saying("All searches are typed again", "Each letter is a request."));
         let head = format!("{who} gets {}% of the keystrokes", percent_number(load));
         if load > TOLERATED_SKEW * even {
             story.violate(Invariant::Even, format!("{head}."));
         }
 
-        story.tell(
+        story.record(
             self,
             free_step(Detail::Answer)
                 .saying(head, format!("An even share is {}%.", percent_number(even))),

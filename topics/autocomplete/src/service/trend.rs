@@ -151,9 +151,9 @@ impl Service {
         self.suggestions = Some(self.lookup.suggestions.clone());
         let step = steps::Step::new(steps::Touch::Visited, Detail::Walk)
             .times(self.lookup.walked.len() as u32);
-        story.tell(self, step.lasting(MS));
+        story.record(self, step.lasting(MS));
         let tone = if is_missed { Tone::Bad } else { Tone::Plain };
-        story.tell(
+        story.record(
             self,
             free_step(Detail::Time).lasting(DAY_TIME - MS).saying(head, text).in_tone(tone),
         );

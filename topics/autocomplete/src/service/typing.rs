@@ -1,4 +1,4 @@
-//! Keystrokes, and the lookup that each of them starts. `story.tell` records a step of the
+//! Keystrokes, and the lookup that each of them starts. `story.record` records a step of the
 //! animation, and `saying` gives that step its caption.
 
 use super::{Built, Detail, LONGEST_TEXT, Service, Stage, free_step};
@@ -92,7 +92,7 @@ impl Service {
         let step = free_step(Detail::Key).lasting(KEY_TIME);
         if let Stage::Network(network) = &mut self.stage {
             network.keystroke(&prefix);
-            return story.tell(
+            return story.record(
                 self,
                 step.lasting(MS).saying(head, "The list changes only when a response arrives."),
             );
@@ -103,7 +103,7 @@ impl Service {
             Stage::Shards(_) | Stage::Table => Lookup::default(),
             _ => self.trie.lookup(&prefix, self.settings.allowed_typos()),
         });
-        story.tell(self, step.saying(head, "Each keystroke starts a new lookup."));
+        story.record(self, step.saying(head, "Each keystroke starts a new lookup."));
         if prefix.is_empty() {
             return;
         }
@@ -124,7 +124,7 @@ impl Service {
         }
         let head = format!("“{prefix}” gets {}", count(best.len(), "suggestion"));
         self.suggestions = Some(best);
-        story.tell(
+        story.record(
             self,
             free_step(Detail::Answer).saying(head, "Every row was compared with the text."),
         );
@@ -156,7 +156,7 @@ impl Service {
         };
         self.suggestions = Some(lookup.suggestions.clone());
         let head = format!("“{prefix}” gets {}", count(lookup.suggestions.len(), "suggestion"));
-        story.tell(self, free_step(Detail::Answer).saying(head, how).in_tone(tone));
+        story.record(self, free_step(Detail::Answer).saying(head, how).in_tone(tone));
     }
 
     /// Records the visits of `nodes` nodes as a few equal steps, which together last `time`.
@@ -170,7 +170,7 @@ impl Service {
         let steps = nodes.min(MOST_STEPS);
         for step in 0..steps {
             let batch = nodes * (step + 1) / steps - nodes * step / steps;
-            story.tell(
+            story.record(
                 self,
                 Step::new(Touch::Visited, detail)
                     .times(batch as u32)

@@ -266,7 +266,7 @@ impl Picture<'_> {
                 && slot == used
                 && let Some(key) = self.store.free_key(id)
             {
-                sketch.handle(
+                sketch.action_button(
                     row.inset(HANDLE_REACH),
                     &format!("Insert {key}"),
                     &Action::Insert(key),
@@ -342,7 +342,11 @@ impl Picture<'_> {
                 && self.has_handles
                 && let Ok(key) = u32::try_from(*key)
             {
-                sketch.handle(area.inset(HANDLE_REACH), &format!("Find {key}"), &Action::Find(key));
+                sketch.action_button(
+                    area.inset(HANDLE_REACH),
+                    &format!("Find {key}"),
+                    &Action::Find(key),
+                );
             }
             if let Some(text) = text {
                 let room =

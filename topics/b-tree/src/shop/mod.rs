@@ -190,7 +190,7 @@ impl Shop {
     }
 
     fn add_step(&self, story: &mut Story<Database>, step: Step<()>) {
-        story.tell(&Database::Indexes(self.clone().into()), step);
+        story.record(&Database::Indexes(self.clone().into()), step);
     }
 
     pub fn introduction(&self) -> (String, String) {

@@ -273,7 +273,7 @@ impl Store {
     }
 
     fn add_step(&self, story: &mut Story<Database>, step: Step<()>) {
-        story.tell(&Database::Tree(self.clone().into()), step);
+        story.record(&Database::Tree(self.clone().into()), step);
     }
 
     /// The names of the tree and of its rival.

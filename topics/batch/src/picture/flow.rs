@@ -364,7 +364,7 @@ fn draw_reducer(sketch: &mut Sketch, area: Area, task: Task, moment: Moment) {
     let counted = [input, input.get(..extra).unwrap_or_default()].concat();
     pieces::records(sketch, room, &counted, attempt.fetched(at) + extra, Some(attempt), moment);
     if is_hot(run, task) && world.can_salt() && run.settings.input == Input::Orders {
-        sketch.handle(area, "Salt the hot key", &Action::Salt);
+        sketch.action_button(area, "Salt the hot key", &Action::Salt);
     } else {
         pieces::slow_handle(sketch, area, attempt, moment);
     }

@@ -216,7 +216,7 @@ pub fn harm_handle(
 ) {
     if worker < crate::subjects::MOST_LISTED && world.can_harm(worker, harm) {
         let (label, act) = world.button(worker, harm);
-        sketch.handle(area, &label, &act);
+        sketch.action_button(area, &label, &act);
     }
 }
 

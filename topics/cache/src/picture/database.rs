@@ -161,7 +161,7 @@ fn draw_row(
     pieces::read_handle(sketch, picture, shape.fitted(1.0), key);
     if picture.offered.contains(&key) && !world.is_absent(key) {
         let act = Action::Write(world.clients.len().min(2) as u32, key + 1);
-        sketch.handle(
+        sketch.action_button(
             price.scaled(0.6),
             if world.naming.is_plain { "Write this key" } else { "Raise this price" },
             &act,

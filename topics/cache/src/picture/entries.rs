@@ -155,7 +155,7 @@ fn add_handles(sketch: &mut Sketch, picture: &Picture, key: KeyId, entry: &Entry
         return;
     }
     if entry.expires.is_some() && picture.offered.contains(&key) {
-        sketch.handle(disc, "Let it expire", &Action::Expire(key + 1));
+        sketch.action_button(disc, "Let it expire", &Action::Expire(key + 1));
     }
     pieces::read_handle(sketch, picture, disc.scaled(0.5), key);
 }

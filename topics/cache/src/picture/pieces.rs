@@ -203,7 +203,7 @@ pub fn crowd(sketch: &mut Sketch, area: Area, count: usize, largest: f32, colour
 /// Makes a click on `area` read the key.
 pub fn read_handle(sketch: &mut Sketch, picture: &Picture, area: Area, key: KeyId) {
     if picture.offered.contains(&key) {
-        sketch.handle(
+        sketch.action_button(
             area,
             &format!("Read {}", picture.world.naming.value_of(key)),
             &Action::Read(1, key + 1),

@@ -110,7 +110,7 @@ pub fn label_cuts(sketch: &mut Sketch, world: &World, map: &Map) {
             .optional();
         sketch.label_then(text, ends.within(MOST_SHARE_OF_MAP * map.area.w), |sketch, tag| {
             if let Some(tag) = tag {
-                sketch.handle(tag, "Heal the network", &Action::Heal);
+                sketch.action_button(tag, "Heal the network", &Action::Heal);
             }
         });
     }

@@ -189,7 +189,7 @@ fn draw_person(sketch: &mut Sketch, world: &World, area: Area, client: u16) {
     const SIZE_IN_RING: f32 = 0.62;
     if clients::can_request(world) {
         let number = u32::from(client) + 1;
-        sketch.handle(
+        sketch.action_button(
             area,
             &format!("Client {number} writes x"),
             &Action::Write(number, "x".into()),

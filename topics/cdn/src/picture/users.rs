@@ -32,7 +32,11 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage) {
             draw_crowd(sketch, stage, region, visitors);
         }
         let handle = area.row(0, 3);
-        sketch.handle(handle, &format!("Ask as {}", site::user_name(user)), &Action::Get(user + 1));
+        sketch.action_button(
+            handle,
+            &format!("Ask as {}", site::user_name(user)),
+            &Action::Get(user + 1),
+        );
     }
 }
 

@@ -195,7 +195,7 @@ fn draw_footer(sketch: &mut Sketch, world: &World, area: Area, progress: f32) {
     );
     mark_subject(sketch, world, area, SubjectKind::Footer, 0);
     let button = world.next_button();
-    sketch.handle(card, &button.label, &button.act);
+    sketch.action_button(card, &button.label, &button.act);
     sketch.rect(
         card,
         CELL_CORNER * sketch.em,

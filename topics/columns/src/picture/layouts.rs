@@ -161,7 +161,7 @@ fn draw_asking_cell(
 ) {
     let column = &world.store.table.columns[index];
     let button = value_button(column, column.cell(row));
-    sketch.handle(area.inset(sketch.space.small), &button.label, &button.act);
+    sketch.action_button(area.inset(sketch.space.small), &button.label, &button.act);
     draw_cell(sketch, area, &world.store.table, index, column.ranks[row], light);
 }
 

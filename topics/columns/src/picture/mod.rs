@@ -110,7 +110,7 @@ fn draw_query(sketch: &mut Sketch, world: &World, row: Area) {
     let text = sketch.clipped(Text::name(&world.question()).ink(Token::Card), row.w - row.h);
     let (pill, rest) = row.split_left(sketch.width_of(&text) + row.h);
     let button = world.next_button();
-    sketch.handle(pill, &button.label, &button.act);
+    sketch.action_button(pill, &button.label, &button.act);
     sketch.rect(pill, pill.h / 2.0, Style::filled(Token::Ink));
     sketch.label(text, Place::inside(pill));
     if let Some(answer) = world.answer.map(number) {

@@ -111,7 +111,7 @@ pub fn draw_written_field(
     mark_subject(sketch, world, card, SubjectKind::Field, index);
     if colour == colour_of(Meaning::Price) {
         let button = world.price_button();
-        sketch.handle(card, &button.label, &button.act);
+        sketch.action_button(card, &button.label, &button.act);
     }
     draw_field(
         sketch,

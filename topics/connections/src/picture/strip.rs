@@ -97,7 +97,7 @@ impl Picture<'_> {
         sketch.hit_area(cell, SubjectKind::Segment.subject(id), &name);
         sketch.rect(cell, (CELL_CORNER * sketch.em).min(cell.w / 4.0), self.style_of(segment));
         let button = self.world.toggle_loss(id);
-        sketch.handle(cell, &button.label, &button.act);
+        sketch.action_button(cell, &button.label, &button.act);
 
         if self.world.settings.is_call() {
             self.draw_sound(sketch, cell, segment);

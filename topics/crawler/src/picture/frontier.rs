@@ -64,7 +64,7 @@ pub fn draw(
 
         // A click on the timer delays the host, and one on the queue's last quarter gives up on it.
         for (area, button) in [(timer, slow(host, ' ')), (lane.column(3, 4), limit(host, ' '))] {
-            sketch.handle(area, &button.label, &button.act);
+            sketch.action_button(area, &button.label, &button.act);
         }
         lanes[host as usize] = lane;
     }

@@ -232,7 +232,7 @@ impl Layout {
 
         if page < CALENDAR {
             let button = submit(page);
-            sketch.handle(Area::of_disc(at, 1.5 * radius), &button.label, &button.act);
+            sketch.action_button(Area::of_disc(at, 1.5 * radius), &button.label, &button.act);
         }
     }
 }

@@ -83,7 +83,7 @@ pub fn draw_head(sketch: &mut Sketch, world: &World, site: Author, head: Area, c
         Text::name(if site == Author::Server { "Server" } else { letter(site) }).or(letter(site));
     sketch.label(who.ink(colour(site)).then(caption.optional()), Place::left_in(words));
     let (label, act) = toggle_online(world, site);
-    sketch.handle(signal, &label, &act);
+    sketch.action_button(signal, &label, &act);
     signs::signal(sketch, signal, world.network.is_offline(site));
 }
 

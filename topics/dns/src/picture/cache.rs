@@ -76,7 +76,7 @@ impl Picture<'_> {
             self.colour_of(&entry.data),
         );
         let label = format!("Let the entry for {} expire", entry.name);
-        self.sketch.handle(clock, &label, &Action::Expire(index as u32 + 1));
+        self.sketch.action_button(clock, &label, &Action::Expire(index as u32 + 1));
     }
 
     /// Returns the place of the dial.

@@ -166,7 +166,7 @@ impl Picture<'_> {
         );
         let label =
             format!("{} server {}", if host.is_down { "Start" } else { "Crash" }, server.letter());
-        self.sketch.handle(rack, &label, &Action::Crash(server.number()));
+        self.sketch.action_button(rack, &label, &Action::Crash(server.number()));
     }
 
     /// The line below a web server's name: its role, or what the health checks say.

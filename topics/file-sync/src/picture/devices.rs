@@ -153,7 +153,7 @@ impl Picture<'_> {
 
         for slot in 0..CHUNKS {
             let button = change(index, slot);
-            sketch.handle(file.row(slot, CHUNKS), &button.label, &button.act);
+            sketch.action_button(file.row(slot, CHUNKS), &button.label, &button.act);
         }
     }
 
@@ -163,7 +163,7 @@ impl Picture<'_> {
         let Traffic { uploaded, downloaded } = self.all.traffic[index];
         let handle = area.narrowed_to(LINE_HEIGHT * sketch.em);
         let button = switch(self.all, index);
-        sketch.handle(handle, &button.label, &button.act);
+        sketch.action_button(handle, &button.label, &button.act);
         if !self.all.service.devices[index].is_online {
             sketch.line(top, bottom, Style::line(WIRE, THIN).dashed());
             sketch.failure_badge(area.middle(), BADGE_RADIUS * sketch.em);
@@ -226,7 +226,7 @@ impl Picture<'_> {
             let name = row.version.map_or("copy".into(), |number| format!("version {number}"));
             sketch.label(Text::new(&name).small(), Place::inside(column.in_row(names)));
             if let Some(button) = row.version.filter(|number| *number < newest).map(restore) {
-                sketch.handle(
+                sketch.action_button(
                     column.in_row(names.union(body.row(0, CHUNKS))),
                     &button.label,
                     &button.act,

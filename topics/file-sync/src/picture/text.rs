@@ -301,7 +301,7 @@ impl Picture<'_> {
         }
 
         for (word, button) in insertions(editor) {
-            sketch.handle(layout.span(layout.new, &word), &button.label, &button.act);
+            sketch.action_button(layout.span(layout.new, &word), &button.label, &button.act);
         }
     }
 

@@ -105,6 +105,6 @@ impl Recorder<'_> {
         if let Some((_, note)) = &step.caption {
             self.run.note.clone_from(note);
         }
-        self.story.tell(self.run, step);
+        self.story.record(self.run, step);
     }
 }

@@ -171,7 +171,7 @@ fn label_cut(sketch: &mut Sketch, name: &str, points: &[Point]) {
         at_one_of(points),
         |sketch, tag| {
             if let Some(tag) = tag {
-                sketch.handle(tag, "Heal the network", &Action::Heal);
+                sketch.action_button(tag, "Heal the network", &Action::Heal);
             }
         },
     );

@@ -108,7 +108,7 @@ fn tag_state(sketch: &mut Sketch, world: &World, ring: &Ring, id: NodeId, node: 
         sketch.label_then(tag, place, move |sketch, area| {
             // Clicking the tag of a crashed node restarts it.
             if !is_up && let Some(area) = area {
-                sketch.handle(
+                sketch.action_button(
                     area,
                     &format!("Restart {name}"),
                     &Action::Restart(u32::from(id) + 1),

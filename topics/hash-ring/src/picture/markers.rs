@@ -10,7 +10,7 @@ use sketch::{Area, Look, Path, Place, Sketch, Style, Text};
 
 /// The outline of a server with a plus sign. A click on it adds a server.
 pub fn draw_spare(sketch: &mut Sketch, icon: Area) {
-    sketch.handle(icon, "Add a server", &Action::Add);
+    sketch.action_button(icon, "Add a server", &Action::Add);
     sketch.rect(icon, 0.16 * icon.h, Look::Ghost(Token::Soft).style());
 
     let sign = icon.fitted(1.0).scaled(0.36);

@@ -28,7 +28,7 @@ impl Picture<'_> {
     /// Lets the reader crash a broker, or bring it back.
     pub(super) fn broker_handle(&self, sketch: &mut Sketch, area: Area, id: BrokerId) {
         let (label, act) = self.world.broker_toggle(id);
-        sketch.handle(area, &label, &act);
+        sketch.action_button(area, &label, &act);
     }
 
     pub(super) fn draw_brokers(&self, sketch: &mut Sketch, area: Area, logs: &[Log]) {

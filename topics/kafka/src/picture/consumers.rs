@@ -111,7 +111,7 @@ impl Picture<'_> {
         let button = foot.top_part(PILL_HEIGHT * sketch.em).narrowed_to(area.w / 2.0);
         sketch.rect(button, button.h, Style::line(Token::Soft, HAIRLINE).dashed());
         sketch.label(Text::soft("+ add").or("+"), Place::inside(button));
-        sketch.handle(button, "A consumer joins", &Action::Join);
+        sketch.action_button(button, "A consumer joins", &Action::Join);
         seats
     }
 
@@ -166,7 +166,7 @@ impl Picture<'_> {
         } else {
             ("starts", Action::Start(number))
         };
-        sketch.handle(disc.scaled(0.5), &format!("{name} {verb}"), &action);
+        sketch.action_button(disc.scaled(0.5), &format!("{name} {verb}"), &action);
 
         let status = timer_text.unwrap_or_else(|| Text::soft(self.status(who)));
         let ink = if self.is_spare(who) { Token::Soft } else { colour_of(who.id) };

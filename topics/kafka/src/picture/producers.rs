@@ -96,7 +96,7 @@ impl Picture<'_> {
         sketch.hit_area(area, subjects::producer(ProducerId::from_index(index)), "a producer");
         sketch.person(area.middle(), 0.95 * area.h, Token::Soft);
         if let Some(action) = self.world.faster_rate() {
-            sketch.handle(area.scaled(0.5), FASTER, &action);
+            sketch.action_button(area.scaled(0.5), FASTER, &action);
         }
     }
 

@@ -77,7 +77,7 @@ fn draw_pill(
     let area = row.right_part(width).flattened_to(PILL_HEIGHT * sketch.em);
 
     if let Some((label, act)) = button {
-        sketch.handle(touchable(area), &label, &act);
+        sketch.action_button(touchable(area), &label, &act);
     }
     sketch.rect(area, area.h, style);
     sketch.label(text, Place::inside(area));

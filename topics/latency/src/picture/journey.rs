@@ -201,7 +201,11 @@ fn draw_stop(
     } else {
         look_button(number_index)
     };
-    sketch.handle(Area::of_disc(lens.centre, lens.radius).inset(sketch.space.small), &label, &act);
+    sketch.action_button(
+        Area::of_disc(lens.centre, lens.radius).inset(sketch.space.small),
+        &label,
+        &act,
+    );
     if frame.world.is_journey() {
         buttons::plus(sketch, lens.centre.on_circle(lens.radius, PLUS_TURN), lens.site.colour());
     }

@@ -154,7 +154,7 @@ impl<'a> Table<'a> {
 
         let (label, act) = look_button(number_index);
         sketch.hit_area(buttons::touchable(row), number(number_index), entry.name);
-        sketch.handle(buttons::touchable(row), &label, &act);
+        sketch.action_button(buttons::touchable(row), &label, &act);
         if is_shown {
             let (ink, height) = match (self.is_narrow, is_current) {
                 (true, _) => (tint(colour), 0.9),

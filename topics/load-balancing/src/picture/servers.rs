@@ -192,7 +192,7 @@ fn draw_speed(sketch: &mut Sketch, lane: &Lane, server: usize, area: Area) -> bo
         }
         let (label, factor) =
             if slow > 1 { ("Speed it up", 1) } else { ("Slow it down", SLOWDOWN) };
-        sketch.handle(area, label, &Action::Slow(server as u32 + 1, factor));
+        sketch.action_button(area, label, &Action::Slow(server as u32 + 1, factor));
     }
     !figure.is_empty()
 }

@@ -131,7 +131,7 @@ impl Picture<'_> {
             }
             if is_touchable {
                 let area = Area::around(on_ruler(key), scale.pitch(), 0.0).in_row(self.bands.axis);
-                self.sketch.handle(
+                self.sketch.action_button(
                     area.inset(HANDLE_REACH),
                     &format!("Get key {key}"),
                     &Action::Get(key as u32),

@@ -335,6 +335,6 @@ impl Store {
     pub fn add_step(&mut self, story: &mut Story<Store>, step: Step<Detail>) {
         self.sample(story.now());
         self.violations.iter().for_each(|(claim, why)| story.violate(*claim, why.to_string()));
-        story.tell(self, step);
+        story.record(self, step);
     }
 }

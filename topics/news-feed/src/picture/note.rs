@@ -5,7 +5,7 @@ use crate::model::{Post, User};
 use crate::people::{CELEBRITY, READER, name};
 use crate::world::{Batch, Latest, Task};
 use explainer::words::{capitalised, duration};
-use flow::ACTION_TOLD_FOR;
+use flow::ACTION_NOTE_DURATION;
 use sketch::Text;
 
 /// What the note is about.
@@ -29,7 +29,7 @@ impl Picture<'_> {
     /// What the log says of an action that has just been taken.
     pub(super) fn action_note(&self) -> Option<Text> {
         let event = self.world.events.get(self.world.action_event? as usize)?;
-        if !self.world.settings.has_posts() || self.at >= event.at + ACTION_TOLD_FOR {
+        if !self.world.settings.has_posts() || self.at >= event.at + ACTION_NOTE_DURATION {
             return None;
         }
         Some(Text::note(&format!("{}. {}", event.head, event.text)).or(&format!("{}.", event.head)))

@@ -220,7 +220,7 @@ impl Picture<'_> {
         }
 
         if let Some(role) = people::role(account) {
-            self.sketch.handle(
+            self.sketch.action_button(
                 Area::around(centre, core, core),
                 &format!("{name} posts"),
                 &Action::Post(role),

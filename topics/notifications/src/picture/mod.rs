@@ -168,5 +168,5 @@ fn with_price_tag(mut path: Path, middle: Point, ahead: Point) -> Path {
 
 /// Draws a link to another explainer, centred on `middle`.
 fn draw_link_around(sketch: &mut Sketch, middle: Point, name: &str, link: &str) {
-    sketch.door(middle.left(sketch.door_area(middle, name).w / 2.0), name, link);
+    sketch.link_button(middle.left(sketch.link_button_area(middle, name).w / 2.0), name, link);
 }

@@ -145,7 +145,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, at: Micros, phone: Area) {
     );
 
     let button = button.padded(corner, 0.0);
-    sketch.handle(button, "Ask for a login code", &Action::Code);
+    sketch.action_button(button, "Ask for a login code", &Action::Code);
     sketch.pill(button, Look::Plain, Text::new("Log in"));
 
     let banners = banners(world, at, (list.h / (LOWEST_BANNER * em)) as usize);

@@ -43,7 +43,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, lane: &Lane, at: Micros, places:
     sketch.label(Text::name(title).small(), Place::inside(name));
     if lane.channel == world.settings.codes {
         let clickable = if has_status { status } else { name };
-        sketch.handle(clickable, "Stop the provider", &Action::Outage(60));
+        sketch.action_button(clickable, "Stop the provider", &Action::Outage(60));
     }
 
     if has_status {

@@ -200,7 +200,7 @@ fn draw_gate(sketch: &mut Sketch, world: &World, free: usize, gate: Area) {
     // The title is a link above the seats if that fits, and otherwise a plain label beside them.
     let inner = gate.inset(sketch.space.small);
     let words = format!("cap: {seats} a minute");
-    let link = sketch.door_area(inner.middle(), &words);
+    let link = sketch.link_button_area(inner.middle(), &words);
     let row = if inner.h > link.h + sketch.em && link.w <= inner.w {
         let (head, row) = inner.split_top(link.h);
         draw_link_around(sketch, head.middle(), &words, &cap_link(&world.settings));

@@ -22,7 +22,7 @@ pub fn draw(sketch: &mut Sketch, room: Area, racks: &[Area], moment: &Moment<Sto
         Flow::Idle | Flow::Cut | Flow::Spread => {
             pixels::draw_empty(sketch, area);
             sketch.label(Text::soft("Download"), Place::left_of(area.grown(THICK)));
-            sketch.handle(area, "Download", &Action::Get);
+            sketch.action_button(area, "Download", &Action::Get);
         }
         Flow::Download { sources, file } => {
             sketch.label(Text::name("Download"), Place::left_of(area.grown(THICK)));

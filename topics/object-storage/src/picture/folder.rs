@@ -79,7 +79,7 @@ fn draw_tree(sketch: &mut Sketch, room: Area, store: &Store, name: &str) {
     };
     sketch.path(&Path::in_area(folder, &FOLDER_OUTLINE).close(), Look::Tinted(colour).style());
     sketch.label(text, Place::inside(folder));
-    sketch.handle(folder, "Rename the folder", &Action::Rename);
+    sketch.action_button(folder, "Rename the folder", &Action::Rename);
     for (file, row) in
         (0..).zip(room.grid(1, store.folder.files as usize, sketch.space.medium).cells())
     {

@@ -271,7 +271,7 @@ fn draw_rack(
     let is_dead = store.object.is_rack_dead[rack as usize];
     sketch.hit_area(area, subjects::rack(rack), &format!("Rack {number}"));
     if !is_dead {
-        sketch.handle(area, "Destroy this rack", &Action::Crash(number));
+        sketch.action_button(area, "Destroy this rack", &Action::Crash(number));
     }
 
     draw_cabinet(sketch, area, is_dead);

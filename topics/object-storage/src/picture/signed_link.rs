@@ -34,7 +34,7 @@ pub fn draw(sketch: &mut Sketch, room: Area, moment: &Moment<Store>) {
         ("key", signed)
     };
     draw_field(sketch, cells.cell(0), name, link.key, look);
-    sketch.handle(cells.cell(0), "Change the key", &Action::Tamper);
+    sketch.action_button(cells.cell(0), "Change the key", &Action::Tamper);
     draw_field(
         sketch,
         cells.cell(1),
@@ -60,7 +60,7 @@ pub fn draw(sketch: &mut Sketch, room: Area, moment: &Moment<Store>) {
         &format!("{} minutes", link.age_minutes),
         verdict(is_fresh),
     );
-    sketch.handle(age, "Open it 10 minutes later", &Action::Wait);
+    sketch.action_button(age, "Open it 10 minutes later", &Action::Wait);
     let matches = expected == Some(&link.signature);
     draw_field(
         sketch,

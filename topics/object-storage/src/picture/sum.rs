@@ -58,7 +58,7 @@ pub fn draw(sketch: &mut Sketch, room: Area, moment: &Moment<Store>) -> Option<P
                 Text::name(sign),
                 Place::at(rack.in_row(numbers).right_middle().right(gap / 2.0)),
             );
-            sketch.handle(rack, "Destroy this rack", &Action::Lose(index + 1));
+            sketch.action_button(rack, "Destroy this rack", &Action::Lose(index + 1));
         }
     }
 

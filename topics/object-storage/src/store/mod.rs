@@ -95,11 +95,11 @@ impl Store {
     /// Records a step, whose sentence is both its caption and the note in the picture.
     fn say(&mut self, story: &mut Story<Store>, tone: Tone, head: &str, note: String) {
         self.note = note;
-        story.tell(self, Step::new(Touch::Moved, ()).saying(head, &self.note).in_tone(tone));
+        story.record(self, Step::new(Touch::Moved, ()).saying(head, &self.note).in_tone(tone));
     }
 
     /// Records a short step without a caption.
     fn tick(&self, story: &mut Story<Store>) {
-        story.tell(self, Step::new(Touch::Moved, ()).lasting(100 * sim::MS));
+        story.record(self, Step::new(Touch::Moved, ()).lasting(100 * sim::MS));
     }
 }

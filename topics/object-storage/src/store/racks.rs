@@ -224,7 +224,7 @@ impl Store {
             self.flow = Flow::Rebuild { sources, rack };
             self.note = format!("To rebuild {each} MB, the store reads {read} MB.");
             let step = steps::Step::new(steps::Touch::Written, ()).saying("A rebuild", &self.note);
-            story.tell(self, step.lasting(3 * steps::STEP));
+            story.record(self, step.lasting(3 * steps::STEP));
         }
     }
 

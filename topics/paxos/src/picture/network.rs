@@ -259,7 +259,15 @@ fn draw_buttons(sketch: &mut Sketch, pill: Area, name: &str, id: u32) {
         let centre = pill.right_middle().right(sketch.em / 3.0 + arm);
         sketch.circle(centre, 2.0 * arm, Style::filled(Token::Card));
         sketch.path(&Path::default().with_cross(centre, arm), Style::line(Token::Soft, MEDIUM));
-        sketch.handle(Area::of_disc(centre, arm), &format!("Drop {name}"), &Action::Drop(id));
+        sketch.action_button(
+            Area::of_disc(centre, arm),
+            &format!("Drop {name}"),
+            &Action::Drop(id),
+        );
     }
-    sketch.handle(pill.inset(sketch.space.small), &format!("Deliver {name}"), &Action::Deliver(id));
+    sketch.action_button(
+        pill.inset(sketch.space.small),
+        &format!("Deliver {name}"),
+        &Action::Deliver(id),
+    );
 }

@@ -456,7 +456,7 @@ fn draw_dead_letters(sketch: &mut Sketch, moment: Moment, queue: &QueueLayout, a
                 Style::line(Token::Red, THIN).dashed(),
             );
         }
-        sketch.handle(envelope, "Resend this dead letter", &Action::Redrive);
+        sketch.action_button(envelope, "Resend this dead letter", &Action::Redrive);
 
         // A cross for each failed delivery.
         let cells = crosses.split_left(sketch.space.medium).1.grid(MOST_CROSSES, 1, 0.0).cells();

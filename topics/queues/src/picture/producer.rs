@@ -25,7 +25,7 @@ pub fn draw(sketch: &mut Sketch, moment: Moment, layout: &Layout) {
     sketch.hit_area(area, flow::Place::Clients.subject(), "Producer");
     sketch.person(person.middle(), person.h, colour);
     sketch.label(Text::name("Producer").small(), Place::at(name.middle()));
-    sketch.handle(person, "Send a burst", &Action::Burst(20));
+    sketch.action_button(person, "Send a burst", &Action::Burst(20));
 
     let has_heap = !layout.turned_away_area.is_empty() && turned_away(moment) > 0;
     for queue in &layout.queues {

@@ -37,7 +37,7 @@ pub fn draw(sketch: &mut Sketch, moment: Moment, queue: &QueueLayout) {
             Health::Down | Health::Failing => ("Restart", Action::Restart(number)),
         };
         let label = format!("{verb} consumer {}", flow::Place::letter(places.worker));
-        sketch.handle(places.gear.scaled(0.8), &label, &action);
+        sketch.action_button(places.gear.scaled(0.8), &label, &action);
     }
 }
 

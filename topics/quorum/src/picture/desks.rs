@@ -199,7 +199,11 @@ fn draw_client(sketch: &mut Sketch, shown: &Shown, desk: &Desk) {
             OpKind::Read => Action::Read(client, key),
             OpKind::Write => Action::Write(client, key),
         };
-        sketch.handle(figure, &format!("{} {verb}s", shown.world.naming.client(desk.client)), &act);
+        sketch.action_button(
+            figure,
+            &format!("{} {verb}s", shown.world.naming.client(desk.client)),
+            &act,
+        );
     }
 }
 

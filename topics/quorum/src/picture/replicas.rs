@@ -71,7 +71,7 @@ pub fn draw(sketch: &mut Sketch, shown: &Shown, layout: &Layout) {
     for (left, right) in layout.node_places.iter().zip(layout.node_places.iter().skip(1)) {
         if has(side, left.node) != has(side, right.node) {
             let cut = left.cell.right_part(0.0).padded(0.0, -sketch.space.medium);
-            sketch.handle(cut, "Heal the network", &Action::Heal);
+            sketch.action_button(cut, "Heal the network", &Action::Heal);
             sketch.zigzag(cut.top_middle(), cut.bottom_middle());
             sketch.label(
                 Text::tag("cut", Look::Tinted(Token::Red)).optional(),

@@ -301,7 +301,7 @@ pub fn draw_moving(sketch: &mut Sketch, shown: &Shown, layout: &Layout, moving: 
         if let Some(node) = message.replica()
             && shown.world.can_hold(message)
         {
-            sketch.handle(
+            sketch.action_button(
                 area,
                 &format!("Hold up the write to {}", shown.world.naming.node(node)),
                 &Action::Hold(u32::from(node) + 1),

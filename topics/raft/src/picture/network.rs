@@ -227,7 +227,7 @@ fn draw_partition(sketch: &mut Sketch, frame: &Frame) {
     let tag = Text::tag("partition", Look::Solid(Token::Red)).or("cut");
     sketch.label_then(tag, place, |sketch, placed| {
         if let Some(area) = placed {
-            sketch.handle(area, "Heal the network", &Action::Heal);
+            sketch.action_button(area, "Heal the network", &Action::Heal);
         }
     });
 }

@@ -189,9 +189,9 @@ pub fn draw_crown(sketch: &mut Sketch, area: Area, leader: &Server) {
 
 pub fn add_write_button(sketch: &mut Sketch, area: Area, leader: &Server) {
     let label = format!("Write to {}", letter(node_of(leader.id)));
-    sketch.handle(area, &label, &Action::WriteTo(leader.id.into()));
+    sketch.action_button(area, &label, &Action::WriteTo(leader.id.into()));
 }
 
 pub fn add_restart_button(sketch: &mut Sketch, area: Area, id: NodeId) {
-    sketch.handle(area, &format!("Restart {}", letter(id)), &Action::Restart(number_of(id)));
+    sketch.action_button(area, &format!("Restart {}", letter(id)), &Action::Restart(number_of(id)));
 }

@@ -271,7 +271,7 @@ impl ValuesPicture<'_> {
         let top = Point::new(x, self.arches.middle().y);
         sketch.zigzag(top, Point::new(x, self.captions.bottom() + sketch.em));
         sketch.label(Text::name("partition").ink(Token::Red), Place::above(top));
-        sketch.handle(Area::of_disc(top, sketch.em), "Heal the network", &Action::Heal);
+        sketch.action_button(Area::of_disc(top, sketch.em), "Heal the network", &Action::Heal);
     }
 
     /// The latest values, the oldest at the bottom. A value is dashed until it is committed.

@@ -31,7 +31,7 @@ pub fn user(sketch: &mut Sketch, at: Point, size: f32, user: usize) {
     sketch.hit_area(area, flow::Place::Clients.subject(), "Users");
     sketch.person(at, size, user_colour(user));
     if user == 0 {
-        sketch.handle(area, "Send a burst", &SEND_BURST);
+        sketch.action_button(area, "Send a burst", &SEND_BURST);
     }
 }
 

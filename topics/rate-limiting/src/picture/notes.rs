@@ -10,7 +10,7 @@ use super::road::REFUSAL_SHOWN;
 use crate::settings::{Counters, LimiterKind, Reaction};
 use crate::trail::{Refusal, Verdict};
 use explainer::words::{count, duration, number};
-use flow::{ACTION_TOLD_FOR, Pattern};
+use flow::{ACTION_NOTE_DURATION, Pattern};
 use sim::{Micros, SECOND};
 use sketch::{Area, Em, Sketch, Text, Track};
 
@@ -39,8 +39,11 @@ fn about_burst(lane: &Lane) -> Option<Note> {
         return None;
     }
     let trail = &lane.topic.trail;
-    let since =
-        lane.system.now.saturating_sub(ACTION_TOLD_FOR).max(trail.counters_lost_at.unwrap_or(0));
+    let since = lane
+        .system
+        .now
+        .saturating_sub(ACTION_NOTE_DURATION)
+        .max(trail.counters_lost_at.unwrap_or(0));
     let sent_since = |since| {
         trail.verdicts_since(since).filter(|verdict| verdict.is_sudden && verdict.retries == 0)
     };
@@ -66,7 +69,7 @@ fn about_action(lane: &Lane) -> Option<Note> {
 
 fn about_lost_counters(lane: &Lane) -> Option<Note> {
     let lost_at = lane.topic.trail.counters_lost_at?;
-    if lane.system.now >= lost_at + ACTION_TOLD_FOR {
+    if lane.system.now >= lost_at + ACTION_NOTE_DURATION {
         return None;
     }
     Some(at_counter("The counters were wiped, so the whole allowance was free again."))

@@ -247,7 +247,7 @@ impl Console {
 
     fn add_step(&self, head: &str, lab: &Lab, story: &mut Story<Lab>) {
         let lab = self.in_lab(lab);
-        story.tell(&lab, lab.step(head));
+        story.record(&lab, lab.step(head));
     }
 
     /// Adds a step for each comparison of a search, or for each group of them in a long search.
@@ -258,7 +258,7 @@ impl Console {
         let duration = SEARCH_TIME / groups.len().max(FULL_SEARCH_STEPS) as u64;
         for group in groups {
             self.probes.extend(group);
-            story.tell(&self.in_lab(lab), Step::new(Touch::Compared, ()).lasting(duration));
+            story.record(&self.in_lab(lab), Step::new(Touch::Compared, ()).lasting(duration));
         }
     }
 
@@ -311,7 +311,7 @@ impl Console {
         let step =
             Step::new(Touch::Written, ()).saying(caption(&self.line), caption(&reply.text()));
         self.reply = Some(reply);
-        story.tell(&self.in_lab(lab), step);
+        story.record(&self.in_lab(lab), step);
         Ok(())
     }
 }

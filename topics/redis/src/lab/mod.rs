@@ -110,7 +110,7 @@ impl Simulation for Lab {
         } else {
             Step::new(Touch::Written, ())
         };
-        story.tell(self, step.lasting(duration));
+        story.record(self, step.lasting(duration));
     }
 
     fn work_left(&self) -> Micros {

@@ -113,7 +113,7 @@ pub fn draw_eviction(
 
     let new_key = entrance.flattened_to(entrance.w / 2.0);
     cell(sketch, new_key, LIVE, "new key");
-    sketch.handle(new_key, "Add a key", &Action::Add);
+    sketch.action_button(new_key, "Add a key", &Action::Add);
     if is_refused {
         sketch.label(Text::name("refused").ink(Token::Red), Place::below(new_key));
         sketch.failure_badge(new_key.top_middle().up(sketch.em), BADGE_RADIUS * sketch.em);

@@ -58,7 +58,7 @@ pub fn draw(
     if locking.lock.holders() > 1 {
         // A link to the lesson about the remedy.
         let at = if is_wide { field.top_left().down(sketch.em) } else { footer.left_middle() };
-        sketch.door(at, "Fencing tokens", crate::FENCING);
+        sketch.link_button(at, "Fencing tokens", crate::FENCING);
     }
     padlock(0).point(0.5, 0.08)
 }
@@ -102,7 +102,7 @@ fn draw_client(sketch: &mut Sketch, seat: Area, locking: &Locking, index: usize)
     }
     sketch.label(Text::name(name).ink(hue(index)).then(Text::new(state)), Place::below(seat));
     let (label, action) = locking.button(index);
-    sketch.handle(seat, &label, &action);
+    sketch.action_button(seat, &label, &action);
 }
 
 /// A padlock whose face is a timer, with the holder's name. `robbed` is a client that works on

@@ -172,6 +172,6 @@ fn cell(sketch: &mut Sketch, area: Area, look: Look, words: &str) {
 fn make_clickable(sketch: &mut Sketch, area: Area, items: &[Item], id: &[u8]) {
     if let Some((index, found)) = items.iter().enumerate().find(|(_, item)| item.id == id) {
         sketch.hit_area(area, item(index), &found.name);
-        sketch.handle(area, &found.label, &found.act);
+        sketch.action_button(area, &found.label, &found.act);
     }
 }

@@ -76,7 +76,7 @@ fn draw_levels(sketch: &mut Sketch, stage: &Stage) {
         let Some(leader) = stage.servers().find(Server::is_leading) else { continue };
         if !is_chosen {
             let button = level.button();
-            sketch.handle(stop.inset(sketch.space.small), &button.label, &button.act);
+            sketch.action_button(stop.inset(sketch.space.small), &button.label, &button.act);
         }
         // A line to a leader in a lower row would cross other logs.
         if leader.id > 0 {

@@ -54,7 +54,7 @@ pub fn draw_database(sketch: &mut Sketch, world: &World, id: NodeId, area: Area)
     if look == Look::Solid(colour) {
         let width = area.shorter_side() / 2.0;
         sketch.crown(area.top_middle().up(width / 3.0), width, colour);
-        sketch.handle(area, &format!("Crash {name}"), &Action::Crash(u32::from(id) + 1));
+        sketch.action_button(area, &format!("Crash {name}"), &Action::Crash(u32::from(id) + 1));
     }
     if world.paused_until(id).is_some() {
         sketch.pause_badge(area.point(0.9, 0.85), BADGE_RADIUS * sketch.em);

@@ -155,7 +155,11 @@ fn draw_switch(sketch: &mut Sketch, area: Area, lane: Lane, state: State) -> Poi
     for end in [hinge, contact] {
         sketch.circle(end, knob, Style::filled(Token::Card).outlined(Token::Ink, knob / 3.0));
     }
-    sketch.handle(swing.bottom_part(swing.w / 2.0).moved(0.0, knob), TRIP_LABEL, &Action::Trip);
+    sketch.action_button(
+        swing.bottom_part(swing.w / 2.0).moved(0.0, knob),
+        TRIP_LABEL,
+        &Action::Trip,
+    );
     hinge.along(tip, 0.85)
 }
 

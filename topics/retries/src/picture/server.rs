@@ -41,7 +41,7 @@ pub fn draw(sketch: &mut Sketch, gear: Area, lane: Lane, index: usize) {
         sketch.pause_badge(gear.point(0.86, 0.84), (radius / 4.0).min(sketch.em));
     }
     let stall = actions::stall(lane.system);
-    sketch.handle(gear.scaled(0.5), &stall.label, &stall.act);
+    sketch.action_button(gear.scaled(0.5), &stall.label, &stall.act);
 }
 
 /// The gear's angle, in turns. It has ten teeth, so the animation repeats after a tenth of a turn.

@@ -43,7 +43,7 @@ pub fn draw_database(sketch: &mut Sketch, column: Area, saga: &Saga, step: u8) -
         sketch.failure_badge(column.inset(radius).bottom_right(), radius);
     } else {
         let word = name.to_lowercase();
-        sketch.handle(column, &format!("Crash {word}"), &Action::Crash(word));
+        sketch.action_button(column, &format!("Crash {word}"), &Action::Crash(word));
     }
     books
 }

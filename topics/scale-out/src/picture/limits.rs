@@ -39,7 +39,7 @@ impl Picture<'_> {
             };
             self.sketch.circle(disc.middle(), disc.w / 2.0, style);
             let label = format!("{}: {}", users_in_words(users), stage.name);
-            self.sketch.handle(
+            self.sketch.action_button(
                 Area::around(disc.middle(), self.em, ICON * self.em),
                 &label,
                 &Action::Users(users),

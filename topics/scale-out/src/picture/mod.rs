@@ -151,9 +151,9 @@ impl Picture<'_> {
     /// Makes a click on an area cause a failure, or repair it.
     fn failure_handle(&mut self, area: Area, failure: Failure, label: &str) {
         if self.has_failed(failure) {
-            self.sketch.handle(area, "Repair the failure", &Action::Repair);
+            self.sketch.action_button(area, "Repair the failure", &Action::Repair);
         } else if self.world.may_fail(failure).is_ok() {
-            self.sketch.handle(area, label, &failure.action());
+            self.sketch.action_button(area, label, &failure.action());
         }
     }
 

@@ -48,7 +48,7 @@ impl Engine {
         let step = |touch| Step::new(touch, ()).lasting(STEP_TIME);
         self.focus = Focus::Scan(scan.clone());
         let head = format!("Scanning for: {}", shortened(&scan.word, 40));
-        story.tell(
+        story.record(
             self,
             step(Touch::Moved).saying(head, "The documents are read one after the other."),
         );
@@ -64,10 +64,10 @@ impl Engine {
                 }
             }
             self.focus = Focus::Scan(scan.clone());
-            story.tell(self, step(Touch::Visited).times(batch.len() as u32));
+            story.record(self, step(Touch::Visited).times(batch.len() as u32));
         }
 
-        story.tell(
+        story.record(
             self,
             step(Touch::Compared).saying("The scan has reached the end", scan.progress()),
         );

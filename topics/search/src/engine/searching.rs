@@ -99,7 +99,7 @@ impl Engine {
         let head = format!("Searching: {}", shortened(&search.text, 40));
         let lookup = "Each word is looked up among the sorted terms. Its list is then read from \
                       left to right.";
-        story.tell(self, Step::new(Touch::Moved, ()).saying(head, lookup));
+        story.record(self, Step::new(Touch::Moved, ()).saying(head, lookup));
 
         let reads = &search.outcome.reads;
         let batches = reads.chunks(reads.len().div_ceil(MOST_STEPS).max(1));
@@ -108,7 +108,7 @@ impl Engine {
         for batch in batches {
             read += batch.len();
             self.focus = focus(read, false);
-            story.tell(
+            story.record(
                 self,
                 Step::new(Touch::Visited, ()).times(batch.len() as u32).lasting(duration),
             );
@@ -149,7 +149,7 @@ impl Engine {
             .times(hits.len() as u32)
             .lasting(CONCLUSION_TIME)
             .in_tone(tone);
-        story.tell(self, step.saying(head, text));
+        story.record(self, step.saying(head, text));
     }
 }
 

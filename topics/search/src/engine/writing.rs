@@ -33,10 +33,11 @@ impl Engine {
         let step = || Step::new(Touch::Moved, ()).about(document_subject(document));
         self.focus = Focus::Document(document, Stage::Words);
         let split = format!("It is split into {}.", count(words, "word"));
-        story.tell(self, step().saying(format!("The database stores document {document}"), split));
+        story
+            .record(self, step().saying(format!("The database stores document {document}"), split));
 
         self.focus = Focus::Document(document, Stage::Terms);
-        story.tell(
+        story.record(
             self,
             step().saying("Words become terms", "Every query will be changed in the same way."),
         );
@@ -92,7 +93,7 @@ impl Engine {
         };
         let step =
             Step::new(Touch::Written, ()).times(written as u32).lasting(SENDING_TIME).in_tone(tone);
-        story.tell(self, step.saying(head, why).about(document_subject(change.document())));
+        story.record(self, step.saying(head, why).about(document_subject(change.document())));
     }
 
     pub fn has_buffer(&self) -> bool {
@@ -128,7 +129,7 @@ impl Engine {
                 format!("Searches now see what was in the buffer: {}.", count(changes, "change"))
             }
         };
-        story.tell(
+        story.record(
             self,
             Step::new(Touch::Written, ()).times(written as u32).saying("The index refreshes", text),
         );
@@ -165,7 +166,7 @@ impl Engine {
             1 => "At most one segment is left, without tombstones.",
             _ => "Each shard has at most one segment, without tombstones.",
         };
-        story.tell(self, step.saying("The segments are merged", text));
+        story.record(self, step.saying("The segments are merged", text));
     }
 
     /// Cuts or restores the link. The outbox empties into the buffer when it is restored.
@@ -184,7 +185,7 @@ impl Engine {
         for (_, place) in self.unseen.iter_mut().filter(|(_, place)| *place == Holdup::Outbox) {
             *place = Holdup::Buffer;
         }
-        story.tell(self, Step::new(Touch::Moved, ()).saying(head, text));
+        story.record(self, Step::new(Touch::Moved, ()).saying(head, text));
         Ok(())
     }
 }

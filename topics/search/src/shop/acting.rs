@@ -74,7 +74,7 @@ impl Engine {
                 Progress::Products(1..) => PROBING_TIME / lookup.found.cells.len() as Micros,
                 _ => STEP_TIME,
             };
-            story.tell(self, step.lasting(duration));
+            story.record(self, step.lasting(duration));
         }
         Ok(())
     }

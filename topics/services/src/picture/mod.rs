@@ -112,7 +112,7 @@ fn panel(sketch: &mut Sketch, area: Area, title: Text) -> Area {
 
 /// Makes a click on an area perform a button's action.
 fn handle(sketch: &mut Sketch, area: Area, button: &ActionButton<Action>) {
-    sketch.handle(area, &button.label, &button.act);
+    sketch.action_button(area, &button.label, &button.act);
 }
 
 fn alarming(words: &str) -> Text {

@@ -192,7 +192,7 @@ impl Simulation for Experiment {
             (format!("The stream is at item {}.", number(self.truth.fed)), Tone::Minor)
         };
         let step = self.arrival(self.truth.fed - 1).step(Phase::Batch, Touch::Written).times(batch);
-        story.tell(
+        story.record(
             self,
             step.lasting(batch_duration(batch)).saying(head, self.state_in_words()).in_tone(tone),
         );

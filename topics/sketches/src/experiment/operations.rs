@@ -24,7 +24,7 @@ impl Experiment {
     fn find(&mut self, focus: &Focus, story: &mut Story<Self>) {
         self.watched = focus.item.clone();
         let (head, text) = self.finding_in_words(focus);
-        story.tell(self, focus.step(Phase::Finding, Touch::Visited).saying(head, text));
+        story.record(self, focus.step(Phase::Finding, Touch::Visited).saying(head, text));
     }
 
     /// Adds an item. `record` enters it into the truth.
@@ -41,7 +41,7 @@ impl Experiment {
         self.measure();
         self.check_planned_rate(story);
         let (head, text) = self.adding_in_words(&before, &focus);
-        story.tell(self, focus.step(Phase::Done, Touch::Written).saying(head, text));
+        story.record(self, focus.step(Phase::Done, Touch::Written).saying(head, text));
 
         if self.settings.method == Method::Lossy
             && let Summary::Lossy(table) = Rc::make_mut(&mut self.summary)
@@ -53,7 +53,7 @@ impl Experiment {
                 number(dropped)
             );
             self.measure();
-            story.tell(self, focus.step(Phase::Pruning, Touch::Moved).saying(head, text));
+            story.record(self, focus.step(Phase::Pruning, Touch::Moved).saying(head, text));
         }
     }
 
@@ -94,7 +94,7 @@ impl Experiment {
         }
 
         let (head, text) = self.answer_in_words(&focus);
-        story.tell(
+        story.record(
             self,
             focus
                 .step(Phase::Done, Touch::Compared)
@@ -162,7 +162,7 @@ impl Experiment {
             Some(item) => self.ask(&item, story),
             None => {
                 let step = Step::new(Touch::Compared, None).lasting(ANSWER);
-                story.tell(
+                story.record(
                     self,
                     step.saying("No wrong answer was found.", "Add more items, and try again."),
                 );
@@ -222,7 +222,7 @@ impl Experiment {
 
         let (head, text) = self.removal_in_words(&focus, is_accepted);
         let tone = if focus.others.is_empty() { Tone::Plain } else { Tone::Bad };
-        story.tell(
+        story.record(
             self,
             focus
                 .step(Phase::Done, Touch::Written)
@@ -246,7 +246,7 @@ impl Experiment {
         }
         self.union = union;
         let (head, text) = self.union_in_words();
-        story.tell(self, Step::new(Touch::Moved, None).lasting(ANSWER).saying(head, text));
+        story.record(self, Step::new(Touch::Moved, None).lasting(ANSWER).saying(head, text));
         Ok(())
     }
 }

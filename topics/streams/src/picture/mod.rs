@@ -84,7 +84,7 @@ fn add_subject(sketch: &mut Sketch, area: Area, subject: Subject) {
 /// Makes an area clickable, if there is an action for it.
 fn add_handle(sketch: &mut Sketch, area: Area, button: Option<ActionButton<Action>>) {
     if let Some(button) = button {
-        sketch.handle(area, &button.label, &button.act);
+        sketch.action_button(area, &button.label, &button.act);
     }
 }
 

@@ -102,7 +102,7 @@ fn draw_points_of(sketch: &mut Sketch, stage: &Stage, id: NodeId, line: Area) {
             Look::Down
         };
         let [long, short] = wordings(point);
-        sketch.handle(pill, &format!("Crash: {label}"), &Action::Again(word.to_string()));
+        sketch.action_button(pill, &format!("Crash: {label}"), &Action::Again(word.to_string()));
         sketch.pill(pill, look, Text::new(long).or(short).optional_if(!is_chosen));
     }
 }

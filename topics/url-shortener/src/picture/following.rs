@@ -140,7 +140,7 @@ fn draw_browser(sketch: &mut Sketch, site: &Site, window: Area, number: usize) {
     let (icon, words) = title.split_left(HIGHEST_BAR * em);
     sketch.person(icon.middle(), em, colour);
     sketch.label(Text::name(&format!("browser {name}")).small(), Place::left_in(words));
-    sketch.handle(page.union(memory), "Follow the link", &Action::Click(number as u32 + 1));
+    sketch.action_button(page.union(memory), "Follow the link", &Action::Click(number as u32 + 1));
     if is_remembered {
         sketch.pill(
             memory,

@@ -129,7 +129,11 @@ fn draw_link(sketch: &mut Sketch, context: &Context, row: Area, making: &Making)
     let domain = Text::new(&format!("{DOMAIN}/"));
     let least = Track::rest().at_least(sketch.width_of(&domain).max(DOMAIN_SHARE * row.w));
     let [prefix, area] = row.columns(0.0, [least, Track::content(0.0, widest)]);
-    sketch.handle(prefix.right_part(DOMAIN_WIDTH * em), "Follow the link", &Action::Click(2));
+    sketch.action_button(
+        prefix.right_part(DOMAIN_WIDTH * em),
+        "Follow the link",
+        &Action::Click(2),
+    );
     sketch
         .label(domain.scaled(LARGEST_DOMAIN).shrinking(), Place::right_in(prefix.padded(1.0, 0.0)));
     let wheels = Wheels { area, count };
@@ -235,7 +239,7 @@ fn draw_filter(sketch: &mut Sketch, row: Area, making: &Making) {
     /// A stretch of this width shows the bit with two neighbours on each side.
     const WIDE_STRETCH: Em = Em(6.0);
     const BITS_IN_WIDE_STRETCH: usize = 5;
-    let door = sketch.door(row.left_middle(), "Bloom filter", FILTER_EXPLAINER_URL);
+    let door = sketch.link_button(row.left_middle(), "Bloom filter", FILTER_EXPLAINER_URL);
     let strip = row.split_left(door.w + sketch.space.medium).1;
     sketch.hit_area(strip, FILTER, "The Bloom filter");
     let filter = &making.filter;

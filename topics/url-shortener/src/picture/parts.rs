@@ -15,7 +15,7 @@ use sketch::{
 
 /// The colour of A and of A's link.
 pub const COLOUR_OF_A: Token = hue(0);
-/// The height of a row with a button that links to another explainer (`Sketch::door`).
+/// The height of a row with a button that links to another explainer (`Sketch::link_button`).
 pub const LINK_BUTTON_HEIGHT: Em = Em(1.8);
 /// A server's width, as a share of its height.
 const SERVER_ASPECT: f32 = 0.66;
@@ -139,7 +139,7 @@ fn draw_cache(sketch: &mut Sketch, site: &Site, area: Area) {
     sketch.hit_area(area, CACHE, "The cache");
     sketch.rect(area, CARD_CORNER * sketch.em, Look::Tinted(Token::Green).style());
     let (head, slots) = area.inset(sketch.space.small).split_top(LINK_BUTTON_HEIGHT * sketch.em);
-    sketch.door(head.left_middle(), "cache", CACHE_EXPLAINER_URL);
+    sketch.link_button(head.left_middle(), "cache", CACHE_EXPLAINER_URL);
     let count = site.settings.cache as usize;
     for index in 0..count {
         let slot = slots

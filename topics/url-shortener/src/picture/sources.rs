@@ -76,10 +76,10 @@ fn draw_counter(sketch: &mut Sketch, row: Area, number: u64) {
     const ASPECT: f32 = 7.0;
     /// The digits' share of the counter's height.
     const DIGITS: f32 = 0.56;
-    let door_width = sketch.door_area(row.middle(), "counter").w;
+    let door_width = sketch.link_button_area(row.middle(), "counter").w;
     let tracks = [Track::rest().at_least(door_width), Track::content(0.0, ASPECT * row.h)];
     let [door, counter] = row.columns(sketch.space.medium, tracks);
-    sketch.door(door.right_part(door_width).left_middle(), "counter", COUNTER_EXPLAINER_URL);
+    sketch.link_button(door.right_part(door_width).left_middle(), "counter", COUNTER_EXPLAINER_URL);
     sketch.hit_area(counter, SOURCE, "The counter");
     sketch.rect(counter, CARD_CORNER * sketch.em, Style::filled(Token::Ink));
     let digits =
@@ -170,7 +170,7 @@ pub fn draw_stock(sketch: &mut Sketch, area: Area, making: &Making) {
         [Track::fixed(LINK_BUTTON_HEIGHT * sketch.em).optional(), tray, Track::rest()],
     );
     if !head.is_empty() {
-        let door = sketch.door(head.left_middle(), "random", RANDOM_EXPLAINER_URL);
+        let door = sketch.link_button(head.left_middle(), "random", RANDOM_EXPLAINER_URL);
         let words = head.split_left(door.w + sketch.space.medium).1;
         sketch.label(
             Text::soft("a key pool, made in advance").or("a key pool"),

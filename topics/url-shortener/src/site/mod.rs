@@ -194,9 +194,9 @@ impl Site {
         let step = Step::new(Touch::Visited, ()).lasting(duration);
         match caption {
             Some(Caption { tone, head, text }) => {
-                story.tell(self, step.saying(head, text).in_tone(tone))
+                story.record(self, step.saying(head, text).in_tone(tone))
             }
-            None => story.tell(self, step),
+            None => story.record(self, step),
         }
     }
 }

@@ -122,7 +122,7 @@ fn draw_worker(sketch: &mut Sketch, world: &World, index: usize, name: Area, sca
     if world.is_slow.get(index) == Some(&true) {
         sketch.label(Text::soft("slow").ink(Token::Red), Place::starting_at(words.left_middle()));
     }
-    sketch.handle(name, &world.speed_label(index), &Action::Slow(number));
+    sketch.action_button(name, &world.speed_label(index), &Action::Slow(number));
 }
 
 fn draw_job(sketch: &mut Sketch, world: &World, job: &Job, lane: Area, scale: TimeScale) {

@@ -100,7 +100,7 @@ pub fn terms() -> Option<&'static [Term]> {
 #[cfg(not(target_arch = "wasm32"))]
 pub fn file() -> std::io::Result<String> {
     const FILE: &str = "glossary/terms.md";
-    let text = std::fs::read_to_string(crate::clone_folder().join(FILE))?;
+    let text = std::fs::read_to_string(crate::repository_root().join(FILE))?;
     read(&text).map_err(|(line, why)| std::io::Error::other(format!("{FILE}:{line}: {why}")))?;
     Ok(text)
 }

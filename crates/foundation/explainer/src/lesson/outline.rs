@@ -68,7 +68,7 @@ impl Outline {
 
     /// The number of figures on the main page: one for the first screen, and one for each step.
     pub fn figures(self) -> usize {
-        1 + self.main.iter().map(|lesson| lesson.told_steps().len()).sum::<usize>()
+        1 + self.main.iter().map(|lesson| lesson.article_steps().len()).sum::<usize>()
     }
 }
 
@@ -78,19 +78,19 @@ impl Lesson {
     }
 
     /// The steps that the article shows, with their indexes, in its order.
-    pub fn told_steps(&self) -> Vec<(usize, &'static Step)> {
-        self.reading_order().into_iter().filter(|(_, step)| step.is_told()).collect()
+    pub fn article_steps(&self) -> Vec<(usize, &'static Step)> {
+        self.reading_order().into_iter().filter(|(_, step)| step.is_in_article()).collect()
     }
 }
 
 impl Step {
     /// Whether the article shows this step.
-    pub fn is_told(&self) -> bool {
+    pub fn is_in_article(&self) -> bool {
         self.metadata.article_mode != ArticleMode::Skipped && !self.metadata.is_retired
     }
 
     /// As much of the question or the task as the article shows.
-    pub fn told_prompt(&self) -> &str {
+    pub fn article_prompt(&self) -> &str {
         if let Some(ask) = &self.ask
             && self.metadata.article_mode == ArticleMode::NoQuestion
         {

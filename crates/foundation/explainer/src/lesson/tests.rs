@@ -238,7 +238,7 @@ fn a_retired_step_is_shown_only_to_a_reader_who_opens_it_directly() {
     assert!(lesson.ends_with(1));
     assert!(lesson.ends_with(2));
     assert_eq!(lesson.reading_order().len(), 2);
-    assert!(!lesson.steps[2].is_told());
+    assert!(!lesson.steps[2].is_in_article());
 }
 
 #[test]

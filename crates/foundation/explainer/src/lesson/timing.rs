@@ -31,7 +31,7 @@ fn rounded_minutes(seconds: u64) -> u32 {
 
 /// The time to read a step, watch it play, look at its picture, and answer or solve it.
 fn step_seconds(step: &Step, pace: Micros) -> u64 {
-    let reading = reading_seconds(&[step.title, step.lead, step.told_prompt(), step.text]);
+    let reading = reading_seconds(&[step.title, step.lead, step.article_prompt(), step.text]);
     let start = step.link().at.unwrap_or(0);
     let playing = (step.end().saturating_sub(start) / pace).min(MOST_SECONDS_PLAYING);
     let answering = if step.metadata.guess.is_empty() { 0 } else { SECONDS_TO_ANSWER };
@@ -41,7 +41,7 @@ fn step_seconds(step: &Step, pace: Micros) -> u64 {
 
 /// The time for a lesson's opening and the steps that the article shows.
 fn chapter_seconds(lesson: &Lesson, pace: Micros) -> u64 {
-    let steps: u64 = lesson.told_steps().iter().map(|(_, step)| step_seconds(step, pace)).sum();
+    let steps: u64 = lesson.article_steps().iter().map(|(_, step)| step_seconds(step, pace)).sum();
     reading_seconds(&[lesson.opening]) + steps
 }
 

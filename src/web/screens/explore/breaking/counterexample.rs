@@ -15,7 +15,7 @@ use crate::web::widgets::words::Paragraph;
 use explainer::Verdict;
 use explainer::prose::with_links_only;
 use explainer::words::{capitalised, count};
-use failure_search::{Counterexample, Offer, RUNS, ToldStep};
+use failure_search::{Counterexample, DescribedStep, Offer, RUNS};
 use leptos::prelude::*;
 
 const CROSS: &str = "✕";
@@ -26,7 +26,7 @@ fn marks(state: &PageState, check: &str, found: &Counterexample) -> Vec<Mark> {
     if !state.has_steps_of(found) {
         return Vec::new();
     }
-    let mark = |(number, ToldStep { at, what, .. }): (usize, ToldStep)| Mark {
+    let mark = |(number, DescribedStep { at, what, .. }): (usize, DescribedStep)| Mark {
         sign: number.to_string(),
         label: what.label,
         at,
@@ -108,12 +108,12 @@ pub fn CounterexampleSteps(
 #[component]
 fn StepButton(
     number: usize,
-    step: ToldStep,
+    step: DescribedStep,
     found: StoredValue<Counterexample>,
     is_remedied: Memo<bool>,
 ) -> impl IntoView {
     let page = use_page();
-    let ToldStep { at, what, sentence } = step;
+    let DescribedStep { at, what, sentence } = step;
     let seek = move |state: &mut PageState| {
         if !state.has_steps_of(&found.read_value()) {
             state.show_counterexample(&found.read_value());

@@ -10,7 +10,7 @@ use crate::markup::address;
 use crate::markup::top_bar::{CHEVRON, DOTS, logo, skip_link, to_practice};
 use crate::web::dom::markup::markup;
 use crate::web::dom::{browser, notice};
-use crate::web::state::arrival::go_and;
+use crate::web::state::arrival::open_anew;
 use crate::web::tools::slide_export::{SlideDownloads, Source};
 use crate::web::widgets::icon::Icon;
 use crate::web::widgets::top_bar::{SearchMenu, close_when_done};
@@ -77,7 +77,7 @@ fn MoreMenu() -> impl IntoView {
                 </button>
                 <OpenButton
                     label="Step by step, as a student"
-                    open=|fragment| go_and(fragment, None)
+                    open=|fragment| open_anew(fragment, None)
                 />
             </div>
         </details>

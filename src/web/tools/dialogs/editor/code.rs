@@ -151,6 +151,6 @@ fn reopen(editor: Editor, text: &str) -> Result<(), String> {
         return Err(format!("This site has no explainer “{slug}”. Paste the link of a figure."));
     }
     editor.drafts.update_value(|drafts| drafts.pasted = Some(options));
-    arrival::go_and(&link::write(&link), Some(Arrival::FigureEditor));
+    arrival::open_anew(&link::write(&link), Some(Arrival::FigureEditor));
     Ok(())
 }

@@ -68,7 +68,7 @@ fn OwnNumbers() -> impl IntoView {
             // The figure's link carries the step's layout and controls to the simulator.
             let fragment = editor.fragment();
             page.layout.dialog.set(None);
-            arrival::go_and(&fragment, None);
+            arrival::open_anew(&fragment, None);
         }
     };
     view! {

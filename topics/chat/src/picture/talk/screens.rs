@@ -58,7 +58,7 @@ pub fn draw(sketch: &mut Sketch, talk: &Talk, index: usize, area: Area, shows_id
     } else {
         ("online", Action::Online(number))
     };
-    sketch.handle(signal, &format!("{}: go {verb}", client.name), &action);
+    sketch.action_button(signal, &format!("{}: go {verb}", client.name), &action);
 
     let missing = client.missing.iter().map(|message| Bubble { message: *message, entry: None });
     let bubbles: Vec<_> = client.device.screen().iter().copied().chain(missing).collect();

@@ -79,7 +79,7 @@ pub fn draw_ring(sketch: &mut Sketch, talk: &Talk, square: Area, caption: Area) 
     }
     let [link, words] =
         caption.rows(sketch.space.small, [Track::fixed(LINK_ROW * em), sketch.lines(3).optional()]);
-    sketch.door(link.left_middle(), "ring", RING_LINK);
+    sketch.link_button(link.left_middle(), "ring", RING_LINK);
     sketch.label(
         Text::soft("a user’s server is the next one clockwise").wrapping().optional(),
         Place::left_in(words),

@@ -56,7 +56,7 @@ impl NetworkPicture<'_> {
     pub(super) fn add_handles(&mut self) {
         for person in 0..PEOPLE {
             let (label, action) = pick_action(self.settings, person);
-            self.sketch.handle(
+            self.sketch.action_button(
                 Area::of_disc(self.place(person), HANDLE_RADIUS * self.radius),
                 &label,
                 &action,

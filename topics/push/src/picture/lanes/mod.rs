@@ -93,7 +93,7 @@ impl Canvas<'_> {
         self.write_title();
         let server_line =
             Area::between(self.plan.point(0.0, -radius), self.plan.point(length, radius));
-        self.sketch.handle(server_line, "Send an event", &Action::Event);
+        self.sketch.action_button(server_line, "Send an event", &Action::Event);
     }
 
     fn draw_time(&mut self) {

@@ -11,7 +11,7 @@ use super::words::Words;
 use crate::model::{Design, Health, Key, Kind, Metric, Part, PartFigures, Role, Unit, WHOLE};
 use crate::workbench::remarks::Remarks;
 use crate::workbench::run::part_subject;
-use blueprint::{DOOR_RADIUS, door_badge};
+use blueprint::{LINK_BADGE_RADIUS, link_badge};
 use draw::scene::{Ink, Token};
 use explainer::words::count;
 use sim::SECOND;
@@ -320,7 +320,7 @@ impl Picture<'_> {
     /// room for it, and else on its corner.
     fn draw_link_badge(&self, sketch: &mut Sketch, index: usize, name: &mut Area) {
         let Some(link) = self.run.explainer_links(index).into_iter().next() else { return };
-        let radius = DOOR_RADIUS * sketch.em;
+        let radius = LINK_BADGE_RADIUS * sketch.em;
         let corner = self.plan.places[index].top_right();
         let margin = radius + sketch.space.small;
         let needed =
@@ -332,6 +332,6 @@ impl Picture<'_> {
         } else {
             corner.left(sketch.space.small).up(sketch.space.tiny)
         };
-        door_badge(sketch, centre, link.label, &format!("#/{}", link.link));
+        link_badge(sketch, centre, link.label, &format!("#/{}", link.link));
     }
 }
