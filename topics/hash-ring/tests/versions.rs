@@ -17,11 +17,15 @@ fn restore(player: &mut dyn Player, version: &Version) {
 
 #[test]
 fn a_version_has_settings_seed_branches_and_skipped_actions() {
+    // Acting at 1 s leaves the later `crash(5)` on a branch of its own. With only three servers,
+    // `crash(4)` is skipped.
     let player = &mut *open("servers=5&do=2s:crash(5)&t=1");
     player.act("crash(4)").unwrap();
     set_servers(player, 3);
     let saved = player.version().unwrap();
     let digest = player.digest();
+
+    // Change the seed, the actions, the settings and what is followed.
     player.begin(Change::Seed(99)).unwrap();
     assert!(!player.version().unwrap().is_same(&saved));
     player.reset();
@@ -31,6 +35,8 @@ fn a_version_has_settings_seed_branches_and_skipped_actions() {
 
     restore(player, &saved);
     assert_eq!((player.digest(), player.skipped_actions(), player.followed()), (digest, 1, None));
+
+    // With five servers again, both branches have their actions.
     set_servers(player, 5);
     assert!(!player.version().unwrap().is_same(&saved));
     assert_eq!(actions(player), ["crash(4)"]);
@@ -54,7 +60,8 @@ fn a_version_has_data_that_is_too_large_for_a_link() {
 }
 
 #[test]
-fn a_version_opens_at_its_end_with_other_actions() {
+fn a_version_with_other_actions_ends_like_a_link_with_those_actions() {
+    // Opening works in steps, and this short run needs only one.
     let mut opening =
         open("seed=1&do=1s:add").version().unwrap().begin(&[(2 * sim::SECOND, "crash(1)".into())]);
     assert!(opening.step());

@@ -57,6 +57,8 @@ fn selected(beat: &Beat, cells: &[Datum], names: &Names) -> Vec<(String, String)
             })
             .collect();
     }
+
+    // The row's name already shows its key, so the key is left out unless it is all there is.
     let items =
         output.iter().zip(cells).filter(|(item, _)| output.len() == 1 || !schema.is_key(item));
     items.map(|(item, cell)| (sql(item, schema), cell.to_string())).collect()
@@ -75,13 +77,14 @@ fn values(beat: &Beat, cells: &[Datum], names: &Names) -> String {
 
 /// One line of a result, such as “10 mugs” or “free = 1”.
 fn result_line(beat: &Beat, (id, cells): &Record, names: &Names) -> String {
-    let is_pair =
+    // A “pair” table has only a key and one number, like the tables of the presets.
+    let selects_whole_pair =
         names.schema.is_pair() && beat.query().is_some_and(|query| query.output.is_empty());
     let row = names.row(*id);
     let values = values(beat, cells, names);
 
     // The tables of the presets have wordings of their own.
-    if is_pair {
+    if selects_whole_pair {
         match names.table() {
             "jobs" | "bookings" => return row,
             "stock" if names.has_name(*id) => return format!("{values} {row}"),

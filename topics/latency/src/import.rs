@@ -18,6 +18,7 @@ pub const LIMIT: TextLimit = TextLimit { lines: 500, bytes: 50_000 };
 /// The user's own request description: a text that lists the request's steps.
 #[derive(Clone, Default)]
 pub struct Data {
+    /// The text of the request. `None` while one of the examples is shown.
     pub path: Option<Rc<str>>,
     /// Whether the description was just typed. If so, requests are sampled in batches to keep the
     /// page responsive.
@@ -58,11 +59,13 @@ impl Data {
 
     /// The text of the request with which the adjustment is compared, and its label.
     pub fn baseline(&self, settings: &Settings) -> Option<(Rc<str>, &'static str)> {
-        // The page from California has one scale for all cities, so that two runs side by side can
-        // be compared.
-        let is_page = settings.preset == Preset::Trips && self.path.is_none();
+        // One example loads a page from California, and `Setting::User` is the city of its user.
+        // It is compared with the default city, Amsterdam, even if nothing was adjusted. That gives
+        // all cities one scale, so that two runs side by side can be compared.
+        let shows_page_example = settings.preset == Preset::Trips && self.path.is_none();
+        let is_line_adjusted = matches!(self.adjustment, Some(Adjustment::Line(..)));
         let city = Adjustment::Setting(Setting::User);
-        let adjustment = if is_page && !matches!(self.adjustment, Some(Adjustment::Line(..))) {
+        let adjustment = if shows_page_example && !is_line_adjusted {
             &city
         } else {
             self.adjustment.as_ref()?
@@ -130,6 +133,7 @@ impl OwnData for Data {
     }
 
     /// A setting of an example request brings that example back, in place of the reader's text.
+    /// A setting that changes the shown request also becomes the adjustment that is compared.
     fn setting_chosen(&mut self, spec: &SettingSpec) {
         let Some(&setting) = Setting::ALL.iter().find(|setting| spec.is(**setting)) else { return };
         if setting == Setting::Preset || !Preset::of_setting(setting).is_empty() {

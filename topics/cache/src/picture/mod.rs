@@ -139,13 +139,15 @@ fn shop_scene(world: &World, at: Micros, view: &View) -> Scene {
     let mut sketch = Sketch::new(view);
     let picture = Picture::new(&sketch, world, at, view);
     let shelved = shelf::draw(&mut sketch, &picture);
+    // If a price on the shelf is outdated, it is marked as differing from its row in the database.
     let outdated = picture.outdated(&shelved);
-    let row = database::draw(&mut sketch, &picture, outdated.map(|placed| placed.key));
+    let outdated_row = database::draw(&mut sketch, &picture, outdated.map(|placed| placed.key));
     application::draw(&mut sketch, &picture);
     road::draw(&mut sketch, &picture);
     ways::draw(&mut sketch, &picture, &shelved);
-    let mismatch = outdated
-        .map(|placed| (placed.key, note::draw_mismatch(&mut sketch, &picture, placed, row)));
+    let mismatch = outdated.map(|placed| {
+        (placed.key, note::draw_mismatch(&mut sketch, &picture, placed, outdated_row))
+    });
     short_run::draw(&mut sketch, &picture);
     foot::draw(&mut sketch, &picture);
     note::draw(&mut sketch, &picture, &shelved, mismatch);
@@ -153,11 +155,12 @@ fn shop_scene(world: &World, at: Micros, view: &View) -> Scene {
 
     // Entries that are only dots have no hit areas, so the scene lists their positions.
     let dots = shelved.iter().filter(|placed| pieces::is_dot(placed.cell));
-    let at: Vec<_> = dots
+    let positions: Vec<_> = dots
         .map(|placed| (placed.cell.middle().x, placed.cell.middle().y, placed.key + 1))
         .collect();
     Scene {
-        picks: (!at.is_empty()).then(|| Rc::new(Picks { kind: SubjectKind::Key.key(), at })),
+        picks: (!positions.is_empty())
+            .then(|| Rc::new(Picks { kind: SubjectKind::Key.key(), at: positions })),
         ..sketch.finish()
     }
 }
@@ -196,13 +199,14 @@ struct Shelved {
 impl<'a> Picture<'a> {
     fn new(sketch: &Sketch, world: &'a World, at: Micros, view: &'a View) -> Picture<'a> {
         let recent: Vec<_> = world.requests.iter().rev().take(RECENT_REQUESTS).collect();
-        let lit = view.lit().and_then(|subject| request_of(world, subject));
-
-        let mut trips: Vec<Trip> = Vec::new();
         let own = world.shown_requests();
         let hides_workload = !own.is_empty() && world.settings().workload_length() > 0;
-        let drawn = if hides_workload { &own } else { &recent };
-        for request in lit.into_iter().chain(drawn.iter().copied()) {
+
+        // Each client shows one trip: that of the highlighted request, or else its newest.
+        let highlighted = view.lit().and_then(|subject| request_of(world, subject));
+        let candidates = if hides_workload { &own } else { &recent };
+        let mut trips: Vec<Trip> = Vec::new();
+        for request in highlighted.into_iter().chain(candidates.iter().copied()) {
             if trips.iter().all(|trip| trip.request.client != request.client) {
                 let since = world
                     .messages()

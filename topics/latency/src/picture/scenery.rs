@@ -53,7 +53,8 @@ impl<'a> Scenery<'a> {
             return Some(Scenery::Map);
         }
         let chain = match legs.iter().position(|leg| leg.depth == 0 && leg.hit_ratio.is_some()) {
-            // A single step before the cache has room, too.
+            // If only one step comes before the cache, it is drawn too. Otherwise the chain is the
+            // cache and the step behind it.
             Some(1) => legs.get(..LONGEST_CHAIN)?,
             Some(cache) => legs.get(cache..=cache + 1)?,
             None if varies
@@ -150,7 +151,7 @@ fn servers(sketch: &mut Sketch, area: Area, frame: Frame, leg: &Leg) -> Note {
     let awaited = *copies.ns.get(copies.need - 1)?;
 
     // A server is full at the slowest time, or at the budget if that is not far beyond.
-    let slowest = copies
+    let full_at = copies
         .ns
         .last()?
         .max(setup.path.budget.map_or(0.0, |(budget, _)| budget).min(4.0 * awaited))
@@ -180,12 +181,14 @@ fn servers(sketch: &mut Sketch, area: Area, frame: Frame, leg: &Leg) -> Note {
         // The slots are shuffled, but the awaited server gets the middle of the top row, where the
         // note can reach it.
         let top_middle_slot = drawn / rows / 2 * rows;
-        let rack = rack_at(((rank + 1 + drawn - copies.need) * STRIDE + top_middle_slot) % drawn);
+        // Adding `drawn` keeps this positive, and drops out in the remainder below.
+        let ranks_after_awaited = rank + 1 + drawn - copies.need;
+        let rack = rack_at((ranks_after_awaited * STRIDE + top_middle_slot) % drawn);
         let is_awaited = rank + 1 == copies.need;
         let server = Server {
             replicas: drawn_replicas,
             fastest_replica: rank % drawn_replicas,
-            fill: (ns.min(now) / slowest) as f32,
+            fill: (ns.min(now) / full_at) as f32,
             has_answered: *ns <= now,
             is_awaited,
         };
@@ -230,6 +233,7 @@ fn servers(sketch: &mut Sketch, area: Area, frame: Frame, leg: &Leg) -> Note {
 fn chain(sketch: &mut Sketch, area: Area, frame: Frame, legs: &[&Leg]) -> Note {
     /// The width of the road on which all requests travel, as a share of a machine's height.
     const WIDEST_ROAD: f32 = 0.5;
+    const DOTS_PER_LANE: usize = 20;
     let width_in_servers = 2.0 + 2.5 * legs.len() as f32;
     let area = area.narrowed_to(LARGEST_SERVER * sketch.em * width_in_servers);
     let [row, names] = area.rows(
@@ -251,13 +255,13 @@ fn chain(sketch: &mut Sketch, area: Area, frame: Frame, legs: &[&Leg]) -> Note {
         let road = Area::between(start, end)
             .padded(0.0, -(WIDEST_ROAD * row.h * share as f32).max(HAIRLINE) / 2.0);
         sketch.rect(road.grown(MEDIUM), MEDIUM, Style::filled(tint(colour)));
-        // A dot for each of a hundred requests, in five lanes.
+
+        // A dot for each of a hundred requests. They move along the road and start over.
         let dots = libm::round(100.0 * share) as usize;
-        let lanes = dots.div_ceil(20).max(1);
+        let lanes = dots.div_ceil(DOTS_PER_LANE).max(1);
         let along = |dot: usize| {
-            (((dot / lanes) as f32 + 0.5) / dots.div_ceil(lanes) as f32
-                + frame.progress().unwrap_or(0.0))
-            .fract()
+            let at_rest = ((dot / lanes) as f32 + 0.5) / dots.div_ceil(lanes) as f32;
+            (at_rest + frame.progress().unwrap_or(0.0)).fract()
         };
         let radius = (DOT_RADIUS * sketch.em).min(road.w / 50.0).min(WIDEST_ROAD * row.h / 12.0);
         sketch.dots(
@@ -321,6 +325,7 @@ fn about_misses(share: f64, fallback: &Row) -> Text {
 /// in at the other.
 fn paths_on_map(map: Area, start: Point, end: Point, badge: f32) -> Vec<Path> {
     let mut paths = Vec::new();
+    // The way back passes the hops in reverse, so each new hop goes into the middle of the list.
     let mut hop = |from: Point, to: Point| {
         let turn = paths.len() / 2;
         for path in round_trip(from.towards(to, badge), to.towards(from, badge), 0.16).iter().rev()
@@ -377,7 +382,8 @@ fn map(sketch: &mut Sketch, area: Area, frame: Frame) -> Note {
         let start = spot(from);
         let end = spot(to);
         let mut paths = paths_on_map(area, start, end, badge);
-        let style = if row.usual.counts > 0.0 {
+        let is_on_critical_path = row.usual.counts > 0.0;
+        let style = if is_on_critical_path {
             Style::line(leg.colour(), THICK)
         } else {
             Style::line(faded(leg.colour()), MEDIUM).dashed()

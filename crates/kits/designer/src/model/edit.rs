@@ -146,18 +146,19 @@ pub fn add_between(
     let design = draft.design.clone();
     let (first, last) = draft.add(kind, Some(source))?;
     let mut text = draft.finish()?;
+
     // Take from the old wire what now goes through the new part.
-    if kind == Kind::Queue {
-        if !wire.reads {
-            text = unjoin(&text, from, to)?;
-        } else if wire.mode == WireMode::Both {
-            text = join(&text, from, to, WireMode::Reads)?;
-        }
-    } else if !is_aside {
+    let is_queue = kind == Kind::Queue;
+    let keeps_old_wire = is_aside || (is_queue && wire.reads);
+    if !keeps_old_wire {
         text = unjoin(&text, from, to)?;
+    } else if is_queue && wire.mode == WireMode::Both {
+        text = join(&text, from, to, WireMode::Reads)?;
     }
 
-    let mode = if is_aside || kind == Kind::Queue {
+    // The wire to the new part carries what the old one did. Queues and look-aside caches have
+    // their own usual traffic.
+    let mode = if is_aside || is_queue {
         WireMode::Usual
     } else if wire.writes && !wire.reads {
         WireMode::Writes
@@ -221,8 +222,10 @@ fn bridge(mut text: String, design: &Design, removed: usize) -> String {
     text
 }
 
-/// Joins two parts, or changes what their wire carries for clients that have no arrows of their own
-/// there.
+/// Joins two parts with an arrow for all clients, or changes what that arrow carries.
+///
+/// Arrows for particular clients (see [`join_for`]) stay. [`WireMode::Named`] means that only those
+/// are left, so it removes the arrow for all clients.
 pub fn join(text: &str, from: &str, to: &str, mode: WireMode) -> Result<String, String> {
     let mut draft = Draft::of(text)?;
     topology::check_join(&draft.design, draft.find(from)?, draft.find(to)?, mode)?;

@@ -94,7 +94,8 @@ impl Parser<'_> {
             let is_operand = self.operators > 0 || self.rest().contains(['*', '×']);
             let changes_meaning = shorthand::is_arithmetic(word)
                 || is_among(word, "more less fewer off smaller larger");
-            if !is_operand || changes_meaning || (self.is_name_next() && !is_among(word, FACTORS)) {
+            let names_other_line = self.is_name_next() && !is_among(word, FACTORS);
+            if !is_operand || changes_meaning || names_other_line {
                 let why = format!("a share is written with “of” or ×, such as 10% of {word}");
                 return Err(Fault { from, to, why });
             }
@@ -206,6 +207,9 @@ impl Parser<'_> {
 
     /// Parses a unit's denominators, such as `/user/day` or `per day`. Stops at a word that is not
     /// a unit.
+    ///
+    /// A slash can also be a division in the calculation. So each round reads the slash, looks at
+    /// what follows, and goes back before the slash if that is not a unit.
     fn denominators(&mut self, mut unit: Unit, line_names: LineNames) -> Result<Unit, Fault> {
         loop {
             if let Some((time, end)) = self.period_ahead().or_else(|| self.billed_time_ahead(&unit))
@@ -214,6 +218,7 @@ impl Parser<'_> {
                 self.at = end;
                 continue;
             }
+            // In `1M/day per second`, the last words are the unit of the result.
             if line_names == LineNames::EndTheUnit && self.asks_for_per_second() {
                 return Ok(unit);
             }

@@ -104,6 +104,8 @@ impl Clauses<'_> {
         if !begins_other_clause && let Some(time) = ns(at(&self.rest, after)) {
             return self.take(keyword..after + 1).map(|()| time);
         }
+
+        // Words may stand between the time and the keyword (`1 s read timeout`), but no negation.
         let first = self.rest[..keyword]
             .iter()
             .rposition(|token| !token.is_word() || token.is("no without"))?;
@@ -167,8 +169,9 @@ impl Clauses<'_> {
             None => {
                 let mut first = self.rest[..keyword]
                     .iter()
-                    .rposition(|index| !is_filler(index))
-                    .filter(|token| self.rest[*token].is_time())?;
+                    .rposition(|token| !is_filler(token))
+                    .filter(|index| self.rest[*index].is_time())?;
+                // In `1/2/4 s backoff`, go back over each slash and the number before it.
                 while first > 1 && self.rest[first - 1].kind == Kind::Over {
                     first -= 2;
                 }
@@ -198,13 +201,14 @@ impl Clauses<'_> {
     /// Takes the words and signs that only connected the clauses.
     fn tidy(&mut self) {
         let Some(start) = self.taken.iter().map(|token| token.span.start).min() else { return };
-        let first = self.rest.iter().take_while(|token| token.span.start < start).count();
+        let first_clause = self.rest.iter().take_while(|token| token.span.start < start).count();
         let is_connection = |token: &&Token| {
             token.is(", ; : with a an and up to max")
                 || token.is(DOUBLING)
                 || token.kind == Kind::Open
         };
-        let first = first - self.rest[..first].iter().rev().take_while(is_connection).count();
+        let connections = self.rest[..first_clause].iter().rev().take_while(is_connection).count();
+        let first = first_clause - connections;
         if !self.rest[first..].iter().any(Token::is_operand) {
             self.taken.extend(self.rest.drain(first..));
         }
@@ -325,6 +329,8 @@ impl Limits {
     pub fn attempts(&self, own: Option<&Value>, span: &Span) -> Result<Attempts, Problem> {
         let fail = |why: &str| Problem::new(span, why);
         let waits = self.waits().map_err(fail)?;
+
+        // The time of one attempt: a single delay, or the sum of several fixed ones.
         let each = match own.map(|value| (value.delays.as_slice(), value.varies())) {
             None => None,
             Some(([only], _)) => Some(only.time.clone()),

@@ -20,6 +20,7 @@ const MOST_STAMPS: usize = 100;
 const LARGEST_STAMP: Em = Em(0.6);
 const HEADING_SCALE: f32 = 1.25;
 const HEADING_HEIGHT: Em = Em(1.5);
+/// A heading in turns, clockwise from up.
 const RIGHTWARDS: f32 = 0.25;
 
 /// The window that ends now.
@@ -116,16 +117,21 @@ pub fn draw_log(sketch: &mut Sketch, area: Area, counter: &CounterView, detail: 
         let at = stamp / NANOS_PER_MICRO;
         let verdict = verdicts.next_if(|verdict| verdict.at == at);
         let place = pane.at(belt.x(at), row);
-        if row + 1 == log.len() {
+        let is_newest = row + 1 == log.len();
+        let is_oldest = row == 0;
+        let is_in_sample = row % log.len().div_ceil(MOST_STAMPS) == 0;
+        if is_newest {
             focus = place.up(pane.radius);
         }
-        if row % log.len().div_ceil(MOST_STAMPS) == 0 {
+        if is_in_sample {
             draw_stamp(sketch, place, pane.radius, verdict, counter);
         }
-        if has_times && (row == 0 || row + 1 == log.len()) {
+        if has_times && (is_oldest || is_newest) {
             write_timestamp(sketch, &pane, place, &seconds(at));
         }
     }
+
+    // The verdicts that are left are older than the log.
     draw_dropped_stamps(sketch, &belt, &pane, &mut verdicts);
     Joints { outlet, focus, top: pane.top() }
 }
