@@ -61,7 +61,7 @@ fn a_version_has_data_that_is_too_large_for_a_link() {
 
 #[test]
 fn a_version_with_other_actions_ends_like_a_link_with_those_actions() {
-    // Opening works in steps, and this short run needs only one.
+    // The first step leaves a part of the run, which `finish` computes.
     let mut opening =
         open("seed=1&do=1s:add").version().unwrap().begin(&[(2 * sim::SECOND, "crash(1)".into())]);
     assert!(opening.step());
