@@ -47,6 +47,7 @@ impl Words<'_> {
                 };
                 tag("pre").children(lines.iter().map(line))
             }
+            Block::Rules(rules) => tag("pre").text(&rules.plain_lines().join("\n")),
         }
     }
 

@@ -25,6 +25,7 @@ pub fn plain(texts: &[&str], readouts: &[Readout]) -> String {
         }
         Block::Table(rows) => rows.iter().map(|cells| words(&cells.join(" | "))).collect(),
         Block::Code(lines) => lines.iter().map(|line| line.text.into()).collect(),
+        Block::Rules(rules) => rules.plain_lines(),
     };
     let paragraphs =
         texts.iter().flat_map(|text| blocks(text)).map(|block| lines(block).join("\n"));

@@ -223,17 +223,17 @@ pub fn paragraphs_of(block: &Block) -> Vec<Paragraph> {
         Block::Table(rows) => {
             rows.iter().map(|cells| Paragraph::marked_up(&cells.join(" | "))).collect()
         }
-        Block::Code(lines) => {
-            let kind = |index| if index == 0 { Kind::Prose } else { Kind::NextLine };
-            let lines = lines.iter().enumerate();
-            lines
-                .map(|(index, line)| Paragraph {
-                    kind: kind(index),
-                    ..Paragraph::of([Span::code(line.text)])
-                })
-                .collect()
-        }
+        Block::Code(lines) => paragraphs_of_code(lines.iter().map(|line| line.text)),
+        Block::Rules(rules) => paragraphs_of_code(rules.plain_lines().iter().map(String::as_str)),
     }
+}
+
+fn paragraphs_of_code<'a>(lines: impl Iterator<Item = &'a str>) -> Vec<Paragraph> {
+    let paragraph = |(index, line)| Paragraph {
+        kind: if index == 0 { Kind::Prose } else { Kind::NextLine },
+        ..Paragraph::of([Span::code(line)])
+    };
+    lines.enumerate().map(paragraph).collect()
 }
 
 fn paragraphs_of_item(item: &Item) -> Vec<Paragraph> {

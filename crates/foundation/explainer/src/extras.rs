@@ -17,6 +17,7 @@ use crate::{
 use draw::chart::Chart;
 use draw::scene::Subject;
 use sim::Micros;
+use sim::trace::Recording;
 
 /// The keys and values of URL parameters.
 type Parameters = Vec<(String, String)>;
@@ -50,6 +51,7 @@ pub struct Extras<E: Explainer> {
     pub shared_parameters: fn(&Session<E>) -> Parameters,
     pub branches: fn(&Session<E>) -> Vec<BranchLine>,
     pub state_history: fn(&Session<E>, Subject) -> States,
+    pub trace: fn(&Session<E>, Micros) -> Recording,
 }
 
 impl<E: Explainer> Extras<E> {
@@ -82,6 +84,7 @@ impl<E: Explainer> Extras<E> {
         shared_parameters: Session::list_shared_parameters,
         branches: Session::list_branches,
         state_history: Session::list_states,
+        trace: Session::record_trace,
     };
 }
 

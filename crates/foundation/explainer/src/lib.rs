@@ -35,6 +35,7 @@
 //! ```
 
 mod action;
+pub mod algorithm;
 pub mod contract;
 pub mod csv;
 pub mod description;

@@ -37,6 +37,10 @@ impl Screen {
         [Screen::ARTICLE, Screen { name: "opening-phone", height: 320.0, ..Screen::ARTICLE_PHONE }];
     /// The picture on a task's card in an article.
     pub const TASK: Screen = Screen { name: "task", width: 560.0, height: 420.0, text: 14.0 };
+    /// The picture beside an algorithm's rules in an article. `assets/algorithm.css` has the same
+    /// size.
+    pub const ALGORITHM: Screen =
+        Screen { name: "algorithm", width: 620.0, height: 460.0, text: 14.0 };
     /// A picture with the large text of a projector. It represents slides, whose real size depends
     /// on the screen.
     pub const PROJECTOR: Screen =
@@ -50,7 +54,13 @@ impl Screen {
 
     /// The size of a step's picture in its topic's article.
     pub fn in_article(step: &Step) -> Screen {
-        if step.task.is_some() { Screen::TASK } else { Screen::ARTICLE }
+        if step.task.is_some() {
+            Screen::TASK
+        } else if step.rules().is_some() {
+            Screen::ALGORITHM
+        } else {
+            Screen::ARTICLE
+        }
     }
 
     pub fn view(self) -> View {

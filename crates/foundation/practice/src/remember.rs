@@ -18,7 +18,7 @@ pub fn in_recap(lesson_name: &str, recap: &str) -> Vec<Takeaway> {
     let texts = blocks(recap).into_iter().flat_map(|block| match block {
         Block::Paragraph(text) => vec![text],
         Block::List(list) => list.items.into_iter().map(|item| item.text).collect(),
-        Block::Table(_) | Block::Code(_) => Vec::new(),
+        Block::Table(_) | Block::Code(_) | Block::Rules(_) => Vec::new(),
     });
     texts
         .zip(1..)

@@ -19,7 +19,8 @@
 //! small, and [`history`] stores the user's actions. [`latency`] and [`zipf`] are distributions of
 //! delays and of keys, and [`quantile`] and [`histogram`] summarise the results. [`order`],
 //! [`decimal`] and [`spelling`] replace parts of the standard library that would make the
-//! WebAssembly download much larger.
+//! WebAssembly download much larger. Through [`trace`](mod@trace), a model reports which of its
+//! lines run.
 //!
 //! # Example
 //!
@@ -42,6 +43,7 @@ pub mod queue;
 pub mod random;
 pub mod spelling;
 pub mod time;
+pub mod trace;
 pub mod zipf;
 
 pub use cow_vec::CowVec;

@@ -253,6 +253,11 @@ fn bare_unit(word: &str) -> &str {
 pub fn every_lesson_has_four_to_nine_steps_and_a_question(topic: &Registration) {
     let entry = topic.entry;
     for lesson in Outline::of((entry.lessons)()).chapters() {
+        // This chapter is a reference, with one step for each algorithm.
+        if lesson.slug == explainer::algorithm::CHAPTER {
+            assert!(lesson.steps.iter().all(|step| step.rules().is_some()), "a step has no rules");
+            continue;
+        }
         let least = if lesson.is_introduction() { 2 } else { 4 };
         let steps = lesson.reading_order();
         assert!(

@@ -19,6 +19,7 @@
 //! ```
 
 pub mod agreement;
+pub mod algorithm;
 pub mod answers;
 pub mod article;
 pub mod bad_inputs;
@@ -118,6 +119,8 @@ macro_rules! suite {
                 every_lesson_has_four_to_nine_steps_and_a_question,
                 pointing_at_a_thing_highlights_it,
                 acting_in_the_past_keeps_the_other_branch;
+            algorithm:
+                rules_follow_the_run_and_its_source;
             answers:
                 every_button_of_the_first_view_soon_changes_the_picture;
             random:

@@ -13,6 +13,7 @@ use explainer::{
     SettingRules, SettingsSchema, Study, TextField, View,
 };
 use sim::random::Stream;
+use sim::trace::{self, TurnGuard};
 use sim::{MS, Micros, time};
 use std::hash::Hash;
 
@@ -183,6 +184,12 @@ pub struct Context<'a, P: Nodes> {
 }
 
 impl<P: Nodes> Context<'_, P> {
+    /// Records what the model reports, until the result is dropped, as one turn of this node.
+    pub fn turn(&self) -> TurnGuard {
+        let subject = crate::node(self.id);
+        trace::turn(self.now, subject.kind, subject.id)
+    }
+
     /// The time on the node's monotonic clock, which may run too fast or too slowly.
     pub fn monotonic(&self) -> Micros {
         self.clock.monotonic(self.now)

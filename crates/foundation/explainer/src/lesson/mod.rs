@@ -45,6 +45,7 @@ pub use variation::Variation;
 pub use verify::{StepRun, faults_without_run, verify};
 pub use write::write;
 
+use crate::algorithm::Rules;
 use link::Link;
 use sim::Micros;
 use std::fmt;
@@ -328,6 +329,11 @@ impl Step {
             (None, Some(task)) => &task.text,
             (None, None) => "",
         }
+    }
+
+    /// The algorithm that the step's explanation shows beside the picture, if any.
+    pub fn rules(&self) -> Option<Rules<'static>> {
+        Rules::in_text(self.text)
     }
 
     /// The texts before and after the step's figure.

@@ -3,6 +3,8 @@
 
 use crate::{Check, Event, KeyResult, Readout, Study};
 use draw::chart::Chart;
+use sim::Micros;
+use sim::trace::Recording;
 
 /// A run's event log, checks (invariants), readouts (metrics) and charts.
 pub trait Results {
@@ -23,4 +25,6 @@ pub trait Results {
     fn charts(&self) -> Vec<Chart>;
     /// The charts that take longer than a frame to compute.
     fn studies(&self) -> Vec<Box<dyn Study>>;
+    /// Simulates the run again up to `until`, and records which lines of its algorithm run.
+    fn trace(&self, until: Micros) -> Recording;
 }

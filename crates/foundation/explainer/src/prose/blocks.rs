@@ -3,11 +3,12 @@
 
 use super::list::List;
 use crate::Readout;
+use crate::algorithm::Rules;
 
 /// Begins and ends a block of code.
 pub const FENCE: &str = "```";
 /// After a fence, this word marks the code as pseudocode, whose lines may end with a condition:
-/// `refuse @ refused > 0`.
+/// `refuse @ refused > 0`, or with the label under which the model reports them: `refuse @ refuse`.
 const RULE: &str = "rule";
 /// Represents a line break within a paragraph or an item.
 pub const LINE_BREAK: char = '\u{2028}';
@@ -21,6 +22,8 @@ pub enum Block<'a> {
     /// Rows of cells. The first row is the head.
     Table(Vec<Vec<&'a str>>),
     Code(Vec<CodeLine<'a>>),
+    /// Pseudocode that follows the model line by line.
+    Rules(Rules<'a>),
 }
 
 #[derive(Debug, PartialEq)]
@@ -85,7 +88,7 @@ fn read_code<'a>(lines: &mut std::str::Lines<'a>, language: &str) -> Block<'a> {
             code.push(CodeLine { text: line, lit_when: None });
         }
     }
-    Block::Code(code)
+    Rules::read(&code).map_or(Block::Code(code), Block::Rules)
 }
 
 /// Splits a row such as `| a | b |` at each bar that has no backslash before it.
@@ -152,7 +155,7 @@ impl<'a> Block<'a> {
             Block::Paragraph(text) => vec![text],
             Block::List(list) => list.items.iter().map(|item| item.text.as_str()).collect(),
             Block::Table(rows) => rows.concat(),
-            Block::Code(_) => Vec::new(),
+            Block::Code(_) | Block::Rules(_) => Vec::new(),
         }
     }
 }

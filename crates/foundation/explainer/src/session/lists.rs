@@ -5,6 +5,7 @@ use super::Session;
 use crate::player::{BranchLine, Results};
 use crate::{Explainer, LinkAction, OwnData, SettingsSchema};
 use draw::scene::Subject;
+use sim::trace::{self, Recording};
 use sim::{Micros, time};
 
 impl<E: Explainer> Session<E> {
@@ -39,6 +40,15 @@ impl<E: Explainer> Session<E> {
             lines.push(BranchLine { label, current: index == self.history.current() });
         }
         lines
+    }
+
+    /// Starts with a new world, because a checkpoint would skip the turns before it.
+    pub(crate) fn record_trace(&self, until: Micros) -> Recording {
+        trace::record(|| {
+            let mut world = E::named(&self.settings, self.seed, &self.data, &self.overlay.names);
+            self.apply_recorded_actions(&mut world, &mut 0, until);
+            world.advance(until);
+        })
     }
 
     /// Each change of an object's state during the whole run, with its time. The state is sampled

@@ -8,6 +8,8 @@ use crate::player::{Results, Timeline};
 use crate::session::Session;
 use crate::{Check, Event, Explainer, KeyResult, Readout, Run, Study, Verdict};
 use draw::chart::Chart;
+use sim::Micros;
+use sim::trace::Recording;
 
 impl<E: Explainer> Results for Session<E> {
     fn events(&self) -> &[Event] {
@@ -47,6 +49,10 @@ impl<E: Explainer> Results for Session<E> {
 
     fn charts(&self) -> Vec<Chart> {
         extras::<E>().map(|extras| (extras.charts)(&self.world)).unwrap_or_default()
+    }
+
+    fn trace(&self, until: Micros) -> Recording {
+        extras::<E>().map(|extras| (extras.trace)(self, until)).unwrap_or_default()
     }
 
     fn studies(&self) -> Vec<Box<dyn Study>> {

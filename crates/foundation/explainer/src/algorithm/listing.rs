@@ -1,0 +1,137 @@
+//! Cuts the Rust that implements a block of rules out of the project's source.
+//!
+//! As in mdBook, `{{#include PATH:NAME}}` stands for the lines between the comments
+//! `// ANCHOR: NAME` and `// ANCHOR_END: NAME` in that file. The site is built from these lines, so
+//! a listing cannot differ from the code that runs. Only calls of `trace!` are left out: each gives
+//! its label to the statement before it, which is then highlighted like the rule with that label.
+
+/// One line of a listing. Consecutive lines of a comment are joined, so that they can wrap anew.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct SourceLine {
+    pub text: String,
+    pub labels: Vec<String>,
+}
+
+/// Reads the source that `PATH:NAME` refers to. The path starts at the repository's root.
+#[cfg(not(target_arch = "wasm32"))]
+pub fn read(include: &str) -> Result<Vec<SourceLine>, String> {
+    let (path, anchor) =
+        include.rsplit_once(':').ok_or(format!("write “{include}” as PATH:ANCHOR"))?;
+    let source = std::fs::read_to_string(crate::repository_root().join(path))
+        .map_err(|error| format!("{path}: {error}"))?;
+    excerpt(&source, anchor).map_err(|why| format!("{path}: {why}"))
+}
+
+/// The lines of `source` that the anchor marks, without their common indentation.
+pub fn excerpt(source: &str, anchor: &str) -> Result<Vec<SourceLine>, String> {
+    let lines: Vec<&str> = source.lines().collect();
+    let find = |marker: &str| {
+        let comment = format!("// {marker}: {anchor}");
+        let position = lines.iter().position(|line| line.trim() == comment);
+        position.ok_or(format!("there is no line “{comment}”"))
+    };
+    let marked = lines
+        .get(find("ANCHOR")? + 1..find("ANCHOR_END")?)
+        .ok_or(format!("the anchor “{anchor}” ends before it begins"))?;
+
+    let written = marked.iter().filter(|line| !line.trim().is_empty());
+    let margin = written.map(|line| indentation(line)).min().unwrap_or(0);
+    let mut unindented = marked.iter().map(|line| line.get(margin..).unwrap_or_default());
+
+    let mut listing: Vec<SourceLine> = Vec::new();
+    while let Some(line) = unindented.next() {
+        let code = line.trim();
+        if code.starts_with("trace!(") || code.starts_with("trace_state!(") {
+            let label = read_label(code, &mut unindented)?;
+            let statement = listing.iter_mut().rfind(|line| is_code(&line.text));
+            statement.ok_or("a call of trace! must follow a statement")?.labels.push(label);
+        } else if !code.starts_with("// ANCHOR") {
+            push_line(&mut listing, line);
+        }
+    }
+    while listing.pop_if(|line| line.text.is_empty()).is_some() {}
+    Ok(listing)
+}
+
+fn indentation(line: &str) -> usize {
+    line.len() - line.trim_start().len()
+}
+
+fn is_code(line: &str) -> bool {
+    !line.trim().is_empty() && !line.trim().starts_with("//")
+}
+
+/// Consumes the rest of a call of `trace!`, which rustfmt may have spread over several lines.
+fn read_label<'a>(
+    first_line: &str,
+    rest: &mut impl Iterator<Item = &'a str>,
+) -> Result<String, String> {
+    let mut call = first_line.to_string();
+    while !call.ends_with(");") {
+        call += rest.next().ok_or(format!("“{first_line}” must end with a semicolon"))?.trim();
+    }
+    call.split('"').nth(1).map(String::from).ok_or(format!("“{first_line}” has no label"))
+}
+
+/// The indentation and the slashes of a line that is a comment, and its text.
+fn split_comment(line: &str) -> Option<(&str, &str)> {
+    let text = line.trim_start().strip_prefix("//")?.trim_start_matches(['/', '!']);
+    Some((&line[..line.len() - text.len()], text))
+}
+
+fn push_line(listing: &mut Vec<SourceLine>, line: &str) {
+    let previous = listing.last().map_or("", |line| line.text.as_str());
+    if line.is_empty() && previous.is_empty() {
+        return;
+    }
+    // An empty line of a comment separates paragraphs, and a dash begins an item of a list.
+    if let (Some((opening, earlier)), Some((slashes, text))) =
+        (split_comment(previous), split_comment(line))
+        && opening == slashes
+        && !earlier.is_empty()
+        && !text.is_empty()
+        && !text.starts_with(" - ")
+        && let Some(comment) = listing.last_mut()
+    {
+        comment.text += &format!(" {}", text.trim_start());
+        return;
+    }
+    listing.push(SourceLine { text: line.into(), labels: Vec::new() });
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const SOURCE: &str = "impl Counter {
+    // ANCHOR: tick
+    /// Counts up
+    /// to a limit.
+    fn tick(&mut self) {
+        // ANCHOR: inner
+        self.count += 1;
+        trace!(
+            \"add\",
+            \"{}\", self.count
+        );
+        // ANCHOR_END: inner
+    }
+    // ANCHOR_END: tick
+}";
+
+    #[test]
+    fn a_trace_is_hidden_and_labels_the_line_before_it() {
+        let listing = excerpt(SOURCE, "tick").unwrap();
+        let texts: Vec<&str> = listing.iter().map(|line| line.text.as_str()).collect();
+        assert_eq!(
+            texts,
+            ["/// Counts up to a limit.", "fn tick(&mut self) {", "    self.count += 1;", "}"]
+        );
+        assert_eq!(listing[2].labels, ["add"]);
+    }
+
+    #[test]
+    fn a_missing_anchor_is_named() {
+        assert_eq!(excerpt(SOURCE, "tock").unwrap_err(), "there is no line “// ANCHOR: tock”");
+    }
+}
