@@ -9,6 +9,7 @@ use crate::model::{Decision, Limiter};
 use crate::settings::{
     Action, Beside, LimiterKind, MOST_GATEWAYS, NANOS_PER_MICRO, Reaction, Settings,
 };
+use crate::tracing;
 use crate::trail::{Refusal, Trail, Verdict};
 use explainer::Tone;
 
@@ -147,6 +148,7 @@ impl Simulation for Gateways {
         };
         let head = format!("The limit is {} {period}.", count(settings.limit, "request"));
         system.log_event(Tone::Plain, &head, &format!("{text}{traffic}"));
+        tracing::report_start(&settings);
         Gateways::with(settings)
     }
 
@@ -157,7 +159,9 @@ impl Simulation for Gateways {
 
         let index = self.settings.counter_index(self.settings.client_of(request.user), gateway);
         let wasted_refill = self.wasted_refill(index, system.now);
+        let turn = tracing::turn(system.now, gateway);
         let (decision, left) = self.decide(system, request, index);
+        drop(turn);
         let Request { user, retries, .. } = request;
         let verdict = Verdict {
             at: system.now,
@@ -309,6 +313,7 @@ impl Gateways {
                 // gateways read the old value.
                 let mut copy = counter.limiter.clone();
                 let decision = copy.decide(rule, now, 1);
+                copy.trace_state();
                 let left = copy.allowance(rule, now) as usize;
                 if matches!(decision, Decision::Pass(_)) || rule.counts_refused {
                     self.writes.push_back(Some((index, copy)));
@@ -316,10 +321,11 @@ impl Gateways {
                 }
                 (decision, left)
             }
-            Some(rule) => (
-                counter.limiter.decide(rule, now, 1),
-                counter.limiter.allowance(rule, now) as usize,
-            ),
+            Some(rule) => {
+                let decision = counter.limiter.decide(rule, now, 1);
+                counter.limiter.trace_state();
+                (decision, counter.limiter.allowance(rule, now) as usize)
+            }
             // A concurrency limit has no rule.
             None if counter.under_way < settings.share(settings.limit) => {
                 counter.under_way += 1;

@@ -1,7 +1,8 @@
 //! The rate limiting explainer, built on the request simulator in `flow`.
 //!
 //! The algorithms are in [`model`]. `gateways` applies them to requests, `trail` keeps the recent
-//! decisions, and `picture` draws both. `import` reads an nginx configuration.
+//! decisions, and `picture` draws both. `tracing` reports them to a lesson's rules. `import`
+//! reads an nginx configuration.
 
 mod actions;
 mod gateways;
@@ -11,6 +12,7 @@ mod picture;
 mod readouts;
 mod settings;
 mod subjects;
+mod tracing;
 mod trail;
 
 pub use traffic_control::limiting as model;

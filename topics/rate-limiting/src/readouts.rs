@@ -27,8 +27,8 @@ impl Readouts for Gateways {
         let peak_label =
             format!("is the most that one client got through in {} s", settings.window.0);
         let bytes = BYTES_PER_NUMBER * settings.rule().map_or(1, |rule| rule.numbers_stored());
-        // 1 if the latest request passed, and 0 if it was refused. A lesson uses it to highlight
-        // a line of its pseudocode.
+        // 1 if the latest request passed, and 0 if it was refused. A teacher's lesson can use it
+        // to highlight a line of pseudocode.
         let latest_passed =
             trail.verdicts_since(0).next().map(|verdict| f64::from(verdict.refusal.is_none()));
         vec![

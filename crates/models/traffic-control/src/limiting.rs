@@ -5,19 +5,24 @@
 //! the bursts that they let through, and in the memory that they need. None needs a timer: the
 //! state catches up with the time when a request arrives. Decisions use only integers.
 //!
-//! - A token bucket holds up to `burst` tokens, and gains `limit` of them in each `window`. A
-//!   request takes tokens, or is refused. The leaky bucket is its mirror image: the tokens that are
-//!   missing are the requests that wait, and they leave at the rate of the refill.
-//! - GCRA is a token bucket that stores only one number. Each request moves a moment in the future
-//!   on by the interval between two requests at the allowed rate. A request is refused if that
-//!   moment would then be more than `burst` intervals ahead.
-//! - A fixed window allows `limit` requests, and then starts again at 0. So twice the limit can
-//!   pass around a boundary. The sliding window counter avoids most of that: it also counts the
-//!   previous window, with a weight that falls from 1 to 0 during the current one.
-//! - The sliding window log keeps the timestamp of each request for one window. That is exact, but
-//!   needs memory for `limit` timestamps.
+//! [`Limiter`] runs the [`Algorithm`] that a [`Rule`] names. Each algorithm has a file of its own,
+//! which explains it.
 
+mod fixed_window;
+mod gcra;
+mod leaky_queue;
+mod sliding_counter;
+mod sliding_log;
+mod token_bucket;
+mod tracing;
+
+use fixed_window::FixedWindow;
+use gcra::Gcra;
+use leaky_queue::LeakyQueue;
+use sliding_counter::SlidingCounter;
+use sliding_log::SlidingLog;
 use std::collections::VecDeque;
+use token_bucket::TokenBucket;
 
 pub type Nanos = u64;
 
@@ -64,126 +69,109 @@ pub enum Decision {
     Never,
 }
 
-/// The state for one client. It is created without a rule, so the algorithms share its fields.
+/// The state for one client.
+///
+/// It is created without a rule, and takes its algorithm from the first one. A later rule may have
+/// other numbers, and what the client has used still counts. A rule with another algorithm starts
+/// afresh.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Limiter {
-    /// Depends on the algorithm: a bucket's last refill time, GCRA's theoretical arrival time, or
-    /// the end of the current window.
-    time: Nanos,
-    /// Depends on the algorithm: the tokens missing from the bucket (scaled by `window`), or the
-    /// request count of the current window.
-    used: u64,
-    /// The request count of the previous window.
-    previous: u64,
-    /// A sliding log's timestamps, the oldest first. A request has one for each unit of its cost.
-    log: VecDeque<Nanos>,
+    state: Option<State>,
+}
+
+#[derive(Clone, Debug, Hash)]
+enum State {
+    TokenBucket(TokenBucket),
+    LeakyQueue(LeakyQueue),
+    Gcra(Gcra),
+    FixedWindow(FixedWindow),
+    WindowFromFirst(FixedWindow),
+    SlidingLog(SlidingLog),
+    SlidingCounter(SlidingCounter),
+}
+
+impl State {
+    fn new(rule: Rule) -> State {
+        match rule.algorithm {
+            Algorithm::TokenBucket => State::TokenBucket(TokenBucket::new(rule)),
+            Algorithm::LeakyQueue => State::LeakyQueue(LeakyQueue::default()),
+            Algorithm::Gcra => State::Gcra(Gcra::default()),
+            Algorithm::FixedWindow => State::FixedWindow(FixedWindow::default()),
+            Algorithm::WindowFromFirst => State::WindowFromFirst(FixedWindow::default()),
+            Algorithm::SlidingLog => State::SlidingLog(SlidingLog::default()),
+            Algorithm::SlidingCounter => State::SlidingCounter(SlidingCounter::new(rule)),
+        }
+    }
+
+    fn algorithm(&self) -> Algorithm {
+        match self {
+            State::TokenBucket(_) => Algorithm::TokenBucket,
+            State::LeakyQueue(_) => Algorithm::LeakyQueue,
+            State::Gcra(_) => Algorithm::Gcra,
+            State::FixedWindow(_) => Algorithm::FixedWindow,
+            State::WindowFromFirst(_) => Algorithm::WindowFromFirst,
+            State::SlidingLog(_) => Algorithm::SlidingLog,
+            State::SlidingCounter(_) => Algorithm::SlidingCounter,
+        }
+    }
 }
 
 impl Limiter {
-    /// Advances the limiter to `now`: refills the bucket, starts a new window or drops expired log
-    /// entries.
-    fn catch_up(&mut self, Rule { algorithm, limit, window, .. }: Rule, now: Nanos) {
-        match algorithm {
-            Algorithm::TokenBucket | Algorithm::LeakyQueue => {
-                let refill = now.saturating_sub(self.time) * limit;
-                self.used = self.used.saturating_sub(refill);
-                self.time = now;
-            }
-            Algorithm::Gcra => self.time = self.time.max(now),
-            Algorithm::SlidingLog => {
-                while self.log.pop_front_if(|at| *at + window < now).is_some() {}
-            }
-            _ if now < self.time => {}
-            Algorithm::WindowFromFirst => {
-                self.time = now + window;
-                self.used = 0;
-            }
-            Algorithm::FixedWindow | Algorithm::SlidingCounter => {
-                self.previous = if now < self.time + window { self.used } else { 0 };
-                self.time = (now / window + 1) * window;
-                self.used = 0;
-            }
-        }
-    }
-
-    /// How long it is until a request of this cost would pass.
-    fn wait(
-        &self,
-        Rule { algorithm, limit, window, burst, .. }: Rule,
-        now: Nanos,
-        cost: u64,
-    ) -> Nanos {
-        match algorithm {
-            Algorithm::TokenBucket => {
-                (self.used + cost * window).saturating_sub(burst * window).div_ceil(limit)
-            }
-            // A queue admits a request while at most `burst` others are ahead of it.
-            Algorithm::LeakyQueue => self.used.saturating_sub(burst * window).div_ceil(limit),
-            Algorithm::Gcra => self.time.saturating_sub(now + (burst - cost) * (window / limit)),
-            Algorithm::FixedWindow | Algorithm::WindowFromFirst => {
-                if self.used + cost > limit {
-                    self.time - now
-                } else {
-                    0
-                }
-            }
-            Algorithm::SlidingLog => {
-                // Only the newest `limit − cost` entries may stay, so the one before has to expire.
-                let blocking = self.log.iter().nth_back((limit - cost) as usize);
-                blocking.map_or(0, |at| at + window + 1 - now)
-            }
-            Algorithm::SlidingCounter => self.wait_of_sliding_counter(window, now, limit - cost),
-        }
-    }
-
-    /// How long it is until the weighted count of both windows is at most `allowed`.
-    fn wait_of_sliding_counter(&self, window: Nanos, now: Nanos, allowed: u64) -> Nanos {
-        // If the current count leaves room, the previous window has to fade. Otherwise the current
-        // one has to, during the next window.
-        let (fading, room, faded_at) = match allowed.checked_sub(self.used) {
-            Some(room) => (self.previous, room, self.time),
-            None => (self.used, allowed, self.time + window),
-        };
-        if fading == 0 {
-            return 0;
-        }
-        // The weighted count is `fading × overlap ÷ window`, rounded down. It must be at most
-        // `room`.
-        let longest_overlap = ((room + 1) * window - 1) / fading;
-        (faded_at - now).saturating_sub(longest_overlap)
-    }
-
-    /// Counts a request towards the limit.
-    fn count(&mut self, rule: Rule, now: Nanos, cost: u64) {
-        match rule.algorithm {
-            Algorithm::TokenBucket | Algorithm::LeakyQueue => self.used += cost * rule.window,
-            Algorithm::Gcra => self.time += cost * (rule.window / rule.limit),
-            Algorithm::SlidingLog => {
-                self.log.extend((0..cost).map(|_| now));
-                self.log.drain(..self.log.len().saturating_sub(rule.limit as usize));
-            }
-            _ => self.used += cost,
-        }
-    }
-
     /// Decides on a request that arrives now, and counts it. An ordinary request has the cost 1.
     pub fn decide(&mut self, rule: Rule, now: Nanos, cost: u64) -> Decision {
-        self.catch_up(rule, now);
-        let capacity = if rule.is_bucket() { rule.burst } else { rule.limit };
-        let is_possible = cost <= capacity;
-        let passes = is_possible && self.wait(rule, now, cost) == 0;
-        let delay =
-            if rule.algorithm == Algorithm::LeakyQueue { self.used / rule.limit } else { 0 };
-        if passes || (rule.counts_refused && !rule.is_bucket()) {
-            self.count(rule, now, cost);
+        if cost > rule.capacity() {
+            return self.refuse_for_ever(rule, now, cost);
         }
-        if passes {
-            Decision::Pass(delay)
-        } else if is_possible {
-            // Counting a refused request may have made the wait longer.
-            Decision::Refuse(self.wait(rule, now, cost))
-        } else {
-            Decision::Never
+        match self.state_for(rule) {
+            State::TokenBucket(bucket) => bucket.decide(now, cost),
+            State::LeakyQueue(queue) => queue.decide(rule, now, cost),
+            State::Gcra(gcra) => gcra.decide(rule, now, cost),
+            State::FixedWindow(window) | State::WindowFromFirst(window) => {
+                window.decide(rule, now, cost)
+            }
+            State::SlidingLog(log) => log.decide(rule, now, cost),
+            State::SlidingCounter(counter) => counter.decide(rule, now, cost),
+        }
+    }
+
+    /// Handles a request that costs more than the limiter's capacity.
+    fn refuse_for_ever(&mut self, rule: Rule, now: Nanos, cost: u64) -> Decision {
+        self.catch_up(rule, now);
+        if rule.counts_refused {
+            match self.state_for(rule) {
+                State::FixedWindow(window) | State::WindowFromFirst(window) => {
+                    window.current += cost;
+                }
+                State::SlidingLog(log) => log.count(rule, now, cost),
+                State::SlidingCounter(counter) => counter.current += cost,
+                State::TokenBucket(_) | State::LeakyQueue(_) | State::Gcra(_) => {}
+            }
+        }
+        Decision::Never
+    }
+
+    /// The state of the rule's algorithm, which is created if the limiter has none.
+    fn state_for(&mut self, rule: Rule) -> &mut State {
+        self.state.take_if(|state| state.algorithm() != rule.algorithm);
+        let state = self.state.get_or_insert_with(|| State::new(rule));
+        if let State::TokenBucket(bucket) = state {
+            bucket.adopt(rule);
+        }
+        state
+    }
+
+    /// Advances the limiter to `now`: refills the bucket, starts a new window or drops expired log
+    /// entries.
+    fn catch_up(&mut self, rule: Rule, now: Nanos) {
+        match self.state_for(rule) {
+            State::TokenBucket(bucket) => bucket.refill(now),
+            State::LeakyQueue(queue) => queue.leak(rule, now),
+            State::Gcra(gcra) => gcra.catch_up(now),
+            State::FixedWindow(window) | State::WindowFromFirst(window) => {
+                window.catch_up(rule, now);
+            }
+            State::SlidingLog(log) => log.drop_expired(rule, now),
+            State::SlidingCounter(counter) => counter.catch_up(rule.window, now),
         }
     }
 
@@ -201,47 +189,70 @@ impl Limiter {
 
     /// Like `remaining`, for a limiter that has caught up with `now`.
     pub fn allowance(&self, rule: Rule, now: Nanos) -> f64 {
-        let Limiter { time, used, previous, ref log } = *self;
-        let Rule { limit, window, burst, .. } = rule;
-        match rule.algorithm {
-            Algorithm::TokenBucket => burst as f64 - used as f64 / window as f64,
-            // The request that is leaving takes no place in the queue.
-            Algorithm::LeakyQueue => (burst + 1 - used.div_ceil(window).max(1)) as f64,
-            Algorithm::Gcra => burst as f64 - (time - now) as f64 / (window / limit) as f64,
-            Algorithm::SlidingLog => limit as f64 - log.len() as f64,
-            Algorithm::SlidingCounter => {
-                limit.saturating_sub(used + previous * (time - now) / window) as f64
+        match &self.state {
+            Some(State::TokenBucket(bucket)) => bucket.allowance(rule),
+            Some(State::LeakyQueue(queue)) => queue.allowance(rule),
+            Some(State::Gcra(gcra)) => gcra.allowance(rule, now),
+            Some(State::FixedWindow(window) | State::WindowFromFirst(window)) => {
+                window.allowance(rule)
             }
-            _ => limit.saturating_sub(used) as f64,
+            Some(State::SlidingLog(log)) => log.allowance(rule),
+            Some(State::SlidingCounter(counter)) => counter.allowance(rule, now),
+            None => rule.capacity() as f64,
         }
     }
 
     /// How many tokens have spilled over a full bucket since its last request. Negative while
-    /// tokens are missing.
+    /// tokens are missing. It has a meaning only for the token bucket and the leaky bucket.
     pub fn surplus(&self, rule: Rule, now: Nanos) -> f64 {
-        (now.saturating_sub(self.time) as f64 * rule.limit as f64 - self.used as f64)
-            / rule.window as f64
+        let (last, missing) = match &self.state {
+            Some(State::TokenBucket(bucket)) => (bucket.last(), bucket.missing()),
+            Some(State::LeakyQueue(queue)) => (queue.last, queue.backlog),
+            _ => (0, 0),
+        };
+        let earned = now.saturating_sub(last) as f64 * rule.limit as f64;
+        (earned - missing as f64) / rule.window as f64
     }
 
-    /// The end of the current window, or GCRA's theoretical arrival time.
+    /// The end of the current window, or GCRA's theoretical arrival time. Otherwise 0.
     pub fn deadline(&self) -> Nanos {
-        self.time
+        match &self.state {
+            Some(State::Gcra(gcra)) => gcra.arrival_time,
+            Some(State::FixedWindow(window) | State::WindowFromFirst(window)) => window.end,
+            Some(State::SlidingCounter(counter)) => counter.end,
+            _ => 0,
+        }
     }
 
-    /// The counts of the previous and the current window.
+    /// The counts of the previous and the current window, if the algorithm counts in windows.
     pub fn window_counts(&self) -> (u64, u64) {
-        (self.previous, self.used)
+        match &self.state {
+            Some(State::FixedWindow(window) | State::WindowFromFirst(window)) => {
+                (window.previous, window.current)
+            }
+            Some(State::SlidingCounter(counter)) => (counter.previous, counter.current),
+            _ => (0, 0),
+        }
     }
 
     /// The timestamps of a sliding window log, the oldest first.
     pub fn log(&self) -> &VecDeque<Nanos> {
-        &self.log
+        static EMPTY: VecDeque<Nanos> = VecDeque::new();
+        match &self.state {
+            Some(State::SlidingLog(log)) => &log.timestamps,
+            _ => &EMPTY,
+        }
     }
 }
 
 impl Rule {
     pub fn is_bucket(&self) -> bool {
         matches!(self.algorithm, Algorithm::TokenBucket | Algorithm::LeakyQueue | Algorithm::Gcra)
+    }
+
+    /// The highest cost that can ever pass.
+    fn capacity(&self) -> u64 {
+        if self.is_bucket() { self.burst } else { self.limit }
     }
 
     /// How many numbers the algorithm stores for each client at most.

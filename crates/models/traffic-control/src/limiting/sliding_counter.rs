@@ -1,0 +1,98 @@
+//! The sliding window counter, which behaves like that of Python's `limits`.
+//!
+//! It counts requests in fixed windows, and estimates how many came in the sliding window that ends
+//! now: all of the current window, and a share of the previous one. That share falls from 1 to 0
+//! during the current window, which avoids most of a fixed window's burst at the boundary.
+
+use super::tracing::{seconds, seconds_and_share};
+use super::{Decision, Nanos, Rule};
+use sim::trace;
+
+// ANCHOR: sliding-counter
+#[derive(Clone, Debug, Hash)]
+pub(super) struct SlidingCounter {
+    /// The count of the previous fixed window.
+    pub previous: u64,
+    /// The count of the current fixed window.
+    pub current: u64,
+    /// When the current fixed window ends.
+    pub end: Nanos,
+}
+
+impl SlidingCounter {
+    pub fn decide(&mut self, rule: Rule, now: Nanos, cost: u64) -> Decision {
+        self.catch_up(rule.window, now);
+
+        // The sliding window still covers this much of the previous one.
+        let overlap = self.end - now;
+        trace!("overlap", "{}", seconds_and_share(overlap, rule.window));
+        let weighted = self.previous * overlap / rule.window;
+        trace!("weighted", "{weighted}");
+        let estimate = weighted + self.current;
+        trace!("estimate", "{estimate}");
+
+        let has_room = estimate + cost <= rule.limit;
+        trace!("has-room", has_room);
+        if has_room {
+            self.current += cost;
+            trace!("count", "{}", self.current);
+            Decision::Pass(0)
+        } else {
+            trace!("refuse");
+            self.refuse(rule, now, cost)
+        }
+    }
+
+    /// Starts a new fixed window if the current one is over.
+    pub fn catch_up(&mut self, window: Nanos, now: Nanos) {
+        let is_over = now >= self.end;
+        trace!("is-over", is_over);
+        if is_over {
+            // After a longer pause, the window before `now` was empty.
+            let is_next = now < self.end + window;
+            trace!("is-next", is_next);
+            self.previous = if is_next { self.current } else { 0 };
+            trace!("shift", "{}", self.previous);
+            self.current = 0;
+            trace!("reset");
+            self.end = (now / window + 1) * window;
+            trace!("set-end", "{}", seconds(self.end));
+        }
+    }
+}
+// ANCHOR_END: sliding-counter
+
+impl SlidingCounter {
+    pub fn new(rule: Rule) -> SlidingCounter {
+        SlidingCounter { previous: 0, current: 0, end: rule.window }
+    }
+
+    fn refuse(&mut self, rule: Rule, now: Nanos, cost: u64) -> Decision {
+        if rule.counts_refused {
+            self.current += cost;
+        }
+        Decision::Refuse(self.wait(rule.window, now, rule.limit - cost))
+    }
+
+    /// How long it is until the estimate is at most `allowed`.
+    fn wait(&self, window: Nanos, now: Nanos, allowed: u64) -> Nanos {
+        // If the current count leaves room, the previous window has to fade. Otherwise the current
+        // one has to, during the next window.
+        let (fading, room, faded_at) = match allowed.checked_sub(self.current) {
+            Some(room) => (self.previous, room, self.end),
+            None => (self.current, allowed, self.end + window),
+        };
+        if fading == 0 {
+            return 0;
+        }
+        // The weighted count is `fading × overlap ÷ window`, rounded down. It must be at most
+        // `room`.
+        let longest_overlap = ((room + 1) * window - 1) / fading;
+        (faded_at - now).saturating_sub(longest_overlap)
+    }
+
+    pub fn allowance(&self, rule: Rule, now: Nanos) -> f64 {
+        let weighted = self.previous * (self.end - now) / rule.window;
+        rule.limit.saturating_sub(weighted + self.current) as f64
+    }
+}
