@@ -20,6 +20,24 @@ pub(super) struct SlidingCounter {
 }
 
 impl SlidingCounter {
+    /// Starts a new fixed window if the current one is over.
+    pub fn catch_up(&mut self, window: Nanos, now: Nanos) {
+        let is_over = now >= self.end;
+        trace!("is-over", is_over);
+        if is_over {
+            // After a longer pause, the window before `now` was empty.
+            let is_next = now < self.end + window;
+            trace!("is-next", is_next);
+            self.previous = if is_next { self.current } else { 0 };
+            trace!("shift", "{}", self.previous);
+            self.current = 0;
+            trace!("reset");
+            self.end = (now / window + 1) * window;
+            trace!("set-end", "{}", seconds(self.end));
+        }
+    }
+
+    /// Handles a request. An ordinary one has the cost 1.
     pub fn decide(&mut self, rule: Rule, now: Nanos, cost: u64) -> Decision {
         self.catch_up(rule.window, now);
 
@@ -40,23 +58,6 @@ impl SlidingCounter {
         } else {
             trace!("refuse");
             self.refuse(rule, now, cost)
-        }
-    }
-
-    /// Starts a new fixed window if the current one is over.
-    pub fn catch_up(&mut self, window: Nanos, now: Nanos) {
-        let is_over = now >= self.end;
-        trace!("is-over", is_over);
-        if is_over {
-            // After a longer pause, the window before `now` was empty.
-            let is_next = now < self.end + window;
-            trace!("is-next", is_next);
-            self.previous = if is_next { self.current } else { 0 };
-            trace!("shift", "{}", self.previous);
-            self.current = 0;
-            trace!("reset");
-            self.end = (now / window + 1) * window;
-            trace!("set-end", "{}", seconds(self.end));
         }
     }
 }

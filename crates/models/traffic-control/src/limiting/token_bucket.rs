@@ -27,6 +27,18 @@ pub(super) struct TokenBucket {
 }
 
 impl TokenBucket {
+    /// Adds the tokens that were earned since `last`.
+    pub fn refill(&mut self, now: Nanos) {
+        let elapsed = now.saturating_sub(self.last);
+        let earned = Units::from(elapsed * self.rate);
+        trace!("earned", "{}", self.in_tokens(earned));
+        self.tokens = min(self.capacity, self.tokens + earned);
+        trace!("refill", "{}", self.in_tokens(self.tokens));
+        self.last = now;
+        trace!("set-last");
+    }
+
+    /// Handles a request. An ordinary one has the cost 1.
     pub fn decide(&mut self, now: Nanos, cost: u64) -> Decision {
         self.refill(now);
 
@@ -44,16 +56,6 @@ impl TokenBucket {
             trace!("retry-after", "{}", whole_seconds(wait));
             Decision::Refuse(wait)
         }
-    }
-
-    pub fn refill(&mut self, now: Nanos) {
-        let elapsed = now.saturating_sub(self.last);
-        let earned = Units::from(elapsed * self.rate);
-        trace!("earned", "{}", self.in_tokens(earned));
-        self.tokens = min(self.capacity, self.tokens + earned);
-        trace!("refill", "{}", self.in_tokens(self.tokens));
-        self.last = now;
-        trace!("set-last");
     }
 }
 // ANCHOR_END: token-bucket
