@@ -7,6 +7,7 @@
 //! - `clients` write and read values, and `lock` builds a lock service on the log.
 //! - `record` observes the whole cluster and checks Raft's guarantees. `recent` keeps the part of
 //!   the past that [`picture`] draws.
+//! - `tracing` reports a server's variables to the chapter “The algorithm”.
 //! - `faults` plans a search for runs that break a guarantee.
 //! - [`import`] judges the status of a real etcd cluster, which the user pastes.
 
@@ -25,6 +26,7 @@ mod regions;
 mod server;
 mod settings;
 mod subjects;
+mod tracing;
 
 use cluster::Protocol;
 use explainer::{Correction, Import, Meta, Related, Source};

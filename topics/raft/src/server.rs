@@ -7,7 +7,7 @@ use crate::model::{Entry, Message, Options, Outbox, Role, Server, ServerId, Serv
 use crate::record::{PreviousServerState, Report};
 use crate::regions::region_of;
 use crate::settings::{CommitRule, ReadMode, Settings};
-use crate::{Context, Rules};
+use crate::{Context, Rules, tracing};
 use cluster::{NodeId, Nodes};
 use sim::Micros;
 
@@ -85,6 +85,9 @@ impl Nodes for Rules {
         }
         restart_election_timer(context);
         context.report(Report::Started);
+
+        let _turn = context.turn();
+        tracing::report_state(context.node);
     }
 
     fn receive(context: &mut Context, from: NodeId, message: Message) {
@@ -183,7 +186,9 @@ pub fn step(context: &mut Context, handler: impl FnOnce(&mut Server, &mut Outbox
         // heartbeat was sent.
         context.node.round = context.node.round.max(context.monotonic());
     }
+    let _turn = context.turn();
     handler(context.node, &mut out);
+    tracing::report_state(context.node);
     after_step(context, before, out);
 }
 

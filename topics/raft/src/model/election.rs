@@ -14,48 +14,145 @@ use super::{
     Command, LastLogPosition, Message, NO_SERVER, Outbox, Progress, Role, Server, ServerId,
     ServerSet, Servers,
 };
+use crate::tracing::name;
+use sim::trace;
 
-/// Why a server asks for votes.
+/// Why a server starts an election.
 #[derive(Clone, Copy, PartialEq)]
-enum Campaign {
-    /// To learn whether it could win an election. No term or vote changes.
-    PreVote,
+enum Cause {
     /// It has heard from no leader for too long.
-    Election,
+    Timeout,
     /// The leader has asked it to take over.
     Transfer,
 }
 
-// The candidate's side.
 impl Server {
+    // ANCHOR: timeout
     /// Handles the election timer: the server has heard from no leader for too long.
     pub fn time_out(&mut self, out: &mut Outbox) {
         if self.role == Role::Leader || !self.may_lead() {
             return;
         }
-        let campaign = if self.options.pre_vote { Campaign::PreVote } else { Campaign::Election };
-        self.start_campaign(campaign, out);
-    }
-
-    /// Handles TimeoutNow, the leader's request to take over.
-    pub(super) fn on_timeout_now(&mut self, term: u32, out: &mut Outbox) {
-        if term == self.term && self.role != Role::Leader {
-            self.start_campaign(Campaign::Transfer, out);
-        }
-    }
-
-    fn start_campaign(&mut self, campaign: Campaign, out: &mut Outbox) {
-        let pre = campaign == Campaign::PreVote;
-        let handed_over = campaign == Campaign::Transfer;
-        let term = self.term + 1;
-        if pre {
-            self.role = Role::PreCandidate;
+        if self.options.pre_vote {
+            self.start_pre_vote(out);
         } else {
-            self.role = Role::Candidate;
-            self.term = term;
-            self.vote = self.id;
-            self.is_successor = handed_over;
+            self.start_election(Cause::Timeout, out);
         }
+    }
+
+    fn start_election(&mut self, cause: Cause, out: &mut Outbox) {
+        self.role = Role::Candidate;
+        self.leader = NO_SERVER;
+        self.term += 1;
+        trace!("new-term", "{}", self.term);
+        self.reset_campaign(cause);
+
+        self.vote = self.id;
+        self.votes = Servers::only(self.id);
+        trace!("own-vote");
+        // In a cluster of one, that is already a majority.
+        self.count_votes(out);
+
+        for voter in self.others() {
+            let request = Message::RequestVote {
+                term: self.term,
+                last: self.last(),
+                pre: false,
+                handed_over: cause == Cause::Transfer,
+            };
+            out.push((voter, request));
+            trace!("request-votes", "{}", name(voter));
+        }
+    }
+    // ANCHOR_END: timeout
+
+    // ANCHOR: votes
+    /// Handles RequestVote. If its term was newer, `receive` has already adopted it.
+    pub(super) fn on_request_vote(
+        &mut self,
+        candidate: ServerId,
+        term: u32,
+        last: LastLogPosition,
+        out: &mut Outbox,
+    ) {
+        let can_vote = self.can_vote_for(candidate);
+        trace!("can-vote", can_vote);
+        // Tuples are compared by term first, then by index.
+        let is_up_to_date = last >= self.last();
+        trace!("is-up-to-date", is_up_to_date);
+        let granted = term == self.term && can_vote && is_up_to_date;
+        trace!("granted", granted);
+        if granted {
+            self.vote = candidate;
+            trace!("give-vote");
+        }
+        let reply =
+            Message::Vote { term: self.term, granted, pre: false, has_newer_log: !is_up_to_date };
+        out.push((candidate, reply));
+        trace!("reply-vote");
+    }
+
+    /// A server votes for at most one candidate in a term, and for no new one once it has a leader.
+    fn can_vote_for(&self, candidate: ServerId) -> bool {
+        let is_undecided = self.vote == NO_SERVER && self.leader == NO_SERVER;
+        self.vote == candidate || is_undecided
+    }
+
+    /// Handles Vote, the reply to RequestVote.
+    pub(super) fn on_vote(&mut self, voter: ServerId, term: u32, granted: bool, out: &mut Outbox) {
+        let is_awaited = self.role == Role::Candidate && term == self.term;
+        let counts = is_awaited && granted;
+        trace!("counts", counts);
+        if counts {
+            self.votes.insert(voter);
+            trace!("add-vote");
+            self.count_votes(out);
+        } else if is_awaited {
+            self.refusals.insert(voter);
+        }
+    }
+
+    fn count_votes(&mut self, out: &mut Outbox) {
+        let has_won = self.is_majority(self.votes);
+        trace!("has-won", has_won);
+        if has_won {
+            self.role = Role::Leader;
+            self.leader = self.id;
+            trace!("lead");
+            self.begin_leading(out);
+        }
+    }
+
+    fn begin_leading(&mut self, out: &mut Outbox) {
+        let next = self.last_index() + 1;
+        let initial = Progress { next, matched: 0, round: 0 };
+        // Every possible id gets a place, because members may be added during the term.
+        self.progress = vec![initial; Servers::ID_LIMIT.into()];
+        self.active = Servers::only(self.id);
+
+        if self.options.counts_old_terms {
+            return self.send_heartbeats(out);
+        }
+        // Entries of earlier terms commit only along with an entry of this term. An empty one makes
+        // sure that there is one, even if no client writes.
+        self.propose(Command::Empty, out);
+        trace!("propose-empty");
+    }
+    // ANCHOR_END: votes
+
+    /// Resets what a candidate keeps besides the paper's state.
+    fn reset_campaign(&mut self, cause: Cause) {
+        self.is_successor = cause == Cause::Transfer;
+        self.heard = false;
+        self.refusals = Servers::EMPTY;
+    }
+}
+
+// Pre-vote and leases, which keep a healthy leader in office.
+impl Server {
+    /// Asks the others whether this server could win an election. No term or vote changes.
+    fn start_pre_vote(&mut self, out: &mut Outbox) {
+        self.role = Role::PreCandidate;
         self.leader = NO_SERVER;
         self.heard = false;
         self.votes = Servers::only(self.id);
@@ -63,94 +160,14 @@ impl Server {
 
         // In a cluster of one, the server's own vote is enough.
         if self.is_majority(self.votes) {
-            self.win_campaign(out);
+            self.start_election(Cause::Timeout, out);
             return;
         }
+        let term = self.term + 1;
         let last = self.last();
         for voter in self.others() {
-            out.push((voter, Message::RequestVote { term, last, pre, handed_over }));
+            out.push((voter, Message::RequestVote { term, last, pre: true, handed_over: false }));
         }
-    }
-
-    pub(super) fn on_request_vote_reply(
-        &mut self,
-        voter: ServerId,
-        term: u32,
-        granted: bool,
-        out: &mut Outbox,
-    ) {
-        if self.role == Role::Candidate && term == self.term {
-            self.count_reply(voter, granted, out);
-        }
-    }
-
-    pub(super) fn on_pre_vote_reply(
-        &mut self,
-        voter: ServerId,
-        term: u32,
-        granted: bool,
-        out: &mut Outbox,
-    ) {
-        // A granted pre-vote names the term that was asked for. A refusal names the voter's term.
-        let is_stale_grant = granted && term != self.term + 1;
-        if self.role == Role::PreCandidate && !is_stale_grant {
-            self.count_reply(voter, granted, out);
-        }
-    }
-
-    fn count_reply(&mut self, voter: ServerId, granted: bool, out: &mut Outbox) {
-        if granted {
-            self.votes.insert(voter);
-        } else {
-            self.refusals.insert(voter);
-        }
-        if self.is_majority(self.votes) {
-            self.win_campaign(out);
-        }
-    }
-
-    fn win_campaign(&mut self, out: &mut Outbox) {
-        if self.role == Role::PreCandidate {
-            self.start_campaign(Campaign::Election, out);
-        } else {
-            self.become_leader(out);
-        }
-    }
-
-    fn become_leader(&mut self, out: &mut Outbox) {
-        self.role = Role::Leader;
-        self.leader = self.id;
-        self.active = Servers::only(self.id);
-        // Every possible id gets a place, because members may be added during the term.
-        let initial = Progress { next: self.last_index() + 1, ..Progress::default() };
-        self.progress = vec![initial; Servers::ID_LIMIT.into()];
-
-        if self.options.counts_old_terms {
-            self.send_heartbeats(out);
-        } else {
-            // Entries of earlier terms commit only along with an entry of this term. A no-op makes
-            // sure that there is one, even if no client writes.
-            self.append_and_replicate(Command::Empty, out);
-        }
-    }
-}
-
-// The voter's side.
-impl Server {
-    /// Handles RequestVote, and returns the reply. If the candidate's term was newer, `receive` has
-    /// already adopted it.
-    pub(super) fn on_request_vote(
-        &mut self,
-        candidate: ServerId,
-        term: u32,
-        candidate_log: LastLogPosition,
-    ) -> Message {
-        let has_newer_log = self.last() > candidate_log;
-        let granted = term == self.term && self.can_vote_for(candidate) && !has_newer_log;
-        if granted {
-            self.vote = candidate;
-        }
-        Message::Vote { term: self.term, granted, pre: false, has_newer_log }
     }
 
     /// Returns whether the server would vote for the candidate in `term`, and changes nothing.
@@ -168,10 +185,26 @@ impl Server {
         Message::Vote { term: reply_term, granted, pre: true, has_newer_log }
     }
 
-    /// A server votes for at most one candidate in a term, and for no new one once it has a leader.
-    fn can_vote_for(&self, candidate: ServerId) -> bool {
-        let is_undecided = self.vote == NO_SERVER && self.leader == NO_SERVER;
-        is_undecided || self.vote == candidate
+    pub(super) fn on_pre_vote_reply(
+        &mut self,
+        voter: ServerId,
+        term: u32,
+        granted: bool,
+        out: &mut Outbox,
+    ) {
+        // A granted pre-vote names the term that was asked for. A refusal names the voter's term.
+        let is_stale_grant = granted && term != self.term + 1;
+        if self.role != Role::PreCandidate || is_stale_grant {
+            return;
+        }
+        if granted {
+            self.votes.insert(voter);
+        } else {
+            self.refusals.insert(voter);
+        }
+        if self.is_majority(self.votes) {
+            self.start_election(Cause::Timeout, out);
+        }
     }
 
     /// Whether the server ignores candidates, because it knows a leader that is alive.
@@ -179,6 +212,12 @@ impl Server {
         let follows_live_leader = self.leader != NO_SERVER && self.heard;
         let knows_live_leader = self.role == Role::Leader || follows_live_leader;
         (self.options.check_quorum && knows_live_leader) || self.may_have_promised
+    }
+
+    /// Whether the message is from a candidate that would depose a leader who holds a lease.
+    pub(super) fn is_barred_by_lease(&self, message: &Message) -> bool {
+        let is_unsolicited = matches!(message, Message::RequestVote { handed_over: false, .. });
+        is_unsolicited && message.term() > self.term && self.has_lease()
     }
 }
 
@@ -195,6 +234,13 @@ impl Server {
         self.is_handing_over = true;
         out.push((successor, Message::TakeOver { term: self.term }));
         true
+    }
+
+    /// Handles TimeoutNow, the leader's request to take over.
+    pub(super) fn on_timeout_now(&mut self, term: u32, out: &mut Outbox) {
+        if term == self.term && self.role != Role::Leader {
+            self.start_election(Cause::Transfer, out);
+        }
     }
 
     /// Call this once per election timeout. With [`Options::check_quorum`], the leader steps down

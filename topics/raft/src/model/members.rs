@@ -67,7 +67,7 @@ impl Server {
     pub fn change_members(&mut self, members: Servers, out: &mut Outbox) {
         let differs_by_one = members.symmetric_difference(self.members()).size() == 1;
         if self.can_change_members() && differs_by_one && !members.is_empty() {
-            self.append_and_replicate(Command::Members(members), out);
+            self.propose(Command::Members(members), out);
         }
     }
 }

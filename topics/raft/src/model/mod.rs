@@ -29,12 +29,12 @@
 //! | --- | --- | --- | --- |
 //! | Election timeout | | [`Server::time_out`] | `election.rs` |
 //! | RequestVote | [`Message::RequestVote`] | `on_request_vote` | `election.rs` |
-//! | Its reply | [`Message::Vote`] | `on_request_vote_reply` | `election.rs` |
+//! | Its reply | [`Message::Vote`] | `on_vote` | `election.rs` |
 //! | Client command | | [`Server::propose`] | `replication.rs` |
 //! | Heartbeat timeout | | [`Server::send_heartbeats`] | `replication.rs` |
-//! | AppendEntries | [`Message::Append`] | `on_append_entries` | `replication.rs` |
-//! | Its reply | [`Message::Appended`] | `on_append_entries_reply` | `replication.rs` |
-//! | InstallSnapshot | [`Message::Snapshot`] | `on_install_snapshot` | `replication.rs` |
+//! | AppendEntries | [`Message::Append`] | `on_append` | `replication.rs` |
+//! | Its reply | [`Message::Appended`] | `on_appended` | `replication.rs` |
+//! | InstallSnapshot | [`Message::Snapshot`] | `on_snapshot` | `replication.rs` |
 //!
 //! From Ongaro's thesis come pre-vote and leadership transfer (`election.rs`), reads that need no
 //! log entry (`reads.rs`), and changes of the members (`members.rs`).

@@ -44,7 +44,7 @@ impl Server {
                 PendingRead { number, index: self.read_index(), round: self.round }
             }
             ReadRule::Log => {
-                self.append_and_replicate(Command::Empty, out);
+                self.propose(Command::Empty, out);
                 PendingRead { number, index: self.last_index(), round: 0 }
             }
         };

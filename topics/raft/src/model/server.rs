@@ -1,11 +1,14 @@
 //! The state of one Raft server, and the rules that apply in every role: how a message reaches its
 //! handler, and that a newer term turns any server into a follower.
 
+use super::replication::Reply;
 use super::{
     Entry, LastLogPosition, Message, NO_SERVER, Options, Outbox, PendingRead, Role, ServerId,
     ServerSet, Servers,
 };
+use sim::trace;
 
+// ANCHOR: state
 /// One Raft server. The names in parentheses are those of the paper's figure 2.
 ///
 /// `term`, `vote`, `log` and `compacted` are on disk before the server replies to anything, and
@@ -54,7 +57,9 @@ pub struct Server {
     /// reads.
     pub round: u64,
 }
+// ANCHOR_END: state
 
+// ANCHOR: progress
 /// What a leader knows of another server's log.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Progress {
@@ -65,6 +70,7 @@ pub struct Progress {
     /// The latest heartbeat round that the follower has acknowledged.
     pub round: u64,
 }
+// ANCHOR_END: progress
 
 impl Server {
     /// A follower with an empty log.
@@ -93,6 +99,7 @@ impl Server {
         }
     }
 
+    // ANCHOR: restart
     /// The server after a crash: only what is on its disk is left.
     pub fn restarted(&self) -> Server {
         Server {
@@ -105,45 +112,21 @@ impl Server {
             ..Server::new(self.id, self.founders, self.options)
         }
     }
+    // ANCHOR_END: restart
 
+    // ANCHOR: receive
     /// Handles a message from another server, and adds all messages that result to `out`.
     pub fn receive(&mut self, from: ServerId, message: Message, out: &mut Outbox) {
-        if message.term() > self.term {
-            let is_unsolicited_candidate =
-                matches!(message, Message::RequestVote { handed_over: false, .. });
-            if is_unsolicited_candidate && self.has_lease() {
-                return;
-            }
-            if !message.has_hypothetical_term() {
-                self.become_follower(message.term(), NO_SERVER);
-            }
+        if self.is_barred_by_lease(&message) {
+            return;
         }
-
-        match message {
-            Message::RequestVote { term, last, pre: false, .. } => {
-                out.push((from, self.on_request_vote(from, term, last)));
-            }
-            Message::RequestVote { term, last, pre: true, .. } => {
-                out.push((from, self.on_pre_vote(from, term, last)));
-            }
-            Message::Vote { term, granted, pre: false, .. } => {
-                self.on_request_vote_reply(from, term, granted, out);
-            }
-            Message::Vote { term, granted, pre: true, .. } => {
-                self.on_pre_vote_reply(from, term, granted, out);
-            }
-            Message::Append { term, previous, entries, commit, round } => {
-                let reply = self.on_append_entries(from, term, previous, &entries, commit, round);
-                out.push((from, reply));
-            }
-            Message::Snapshot { term, applied, round } => {
-                out.push((from, self.on_install_snapshot(from, term, &applied, round)));
-            }
-            Message::Appended { term, accepted, matched, round, .. } => {
-                self.on_append_entries_reply(from, term, accepted, matched, round, out);
-            }
-            Message::TakeOver { term } => self.on_timeout_now(term, out),
+        let is_newer = message.term() > self.term;
+        trace!("is-newer", is_newer);
+        if is_newer && !message.has_hypothetical_term() {
+            self.become_follower(message.term(), NO_SERVER);
+            trace!("adopt-term");
         }
+        self.call_handler(from, message, out);
     }
 
     /// Becomes a follower of `leader`, which may be `NO_SERVER`. A new term brings a new vote.
@@ -154,15 +137,61 @@ impl Server {
         }
         self.role = Role::Follower;
         self.leader = leader;
-        self.heard = leader != NO_SERVER;
-
-        // Only candidates and leaders use the rest.
         self.votes = Servers::EMPTY;
+        self.reset_follower();
+    }
+    // ANCHOR_END: receive
+
+    /// Drops what only candidates and leaders use, and notes whether a leader has been heard.
+    fn reset_follower(&mut self) {
+        self.heard = self.leader != NO_SERVER;
         self.refusals = Servers::EMPTY;
         self.active = Servers::EMPTY;
         self.progress = Vec::new();
         self.reads = Vec::new();
         self.is_handing_over = false;
+    }
+
+    fn call_handler(&mut self, from: ServerId, message: Message, out: &mut Outbox) {
+        match message {
+            Message::RequestVote { term, last, pre: false, .. } => {
+                self.on_request_vote(from, term, last, out);
+            }
+            Message::RequestVote { term, last, pre: true, .. } => {
+                out.push((from, self.on_pre_vote(from, term, last)));
+            }
+            Message::Vote { term, granted, pre: false, .. } => {
+                self.on_vote(from, term, granted, out);
+            }
+            Message::Vote { term, granted, pre: true, .. } => {
+                self.on_pre_vote_reply(from, term, granted, out);
+            }
+            Message::Append { term, previous, entries, commit, round } => {
+                let reply = self.on_append(from, term, previous, &entries, commit);
+                out.push((from, reply.into_message(self.term, &entries, round)));
+            }
+            Message::Snapshot { term, applied, round } => {
+                let reply = self.on_snapshot(from, term, &applied);
+                out.push((from, reply.into_message(self.term, &applied, round)));
+            }
+            Message::Appended { term, accepted, matched, round, .. } => {
+                self.note_contact(from, term, round);
+                self.on_appended(from, term, Reply { accepted, matched }, out);
+            }
+            Message::TakeOver { term } => self.on_timeout_now(term, out),
+        }
+    }
+
+    /// Even a rejection shows that a follower still accepts this server as its leader. Check quorum
+    /// and reads rely on that.
+    fn note_contact(&mut self, follower: ServerId, term: u32, round: u64) {
+        if self.role != Role::Leader || term != self.term {
+            return;
+        }
+        self.active.insert(follower);
+        if let Some(progress) = self.progress.get_mut(usize::from(follower)) {
+            progress.round = progress.round.max(round);
+        }
     }
 
     /// The term and the index of the log's last entry.
