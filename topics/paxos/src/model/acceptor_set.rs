@@ -32,11 +32,16 @@ impl AcceptorSet {
 
     /// The members, in ascending order.
     pub fn iter(self) -> impl Iterator<Item = AcceptorId> {
-        (0..Self::CAPACITY).filter(move |acceptor| self.contains(*acceptor))
+        let mut remaining = self;
+        std::iter::from_fn(move || {
+            let lowest = remaining.first()?;
+            remaining.0 &= !(1 << lowest);
+            Some(lowest)
+        })
     }
 
     /// The member with the lowest id.
     pub fn first(self) -> Option<AcceptorId> {
-        self.iter().next()
+        if self.is_empty() { None } else { Some(self.0.trailing_zeros() as AcceptorId) }
     }
 }

@@ -106,7 +106,7 @@ fn steps_up_to(last_edge: usize, edges: &[Edge]) -> Vec<Step> {
 impl State {
     fn possible_steps(&self) -> Vec<Step> {
         let config = &self.system.config;
-        let mut steps = Vec::new();
+        let mut steps = Vec::with_capacity(self.requests.len() + self.system.proposers.len());
 
         // Among acceptors in the same situation, it is enough to try the first.
         let fingerprints = self.acceptor_fingerprints();
