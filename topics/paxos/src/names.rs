@@ -36,9 +36,7 @@ pub fn buyer(id: BuyerId) -> &'static str {
 }
 
 pub fn value(value: Value) -> String {
-    let Value::Input { proposer, number } = value else { return "no-op".into() };
-    let letter = char::from(b'X' + proposer);
-    if number == 0 { letter.to_string() } else { format!("{letter}{number}") }
+    value.to_string()
 }
 
 /// “X1, no-op, X3”.

@@ -1,5 +1,9 @@
 //! Paxos: how servers choose one value, although they crash and their messages get lost.
 //!
+//! It works because any two majorities share a server. A value is chosen by the votes of a
+//! majority, and nobody may propose before asking a majority for its votes. So every later proposer
+//! hears of a chosen value, and proposes it again.
+//!
 //! # The algorithm
 //!
 //! *Proposers* compete to get a value chosen, and *acceptors* vote. Each attempt is a *ballot*,
@@ -7,7 +11,7 @@
 //!
 //! | Phase | Message | Sent by | Meaning |
 //! | --- | --- | --- | --- |
-//! | 1a | `Prepare` | [`System::begin_ballot`] | "Promise to refuse all lower ballots." |
+//! | 1a | `Prepare` | [`Proposer::start`] | "Promise to refuse all lower ballots." |
 //! | 1b | `Promise` | [`Acceptor::on_prepare`] | "I promise, and this is my latest vote." |
 //! | 2a | `Accept` | [`Proposer::on_promise`] | "Vote for this value." |
 //! | 2b | `Accepted` | [`Acceptor::on_accept`] | "I have voted for it." |
@@ -53,6 +57,8 @@ pub use acceptor_set::AcceptorSet;
 pub use proposer::{Phase, Proposer};
 pub use system::{System, Tally};
 
+use std::fmt;
+
 /// The length of the log. Paxos for one value uses only slot 0.
 pub const SLOTS: usize = 8;
 /// The most acceptors that the search and the simulation have room for.
@@ -92,11 +98,26 @@ impl Value {
     }
 }
 
+/// The proposers' inputs are X, Y and Z, or X1, X2, … in a log.
+impl fmt::Display for Value {
+    fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result {
+        let Value::Input { proposer, number } = *self else { return f.write_str("no-op") };
+        let letter = char::from(b'X'.saturating_add(proposer));
+        if number == 0 { write!(f, "{letter}") } else { write!(f, "{letter}{number}") }
+    }
+}
+
 /// A value that an acceptor has accepted, and in which ballot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Vote {
     pub ballot: Ballot,
     pub value: Value,
+}
+
+impl fmt::Display for Vote {
+    fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result {
+        write!(f, "({}, {})", self.ballot, self.value)
+    }
 }
 
 /// The rules that can be switched off, to show that each is needed.

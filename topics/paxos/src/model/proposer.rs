@@ -5,6 +5,7 @@ use super::{
     AcceptorId, AcceptorSet, Ballot, Body, Config, Message, NO_BALLOT, ProposerId, Rule, SLOTS,
     Slots, Value, Vote, filled,
 };
+use sim::trace;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Phase {
@@ -18,35 +19,46 @@ pub enum Phase {
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+// ANCHOR: proposer
 pub struct Proposer {
-    /// Its latest ballot. All fields up to `confirmations` describe this ballot.
+    /// Its latest ballot. It survives a crash, so none is used twice.
     pub ballot: Ballot,
     pub phase: Phase,
     /// The highest ballot that a refusal has named, or `NO_BALLOT`.
     pub preempted_by: Ballot,
-    /// The acceptors whose promises it has counted.
+    /// The acceptors that have promised this ballot.
     pub promises: AcceptorSet,
-    /// For each slot, the highest-numbered vote that these promises have reported.
+    /// The highest-numbered vote that their promises have reported.
     pub reported_votes: Slots<Vote>,
-    /// The values for which it has asked for votes.
+    /// The value for which it has asked for votes in this ballot.
     pub proposals: Slots<Value>,
-    /// For each slot, the acceptors that have answered `Accepted`.
+    /// The acceptors that have answered `Accepted` in this ballot.
     pub confirmations: [AcceptorSet; SLOTS],
-    /// The values that it knows to be chosen.
+    /// The value that it knows to be chosen.
     pub learned: Slots<Value>,
-    /// The values that it wants to get chosen. A log's command leaves this list when it is chosen.
+    /// What it wants to get chosen: one value, or a log's open commands.
     pub inputs: Vec<Value>,
 }
 
 impl Proposer {
-    /// The lowest ballot that belongs to this proposer and is above all that it knows of.
-    pub fn next_ballot(&self, config: &Config, own_id: ProposerId) -> Ballot {
-        let highest_known = self.ballot.max(self.preempted_by);
-        let mut higher_ballots = highest_known.saturating_add(1)..Ballot::MAX;
-        higher_ballots.find(|ballot| config.owner(*ballot) == own_id).unwrap_or(Ballot::MAX)
+    /// Phase 1a. Returns the request that goes to all acceptors.
+    pub fn start(&mut self, config: &Config, own_id: ProposerId) -> Body {
+        let ballot = self.next_ballot(config, own_id);
+        trace!("next-ballot", "{ballot}");
+        self.begin_ballot(ballot);
+        trace!("prepare");
+        Body::Prepare
     }
 
-    /// Phase 1a: forgets the previous ballot and begins a new one. The caller sends `Prepare`.
+    /// The lowest of its own ballots above all that it knows of.
+    pub fn next_ballot(&self, config: &Config, own_id: ProposerId) -> Ballot {
+        let highest_known = self.ballot.max(self.preempted_by);
+        let mut higher = highest_known.saturating_add(1)..Ballot::MAX;
+        let is_own = |ballot: &Ballot| config.owner(*ballot) == own_id;
+        higher.find(is_own).unwrap_or(Ballot::MAX)
+    }
+
+    /// Forgets all that belongs to the previous ballot.
     pub fn begin_ballot(&mut self, ballot: Ballot) {
         *self = Proposer {
             ballot,
@@ -57,6 +69,106 @@ impl Proposer {
         };
     }
 
+    /// Handles an answer. Returns a request for all acceptors, if any.
+    pub fn receive(&mut self, config: &Config, answer: &Message) -> Option<Body> {
+        let is_stale = answer.ballot != self.ballot;
+        trace!("is-stale", is_stale);
+        if is_stale {
+            return None;
+        }
+        let from = answer.acceptor;
+        match &answer.body {
+            Body::Promise(votes) => return self.on_promise(config, from, votes),
+            Body::Accepted(values) => self.on_accepted(config, from, values),
+            Body::Refused(promised) => self.on_refused(*promised),
+            Body::Prepare | Body::Accept(_) => debug_assert!(false, "not an answer"),
+        }
+        None
+    }
+
+    /// Counts a promise, and begins phase 2 if it completes a quorum.
+    pub fn on_promise(
+        &mut self,
+        config: &Config,
+        from: AcceptorId,
+        votes: &Slots<Vote>,
+    ) -> Option<Body> {
+        let is_late = self.phase != Phase::Preparing;
+        trace!("is-late", is_late);
+        if is_late {
+            return None;
+        }
+
+        self.promises.insert(from);
+        trace!("count-promise", "{} of {}", self.promises.len(), config.acceptors);
+        for (slot, vote) in filled(votes) {
+            let is_highest = self.reported_votes[slot].is_none_or(|reported| {
+                vote.ballot > reported.ballot && config.obeys(Rule::PreferHighestBallot)
+            });
+            if is_highest {
+                self.reported_votes[slot] = Some(vote);
+                trace!("report", "{vote}");
+            }
+        }
+
+        let has_quorum = self.promises.len() >= config.promise_quorum();
+        trace!("has-promises", has_quorum);
+        if has_quorum { self.begin_phase_2(config) } else { None }
+    }
+
+    /// Phase 2a: picks the value, and asks for votes.
+    fn begin_phase_2(&mut self, config: &Config) -> Option<Body> {
+        self.phase = Phase::Leading;
+        if config.is_log {
+            return self.propose_log(config);
+        }
+
+        if let Some(reported) = self.reported_votes[0]
+            && config.obeys(Rule::AdoptReportedValue)
+        {
+            // This value may be chosen already.
+            self.proposals[0] = Some(reported.value);
+            trace!("adopt", "{}", reported.value);
+        } else {
+            let input = *self.inputs.first()?;
+            self.proposals[0] = Some(input);
+            trace!("own-input", "{input}");
+        }
+        let accept = Body::Accept(self.proposals);
+        trace!("send-accept");
+        Some(accept)
+    }
+
+    /// Counts a vote, and learns the value if a quorum has voted for it.
+    pub fn on_accepted(&mut self, config: &Config, from: AcceptorId, values: &Slots<Value>) {
+        for (slot, value) in filled(values) {
+            let confirmations = &mut self.confirmations[slot];
+            confirmations.insert(from);
+            let has_quorum = confirmations.len() >= config.vote_quorum();
+            trace!("has-votes", has_quorum);
+            if has_quorum {
+                self.learned[slot] = Some(value);
+                trace!("learn", "{value}");
+                self.finish_log_command(config, value);
+            }
+        }
+    }
+
+    /// Gives the ballot up. But a refusal can also name this very ballot, if the `Accept` has
+    /// overtaken the `Prepare`.
+    pub fn on_refused(&mut self, promised: Ballot) {
+        let is_preempted = promised > self.ballot;
+        trace!("is-preempted", is_preempted);
+        if is_preempted {
+            self.preempted_by = self.preempted_by.max(promised);
+            self.phase = Phase::Idle;
+            trace!("give-up");
+        }
+    }
+}
+// ANCHOR_END: proposer
+
+impl Proposer {
     /// Whether it has begun something that it does not yet know to be chosen.
     pub fn has_work(&self, config: &Config) -> bool {
         if !config.is_log {
@@ -67,77 +179,9 @@ impl Proposer {
         has_open_proposal || self.phase == Phase::Preparing || !self.inputs.is_empty()
     }
 
-    /// Passes an acceptor's answer to its handler, unless it belongs to an earlier ballot. Returns
-    /// the request that then goes to all acceptors, if any.
-    pub fn receive(&mut self, config: &Config, answer: &Message) -> Option<Body> {
-        if answer.ballot != self.ballot {
-            return None;
-        }
-        match &answer.body {
-            Body::Promise(votes) => return self.on_promise(config, answer.acceptor, votes),
-            Body::Accepted(values) => self.on_accepted(config, answer.acceptor, values),
-            Body::Refused(promised) => self.on_refused(*promised),
-            Body::Prepare | Body::Accept(_) => debug_assert!(false, "a proposer gets only answers"),
-        }
-        None
-    }
-
-    /// Counts a promise. Returns the `Accept` of phase 2a if this promise completes a quorum.
-    pub fn on_promise(
-        &mut self,
-        config: &Config,
-        from: AcceptorId,
-        votes: &Slots<Vote>,
-    ) -> Option<Body> {
-        if self.phase != Phase::Preparing {
-            return None;
-        }
-
-        self.promises.insert(from);
-        for (slot, vote) in filled(votes) {
-            let is_best_report = match self.reported_votes[slot] {
-                None => true,
-                Some(best) => vote.ballot > best.ballot && config.obeys(Rule::PreferHighestBallot),
-            };
-            if is_best_report {
-                self.reported_votes[slot] = Some(vote);
-            }
-        }
-
-        if self.promises.len() < config.promise_quorum() {
-            return None;
-        }
-        self.begin_phase_2(config)
-    }
-
-    /// Counts an acceptor's votes, and learns each value that now has a quorum.
-    pub fn on_accepted(&mut self, config: &Config, from: AcceptorId, values: &Slots<Value>) {
-        for (slot, value) in filled(values) {
-            self.confirmations[slot].insert(from);
-            if self.confirmations[slot].len() >= config.vote_quorum() {
-                self.learned[slot] = Some(value);
-                if config.is_log {
-                    self.inputs.retain(|input| *input != value);
-                }
-            }
-        }
-    }
-
-    /// Gives the ballot up if the acceptor has promised a higher one.
-    ///
-    /// A refusal can also name this very ballot, if the `Accept` has overtaken the `Prepare`. That
-    /// is no reason to give up.
-    pub fn on_refused(&mut self, promised: Ballot) {
-        if promised > self.ballot {
-            self.preempted_by = self.preempted_by.max(promised);
-            self.phase = Phase::Idle;
-        }
-    }
-
-    /// Phase 2a: proposes the reported values, and its own inputs in the slots that remain.
-    /// Returns `None` if there is nothing to propose.
-    fn begin_phase_2(&mut self, config: &Config) -> Option<Body> {
-        self.phase = Phase::Leading;
+    /// Phase 2a of Multi-Paxos: proposes the reported values, and its own inputs in the slots that
+    /// remain. Returns `None` if there is nothing to propose.
+    fn propose_log(&mut self, config: &Config) -> Option<Body> {
         if config.obeys(Rule::AdoptReportedValue) {
             self.adopt_reported_values();
         }
@@ -145,6 +189,13 @@ impl Proposer {
 
         // The proposals have no gaps, so there are none if slot 0 is empty.
         if self.proposals[0].is_some() { Some(Body::Accept(self.proposals)) } else { None }
+    }
+
+    /// In Multi-Paxos, a chosen command needs no further slot.
+    fn finish_log_command(&mut self, config: &Config, chosen: Value) {
+        if config.is_log {
+            self.inputs.retain(|input| *input != chosen);
+        }
     }
 
     /// Proposes each reported value again, because it may be chosen already. A gap between them

@@ -48,9 +48,8 @@ impl System {
     /// Phase 1a: begins a proposer's next ballot, and returns its `Prepare` messages.
     pub fn begin_ballot(&mut self, id: ProposerId) -> Vec<Message> {
         let Some(proposer) = self.proposers.get_mut(usize::from(id)) else { return Vec::new() };
-        let ballot = proposer.next_ballot(&self.config, id);
-        proposer.begin_ballot(ballot);
-        self.config.to_all_acceptors(ballot, Body::Prepare)
+        let prepare = proposer.start(&self.config, id);
+        self.config.to_all_acceptors(proposer.ballot, prepare)
     }
 
     /// Gives a proposer a command for the log, and returns the messages that it sends.

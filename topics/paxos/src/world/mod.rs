@@ -10,6 +10,7 @@ mod network;
 mod proposers;
 mod replay;
 mod sale;
+mod tracing;
 
 pub use history::BallotHistory;
 pub use network::{Flight, TIME_TO_QUEUE};
@@ -86,6 +87,7 @@ impl Simulation for World {
             format!("A value needs the votes of {quorum} of the {acceptors} acceptors.")
         };
         world.log_event(0, Tone::Plain, "Nothing is chosen yet".into(), text, None);
+        world.report_initial_variables();
         world
     }
 
@@ -232,7 +234,7 @@ impl World {
             return;
         }
         let quorums_before = self.count_vote_quorums();
-        let Some(answer) = self.system.deliver(request).pop() else { return };
+        let Some(answer) = self.deliver_in_turn(at, request).pop() else { return };
         let completes_quorum = self.count_vote_quorums() > quorums_before;
 
         self.last_answer = Some(answer.body);

@@ -42,7 +42,7 @@ impl World {
             self.ask_for_ticket(at, proposer);
             return;
         }
-        let prepares = self.system.begin_ballot(proposer);
+        let prepares = self.begin_ballot_in_turn(at, proposer);
         self.record_new_ballot(at, proposer);
         self.broadcast(at, proposer, prepares);
     }
@@ -88,7 +88,7 @@ impl World {
         }
 
         let before = self.proposer(id).clone();
-        let requests = self.system.deliver(answer);
+        let requests = self.deliver_in_turn(at, answer);
         self.record_reaction(at, answer, &before);
         self.broadcast(at, id, requests);
 
