@@ -13,6 +13,7 @@ pub mod record;
 mod server;
 pub mod settings;
 mod subjects;
+mod tracing;
 
 use cluster::Protocol;
 use explainer::{Import, Meta, Related, Source};

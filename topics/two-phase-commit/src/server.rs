@@ -3,7 +3,7 @@
 
 use crate::model::{Effect, Entry, Input, Machine, Message, Point, Setup, State};
 use crate::settings::Settings;
-use crate::{Context, Rules};
+use crate::{Context, Rules, tracing};
 use cluster::{NodeId, NodeSet, Nodes};
 
 #[derive(Clone, Hash)]
@@ -76,6 +76,12 @@ impl Node {
         &self.log[..self.durable]
     }
 
+    /// Whether a forced write is under way, or is about to begin.
+    pub fn waits_for_disk(&self) -> bool {
+        let is_forced_write = |effect: &Effect| matches!(effect, Effect::Force(_));
+        self.writing.is_some() || self.pending.iter().any(is_forced_write)
+    }
+
     pub fn state(&self) -> State {
         State::of(&self.log)
     }
@@ -127,6 +133,9 @@ pub fn reset(context: &mut Context, round: u32) {
     *context.node = Node { round, ..Node::new(&context.settings.setup(), context.id, &[]) };
     context.stop(Timer::Disk);
     context.stop(Timer::Patience);
+
+    let _turn = context.turn();
+    tracing::report_variables(context.node);
 }
 
 pub fn handle(context: &mut Context, input: Input) {
@@ -135,8 +144,10 @@ pub fn handle(context: &mut Context, input: Input) {
 }
 
 fn step(context: &mut Context, input: Input) {
+    let _turn = context.turn();
     let effects = context.node.machine.step(&context.settings.setup(), input);
     context.node.pending.extend(effects);
+    tracing::report_variables(context.node);
 }
 
 /// Carries out pending effects, until one has to wait for the disk or passes a crash point.

@@ -2,7 +2,7 @@
 //! Paxos. An acceptor stores the votes in one log write once all are yes, so the instances always
 //! agree, and one ballot serves them all.
 
-use super::{Ballot, COORDINATOR, Effect, Entry, Input, Message, Outcome, Point, Turn, Votes};
+use super::{Ballot, COORDINATOR, Entry, Input, Message, Outcome, Point, Turn, Votes};
 use cluster::{NodeId, NodeSet};
 
 /// The ballot that a node leads.
@@ -51,11 +51,12 @@ impl Acceptor {
         match (input, self.votes.decision) {
             (Input::Begin, _) if turn.id == COORDINATOR => {
                 self.attempt = Some(Attempt::default());
-                turn.ask_for_votes();
+                turn.send_prepare_to_all();
+                turn.start_timer();
             }
             (Input::Timeout, Some(outcome)) => {
-                turn.send_to_participants(self.done, Message::Decision(outcome));
-                turn.push(Effect::StartTimer);
+                turn.send_to_all_except(self.done, Message::Decision(outcome));
+                turn.start_timer();
             }
             // After a later ballot has timed out, it tries again only when it is asked, so that two
             // leaders do not outbid each other for ever.
@@ -83,7 +84,7 @@ impl Acceptor {
             (Message::Yes, _) => {
                 let is_last = self.votes.count_yes(from, all);
                 if is_last {
-                    turn.push(Effect::Pass(Point::Voted));
+                    turn.crash_point(Point::Voted);
                     self.accept(turn, COORDINATOR, 0, Outcome::Commit);
                 }
             }
@@ -91,7 +92,7 @@ impl Acceptor {
             (Message::No, Some(_)) => self.learn(turn, Outcome::Abort),
             (Message::TakeOver(ballot), _) if ballot > self.promised => {
                 self.promised = ballot;
-                turn.push(Effect::Force(Entry::Promised(ballot)));
+                turn.force(Entry::Promised(ballot));
                 turn.send(from, Message::Promise(ballot, self.accepted));
             }
             (Message::Accept(ballot, outcome), _) => self.accept(turn, from, ballot, outcome),
@@ -103,7 +104,7 @@ impl Acceptor {
                     let outcome =
                         attempt.latest_accepted.map_or(Outcome::Abort, |(_, outcome)| outcome);
                     turn.send_to_coordinators(Message::Accept(ballot, outcome));
-                    turn.push(Effect::StartTimer);
+                    turn.start_timer();
                 }
             }
             (Message::Accepted(ballot, outcome), Some(attempt)) if ballot == attempt.ballot => {
@@ -115,7 +116,7 @@ impl Acceptor {
             (Message::Done, _) if self.done != all && self.votes.decision.is_some() => {
                 self.done |= 1 << from;
                 if self.done == all {
-                    turn.push(Effect::StopTimer);
+                    turn.stop_timer();
                 }
             }
             _ => {}
@@ -126,7 +127,7 @@ impl Acceptor {
         if ballot >= self.promised {
             self.promised = ballot;
             self.accepted = Some((ballot, outcome));
-            turn.push(Effect::Force(Entry::Accepted(ballot, outcome)));
+            turn.force(Entry::Accepted(ballot, outcome));
             turn.send(leader, Message::Accepted(ballot, outcome));
         }
     }
@@ -142,14 +143,15 @@ impl Acceptor {
         self.attempt = Some(Attempt { ballot, ..Attempt::default() });
         self.receive(turn, turn.id, Message::TakeOver(ballot));
         turn.send_to_coordinators(Message::TakeOver(ballot));
-        turn.push(Effect::StartTimer);
+        turn.start_timer();
     }
 
     /// The outcome needs no forced write, because any later ballot finds it again.
     fn learn(&mut self, turn: &mut Turn, outcome: Outcome) {
         self.attempt = None;
         self.votes.decision = Some(outcome);
-        turn.push(Effect::Append(Entry::Decided(outcome)));
-        turn.announce(outcome);
+        turn.append(Entry::Decided(outcome));
+        turn.send_decision_to_all(outcome);
+        turn.start_timer();
     }
 }

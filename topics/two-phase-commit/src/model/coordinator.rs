@@ -1,119 +1,125 @@
-//! The coordinator of one-, two- and three-phase commit. It presumes abort: only a commit is forced
-//! to its log.
+//! The coordinator of two-phase commit. It presumes abort: only a commit is forced to its log. One-
+//! and three-phase commit build on it in `variants`.
 
-use super::{Effect, Entry, Input, Message, Outcome, Point, State, Turn, Variant, Votes};
-use cluster::NodeSet;
+mod variants;
+
+use super::{Entry, Message, Outcome, Point, State, Turn, Votes, insert};
+use cluster::{NodeId, NodeSet, has};
+use sim::trace;
+use variants::ThreePhase;
 
 #[derive(Clone, Debug, Hash)]
+// ANCHOR: coordinator
 pub struct Coordinator {
-    votes: Votes,
-    has_precommitted: bool,
-    has_restarted: bool,
-    /// The participants that have acknowledged the pre-commit.
-    precommitted: NodeSet,
-    /// The participants that have acknowledged the outcome.
-    done: NodeSet,
+    /// The participants that have voted `yes`, and the `decision`.
+    pub votes: Votes,
+    /// Not used in two-phase commit.
+    three_phase: ThreePhase,
+    /// The participants that have acknowledged the decision.
+    pub done: NodeSet,
 }
 
 impl Coordinator {
+    /// At the start and after a crash, it knows only its log.
     pub fn new(log: &[Entry]) -> Coordinator {
-        let state = State::of(log);
-        let votes = Votes { yes: 0, decision: state.outcome() };
-        let has_precommitted = state == State::Precommitted;
-        Coordinator { votes, has_precommitted, has_restarted: false, precommitted: 0, done: 0 }
-    }
-
-    pub fn step(&mut self, turn: &mut Turn, input: Input) {
-        self.has_restarted |= input == Input::Restart;
-        if turn.setup.variant == Variant::OnePhase {
-            // It tells everybody to commit, and never looks at the answers.
-            if input == Input::Begin {
-                turn.push(Effect::Pass(Point::Start));
-                turn.broadcast(Message::Decision(Outcome::Commit), Point::ToldOne);
-                turn.push(Effect::Pass(Point::Told));
-            }
-            return;
-        }
-
-        match input {
-            Input::Begin => turn.ask_for_votes(),
-            Input::Restart | Input::Timeout => self.stop_waiting(turn),
-            Input::Message(from, message) => self.receive(turn, from, message),
-            Input::Resolve(_) => {}
+        let decision = State::of(log).outcome();
+        Coordinator {
+            votes: Votes { decision, ..Votes::default() },
+            three_phase: ThreePhase::new(log),
+            done: NodeSet::default(),
         }
     }
 
-    fn receive(&mut self, turn: &mut Turn, from: cluster::NodeId, message: Message) {
-        let all = turn.setup.all_participants();
-        match (message, self.votes.decision) {
-            (Message::Yes, None) if !self.has_restarted => {
-                let is_last = self.votes.count_yes(from, all);
-                if is_last {
-                    self.on_last_yes(turn);
-                }
+    /// `turn` collects a handler's effects, which then happen in order. Nothing after a `force`
+    /// happens until the entry is on disk.
+    fn on_begin(&self, turn: &mut Turn) {
+        turn.send_prepare_to_all();
+        trace!("send-prepare");
+        turn.start_timer();
+    }
+
+    fn on_yes(&mut self, turn: &mut Turn, from: NodeId) {
+        let is_undecided = self.votes.decision.is_none();
+        trace!("on-yes", is_undecided);
+        if is_undecided {
+            let all = turn.setup.all_participants();
+            let is_last = self.votes.count_yes(from, all);
+            trace!("all-yes", is_last);
+            if is_last {
+                turn.crash_point(Point::Voted);
+                self.decide(turn, Outcome::Commit);
             }
-            (Message::No, None) => self.decide(turn, Outcome::Abort),
-            (Message::Precommitted, None) if !self.has_restarted => {
-                self.precommitted |= 1 << from;
-                if self.precommitted == all {
-                    turn.push(Effect::Pass(Point::Precommitted));
-                    self.decide(turn, Outcome::Commit);
-                }
-            }
-            (Message::Decision(outcome), None) => {
-                self.votes.decision = Some(outcome);
-                record_and_announce(turn, outcome);
-            }
-            (Message::Ask, Some(outcome)) => turn.send(from, Message::Decision(outcome)),
-            (Message::Done, Some(_)) if self.done != all => {
-                self.done |= 1 << from;
-                if self.done == all {
-                    turn.push(Effect::Append(Entry::End));
-                    turn.push(Effect::StopTimer);
-                }
-            }
-            _ => {}
         }
     }
 
-    fn on_last_yes(&mut self, turn: &mut Turn) {
-        turn.push(Effect::Pass(Point::Voted));
-        if turn.setup.variant != Variant::ThreePhase {
-            return self.decide(turn, Outcome::Commit);
+    fn on_no(&mut self, turn: &mut Turn) {
+        let is_undecided = self.votes.decision.is_none();
+        trace!("on-no", is_undecided);
+        if is_undecided {
+            self.decide(turn, Outcome::Abort);
         }
-        self.has_precommitted = true;
-        turn.push(Effect::Force(Entry::Precommit));
-        turn.broadcast(Message::Precommit, Point::PrecommittedOne);
-        turn.push(Effect::StartTimer);
     }
 
-    /// After a timeout or a restart: repeats the decision, or makes one with what is known.
-    fn stop_waiting(&mut self, turn: &mut Turn) {
-        match self.votes.decision {
-            Some(outcome) => turn.send_to_participants(self.done, Message::Decision(outcome)),
-            // The participants may have ended the transaction either way while this node was down.
-            None if self.has_precommitted && self.has_restarted => {
-                turn.send_to_participants(0, Message::Ask)
-            }
-            None if self.has_precommitted => return self.decide(turn, Outcome::Commit),
-            None => return self.decide(turn, Outcome::Abort),
+    fn on_ask(&self, turn: &mut Turn, from: NodeId) {
+        trace!("on-ask", self.votes.decision.is_some());
+        if let Some(decision) = self.votes.decision {
+            turn.send(from, Message::Decision(decision));
         }
-        turn.push(Effect::StartTimer);
+    }
+
+    fn on_done(&mut self, turn: &mut Turn, from: NodeId) {
+        let is_new = self.votes.decision.is_some() && !has(self.done, from);
+        trace!("on-done", is_new);
+        if is_new {
+            insert(&mut self.done, from);
+            let is_last = self.done == turn.setup.all_participants();
+            trace!("all-done", is_last);
+            if is_last {
+                turn.append(Entry::End);
+                turn.stop_timer();
+                trace!("log-end");
+            }
+        }
+    }
+
+    fn on_timeout_or_restart(&mut self, turn: &mut Turn) {
+        let decision = self.votes.decision;
+        trace!("is-undecided", decision.is_none());
+        let Some(decision) = decision else {
+            // Without a commit in this log, nobody can have committed.
+            return self.decide(turn, Outcome::Abort);
+        };
+        turn.send_to_all_except(self.done, Message::Decision(decision));
+        trace!("repeat");
+        turn.start_timer();
     }
 
     fn decide(&mut self, turn: &mut Turn, outcome: Outcome) {
-        if self.votes.decide(outcome, turn.setup.all_participants()) {
-            record_and_announce(turn, outcome);
+        // There is only one decision, and a commit needs every yes.
+        let all = turn.setup.all_participants();
+        let is_allowed = self.votes.decide(outcome, all);
+        trace!("decide", "{}", outcome.word());
+        if is_allowed {
+            log_and_announce(turn, outcome);
         }
     }
 }
 
-fn record_and_announce(turn: &mut Turn, outcome: Outcome) {
-    let entry = Entry::Decided(outcome);
-    turn.push(if outcome == Outcome::Commit {
-        Effect::Force(entry)
-    } else {
-        Effect::Append(entry)
-    });
-    turn.announce(outcome);
+fn log_and_announce(turn: &mut Turn, outcome: Outcome) {
+    match outcome {
+        Outcome::Commit => {
+            // The commit point: from here on, all must commit.
+            turn.force(Entry::Decided(outcome));
+            trace!("log-decision", "force");
+        }
+        Outcome::Abort => {
+            // If this entry is lost, a restart aborts again.
+            turn.append(Entry::Decided(outcome));
+            trace!("log-decision", "append");
+        }
+    }
+    turn.send_decision_to_all(outcome);
+    trace!("announce");
+    turn.start_timer();
 }
+// ANCHOR_END: coordinator

@@ -142,6 +142,10 @@ pub enum Effect {
     Pass(Point),
 }
 
+fn insert(set: &mut NodeSet, id: NodeId) {
+    *set |= 1 << id;
+}
+
 /// One node's view of the cluster while it handles an input, and the effects so far.
 struct Turn<'a> {
     setup: &'a Setup,
@@ -154,12 +158,37 @@ impl Turn<'_> {
         self.effects.push(effect);
     }
 
+    fn force(&mut self, entry: Entry) {
+        self.push(Effect::Force(entry));
+    }
+
+    fn append(&mut self, entry: Entry) {
+        self.push(Effect::Append(entry));
+    }
+
+    fn start_timer(&mut self) {
+        self.push(Effect::StartTimer);
+    }
+
+    fn stop_timer(&mut self) {
+        self.push(Effect::StopTimer);
+    }
+
+    fn crash_point(&mut self, point: Point) {
+        self.push(Effect::Pass(point));
+    }
+
     fn send(&mut self, to: NodeId, message: Message) {
         self.push(Effect::Send(to, message));
     }
 
+    /// Sends to the other participants.
+    fn send_to_all(&mut self, message: Message) {
+        self.send_to_all_except(NodeSet::default(), message);
+    }
+
     /// Sends to the other participants that are not in `except`.
-    fn send_to_participants(&mut self, except: NodeSet, message: Message) {
+    fn send_to_all_except(&mut self, except: NodeSet, message: Message) {
         for to in self.setup.participants() {
             if to != self.id && !cluster::has(except, to) {
                 self.send(to, message);
@@ -176,22 +205,20 @@ impl Turn<'_> {
     /// Sends to all participants, and passes a point after the first message.
     fn broadcast(&mut self, message: Message, after_first: Point) {
         self.send(FIRST_PARTICIPANT, message);
-        self.push(Effect::Pass(after_first));
-        self.send_to_participants(1 << FIRST_PARTICIPANT, message);
+        self.crash_point(after_first);
+        self.send_to_all_except(1 << FIRST_PARTICIPANT, message);
     }
 
-    fn ask_for_votes(&mut self) {
-        self.push(Effect::Pass(Point::Start));
+    fn send_prepare_to_all(&mut self) {
+        self.crash_point(Point::Start);
         self.broadcast(Message::Prepare, Point::AskedOne);
-        self.push(Effect::Pass(Point::Asked));
-        self.push(Effect::StartTimer);
+        self.crash_point(Point::Asked);
     }
 
-    fn announce(&mut self, outcome: Outcome) {
-        self.push(Effect::Pass(Point::Decided));
+    fn send_decision_to_all(&mut self, outcome: Outcome) {
+        self.crash_point(Point::Decided);
         self.broadcast(Message::Decision(outcome), Point::ToldOne);
-        self.push(Effect::Pass(Point::Told));
-        self.push(Effect::StartTimer);
+        self.crash_point(Point::Told);
     }
 }
 
@@ -234,6 +261,14 @@ impl Machine {
             Role::Participant(participant) => participant.step(&mut turn, input),
         }
         turn.effects
+    }
+
+    pub(crate) fn as_coordinator(&self) -> Option<&Coordinator> {
+        if let Role::Coordinator(coordinator) = &self.role { Some(coordinator) } else { None }
+    }
+
+    pub(crate) fn as_participant(&self) -> Option<&Participant> {
+        if let Role::Participant(participant) = &self.role { Some(participant) } else { None }
     }
 
     /// Whether this node leads a ballot of Paxos commit, or has taken over from the coordinator of

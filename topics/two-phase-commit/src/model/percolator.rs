@@ -1,7 +1,7 @@
 //! The client that coordinates a Percolator transaction. It has no log: the row with the primary
 //! lock holds the outcome.
 
-use super::{Effect, FIRST_PARTICIPANT as PRIMARY, Input, Message, Outcome, Point, Turn, Votes};
+use super::{FIRST_PARTICIPANT as PRIMARY, Input, Message, Outcome, Point, Turn, Votes};
 
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Client {
@@ -19,19 +19,19 @@ impl Client {
             // The primary row is locked first, and the others only when that has succeeded.
             Input::Begin => {
                 self.is_running = true;
-                turn.push(Effect::Pass(Point::Start));
+                turn.crash_point(Point::Start);
                 turn.send(PRIMARY, Message::Prepare);
-                turn.push(Effect::Pass(Point::AskedOne));
-                turn.push(Effect::StartTimer);
+                turn.crash_point(Point::AskedOne);
+                turn.start_timer();
             }
             Input::Message(from, Message::Yes) if self.votes.decision.is_none() => {
                 if self.votes.count_yes(from, turn.setup.all_participants()) {
-                    turn.push(Effect::Pass(Point::Voted));
+                    turn.crash_point(Point::Voted);
                     self.end_primary(turn, Outcome::Commit);
                 } else if from == PRIMARY {
-                    turn.send_to_participants(1 << PRIMARY, Message::Prepare);
-                    turn.push(Effect::Pass(Point::Asked));
-                    turn.push(Effect::StartTimer);
+                    turn.send_to_all_except(1 << PRIMARY, Message::Prepare);
+                    turn.crash_point(Point::Asked);
+                    turn.start_timer();
                 }
             }
             Input::Message(_, Message::No) | Input::Timeout => {
@@ -39,10 +39,10 @@ impl Client {
             }
             Input::Message(PRIMARY, Message::Decision(outcome)) => {
                 self.is_running = false;
-                turn.push(Effect::StopTimer);
-                turn.push(Effect::Pass(Point::Decided));
-                turn.send_to_participants(1 << PRIMARY, Message::Decision(outcome));
-                turn.push(Effect::Pass(Point::Told));
+                turn.stop_timer();
+                turn.crash_point(Point::Decided);
+                turn.send_to_all_except(1 << PRIMARY, Message::Decision(outcome));
+                turn.crash_point(Point::Told);
             }
             _ => {}
         }
@@ -52,6 +52,6 @@ impl Client {
     fn end_primary(&mut self, turn: &mut Turn, outcome: Outcome) {
         self.votes.decide(outcome, turn.setup.all_participants());
         turn.send(PRIMARY, Message::Decision(self.votes.decision.unwrap_or(Outcome::Abort)));
-        turn.push(Effect::StartTimer);
+        turn.start_timer();
     }
 }
