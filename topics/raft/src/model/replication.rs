@@ -251,9 +251,9 @@ impl Server {
 
         // Another leader could still overwrite an entry of an earlier term, even on a majority of
         // the servers (the paper's figure 8).
-        let is_old_term = self.term_at(index) != self.term;
-        trace!("is-old-term", is_old_term);
-        if is_old_term && !self.options.counts_old_terms {
+        let is_own_term = self.term_at(index) == self.term;
+        trace!("is-own-term", is_own_term);
+        if !is_own_term && !self.options.counts_old_terms {
             return false;
         }
         self.commit_up_to(index);
