@@ -26,6 +26,7 @@ mod method;
 mod placement;
 mod rendezvous;
 mod ring;
+mod server_set;
 mod slots;
 mod spread;
 

@@ -16,6 +16,9 @@ pub struct Server {
     pub tokens: Vec<i64>,
 }
 
+/// A server whose weight is above 0, with its index among all servers.
+pub(super) type Eligible<'a> = (u32, &'a Server);
+
 /// A way of placing keys on servers. Sizes are limited to [`MAX_POINTS`](super::MAX_POINTS) points
 /// in all, and to [`MAX_TABLE`](super::MAX_TABLE) entries.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

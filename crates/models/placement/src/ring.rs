@@ -1,10 +1,13 @@
-//! Points on a ring, and the search for the first point at or after a position.
+//! The hash ring: how it is built from the servers' points, and how a key finds its servers.
 //!
 //! Karger et al. 1997, "Consistent Hashing and Random Trees". A server owns the arc that ends at
-//! its point: from just after the previous point up to and including its own.
+//! its point: from just after the previous point up to and including its own. A new point
+//! therefore takes keys only from the next point clockwise, and no other key moves.
 
+use crate::method::Eligible;
+use crate::server_set::ServerSet;
 use hashes::functions::{HashFn, crc32, push_decimal};
-use sim::order;
+use sim::{order, trace};
 
 /// The maximum number of points on a ring, to limit memory use in the browser. Each server gets at
 /// most an equal share of this limit.
@@ -13,13 +16,149 @@ pub const MAX_POINTS: u32 = 1 << 22;
 /// Takes the place of a server index in a list of owners, for a key that has no owner.
 pub(super) const NO_OWNER: u32 = u32::MAX;
 
-/// A server's point on the ring.
+// ANCHOR: state
+/// A server's point on the ring: one virtual node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Point {
-    /// The point's position: from 0 to 2^64, once around the ring.
+    /// From 0 to 2^64, once around the ring.
     pub position: u64,
-    /// The server that has the point, as an index into the servers of the placement.
+    /// An index into the list of servers.
     pub server: u32,
+}
+
+#[derive(Clone, Debug)]
+pub(super) struct Ring {
+    /// Sorted by position, and then by server.
+    points: Vec<Point>,
+    /// How many servers have a point.
+    server_count: usize,
+}
+// ANCHOR_END: state
+
+impl Ring {
+    // ANCHOR: build
+    /// The sorted points of the servers that join.
+    pub fn hash_points(joining: &[Eligible], vnodes: u32, hash: HashFn) -> Vec<Point> {
+        let mut new = Vec::new();
+        trace!("new");
+        for &(server, config) in joining {
+            trace!("joins", "{}", config.name);
+            let count = limited_point_count(vnodes, config.weight, joining.len());
+            let mut labels = VnodeLabels::new(&config.name);
+            for i in 0..count {
+                let label = labels.numbered(i); // "Cedar#0"
+                trace!("label", "{}", String::from_utf8_lossy(label));
+                let position = hash.position(label);
+                trace!("position", "{}°", degrees(position));
+                new.push(Point { position, server });
+                trace!("append");
+            }
+        }
+        sort(&mut new);
+        trace!("sort", "{} new", new.len());
+        new
+    }
+
+    /// The ring after servers have joined or left. `new_index` has each old server's place in the
+    /// new list of servers, or `None` if it has left.
+    pub fn updated(&self, new: &[Point], new_index: &[Option<u32>]) -> Ring {
+        let kept = self.points.iter().filter_map(|point| {
+            let server = (*new_index.get(point.server as usize)?)?;
+            Some(Point { position: point.position, server })
+        });
+        trace!("keep", "{} of {}", kept.clone().count(), self.points.len());
+        let points = merge(kept, new, self.points.len());
+        trace!("merge", "{} points", points.len());
+        Ring::of_sorted(points)
+    }
+    // ANCHOR_END: build
+
+    // ANCHOR: lookup
+    /// A key's position on the ring.
+    pub fn position(key: &[u8], hash: HashFn) -> u64 {
+        let position = hash.position(key);
+        trace!("hash", "{}°", degrees(position));
+        position
+    }
+
+    /// The index of the first point at or after `position`. Its server owns the key.
+    pub fn successor(&self, position: u64) -> Option<usize> {
+        let is_empty = self.points.is_empty();
+        trace!("is-empty", is_empty);
+        if is_empty {
+            return None;
+        }
+        let index = binary_search(&self.points, position);
+        trace!("search", "{index}");
+        let is_past_the_end = index == self.points.len();
+        trace!("wraps", is_past_the_end);
+        Some(if is_past_the_end { 0 } else { index })
+    }
+
+    /// Walks clockwise from `position`, and appends the first `n` distinct servers to `replicas`.
+    pub fn replicas(&self, position: u64, n: usize, replicas: &mut Vec<u32>) {
+        let Some(mut index) = self.successor(position) else {
+            return;
+        };
+        let wanted = n.min(self.server_count);
+        trace!("wanted", "{wanted}");
+        let mut chosen = ServerSet::default();
+        trace!("none-yet");
+        while chosen.len() < wanted {
+            let server = self.points[index].server;
+            trace!("point", "{}°", degrees(self.points[index].position));
+            let is_new = chosen.insert(server);
+            trace!("is-new", is_new);
+            if is_new {
+                replicas.push(server);
+                trace!("take");
+            }
+            index = (index + 1) % self.points.len();
+            trace!("next", "{index}");
+        }
+    }
+    // ANCHOR_END: lookup
+
+    /// A ring of points that are sorted already.
+    pub fn of_sorted(points: Vec<Point>) -> Ring {
+        let mut has_point = Vec::new();
+        for point in &points {
+            let server = point.server as usize;
+            if server >= has_point.len() {
+                has_point.resize(server + 1, false);
+            }
+            has_point[server] = true;
+        }
+        let server_count = has_point.iter().filter(|&&has_point| has_point).count();
+        Ring { points, server_count }
+    }
+
+    pub fn points(&self) -> &[Point] {
+        &self.points
+    }
+
+    /// Moves a server's `nth` point, counted from position 0, if it has one.
+    pub fn move_point(&mut self, server: u32, nth: usize, position: u64) {
+        let mut its_points =
+            self.points.iter().enumerate().filter(|(_, point)| point.server == server);
+        let Some((old_index, _)) = its_points.nth(nth) else { return };
+        self.points.remove(old_index);
+
+        let moved = Point { position, server };
+        let new_index = self.points.partition_point(|point| *point < moved);
+        self.points.insert(new_index, moved);
+    }
+}
+
+/// A position in whole degrees, clockwise from 0.
+fn degrees(position: u64) -> u64 {
+    position / (u64::MAX / 360)
+}
+
+/// How many points lie before `position`.
+#[inline]
+fn binary_search(points: &[Point], position: u64) -> usize {
+    lower_bound(points, position, |_| ())
 }
 
 /// How many points lie before `position`, by binary search. Calls `visit` with every index that it
@@ -55,21 +194,29 @@ pub(super) fn point_limit(servers: usize) -> u64 {
     (u64::from(MAX_POINTS) / (servers as u64).max(1)).max(1)
 }
 
-/// Adds the plain ring's points of one server: the hash of `name#0`, `name#1` …
-pub(super) fn add_plain(
-    points: &mut Vec<Point>,
-    hash: HashFn,
-    name: &str,
-    server: u32,
-    count: u64,
-) {
-    let mut buffer = name.as_bytes().to_vec();
-    buffer.push(b'#');
-    let prefix_length = buffer.len();
-    for replica in 0..count as u32 {
-        buffer.truncate(prefix_length);
-        push_decimal(&mut buffer, replica);
-        points.push(Point { position: hash.position(&buffer), server });
+/// The [`point_count`] of one of `servers` servers, within their [`point_limit`].
+fn limited_point_count(vnodes: u32, weight: u32, servers: usize) -> u32 {
+    point_count(vnodes, weight).min(point_limit(servers)) as u32
+}
+
+/// The texts that are hashed for a server's points: `name#0`, `name#1` … They share one buffer,
+/// because an allocation for each of millions of points would be too slow.
+struct VnodeLabels {
+    buffer: Vec<u8>,
+    prefix_length: usize,
+}
+
+impl VnodeLabels {
+    fn new(name: &str) -> VnodeLabels {
+        let mut buffer = name.as_bytes().to_vec();
+        buffer.push(b'#');
+        VnodeLabels { prefix_length: buffer.len(), buffer }
+    }
+
+    fn numbered(&mut self, vnode: u32) -> &[u8] {
+        self.buffer.truncate(self.prefix_length);
+        push_decimal(&mut self.buffer, vnode);
+        &self.buffer
     }
 }
 
@@ -117,7 +264,7 @@ pub(super) fn sweep(points: &[Point], positions: &[u64], out: &mut Vec<u32>) {
     let mut previous = 0;
     for &position in positions {
         if search_each || position < previous {
-            index = lower_bound(points, position, |_| ());
+            index = binary_search(points, position);
         } else {
             while points.get(index).is_some_and(|point| point.position < position) {
                 index += 1;
@@ -130,7 +277,7 @@ pub(super) fn sweep(points: &[Point], positions: &[u64], out: &mut Vec<u32>) {
 }
 
 /// Merges two sorted lists of points. `old` has at most `max_old` points.
-pub(super) fn merge(old: impl Iterator<Item = Point>, new: &[Point], max_old: usize) -> Vec<Point> {
+fn merge(old: impl Iterator<Item = Point>, new: &[Point], max_old: usize) -> Vec<Point> {
     let mut merged = Vec::with_capacity(max_old + new.len());
     let mut new = new.iter().copied().peekable();
     for old_point in old {
@@ -185,6 +332,21 @@ mod tests {
         let mut out = Vec::new();
         sweep(&points, &[0, 5, 6, 3, u64::MAX], &mut out);
         assert_eq!(out, [0; 5]);
+    }
+
+    #[test]
+    fn replicas_wrap_around_and_skip_servers_that_are_chosen() {
+        let points = [(10, 0), (20, 2), (30, 0)];
+        let ring =
+            Ring::of_sorted(points.map(|(position, server)| Point { position, server }).into());
+        let replicas = |position, n| {
+            let mut replicas = Vec::new();
+            ring.replicas(position, n, &mut replicas);
+            replicas
+        };
+        assert_eq!(replicas(20, 1), [2]);
+        assert_eq!(replicas(21, 2), [0, 2]);
+        assert_eq!(replicas(31, 5), [0, 2]);
     }
 
     #[test]

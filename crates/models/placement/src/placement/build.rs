@@ -2,14 +2,11 @@
 
 use super::{Chooser, Lookup, Placement};
 use crate::cassandra::position_of;
-use crate::method::{Method, Server};
+use crate::method::{Eligible, Method, Server};
 use crate::rendezvous::RendezvousHasher;
-use crate::ring::{self, Point};
+use crate::ring::{self, Point, Ring};
 use crate::{ketama, maglev};
 use std::rc::Rc;
-
-/// A server whose weight is above 0, with its index among all servers.
-type Eligible<'a> = (u32, &'a Server);
 
 impl Placement {
     /// Builds the lookup structure for `method`. All server indices in the result refer to
@@ -33,11 +30,13 @@ impl Placement {
             }
             _ => Vec::new(),
         };
-        let points = ring_points(method, &eligible);
+        let ring = Ring::of_sorted(ring_points(method, &eligible));
 
         let mut placement =
-            Placement { lookup, servers: servers.len() as u32, list, points, table, reachable: 0 };
-        placement.count_reachable();
+            Placement { lookup, servers: servers.len() as u32, list, ring, table, reachable: 0 };
+        if !placement.is_ring() {
+            placement.count_reachable();
+        }
         placement
     }
 
@@ -53,12 +52,7 @@ impl Placement {
         }
 
         let mut placement = Placement::build(method, &without_kept_servers(servers, kept));
-        let kept_points = self.points.iter().filter_map(|point| {
-            let new_index = kept.get(point.server as usize).copied().flatten()?;
-            Some(Point { position: point.position, server: new_index })
-        });
-        placement.points = ring::merge(kept_points, &placement.points, self.points.len());
-        placement.count_reachable();
+        placement.ring = self.ring.updated(placement.ring.points(), kept);
         placement
     }
 
@@ -89,6 +83,10 @@ fn lookup_for(method: &Method, eligible: &[Eligible]) -> Lookup {
 
 /// The points of the method's ring, in order of position. Empty for a method without a ring.
 fn ring_points(method: &Method, eligible: &[Eligible]) -> Vec<Point> {
+    if let Method::Ring { hash, vnodes } = *method {
+        return Ring::hash_points(eligible, vnodes, hash);
+    }
+
     let limit = ring::point_limit(eligible.len());
     let total_weight = eligible.iter().map(|(_, server)| u64::from(server.weight)).sum();
 
@@ -96,10 +94,6 @@ fn ring_points(method: &Method, eligible: &[Eligible]) -> Vec<Point> {
     for &(index, server) in eligible {
         let name = &server.name;
         match *method {
-            Method::Ring { hash, vnodes } => {
-                let count = ring::point_count(vnodes, server.weight).min(limit);
-                ring::add_plain(&mut points, hash, name, index, count);
-            }
             Method::KetamaWeighted => {
                 let count =
                     ketama::ketama_points(server.weight, total_weight, eligible.len() as u32);

@@ -9,7 +9,8 @@ mod build;
 
 use crate::cassandra::{cassandra_token, position_of, token_at};
 use crate::rendezvous::RendezvousHasher;
-use crate::ring::{self, NO_OWNER, Point, lower_bound};
+use crate::ring::{self, NO_OWNER, Point, Ring, lower_bound};
+use crate::server_set::ServerSet;
 use crate::slots::{SLOTS, UNCOVERED, key_slot};
 use crate::{ketama, maglev};
 use hashes::functions::{HashFn, crc32};
@@ -54,11 +55,11 @@ pub struct Placement {
     /// For methods that pick from a server list, such as mod N and jump: the indices of the
     /// eligible servers.
     list: Vec<u32>,
-    /// For ring-like methods: the points of the ring.
-    points: Vec<Point>,
+    /// Empty for methods without a ring.
+    ring: Ring,
     /// For Maglev: the server of each table entry.
     table: Vec<u32>,
-    /// The number of distinct servers in `points`, `table` or `list`.
+    /// The number of distinct servers in `table` or `list`.
     reachable: usize,
 }
 
@@ -66,14 +67,7 @@ impl Placement {
     /// Moves a server's `nth` point, counted from position 0, if it has one. The point stays there
     /// as long as [`rebuild`](Placement::rebuild) keeps the server's points.
     pub fn move_point(&mut self, server: u32, nth: usize, position: u64) {
-        let mut its_points =
-            self.points.iter().enumerate().filter(|(_, point)| point.server == server);
-        let Some((old_index, _)) = its_points.nth(nth) else { return };
-        self.points.remove(old_index);
-
-        let moved = Point { position, server };
-        let new_index = self.points.partition_point(|point| *point < moved);
-        self.points.insert(new_index, moved);
+        self.ring.move_point(server, nth, position);
     }
 
     /// The position of the key from 0 to 2^64, for any width of the method's own values. 32-bit
@@ -82,7 +76,8 @@ impl Placement {
     /// range. For a list and for rendezvous it is the hash of the key.
     pub fn position(&self, key: &[u8]) -> u64 {
         match &self.lookup {
-            Lookup::Ring(hash) | Lookup::List(hash, _) => hash.position(key),
+            Lookup::Ring(hash) => Ring::position(key, *hash),
+            Lookup::List(hash, _) => hash.position(key),
             Lookup::Ketama => u64::from(ketama::key_hash(key)) << 32,
             Lookup::Groupcache => u64::from(crc32(key)) << 32,
             Lookup::Cassandra => position_of(cassandra_token(key)),
@@ -94,11 +89,10 @@ impl Placement {
         }
     }
 
-    /// The memory used by `points`, `table` and `list`, in bytes.
+    /// The memory used by the ring, table or list, in bytes.
     pub fn bytes(&self) -> usize {
-        let points = self.points.len();
         let entries = self.table.len() + self.list.len();
-        std::mem::size_of::<Point>() * points + std::mem::size_of::<u32>() * entries
+        size_of_val(self.points()) + size_of::<u32>() * entries
     }
 
     /// Formats the key's hash as the modelled system would: `0x2f61a90c`,
@@ -149,7 +143,7 @@ impl Placement {
     pub fn owners_of_sorted(&self, positions: &[u64], out: &mut Vec<u32>) {
         out.reserve(positions.len());
         if self.is_ring() {
-            ring::sweep(&self.points, positions, out);
+            ring::sweep(self.points(), positions, out);
         } else {
             let owners =
                 positions.iter().map(|&position| self.owner_at(position).unwrap_or(NO_OWNER));
@@ -174,29 +168,29 @@ impl Placement {
     /// Like [`replicas`](Placement::replicas), from the key's position. Appends nothing for
     /// rendezvous.
     pub fn replicas_at(&self, position: u64, n: usize, out: &mut Vec<u32>) {
-        self.walk_stops(position, n, |_, server, is_new| {
-            if is_new {
-                out.push(server);
-            }
-        });
+        if self.is_ring() {
+            self.ring.replicas(position, n, out);
+        } else {
+            self.next_in_table_or_list(position, n, out);
+        }
     }
 
     /// The points of a ring in order of position. Methods without a ring have none.
     pub fn points(&self) -> &[Point] {
-        &self.points
+        self.ring.points()
     }
 
     /// Traces the binary search of [`owner_at`](Placement::owner_at): the index of each ring point
     /// compared, followed by the index found. Empty if there is no ring.
     pub fn search(&self, position: u64) -> Vec<u32> {
         let mut indices = Vec::new();
-        if self.points.is_empty() {
+        if self.points().is_empty() {
             return indices;
         }
 
-        let found = lower_bound(&self.points, position, |index| indices.push(index as u32));
+        let found = lower_bound(self.points(), position, |index| indices.push(index as u32));
         // Past the last point, the ring wraps around to the first.
-        let found = if found == self.points.len() { 0 } else { found as u32 };
+        let found = if found == self.points().len() { 0 } else { found as u32 };
         if indices.last() != Some(&found) {
             indices.push(found);
         }
@@ -208,8 +202,21 @@ impl Placement {
     /// server was taken before. Empty without points.
     pub fn walk(&self, position: u64, n: usize) -> Vec<(u32, u32, bool)> {
         let mut steps = Vec::new();
-        if self.is_ring() {
-            self.walk_stops(position, n, |point, server, taken| steps.push((point, server, taken)));
+        let Some(mut index) = self.ring.successor(position) else { return steps };
+        let mut replicas = Vec::new();
+        self.ring.replicas(position, n, &mut replicas);
+
+        // Each replica is taken at its server's first point after the previous replica.
+        let points = self.points();
+        let mut taken = 0;
+        while let Some(&next_replica) = replicas.get(taken) {
+            let server = points[index].server;
+            let is_taken = server == next_replica;
+            steps.push((index as u32, server, is_taken));
+            if is_taken {
+                taken += 1;
+            }
+            index = (index + 1) % points.len();
         }
         steps
     }
@@ -243,7 +250,7 @@ impl Placement {
                 entry_shares(&mut owners, SLOTS as usize, servers)
             }
             Lookup::Ring(_) | Lookup::Ketama | Lookup::Groupcache | Lookup::Cassandra => {
-                let lengths = ring::arc_lengths(&self.points, servers);
+                let lengths = ring::arc_lengths(self.points(), servers);
                 lengths.into_iter().map(|length| length as f64 / RING_LENGTH).collect()
             }
         }
@@ -266,7 +273,7 @@ impl Placement {
         match self.lookup {
             Lookup::Maglev(_) => self.table.len(),
             Lookup::List(..) | Lookup::Slots(_) => self.list.len(),
-            _ => self.points.len(),
+            _ => self.points().len(),
         }
     }
 
@@ -276,7 +283,7 @@ impl Placement {
         match self.lookup {
             Lookup::Maglev(_) => self.table[stop],
             Lookup::List(..) | Lookup::Slots(_) => self.list[stop],
-            _ => self.points[stop].server,
+            _ => self.points()[stop].server,
         }
     }
 
@@ -306,8 +313,7 @@ impl Placement {
                 })
             }
             Lookup::Ring(_) | Lookup::Ketama | Lookup::Groupcache | Lookup::Cassandra => {
-                let found = lower_bound(&self.points, position, |_| ());
-                Some(if found == stops { 0 } else { found })
+                self.ring.successor(position)
             }
         }
     }
@@ -323,19 +329,16 @@ impl Placement {
         presence
     }
 
-    /// Walks the ring, table or list from `position` until it has seen `n` distinct servers. Calls
-    /// `visit` with each index, its server, and whether that server is new.
-    fn walk_stops(&self, position: u64, n: usize, mut visit: impl FnMut(u32, u32, bool)) {
+    /// Walks the table or list from `position`, and appends the first `n` distinct servers.
+    fn next_in_table_or_list(&self, position: u64, n: usize, out: &mut Vec<u32>) {
         let Some(mut stop) = self.stop_at(position) else { return };
-        let mut missing = n.min(self.reachable);
-        let mut seen = SeenServers::new(missing, self.servers);
+        let wanted = n.min(self.reachable);
+        let mut chosen = ServerSet::default();
 
-        while missing > 0 {
+        while chosen.len() < wanted {
             let server = self.server_of(stop);
-            let is_new = seen.insert(server);
-            visit(stop as u32, server, is_new);
-            if is_new {
-                missing -= 1;
+            if chosen.insert(server) {
+                out.push(server);
             }
 
             stop += 1;
@@ -343,39 +346,6 @@ impl Placement {
                 stop = 0;
             }
         }
-    }
-}
-
-/// The set of servers that a walk has met. For a few servers, searching a list is faster than
-/// clearing a flag for each server of the placement.
-struct SeenServers {
-    /// A flag for each server. Empty if the set is expected to stay small.
-    flags: Vec<bool>,
-    /// The members that have no flag.
-    list: Vec<u32>,
-}
-
-impl SeenServers {
-    const LONGEST_LIST: usize = 32;
-
-    /// An empty set that will get `wanted` of the placement's `servers` servers.
-    fn new(wanted: usize, servers: u32) -> SeenServers {
-        let flags =
-            if wanted > Self::LONGEST_LIST { vec![false; servers as usize] } else { Vec::new() };
-        SeenServers { flags, list: Vec::new() }
-    }
-
-    /// Adds a server, and returns whether it is new.
-    fn insert(&mut self, server: u32) -> bool {
-        if let Some(flag) = self.flags.get_mut(server as usize) {
-            let was_seen = std::mem::replace(flag, true);
-            return !was_seen;
-        }
-        let is_new = !self.list.contains(&server);
-        if is_new {
-            self.list.push(server);
-        }
-        is_new
     }
 }
 
