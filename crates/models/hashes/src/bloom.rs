@@ -1,17 +1,15 @@
-//! The Bloom filter (Bloom 1970): a set that keeps a few bits for each key, and not the keys.
+//! The Bloom filter (Bloom 1970): a set that keeps a few bits for each item, and not the items.
 //!
-//! The filter is an array of m bits with k hash functions. Inserting a key sets the k bits that the
+//! The filter is an array of m bits with k hash functions. Inserting an item sets the k bits that the
 //! functions choose for it. A lookup answers "no" if one of these bits is clear, and otherwise
-//! "maybe". "No" is always right. A wrong "maybe" is a false positive: other keys have set all k
-//! bits.
+//! "maybe". "No" is always right. A wrong "maybe" is a false positive: other items have set all k
+//! bits. In a database, the items are keys, so sizes are given in bits per key.
 
 use std::f64::consts::LN_2;
 
-use crate::functions::{fnv1a_from, murmur3_x64_128};
+use sim::trace;
 
-/// The distance between the seeds of MurmurHash3. With small seeds such as 0, 1 and 2, the hashes
-/// of a short key would depend on each other.
-const SEED_STEP: u32 = 0x9e37_79b9;
+use crate::functions::{fnv1a_from, murmur3_x64_128};
 
 /// The filter's bits are packed into words of this size.
 const WORD_BITS: u32 = u64::BITS;
@@ -28,31 +26,42 @@ pub enum Family {
 }
 
 impl Family {
-    /// The hash of `key` by the function with this number.
-    pub fn hash(self, key: &[u8], function: u32) -> u64 {
+    /// The hash of `item` by the function with this number.
+    pub fn hash(self, item: &[u8], function: u32) -> u64 {
         match self {
-            Family::Murmur3 => {
-                let seed = function.wrapping_add(1).wrapping_mul(SEED_STEP);
-                murmur3_x64_128(key, u64::from(seed)).0
-            }
-            Family::Fnv1a => fnv1a_from(31 * u64::from(function), key),
+            Family::Murmur3 => murmur3(item, function),
+            Family::Fnv1a => fnv1a_from(31 * u64::from(function), item),
         }
     }
 
-    /// The index in `0..places` that the function with this number chooses for `key`. It is 0 if
+    /// The index in `0..places` that the function with this number chooses for `item`. It is 0 if
     /// there are no places.
-    pub fn place(self, key: &[u8], function: u32, places: u32) -> u32 {
-        self.hash(key, function).checked_rem(u64::from(places)).unwrap_or(0) as u32
+    pub fn place(self, item: &[u8], function: u32, places: u32) -> u32 {
+        self.hash(item, function).checked_rem(u64::from(places)).unwrap_or(0) as u32
     }
 }
 
+// ANCHOR: hash
+/// Hash function number `i` of the default family.
+fn murmur3(item: &[u8], i: u32) -> u64 {
+    // With small seeds such as 0, 1 and 2, the hashes of a short item would depend on each other.
+    let seed = i.wrapping_add(1).wrapping_mul(0x9e37_79b9);
+    let (first_half, _) = murmur3_x64_128(item, u64::from(seed));
+    first_half
+}
+// ANCHOR_END: hash
+
+// ANCHOR: shape
 /// The size of a filter: at least one bit, and at least one hash function.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
 pub struct Shape {
+    /// The number of bits, m.
     bits: u32,
+    /// The number of hash functions, k.
     hashes: u32,
     family: Family,
 }
+// ANCHOR_END: shape
 
 impl Shape {
     /// The limit for the number of hash functions. More would only be optimal for a false positive
@@ -104,10 +113,18 @@ impl Shape {
         self.hashes
     }
 
-    /// The bits of `key`, one for each hash function. Two functions may choose the same bit.
-    pub fn positions(self, key: &[u8]) -> impl Iterator<Item = u32> {
-        (0..self.hashes).map(move |function| self.family.place(key, function, self.bits))
+    /// The bits of `item`, one for each hash function. Two functions may choose the same bit.
+    pub fn positions(self, item: &[u8]) -> impl Iterator<Item = u32> {
+        (0..self.hashes).map(move |i| self.position(item, i))
     }
+
+    // ANCHOR: position
+    /// The bit that hash function `i` chooses for `item`.
+    fn position(self, item: &[u8], i: u32) -> u32 {
+        let hash = self.family.hash(item, i);
+        (hash % u64::from(self.bits)) as u32
+    }
+    // ANCHOR_END: position
 
     /// The false positive rate that theory expects after `keys` different keys: (1 - e^(-kn/m))^k.
     pub fn expected_rate(self, keys: u64) -> f64 {
@@ -122,12 +139,15 @@ pub fn bits_per_key(rate: f64) -> f64 {
     -libm::log(rate) / (LN_2 * LN_2)
 }
 
-/// A Bloom filter. To insert a number, pass its bytes: `filter.insert(&key.to_le_bytes())`.
+// ANCHOR: state
+/// A Bloom filter. Its items are bytes, so insert a number as `number.to_le_bytes()`.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 pub struct Bloom {
     shape: Shape,
+    /// The bits, packed 64 to a word. All are 0 at first.
     words: Vec<u64>,
 }
+// ANCHOR_END: state
 
 impl Bloom {
     /// An empty filter.
@@ -140,17 +160,33 @@ impl Bloom {
         self.shape
     }
 
-    /// Sets the bits of `key`.
-    pub fn insert(&mut self, key: &[u8]) {
-        for position in self.shape.positions(key) {
+    // ANCHOR: operations
+    /// Sets the bits of `item`.
+    pub fn insert(&mut self, item: &[u8]) {
+        for i in 0..self.shape.hashes {
+            let position = self.shape.position(item, i);
+            trace!("insert-position", "{position}");
             self.set(position, true);
+            trace!("set-bit");
         }
     }
 
-    /// Whether all bits of `key` are set. If not, it was never inserted.
-    pub fn may_contain(&self, key: &[u8]) -> bool {
-        self.shape.positions(key).all(|position| self.is_set(position))
+    /// Whether all bits of `item` are set. If not, it was never inserted.
+    pub fn may_contain(&self, item: &[u8]) -> bool {
+        for i in 0..self.shape.hashes {
+            let position = self.shape.position(item, i);
+            trace!("test-position", "{position}");
+            let is_clear = !self.is_set(position);
+            trace!("bit-is-clear", is_clear);
+            if is_clear {
+                trace!("certainly-absent");
+                return false;
+            }
+        }
+        trace!("maybe-present");
+        true
     }
+    // ANCHOR_END: operations
 
     /// Whether this bit is set. A position past the end is not.
     pub fn is_set(&self, position: u32) -> bool {
