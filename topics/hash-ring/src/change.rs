@@ -6,6 +6,7 @@ use crate::cassandra::ranges::PreviousHandover;
 use crate::handover::Transfer;
 use crate::servers::NO_SERVER;
 use crate::start::placement_method;
+use crate::tracing;
 use crate::world::{Pending, World};
 use sim::Micros;
 use std::rc::Rc;
@@ -121,7 +122,9 @@ impl World {
         };
 
         if cause != Cause::HotKey {
+            let _turn = tracing::turn(at);
             self.rebuild_placement(cause, edit);
+            self.report_ring();
         }
         self.assign_keys();
         if let Some(ranges) = &self.ranges {

@@ -27,6 +27,7 @@ mod shop;
 mod start;
 mod study;
 mod subjects;
+mod tracing;
 mod typical;
 mod world;
 

@@ -1,4 +1,4 @@
-//! Names and descriptions of the objects in the picture (servers and keys), for tooltips, the event
+//! Names and descriptions of the objects in the picture (servers, keys and the ring), for tooltips, the event
 //! log and screen readers.
 
 use crate::amounts::Unit;
@@ -9,7 +9,7 @@ use crate::points::degrees_of;
 use crate::servers::{NO_SERVER, Server, State};
 use crate::world::World;
 use draw::scene::{Subject, Token};
-use explainer::words::{capitalised, number};
+use explainer::words::{capitalised, count, number};
 use explainer::{NameGroup, Subjects};
 use sim::Micros;
 use sketch::Product;
@@ -26,6 +26,7 @@ explainer::subject_kinds! {
     pub enum SubjectKind {
         Server = "server",
         Key = "key",
+        Ring = "ring",
     }
 }
 
@@ -74,6 +75,7 @@ impl Subjects for World {
                 let exists = (subject.id as usize) < self.setup.keys.len();
                 exists.then(|| self.key_name(subject.id))
             }
+            SubjectKind::Ring => self.is_the_ring(subject).then(|| "The ring".into()),
         }
     }
 
@@ -81,6 +83,9 @@ impl Subjects for World {
         match SubjectKind::of(subject)? {
             SubjectKind::Server => self.server_state_text(server_id(subject)?),
             SubjectKind::Key => Some(self.key_state_text(self.rank_of(subject.id)? as u32)),
+            SubjectKind::Ring => {
+                self.is_the_ring(subject).then(|| count(self.placement.points().len(), "point"))
+            }
         }
     }
 
@@ -120,12 +125,17 @@ impl Subjects for World {
         let id = match SubjectKind::of(subject)? {
             SubjectKind::Server => server_id(subject)?,
             SubjectKind::Key => self.owner_of_key(subject.id),
+            SubjectKind::Ring => return None,
         };
         self.server(id).map(|_| server_colour(self, id))
     }
 }
 
 impl World {
+    fn is_the_ring(&self, subject: Subject) -> bool {
+        subject == ring() && !self.placement.points().is_empty()
+    }
+
     /// The first servers that have not left, with their ids.
     fn listed_servers(&self) -> impl Iterator<Item = (u16, &Server)> {
         let present = (0..).zip(&self.servers).filter(|(_, server)| server.state != State::Left);
@@ -199,6 +209,10 @@ pub fn server_if_any(id: u16) -> Option<Subject> {
 /// The inverse of [`server`].
 fn server_id(subject: Subject) -> Option<u16> {
     u16::try_from(subject.id.checked_sub(1)?).ok()
+}
+
+pub fn ring() -> Subject {
+    SubjectKind::Ring.subject(1)
 }
 
 pub fn key(id: u32) -> Subject {

@@ -126,6 +126,7 @@ impl Simulation for World {
         world.ranges = Ranges::at_start(&world).map(Rc::new);
         world.confirmed_holders = world.holders.clone();
 
+        world.trace_start();
         world.announce_start();
         world.update_checks(0, None);
         world.schedule_overload_failures(0);
@@ -136,7 +137,10 @@ impl Simulation for World {
         while let Some((at, pending)) = self.queue.pop(to) {
             match pending {
                 Pending::HandoverEnds => self.finish_handover(at),
-                Pending::Narration(event) => Rc::make_mut(&mut self.events).push(event),
+                Pending::Narration(event) => {
+                    Rc::make_mut(&mut self.events).push(event);
+                    self.trace_lookup(at);
+                }
                 Pending::ServerFails(id) => self.fail_from_overload(at, id),
             }
         }
