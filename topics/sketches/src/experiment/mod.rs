@@ -4,6 +4,7 @@
 mod accuracy;
 mod captions;
 mod operations;
+mod tracing;
 
 pub use accuracy::{Sample, top_items_right};
 pub use captions::size_in_words;
@@ -150,6 +151,7 @@ impl Simulation for Experiment {
         while experiment.truth.fed < start {
             experiment.feed(batch_after(experiment.truth.fed, start));
         }
+        experiment.trace_start();
         experiment
     }
 

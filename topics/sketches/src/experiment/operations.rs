@@ -1,7 +1,7 @@
 //! Adds, looks up and removes items, and merges sketches. Each operation records its steps in the
 //! `Story`, which the page then plays as an animation with captions.
 
-use super::{Experiment, Focus, Phase, Union, Verb};
+use super::{Experiment, Focus, Phase, Union, Verb, tracing};
 use crate::experiment::Invariant;
 use crate::model::Summary;
 use crate::settings::Method;
@@ -31,11 +31,14 @@ impl Experiment {
     pub fn add(&mut self, focus: Focus, story: &mut Story<Self>, record: impl FnOnce(&mut Truth)) {
         self.find(&focus, story);
         let before = self.clone();
+        let turn = tracing::turn(story.now());
         match Rc::make_mut(&mut self.summary) {
             // The end of a window is a step of its own, below.
             Summary::Lossy(table) => table.note(&focus.item),
             _ => self.insert(&focus.item, focus.time, focus.server),
         }
+        self.report_bits();
+        drop(turn);
 
         record(&mut self.truth);
         self.measure();
@@ -65,8 +68,13 @@ impl Experiment {
         self.find(&focus, story);
         let name = brief(item);
         let is_there = self.truth.count(item) > 0;
+        let turn = tracing::turn(story.now());
+        let answer = self.summary.filter().map(|filter| filter.may_contain(item.as_bytes()));
+        self.report_bits();
+        drop(turn);
+
         let mut tone = Tone::Plain;
-        match self.summary.filter().map(|filter| filter.may_contain(item.as_bytes())) {
+        match answer {
             Some(true) if !is_there => {
                 focus.others = self.setters(item);
                 tone = Tone::Warn;
