@@ -16,33 +16,36 @@ use sim::trace;
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Server {
     pub id: ServerId,
-    /// The members with which the cluster began.
-    pub founders: Servers,
-    pub options: Options,
     /// The latest term that the server has seen (`currentTerm`).
     pub term: u32,
     /// The candidate that has its vote in this term, or 0 (`votedFor`).
     pub vote: ServerId,
     /// The entry with index 1 is `log[0]`.
     pub log: Vec<Entry>,
-    /// How many entries at the start of `log` are only in the snapshot. They are never sent as
-    /// entries.
-    pub compacted: u32,
     pub role: Role,
     /// The leader of this term, or 0 if the server knows none.
     pub leader: ServerId,
+    /// The set of servers that voted for this candidate.
+    pub votes: Servers,
     /// The index of the last entry that is known to be committed (`commitIndex`).
     pub commit: u32,
+    /// For a leader: each server's replication progress, indexed by server id.
+    pub progress: Vec<Progress>,
+
+    // Further fields serve changes of the members, snapshots, reads and the other extensions.
+    // ANCHOR_END: state
+    /// The members with which the cluster began.
+    pub founders: Servers,
+    pub options: Options,
+    /// How many entries at the start of `log` are only in the snapshot. They are never sent as
+    /// entries.
+    pub compacted: u32,
     /// Whether this candidate started its election because the leader had asked it to.
     pub is_successor: bool,
     /// Whether this leader has started a leadership transfer, which ends its read lease.
     pub is_handing_over: bool,
-    /// The servers that voted for this candidate.
-    pub votes: Servers,
     /// The servers that refused to vote for this candidate.
     pub refusals: Servers,
-    /// For a leader: each server's replication progress, indexed by server id.
-    pub progress: Vec<Progress>,
     /// For a leader: the servers that have answered since it last checked for a majority.
     pub active: Servers,
     /// Whether the server has heard from its leader within the last election timeout. The caller
@@ -56,8 +59,9 @@ pub struct Server {
     /// For a leader: the number of the latest heartbeat round, which confirms its leadership for
     /// reads.
     pub round: u64,
+    // ANCHOR: end-of-state
 }
-// ANCHOR_END: state
+// ANCHOR_END: end-of-state
 
 // ANCHOR: progress
 /// What a leader knows of another server's log.
