@@ -130,6 +130,10 @@ impl Nodes for Rules {
         if !context.settings.reconnect_interval.is_zero() {
             context.set(Timer::ContactDead, phase + context.settings.reconnect_interval.micros());
         }
+        if let Detector::Swim(member) = &context.node.detector {
+            let _turn = context.turn();
+            member.trace_variables();
+        }
         // A restarted node derives its new SWIM identity from the wall clock.
         let hundredths = context.time_of_day().div_ceil(10 * MS) as u16;
         if hundredths > 0 {
@@ -254,18 +258,20 @@ fn report_changes(context: &mut Context, changes: Vec<Change>, sender: Option<No
 }
 
 /// Runs `what` on the node's SWIM state, then sends the resulting packets and reports membership
-/// changes. Does nothing if the node does not use SWIM. `sender` is the node whose message is being
-/// handled.
+/// changes. That is one turn of the trace. Does nothing if the node does not use SWIM. `sender` is
+/// the node whose message is being handled.
 fn swim<T: Default>(
     context: &mut Context,
     sender: Option<NodeId>,
     what: impl FnOnce(&mut Member, &mut Effects) -> T,
 ) -> T {
+    let _turn = context.turn();
     let Detector::Swim(member) = &mut context.node.detector else { return T::default() };
     let mut effects = Effects { random: context.random, packets: Vec::new(), changes: Vec::new() };
     let was_idle = member.is_idle;
     let result = what(member, &mut effects);
     let Effects { packets, changes, .. } = effects;
+    member.trace_variables();
 
     if was_idle && !member.is_idle {
         // The member has joined or rejoined, so its periodic timers start now.
