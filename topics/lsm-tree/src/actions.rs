@@ -2,7 +2,7 @@
 //! the steps of its animation to a `Story`.
 
 use crate::settings::Action;
-use crate::store::{Detail, Pace, Replica, Store};
+use crate::store::{Detail, Pace, Replica, Store, shown_at};
 use crate::subjects::{self, LOG, MEMTABLE, MOST_TOUCHABLE_KEYS, REPLICA};
 use explainer::words::{count, within};
 use explainer::{ActionButton, TextAction, Tone};
@@ -192,14 +192,16 @@ impl Store {
         };
         let lost_writes = self.lsm.writes_since_flush().saturating_sub(self.lsm.synced() as u32);
         self.lost_writes = self.lost_writes.saturating_add(lost_writes);
-        self.lsm.crash();
+        let duration = 2 * Pace::Slow.step();
+        self.in_turn(MEMTABLE, Some(shown_at(story.now(), duration)), |store| store.lsm.crash());
         let step =
             slow(Touch::Moved, Detail::Crash(lost.clone())).about(MEMTABLE).in_tone(Tone::Warn);
         let text = "The memtable is gone. The SSTables are safe, because they are complete files \
                     on the disk.";
-        self.add_step(story, step.saying("The power fails.", text).lasting(2 * Pace::Slow.step()));
+        self.add_step(story, step.saying("The power fails.", text).lasting(duration));
 
-        self.lsm.replay_log();
+        let at = shown_at(story.now(), duration);
+        self.in_turn(MEMTABLE, Some(at), |store| store.lsm.replay_log());
         let head =
             format!("The restart replays {} from the log.", count(self.lsm.log().len(), "write"));
         let (text, tone) = match lost_writes {
@@ -210,7 +212,7 @@ impl Store {
             ),
         };
         let step = slow(Touch::Written, Detail::Replay(lost)).about(LOG).in_tone(tone);
-        self.add_step(story, step.saying(head, text).lasting(2 * Pace::Slow.step()));
+        self.add_step(story, step.saying(head, text).lasting(duration));
     }
 
     /// Deletes a key while a second replica is down, which therefore keeps the old value.

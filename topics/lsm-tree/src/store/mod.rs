@@ -6,6 +6,7 @@
 
 mod latest_writes;
 mod reads;
+mod tracing;
 mod upkeep;
 mod work;
 
@@ -18,6 +19,7 @@ use steps::{Simulation, Step, Story};
 use storage::lsm::strategy::Reason;
 use storage::lsm::{Compaction, Entry, Lookup, Lsm, Scan};
 use storage::workload::{OwnOperations, Workload};
+pub use tracing::shown_at;
 use work::BATCH;
 
 explainer::checks! {
@@ -170,6 +172,11 @@ impl Pace {
             Pace::Brisk => 500 * MS,
         }
     }
+
+    /// How long a compaction takes to read its inputs, if no workload runs beside it.
+    fn merge(self) -> Micros {
+        3 * self.step()
+    }
 }
 
 impl Simulation for Store {
@@ -206,6 +213,7 @@ impl Simulation for Store {
         store.run_batch(settings.preload);
         store.recent_peak = 0;
         store.sample(0);
+        store.trace_start();
         store
     }
 

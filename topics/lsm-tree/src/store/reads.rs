@@ -1,6 +1,6 @@
 //! Gets and range scans, each checked against the latest write.
 
-use super::{Detail, Get, MOST_TABLES_ASKED, Pace, Store};
+use super::{Detail, Get, MOST_TABLES_ASKED, Pace, Store, shown_at};
 use crate::store::Invariant;
 use crate::subjects::{MEMTABLE, key_subject, table_subject};
 use explainer::Tone;
@@ -102,7 +102,9 @@ impl Store {
             .saying(head, cost)
             .in_tone(tone)
             .about(key_subject(key));
-        self.add_step(story, step.lasting(2 * pace.step()));
+        let duration = 2 * pace.step();
+        self.trace_get(key, shown_at(story.now(), duration));
+        self.add_step(story, step.lasting(duration));
     }
 
     /// Counts entries that have no value. Only a store with a TTL has expired ones among them.

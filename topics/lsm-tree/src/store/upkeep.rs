@@ -1,10 +1,11 @@
 //! The background work of the store, flushes and compactions, with the steps that animate it.
 
-use super::{Detail, Merged, Pace, Store};
+use super::{Detail, Merged, Pace, Store, shown_at};
 use crate::store::Invariant;
-use crate::subjects::{COMPACTION, table_subject};
+use crate::subjects::{COMPACTION, MEMTABLE, table_subject};
 use explainer::Tone;
 use explainer::words::{count, entries};
+use sim::Micros;
 use steps::{Step, Story, Touch};
 use storage::lsm::Compaction;
 use storage::lsm::strategy::{Plan, Reason};
@@ -12,6 +13,13 @@ use storage::lsm::strategy::{Plan, Reason};
 /// The story that gets the steps, and their pace. `None` for work in batches, which is not
 /// animated.
 pub(super) type Animation<'a, 'b> = &'a mut Option<(&'b mut Story<Store>, Pace)>;
+
+/// When the picture shows the result of the next step, which takes `steps` times the pace. `None`
+/// if it is not animated.
+fn next_step_shown_at(animation: Animation, steps: Micros) -> Option<Micros> {
+    let (story, pace) = animation.as_ref()?;
+    Some(shown_at(story.now(), steps * pace.step()))
+}
 
 impl Store {
     fn add_step_if_animated(
@@ -28,7 +36,8 @@ impl Store {
     }
 
     pub fn flush(&mut self, animation: Animation) {
-        let Some(table) = self.lsm.flush() else { return };
+        let at = next_step_shown_at(animation, 2);
+        let Some(table) = self.in_turn(MEMTABLE, at, |store| store.lsm.flush()) else { return };
         self.add_step_if_animated(animation, |_, pace| {
             let head = "The memtable is flushed to a new SSTable.";
             let text = format!(
@@ -50,6 +59,7 @@ impl Store {
             if is_new {
                 let Some(plan) = self.lsm.next_compaction() else {
                     self.room_needed = None;
+                    self.trace_choice(animation.as_ref().map(|(story, _)| story.now()));
                     return;
                 };
                 if !self.begin_compaction(&plan, animation) {
@@ -78,7 +88,12 @@ impl Store {
         let free = self.room_for_writes();
         if needed <= free {
             self.room_needed = None;
-            self.lsm.begin_compaction(plan);
+            if plan.reason != Reason::Major {
+                self.trace_choice(next_step_shown_at(animation, 1));
+            }
+            let at =
+                animation.as_ref().map(|(story, pace)| self.merge_shown_at(story.now(), *pace));
+            self.in_turn(COMPACTION, at, |store| store.lsm.begin_compaction(plan));
             return true;
         }
 
@@ -103,7 +118,7 @@ impl Store {
     pub fn complete_compaction(&mut self, animation: Animation) {
         if self.lsm.continue_compaction(u64::MAX) > 0 {
             self.add_step_if_animated(animation, |_, pace| {
-                Step::new(Touch::Moved, Detail::Merging).lasting(3 * pace.step())
+                Step::new(Touch::Moved, Detail::Merging).lasting(pace.merge())
             });
         }
         self.finish_compaction(animation);
@@ -128,7 +143,9 @@ impl Store {
 
     fn finish_compaction(&mut self, animation: Animation) {
         self.recent_peak = self.recent_peak.max(self.lsm.disk_entries());
-        let Some(compaction) = self.lsm.finish_compaction() else { return };
+        let at = next_step_shown_at(animation, 2);
+        let finished = self.in_turn(COMPACTION, at, |store| store.lsm.finish_compaction());
+        let Some(compaction) = finished else { return };
         let merged = Merged::of(&compaction);
         self.last_merge = Some(merged);
         if merged.reason == Reason::Expired {

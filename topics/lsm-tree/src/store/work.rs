@@ -1,8 +1,8 @@
 //! Runs the workload. A small one is animated operation by operation, and a large one in batches.
 
-use super::{Detail, Pace, Store};
+use super::{Detail, Pace, Store, shown_at};
 use crate::store::Invariant;
-use crate::subjects::key_subject;
+use crate::subjects::{MEMTABLE, key_subject};
 use explainer::Tone;
 use explainer::words::{count, entries};
 use sim::{MS, Micros};
@@ -92,7 +92,8 @@ impl Store {
         story: &mut Story<Store>,
         pace: Pace,
     ) {
-        let entry = self.write(key, is_delete);
+        let at = shown_at(story.now(), pace.step());
+        let entry = self.in_turn(MEMTABLE, Some(at), |store| store.write(key, is_delete));
         let (head, what) = if is_delete {
             (format!("Key {key} is deleted."), "A tombstone")
         } else {

@@ -4,8 +4,10 @@
 //! progress, and `finish_compaction` replaces the inputs with the result.
 
 use super::merge::Merge;
+use super::notation::key_ranges;
 use super::strategy::{self, Plan, Reason, Summary, leveled, size_tiered, time_window};
 use super::{Entry, Lsm, Purge, Strategy, Table};
+use sim::trace;
 use std::rc::Rc;
 
 /// A compaction that has begun. Reads still use its inputs.
@@ -159,47 +161,74 @@ impl Lsm {
         // Expired tables are deleted without being read.
         let merged = if plan.reason == Reason::Expired { &[] } else { inputs.as_slice() };
         let to_read = total_size(merged);
-        // In level 0 the result is one table. In deeper levels, tables have a fixed size.
-        let table_size =
-            if plan.level == 0 { to_read as usize } else { self.config.memtable_entries as usize };
-
-        let mut outputs = Vec::new();
-        let mut kept = Vec::with_capacity(table_size);
-        let mut purged = 0;
-        for entry in Merge::new(merged.iter().map(|table| table.entries())) {
-            if self.can_purge(&entry, &others) {
-                purged += 1;
-            } else {
-                kept.push(entry);
-            }
-            if plan.level > 0 && kept.len() >= table_size {
-                let full = std::mem::replace(&mut kept, Vec::with_capacity(table_size));
-                outputs.extend(self.new_table(plan.level, full));
-            }
-        }
-        kept.shrink_to_fit();
-        outputs.extend(self.new_table(plan.level, kept));
+        let (outputs, purged) = self.merge(merged, plan.level, &others);
 
         let Plan { reason, level, .. } = *plan;
         self.compaction =
             Some(Compaction { reason, inputs, outputs, level, purged, to_read, read: 0 });
     }
 
-    /// Whether a compaction may drop `entry`. A tombstone or an expired entry must stay while it
-    /// may hide an older value, in the memtable or in the tables outside the compaction (`others`).
+    // ANCHOR: merge
+    /// Merges `inputs` into new tables of the level `target`. Returns them, and how many entries
+    /// were purged. `others` are all tables that are not inputs.
+    fn merge(
+        &mut self,
+        inputs: &[Rc<Table>],
+        target: u32,
+        others: &[Rc<Table>],
+    ) -> (Vec<Rc<Table>>, u64) {
+        // In level 0 the result is one table. In deeper levels, tables have a fixed size.
+        let table_size = match target {
+            0 => total_size(inputs) as usize,
+            _ => self.config.memtable_entries as usize,
+        };
+        let mut outputs = Vec::new();
+        let mut kept = Vec::with_capacity(table_size);
+        let mut purged = 0;
+
+        let runs = inputs.iter().map(|table| table.entries());
+        let newest_of_each_key = Merge::new(runs);
+        trace!("merge", "{} entries", total_size(inputs));
+        for entry in newest_of_each_key {
+            if !self.is_value(&entry) && self.can_purge(&entry, others) {
+                purged += 1;
+                trace!("purge", "{}", entry.key);
+            } else {
+                kept.push(entry);
+            }
+            if target > 0 && kept.len() >= table_size {
+                let empty = Vec::with_capacity(table_size);
+                let full = std::mem::replace(&mut kept, empty);
+                outputs.extend(self.new_table(target, full));
+            }
+        }
+        kept.shrink_to_fit();
+        outputs.extend(self.new_table(target, kept));
+        trace!("outputs", "{}", key_ranges(&outputs));
+        (outputs, purged)
+    }
+
+    /// A tombstone or an expired entry must stay while it may hide an older value outside the
+    /// compaction.
     fn can_purge(&self, entry: &Entry, others: &[Rc<Table>]) -> bool {
-        if self.is_value(entry) {
+        trace!("tombstone", "{}", entry.key);
+        let Purge::AfterDays(grace_days) = self.config.purge else { return true };
+        if self.today.saturating_sub(entry.day) < grace_days {
             return false;
         }
-        let Purge::AfterDays(grace_days) = self.config.purge else { return true };
 
-        let may_hold_older_value = |table: &Rc<Table>| {
+        let may_hold_older = |table: &Rc<Table>| {
             table.oldest_version < entry.version && table.may_contain(entry.key)
         };
-        let is_past_grace = self.today.saturating_sub(entry.day) >= grace_days;
-        is_past_grace
-            && !others.iter().any(may_hold_older_value)
-            && self.memtable.get(&entry.key).is_none_or(|other| other.version > entry.version)
+        let is_needed = others.iter().any(may_hold_older);
+        trace!("is-needed", is_needed);
+        !is_needed && !self.has_older_in_memtable(entry)
+    }
+    // ANCHOR_END: merge
+
+    /// Only a repair can bring an entry into the memtable that is not newer than one in a table.
+    fn has_older_in_memtable(&self, entry: &Entry) -> bool {
+        self.memtable.get(&entry.key).is_some_and(|other| other.version <= entry.version)
     }
 
     /// Lets the running compaction read up to this many entries. Returns how many it has read.
@@ -218,26 +247,51 @@ impl Lsm {
     pub fn finish_compaction(&mut self) -> Option<Compaction> {
         self.continue_compaction(u64::MAX);
         let compaction = self.compaction.take()?;
+        self.install(&compaction);
+        if compaction.reason != Reason::Expired {
+            let blocks = compaction.inputs.iter().map(|input| input.blocks() as u64);
+            self.counters.compaction_blocks_read += blocks.sum::<u64>();
+        }
+        self.counters.compactions += 1;
+        Some(compaction)
+    }
+
+    // ANCHOR: install
+    /// Replaces the inputs with the outputs. Until now, gets have used the inputs.
+    fn install(&mut self, compaction: &Compaction) {
         for input in &compaction.inputs {
-            if let Some(index) = self.tables.iter().position(|table| table.id == input.id) {
-                self.tables.remove(index);
-                self.table_reads.remove(index);
-            }
-            if compaction.reason != Reason::Expired {
-                self.counters.compaction_blocks_read += input.blocks() as u64;
-            }
+            self.remove_table(input.id);
         }
         for output in &compaction.outputs {
             self.add_table(output.clone());
         }
+        trace!("replace");
 
         // The next compaction of this level continues after the last key of this one.
-        if let (Reason::Level(level), Some(last)) = (compaction.reason, compaction.outputs.last()) {
-            let levels = self.last_compacted_keys.len().max(level as usize + 1);
-            self.last_compacted_keys.resize(levels, None);
-            self.last_compacted_keys[level as usize] = Some(last.last_key);
+        if let Reason::Level(level) = compaction.reason
+            && let Some(last) = compaction.outputs.last()
+        {
+            self.set_last_compacted_key(level as usize, last.last_key);
+            trace!("set-last-key", "{}", last.last_key);
         }
-        self.counters.compactions += 1;
-        Some(compaction)
+    }
+    // ANCHOR_END: install
+
+    fn remove_table(&mut self, id: u32) {
+        if let Some(index) = self.tables.iter().position(|table| table.id == id) {
+            self.tables.remove(index);
+            self.table_reads.remove(index);
+        }
+    }
+
+    fn set_last_compacted_key(&mut self, level: usize, key: u64) {
+        let levels = self.last_compacted_keys.len().max(level + 1);
+        self.last_compacted_keys.resize(levels, None);
+        self.last_compacted_keys[level] = Some(key);
+    }
+
+    /// For each level, the key at which its last leveled compaction ended.
+    pub fn last_compacted_keys(&self) -> &[Option<u64>] {
+        &self.last_compacted_keys
     }
 }

@@ -21,11 +21,13 @@
 mod compaction;
 mod config;
 mod merge;
+pub mod notation;
 mod read;
 pub mod strategy;
 mod table;
 #[cfg(test)]
 mod tests;
+mod write;
 
 pub use compaction::Compaction;
 pub use config::{Config, Counters, Purge, Strategy};
@@ -36,15 +38,18 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 #[derive(Clone, Debug, Hash)]
+// ANCHOR: state
 pub struct Lsm {
     config: Config,
-    /// The writes since the last flush, in time order.
+    /// On disk: the writes since the last flush, in time order.
     log: Rc<Vec<Entry>>,
     /// How many entries of the log are safe on the disk.
     synced: usize,
+    /// In memory: the newest entry of each key in the log.
     memtable: Rc<BTreeMap<u64, Entry>>,
     writes_since_flush: u32,
-    /// In the order in which a get asks them: by level, and within a level the newest first.
+    /// On disk, in the order in which a get asks them: by level, and within a level the newest
+    /// first.
     tables: Vec<Rc<Table>>,
     /// How many gets each table has answered.
     table_reads: Vec<u32>,
@@ -58,6 +63,7 @@ pub struct Lsm {
     today: u16,
     counters: Counters,
 }
+// ANCHOR_END: state
 
 impl Lsm {
     pub fn new(config: Config) -> Lsm {
@@ -78,44 +84,6 @@ impl Lsm {
         }
     }
 
-    pub fn put(&mut self, key: u64) -> Entry {
-        self.write(key, false)
-    }
-
-    /// Writes a tombstone.
-    pub fn delete(&mut self, key: u64) -> Entry {
-        self.write(key, true)
-    }
-
-    fn write(&mut self, key: u64, is_tombstone: bool) -> Entry {
-        self.last_version = self.last_version.saturating_add(1);
-        let entry = Entry { key, version: self.last_version, day: self.today, is_tombstone };
-        self.receive(entry);
-        entry
-    }
-
-    /// Stores a write that already has its version, such as one that a repair brings from another
-    /// replica.
-    pub fn receive(&mut self, entry: Entry) {
-        if let Some(sync_every) = self.config.sync_every {
-            Rc::make_mut(&mut self.log).push(entry);
-            self.counters.entries_logged += 1;
-            if self.log.len() - self.synced >= sync_every as usize {
-                self.synced = self.log.len();
-            }
-        }
-        self.counters.writes += 1;
-        self.insert_into_memtable(entry);
-    }
-
-    fn insert_into_memtable(&mut self, entry: Entry) {
-        self.writes_since_flush = self.writes_since_flush.saturating_add(1);
-        let stored = Rc::make_mut(&mut self.memtable).entry(entry.key).or_insert(entry);
-        if entry.version > stored.version {
-            *stored = entry;
-        }
-    }
-
     /// Runs the flush and all compactions that are due.
     pub fn maintain(&mut self) {
         if self.is_memtable_full() {
@@ -130,45 +98,6 @@ impl Lsm {
         while let Some(plan) = self.next_compaction() {
             self.begin_compaction(&plan);
             self.finish_compaction();
-        }
-    }
-
-    /// Whether a flush is due. An overwrite counts too, because it takes room in the log.
-    pub fn is_memtable_full(&self) -> bool {
-        self.writes_since_flush >= self.config.memtable_entries
-    }
-
-    /// Writes the memtable as a new table, and discards the log. Returns `None` if the memtable is
-    /// empty.
-    pub fn flush(&mut self) -> Option<Rc<Table>> {
-        let table = self.new_table(0, self.memtable.values().copied().collect())?;
-        self.log = Rc::default();
-        self.synced = 0;
-        self.memtable = Rc::default();
-        self.writes_since_flush = 0;
-        self.counters.flushes += 1;
-        self.counters.entries_flushed += table.size();
-        self.add_table(table.clone());
-        self.update_peak_disk_entries();
-        Some(table)
-    }
-
-    /// A power failure. It loses the memtable, the end of the log that was not synced, and a
-    /// running compaction. Call `replay_log` next.
-    pub fn crash(&mut self) {
-        Rc::make_mut(&mut self.log).truncate(self.synced);
-        self.memtable = Rc::default();
-        self.writes_since_flush = 0;
-        self.compaction = None;
-    }
-
-    /// Builds the memtable from the log.
-    pub fn replay_log(&mut self) {
-        self.memtable = Rc::default();
-        self.writes_since_flush = 0;
-        let log = Rc::clone(&self.log);
-        for entry in log.iter() {
-            self.insert_into_memtable(*entry);
         }
     }
 

@@ -2,7 +2,9 @@
 //! did, so that it can be counted and drawn.
 
 use super::merge::Merge;
-use super::{Entry, Lsm};
+use super::notation::{entry_name, key_range, list};
+use super::{Entry, Lsm, Table};
+use sim::trace;
 
 /// What a table has answered to a get.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -54,49 +56,73 @@ pub struct Scan {
     pub tombstones: u32,
 }
 
+// ANCHOR: ask
+/// Looks for a key in one table, with at most one read of the disk.
+fn ask(table: &Table, key: u64) -> Answer {
+    let is_filtered = !table.may_contain(key);
+    trace!("filtered", is_filtered);
+    if is_filtered {
+        return Answer::Filtered;
+    }
+    let block = table.block_of(key);
+    trace!("block", "{}", block + 1);
+    match table.block(block).iter().find(|entry| entry.key == key) {
+        Some(&entry) => Answer::Found { block: block as u32, entry },
+        None => Answer::Missing { block: block as u32 },
+    }
+}
+// ANCHOR_END: ask
+
 impl Lsm {
     /// Asks the memtable, and then the tables from the newest on. As in Cassandra, a table is left
     /// out if all its entries are older than one that is already found.
     pub fn get(&mut self, key: u64) -> Lookup {
-        let in_memtable = self.memtable.get(&key).copied();
-        let mut newest = in_memtable;
-        let mut probes = Vec::new();
-        for (table, reads) in self.tables.iter().zip(&mut self.table_reads) {
-            let is_too_old = newest.is_some_and(|found| found.version >= table.newest_version);
-            if !table.covers(key) || is_too_old {
-                continue;
-            }
-            if !table.may_contain(key) {
-                probes.push(Probe { table: table.id, answer: Answer::Filtered });
-                continue;
-            }
-
-            let block = table.block_of(key);
-            let answer = match table.block(block).iter().find(|entry| entry.key == key) {
-                Some(&entry) => {
-                    *reads = reads.saturating_add(1);
-                    if newest.is_none_or(|found| found.version <= entry.version) {
-                        newest = Some(entry);
-                    }
-                    Answer::Found { block: block as u32, entry }
-                }
-                None => {
-                    if table.has_filter() {
-                        self.counters.false_positives += 1;
-                    }
-                    Answer::Missing { block: block as u32 }
-                }
-            };
-            probes.push(Probe { table: table.id, answer });
-        }
-
-        let value = newest.filter(|entry| self.is_value(entry)).map(|entry| entry.version);
-        let lookup = Lookup { key, in_memtable, probes, newest, value };
+        let lookup = self.look_up(key);
         self.counters.gets += 1;
         self.counters.get_tables_asked += lookup.probes.len() as u64;
         self.counters.get_blocks_read += lookup.blocks_read() as u64;
+        if self.config.bloom_bits_per_key > 0 {
+            let is_missing = |probe: &&Probe| matches!(probe.answer, Answer::Missing { .. });
+            self.counters.false_positives += lookup.probes.iter().filter(is_missing).count() as u64;
+        }
         lookup
     }
+
+    // ANCHOR: get
+    /// A get: the newest entry of the key decides.
+    fn look_up(&mut self, key: u64) -> Lookup {
+        let in_memtable = self.memtable.get(&key).copied();
+        let mut newest = in_memtable;
+        trace!("in-memtable", "{}", list(newest.iter().map(entry_name)));
+        let mut probes = Vec::new();
+
+        let tables = self.tables.iter().zip(&mut self.table_reads);
+        for (table, reads) in tables.filter(|(table, _)| table.covers(key)) {
+            trace!("table", "{}", key_range(table));
+            let found = newest.map(|entry| entry.version);
+            let is_too_old = found >= Some(table.newest_version);
+            trace!("too-old", is_too_old);
+            if is_too_old {
+                continue;
+            }
+
+            let answer = ask(table, key);
+            probes.push(Probe { table: table.id, answer });
+            if let Answer::Found { entry, .. } = answer {
+                *reads = reads.saturating_add(1);
+                if Some(entry.version) >= found {
+                    newest = Some(entry);
+                    trace!("found", "{}", entry_name(&entry));
+                }
+            }
+        }
+
+        let live = newest.filter(|entry| self.is_value(entry));
+        let value = live.map(|entry| entry.version);
+        trace!("return", "{}", list(value.map(|version| format!("v{version}"))));
+        Lookup { key, in_memtable, probes, newest, value }
+    }
+    // ANCHOR_END: get
 
     /// Finds the first key from `from` on that has a value. Bloom filters know no ranges, so all
     /// tables are merged.

@@ -8,6 +8,7 @@ use std::ops::Range;
 
 /// One write.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+// ANCHOR: entry
 pub struct Entry {
     pub key: u64,
     /// The number of the write, from 1, which also serves as its value. Of two entries for a key,
@@ -15,8 +16,10 @@ pub struct Entry {
     pub version: u32,
     /// The day of the write.
     pub day: u16,
+    /// Whether the write is a delete.
     pub is_tombstone: bool,
 }
+// ANCHOR_END: entry
 
 impl Entry {
     pub fn is_expired(&self, config: &Config, today: u16) -> bool {

@@ -5,6 +5,8 @@
 use super::{
     Listed, MOST_INPUTS, Plan, Reason, Summary, listed, plan, size_tiered, sorted, total_size,
 };
+use crate::lsm::notation::{list, span};
+use sim::trace;
 
 /// A level is due when its score is above this.
 const DUE_SCORE: f64 = 1.001;
@@ -32,6 +34,7 @@ pub fn score(tables: &[Summary], level: u32, options: &Options) -> f64 {
     total_size(&in_level(tables, level)) as f64 / options.target(level) as f64
 }
 
+// ANCHOR: choose
 /// The deepest level that is due goes first, whatever the scores are, and level 0 goes last.
 /// `last_compacted_keys` has, for each level, the key at which its last compaction ended.
 pub fn next(
@@ -40,16 +43,70 @@ pub fn next(
     last_compacted_keys: &[Option<u64>],
 ) -> Option<Plan> {
     let deepest = tables.iter().map(|table| table.level).max()?;
-    match (1..=deepest).rev().find(|level| score(tables, *level, options) > DUE_SCORE) {
-        Some(level) => {
-            let last_key = last_compacted_keys.get(level as usize).copied().flatten();
-            compact_within_level_zero(tables, options)
-                .or_else(|| move_one_table_down(tables, level, last_key))
-        }
-        None => {
-            empty_level_zero(tables, options).or_else(|| compact_within_level_zero(tables, options))
-        }
+    let is_due = |level: &u32| score(tables, *level, options) > DUE_SCORE;
+    let due = (1..=deepest).rev().find(is_due);
+    trace!("due", "{}", list(due.map(|level| level.to_string())));
+
+    let relieve_backlog = || compact_within_level_zero(tables, options);
+    if let Some(level) = due {
+        let last_key = last_compacted_keys.get(level as usize).copied().flatten();
+        relieve_backlog().or_else(|| move_one_table_down(tables, level, last_key))
+    } else {
+        empty_level_zero(tables, options).or_else(relieve_backlog)
     }
+}
+
+/// The tables of a level take turns in key order.
+fn move_one_table_down(tables: &[Summary], level: u32, last_key: Option<u64>) -> Option<Plan> {
+    let by_key = sorted(&in_level(tables, level), Summary::first_key);
+    let after = by_key.iter().find(|(_, table)| Some(table.first_key()) > last_key);
+    let inputs = vec![*after.or(by_key.first())?];
+    trace!("take-one", "{}", key_ranges(&inputs));
+    trace!("goes-down", "yes");
+    into_next_level(tables, inputs, level)
+}
+
+/// Merges the oldest tables of level 0 into level 1, or with each other if together they are no
+/// larger than one table.
+fn empty_level_zero(tables: &[Summary], options: &Options) -> Option<Plan> {
+    let recency = |table: &Summary| u64::from(table.newest_version());
+    let mut inputs = sorted(&in_level(tables, 0), recency);
+    inputs.truncate(MOST_INPUTS);
+    trace!("take-level-0", "{}", key_ranges(&inputs));
+
+    let is_large = total_size(&inputs) > options.table_size;
+    trace!("goes-down", is_large);
+    let chosen = if is_large {
+        into_next_level(tables, inputs, 0)?
+    } else {
+        plan(Reason::SmallLevelZero, &inputs, 0)
+    };
+    let is_too_few = chosen.inputs.len() < 2;
+    trace!("too-few", is_too_few);
+    if is_too_few { None } else { Some(chosen) }
+}
+
+/// Plans to merge `inputs` with those tables of the next level that overlap their range of keys.
+fn into_next_level<'a>(
+    tables: &'a [Summary],
+    mut inputs: Vec<Listed<'a>>,
+    level: u32,
+) -> Option<Plan> {
+    let first = inputs.iter().map(|(_, table)| table.first_key()).min()?;
+    let last = inputs.iter().map(|(_, table)| table.last_key()).max()?;
+    trace!("range", "{}", span((first, last)));
+    let target = level.checked_add(1)?;
+    trace!("target", "{target}");
+    let overlapping =
+        listed(tables, |table| table.level == target && table.overlaps((first, last)));
+    trace!("overlapping", "{}", key_ranges(&overlapping));
+    inputs.extend(overlapping);
+    Some(plan(Reason::Level(level), &inputs, target))
+}
+// ANCHOR_END: choose
+
+fn key_ranges(tables: &[Listed]) -> String {
+    list(tables.iter().map(|(_, table)| span(table.keys)))
 }
 
 fn in_level(tables: &[Summary], level: u32) -> Vec<Listed<'_>> {
@@ -67,41 +124,4 @@ fn compact_within_level_zero(tables: &[Summary], options: &Options) -> Option<Pl
         &waiting,
         &size_tiered::Options { min_table_size, min_threshold: 4, max_threshold: MOST_INPUTS },
     )
-}
-
-/// Merges one table of `level` into the next level. The tables take turns in key order, so it is
-/// the first one after `last_key`, or else the very first.
-fn move_one_table_down(tables: &[Summary], level: u32, last_key: Option<u64>) -> Option<Plan> {
-    let by_key = sorted(&in_level(tables, level), |table| table.first_key());
-    let chosen =
-        by_key.iter().find(|(_, table)| Some(table.first_key()) > last_key).or(by_key.first())?;
-    into_next_level(tables, vec![*chosen], level)
-}
-
-/// Merges the oldest tables of level 0 into level 1, or with each other if together they are no
-/// larger than one table.
-fn empty_level_zero(tables: &[Summary], options: &Options) -> Option<Plan> {
-    let mut oldest = sorted(&in_level(tables, 0), |table| u64::from(table.newest_version()));
-    oldest.truncate(MOST_INPUTS);
-    let chosen = if total_size(&oldest) > options.table_size {
-        into_next_level(tables, oldest, 0)?
-    } else {
-        plan(Reason::SmallLevelZero, &oldest, 0)
-    };
-    (chosen.inputs.len() >= 2).then_some(chosen)
-}
-
-/// Plans to merge `inputs` with those tables of the next level that overlap their range of keys.
-fn into_next_level<'a>(
-    tables: &'a [Summary],
-    mut inputs: Vec<Listed<'a>>,
-    level: u32,
-) -> Option<Plan> {
-    let first = inputs.iter().map(|(_, table)| table.first_key()).min()?;
-    let last = inputs.iter().map(|(_, table)| table.last_key()).max()?;
-    let next_level = level.checked_add(1)?;
-    let overlapping =
-        listed(tables, |table| table.level == next_level && table.overlaps((first, last)));
-    inputs.extend(overlapping);
-    Some(plan(Reason::Level(level), &inputs, next_level))
 }
