@@ -29,9 +29,12 @@ impl Actions for World {
         let mut plan = self.plan.clone();
         let id = self.edit(&mut plan, action)?;
         let old_name = captions::mark_name(self, id);
-        self.run = Rc::new(Run::of(&plan, self.settings.rules()));
+        let new_run = Rc::new(Run::of(&plan, self.settings.rules()));
+        let old_run = std::mem::replace(&mut self.run, new_run);
         self.plan = plan;
         self.last_edit = at;
+        // An edit of the past changes events that have been played already.
+        self.report_events(&|event| event.at <= self.played && !old_run.events.contains(event));
         if self.spotlight.is_none_or(|id| self.run.event(id).is_none()) {
             self.spotlight = examples::spotlight(self.settings.example, &self.plan);
         }

@@ -11,6 +11,7 @@ mod picture;
 mod readouts;
 mod settings;
 mod subjects;
+mod tracing;
 mod words;
 mod world;
 

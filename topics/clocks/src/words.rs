@@ -2,6 +2,7 @@
 
 use crate::model::{
     Discard, Event, Exchange, Id, Inversion, Ms, Overtaking, Relation, Run, Scheme, machine_name,
+    vector_text,
 };
 use explainer::words::count;
 
@@ -32,12 +33,7 @@ pub fn stamp_of(run: &Run, event: &Event, scheme: Scheme) -> String {
     match scheme {
         Scheme::Wall => number(event.wall),
         Scheme::Lamport => event.lamport.counter.to_string(),
-        Scheme::Vector => {
-            let machines = 0..run.rules.clocks.len() as u8;
-            let counts: Vec<_> =
-                machines.map(|machine| event.vector.get(machine).to_string()).collect();
-            format!("[{}]", counts.join(","))
-        }
+        Scheme::Vector => vector_text(&event.vector, run.machines()),
         Scheme::Hybrid => format!("({},{})", number(event.hybrid.time), event.hybrid.counter),
         Scheme::CommitWait if event.value.is_some() => number(run.commit_timestamp(event)),
         Scheme::CommitWait => String::new(),

@@ -47,7 +47,7 @@ impl Simulation for World {
 
     fn new(settings: &Settings, seed: u64, _data: &Self::Data) -> World {
         let plan = examples::plan(settings, seed);
-        World {
+        let world = World {
             settings: settings.clone(),
             run: Rc::new(Run::of(&plan, settings.rules())),
             spotlight: examples::spotlight(settings.example, &plan),
@@ -56,7 +56,9 @@ impl Simulation for World {
             last_edit: 0,
             played: 0,
             log: vec![captions::start(0, settings.scheme())],
-        }
+        };
+        world.report_start();
+        world
     }
 
     fn advance(&mut self, to: Micros) {
@@ -65,6 +67,7 @@ impl Simulation for World {
             let mut entries = captions::at(self, true_time);
             self.log.append(&mut entries);
         }
+        self.report_events(&|event| self.played < event.at && event.at <= until);
         self.played = self.played.max(until);
     }
 

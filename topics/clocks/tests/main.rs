@@ -71,3 +71,16 @@ fn an_edit_can_mend_a_check_and_a_replay_keeps_the_edit() {
     assert_eq!(runs::value_of(&format!("{edited};100ms:replay&t=0.15"), "stamp"), 35.0);
     assert_eq!(runs::value_of(&format!("{edited};100ms:replay&t=0.152"), "stamp"), 37.0);
 }
+
+#[test]
+fn an_edit_of_the_past_is_traced_with_the_events_that_it_changes() {
+    let run = runs::run("clocks?example=reply&stamps=lamport&do=100ms:event(2,50)&t=0.1");
+    let recording = run.trace(run.now());
+    let ticks = recording.turns.iter().filter_map(|turn| {
+        let (_, counter) = turn.lines.iter().find(|(label, _)| *label == "tick")?;
+        Some((turn.at / sim::MS, counter.as_str()))
+    });
+    let played = [(20, "1"), (40, "2"), (60, "3"), (80, "4")];
+    let edited = [(100, "3"), (100, "4"), (100, "5")];
+    assert!(ticks.eq(played.into_iter().chain(edited)));
+}

@@ -2,12 +2,29 @@
 //! takes the marks in the order of true time, stamps each event with every kind of clock, delivers
 //! messages, and merges the writes to the variable `x`.
 
+use super::logical::{LamportClock, VectorClock};
 use super::plan::LEAST_DELAY;
 use super::{
     CausalOrder, Correction, Discard, Event, Exchange, GAP, Header, Hybrid, Id, Jump, Kind,
-    Lamport, Machine, Mark, Ms, Plan, Replica, Rules, Run, SERVER_TIME, Sample, Scheme, Vector,
-    WallClock,
+    Lamport, Machine, Mark, Ms, Plan, Relation, Replica, Rules, Run, SERVER_TIME, Sample, Scheme,
+    Vector, WallClock,
 };
+
+/// The timestamps that a message carries: those of the event that has sent it.
+#[derive(Clone, Copy)]
+struct Timestamps {
+    lamport: Lamport,
+    vector: Vector,
+    hybrid: Hybrid,
+}
+
+/// What one machine remembers between its events, apart from its wall clock and its replica.
+struct MachineState {
+    lamport: LamportClock,
+    vector: VectorClock,
+    hybrid: Hybrid,
+    order: CausalOrder,
+}
 
 #[derive(Clone)]
 struct Message {
@@ -15,6 +32,7 @@ struct Message {
     sender: Machine,
     arrived: Ms,
     header: Header,
+    sent: Timestamps,
     /// The sender's replica of `x`.
     writes: Vec<Id>,
 }
@@ -28,20 +46,29 @@ enum Step {
     TryCommit(Id),
 }
 
-struct Execution<'a> {
+pub(crate) struct Execution<'a> {
     plan: &'a Plan,
     run: Run,
     now: Ms,
     /// The steps that are still to be taken, with their times.
     agenda: Vec<(Ms, Step)>,
-    /// Each machine's state for causal delivery.
-    orders: Vec<CausalOrder>,
+    machines: Vec<MachineState>,
     /// Messages that have arrived before one that causally precedes them.
     held: Vec<Message>,
 }
 
 impl Run {
-    pub fn of(plan: &Plan, mut rules: Rules) -> Run {
+    pub fn of(plan: &Plan, rules: Rules) -> Run {
+        let mut execution = Execution::new(plan, rules);
+        while let Some(step) = execution.next_step() {
+            execution.take(step);
+        }
+        Run { end: execution.now, ..execution.run }
+    }
+}
+
+impl Execution<'_> {
+    pub fn new(plan: &Plan, mut rules: Rules) -> Execution<'_> {
         rules.clocks.resize(usize::from(plan.machines()), WallClock::default());
         let run = Run {
             rules,
@@ -60,17 +87,26 @@ impl Run {
             .iter()
             .filter(|mark| !waits_for_event(mark))
             .map(|mark| (mark.at, Step::Begin(*mark)));
-        let orders = (0..plan.machines()).map(CausalOrder::new).collect();
-        let mut execution =
-            Execution { plan, run, now: 0, agenda: agenda.collect(), orders, held: Vec::new() };
-        while let Some(step) = execution.next_step() {
-            execution.take(step);
-        }
-        Run { end: execution.now, ..execution.run }
+        let new_machine = |machine| MachineState {
+            lamport: LamportClock::new(machine),
+            vector: VectorClock::new(machine, plan.machines()),
+            hybrid: Hybrid::START,
+            order: CausalOrder::new(machine),
+        };
+        let machines = (0..plan.machines()).map(new_machine).collect();
+        Execution { plan, run, now: 0, agenda: agenda.collect(), machines, held: Vec::new() }
     }
-}
 
-impl Execution<'_> {
+    /// Takes steps until one of them has added an event to the run.
+    pub fn run_through_next_event(&mut self) {
+        let events_before = self.run.events.len();
+        while self.run.events.len() == events_before
+            && let Some(step) = self.next_step()
+        {
+            self.take(step);
+        }
+    }
+
     fn next_step(&mut self) -> Option<Step> {
         let earliest = (0..self.agenda.len()).min_by_key(|index| self.agenda[*index].0)?;
         let (at, step) = self.agenda.remove(earliest);
@@ -104,7 +140,7 @@ impl Execution<'_> {
                 self.run.jumps.push(Jump { id: mark.id, machine: mark.machine, at: self.now, by });
             }
             Kind::Local | Kind::Write | Kind::WriteAfterCall(_) => {
-                self.stamp(mark, self.now);
+                self.stamp(mark, self.now, None);
                 if mark.kind.is_write() && self.run.rules.scheme == Scheme::CommitWait {
                     self.try_commit(mark.id);
                 } else {
@@ -114,27 +150,25 @@ impl Execution<'_> {
         }
     }
 
-    /// Records an event with the time of each kind of clock.
-    fn stamp(&mut self, Mark { id, machine, kind, .. }: Mark, arrived: Ms) {
+    /// Records an event with the time of each kind of clock. `sent` is what its message carries, if
+    /// the event is an arrival.
+    fn stamp(&mut self, mark: Mark, arrived: Ms, sent: Option<Timestamps>) {
+        let Mark { id, machine, kind, .. } = mark;
         let run = &self.run;
         let at = self.now;
         let wall = run.read_clock(machine, at);
-        let previous = run.events.iter().rfind(|event| event.machine == machine);
-        let sender = if let Kind::Receive(from) = kind { run.event(from) } else { None };
 
-        let mut lamport = Lamport::new(machine);
-        let mut vector = Vector::default();
-        for known in [previous, sender].into_iter().flatten() {
-            lamport.observe(known.lamport);
-            vector = vector.join(&known.vector);
-        }
-
-        let lamport = lamport.tick();
-        let vector = vector.ticked(machine);
-        let before = previous.map_or(Hybrid::START, |event| event.hybrid);
+        let state = &mut self.machines[usize::from(machine)];
+        let (lamport, vector) = match sent {
+            Some(sent) => {
+                (state.lamport.on_receive(sent.lamport), state.vector.on_receive(&sent.vector))
+            }
+            None => (state.lamport.on_event(), state.vector.on_event()),
+        };
         // A refused timestamp leaves the clock as it was. The explainer's clocks are never wrong
         // enough for that.
-        let hybrid = before.next(wall, sender.map(|event| event.hybrid)).unwrap_or(before);
+        let hybrid = state.hybrid.next(wall, sent.map(|sent| sent.hybrid)).unwrap_or(state.hybrid);
+        state.hybrid = hybrid;
 
         // The first write stores 1, the second 2, and so on.
         let value = kind
@@ -176,8 +210,11 @@ impl Execution<'_> {
             self.store(mark.machine, mark.id);
         }
         let receives = self.plan.effects(mark.id).filter(|effect| !effect.kind.is_write());
-        let header =
-            self.orders[usize::from(mark.machine)].send(receives.map(|receive| receive.machine));
+        let order = &mut self.machines[usize::from(mark.machine)].order;
+        let header = order.send(receives.map(|receive| receive.machine));
+        let Some(&Event { lamport, vector, hybrid, .. }) = self.run.event(mark.id) else { return };
+        let sent = Timestamps { lamport, vector, hybrid };
+
         for &effect in self.plan.effects(mark.id) {
             if effect.kind.is_write() {
                 self.agenda.push((self.now + effect.at - mark.at, Step::Begin(effect)));
@@ -186,19 +223,20 @@ impl Execution<'_> {
             let arrived = effect.at.max(self.now + LEAST_DELAY);
             let writes = self.run.kept(mark.machine, self.now).to_vec();
             let message =
-                Message { receive: effect, sender: mark.machine, arrived, header, writes };
+                Message { receive: effect, sender: mark.machine, arrived, header, sent, writes };
             self.agenda.push((arrived, Step::Arrive(message)));
         }
     }
 
     fn can_deliver(&self, message: &Message) -> bool {
-        let order = &self.orders[usize::from(message.receive.machine)];
+        let order = &self.machines[usize::from(message.receive.machine)].order;
         !self.run.rules.delivers_causally || order.can_deliver(message.sender, &message.header)
     }
 
-    fn deliver(&mut self, Message { receive, sender, arrived, header, writes }: Message) {
-        self.orders[usize::from(receive.machine)].deliver(sender, &header);
-        self.stamp(receive, arrived);
+    fn deliver(&mut self, message: Message) {
+        let Message { receive, sender, arrived, header, sent, writes } = message;
+        self.machines[usize::from(receive.machine)].order.deliver(sender, &header);
+        self.stamp(receive, arrived, Some(sent));
         for write in writes {
             self.store(receive.machine, write);
         }
@@ -212,23 +250,33 @@ impl Execution<'_> {
     fn store(&mut self, machine: Machine, write: Id) {
         let run = &self.run;
         let at = self.now;
-        let mut candidates = run.kept(machine, at).to_vec();
-        if candidates.contains(&write) {
+        let kept = run.kept(machine, at);
+        if kept.contains(&write) {
             return;
         }
 
-        candidates.push(write);
-        let beats = |id: Id, other: Id| {
-            run.event(id).zip(run.event(other)).is_some_and(|(a, b)| run.beats(a, b))
-        };
+        // None of the kept writes supersedes another, so only the new one can change anything.
         let mut writes = Vec::new();
         let mut discards = Vec::new();
-        for &candidate in &candidates {
-            match candidates.iter().find(|other| beats(**other, candidate)) {
-                Some(&winner) => discards.push(Discard { machine, at, loser: candidate, winner }),
-                None => writes.push(candidate),
+        let mut superseded_by = None;
+        for &old in kept {
+            let pair = run.event(write).zip(run.event(old));
+            match pair.map(|(new, old)| run.compare_writes(new, old)) {
+                Some(Relation::After) => {
+                    discards.push(Discard { machine, at, loser: old, winner: write });
+                }
+                Some(Relation::Before) => {
+                    superseded_by.get_or_insert(old);
+                    writes.push(old);
+                }
+                _ => writes.push(old),
             }
         }
+        match superseded_by {
+            Some(winner) => discards.push(Discard { machine, at, loser: write, winner }),
+            None => writes.push(write),
+        }
+
         self.run.discards.append(&mut discards);
         self.run.replicas.push(Replica { machine, since: at, writes });
     }

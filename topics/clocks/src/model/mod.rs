@@ -16,15 +16,18 @@ mod delivery;
 mod execution;
 mod findings;
 mod hybrid;
+mod logical;
 mod ntp;
 mod plan;
 mod run;
 mod wall;
 
 pub use delivery::{CausalOrder, Header};
+pub(crate) use execution::Execution;
 pub use findings::{Inversion, Overtaking};
 pub use histories::causality::{Lamport, Relation, Vector};
 pub use hybrid::{Hybrid, HybridError};
+pub(crate) use logical::vector_text;
 pub use ntp::Sample;
 pub use plan::{GAP, Id, Kind, LATEST, Lane, Mark, Plan, SERVER_TIME};
 pub use run::{Discard, Event, Exchange, Jump, Replica, Rules, Run, Scheme};

@@ -1,6 +1,7 @@
 //! The result of executing a `Plan`: events with their timestamps, corrected clocks, and each
 //! machine's replica of the one variable, `x`.
 
+use super::logical::{LamportClock, VectorClock};
 use super::{
     Correction, Hybrid, Id, Kind, Lamport, Machine, Ms, Relation, Sample, Vector, WallClock,
     machine_name,
@@ -126,6 +127,10 @@ pub struct Run {
 }
 
 impl Run {
+    pub(crate) fn machines(&self) -> Machine {
+        self.rules.clocks.len() as Machine
+    }
+
     pub fn event(&self, id: Id) -> Option<&Event> {
         self.events.iter().find(|event| event.id == id)
     }
@@ -166,18 +171,22 @@ impl Run {
     pub fn compare(&self, first: &Event, second: &Event) -> Relation {
         match self.rules.scheme {
             Scheme::Wall | Scheme::CommitWait => first.wall.cmp(&second.wall).into(),
-            Scheme::Lamport => first.lamport.cmp(&second.lamport).into(),
-            Scheme::Vector => first.vector.relation(&second.vector),
+            Scheme::Lamport => LamportClock::compare(first.lamport, second.lamport).into(),
+            Scheme::Vector => VectorClock::compare(&first.vector, &second.vector, self.machines()),
             Scheme::Hybrid => first.hybrid.cmp(&second.hybrid).into(),
         }
     }
 
-    /// Whether a write replaces another. With equal timestamps the larger value wins, as in
-    /// Cassandra.
+    /// Whether a write replaces another.
     pub fn beats(&self, write: &Event, other: &Event) -> bool {
+        self.compare_writes(write, other) == Relation::After
+    }
+
+    /// With equal timestamps, the write with the larger value is the later one, as in Cassandra.
+    pub(super) fn compare_writes(&self, write: &Event, other: &Event) -> Relation {
         match self.compare(write, other) {
-            Relation::Equal => write.value > other.value,
-            relation => relation == Relation::After,
+            Relation::Equal => write.value.cmp(&other.value).into(),
+            relation => relation,
         }
     }
 
