@@ -34,6 +34,7 @@ mod study;
 mod subjects;
 #[cfg(test)]
 mod tests;
+mod tracing;
 mod types;
 mod world;
 

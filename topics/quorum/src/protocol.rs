@@ -1,9 +1,10 @@
 //! The state of a replicated key–value store like Dynamo or Cassandra, with its clients and its
 //! network, and the dispatch of its scheduled events.
 //!
-//! The rules are further `impl Protocol` blocks, in one module for each role: `client`,
-//! `coordinator`, `replica`, `network`, `failure_detector` and `calendar`. Their methods take the
-//! present simulated time as `at`.
+//! The rules are in one module for each role: `client`, `coordinator`, `replica`, `network`,
+//! `failure_detector` and `calendar`. A `Coordinator` or a `Replica` borrows the protocol to handle
+//! one event. The other rules are `impl Protocol` blocks, whose methods take the present simulated
+//! time as `at`.
 
 use crate::agenda::Agenda;
 use crate::calendar::Calendar;
@@ -203,12 +204,12 @@ impl Protocol {
             }
             Due::Speculate(id) => {
                 self.count_fired_timer(id);
-                self.speculate(at, id);
+                self.as_coordinator(at, id, |coordinator| coordinator.speculate());
                 self.drop_old_operations(id);
             }
             Due::RepairOthers(id, others) => {
                 self.count_fired_timer(id);
-                self.repair_others(at, id, others);
+                self.as_coordinator(at, id, |coordinator| coordinator.repair_others(others));
                 self.drop_old_operations(id);
             }
             Due::RandomOperation(client) => self.invoke_random(at, client),
@@ -235,18 +236,24 @@ impl Protocol {
 
             // To a replica.
             (Kind::Write | Kind::HintedWrite(_) | Kind::Repair, Some(from), Some(to)) => {
-                self.receive_write(at, id, message, from, to);
+                self.as_replica(at, id, message, (from, to), |replica| replica.on_write(message));
             }
             (Kind::Read | Kind::DigestRead, Some(from), Some(to)) => {
-                self.answer_read(at, id, message, from, to);
+                self.as_replica(at, id, message, (from, to), |replica| replica.on_read(message));
             }
 
             // To a coordinator.
-            (Kind::Request, _, Some(coordinator)) => self.coordinate(at, id, coordinator),
-            (Kind::Ack, Some(from), _) => self.receive_ack(at, id, from, message),
-            (Kind::RepairAck, Some(from), _) => self.receive_repair_ack(at, id, from),
+            (Kind::Request, ..) => {
+                self.as_coordinator(at, id, |coordinator| coordinator.on_request())
+            }
+            (Kind::Ack, Some(from), _) => {
+                self.as_coordinator(at, id, |coordinator| coordinator.on_ack(from, message));
+            }
+            (Kind::RepairAck, Some(from), _) => {
+                self.as_coordinator(at, id, |coordinator| coordinator.on_repair_ack(from));
+            }
             (Kind::Response | Kind::Digest, Some(from), _) => {
-                self.receive_read_reply(at, id, from, message);
+                self.as_coordinator(at, id, |coordinator| coordinator.on_response(from, message));
             }
 
             _ => impossible!("an operation has no other messages"),
@@ -263,7 +270,7 @@ impl Protocol {
 
     pub(crate) fn fire_coordinator_timeout(&mut self, at: Micros, id: OpId) {
         self.count_fired_timer(id);
-        self.stop_waiting_for_replicas(at, id);
+        self.as_coordinator(at, id, |coordinator| coordinator.on_timeout());
         self.drop_old_operations(id);
     }
 

@@ -40,6 +40,7 @@ impl Simulation for World {
     fn named(settings: &Settings, seed: u64, data: &Data, names: &Names) -> World {
         let mut world = World(Protocol::new(settings, seed, data, names));
         world.log_start(data);
+        world.report_start();
         world
     }
 

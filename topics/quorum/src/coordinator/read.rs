@@ -5,145 +5,153 @@
 //! theirs. If the hashes differ, a second round fetches the versions from all of them. With
 //! *speculative retry*, a read that takes too long asks one more replica.
 
-use super::{RepairTrigger, ReplyEffect, Target, nodes_of};
+use super::{Coordinator, RepairTrigger, Target, nodes_of};
 use crate::model::entry::Entry;
 use crate::model::level::Level;
 use crate::model::version;
-use crate::protocol::{Due, Protocol};
+use crate::protocol::Due;
 use crate::settings::{ReadRepair, ReplicasAsked};
 use crate::types::*;
 use explainer::impossible;
-use sim::Micros;
+use sim::{Micros, trace};
 use std::rc::Rc;
 
-impl Protocol {
-    pub(super) fn send_read(
-        &mut self,
-        at: Micros,
-        id: OpId,
-        coordinator: NodeId,
-        targets: &[Target],
-    ) {
-        let Some(key) = self.live_op(id).map(|op| op.key) else { return };
+impl Coordinator<'_> {
+    // ANCHOR: read-request
+    /// The coordinator receives a client's read.
+    pub(super) fn on_read_request(&mut self) {
+        let alive = self.find_live_replicas();
+        trace!("read-alive", "{}", self.cluster.set_text(nodes_of(&alive)));
+        let are_too_few = !self.can_succeed_with(&alive);
+        trace!("read-too-few", are_too_few);
+        if are_too_few {
+            self.answer(Outcome::Unavailable);
+            trace!("read-unavailable");
+            return;
+        }
 
-        let mut to_ask = self.nearest_first(coordinator, collect_set(nodes_of(targets)));
-        if self.setup.settings.replicas_asked == ReplicasAsked::Needed {
-            let quorum = self.first_quorum_among(OpKind::Read, key, coordinator, &to_ask);
+        self.op_mut().phase = Phase::Gathering;
+        self.start_timer();
+        trace!("read-begin");
+
+        for replica in self.replicas_to_ask(&alive) {
+            self.send_read(replica);
+            trace!("send-read", "{}", self.cluster.naming.node(replica));
+        }
+        self.plan_speculative_retry();
+    }
+    // ANCHOR_END: read-request
+
+    // ANCHOR: response
+    /// The coordinator receives a replica's version.
+    pub(crate) fn on_response(&mut self, from: NodeId, reply: &Message) {
+        let is_late = !self.op().phase.accepts_replies();
+        trace!("response-is-late", is_late);
+        if is_late || self.is_surplus(from, reply) {
+            return self.keep_for_background_repair(from, reply);
+        }
+
+        self.add_to_counted(from, reply);
+        trace!("count-response", "{}", self.cluster.naming.versions(&reply.versions));
+
+        // Any R replicas are a read quorum.
+        let lacks_quorum = !self.is_quorum(self.op().counted);
+        trace!("lacks-read-quorum", lacks_quorum);
+        if lacks_quorum || self.has_only_digests() {
+            return;
+        }
+        if self.has_digest_mismatch() {
+            return self.read_again_in_full();
+        }
+
+        let newest = self.newest_of_replies();
+        trace!("newest", "{}", self.cluster.version_text(&newest));
+        if self.has_blocking_read_repair() {
+            self.repair_before_answering(newest);
+        } else {
+            self.answer_with(Outcome::Ok, newest);
+        }
+    }
+    // ANCHOR_END: response
+
+    // ANCHOR: read-timeout
+    pub(super) fn on_read_timeout(&mut self) {
+        let is_unanswered = self.op().phase.waits_for_replicas();
+        trace!("read-is-open", is_unanswered);
+        if is_unanswered {
+            self.answer(Outcome::Timeout);
+            trace!("read-timeout");
+        }
+        self.start_overdue_background_repair();
+    }
+    // ANCHOR_END: read-timeout
+}
+
+// Asking replicas, and merging their replies.
+impl Coordinator<'_> {
+    /// The nodes that a new read asks, the nearest first.
+    fn replicas_to_ask(&self, targets: &[Target]) -> Vec<NodeId> {
+        let mut to_ask = self.nearest_first(nodes_of(targets));
+        if self.cluster.setup.settings.replicas_asked == ReplicasAsked::Needed {
+            let quorum = self.cluster.first_quorum_among(self.kind, self.key, self.node, &to_ask);
             to_ask.retain(|node| has(quorum, *node));
         }
-
-        let all_but_nearest = to_ask.iter().copied().skip(1);
-        let uses_digests = self.setup.settings.digest_reads;
-        let digests = if uses_digests { collect_set(all_but_nearest) } else { 0 };
-        if let Some(op) = self.live_op_mut(id) {
-            op.asked = set_of(&to_ask);
-            op.waiting = op.asked;
-            op.digests = digests;
-        }
-
-        for node in to_ask {
-            let kind = if has(digests, node) { MessageKind::DigestRead } else { MessageKind::Read };
-            self.send_between_nodes(at, id, kind, (coordinator, node), Rc::default());
-        }
-        if let Some(delay) = self.speculation_delay() {
-            self.schedule_for_op(at + delay, id, Due::Speculate(id));
-        }
+        to_ask
     }
 
     /// Sorts nodes by preference: first the coordinator itself, then the nodes of its data centre,
     /// then all others. Within these groups, they keep the order of the ring.
-    fn nearest_first(&self, coordinator: NodeId, nodes: NodeSet) -> Vec<NodeId> {
-        let node_count = self.nodes.len() as NodeId;
+    fn nearest_first(&self, nodes: NodeSet) -> Vec<NodeId> {
+        let node_count = self.cluster.nodes.len() as NodeId;
         let in_ring_order = || {
-            let ring = (0..node_count).map(|step| (coordinator + step) % node_count);
+            let ring = (0..node_count).map(|step| (self.node + step) % node_count);
             ring.filter(|node| has(nodes, *node))
         };
-        let is_local = |node: &NodeId| self.dc(*node) == self.dc(coordinator);
+        let is_local = |node: &NodeId| self.cluster.dc(*node) == self.cluster.dc(self.node);
 
         let local = in_ring_order().filter(is_local);
         let remote = in_ring_order().filter(|node| !is_local(node));
         local.chain(remote).collect()
     }
 
-    /// How long a read waits before a speculative retry; `None` if those are turned off, or would
-    /// come after the timeout.
-    pub(super) fn speculation_delay(&self) -> Option<Micros> {
-        let delay = self.setup.settings.speculative_retry_after.micros();
-        (delay > 0 && delay < self.timeout()).then_some(delay)
-    }
-
-    /// Cassandra never speculates at EACH_QUORUM, and after a digest mismatch only if the read
-    /// needs a majority.
-    fn may_speculate(&self, op: &Op) -> bool {
-        match (self.setup.read_level, op.phase) {
-            (Level::EachQuorum, _) => false,
-            (_, Phase::Gathering) | (Level::LocalQuorum, Phase::Comparing) => true,
-            (level, Phase::Comparing) => {
-                let majority = Level::Quorum.needed(&self.replication_factors(level, op.key), 0);
-                op.needed >= majority
-            }
-            _ => false,
+    /// With digest reads, only the first replica that is asked sends its versions.
+    fn send_read(&mut self, replica: NodeId) {
+        if self.uses_digests() && !is_empty(self.op().asked) {
+            self.ask_for_digest(replica);
+        } else {
+            self.ask(replica, MessageKind::Read, Rc::default());
         }
     }
 
-    /// Speculative retry: the read has waited long enough and asks one more replica.
-    pub(crate) fn speculate(&mut self, at: Micros, id: OpId) {
-        let Some(op) = self.live_op(id) else { return };
-        // Most reads have enough answers by now.
-        if !self.may_speculate(op) {
-            return;
-        }
-        // Every replica that could help may have been asked already.
-        let Some(next) = self.next_node_to_ask(op) else { return };
+    /// Merges the counted replies into what the read returns: the newest version, or all siblings.
+    fn newest_of_replies(&self) -> Versions {
+        let Some(first) = self.op().counted_replies().next() else {
+            impossible!("enough answers are at least one");
+            return Rc::default();
+        };
 
-        let coordinator = op.coordinator;
-        let has_full_answer = op.replies.iter().any(|reply| !reply.is_digest);
-        let wants_digest = self.setup.settings.digest_reads && has_full_answer && !op.is_rereading;
-        if let Some(op) = self.live_op_mut(id) {
-            insert(&mut op.asked, next);
-            insert(&mut op.waiting, next);
-            if wants_digest {
-                insert(&mut op.digests, next);
-            }
+        // Equal answers are skipped, because merging them would copy the shared list.
+        let mut merged = first.versions.clone();
+        for reply in self.op().counted_replies().filter(|reply| reply.versions != first.versions) {
+            version::merge_all(Rc::make_mut(&mut merged), &reply.versions);
         }
-
-        let kind = if wants_digest { MessageKind::DigestRead } else { MessageKind::Read };
-        self.send_between_nodes(at, id, kind, (coordinator, next), Rc::default());
-        self.log_speculation(at, id, "asks", only(next));
+        merged
     }
 
-    /// The nearest node that a read has not asked yet, and whose answer would count.
-    fn next_node_to_ask(&self, read: &Op) -> Option<NodeId> {
-        let coordinator = read.coordinator;
-        // A strict quorum keeps to the replicas that seemed alive when the read began.
-        let dead =
-            if self.has_stand_ins() { self.considered_dead_by(coordinator) } else { read.missing };
-        let (targets, _) = self.choose_targets(read.key, dead);
-
-        let would_count =
-            |node: &NodeId| self.setup.read_level.counts(self.dc(*node), self.dc(coordinator));
-        let candidates = collect_set(nodes_of(&targets).filter(would_count)) & !read.asked;
-        self.nearest_first(coordinator, candidates).first().copied()
+    fn has_blocking_read_repair(&self) -> bool {
+        self.cluster.setup.settings.read_repair == ReadRepair::Blocking
     }
 
-    /// The coordinator receives a replica's versions, or a digest of them.
-    pub(crate) fn receive_read_reply(
-        &mut self,
-        at: Micros,
-        id: OpId,
-        from: NodeId,
-        message: &Message,
-    ) {
-        // A late answer from before a digest mismatch does not count.
-        let is_of_this_round =
-            self.live_op(id).is_some_and(|op| op.is_rereading == message.is_reread);
-        if !is_of_this_round {
+    /// Keeps a reply that does not count towards the read quorum.
+    fn keep_for_background_repair(&mut self, from: NodeId, message: &Message) {
+        // A late answer from before a digest mismatch is of no use.
+        if self.op().is_rereading != message.is_reread {
             return;
         }
 
         // After the read has been answered, background repair may fetch the versions behind a
         // digest.
-        let Some(op) = self.live_op_mut(id) else { return };
+        let op = self.op_mut();
         let replaces_digest = op.decided.is_some()
             && message.kind != MessageKind::Digest
             && op.replies.iter().any(|reply| reply.from == from && reply.is_digest);
@@ -153,79 +161,120 @@ impl Protocol {
                 reply.is_digest = false;
             }
             remove(&mut op.waiting, from);
-            return self.repair_in_background(at, id, RepairTrigger::Progress);
-        }
-
-        let effect = self.record_reply(at, id, from, message);
-        self.log_reply(at, id, from);
-
-        let Some(op) = self.live_op(id) else { return };
-        let has_full_answer = op.counted_replies().any(|reply| !reply.is_digest);
-        if effect == ReplyEffect::LevelMet && has_full_answer {
-            self.compare_digests(at, id);
         } else {
-            self.repair_in_background(at, id, RepairTrigger::Progress);
+            self.keep_uncounted(from, message);
+            self.cluster.log_reply(self.now, self.id, from);
         }
+        self.repair_in_background(RepairTrigger::Progress);
+    }
+}
+
+// Digest reads.
+impl Coordinator<'_> {
+    /// Whether the read's present round may ask for digests.
+    fn uses_digests(&self) -> bool {
+        self.cluster.setup.settings.digest_reads && !self.op().is_rereading
     }
 
-    /// Enough replicas have answered. The read can go on unless their digests differ.
-    fn compare_digests(&mut self, at: Micros, id: OpId) {
-        let Some(op) = self.live_op(id) else { return };
-        let Some(first) = op.counted_replies().next() else {
-            return impossible!("enough answers are at least one");
-        };
+    fn ask_for_digest(&mut self, replica: NodeId) {
+        insert(&mut self.op_mut().digests, replica);
+        self.ask(replica, MessageKind::DigestRead, Rc::default());
+    }
 
-        let has_digests = self.setup.settings.digest_reads && !op.is_rereading;
-        let differs = |reply: &Reply| !have_same_digest(&reply.versions, &first.versions);
-        if has_digests && op.counted_replies().skip(1).any(differs) {
-            self.read_again_in_full(at, id);
-        } else {
-            self.reconcile(at, id);
-        }
+    fn has_only_digests(&self) -> bool {
+        self.op().counted_replies().all(|reply| reply.is_digest)
+    }
+
+    fn has_digest_mismatch(&self) -> bool {
+        let mut replies = self.op().counted_replies();
+        let Some(first) = replies.next() else { return false };
+        self.uses_digests()
+            && replies.any(|reply| !have_same_digest(&reply.versions, &first.versions))
     }
 
     /// After a digest mismatch, the coordinator starts over, and asks the same replicas for the
     /// versions themselves.
-    fn read_again_in_full(&mut self, at: Micros, id: OpId) {
-        let Some(op) = self.live_op_mut(id) else { return };
+    fn read_again_in_full(&mut self) {
+        let op = self.op_mut();
         op.phase = Phase::Comparing;
         op.is_rereading = true;
         op.waiting = op.asked;
         op.counted = 0;
         op.digests = 0;
         op.replies.clear();
-        let coordinator = op.coordinator;
-        let elapsed = at - op.received.unwrap_or(at);
 
         for node in members(op.asked) {
-            self.send_between_nodes(at, id, MessageKind::Read, (coordinator, node), Rc::default());
+            self.send(node, MessageKind::Read, Rc::default());
         }
-        self.log_mismatch(at, id);
+        self.cluster.log_mismatch(self.now, self.id);
 
         // If the time for a speculative retry has passed already, the second round gets one now.
+        let elapsed = self.now - self.op().received.unwrap_or(self.now);
         if self.speculation_delay().is_some_and(|delay| elapsed >= delay) {
-            self.speculate(at, id);
+            self.speculate();
+        }
+    }
+}
+
+// Speculative retry.
+impl Coordinator<'_> {
+    /// How long a read waits before a speculative retry; `None` if those are turned off, or would
+    /// come after the timeout.
+    pub(super) fn speculation_delay(&self) -> Option<Micros> {
+        let delay = self.cluster.setup.settings.speculative_retry_after.micros();
+        (delay > 0 && delay < self.cluster.timeout()).then_some(delay)
+    }
+
+    fn plan_speculative_retry(&mut self) {
+        if let Some(delay) = self.speculation_delay() {
+            self.schedule(delay, Due::Speculate(self.id));
         }
     }
 
-    /// Merges the answers into what the read returns: the newest version, or all siblings.
-    fn reconcile(&mut self, at: Micros, id: OpId) {
-        let Some(op) = self.live_op(id) else { return };
-        let Some(first) = op.counted_replies().next() else {
-            return impossible!("enough answers are at least one");
-        };
-
-        // Equal answers are skipped, because merging them would copy the shared list.
-        let mut merged = first.versions.clone();
-        for reply in op.counted_replies().filter(|reply| reply.versions != first.versions) {
-            version::merge_all(Rc::make_mut(&mut merged), &reply.versions);
+    /// Cassandra never speculates at EACH_QUORUM, and after a digest mismatch only if the read
+    /// needs a majority.
+    fn may_speculate(&self) -> bool {
+        match (self.cluster.setup.read_level, self.op().phase) {
+            (Level::EachQuorum, _) => false,
+            (_, Phase::Gathering) | (Level::LocalQuorum, Phase::Comparing) => true,
+            (level, Phase::Comparing) => {
+                let factors = self.cluster.replication_factors(level, self.key);
+                self.op().needed >= Level::Quorum.needed(&factors, 0)
+            }
+            _ => false,
         }
+    }
 
-        if self.setup.settings.read_repair == ReadRepair::Blocking {
-            self.repair_before_answering(at, id, merged);
+    /// The read has waited long enough, and asks one more replica.
+    pub(crate) fn speculate(&mut self) {
+        // Most reads have enough answers by now.
+        if !self.may_speculate() {
+            return;
+        }
+        // Every replica that could help may have been asked already.
+        let Some(next) = self.next_node_to_ask() else { return };
+
+        let has_full_answer = self.op().replies.iter().any(|reply| !reply.is_digest);
+        if self.uses_digests() && has_full_answer {
+            self.ask_for_digest(next);
         } else {
-            self.decide(at, id, Outcome::Ok, merged);
+            self.ask(next, MessageKind::Read, Rc::default());
         }
+        self.cluster.log_speculation(self.now, self.id, "asks", only(next));
+    }
+
+    /// The nearest node that the read has not asked yet, and whose answer would count.
+    fn next_node_to_ask(&self) -> Option<NodeId> {
+        let cluster = &*self.cluster;
+        // A strict quorum keeps to the replicas that seemed alive when the read began.
+        let dead = if cluster.has_stand_ins() { self.considered_dead() } else { self.op().missing };
+        let (targets, _) = self.choose_targets(dead);
+
+        let would_count = |node: &NodeId| {
+            cluster.setup.read_level.counts(cluster.dc(*node), cluster.dc(self.node))
+        };
+        let unasked = nodes_of(&targets) & !self.op().asked;
+        self.nearest_first(unasked).into_iter().find(would_count)
     }
 }
 

@@ -4,12 +4,13 @@
 //! *Blocking* repair does so before it answers the client, and waits for the confirmations.
 //! *Background* repair does so afterwards, and also uses the answers that came too late to count.
 
+use super::Coordinator;
 use super::read::have_same_digest;
 use crate::model::version;
-use crate::protocol::{Due, Protocol};
+use crate::protocol::Due;
 use crate::settings::{ReadRepair, ReplicasAsked};
 use crate::types::*;
-use sim::Micros;
+use sim::trace;
 use std::rc::Rc;
 
 /// Why the coordinator checks whether a background repair can begin.
@@ -22,128 +23,161 @@ pub(super) enum RepairTrigger {
 }
 
 // Blocking repair.
-impl Protocol {
-    /// Makes sure that a quorum stores `newest` before the read returns it.
-    pub(super) fn repair_before_answering(&mut self, at: Micros, id: OpId, newest: Versions) {
-        let Some(op) = self.live_op(id) else { return };
-        let replicas = set_of(self.replicas(op.key));
-        let dead = replicas & self.considered_dead_by(op.coordinator);
-        let Some(quorum) = self.quorum_to_repair(op, dead) else {
-            if let Some(op) = self.live_op_mut(id) {
-                op.missing = dead;
-            }
-            return self.decide(at, id, Outcome::Unavailable, Rc::default());
+impl Coordinator<'_> {
+    // ANCHOR: read-repair
+    /// Makes sure that a quorum stores `newest` before the read
+    /// returns it, so that no later read returns an older version.
+    pub(super) fn repair_before_answering(&mut self, newest: Versions) {
+        let Some(quorum) = self.quorum_to_repair() else {
+            return self.refuse_for_lost_replicas();
         };
 
-        // Only the key's own replicas are repaired. A stand-in in a sloppy quorum holds just a
-        // hint.
-        let older_replies =
-            op.counted_replies().filter(|reply| !have_same_digest(&reply.versions, &newest));
-        let stale = replicas & collect_set(older_replies.map(|reply| reply.from));
-        if stale == 0 {
-            return self.decide(at, id, Outcome::Ok, newest);
+        let stale = self.stale_members(quorum, &newest);
+        trace!("stale", "{}", self.cluster.set_text(stale));
+        let all_agree = is_empty(stale);
+        trace!("all-agree", all_agree);
+        if all_agree {
+            self.answer_with(Outcome::Ok, newest);
+            trace!("read-ok", "{}", self.cluster.naming.versions(&self.op().versions));
+            return;
         }
 
-        // A member of the quorum that has not answered may be stale, too.
-        let to_repair = quorum & (stale | !op.counted);
-        if let Some(op) = self.live_op_mut(id) {
-            op.phase = Phase::Repairing;
-            op.repairs_needed = to_repair.count_ones() as u8;
-            op.versions = newest;
-        }
-        self.send_blocking_repairs(at, id, to_repair);
-        self.log_repairing(at, id);
+        let op = self.op_mut();
+        op.versions = newest;
+        op.phase = Phase::Repairing;
+        op.repairs_needed = size(stale);
+        trace!("begin-repair", "{}", op.repairs_needed);
 
-        if let Some(delay) = self.speculation_delay()
-            && self.setup.settings.replicas_asked == ReplicasAsked::Needed
-        {
-            let others = replicas & !quorum & !dead;
-            self.schedule_for_op(at + delay, id, Due::RepairOthers(id, others));
+        self.send_repairs(stale);
+        trace!("send-repair", "{}", self.cluster.set_text(stale));
+        self.plan_speculative_repair(quorum);
+    }
+    // ANCHOR_END: read-repair
+
+    // ANCHOR: repair-ack
+    /// The coordinator receives the confirmation of a repair.
+    pub(crate) fn on_repair_ack(&mut self, from: NodeId) {
+        let op = self.op_mut();
+        remove(&mut op.repairing, from);
+        op.repairs_needed = op.repairs_needed.saturating_sub(1);
+        trace!("count-repair", "{}", op.repairs_needed);
+
+        let is_repairing = op.phase == Phase::Repairing;
+        let is_done = is_repairing && op.repairs_needed == 0;
+        trace!("is-repaired", is_done);
+        if is_done {
+            op.repairing = NO_NODES;
+            let newest = op.versions.clone();
+            self.answer_with(Outcome::Ok, newest);
+            trace!("repaired-ok", "{}", self.cluster.naming.versions(&self.op().versions));
         }
+    }
+    // ANCHOR_END: repair-ack
+
+    fn dead_replicas(&self) -> NodeSet {
+        set_of(self.replicas()) & self.considered_dead()
     }
 
     /// The replicas that must have what a read returns. After a digest mismatch, Cassandra replaces
     /// those that it has found dead since they answered; `None` if too few are left.
-    fn quorum_to_repair(&self, read: &Op, dead: NodeSet) -> Option<NodeSet> {
-        if !read.is_rereading || self.has_stand_ins() {
+    fn quorum_to_repair(&self) -> Option<NodeSet> {
+        let read = self.op();
+        if !read.is_rereading || self.cluster.has_stand_ins() {
             return Some(read.counted);
         }
-        let Op { kind, key, coordinator, .. } = *read;
-        let candidates = members(read.counted).chain(self.replicas(key).iter().copied());
+        let dead = self.dead_replicas();
+        let candidates = members(read.counted).chain(self.replicas().iter().copied());
         let alive: Vec<_> = candidates.filter(|node| !has(dead, *node)).collect();
 
-        let quorum = self.first_quorum_among(kind, key, coordinator, &alive);
-        self.is_quorum(kind, key, coordinator, quorum).then_some(quorum)
+        let quorum = self.cluster.first_quorum_among(self.kind, self.key, self.node, &alive);
+        self.is_quorum(quorum).then_some(quorum)
     }
 
-    fn send_blocking_repairs(&mut self, at: Micros, id: OpId, nodes: NodeSet) {
-        let Some(op) = self.live_op_mut(id) else { return };
+    fn refuse_for_lost_replicas(&mut self) {
+        self.op_mut().missing = self.dead_replicas();
+        self.answer(Outcome::Unavailable);
+    }
+
+    /// The members of a quorum that need a repair. None does if all replies agree.
+    fn stale_members(&self, quorum: NodeSet, newest: &Versions) -> NodeSet {
+        let read = self.op();
+        let older_replies =
+            read.counted_replies().filter(|reply| !have_same_digest(&reply.versions, newest));
+
+        // Only the key's own replicas are repaired. A stand-in in a sloppy quorum holds just a
+        // hint.
+        let stale = set_of(self.replicas()) & collect_set(older_replies.map(|reply| reply.from));
+        if is_empty(stale) {
+            return NO_NODES;
+        }
+
+        // A member of the quorum that has not answered may be stale, too.
+        quorum & (stale | !read.counted)
+    }
+
+    fn send_repairs(&mut self, stale: NodeSet) {
+        self.send_blocking_repairs(stale);
+        self.cluster.log_repairing(self.now, self.id);
+    }
+
+    fn send_blocking_repairs(&mut self, nodes: NodeSet) {
+        let op = self.op_mut();
         op.repairing |= nodes;
-        let coordinator = op.coordinator;
         let newest = op.versions.clone();
         for node in members(nodes) {
-            self.send_repair(at, id, (coordinator, node), &newest);
+            self.send_repair(node, &newest);
         }
     }
 
-    fn send_repair(&mut self, at: Micros, id: OpId, route: (NodeId, NodeId), newest: &Versions) {
-        self.observer.count_repair();
-        self.send_between_nodes(at, id, MessageKind::Repair, route, newest.clone());
+    fn send_repair(&mut self, replica: NodeId, newest: &Versions) {
+        self.cluster.observer.count_repair();
+        self.send(replica, MessageKind::Repair, newest.clone());
+    }
+
+    fn plan_speculative_repair(&mut self, quorum: NodeSet) {
+        if let Some(delay) = self.speculation_delay()
+            && self.cluster.setup.settings.replicas_asked == ReplicasAsked::Needed
+        {
+            let others = set_of(self.replicas()) & !quorum & !self.dead_replicas();
+            self.schedule(delay, Due::RepairOthers(self.id, others));
+        }
     }
 
     /// A repair that is not confirmed in time also goes to the replicas outside the read's quorum,
     /// as in Cassandra.
-    pub(crate) fn repair_others(&mut self, at: Micros, id: OpId, mut others: NodeSet) {
-        let Some(op) = self.live_op(id) else { return };
+    pub(crate) fn repair_others(&mut self, mut others: NodeSet) {
         // The repair may have been confirmed, or the read have timed out.
-        if op.phase != Phase::Repairing {
+        if self.op().phase != Phase::Repairing {
             return;
         }
 
-        if self.is_local(OpKind::Read) {
-            others &= self.nodes_of_dc(self.dc(op.coordinator));
+        if self.cluster.is_local(OpKind::Read) {
+            others &= self.cluster.nodes_of_dc(self.cluster.dc(self.node));
         }
-        if others != 0 {
-            self.send_blocking_repairs(at, id, others);
-            self.log_speculation(at, id, "repairs", others);
-        }
-    }
-
-    /// A replica confirms a repair. A blocked read needs one confirmation for each stale member of
-    /// its quorum.
-    pub(crate) fn receive_repair_ack(&mut self, at: Micros, id: OpId, from: NodeId) {
-        let Some(op) = self.live_op_mut(id) else { return };
-        remove(&mut op.repairing, from);
-        op.repairs_needed = op.repairs_needed.saturating_sub(1);
-
-        if op.phase == Phase::Repairing && op.repairs_needed == 0 {
-            op.repairing = 0;
-            let newest = op.versions.clone();
-            self.decide(at, id, Outcome::Ok, newest);
+        if !is_empty(others) {
+            self.send_blocking_repairs(others);
+            self.cluster.log_speculation(self.now, self.id, "repairs", others);
         }
     }
 }
 
 // Background repair.
-impl Protocol {
+impl Coordinator<'_> {
     /// Repairs the stale replicas of a successful read, once all that were asked have answered or
     /// the coordinator has stopped waiting for them. Before that, it does nothing.
-    pub(super) fn repair_in_background(&mut self, at: Micros, id: OpId, trigger: RepairTrigger) {
-        let is_enabled = self.setup.settings.read_repair == ReadRepair::Background;
-        let Some(op) = self.live_op_mut(id) else { return };
+    pub(super) fn repair_in_background(&mut self, trigger: RepairTrigger) {
+        let op = self.op();
         let is_successful_read =
             op.kind == OpKind::Read && op.decided.is_some() && op.outcome == Some(Outcome::Ok);
-        let is_still_waiting = op.waiting != 0 && trigger != RepairTrigger::Timeout;
+        let is_still_waiting = !is_empty(op.waiting) && trigger != RepairTrigger::Timeout;
         if op.background_repair_done || !is_successful_read || is_still_waiting {
             return;
         }
-        if !is_enabled {
-            op.background_repair_done = true;
+        if self.cluster.setup.settings.read_repair != ReadRepair::Background {
+            self.op_mut().background_repair_done = true;
             return;
         }
 
-        let Some(op) = self.live_op(id) else { return };
-        let coordinator = op.coordinator;
         let newest = newest_of_full_replies(op);
         let differing = || op.replies.iter().filter(|reply| reply.versions != newest);
 
@@ -152,48 +186,41 @@ impl Protocol {
         let to_fetch: Vec<NodeId> =
             differing().filter(|reply| reply.is_digest).map(|reply| reply.from).collect();
         if !to_fetch.is_empty() && trigger != RepairTrigger::Timeout {
-            return self.fetch_full_versions(at, id, &to_fetch);
+            return self.fetch_full_versions(&to_fetch);
         }
 
-        let replicas = self.replicas(op.key);
         let stale: Vec<NodeId> = differing()
-            .filter(|reply| !reply.is_digest && replicas.contains(&reply.from))
+            .filter(|reply| !reply.is_digest && self.replicas().contains(&reply.from))
             .map(|reply| reply.from)
             .collect();
-        if let Some(op) = self.live_op_mut(id) {
-            op.background_repair_done = true;
-        }
+        self.op_mut().background_repair_done = true;
         for node in &stale {
-            self.send_repair(at, id, (coordinator, *node), &newest);
+            self.send_repair(*node, &newest);
         }
         if !stale.is_empty() {
-            self.log_background_repair(at, id, set_of(&stale));
+            self.cluster.log_background_repair(self.now, self.id, set_of(&stale));
         }
     }
 
     /// Asks replicas that have sent a digest for their versions, with a new timeout.
-    fn fetch_full_versions(&mut self, at: Micros, id: OpId, nodes: &[NodeId]) {
-        let Some(op) = self.live_op_mut(id) else { return };
-        op.waiting |= set_of(nodes);
-        let coordinator = op.coordinator;
-
+    fn fetch_full_versions(&mut self, nodes: &[NodeId]) {
         for node in nodes {
-            self.send_between_nodes(at, id, MessageKind::Read, (coordinator, *node), Rc::default());
+            self.ask(*node, MessageKind::Read, Rc::default());
         }
-        self.schedule_for_op(at + self.timeout(), id, Due::CoordinatorTimeout(id));
+        self.start_timer();
     }
 
     /// Starts the background repair at a read's timeout, unless an unanswered request was sent
     /// later and has not had its own timeout yet.
-    pub(super) fn repair_after_timeout(&mut self, at: Micros, id: OpId) {
-        let Some(op) = self.live_op(id) else { return };
+    pub(super) fn start_overdue_background_repair(&mut self) {
+        let op = self.op();
         let has_time_left = |message: &Message| {
             message.kind == MessageKind::Read
                 && message.to.as_node().is_some_and(|node| has(op.waiting, node))
-                && at < message.sent + self.timeout()
+                && self.now < message.sent + self.cluster.timeout()
         };
         if !op.messages.iter().any(has_time_left) {
-            self.repair_in_background(at, id, RepairTrigger::Timeout);
+            self.repair_in_background(RepairTrigger::Timeout);
         }
     }
 }

@@ -4,77 +4,111 @@
 //! With *hinted handoff*, it keeps a *hint* for each replica that misses the write, and delivers it
 //! later (see `replica::hints`).
 
-use super::{ReplyEffect, Target, nodes_of};
+use super::{Coordinator, Target, nodes_of};
 use crate::model::entry::{self, Dot, Entry};
 use crate::model::level::Level;
 use crate::model::version::{self, Lamport, Stamp};
-use crate::protocol::Protocol;
 use crate::replica::HolderRole;
 use crate::settings::ConflictResolution;
 use crate::types::*;
 use explainer::impossible;
-use sim::Micros;
+use sim::trace;
 use std::rc::Rc;
 
-impl Protocol {
-    pub(super) fn send_write(
-        &mut self,
-        at: Micros,
-        id: OpId,
-        coordinator: NodeId,
-        targets: &[Target],
-    ) {
-        let Some(entry) = self.live_op(id).and_then(|op| self.new_entry(at, op, coordinator))
-        else {
-            return impossible!("a write’s client, coordinator and key exist");
-        };
-        let new_version: Versions = Rc::new(vec![entry]);
-
-        let Some(op) = self.live_op_mut(id) else { return };
-        op.versions = new_version.clone();
-        op.asked = collect_set(nodes_of(targets));
-        op.waiting = op.asked;
-        let key = op.key;
-        let need_hints = op.missing & !op.past_hint_window;
-
-        // With vector clocks, a write travels with its siblings. `Entry::dot` says why.
-        let with_siblings = self.record_issued_entry(coordinator, key, entry);
-        let payload = with_siblings.unwrap_or_else(|| new_version.clone());
-        for target in targets {
-            let kind = match target.stands_in_for {
-                Some(dead_replica) => MessageKind::HintedWrite(dead_replica),
-                None => MessageKind::Write,
-            };
-            self.send_between_nodes(at, id, kind, (coordinator, target.node), payload.clone());
-        }
-
-        if !self.setup.settings.hinted_handoff {
+impl Coordinator<'_> {
+    // ANCHOR: write-request
+    /// The coordinator receives a client's write.
+    pub(super) fn on_write_request(&mut self) {
+        let alive = self.find_live_replicas();
+        trace!("write-alive", "{}", self.cluster.set_text(nodes_of(&alive)));
+        let are_too_few = !self.can_succeed_with(&alive);
+        trace!("write-too-few", are_too_few);
+        if are_too_few {
+            self.answer(Outcome::Unavailable);
+            trace!("write-unavailable");
             return;
         }
-        for owner in members(need_hints) {
-            self.keep_hint(at, coordinator, owner, key, &payload, HolderRole::Coordinator);
+
+        self.op_mut().phase = Phase::Gathering;
+        self.start_timer();
+        trace!("write-begin");
+
+        let version = self.stamp_new_version();
+        trace!("stamp", "{}", self.cluster.version_text(&version));
+        for replica in &alive {
+            self.send_write(replica, &version);
+            trace!("send-write", "{}", self.cluster.naming.node(replica.node));
         }
-        // At the level ANY, a hint is as good as an acknowledgement.
-        if need_hints != 0 && self.setup.write_level == Level::Any {
-            self.decide(at, id, Outcome::Ok, new_version);
+        self.keep_hints_for_dead_replicas(&version);
+    }
+    // ANCHOR_END: write-request
+
+    // ANCHOR: write-outcome
+    /// The coordinator receives a replica's acknowledgement.
+    pub(crate) fn on_ack(&mut self, from: NodeId, ack: &Message) {
+        let is_gathering = self.op().phase.accepts_replies();
+        trace!("ack-in-time", is_gathering);
+        if !is_gathering || self.is_surplus(from, ack) {
+            return self.keep_uncounted(from, ack);
+        }
+
+        self.add_to_counted(from, ack);
+        trace!("count-ack", "{}", self.cluster.naming.node(from));
+
+        // Any W replicas are a write quorum.
+        let has_quorum = self.is_quorum(self.op().counted);
+        trace!("has-write-quorum", has_quorum);
+        if has_quorum {
+            self.answer(Outcome::Ok);
+            trace!("write-ok");
         }
     }
 
-    /// Creates the entry of a write, with its timestamp or logical clock.
-    fn new_entry(&self, at: Micros, op: &Op, coordinator: NodeId) -> Option<Entry> {
-        let key = usize::from(op.key);
-        let node = self.node(coordinator)?;
-        let node_in_clock = coordinator as u8;
+    /// A timeout undoes nothing: replicas keep what they stored.
+    pub(super) fn on_write_timeout(&mut self) {
+        let is_gathering = self.op().phase.accepts_replies();
+        trace!("write-is-open", is_gathering);
+        if is_gathering {
+            self.answer(self.timeout_outcome());
+            trace!("write-timeout");
+        }
+        self.keep_hints_for_silent_replicas();
+    }
+    // ANCHOR_END: write-outcome
+}
 
-        let (stamp, dot) = match self.setup.settings.conflict_resolution {
+// The new version.
+impl Coordinator<'_> {
+    /// Gives the operation its version, and returns what the replicas are sent.
+    fn stamp_new_version(&mut self) -> Versions {
+        let Some(entry) = self.new_entry() else {
+            impossible!("a write’s client, coordinator and key exist");
+            return Rc::default();
+        };
+        let new_version = Rc::new(vec![entry]);
+        self.op_mut().versions = new_version.clone();
+
+        // With vector clocks, a write travels with its siblings. `Entry::dot` says why.
+        self.record_issued_entry(entry).unwrap_or(new_version)
+    }
+
+    /// Creates the entry of a write, with its timestamp or logical clock.
+    fn new_entry(&self) -> Option<Entry> {
+        let cluster = &*self.cluster;
+        let op = self.op();
+        let key = usize::from(self.key);
+        let node = cluster.node(self.node)?;
+        let node_in_clock = self.node as u8;
+
+        let (stamp, dot) = match cluster.setup.settings.conflict_resolution {
             ConflictResolution::LastWriteWins => {
-                (Stamp::Time(self.local_time(coordinator, at)), None)
+                (Stamp::Time(cluster.local_time(self.node, self.now)), None)
             }
             ConflictResolution::LamportClocks => {
                 (Stamp::Lamport(Lamport { counter: node.lamport, node: node_in_clock }), None)
             }
             ConflictResolution::VectorClocks => {
-                let seen_by_client = entry::context(self.client(op.client)?.context.get(key)?);
+                let seen_by_client = entry::context(cluster.client(op.client)?.context.get(key)?);
                 let seen_by_node = entry::context(node.store.get(key)?);
 
                 // A node that has lost its counter with its disk goes on from the highest one that
@@ -85,66 +119,96 @@ impl Protocol {
                 (Stamp::Vector(seen_by_client), Some(dot))
             }
         };
-        Some(Entry { value: op.value, stamp, dot, is_tombstone: self.is_delete(op.value) })
+        Some(Entry { value: op.value, stamp, dot, is_tombstone: cluster.is_delete(op.value) })
     }
 
     /// Records a new entry at its coordinator, and returns it together with that coordinator's
     /// concurrent writes of the key. `None` if the run has no vector clocks.
-    fn record_issued_entry(
-        &mut self,
-        coordinator: NodeId,
-        key: KeyId,
-        entry: Entry,
-    ) -> Option<Versions> {
-        let issued = self.node_mut(coordinator)?.issued.get_mut(usize::from(key))?;
+    fn record_issued_entry(&mut self, entry: Entry) -> Option<Versions> {
+        let issued = self.cluster.node_mut(self.node)?.issued.get_mut(usize::from(self.key))?;
         issued.counter = entry.dot?.counter;
         version::merge(Rc::make_mut(&mut issued.siblings), entry);
         Some(issued.siblings.clone())
     }
 
-    /// The coordinator receives a replica's acknowledgement of a write.
-    pub(crate) fn receive_ack(&mut self, at: Micros, id: OpId, from: NodeId, ack: &Message) {
-        let effect = self.record_reply(at, id, from, ack);
-        if effect == ReplyEffect::NotCounted {
+    fn send_write(&mut self, target: &Target, versions: &Versions) {
+        let kind = match target.stands_in_for {
+            Some(dead_replica) => MessageKind::HintedWrite(dead_replica),
+            None => MessageKind::Write,
+        };
+        self.ask(target.node, kind, versions.clone());
+    }
+
+    /// At the level ANY, even a write that times out succeeds.
+    fn timeout_outcome(&self) -> Outcome {
+        if self.cluster.always_succeeds(self.kind) { Outcome::Ok } else { Outcome::Timeout }
+    }
+}
+
+// Hinted handoff.
+impl Coordinator<'_> {
+    fn keeps_hints(&self) -> bool {
+        self.kind == OpKind::Write && self.cluster.setup.settings.hinted_handoff
+    }
+
+    fn keep_hint(&mut self, owner: NodeId, versions: &Versions) {
+        let role = HolderRole::Coordinator;
+        self.cluster.keep_hint(self.now, self.node, owner, self.key, versions, role);
+    }
+
+    fn keep_hints_for_dead_replicas(&mut self, versions: &Versions) {
+        if !self.keeps_hints() {
             return;
         }
-        self.log_reply(at, id, from);
-
-        if effect == ReplyEffect::LevelMet
-            && let Some(op) = self.live_op(id)
-        {
-            self.decide(at, id, Outcome::Ok, op.versions.clone());
+        let need_hints = self.op().missing & !self.op().past_hint_window;
+        for owner in members(need_hints) {
+            self.keep_hint(owner, versions);
         }
+
+        // At the level ANY, a hint is as good as an acknowledgement.
+        if need_hints != 0 && self.cluster.setup.write_level == Level::Any {
+            self.answer(Outcome::Ok);
+        }
+    }
+
+    /// Logs the replicas that have no stand-in, and have been out of reach for too long to get a
+    /// hint.
+    pub(super) fn log_withheld_hints(&mut self) {
+        if !self.keeps_hints() {
+            return;
+        }
+        let replaced = self.considered_dead() & !self.op().missing;
+        let without_hint = set_of(self.replicas()) & self.op().past_hint_window & !replaced;
+        self.cluster.log_withheld_hints(self.now, self.node, without_hint);
     }
 
     /// At a write's timeout, the replicas that have not acknowledged it get a hint. As in
     /// Cassandra, they do so even if the write has succeeded.
-    pub(super) fn keep_hints_for_silent_replicas(&mut self, at: Micros, id: OpId) {
-        if !self.setup.settings.hinted_handoff {
+    fn keep_hints_for_silent_replicas(&mut self) {
+        if !self.keeps_hints() {
             return;
         }
-        let Some(op) = self.live_op(id) else { return };
+        let op = self.op();
         let Some(write) = op.messages.iter().find(|message| message.is_write()) else { return };
         let payload = write.versions.clone();
-        let Op { coordinator, key, .. } = *op;
 
-        let excluded = op.past_hint_window | only(coordinator);
+        let excluded = op.past_hint_window | only(self.node);
         let owners: Vec<NodeId> = members(op.waiting)
-            .filter_map(|node| self.intended_replica(op, node))
+            .filter_map(|node| self.intended_replica(node))
             .filter(|owner| !has(excluded, *owner))
             .collect();
         for owner in owners {
-            self.keep_hint(at, coordinator, owner, key, &payload, HolderRole::Coordinator);
+            self.keep_hint(owner, &payload);
         }
     }
 
     /// The replica that the write to `node` was meant for: the node itself, or the dead replica
     /// that it stood in for.
-    fn intended_replica(&self, write: &Op, node: NodeId) -> Option<NodeId> {
-        if self.replicas(write.key).contains(&node) {
+    fn intended_replica(&self, node: NodeId) -> Option<NodeId> {
+        if self.replicas().contains(&node) {
             return Some(node);
         }
-        let mut to_node = write.messages.iter().filter(|sent| sent.to == Endpoint::Node(node));
+        let mut to_node = self.op().messages.iter().filter(|sent| sent.to == Endpoint::Node(node));
         to_node.find_map(|message| match message.kind {
             MessageKind::HintedWrite(dead_replica) => Some(dead_replica),
             _ => None,

@@ -15,7 +15,7 @@ mod layout;
 pub mod looks;
 mod merkle;
 mod note;
-mod replicas;
+pub mod replicas;
 mod rule;
 mod sets;
 mod shown;

@@ -10,12 +10,111 @@ pub use hints::HolderRole;
 
 use crate::model::version;
 use crate::protocol::Protocol;
+use crate::tracing;
 use crate::types::*;
 use explainer::impossible;
-use sim::Micros;
+use sim::{Micros, trace};
 use std::rc::Rc;
 
+/// A replica while it handles one message from a coordinator.
+pub(crate) struct Replica<'a> {
+    cluster: &'a mut Protocol,
+    now: Micros,
+    node: NodeId,
+    coordinator: NodeId,
+    op: OpId,
+    key: KeyId,
+}
+
+impl Replica<'_> {
+    // ANCHOR: on-write
+    /// A replica receives a Write or a Repair. It acknowledges an old
+    /// version, too, because it has something at least as new.
+    pub(crate) fn on_write(&mut self, write: &Message) {
+        if let MessageKind::HintedWrite(owner) = write.kind {
+            return self.stand_in_for(owner, write);
+        }
+
+        let is_newer = self.is_newer_than_stored(&write.versions);
+        trace!("is-newer", is_newer);
+        if is_newer {
+            self.store(&write.versions);
+            trace!("store", "{}", self.cluster.version_text(&write.versions));
+        }
+
+        let ack = match write.kind {
+            MessageKind::Repair => MessageKind::RepairAck,
+            _ => MessageKind::Ack,
+        };
+        self.reply(ack, Versions::default());
+        trace!("send-ack");
+    }
+    // ANCHOR_END: on-write
+
+    // ANCHOR: on-read
+    /// A replica receives a Read.
+    pub(crate) fn on_read(&mut self, read: &Message) {
+        let stored = self.stored();
+        self.respond(read, stored);
+        trace!("respond", "{}", self.cluster.version_text(&self.stored()));
+    }
+    // ANCHOR_END: on-read
+
+    fn stored(&self) -> Versions {
+        self.cluster.readable_versions(self.node, self.key)
+    }
+
+    fn is_newer_than_stored(&self, versions: &Versions) -> bool {
+        self.cluster.lacks_any_of(self.node, self.key, versions)
+    }
+
+    fn store(&mut self, versions: &Versions) {
+        self.cluster.store(self.now, self.node, self.key, versions);
+    }
+
+    /// In a sloppy quorum, a node accepts a write in place of a dead replica.
+    fn stand_in_for(&mut self, owner: NodeId, write: &Message) {
+        let role = HolderRole::StandIn;
+        self.cluster.keep_hint(self.now, self.node, owner, self.key, &write.versions, role);
+        self.reply(MessageKind::Ack, Versions::default());
+    }
+
+    fn reply(&mut self, kind: MessageKind, versions: Versions) {
+        let route = (self.node, self.coordinator);
+        self.cluster.send_between_nodes(self.now, self.op, kind, route, versions);
+    }
+
+    /// Answers a read with these versions, or with their digest.
+    fn respond(&mut self, read: &Message, versions: Versions) {
+        let wants_digest = read.kind == MessageKind::DigestRead;
+        let kind = if wants_digest { MessageKind::Digest } else { MessageKind::Response };
+        self.reply(kind, versions);
+
+        // The response belongs to the same round as its request, even if the coordinator has begun
+        // a second round meanwhile.
+        let op = self.cluster.live_op_mut(self.op);
+        if let Some(response) = op.and_then(|op| op.messages.last_mut()) {
+            response.is_reread = read.is_reread;
+        }
+    }
+}
+
 impl Protocol {
+    /// Lets a replica handle a message of an operation.
+    pub(crate) fn as_replica(
+        &mut self,
+        now: Micros,
+        op: OpId,
+        message: &Message,
+        (coordinator, node): (NodeId, NodeId),
+        handle: impl FnOnce(&mut Replica),
+    ) {
+        let key = message.key;
+        let _turn = tracing::turn(now, node);
+        handle(&mut Replica { cluster: self, now, node, coordinator, op, key });
+        self.report_replica(node, key);
+    }
+
     pub(crate) fn stored_versions(&self, node: NodeId, key: KeyId) -> Versions {
         let stored = self.node(node).and_then(|node| node.store.get(usize::from(key)));
         stored.cloned().unwrap_or_default()
@@ -48,14 +147,28 @@ impl Protocol {
         key: KeyId,
         incoming: &Versions,
     ) -> bool {
-        let Some(stored) = self.stored_versions_mut(node, key) else {
+        let is_news = self.lacks_any_of(node, key, incoming);
+        if is_news {
+            self.store(at, node, key, incoming);
+        }
+        is_news
+    }
+
+    /// Whether one of these versions is newer than what a node stores, or concurrent with it.
+    fn lacks_any_of(&self, node: NodeId, key: KeyId, versions: &Versions) -> bool {
+        let stored = self.node(node).and_then(|node| node.store.get(usize::from(key)));
+        let Some(stored) = stored else {
             impossible!("each node has a place for each key");
             return false;
         };
-        if incoming.iter().all(|version| version::covers(stored, version)) {
-            return false;
-        }
+        versions.iter().any(|version| !version::covers(stored, version))
+    }
 
+    /// Stores versions that a node lacks, in place of those that they supersede.
+    fn store(&mut self, at: Micros, node: NodeId, key: KeyId, incoming: &Versions) {
+        let Some(stored) = self.stored_versions_mut(node, key) else {
+            return impossible!("each node has a place for each key");
+        };
         if stored.is_empty() {
             *stored = incoming.clone();
         } else {
@@ -63,48 +176,6 @@ impl Protocol {
         }
         self.check_durability(at, key);
         self.check_resurrection(at, key);
-        true
-    }
-
-    /// A node receives a write or a repair, stores it and acknowledges.
-    pub(crate) fn receive_write(
-        &mut self,
-        at: Micros,
-        id: OpId,
-        write: &Message,
-        coordinator: NodeId,
-        node: NodeId,
-    ) {
-        if let MessageKind::HintedWrite(owner) = write.kind {
-            self.keep_hint(at, node, owner, write.key, &write.versions, HolderRole::StandIn);
-        } else {
-            self.merge_into_store(at, node, write.key, &write.versions);
-        }
-
-        let is_repair = write.kind == MessageKind::Repair;
-        let ack = if is_repair { MessageKind::RepairAck } else { MessageKind::Ack };
-        self.send_between_nodes(at, id, ack, (node, coordinator), Rc::default());
-    }
-
-    /// A node receives a read and answers it.
-    pub(crate) fn answer_read(
-        &mut self,
-        at: Micros,
-        id: OpId,
-        request: &Message,
-        coordinator: NodeId,
-        node: NodeId,
-    ) {
-        let versions = self.readable_versions(node, request.key);
-        let wants_digest = request.kind == MessageKind::DigestRead;
-        let kind = if wants_digest { MessageKind::Digest } else { MessageKind::Response };
-        self.send_between_nodes(at, id, kind, (node, coordinator), versions);
-
-        // The response belongs to the same round as its request, even if the coordinator has begun
-        // a second round meanwhile.
-        if let Some(response) = self.live_op_mut(id).and_then(|op| op.messages.last_mut()) {
-            response.is_reread = request.is_reread;
-        }
     }
 
     /// `hashes` comes with the messages of anti-entropy, and is empty for hints.

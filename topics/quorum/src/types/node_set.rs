@@ -6,6 +6,8 @@ use cluster::NodeId;
 /// Bit `i` is set if node `i` is a member. The type of this name in `cluster` holds only 16 nodes.
 pub type NodeSet = u32;
 
+pub const NO_NODES: NodeSet = 0;
+
 /// The set whose only member is this node.
 pub fn only(node: NodeId) -> NodeSet {
     1 << node
@@ -21,6 +23,14 @@ pub fn collect_set(nodes: impl IntoIterator<Item = NodeId>) -> NodeSet {
 
 pub fn has(set: NodeSet, node: NodeId) -> bool {
     set.checked_shr(node.into()).is_some_and(|shifted| shifted & 1 == 1)
+}
+
+pub fn is_empty(set: NodeSet) -> bool {
+    set == NO_NODES
+}
+
+pub fn size(set: NodeSet) -> u8 {
+    set.count_ones() as u8
 }
 
 pub fn insert(set: &mut NodeSet, node: NodeId) {

@@ -85,7 +85,11 @@ pub struct Op {
     pub coordinator: NodeId,
     /// The nodes that the client tried as coordinators before, and that refused the connection.
     pub tried: Vec<NodeId>,
+    // ANCHOR: phase
+    /// How far the operation has come. A coordinator keeps these fields in memory, in one `Op` for
+    /// each read or write.
     pub phase: Phase,
+    // ANCHOR_END: phase
     /// When the client sent its first request.
     pub invoked: Micros,
     /// When the coordinator received the request.
@@ -108,13 +112,18 @@ pub struct Op {
     pub asked: NodeSet,
     /// The asked replicas that have not answered yet.
     pub waiting: NodeSet,
+    // ANCHOR: counted
     /// The replicas whose answers counted towards R or W.
     pub counted: NodeSet,
+    // ANCHOR_END: counted
+    // ANCHOR: replies
+    /// The replicas' answers, in the order of their arrival.
     pub replies: Vec<Reply>,
     /// The replicas that have not confirmed a blocking read repair, while the read waits for it.
     pub repairing: NodeSet,
     /// How many of those must still confirm: all, unless a speculative retry has sent more repairs.
     pub repairs_needed: u8,
+    // ANCHOR_END: replies
     /// Whether a digest mismatch has made the read ask again. The first round's answers then no
     /// longer count.
     pub is_rereading: bool,
