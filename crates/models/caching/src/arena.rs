@@ -53,13 +53,19 @@ impl List {
 }
 
 #[derive(Clone, Debug, Hash)]
+// ANCHOR: arena
 pub struct Arena {
+    /// Each node has a key, and the slots of its `newer` and `older` neighbours. A *slot* is an
+    /// index into this vector, and serves as a pointer.
     nodes: Vec<Node>,
+    /// The `head` and the `tail` of each list. LRU needs only one list.
     pub lists: Vec<List>,
+    /// Finds the node of a key. Keys are small numbers, so a vector replaces the usual hash table.
     slot_by_key: Vec<Slot>,
     /// The start of the chain of free slots, which are linked by `Node::older`.
     first_free: Slot,
 }
+// ANCHOR_END: arena
 
 impl Arena {
     pub fn new(list_count: usize) -> Arena {
@@ -113,6 +119,7 @@ impl Arena {
         slot
     }
 
+    // ANCHOR: links
     /// Puts an entry that is in no list at the head of a list.
     pub fn link(&mut self, slot: Slot, list_id: ListId) {
         let list = &mut self.lists[list_id as usize];
@@ -156,6 +163,7 @@ impl Arena {
             self.link(slot, list);
         }
     }
+    // ANCHOR_END: links
 
     /// Removes an entry, and frees its slot.
     pub fn remove(&mut self, slot: Slot) {

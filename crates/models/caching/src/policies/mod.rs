@@ -1,12 +1,13 @@
 //! The eviction policies: what a hit changes, where a new key goes, and which entry is evicted.
 //!
-//! This file has what all policies share, and FIFO, LIFO, LRU and MRU, which evict from one end of
-//! a single list. The other policies have their own modules. A *ghost* is the key of an evicted
+//! This file has what all policies share, and FIFO, LIFO and MRU, which evict from one end of a
+//! single list. The other policies have their own modules. A *ghost* is the key of an evicted
 //! entry that a policy still remembers.
 
 mod arc;
 mod clock;
 mod lfu;
+mod lru;
 mod random;
 mod s3_fifo;
 mod tiny_lfu;
@@ -114,15 +115,11 @@ impl Cache {
     /// Makes room for a key that is not cached and inserts it, if the policy admits it.
     pub(super) fn admit(&mut self, key: Key, size: u32, evicted: &mut Evictions) {
         match self.policy {
-            Policy::Fifo
-            | Policy::Lifo
-            | Policy::Lru
-            | Policy::Mru
-            | Policy::Clock
-            | Policy::Sieve => {
+            Policy::Fifo | Policy::Lifo | Policy::Mru | Policy::Clock | Policy::Sieve => {
                 self.make_room(size, evicted);
                 self.add_entry(list::ALL, key, size);
             }
+            Policy::Lru => self.lru().store(key, size, evicted),
             Policy::Lfu => self.lfu_admit(key, size, evicted),
             Policy::Random => self.random_admit(key, size, evicted),
             Policy::TwoQ => self.two_q_admit(key, size, evicted),
@@ -168,10 +165,7 @@ impl Cache {
                 let slot = self.newest_entry();
                 self.evict(slot, EvictionReason::Newest { ago: self.age(slot) }, evicted);
             }
-            Policy::Lru => {
-                let slot = self.oldest_entry();
-                self.evict(slot, EvictionReason::LeastRecent { ago: self.age(slot) }, evicted);
-            }
+            Policy::Lru => self.lru().evict_tail(evicted),
             Policy::Mru => {
                 let slot = self.newest_entry();
                 self.evict(slot, EvictionReason::MostRecent { ago: self.age(slot) }, evicted);
