@@ -151,6 +151,10 @@ impl Message {
         Message { request: self.request, ..Message::new(kind, self.to, self.from, self.key) }
     }
 
+    pub(crate) fn with_value(self, version: Version) -> Message {
+        Message { version, ..self }
+    }
+
     /// The values of a flush or its answer. Other messages have none.
     pub(crate) fn flushed_values(&self) -> &[(KeyId, Version)] {
         self.batch.as_deref().unwrap_or_default()
@@ -338,17 +342,22 @@ pub struct Entry {
     pub usage: Sealed<Usage>,
 }
 
+// ANCHOR: dirty
 /// Write-back: an acknowledged value that the database does not have yet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Dirty {
     pub key: KeyId,
+    /// The value of the key's latest write.
     pub version: Version,
+    /// When the key became dirty.
     pub since: Micros,
     /// The number of acknowledged writes coalesced into this dirty value, excluding writes already
     /// sent in a flush.
     pub writes: u32,
+    /// The value that was sent to the database, until that answers.
     pub in_flight: Option<FlushInFlight>,
 }
+// ANCHOR_END: dirty
 
 /// A version of a dirty value that was sent to the database, whose answer has not arrived yet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -402,13 +411,16 @@ pub struct Lease {
     pub until: Micros,
 }
 
+// ANCHOR: pending
 /// Write-through: the pending writes of a key. The database is working on the first; the others
 /// wait.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct PendingWrites {
     pub key: KeyId,
+    /// The clients' requests, oldest first.
     pub waiting: VecDeque<RequestId>,
 }
+// ANCHOR_END: pending
 
 /// An entry that the eviction policy has removed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

@@ -50,6 +50,7 @@ impl Simulation for World {
         if !settings.is_steady {
             world.warm_up();
             world.start_workload();
+            world.trace_start();
         }
         world
     }

@@ -5,6 +5,8 @@
 //! - A write goes to the cache under write-through and write-back. Otherwise it goes to the
 //!   database, and the client may also delete or set the cache's entry.
 //!
+//! The main path of each strategy is in `cache_aside.rs`, `write_through.rs` and `write_back.rs`.
+//!
 //! Two remedies limit simultaneous loads of a key. With *single flight*, the reads of one client
 //! share a load. With *leases*, the cache lets only one read load the key, and the others wait.
 
@@ -76,19 +78,18 @@ impl Protocol {
 
     /// Begins a request: the client sends its first message.
     pub(super) fn begin_request(&mut self, at: Micros, id: RequestId) {
-        let Some(request) = self.known_request(id) else { return };
-        let Request { kind, key, .. } = *request;
-        let cache = self.cache_for(request);
-
+        let Some(request) = self.known_request(id).cloned() else { return };
         self.report_begun(at, id);
-        match kind {
-            OpKind::Read => self.begin_read(at, id, key, cache),
-            OpKind::Write => self.begin_write(at, id, key, cache),
-        }
+
+        let client = Place::Client(request.client);
+        self.take_turn(at, client, |protocol| match request.kind {
+            OpKind::Read => protocol.begin_read(at, &request),
+            OpKind::Write => protocol.begin_write(at, &request),
+        });
     }
 
     /// Handles a message that has arrived at a client.
-    pub(super) fn client_receives(&mut self, at: Micros, client: ClientId, message: &Message) {
+    pub(super) fn client_receives(&mut self, at: Micros, message: &Message) {
         use MessageKind as Kind;
         let Some(id) = message.request else {
             return impossible!("a client gets only answers to requests");
@@ -100,24 +101,28 @@ impl Protocol {
 
         match message.kind {
             // From the cache.
-            Kind::Value | Kind::Accepted => self.finish(at, id, message.version),
+            Kind::Value => self.on_value(at, &request, message.version),
+            Kind::Accepted => self.on_accepted(at, &request, message.version),
             Kind::Miss => {
                 if let Some(request) = self.request_mut(id) {
                     request.lease_token = message.token;
                 }
-                self.load(at, client, id);
+                self.on_miss(at, &request);
             }
-            Kind::Wait => self.wait_for_lease(at, id),
+            Kind::Wait => self.wait_for_lease(at, &request),
             // Under delete-first, the write to the database is still to come.
-            Kind::Deleted if request.phase == Phase::Cache => self.write_to_database(at, id),
-            Kind::Stored | Kind::Deleted => self.finish(at, id, request.version),
+            Kind::Deleted if request.phase == Phase::Cache => self.send_write(at, id),
+            Kind::Deleted => self.on_deleted(at, &request),
+            Kind::Stored => self.finish(at, id, request.version),
             Kind::Refused => self.handle_cache_down(at, &request, message),
 
             // From the database. A cache passes on the errors that it gets from there.
-            Kind::Row => self.finish_query(at, &request, Ok(message.version)),
-            Kind::Committed => self.update_cache_after_commit(at, id, message.version),
+            Kind::Row => self.on_row(at, &request, message.version),
+            Kind::Committed => self.update_cache_after_commit(at, &request, message.version),
             Kind::Down | Kind::Overloaded => {
-                if request.kind == OpKind::Read && request.queried_at.is_some() {
+                if request.kind == OpKind::Write {
+                    self.on_error(at, &request, message.kind);
+                } else if request.queried_at.is_some() {
                     self.finish_query(at, &request, Err(message.kind));
                 } else {
                     self.fail(at, id, message.kind);
@@ -138,12 +143,12 @@ impl Protocol {
             // The write may or may not have happened.
             self.fail(at, request.id, MessageKind::Refused);
         } else {
-            self.write_to_database(at, request.id);
+            self.send_write(at, request.id);
         }
     }
 
     /// Ends a request successfully.
-    fn finish(&mut self, at: Micros, id: RequestId, version: Version) {
+    pub(super) fn finish(&mut self, at: Micros, id: RequestId, version: Version) {
         let Some(request) = self.request_mut(id).filter(|request| request.is_open()) else {
             return impossible!("a request ends once");
         };
@@ -164,7 +169,7 @@ impl Protocol {
     }
 
     /// Ends a request with an error.
-    fn fail(&mut self, at: Micros, id: RequestId, error: MessageKind) {
+    pub(super) fn fail(&mut self, at: Micros, id: RequestId, error: MessageKind) {
         let Some(request) = self.request_mut(id).filter(|request| request.is_open()) else {
             return impossible!("a request ends once");
         };
@@ -199,7 +204,10 @@ impl Protocol {
         self.send(at, message);
     }
 
-    fn ask_cache(&mut self, at: Micros, id: RequestId, kind: MessageKind, node: NodeId) {
+    pub(super) fn ask_cache(&mut self, at: Micros, id: RequestId, kind: MessageKind) {
+        let Some(node) = self.known_request(id).and_then(|request| self.cache_for(request)) else {
+            return impossible!("a request asks the cache only if there is one");
+        };
         self.set_phase(id, Phase::Cache);
         self.send_for_request(at, id, kind, Place::Node(node));
     }
@@ -219,14 +227,14 @@ impl Protocol {
 
 /// Reads.
 impl Protocol {
-    fn begin_read(&mut self, at: Micros, id: RequestId, key: KeyId, cache: Option<NodeId>) {
-        if self.bloom_filter_rules_out(key) {
-            self.set_outcome(id, Outcome::Filtered);
-            self.finish(at, id, 0);
-        } else if let Some(node) = cache {
-            self.ask_cache(at, id, MessageKind::Get, node);
+    fn begin_read(&mut self, at: Micros, read: &Request) {
+        if self.bloom_filter_rules_out(read.key) {
+            self.set_outcome(read.id, Outcome::Filtered);
+            self.finish(at, read.id, 0);
+        } else if self.cache_for(read).is_some() {
+            self.read(at, read);
         } else {
-            self.read_without_cache(at, id);
+            self.read_without_cache(at, read.id);
         }
     }
 
@@ -253,40 +261,45 @@ impl Protocol {
         self.send_for_request(at, id, MessageKind::Query, Place::Db);
     }
 
-    /// Cache-aside: after a miss, the client loads the key. With single flight, it joins its own
-    /// pending load of that key, if any.
-    fn load(&mut self, at: Micros, client: ClientId, id: RequestId) {
-        let Some(&Request { key, is_lease_revoked, .. }) = self.known_request(id) else { return };
-
-        if self.settings().loads == Loads::SingleFlight
-            && let Some(client) = self.client_mut(client)
-        {
-            if let Some(flight) = client.flights.iter_mut().find(|flight| flight.key == key) {
-                flight.waiting.push(id);
-                let leader = flight.leader;
-                self.set_phase(id, Phase::Waiting);
-                self.set_outcome(id, Outcome::Shared);
-                self.report_shared(at, id, Some(leader));
-                return;
-            }
-            client.flights.push(Flight { key, leader: id, waiting: Vec::new() });
+    /// With single flight, a read joins its client's pending load of the same key. Returns `false`
+    /// if the read has to load the key itself.
+    pub(super) fn join_single_flight(&mut self, at: Micros, read: &Request) -> bool {
+        if self.settings().loads != Loads::SingleFlight {
+            return false;
         }
+        let Request { id, key, .. } = *read;
+        let Some(client) = self.client_mut(read.client) else { return false };
+        let Some(flight) = client.flights.iter_mut().find(|flight| flight.key == key) else {
+            client.flights.push(Flight { key, leader: id, waiting: Vec::new() });
+            return false;
+        };
 
-        self.report_missed(at, id);
-        self.query_database(at, id);
-        if !is_lease_revoked {
-            self.count_load(at, key, Some(id));
+        flight.waiting.push(id);
+        let leader = flight.leader;
+        self.set_phase(id, Phase::Waiting);
+        self.set_outcome(id, Outcome::Shared);
+        self.report_shared(at, id, Some(leader));
+        true
+    }
+
+    /// Begins the load of a key that a read has missed.
+    pub(super) fn send_query(&mut self, at: Micros, read: &Request) {
+        self.report_missed(at, read.id);
+        self.query_database(at, read.id);
+        if !read.is_lease_revoked {
+            self.count_load(at, read.key, Some(read.id));
         }
     }
 
     /// Another read has the lease, so this one will ask the cache again later, or give up waiting.
-    fn wait_for_lease(&mut self, at: Micros, id: RequestId) {
+    fn wait_for_lease(&mut self, at: Micros, read: &Request) {
+        let id = read.id;
         let Some(request) = self.request_mut(id) else { return };
         request.lease_waits += 1;
-        let Request { lease_waits, client, .. } = *request;
+        let lease_waits = request.lease_waits;
         if lease_waits >= MAX_LEASE_WAITS {
             self.set_outcome(id, Outcome::Miss);
-            self.load(at, client, id);
+            self.on_miss(at, read);
             return;
         }
 
@@ -299,15 +312,8 @@ impl Protocol {
         self.queue.schedule(at + delay, Due::Retry(id));
     }
 
-    pub(super) fn ask_cache_again(&mut self, at: Micros, id: RequestId) {
-        let Some(node) = self.known_request(id).and_then(|request| self.cache_for(request)) else {
-            return impossible!("only a cache makes a read wait");
-        };
-        self.ask_cache(at, id, MessageKind::Get, node);
-    }
-
-    /// Handles the database's answer to a client's read: a version, or an error.
-    fn finish_query(
+    /// Ends a client's read, and those that share its load, with the database's answer.
+    pub(super) fn finish_query(
         &mut self,
         at: Micros,
         request: &Request,
@@ -325,13 +331,20 @@ impl Protocol {
                 Err(error) => self.fail(at, id, error),
             }
         }
+    }
 
-        let lacks_lease = self.settings().loads == Loads::Lease && request.lease_token == NO_TOKEN;
-        if answer.is_ok() && is_after_miss && !lacks_lease && self.is_cacheable(request.key) {
-            match self.settings().store_delay.micros() {
-                0 => self.store_loaded_value(at, request.id),
-                delay => self.queue.schedule(at + delay, Due::Store(request.id)),
-            }
+    /// Whether a read may store what it got from the database.
+    pub(super) fn may_cache(&self, read: &Request) -> bool {
+        let is_after_miss = read.outcome != Some(Outcome::Direct);
+        let lacks_lease = self.settings().loads == Loads::Lease && read.lease_token == NO_TOKEN;
+        is_after_miss && !lacks_lease && self.is_cacheable(read.key)
+    }
+
+    /// Sends the cache a loaded value, after holding it for as long as the settings say.
+    pub(super) fn send_set(&mut self, at: Micros, id: RequestId) {
+        match self.settings().store_delay.micros() {
+            0 => self.store_loaded_value(at, id),
+            delay => self.queue.schedule(at + delay, Due::Store(id)),
         }
     }
 
@@ -354,41 +367,44 @@ impl Protocol {
 
 /// Writes.
 impl Protocol {
-    fn begin_write(&mut self, at: Micros, id: RequestId, key: KeyId, cache: Option<NodeId>) {
-        let Some(node) = cache else { return self.write_to_database(at, id) };
+    fn begin_write(&mut self, at: Micros, write: &Request) {
         match self.settings().write_strategy() {
-            WriteStrategy::Through | WriteStrategy::Back => {
-                self.ask_cache(at, id, MessageKind::Put, node);
-            }
+            WriteStrategy::Through | WriteStrategy::Back => self.put(at, write),
             WriteStrategy::DeleteFirst => {
-                if self.loses_delete(at, key, Some(id)) {
-                    self.write_to_database(at, id);
+                if self.loses_delete(at, write.key, Some(write.id)) {
+                    self.send_write(at, write.id);
                 } else {
-                    self.ask_cache(at, id, MessageKind::Delete, node);
+                    self.ask_cache(at, write.id, MessageKind::Delete);
                 }
             }
-            _ => self.write_to_database(at, id),
+            _ => self.write(at, write),
         }
     }
 
-    fn write_to_database(&mut self, at: Micros, id: RequestId) {
+    pub(super) fn send_write(&mut self, at: Micros, id: RequestId) {
         self.set_phase(id, Phase::Database);
         self.send_for_request(at, id, MessageKind::Write, Place::Db);
     }
 
     /// After the database has committed a client's write, the client deletes or sets the cache's
     /// entry, if its strategy says so. Otherwise the write is done.
-    fn update_cache_after_commit(&mut self, at: Micros, id: RequestId, version: Version) {
-        let Some(request) = self.request_mut(id) else { return };
+    fn update_cache_after_commit(&mut self, at: Micros, write: &Request, version: Version) {
+        let Some(request) = self.request_mut(write.id) else { return };
         request.version = version;
-        let Request { client, key, .. } = *request;
 
-        let update = match self.settings().write_strategy() {
-            WriteStrategy::Delete if !self.loses_delete(at, key, Some(id)) => MessageKind::Delete,
-            WriteStrategy::Set => MessageKind::Set,
-            _ => return self.finish(at, id, version),
-        };
-        let Some(node) = self.cache_of(client, key) else {
+        match self.settings().write_strategy() {
+            WriteStrategy::Delete if !self.loses_delete(at, write.key, Some(write.id)) => {
+                self.on_committed(at, write);
+            }
+            WriteStrategy::Set => self.send_entry_update(at, write, MessageKind::Set),
+            _ => self.finish(at, write.id, version),
+        }
+    }
+
+    /// Sends the cache an `update` for a committed write: a `Delete` or a `Set`.
+    pub(super) fn send_entry_update(&mut self, at: Micros, write: &Request, update: MessageKind) {
+        let id = write.id;
+        let Some(node) = self.cache_for(write) else {
             return impossible!("a write that updates an entry has a cache");
         };
         self.set_phase(id, Phase::UpdatingEntry);

@@ -53,7 +53,7 @@ impl Protocol {
         self.count_busy_time(at);
         let job = self.db_mut().serving.remove(index);
         self.observer.count_served(at.saturating_sub(job.begun));
-        self.apply_operation(at, &job.message);
+        self.take_turn(at, Place::Db, |protocol| protocol.apply_operation(at, &job.message));
 
         while self.db.serving.len() < self.db.slots
             && let Some(next) = self.db_mut().waiting.pop_front()
@@ -72,16 +72,11 @@ impl Protocol {
         match operation.kind {
             MessageKind::Query => {
                 self.observer.count(Count::DatabaseRead);
-                let version = self.read_row(at, key);
-                self.reply_from_database(at, operation, MessageKind::Row, version);
+                self.on_query(at, operation);
             }
             MessageKind::Write => {
-                let Some(version) = self.issue_version(at, key) else {
-                    return impossible!("a written key has a row");
-                };
-                self.commit(at, key, version);
-                self.report_committed(at, operation, version);
-                self.reply_from_database(at, operation, MessageKind::Committed, version);
+                self.on_write(at, operation);
+                self.report_committed(at, operation, self.row(key).version);
 
                 if self.settings().write_strategy() == WriteStrategy::ChangeLog {
                     let lag = self.settings().change_log_lag.micros();
@@ -92,12 +87,8 @@ impl Protocol {
                 self.observer.count(Count::Flush);
                 for &(key, version) in operation.flushed_values() {
                     self.note_value_flushed(operation.from, key, version);
-                    // A flush never replaces a newer version with an older one.
-                    if version > self.row(key).version {
-                        self.commit(at, key, version);
-                    }
                 }
-                self.reply_from_database(at, operation, MessageKind::Flushed, 0);
+                self.on_flush(at, operation);
                 self.report_flushed(at, operation);
             }
             _ => impossible!("the database gets no other messages"),
@@ -106,7 +97,7 @@ impl Protocol {
 
     /// The version that a database read returns: the latest one committed at least the replica lag
     /// ago.
-    fn read_row(&self, at: Micros, key: KeyId) -> Version {
+    pub(super) fn read_row(&self, at: Micros, key: KeyId) -> Version {
         let lag = self.settings().replica_lag.micros();
         if lag == 0 {
             return self.row(key).version;
@@ -116,7 +107,7 @@ impl Protocol {
     }
 
     /// Commits a version of a key. Older versions in the cache are stale from now on.
-    fn commit(&mut self, at: Micros, key: KeyId, version: Version) {
+    pub(super) fn commit(&mut self, at: Micros, key: KeyId, version: Version) {
         let previous = self.row(key).latest_commit;
         let index = self.commits.push(Commit { at, key, version, previous });
 
@@ -139,7 +130,7 @@ impl Protocol {
         self.report_operation_refused(at, operation, error);
     }
 
-    fn reply_from_database(
+    pub(super) fn reply_from_database(
         &mut self,
         at: Micros,
         operation: &Message,

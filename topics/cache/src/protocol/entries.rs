@@ -4,7 +4,7 @@
 //! (`Node::cache`). The functions here keep the two in step.
 
 use super::{Due, Protocol};
-use crate::model::EvictionReason;
+use crate::model::{Cache, EvictionReason};
 use crate::observer::Count;
 use crate::settings::{Loads, ReadStrategy};
 use crate::types::*;
@@ -33,9 +33,9 @@ impl Protocol {
     /// Looks up a key for a read. The eviction policy counts the request whether or not it is a
     /// hit.
     pub(super) fn look_up(&mut self, at: Micros, id: NodeId, key: KeyId) -> Lookup {
-        let Some(node) = self.node_mut(id) else { return Lookup::Miss };
-        node.cache.hit(key);
+        self.with_policy(at, id, key, |policy| policy.hit(key));
 
+        let Some(node) = self.node_mut(id) else { return Lookup::Miss };
         let Some(entry) = node.entry_mut(key) else {
             // Under write-back, the flush buffer may still have the value of an evicted key.
             if let Some(&Dirty { version, .. }) = node.dirty(key) {
@@ -109,15 +109,15 @@ impl Protocol {
             return false;
         }
         let size = self.size(key);
-        let Some(node) = self.node_mut(id) else { return false };
 
         let mut evicted = Vec::new();
         let mut is_admitted = true;
-        if node.entry(key).is_none() {
-            is_admitted = node.cache.insert(key, size, &mut evicted);
+        if self.entry_in(id, key).is_none() {
+            let insert = |policy: &mut Cache| policy.insert(key, size, &mut evicted);
+            is_admitted = self.with_policy(at, id, key, insert) == Some(true);
         } else if origin == Origin::Write {
             // For the eviction policy, writing a key counts as using it.
-            node.cache.hit(key);
+            self.with_policy(at, id, key, |policy| policy.hit(key));
         }
         for (victim, reason) in evicted {
             if victim == key {

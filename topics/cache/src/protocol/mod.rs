@@ -5,7 +5,9 @@
 //! module with its rules:
 //!
 //! - `workload` makes requests, and `clients` carries them out.
-//! - `node`, `write_through` and `write_back` are the cache's side of the strategies.
+//! - `cache_aside`, `write_through` and `write_back` are the strategies, and `node` has the cache's
+//!   side of their variants.
+//! - `tracing` reports turns and variables to the lesson “The algorithm”.
 //! - `entries` stores, evicts and expires values, and `placement` says in which node.
 //! - `database` serves operations in a limited number of slots.
 //!
@@ -14,12 +16,14 @@
 //!
 //! Playback keeps many copies of this state, so its large parts are copy-on-write (`Rc`, `CowVec`).
 
+mod cache_aside;
 mod clients;
 mod database;
 mod entries;
 mod node;
 mod placement;
 mod setup;
+mod tracing;
 mod workload;
 mod write_back;
 mod write_through;
@@ -202,7 +206,7 @@ impl Protocol {
         match due {
             Due::Deliver(message) => self.deliver(at, &message),
             Due::Begin(id) => self.begin_request(at, id),
-            Due::Retry(id) => self.ask_cache_again(at, id),
+            Due::Retry(id) => self.ask_cache(at, id, MessageKind::Get),
             Due::Store(id) => self.store_loaded_value(at, id),
             Due::Served(job) => self.finish_job(at, job),
             Due::NextRequest => self.make_workload_request(at),
@@ -215,7 +219,7 @@ impl Protocol {
             Due::StalenessBound { node, key, stale_since } => {
                 self.check_staleness_bound(at, node, key, stale_since);
             }
-            Due::Flush { node, crashes } => self.flush(at, node, crashes),
+            Due::Flush { node, crashes } => self.fire_flush_timer(at, node, crashes),
             Due::ChangeLog(key) => self.invalidate_copies(at, Place::Db, key),
             Due::Sample => self.take_sample(at),
             Due::Crash => {
@@ -263,19 +267,19 @@ impl Protocol {
     /// Hands an arriving message to its receiver.
     fn deliver(&mut self, at: Micros, message: &Rc<Message>) {
         self.observer.forget_old_messages(at);
-        match message.to {
-            Place::Client(id) => self.client_receives(at, id, message),
-            Place::Node(id) => self.node_receives(at, id, message),
-            Place::Db => self.database_receives(at, message),
-        }
+        self.take_turn(at, message.to, |protocol| match message.to {
+            Place::Client(_) => protocol.client_receives(at, message),
+            Place::Node(id) => protocol.node_receives(at, id, message),
+            Place::Db => protocol.database_receives(at, message),
+        });
     }
 
     /// Gives a write of a key its version, which replaces the one before.
-    fn issue_version(&mut self, at: Micros, key: KeyId) -> Option<Version> {
+    fn issue_version(&mut self, at: Micros, key: KeyId) -> Version {
         self.observer.note_replaced(at, key);
-        let row = self.row_mut(key)?;
+        let Some(row) = self.row_mut(key) else { return INITIAL_VERSION };
         row.last_issued += 1;
-        Some(row.last_issued)
+        row.last_issued
     }
 }
 

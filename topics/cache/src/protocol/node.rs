@@ -1,5 +1,5 @@
-//! How a cache node handles reads, sets and deletes, and what it loses in a crash. Writes that go
-//! to the database through the node are in `write_through.rs` and `write_back.rs`.
+//! How a cache node looks up, sets and deletes entries, and what it loses in a crash. Its handlers
+//! for the main strategies are in `cache_aside.rs`, `write_through.rs` and `write_back.rs`.
 //!
 //! After a miss, somebody has to *load* the key from the database: the node itself under
 //! read-through, and the client under cache-aside. With *leases* (Nishtala et al. 2013), only one
@@ -26,22 +26,22 @@ impl Protocol {
             return self.refuse_connection(at, message);
         }
         match message.kind {
-            Kind::Get => self.handle_get(at, id, message),
-            Kind::Set => self.handle_set(at, id, message),
-            Kind::Delete => {
-                self.handle_delete(at, id, message);
-                self.send(at, message.reply(Kind::Deleted));
-            }
-            Kind::Invalidate => self.handle_delete(at, id, message),
+            Kind::Get => self.on_get(at, id, message),
+            Kind::Set => match self.origin_of(message) {
+                Origin::Write => self.set_after_write(at, id, message),
+                _ => self.on_set(at, id, message),
+            },
+            Kind::Delete => self.on_delete(at, id, message),
+            Kind::Invalidate => self.delete_entry(at, id, message),
             Kind::Put => match self.settings().write_strategy() {
-                WriteStrategy::Back => self.accept_write_back(at, id, message),
-                _ => self.queue_write_through(at, id, message),
+                WriteStrategy::Back => self.on_put_back(at, id, message),
+                _ => self.on_put_through(at, id, message),
             },
 
             // Answers of the database.
             Kind::Row => self.finish_load(at, id, message),
-            Kind::Committed => self.finish_write_through(at, id, message),
-            Kind::Flushed => self.finish_flush(at, id, message),
+            Kind::Committed => self.on_committed_through(at, id, message),
+            Kind::Flushed => self.on_flushed(at, id, message),
             Kind::Down | Kind::Overloaded => {
                 // The error repeats the batch of a flush, and the token of a load.
                 if message.batch.is_some() {
@@ -49,7 +49,7 @@ impl Protocol {
                 } else if message.token != NO_TOKEN {
                     self.finish_load(at, id, message);
                 } else {
-                    self.fail_write_through(at, id, message);
+                    self.on_error_through(at, id, message);
                 }
             }
             _ => impossible!("a cache node gets no other messages"),
@@ -87,43 +87,53 @@ impl Protocol {
         self.send(at, Message { version, token, request: Some(request), ..message });
     }
 
-    fn handle_get(&mut self, at: Micros, id: NodeId, get: &Message) {
+    /// Looks up the key of a `Get`, and notes the read's outcome. Returns `None` if the read has to
+    /// load the value.
+    pub(super) fn look_up_entry(
+        &mut self,
+        at: Micros,
+        id: NodeId,
+        get: &Message,
+    ) -> Option<Version> {
         let Some(request) = get.request else {
-            return impossible!("a read belongs to a request");
+            impossible!("a read belongs to a request");
+            return None;
         };
-        let key = get.key;
-        match self.look_up(at, id, key) {
+        let (outcome, value) = match self.look_up(at, id, get.key) {
             Lookup::Hit(version) => {
                 // A read that had to wait for a lease gets what another read has loaded.
                 let has_waited = self.request(request).is_some_and(|read| read.lease_waits > 0);
-                self.set_outcome(request, if has_waited { Outcome::Shared } else { Outcome::Hit });
-                self.send(at, Message { version, ..get.reply(MessageKind::Value) });
+                (if has_waited { Outcome::Shared } else { Outcome::Hit }, Some(version))
+            }
+            Lookup::EarlyRefresh => (Outcome::Early, None),
+            Lookup::Miss => (Outcome::Miss, None),
+        };
+        self.set_outcome(request, outcome);
+        value
+    }
 
-                if self.needs_refresh(at, id, key) {
-                    self.observer.count(Count::Refresh);
-                    self.report_refresh(at, id, key);
-                    self.begin_load(at, id, key, None);
-                }
-            }
-            Lookup::EarlyRefresh => {
-                self.set_outcome(request, Outcome::Early);
-                self.handle_miss(at, id, get, request);
-            }
-            Lookup::Miss => {
-                self.set_outcome(request, Outcome::Miss);
-                self.handle_miss(at, id, get, request);
-            }
+    /// Refresh-ahead: loads an entry again in the background if it will soon expire.
+    pub(super) fn refresh_ahead_if_due(&mut self, at: Micros, id: NodeId, key: KeyId) {
+        if self.needs_refresh(at, id, key) {
+            self.observer.count(Count::Refresh);
+            self.report_refresh(at, id, key);
+            self.begin_load(at, id, key, None);
         }
     }
 
+    pub(super) fn uses_read_through_or_leases(&self) -> bool {
+        self.settings().is_read_through() || self.settings().loads == Loads::Lease
+    }
+
     /// After a miss, the cache loads the key itself, or tells the client to load it or to wait.
-    fn handle_miss(&mut self, at: Micros, id: NodeId, get: &Message, request: RequestId) {
+    pub(super) fn load_or_grant_lease(&mut self, at: Micros, id: NodeId, get: &Message) {
+        let Some(request) = get.request else {
+            return impossible!("a read belongs to a request");
+        };
         if self.settings().is_read_through() {
             self.join_or_begin_load(at, id, get.key, request);
-        } else if self.settings().loads == Loads::Lease {
-            self.grant_lease_if_free(at, id, get, request);
         } else {
-            self.send(at, get.reply(MessageKind::Miss));
+            self.grant_lease_if_free(at, id, get, request);
         }
     }
 
@@ -221,33 +231,36 @@ impl Protocol {
         }
     }
 
-    /// Stores a value that a client has written to the database, or loaded from it.
-    fn handle_set(&mut self, at: Micros, id: NodeId, set: &Message) {
+    /// Why a client sends a `Set`.
+    fn origin_of(&self, set: &Message) -> Origin {
         let Some(request) = set.request.and_then(|id| self.request(id)) else {
-            return impossible!("a set belongs to a request");
+            impossible!("a set belongs to a request");
+            return Origin::Load;
         };
-        let origin = match (request.kind, request.outcome) {
+        match (request.kind, request.outcome) {
             (OpKind::Write, _) => Origin::Write,
             (OpKind::Read, Some(Outcome::Early)) => Origin::Refresh,
             (OpKind::Read, _) => Origin::Load,
-        };
-        let Message { key, version, .. } = *set;
-        let value = NewValue { key, version, origin, load_time: Micros::from(set.load_time) };
-
-        if origin == Origin::Write {
-            self.revoke_leases(id, key);
-            self.store_and_report(at, id, value, set.request);
-            self.send(at, Message { version, ..set.reply(MessageKind::Stored) });
-        } else if self.settings().loads == Loads::Lease && !self.redeem_lease(at, id, set) {
-            self.observer.count(Count::RefusedSet);
-            self.report_set_refused(at, id, key, set.request);
-        } else {
-            self.store_and_report(at, id, value, set.request);
         }
     }
 
+    /// Stores the value of a `Set`.
+    pub(super) fn set_entry(&mut self, at: Micros, id: NodeId, set: &Message) {
+        let Message { key, version, .. } = *set;
+        let origin = self.origin_of(set);
+        let value = NewValue { key, version, origin, load_time: Micros::from(set.load_time) };
+        self.store_and_report(at, id, value, set.request);
+    }
+
+    /// Stores a value that a client has written to the database, and confirms that.
+    fn set_after_write(&mut self, at: Micros, id: NodeId, set: &Message) {
+        self.revoke_leases(id, set.key);
+        self.set_entry(at, id, set);
+        self.send(at, set.reply(MessageKind::Stored).with_value(set.version));
+    }
+
     /// Deletes the entry of a key that has been written.
-    fn handle_delete(&mut self, at: Micros, id: NodeId, delete: &Message) {
+    pub(super) fn delete_entry(&mut self, at: Micros, id: NodeId, delete: &Message) {
         self.revoke_leases(id, delete.key);
         if self.remove_entry(at, id, delete.key, EntryState::Deleted) {
             self.report_deleted(at, id, delete);
@@ -282,6 +295,16 @@ impl Protocol {
             node.leases.push(Lease { key, request, token, until });
             self.send(at, Message { token, ..get.reply(MessageKind::Miss) });
         }
+    }
+
+    /// With leases, a `Set` after a miss needs a valid one. Returns whether the `Set` is refused.
+    pub(super) fn refuse_without_lease(&mut self, at: Micros, id: NodeId, set: &Message) -> bool {
+        let is_refused = self.settings().loads == Loads::Lease && !self.redeem_lease(at, id, set);
+        if is_refused {
+            self.observer.count(Count::RefusedSet);
+            self.report_set_refused(at, id, set.key, set.request);
+        }
+        is_refused
     }
 
     /// Uses up the lease that a `Set` names. Returns `false` if it was revoked or has run out.
@@ -330,19 +353,20 @@ impl Protocol {
     /// A node crashes and loses its entries, loads, leases and dirty values.
     pub(crate) fn crash(&mut self, at: Micros, id: NodeId) {
         self.report_crash(at, id);
-        self.remove_all_entries(at, id, EntryState::Lost);
+        self.take_turn(at, Place::Node(id), |protocol| protocol.on_crash(at, id));
+    }
 
+    /// Marks a node as down, which cancels its flush timer, and refuses the requests that it was
+    /// handling.
+    pub(super) fn shut_down(&mut self, at: Micros, id: NodeId) {
         let Some(node) = self.node_mut(id) else { return };
         node.up = false;
         node.since = at;
         node.crashes += 1;
-        node.is_flush_scheduled = false;
         node.leases.clear();
         let loads = std::mem::take(&mut node.loads);
         let pending_writes = std::mem::take(&mut node.pending_writes);
-        let dirty = std::mem::take(&mut node.dirty);
 
-        // The requests that the node was handling are refused.
         for load in loads {
             if !load.is_revoked {
                 self.uncount_loads(load.key, 1);
@@ -354,8 +378,6 @@ impl Protocol {
         for write in pending_writes.into_iter().flat_map(|writes| writes.waiting) {
             self.answer_client(at, id, write, MessageKind::Refused, 0);
         }
-
-        self.lose_dirty_values(at, id, dirty);
     }
 
     /// A node comes back, with an empty cache.

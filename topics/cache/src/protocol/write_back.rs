@@ -8,117 +8,171 @@
 use super::entries::NewValue;
 use super::{Due, Protocol};
 use crate::observer::Count;
-use crate::types::*;
+use crate::types::{MessageKind as Kind, *};
 use explainer::impossible;
-use sim::Micros;
+use sim::{Micros, trace};
 
 /// A busy database gets at most this many flushes in the time of one operation. More retries would
 /// be refused, too, and take too long to compute.
 const MAX_FLUSHES_PER_OPERATION: Micros = 500;
 
-/// What the cache node does.
+/// The handlers.
+impl Protocol {
+    // ANCHOR: write-back
+    /// Cache: acknowledges a write that only its memory has. In the
+    /// simulation, a value is simply the key's next version number.
+    pub(super) fn on_put_back(&mut self, at: Micros, id: NodeId, put: &Message) {
+        let value = self.issue_version(at, put.key);
+        let Some(node) = self.node_mut(id) else { return };
+        match node.dirty_mut(put.key) {
+            Some(dirty) => dirty.overwrite(value),
+            None => node.dirty.push(Dirty::new(put.key, value, at)),
+        }
+        self.set_dirty_entry(at, id, put, value);
+        trace!("set-dirty", "{}", self.version_name(put.key, value));
+        self.send(at, put.reply(Kind::Accepted).with_value(value));
+        trace!("accept");
+        self.schedule_flush(at, id);
+    }
+
+    /// Starts the timer, if it is off and there is something to send.
+    fn schedule_flush(&mut self, at: Micros, id: NodeId) {
+        let Some(node) = self.node(id) else { return };
+        let needs_timer = !node.is_flush_scheduled && node.has_unsent();
+        trace!("needs-timer", needs_timer);
+        if needs_timer {
+            self.start_flush_timer(at, id);
+            trace!("start-timer");
+        }
+    }
+
+    /// Cache: sends the dirty values that are not in flight yet.
+    fn on_timer(&mut self, at: Micros, id: NodeId) {
+        let Some(node) = self.node_mut(id) else { return };
+        node.is_flush_scheduled = false;
+        let mut batch = Vec::new();
+        for dirty in &mut node.dirty {
+            if dirty.in_flight.is_none() {
+                dirty.mark_in_flight();
+                batch.push((dirty.key, dirty.version));
+            }
+        }
+        trace!("batch", "{}", self.values_label(&batch));
+        self.send_flush(at, id, &batch);
+        trace!("send-flush");
+    }
+
+    /// Database: commits a batch. A flush from before a crash may
+    /// come late, and must not replace a newer value.
+    pub(super) fn on_flush(&mut self, at: Micros, flush: &Message) {
+        for &(key, value) in flush.flushed_values() {
+            let is_newer = value > self.row(key).version;
+            trace!("is-newer", is_newer);
+            if is_newer {
+                self.commit(at, key, value);
+                trace!("commit-flushed", "{}", self.version_name(key, value));
+            }
+        }
+        self.reply_from_database(at, flush, Kind::Flushed, 0);
+        trace!("flushed");
+    }
+
+    /// Cache: a key is clean now, unless it was written again.
+    pub(super) fn on_flushed(&mut self, at: Micros, id: NodeId, reply: &Message) {
+        for &(key, value) in reply.flushed_values() {
+            let Some(node) = self.node_mut(id) else { return };
+            let Some(dirty) = node.dirty_in_flight(key, value) else {
+                continue; // The node has crashed since it sent the value.
+            };
+            dirty.in_flight = None;
+            trace!("landed");
+            let is_unchanged = dirty.version == value;
+            trace!("is-unchanged", is_unchanged);
+            if is_unchanged {
+                self.remove_from_dirty(at, id, key, value);
+                trace!("clean", "{}", self.key_label(key));
+            }
+        }
+        self.schedule_flush(at, id);
+        trace!("flush-again");
+    }
+
+    /// Cache: a crash loses everything, acknowledged or not.
+    pub(super) fn on_crash(&mut self, at: Micros, id: NodeId) {
+        self.remove_all_entries(at, id, EntryState::Lost);
+        self.shut_down(at, id);
+        let Some(node) = self.node_mut(id) else { return };
+        node.is_flush_scheduled = false;
+        let dirty = std::mem::take(&mut node.dirty);
+        trace!("crash");
+        self.lose_dirty_values(at, id, dirty);
+    }
+    // ANCHOR_END: write-back
+}
+
+/// The details of the handlers: entries, the timer, batches and retries.
 impl Protocol {
     /// The number of dirty values in all caches.
     pub fn dirty_count(&self) -> u32 {
         self.nodes.iter().map(|node| node.dirty.len() as u32).sum()
     }
 
-    /// Stores a client's write as a dirty value, and acknowledges it.
-    pub(super) fn accept_write_back(&mut self, at: Micros, id: NodeId, put: &Message) {
+    /// Stores the value of a `Put`, which is the newest of its key from now on.
+    fn set_dirty_entry(&mut self, at: Micros, id: NodeId, put: &Message, version: Version) {
         let Some(request) = put.request else {
             return impossible!("a write belongs to a request");
         };
         let key = put.key;
-        let Some(version) = self.issue_version(at, key) else {
-            return impossible!("a written key has a row");
-        };
         self.note_newest(key, version);
         self.observer.count(Count::WriteBackWrite);
         if let Some(request) = self.request_mut(request) {
             request.version = version;
         }
 
-        let Some(node) = self.node_mut(id) else { return };
-        match node.dirty_mut(key) {
-            Some(dirty) => {
-                dirty.version = version;
-                dirty.writes += 1;
-            }
-            None => node.dirty.push(Dirty { key, version, since: at, writes: 1, in_flight: None }),
-        }
-
         self.revoke_leases(id, key);
         let load_time = self.settings().load_time();
         self.store(at, id, NewValue { key, version, origin: Origin::Write, load_time });
         self.mark_entries_stale(at, key);
-
         self.report_accepted(at, id, request);
-        self.send(at, Message { version, ..put.reply(MessageKind::Accepted) });
-        self.schedule_flush(at, id);
     }
 
-    /// Schedules the next flush, if there are values to send and no flush is scheduled yet.
-    fn schedule_flush(&mut self, at: Micros, id: NodeId) {
+    fn start_flush_timer(&mut self, at: Micros, id: NodeId) {
         let mut delay = self.settings().write_back_delay.micros();
         if !self.db.waiting.is_empty() {
             delay = delay.max(self.settings().operation_time.micros() / MAX_FLUSHES_PER_OPERATION);
         }
 
         let Some(node) = self.node_mut(id) else { return };
-        if !node.up || node.is_flush_scheduled {
-            return;
-        }
-        if node.dirty.iter().any(|dirty| dirty.in_flight.is_none()) {
-            node.is_flush_scheduled = true;
-            let crashes = node.crashes;
-            self.queue.schedule(at + delay, Due::Flush { node: id, crashes });
+        node.is_flush_scheduled = true;
+        let crashes = node.crashes;
+        self.queue.schedule(at + delay, Due::Flush { node: id, crashes });
+    }
+
+    /// Fires the flush timer, unless a crash has cancelled it. `crashes` is the node's crash count
+    /// when the timer was started.
+    pub(super) fn fire_flush_timer(&mut self, at: Micros, id: NodeId, crashes: u32) {
+        if self.node(id).is_some_and(|node| node.up && node.crashes == crashes) {
+            self.take_turn(at, Place::Node(id), |protocol| protocol.on_timer(at, id));
         }
     }
 
-    /// Sends all dirty values to the database in batches, except for those already in flight.
-    /// `crashes` is the node's crash count when the flush was scheduled.
-    pub(super) fn flush(&mut self, at: Micros, id: NodeId, crashes: u32) {
-        let Some(node) = self.node_mut(id) else { return };
-        // A crash cancels the flushes that were scheduled before it.
-        if !node.up || node.crashes != crashes {
-            return;
-        }
-        node.is_flush_scheduled = false;
-
-        let mut values: Vec<(KeyId, Version)> = Vec::new();
-        for dirty in node.dirty.iter_mut().filter(|dirty| dirty.in_flight.is_none()) {
-            dirty.in_flight = Some(FlushInFlight { version: dirty.version, writes: dirty.writes });
-            dirty.writes = 0;
-            values.push((dirty.key, dirty.version));
-        }
-
+    /// Sends values to the database, in several messages if they are too many for one.
+    fn send_flush(&mut self, at: Micros, id: NodeId, values: &[(KeyId, Version)]) {
         for batch in values.chunks(self.settings().write_back_batch) {
             let Some(&(first_key, _)) = batch.first() else { continue };
-            let flush = Message::new(MessageKind::Flush, Place::Node(id), Place::Db, first_key);
+            let flush = Message::new(Kind::Flush, Place::Node(id), Place::Db, first_key);
             self.report_flush(at, id, batch);
             self.send(at, Message { batch: Some(batch.into()), ..flush });
         }
     }
 
-    /// The database has confirmed a flush. Its values are no longer dirty, unless they were written
-    /// again.
-    pub(super) fn finish_flush(&mut self, at: Micros, id: NodeId, confirmation: &Message) {
-        for &(key, version) in confirmation.flushed_values() {
-            let Some(node) = self.node_mut(id) else { return };
-            // After a crash, the node no longer has the value.
-            let Some(dirty) = node.dirty_in_flight(key, version) else { continue };
-            dirty.in_flight = None;
-            let was_written_again = dirty.writes > 0;
-            if was_written_again {
-                continue;
-            }
-
-            node.dirty.retain(|dirty| dirty.key != key);
-            if node.entry(key).is_some_and(|entry| entry.version == version) {
-                self.record_entry_change(at, id, key, EntryState::Clean(version));
-            }
+    /// The database has this version of a key, and the node has no newer one.
+    fn remove_from_dirty(&mut self, at: Micros, id: NodeId, key: KeyId, version: Version) {
+        let Some(node) = self.node_mut(id) else { return };
+        node.dirty.retain(|dirty| dirty.key != key);
+        if node.entry(key).is_some_and(|entry| entry.version == version) {
+            self.record_entry_change(at, id, key, EntryState::Clean(version));
         }
-        self.schedule_flush(at, id);
     }
 
     /// The database has refused a flush, so its values will be sent again.
@@ -141,7 +195,7 @@ impl Protocol {
 /// database handles a flush, which is before the node gets the answer.
 impl Protocol {
     /// A node has crashed with these dirty values.
-    pub(super) fn lose_dirty_values(&mut self, at: Micros, id: NodeId, values: Vec<Dirty>) {
+    fn lose_dirty_values(&mut self, at: Micros, id: NodeId, values: Vec<Dirty>) {
         let mut lost_writes = 0;
         for dirty in values {
             lost_writes += u64::from(dirty.writes);
@@ -211,6 +265,11 @@ impl Protocol {
 }
 
 impl Node {
+    /// Whether a dirty value waits for a flush.
+    fn has_unsent(&self) -> bool {
+        self.dirty.iter().any(|dirty| dirty.in_flight.is_none())
+    }
+
     fn dirty_mut(&mut self, key: KeyId) -> Option<&mut Dirty> {
         self.dirty.iter_mut().find(|dirty| dirty.key == key)
     }
@@ -223,6 +282,21 @@ impl Node {
 }
 
 impl Dirty {
+    fn new(key: KeyId, version: Version, since: Micros) -> Dirty {
+        Dirty { key, version, since, writes: 1, in_flight: None }
+    }
+
+    /// Coalesces another write into this value.
+    fn overwrite(&mut self, version: Version) {
+        self.version = version;
+        self.writes += 1;
+    }
+
+    fn mark_in_flight(&mut self) {
+        let writes = std::mem::take(&mut self.writes);
+        self.in_flight = Some(FlushInFlight { version: self.version, writes });
+    }
+
     /// Returns the number of writes in the flush under way, and stops counting them there.
     fn take_writes_in_flight(&mut self) -> u32 {
         self.in_flight.as_mut().map_or(0, |flush| std::mem::take(&mut flush.writes))
