@@ -27,6 +27,7 @@ mod real_names;
 mod settings;
 mod subjects;
 mod system;
+mod tracing;
 mod traffic;
 mod types;
 mod wording;

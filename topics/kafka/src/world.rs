@@ -102,17 +102,10 @@ impl Simulation for World {
     }
 
     fn advance(&mut self, to: Micros) {
-        while let Some(report) = self.system.run_until(to) {
-            match report {
-                Report::Alarm(Alarm::SampleLag) => self.sample_lag(),
-                Report::Alarm(Alarm::ContinueDeploy) => self.continue_deploy(),
-                report => self.observe().record(report),
-            }
+        if self.is_traced() {
+            self.run_in_turns(to);
         }
-        self.now = to;
-        for run in &mut self.compared_runs {
-            run.advance(to);
-        }
+        self.run_until(to);
     }
 
     /// The current estimate of when all activity in the run will have finished.
@@ -155,6 +148,26 @@ impl Simulation for World {
 }
 
 impl World {
+    /// Advances without a trace, as the warm-up and the compared runs always do.
+    fn run_until(&mut self, to: Micros) {
+        self.handle_reports(|world| world.system.run_until(to));
+        self.now = to;
+        for run in &mut self.compared_runs {
+            run.run_until(to);
+        }
+    }
+
+    /// Handles reports until `next_report` has no more.
+    pub(super) fn handle_reports(&mut self, next_report: impl Fn(&mut World) -> Option<Report>) {
+        while let Some(report) = next_report(self) {
+            match report {
+                Report::Alarm(Alarm::SampleLag) => self.sample_lag(),
+                Report::Alarm(Alarm::ContinueDeploy) => self.continue_deploy(),
+                report => self.observe().record(report),
+            }
+        }
+    }
+
     /// The memory of a partition and its history that is not shared with an `earlier` checkpoint.
     fn new_partition_bytes(&self, id: PartitionId, earlier: &World) -> usize {
         /// An append to a log or an ownership history copies up to this many entries at its end.
@@ -211,7 +224,7 @@ impl World {
     fn warm_up(&mut self, data: &Data) {
         // The consumers have not even started at first, so the group gets at least a second.
         while self.now < MAX_WARM_UP && (self.now < SECOND || self.system.is_rebalancing()) {
-            self.advance(self.now + WARM_UP_STEP);
+            self.run_until(self.now + WARM_UP_STEP);
         }
         self.now = 0;
         self.system.restart_clock();

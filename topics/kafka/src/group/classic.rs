@@ -4,15 +4,20 @@
 //! A rebalance has two phases:
 //!
 //! 1. `PreparingRebalance`: the coordinator collects a JoinGroup request from each member, and
-//!    responds only when all have joined. That begins a new *generation* (`join.rs`).
+//!    responds only when all have joined. That begins a new *generation*.
 //! 2. `CompletingRebalance`: one member, the *leader*, computes the assignment and sends it in its
-//!    SyncGroup request. Each member gets its share in its SyncGroup response (`sync.rs`).
+//!    SyncGroup request. Each member gets its share in its SyncGroup response.
 //!
 //! The group is then `Stable`. Members keep their *sessions* alive with heartbeats, whose responses
 //! also announce the next rebalance. A *static* member has an instance id, with which it can
 //! restart and take its old place without a rebalance.
+//!
+//! This file has the handlers, and `join.rs`, `sync.rs` and `leave.rs` have their details. A
+//! request can release the responses to many others: each handler adds those to `out`, with the
+//! `Token` of their receivers. `from` is the token of the current request.
 
 mod join;
+mod leave;
 mod members;
 mod sync;
 #[cfg(test)]
@@ -22,17 +27,20 @@ use super::timers::{Expired, Timers};
 use super::types::*;
 use crate::model::java::DEFAULT_CAPACITY;
 use members::Member;
-use sim::Micros;
+use sim::{Micros, trace};
 use std::rc::Rc;
 
 #[derive(Clone, Debug, Hash)]
+// ANCHOR: state
 pub struct Classic {
     config: Rc<Config>,
     /// Whether any client has ever joined the group or committed offsets.
     exists: bool,
     state: ClassicState,
     previous_state: ClassicState,
+    /// Counts the completed join phases.
     generation: i32,
+    /// The member that computes the shares.
     leader: Option<Id>,
     /// The name of the assignor that the members have chosen.
     protocol: Option<Id>,
@@ -53,6 +61,7 @@ pub struct Classic {
     /// The group state stored in `__consumer_offsets`, which is restored on failover.
     persisted: Rc<Persisted>,
 }
+// ANCHOR_END: state
 
 /// The wait of a new or empty group for more members. It is extended as long as members arrive.
 #[derive(Clone, Copy, Debug, Hash)]
@@ -244,77 +253,6 @@ impl Classic {
         self.timers.deadline(&Timer::Join)
     }
 
-    fn heartbeat(&mut self, now: Micros, request: &Heartbeat) -> Error {
-        if let Some(error) = self.membership_error(&request.member, request.instance.as_ref()) {
-            return error;
-        }
-        if request.generation != self.generation {
-            return Error::IllegalGeneration;
-        }
-        match self.state {
-            ClassicState::Empty | ClassicState::Dead => Error::UnknownMemberId,
-            ClassicState::PreparingRebalance => {
-                self.renew_session(now, &request.member);
-                Error::RebalanceInProgress
-            }
-            ClassicState::CompletingRebalance | ClassicState::Stable => {
-                self.renew_session(now, &request.member);
-                Error::None
-            }
-        }
-    }
-
-    /// Handles a LeaveGroup request, which can name several members.
-    fn leave(&mut self, now: Micros, from: Token, leaving: Vec<Leaving>, out: &mut Vec<Answer>) {
-        let mut results = Vec::with_capacity(leaving.len());
-        for member in leaving {
-            let error = self.remove_leaving_member(&member, out);
-            results.push((member, error));
-        }
-        let has_any_left = results.iter().any(|(_, error)| *error == Error::None);
-        out.push((from, Response::LeaveGroup(Error::None, results)));
-
-        if !has_any_left {
-            return;
-        }
-        match self.state {
-            ClassicState::Stable | ClassicState::CompletingRebalance => {
-                self.prepare_rebalance(now, out)
-            }
-            ClassicState::PreparingRebalance => self.complete_if_all_joined(now, out),
-            ClassicState::Empty | ClassicState::Dead => {}
-        }
-    }
-
-    fn remove_leaving_member(&mut self, leaving: &Leaving, out: &mut Vec<Answer>) -> Error {
-        if self.pending_ids.contains(&leaving.member) {
-            self.remove(&leaving.member);
-            self.timers.cancel(&Timer::Heartbeat(leaving.member.clone()));
-            return Error::None;
-        }
-        match self.identify_leaving_member(leaving) {
-            Ok(id) => {
-                self.timers.cancel(&Timer::Heartbeat(id.clone()));
-                self.remove_and_refuse(&id, out);
-                Error::None
-            }
-            Err(error) => error,
-        }
-    }
-
-    fn identify_leaving_member(&self, leaving: &Leaving) -> Result<Id, Error> {
-        // An administrator may name a static member by its instance id alone.
-        if let Some(instance) = &leaving.instance
-            && leaving.member.is_empty()
-        {
-            return self.member_of_instance(instance).cloned().ok_or(Error::UnknownMemberId);
-        }
-        match self.membership_error(&leaving.member, leaving.instance.as_ref()) {
-            Some(error) => Err(error),
-            None => Ok(leaving.member.clone()),
-        }
-    }
-
     /// Decides whether a commit of offsets is allowed.
     fn commit(&mut self, now: Micros, request: &OffsetCommit) -> Error {
         if !self.exists {
@@ -342,7 +280,7 @@ impl Classic {
         if request.is_from_outside() && request.member.is_empty() && request.instance.is_none() {
             return Error::UnknownMemberId;
         }
-        if let Some(error) = self.membership_error(&request.member, request.instance.as_ref()) {
+        if let Some(error) = self.membership_error(&request.member, &request.instance) {
             return error;
         }
         if request.generation != self.generation {
@@ -354,26 +292,196 @@ impl Classic {
         }
         Error::None
     }
+}
 
-    /// Handles a session timeout, either of a member or of an issued member id that was never used
-    /// to join.
-    fn session_ended(&mut self, now: Micros, id: &Id, out: &mut Vec<Answer>) {
-        let is_unused_id = self.pending_ids.contains(id);
-        if is_unused_id {
-            self.remove(id);
-        } else if self.member(id).is_some_and(|member| !member.is_exempt_from_heartbeats()) {
-            self.remove_and_refuse(id, out);
+impl Classic {
+    // ANCHOR: handlers
+    fn join(&mut self, now: Micros, from: Token, request: JoinGroup, out: &mut Vec<Answer>) {
+        if let Err(refusal) = self.admit(&request) {
+            return out.push((from, refusal));
+        }
+
+        let id = &request.member;
+        let is_new = self.pending_ids.contains(id);
+        if id.is_empty() {
+            self.issue_member_id(now, from, request, out);
+            trace!("issue-id");
+        } else if !is_new && let Some(error) = self.membership_error(id, &request.instance) {
+            out.push((from, Response::join_refused(error, id.clone())));
+            trace!("unknown-joiner");
+        } else if self.keeps_generation(&request) {
+            out.push((from, Response::JoinGroup(self.welcome(id))));
+            trace!("keep-generation");
         } else {
+            trace!("accept");
+            if is_new {
+                self.add_member(now, &request);
+                trace!("add-member");
+            }
+            self.hold_join(from, &request);
+            trace!("hold-join");
+            self.rebalance(now, out);
+        }
+    }
+
+    /// A member that asks again may only have missed its response.
+    fn keeps_generation(&self, request: &JoinGroup) -> bool {
+        let Some(member) = self.member(&request.member) else { return false };
+        let may_repeat = match self.state {
+            ClassicState::CompletingRebalance => true,
+            // A leader that joins again asks for new shares.
+            ClassicState::Stable => !self.is_leader(&member.id),
+            _ => false,
+        };
+        may_repeat && member.protocols == request.protocols
+    }
+
+    /// Checks the sender of a Heartbeat or a SyncGroup.
+    fn sender_error(&self, id: &Id, instance: &Option<Id>, generation: i32) -> Option<Error> {
+        if let Some(error) = self.membership_error(id, instance) {
+            trace!("unknown-member");
+            return Some(error);
+        }
+        if generation != self.generation {
+            trace!("illegal-generation");
+            return Some(Error::IllegalGeneration);
+        }
+        None
+    }
+
+    fn heartbeat(&mut self, now: Micros, request: &Heartbeat) -> Error {
+        let Heartbeat { member: id, instance, generation } = request;
+        if let Some(error) = self.sender_error(id, instance, *generation) {
+            return error;
+        }
+        self.renew_session(now, id);
+        if self.state == ClassicState::PreparingRebalance {
+            trace!("in-progress");
+            Error::RebalanceInProgress
+        } else {
+            trace!("alive");
+            Error::None
+        }
+    }
+
+    fn sync(&mut self, now: Micros, from: Token, request: SyncGroup, out: &mut Vec<Answer>) {
+        let id = &request.member;
+        let error = self.sender_error(id, &request.instance, request.generation);
+        if let Some(error) = error.or_else(|| self.protocol_error(&request)) {
+            return out.push((from, Response::sync_refused(error)));
+        }
+        if self.state == ClassicState::PreparingRebalance {
+            trace!("in-progress");
+            let error = Error::RebalanceInProgress;
+            return out.push((from, Response::sync_refused(error)));
+        }
+
+        self.mark_as_synced(id);
+        if self.state == ClassicState::Stable {
+            trace!("known-share");
+            return out.push((from, self.share_response(id)));
+        }
+        self.hold_sync(from, id);
+        trace!("hold-sync");
+        let is_leader = self.is_leader(id);
+        trace!("from-leader", is_leader);
+        if is_leader {
+            self.store_shares(&request.assignments);
+            self.set_state(ClassicState::Stable);
+            trace!("store-shares");
+            self.answer_held_syncs(now, Error::None, out);
+            trace!("hand-out");
+        }
+    }
+
+    fn leave(&mut self, now: Micros, from: Token, leaving: Vec<Leaving>, out: &mut Vec<Answer>) {
+        let has_any_left = self.remove_leaving_members(from, leaving, out);
+        if has_any_left && self.state != ClassicState::Empty {
+            self.rebalance(now, out);
+        }
+    }
+
+    fn session_ended(&mut self, now: Micros, id: &Id, out: &mut Vec<Answer>) {
+        let Some(member) = self.member(id) else {
+            return self.expire_pending_id(now, id, out);
+        };
+        if member.is_exempt_from_heartbeats() {
+            return;
+        }
+        self.remove_and_refuse(id, out);
+        if self.is_in_initial_delay() {
+            return self.complete_if_all_joined(now, out);
+        }
+        self.rebalance(now, out);
+    }
+
+    /// Removes a member that has left or fallen silent.
+    fn remove_and_refuse(&mut self, id: &Id, out: &mut Vec<Answer>) {
+        if let Some(to) = self.member(id).and_then(|member| member.pending_join) {
+            out.push((to, Response::join_refused(Error::UnknownMemberId, no_id())));
+            trace!("refuse-join");
+        }
+        self.remove(id);
+        trace!("remove");
+    }
+
+    /// Begins the join phase if necessary, and ends it if possible.
+    fn rebalance(&mut self, now: Micros, out: &mut Vec<Answer>) {
+        if self.state == ClassicState::CompletingRebalance {
+            self.refuse_held_syncs(now, out);
+            trace!("refuse-syncs");
+        }
+        let is_beginning = self.state != ClassicState::PreparingRebalance;
+        if is_beginning {
+            self.begin_join_phase(now);
+            trace!("prepare");
+        }
+        if self.is_in_initial_delay() {
             return;
         }
 
-        match self.state {
-            // The join phase may have been waiting only for this id.
-            ClassicState::PreparingRebalance if self.all_joined() => self.complete_join(now, out),
-            ClassicState::Stable | ClassicState::CompletingRebalance if !is_unused_id => {
-                self.prepare_rebalance(now, out)
-            }
-            _ => {}
+        let all_joined = self.all_joined();
+        trace!("all-joined", all_joined);
+        if all_joined {
+            self.complete_join(now, out);
+        } else if is_beginning {
+            self.start_join_timer(now);
         }
     }
+
+    /// Ends the join phase, and begins the next generation.
+    fn complete_join(&mut self, now: Micros, out: &mut Vec<Answer>) {
+        self.stop_join_timer();
+        self.remove_late_dynamic_members();
+        trace!("remove-late");
+        if !self.ensure_joined_leader() && !self.members.is_empty() {
+            // Only absent static members are left.
+            return self.start_join_timer(now);
+        }
+
+        self.generation += 1;
+        trace!("next-generation");
+        if self.members.is_empty() {
+            return self.become_empty();
+        }
+        self.begin_sync_phase();
+        trace!("welcome-all");
+        self.welcome_all(now, out);
+    }
+
+    /// The successful response to a JoinGroup.
+    fn welcome(&self, id: &Id) -> JoinAnswer {
+        trace!("welcome");
+        let members = if self.is_leader(id) { self.members_for_leader() } else { Vec::new() };
+        JoinAnswer {
+            error: Error::None,
+            member: id.clone(),
+            generation: self.generation,
+            protocol: self.protocol.clone(),
+            leader: self.leader.clone().unwrap_or_else(no_id),
+            skip_assignment: false,
+            members,
+        }
+    }
+    // ANCHOR_END: handlers
 }

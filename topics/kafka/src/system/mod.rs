@@ -106,9 +106,17 @@ impl System {
         self.coordinator.group.due()
     }
 
+    /// The message that is handled next; `None` if a timer of the coordinator comes first.
+    pub fn next_message(&self) -> Option<(Micros, &Message)> {
+        let (at, message) = self.net.queue.iter().next()?;
+        let is_timer_first = self.next_group_timer().is_some_and(|due| due <= at);
+        if is_timer_first { None } else { Some((at, message)) }
+    }
+
     /// Moves the clock to the next message or timer, and handles it. If there is none until `to`,
     /// moves the clock there and returns `false`.
-    fn handle_next_event(&mut self, to: Micros) -> bool {
+    #[inline]
+    pub fn handle_next_event(&mut self, to: Micros) -> bool {
         // If a message and a timer of the coordinator are due at the same moment, the timer comes
         // first. A real heartbeat is always a little late, and so learns of a session that has just
         // ended.

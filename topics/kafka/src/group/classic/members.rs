@@ -86,7 +86,7 @@ impl Classic {
     }
 
     /// The error for a request whose member id or instance id is not current.
-    pub(super) fn membership_error(&self, id: &Id, instance: Option<&Id>) -> Option<Error> {
+    pub(super) fn membership_error(&self, id: &Id, instance: &Option<Id>) -> Option<Error> {
         if let Some(instance) = instance {
             match self.member_of_instance(instance) {
                 None => return Some(Error::UnknownMemberId),
@@ -130,15 +130,6 @@ impl Classic {
         }
         self.pending_ids.retain(|other| other != id);
         self.unsynced.retain(|other| other != id);
-    }
-
-    /// Removes a member and fails its pending JoinGroup, if any, so that the client joins from
-    /// scratch.
-    pub(super) fn remove_and_refuse(&mut self, id: &Id, out: &mut Vec<Answer>) {
-        if let Some(token) = self.member(id).and_then(|member| member.pending_join) {
-            out.push((token, Response::join_refused(Error::UnknownMemberId, no_id())));
-        }
-        self.remove(id);
     }
 
     /// Restarts a member's session timer.

@@ -1,5 +1,6 @@
-//! The sync phase of a classic group, which follows the join phase. Each member sends a SyncGroup
-//! request. The leader's has the assignment, and the others wait for it to get their shares.
+//! The details of a classic group's sync phase, which follows the join phase. Each member sends a
+//! SyncGroup request. The leader's has the assignment, and the others wait for it to get their
+//! shares. The handlers are in `classic.rs`.
 
 use super::Classic;
 use crate::group::types::*;
@@ -7,73 +8,40 @@ use sim::Micros;
 use std::rc::Rc;
 
 impl Classic {
-    /// Handles a SyncGroup request.
-    pub(super) fn sync(
-        &mut self,
-        now: Micros,
-        from: Token,
-        request: SyncGroup,
-        out: &mut Vec<Answer>,
-    ) {
-        let refusal = |error| (from, Response::sync_refused(error));
-        if let Some(error) = self.sync_error(&request) {
-            return out.push(refusal(error));
-        }
-        match self.state {
-            ClassicState::Empty | ClassicState::Dead => out.push(refusal(Error::UnknownMemberId)),
-            ClassicState::PreparingRebalance => out.push(refusal(Error::RebalanceInProgress)),
-            ClassicState::CompletingRebalance => {
-                if let Some(member) = self.member_mut(&request.member) {
-                    member.pending_sync = Some(from);
-                }
-                self.mark_as_synced(&request.member);
-                if self.is_leader(&request.member) {
-                    self.accept_assignments(now, &request.assignments, out);
-                }
-            }
-            // The assignment is known already.
-            ClassicState::Stable => {
-                self.mark_as_synced(&request.member);
-                let member = self.member(&request.member);
-                let assignment = member.map_or(Rc::from([]), |member| member.assignment.clone());
-                let answer = SyncAnswer { error: Error::None, assignment };
-                out.push((from, Response::SyncGroup(answer)));
-            }
+    /// Enters `CompletingRebalance`, with the assignor that most members prefer.
+    pub(super) fn begin_sync_phase(&mut self) {
+        self.unsynced.clear();
+        self.protocol = self.vote_on_protocol();
+        self.set_state(ClassicState::CompletingRebalance);
+    }
+
+    /// The error for a member that expects another assignor than the group has chosen.
+    pub(super) fn protocol_error(&self, request: &SyncGroup) -> Option<Error> {
+        let is_expected = request.protocol.as_ref()? == self.protocol.as_ref()?;
+        if is_expected { None } else { Some(Error::InconsistentGroupProtocol) }
+    }
+
+    /// The response to a SyncGroup that arrives after the leader's.
+    pub(super) fn share_response(&self, id: &Id) -> Response {
+        let assignment = self.member(id).map_or(Rc::from([]), |member| member.assignment.clone());
+        Response::SyncGroup(SyncAnswer { error: Error::None, assignment })
+    }
+
+    pub(super) fn hold_sync(&mut self, from: Token, id: &Id) {
+        if let Some(member) = self.member_mut(id) {
+            member.pending_sync = Some(from);
         }
     }
 
-    fn sync_error(&self, request: &SyncGroup) -> Option<Error> {
-        if self.state == ClassicState::Empty {
-            return Some(Error::UnknownMemberId);
-        }
-        if let Some(error) = self.membership_error(&request.member, request.instance.as_ref()) {
-            return Some(error);
-        }
-        if request.generation != self.generation {
-            return Some(Error::IllegalGeneration);
-        }
-        if let (Some(expected), Some(chosen)) = (&request.protocol, &self.protocol)
-            && expected != chosen
-        {
-            return Some(Error::InconsistentGroupProtocol);
-        }
-        None
-    }
-
-    fn mark_as_synced(&mut self, id: &Id) {
+    pub(super) fn mark_as_synced(&mut self, id: &Id) {
         self.unsynced.retain(|other| other != id);
         if self.unsynced.is_empty() {
             self.timers.cancel(&Timer::Sync);
         }
     }
 
-    /// Hands out the leader's assignments, which makes the group stable.
-    fn accept_assignments(
-        &mut self,
-        now: Micros,
-        assignments: &[(Id, Partitions)],
-        out: &mut Vec<Answer>,
-    ) {
+    /// Stores the leader's assignments, also in `__consumer_offsets`.
+    pub(super) fn store_shares(&mut self, assignments: &[(Id, Partitions)]) {
         for member in &mut self.members {
             // If the leader's list names a member twice, the last entry counts, as in a hash map.
             let entry = assignments.iter().rfind(|(id, _)| *id == member.id);
@@ -81,17 +49,18 @@ impl Classic {
             Rc::make_mut(member).assignment = partitions;
         }
         self.persist();
-        self.answer_pending_syncs(now, Error::None, out);
-        self.set_state(ClassicState::Stable);
+    }
+
+    /// Abandons the sync phase, because another rebalance begins.
+    pub(super) fn refuse_held_syncs(&mut self, now: Micros, out: &mut Vec<Answer>) {
+        for member in &mut self.members {
+            Rc::make_mut(member).assignment = Rc::from([]);
+        }
+        self.answer_held_syncs(now, Error::RebalanceInProgress, out);
     }
 
     /// Responds to all pending SyncGroup requests, and restarts the sessions of their senders.
-    pub(super) fn answer_pending_syncs(
-        &mut self,
-        now: Micros,
-        error: Error,
-        out: &mut Vec<Answer>,
-    ) {
+    pub(super) fn answer_held_syncs(&mut self, now: Micros, error: Error, out: &mut Vec<Answer>) {
         for index in self.java_order() {
             let Some(member) = self.members.get_mut(index as usize) else { continue };
             let Some(token) = member.pending_sync else { continue };
@@ -114,6 +83,6 @@ impl Classic {
             self.remove(&id);
             self.timers.cancel(&Timer::Heartbeat(id));
         }
-        self.prepare_rebalance(now, out);
+        self.rebalance(now, out);
     }
 }

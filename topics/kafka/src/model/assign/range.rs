@@ -6,12 +6,16 @@
 use super::Group;
 use crate::model::lists::list_at;
 use crate::model::{MemberIndex, TopicIndex, Tp};
+use sim::trace;
+use std::ops::Range;
 
 pub(super) fn assign(group: &Group) -> Vec<Vec<Tp>> {
     let members = group.members_in_hash_order();
     assign_ranges(group, &members, &group.client_topic_order(&members))
 }
 
+// The traces convert their values, so that no variable of the loops needs an address in memory.
+// ANCHOR: range
 /// Gives each subscriber a range of each topic's partitions. If the division leaves a remainder,
 /// the first subscribers get one partition more.
 pub(super) fn assign_ranges(
@@ -19,25 +23,46 @@ pub(super) fn assign_ranges(
     members: &[MemberIndex],
     topics: &[TopicIndex],
 ) -> Vec<Vec<Tp>> {
-    let subscribers_by_topic = group.subscribers(&group.sorted_static_first(members));
-    let mut assigned = vec![Vec::new(); group.members.len()];
+    let sorted = group.sorted_static_first(members);
+    trace!("sort");
+    let subscribers_by_topic = group.subscribers(&sorted);
+    let mut shares = vec![Vec::new(); group.members.len()];
+
     for &topic in topics {
         let subscribers = list_at(&subscribers_by_topic, topic);
         if subscribers.is_empty() {
             continue;
         }
+        let count = subscribers.len() as u32;
+        trace!("count", "{}", subscribers.len());
         let partitions = group.partition_count(topic);
-        let even_share = partitions / subscribers.len() as u32;
-        let remainder = partitions % subscribers.len() as u32;
+        let quota = partitions / count;
+        trace!("quota", "{}", u64::from(quota));
+        let extra = partitions % count;
+        trace!("extra", "{}", u64::from(extra));
 
-        let mut start = 0;
         for (rank, &member) in (0..).zip(subscribers) {
-            let share = if rank < remainder { even_share + 1 } else { even_share };
-            if let Some(list) = assigned.get_mut(member as usize) {
-                list.extend((start..start + share).map(|index| Tp { topic, index }));
+            let start = rank * quota + rank.min(extra);
+            trace!("start", "{}", u64::from(start));
+            let size = if rank < extra { quota + 1 } else { quota };
+            trace!("size", "{}", u64::from(size));
+            let range = start..start + size;
+            trace!("range", "{}", range_words(start..start + size));
+            if let Some(share) = shares.get_mut(member as usize) {
+                share.extend(range.map(|index| Tp { topic, index }));
             }
-            start += share;
         }
     }
-    assigned
+    shares
+}
+// ANCHOR_END: range
+
+/// A range of partitions as a lesson shows it, such as “3–5”.
+#[cold]
+fn range_words(range: Range<u32>) -> String {
+    match range.len() {
+        0 => "none".into(),
+        1 => range.start.to_string(),
+        _ => format!("{}–{}", range.start, range.end - 1),
+    }
 }

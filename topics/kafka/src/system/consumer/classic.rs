@@ -15,28 +15,190 @@ use crate::system::Context;
 use crate::system::network::Message;
 use crate::system::owners::OwnersMessage;
 use crate::system::report::ConsumerReport;
-use crate::types::Phase;
+use crate::types::{PartitionId, Phase};
 use explainer::impossible;
+use sim::trace;
 use std::rc::Rc;
 
 impl Consumer {
-    /// An eager member revokes all its partitions, a cooperative one only those of topics that it
-    /// no longer subscribes to. `revocation_done` then sends the JoinGroup.
-    pub(super) fn revoke_before_join(&mut self, cx: &mut Context) {
+    // ANCHOR: handlers
+    /// A poll has read the response to the JoinGroup.
+    pub(super) fn join_answered(&mut self, answer: &JoinAnswer, cx: &mut Context) {
+        trace!("read-join");
+        match answer.error {
+            Error::MemberIdRequired => {
+                self.member = Some(answer.member.clone());
+                trace!("take-id");
+                self.send_join(cx);
+            }
+            Error::UnknownMemberId => {
+                trace!("join-refused");
+                self.reset_membership(answer.error, cx);
+            }
+            Error::None => self.send_sync(answer, cx),
+            Error::FencedInstanceId => self.fenced(answer.error, cx),
+            _ => self.join_again_later(cx),
+        }
+    }
+
+    fn send_sync(&mut self, welcome: &JoinAnswer, cx: &mut Context) {
+        self.member = Some(welcome.member.clone());
+        self.epoch = welcome.generation;
+        self.set_phase(Phase::Syncing, cx);
+        trace!("take-generation");
+
+        self.leads = welcome.leader == welcome.member;
+        let must_assign = self.leads && !welcome.skip_assignment;
+        trace!("is-leader", must_assign);
+        let mut shares = Vec::new();
+        if must_assign {
+            trace!("assign");
+            shares = self.run_assignor(welcome, cx);
+        }
+        let request = SyncGroup {
+            member: welcome.member.clone(),
+            instance: self.instance.clone(),
+            generation: welcome.generation,
+            protocol: welcome.protocol.clone(),
+            assignments: shares,
+        };
+        self.send_and_start_heartbeats(request, cx);
+        trace!("send-sync");
+    }
+
+    /// A poll has read the share that SyncGroup has brought.
+    pub(super) fn apply_assignment(&mut self, share: &Partitions, cx: &mut Context) {
+        self.restart_commit_interval(cx);
+        self.process.applied_generation = self.epoch;
+        self.set_phase(Phase::Steady, cx);
+
+        let moving = self.claim_assigned(share, cx.cluster);
+        trace!("take-share");
+        // An eager member has nothing left to revoke.
+        let must_revoke = !moving.is_empty();
+        trace!("must-revoke", must_revoke);
+        if must_revoke {
+            self.process.must_join = true;
+            self.revoke(moving, cx);
+            trace!("revoke-moving");
+        }
+        self.fetch_offsets(cx);
+        report_group_progress(cx);
+    }
+
+    /// An eager member revokes all its partitions first. A cooperative one keeps those of its
+    /// topics.
+    pub(super) fn revoke_and_join(&mut self, cx: &mut Context) {
         if cx.settings.commit.has_timer() && !self.commit_before_join(cx) {
             return;
         }
-        self.process.awaits_join = true;
         self.process.must_join = false;
-        // A consumer sends no heartbeats while its JoinGroup request is pending.
+        self.process.awaits_join = true;
         self.stop_heartbeats();
+        trace!("begin-join");
 
-        let is_kept = |claim: &Claim| {
-            let topic = cx.cluster.partition(claim.partition).tp.topic;
-            cx.settings.is_cooperative() && self.topics.contains(&topic)
+        // `revoke` calls `send_join` when the application has let go.
+        if cx.settings.is_cooperative() {
+            return self.revoke(self.claims_of_former_topics(cx), cx);
+        }
+        let owned = self.all_claimed();
+        trace!("revoke-all");
+        self.revoke(owned, cx);
+    }
+
+    pub(super) fn send_join(&mut self, cx: &mut Context) {
+        let request = self.join_request(cx);
+        self.set_phase(Phase::Joining, cx);
+        self.send_to_group(Request::JoinGroup(request), cx);
+        trace!("send-join");
+    }
+
+    /// Only a poll reads the response.
+    pub(super) fn join_answer_arrived(&mut self, answer: &JoinAnswer, cx: &mut Context) {
+        if self.process.awaits_join {
+            self.process.unread_join = Some(answer.clone());
+            trace!("keep-join");
+            self.poll_soon(cx);
+        }
+    }
+
+    pub(super) fn sync_answered(&mut self, answer: &SyncAnswer, cx: &mut Context) {
+        self.process.awaits_join = false;
+        trace!("synced");
+        match answer.error {
+            Error::None => {
+                let share = &answer.assignment;
+                self.process.last_assignment = Some((self.epoch, share.clone()));
+                self.process.new_assignment = Some(share.clone());
+                trace!("ok");
+                self.poll_soon(cx);
+            }
+            Error::RebalanceInProgress => {
+                self.process.must_join = true;
+                trace!("must-join-again");
+                self.poll_soon(cx);
+            }
+            error => self.refused(error, cx),
+        }
+    }
+
+    pub(super) fn send_classic_heartbeat(&mut self, cx: &mut Context) {
+        let Some(member) = self.member.clone() else {
+            return impossible!("only a member sends heartbeats");
         };
-        let to_revoke = self.claimed_where(&|claim| !is_kept(claim));
-        self.revoke(to_revoke, cx);
+        let interval = cx.settings.heartbeat_interval.micros();
+        self.schedule_heartbeat(cx.now + interval, cx);
+        let instance = self.instance.clone();
+        let request = Heartbeat { member, instance, generation: self.epoch };
+        self.send_to_group(Request::Heartbeat(request), cx);
+        trace!("send-heartbeat");
+    }
+
+    /// The response `is_outdated` if the consumer has sent a JoinGroup or changed its generation
+    /// since.
+    pub(super) fn heartbeat_answered(&mut self, error: Error, is_outdated: bool, cx: &mut Context) {
+        if is_outdated {
+            trace!("outdated");
+            return;
+        }
+        match error {
+            Error::None => {
+                trace!("ok");
+                self.confirm_ownership(cx);
+            }
+            Error::RebalanceInProgress => {
+                trace!("must-join-again");
+                if !self.process.awaits_join && !self.process.must_join {
+                    self.process.must_join = true;
+                    self.report(ConsumerReport::HeardOfRebalance, cx);
+                    self.poll_soon(cx);
+                }
+            }
+            error => self.refused(error, cx),
+        }
+    }
+
+    fn refused(&mut self, error: Error, cx: &mut Context) {
+        if error == Error::FencedInstanceId {
+            return self.fenced(error, cx);
+        }
+        trace!("refused");
+        self.reset_membership(error, cx);
+    }
+    // ANCHOR_END: handlers
+
+    /// Tells the simulation that the group still counts on this consumer, unless the consumer has
+    /// left since it sent its heartbeat.
+    fn confirm_ownership(&self, cx: &mut Context) {
+        if !self.process.lost_membership {
+            cx.net.deliver_now(Message::Owners(OwnersMessage::Confirmed(self.id)));
+        }
+    }
+
+    /// The claimed partitions of topics that the consumer no longer subscribes to.
+    fn claims_of_former_topics(&self, cx: &Context) -> Vec<PartitionId> {
+        let topic_of = |claim: &Claim| cx.cluster.partition(claim.partition).tp.topic;
+        self.claimed_where(&|claim| !self.topics.contains(&topic_of(claim)))
     }
 
     /// Makes the automatic commit that precedes a JoinGroup. Returns whether the consumer may join
@@ -60,22 +222,20 @@ impl Consumer {
         !must_wait
     }
 
-    pub(super) fn send_join(&mut self, cx: &mut Context) {
+    fn join_request(&self, cx: &Context) -> JoinGroup {
         let assignor = Assignor::from(cx.settings.assignor);
         let protocol = Protocol {
             name: Id::from(assignor.word()),
             subscription: Rc::new(self.subscription(assignor, cx)),
         };
-        let request = JoinGroup {
+        JoinGroup {
             member: self.member.clone().unwrap_or_default(),
             client: self.name.clone(),
             instance: self.instance.clone(),
             protocols: Rc::from([protocol]),
             session_timeout: cx.settings.session_timeout.micros(),
             rebalance_timeout: cx.settings.max_poll_interval.micros(),
-        };
-        self.set_phase(Phase::Joining, cx);
-        self.send_to_group(Request::JoinGroup(request), cx);
+        }
     }
 
     /// The consumer's input for the leader's assignor.
@@ -95,50 +255,15 @@ impl Consumer {
         }
     }
 
-    /// Only a poll reads the response. It is dropped if the consumer has given up that JoinGroup.
-    pub(super) fn join_answer_arrived(&mut self, answer: &JoinAnswer, cx: &mut Context) {
-        if self.process.awaits_join {
-            self.process.unread_join = Some(answer.clone());
-            self.poll_soon(cx);
-        }
+    fn join_again_later(&mut self, cx: &mut Context) {
+        self.process.awaits_join = false;
+        self.process.must_join = true;
+        self.set_phase(Phase::Finding, cx);
+        self.schedule(cx.now + cx.net.latency().max(BACKOFF), Step::Poll, cx);
     }
 
-    /// A poll has read the response to the JoinGroup.
-    pub(super) fn join_answered(&mut self, answer: &JoinAnswer, cx: &mut Context) {
-        match answer.error {
-            Error::None => self.send_sync(answer, cx),
-            Error::MemberIdRequired => {
-                self.member = Some(answer.member.clone());
-                self.send_join(cx);
-            }
-            Error::FencedInstanceId => self.fenced(answer.error, cx),
-            Error::UnknownMemberId => self.membership_rejected(answer.error, cx),
-            // After any other error, the consumer tries again a little later.
-            _ => {
-                self.process.awaits_join = false;
-                self.process.must_join = true;
-                self.set_phase(Phase::Finding, cx);
-                self.schedule(cx.now + cx.net.latency().max(BACKOFF), Step::Poll, cx);
-            }
-        }
-    }
-
-    fn send_sync(&mut self, joined: &JoinAnswer, cx: &mut Context) {
-        self.member = Some(joined.member.clone());
-        self.epoch = joined.generation;
-        self.leads = joined.leader == joined.member;
+    fn send_and_start_heartbeats(&mut self, request: SyncGroup, cx: &mut Context) {
         self.stop_heartbeats();
-        self.set_phase(Phase::Syncing, cx);
-
-        let must_assign = self.leads && !joined.skip_assignment;
-        let request = SyncGroup {
-            member: joined.member.clone(),
-            instance: self.instance.clone(),
-            generation: joined.generation,
-            protocol: joined.protocol.clone(),
-            assignments: if must_assign { self.run_assignor(joined, cx) } else { Vec::new() },
-        };
-
         // If the request finds no coordinator, that cancels the timer with this number.
         let first_heartbeat = Step::Heartbeat(self.process.heartbeat_timer);
         self.send_to_group(Request::SyncGroup(request), cx);
@@ -165,65 +290,6 @@ impl Consumer {
 
         let ids = joined.members.iter().map(|entry| entry.member.clone());
         ids.zip(shares.into_iter().map(Partitions::from)).collect()
-    }
-
-    pub(super) fn sync_answered(&mut self, answer: &SyncAnswer, cx: &mut Context) {
-        self.process.awaits_join = false;
-        match answer.error {
-            Error::None => {
-                self.process.last_assignment = Some((self.epoch, answer.assignment.clone()));
-                self.process.new_assignment = Some(answer.assignment.clone());
-                self.poll_soon(cx);
-            }
-            Error::RebalanceInProgress => {
-                self.process.must_join = true;
-                self.poll_soon(cx);
-            }
-            Error::FencedInstanceId => self.fenced(answer.error, cx),
-            error => self.membership_rejected(error, cx),
-        }
-    }
-
-    /// Applies the assignment from SyncGroup. A cooperative member revokes the partitions that are
-    /// not in it, and joins again.
-    pub(super) fn apply_assignment(&mut self, assignment: &Partitions, cx: &mut Context) {
-        self.restart_commit_interval(cx);
-        self.process.applied_generation = self.epoch;
-        self.set_phase(Phase::Steady, cx);
-
-        let to_revoke = self.claim_assigned(assignment, cx.cluster);
-        if !to_revoke.is_empty() {
-            self.process.must_join = true;
-            self.revoke(to_revoke, cx);
-        }
-        self.fetch_offsets(cx);
-        report_group_progress(cx);
-    }
-
-    pub(super) fn send_classic_heartbeat(&mut self, cx: &mut Context) {
-        let Some(member) = self.member.clone() else {
-            return impossible!("only a member sends heartbeats");
-        };
-        self.schedule_heartbeat(cx.now + cx.settings.heartbeat_interval.micros(), cx);
-        let request = Heartbeat { member, instance: self.instance.clone(), generation: self.epoch };
-        self.send_to_group(Request::Heartbeat(request), cx);
-    }
-
-    pub(super) fn heartbeat_answered(&mut self, error: Error, cx: &mut Context) {
-        match error {
-            // It has left the group since it sent this heartbeat.
-            Error::None if self.process.lost_membership => {}
-            Error::None => cx.net.deliver_now(Message::Owners(OwnersMessage::Confirmed(self.id))),
-            // It knows of the rebalance already.
-            Error::RebalanceInProgress if self.process.awaits_join || self.process.must_join => {}
-            Error::RebalanceInProgress => {
-                self.process.must_join = true;
-                self.report(ConsumerReport::HeardOfRebalance, cx);
-                self.poll_soon(cx);
-            }
-            Error::FencedInstanceId => self.fenced(error, cx),
-            error => self.membership_rejected(error, cx),
-        }
     }
 
     /// A static member sends no LeaveGroup, and stays a member until its session ends.

@@ -189,7 +189,7 @@ impl Consumer {
                 Error::UnknownMemberId
                 | Error::IllegalGeneration
                 | Error::StaleMemberEpoch
-                | Error::FencedMemberEpoch => self.membership_rejected(error, cx),
+                | Error::FencedMemberEpoch => self.reset_membership(error, cx),
                 Error::FencedInstanceId => return self.fenced(error, cx),
                 Error::RebalanceInProgress => self.process.must_join = !cx.settings.uses_kip_848(),
                 _ => {}

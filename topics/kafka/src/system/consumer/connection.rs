@@ -109,8 +109,7 @@ impl Consumer {
         match response {
             Response::JoinGroup(answer) => self.join_answer_arrived(answer, cx),
             Response::SyncGroup(answer) => self.sync_answered(answer, cx),
-            Response::Heartbeat(_) if is_outdated => {}
-            Response::Heartbeat(error) => self.heartbeat_answered(*error, cx),
+            Response::Heartbeat(error) => self.heartbeat_answered(*error, is_outdated, cx),
             Response::ConsumerGroupHeartbeat(answer) => {
                 // An outdated answer still counts if it is no error, unless the consumer is joining
                 // anew.

@@ -18,12 +18,22 @@ use crate::system::coordinator::CoordinatorRequest;
 use crate::system::owners::Change;
 use crate::system::report::ConsumerReport;
 use crate::types::{PartitionId, Phase, TopicId};
-use sim::Micros;
+use sim::{Micros, trace};
 
 impl Consumer {
+    // ANCHOR: poll
     /// The step of a poll that applies a pending assignment, and joins the group if necessary.
     /// Returns whether the consumer may fetch.
     pub(super) fn update_membership(&mut self, cx: &mut Context) -> bool {
+        if self.process.lost_membership {
+            self.lose_all_partitions(cx);
+            trace!("lose");
+        }
+        if self.process.closing {
+            self.begin_closing(cx);
+            return false;
+        }
+
         if let Some(answer) = self.process.unread_join.take() {
             self.join_answered(&answer, cx);
         }
@@ -47,15 +57,17 @@ impl Consumer {
         }
 
         if self.process.must_join && !self.process.awaits_join && self.process.connected {
+            trace!("join-due");
             if cx.settings.uses_kip_848() {
                 self.join_consumer_group(cx)
             } else {
-                self.revoke_before_join(cx)
+                self.revoke_and_join(cx)
             }
         }
         let has_stopped_to_join = cx.settings.is_eager() && self.process.awaits_join;
         !self.process.revoking && !has_stopped_to_join
     }
+    // ANCHOR_END: poll
 
     /// The partitions that the consumer owns, sorted.
     pub(super) fn owned(&self, cluster: &Cluster) -> Partitions {
@@ -230,9 +242,10 @@ impl Consumer {
         self.process.heartbeat_timer += 1;
     }
 
+    // ANCHOR: reset
     /// The coordinator has rejected the consumer's member id or epoch, so the consumer has lost its
     /// partitions.
-    pub(super) fn membership_rejected(&mut self, error: Error, cx: &mut Context) {
+    pub(super) fn reset_membership(&mut self, error: Error, cx: &mut Context) {
         self.report(ConsumerReport::Rejected(error), cx);
         if error == Error::StaleMemberEpoch {
             // Its next heartbeat brings it the new epoch.
@@ -243,6 +256,7 @@ impl Consumer {
             self.process.must_send_all_fields = true;
         } else {
             self.epoch = NO_EPOCH;
+            trace!("forget");
             // After ILLEGAL_GENERATION, the member id is still valid.
             if error != Error::IllegalGeneration {
                 self.member = None;
@@ -256,11 +270,13 @@ impl Consumer {
         self.process.awaits_join = false;
         self.process.must_join = true;
         self.process.lost_membership = true;
+        trace!("mark-lost");
         if matches!(self.phase, Phase::Joining | Phase::Syncing) {
             self.set_phase(Phase::Finding, cx);
         }
         self.poll_soon(cx);
     }
+    // ANCHOR_END: reset
 
     /// Kafka's `onPartitionsLost`: drops all partitions without committing. The sticky assignor's
     /// `last_assignment` stays, because Kafka does not tell the assignor of lost partitions.

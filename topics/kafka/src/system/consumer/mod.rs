@@ -14,6 +14,7 @@ mod modern;
 mod polling;
 mod processing;
 mod state;
+mod tracing;
 mod transactions;
 
 pub use commits::Exception;

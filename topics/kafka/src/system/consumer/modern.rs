@@ -105,7 +105,7 @@ impl Consumer {
             }
             Error::FencedInstanceId | Error::UnreleasedInstanceId => self.fenced(answer.error, cx),
             Error::FencedMemberEpoch | Error::UnknownMemberId => {
-                self.membership_rejected(answer.error, cx)
+                self.reset_membership(answer.error, cx)
             }
             // After any other error, the consumer tries again a little later.
             _ => {

@@ -61,12 +61,6 @@ impl Consumer {
         }
 
         self.last_poll = cx.now;
-        if self.process.lost_membership {
-            self.lose_all_partitions(cx);
-        }
-        if self.process.closing {
-            return self.begin_closing(cx);
-        }
 
         // Assignments, revocations and joining come before fetching.
         if !self.update_membership(cx) {

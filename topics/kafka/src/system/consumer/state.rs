@@ -27,6 +27,7 @@ pub struct Consumer {
     /// process.
     pub incarnation: u32,
     pub phase: Phase,
+    // ANCHOR: membership
     /// The consumer's member id, once it has one.
     pub member: Option<Id>,
     /// The consumer's generation (classic protocol) or member epoch (KIP-848). Without a
@@ -38,6 +39,7 @@ pub struct Consumer {
     pub topics: Vec<TopicId>,
     /// The partitions that the consumer considers its own, sorted.
     pub claims: Vec<Claim>,
+    // ANCHOR_END: membership
     /// Fetched records that are not processed yet, in order. While `busy` is set, the first one is
     /// being processed.
     pub unprocessed: VecDeque<FetchedRecord>,
@@ -89,6 +91,7 @@ pub struct Process {
     /// The delay between the process exiting and restarting; `None` if it does not restart.
     pub(super) restarts_after: Option<Micros>,
 
+    // ANCHOR: joining
     /// Whether the consumer has to join the group, for the first time or again.
     pub(super) must_join: bool,
     /// Whether the consumer waits for the answer to a JoinGroup, a SyncGroup or (KIP-848) its first
@@ -104,6 +107,7 @@ pub struct Process {
     pub(super) applied_generation: i32,
     /// An assignment from the coordinator that the consumer will apply at its next poll.
     pub(super) new_assignment: Option<Partitions>,
+    // ANCHOR_END: joining
     /// The consumer's last assignment, with its generation. The sticky assignor uses it to leave
     /// partitions with the consumers that had them.
     pub(super) last_assignment: Option<(i32, Partitions)>,

@@ -4,7 +4,10 @@
 use super::{Assignment, Claims, PartitionNumber, Transfer};
 use crate::model::MemberIndex;
 use crate::model::lists::{get_or, list_at, remove_at, set};
+use sim::trace;
 
+// ANCHOR: withhold
+/// The leader's last step: a partition that changes its owner goes to nobody in this generation.
 pub(super) fn withhold_moving_partitions(claims: &Claims, assignment: &mut Assignment) {
     let transfers = match assignment.transfers.take() {
         Some(transfers) => transfers,
@@ -12,8 +15,10 @@ pub(super) fn withhold_moving_partitions(claims: &Claims, assignment: &mut Assig
     };
     for Transfer { partition, new_owner } in transfers {
         remove_at(&mut assignment.lists, new_owner, partition);
+        trace!("withhold", "{}", claims.tp(partition).index);
     }
 }
+// ANCHOR_END: withhold
 
 /// The partitions that one member claims but does not get, and another gets but has not claimed.
 fn find_transfers(claims: &Claims, lists: &[Vec<PartitionNumber>]) -> Vec<Transfer> {
