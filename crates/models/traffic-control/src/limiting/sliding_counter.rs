@@ -26,9 +26,9 @@ impl SlidingCounter {
         trace!("is-over", is_over);
         if is_over {
             // After a longer pause, the window before `now` was empty.
-            let is_next = now < self.end + window;
-            trace!("is-next", is_next);
-            self.previous = if is_next { self.current } else { 0 };
+            let is_adjacent = now < self.end + window;
+            trace!("is-next", is_adjacent);
+            self.previous = if is_adjacent { self.current } else { 0 };
             trace!("shift", "{}", self.previous);
             self.current = 0;
             trace!("reset");
