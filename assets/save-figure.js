@@ -1,7 +1,7 @@
 // Makes a figure or a lecture into one file that needs nothing else. `xtask/src/single/` has the page, and the script that opens it.
 
 // The files that a plain figure does without.
-const EXTRAS = /^(lessons\/|lesson-|prediction-|panels-|charts-|\w+_extras-)/;
+const EXTRAS = /^(lessons\/|lesson-|algorithm-|prediction-|panels-|charts-|\w+_extras-)/;
 const OWN_LESSON = /^own_lesson-/;
 const OWN_FIGURE = /^own_figure-/;
 const CHART = /^question_chart-/;

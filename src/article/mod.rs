@@ -8,6 +8,7 @@
 mod compact;
 mod contents;
 mod ending;
+pub mod listing;
 mod opening;
 mod pictures;
 mod section;

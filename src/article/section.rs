@@ -1,14 +1,16 @@
 //! One step in an article: its text, its figure, and a guess or a task. Everything has its final
 //! size, so that nothing moves when the WebAssembly has loaded.
 
-use super::Pictures;
+use super::{Pictures, listing};
+use crate::markup::algorithm::{self, Cursor};
 use crate::markup::controls::controls;
 use crate::markup::{Html, Words, address, button, div, icon, link, prompts, tag};
+use explainer::algorithm::{Rules, Walkthrough};
 use explainer::handout::{self, Plots};
 use explainer::lesson::{ArticleMode, Depth, Variation};
 use explainer::player::Timeline;
 use explainer::snapshots::Screen;
-use explainer::{Entry, Lesson, Readout, Step, revision};
+use explainer::{Entry, Lesson, Player, Readout, Step, revision};
 
 /// The SVG path of the play icon.
 const PLAY: &str = "M7 5l12 7-12 7z";
@@ -51,6 +53,9 @@ pub fn section(
         .children(play_button(step, &*run, &step.metadata.replay))
         .child(controls(step, &*run));
     let foot = foot(entry, lesson, index);
+    if let Some(rules) = step.rules() {
+        return section.child(algorithm_figure(step, &rules, &*run, words, [picture, bar, foot]));
+    }
     let figure = tag("figure").label(step.title).child(picture);
     if let Some(task) = &step.task {
         let words_of_task = div("task-words").child(prompts::task(task, words));
@@ -60,6 +65,31 @@ pub fn section(
     }
     let figure = figure.child(div("under").children([bar, foot]));
     section.child(figure).child(after).children(guess(entry, step, words))
+}
+
+/// The picture and its controls beside the rules, which show the step's last event.
+fn algorithm_figure(
+    step: &Step,
+    rules: &Rules,
+    run: &dyn Player,
+    words: Words,
+    [picture, bar, foot]: [Html; 3],
+) -> Html {
+    let walkthrough = &Walkthrough::new(rules, run, run.now());
+    let cursor = Cursor { walkthrough, step: walkthrough.latest_step(run.now(), None), only: None };
+    // A missing anchor has already failed the build, when it wrote the topic's listings.
+    let source = listing::of_rules(rules, cursor).unwrap_or_default();
+    let (before, after) = step.blocks_around_rules();
+    let notes = div("prose").children(before.iter().chain(&after).map(|block| words.block(block)));
+
+    let under = div("under").children([bar, algorithm::stepper(cursor), foot]);
+    tag("figure")
+        .class("algorithm-figure")
+        .attr("data-length", algorithm::length(rules))
+        .label(step.title)
+        .child(div("picture-side").children([picture, under]))
+        .child(algorithm::panel(step, rules, cursor, source))
+        .child(div("after").child(notes))
 }
 
 /// The still, and the place of the live picture over it.

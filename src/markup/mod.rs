@@ -2,6 +2,7 @@
 //! both places, `web::widgets` then attaches the event handlers.
 
 pub mod address;
+pub mod algorithm;
 pub mod controls;
 mod html;
 pub mod paper;

@@ -4,6 +4,7 @@ use super::{exercises, fail_with, in_file, marks};
 use explainer::lesson::draft::LineError;
 use explainer::lesson::{FileError, StepRun, glossary, library, own};
 use explainer::{Readout, Step, prose};
+use moving_parts::article::listing;
 use moving_parts::exam::archive::is_archive;
 use moving_parts::exam::hand_in::is_hand_in;
 use moving_parts::exam::received::Received;
@@ -12,11 +13,12 @@ use moving_parts::front::courses;
 use moving_parts::learning::course;
 use moving_parts::learning::files::{self, Opened};
 use moving_parts::learning::progress::Progress;
+use moving_parts::markup::algorithm::listings_file;
 use std::path::Path;
 use std::{fs, io};
 
-/// Writes `DIR/SLUG.txt` with the lessons of each topic, the glossary and the exercises. Fails if
-/// one cannot be read, but does not run them.
+/// Writes `DIR/SLUG.txt` with the lessons of each topic, the source code that they include, the
+/// glossary and the exercises. Fails if one cannot be read, but does not run them.
 pub fn write(dir: &Path) -> io::Result<()> {
     fs::create_dir_all(dir).map_err(in_file(&dir.to_string_lossy()))?;
     fs::write(dir.join("glossary.txt"), glossary::file()?)?;
@@ -40,6 +42,11 @@ pub fn write(dir: &Path) -> io::Result<()> {
             mistakes.push(format!("topics/{slug}/{}:{line}: {why}", library::QUESTIONS_FILE));
         }
         fs::write(dir.join(format!("{slug}.txt")), bundle)?;
+        match listing::bundle(topic.entry) {
+            Ok(listings) if listings.is_empty() => {}
+            Ok(listings) => fs::write(dir.join(listings_file(slug)), listings)?,
+            Err(why) => mistakes.push(format!("topics/{slug}/lessons: {why}")),
+        }
     }
     fail_with(mistakes)
 }

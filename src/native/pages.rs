@@ -302,8 +302,13 @@ fn head(words: &HeadMetadata, url: &str) -> String {
         let _ = writeln!(out, "<meta property=\"og:{property}\" content=\"{}\">", escaped(content));
     }
     // The build adds a hash to the names of these files, so the app finds them here.
-    for slug in REGISTRY.iter().map(|entry| entry.meta.slug) {
+    for entry in REGISTRY.iter() {
+        let slug = entry.meta.slug;
         let _ = writeln!(out, "<meta name=\"lessons-{slug}\" content=\"lessons/{slug}.txt\">");
+        if (entry.lessons)().iter().any(|lesson| lesson.slug == explainer::algorithm::CHAPTER) {
+            let file = moving_parts::markup::algorithm::listings_file(slug);
+            let _ = writeln!(out, "<meta name=\"rust-{slug}\" content=\"lessons/{file}\">");
+        }
     }
     out.push_str("<meta name=\"twitter:card\" content=\"summary_large_image\">\n");
     out

@@ -17,10 +17,11 @@ use crate::site::{Files, Site, Topics, WORKER};
 pub const NAME: &str = "files.json";
 
 /// The modules that a figure may load, besides those of its explainer.
-const FIGURE_MODULES: [&str; 13] = [
+const FIGURE_MODULES: [&str; 14] = [
     APP,
     FIGURE,
     "lesson",
+    "algorithm",
     "prediction",
     "panels",
     "charts",
@@ -33,7 +34,7 @@ const FIGURE_MODULES: [&str; 13] = [
     "worker",
 ];
 /// The page of a figure, and what it loads besides the program.
-const FRAME: [&str; 9] = [
+const FRAME: [&str; 10] = [
     "app.html",
     "boot.js",
     "start.js",
@@ -41,6 +42,7 @@ const FRAME: [&str; 9] = [
     "app.js",
     "worker.js",
     "style.css",
+    "algorithm.css",
     "icon.svg",
     licences::NAME,
 ];

@@ -30,6 +30,7 @@ const NOT_IN_FIRST_LOAD: &[&str] = &[
     "courses.txt",
     "revise.txt",
     "practice.css",
+    "algorithm.css",
     "lessons/",
 ];
 

@@ -131,8 +131,11 @@ pub const STYLE: &str = "style.css";
 pub const SITE_STYLE: &str = "site.css";
 /// The style sheet of practice, revision and exams.
 pub const PRACTICE_STYLE: &str = "practice.css";
+/// The style sheet of an algorithm's rules, for embedded figures. `SITE_STYLE` includes it.
+pub const ALGORITHM_STYLE: &str = "algorithm.css";
 /// The files in `assets/` that each style sheet consists of.
-const STYLE_SOURCES: [(&str, &[&str]); 3] = [
+const STYLE_SOURCES: [(&str, &[&str]); 4] = [
+    (ALGORITHM_STYLE, &["algorithm.css"]),
     (PRACTICE_STYLE, &["exercise.css", "revise.css", "exam.css"]),
     (STYLE, &["loading.css", "app.css", "page.css", "words.css", "question-chart.css"]),
     (
@@ -154,6 +157,7 @@ const STYLE_SOURCES: [(&str, &[&str]); 3] = [
             "figure-editor.css",
             "slides.css",
             "printed-slides.css",
+            "algorithm.css",
         ],
     ),
 ];
@@ -164,7 +168,8 @@ const FINDER_FILE: &str = ".DS_Store";
 pub const WORKER: &str = "service-worker.js";
 /// Readers wait for these files, so they lose their comments. Their spaces cost too little after
 /// compression.
-const MINIFIED: [&str; 6] = [STYLE, SITE_STYLE, PRACTICE_STYLE, "boot.js", "start.js", "embed.js"];
+const MINIFIED: [&str; 7] =
+    [STYLE, SITE_STYLE, PRACTICE_STYLE, ALGORITHM_STYLE, "boot.js", "start.js", "embed.js"];
 
 /// The contents of files by their paths.
 pub type Files = BTreeMap<String, Vec<u8>>;
@@ -279,13 +284,19 @@ fn assets_and_generated_files(options: &Options) -> Result<Files> {
 }
 
 fn join_style_sheets(files: &mut Files) -> Result<()> {
+    // A source may be part of two sheets, so none is removed before all are joined.
+    let mut sheets = Files::new();
     for (sheet, sources) in STYLE_SOURCES {
         let mut style = Vec::new();
         for name in sources {
-            style.extend(files.remove(*name).with_context(|| format!("there is no {name}"))?);
+            style.extend(files.get(*name).with_context(|| format!("there is no {name}"))?);
         }
-        files.insert(sheet.into(), style);
+        sheets.insert(sheet.into(), style);
     }
+    for name in STYLE_SOURCES.iter().flat_map(|(_, sources)| *sources) {
+        files.remove(*name);
+    }
+    files.extend(sheets);
     Ok(())
 }
 

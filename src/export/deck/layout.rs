@@ -8,11 +8,13 @@ use super::page::{
 use super::text::{self, Paragraph, Span};
 use crate::slides::{self, OPTION_PX, PICTURE_AT, PROMPT_PX, Slide};
 use draw::scene::{Face, Scene};
+use explainer::algorithm::Rules;
 use explainer::prose::blocks::{Block, blocks};
 
 /// PowerPoint has no font size below one point.
 const LEAST_SIZE: f32 = 2.0;
 const GAP: f32 = 14.0;
+const MOST_LINES_IN_ONE_COLUMN: usize = 16;
 /// Above and below the text of an option.
 const OPTION_PADDING: f32 = 11.0;
 /// A question with its options leaves the rest to the picture.
@@ -68,6 +70,35 @@ pub fn body(markdown: &str) -> (Vec<TextBox>, Vec<Table>) {
         only.area = BODY.area;
     }
     (texts, tables)
+}
+
+/// An algorithm's rules. Long ones get two columns, which part between two sections.
+pub fn rules(rules: &Rules) -> Vec<TextBox> {
+    let paragraphs = |sections: &[_]| {
+        text::paragraphs_of(&Block::Rules(Rules { sections: sections.to_vec(), includes: vec![] }))
+    };
+    if rules.height() <= MOST_LINES_IN_ONE_COLUMN || rules.sections.len() < 2 {
+        return vec![fitted(Role::Body, BODY, paragraphs(&rules.sections))];
+    }
+
+    let columns_at = |split| <[_; 2]>::from(rules.sections.split_at(split)).map(paragraphs);
+    let longer_column = |[left, right]: &[Vec<Paragraph>; 2]| left.len().max(right.len());
+    let [left, right] =
+        (1..rules.sections.len()).map(columns_at).min_by_key(longer_column).unwrap_or_default();
+    let width = (TEXT_WIDTH - GAP) / 2.0;
+    let column = |x| Slot { area: Area { x, width, ..BODY.area }, ..BODY };
+    let mut boxes = vec![
+        fitted(Role::Body, column(MARGIN), left),
+        fitted(Role::MoreText, column(MARGIN + width + GAP), right),
+    ];
+    // A size at which no line of pseudocode has to wrap.
+    let lines = boxes.iter().flat_map(|text| &text.paragraphs);
+    let widest = lines.map(|line| line.width(1.0, Face::Serif)).fold(1.0, f32::max);
+    let size = boxes.iter().map(|text| text.size).fold((width / widest).floor(), f32::min);
+    for text in &mut boxes {
+        text.size = size.max(LEAST_SIZE);
+    }
+    boxes
 }
 
 /// All rows get the same number of cells, and the head is bold.

@@ -15,6 +15,7 @@ mod text;
 use crate::slides::{self, Film, Kind, Part, Slide};
 use animation::Visual;
 use draw::chart::{self, Chart};
+use explainer::algorithm::Rules;
 use explainer::fact::{Evidence, evidence};
 use explainer::handout::{self, Plots};
 use explainer::lesson::draft::{Draft, DraftStep};
@@ -59,8 +60,8 @@ impl Deck<'_> {
         self.step_of(part).map(|(entry, step)| Plots::of(entry, step))
     }
 
-    /// One page, or two for a question or a task, and one more for each chart. `earlier` is the
-    /// number of pages before them.
+    /// One page, or two for a question or a task, and one more for an algorithm's rules and for
+    /// each chart. `earlier` is the number of pages before them.
     pub fn pages(
         &self,
         part: Part,
@@ -77,6 +78,8 @@ impl Deck<'_> {
             (Kind::Title, _) => vec![title_page(&slide, "")],
             _ => vec![text_page(&slide)],
         };
+        pages
+            .extend(run.and_then(|(_, step)| step.rules()).map(|rules| rules_page(&slide, &rules)));
         pages.extend(charts.iter().map(|chart| chart_page(&slide, chart)));
         let live_link = self.live_link(part);
         for (page, number) in pages.iter_mut().zip(earlier + 1..) {
@@ -158,6 +161,12 @@ fn text_page<Content>(slide: &Slide) -> Page<Content> {
     let (texts, tables) = layout::body(&slide.text);
     page.texts.extend(texts);
     Page { tables, ..page }
+}
+
+fn rules_page<Content>(slide: &Slide, rules: &Rules) -> Page<Content> {
+    let mut page = page_with_title(slide, Layout::Text);
+    page.texts.extend(layout::rules(rules));
+    page
 }
 
 /// Both pages of a question have the same layout, so that nothing jumps when the answer appears.

@@ -7,9 +7,11 @@
 pub mod exercises;
 mod lazy;
 pub mod own_lesson;
+mod style;
 pub mod topics;
 
 pub use lazy::Lazy;
+pub use style::load_style;
 
 use crate::web::dom::browser;
 use explainer::lesson::glossary::{self, Term};

@@ -2,6 +2,7 @@
 
 pub mod about;
 pub mod actions;
+pub mod algorithm;
 pub mod authorship;
 pub mod branches;
 pub mod calculator;

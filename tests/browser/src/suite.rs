@@ -39,6 +39,7 @@ const QUICK: &[&str] = &[
     "questions::a_question_opens_before_its_story_and_the_main_button_plays_it",
     "questions::the_charted_slider_moves_only_the_dot",
     // Learning
+    "algorithm::the_rules_follow_the_readers_requests",
     "article::the_first_screen_answers_and_has_one_thing_to_press",
     "article::a_task_is_solved_by_keyboard_and_stays_solved",
     "courses::a_course_leads_from_lesson_to_lesson",
@@ -66,6 +67,8 @@ const RELEASE: &[&str] = &[
     "saved",
     "lectures::the_file_for_students_plays_from_a_disk",
     "clean_urls",
+    "algorithm::a_lesson_a_slide_and_a_figure_have_rules_and_source",
+    "algorithm::other_figures_load_nothing_for_it",
     "breaking::a_counterexample_is_an_ordinary_link",
     "questions::an_author_puts_a_chart_into_a_figure",
     // These two compute too much for unoptimised code.

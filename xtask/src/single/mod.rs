@@ -11,14 +11,14 @@ use sha2::{Digest, Sha256};
 
 use crate::hashing::{hashed_name, without_hash};
 use crate::packer::Packer;
-use crate::site::{Addresses, Files, PRACTICE_STYLE, SITE_STYLE, STYLE};
+use crate::site::{ALGORITHM_STYLE, Addresses, Files, PRACTICE_STYLE, SITE_STYLE, STYLE};
 use crate::{glue, licences};
 
 pub const NAME: &str = "moving-parts.html";
 /// The pages of a saved figure and a saved lecture, before `assets/save-figure.js` has put files
 /// into them. Each has its name and its style sheets.
 const EMPTY_PAGES: [(&str, &[&str]); 2] =
-    [("saved-figure.txt", &[STYLE]), ("saved-lecture.txt", &[STYLE, SITE_STYLE])];
+    [("saved-figure.txt", &[STYLE, ALGORITHM_STYLE]), ("saved-lecture.txt", &[STYLE, SITE_STYLE])];
 
 /// Makes the single file from `files`, whose names have no hashes yet.
 pub fn file(files: &Files, addresses: &Addresses, packer: &Packer) -> Result<String> {

@@ -27,9 +27,10 @@ pub fn play_when_read(section: &Bound, figure: Figure, page: PageContext, step: 
     in_window(&section.find(".middle"), IN_VIEW, Rc::new(move |now| _ = is_in_view.set(now)));
     on_screen(section, move |_| _ = text_appeared_at.set(browser::now_ms()));
 
-    // The article's opening figure and figures with a task wait for the reader to act.
+    // The article's opening figure and figures with a task or with rules wait for the reader to act.
     let plays_by_itself = matches!(figure.spot, Spot::InChapter(_))
         && step.task.is_none()
+        && step.rules().is_none()
         && section.try_find(".replay").is_some();
     effect(move || {
         let may_play = plays_by_itself

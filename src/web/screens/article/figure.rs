@@ -23,7 +23,7 @@ use crate::web::widgets::computing::Computing;
 use crate::web::widgets::fact::Fact;
 use crate::web::widgets::notes::Notes;
 use crate::web::widgets::stage::{Diagram, Stage};
-use crate::web::widgets::{controls, keys, transport, words};
+use crate::web::widgets::{algorithm, controls, keys, transport, words};
 use explainer::lesson::{Attempt, Variation};
 use explainer::{Entry, Picture, Step};
 use leptos::ev;
@@ -178,6 +178,7 @@ fn LiveFigure(
         controls::bind_task(&task, page, step);
         task.flag("data-solved", move || page.is_solved());
     }
+    algorithm::bind(&section, page, step);
     bind_buttons(&section, figure, step);
     if let Some(place) = section.try_find(".fact-place") {
         place.fill(Fact);

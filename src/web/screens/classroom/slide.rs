@@ -15,6 +15,7 @@ use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
 use crate::web::paint::canvas::Fit;
 use crate::web::state::{PageState, PaneKind, Place, Side, use_page};
+use crate::web::widgets::algorithm::{Algorithm, Extent};
 use crate::web::widgets::caption::{Announcer, Caption};
 use crate::web::widgets::charts::StepCharts;
 use crate::web::widgets::checks::CheckFact;
@@ -54,6 +55,9 @@ pub fn SlideView(remote: Remote, place: Place, part: Part) -> impl IntoView {
         }
         (Some(Panel::Prose), Part::Recap(_)) if !place.lesson.recap.is_empty() => {
             view! { <PlainProse text=place.lesson.in_practice /> }.into_any()
+        }
+        (None, Part::Step(_)) if step.has_run() && step.rules().is_some() => {
+            view! { <Algorithm step extent=Extent::Rules /> }.into_any()
         }
         _ => ().into_any(),
     };

@@ -7,6 +7,7 @@ use crate::web::dom::owned::{Timer, effect};
 use crate::web::dom::remount::Remount;
 use crate::web::dom::{browser, frame};
 use crate::web::state::{Dialog, Leaf, PageState, Phase, Place, use_page, way_back};
+use crate::web::widgets::algorithm::{Algorithm, Extent};
 use crate::web::widgets::controls;
 use crate::web::widgets::question::{Question, Reply, SumOfGuesses};
 use crate::web::widgets::words::{Prose, about_run, language_of};
@@ -122,11 +123,24 @@ fn StepText(step: &'static Step, column: NodeRef<Div>, explanation: NodeRef<Div>
         <div class="told" aria-live="polite" node_ref=explanation>
             <Show when=move || is_explained.get()>
                 {step.ask.as_ref().map(|ask| view! { <Reply ask /> })}
-                <Prose text=step.text readouts=page.with_untracked(PageState::outcome) />
+                <Explanation step />
                 {step.ask.as_ref().map(|ask| view! { <SumOfGuesses ask /> })}
             </Show>
         </div>
     }
+}
+
+#[component]
+fn Explanation(step: &'static Step) -> impl IntoView {
+    if step.rules().is_some() {
+        // The values change all the time, and the stepper announces them in its own words.
+        return view! {
+            <div aria-live="off"><Algorithm step extent=Extent::WholeText /></div>
+        }
+        .into_any();
+    }
+    let readouts = use_page().with_untracked(PageState::outcome);
+    view! { <Prose text=step.text readouts /> }.into_any()
 }
 
 /// In a low window, the premise may have pushed the explanation out of sight. Only the text

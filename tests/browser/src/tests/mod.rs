@@ -1,6 +1,7 @@
 //! The tests, a file for each part of the page.
 
 mod accessibility;
+mod algorithm;
 mod article;
 mod breaking;
 mod cache;
@@ -141,6 +142,7 @@ pub fn all() -> impl Iterator<Item = Test> {
         played::tests,
         told::tests,
         accessibility::tests,
+        algorithm::tests,
         article::tests,
         practice::tests,
         touching::tests,

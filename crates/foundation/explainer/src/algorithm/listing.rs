@@ -4,6 +4,7 @@
 //! `// ANCHOR: NAME` and `// ANCHOR_END: NAME` in that file. The site is built from these lines, so
 //! a listing cannot differ from the code that runs. Only calls of `trace!` are left out: each gives
 //! its label to the statement before it, which is then highlighted like the rule with that label.
+//! Nothing can follow a return, so a call just before one labels that instead.
 
 /// One line of a listing. Consecutive lines of a comment are joined, so that they can wrap anew.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -39,18 +40,34 @@ pub fn excerpt(source: &str, anchor: &str) -> Result<Vec<SourceLine>, String> {
     let mut unindented = marked.iter().map(|line| line.get(margin..).unwrap_or_default());
 
     let mut listing: Vec<SourceLine> = Vec::new();
+    // Each label, with the index of the line that follows its call.
+    let mut traces = Vec::new();
     while let Some(line) = unindented.next() {
         let code = line.trim();
         if code.starts_with("trace!(") || code.starts_with("trace_state!(") {
-            let label = read_label(code, &mut unindented)?;
-            let statement = listing.iter_mut().rfind(|line| is_code(&line.text));
-            statement.ok_or("a call of trace! must follow a statement")?.labels.push(label);
+            traces.push((read_label(code, &mut unindented)?, listing.len()));
         } else if !code.starts_with("// ANCHOR") {
             push_line(&mut listing, line);
         }
     }
+    for (label, next) in traces {
+        let index =
+            labelled_line(&listing, next).ok_or("a call of trace! must follow a statement")?;
+        listing[index].labels.push(label);
+    }
     while listing.pop_if(|line| line.text.is_empty()).is_some() {}
     Ok(listing)
+}
+
+/// The index of the line that a call of `trace!` stands for, if the line `next` follows that call.
+fn labelled_line(listing: &[SourceLine], next: usize) -> Option<usize> {
+    let previous = listing[..next].iter().rposition(|line| is_code(&line.text))?;
+    let above = listing[previous].text.trim();
+    let below = listing.get(next).map_or("", |line| line.text.trim());
+    let follows_brace = above.ends_with('{') || above == "}";
+    let is_value = is_code(below) && !below.ends_with([';', '{', '}', ',']);
+    let returns = below.starts_with("return") || is_value;
+    Some(if follows_brace && returns { next } else { previous })
 }
 
 fn indentation(line: &str) -> usize {
@@ -128,6 +145,15 @@ mod tests {
             ["/// Counts up to a limit.", "fn tick(&mut self) {", "    self.count += 1;", "}"]
         );
         assert_eq!(listing[2].labels, ["add"]);
+    }
+
+    #[test]
+    fn a_trace_that_stands_for_a_return_labels_it() {
+        let source = "// ANCHOR: a\nif full {\ntrace!(\"no\");\nreturn false;\n}\n\
+                      trace!(\"yes\");\ntrue\n// ANCHOR_END: a";
+        let listing = excerpt(source, "a").unwrap();
+        let labels: Vec<String> = listing.iter().map(|line| line.labels.concat()).collect();
+        assert_eq!(labels, ["", "no", "", "yes"]);
     }
 
     #[test]

@@ -17,14 +17,14 @@ pub struct Actor {
 }
 
 /// What a labelled line has to do with one step.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum LineStatus {
     NotRun,
+    /// The line is a variable, and has a value in every step.
+    Variable,
     Ran,
     /// The last line that ran, and so the outcome of the event.
     Decided,
-    /// The line is a variable, and has a value in every step.
-    Variable,
 }
 
 /// A *step* is the index of a turn in which at least one line of the rules ran. `None` stands for
@@ -94,6 +94,22 @@ impl Walkthrough {
         self.steps(only).into_iter().take_while(|step| self.turns[*step].at <= now).last()
     }
 
+    /// The step to show at the time `now`. Of several at that very time, it is the `chosen` one.
+    pub fn step_at(
+        &self,
+        now: Micros,
+        chosen: Option<usize>,
+        only: Option<Subject>,
+    ) -> Option<usize> {
+        let is_current =
+            |step: &usize| self.time_of(*step) == Some(now) && self.steps(only).contains(step);
+        chosen.filter(is_current).or_else(|| self.latest_step(now, only))
+    }
+
+    pub fn has_actor(&self, subject: Subject) -> bool {
+        self.actors.iter().any(|actor| actor.subject == subject)
+    }
+
     pub fn time_of(&self, step: usize) -> Option<Micros> {
         Some(self.turns.get(step)?.at)
     }
@@ -155,7 +171,8 @@ impl Walkthrough {
         for (label, value) in self.lines_of(Some(step)) {
             for section in &rules.sections {
                 let labelled = section.lines.iter().filter(|line| line.label == Some(label));
-                let texts: Vec<&str> = labelled.map(|line| line.text.trim()).collect();
+                let texts: Vec<&str> =
+                    labelled.map(|line| line.text.trim().trim_end_matches([':', ','])).collect();
                 if texts.is_empty() {
                     continue;
                 }
@@ -163,13 +180,9 @@ impl Walkthrough {
                     latest_title = section.title;
                     sentences.push(section.title.into());
                 }
-                let text = texts.join(" ");
-                let text = text.trim_end_matches(':');
-                sentences.push(if value.is_empty() {
-                    text.into()
-                } else {
-                    format!("{text}: {value}")
-                });
+                // A screen reader pauses at the commas.
+                let text = texts.join(", ");
+                sentences.push(if value.is_empty() { text } else { format!("{text}: {value}") });
             }
         }
         sentences.join(". ") + "."

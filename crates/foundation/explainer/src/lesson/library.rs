@@ -55,6 +55,11 @@ pub fn read_bundle(
         .map(move |(file, text)| super::read(file, text, slug, guess))
 }
 
+/// A file as it appears in a bundle.
+pub fn bundled(name: &str, text: &str) -> String {
+    format!("{SEPARATOR}{name}\n{}", text.replace(SEPARATOR, " "))
+}
+
 /// The name and the text of each file in a bundle.
 pub fn files_in(bundle: &str) -> impl Iterator<Item = (&str, &str)> {
     // Nothing comes before the first separator.
@@ -132,7 +137,7 @@ mod files {
             }
             _ => error_in_file(path, error),
         })?;
-        Ok(format!("{SEPARATOR}{name}\n{}", text.replace(SEPARATOR, " ")))
+        Ok(bundled(name, &text))
     }
 
     /// The 2 of `02-split-vote.md`.

@@ -46,6 +46,7 @@ pub use verify::{StepRun, faults_without_run, verify};
 pub use write::write;
 
 use crate::algorithm::Rules;
+use crate::prose::blocks::{Block, blocks};
 use link::Link;
 use sim::Micros;
 use std::fmt;
@@ -336,9 +337,16 @@ impl Step {
         Rules::in_text(self.text)
     }
 
+    /// The explanation's blocks before its rules, and after them.
+    pub fn blocks_around_rules(&self) -> (Vec<Block<'static>>, Vec<Block<'static>>) {
+        let mut all = blocks(self.text).into_iter();
+        let before = all.by_ref().take_while(|block| !matches!(block, Block::Rules(_))).collect();
+        (before, all.collect())
+    }
+
     /// The texts before and after the step's figure.
     pub fn texts(&self) -> (&'static str, &'static str) {
-        if self.lead.is_empty() && self.prompt().is_empty() {
+        if self.lead.is_empty() && self.prompt().is_empty() && self.rules().is_none() {
             (self.text, "")
         } else {
             (self.lead, self.text)

@@ -1,0 +1,126 @@
+//! The chapter “The algorithm”: rules and source code that follow the picture.
+
+use anyhow::{Result, ensure};
+use serde_json::json;
+
+use crate::page::{Page, equal};
+
+crate::tests::tests![
+    the_rules_follow_the_readers_requests,
+    choosing_a_node_shows_its_side,
+    a_phone_shows_the_running_handler,
+    a_lesson_a_slide_and_a_figure_have_rules_and_source,
+    both_tabs_can_be_read_without_scripts on [Chromium],
+    other_figures_load_nothing_for_it,
+];
+
+const FIGURE: &str = "[data-step='algorithm.1']";
+const OUTCOME: &str = ".rules [data-status=decided]";
+
+fn open_chapter(page: &Page, topic: &str) -> Result<()> {
+    page.open(&format!("{topic}--algorithm.html"))?;
+    page.scroll_to(&format!("{FIGURE} .frame"))?;
+    page.wait_for(&format!("{FIGURE} canvas[width]"))
+}
+
+fn is_visible(page: &Page, css: &str) -> Result<bool> {
+    let options = "{ visibilityProperty: true }";
+    Ok(page.eval(&format!("document.querySelector(\"{css}\").checkVisibility({options})"))? == true)
+}
+
+fn wait_outcome(page: &Page, words: &str) -> Result<()> {
+    page.wait_until(&format!(
+        "[...document.querySelectorAll('{OUTCOME}')].some(it => it.innerText.includes('{words}'))"
+    ))
+}
+
+fn the_rules_follow_the_readers_requests(page: &mut Page) -> Result<()> {
+    page.reduced_motion()?;
+    open_chapter(page, "rate-limiting")?;
+    page.press(FIGURE, "Send five")?;
+    wait_outcome(page, "refuse")?;
+    page.wait_text(&format!("{FIGURE} [role=status].heard"), "if tokens ≥ 1: no")?;
+
+    // The requests of a burst arrive at once, and are events of their own.
+    page.press(FIGURE, "First event ›")?;
+    page.wait_text(".event-number", "Event 1 of")?;
+    wait_outcome(page, "pass")?;
+    equal("tokens", page.text("[data-labels=tokens] b")?, "4".into())?;
+    page.key("Enter")?;
+    page.wait_text("[data-labels=tokens] b", "3")?;
+    page.press(FIGURE, "‹ Back")?;
+    page.wait_text("[data-labels=tokens] b", "4")?;
+
+    page.click(&format!("{FIGURE} [value=rust]"))?;
+    ensure!(is_visible(page, ".listing [data-status=decided]")? && !is_visible(page, OUTCOME)?);
+    let source = page.text(".listing")?;
+    ensure!(source.contains("struct TokenBucket") && !source.contains("trace!"), "{source}");
+    page.assert_clean()
+}
+
+fn choosing_a_node_shows_its_side(page: &mut Page) -> Result<()> {
+    open_chapter(page, "raft")?;
+    page.type_into(&format!("{FIGURE} .stepper select"), "Only C")?;
+    for _ in 0..4 {
+        page.click(&format!("{FIGURE} .later"))?;
+        page.settle()?;
+        let position = page.text(".event-number")?;
+        ensure!(position.ends_with("at C"), "{position}");
+    }
+    page.assert_clean()
+}
+
+fn a_phone_shows_the_running_handler(page: &mut Page) -> Result<()> {
+    const SHOWN: &str = "[...document.querySelector('.rules').querySelectorAll('.rule-section')]
+        .filter(it => it.offsetHeight > 0).length";
+    page.size(390, 844)?;
+    open_chapter(page, "raft")?;
+    ensure!(is_visible(page, OUTCOME)?);
+    let all = page.count(&format!("{FIGURE} .rule-section"))?;
+    ensure!(page.eval(SHOWN)?.as_u64() < Some(all), "all {all} sections are shown");
+    page.click(&format!("{FIGURE} .all-rules input"))?;
+    equal("sections", page.eval(SHOWN)?, json!(all))?;
+    equal(
+        "the page's width",
+        page.eval("document.documentElement.scrollWidth > innerWidth")?,
+        json!(false),
+    )
+}
+
+fn a_lesson_a_slide_and_a_figure_have_rules_and_source(page: &mut Page) -> Result<()> {
+    page.reduced_motion()?;
+    for form in ["", "?present", "?embed&controls=play,lesson"] {
+        page.open(&format!("{form}#/rate-limiting?lesson=algorithm.1"))?;
+        page.wait_for(".explained-algorithm .later")?;
+        page.click(".later")?;
+        wait_outcome(page, "pass")?;
+        ensure!(!is_visible(page, ".listing")?, "{form} shows both tabs at once");
+        page.click("[value=rust]")?;
+        page.wait_text(".listing", "struct TokenBucket")?;
+    }
+    page.assert_clean()
+}
+
+fn both_tabs_can_be_read_without_scripts(page: &mut Page) -> Result<()> {
+    page.devtools("Emulation.setScriptExecutionDisabled", json!({ "value": true }))?;
+    page.goto(&format!("{}rate-limiting--algorithm.html", page.url()))?;
+    page.devtools("Emulation.setScriptExecutionDisabled", json!({ "value": false }))?;
+    ensure!(is_visible(page, OUTCOME)? && !is_visible(page, ".stepper")?);
+    page.click("[value=rust]")?;
+    ensure!(is_visible(page, ".listing")?);
+
+    page.devtools("Emulation.setEmulatedMedia", json!({ "media": "print" }))?;
+    let prints_both = is_visible(page, OUTCOME)? && is_visible(page, ".listing")?;
+    page.devtools("Emulation.setEmulatedMedia", json!({ "media": "" }))?;
+    ensure!(prints_both, "a tab is missing on paper");
+    Ok(())
+}
+
+fn other_figures_load_nothing_for_it(page: &mut Page) -> Result<()> {
+    page.open("?embed&controls=play,lesson#/rate-limiting?lesson=bucket.1")?;
+    page.wait_text(".lesson", "token bucket")?;
+    let mut requested = page.take_requested()?;
+    ensure!(requested.iter().any(|file| file.contains("lessons/rate-limiting")), "{requested:?}");
+    requested.retain(|file| file.contains("algorithm") || file.contains(".rust"));
+    equal("files for the algorithm", requested, Vec::new())
+}
