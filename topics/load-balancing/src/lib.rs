@@ -79,6 +79,10 @@ impl Topic for Pool {
                 what: "the passive check counts only failed connections, as nginx does by default",
                 touches: &["health=passive"],
             },
+            Correction {
+                what: "utilisation and requests in flight are exact averages, not samples",
+                touches: &[],
+            },
         ],
     };
     const RELATED: &'static [Related] = &[

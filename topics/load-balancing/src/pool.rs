@@ -13,9 +13,7 @@ use crate::trail::Trail;
 use explainer::Tone;
 
 use explainer::words::count;
-use flow::{
-    Distribution, Health, Outcome, Place, Request, RequestKind, Simulation, Station, System,
-};
+use flow::{Distribution, Health, Outcome, Place, Request, RequestKind, Simulation, System};
 use sim::{Micros, SECOND};
 
 /// How many connections the database accepts.
@@ -259,7 +257,7 @@ impl Pool {
         for server in self.servers.len()..self.servers.len() + count {
             let spec = self.fleet.spec(&self.settings, server);
             let slots = self.settings.slots * self.fleet.capacity(spec.weight);
-            system.stations.push(Station::new(slots, self.settings.queue_limit));
+            system.add_station(slots, self.settings.queue_limit);
             self.servers.push(Server { spec, since: system.now, ..Server::default() });
             let held_by_earlier_servers = server * self.settings.database_connections;
             if held_by_earlier_servers >= DATABASE_LIMIT {

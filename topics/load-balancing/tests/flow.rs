@@ -38,6 +38,34 @@ fn latencies_agree_with_theory() {
 }
 
 #[test]
+fn averages_are_right_when_requests_keep_in_step_with_the_ticks() {
+    for (rate, work_ms) in [(10, 40), (10, 50), (10, 90), (5, 50), (20, 20), (100, 9)] {
+        let link = format!(
+            "load-balancing?servers=1&arrivals=steady&service=constant&rate={rate}&work={work_ms}"
+        );
+        let load = f64::from(rate * work_ms) / 1_000.0;
+
+        let busy = value_of(&link, "busy");
+        assert!((busy - 100.0 * load).abs() < 0.5, "{link}: {busy}% busy");
+        let in_flight = value_of(&link, "inside");
+        assert!((in_flight - load).abs() < 0.005, "{link}: {in_flight} in flight");
+    }
+}
+
+#[test]
+fn utilisation_counts_a_server_only_while_it_exists_and_is_not_down() {
+    // The first server works for 250 ms until it crashes, and is down for a second. The second
+    // server is added after 2 s.
+    let link = "load-balancing?servers=1&arrivals=none&service=constant&work=1000&\
+                do=0s:burst(1);0.25s:crash(1);1.25s:restart(1);2s:add";
+    let end_seconds = run(link).end() as f64 / 1e6;
+    let slot_seconds = (end_seconds - 1.0) + (end_seconds - 2.0);
+
+    let busy = value_of(link, "busy");
+    assert!((busy - 100.0 * 0.25 / slot_seconds).abs() < 1e-9, "{busy}");
+}
+
+#[test]
 fn every_pattern_has_the_rate_of_the_settings() {
     for (pattern, seconds) in
         [("poisson", 24.0), ("steady", 24.0), ("bursts", 24.0), ("daily", 24.0), ("spike", 30.0)]

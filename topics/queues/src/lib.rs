@@ -115,6 +115,10 @@ impl Topic for Broker {
                        consumer then fails",
                 touches: &["durable", "persistent"],
             },
+            Correction {
+                what: "utilisation and requests in flight are exact averages, not samples",
+                touches: &[],
+            },
         ],
     };
     const RELATED: &'static [Related] = &[

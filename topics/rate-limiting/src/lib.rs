@@ -73,11 +73,17 @@ impl Topic for Gateways {
              store’s overhead.",
         ],
         agreement: include_str!("../agreement.txt"),
-        corrections: &[Correction {
-            what: "a request from before the counters were lost no longer frees the slot of a \
-                   later one",
-            touches: &["algorithm=connections", "beside=connections"],
-        }],
+        corrections: &[
+            Correction {
+                what: "a request from before the counters were lost no longer frees the slot of a \
+                       later one",
+                touches: &["algorithm=connections", "beside=connections"],
+            },
+            Correction {
+                what: "the number of requests in flight is an exact average, not a sample",
+                touches: &["algorithm=leaky-queue", "reaction=hammer", "reaction=wait"],
+            },
+        ],
     };
     const IMPORTS: &'static [Import] = &[flow::TIMES, import::CONFIGURATION];
 }

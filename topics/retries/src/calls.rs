@@ -16,7 +16,7 @@ use crate::recovery::Recovery;
 use crate::settings::{Action, Beside, BreakerKind, MOST_LAYERS, Resend, Routing, Settings};
 use explainer::Tone;
 
-use flow::{Health, Outcome, Place, Request, RequestKind, Simulation, Station, System};
+use flow::{Health, Outcome, Place, Request, RequestKind, Simulation, System};
 use sim::{CowVec, MS, Micros, SECOND, decimal};
 use std::collections::VecDeque;
 
@@ -122,8 +122,9 @@ impl Simulation for Calls {
     }
 
     fn new(settings: Settings, _setup: &(), system: &mut System) -> Calls {
-        system.stations =
-            vec![Station::new(settings.slots, settings.queue_limit); settings.servers];
+        for _ in 0..settings.servers {
+            system.add_station(settings.slots, settings.queue_limit);
+        }
         system.client_timeout = settings.timeout.micros();
         system.honours_deadlines = settings.propagates_deadlines;
         let capacity = decimal::trimmed(settings.capacity(), 1);

@@ -83,6 +83,10 @@ impl Topic for Calls {
                 what: "a fault is not over while the servers are still stalled",
                 touches: &["restart", "slow"],
             },
+            Correction {
+                what: "utilisation and requests in flight are exact averages, not samples",
+                touches: &[],
+            },
         ],
     };
     const RELATED: &'static [Related] = &[

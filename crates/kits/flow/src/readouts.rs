@@ -45,8 +45,8 @@ pub fn readouts(system: &System) -> Vec<Readout> {
         "requests are in flight, on average; goodput × latency (Little’s law): {}",
         fixed(little, 1)
     );
-    let busy_percent = 100.0 * stats.busy_slots as f64 / stats.slots as f64;
-    let mean_in_flight = stats.inside as f64 / stats.ticks.len() as f64;
+    let busy_percent = 100.0 * stats.busy_slots.mean(system.now) / stats.slots.mean(system.now);
+    let mean_in_flight = stats.in_flight.mean(system.now);
 
     vec![
         Readout::ms("mean", stats.latency.mean(), "is the mean latency"),

@@ -34,7 +34,7 @@ pub struct Station {
 }
 
 impl Station {
-    pub fn new(slots: usize, queue_limit: usize) -> Station {
+    pub(crate) fn new(slots: usize, queue_limit: usize) -> Station {
         Station {
             health: Health::Up,
             slow: 1,

@@ -42,12 +42,49 @@ pub struct Stats {
     /// The total service time of all jobs started so far.
     pub(crate) work_started: Micros,
     pub(crate) jobs_started: u64,
-    /// The number of busy worker slots, summed over all ticks.
-    pub(crate) busy_slots: u64,
-    /// The number of worker slots, summed over all ticks.
-    pub(crate) slots: u64,
-    /// The number of unfinished requests, summed over all ticks.
-    pub(crate) inside: u64,
+    /// The worker slots that have a job.
+    pub(crate) busy_slots: TimeWeightedCount,
+    /// The worker slots of the servers that are not down.
+    pub(crate) slots: TimeWeightedCount,
+    /// The requests that have arrived, and have neither succeeded nor been given up.
+    pub(crate) in_flight: TimeWeightedCount,
+}
+
+/// A count whose mean over time is exact, because every change is recorded when it happens.
+///
+/// Sampling at each tick would be biased. Evenly spaced requests can keep in step with the ticks,
+/// so that a server which is busy half of the time is busy at every tick, or at none.
+#[derive(Clone, Copy, Default, Hash)]
+pub(crate) struct TimeWeightedCount {
+    count: usize,
+    changed_at: Micros,
+    /// The integral of the count from the start of the run to `changed_at`.
+    integral: u64,
+}
+
+impl TimeWeightedCount {
+    pub fn add(&mut self, now: Micros, amount: usize) {
+        self.set(now, self.count + amount);
+    }
+
+    pub fn subtract(&mut self, now: Micros, amount: usize) {
+        self.set(now, self.count - amount);
+    }
+
+    fn set(&mut self, now: Micros, count: usize) {
+        self.integral = self.integral_until(now);
+        self.changed_at = now;
+        self.count = count;
+    }
+
+    fn integral_until(&self, now: Micros) -> u64 {
+        self.integral + self.count as u64 * (now - self.changed_at)
+    }
+
+    /// The mean from the start of the run until `now`. It is NaN if no time has passed.
+    pub fn mean(&self, now: Micros) -> f64 {
+        self.integral_until(now) as f64 / now as f64
+    }
 }
 
 impl Stats {

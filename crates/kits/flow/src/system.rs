@@ -124,6 +124,7 @@ pub(crate) enum Due {
 #[derive_where(Hash)]
 pub struct System {
     pub now: Micros,
+    /// The servers. Add one with `add_station`, so that its slots count towards the utilisation.
     pub stations: Vec<Station>,
     pub stats: Stats,
     pub random: Stream,
@@ -166,6 +167,11 @@ impl System {
             agenda: Queue::default(),
             waiting: VecDeque::new(),
         }
+    }
+
+    pub fn add_station(&mut self, slots: usize, queue_limit: usize) {
+        self.stations.push(Station::new(slots, queue_limit));
+        self.stats.slots.add(self.now, slots);
     }
 
     pub fn log_event(&mut self, tone: Tone, head: &str, text: &str) {
@@ -265,6 +271,7 @@ impl System {
         match outcome {
             Outcome::Good => {
                 self.stats.total.good += 1;
+                self.stats.in_flight.subtract(self.now, 1);
                 self.stats.latency.add(self.now - request.born);
                 self.stats.latency_this_second.add(self.now - request.born);
                 return;
@@ -328,6 +335,7 @@ impl System {
             let began = self.now.max(self.stalled_until);
             station.slots[slot] = Some(Job { request, began, ends: began + takes });
             station.busy += 1;
+            self.stats.busy_slots.add(self.now, 1);
             self.stats.work_started += request.work;
             self.stats.jobs_started += 1;
             self.agenda.schedule(began + takes, Due::Finish(index, slot));
@@ -339,6 +347,7 @@ impl System {
         // After a crash or a stall, the event that was scheduled for the job is out of date.
         let Some(job) = station.slots[slot].take_if(|job| job.ends == self.now) else { return };
         station.busy -= 1;
+        self.stats.busy_slots.subtract(self.now, 1);
         let outcome = if station.health == Health::Up { Outcome::Good } else { Outcome::Failed };
         self.release(index, job.request, outcome);
         self.start_work(index);
@@ -361,8 +370,14 @@ impl System {
 
     pub fn set_health(&mut self, index: usize, health: Health) {
         let station = &mut self.stations[index];
+        // A server that is down has no slots to use, so it does not lower the utilisation.
+        if station.health == Health::Down {
+            self.stats.slots.add(self.now, station.slots());
+        }
         station.health = health;
         if health == Health::Down {
+            self.stats.slots.subtract(self.now, station.slots());
+            self.stats.busy_slots.subtract(self.now, station.busy);
             let begun = station.slots.iter_mut().filter_map(|slot| Some(slot.take()?.request));
             let dropped: Vec<Request> = begun.chain(station.queue.drain(..)).collect();
             station.busy = 0;

@@ -4,8 +4,8 @@ use crate::arrivals::Arrivals;
 use crate::stats::{TICK, Tick};
 use crate::system::Due;
 use crate::{
-    Act, Common, HasTraffic, Health, LARGEST_BURST, Outcome, Own, RecentAction, Request,
-    RequestKind, Simulation, System, Timer, Topic,
+    Act, Common, HasTraffic, LARGEST_BURST, Outcome, Own, RecentAction, Request, RequestKind,
+    Simulation, System, Timer, Topic,
 };
 use derive_where::derive_where;
 use explainer::words::within;
@@ -40,6 +40,7 @@ impl<T: Topic> Lane<T> {
     fn send(&mut self, request: Request) {
         if request.kind == RequestKind::First {
             self.system.stats.total.arrived += 1;
+            self.system.stats.in_flight.add(self.system.now, 1);
         }
         let request = self.system.open(request);
         self.topic.arrive(&mut self.system, request);
@@ -76,7 +77,10 @@ impl<T: Topic> Lane<T> {
                             };
                             system.agenda.schedule(at + after.max(1), Due::Send(retry));
                         }
-                        None => system.stats.given_up += 1,
+                        None => {
+                            system.stats.given_up += 1;
+                            system.stats.in_flight.subtract(at, 1);
+                        }
                     }
                 }
             }
@@ -93,11 +97,6 @@ impl System {
         let is_whole_second = self.is_whole_second();
         let stats = &mut self.stats;
         stats.ticks.push(Tick { total: stats.total, level: (level * 100.0) as u32 });
-        stats.inside += u64::from(stats.total.arrived - stats.total.good - stats.given_up);
-        for station in self.stations.iter().filter(|station| station.health != Health::Down) {
-            stats.busy_slots += station.busy as u64;
-            stats.slots += station.slots() as u64;
-        }
         if is_whole_second {
             let second = std::mem::take(&mut stats.latency_this_second);
             stats.percentiles.push([second.percentile(50), second.percentile(99)]);

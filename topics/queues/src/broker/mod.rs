@@ -20,7 +20,7 @@ use explainer::Tone;
 
 use explainer::words::count;
 use flow::message_queue::{Message, Queue, QueueType};
-use flow::{Health, Outcome, Place, Request, RequestKind, Simulation, Station, System};
+use flow::{Health, Outcome, Place, Request, RequestKind, Simulation, System};
 use sim::{Micros, SECOND};
 use std::collections::VecDeque;
 
@@ -126,7 +126,9 @@ impl Broker {
 
     /// Adds one worker to each queue.
     pub fn add_workers(&mut self, system: &mut System) {
-        system.stations.extend(self.queues.iter().map(|_| Station::new(1, WORKER_QUEUE_LIMIT)));
+        for _ in &self.queues {
+            system.add_station(1, WORKER_QUEUE_LIMIT);
+        }
         self.unacked.resize(system.stations.len(), VecDeque::new());
         self.records.workers.resize(
             system.stations.len(),
