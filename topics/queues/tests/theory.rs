@@ -30,6 +30,18 @@ fn waits_are_those_of_mm1_md1_and_mmc() {
 }
 
 #[test]
+fn the_latency_at_90_percent_load_is_that_of_theory_over_many_messages() {
+    // Long queues come and go slowly at this load. The mean of 3,600 messages has a standard
+    // deviation of 30%, and that of the 300,000 messages here one of about 3.5%.
+    let latency_ms =
+        |seed| value_of(&format!("queues?workers=1&rate=100&work=9&span=600&seed={seed}"), "mean");
+    let mean_ms = (1..=5).map(latency_ms).sum::<f64>() / 5.0;
+
+    let theory_ms = 9.0 / (1.0 - 0.9);
+    assert!((mean_ms / theory_ms - 1.0).abs() < 0.07, "{mean_ms}, not {theory_ms}");
+}
+
+#[test]
 fn rabbitmq_redelivers_when_the_connection_closes_and_sqs_after_its_timeout() {
     let latency = |broker| value_of(&link(broker, "0s:burst(1);0.2s:add;0.5s:crash(1)"), "mean");
     assert_eq!(
