@@ -211,18 +211,11 @@ impl Cache {
 
     /// Looks up `key` and returns whether it is cached. A hit updates the eviction policy's state;
     /// a miss does not until `insert` is called.
+    #[inline]
     pub fn hit(&mut self, key: Key) -> bool {
         self.requests = self.requests.wrapping_add(1);
-        match self.traced_lru() {
-            Some(lru) => lru.look_up(key),
-            None => self.look_up(key),
-        }
-    }
-
-    #[inline]
-    fn look_up(&mut self, key: Key) -> bool {
         if self.policy == Policy::Lru {
-            return self.lru().look_up(key);
+            return self.lru_look_up(key);
         }
         let Some(slot) = self.cached_slot(key) else { return false };
         self.record_hit(slot);
@@ -253,10 +246,7 @@ impl Cache {
                 self.is_weighted |= size != 1;
                 self.shrink_to_capacity(evicted);
             }
-            None => match self.traced_lru() {
-                Some(lru) => lru.store(key, size, evicted),
-                None => self.admit(key, size, evicted),
-            },
+            None => self.admit(key, size, evicted),
         }
         self.contains(key)
     }
@@ -281,8 +271,7 @@ impl Cache {
     /// Handles a request of a trace: after a miss, the key is inserted with size 1. Returns whether
     /// it was a hit.
     pub fn request(&mut self, key: Key) -> bool {
-        self.requests = self.requests.wrapping_add(1);
-        if self.look_up(key) {
+        if self.hit(key) {
             return true;
         }
 

@@ -119,7 +119,7 @@ impl Cache {
                 self.make_room(size, evicted);
                 self.add_entry(list::ALL, key, size);
             }
-            Policy::Lru => self.lru().store(key, size, evicted),
+            Policy::Lru => self.lru_admit(key, size, evicted),
             Policy::Lfu => self.lfu_admit(key, size, evicted),
             Policy::Random => self.random_admit(key, size, evicted),
             Policy::TwoQ => self.two_q_admit(key, size, evicted),
@@ -165,7 +165,7 @@ impl Cache {
                 let slot = self.newest_entry();
                 self.evict(slot, EvictionReason::Newest { ago: self.age(slot) }, evicted);
             }
-            Policy::Lru => self.lru().evict_tail(evicted),
+            Policy::Lru => self.lru_evict(evicted),
             Policy::Mru => {
                 let slot = self.newest_entry();
                 self.evict(slot, EvictionReason::MostRecent { ago: self.age(slot) }, evicted);
