@@ -161,7 +161,8 @@ pub fn mute() -> TurnGuard {
 /// Whether reports are being kept. Check this before computing a value only to report it.
 #[inline]
 pub fn is_on() -> bool {
-    OPEN_TURN.get().is_some()
+    // When optimising for size, the compiler inlines `try_with`, but neither `with` nor `get`.
+    OPEN_TURN.try_with(|turn| turn.get().is_some()).unwrap_or(false)
 }
 
 #[cold]
