@@ -129,7 +129,13 @@ impl Placement {
     /// The owner of all keys at this position. `None` if they have no owner, and always for
     /// rendezvous, which needs the key itself.
     pub fn owner_at(&self, position: u64) -> Option<u32> {
-        self.stop_at(position).map(|stop| self.server_of(stop))
+        // Only rings have points.
+        let points = self.points();
+        if points.is_empty() {
+            self.stop_at(position).map(|stop| self.server_of(stop))
+        } else {
+            self.ring.successor(position).map(|index| points[index].server)
+        }
     }
 
     /// Whether a lookup needs the key itself rather than its hash position. True only for
