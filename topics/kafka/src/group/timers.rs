@@ -2,14 +2,20 @@
 //! one deadline: scheduling it again replaces the old one.
 
 use super::types::Timer;
+use derive_where::derive_where;
 use sim::Micros;
 use std::collections::BTreeMap;
 
-#[derive(Clone, Debug, Default, Hash)]
+#[derive(Clone, Debug, Default)]
+#[derive_where(Hash)]
 pub struct Timers {
     entries: BTreeMap<Timer, Entry>,
     /// Counts scheduled timers, so that timers with the same deadline fire in FIFO order.
     next_sequence: u64,
+    /// The earliest deadline in `entries`. The simulation asks for it before every event, which is
+    /// far more often than a timer changes.
+    #[derive_where(skip)]
+    earliest: Option<Micros>,
 }
 
 #[derive(Clone, Debug, Hash)]
@@ -38,16 +44,21 @@ impl Timers {
     pub fn schedule_in_epoch(&mut self, at: Micros, timer: Timer, epoch: i32) {
         let sequence = self.next_sequence;
         self.next_sequence += 1;
+        self.cancel(&timer);
         self.entries.insert(timer, Entry { at, sequence, epoch });
+        self.earliest = Some(self.earliest.map_or(at, |earliest| earliest.min(at)));
     }
 
     pub fn cancel(&mut self, timer: &Timer) {
-        self.entries.remove(timer);
+        let Some(removed) = self.entries.remove(timer) else { return };
+        if self.earliest == Some(removed.at) {
+            self.earliest = self.entries.values().map(|entry| entry.at).min();
+        }
     }
 
     /// When the next timer is due.
     pub fn due(&self) -> Option<Micros> {
-        self.entries.values().map(|entry| entry.at).min()
+        self.earliest
     }
 
     /// Removes the next timer if it is due at `now`.
@@ -58,7 +69,7 @@ impl Timers {
             return None;
         }
         let expired = Expired { at: entry.at, timer: timer.clone(), epoch: entry.epoch };
-        self.entries.remove(&expired.timer);
+        self.cancel(&expired.timer);
         Some(expired)
     }
 
@@ -68,6 +79,7 @@ impl Timers {
         for entry in self.entries.values_mut() {
             entry.at = entry.at.saturating_sub(by);
         }
+        self.earliest = self.earliest.map(|at| at.saturating_sub(by));
     }
 
     /// When the given timer is due; `None` if it is not scheduled.
@@ -97,5 +109,20 @@ mod tests {
         assert_eq!(timers.pop(5), Some(Expired { at: 5, timer: session("a"), epoch: 7 }));
         assert_eq!(timers.pop(5), None);
         assert_eq!(timers.due(), None);
+    }
+
+    #[test]
+    fn the_next_deadline_follows_every_change() {
+        let mut timers = Timers::default();
+        timers.schedule(20, Timer::Join);
+        timers.schedule(10, Timer::Sync);
+        assert_eq!(timers.due(), Some(10));
+
+        timers.schedule(30, Timer::Sync);
+        assert_eq!(timers.due(), Some(20));
+        timers.rebase(5);
+        assert_eq!(timers.due(), Some(15));
+        timers.cancel(&Timer::Join);
+        assert_eq!(timers.due(), Some(25));
     }
 }

@@ -92,22 +92,20 @@ pub struct Network {
     latency: Micros,
     /// Messages on their way, and timers.
     pub queue: Queue<Message>,
-    /// The effects of the latest handler, in order.
-    outbox: Vec<Effect>,
-    /// Whether that handler has called `deliver_now`. Until then, what it schedules can go straight
-    /// into the queue, and still keep its order.
+    /// A stack of the effects that are not handled yet.
+    effects: Vec<Effect>,
+    /// How many of those come from earlier handlers, with the next one uppermost. The effects of
+    /// the latest handler lie above them, in the order in which it made them.
+    earlier_effects: usize,
+    /// Whether the latest handler has called `deliver_now`. Until then, what it schedules can go
+    /// straight into the queue, and still keep its order.
     has_immediate_message: bool,
-    /// A stack of the remaining effects of earlier handlers, with the next one on top.
-    pending: Vec<Effect>,
 }
 
 /// The state is hashed only when all effects have been handled, so only the queue is left.
 impl Hash for Network {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        debug_assert!(
-            self.outbox.is_empty() && self.pending.is_empty(),
-            "an effect has not been handled"
-        );
+        debug_assert!(self.effects.is_empty(), "an effect has not been handled");
         self.queue.hash(state);
     }
 }
@@ -118,9 +116,9 @@ impl Network {
             now: 0,
             latency,
             queue: Queue::default(),
-            outbox: Vec::new(),
+            effects: Vec::new(),
+            earlier_effects: 0,
             has_immediate_message: false,
-            pending: Vec::new(),
         }
     }
 
@@ -147,7 +145,7 @@ impl Network {
     pub fn schedule(&mut self, at: Micros, message: Message) {
         if self.has_immediate_message {
             // The handler of that message may schedule messages, too, and those come first.
-            self.outbox.push(Effect::Schedule(at, message));
+            self.effects.push(Effect::Schedule(at, message));
         } else {
             self.queue.schedule(at, message);
         }
@@ -157,12 +155,12 @@ impl Network {
     /// later effects.
     pub fn deliver_now(&mut self, message: Message) {
         self.has_immediate_message = true;
-        self.outbox.push(Effect::DeliverNow(message));
+        self.effects.push(Effect::DeliverNow(message));
     }
 
     /// Passes a report to the observer, which sees the system as the current handler leaves it.
     pub(super) fn report(&mut self, report: Report) {
-        self.outbox.push(Effect::Report(report));
+        self.effects.push(Effect::Report(report));
     }
 
     pub(super) fn set_time(&mut self, now: Micros) {
@@ -171,14 +169,14 @@ impl Network {
 
     /// The next message or report to handle at the current time; `None` if time may move on.
     pub(super) fn next_immediate(&mut self) -> Option<Immediate> {
-        // The latest handler's effects go on top of the stack, with its first one uppermost.
+        // The latest handler has ended. Its first effect comes next, and so has to be uppermost.
         self.has_immediate_message = false;
-        while let Some(effect) = self.outbox.pop() {
-            self.pending.push(effect);
-        }
+        self.effects[self.earlier_effects..].reverse();
 
         loop {
-            match self.pending.pop()? {
+            let effect = self.effects.pop()?;
+            self.earlier_effects = self.effects.len();
+            match effect {
                 Effect::Schedule(at, message) => self.queue.schedule(at, message),
                 Effect::DeliverNow(message) => return Some(Immediate::Message(message)),
                 Effect::Report(report) => return Some(Immediate::Report(report)),

@@ -62,12 +62,18 @@ struct PartitionResponse {
 }
 
 impl Cluster {
-    /// The link with this id. It is created when it is first needed.
-    fn link(&mut self, id: LinkId) -> &mut Link {
+    /// The position of a link in `links`, which is valid until another link is created. A link is
+    /// created when it is first needed.
+    fn link_index(&mut self, id: LinkId) -> usize {
         let index = self.links.partition_point(|link| link.id < id);
         if self.links.get(index).is_none_or(|link| link.id != id) {
             self.links.insert(index, Link { id, ..Link::default() });
         }
+        index
+    }
+
+    fn link(&mut self, id: LinkId) -> &mut Link {
+        let index = self.link_index(id);
         &mut self.links[index]
     }
 
@@ -125,14 +131,8 @@ impl Cluster {
             return self.stop_link(id);
         }
 
-        // The list of the previous response is reused, to save an allocation.
-        let mut response = std::mem::take(&mut self.link(id).response);
-        response.clear();
-        self.drain_queued_partitions(id, &mut response);
-
-        let link = self.link(id);
-        link.is_busy = !response.is_empty();
-        link.response = response;
+        let link = self.fill_response(id);
+        link.is_busy = !link.response.is_empty();
         if link.is_busy {
             net.send(Message::Cluster(ClusterMessage::Fetched(id)));
         }
@@ -140,29 +140,31 @@ impl Cluster {
 
     /// Drops the pending fetch between a leader and a follower, because one of them is down.
     fn stop_link(&mut self, id: LinkId) {
-        self.drain_queued_partitions(id, &mut Vec::new());
-        let link = self.link(id);
+        let link = self.fill_response(id);
         link.is_busy = false;
         link.response.clear();
     }
 
-    /// Moves what the leader has for the follower into `response`.
-    fn drain_queued_partitions(&mut self, link_id: LinkId, response: &mut Vec<PartitionResponse>) {
-        let mut queued = std::mem::take(&mut self.link(link_id).queued_partitions);
-        for id in queued.drain(..) {
-            let partition = self.partition_mut(id);
+    /// Replaces a link's response by one about its queued partitions, and returns the link.
+    fn fill_response(&mut self, link_id: LinkId) -> &mut Link {
+        let index = self.link_index(link_id);
+        let link = &mut self.links[index];
+        link.response.clear();
+        for id in link.queued_partitions.drain(..) {
+            let partition = Rc::make_mut(&mut self.partitions[id.index()]);
             // It may have another leader by now.
             if partition.leader != Some(link_id.leader) {
                 continue;
             }
             let Some(replica) = partition.replica(link_id.follower) else {
-                return impossible!("a follower has a replica");
+                impossible!("a follower has a replica");
+                continue;
             };
             partition.followers[replica].is_queued = false;
 
             let fetch_limit = partition.ends[replica].saturating_add(MAX_FETCH_RECORDS);
             let end = partition.end().min(fetch_limit);
-            response.push(PartitionResponse {
+            link.response.push(PartitionResponse {
                 partition: id,
                 leader_epoch: partition.leader_epoch,
                 replica: replica as u8,
@@ -170,8 +172,7 @@ impl Cluster {
                 reaches_log_end: end == partition.end(),
             });
         }
-        // The list is empty now, but keeps its allocation.
-        self.link(link_id).queued_partitions = queued;
+        link
     }
 
     /// The leader's records have reached the follower, which fetches again.
@@ -180,16 +181,15 @@ impl Cluster {
             return self.stop_link(id);
         }
 
-        let response = std::mem::take(&mut self.link(id).response);
-        for fetched in &response {
-            let partition = self.partition_mut(fetched.partition);
+        let index = self.link_index(id);
+        for fetched in &self.links[index].response {
+            let partition = Rc::make_mut(&mut self.partitions[fetched.partition.index()]);
             // Records from a former leader are refused.
             if partition.leader_epoch == fetched.leader_epoch {
                 let end = &mut partition.ends[usize::from(fetched.replica)];
                 *end = fetched.end.max(*end);
             }
         }
-        self.link(id).response = response;
 
         if self.serves(id.leader) {
             net.send(Message::Cluster(ClusterMessage::FetchedAgain(id, 0)));
@@ -204,12 +204,13 @@ impl Cluster {
         if !self.serves(id.leader) {
             return self.stop_link(id);
         }
+        let index = self.link_index(id);
         // A link that was stopped meanwhile has no response.
-        if let Some(&stored) = self.link(id).response.get(usize::from(position)) {
+        if let Some(&stored) = self.links[index].response.get(usize::from(position)) {
             self.record_follower_progress(id, stored, net);
         }
 
-        let link = self.link(id);
+        let link = &mut self.links[index];
         if usize::from(position) + 1 < link.response.len() {
             let next_partition = ClusterMessage::FetchedAgain(id, position + 1);
             return net.deliver_now(Message::Cluster(next_partition));
