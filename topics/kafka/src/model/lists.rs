@@ -47,8 +47,12 @@ pub fn in_order<T: Copy>(items: &[T], indices: &[u32]) -> Vec<T> {
 
 /// The items, sorted by a key. Items with equal keys keep their order.
 pub fn sorted_by_key<T: Copy>(items: &[T], key: impl Fn(T) -> u64) -> Vec<T> {
-    let keys: Vec<u64> = items.iter().map(|&item| key(item)).collect();
-    in_order(items, &order::sorted_indices(&keys))
+    let mut pairs = Vec::with_capacity(items.len());
+    for (index, &item) in items.iter().enumerate() {
+        pairs.push((key(item), index as u32));
+    }
+    order::sort(&mut pairs);
+    pairs.iter().map(|&(_, index)| items[index as usize]).collect()
 }
 
 /// A key that sorts by `first`, and then by `second`.

@@ -48,7 +48,9 @@ pub(super) fn assign_ranges(
             trace!("size", "{}", u64::from(size));
             let range = start..start + size;
             trace!("range", "{}", range_words(start..start + size));
-            if let Some(share) = shares.get_mut(member as usize) {
+            if size > 0
+                && let Some(share) = shares.get_mut(member as usize)
+            {
                 share.extend(range.map(|index| Tp { topic, index }));
             }
         }
