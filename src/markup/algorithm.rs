@@ -32,8 +32,9 @@ pub fn listing_name(rules: &Rules) -> String {
 pub fn length(rules: &Rules) -> &'static str {
     match (rules.height(), rules.width()) {
         (..=16, ..=50) => "short",
-        (..=26, _) => "medium",
-        _ => "long",
+        (..=21, _) => "medium",
+        (..=33, _) => "long",
+        _ => "longest",
     }
 }
 

@@ -90,13 +90,13 @@ fn a_phone_shows_the_running_handler(page: &mut Page) -> Result<()> {
 fn a_lesson_a_slide_and_a_figure_have_rules_and_source(page: &mut Page) -> Result<()> {
     page.reduced_motion()?;
     for form in ["", "?present", "?embed&controls=play,lesson"] {
-        page.open(&format!("{form}#/rate-limiting?lesson=algorithm.1"))?;
+        page.open(&format!("{form}#/rate-limiting?lesson=algorithm.2"))?;
         page.wait_for(".explained-algorithm .later")?;
         page.click(".later")?;
         wait_outcome(page, "pass")?;
         ensure!(!is_visible(page, ".listing")?, "{form} shows both tabs at once");
         page.click("[value=rust]")?;
-        page.wait_text(".listing", "struct TokenBucket")?;
+        page.wait_text(".listing", "struct SlidingCounter")?;
     }
     page.assert_clean()
 }
