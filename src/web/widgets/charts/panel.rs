@@ -7,7 +7,9 @@ use crate::web::dom::{browser, frame};
 use crate::web::paint::canvas::Fit;
 use crate::web::state::{PageContext, Side, use_page};
 use draw::chart::Chart;
+use explainer::handout;
 use leptos::prelude::*;
+use std::cell::OnceCell;
 
 /// Where a chart comes from.
 #[derive(Clone, Copy, PartialEq)]
@@ -36,6 +38,15 @@ fn find_chart(page: PageContext, from: Source) -> Option<Chart> {
     }
 }
 
+/// The chart with this key at the end of the current step, computed in a run of its own.
+fn chart_at_end_of_step(page: PageContext, key: &str) -> Option<Chart> {
+    let charts = page.with_untracked(|state| {
+        let step = state.lesson.step()?;
+        Some(handout::run(state.entry_of(step)?, step).charts())
+    });
+    charts?.into_iter().find(|chart| chart.key == key)
+}
+
 /// The index of the long computation (`Study`) that produces the chart with this key.
 fn study_index(page: PageContext, key: &str) -> Option<usize> {
     (0..page.studies().count())
@@ -58,6 +69,13 @@ pub fn ChartPanel(from: Source) -> impl IntoView {
     let page = use_page();
     let (chart, set_chart) = signal(None::<Chart>);
     let is_on_screen = State::new(true);
+    // A step's text speaks of its chart, which the run may get only after some data. Until then,
+    // the chart is the one with which the step ends.
+    let at_end = OnceCell::new();
+    let stand_in = move || match from {
+        Source::Named(key) => at_end.get_or_init(|| chart_at_end_of_step(page, key)).clone(),
+        Source::Run(..) | Source::Study(_) => None,
+    };
     // Charts off the screen are not updated while the run plays.
     effect(move || {
         page.track_theme();
@@ -65,7 +83,7 @@ pub fn ChartPanel(from: Source) -> impl IntoView {
         // the screen.
         let is_away = !is_on_screen.get() && chart.with_untracked(Option::is_some);
         if !is_away || !page.is_playing() || browser::printing() {
-            set_chart.set(find_chart(page, from));
+            set_chart.set(find_chart(page, from).or_else(&stand_in));
         }
     });
     let title = Memo::new(move |_| {

@@ -179,7 +179,7 @@ fn steps_have_their_charts(page: &mut Page) -> Result<()> {
     page.wait_gone(".step-charts")?;
     // An embedded figure with the lesson has the charts, too.
     page.goto(&format!("{}?embed&controls=play,lesson#/quorum?lesson=tail.5", page.url()))?;
-    page.wait_for(".step-charts canvas")?;
+    page.wait_until("document.querySelector('.step-charts canvas[width]')?.offsetHeight > 100")?;
     // On the page for readers without scripts, the charts are SVG files.
     let fetch_chart = "fetch('quorum--one-answer.html')
         .then(response => response.text())
