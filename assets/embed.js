@@ -33,6 +33,8 @@ import { themeAround, watchTheme } from "./page-theme.js";
     ':host([params*="figure="]:not([height])){margin-block:1em}',
     ":host([hidden]){display:none}",
     "iframe,button,img{border:0;width:100%;height:100%;display:block;background:none;padding:0;object-fit:contain;object-position:top}",
+    "@media screen{img+img{display:none}}",
+    "@media print{img:first-child{display:none}:host{break-inside:avoid}}",
     "button{cursor:pointer}",
     "button:not(:has(img)){padding:24px;border:1px solid #8884;border-radius:10px;font:inherit;color:inherit}",
     "iframe:not(.ready){position:absolute;top:0;opacity:0}",
@@ -167,14 +169,20 @@ import { themeAround, watchTheme } from "./page-theme.js";
     /** Gives the figure the theme of the page around it, unless the `theme` attribute names one. */
     adapt(again = false) {
       const theme = ["light", "dark"].includes(this.theme) ? this.theme : themeAround(this);
-      const image = this.#shadow.querySelector("img");
-      // The fragment selects the theme in a poster from the editor.
-      const poster = this.poster ? `${this.poster.split("#")[0]}#${theme}`
-        : new URL(`posters/${encodeURIComponent(this.explainer)}-${theme}.svg`, base()).href;
-      if (image && image.getAttribute("src") !== poster) image.src = poster;
+      // The first image is for the screen. The second is for paper, which is light.
+      this.#shadow.querySelectorAll("img").forEach((image, index) => {
+        const poster = this.#posterIn(index === 0 ? theme : "light");
+        if (image.getAttribute("src") !== poster) image.src = poster;
+      });
       if (this.#frame) this.#frame.style.colorScheme = theme;
       if (this.#frame && (again || this.#theme !== theme)) this.#ask("look", { theme, accent: this.accent });
       this.#theme = theme;
+    }
+
+    /** The URL of the poster. The fragment selects the theme in one from the editor. @param {string} theme */
+    #posterIn(theme) {
+      if (this.poster) return `${this.poster.split("#")[0]}#${theme}`;
+      return new URL(`posters/${encodeURIComponent(this.explainer)}-${theme}.svg`, base()).href;
     }
 
     #clear() {
@@ -216,7 +224,8 @@ import { themeAround, watchTheme } from "./page-theme.js";
       const showWords = () => { button.textContent = this.loading === "click" ? label : this.#name(); };
       button.setAttribute("aria-label", label);
       const isDefaultRun = this.explainer && !RUN_ATTRIBUTES.some((name) => this.getAttribute(name)) && !this.querySelector(INLINE_LESSON);
-      if (this.poster || isDefaultRun) button.append(Object.assign(new Image(), { alt: "", onerror: showWords }));
+      const image = () => Object.assign(new Image(), { alt: "", onerror: showWords });
+      if (this.poster || isDefaultRun) button.append(image(), image());
       else showWords();
       button.onclick = () => this.load();
       this.#shadow.querySelector("button")?.remove();
