@@ -11,6 +11,8 @@ const DELAY_MS = 300;
 const STILL_FRAMES = 4;
 /** The pictures that the call `pictures` returns. Charts are not among them. */
 const PICTURES = ":is(.stage-side, .diagram-side, .lanes) .stage:has(canvas[width])";
+/** A chart that is being computed, or whose code has not arrived. A message takes the place of one that fails. */
+const UNFINISHED_CHART = '.chart-body[aria-busy="true"], main:not(:has(.note)) .question-chart:not(:has(.chart-body))';
 const UNSEEN = "[hidden], .heard, .picture-note, .live, .over, script, noscript, dialog";
 const USELESS_ATTRIBUTES = /^(target|rel|title|tabindex|aria-(label|describedby|valuetext))$/;
 const DARK = ":has(#dark:target)";
@@ -42,6 +44,7 @@ class HiddenFigure {
     document.body.append(frame);
     try {
       await Promise.race([painted, loaded.then(() => this.page && painted)]);
+      await this.#chartComputed();
       const found = [];
       for (const width of widths) {
         frame.width = String(width);
@@ -70,6 +73,15 @@ class HiddenFigure {
     const pictures = await answer;
     if (!Array.isArray(pictures)) throw new Error("the figure gave no pictures");
     return pictures;
+  }
+
+  /** Waits until a question's chart has loaded and has all its points. Its heading then has its final height. */
+  async #chartComputed() {
+    for (let frames = 0; frames < STILL_FRAMES; frames++) {
+      await nextFrame();
+      this.#signal.throwIfAborted();
+      if (this.page.querySelector(UNFINISHED_CHART)) frames = 0;
+    }
   }
 
   /** @param {number} fixedHeight */

@@ -62,6 +62,8 @@ pub struct Draft {
     pub controls: Vec<Control>,
     pub readouts: Vec<String>,
     pub chart: Option<String>,
+    /// The results of the chart to show. Empty means all.
+    pub results: Vec<String>,
     pub opens: Opens,
     pub moment: Micros,
     pub options: Options,
@@ -81,6 +83,7 @@ impl Draft {
             controls: figure.controls.clone(),
             readouts: figure.readouts.clone(),
             chart: figure.chart.clone(),
+            results: figure.results.clone(),
             opens: figure.opens,
             moment: run.at.unwrap_or(0),
             ..Draft::default()
@@ -113,6 +116,10 @@ impl Draft {
             NOTE_KEY => self.note == Note::Own,
             _ => true,
         }
+    }
+
+    pub fn shows_result(&self, name: &str) -> bool {
+        self.results.is_empty() || self.results.iter().any(|shown| shown == name)
     }
 
     /// The run at the chosen moment, with the author's names, things and note.
@@ -148,6 +155,7 @@ impl Draft {
             controls: self.controls.clone(),
             readouts: self.readouts.clone(),
             chart: self.chart.clone(),
+            results: self.results.clone(),
             opens: self.opens,
             ..view.clone()
         };
@@ -174,6 +182,7 @@ impl Draft {
         parts.push(("frame".into(), frame::write(frame)));
         parts.extend(self.readouts.iter().map(|id| ("readout".into(), id.clone())));
         parts.extend(self.chart.clone().map(|name| ("chart".into(), name)));
+        parts.extend(self.results.iter().map(|name| ("result".into(), name.clone())));
         for Control { target, label } in &self.controls {
             parts.push(("control".into(), format!("{target}\n{label}")));
         }
@@ -200,6 +209,7 @@ impl Draft {
                 "frame" => draft.options.frame = frame::read(&value).0,
                 "readout" => draft.readouts.push(value),
                 "chart" => draft.chart = Some(value),
+                "result" => draft.results.push(value),
                 "control" => {
                     let (target, label) = value.split_once('\n').unwrap_or((&value, ""));
                     draft.controls.push(Control { target: target.into(), label: label.into() });
@@ -251,6 +261,8 @@ mod tests {
             note: Note::Own,
             controls: vec![Control { target: "partitions=1..8".into(), label: "Shards".into() }],
             readouts: vec!["lag".into()],
+            chart: Some("consumers.consumers".into()),
+            results: vec!["idle".into()],
             opens: Opens::Start,
             moment: 4_500_000,
             ..Draft::default()

@@ -2,6 +2,7 @@
 //! out here.
 
 mod caption;
+pub mod chart_choice;
 pub mod deck;
 pub mod destinations;
 pub mod draft;
@@ -10,6 +11,7 @@ pub mod hosted;
 pub mod pasted_code;
 pub mod placeholder;
 pub mod png;
+pub mod suggestion;
 pub mod tables;
 pub mod xml;
 pub mod zip;

@@ -11,6 +11,10 @@ pub const CONTROL_KEY: &str = "figure.control";
 pub const LABEL_KEY: &str = "figure.label";
 pub const READOUT_KEY: &str = "figure.readout";
 pub const CHART_KEY: &str = "figure.chart";
+/// One of the chart's results to show.
+pub const RESULT_KEY: &str = "figure.result";
+/// The time from which the play button plays.
+pub const FROM_KEY: &str = "figure.from";
 pub const PARTS_KEY: &str = "figure.parts";
 pub const PICTURE_KEY: &str = "figure.picture";
 

@@ -43,7 +43,7 @@ pub fn OwnFigure() -> impl IntoView {
     keys::follow_window(page);
     // The time at which the figure is first shown.
     let opening = if figure.opens == Opens::Start {
-        0
+        step.link().at.unwrap_or(0)
     } else {
         page.with_untracked(|state| state.runs.now())
     };
@@ -67,7 +67,7 @@ pub fn OwnFigure() -> impl IntoView {
                 </div>
                 <FigureBar step />
                 <Readouts results />
-                {figure.chart.map(|name| view! { <FigureChart name /> })}
+                {figure.chart.map(|name| view! { <FigureChart name results=figure.results /> })}
                 <Caveats />
                 <Notes />
                 <Announcer />

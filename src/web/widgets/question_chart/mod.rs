@@ -27,8 +27,8 @@ fn question_chart_module() -> Result<Build<Memo<Option<Charted>>>, SplitLoaderEr
 }
 
 #[wasm_split(question_chart, fallible)]
-fn figure_chart_module() -> Result<Build<String>, SplitLoaderError> {
-    Ok(|name| view! { <panel::NamedPanel name /> }.into_any())
+fn figure_chart_module() -> Result<Build<(String, Vec<String>)>, SplitLoaderError> {
+    Ok(|(name, results)| view! { <panel::NamedPanel name results /> }.into_any())
 }
 
 #[component]
@@ -40,12 +40,12 @@ pub fn QuestionChart(charted: Memo<Option<Charted>>, least_height_px: usize) -> 
     }
 }
 
-/// `name` is a `Question::chart_name`.
+/// `name` is a `Question::chart_name`. `results` names those to show; empty means all.
 #[component]
-pub fn FigureChart(name: String) -> impl IntoView {
+pub fn FigureChart(name: String, results: Vec<String>) -> impl IntoView {
     view! {
         <div class="question-chart">
-            <Lazy load=figure_chart_module let:build>{build(name.clone())}</Lazy>
+            <Lazy load=figure_chart_module let:build>{build((name.clone(), results.clone()))}</Lazy>
         </div>
     }
 }

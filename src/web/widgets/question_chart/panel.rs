@@ -15,14 +15,14 @@ use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
 use crate::web::state::use_page;
 use leptos::prelude::*;
-use link::figure::CHART_KEY;
+use link::figure::{CHART_KEY, RESULT_KEY};
 use questions::{Chart, Plan, Scale};
 
 const LEFT_CHART: &str = "The chart does not cover your last action. Undo it, or move a setting.";
 
 /// The panel of the chart with this name. If there is none, a message lists the valid names.
 #[component]
-pub fn NamedPanel(name: String) -> impl IntoView {
+pub fn NamedPanel(name: String, mut results: Vec<String>) -> impl IntoView {
     let page = use_page();
     let mut charts = Vec::new();
     for question in questions::with_retired(page.entry()?) {
@@ -41,16 +41,28 @@ pub fn NamedPanel(name: String) -> impl IntoView {
     };
     let (question, setting) = charts[index];
 
+    let known: Vec<&str> =
+        setting.metrics().into_iter().map(|index| question.metrics[index].name).collect();
+    for unknown in results.extract_if(.., |result| !known.contains(&result.as_str())) {
+        let part = format!("{RESULT_KEY}={}", link::shorten(&unknown));
+        let why = format!("this chart’s results are: {}", known.join(", "));
+        page.update(|state| state.messages.say(&part, &why));
+    }
+
     let charted = Memo::new(move |previous: Option<&Option<Charted>>| {
         let previous_scale = previous.and_then(Option::as_ref).map(|charted| &charted.scale);
         let scale = page.with(|state| Scale::of(question, setting, state.run(), previous_scale))?;
         Some(Charted { question, setting, scale })
     });
-    Some(view! { <Panel charted /> })
+    Some(view! { <Panel charted results /> })
 }
 
+/// `results` names the results to draw. Empty means all.
 #[component]
-pub fn Panel(charted: Memo<Option<Charted>>) -> impl IntoView {
+pub fn Panel(
+    charted: Memo<Option<Charted>>,
+    #[prop(optional)] results: Vec<String>,
+) -> impl IntoView {
     let page = use_page();
     let plan = watch_plan(charted);
     let computation = Computation::new();
@@ -60,7 +72,18 @@ pub fn Panel(charted: Memo<Option<Charted>>) -> impl IntoView {
         }
     });
     let chart = State::new(None);
-    effect(move || _ = chart.set(plan.get().and_then(|plan| computation.chart(&plan))));
+    let heading = State::new(String::new());
+    effect(move || {
+        let mut computed = plan.get().and_then(|plan| computation.chart(&plan));
+        // The heading may rest on all results, so those that are not shown are computed too.
+        heading.set(heading_of(computed.as_ref()));
+        if let Some(computed) = &mut computed
+            && !results.is_empty()
+        {
+            computed.series.retain(|series| results.iter().any(|name| name == series.metric.name));
+        }
+        chart.set(computed);
+    });
     // `position` is the index of the setting's current value on the scale. The dot is there too,
     // unless the reader has taken an action that the chart does not cover.
     let position = page.memo(move |state| plan.get()?.scale.position(state.edited_run()));
@@ -71,7 +94,7 @@ pub fn Panel(charted: Memo<Option<Charted>>) -> impl IntoView {
     });
     let has_left_chart = Memo::new(move |_| position.get().is_some() && dot.get().is_none());
 
-    let heading = Memo::new(move |_| heading(chart.get()));
+    let heading = Memo::new(move |_| heading.get());
     let note = move || {
         if has_left_chart.get() {
             LEFT_CHART.into()
@@ -150,7 +173,7 @@ fn watch_plan(charted: Memo<Option<Charted>>) -> State<Option<Plan>> {
     plan
 }
 
-fn heading(chart: Option<Chart>) -> String {
+fn heading_of(chart: Option<&Chart>) -> String {
     let Some(chart) = chart else { return "This chart does not apply to your settings.".into() };
     let label = &chart.scale.label;
     if !chart.is_complete() {

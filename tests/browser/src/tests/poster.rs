@@ -33,6 +33,8 @@ pub fn save_poster(page: &Page, site: &str) -> Result<SavedPoster> {
     page.wait_for(".stage canvas[width]")?;
     page.run(KEEP, &[])?;
     figure_editor::open(page, "Code")?;
+    page.press(".editor-foot", "Make a poster")?;
+    page.wait_until(&format!("document.querySelector('.editor-poster')?.{IS_SHOWN}"))?;
     page.press(".editor-foot", "Save the poster")?;
     let (name, _, bytes) = kept(page, 0)?;
     page.wait_text(figure_editor::STATUS, &format!("Saved {name}"))?;

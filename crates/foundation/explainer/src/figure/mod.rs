@@ -19,10 +19,11 @@ use crate::lesson::{Control, Input, StepKind, StepMetadata};
 use crate::words::shortened;
 use crate::{Fact, Parts, Picture, Player, Step, prose};
 use link::figure::{
-    CAPTION_KEY, CHART_KEY, CONTROL_KEY, KEY, LABEL_KEY, PARTS_KEY, PICTURE_KEY, READOUT_KEY,
+    CAPTION_KEY, CHART_KEY, CONTROL_KEY, FROM_KEY, KEY, LABEL_KEY, PARTS_KEY, PICTURE_KEY,
+    READOUT_KEY, RESULT_KEY,
 };
 use link::{Complaint, Link, shorten};
-use sim::Micros;
+use sim::{Micros, time};
 
 pub const MOST_CONTROLS: usize = 3;
 pub const MOST_READOUTS: usize = 3;
@@ -50,7 +51,11 @@ pub struct Figure {
     /// The chart to show, named by a question of the Explore screen and the setting on its axis,
     /// such as `balance.vnodes`.
     pub chart: Option<String>,
+    /// The names of the chart's results to draw. Empty means all.
+    pub results: Vec<String>,
     pub opens: Opens,
+    /// Where the author's story begins, and so where the play button starts.
+    pub plays_from: Micros,
     /// The keys of the picture's optional layers to draw. `None` means the topic's default layers.
     pub parts: Option<Vec<String>>,
     pub picture: Picture,
@@ -160,6 +165,10 @@ impl Figure {
                 self.readouts.push(value.into());
             }
             (CHART_KEY, _) => self.chart = Some(value.into()),
+            (RESULT_KEY, _) => self.results.push(value.into()),
+            (FROM_KEY, _) => {
+                self.plays_from = time::parse(value).ok_or("write a time, such as 12s")?;
+            }
             (LABEL_KEY, _) => {
                 let control =
                     self.controls.last_mut().ok_or("write a label after its figure.control")?;
@@ -168,7 +177,7 @@ impl Figure {
             }
             _ => {
                 let why = "after “figure.”, write caption, control, label, readout, chart, \
-                           parts or picture";
+                           result, from, parts or picture";
                 return Err(why.into());
             }
         }
@@ -185,6 +194,7 @@ impl Figure {
             controls: step.controls.iter().take(MOST_CONTROLS).map(without_markup).collect(),
             parts: Some(step.parts.iter().map(|key| key.to_string()).collect()),
             picture: step.picture,
+            plays_from: if step.until > 0 { step.link().at.unwrap_or(0) } else { 0 },
             ..Figure::default()
         }
     }
@@ -213,6 +223,12 @@ impl Figure {
         }
         if let Some(chart) = &self.chart {
             add(CHART_KEY, chart);
+            for name in &self.results {
+                add(RESULT_KEY, name);
+            }
+        }
+        if self.plays_from > 0 {
+            add(FROM_KEY, &time::with_unit(self.plays_from));
         }
         if let Some(parts) = &self.parts {
             add(PARTS_KEY, &parts.join(","));
@@ -302,7 +318,8 @@ impl Figure {
     /// The lesson step that shows this figure. `run` must be at the time that the author chose.
     pub fn step(&self, run: &dyn Player) -> Step {
         let until = self.until(run);
-        let mut link = Link { at: None, ..run.link() };
+        let start = Some(self.plays_from).filter(|start| (1..until).contains(start));
+        let mut link = Link { at: start, ..run.link() };
         // A reader's action is placed after all of the step's own. If one of those were later than
         // `until`, the picture would jump ahead to it.
         link.actions.retain(|(at, _)| *at <= until);

@@ -1,56 +1,78 @@
-//! The section of the figure editor in which the author chooses a chart to show below the picture.
-//! A chart shows how the answer to one of the topic's questions depends on one setting.
+//! The section of the figure editor in which the author chooses a chart to show below the picture,
+//! and which of its results. A chart shows how the answer to one of the topic's questions depends on
+//! one setting.
 
 use super::inputs::Heading;
 use super::state::use_editor;
-use crate::web::state::PageState;
+use crate::export::chart_choice::{self, OfferedChart};
+use crate::export::draft::Draft;
 use leptos::prelude::*;
-use questions::Scale;
-
-/// The name and the label of each chart of the open question. Those of other questions would not
-/// fit the run.
-fn offered(state: &PageState) -> Vec<(String, String)> {
-    let Some(question) = state.question() else { return Vec::new() };
-    let offer = |setting| {
-        let scale = Scale::of(question, setting, state.run(), None)
-            .filter(|scale| scale.has_effect(state.run()))?;
-        Some((question.chart_name(setting), scale.label))
-    };
-    question.charted_settings().filter_map(offer).collect()
-}
 
 #[component]
 pub fn ChartChoice() -> impl IntoView {
     let editor = use_editor();
-    let offered = editor.page.with_untracked(offered);
+    let offered = editor.page.with_untracked(chart_choice::offered);
     // A reopened figure may have a chart that is not offered here. That gets a button too, which
     // stays after the chart has been switched off.
-    let charts = Memo::new(move |previous: Option<&Vec<(String, String)>>| {
+    let charts = Memo::new(move |previous: Option<&Vec<OfferedChart>>| {
         let mut charts = previous.unwrap_or(&offered).clone();
-        if let Some(chosen) = editor.draft.get().chart
-            && charts.iter().all(|(name, _)| *name != chosen)
+        if let Some(name) = editor.draft.get().chart
+            && charts.iter().all(|chart| chart.name != name)
         {
-            charts.push((chosen.clone(), chosen));
+            charts.push(OfferedChart { label: name.clone(), name, ..OfferedChart::default() });
         }
         charts
     });
-    let button = move |(name, label): (String, String)| {
-        let chart = Some(name);
-        let wanted = chart.clone();
-        let is_chosen = move || (editor.draft.get().chart == wanted).to_string();
-        let toggle = move |_| {
-            editor.edit(&|draft| {
-                draft.chart = if draft.chart == chart { None } else { chart.clone() }
-            })
-        };
-        view! { <button type="button" aria-pressed=is_chosen on:click=toggle>{label}</button> }
+    // The chosen chart with each of its results, if there is more than one to choose from.
+    let results = move || {
+        let chosen = editor.draft.get().chart;
+        let chart = charts.get().into_iter().find(|chart| Some(&chart.name) == chosen.as_ref());
+        let Some(chart) = chart.filter(|chart| chart.results.len() > 1) else { return Vec::new() };
+        (0..chart.results.len()).map(|index| (chart.clone(), index)).collect()
+    };
+
+    let chart_button = move |chart: OfferedChart| {
+        let label = chart.label.clone();
+        let name = Some(chart.name.clone());
+        let is_on = move |draft: &Draft| draft.chart == name;
+        view! { <Toggle label is_on toggle=move |draft| chart.toggle(draft) /> }
+    };
+    let result_button = move |(chart, index): (OfferedChart, usize)| {
+        let (name, label) = chart.results[index];
+        let is_on = move |draft: &Draft| draft.shows_result(name);
+        view! { <Toggle label is_on toggle=move |draft| chart.toggle_result(name, draft) /> }
     };
     view! {
         <section hidden=move || charts.with(Vec::is_empty)>
             <Heading title="Chart" remark="what one setting does" />
             <div class="editor-parts editor-charts">
-                <For each=move || charts.get() key=|chart| chart.clone() children=button />
+                <For each=move || charts.get() key=|chart| chart.name.clone() children=chart_button />
             </div>
         </section>
+        <section hidden=move || results().is_empty()>
+            <Heading title="Results in the chart" remark="at least one" />
+            <div class="editor-parts editor-chart-results">
+                <For
+                    each=results
+                    key=|(chart, index)| (chart.name.clone(), *index)
+                    children=result_button
+                />
+            </div>
+        </section>
+    }
+}
+
+#[component]
+fn Toggle(
+    #[prop(into)] label: String,
+    is_on: impl Fn(&Draft) -> bool + Send + 'static,
+    toggle: impl Fn(&mut Draft) + 'static,
+) -> impl IntoView {
+    let editor = use_editor();
+    let is_pressed = move || is_on(&editor.draft.get()).to_string();
+    view! {
+        <button type="button" aria-pressed=is_pressed on:click=move |_| editor.edit(&toggle)>
+            {label}
+        </button>
     }
 }

@@ -10,6 +10,7 @@ use crate::export::destinations::Form;
 use crate::export::draft::Size;
 use crate::export::placeholder::{self, Placeholder};
 use crate::web::dom::owned::{Tasks, effect};
+use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
 use crate::web::dom::storage::Store;
 use crate::web::dom::{browser, hosting, site};
@@ -29,6 +30,8 @@ pub struct Poster {
     heights: State<Vec<(u32, u32)>>,
     /// The `poster_name` of the figure that was measured last.
     measured: State<String>,
+    /// The name and the SVG of a poster that has been drawn, until it is saved.
+    drawn: State<Option<(String, String)>>,
     /// The file that was saved last.
     saved: State<String>,
     /// The folder on the author's site, as it was typed.
@@ -40,6 +43,7 @@ impl Poster {
         Poster {
             heights: State::new(Vec::new()),
             measured: State::new(String::new()),
+            drawn: State::new(None),
             saved: State::new(String::new()),
             folder: State::new(Store::Tab.get(FOLDER_KEY).unwrap_or_default()),
         }
@@ -108,7 +112,7 @@ impl Editor {
         } else if saved == self.poster_name() {
             "Upload the poster beside your page, or name its folder under “Code”."
         } else {
-            "The figure has changed, so save its poster again."
+            "The figure has changed, so make its poster again."
         }
     }
 
@@ -139,24 +143,58 @@ impl Editor {
         });
     }
 
-    pub fn save_poster(self) {
+    /// The SVG of the poster that waits to be saved, unless the figure has changed since.
+    pub fn drawn_poster(self) -> Option<String> {
+        let (name, svg) = self.poster.drawn.get()?;
+        (self.can_have_poster() && name == self.poster_name()).then_some(svg)
+    }
+
+    /// Draws the poster, which then covers the preview.
+    pub fn draw_poster(self) {
         let name = self.poster_name();
         let request = self.poster_request();
         self.status.set("Drawing the poster…".into());
         spawn_local(async move {
-            let answer = hosting::ask("figurePoster", &request).await;
-            let status = match answer.and_then(|svg| svg.as_string()) {
-                Some(svg) if browser::save(&name, "image/svg+xml", &svg) => {
-                    self.poster.saved.set(name.clone());
-                    format!("Saved {name}. Now copy the code.")
-                }
-                Some(_) => "The browser did not allow the download.".into(),
-                None => "The poster could not be drawn, because the figure did not load in a \
+            let svg = hosting::ask("figurePoster", &request).await.and_then(|svg| svg.as_string());
+            let status = match svg {
+                Some(_) => "This is the poster. Save it, if it looks right.",
+                None => {
+                    "The poster could not be drawn, because the figure did not load in a \
                          frame. The code works without it."
-                    .into(),
+                }
             };
-            self.status.set(status);
+            self.poster.drawn.set(svg.map(|svg| (name, svg)));
+            self.status.set(status.into());
         });
+    }
+
+    pub fn save_poster(self, svg: &str) {
+        let name = self.poster_name();
+        if !browser::save(&name, "image/svg+xml", svg) {
+            self.status.set("The browser did not allow the download.".into());
+            return;
+        }
+        self.status.set(format!("Saved {name}. Now copy the code."));
+        self.poster.saved.set(name);
+        self.poster.drawn.set(None);
+    }
+}
+
+/// The poster that waits to be saved, in the page's theme.
+#[component]
+pub fn PosterPreview() -> impl IntoView {
+    let editor = use_editor();
+    let svg = Memo::new(move |_| editor.drawn_poster());
+    let image = move |svg: Option<String>| {
+        let theme = editor.frame().theme.unwrap_or_else(browser::theme);
+        let fragment = if theme == Theme::Dark { "#dark" } else { "#light" };
+        let address = site::svg_address(&svg?) + fragment;
+        Some(view! { <img class="editor-poster" alt="The poster" src=address /> })
+    };
+    view! {
+        <div class="contents">
+            <Remount on=svg children=image />
+        </div>
     }
 }
 

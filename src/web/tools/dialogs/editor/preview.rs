@@ -3,6 +3,7 @@
 
 use super::edited_run::EditedRun;
 use super::frames::{Frames, Reports};
+use super::poster::PosterPreview;
 use super::state::{debounced, use_editor};
 use crate::web::dom::observers::on_resize;
 use crate::web::dom::owned::effect;
@@ -105,7 +106,10 @@ fn ScaledFigure(column: State<u32>) -> impl IntoView {
             style=("--height", move || format!("{}px", height()))
             style=("--scale", move || decimal::fixed(scale(room_size.get(), width(), height()), 4))
         >
-            <Remount on=still_address children=figure />
+            <PosterPreview />
+            <div class="contents">
+                <Remount on=still_address children=figure />
+            </div>
         </div>
     }
 }

@@ -146,12 +146,18 @@ fn Results() -> impl IntoView {
         Form::Address | Form::PictureAndLink => "Copy the link",
         _ => "Copy the code",
     });
+    let poster_label =
+        move || if editor.drawn_poster().is_some() { "Save the poster" } else { "Make a poster" };
+    let draw_or_save_poster = move || match editor.drawn_poster() {
+        Some(svg) => editor.save_poster(&svg),
+        None => editor.draw_poster(),
+    };
     let copy = move || editor.copy(editor.code());
     view! {
         <div class="editor-results">
             <ResultButton
-                label="Save the poster"
-                on_press=move || editor.save_poster()
+                label=poster_label
+                on_press=draw_or_save_poster
                 attr:hidden=has_no_poster
             />
             <ResultButton

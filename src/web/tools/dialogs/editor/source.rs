@@ -5,10 +5,11 @@
 //! edits.
 
 use crate::export::draft::{Content, Draft, Options, is_authors_key};
+use crate::export::suggestion;
 use crate::learning::speaker_notes::link_for_students;
 use crate::web::dom::storage::Store;
 use crate::web::state::PageState;
-use explainer::figure::{self, Figure};
+use explainer::figure::Figure;
 use explainer::lesson::own;
 use link::Link;
 use sim::Micros;
@@ -54,11 +55,11 @@ impl Source {
         let figure = Figure::of(&run).or(step.map(|(_, step)| Figure::of_step(step)));
         // A step and an earlier figure have a moment that their author has chosen.
         let settled = if figure.is_none() {
-            Some(settled_moment(state)).filter(|at| *at > now)
+            Some(suggestion::settled_moment(state)).filter(|at| *at > now)
         } else {
             None
         };
-        let figure = figure.unwrap_or_else(|| explored_figure(state));
+        let figure = figure.unwrap_or_else(|| suggestion::figure(state));
         let is_own_lesson = step.is_some_and(|(place, _)| place.lesson.own.is_some());
         let lesson = step.map(|(place, _)| {
             link_for_students(place.lesson.link(if is_own_lesson { 0 } else { place.step }))
@@ -114,40 +115,5 @@ impl Source {
         let text = [self.fresh_draft().write(), draft.write()].join("\n");
         Store::Tab.set(&self.storage_key, &text);
         drafts.stored.insert(self.storage_key.clone(), text);
-    }
-}
-
-/// The moment at which the actions up to now have had their whole effect. Before it, as in the
-/// middle of a rebalance, the numbers in a picture are not the result.
-fn settled_moment(state: &PageState) -> Micros {
-    let now = state.runs.now();
-    let mut link = state.link();
-    let next_action = link.actions.iter().map(|(at, _)| *at).find(|at| *at > now);
-    link.actions.retain(|(at, _)| *at <= now);
-    if link.actions.is_empty() {
-        return now;
-    }
-
-    // If more actions follow, a run without them shows whether it settles before the next one.
-    if let Some(next_action) = next_action {
-        let (without_later_actions, _) = (state.entry.open)(&link);
-        let settled = without_later_actions.settled_at();
-        if settled < next_action {
-            return settled;
-        }
-    }
-    state.run().settled_at().min(state.runs.end())
-}
-
-/// The figure for a run outside any lesson: the suggested controls, and the optional parts of the
-/// picture if the user has changed them.
-fn explored_figure(state: &PageState) -> Figure {
-    let player = state.run();
-    let parts = state.parts();
-    let shown = player.parts().iter().filter(|part| parts.has_listed(player.parts(), part));
-    Figure {
-        controls: figure::suggested(player),
-        parts: (parts != player.first_parts()).then(|| shown.map(|part| part.key.into()).collect()),
-        ..Figure::default()
     }
 }
