@@ -4,7 +4,7 @@
 use crate::state::PageState;
 use explainer::figure::{self, Figure};
 use explainer::lesson::Control;
-use explainer::{Player, Tone};
+use explainer::{Assignment, Player, Tone};
 use link::Link;
 use questions::{Command, Question, Scale, Setting, Target};
 use sim::Micros;
@@ -73,7 +73,21 @@ pub fn control_for(
     } else {
         format!("{key}={}..{}", scale.stops.first()?.value, scale.stops.last()?.value)
     };
-    Some(Control { target, label: scale.label }).filter(|control| control.error(run).is_none())
+    let mut label = scale.label;
+    if !label.contains("before") && is_changed_by_actions(key, run) {
+        label += " at the start";
+    }
+    Some(Control { target, label }).filter(|control| control.error(run).is_none())
+}
+
+/// Whether the picture will show another quantity than a setting's control, as it does after a
+/// consumer has joined.
+fn is_changed_by_actions(key: &str, run: &dyn Player) -> bool {
+    let Some(index) = run.schema().iter().position(|spec| spec.key == key) else { return false };
+    let (at_end, _) = run.open_beside(&Link { at: Some(run.end()), ..run.link() });
+    let is_changed =
+        |present: &Assignment| present.key == key && present.value != run.setting_value(index);
+    at_end.present_values().iter().any(is_changed)
 }
 
 /// The actions of the run, without those that only set up its question.
@@ -89,7 +103,11 @@ fn authors_actions(state: &PageState) -> Vec<(Micros, String)> {
 fn start_of_story(state: &PageState) -> Micros {
     match authors_actions(state).first() {
         Some((first, _)) => first.saturating_sub(LEAD_IN * state.pace()),
-        None => state.question().and_then(|question| question.run.at).unwrap_or(0),
+        None => state
+            .question()
+            .and_then(|question| question.run.at)
+            .filter(|at| *at < state.runs.now())
+            .unwrap_or(0),
     }
 }
 
@@ -98,28 +116,50 @@ fn start_of_story(state: &PageState) -> Micros {
 pub fn settled_moment(state: &PageState) -> Micros {
     let run = state.run();
     let now = state.runs.now();
-    let mut link = state.link();
-    let is_in_story = state.question().is_some_and(|question| question.is_story_in(run));
-    let next_action = link.actions.iter().map(|(at, _)| *at).find(|at| *at > now);
+    let link = state.link();
+    if let Some(question) = state.question()
+        && question.is_story_in(run)
+    {
+        return end_at_any_setting(question, run).min(run.end());
+    }
 
     // If more actions follow, a run without them shows whether it settles before the next one.
-    if let Some(next_action) = next_action
-        && !is_in_story
-    {
-        link.actions.retain(|(at, _)| *at <= now);
-        let (without_later_actions, _) = run.open_beside(&link);
-        let settled = end_of_story(&*without_later_actions).unwrap_or(now);
+    if let Some(next_action) = link.actions.iter().map(|(at, _)| *at).find(|at| *at > now) {
+        let mut so_far = link.clone();
+        so_far.actions.retain(|(at, _)| *at <= now);
+        let settled = end_of_story(run, so_far).unwrap_or(now);
         if settled < next_action {
             return settled;
         }
     }
-    end_of_story(run).unwrap_or(now).min(run.end())
+    // Some questions' stories have no actions, and only let a short run play.
+    let is_short = state.question().is_some() && run.settled_at() < now + QUIET * state.pace();
+    let without_actions = if is_short { run.settled_at() } else { now };
+    end_of_story(run, link).unwrap_or(without_actions).min(run.end())
 }
 
-/// When the effect of a run's last action is over. `None` if it has no actions.
-fn end_of_story(run: &dyn Player) -> Option<Micros> {
-    let link = run.link();
+/// When a question's story is over, whichever value the reader gives its first setting. A figure
+/// shows a changed setting's result at the author's moment, which must not be too early for it.
+fn end_at_any_setting(question: &Question, run: &dyn Player) -> Micros {
+    let mut links = vec![run.link()];
+    if let Some(setting) = question.settings.first() {
+        for (value, _) in &setting.values {
+            let mut link = run.link();
+            link.parts.retain(|(key, _)| key != setting.key);
+            link.parts.push((setting.key.into(), value.clone()));
+            links.push(link);
+        }
+    }
+    let end = links.into_iter().filter_map(|link| end_of_story(run, link)).max();
+    // Half a second lets the picture's last movement end.
+    end.unwrap_or(0) + run.meta().pace / 2
+}
+
+/// When the effect of a link's last action is over. `None` if it has no actions. `beside` is a run
+/// of the same topic.
+fn end_of_story(beside: &dyn Player, link: Link) -> Option<Micros> {
     let (acted_at, _) = *link.actions.last()?;
+    let (run, _) = beside.open_beside(&Link { at: Some(acted_at), ..link.clone() });
     let pace = run.meta().pace;
     let settled = run.settled_at();
 

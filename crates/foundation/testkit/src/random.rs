@@ -74,6 +74,7 @@ fn check_random_walk(topic: &Registration, picks: &[(u16, u16)], seed: u64) {
     let mut seen = BTreeSet::new();
     for subject in player.followable() {
         assert!(player.subject_name(subject).is_some());
+        assert_eq!(player.parse_subject(&subject.word()), Some(subject), "a link cannot name it");
         assert!(seen.insert(subject.word()), "`followable` lists {} twice", subject.word());
     }
 

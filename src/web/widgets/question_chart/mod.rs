@@ -43,8 +43,9 @@ pub fn QuestionChart(charted: Memo<Option<Charted>>, least_height_px: usize) -> 
 /// `name` is a `Question::chart_name`. `results` names those to show; empty means all.
 #[component]
 pub fn FigureChart(name: String, results: Vec<String>) -> impl IntoView {
+    let has_one_result = results.len() == 1;
     view! {
-        <div class="question-chart">
+        <div class="question-chart" data-one-result=has_one_result>
             <Lazy load=figure_chart_module let:build>{build((name.clone(), results.clone()))}</Lazy>
         </div>
     }

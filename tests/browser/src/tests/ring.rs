@@ -348,8 +348,9 @@ fn bad_links_name_their_parts(page: &mut Page) -> Result<()> {
     )?;
     page.wait_for(".note")?;
     let notes = page.text(".notes")?;
-    for part in ["servers=9999", "vnodes=dog", "t=never", "more"] {
-        ensure!(notes.contains(part) || part == "t=never", "{part} is not named in: {notes}");
+    // The note names only the first few mistakes.
+    for part in ["servers=9999", "vnodes=dog", "more"] {
+        ensure!(notes.contains(part), "{part} is not named in: {notes}");
     }
     page.key("End")?;
     page.numbers()?;
