@@ -14,6 +14,8 @@ crate::tests::tests![
     a_poster_holds_the_figures_place,
     a_missing_poster_leaves_the_caption_and_the_figure,
     a_changed_figure_loses_its_poster,
+    a_poster_has_the_finished_chart_with_the_chosen_result,
+    a_dark_poster_prints_light on [Chromium],
 ];
 
 const RING: &str = "#/hash-ring?servers=4&do=1s:add&t=6&figure.caption=Monday%20%26%20%3Cb%3E";
@@ -98,8 +100,39 @@ fn a_changed_figure_loses_its_poster(page: &mut Page) -> Result<()> {
     ensure!(code.contains(&format!(" poster=\"{name}\"")), "{code}");
     page.press(".editor-tabs", "Edit")?;
     page.type_into("[aria-label=Caption]", "!")?;
-    page.wait_text(".editor-advice", "save its poster again")?;
+    page.wait_text(".editor-advice", "make its poster again")?;
     let code = figure_editor::code(page)?;
     ensure!(!code.contains(&name) && code.contains(" heights=\""), "{code}");
     page.assert_clean()
+}
+
+fn a_poster_has_the_finished_chart_with_the_chosen_result(page: &mut Page) -> Result<()> {
+    page.open("#/quorum?explore=quorums")?;
+    page.wait_for(".stage canvas[width]")?;
+    figure_editor::open(page, "Edit")?;
+    page.scroll_to(".editor-charts")?;
+    page.press(".editor-charts", "Read quorum R")?;
+    page.wait_text(".editor-chips", "Read quorum R")?;
+    page.press(".editor-foot", "Make a poster")?;
+    page.wait_until(&format!("document.querySelector('.editor-poster')?.{IS_SHOWN}"))?;
+
+    let svg = page.eval("decodeURIComponent(document.querySelector('.editor-poster').src)")?;
+    let svg = svg.as_str().unwrap_or_default();
+    ensure!(svg.contains("no read is stale") && !svg.contains("computing its effect"));
+    ensure!(svg.contains("Stale reads just after") && !svg.contains("Crashes that reads tolerate"));
+    page.assert_clean()
+}
+
+fn a_dark_poster_prints_light(page: &mut Page) -> Result<()> {
+    let shown = format!(
+        "[...{SHADOW}.querySelectorAll('img')].filter(it => it.offsetHeight && it.naturalWidth)
+            .map(it => it.src.split('/').pop()).join()"
+    );
+    let element = "<moving-parts explainer=hash-ring theme=dark loading=click></moving-parts>";
+    let _host = Host::open(page, &html("", &format!("{SCRIPT}{element}")))?;
+    page.wait_until(&format!("{SHADOW} && {shown} === 'hash-ring-dark.svg'"))?;
+    page.devtools("Emulation.setEmulatedMedia", json!({ "media": "print" }))?;
+    let printed = page.wait_until(&format!("{shown} === 'hash-ring-light.svg'"));
+    page.devtools("Emulation.setEmulatedMedia", json!({ "media": "" }))?;
+    printed
 }
