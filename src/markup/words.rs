@@ -47,7 +47,10 @@ impl Words<'_> {
                 };
                 tag("pre").children(lines.iter().map(line))
             }
-            Block::Rules(rules) => tag("pre").text(&rules.plain_lines().join("\n")),
+            Block::Rules(rules) => {
+                let line = |text: &String| tag("span").text(text).text("\n");
+                tag("pre").class("printed-rules").children(rules.plain_lines().iter().map(line))
+            }
         }
     }
 
