@@ -191,3 +191,22 @@ fn a_request_from_before_the_loss_of_the_counters_frees_no_slot() {
     assert_eq!(value_of(&format!("{link}&{actions};2.3s:burst(1)"), "good"), 2.0);
     assert_eq!(value_of(&format!("{link}&{actions};2.7s:burst(1)"), "good"), 3.0);
 }
+
+#[test]
+fn what_a_client_has_used_still_counts_under_a_related_algorithm() {
+    let rule = |algorithm| Rule {
+        algorithm,
+        limit: 1,
+        window: 1_000 * MS,
+        burst: 1,
+        counts_refused: false,
+    };
+    for (first, second) in [
+        (Algorithm::FixedWindow, Algorithm::SlidingCounter),
+        (Algorithm::LeakyQueue, Algorithm::TokenBucket),
+    ] {
+        let mut limiter = Limiter::default();
+        assert_eq!(limiter.decide(rule(first), 0, 1), Decision::Pass(0));
+        assert!(matches!(limiter.decide(rule(second), 0, 1), Decision::Refuse(_)), "{second:?}");
+    }
+}

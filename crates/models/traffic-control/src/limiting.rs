@@ -72,8 +72,7 @@ pub enum Decision {
 /// The state for one client.
 ///
 /// It is created without a rule, and takes its algorithm from the first one. A later rule may have
-/// other numbers, and what the client has used still counts. A rule with another algorithm starts
-/// afresh.
+/// other numbers, or a related algorithm, and what the client has used still counts.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Limiter {
     state: Option<State>,
@@ -90,6 +89,17 @@ enum State {
     SlidingCounter(SlidingCounter),
 }
 
+/// What the algorithms have in common, and so what one hands over to another.
+#[derive(Clone, Copy, Default)]
+struct Usage {
+    /// A bucket's last refill, GCRA's theoretical arrival time, or the end of the current window.
+    time: Nanos,
+    /// What is missing from a bucket, times `window`, or the count of the current window.
+    used: u64,
+    /// The count of the previous window.
+    previous: u64,
+}
+
 impl State {
     fn new(rule: Rule) -> State {
         match rule.algorithm {
@@ -101,6 +111,36 @@ impl State {
             Algorithm::SlidingLog => State::SlidingLog(SlidingLog::default()),
             Algorithm::SlidingCounter => State::SlidingCounter(SlidingCounter::new(rule)),
         }
+    }
+
+    /// The state of the rule's algorithm, for a client that has used another one so far.
+    fn resumed(rule: Rule, Usage { time, used, previous }: Usage) -> State {
+        let window = FixedWindow { previous, current: used, end: time };
+        match rule.algorithm {
+            Algorithm::TokenBucket => State::TokenBucket(TokenBucket::resumed(rule, used, time)),
+            Algorithm::LeakyQueue => State::LeakyQueue(LeakyQueue { backlog: used, last: time }),
+            Algorithm::Gcra => State::Gcra(Gcra { arrival_time: time }),
+            Algorithm::FixedWindow => State::FixedWindow(window),
+            Algorithm::WindowFromFirst => State::WindowFromFirst(window),
+            Algorithm::SlidingLog => State::SlidingLog(SlidingLog::default()),
+            Algorithm::SlidingCounter => {
+                State::SlidingCounter(SlidingCounter { previous, current: used, end: time })
+            }
+        }
+    }
+
+    fn usage(&self) -> Usage {
+        let (time, used, previous) = match self {
+            State::TokenBucket(bucket) => (bucket.last(), bucket.missing(), 0),
+            State::LeakyQueue(queue) => (queue.last, queue.backlog, 0),
+            State::Gcra(gcra) => (gcra.arrival_time, 0, 0),
+            State::FixedWindow(window) | State::WindowFromFirst(window) => {
+                (window.end, window.current, window.previous)
+            }
+            State::SlidingLog(_) => (0, 0, 0),
+            State::SlidingCounter(counter) => (counter.end, counter.current, counter.previous),
+        };
+        Usage { time, used, previous }
     }
 
     fn algorithm(&self) -> Algorithm {
@@ -152,8 +192,10 @@ impl Limiter {
 
     /// The state of the rule's algorithm, which is created if the limiter has none.
     fn state_for(&mut self, rule: Rule) -> &mut State {
-        self.state.take_if(|state| state.algorithm() != rule.algorithm);
         let state = self.state.get_or_insert_with(|| State::new(rule));
+        if state.algorithm() != rule.algorithm {
+            *state = State::resumed(rule, state.usage());
+        }
         if let State::TokenBucket(bucket) = state {
             bucket.adopt(rule);
         }
@@ -202,37 +244,27 @@ impl Limiter {
         }
     }
 
+    fn usage(&self) -> Usage {
+        self.state.as_ref().map(State::usage).unwrap_or_default()
+    }
+
     /// How many tokens have spilled over a full bucket since its last request. Negative while
-    /// tokens are missing. It has a meaning only for the token bucket and the leaky bucket.
+    /// tokens are missing.
     pub fn surplus(&self, rule: Rule, now: Nanos) -> f64 {
-        let (last, missing) = match &self.state {
-            Some(State::TokenBucket(bucket)) => (bucket.last(), bucket.missing()),
-            Some(State::LeakyQueue(queue)) => (queue.last, queue.backlog),
-            _ => (0, 0),
-        };
-        let earned = now.saturating_sub(last) as f64 * rule.limit as f64;
-        (earned - missing as f64) / rule.window as f64
+        let Usage { time, used, .. } = self.usage();
+        let earned = now.saturating_sub(time) as f64 * rule.limit as f64;
+        (earned - used as f64) / rule.window as f64
     }
 
-    /// The end of the current window, or GCRA's theoretical arrival time. Otherwise 0.
+    /// The end of the current window, or GCRA's theoretical arrival time.
     pub fn deadline(&self) -> Nanos {
-        match &self.state {
-            Some(State::Gcra(gcra)) => gcra.arrival_time,
-            Some(State::FixedWindow(window) | State::WindowFromFirst(window)) => window.end,
-            Some(State::SlidingCounter(counter)) => counter.end,
-            _ => 0,
-        }
+        self.usage().time
     }
 
-    /// The counts of the previous and the current window, if the algorithm counts in windows.
+    /// The counts of the previous and the current window.
     pub fn window_counts(&self) -> (u64, u64) {
-        match &self.state {
-            Some(State::FixedWindow(window) | State::WindowFromFirst(window)) => {
-                (window.previous, window.current)
-            }
-            Some(State::SlidingCounter(counter)) => (counter.previous, counter.current),
-            _ => (0, 0),
-        }
+        let Usage { previous, used, .. } = self.usage();
+        (previous, used)
     }
 
     /// The timestamps of a sliding window log, the oldest first.

@@ -63,7 +63,7 @@ impl TokenBucket {
 impl TokenBucket {
     /// A full bucket.
     pub fn new(rule: Rule) -> TokenBucket {
-        let capacity = Units::from(rule.burst * rule.window);
+        let capacity = Units::from(rule.burst) * Units::from(rule.window);
         TokenBucket {
             one_token: rule.window,
             capacity,
@@ -76,9 +76,13 @@ impl TokenBucket {
     /// Takes the capacity and the rate from a rule that may have changed. What has been spent stays
     /// spent, so a smaller capacity can leave fewer than 0 tokens.
     pub fn adopt(&mut self, rule: Rule) {
+        *self = TokenBucket::resumed(rule, self.missing(), self.last);
+    }
+
+    /// A bucket that lacked `missing` units at the time `last`.
+    pub fn resumed(rule: Rule, missing: u64, last: Nanos) -> TokenBucket {
         let full = TokenBucket::new(rule);
-        let spent = self.capacity - self.tokens;
-        *self = TokenBucket { tokens: full.capacity - spent, last: self.last, ..full };
+        TokenBucket { tokens: full.capacity - Units::from(missing), last, ..full }
     }
 
     pub fn last(&self) -> Nanos {
