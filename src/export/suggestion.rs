@@ -73,6 +73,7 @@ pub fn control_for(
     } else {
         format!("{key}={}..{}", scale.stops.first()?.value, scale.stops.last()?.value)
     };
+    // A label such as “Servers before the join” already says that the number will change.
     let mut label = scale.label;
     if !label.contains("before") && is_changed_by_actions(key, run) {
         label += " at the start";

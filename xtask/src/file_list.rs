@@ -50,7 +50,8 @@ const FRAME: [&str; 10] = [
 const FRONT_PAGE: [&str; 5] = ["app", "front.wasm", "index.html", "link_parsers.wasm", "worker."];
 /// The files that are stored with the first topic, so that the reader can go from its article to
 /// Explore and to Share without a network. With those of the front page, they are the core.
-const SIMULATOR: [&str; 11] = [
+const SIMULATOR: [&str; 12] = [
+    "algorithm.wasm",
     "article.wasm",
     "breaking.wasm",
     "calculator.wasm",

@@ -81,7 +81,10 @@ pub fn rules(rules: &Rules) -> Vec<TextBox> {
         return vec![fitted(Role::Body, BODY, paragraphs(&rules.sections))];
     }
 
-    let columns_at = |split| <[_; 2]>::from(rules.sections.split_at(split)).map(paragraphs);
+    let columns_at = |split| {
+        let (left, right) = rules.sections.split_at(split);
+        [paragraphs(left), paragraphs(right)]
+    };
     let longer_column = |[left, right]: &[Vec<Paragraph>; 2]| left.len().max(right.len());
     let [left, right] =
         (1..rules.sections.len()).map(columns_at).min_by_key(longer_column).unwrap_or_default();

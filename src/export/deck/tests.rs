@@ -337,3 +337,16 @@ fn only_the_brackets_of_an_ipv6_host_stay_in_a_link() {
     let link = Span::link("here", "http://[::1]:8000/a[0]#[b]").link;
     assert_eq!(link.as_deref(), Some("http://[::1]:8000/a%5B0%5D#%5Bb%5D"));
 }
+
+#[test]
+fn an_algorithms_page_has_all_of_its_rules() {
+    let lessons = (find("raft").unwrap().lessons)();
+    let lesson = lessons.iter().find(|lesson| lesson.slug == "algorithm").unwrap();
+    let pages = pages_of(lesson, None);
+    pages.iter().for_each(assert_tidy);
+
+    // The title and the first picture come before it.
+    let columns = pages[2].texts.iter().filter(|it| matches!(it.role, Role::Body | Role::MoreText));
+    let lines = columns.flat_map(|column| &column.paragraphs).map(|line| &line.spans[0].text);
+    assert!(lines.eq(&lesson.steps[0].rules().unwrap().plain_lines()));
+}

@@ -57,7 +57,7 @@ pub struct Turn {
 pub struct Recording {
     /// In the order in which they began.
     pub turns: Vec<Turn>,
-    /// Whether later turns are missing, because there were more than [`MOST_REPORTS`].
+    /// Whether later reports are missing, because there were more than [`MOST_REPORTS`].
     pub is_truncated: bool,
 }
 
@@ -103,6 +103,10 @@ impl Recorder for LimitedRecorder {
     }
 
     fn add(&mut self, turn: usize, kind: Kind, label: &'static str, value: Arguments) {
+        if self.reports >= MOST_REPORTS {
+            self.recording.is_truncated = true;
+            return;
+        }
         let Some(turn) = self.recording.turns.get_mut(turn) else { return };
         let reports = match kind {
             Kind::Line => &mut turn.lines,

@@ -57,7 +57,7 @@ pub fn SlideView(remote: Remote, place: Place, part: Part) -> impl IntoView {
             view! { <PlainProse text=place.lesson.in_practice /> }.into_any()
         }
         (None, Part::Step(_)) if step.has_run() && step.rules().is_some() => {
-            view! { <Algorithm step extent=Extent::Rules /> }.into_any()
+            view! { <StepRules remote step /> }.into_any()
         }
         _ => ().into_any(),
     };
@@ -222,6 +222,23 @@ fn LiveFact(step: &'static Step) -> impl IntoView {
     view! {
         <div class="slide-fact">
             <Remount on=shown children=content />
+        </div>
+    }
+}
+
+/// An algorithm's rules. They belong to the explanation, so they wait for a question's answer.
+#[component]
+fn StepRules(remote: Remote, step: &'static Step) -> impl IntoView {
+    let is_explained =
+        Memo::new(move |_| step.prompt().is_empty() || remote.with(Slideshow::is_revealed));
+    // A radio button or a list that kept the focus would take the clicker's keys.
+    let release_focus =
+        |event: leptos::ev::Event| _ = event_target::<web_sys::HtmlElement>(&event).blur();
+    view! {
+        <div class="contents" on:change=release_focus>
+            <Show when=move || is_explained.get()>
+                <Algorithm step extent=Extent::Rules />
+            </Show>
         </div>
     }
 }

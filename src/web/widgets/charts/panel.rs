@@ -70,11 +70,13 @@ pub fn ChartPanel(from: Source) -> impl IntoView {
     let (chart, set_chart) = signal(None::<Chart>);
     let is_on_screen = State::new(true);
     // A step's text speaks of its chart, which the run may get only after some data. Until then,
-    // the chart is the one with which the step ends.
+    // the chart is the one with which the step ends, unless the reader has changed the run.
     let at_end = OnceCell::new();
     let stand_in = move || match from {
-        Source::Named(key) => at_end.get_or_init(|| chart_at_end_of_step(page, key)).clone(),
-        Source::Run(..) | Source::Study(_) => None,
+        Source::Named(key) if page.attempt().is_none() => {
+            at_end.get_or_init(|| chart_at_end_of_step(page, key)).clone()
+        }
+        _ => None,
     };
     // Charts off the screen are not updated while the run plays.
     effect(move || {

@@ -98,6 +98,13 @@ fn a_lesson_a_slide_and_a_figure_have_rules_and_source(page: &mut Page) -> Resul
         page.click("[value=rust]")?;
         page.wait_text(".listing", "struct SlidingCounter")?;
     }
+
+    // The tab does not keep the clicker's keys.
+    page.open("?present#/rate-limiting?lesson=algorithm.2")?;
+    page.wait_for("[value=rust]")?;
+    page.click("[value=rust]")?;
+    page.key("ArrowLeft")?;
+    page.wait_text(".slide h1", "Token bucket")?;
     page.assert_clean()
 }
 

@@ -41,9 +41,10 @@ fn is_label(text: &str) -> bool {
 }
 
 impl<'a> Rules<'a> {
-    /// `None` unless a line has a label.
+    /// `None` if no line has a label, or if one has a condition instead.
     pub(crate) fn read(code: &[CodeLine<'a>]) -> Option<Rules<'a>> {
-        if !code.iter().filter_map(|line| line.lit_when).any(is_label) {
+        let marks: Vec<&str> = code.iter().filter_map(|line| line.lit_when).collect();
+        if marks.is_empty() || !marks.into_iter().all(is_label) {
             return None;
         }
 
@@ -120,7 +121,8 @@ mod tests {
     }
 
     #[test]
-    fn a_block_with_only_conditions_stays_plain_code() {
+    fn a_block_with_a_condition_stays_plain_code() {
+        assert_eq!(Rules::in_text("```rule\nb @ refused > 0\nc @ passed\n```"), None);
         assert_eq!(Rules::in_text("```rule\n# a\nb @ refused>0\nc @ limit fails\n```"), None);
     }
 }

@@ -12,6 +12,7 @@ use super::{
     Attempt, Condition, Control, Fact, FileError, Input, Lesson, Picture, Step, Stops, Task,
     Variation, glossary,
 };
+use crate::algorithm::Walkthrough;
 use crate::prose::blocks::{Block, blocks};
 use crate::prose::{Piece, pieces};
 use crate::snapshots::Screen;
@@ -361,6 +362,13 @@ fn faults_of_text(player: &dyn Player, text: &str) -> Vec<String> {
         if let Block::Code(lines) = block {
             let conditions = lines.iter().filter_map(|line| line.lit_when);
             faults.extend(conditions.filter_map(|text| fault_of_condition(player, text)));
+        }
+        if let Block::Rules(rules) = block
+            && Walkthrough::new(rules, player, player.end()).steps(None).is_empty()
+        {
+            let why = "no line of the rules ever runs; after “@”, write a condition such as \
+                       “refused > 0”, or a label from the topic’s chapter “The algorithm”";
+            faults.push(why.into());
         }
     }
     faults
