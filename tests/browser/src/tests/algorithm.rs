@@ -39,7 +39,7 @@ fn the_rules_follow_the_readers_requests(page: &mut Page) -> Result<()> {
     open_chapter(page, "rate-limiting")?;
     page.press(FIGURE, "Send five")?;
     wait_outcome(page, "refuse")?;
-    page.wait_text(&format!("{FIGURE} [role=status].heard"), "if tokens ≥ 1: no")?;
+    page.wait_text(".stepper [role=status]", "if tokens ≥ 1: no")?;
 
     // The requests of a burst arrive at once, and are events of their own.
     page.press(FIGURE, "First event ›")?;

@@ -25,7 +25,9 @@ fn a_figure_survives_being_written_to_a_link_and_read_again() {
         ],
         readouts: vec!["moved".into(), "cost, a month".into()],
         chart: Some("balance.vnodes".into()),
+        results: vec!["spread".into()],
         opens: Opens::Start,
+        plays_from: 1_500_000,
         parts: Some(Vec::new()),
         picture: Picture::Diagram,
     };
