@@ -13,7 +13,7 @@ use crate::markup::address;
 use explainer::lesson::{IN_PRACTICE, Outline, glossary};
 use explainer::listing::Category;
 use explainer::words::{capitalised, count};
-use explainer::{Lesson, Meta, Player, Registration, prose, revision};
+use explainer::{Lesson, Meta, Player, Registration, algorithm, prose, revision};
 use link::Link;
 use parsers::known_errors::KnownError;
 use parsers::{diagnosis, paste};
@@ -120,14 +120,15 @@ fn topic_records(topic: &Registration, player: &dyn Player) -> String {
 fn lesson_records(meta: &Meta, lesson: &Lesson) -> String {
     let link = format!("#/{}?lesson={}", meta.slug, lesson.slug);
     let written = &address::page_of(meta.slug, lesson);
-    let mut records = page_record(
-        Kind::Lesson,
-        &link,
-        lesson.title,
-        &format!("Lesson in {}", meta.title),
-        meta.slug,
-    );
-    let names = &names(lesson.title, lesson.terms);
+    // Several topics have a chapter of this name, which a list of results must tell apart.
+    let title = &if lesson.slug == algorithm::CHAPTER {
+        format!("{}: {}", lesson.title, meta.title)
+    } else {
+        lesson.title.into()
+    };
+    let mut records =
+        page_record(Kind::Lesson, &link, title, &format!("Lesson in {}", meta.title), meta.slug);
+    let names = &names(title, lesson.terms);
     records +=
         &Passage { written, names, heading: meta.title, ..Passage::default() }.record(Place::Names);
     records.extend(lesson.reading_order().into_iter().map(|(index, _)| step_record(lesson, index)));
