@@ -20,7 +20,7 @@ pub struct Cursor<'a> {
 
 /// The name of the file in the site's folder `lessons/` with the Rust that a topic's lessons include.
 pub fn listings_file(slug: &str) -> String {
-    format!("{slug}.rust.txt")
+    format!("{slug}--rust.txt")
 }
 
 /// The name under which that file has the source for these rules.

@@ -187,6 +187,7 @@ mod tests {
         let of = |name| purpose(name, &["hash-ring", "search", "cap", "capacity"]);
         assert_eq!(of("hash_ring_extras.wasm"), (Role::Figure, Some("hash-ring")));
         assert_eq!(of("lessons/capacity.txt"), (Role::Figure, Some("capacity")));
+        assert_eq!(of("lessons/hash-ring--rust.txt"), (Role::Figure, Some("hash-ring")));
         assert_eq!(of("lessons/glossary.txt"), (Role::Figure, None));
         assert_eq!(of("posters/cap-dark.svg"), (Role::Post, Some("cap")));
         assert_eq!(of("charts/cap/strong.2-x.svg"), (Role::Site, Some("cap")));
