@@ -60,12 +60,12 @@ fn the_rules_follow_the_readers_requests(page: &mut Page) -> Result<()> {
 
 fn choosing_a_node_shows_its_side(page: &mut Page) -> Result<()> {
     open_chapter(page, "raft")?;
-    page.type_into(&format!("{FIGURE} .stepper select"), "Only C")?;
+    page.type_into(&format!("{FIGURE} .stepper select"), "Only server C")?;
     for _ in 0..4 {
         page.click(&format!("{FIGURE} .later"))?;
         page.settle()?;
         let position = page.text(".event-number")?;
-        ensure!(position.ends_with("at C"), "{position}");
+        ensure!(position.ends_with("at server C"), "{position}");
     }
     page.assert_clean()
 }
@@ -128,6 +128,6 @@ fn other_figures_load_nothing_for_it(page: &mut Page) -> Result<()> {
     page.wait_text(".lesson", "token bucket")?;
     let mut requested = page.take_requested()?;
     ensure!(requested.iter().any(|file| file.contains("lessons/rate-limiting")), "{requested:?}");
-    requested.retain(|file| file.contains("algorithm") || file.contains(".rust"));
+    requested.retain(|file| file.contains("algorithm") || file.contains("--rust"));
     equal("files for the algorithm", requested, Vec::new())
 }

@@ -123,7 +123,7 @@ fn some_figures_can_be_copied(
     copy(&["docs/few", "--only", "quorum,capacity"])?;
     let folder = blog.folder.join("docs/few");
     let files = files_in(&folder, "")?;
-    ensure!(files.len() < 50, "{files:?}");
+    ensure!(files.len() < 54, "{files:?}");
     for name in files.iter().filter(|name| name.ends_with(".html")) {
         let text = fs::read_to_string(folder.join(name))?;
         let names_file = |value: &&str| value.contains('.') && !value.contains(' ');

@@ -33,6 +33,8 @@ pub fn tests() -> Vec<Test> {
             page.wait_text(".reading h1", entry.meta.title)?;
             page.wait_for(".frame canvas[width]")?;
             page.click(".to-explore")?;
+            // The article has a button Share too, which is about to be replaced.
+            page.wait_for("[data-screen=explore] .stage-card")?;
             let figure = code_from_share(page, "Figure", "full width")?;
             let simulator = code_from_share(page, "Simulator", "full width")?;
             it_can_be_explored(page, entry)?;
