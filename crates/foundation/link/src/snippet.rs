@@ -3,7 +3,7 @@
 //! A figure is a simulation inside someone else's page. There are three ways to embed it: a plain
 //! `<iframe>`, the `<moving-parts>` element that `embed.js` defines, or a Markdown image that links
 //! to it. A *custom* figure has a caption and controls that its author chose; see
-//! [`figure`](super::figure).
+//! [`figure`].
 
 use super::figure::{CONTROL_KEY, READOUT_KEY};
 use super::frame::{self, Frame, Show};

@@ -171,8 +171,9 @@ impl Walkthrough {
         for (label, value) in self.lines_of(Some(step)) {
             for section in &rules.sections {
                 let labelled = section.lines.iter().filter(|line| line.label == Some(label));
-                let texts: Vec<&str> =
-                    labelled.map(|line| line.text.trim().trim_end_matches([':', ','])).collect();
+                let texts: Vec<&str> = labelled
+                    .map(|line| line.text.trim().trim_end_matches([':', ',', ';']))
+                    .collect();
                 if texts.is_empty() {
                     continue;
                 }
