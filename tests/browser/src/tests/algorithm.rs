@@ -60,7 +60,13 @@ fn the_rules_follow_the_readers_requests(page: &mut Page) -> Result<()> {
 
 fn choosing_a_node_shows_its_side(page: &mut Page) -> Result<()> {
     open_chapter(page, "raft")?;
-    page.type_into(&format!("{FIGURE} .stepper select"), "Only server C")?;
+    // WebKit's driver cannot type into a list.
+    page.run(
+        "const list = document.querySelector('.stepper select');
+         list.selectedIndex = [...list.options].findIndex(it => it.text === 'Only server C');
+         list.dispatchEvent(new Event('change', { bubbles: true }));",
+        &[],
+    )?;
     for _ in 0..4 {
         page.click(&format!("{FIGURE} .later"))?;
         page.settle()?;
