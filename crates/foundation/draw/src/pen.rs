@@ -1,10 +1,8 @@
 //! Small helpers for drawing: measuring, wrapping and shortening texts, and the geometry of
 //! rectangles. The crate `sketch` lays out pictures with them, and tests check pictures with them.
 
-mod released;
 mod wrap;
 
-pub use released::*;
 pub use wrap::{is_wide, wrap};
 
 use super::scene::{BOLD, Face, Ink, Layer, Seg, Shape, Stroke, text_width};
