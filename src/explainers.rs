@@ -46,6 +46,11 @@ pub fn imports(slug: &str) -> &'static [Import] {
     READING.iter().find(|topic| topic.slug == slug).map_or(&[], |topic| topic.imports)
 }
 
+/// How many corrections a topic's model has had. 0 for any other slug.
+pub fn corrections(slug: &str) -> usize {
+    find(slug).map_or(0, |entry| entry.meta.corrections.len())
+}
+
 pub fn find(slug: &str) -> Option<&'static Entry> {
     REGISTRY.iter().find(|entry| entry.meta.slug == slug)
 }

@@ -19,11 +19,10 @@ pub mod still;
 pub mod table;
 #[cfg(test)]
 mod tests;
-mod topics;
 
-use explainer::Entry;
 use explainer::lesson::draft::LineError;
 use explainer::words::count;
+use explainer::{Entry, formats};
 use link::Link;
 use practice::url::{self, EXAM, HOMEWORK, OURS, OWN};
 use practice::{Exercise, Variant};
@@ -50,8 +49,7 @@ pub struct Exam {
     pub title: String,
     /// Students have it in the homework's link.
     pub seed: u64,
-    /// Decides the variants on paper and in a quiz. Without it, as in release 1.0.0, they follow
-    /// from the seed.
+    /// Decides the variants on paper and in a quiz. Without it, they follow from the seed.
     pub secret: Option<Secret>,
     pub students: usize,
     pub exercises: Vec<Exercise>,
@@ -90,12 +88,17 @@ impl Page {
 }
 
 impl Exam {
-    /// Reads an exam from its link. `ours` is the library of exercises that the link may name.
+    /// Reads a stored exam from its link. `ours` is the library of exercises that the link may name.
     pub fn read(link: &Link, ours: &[Exercise]) -> Result<Exam, String> {
         let seed = link
             .seed
             .ok_or("this link has no seed, so it may be cut off; ask for the whole link")?;
-        let exercises = url::named(&topics::expanded(link, ours), ours)?;
+        Exam::new(&formats::exams::upgraded(link), seed, ours)
+    }
+
+    /// Begins an exam from a link. A topic's name in it stands for all of the topic's exercises.
+    pub fn new(link: &Link, seed: u64, ours: &[Exercise]) -> Result<Exam, String> {
+        let exercises = url::named(link, ours)?;
         let mut exam =
             Exam { title: String::new(), seed, secret: None, students: USUAL_STUDENTS, exercises };
         for (key, value) in &link.parts {

@@ -3,14 +3,11 @@
 
 use super::short_digest;
 use explainer::Meta;
+use explainer::formats::exams::run_up_to_1_1;
 use link::Link;
 use practice::{Exercise, Variant};
 
 const REVISION: &str = ", model ";
-/// Up to release 1.1, these exercises took `FETCH_MS` off the processing time, because each record
-/// waited for a fetch. Their questions and answers are the same as then.
-const RETIMED: [&str; 3] = ["kafka/lag", "kafka/printed-twice", "kafka/commit-interval"];
-const FETCH_MS: u64 = 2;
 
 /// Tests keep the answers to our exercises the same. Nobody does that for a teacher's own, so their
 /// ids also have the model's revision.
@@ -26,9 +23,9 @@ pub fn of(exercise: &Exercise, meta: &Meta, variant: &Variant) -> String {
 /// Whether a stored id names this question.
 pub fn matches(id: &str, exercise: &Exercise, variant: &Variant) -> bool {
     let stored = id.split_once(REVISION).map_or(id, |(digest, _)| digest);
-    let is_retimed = exercise.id().is_some_and(|name| RETIMED.contains(&name));
-    stored == digest(runs(variant))
-        || (is_retimed && stored == digest(runs(variant).map(with_earlier_timing)))
+    let name = exercise.id().unwrap_or_default();
+    let earlier_runs = runs(variant).map(|run| run_up_to_1_1(name, run));
+    stored == digest(runs(variant)) || stored == digest(earlier_runs)
 }
 
 /// The latest correction of the model that may have changed the answer since this id was stored.
@@ -62,11 +59,4 @@ fn runs(variant: &Variant) -> impl Iterator<Item = Link> {
 
 fn digest(runs: impl Iterator<Item = Link>) -> String {
     short_digest(&runs.map(|run| link::write(&run)).collect::<String>())
-}
-
-fn with_earlier_timing(mut run: Link) -> Link {
-    for (_, value) in run.parts.iter_mut().filter(|(key, _)| key == "process") {
-        *value = value.parse().unwrap_or(0u64).saturating_sub(FETCH_MS).to_string();
-    }
-    run
 }

@@ -2,7 +2,7 @@
 //! it.
 
 use super::draft::{Content, Options, Size};
-use explainer::figure;
+use explainer::{figure, formats};
 use link::Link;
 use link::frame::{self, Kind};
 
@@ -15,8 +15,12 @@ const LESSON_IN_FILE: &str =
 pub type FindTag<'a> = &'a dyn Fn(&str, &str) -> Option<Tag>;
 
 /// The code may be a saved figure's file, the `<moving-parts>` element, an iframe, a link in HTML
-/// or Markdown, or a bare address.
-pub fn read(text: &str, find: FindTag) -> Result<(Link, Options), String> {
+/// or Markdown, or a bare address. `corrections` gives their number for a topic's slug.
+pub fn read(
+    text: &str,
+    find: FindTag,
+    corrections: fn(&str) -> usize,
+) -> Result<(Link, Options), String> {
     let html = as_html(text.trim());
     let (address, size) = if let Some(tag) = find(&html, "html[data-link]") {
         (format!("{}{}", tag.text("data-query"), tag.text("data-link")), Size::default())
@@ -30,7 +34,7 @@ pub fn read(text: &str, find: FindTag) -> Result<(Link, Options), String> {
         (bare_address(text.trim()).to_string(), Size::default())
     };
     let (page, fragment) = address.split_once("#/").ok_or(NO_FIGURE)?;
-    let (link, link_mistakes) = link::parse(fragment);
+    let (link, link_mistakes) = formats::links::read(fragment, corrections);
     let (frame, frame_mistakes) = frame::read(page.split_once('?').map_or("", |(_, query)| query));
     if let Some(mistake) = link_mistakes.first().or(frame_mistakes.first()) {
         return Err(format!("{}: {}.", mistake.part, mistake.why));
@@ -131,7 +135,7 @@ mod tests {
     fn read_element(attributes: &[(&str, &str)]) -> Result<(Link, Options), String> {
         let tag =
             || Tag(attributes.iter().map(|&(name, value)| (name.into(), value.into())).collect());
-        read("", &|_, selector| (selector == "moving-parts").then(tag))
+        read("", &|_, selector| (selector == "moving-parts").then(tag), |_| 0)
     }
 
     #[test]
@@ -164,11 +168,13 @@ mod tests {
 
     #[test]
     fn other_texts_get_a_message() {
-        assert_eq!(read("quorum.html", &|_, _| None), Err(NO_FIGURE.into()));
+        assert_eq!(read("quorum.html", &|_, _| None, |_| 0), Err(NO_FIGURE.into()));
         assert_eq!(read_element(&[]), Err(NO_FIGURE.into()));
         assert_eq!(read_element(&[("lesson-src", "a.md")]), Err(LESSON_IN_FILE.into()));
         assert!(
-            read("#/quorum?t=soon", &|_, _| None).unwrap_err().starts_with("t=soon: write a time")
+            read("#/quorum?t=soon", &|_, _| None, |_| 0)
+                .unwrap_err()
+                .starts_with("t=soon: write a time")
         );
     }
 }

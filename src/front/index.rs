@@ -6,7 +6,6 @@ use super::figures::HEADLINES;
 use super::reader_questions::{self, ReaderQuestion};
 use super::search::words::{is_word, stems};
 use super::search::{FEATURED_RECORD, Kind, PHRASE_SEPARATOR, Place};
-use super::setting_names::FIND;
 use super::{courses, record};
 use crate::explainers::TOPICS;
 use crate::learning::{LessonRef, course};
@@ -233,7 +232,7 @@ fn setting_records(player: &dyn Player) -> String {
     let mut records = String::new();
     for spec in player.schema() {
         for real in player.real_names().iter().filter(|real| real.key == spec.key) {
-            let link = format!("#/{}?{FIND}={}", meta.slug, link::encode(real.name));
+            let link = format!("#/{}?{}={}", meta.slug, link::FIND_KEY, link::encode(real.name));
             let about = format!("Setting in {}: {}", meta.title, spec.label);
             records += &page_record(Kind::Setting, &link, real.name, &about, meta.slug);
         }

@@ -1,9 +1,5 @@
 //! Compares what a reader types with the names of settings, whatever their case and punctuation.
 
-/// The parameter of a link that leads to the control of a setting:
-/// `#/kafka?find=max.poll.interval.ms`.
-pub const FIND: &str = "find";
-
 /// The beginning of a name is enough if it has this many letters.
 const SHORTEST_PREFIX: usize = 6;
 

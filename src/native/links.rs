@@ -1,16 +1,16 @@
 //! The links and topics that commands get as arguments.
 
-use explainer::Entry;
+use explainer::{Entry, formats};
 use link::{Complaint, Link};
-use moving_parts::explainers::{REGISTRY, find};
-use moving_parts::front::setting_names::FIND;
+use moving_parts::explainers::{REGISTRY, corrections, find};
 use std::io::{Error, Result};
 
 /// Takes a fragment or a whole URL.
 pub fn parse(url: &str) -> (Link, Vec<Complaint>) {
-    let (mut link, complaints) = link::parse(url.find('#').map_or(url, |start| &url[start..]));
+    let fragment = url.find('#').map_or(url, |start| &url[start..]);
+    let (mut link, complaints) = formats::links::read(fragment, corrections);
     // This parameter only moves the page's focus.
-    link.parts.retain(|(key, _)| key != FIND);
+    link.parts.retain(|(key, _)| key != link::FIND_KEY);
     (link, complaints)
 }
 

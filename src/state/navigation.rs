@@ -4,6 +4,7 @@
 use super::lesson::StepRun;
 use super::{Leaf, PageState, Place, place};
 use explainer::Lesson;
+use explainer::formats::links::is_handwritten;
 use explainer::lesson::{own, timing};
 use explainer::revision::{self, names_run};
 use link::Link;
@@ -76,8 +77,10 @@ impl PageState {
         let Some(entry) = self.entry_of(step) else { return };
         self.messages.clear();
         self.messages.extend((own.faults)(entry, step));
-        let (_, earlier_model) = revision::opened(entry.meta, &step.link());
-        self.messages.earlier_model = earlier_model;
+        if !is_handwritten(step.state) {
+            let (_, earlier_model) = revision::opened(entry.meta, &step.link());
+            self.messages.earlier_model = earlier_model;
+        }
     }
 
     fn show_step(&mut self, place: Place, run: StepRun) {

@@ -11,7 +11,7 @@ const FRAME_MS: f64 = 50.0;
 
 /// Opens a link as the page does, with a clock that stands still.
 pub(crate) fn open(fragment: &str) -> PageState {
-    let mut link = link::parse(fragment).0;
+    let (mut link, _) = explainer::formats::links::read(fragment, crate::explainers::corrections);
     let entry = crate::explainers::find(&link.slug).unwrap();
     let environment = Environment {
         host: Host::Window,
@@ -52,6 +52,23 @@ fn setting(state: &PageState, side: Side, key: &str) -> i64 {
 
 fn actions(state: &PageState) -> Vec<String> {
     state.link().actions.into_iter().map(|(_, action)| action).collect()
+}
+
+#[test]
+fn only_a_link_that_the_app_has_written_is_told_of_corrections() {
+    assert_eq!(open("#/kafka?consumers=5").messages.earlier_model, None);
+    assert!(open("#/kafka?v=1&consumers=5").messages.earlier_model.is_some());
+}
+
+#[test]
+fn a_handwritten_link_opens_with_the_numbers_of_today() {
+    for (slug, query, today) in
+        [("latency", "show=path", "numbers=today"), ("capacity", "preset=shop", "prices=aws")]
+    {
+        let shared = |fragment: String| link::write(&open(&fragment).shared_link());
+        assert!(shared(format!("#/{slug}?{query}")).contains(today));
+        assert!(!shared(format!("#/{slug}?v=1&{query}")).contains(today));
+    }
 }
 
 #[test]

@@ -3,6 +3,8 @@
 mod accounts;
 mod archives;
 mod quizzes;
+#[cfg(not(headline_only))]
+mod releases;
 
 use super::class::{Class, Submission, homeworks};
 use super::hand_in::{HandIn, Reply};
@@ -325,11 +327,7 @@ fn released_homework_keeps_its_questions_and_its_marks() {
         let (slug, _) = hand_in.homework.parts[0].1.split_once('/').unwrap();
         let link = link::parse(&format!("#/homework?topics={slug}&seed=7")).0;
         let exam = Exam::read(&link, &practice::library::of(slug).unwrap()).unwrap();
-        assert_eq!(
-            exam.code(),
-            hand_in.code(),
-            "add the new exercises of {slug} to `LATER_EXERCISES`"
-        );
+        assert_eq!(exam.code(), hand_in.code(), "{slug}");
         // The package `headline` has only some of the topics.
         if crate::explainers::find(slug).is_none() {
             continue;
@@ -338,6 +336,15 @@ fn released_homework_keeps_its_questions_and_its_marks() {
             assert_eq!(mark.verdict, Verdict::Right, "{:?}", exercise.id());
         }
     }
+}
+
+#[test]
+fn a_new_exam_has_all_exercises_of_its_topic_and_keeps_them() {
+    let ours = practice::library::of("quorum").unwrap();
+    let exam = Exam::new(&link::parse("#/exam?topics=quorum").0, 7, &ours).unwrap();
+    assert_eq!(exam.exercises, ours);
+    assert!(read("#/exam?topics=quorum&seed=7").unwrap().exercises.len() < ours.len());
+    assert_eq!(read(&exam.fragment(Page::Choice)), Ok(exam));
 }
 
 #[test]

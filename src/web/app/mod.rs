@@ -31,6 +31,7 @@ use crate::learning::{course, writing};
 use crate::markup::address::{self, CHECKED, FRONT};
 use crate::web::state::{Host, OpenedLink, PageContext, open_link};
 use crate::work;
+use explainer::formats;
 use explainer::lesson::own;
 use leptos::ev;
 use leptos::prelude::*;
@@ -101,7 +102,7 @@ fn link_in_address() -> (Link, Vec<Complaint>) {
     {
         return (Link { slug, ..Link::default() }, Vec::new());
     }
-    link::parse(&fragment)
+    formats::links::read(&fragment, topics::corrections)
 }
 
 /// The name of the topic or other prerendered page that the URL asks for, either by its file name

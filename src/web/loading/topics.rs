@@ -157,9 +157,14 @@ pub fn slugs() -> Vec<&'static str> {
     CARDS.iter().map(|card| card.slug).collect()
 }
 
+/// How many corrections a topic's model has had. 0 for any other slug.
+pub fn corrections(slug: &str) -> usize {
+    find(slug).map_or(0, |card| card.corrections)
+}
+
 /// Writes a link that the app itself has made as a URL fragment, stamped with the current revision
 /// of its topic's model.
 pub fn current_fragment(link: Link) -> String {
-    let corrections = find(&link.slug).map_or(0, |card| card.corrections);
+    let corrections = corrections(&link.slug);
     link::write(&explainer::revision::stamped(link, corrections))
 }

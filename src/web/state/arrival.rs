@@ -2,7 +2,6 @@
 //! showing a dialog. The request waits here, because screens may not import each other.
 
 use super::{Dialog, PageContext, Tab};
-use crate::front::setting_names::FIND;
 use crate::web::dom::browser;
 use link::Link;
 use std::cell::Cell;
@@ -62,7 +61,9 @@ pub fn take_is_anew() -> bool {
 
 /// Takes `find=` out of a link, for the page that it opens. Returns whether the link had it.
 pub fn take_sought_setting(link: &mut Link) -> bool {
-    let Some(index) = link.parts.iter().position(|(key, _)| key == FIND) else { return false };
+    let Some(index) = link.parts.iter().position(|(key, _)| key == link::FIND_KEY) else {
+        return false;
+    };
     let (_, name) = link.parts.remove(index);
     ARRIVAL.set(Some(Arrival::Setting(name)));
     true

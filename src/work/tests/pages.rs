@@ -131,7 +131,7 @@ fn a_sheet_that_is_too_long_for_a_link_is_saved_whole() {
 
 #[test]
 fn a_challenge_offers_its_own_design_and_an_interview_is_kept() {
-    const BUSY: &str = "#/design?challenge=busy&rev=3";
+    const BUSY: &str = "#/design?challenge=busy";
     let browser = Memory::default();
     let mut store = browser.new_tab();
     let mut busy = Page::open(BUSY, &store);

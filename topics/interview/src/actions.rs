@@ -18,7 +18,7 @@ impl Actions for World {
         match (action, self.step()) {
             (Action::Next, None) => self.turn(at),
             (Action::Ask(key), Some(Step::Ask)) => {
-                let question = Question::read(key, self.record.format)?;
+                let question = Question::read(key, self.record.rules)?;
                 Rc::make_mut(&mut self.record).ask(question)?;
                 self.arriving = Some((question, at));
                 self.add_caption(at);

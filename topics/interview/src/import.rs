@@ -9,10 +9,11 @@ use crate::model::decisions::{DecisionKind, Pick};
 use crate::model::named;
 use crate::model::problem::Problem;
 use crate::model::question::Question;
-use crate::model::record::{Choice, Format, LAST_VARIANT, Prediction, Record, Seen, Step};
+use crate::model::record::{Choice, LAST_VARIANT, Prediction, Record, Seen, Step};
 use crate::model::trial::{Harm, Trial};
 use designer::model::MOST_BYTES as MAX_DESIGN_BYTES;
 use explainer::OwnData;
+use explainer::formats::interviews::{self, InterviewRules};
 
 pub const MAX_SHEET_BYTES: usize = 2_000;
 
@@ -63,12 +64,12 @@ fn read_seen(key: &str) -> Result<Seen, String> {
 
 /// Reads a list such as `users,peak:estimates`: each question, with what the reader had seen when
 /// they asked it.
-fn read_asked(text: &str, format: Format) -> Result<Vec<(Question, Seen)>, String> {
-    let most = Question::max_asked(format);
+fn read_asked(text: &str, rules: InterviewRules) -> Result<Vec<(Question, Seen)>, String> {
+    let most = Question::max_asked(rules);
     let mut asked: Vec<(Question, Seen)> = Vec::new();
     for entry in text.split(',').filter(|entry| !entry.is_empty()) {
         let (question, seen) = entry.split_once(':').unwrap_or((entry, Seen::Nothing.key()));
-        let question = Question::read(question, format)?;
+        let question = Question::read(question, rules)?;
         if asked.iter().any(|(earlier, _)| *earlier == question) || asked.len() == most {
             return Err(format!("name at most {most} questions, and each of them once"));
         }
@@ -78,10 +79,10 @@ fn read_asked(text: &str, format: Format) -> Result<Vec<(Question, Seen)>, Strin
 }
 
 /// Reads the seconds of each timed step, such as `300,240,400,900,600`.
-fn read_spent(text: &str, format: Format) -> Option<[u32; 5]> {
+fn read_spent(text: &str, rules: InterviewRules) -> Option<[u32; 5]> {
     let mut spent = [0; 5];
     let mut numbers = text.split(',');
-    for step in Step::timed(format) {
+    for step in Step::timed(rules) {
         spent[step as usize] = numbers.next()?.parse().ok()?;
     }
     numbers.next().is_none().then_some(spent)
@@ -96,13 +97,13 @@ fn write_late(key: &str, is_late: bool) -> String {
     if is_late { format!("{key}:late") } else { key.into() }
 }
 
-/// The format decides how questions, steps and times are read, so it cannot change after them.
-fn set_format(record: &mut Record, format: Format) -> Result<(), String> {
+/// The rules decide how questions, steps and times are read, so they cannot change after them.
+fn set_rules(record: &mut Record, rules: InterviewRules) -> Result<(), String> {
     let has_begun = !record.asked.is_empty() || record.total_s() > 0 || record.step == Step::Decide;
-    if has_begun && format != record.format {
+    if has_begun && rules != record.rules {
         return Err("write it at the start of the link".into());
     }
-    record.format = format;
+    record.rules = rules;
     Ok(())
 }
 
@@ -112,28 +113,30 @@ fn read_part(record: &mut Record, key: &str, value: &str) -> Result<(), String> 
         || within_limit(value, MAX_DESIGN_BYTES, "a design").map(|()| Some(value.to_string()));
     match key {
         "record" => {
-            let least = record.problem.map_or(Format::First, Problem::since);
-            set_format(record, named(value, &Format::ALL, Format::key)?.max(least))?;
+            let problem = record.problem.map_or("", |problem| problem.profile().key);
+            set_rules(record, interviews::rules_of(value)?.for_problem(problem))?;
         }
         "problem" => {
             let problem = Problem::read(value)?;
-            set_format(record, record.format.max(problem.since()))?;
+            set_rules(record, record.rules.for_problem(problem.profile().key))?;
             record.problem = Some(problem);
         }
         "variant" => record.variant = read_variant(value)?,
-        "step" => record.step = Step::read(value, record.format)?,
+        "step" => record.step = Step::read(value, record.rules)?,
         "clock" => {
             record.shows_clock =
                 named(value, &[true, false], |is_on| if is_on { "on" } else { "off" })?
         }
         "since" => record.since_s = value.parse().map_err(|_| "write the seconds since 1970")?,
         "spent" => {
-            record.spent_s = read_spent(value, record.format).ok_or(match record.format {
-                Format::First => "write four numbers of seconds, such as 300,240,900,600",
-                Format::Second => "write five numbers of seconds, such as 300,240,400,900,600",
-            })?
+            let advice = if record.rules.has_decisions {
+                "write five numbers of seconds, such as 300,240,400,900,600"
+            } else {
+                "write four numbers of seconds, such as 300,240,900,600"
+            };
+            record.spent_s = read_spent(value, record.rules).ok_or(advice)?
         }
-        "asked" => record.asked = read_asked(value, record.format)?,
+        "asked" => record.asked = read_asked(value, record.rules)?,
         "sheet" => {
             record.sheet = within_limit(value, MAX_SHEET_BYTES, "a sheet").map(|()| value.into())?
         }
@@ -181,7 +184,7 @@ fn write_parts(record: &Record) -> Vec<(&'static str, String)> {
     let mut parts = Vec::new();
     let mut add = |key: &'static str, value: &str| parts.push((key, value.to_string()));
 
-    add("record", record.format.key());
+    add("record", &record.rules.version.to_string());
     if let Some(problem) = record.problem {
         add("problem", problem.profile().key);
     }
@@ -268,7 +271,8 @@ impl OwnData for Data {
             return Some(Ok(()));
         }
         if key == "record" {
-            self.is_newer = value.parse::<u32>().is_ok_and(|format| format > Format::LATEST as u32);
+            self.is_newer =
+                value.parse::<u32>().is_ok_and(|version| version > interviews::TODAY.version);
             if self.is_newer {
                 self.record = Record::default();
                 return Some(Err("this interview was saved by a newer version of the page; \

@@ -110,7 +110,7 @@ impl World {
 
 /// The answers on the whiteboard for which `is_wanted` holds, each as a few words.
 pub fn known(world: &World, facts: &Facts, is_wanted: &dyn Fn(Question) -> bool) -> Vec<String> {
-    let asked = Question::useful(facts.format)
+    let asked = Question::useful(facts.rules)
         .filter(|question| world.record.has_asked(*question) && is_wanted(*question));
     asked
         .map(|question| question.note(facts))

@@ -110,7 +110,7 @@ pub fn all(world: &World) -> Vec<DescribedSubject> {
     }
 
     let mut subjects = Vec::new();
-    for question in Question::useful(facts.format) {
+    for question in Question::useful(facts.rules) {
         if world.record.has_asked(question) {
             let name = question.words(facts.problem);
             subjects.push(describe(question_subject(question), &name, question.answer(facts)));

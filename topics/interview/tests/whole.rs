@@ -4,12 +4,12 @@
 use super::judging::latest;
 use super::runs;
 use explainer::form::{Cell, Command, Control, Words};
+use explainer::formats::interviews;
 use explainer::{Drawn, Gesture, Parts, Player, View};
 use interview::model::estimates::Quantity;
 use interview::model::facts::Facts;
 use interview::model::problem::Problem;
 use interview::model::question::Question;
-use interview::model::record::Format;
 use interview::model::reference;
 use interview::model::trial::Trial;
 use testkit::steps::assert_legible;
@@ -97,7 +97,7 @@ impl Candidate {
 #[test]
 fn an_interview_of_format_1_ends_in_its_released_report() {
     let mut you = Candidate::new("interview?record=1&problem=shortener&since=1800000000");
-    let facts = Facts::new(Problem::Shortener, 1, Format::First);
+    let facts = Facts::new(Problem::Shortener, 1, interviews::rules_of("1").unwrap());
     you.press(&["ask/users", "ask/cloud", "ask/writes", "ask/reads", "ask/size", "ask/failures"]);
     you.clock_s += 300;
     you.press(&["on/estimate"]);

@@ -46,6 +46,7 @@ pub mod fact;
 pub mod faults;
 pub mod figure;
 pub mod form;
+pub mod formats;
 pub mod handout;
 mod impossible;
 mod keys;

@@ -1,6 +1,7 @@
 //! Revisions of a topic's model. A correction of a model may change the run of a link that somebody
 //! has stored. So a link has the revision with which it was made (`rev=2`; without it, 1), and the
-//! page tells the user of an older link what has changed since.
+//! page tells the user of an older link what has changed since. `formats::links` adds today's
+//! revision to a handwritten link.
 
 use crate::Meta;
 use link::Link;

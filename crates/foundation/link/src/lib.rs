@@ -36,12 +36,14 @@ pub use moment::parse_moment;
 use sim::order::by_time;
 use sim::{Micros, SECOND, time};
 
-/// The current version of the link format. A link without a version is read as version 1.
+/// The current version of the link format.
 pub const VERSION: u32 = 1;
 /// Links with more actions than this are refused.
 pub const MAX_ACTIONS: usize = 300;
 /// The parameter that names the question which the screen “Explore” asks about a run.
 pub const QUESTION_KEY: &str = "explore";
+/// The parameter that names a setting, which the page then focuses.
+pub const FIND_KEY: &str = "find";
 
 /// The highest number that a lesson's step can have in a link.
 const MAX_STEP: usize = 99;

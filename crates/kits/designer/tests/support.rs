@@ -57,7 +57,7 @@ pub fn randomly_edited(seed: u64) -> String {
         let kind = Kind::ALL[below(Kind::ALL.len())];
         let spec = part.kind.options()[below(part.kind.options().len())];
         let value =
-            [spec.least, spec.most, (spec.default_in(part.format) + 1).min(spec.most)][below(3)];
+            [spec.least, spec.most, (design.default_of(&spec) + 1).min(spec.most)][below(3)];
         let target =
             Target { name: part.name.clone(), machine: [None, Some(0), Some(1)][below(3)] };
         let trouble = match below(8) {

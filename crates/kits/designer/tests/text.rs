@@ -151,7 +151,7 @@ fn every_option_is_written_as_it_is_read() {
     for kind in Kind::ALL {
         for spec in kind.options() {
             assert!(!spec.help.is_empty(), "{}", spec.word);
-            for value in [spec.least, spec.default_in(1), spec.most] {
+            for value in [spec.least, spec.default, spec.most] {
                 assert_eq!(spec.read(&spec.unit.write(value)), Ok(value), "{}", spec.word);
             }
         }

@@ -98,13 +98,11 @@ fn page(
         return Ok(view! { <HomeworkPage exam /> }.into_any());
     }
     secrecy::restore_secret(&mut link)?;
-    // A link without a seed starts a new exam.
-    let is_new = link.seed.is_none();
-    link.seed.get_or_insert_with(fresh_seed);
-    let mut exam = Exam::read(&link, built_in)?;
-    if is_new {
-        exam.secret = secrecy::fresh_secret();
-    }
+    let exam = if link.seed.is_some() {
+        Exam::read(&link, built_in)?
+    } else {
+        Exam { secret: secrecy::fresh_secret(), ..Exam::new(&link, fresh_seed(), built_in)? }
+    };
     let page = Page::of(&link);
     browser::replace_fragment(&secrecy::shown_fragment(&exam, page));
     Ok(match page {

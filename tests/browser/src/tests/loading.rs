@@ -34,6 +34,9 @@ fn an_older_link_says_what_has_changed(page: &mut Page) -> Result<()> {
     page.reload()?;
     page.wait_for(".tabs")?;
     equal("lines about the model", page.count(".earlier-model")?, 0)?;
+    page.open("#/raft?regions=3&t=0.5")?;
+    page.wait_for(".tabs")?;
+    equal("lines about the model, for a handwritten link", page.count(".earlier-model")?, 0)?;
     page.open("")?;
     page.click(".shelves a[href='raft.html']")?;
     page.click("[data-alive] .to-run")?;

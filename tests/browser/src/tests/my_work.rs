@@ -163,7 +163,7 @@ fn a_sheet_is_offered_with_its_changes_and_follows_another_tab(page: &mut Page) 
 }
 
 fn a_design_an_interview_and_a_figure_open_again(page: &mut Page) -> Result<()> {
-    const BUSY: &str = "#/design?challenge=busy&rev=3";
+    const BUSY: &str = "#/design?challenge=busy";
     const HAS_CACHE: &str = "decodeURIComponent(location.hash).includes('cache: cache')";
     page.size(1280, 800)?;
     page.open(BUSY)?;

@@ -9,7 +9,7 @@ use crate::model::estimates::{Quantity, with_line};
 use crate::model::named;
 use crate::model::problem::Problem;
 use crate::model::question::Question;
-use crate::model::record::{Format, LAST_VARIANT, Record, Seen, Step};
+use crate::model::record::{LAST_VARIANT, Record, Seen, Step};
 use crate::model::trial::{Harm, Trial};
 use crate::settings::Action;
 use crate::world::World;
@@ -17,6 +17,7 @@ use designer::workbench;
 use draw::scene::Subject;
 use explainer::LinkAction;
 use explainer::form::{Command, CommandContext, Effect, Reveal, Select};
+use explainer::formats::interviews;
 
 pub fn carry_out(context: CommandContext<World>, command: &Command) -> Result<Effect, String> {
     let mut record = context.data.record.clone();
@@ -59,7 +60,7 @@ fn choose(record: &mut Record, command: &Command) -> Result<Effect, String> {
             let problem = Some(Problem::read(key)?);
             let sheet = std::mem::take(&mut record.sheet);
             *record = Record {
-                format: Format::LATEST,
+                rules: interviews::TODAY,
                 problem,
                 sheet,
                 since_s: command.clock_s,
@@ -85,12 +86,12 @@ fn take_step(
     match (split(command), record.step) {
         (("step" | "on", key), _) => {
             sheet_fits?;
-            record.go_to(Step::read(key, record.format)?, command.clock_s);
+            record.go_to(Step::read(key, record.rules)?, command.clock_s);
         }
         (("another", ""), _) => {
             let variant = record.variant % LAST_VARIANT + 1;
             *record = Record {
-                format: Format::LATEST,
+                rules: interviews::TODAY,
                 problem: record.problem,
                 variant,
                 since_s: command.clock_s,
@@ -101,7 +102,7 @@ fn take_step(
             *record = Record { variant: record.variant % LAST_VARIANT + 1, ..record.blank() }
         }
         (("ask", key), Step::Ask) => {
-            record.ask(Question::read(key, record.format)?)?;
+            record.ask(Question::read(key, record.rules)?)?;
             return Ok(play_with(&Action::Ask(key.into())));
         }
         (("estimate", key), Step::Estimate) if !record.has_handed_in() => {

@@ -84,7 +84,7 @@ fn page(world: &World, facts: &Facts, follow: Option<Subject>) -> Vec<Control> {
 fn head(world: &World, facts: &Facts) -> Vec<Control> {
     let present = world.record.step;
     let steps =
-        Step::all(facts.format).map(|step| go_to(step, step.title()).switch(step == present));
+        Step::all(facts.rules).map(|step| go_to(step, step.title()).switch(step == present));
     let page =
         if present == Step::Decide { world.record.decision_kind.title() } else { present.title() };
     let mut controls = vec![

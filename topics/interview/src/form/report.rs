@@ -37,7 +37,7 @@ pub fn controls(record: &Record, facts: &Facts, report: &Report) -> Vec<Control>
         ("Time", time(record)),
         (
             "What this page cannot judge",
-            not_judged(facts.format).map(|words| TextStyle::Plain.text(words)).into(),
+            not_judged(facts.rules).map(|words| TextStyle::Plain.text(words)).into(),
         ),
     ];
     for (heading, section) in sections.into_iter().filter(|(_, section)| !section.is_empty()) {
@@ -66,7 +66,7 @@ fn questions(record: &Record, facts: &Facts, report: &Report) -> Vec<Control> {
     };
     let mut controls = vec![table(
         &["Question", "Answer", "You"],
-        Question::useful(facts.format).map(row).collect(),
+        Question::useful(facts.rules).map(row).collect(),
     )];
     if !report.missed.is_empty() {
         controls.push(TextStyle::Plain.text(
@@ -213,7 +213,7 @@ fn time(record: &Record) -> Vec<Control> {
     let mut rows: Vec<_> = record
         .times()
         .map(|(step, spent)| {
-            row(step.title(), spent.into(), 60 * step.planned_minutes(record.format))
+            row(step.title(), spent.into(), 60 * step.planned_minutes(record.rules))
         })
         .collect();
     rows.push(row("In all", record.total_s(), LENGTH_S));

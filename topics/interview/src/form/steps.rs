@@ -5,7 +5,7 @@ use crate::model::estimates::{Estimate, Guess};
 use crate::model::facts::{Facts, is_factor};
 use crate::model::problem::Problem;
 use crate::model::question::Question;
-use crate::model::record::{Format, Record, Step};
+use crate::model::record::{Record, Step};
 use crate::readouts::known;
 use crate::world::World;
 use explainer::form::{Button, Control, Input, TextStyle};
@@ -40,7 +40,7 @@ pub fn choose(record: &Record) -> Vec<Control> {
 
 pub fn ask(record: &Record, facts: &Facts) -> Vec<Control> {
     let profile = facts.problem.profile();
-    let max_questions = Question::max_asked(facts.format);
+    let max_questions = Question::max_asked(facts.rules);
     let button = |question: Question| {
         let key = format!("ask/{}", question.key());
         let words = question.words(facts.problem);
@@ -75,15 +75,17 @@ pub fn estimate(world: &World, facts: &Facts) -> Vec<Control> {
             TextStyle::Plain.text("Your estimates are handed in. The design gets the true load."),
         ];
         controls.extend(report::estimates(&world.record, &world.estimates, facts));
-        controls.push(Control::Buttons(vec![match facts.format {
-            Format::First => go_on(Step::Build, "Go on to build"),
-            Format::Second => go_on(Step::Decide, "Go on to decide"),
-        }]));
+        let onward = if facts.rules.has_decisions {
+            go_on(Step::Decide, "Go on to decide")
+        } else {
+            go_on(Step::Build, "Go on to build")
+        };
+        controls.push(Control::Buttons(vec![onward]));
         return controls;
     }
     // Remind the reader of the answers that the estimates need, and say how many they lack.
     let answers = known(world, facts, &is_factor);
-    let needed = Question::useful(facts.format).filter(|question| is_factor(*question)).count();
+    let needed = Question::useful(facts.rules).filter(|question| is_factor(*question)).count();
     let unknown = needed - answers.len();
     let mut controls = vec![TextStyle::Plain.text(
         "Type a number or a calculation with units, such as “3 million * 4/day” or “writes * 7”. \

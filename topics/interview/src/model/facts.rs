@@ -6,8 +6,8 @@ use super::decisions::DecisionKind;
 use super::estimates::Quantity;
 use super::problem::Problem;
 use super::question::Question;
-use super::record::Format;
 use super::reference;
+use explainer::formats::interviews::InterviewRules;
 use explainer::words::count;
 use sim::decimal;
 use sim::random::stream;
@@ -17,7 +17,7 @@ use sim::random::stream;
 pub struct Facts {
     pub problem: Problem,
     pub variant: u32,
-    pub format: Format,
+    pub rules: InterviewRules,
     /// For each of `DecisionKind::ALL`, which of its cases holds.
     pub cases: [usize; 3],
     pub daily_users: u64,
@@ -36,7 +36,7 @@ pub struct Facts {
 }
 
 impl Facts {
-    pub fn new(problem: Problem, variant: u32, format: Format) -> Facts {
+    pub fn new(problem: Problem, variant: u32, rules: InterviewRules) -> Facts {
         let profile = problem.profile();
         let draw = |question: Question| {
             let options = question.options(profile);
@@ -46,7 +46,7 @@ impl Facts {
         let mut facts = Facts {
             problem,
             variant,
-            format,
+            rules,
             cases: DecisionKind::ALL.map(|decision_kind| draw(decision_kind.question()) as usize),
             daily_users: draw(Question::Users),
             daily_writes_per_100_users: draw(Question::Writes),

@@ -7,7 +7,6 @@
 use super::facts::Facts;
 use super::problem::Problem;
 use super::question::Question;
-use super::record::Format;
 use super::trial::{Outcome, Trial, USUAL_ERRORS};
 use designer::model::{self, Metric, Standing, Unit, WHOLE};
 use explainer::words::count;
@@ -136,9 +135,9 @@ impl Goal {
         if !facts.may_lose_writes {
             goals.push(Goal::Durability);
         }
-        match (facts.problem, facts.format) {
-            (Problem::Tickets, Format::Second) => goals.push(Goal::SoldOnce),
-            (Problem::Payments, _) => goals.push(Goal::ChargedOnce),
+        match facts.problem {
+            Problem::Tickets if facts.rules.checks_double_booking => goals.push(Goal::SoldOnce),
+            Problem::Payments => goals.push(Goal::ChargedOnce),
             _ => {}
         }
         goals.push(Goal::Budget);

@@ -1,8 +1,6 @@
 //! The problems that an interview can pose, each with the answers that its interviewer may give. A
 //! variant of a problem draws one value from each list.
 
-use super::record::Format;
-
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Problem {
     Shortener,
@@ -243,14 +241,6 @@ impl Problem {
         Problem::Rides,
         Problem::Video,
     ];
-
-    /// The first format of the record that has this problem.
-    pub fn since(self) -> Format {
-        match self {
-            Problem::Payments | Problem::Rides | Problem::Video => Format::Second,
-            _ => Format::First,
-        }
-    }
 
     pub fn profile(self) -> &'static Profile {
         match self {

@@ -5,7 +5,7 @@ use super::decisions::{DecisionKind, content_of};
 use super::estimates::{bytes, rounded};
 use super::facts::Facts;
 use super::problem::{Problem, Profile};
-use super::record::Format;
+use explainer::formats::interviews::InterviewRules;
 use sim::random::stream;
 
 /// The interviewer has time for all questions that matter, and for this many more.
@@ -50,17 +50,17 @@ pub enum Theme {
 impl Theme {
     pub const ALL: [Theme; 3] = [Theme::Load, Theme::Data, Theme::Goals];
 
-    pub fn title(self, format: Format) -> &'static str {
+    pub fn title(self, rules: InterviewRules) -> &'static str {
         match self {
             Theme::Load => "Load",
-            Theme::Data if format == Format::First => "Data",
-            Theme::Data => "Data and use",
+            Theme::Data if rules.has_decisions => "Data and use",
+            Theme::Data => "Data",
             Theme::Goals => "Goals",
         }
     }
 
-    pub fn questions(self, format: Format) -> impl Iterator<Item = Question> {
-        Question::all(format).filter(move |question| question.theme() == Some(self))
+    pub fn questions(self, rules: InterviewRules) -> impl Iterator<Item = Question> {
+        Question::all(rules).filter(move |question| question.theme() == Some(self))
     }
 }
 
@@ -122,8 +122,8 @@ impl Question {
         }
     }
 
-    pub fn read(key: &str, format: Format) -> Result<Question, String> {
-        super::named(key, &Question::all(format).collect::<Vec<_>>(), Question::key)
+    pub fn read(key: &str, rules: InterviewRules) -> Result<Question, String> {
+        super::named(key, &Question::all(rules).collect::<Vec<_>>(), Question::key)
     }
 
     /// `None` for a question whose answer fixes no requirement.
@@ -137,29 +137,27 @@ impl Question {
         }
     }
 
-    /// The questions that an interview of this format offers.
-    pub fn all(format: Format) -> impl Iterator<Item = Question> {
-        Question::ALL.into_iter().filter(move |question| match question {
-            Containers | Encoding | Team => format == Format::First,
-            Api | Keys | Dive | FirstAside | SecondAside => format == Format::Second,
-            _ => true,
-        })
+    /// The questions that an interview with these rules offers.
+    pub fn all(rules: InterviewRules) -> impl Iterator<Item = Question> {
+        let is_offered =
+            move |question: &Question| !rules.omitted_questions.contains(&question.key());
+        Question::ALL.into_iter().filter(is_offered)
     }
 
     /// How many of them the reader may ask.
-    pub fn max_asked(format: Format) -> usize {
-        Question::useful(format).count() + SPARE_QUESTIONS
+    pub fn max_asked(rules: InterviewRules) -> usize {
+        Question::useful(rules).count() + SPARE_QUESTIONS
     }
 
     /// The questions whose answers fix a requirement.
-    pub fn useful(format: Format) -> impl Iterator<Item = Question> {
-        Question::all(format).filter(|question| question.theme().is_some())
+    pub fn useful(rules: InterviewRules) -> impl Iterator<Item = Question> {
+        Question::all(rules).filter(|question| question.theme().is_some())
     }
 
     /// All questions, in an order that does not tell which of them matter.
     pub fn menu(facts: &Facts) -> Vec<Question> {
         // A Fisher–Yates shuffle.
-        let mut menu: Vec<_> = Question::all(facts.format).collect();
+        let mut menu: Vec<_> = Question::all(facts.rules).collect();
         let mut random = stream(facts.variant.into(), "menu");
         for last in 1..menu.len() {
             menu.swap(last, random.below(last as u32 + 1) as usize);

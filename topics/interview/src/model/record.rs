@@ -6,29 +6,10 @@ use super::facts::Facts;
 use super::problem::Problem;
 use super::question::Question;
 use super::trial::{Harm, Trial};
+use explainer::formats::interviews::{self, InterviewRules};
 
 pub const LENGTH_S: u64 = 45 * 60;
 pub const LAST_VARIANT: u32 = 9_999;
-
-/// An interview keeps the format in which it began, and with it its questions, steps and goals.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Format {
-    First = 1,
-    /// Adds each problem's own questions, decisions and goals.
-    Second = 2,
-}
-
-impl Format {
-    pub const ALL: [Format; 2] = [Format::First, Format::Second];
-    pub const LATEST: Format = Format::Second;
-
-    pub fn key(self) -> &'static str {
-        match self {
-            Format::First => "1",
-            Format::Second => "2",
-        }
-    }
-}
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Step {
@@ -45,13 +26,13 @@ impl Step {
     const ALL: [Step; 6] =
         [Step::Ask, Step::Estimate, Step::Decide, Step::Build, Step::Break, Step::Report];
 
-    pub fn all(format: Format) -> impl Iterator<Item = Step> {
-        Step::ALL.into_iter().filter(move |step| *step != Step::Decide || format > Format::First)
+    pub fn all(rules: InterviewRules) -> impl Iterator<Item = Step> {
+        Step::ALL.into_iter().filter(move |step| *step != Step::Decide || rules.has_decisions)
     }
 
     /// The steps during which the clock runs.
-    pub fn timed(format: Format) -> impl Iterator<Item = Step> {
-        Step::all(format).filter(|step| *step != Step::Report)
+    pub fn timed(rules: InterviewRules) -> impl Iterator<Item = Step> {
+        Step::all(rules).filter(|step| *step != Step::Report)
     }
 
     pub fn key(self) -> &'static str {
@@ -77,18 +58,13 @@ impl Step {
     }
 
     /// Our suggestion for dividing the 45 minutes.
-    pub fn planned_minutes(self, format: Format) -> u64 {
-        // In the order of the steps. The first format has no step “Decide”, and the report is not
-        // timed.
-        let minutes = match format {
-            Format::First => [7, 6, 0, 20, 12, 0],
-            Format::Second => [6, 6, 9, 15, 9, 0],
-        };
-        minutes[self as usize]
+    pub fn planned_minutes(self, rules: InterviewRules) -> u64 {
+        // The report is not timed.
+        rules.planned_minutes.get(self as usize).copied().unwrap_or(0)
     }
 
-    pub fn read(key: &str, format: Format) -> Result<Step, String> {
-        super::named(key, &Step::all(format).collect::<Vec<_>>(), Step::key)
+    pub fn read(key: &str, rules: InterviewRules) -> Result<Step, String> {
+        super::named(key, &Step::all(rules).collect::<Vec<_>>(), Step::key)
     }
 }
 
@@ -134,7 +110,7 @@ pub struct Choice {
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Record {
-    pub format: Format,
+    pub rules: InterviewRules,
     /// `None` while the reader chooses.
     pub problem: Option<Problem>,
     pub variant: u32,
@@ -169,8 +145,7 @@ pub struct Record {
 impl Default for Record {
     fn default() -> Record {
         Record {
-            // A link need not name its format.
-            format: Format::First,
+            rules: interviews::UNSTATED,
             problem: None,
             variant: 1,
             step: Step::Ask,
@@ -199,7 +174,7 @@ impl Record {
     }
 
     pub fn facts(&self) -> Option<Facts> {
-        self.problem.map(|problem| Facts::new(problem, self.variant, self.format))
+        self.problem.map(|problem| Facts::new(problem, self.variant, self.rules))
     }
 
     /// What the reader has seen, including what the present step shows.
@@ -243,7 +218,7 @@ impl Record {
         if DecisionKind::ALL.into_iter().any(is_decided) {
             return Err("you have decided without this answer; the step “Decide” shows it".into());
         }
-        let most = Question::max_asked(self.format);
+        let most = Question::max_asked(self.rules);
         if self.asked.len() >= most {
             return Err(format!(
                 "the interviewer has time for {most} questions; go on with what you know"
@@ -255,7 +230,7 @@ impl Record {
 
     /// The time of each timed step, in seconds.
     pub fn times(&self) -> impl Iterator<Item = (Step, u32)> {
-        Step::timed(self.format).map(|step| (step, self.spent_s[step as usize]))
+        Step::timed(self.rules).map(|step| (step, self.spent_s[step as usize]))
     }
 
     pub fn choice(&self, decision_kind: DecisionKind) -> Option<Choice> {

@@ -5,7 +5,6 @@
 
 use super::facts::Facts;
 use super::problem::Problem;
-use super::record::Format;
 use super::trial::clients_line;
 
 /// What one machine is given a second, which leaves room for a fault.
@@ -19,7 +18,7 @@ const BYTES_PER_SERVER: u64 = 600_000_000;
 
 /// The text with which the reader starts.
 pub fn start(facts: &Facts) -> String {
-    format!("design {}\n{}\n", facts.format.key(), clients_line(facts))
+    format!("design {}\n{}\n", facts.rules.design_version, clients_line(facts))
 }
 
 /// The kinds of parts that the design has besides a balancer, a service and a database.
@@ -127,7 +126,7 @@ fn database_line(facts: &Facts, extras: Extras) -> String {
     if !facts.may_be_stale || !facts.may_lose_writes {
         line += " commit=sync";
     }
-    if facts.problem == Problem::Tickets && facts.format > Format::First {
+    if facts.problem == Problem::Tickets && facts.rules.checks_double_booking {
         line += " guard=lock";
     }
     if facts.problem == Problem::Payments {

@@ -7,21 +7,23 @@ use super::estimates::{self, Estimate, Grade, Quantity};
 use super::facts::{Facts, needs};
 use super::goals::{Finding, Goal, Runs};
 use super::question::Question;
-use super::record::{Choice, Format, Prediction, Record, Seen};
+use super::record::{Choice, Prediction, Record, Seen};
 use super::trial::{self, Outcome, Trial};
 use designer::model::Standing;
+use explainer::formats::interviews::InterviewRules;
 
 /// The report's list of what it cannot judge.
-pub fn not_judged(format: Format) -> [&'static str; 5] {
-    let [choices, bytes] = match format {
-        Format::First => [
-            "Your API, data model and keys, and security, monitoring and cost in money.",
-            "Whether the storage and the bandwidth fit: the runs count requests, not bytes.",
-        ],
-        Format::Second => [
+pub fn not_judged(rules: InterviewRules) -> [&'static str; 5] {
+    let [choices, bytes] = if rules.has_decisions {
+        [
             "Other APIs and keys than those offered, and security, monitoring and cost in money.",
             "Whether the storage fits. Your design carries bytes only in the problem “Video”.",
-        ],
+        ]
+    } else {
+        [
+            "Your API, data model and keys, and security, monitoring and cost in money.",
+            "Whether the storage and the bandwidth fit: the runs count requests, not bytes.",
+        ]
     };
     [
         "How you explain, listen and weigh alternatives aloud, which is much of a real interview.",
@@ -40,7 +42,7 @@ pub struct Report {
     pub missed: Vec<Question>,
     pub of_little_use: Vec<Question>,
     pub estimates: [Estimate; 4],
-    /// Empty in the first format.
+    /// Empty if the interview has no step “Decide”.
     pub decisions: Vec<DecisionResult>,
     pub trials: [TrialResult; 4],
     /// Why the final design could not be run.
@@ -126,7 +128,7 @@ impl Report {
         };
         let asked: Vec<_> = record.asked.iter().copied().filter(counts).collect();
         let is_missed = |question: &Question| asked.iter().all(|(other, _)| other != question);
-        let missed = Question::useful(facts.format).filter(is_missed).collect();
+        let missed = Question::useful(facts.rules).filter(is_missed).collect();
         let of_little_use =
             record.questions().filter(|question| question.theme().is_none()).collect();
 
@@ -136,9 +138,10 @@ impl Report {
                 .choice(decision_kind)
                 .map(|choice| (choice, decision_kind.judge(facts, choice.pick))),
         };
-        let decisions = match facts.format {
-            Format::First => Vec::new(),
-            Format::Second => DecisionKind::ALL.map(decide).into(),
+        let decisions = if facts.rules.has_decisions {
+            DecisionKind::ALL.map(decide).into()
+        } else {
+            Vec::new()
         };
 
         Report {

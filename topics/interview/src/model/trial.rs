@@ -5,7 +5,6 @@
 use super::facts::Facts;
 use super::goals;
 use super::problem::Problem;
-use super::record::Format;
 use designer::model::choices::{Commit, Guard, Idempotent};
 use designer::model::{
     self, Brief, Engine, Fault, Figures, GoalResult, Health, Key, Kind, Metric, Need, Op, Target,
@@ -162,10 +161,10 @@ impl Harm {
 pub fn clients_line(facts: &Facts) -> String {
     let rate = facts.peak_reads() + facts.peak_writes();
     let writes = sim::decimal::trimmed(100.0 * facts.peak_writes() as f64 / rate as f64, 2);
-    let options = match (facts.problem, facts.format) {
-        (Problem::Photos, Format::Second) => " data=immutable".into(),
-        (Problem::Video, _) => format!(" data=immutable size={}kB", facts.item_bytes / 1_000),
-        (Problem::Payments, _) => " retries=1".into(),
+    let options = match facts.problem {
+        Problem::Photos if facts.rules.has_immutable_photos => " data=immutable".into(),
+        Problem::Video => format!(" data=immutable size={}kB", facts.item_bytes / 1_000),
+        Problem::Payments => " retries=1".into(),
         _ => String::new(),
     };
     format!("users: clients rate={rate}/s writes={writes}%{options}")
@@ -179,7 +178,9 @@ pub fn brief(facts: &Facts, trial: Option<Trial>) -> Brief {
         Problem::Feed => (20, "workers: workers work=100ms slots=64"),
         Problem::Notifications => (20, "workers: workers slots=128\nprovider: outside slots=5000"),
         Problem::Photos => (100, "files: store slots=2000"),
-        Problem::Tickets if facts.format == Format::First => (20, "provider: outside work=100ms"),
+        Problem::Tickets if !facts.rules.checks_double_booking => {
+            (20, "provider: outside work=100ms")
+        }
         Problem::Tickets => (20, "provider: outside work=100ms\ndb: database hold=5ms"),
         Problem::Payments => (20, "provider: outside work=100ms slots=2000"),
         Problem::Video => (100, "files: store slots=2000\nworkers: workers work=1s slots=4"),

@@ -6,11 +6,12 @@ use super::{scales, whiteboard};
 use crate::model::estimates::GOOD_FACTOR;
 use crate::model::problem::Problem;
 use crate::model::question::Question;
-use crate::model::record::{Format, LENGTH_S, Record};
+use crate::model::record::{LENGTH_S, Record};
 use crate::model::report::{Report, time_taken};
 use crate::model::trial::Harm;
 use designer::model::{Metric, Standing, Unit, WHOLE};
 use draw::scene::Token;
+use explainer::formats::interviews::InterviewRules;
 use sketch::sizes::{
     BADGE_RADIUS, CARD_CORNER, CELL_CORNER, DOT_RADIUS, HAIRLINE, ICON, LINE_HEIGHT, MARK_ARM,
     THICK, THIN,
@@ -49,7 +50,7 @@ pub fn draw(sketch: &mut Sketch, record: &Record, report: &Report, problem: Prob
     let [asked, estimated, met, predicted] = report.scores();
     let questions =
         draw_panel(sketch, questions, Text::name("Useful questions asked").or("Asked"), &asked);
-    draw_questions(sketch, questions, report, record.format);
+    draw_questions(sketch, questions, report, record.rules);
     let estimates =
         draw_panel(sketch, estimates, Text::name("Good estimates").or("Estimates"), &estimated);
     draw_estimates(sketch, estimates, report);
@@ -101,14 +102,12 @@ fn draw_decisions(sketch: &mut Sketch, row: Area, report: &Report) {
 }
 
 /// A cell for each useful question, which is hollow and red if it was missed.
-fn draw_questions(sketch: &mut Sketch, area: Area, report: &Report, format: Format) {
-    let columns = if format == Format::First && area.w < 3.0 * (NARROWEST_QUESTION * sketch.em) {
-        2
-    } else {
-        3
-    };
-    let grid = area.grid(columns, Question::useful(format).count() / columns, sketch.space.small);
-    for (index, question) in Question::useful(format).enumerate() {
+fn draw_questions(sketch: &mut Sketch, area: Area, report: &Report, rules: InterviewRules) {
+    let count = Question::useful(rules).count();
+    let is_narrow = area.w < 3.0 * (NARROWEST_QUESTION * sketch.em);
+    let columns = if is_narrow && count.is_multiple_of(2) { 2 } else { 3 };
+    let grid = area.grid(columns, count / columns, sketch.space.small);
+    for (index, question) in Question::useful(rules).enumerate() {
         let place = grid.at(index / grid.rows, index % grid.rows);
         let look = if report.missed.contains(&question) {
             Look::Ghost(Token::Red)

@@ -96,7 +96,7 @@ pub fn draw(
 
 /// The answers from which the estimates follow.
 fn draw_answers(sketch: &mut Sketch, area: Area, rows: usize, world: &World, facts: &Facts) {
-    let factors = || Question::useful(facts.format).filter(|question| is_factor(*question));
+    let factors = || Question::useful(facts.rules).filter(|question| is_factor(*question));
     for (question, place) in
         factors().zip(area.grid(factors().count() / rows, rows, sketch.space.small).cells())
     {

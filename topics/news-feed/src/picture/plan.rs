@@ -55,7 +55,7 @@ pub fn queue_link(settings: &Settings) -> String {
     let work = JOB_TIME / MS;
     let priority = if settings.has_priority { "&urgent=20" } else { "" };
     format!(
-        "#/queues?rev=5&workers={workers}&work={work}&service=constant&rate=1{priority}&do=2s:\
+        "#/queues?workers={workers}&work={work}&service=constant&rate=1{priority}&do=2s:\
          burst(20)&t=2"
     )
 }

@@ -43,7 +43,7 @@ pub const ESTIMATE: Estimate = Estimate {
 /// The explainer of queues, with a burst that represents the campaign.
 pub fn queue_link(settings: &Settings) -> String {
     let priority = if settings.has_priority { "&urgent=20" } else { "" };
-    format!("#/queues?rev=5&rate=2&arrivals=steady&service=constant{priority}&do=2s:burst(20)&t=2")
+    format!("#/queues?rate=2&arrivals=steady&service=constant{priority}&do=2s:burst(20)&t=2")
 }
 
 pub fn retries_link(settings: &Settings) -> String {

@@ -5,7 +5,7 @@
 use super::draft::{Choice, Draft, DraftStep};
 use super::write::number_text;
 use super::{Lesson, parse};
-use crate::{Parts, Player, Readout, Verdict, prose, revision};
+use crate::{Parts, Player, Readout, Verdict, formats, prose, revision};
 use link::Link;
 use quantity::{Number, Separators};
 use sim::{Micros, decimal};
@@ -60,7 +60,12 @@ impl DraftStep {
     }
 
     pub fn begin_at(&mut self, at: Micros) {
+        let was_handwritten = formats::links::is_handwritten(&self.state);
         self.set_run(&Link { at: Some(at), ..self.link() });
+        // With a version but no revision, the run would count as one of the first model.
+        if was_handwritten && let Some(query) = self.state.strip_prefix("v=1&") {
+            self.state = query.into();
+        }
     }
 
     /// Takes the run, with its start and end, from another step, and keeps this step's texts.

@@ -50,6 +50,11 @@ pub fn mark_code(lines: &mut [Line]) -> Result<(), LineError> {
     }
 }
 
+/// Splits a file before each `##`. The first section is the head, with the lesson's title.
+pub fn sections<'a>(lines: &'a [Line<'a>]) -> impl Iterator<Item = Lines<'a>> {
+    lines.chunk_by(|_, next| next.is_code || !next.text.starts_with("##")).map(Lines)
+}
+
 impl<'a> Line<'a> {
     pub fn error<T>(self, why: impl Into<String>) -> Result<T, LineError> {
         Err((self.number, why.into()))
@@ -95,8 +100,7 @@ impl<'a> Line<'a> {
         self.after("Retired").filter(|links| links.starts_with("`#/"))
     }
 
-    /// Whether the line gives a lesson of format 2 its structure, and so cannot be a part of a
-    /// text.
+    /// Whether the line gives a lesson its structure, and so cannot be a part of a text.
     pub fn is_structure(self) -> bool {
         const KEYWORDS: [&str; 8] =
             ["Answer", "Goal", "Hint", "Solution", "Format", "Author", "Explainer", "Search terms"];
@@ -159,7 +163,7 @@ impl<'a> Lines<'a> {
         text
     }
 
-    /// Consumes a text of format 2: all lines up to the next one that is structure.
+    /// Consumes a text: all lines up to the next one that is structure.
     pub fn text(&mut self) -> String {
         let length = self.0.iter().take_while(|line| !line.is_structure()).count();
         let (taken, rest) = self.0.split_at(length);

@@ -29,8 +29,9 @@ pub use step::{is_wrapped, quotation};
 use super::draft::{Draft, DraftStep, LineError};
 use super::lines::{self, Line, Lines};
 use super::{Depth, FileError, Guess, Lesson, properties};
+use crate::formats;
 
-/// The version of the format. A file without the line `Format:` has version 1.
+/// The current version of the format.
 pub const FORMAT: u32 = 2;
 /// The usual titles of the two closing sections, which are no steps.
 pub const RECAP: &str = "What to remember";
@@ -43,15 +44,8 @@ const HOW_TO_NAME: &str = "name the file like 01-first-lesson.md: a number for t
                            small letters, digits and dashes";
 const HOW_TO_RETIRE: &str =
     "a retired lesson has “Depth: deeper” and a line such as “Retired: `#/raft?lesson=elect.1`”";
-const OUT_OF_PLACE: &str =
+pub const OUT_OF_PLACE: &str =
     "this line is out of place; a step has its run, then a question or a task, then the text";
-
-#[derive(Clone, Copy, PartialEq)]
-enum Format {
-    /// An explanation is one paragraph, whose only markup is links and readouts.
-    One,
-    Two,
-}
 
 /// Reads one of a topic's built-in lessons, from the file with the name `file`. `guess` grades
 /// typed answers, if the topic has its own way. The lesson stays in memory until the program ends.
@@ -107,45 +101,22 @@ fn check_built_in(draft: &Draft, topic: &str) -> Result<(), LineError> {
 /// Reads a lesson that may be unfinished. A run that names no topic is one of `topic`, which may be
 /// empty. The draft's texts are of the current format, whatever the file's is.
 pub fn parse(text: &str, topic: &str) -> Result<Draft, LineError> {
-    let mut lines = lines::lines_of(text);
-    let format = format_of(&lines)?;
-    if format == Format::Two {
-        lines::mark_code(&mut lines)?;
-    }
+    let text = formats::lessons::upgraded(text)?;
+    let mut lines = lines::lines_of(&text);
+    lines::mark_code(&mut lines)?;
 
-    let begins_section = |line: &Line| !line.is_code && line.text.starts_with("##");
-    let mut sections = lines.chunk_by(|_, next| !begins_section(next)).map(Lines);
+    let mut sections = lines::sections(&lines);
     let head = sections.next().unwrap_or(Lines(&[]));
-    let (mut draft, topic) = read_head(head, topic, format)?;
+    let (mut draft, topic) = read_head(head, topic)?;
     for section in sections {
-        read_section(&mut draft, section, topic, format)?;
+        read_section(&mut draft, section, topic)?;
     }
     Ok(draft)
 }
 
-/// The version that the line `Format:` before the first step gives.
-fn format_of(lines: &[Line]) -> Result<Format, LineError> {
-    let mut head = lines.iter().take_while(|line| !line.text.starts_with("##"));
-    let Some((line, version)) = head.find_map(|line| Some((line, line.after("Format")?))) else {
-        return Ok(Format::One);
-    };
-    match version.parse::<u32>() {
-        Ok(1) => Ok(Format::One),
-        Ok(FORMAT) => Ok(Format::Two),
-        Ok(0) | Err(_) => line.error("write the version of the format as a number: “Format: 2”"),
-        Ok(_) => {
-            line.error("this lesson was written for a newer version of Moving Parts; open it there")
-        }
-    }
-}
-
 /// Reads everything before the first step. Also returns the topic of runs that name none, which is
 /// `topic` unless the line `Explainer:` names another.
-fn read_head<'a>(
-    mut lines: Lines<'a>,
-    mut topic: &'a str,
-    format: Format,
-) -> Result<(Draft, &'a str), LineError> {
+fn read_head<'a>(mut lines: Lines<'a>, mut topic: &'a str) -> Result<(Draft, &'a str), LineError> {
     let Some((_, title)) = lines.take(|line| line.heading("#")) else {
         return Err((1, "a lesson begins with its title, such as “# Electing a leader”".into()));
     };
@@ -161,7 +132,7 @@ fn read_head<'a>(
         {
             draft.language = tag.into();
         }
-        if format == Format::Two && draft.opening.is_empty() {
+        if draft.opening.is_empty() {
             draft.opening = lines.text();
         }
 
@@ -175,13 +146,11 @@ fn read_head<'a>(
         } else if let Some(slug) = line.after("Explainer") {
             topic = slug.trim_matches('`');
         } else if let Some(terms) = line.after("Search terms") {
-            draft.terms =
-                lines.continued(terms, |line| format == Format::One || !line.is_structure());
+            draft.terms = lines.continued(terms, |line| !line.is_structure());
         } else if line.after("Format").is_none() {
             return line.error(
-                "only “Search terms:”, “Author:”, “Language: de”, “Explainer:”, “Format:” and, in \
-                 format 2, an opening may follow the lesson’s title; begin a step with “## Its \
-                 title”",
+                "only “Search terms:”, “Author:”, “Language: de”, “Explainer:”, “Format:” and an \
+                 opening may follow the lesson’s title; begin a step with “## Its title”",
             );
         }
     }
@@ -200,19 +169,13 @@ pub fn is_language_tag(text: &str) -> bool {
 }
 
 /// Adds a section that begins with `##` to the draft, as a step or as one of the closing texts.
-fn read_section(
-    draft: &mut Draft,
-    mut lines: Lines,
-    topic: &str,
-    format: Format,
-) -> Result<(), LineError> {
+fn read_section(draft: &mut Draft, mut lines: Lines, topic: &str) -> Result<(), LineError> {
     let Some((heading, title)) = lines.take(|line| line.heading("##")) else {
         let number = lines.any().map_or(1, |line| line.number);
         return Err((number, "write a step’s title as “## Its title”".into()));
     };
 
-    let must_be_step =
-        format == Format::One || lines.0.iter().any(|line| !line.is_code && names_run(line));
+    let must_be_step = lines.0.iter().any(|line| !line.is_code && names_run(line));
     if !must_be_step && let Some(text) = closing_text(draft, title, &mut lines)? {
         if !text.is_empty() {
             return heading.error("the lesson already has this section; join the two");
@@ -227,7 +190,7 @@ fn read_section(
         topic: topic.into(),
         ..DraftStep::default()
     };
-    draft.steps.push(step::read(empty_step, lines, format)?);
+    draft.steps.push(step::read(empty_step, lines)?);
     Ok(())
 }
 

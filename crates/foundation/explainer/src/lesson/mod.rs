@@ -33,6 +33,7 @@ mod verify;
 mod write;
 
 pub use control::{Attempt, Control, Input};
+pub(crate) use markdown::OUT_OF_PLACE;
 pub use markdown::{
     FORMAT, IN_PRACTICE, RECAP, is_language_tag, is_wrapped, parse, quotation, read, slug_of,
 };
@@ -199,8 +200,6 @@ pub struct StepMetadata {
     /// Places the step after the one with this number, or first for 0. So a new step can be added
     /// at the end of the file, where it renumbers no step that released links name.
     pub follows: Option<usize>,
-    /// Has no effect. Stored lessons may have this line, and keep it.
-    pub scenario: String,
     /// Set if the step's last picture is its lesson's thumbnail: the left, top, right and bottom
     /// edges of the crop, in per cent.
     pub thumbnail: Option<[u8; 4]>,

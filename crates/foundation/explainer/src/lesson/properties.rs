@@ -15,13 +15,25 @@ use sim::{Micros, SECOND};
 
 /// The property that refers to a step of a built-in lesson, in place of `Run`.
 pub const BUILT_IN: &str = "Built-in step";
-/// The properties that every version of the format has.
-const SINCE_FORMAT_1: [&str; 8] =
-    ["Run", "Until", "Figure", "Check", "Breaks", "Charts", "Parts", "Picture"];
-/// The properties that format 2 has added.
-const SINCE_FORMAT_2: [&str; 8] =
-    ["Control", "After an action", "Replay", "Notes", "Follows", "Scenario", "Thumbnail", BUILT_IN];
-/// Further properties of format 2, which count only in the list under a step's title. Anywhere
+/// A list item with one of these names is a property wherever it is.
+const NEVER_TEXT: &[&str] = &[
+    "Run",
+    "Until",
+    "Figure",
+    "Check",
+    "Breaks",
+    "Charts",
+    "Parts",
+    "Picture",
+    "Control",
+    "After an action",
+    "Replay",
+    "Notes",
+    "Follows",
+    "Thumbnail",
+    BUILT_IN,
+];
+/// Further properties, which count only in the list under a step's title. Anywhere
 /// else, they are text, because lessons that users have stored may contain such lines.
 const ONLY_IN_LIST: [&str; 8] =
     ["Slide", "Layout", "Not yet", "Article", "Guess", "Guess from", "Guess reply", "Retired"];
@@ -33,15 +45,7 @@ pub fn may_wrap(name: &str) -> bool {
 
 /// Whether a list item with this name is a property wherever it is, and so is never text.
 pub fn is_name(name: &str) -> bool {
-    is_among(name, &SINCE_FORMAT_1) || is_among(name, &SINCE_FORMAT_2)
-}
-
-pub fn needs_format_2(name: &str) -> bool {
-    is_among(name, &SINCE_FORMAT_2) || is_among(name, &ONLY_IN_LIST)
-}
-
-fn is_among(name: &str, properties: &[&str]) -> bool {
-    properties.iter().any(|property| property.eq_ignore_ascii_case(name))
+    NEVER_TEXT.iter().any(|property| property.eq_ignore_ascii_case(name))
 }
 
 /// Applies the line `- name: value` to a step. `name` is in lower case.
@@ -84,7 +88,6 @@ fn set_metadata(metadata: &mut StepMetadata, name: &str, value: &str) -> Result<
             let number = value.parse().map_err(|_| "write the number of a step")?;
             metadata.follows = Some(number);
         }
-        "scenario" => metadata.scenario = value.into(),
         "thumbnail" => {
             let how =
                 "write the left, top, right and bottom edges in per cent, such as 0 0 100 100";
@@ -111,8 +114,7 @@ fn set_metadata(metadata: &mut StepMetadata, name: &str, value: &str) -> Result<
         "guess reply" => metadata.guess_reply = value.into(),
         _ => {
             let name = link::shorten(name);
-            let properties =
-                [SINCE_FORMAT_1, SINCE_FORMAT_2, ONLY_IN_LIST].as_flattened().join(", ");
+            let properties = [NEVER_TEXT, &ONLY_IN_LIST].concat().join(", ");
             return Err(format!("a step has no line “{name}”: the lines are {properties}"));
         }
     }

@@ -229,7 +229,7 @@ fn a_new_step_or_lesson_comes_early_without_renumbering_the_others() {
 
 #[test]
 fn a_retired_step_is_shown_only_to_a_reader_who_opens_it_directly() {
-    let text = with_last_step_properties("- Retired: yes\n- Scenario: Old");
+    let text = with_last_step_properties("- Retired: yes");
     let lesson = read_limiter_lesson(&saved_by_editor(&text)).unwrap();
 
     assert_eq!(lesson.order_around(0), [0, 1]);

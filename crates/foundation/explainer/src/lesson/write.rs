@@ -149,7 +149,6 @@ fn push_metadata(lines: &mut Vec<String>, metadata: &StepMetadata) {
         notes,
         slide,
         follows,
-        scenario,
         thumbnail,
         article_mode,
         is_retired,
@@ -170,7 +169,6 @@ fn push_metadata(lines: &mut Vec<String>, metadata: &StepMetadata) {
     if let Some(number) = follows {
         push_property(lines, "Follows", &number.to_string());
     }
-    push_property(lines, "Scenario", scenario);
     if let Some([left, top, right, bottom]) = thumbnail {
         push_property(lines, "Thumbnail", &format!("{left} {top} {right} {bottom}"));
     }

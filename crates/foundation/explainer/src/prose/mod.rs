@@ -137,8 +137,8 @@ fn emphasised(text: &str) -> Option<(Vec<Piece<'_>>, &str)> {
     Some((styled, after))
 }
 
-/// Escapes all markup but links and readouts. That is for texts that know no other markup: those of
-/// a lesson in format 1, and those that a simulation writes.
+/// Escapes all markup but links and readouts. That is for texts that know no other markup, such
+/// as those that a simulation writes.
 pub fn with_links_only(text: &str) -> String {
     let mut escaped = String::new();
     let mut rest = text;

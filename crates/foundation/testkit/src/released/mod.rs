@@ -1,6 +1,7 @@
 //! Links that people have saved in posts, slides and bookmarks must open in every later version,
 //! and show the same run. A topic's `tests/released_links.txt` has both ends of each setting, every
-//! action, every lesson step, comparisons and imported data. It only grows.
+//! action, every lesson step, comparisons and imported data. It only grows. Each link is
+//! opened as the app wrote it, with `v=1`, even if the list leaves that out.
 
 mod record;
 

@@ -1,5 +1,5 @@
 //! The options of a part that are a choice among words, such as `backoff=jitter`. The first word of
-//! each is its default in version 1 of the text format.
+//! each is its default, unless `options.rs` names another.
 
 use super::options::Key;
 pub use caching::Policy as Eviction;

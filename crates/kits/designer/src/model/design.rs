@@ -6,10 +6,10 @@
 
 use super::choices::{Choice, Region};
 use super::kinds::Kind;
-use super::options::Key;
-use super::text::VERSION;
+use super::options::{Key, Spec};
 use super::topology::{Parts, contains};
 use super::units::{Unit, WHOLE};
+use explainer::formats::designs::DesignRules;
 use sim::{MS, Micros, SECOND};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -19,18 +19,17 @@ pub struct Design {
     pub wires: Vec<Wire>,
     pub goals: Vec<Goal>,
     pub faults: Vec<Fault>,
+    pub rules: DesignRules,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Part {
     pub name: String,
     pub kind: Kind,
-    /// The options that the text sets.
+    /// The options that the text sets or implies.
     pub options: Vec<(Key, u64)>,
     /// Its line in the text, from 0.
     pub line: usize,
-    /// The version of its text, which decides the defaults.
-    pub format: u64,
 }
 
 /// Whether a request reads or writes.
@@ -162,9 +161,10 @@ impl Design {
         (0..self.parts.len()).filter(|part| self.parts[*part].kind == Kind::Clients)
     }
 
-    /// The version of the text format.
-    pub fn format(&self) -> u64 {
-        self.parts.first().map_or(VERSION, |part| part.format)
+    /// The value that an option has if this design's text leaves it out.
+    pub fn default_of(&self, spec: &Spec) -> u64 {
+        let own = self.rules.defaults.iter().find(|(word, _)| *word == spec.word);
+        own.and_then(|(_, value)| spec.read(value).ok()).unwrap_or(spec.default)
     }
 
     pub fn wires_from(&self, part: usize) -> impl Iterator<Item = &Wire> {
@@ -214,8 +214,8 @@ impl Design {
     }
 
     /// The goals of the text. Without any: 99% of the answers within 200 ms, at most 1% errors, no
-    /// lost write, and, if there is a queue, a backlog of at most 1,000. From format 2 on, also at
-    /// most 5% stale reads, and no clash on a row.
+    /// lost write, and, if there is a queue, a backlog of at most 1,000. Also no clash on a row, and
+    /// at most 5% stale reads if the rules say so.
     pub fn goals_or_usual(&self) -> Vec<Goal> {
         if !self.goals.is_empty() {
             return self.goals.clone();
@@ -225,7 +225,7 @@ impl Design {
         if self.parts.iter().any(|part| part.kind == Kind::Queue) {
             usual.push((Metric::Backlog, 1_000));
         }
-        if self.format() > 1 {
+        if self.rules.limits_stale_reads {
             usual.push((Metric::Stale, WHOLE / 20));
         }
         if self.parts.iter().any(|part| part.get(Key::Hold) > 0) {
@@ -239,7 +239,7 @@ impl Part {
     /// The value of an option, or its default. 0 if the kind has no such option.
     pub fn get(&self, key: Key) -> u64 {
         let set = self.options.iter().find(|(option, _)| *option == key).map(|(_, value)| *value);
-        set.or_else(|| self.kind.spec(key).map(|spec| spec.default_in(self.format))).unwrap_or(0)
+        set.or_else(|| self.kind.spec(key).map(|spec| spec.default)).unwrap_or(0)
     }
 
     /// The value of an option that is a choice, or the first choice if the kind has no such option.

@@ -289,11 +289,12 @@ pub fn unjoin(text: &str, from: &str, to: &str) -> Result<String, String> {
 pub fn set(text: &str, name: &str, option: &str, value: &str) -> Result<String, String> {
     let mut draft = Draft::of(text)?;
     let mut changed = draft.design.parts[draft.find(name)?].clone();
-    let (line, part) = draft.part_line(name)?;
     let spec =
-        part.kind.option(option).ok_or_else(|| format!("“{name}” has no option “{option}”."))?;
+        changed.kind.option(option).ok_or_else(|| format!("“{name}” has no option “{option}”."))?;
+    let default = draft.design.default_of(spec);
+    let (line, part) = draft.part_line(name)?;
     let value = spec.read(value).map_err(|advice| format!("{}: {advice}", spec.label))?;
-    let written = if value == spec.default_in(changed.format) {
+    let written = if value == default {
         String::new()
     } else {
         format!(" {}={}", spec.word, spec.unit.write(value))

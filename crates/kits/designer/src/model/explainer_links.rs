@@ -66,13 +66,8 @@ impl ExplainerLink {
 /// the part in a second.
 pub fn doors(design: &Design, index: usize, calls: u64) -> Vec<ExplainerLink> {
     let Some(part) = design.parts.get(index) else { return Vec::new() };
-    let default_clients = Part {
-        name: String::new(),
-        kind: Kind::Clients,
-        options: Vec::new(),
-        line: 0,
-        format: design.format(),
-    };
+    let default_clients =
+        Part { name: String::new(), kind: Kind::Clients, options: Vec::new(), line: 0 };
     let clients = busiest_clients(design, index).unwrap_or(&default_clients);
     let behind = |kinds: &[Kind]| first_behind(design, index, kinds);
 

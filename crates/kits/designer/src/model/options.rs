@@ -74,19 +74,13 @@ pub struct Spec {
     pub unit: Unit,
     pub least: u64,
     pub most: u64,
-    /// The default in version 1 of the text format, and from version 2 on.
-    defaults: [u64; 2],
+    pub default: u64,
     pub help: &'static str,
     /// Whether it describes the load or the hardware, so that a challenge fixes it.
     pub is_given: bool,
 }
 
 impl Spec {
-    pub fn default_in(&self, format: u64) -> u64 {
-        let [in_format_1, later] = self.defaults;
-        if format > 1 { later } else { in_format_1 }
-    }
-
     /// Reads a value and checks its range. The error is a sentence that says what to write.
     pub fn read(&self, text: &str) -> Result<u64, String> {
         let value = self.unit.read(text)?;
@@ -102,12 +96,7 @@ impl Spec {
 
     /// Sets the default.
     const fn usually(self, default: u64) -> Spec {
-        Spec { defaults: [default; 2], ..self }
-    }
-
-    /// Sets another default for texts of version 2 and later.
-    const fn since_format_2(self, default: u64) -> Spec {
-        Spec { defaults: [self.defaults[0], default], ..self }
+        Spec { default, ..self }
     }
 
     /// Marks the option as one that a challenge fixes.
@@ -129,7 +118,7 @@ const fn number(
     least: u64,
     most: u64,
 ) -> Spec {
-    Spec { key, word, label, unit, least, most, defaults: [least; 2], help: "", is_given: false }
+    Spec { key, word, label, unit, least, most, default: least, help: "", is_given: false }
 }
 
 const fn choice<C: Choice>(word: &'static str, label: &'static str) -> Spec {
@@ -278,7 +267,7 @@ const SERVICE: &[Spec] = &[
     RETRIES,
     BACKOFF,
     BREAKER,
-    number(Key::Threads, "threads", "Threads", Unit::Count, 0, 100_000).since_format_2(200).help(
+    number(Key::Threads, "threads", "Threads", Unit::Count, 0, 100_000).usually(200).help(
         "How many requests one machine can hold, including those that wait for another part. 0 \
          means no limit.",
     ),
@@ -302,7 +291,7 @@ const CACHE: &[Spec] = &[
     ),
     WORK.usually(100),
     SLOTS.usually(4),
-    choice::<Spread>("spread", "Keys are spread by").since_format_2(Spread::Ring as u64).help(
+    choice::<Spread>("spread", "Keys are spread by").usually(Spread::Ring as u64).help(
         "On a ring, the other machines take the keys of a crashed one. With modulo, these miss \
          until it returns.",
     ),

@@ -20,11 +20,10 @@
 //! Only the list of properties at the top is required. If the quotation is followed by `Goal:`,
 //! `Hint:` and `Solution:`, it is a task instead of a question.
 
-use super::{Format, OUT_OF_PLACE, items_in_backticks, names_run, read_final_text};
+use super::{items_in_backticks, names_run, read_final_text};
 use crate::lesson::draft::{Choice, DraftStep, LineError, Question};
-use crate::lesson::lines::{self, Line, Lines, Start};
+use crate::lesson::lines::{self, Line, Lines};
 use crate::lesson::{StepKind, Task, properties};
-use crate::prose;
 
 const NO_RUN: &str = "the step has no run; add a line such as “- Run: `seed=1`” under its title, \
                       “- Run: none” for a text slide, or “- Section: recap” if it is no step";
@@ -32,16 +31,11 @@ const ONLY_NOTES: &str = "a slide without a run has only “Notes:” and “Lay
                           an empty line before its text";
 const NOT_A_COPY: &str = "a built-in step takes only “Slide:” and “Notes:”; change the rest in \
                           the editor, which copies it";
-const USE_FORMAT_2: &str = "write “- Format: 2” under the lesson’s title";
 const NO_QUESTION: &str = "answers need a question before them; begin its line with “>”";
 
 /// Fills in a step that has only its title and its default topic, from the lines under that title.
-pub(super) fn read(
-    mut step: DraftStep,
-    mut lines: Lines,
-    format: Format,
-) -> Result<DraftStep, LineError> {
-    let property_names = read_properties(&mut step, &mut lines, format)?;
+pub(super) fn read(mut step: DraftStep, mut lines: Lines) -> Result<DraftStep, LineError> {
+    let property_names = read_properties(&mut step, &mut lines)?;
 
     if step.reference.is_some() {
         // A reference to a built-in step has no text of its own.
@@ -49,28 +43,19 @@ pub(super) fn read(
             return line.error(NOT_A_COPY);
         }
     } else if !step.has_run() {
-        if format == Format::One {
-            return Err((step.line, format!("format 1 has no step without a run; {USE_FORMAT_2}")));
-        }
         step.topic.clear();
         step.text = lines::unescaped(&read_final_text(&mut lines)?);
         if !property_names.iter().any(|name| name == "layout") {
             step.kind = StepKind::usual_for(&step.text);
         }
-    } else if format == Format::One {
-        read_format_1_body(&mut step, lines)?;
     } else {
-        read_format_2_body(&mut step, lines)?;
+        read_body(&mut step, lines)?;
     }
     Ok(step)
 }
 
 /// Applies the list under a step's title, and returns the names of its lines in lower case.
-fn read_properties(
-    step: &mut DraftStep,
-    lines: &mut Lines,
-    format: Format,
-) -> Result<Vec<String>, LineError> {
+fn read_properties(step: &mut DraftStep, lines: &mut Lines) -> Result<Vec<String>, LineError> {
     // The section may be a recap under a custom heading, which lacks its line `Section` and begins
     // with a list. An error about an unknown property would mislead its author.
     let resembles_run =
@@ -86,9 +71,6 @@ fn read_properties(
     {
         let (name, value) = item.split_once(':').unwrap_or((item, ""));
         let name = name.trim().to_ascii_lowercase();
-        if format == Format::One && properties::needs_format_2(&name) {
-            return line.error(format!("format 1 has no line “{name}”; {USE_FORMAT_2}"));
-        }
         let may_repeat = matches!(&*name, "control" | "not yet" | "notes" | "slide");
         if names.contains(&name) && !may_repeat {
             return line
@@ -119,7 +101,7 @@ pub fn is_wrapped(line: Line) -> bool {
 }
 
 /// Reads the lead, the question or task, and the explanation. Each is optional.
-fn read_format_2_body(step: &mut DraftStep, mut lines: Lines) -> Result<(), LineError> {
+fn read_body(step: &mut DraftStep, mut lines: Lines) -> Result<(), LineError> {
     if let Some((line, _)) = lines.take(Line::numbered_item) {
         return line.error(NO_QUESTION);
     }
@@ -130,7 +112,7 @@ fn read_format_2_body(step: &mut DraftStep, mut lines: Lines) -> Result<(), Line
             let goal = items_in_backticks(line, goal)?;
             step.task = Some(read_task(prompt, goal, &mut lines)?);
         } else {
-            step.question = Some(read_question(first_line, prompt, &mut lines, Format::Two)?);
+            step.question = Some(read_question(first_line, prompt, &mut lines)?);
         }
     } else if !lines.take_figure_line() {
         // Nothing divides the step's text, so all of it is the explanation.
@@ -138,48 +120,6 @@ fn read_format_2_body(step: &mut DraftStep, mut lines: Lines) -> Result<(), Line
     }
     step.text += &read_final_text(&mut lines)?;
     Ok(())
-}
-
-/// Reads the optional question and the explanation, which is all that format 1 has.
-fn read_format_1_body(step: &mut DraftStep, mut lines: Lines) -> Result<(), LineError> {
-    if let Some((first_line, prompt)) = quotation(&mut lines) {
-        let prompt = prose::with_links_only(&prompt);
-        step.question = Some(read_question(first_line, prompt, &mut lines, Format::One)?);
-    }
-    step.text = read_only_paragraph(lines)?;
-    Ok(())
-}
-
-/// Reads an explanation of format 1, and escapes what later formats would take for markup.
-fn read_only_paragraph(mut lines: Lines) -> Result<String, LineError> {
-    let Some(first) = lines.any() else { return Ok(String::new()) };
-    let is_structure = |line: &&Line| {
-        line.text.starts_with(['>', '#']) || line.item().is_some() || line.after("Answer").is_some()
-    };
-    if let Some(line) = [first].iter().chain(lines.0).find(is_structure) {
-        return line.error(OUT_OF_PLACE);
-    }
-    if first.numbered_item().is_some() {
-        return first.error(NO_QUESTION);
-    }
-
-    let text = lines.continued(&without_first_escape(first.text), |_| true);
-    if let Some(line) = lines.any() {
-        return line.error(format!("in format 1, an explanation is one paragraph; {USE_FORMAT_2}"));
-    }
-    Ok(lines::escaped(&prose::with_links_only(&text), Start::NoList))
-}
-
-/// Removes the backslash before a line's first punctuation mark, which is the only escape that
-/// format 1 has.
-fn without_first_escape(line: &str) -> String {
-    let (before, rest) = lines::split_at_punctuation(line);
-    match rest.strip_prefix('\\') {
-        Some(escaped) if escaped.starts_with(|letter: char| letter.is_ascii_punctuation()) => {
-            format!("{before}{escaped}")
-        }
-        _ => line.into(),
-    }
 }
 
 /// Consumes the lines that begin with `>`. Returns the first of them, and the text of all.
@@ -201,7 +141,6 @@ fn read_question<'a>(
     first_line: Line<'a>,
     text: String,
     lines: &mut Lines<'a>,
-    format: Format,
 ) -> Result<Question, LineError> {
     let mut choices = Vec::new();
     while let Some((line, item)) = lines.take(Line::numbered_item) {
@@ -210,14 +149,14 @@ fn read_question<'a>(
                 "end this answer with the number that it stands for, such as “about half `50`”",
             );
         };
-        let remark = if format == Format::Two { read_remark(lines) } else { String::new() };
+        let remark = read_remark(lines);
         choices.push(Choice { line: line.number, label: label.into(), value, remark });
     }
 
     let Some((_, readout)) = lines.take(|line| line.after("Answer")) else {
         return lines.any().unwrap_or(first_line).error(
             "a line such as “Answer: `moved`” must follow the question and its numbered answers; \
-             in format 2, “Goal:” follows a task",
+             “Goal:” follows a task",
         );
     };
     Ok(Question { text, choices, readout: readout.trim_matches('`').into() })

@@ -141,11 +141,11 @@ impl State {
         (machine.slowness != slowness).then(|| machine.set_slowness(self.now, slowness))
     }
 
-    /// Crashes a machine. Its work fails at once, or in version 1 of the text format when it would
+    /// Crashes a machine. Its work fails at once, or by some designs' rules when it would
     /// have ended at the usual speed. The returned change of speed moves the work to that moment.
     fn crash(&mut self, plan: &Plan, part: usize, machine: usize) -> Option<SpeedChange> {
         let crashing = &mut self.nodes[part].machines[machine];
-        let slowness = if plan.design.format() > 1 { 0 } else { WHOLE };
+        let slowness = if plan.design.rules.crash_fails_work_at_once { 0 } else { WHOLE };
         let change =
             (crashing.slowness != slowness).then(|| crashing.set_slowness(self.now, slowness));
         crashing.crash(self.now);

@@ -110,7 +110,7 @@ impl Engine {
         let mut result = totals.judge(goal);
 
         // A rare kind of request must not fail unseen among the others.
-        if goal.metric == Metric::Errors && design.format() > 1 {
+        if goal.metric == Metric::Errors && design.rules.limits_errors_of_each_client {
             let of_each = design.clients().map(|clients| self.totals_of(clients).judge(goal));
             result = of_each.max_by_key(|result| result.value).unwrap_or(result);
         }

@@ -285,7 +285,7 @@ fn part(name: Word, words: &mut Words, errors: &mut Vec<SyntaxError>) -> Result<
 /// If the next words are an arrow (`->`, `reads ->` or `for uploads ->`), which requests it
 /// carries.
 fn arrow_ahead(words: &Words) -> Option<WireMode> {
-    // In format 1, a part may be called “for”.
+    // A part may be called “for”.
     if words.is_ahead(0, "for")
         && words.is_ahead(2, ARROW)
         && !WIRE_MODES.iter().any(|(word, _)| words.is_ahead(1, word))

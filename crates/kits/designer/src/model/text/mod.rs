@@ -17,11 +17,12 @@ use super::arrangement::{Arrangement, MAX_NOTES, Spot, too_many_notes};
 use super::design::{Design, Fault, Part, Trouble, Wire, WireMode};
 use super::kinds::Kind;
 use super::topology;
+use explainer::formats::designs::{self, DesignRules};
 use lines::{Join, Line, PartLine, read_line, write_joins};
 use std::ops::Range;
 
-/// The newest format that can be read. A text without a line such as `design 2` has format 1.
-pub const VERSION: u64 = 2;
+pub use designs::VERSION;
+
 pub const MOST_BYTES: usize = 4_000;
 pub const MOST_PARTS: usize = 40;
 pub(super) const MAX_FAULTS: usize = 20;
@@ -72,13 +73,7 @@ impl Reading {
         }
         let options =
             read.options.iter().filter_map(|option| Some((option.key, option.value?))).collect();
-        self.design.parts.push(Part {
-            name: read.name.clone(),
-            kind: read.kind,
-            options,
-            line,
-            format: 1,
-        });
+        self.design.parts.push(Part { name: read.name.clone(), kind: read.kind, options, line });
         Ok(())
     }
 
@@ -162,13 +157,13 @@ pub fn read(text: &str) -> Reading {
     }
     let mut part_lines = Vec::new();
     let mut faults = Vec::new();
-    let mut format = 1;
+    let mut stated_version = None;
     let mut places = Vec::new();
     for (number, line) in text.lines().enumerate() {
         let mut errors = Vec::new();
         match read_line(line, &mut errors) {
             Line::Other => {}
-            Line::Version(version) => format = version,
+            Line::Version(version) => stated_version = Some(version),
             Line::NewerVersion => {
                 reading = Reading::default();
                 let sentence = format!(
@@ -209,9 +204,12 @@ pub fn read(text: &str) -> Reading {
             reading.stop(number, range, sentence);
         }
     }
+    // A text without parts is yet to be written, so it keeps today's rules.
+    if !part_lines.is_empty() {
+        apply_rules(&mut reading.design, designs::rules_of(stated_version));
+    }
     // Now that all parts are known, resolve the names in arrows, faults and positions.
     for (from, part) in part_lines.iter().enumerate() {
-        reading.design.parts[from].format = format;
         for join in &part.joins {
             if let Err(sentence) = reading.add_wire(from, join) {
                 reading.stop(reading.design.parts[from].line, join.at.clone(), sentence);
@@ -241,9 +239,24 @@ pub fn read(text: &str) -> Reading {
     reading
 }
 
+/// Gives a design its rules, and sets the options for which those have defaults of their own.
+fn apply_rules(design: &mut Design, rules: DesignRules) {
+    design.rules = rules;
+    for index in 0..design.parts.len() {
+        for spec in design.parts[index].kind.options() {
+            let default = design.default_of(spec);
+            let part = &mut design.parts[index];
+            let is_set = part.options.iter().any(|(key, _)| *key == spec.key);
+            if !is_set && default != spec.default {
+                part.set(spec.key, default);
+            }
+        }
+    }
+}
+
 /// The text of a design, without comments.
 pub fn write(design: &Design) -> String {
-    let mut lines = vec![format!("design {}", design.format())];
+    let mut lines = vec![format!("design {}", design.rules.version)];
     for (index, part) in design.parts.iter().enumerate() {
         let join = |wire: &Wire, mode| Join::to(&design.parts[wire.to].name, mode);
         let general = design.wires_from(index).filter(|wire| wire.mode != WireMode::Named);

@@ -1,0 +1,19 @@
+//! Converts what users have stored into today's formats. Each reader calls its function here once,
+//! so that no other code has to know how the versions of a format differ.
+//!
+//! | stored | function | sample |
+//! | --- | --- | --- |
+//! | link | [`links::read`] | each topic's `tests/released_links.txt` |
+//! | lesson | [`lessons::upgraded`] | `tests/samples/lesson-format-1.md` |
+//! | design | [`designs::rules_of`] | `topics/design/src/examples/` |
+//! | interview | [`interviews::rules_of`] | `topics/interview/tests/format_1.txt` |
+//! | exam | [`exams::upgraded`] | `tests/samples/hand-ins-1.0.0.txt` and `exam-*.txt` |
+//!
+//! Designs and interviews keep their text, because their owners go on editing it. Their version
+//! becomes a set of named rules instead. The web app's `work::migration` converts browser storage.
+
+pub mod designs;
+pub mod exams;
+pub mod interviews;
+pub mod lessons;
+pub mod links;
