@@ -149,10 +149,10 @@ impl Actions for World {
                 || eval.is_called(*line, &["users", "dau"])
         };
         if let Some(demand) = inputs.clone().find(is_demand) {
-            let counted = eval.noun(demand).map_or_else(
-                || eval.title(demand),
-                |noun| eval.wording.shown(&estimate::plural(noun)),
-            );
+            let title = eval.title(demand);
+            let things = eval.noun(demand).map(|noun| eval.wording.shown(&estimate::plural(noun)));
+            // “The users” means the line `daily users`, but “the records” may not mean `backlog`.
+            let counted = things.filter(|things| title.contains(things)).unwrap_or(title);
             buttons.extend(self.offer_to_scale(
                 demand,
                 |name| Action::Multiply(name, 10),

@@ -175,6 +175,14 @@ pub fn factors_in<'a>(eval: &'a Eval, product: &'a Expr) -> Vec<Factor<'a>> {
     factors
 }
 
+/// `need`, if the expression is `ceil(need / n) × n`.
+pub fn rounded_to_multiple(expr: &Expr) -> Option<&Expr> {
+    let Kind::Mul(groups, factor) = &expr.kind else { return None };
+    let Kind::Call(Call::Ceil, arguments) = &groups.kind else { return None };
+    let Kind::Div(need, divisor) = &arguments.first()?.kind else { return None };
+    (divisor.kind == factor.kind).then_some(need)
+}
+
 /// The lines that a line adds up. `None` if it does anything else.
 pub fn addends(eval: &Eval, line: usize) -> Option<Vec<usize>> {
     fn is_sum(expr: &Expr) -> bool {

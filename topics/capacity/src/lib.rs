@@ -182,6 +182,10 @@ impl Explainer for World {
                        asked about",
                 touches: &["sheet"],
             },
+            Correction {
+                what: "an order finds more of a sheet’s own margins, and does not add to them",
+                touches: &["order&preset=kafka-cluster", "order&sheet"],
+            },
         ],
     };
     const DIAGRAM: Option<&'static dyn Diagram<Self>> = Some(&picture::diagram::Analysis);

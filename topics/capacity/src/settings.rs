@@ -95,16 +95,6 @@ impl SettingRules for Settings {
         setting != Setting::Utilisation || self.provision != Provision::Off
     }
 
-    fn caveats(&self) -> Vec<(Setting, String)> {
-        if self.preset == Preset::KafkaCluster && self.provision != Provision::Off {
-            return vec![(
-                Setting::Provision,
-                "These brokers already have headroom, and an order adds more.".into(),
-            )];
-        }
-        Vec::new()
-    }
-
     fn real_defaults(&self) -> RealDefaults {
         RealDefaults::OF_THE_MODEL.without_default_for(&[
             Setting::Preset,

@@ -14,18 +14,20 @@ pub struct Correction {
     pub what: &'static str,
     /// A link is affected if it has one of these: the key of a setting, a `key=value`, or the name
     /// of an action. With `key~word`, the text of that setting or action must have the word, which
-    /// is written in lower case. If the list is empty, every link that names a run is affected.
+    /// is written in lower case. `a&b` needs both. If the list is empty, every link that names a
+    /// run is affected.
     pub touches: &'static [&'static str],
 }
 
 impl Correction {
     /// Whether the correction may have changed the run of this link.
     pub fn affects(&self, link: &Link) -> bool {
-        self.touches.is_empty() || self.touches.iter().any(|touched| is_in_link(touched, link))
+        let has_all = |entry: &&str| entry.split('&').all(|pattern| is_in_link(pattern, link));
+        self.touches.is_empty() || self.touches.iter().any(has_all)
     }
 }
 
-/// Whether a link has what `pattern`, an entry of [`Correction::touches`], describes.
+/// Whether a link has what `pattern`, from [`Correction::touches`], describes.
 fn is_in_link(pattern: &str, link: &Link) -> bool {
     let of_compared_run = link.versus.iter().flatten();
     let mut settings =
@@ -161,6 +163,14 @@ mod tests {
         for query in ["path=db", "path=read%204GB", "title=4G", "do=1s:add(4G)"] {
             assert!(!affects(query), "{query}");
         }
+    }
+
+    #[test]
+    fn a_correction_can_touch_only_links_with_two_things() {
+        let correction = Correction { what: "", touches: &["policy=first&cut"] };
+        let affects = |query: &str| correction.affects(&link_with(query));
+        assert!(affects("policy=first&do=1s:cut(AB)"));
+        assert!(!affects("policy=first") && !affects("do=1s:cut(AB)"));
     }
 
     #[test]

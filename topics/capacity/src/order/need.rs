@@ -2,7 +2,7 @@
 //! margins. An order adds its own, and would otherwise count them twice.
 
 use crate::eval::Eval;
-use crate::formula::{Factor, factors_in};
+use crate::formula::{Factor, factors_in, rounded_to_multiple};
 use crate::quantity::Quantity;
 use estimate::{Base, Call, Expr, Kind};
 use explainer::words::whole_percent;
@@ -106,7 +106,7 @@ fn is_per_machine((base, power): &(Base, i16)) -> bool {
 }
 
 /// A calculation of machines without its rounding and its own spares: `a / b` of
-/// `ceil(a / b) + 1 server`. Other lines stay as they are.
+/// `ceil(a / b) + 1 server`, and `a` of `ceil(a / zones) × zones`. Other lines stay as they are.
 pub fn bare_expression(eval: &Eval, line: usize) -> Option<&Expr> {
     let is_fixed = |expr: &Expr| match &expr.kind {
         Kind::Name(name) => eval.sheet.find(name).is_some_and(|line| eval.is_input(line)),
@@ -117,7 +117,10 @@ pub fn bare_expression(eval: &Eval, line: usize) -> Option<&Expr> {
         expr = match &expr.kind {
             Kind::Add(need, spares) if is_fixed(spares) && !is_fixed(need) => need,
             Kind::Call(Call::Ceil, arguments) => arguments.first()?,
-            _ => break,
+            _ => match rounded_to_multiple(expr) {
+                Some(need) => need,
+                None => break,
+            },
         };
     }
     Some(expr)
@@ -128,13 +131,14 @@ fn unrounded(eval: &Eval, line: usize, line_value: &dyn Fn(usize) -> f64) -> Opt
     value_of(eval, bare_expression(eval, line)?, line_value)
 }
 
-/// The value of a part of a line. `None` if it has more than products, quotients, sums and `max`.
+/// The value of a part of a line. `None` if it has more than the four operations and `max`.
 fn value_of(eval: &Eval, expr: &Expr, line_value: &dyn Fn(usize) -> f64) -> Option<f64> {
     let part = |expr: &Expr| value_of(eval, expr, line_value);
     Some(match &expr.kind {
         Kind::Literal(literal) => literal.at(0.5),
         Kind::Name(name) => line_value(eval.sheet.find(name)?),
         Kind::Add(a, b) => part(a)? + part(b)?,
+        Kind::Sub(a, b) => part(a)? - part(b)?,
         Kind::Mul(a, b) => part(a)? * part(b)?,
         Kind::Div(a, b) => part(a)? / part(b)?,
         Kind::Call(Call::Max, arguments) => {

@@ -5,7 +5,7 @@
 use super::bill::share_of;
 use super::{Painter, baseline_style};
 use crate::bottleneck::{Bottleneck, holds_data, resource, round_up};
-use crate::formula::choice;
+use crate::formula::{choice, rounded_to_multiple};
 use draw::scene::{Ink, Token};
 use estimate::number::{magnitude, ten, words};
 use sketch::sizes::{CELL_CORNER, HAIRLINE, THICK, THIN};
@@ -155,7 +155,7 @@ impl Painter<'_> {
         Some(bar.point(0.2, 0.5))
     }
 
-    /// The needed servers, and any spares that the line adds.
+    /// The needed servers, and any that the line adds.
     fn groups(&self, line: usize) -> Vec<Group> {
         let eval = self.eval;
         let all = round_up(eval.number(line));
@@ -167,10 +167,12 @@ impl Painter<'_> {
             reason: String::new(),
         }];
         if all > needed {
+            let is_rounding = eval.expression(line).and_then(rounded_to_multiple).is_some();
+            let purpose = if is_rounding { "to round up" } else { "spare" };
             groups.push(Group {
                 up_to: all,
                 colour: Token::Soft,
-                reason: format!("+ {} spare", words(all - needed)),
+                reason: format!("+ {} {purpose}", words(all - needed)),
             });
         }
         groups

@@ -319,6 +319,14 @@ fn a_margin_of_the_sheet_is_not_counted_twice() {
 }
 
 #[test]
+fn an_order_of_kafka_brokers_keeps_the_sheets_margin_and_drops_its_rounding() {
+    let player = open("preset=kafka-cluster&order=1-spare&do=0s:set(writes,500 MB/s)");
+    let full_disks = 500e6 * 4.0 * 86_400.0 * 3.0 / (16.0 * (1u64 << 40) as f64);
+    assert_eq!(readout(&*player, "order_needed"), full_disks.ceil());
+    assert_eq!(readout(&*player, "to_order"), (full_disks / 0.5).ceil() + 1.0);
+}
+
+#[test]
 fn solving_for_the_order_finds_the_limit_of_an_input() {
     for (request, input, beyond) in [
         ("machines = 60 by daily_users", "daily_users", 1.002),

@@ -190,6 +190,7 @@ fn only_links_with_a_corrected_figure_get_a_notice() {
     };
     assert!(notice("preset=shop&prices=google").is_some_and(|notice| notice.contains("Google")));
     assert!(notice(&kafka_query(&["zones,2"])).is_some_and(|notice| notice.contains("lost zone")));
+    assert!(notice("preset=kafka-cluster&order=1-spare").is_some_and(|it| it.contains("margins")));
     for query in ["preset=shop&prices=aws&order=3-zones", &kafka_query(&["writes,1 GB/s"])] {
         assert_eq!(notice(query), None, "{query}");
     }
