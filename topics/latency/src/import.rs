@@ -65,7 +65,7 @@ impl Data {
     }
 
     /// The text of the request with which the adjustment is compared, and its label.
-    pub fn baseline(&self, settings: &Settings) -> Option<(Rc<str>, &'static str)> {
+    pub fn baseline(&self, settings: &Settings) -> Option<(Rc<str>, String)> {
         // One example loads a page from California, and `Setting::User` is the city of its user.
         // It is compared with the default city, Amsterdam, even if nothing was adjusted. That gives
         // all cities one scale, so that two runs side by side can be compared.
@@ -79,13 +79,16 @@ impl Data {
         };
 
         match adjustment {
-            Adjustment::Line(_, text) => Some((text.clone(), "earlier")),
+            Adjustment::Line(_, text) => Some((text.clone(), "earlier".into())),
             Adjustment::Setting(setting) => {
                 let index = Settings::SCHEMA.iter().position(|spec| spec.is(*setting))?;
+                let spec = &Settings::SCHEMA[index];
                 let mut at_default = settings.clone();
-                at_default.set(index, Settings::SCHEMA[index].default);
-                let label =
-                    if *setting == Setting::User { "from Amsterdam" } else { "at the default" };
+                at_default.set(index, spec.default);
+                let label = match setting {
+                    Setting::User => "from Amsterdam".into(),
+                    _ => format!("with {} = {}", spec.key, spec.show(spec.default)),
+                };
                 Some((at_default.example().into(), label))
             }
         }

@@ -128,7 +128,7 @@ pub struct World {
     /// The request as it was before the latest change of its steps.
     pub previous: Option<Rc<Setup>>,
     /// The request with which typing or a setting is compared, and its label.
-    baseline: Option<(Rc<Setup>, &'static str)>,
+    baseline: Option<(Rc<Setup>, String)>,
     /// Whether the reader has changed a setting, which also changes `previous`.
     is_adjusted: bool,
     /// Whether the latest action was a button that changes the request.
@@ -171,7 +171,7 @@ fn baseline_setup(
     seed: u64,
     data: &Data,
     text: &Rc<str>,
-) -> Option<(Rc<Setup>, &'static str)> {
+) -> Option<(Rc<Setup>, String)> {
     if text.lines().count() > MOST_ROWS {
         return None;
     }
@@ -185,7 +185,7 @@ fn baseline_setup(
             KnownNumbers::Today => (KnownNumbers::Classic, "classic"),
         };
         baseline_settings.known_numbers = other_set;
-        (text.clone(), label)
+        (text.clone(), label.into())
     } else {
         data.baseline(settings).filter(|(baseline_text, _)| baseline_text != text)?
     };
@@ -378,8 +378,8 @@ impl World {
     }
 
     /// The request that is drawn dashed on the same scale, and its label.
-    pub(crate) fn baseline(&self) -> Option<(&Setup, &'static str)> {
-        let adjusted = self.baseline.as_ref().map(|(setup, label)| (&**setup, *label));
+    pub(crate) fn baseline(&self) -> Option<(&Setup, &str)> {
+        let adjusted = self.baseline.as_ref().map(|(setup, label)| (&**setup, &**label));
         let label = if self.is_adjusted { "without the last edit" } else { "before" };
         let previous = self.previous.as_deref().map(|setup| (setup, label));
         previous.or(adjusted).filter(|(setup, _)| !setup.legs.is_empty())

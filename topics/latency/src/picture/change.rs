@@ -90,7 +90,8 @@ pub fn draw_baseline(sketch: &mut Sketch, band: Area, x: f32, label: &str, ns: f
         sketch.line_behind_labels(edge[0], edge[1], Style::line(Token::Soft, THIN).dashed());
     }
 
-    let end = outline.right_middle();
+    // In a tall band, the bars are in the middle.
+    let end = outline.top_part(outline.h.min(2.0 * sketch.em)).right_middle();
     let place = if x > band.middle().x {
         Place::ending_at(end.left(sketch.space.medium))
     } else {

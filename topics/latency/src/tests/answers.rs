@@ -55,7 +55,7 @@ fn a_setting_is_compared_with_its_default() {
     let mut session = open("request=calls&show=path&t=1");
     let before = session.final_results().remove(1);
     session.set_setting(setting_index(Setting::FanOut), 2);
-    assert_says(&mut session, &[&format!("at the default: {} ms", before.text)]);
+    assert_says(&mut session, &[&format!("with fan-out = 20: {} ms", before.text)]);
 }
 
 #[test]
