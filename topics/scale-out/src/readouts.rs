@@ -47,6 +47,7 @@ impl Readouts for World {
         vec![
             rate("requests", value("requests"), "requests a second at the peak"),
             whole("machines", value("machines"), "", "machines for web, jobs, cache and database"),
+            whole("needed", self.machines_needed(), "", "machines needed for these users"),
             percent("web", load("web_load"), "load on a web server"),
             percent("database", load("database_load"), "load on the busiest database machine"),
             rate("reads", load("database_reads"), "reads a second reach the database"),

@@ -271,6 +271,12 @@ impl World {
         self.estimate = Rc::new(Estimate::of(&self.settings, &self.system));
     }
 
+    /// How many machines the system would have if it got all that its users need.
+    pub fn machines_needed(&self) -> f64 {
+        let settings = Settings { users: self.system.users, ..self.settings.clone() };
+        World::new(&settings, 0, &()).estimate.value("machines")
+    }
+
     /// The stages that are needed but not built.
     pub fn missing(&self) -> impl Iterator<Item = &'static Stage> {
         STAGES
