@@ -141,6 +141,17 @@ mod tests {
     }
 
     #[test]
+    fn an_action_that_the_user_did_before_the_storys_time_stays_where_it_is() {
+        let mut state = open("#/kafka?explore=crash");
+        state.pause_at(sim::SECOND);
+        state.act("crash(3)");
+        let own = state.link().actions.remove(0);
+        state.play_story();
+        assert_eq!(state.link().actions[0], own);
+        assert_eq!(actions(&state), ["crash(3)", "crash(2)"]);
+    }
+
+    #[test]
     fn a_role_follows_the_settings_before_and_after_the_press() {
         let mut state = open("#/kafka?explore=crash");
         set(&mut state, "consumers", "2");

@@ -21,11 +21,12 @@ impl Question {
         Some(overlaid(at_rest, &self.story.as_ref()?.link))
     }
 
-    /// How much later than written the run has the story. `None` if it lacks the story.
+    /// How much later than written the run has the story. `None` if it lacks the story, or if the
+    /// user has done the same before the story's time.
     pub fn delay_of_story(&self, run: &dyn Player) -> Option<Micros> {
         let (told_at, _) = *self.actions_in(run).story.first()?;
         let (written_at, _) = *self.story_actions().first()?;
-        Some(told_at.saturating_sub(written_at))
+        told_at.checked_sub(written_at)
     }
 
     /// Begins the run in which the story follows `earlier`, the user's actions. `delay` is how much
