@@ -9,8 +9,10 @@ use explainer::Step;
 use explainer::fact::evidence;
 use explainer::lesson::{Attempt, SheetNumber};
 use explainer::overlay::{NOTE_KEY, NoteChoice};
-use link::Link;
+use explainer::player::Change;
 use link::frame::Show;
+use questions::TimedAction;
+use sim::Micros;
 
 /// For how many seconds a slide plays at most after a “what if”: an action that the presenter
 /// improvises, and that may need longer than the step allows for its own controls.
@@ -132,54 +134,67 @@ impl PageState {
                 attempt.until = now;
             }
         }
-        let is_what_if = self.lesson.is_presented;
         let outcome = self.change_at_rest(|run| {
             run.seek(run.now().max(attempt.earliest_action()));
             run.seek(run.ready_at(action));
             let before = evidence(run, step, &[]);
-            run.act(action)?;
-            let until_settled =
-                (run.settled_at() - run.now()).min(WHAT_IF_SECONDS * run.meta().pace);
-            let plays = if is_what_if {
-                step.after_action.max(Some(until_settled))
-            } else {
-                step.after_action
-            };
-            attempt.acted(run, action, plays);
-            Ok(before)
+            run.begin(Change::Act(action)).map(|()| before)
         });
-        if let Ok(before) = &outcome {
-            let acted_at = self.runs.now();
-            // The open run lacks the postponed actions, and still has the author's note.
-            let must_reopen =
-                !later.is_empty() || matches!(self.run().overlay().note, NoteChoice::Own(_));
-            for (at, action) in later {
-                attempt.link.actions.push((at.max(acted_at), action));
-            }
-            let link = attempt.link_at(acted_at);
-            self.lesson.set_attempt(Some(attempt));
-            self.lesson.evidence_before_action.clone_from(before);
-            if must_reopen {
-                self.reopen_attempt(&link);
-            }
-        }
         // On a slide, a refused action must not play the answer.
-        if outcome.is_ok() || !self.lesson.is_presented {
+        if outcome.is_err() && !self.lesson.is_presented {
             self.play_attempt();
         }
-        outcome.map(drop)
+        let before = outcome?;
+
+        // Until the run is computed, only the time for which the action plays is unknown.
+        let mut so_far = attempt.clone();
+        so_far.link.actions.push((self.runs.now(), action.into()));
+        self.lesson.set_attempt(Some(so_far));
+        let (action, after_action) = (action.to_string(), step.after_action);
+        self.when_ready(move |state| {
+            attempt.acted(state.run(), &action, state.play_time(after_action));
+            state.continue_attempt(attempt, later);
+            state.lesson.evidence_before_action = before;
+        });
+        Ok(())
     }
 
-    /// Opens the user's run anew. Their action may have made a later one of the step impossible,
-    /// as by crashing the same server first. That one is dropped, which is no mistake of theirs.
-    fn reopen_attempt(&mut self, link: &Link) {
-        self.open_run(link);
-        self.finish_work();
-        self.messages.clear();
-        let possible = self.run().link().actions;
-        if let Some(attempt) = &mut self.lesson.attempt {
-            attempt.link.actions = possible;
+    /// For how long the action that was just done plays. A “what if” on a slide may need longer than
+    /// the step's own `after_action`.
+    fn play_time(&self, after_action: Option<Micros>) -> Option<Micros> {
+        if !self.lesson.is_presented {
+            return after_action;
         }
+        let until_settled = self.run().settled_at() - self.runs.now();
+        after_action.max(Some(until_settled.min(WHAT_IF_SECONDS * self.pace())))
+    }
+
+    /// Plays on from the user's action, with the step's own actions that were `postponed` for it.
+    fn continue_attempt(&mut self, mut attempt: Attempt, postponed: Vec<TimedAction>) {
+        let acted_at = self.runs.now();
+        // The open run lacks the postponed actions, and still has the author's note.
+        let must_reopen =
+            !postponed.is_empty() || matches!(self.run().overlay().note, NoteChoice::Own(_));
+        for (at, action) in postponed {
+            attempt.link.actions.push((at.max(acted_at), action));
+        }
+        let link = attempt.link_at(acted_at);
+        self.lesson.set_attempt(Some(attempt));
+        if !must_reopen {
+            return self.play_attempt();
+        }
+
+        self.open_run(&link);
+        self.when_ready(|state| {
+            // The user's action may have made a later one impossible, as by crashing the same server
+            // first. That one is dropped, which is no mistake of theirs.
+            state.messages.clear();
+            let possible = state.run().link().actions;
+            if let Some(attempt) = &mut state.lesson.attempt {
+                attempt.link.actions = possible;
+            }
+            state.play_attempt();
+        });
     }
 
     /// Plays the step from its start: as it was written, or with these changes.

@@ -99,9 +99,10 @@ mod tests {
 
     #[test]
     fn cancelling_leads_to_the_run_before() {
-        let changes: [fn(&mut PageState); 4] = [
+        let changes: [fn(&mut PageState); 5] = [
             |state| set_consumers(state, 4),
             |state| state.act("join"),
+            PageState::toggle_compare,
             |state| state.seek(5 * SECOND),
             |state| {
                 set_consumers(state, 4);
@@ -128,11 +129,15 @@ mod tests {
         state.command(PageState::finish_work);
         let before = (state.lesson.attempt.clone(), state.run().digest());
 
-        state.command(|state| state.attempt_setting("consumers", "4"));
-        assert!(state.runs.is_busy());
-        state.command(PageState::cancel_work);
-        state.command(PageState::finish_work);
-        assert_eq!((state.lesson.attempt.clone(), state.run().digest()), before);
+        let changes: [fn(&mut PageState); 2] =
+            [|state| state.attempt_setting("consumers", "4"), |state| state.act("join")];
+        for change in changes {
+            state.command(change);
+            assert!(state.runs.is_busy());
+            state.command(PageState::cancel_work);
+            state.command(PageState::finish_work);
+            assert_eq!((state.lesson.attempt.clone(), state.run().digest()), before);
+        }
     }
 
     #[test]

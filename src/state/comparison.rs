@@ -104,7 +104,7 @@ pub fn usable_overrides(
 impl PageState {
     pub fn set_side(&mut self, side: Side) {
         self.end_series();
-        self.comparison.side = if self.runs.are_compared() { side } else { Side::First };
+        self.comparison.side = if self.runs.wants_second() { side } else { Side::First };
         self.changes.add(&[Changed::Results, Changed::Text]);
     }
 
@@ -124,7 +124,7 @@ impl PageState {
     pub fn toggle_side_by_side(&mut self) {
         if !self.edited_settings().is_empty() {
             self.compare_with_before();
-        } else if !self.runs.are_compared()
+        } else if !self.runs.wants_second()
             && let Some(other) = self.other_answer()
         {
             self.edit(Edit::Run, None, |state| state.compare(other));
@@ -175,7 +175,7 @@ impl PageState {
     }
 
     fn switch_comparison(&mut self) {
-        if self.runs.are_compared() {
+        if self.runs.wants_second() {
             self.end_comparison();
             for setting in std::mem::take(&mut self.comparison.on_both) {
                 if self.run().setting_value(setting.index) == setting.value {
@@ -215,10 +215,8 @@ impl PageState {
 
     /// Starts a comparison in which the second run has these settings.
     pub(super) fn compare(&mut self, overrides: Overrides) {
-        self.finish_work();
-        self.runs.overrides = overrides;
-        self.open_second_run();
-        self.input_changed();
+        self.runs.ask_for_second(overrides);
+        self.recompute();
     }
 
     pub(super) fn end_comparison(&mut self) {
@@ -231,14 +229,10 @@ impl PageState {
     /// Computes the second run anew from the first, at once and not in slices.
     pub(super) fn update_second_run(&mut self) {
         if self.runs.are_compared() {
-            self.open_second_run();
+            let (second, complaints) = self.runs.begin_second().finish();
+            self.runs.set_second(Some(second));
+            self.messages.extend(complaints);
         }
-    }
-
-    fn open_second_run(&mut self) {
-        let (second, complaints) = self.runs.begin_second().finish();
-        self.runs.set_second(Some(second));
-        self.messages.extend(complaints);
     }
 
     /// A compared run's name, and how it differs from the other.

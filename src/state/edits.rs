@@ -84,7 +84,7 @@ impl PageState {
     /// If the latest edit was one of settings: the index and the former value of each.
     pub fn edited_settings(&self) -> Vec<(usize, i64)> {
         let Some(before) = self.before_latest_edit() else { return Vec::new() };
-        if before.edit != Edit::Settings || self.runs.are_compared() {
+        if before.edit != Edit::Settings || self.runs.wants_second() {
             return Vec::new();
         }
         let former_values = before.settings.iter().copied().enumerate();
@@ -115,11 +115,7 @@ impl PageState {
             question: self.question,
             parts: self.chosen_parts,
             input,
-            overrides: if self.runs.are_compared() {
-                Some(self.runs.overrides.clone())
-            } else {
-                None
-            },
+            overrides: self.runs.wants_second().then(|| self.runs.overrides.clone()),
             chosen_settings: self.chosen_settings.clone(),
             now: self.runs.now(),
         })
@@ -206,8 +202,7 @@ impl PageState {
             self.chosen_parts = wanted.parts;
         }
         match wanted.overrides {
-            Some(overrides) if self.runs.are_compared() => self.runs.overrides = overrides,
-            Some(overrides) => self.compare(overrides),
+            Some(overrides) => self.runs.ask_for_second(overrides),
             None => self.end_comparison(),
         }
         self.pause();

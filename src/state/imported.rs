@@ -48,20 +48,22 @@ impl PageState {
             state.chosen_settings.clear();
             state.note_stated_settings(imported);
             state.open_run(&run);
-            state.finish_work();
         });
+        self.when_ready(move |state| state.compare_with_changes(&changes));
+    }
+
+    fn compare_with_changes(&mut self, changes: &[(String, String)]) {
         self.edit(Edit::Settings, None, |state| {
-            for (key, text) in &changes {
+            for (key, text) in changes {
                 if let Some(index) = state.setting_index(key)
                     && let Ok(value) = state.run().schema()[index].read(text)
                 {
                     state.set_setting(Side::First, index, value);
                 }
             }
-            state.finish_work();
         });
         self.compare_with_before();
-        self.follow_action();
+        self.when_ready(PageState::follow_action);
     }
 }
 

@@ -202,6 +202,7 @@ impl OpenWork {
         state.finish_work();
         if let Some(overrides) = link.versus {
             state.compare(overrides);
+            state.finish_work();
         }
         state.history = Default::default();
         self.look_at(state);

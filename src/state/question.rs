@@ -133,7 +133,6 @@ impl PageState {
             state.calculator.has_typed = false;
             state.chosen_parts = question.parts_in(state.run());
             state.open_run(&question.run);
-            state.finish_work();
         });
         if self.has_moving_question() {
             self.play();
@@ -165,20 +164,24 @@ impl PageState {
         // The actions of an author's figure are its point, whatever the chart assumes.
         let may_remove_actions =
             self.question().is_some() || self.remark_on_setting(index).is_some();
+        let choose = move |state: &mut PageState| {
+            let replay_from = state.start_of_replay(question);
+            state.choose_setting(index, value);
+            state.note_overruled_actions(actions_before);
+            if let Some(moment) = replay_from
+                && !state.has_text()
+            {
+                state.pause_at(moment);
+                state.when_ready(PageState::follow_action);
+            }
+        };
         if may_remove_actions && (has_moved_dot || has_lost_dot) {
             self.edit(Edit::Settings, Some(Series::Dragging(index)), |state| {
                 state.open_run(&question.at_rest_with_settings_of(state.run()));
-                state.finish_work();
             });
-        }
-        let replay_from = self.start_of_replay(question);
-        self.choose_setting(index, value);
-        self.note_overruled_actions(actions_before);
-        if let Some(moment) = replay_from
-            && !self.has_text()
-        {
-            self.pause_at(moment);
-            self.when_ready(PageState::follow_action);
+            self.when_ready(choose);
+        } else {
+            choose(self);
         }
     }
 
@@ -193,10 +196,14 @@ impl PageState {
         };
         let latest = actions.iter().rfind(is_users_past_action).map(|(at, _)| *at);
         let Some(story) = question.story_for(self.run()) else { return latest };
-        let start = story.at.unwrap_or(0) + question.delay_of_story(self.run()).unwrap_or(0);
+        let start = story.at.unwrap_or(0);
         // A story without actions of its own only plays the run.
         let has_only_played = story.actions == actions && now > start && !question.run.play;
-        if question.is_story_in(self.run()) || has_only_played { Some(start) } else { latest }
+        match question.delay_of_story(self.run()) {
+            Some(delay) => Some(start + delay),
+            None if has_only_played => Some(start),
+            None => latest,
+        }
     }
 
     /// Moves one of the question's controls.

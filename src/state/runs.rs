@@ -29,31 +29,6 @@ impl Side {
 /// Settings as links spell them: key and value.
 pub type Overrides = Vec<(String, String)>;
 
-struct Run {
-    player: Box<dyn Player>,
-    /// The run that will replace it.
-    next: Option<Box<dyn Opening>>,
-}
-
-impl Run {
-    fn new(player: Box<dyn Player>) -> Run {
-        Run { player, next: None }
-    }
-
-    /// Computes a little. Returns the progress, or `None` when all is done.
-    fn work(&mut self, complaints: &mut Vec<Complaint>) -> Option<f64> {
-        if let Some(mut opening) = self.next.take() {
-            if opening.step() {
-                return Some(self.next.insert(opening).progress());
-            }
-            let (player, more) = opening.finish();
-            self.player = player;
-            complaints.extend(more);
-        }
-        if self.player.work() { Some(self.player.progress()) } else { None }
-    }
-}
-
 /// The work since the runs were last complete.
 #[derive(Default)]
 pub(super) struct Pending {
@@ -67,9 +42,22 @@ pub(super) struct Pending {
     percent: Option<u8>,
 }
 
+impl Pending {
+    fn finish(&mut self, opening: Box<dyn Opening>) -> Box<dyn Player> {
+        let (player, complaints) = opening.finish();
+        self.complaints.extend(complaints);
+        player
+    }
+}
+
 pub struct Runs {
-    first: Run,
-    second: Option<Run>,
+    first: Box<dyn Player>,
+    second: Option<Box<dyn Player>>,
+    /// The runs that will take these places when they are computed.
+    next_first: Option<Box<dyn Opening>>,
+    next_second: Option<Box<dyn Opening>>,
+    /// Whether there is a second run, or one is on its way.
+    wants_second: bool,
     /// How the second run differs from the first. Seed and actions are the same.
     pub(super) overrides: Overrides,
     pending: Pending,
@@ -78,23 +66,26 @@ pub struct Runs {
 impl Runs {
     pub(super) fn new(first: Box<dyn Player>) -> Runs {
         Runs {
-            first: Run::new(first),
+            first,
             second: None,
+            next_first: None,
+            next_second: None,
+            wants_second: false,
             overrides: Vec::new(),
             pending: Pending::default(),
         }
     }
 
     pub fn first(&self) -> &dyn Player {
-        &*self.first.player
+        &*self.first
     }
 
     pub fn into_first(self) -> Box<dyn Player> {
-        self.first.player
+        self.first
     }
 
     pub fn first_mut(&mut self) -> &mut Box<dyn Player> {
-        &mut self.first.player
+        &mut self.first
     }
 
     pub fn get(&self, side: Side) -> Option<&dyn Player> {
@@ -106,11 +97,11 @@ impl Runs {
     }
 
     pub fn iter(&self) -> impl Iterator<Item = &dyn Player> {
-        std::iter::once(&self.first).chain(&self.second).map(|run| &*run.player)
+        std::iter::once(&self.first).chain(&self.second).map(|run| &**run)
     }
 
     pub fn iter_mut(&mut self) -> impl Iterator<Item = &mut Box<dyn Player>> {
-        std::iter::once(&mut self.first).chain(&mut self.second).map(|run| &mut run.player)
+        std::iter::once(&mut self.first).chain(&mut self.second)
     }
 
     pub fn are_compared(&self) -> bool {
@@ -151,32 +142,43 @@ impl Runs {
     }
 
     pub(super) fn set_second(&mut self, player: Option<Box<dyn Player>>) {
-        self.second = player.map(Run::new);
+        self.wants_second = player.is_some();
+        self.second = player;
+        self.next_second = None;
+        self.pending.is_second_stale = false;
+    }
+
+    /// Asks for a second run with these settings. The next `work` after `invalidate` computes it.
+    pub(super) fn ask_for_second(&mut self, overrides: Overrides) {
+        self.overrides = overrides;
+        self.wants_second = true;
+    }
+
+    pub(super) fn wants_second(&self) -> bool {
+        self.wants_second
     }
 
     pub(super) fn begin_replacing_first(&mut self, opening: Box<dyn Opening>) {
-        self.first.next = Some(opening);
+        self.next_first = Some(opening);
         self.pending.later_seek = None;
     }
 
     pub(super) fn is_replacing_first(&self) -> bool {
-        self.first.next.is_some()
+        self.next_first.is_some()
     }
 
     /// Drops the runs that were to replace the present ones, and the seek that waits for them.
     /// Returns whether the work under way changes more than the moment.
     pub(super) fn abandon_openings(&mut self) -> bool {
-        self.first.next = None;
-        if let Some(second) = &mut self.second {
-            second.next = None;
-        }
+        self.next_first = None;
+        self.next_second = None;
         self.pending.later_seek = None;
         self.pending.complaints.clear();
         self.pending.has_input_changed
     }
 
     pub(super) fn begin_seek(&mut self, to: Micros) {
-        if self.first.next.is_some() || self.second.as_ref().is_some_and(|run| run.next.is_some()) {
+        if self.next_first.is_some() || self.next_second.is_some() {
             self.pending.later_seek = Some(to);
             return;
         }
@@ -188,7 +190,7 @@ impl Runs {
     /// Notes that the first run or the overrides have changed.
     pub(super) fn invalidate(&mut self) {
         self.pending.has_input_changed = true;
-        self.pending.is_second_stale = self.are_compared();
+        self.pending.is_second_stale = self.wants_second;
     }
 
     /// Computes until all is done, which it then returns, or until `is_time_up`.
@@ -203,25 +205,40 @@ impl Runs {
     }
 
     fn work_a_little(&mut self) -> Option<f64> {
-        if let Some(progress) = self.first.work(&mut self.pending.complaints) {
+        if let Some(progress) = step(&mut self.next_first) {
             return Some(progress);
         }
-        // The second run is made from the first, so it can only begin now.
-        let restarted = if std::mem::take(&mut self.pending.is_second_stale) {
-            Some(self.begin_second())
-        } else {
-            None
-        };
-        if let Some(second) = &mut self.second {
-            if restarted.is_some() {
-                second.next = restarted;
-            }
-            if let Some(progress) = second.work(&mut self.pending.complaints) {
-                return Some(progress);
-            }
+        if let Some(opening) = self.next_first.take() {
+            self.first = self.pending.finish(opening);
         }
+        if self.first.work() {
+            return Some(self.first.progress());
+        }
+
+        // The second run is made from the first, so it can only begin now.
+        if std::mem::take(&mut self.pending.is_second_stale) {
+            self.next_second = Some(self.begin_second());
+        }
+        if let Some(progress) = step(&mut self.next_second) {
+            return Some(progress);
+        }
+        if let Some(opening) = self.next_second.take() {
+            self.second = Some(self.pending.finish(opening));
+        }
+        if let Some(second) = &mut self.second
+            && second.work()
+        {
+            return Some(second.progress());
+        }
+
         let to = self.pending.later_seek.take()?;
         self.begin_seek(to);
         Some(0.0)
     }
+}
+
+/// Computes a little of a run that is being opened. Returns its progress while there is more to do.
+fn step(opening: &mut Option<Box<dyn Opening>>) -> Option<f64> {
+    let opening = opening.as_mut()?;
+    opening.step().then(|| opening.progress())
 }
