@@ -3,12 +3,12 @@
 //!
 //! `CROWD` is the number of reads from which they count as a stampede or a queue.
 
-use super::{Extra, Picture, Shelved, pieces};
+use super::{Extra, Picture, RECENT_REQUESTS, Shelved, pieces};
 use crate::model::EvictionReason;
 use crate::naming::NOTE_LETTERS;
 use crate::readouts::CROWD;
 use crate::settings::{KeyPattern, WriteStrategy};
-use crate::types::{KeyId, NodeId, OpKind, Request};
+use crate::types::{KeyId, NodeId, OpKind, Outcome, Request};
 use crate::wording::rounded_time;
 use crate::world::World;
 use explainer::words::{count, number};
@@ -24,6 +24,8 @@ pub fn trouble(picture: &Picture) -> Option<String> {
         "The database is down, and no cache can answer.".into()
     } else if world.stats().lost_writes > 0 && is_node_down {
         lost_writes(world)
+    } else if is_node_down && let Some(words) = shown_overlap(picture) {
+        format!("A cache is down. {words}")
     } else if is_node_down && world.stats().write_back_writes > 0 {
         "A cache node is down. It lost no write, as none was waiting for a flush.".into()
     } else if is_node_down {
@@ -50,12 +52,38 @@ pub fn trouble(picture: &Picture) -> Option<String> {
     })
 }
 
+/// Whether a finished read has missed a write that was under way. Such a read does not count as
+/// stale, although its value may be old by the time that the user looks at it.
+fn has_overlapped_write(world: &World, read: &Request) -> bool {
+    let Some(read_ended) = read.ended else { return false };
+    if read.kind != OpKind::Read || read.outcome == Some(Outcome::Failed) || world.is_stale(read) {
+        return false;
+    }
+    let is_missed = |write: &Request| {
+        let overlaps = write.began < read_ended && write.ended.is_none_or(|at| at >= read.began);
+        // A write gets its version only with the answer to it.
+        let is_newer = write.version > read.version
+            || (write.is_open() && read.version == world.freshness(read).newest);
+        write.kind == OpKind::Write && write.key == read.key && overlaps && is_newer
+    };
+    world.requests.iter().rev().take(RECENT_REQUESTS).any(is_missed)
+}
+
+/// Explains an old value that a client in the picture holds, if the user's read was not stale.
+fn shown_overlap(Picture { world, trips, .. }: &Picture) -> Option<String> {
+    let mut requests = trips.iter().map(|trip| trip.request);
+    let read = requests.find(|read| read.is_from_user && has_overlapped_write(world, read))?;
+    let who = world.naming.client_within(read.client, NOTE_LETTERS);
+    let value = world.naming.value(read.key, read.version);
+    Some(format!("{who}’s read of {value} overlapped the write, so it is not stale."))
+}
+
 /// The note about many reads that wait for one key.
 pub fn stampede(Picture { world, recent, .. }: &Picture, key: KeyId) -> Option<String> {
     let loads = usize::from(world.history(key).loads);
     let wanting = recent
         .iter()
-        .filter(|message| message.key == key && message.is_open() && message.kind == OpKind::Read)
+        .filter(|request| request.key == key && request.is_open() && request.kind == OpKind::Read)
         .count();
     let sharing = reads_sharing_a_load(world, key);
     let is_leased = !world.settings().is_local()
@@ -170,6 +198,8 @@ pub fn consequence(world: &World, request: &Request) -> Option<String> {
     } else if world.is_stale(request) {
         let is_write_lost = world.history(key).newest < world.freshness(request).newest;
         is_write_lost.then(|| lost_writes(world))
+    } else if has_overlapped_write(world, request) {
+        Some("The read overlapped a write, so it is not stale.".into())
     } else if world.settings().rate == 0 {
         eviction(world, world.cache_for(request), request.began)
     } else {
