@@ -94,6 +94,16 @@ impl Explainer for World {
                 url: "https://www.usenix.org/conference/nsdi24/presentation/zhang-yazhuo",
             },
             Source {
+                what: "Che, Tung & Wang, Hierarchical Web Caching Systems: Modeling, Design and \
+                       Experimental Results, IEEE JSAC, 2002",
+                url: "https://doi.org/10.1109/JSAC.2002.801752",
+            },
+            Source {
+                what: "Fricker, Robert & Roberts, A Versatile and Accurate Approximation for LRU \
+                       Cache Performance, ITC 24, 2012",
+                url: "https://arxiv.org/abs/1202.3974",
+            },
+            Source {
                 what: "Bloom, Space/Time Trade-offs in Hash Coding with Allowable Errors, CACM \
                        13(7), 1970",
                 url: "https://doi.org/10.1145/362686.362692",
@@ -146,9 +156,16 @@ impl Explainer for World {
              write-around, a broadcast also goes to the writer’s own cache.",
             "The Bloom filter is built once, because no keys are created or deleted during a run.",
             "The steady state is not simulated, but computed for each key from the mean of its \
-             cycle of miss, load and expiry or delete. A write that stores its value begins the \
-             time to live anew. Tests compare it with long runs. Reads and writes come at random \
-             times and at constant rates, each miss loads the key, and nothing is evicted.",
+             cycle of miss, load and expiry, delete or eviction. A write that stores its value \
+             begins the time to live anew. Tests compare it with long runs. Reads and writes come \
+             at random times and at constant rates, and each miss loads the key.",
+            "The steady state evicts by Che’s approximation of LRU: an entry leaves once it has \
+             not been used for a time T, the same for all keys and just long enough to fill the \
+             cache. Without writes and expiry, a key that is read r times a second is then cached \
+             with the probability 1 − e^(−r·T). Other policies have no formula here. Real keys are \
+             often read in bursts, which gives more hits; a trace of your own shows how many.",
+            "The keys of a lost node do not move to other nodes, and it has no replica. It comes \
+             back empty, and only requests refill it.",
             "W-TinyLFU adapts the size of its window as Caffeine 3.3 does, up to a capacity of \
              4,096 entries or bytes. Above that, Caffeine adapts by another method, while the \
              window here stays at 1%. The hit ratios then differed on about a quarter of our test \

@@ -133,7 +133,7 @@ impl Subjects for World {
     fn describe(&self, at: Micros) -> String {
         match &self.setup.steady_state {
             None => self.describe_run(at),
-            Some(Ok(state)) => [state.result(), state.comparison(), state.assumptions()].join(" "),
+            Some(Ok(state)) => state.report().description(),
             Some(Err(why)) => why.to_string(),
         }
     }

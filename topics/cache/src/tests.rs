@@ -4,6 +4,7 @@
 mod agree;
 mod answers;
 mod invalidation;
+mod large_cache;
 mod laws;
 mod one_source;
 mod own_names;

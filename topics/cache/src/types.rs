@@ -447,8 +447,9 @@ pub struct Node {
     pub crashes: u32,
     /// The eviction policy with its lists. It holds the same keys as `entries`.
     pub cache: Cache,
-    /// The cache node's entry of each key; `None`: the node does not have the key.
-    pub entries: CowVec<Option<Entry>>,
+    /// The cache node's entry of each key; `None`: the node does not have the key. A shard
+    /// has few of the keys, so the entries are behind pointers, which keeps the empty places small.
+    pub entries: CowVec<Option<Rc<Entry>>>,
     pub entry_count: u32,
     /// The sum of the sizes of all entries in the cache node.
     pub used: u64,
@@ -464,11 +465,11 @@ pub struct Node {
 
 impl Node {
     pub fn entry(&self, key: KeyId) -> Option<&Entry> {
-        self.entries.get(key as usize)?.as_ref()
+        self.entries.get(key as usize)?.as_deref()
     }
 
     pub(crate) fn entry_mut(&mut self, key: KeyId) -> Option<&mut Entry> {
-        self.entries.get_mut(key as usize)?.as_mut()
+        self.entries.get_mut(key as usize)?.as_mut().map(Rc::make_mut)
     }
 
     /// Whether the node itself is loading a key, and may store the result.

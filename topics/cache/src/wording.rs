@@ -1,7 +1,7 @@
 //! Times from milliseconds to days, and very small rates and shares, in words.
 
 use explainer::Readout;
-use explainer::words::{milliseconds_number, percent_number, quantity};
+use explainer::words::{in_byte_unit, milliseconds_number, percent_number, quantity};
 use sim::{MS, Micros, SECOND, decimal};
 
 /// A measured time from this one on is no longer given in milliseconds.
@@ -11,7 +11,7 @@ pub const HOUR: Micros = 60 * MINUTE;
 pub const DAY: Micros = 24 * HOUR;
 
 /// A time in µs, as a number in the unit that fits.
-fn in_time_unit(time: f64) -> (String, &'static str) {
+fn in_time_unit(time: f64) -> (f64, &'static str) {
     let is_at_least = |length: Micros| time >= length as f64;
     let (unit_length, unit) = if is_at_least(2 * DAY) {
         (DAY, "days")
@@ -24,13 +24,42 @@ fn in_time_unit(time: f64) -> (String, &'static str) {
     } else {
         (MS, "ms")
     };
-    (quantity(time / unit_length as f64), unit)
+    (time / unit_length as f64, unit)
 }
 
 /// A time in µs: “200 ms”, “60 s”, “1.5 h”.
 pub fn rounded_time(time: f64) -> String {
     let (number, unit) = in_time_unit(time);
-    format!("{number}\u{a0}{unit}")
+    format!("{}\u{a0}{unit}", quantity(number))
+}
+
+/// A result of an approximation, with as few digits as a question's chart gives it: no decimal
+/// beyond the second significant digit.
+pub fn rough_number(value: f64) -> String {
+    const MAX_DECIMALS: u32 = 6;
+    let has_two_digits = |decimals: &u32| value * f64::from(10_u32.pow(*decimals)) >= 10.0;
+    let decimals = (0..MAX_DECIMALS).find(has_two_digits).unwrap_or(MAX_DECIMALS);
+    decimal::with_thousands_separators(&decimal::trimmed(value, decimals))
+}
+
+/// A time in µs, as a [`rough_number`] with its unit.
+pub fn rough_time(time: f64) -> String {
+    const YEAR: Micros = 365 * DAY;
+    if time > YEAR as f64 {
+        return "over a year".into();
+    }
+    let (number, unit) = in_time_unit(time);
+    format!("{}\u{a0}{unit}", rough_number(number))
+}
+
+pub fn rough_bytes(bytes: f64) -> String {
+    let (number, unit) = in_byte_unit(bytes);
+    format!("{}\u{a0}{unit}", rough_number(number))
+}
+
+/// A share from 0 to 1, as a [`rough_number`] with “%”. Near 100%, it keeps its decimals.
+pub fn rough_share(value: f64) -> String {
+    if value > 0.99 && value < 1.0 { share(value) } else { rough_number(100.0 * value) + "%" }
 }
 
 /// A time of a run: “24.0 ms”, and from ten seconds on as [`rounded_time`].
@@ -41,7 +70,10 @@ pub fn run_time(time: Micros) -> String {
 /// A readout of a time in µs. Its value is in milliseconds, and its text in the unit that fits.
 pub fn time_readout(key: &'static str, time: Option<f64>, label: &str) -> Readout {
     let time = time.filter(|time| time.is_finite());
-    let (text, unit) = time.map_or(("–".into(), ""), in_time_unit);
+    let (text, unit) = match time.map(in_time_unit) {
+        Some((number, unit)) => (quantity(number), unit),
+        None => ("–".into(), ""),
+    };
     Readout { key, value: time.map(|time| time / MS as f64), text, unit, label: label.into() }
 }
 

@@ -13,8 +13,10 @@ use std::ops::{Deref, DerefMut};
 
 /// Roughly how much memory an event takes with its texts.
 const EVENT_BYTES: usize = 250;
-/// Roughly how much memory a key takes in the lists of an eviction policy.
-const POLICY_BYTES_PER_KEY: usize = 32;
+/// How much memory a node needs to look up a key, whether it has that key or not.
+const NODE_BYTES_PER_KEY: usize = 12;
+/// Roughly how much memory an entry's allocation and its places in an eviction policy's lists take.
+const ENTRY_OVERHEAD_BYTES: usize = 80;
 
 /// The protocol, plus the methods that read its observer. The protocol's own rules never get a
 /// `World`, so they cannot use what only the observer knows.
@@ -92,8 +94,8 @@ impl Simulation for World {
     /// An upper estimate from the lengths of the lists. A long run has a thousand checkpoints, and
     /// the default would visit every request for each of them.
     fn bytes(&self, _earlier: &World) -> usize {
-        let per_key = size_of::<Row>()
-            + self.nodes.len() * (size_of::<Option<Entry>>() + POLICY_BYTES_PER_KEY);
+        let per_key = size_of::<Row>() + self.nodes.len() * NODE_BYTES_PER_KEY;
+        let entries: usize = self.nodes.iter().map(|node| node.entry_count as usize).sum();
         self.requests.len() * size_of::<Request>()
             + self.entry_changes().len() * size_of::<EntryChange>()
             + self.commits.len() * size_of::<Commit>()
@@ -102,6 +104,7 @@ impl Simulation for World {
             + (self.db.serving.len() + self.db.waiting.len()) * size_of::<Job>()
             + self.events().len() * EVENT_BYTES
             + self.all_keys() as usize * per_key
+            + entries * (size_of::<Entry>() + ENTRY_OVERHEAD_BYTES)
     }
 }
 

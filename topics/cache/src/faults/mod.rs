@@ -32,6 +32,7 @@ const MAX_CLIENTS: usize = 2;
 // With more entries or keys, the picture has no room for prices.
 const MAX_ENTRIES: u64 = 8;
 const MAX_KEYS: u32 = 24;
+const MAX_NODES: u32 = 4;
 const START: Micros = 10 * MS;
 /// The length of the time in which episodes begin, in multiples of the time of a miss.
 const WINDOW_IN_MISSES: Micros = 8;
@@ -116,6 +117,7 @@ fn workload_settings(settings: &Settings) -> Vec<Assignment> {
         Setting::ComparesWrites.to(false),
         Setting::Clients.to(settings.clients.min(MAX_CLIENTS)),
         Setting::Keys.to(settings.keys.min(MAX_KEYS)),
+        Setting::Nodes.to(settings.nodes.min(MAX_NODES)),
     ];
     if settings.capacity_unit == CapacityUnit::Entries {
         assignments.push(Setting::Capacity.to(settings.capacity.min(MAX_ENTRIES)));
@@ -217,7 +219,7 @@ fn cache_crashes(settings: &Settings) -> Vec<Episode> {
     if !settings.has_cache() || settings.is_local() {
         return episodes;
     }
-    for number in 1..=settings.nodes {
+    for number in 1..=settings.nodes.min(MAX_NODES) {
         let node = subjects::node(number as NodeId - 1);
         let crash = Move::fault(Action::Crash(number), "cache crashes").about(node);
         let restart = Move::ordinary(Action::Restart(number), "cache is back").about(node);

@@ -3,12 +3,12 @@
 //! - Dragging the right edge of the cache sets its capacity.
 //! - In the comparison of write strategies, dragging the crash moves it along the time axis.
 //! - A click on the warning that the run is too short applies the suggested change.
-//! - In the steady-state table, a click on a row sets the time to live.
+//! - In a table of the steady state, a click on a row chooses that row's setting.
 
 use super::layout::Layout;
 use super::short_run::Shortfall;
 use super::{Form, Picture, steady_state, strategies};
-use crate::settings::{Action, CapacityUnit, MAX_CAPACITY, Setting, Settings};
+use crate::settings::{Action, CapacityUnit, MAX_CAPACITY, ReportKind, Setting, Settings};
 use crate::world::World;
 use draw::scene::Token;
 use explainer::words::number;
@@ -31,14 +31,6 @@ fn dragged_capacity(world: &World, shelf: Area, pixels: f32) -> i64 {
     ((world.capacity as f32 * (1.0 + pixels / shelf.w) + 0.5) as i64).clamp(1, MAX_CAPACITY)
 }
 
-/// The time to live in milliseconds whose row of the steady state lies at this point.
-fn clicked_ttl(world: &World, view: &View, point: (f32, f32)) -> Option<i64> {
-    let state = world.setup.steady_state.as_ref()?.as_ref().ok()?;
-    let rows = steady_state::ttl_rows(&Sketch::new(view), state, steady_state::Detail::of(view));
-    let (ttl, _) = rows.into_iter().find(|(_, row)| row.contains(point.into()))?;
-    Some((ttl.unwrap_or(0) / MS) as i64)
-}
-
 fn is_on_warning(world: &World, view: &View, point: (f32, f32)) -> bool {
     let warning = Layout::new(&Sketch::new(view), world, view).short_run;
     !world.settings().compares_writes && !warning.is_empty() && warning.contains(point.into())
@@ -53,7 +45,7 @@ impl Strokes<World> for Drags {
         point: (f32, f32),
     ) -> Option<Gesture> {
         if world.settings().is_steady {
-            return clicked_ttl(world, view, point).map(|_| Gesture::Click);
+            return steady_state::choice_at(world, view, point.into()).map(|_| Gesture::Click);
         }
         if matches!(Form::of(world, view), Form::Filter(_)) {
             return None;
@@ -91,8 +83,8 @@ impl Strokes<World> for Drags {
     ) -> Result<Drawn<Action>, &'static str> {
         // An empty error means that the stroke is ignored without a message.
         self.gesture(world, at, view, from).ok_or("")?;
-        if let Some(ttl) = clicked_ttl(world, view, from) {
-            return Ok(Drawn::Set(vec![Setting::Ttl.to(ttl)]));
+        if let Some(choice) = steady_state::choice_at(world, view, from.into()) {
+            return Ok(Drawn::Set(vec![choice]));
         }
         if is_on_warning(world, view, from) {
             return Ok(Drawn::Set(vec![Shortfall::of(world).ok_or("")?.remedy(world.settings())]));
@@ -112,7 +104,12 @@ impl Strokes<World> for Drags {
 
     fn hint(&self, settings: &Settings) -> &'static str {
         if settings.is_steady {
-            "Click a time to live to choose it"
+            match settings.report {
+                ReportKind::Staleness => "Click a time to live to choose it",
+                ReportKind::Sizing => "Click a hit ratio to choose it",
+                ReportKind::Strategies => "Click a write strategy to choose it",
+                ReportKind::NodeLoss => "",
+            }
         } else if settings.compares_writes {
             "Drag the crash along the time"
         } else {

@@ -14,13 +14,13 @@
 //! size, and a `Track` is the size of a row, which is left out if `optional` and there is no room.
 
 use super::short_run::{self, Shortfall};
-use super::{Extra, Form, close_up};
+use super::{Extra, Form, close_up, tiles};
 use crate::settings::Eviction;
 use crate::types::{ClientId, NodeId};
 use crate::world::World;
 use explainer::View;
 use sketch::sizes::PILL_HEIGHT;
-use sketch::{Area, Em, Size, Sketch, Text, TimeChart, Track};
+use sketch::{Area, Em, Grid, Size, Sketch, Text, TimeChart, Track};
 
 const LEAST_BODY: Em = Em(12.0);
 /// The least height of the main part if it shows the eviction order. The strip of times is dropped
@@ -238,7 +238,9 @@ impl Layout {
         let Sketch { em, space, .. } = *sketch;
         let Layout { clients, nodes, .. } = self;
         let is_phone = sketch.size == Size::Phone;
-        let is_high = world.capacity > LONGEST_ROW || world.settings().eviction == Eviction::Clock;
+        let is_high = world.capacity > LONGEST_ROW
+            || world.settings().eviction == Eviction::Clock
+            || nodes > tiles::MOST_SHELVES;
         let highest_shelf = if is_high {
             body.h
         } else if world.capacity <= MOST_LARGE_PRODUCTS {
@@ -313,7 +315,15 @@ impl Layout {
         self.application.column(id.into(), self.clients)
     }
 
+    /// The places of nodes that are too many for shelves.
+    pub fn tiles(&self) -> Grid {
+        tiles::grid(self.shelves.union(self.drop), self.nodes)
+    }
+
     pub fn shelf(&self, id: NodeId) -> Area {
+        if self.nodes > tiles::MOST_SHELVES {
+            return self.tiles().cell(id.into());
+        }
         self.shelves.grid(self.nodes, 1, self.gap).cell(id.into())
     }
 }

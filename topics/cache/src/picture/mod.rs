@@ -29,6 +29,7 @@ mod steady_state;
 pub mod strategies;
 #[cfg(test)]
 pub(super) mod tests;
+mod tiles;
 pub mod timeline;
 mod ways;
 

@@ -5,7 +5,7 @@
 //! captions. A *ghost* list has keys that the policy remembers, but that are no longer cached. If
 //! there is room, a *board* along the front shows the values as prices.
 
-use super::{Extra, GLIDE, Picture, Shelved, entries, gestures, pieces};
+use super::{Extra, GLIDE, Picture, Shelved, entries, gestures, pieces, tiles};
 use crate::model::{Mark, Policy, PolicyList};
 use crate::settings::{CapacityUnit, WriteStrategy};
 use crate::subjects;
@@ -41,6 +41,9 @@ pub struct Section<'a> {
 /// Draws all cache nodes, and returns where each cached key is.
 pub fn draw(sketch: &mut Sketch, picture: &Picture) -> Vec<Shelved> {
     let Picture { world, layout, .. } = picture;
+    if world.nodes.len() > tiles::MOST_SHELVES {
+        return tiles::draw(sketch, picture);
+    }
     let mut shelved = Vec::new();
     if world.nodes.is_empty() {
         let gap = layout.application.in_row(layout.shelves);

@@ -125,6 +125,39 @@ fn every_policy_at_every_size_stays_in_the_frame_without_overlaps() {
 }
 
 #[test]
+fn many_nodes_stay_in_the_frame_and_each_can_be_pointed_at() {
+    for nodes in [5, 17, 64] {
+        let settings = [("nodes", &*nodes.to_string()), ("keys", "900"), ("write", "around")];
+        let world = world(&settings, &[(100, Action::Crash(2))], 160);
+        assert_no_faults(faults(&world, &format!("{nodes} nodes")));
+
+        let scene = world.scene(world.now, &View::sized(358.0, 330.0), &mut ());
+        assert!(says(&scene, &format!("{nodes} cache nodes 1 down")));
+        for id in 0..nodes {
+            assert!(scene.hits().any(|(_, hit)| hit.subject == Some(node(id))), "{id} of {nodes}");
+        }
+    }
+}
+
+/// Ann's write takes from 31 ms until after the database's time. Ben reads at 62 ms.
+#[test]
+fn an_old_price_that_is_not_stale_is_explained() {
+    let actions = "1ms:read(1,1);31ms:write(1,1);62ms:read(2,1);100ms:crash(1)";
+    let phone = View::sized(358.0, 330.0);
+    for write in ["delete", "around", "through"] {
+        for (database_ms, overlaps) in [(20, false), (50, true)] {
+            let query = format!("read=through&rate=0&warm=0&write={write}&db={database_ms}");
+            for until in [70 * MS, 200 * MS] {
+                let world = crate::tests::run_until(&format!("{query}&do={actions}"), until);
+                let scene = world.scene(until, &phone, &mut ());
+                assert_eq!(says(&scene, "overlapped"), overlaps, "{query} at {until}");
+                assert!(!overlaps || world.stats().stale == 0, "{query}");
+            }
+        }
+    }
+}
+
+#[test]
 fn local_caches_stay_in_the_frame_without_overlaps() {
     for (clients, capacity, rule) in [("1", "1", "clock"), ("3", "8", "arc"), ("8", "400", "lru")] {
         let settings = [

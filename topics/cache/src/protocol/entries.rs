@@ -10,6 +10,7 @@ use crate::settings::{Loads, ReadStrategy};
 use crate::types::*;
 use explainer::impossible;
 use sim::Micros;
+use std::rc::Rc;
 
 pub(super) enum Lookup {
     Hit(Version),
@@ -163,7 +164,7 @@ impl Protocol {
         let Some(slot) = node.entries.get_mut(key as usize) else {
             return impossible!("a node has a slot for each key");
         };
-        let replaced = slot.replace(entry);
+        let replaced = slot.replace(Rc::new(entry));
         node.used += u64::from(entry.size);
         match replaced {
             Some(replaced) => {

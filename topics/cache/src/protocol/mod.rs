@@ -364,7 +364,7 @@ impl Protocol {
     }
 }
 
-fn new_node(cache: Cache, entries: CowVec<Option<Entry>>) -> Node {
+fn new_node(cache: Cache, entries: CowVec<Option<Rc<Entry>>>) -> Node {
     Node {
         up: true,
         since: 0,

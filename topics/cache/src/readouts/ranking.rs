@@ -17,9 +17,16 @@ const DATABASE_READS: Ranked = Ranked::neutral("db-reads", "database reads");
 
 const USUAL_ORDER: [Ranked; 10] =
     [HITS, STALE, WRITES, READS, STALE_TIME, LOST, FAILED, AT_RISK, DATABASE_READS, LOADS];
-const STEADY_STATE: [Ranked; 4] = [
+/// Each report of the steady state has only some of these.
+const STEADY_STATE: [Ranked; 10] = [
+    Ranked::lower_is_better("needed-memory", "memory needed"),
+    Ranked::lower_is_better("needed-entries", "entries needed"),
+    Ranked::lower_is_better("load-after-loss", "load after the loss"),
+    Ranked::lower_is_better("refill", "time to refill"),
     STALE,
     Ranked { key: "hits", ..HITS },
+    WRITES,
+    LOST,
     Ranked::lower_is_better("stale-age", "mean staleness"),
     Ranked::neutral("load", "database load"),
 ];

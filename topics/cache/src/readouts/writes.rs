@@ -9,6 +9,7 @@ use crate::world::World;
 use explainer::Readout;
 use explainer::words::{count, number};
 use sim::{MS, Micros};
+use std::rc::Rc;
 
 /// For how long the values of the stale reads had been out of date, in µs.
 #[derive(Clone, Copy)]
@@ -72,7 +73,7 @@ impl World {
     /// The entries that are stale now, in all caches.
     pub(super) fn stale_entries(&self) -> impl Iterator<Item = &Entry> {
         let entries = self.nodes.iter().flat_map(|node| node.entries.iter().flatten());
-        entries.filter(|entry| self.stale_since(entry).is_some())
+        entries.map(Rc::as_ref).filter(|entry| self.stale_since(entry).is_some())
     }
 
     /// The longest time for which any entry was stale, counting those that still are.

@@ -1,11 +1,13 @@
 //! The settings and actions of the cache explainer, and the values that follow from the settings.
 //!
-//! In `choice!` and `settings!`, each item has its key in links and its label on the page. Their
-//! doc comments are the help texts that users see.
+//! In `settings!`, each field has its key in links and its label on the page. Its doc comment is
+//! the help text that users see.
 
+mod choices;
 mod rules;
 
-use crate::model::Policy;
+pub use choices::*;
+
 use explainer::{Kind, Measure, Millis, Percent};
 use serde::{Deserialize, Serialize};
 use sim::latency::Delay;
@@ -14,6 +16,7 @@ use sim::{MS, Micros, SECOND};
 /// A workload has at most this many requests. A run with this many takes about a second to compute.
 pub const MAX_REQUESTS: u64 = 40_000;
 pub const MAX_CAPACITY: i64 = 4_000;
+const MAX_KEYS: i64 = 100_000_000;
 pub const MAX_CRASH_MS: i64 = 10_000;
 /// A run that simulates each request has at most this many keys, and this many requests a second.
 const MAX_SIMULATED_KEYS: u32 = 4_000;
@@ -21,6 +24,7 @@ const MAX_SIMULATED_RATE: u32 = 5_000;
 /// A write-back cache repeats its flushes for as long as the database is down, which would take too
 /// long to compute for a longer workload.
 const LONGEST_WRITE_BACK_WORKLOAD: Micros = 10 * SECOND;
+const MEGABYTE: u64 = 1_000_000;
 pub const MINUTE_MS: i64 = 60_000;
 const DAY_MS: i64 = (sim::time::MAX / MS) as i64;
 /// The setting “Lost deletes” counts per million.
@@ -64,163 +68,6 @@ pub enum Action {
 
 impl explainer::LinkAction for Action {}
 
-explainer::choice! {
-    /// How a value gets into the cache.
-    pub enum ReadStrategy {
-        NoCache = ("none", "No cache"),
-        Aside = ("aside", "Cache-aside"),
-        Through = ("through", "Read-through"),
-        RefreshAhead = ("ahead", "Refresh-ahead"),
-    }
-}
-
-explainer::choice! {
-    /// Where a write goes, and what happens to the entry in the cache.
-    pub enum WriteStrategy {
-        Around = ("around", "Write-around: only the database"),
-        Delete = ("delete", "Database, then delete the entry"),
-        Set = ("set", "Database, then set the entry"),
-        ChangeLog = ("log", "Database, then its change log deletes"),
-        Through = ("through", "Write-through"),
-        Back = ("back", "Write-back"),
-        DeleteFirst = ("delete-first", "Delete the entry, then write"),
-    }
-}
-
-impl WriteStrategy {
-    /// Whether a write deletes its key's entry.
-    pub(crate) fn deletes(self) -> bool {
-        matches!(
-            self,
-            WriteStrategy::Delete | WriteStrategy::ChangeLog | WriteStrategy::DeleteFirst
-        )
-    }
-
-    /// Whether a write stores its value in the cache.
-    pub(crate) fn stores(self) -> bool {
-        matches!(self, WriteStrategy::Set | WriteStrategy::Through | WriteStrategy::Back)
-    }
-}
-
-explainer::choice! {
-    /// Whether the application servers share a cache.
-    pub enum Placement {
-        Shared = ("shared", "One cache for all servers"),
-        Local = ("local", "A local cache in each server"),
-        Broadcast = ("broadcast", "Local, with broadcast invalidation"),
-    }
-}
-
-explainer::choice! {
-    /// The eviction policies.
-    pub enum Eviction {
-        Fifo = ("fifo", "FIFO"),
-        Lifo = ("lifo", "LIFO"),
-        Lru = ("lru", "LRU"),
-        Mru = ("mru", "MRU"),
-        Lfu = ("lfu", "LFU"),
-        Random = ("random", "Random"),
-        Clock = ("clock", "CLOCK"),
-        TwoQ = ("2q", "2Q"),
-        Arc = ("arc", "ARC"),
-        Sieve = ("sieve", "SIEVE"),
-        S3Fifo = ("s3-fifo", "S3-FIFO"),
-        TinyLfu = ("tinylfu", "W-TinyLFU"),
-    }
-}
-
-impl Eviction {
-    pub fn policy(self) -> Policy {
-        match self {
-            Eviction::Fifo => Policy::Fifo,
-            Eviction::Lifo => Policy::Lifo,
-            Eviction::Lru => Policy::Lru,
-            Eviction::Mru => Policy::Mru,
-            Eviction::Lfu => Policy::Lfu,
-            Eviction::Random => Policy::Random,
-            Eviction::Clock => Policy::Clock,
-            Eviction::TwoQ => Policy::TwoQ,
-            Eviction::Arc => Policy::Arc,
-            Eviction::Sieve => Policy::Sieve,
-            Eviction::S3Fifo => Policy::S3Fifo,
-            Eviction::TinyLfu => Policy::TinyLfu,
-        }
-    }
-}
-
-explainer::choice! {
-    /// What the capacity of a cache node counts.
-    pub enum CapacityUnit {
-        Entries = ("entries", "Entries"),
-        Kilobytes = ("bytes", "Kilobytes"),
-    }
-}
-
-impl CapacityUnit {
-    /// Converts a capacity from this unit to the one in which sizes are counted.
-    pub(crate) fn in_entries_or_bytes(self, capacity: u64) -> u64 {
-        match self {
-            CapacityUnit::Entries => capacity,
-            CapacityUnit::Kilobytes => capacity * 1_000,
-        }
-    }
-}
-
-explainer::choice! {
-    /// What happens when several reads miss the same key at once.
-    pub enum Loads {
-        Each = ("each", "Each read loads the key"),
-        SingleFlight = ("single", "Single flight"),
-        Lease = ("lease", "Leases"),
-    }
-}
-
-explainer::choice! {
-    /// The distribution of the times of database operations.
-    pub enum Spread {
-        Fixed = ("fixed", "Always the same"),
-        Exponential = ("exponential", "Exponential"),
-    }
-}
-
-explainer::choice! {
-    /// How clients choose keys.
-    pub enum KeyPattern {
-        Zipf = ("zipf", "Zipf"),
-        Uniform = ("uniform", "Uniform"),
-        Scan = ("scan", "Zipf, with a scan"),
-        Loop = ("loop", "Loop"),
-        HotSpot = ("hotspot", "Hot spot that shifts"),
-    }
-}
-
-explainer::choice! {
-    /// Which keys the workload writes.
-    pub enum WrittenKeys {
-        Popular = ("popular", "Popular keys, as reads do"),
-        Even = ("even", "All keys equally"),
-    }
-}
-
-explainer::choice! {
-    /// The real cache whose defaults and remedies apply.
-    pub enum Product {
-        None = ("none", "None: the textbook’s"),
-        Unknown = ("unknown", "Another cache, or not known"),
-        Redis = ("redis", "Redis"),
-        Caffeine = ("caffeine", "Caffeine"),
-        SpringRedis = ("spring-redis", "Spring’s cache on Redis"),
-        SpringCaffeine = ("spring-caffeine", "Spring’s cache on Caffeine"),
-        Nginx = ("nginx", "nginx"),
-    }
-}
-
-impl Product {
-    pub(crate) fn is_caffeine(self) -> bool {
-        matches!(self, Product::Caffeine | Product::SpringCaffeine)
-    }
-}
-
 explainer::settings! {
     /// The settings of a run.
     pub struct Settings {
@@ -239,8 +86,7 @@ explainer::settings! {
         #[setting("rule", "Eviction policy")]
         eviction: Eviction = Eviction::Lru,
         /// How much each cache node can hold, in entries or kilobytes. Redis’s maxmemory is in
-        /// bytes. For a larger cache, scale the capacity and the keys down together, which gives a
-        /// rough answer.
+        /// bytes. For a larger cache, turn on the steady state, which has limits of its own.
         #[setting("capacity", "Cache capacity", Kind::log(1, MAX_CAPACITY))]
         capacity: u64 = 8,
         /// How long an entry stays in the cache after it is stored. A minute is 60,000 ms, and an
@@ -274,11 +120,29 @@ explainer::settings! {
         /// value.
         #[setting("broadcast", "Broadcast delay", Kind::log(1, 1_000))]
         broadcast_delay: Millis = 10,
-        /// Shows what share of the reads is stale once the cache has run for a long time, for any
-        /// time to live. The result comes from a formula, so nothing plays. The cache has room for
-        /// all keys, and the database has no queue.
+        /// Shows the cache after it has run for a long time, with up to 100 million keys. The
+        /// result comes from formulas, so nothing plays. The database has no queue.
         #[setting("steady", "Steady state in place of a run")]
         is_steady: bool = false,
+        /// What the steady state shows: how many reads are stale, how large the cache must be, what
+        /// the loss of a node does to the database, or the write strategies side by side.
+        #[setting("report", "Report of the steady state")]
+        report: ReportKind = ReportKind::Staleness,
+        /// The share of the reads that should be hits. The steady state computes the smallest cache
+        /// that reaches it.
+        #[setting("target", "Wanted hit ratio", Kind::linear(1, 99))]
+        wanted_hit_ratio: Percent = 95,
+        /// In the steady state, how much memory all nodes together have for entries. 0: no limit.
+        #[setting("memory", "Memory of all nodes", Kind::log(0, 100_000_000).with_unit("MB"))]
+        memory_mb: u64 = 0,
+        /// In the steady state, how many entries all nodes together can hold. If the memory is
+        /// limited too, the lower limit applies. 0: no limit.
+        #[setting("entries", "Entries in all nodes", Kind::log(0, MAX_KEYS))]
+        entry_limit: u64 = 0,
+        /// In the steady state, how much memory an entry takes on average: its key, its value and
+        /// the cache’s overhead. Popular entries are as large as others.
+        #[setting("entry", "Size of an entry", Kind::log(1, 10_000_000).with_unit("bytes"))]
+        entry_bytes: u64 = 1_000,
         /// Whether the keys that are read most are also written most, or all keys are written
         /// equally often.
         #[setting("written", "Writes go to")]
@@ -300,7 +164,7 @@ explainer::settings! {
         /// How many shards the shared cache has. Each key is stored on only one, chosen by jump
         /// consistent hash, so two nodes never disagree. For a copy in each application server, see
         /// “Cache placement”.
-        #[setting("nodes", "Cache nodes (shards)", Kind::linear(1, 4))]
+        #[setting("nodes", "Cache nodes (shards)", Kind::linear(1, 64))]
         nodes: u32 = 1,
         /// Each entry’s time to live is shortened or extended at random, by up to this percentage,
         /// so that entries do not all expire together.
@@ -378,7 +242,7 @@ explainer::settings! {
         duration: Millis = 1_000,
         /// How many keys exist in the database. Clients can also ask for an equal number of keys
         /// that do not exist.
-        #[setting("keys", "Existing keys", Kind::log(1, 100_000_000))]
+        #[setting("keys", "Existing keys", Kind::log(1, MAX_KEYS))]
         keys: u32 = 24,
         /// How clients choose keys. Zipf: a few popular keys get most requests. Uniform: all keys
         /// equally often. With a scan: half of the requests come from a scan that reads all keys in
@@ -457,6 +321,11 @@ impl Settings {
         matches!(self.read, ReadStrategy::Through | ReadStrategy::RefreshAhead)
     }
 
+    /// Whether the steady state has a limit, or looks for one.
+    pub fn evicts_in_steady_state(&self) -> bool {
+        self.report == ReportKind::Sizing || self.steady_capacity().is_some()
+    }
+
     /// Whether each client has a cache of its own. The comparison of write strategies always uses a
     /// shared one.
     pub fn is_local(&self) -> bool {
@@ -509,6 +378,13 @@ impl Settings {
     /// The capacity of each cache node, in entries or in bytes.
     pub fn node_capacity(&self) -> u64 {
         self.capacity_unit.in_entries_or_bytes(self.capacity)
+    }
+
+    /// How many entries all nodes together can hold in the steady state. `None` is no limit.
+    pub fn steady_capacity(&self) -> Option<u64> {
+        let by_count = (self.entry_limit > 0).then_some(self.entry_limit);
+        let by_memory = (self.memory_mb > 0).then(|| self.memory_mb * MEGABYTE / self.entry_bytes);
+        by_count.into_iter().chain(by_memory).min()
     }
 
     /// How long a message takes to a cache node: half of a round trip.

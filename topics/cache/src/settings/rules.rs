@@ -5,7 +5,7 @@
 
 use super::{
     CapacityUnit, Eviction, KeyPattern, LONGEST_WRITE_BACK_WORKLOAD, Loads, MAX_REQUESTS,
-    Placement, Product, ReadStrategy, Setting, Settings, Spread, WriteStrategy,
+    Placement, Product, ReadStrategy, ReportKind, Setting, Settings, Spread, WriteStrategy,
 };
 use crate::protocol::MAX_OPEN_REQUESTS;
 use crate::wording;
@@ -75,13 +75,25 @@ impl Settings {
             Setting::Skew => matches!(self.key_pattern, KeyPattern::Zipf | KeyPattern::Scan),
             Setting::BurstSize => !self.burst_interval.is_zero(),
             Setting::AbsentShare => self.write_fraction() < 1.0,
+
+            Setting::Report
+            | Setting::WantedHitRatio
+            | Setting::MemoryMb
+            | Setting::EntryLimit
+            | Setting::EntryBytes => false,
             _ => true,
         }
     }
 
     fn matters_in_steady_state(&self, setting: Setting) -> bool {
+        let is_sizing = self.report == ReportKind::Sizing;
+        let has_all_strategies = self.report == ReportKind::Strategies;
+        let shows = |write: WriteStrategy| has_all_strategies || self.write == write;
         match setting {
             Setting::IsSteady
+            | Setting::Report
+            | Setting::MemoryMb
+            | Setting::EntryLimit
             | Setting::Rate
             | Setting::OperationTime
             | Setting::DatabaseRoundTrip
@@ -98,9 +110,17 @@ impl Settings {
             Setting::Placement => self.placement != Placement::Shared,
             Setting::CacheRoundTrip => !self.is_local(),
             Setting::WriteShare => self.reads_per_write == 0,
-            Setting::ChangeLogLag => self.write == WriteStrategy::ChangeLog,
-            Setting::Read => self.write.stores(),
-            Setting::WriteBackDelay => !self.is_local() && self.write == WriteStrategy::Back,
+            Setting::ChangeLogLag => shows(WriteStrategy::ChangeLog),
+            Setting::Read => has_all_strategies || self.write.stores(),
+            Setting::WriteBackDelay => !self.is_local() && shows(WriteStrategy::Back),
+
+            Setting::Eviction => self.evicts_in_steady_state(),
+            Setting::WantedHitRatio => is_sizing,
+            Setting::EntryBytes => is_sizing || self.memory_mb > 0,
+            Setting::Nodes => {
+                self.report != ReportKind::Staleness || self.write == WriteStrategy::Back
+            }
+            Setting::DatabaseSlots => self.report == ReportKind::NodeLoss,
             _ => false,
         }
     }
@@ -207,6 +227,11 @@ impl SettingRules for Settings {
         Setting::Placement,
         Setting::BroadcastDelay,
         Setting::IsSteady,
+        Setting::Report,
+        Setting::WantedHitRatio,
+        Setting::MemoryMb,
+        Setting::EntryLimit,
+        Setting::EntryBytes,
         Setting::WrittenKeys,
         Setting::LostDeletes,
         Setting::StoreDelay,
@@ -316,6 +341,11 @@ impl SettingRules for Settings {
             Setting::Ttl,
             Setting::ReadsPerWrite,
             Setting::IsSteady,
+            Setting::Report,
+            Setting::WantedHitRatio,
+            Setting::MemoryMb,
+            Setting::EntryLimit,
+            Setting::EntryBytes,
             Setting::WrittenKeys,
             Setting::LostDeletes,
             Setting::StoreDelay,

@@ -1,10 +1,10 @@
 //! The long-run averages of one key under cache-aside, if its reads and writes come at random
 //! (Poisson) times.
 //!
-//! The key goes through *cycles*: it waits for a read, is loaded, and stays until it expires or a
-//! delete arrives. By the renewal-reward theorem, the share of stale reads is their mean number in
-//! a cycle, divided by that of all reads. Every read that misses during a cycle's first load begins
-//! another one, and the value of the last load stays.
+//! The key goes through *cycles*: it waits for a read, is loaded, and stays until it expires, is
+//! deleted or is evicted. By the renewal-reward theorem, the share of stale reads is their mean
+//! number in a cycle, divided by that of all reads. Every read that misses during a cycle's first
+//! load begins another one, and the value of the last load stays.
 //!
 //! A read can be stale for four reasons:
 //!
@@ -16,25 +16,25 @@
 //! All times here are in seconds, and all rates are per second. For Poisson events at the rate λ,
 //! e^(−λt) is the probability that none happens within the time t.
 
+use super::life::Life;
 use super::storing;
 use crate::settings::{MILLION, Settings, WriteStrategy};
 use libm::{exp, expm1};
 use sim::{Micros, SECOND};
-
-/// The number of points at which an entry's life is integrated.
-const STEPS: u32 = 48;
-/// Hardly any entry lives longer than this many times the mean time between two deletes.
-const MAX_DELETE_GAPS: f64 = 20.0;
 
 /// What all keys share.
 #[derive(Clone, Copy)]
 pub struct Conditions {
     /// Infinite if entries do not expire.
     pub ttl: f64,
+    /// An entry is evicted once it has not been used for this long: Che's *characteristic time*.
+    /// Infinite if nothing is evicted.
+    pub eviction_age: f64,
     /// The share of writes whose delete never arrives. 1 under write-around.
     pub undeleted_share: f64,
-    /// The lag of the change log, if that sends the deletes.
-    pub log_lag: f64,
+    /// How much later a delete arrives than if the writer sent it right after the commit. It is
+    /// the change log's lag, or negative if the writer deletes first.
+    pub delete_lag: f64,
     pub replica_lag: f64,
     /// How long a client holds a loaded value before it stores it.
     pub store_delay: f64,
@@ -56,6 +56,13 @@ pub struct Reads {
     pub ages: f64,
     /// How many entries the cache holds meanwhile.
     pub entries: f64,
+}
+
+/// Stale reads take far longer to compute than hits, and a search for a size does not need them.
+#[derive(Clone, Copy)]
+pub enum Effort {
+    HitsOnly,
+    WithStaleReads,
 }
 
 /// The rates of one key.
@@ -96,6 +103,7 @@ fn mean_time_after_first(rate: f64, time: f64) -> f64 {
 }
 
 impl Conditions {
+    /// Those of a cache with room for all keys.
     pub fn of(settings: &Settings) -> Conditions {
         let undeleted_share = if settings.write == WriteStrategy::Around {
             1.0
@@ -104,8 +112,11 @@ impl Conditions {
         } else {
             0.0
         };
-        let uses_log = settings.write == WriteStrategy::ChangeLog;
-        let log_lag = if uses_log { settings.change_log_lag.micros() } else { 0 };
+        let delete_lag = match settings.write {
+            WriteStrategy::ChangeLog => seconds(settings.change_log_lag.micros()),
+            WriteStrategy::DeleteFirst => -seconds(settings.miss_time()),
+            _ => 0.0,
+        };
 
         // A cache that loads a key itself needs no round trip to a client, and stores it at once.
         // Only the formulas for writes that store their values cover that.
@@ -134,8 +145,9 @@ impl Conditions {
 
         Conditions {
             ttl: settings.time_to_live().map_or(f64::INFINITY, seconds),
+            eviction_age: f64::INFINITY,
             undeleted_share,
-            log_lag: seconds(log_lag),
+            delete_lag,
             replica_lag: seconds(settings.replica_lag.micros()),
             store_delay: seconds(store_delay),
             miss_time: seconds(miss_time),
@@ -159,13 +171,19 @@ impl Conditions {
     }
 
     /// The mean time from the first miss of a cycle to its last one.
-    pub fn time_of_misses(&self, read_rate: f64) -> f64 {
+    fn time_of_misses(&self, read_rate: f64) -> f64 {
         mean_time_after_first(read_rate, self.load_time())
+    }
+
+    /// How much longer an entry is cached because several loads store it, one after the other.
+    /// A cache that evicts the entry between two of them gains nothing.
+    pub fn time_gained_by_later_loads(&self, read_rate: f64) -> f64 {
+        self.time_of_misses(read_rate) * chance(read_rate, self.eviction_age)
     }
 
     /// For this long after a delete, a miss loads the old value from the replica.
     fn replica_window(&self) -> f64 {
-        (self.replica_lag - self.log_lag - self.miss_time).max(0.0)
+        (self.replica_lag - self.delete_lag - self.miss_time).max(0.0)
     }
 
     /// The probability that the reads after a delete leave the replica's old value in the cache.
@@ -182,7 +200,7 @@ impl Conditions {
     fn overtaking(&self, read_rate: f64) -> Overtaking {
         let time_of_misses = self.time_of_misses(read_rate);
         let time_of_loads = self.load_time() + time_of_misses;
-        let time = (self.value_lag() - self.log_lag).max(0.0).min(time_of_loads);
+        let time = (self.value_lag() - self.delete_lag).max(0.0).min(time_of_loads);
         let after_first_store = time.min(time_of_misses);
         Overtaking {
             time,
@@ -191,12 +209,12 @@ impl Conditions {
     }
 
     /// The probability that no write is missing from the value of a cycle's last load.
-    fn chance_of_fresh_store(&self, rates: Rates) -> f64 {
+    fn chance_of_fresh_store(&self, rates: Rates, life: &Life) -> f64 {
         let Rates { reads, deletes, undeleted } = rates;
 
         // The replica may lack the write that ended the previous cycle, or one that came while the
         // key was not cached.
-        let lacks_ending_write = chance(deletes, self.ttl) * self.replica_race(reads);
+        let lacks_ending_write = life.chance_of_write() * self.replica_race(reads);
         let lacks_later_write = deletes * mean_wait(deletes + reads, self.replica_window());
 
         let overtaking = self.overtaking(reads);
@@ -207,14 +225,14 @@ impl Conditions {
     }
 
     /// How many reads of a cycle get an old value before its last load is stored.
-    fn stale_reads_during_loads(&self, rates: Rates) -> f64 {
+    fn stale_reads_during_loads(&self, rates: Rates, life: &Life) -> f64 {
         let Rates { reads, deletes, undeleted } = rates;
         let load = self.load_time();
         let window = self.replica_window();
 
         // The replica lacks the write that ended the previous cycle.
         let later_reads = reads * window.min(load) * (2.0 - self.replica_race(reads));
-        let after_delete = chance(deletes, self.ttl) * chance(reads, window) * (1.0 + later_reads);
+        let after_delete = life.chance_of_write() * chance(reads, window) * (1.0 + later_reads);
 
         // The replica lacks an undeleted write.
         let misses = 1.0 + reads * load;
@@ -229,25 +247,19 @@ impl Conditions {
     }
 
     /// The number of stale reads in a cycle, and the sum of their ages. Those after the last load
-    /// are integrated over the entry's life, up to `longest_life`.
-    fn stale_reads_and_ages(&self, rates: Rates, longest_life: f64) -> (f64, f64) {
+    /// are integrated over the entry's life.
+    fn stale_reads_and_ages(&self, rates: Rates, life: &Life) -> (f64, f64) {
         let Rates { reads, deletes, undeleted } = rates;
-        let stored_fresh = self.chance_of_fresh_store(rates);
+        let stored_fresh = self.chance_of_fresh_store(rates, life);
         let stored_stale = 1.0 - stored_fresh;
 
-        let mut stale_reads = self.stale_reads_during_loads(rates);
+        let mut stale_reads = self.stale_reads_during_loads(rates, life);
         let mut ages = stale_reads * self.value_lag() / 2.0;
-        for step in 0..STEPS {
-            // The midpoint rule, with lived = longest_life · x³ for x from 0 to 1. So the points
-            // lie closer together early in the life, where a key with many writes turns stale.
-            // A step is 3 · lived / x / STEPS long.
-            let x = (f64::from(step) + 0.5) / f64::from(STEPS);
-            let lived = longest_life * x * x * x;
-            let not_deleted = exp(-deletes * lived);
-            let hits = reads * not_deleted * 3.0 * lived / x / f64::from(STEPS);
+        life.integrate(&mut |lived, time_cached| {
+            let hits = reads * time_cached;
 
             // A fresh value turns stale by an undeleted write, or one whose delete is in the log.
-            let in_log = lived.min(self.log_lag);
+            let in_log = lived.min(self.delete_lag).max(0.0);
             let turned_stale = -expm1(-undeleted * lived - deletes * in_log);
             stale_reads += hits * (stored_stale + stored_fresh * turned_stale);
 
@@ -257,12 +269,12 @@ impl Conditions {
             ages += hits
                 * (stored_stale * age_if_stored_stale
                     + stored_fresh * age_if_stored_fresh.max(0.0));
-        }
+        });
         (stale_reads, ages)
     }
 
     /// The reads of a key that is read and written at these rates. `read_rate` must be above 0.
-    pub fn reads_of_key(&self, read_rate: f64, write_rate: f64) -> Reads {
+    pub fn reads_of_key(&self, read_rate: f64, write_rate: f64, effort: Effort) -> Reads {
         if let Some(window) = self.overwrite_window {
             return storing::reads_of_key(self, window, read_rate, write_rate);
         }
@@ -272,20 +284,21 @@ impl Conditions {
             undeleted: write_rate * self.undeleted_share,
         };
 
-        let longest_life = self.ttl.min(MAX_DELETE_GAPS / rates.deletes);
-        if longest_life.is_infinite() {
+        let life = Life::new(read_rate, rates.deletes, self.ttl, self.eviction_age);
+        if life.mean.is_infinite() {
             // Nothing ever removes the entry, so after its first write it is stale for ever.
-            let all_hits = Reads { all: read_rate, entries: 1.0, ..Reads::default() };
+            let all_hits = Reads::all_hits(read_rate);
             if write_rate > 0.0 {
                 return Reads { stale: read_rate, ages: f64::INFINITY, ..all_hits };
             }
             return all_hits;
         }
-        let (stale_reads, ages) = self.stale_reads_and_ages(rates, longest_life);
+        let (stale_reads, ages) = match effort {
+            Effort::WithStaleReads => self.stale_reads_and_ages(rates, &life),
+            Effort::HitsOnly => (0.0, 0.0),
+        };
 
-        // The time to live begins anew with each load, so the last of several loads prolongs the
-        // entry.
-        let time_cached = mean_wait(rates.deletes, self.ttl) + self.time_of_misses(read_rate);
+        let time_cached = life.mean + self.time_gained_by_later_loads(read_rate);
         let misses = 1.0 + read_rate * self.load_time();
         let cycle = misses / read_rate + time_cached;
         Reads {
@@ -299,6 +312,11 @@ impl Conditions {
 }
 
 impl Reads {
+    /// The reads of one key that is always cached.
+    pub fn all_hits(read_rate: f64) -> Reads {
+        Reads { all: read_rate, entries: 1.0, ..Reads::default() }
+    }
+
     /// Adds the reads of `keys` keys that are all like `one_key`.
     pub fn add(&mut self, one_key: Reads, keys: f64) {
         self.all += keys * one_key.all;
@@ -310,6 +328,14 @@ impl Reads {
 
     pub fn stale_share(&self) -> f64 {
         self.stale / self.all
+    }
+
+    pub fn hits(&self) -> f64 {
+        self.all - self.misses
+    }
+
+    pub fn hit_share(&self) -> f64 {
+        1.0 - self.miss_share()
     }
 
     pub fn miss_share(&self) -> f64 {

@@ -3,14 +3,12 @@
 //! entry expires only after a gap without writes. It turns stale only if a client's load that lacks
 //! a write is stored after that write.
 //!
-//! As in `renewal.rs`, the averages are those of one *cycle*, from an expiry to the next. Times are
-//! in seconds, and rates are per second.
+//! As in `renewal.rs`, the averages are those of one *cycle*, from an expiry or eviction to the
+//! next. Times are in seconds, and rates are per second.
 
+use super::life::Life;
 use super::renewal::{Conditions, Reads, chance, mean_wait};
-use libm::{exp, expm1};
-
-/// With fewer writes than this in a time to live, stale reads are spread evenly over it.
-const HARDLY_ANY_WRITES: f64 = 1e-4;
+use libm::exp;
 
 /// A load replaces a newer value if that was stored at most `window` seconds before it. `read_rate`
 /// must be above 0.
@@ -20,22 +18,25 @@ pub fn reads_of_key(
     read_rate: f64,
     write_rate: f64,
 ) -> Reads {
-    let ttl = conditions.ttl;
+    let Conditions { ttl, eviction_age, .. } = *conditions;
     let load = conditions.load_time();
-    if ttl.is_infinite() {
+
+    // Each write begins another life, until one ends without a write.
+    let life = Life::new(read_rate, write_rate, ttl, eviction_age);
+    let time_until_gone = life.mean / life.chance_of_no_write;
+    if !time_until_gone.is_finite() {
         // The entry never leaves, so there are no misses, and no loads that could make it stale.
-        return Reads { all: read_rate, entries: 1.0, ..Reads::default() };
+        return Reads::all_hits(read_rate);
     }
 
     // A cycle waits for a request. A write fills the entry at once. A read begins a load, which a
-    // write may cut short. Then the entry stays until no write has come for a whole time to live.
+    // write may cut short.
     let request_rate = read_rate + write_rate;
     let begins_with_read = read_rate / request_rate;
     let time_uncached = 1.0 / request_rate + begins_with_read * mean_wait(write_rate, load);
-    let time_until_expiry =
-        if write_rate > 0.0 { expm1(write_rate * ttl) / write_rate } else { ttl };
-    let cycle =
-        time_uncached + time_until_expiry + begins_with_read * conditions.time_of_misses(read_rate);
+    let time_cached =
+        time_until_gone + begins_with_read * conditions.time_gained_by_later_loads(read_rate);
+    let cycle = time_uncached + time_cached;
 
     // Only the last load's value stays. These are the mean times in which it would overwrite a
     // write: before the first load is stored, which ends the misses, or after that.
@@ -46,26 +47,19 @@ pub fn reads_of_key(
         begins_with_read * chance(write_rate, before_first_store + after_first_store);
 
     // A read counts as stale only if it begins after the write is acknowledged. From then on, the
-    // old value stays until the next write, or for the rest of its time to live.
+    // old value stays until the next write, or for the rest of its life.
     let unacknowledged = (conditions.cache_round_trip - window / 2.0).max(0.0).min(ttl);
-    let rest = ttl - unacknowledged;
-    let stale_time = exp(-write_rate * unacknowledged) * mean_wait(write_rate, rest);
+    let rest = Life::new(read_rate, write_rate, ttl - unacknowledged, eviction_age);
+    let stale_time = exp(-write_rate * unacknowledged) * rest.mean;
     let stale = is_overwritten * read_rate * stale_time / cycle;
-
-    // How far into that rest a stale read comes, on average.
-    let time_into_rest = if write_rate * rest < HARDLY_ANY_WRITES {
-        rest / 2.0
-    } else {
-        1.0 / write_rate - rest / expm1(write_rate * rest)
-    };
     let mean_age =
-        window / 2.0 + unacknowledged + time_into_rest + conditions.cache_round_trip / 2.0;
+        window / 2.0 + unacknowledged + rest.mean_age() + conditions.cache_round_trip / 2.0;
 
     Reads {
         all: read_rate,
         misses: read_rate * time_uncached / cycle,
         stale,
         ages: stale * mean_age,
-        entries: 1.0 - time_uncached / cycle,
+        entries: time_cached / cycle,
     }
 }

@@ -77,7 +77,7 @@ fn only_the_next_delete_is_lost() {
 #[test]
 fn combinations_without_a_model_say_so() {
     assert!(parse_query("place=local&write=back").0.caveats()[0].1.contains("uses write-through"));
-    for query in ["steady=on&place=local", "steady=on&write=delete-first"] {
+    for query in ["steady=on&place=local", "steady=on&entries=10&rule=lfu"] {
         assert!(run(query).events()[0].text.contains("no formula"), "{query}");
     }
 }

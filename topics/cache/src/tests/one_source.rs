@@ -11,7 +11,7 @@ use sim::random::{Stream, stream};
 const CASES: u32 = 30;
 
 /// A link with one of the values of each setting. A line is `key=value,value,…`.
-fn random_query(random: &mut Stream, choices: &[&str]) -> String {
+pub(super) fn random_query(random: &mut Stream, choices: &[&str]) -> String {
     let pick = |line: &&str| {
         let (key, values) = line.split_once('=').expect("a key");
         let values: Vec<_> = values.split(',').collect();
@@ -125,7 +125,8 @@ fn the_steady_state_says_the_same_everywhere() {
             &mut random,
             &[
                 "steady=on",
-                "write=around,around,delete,log,set,through,back",
+                "write=around,around,delete,log,set,through,back,delete-first",
+                "entries=0,0,1,1000,10000000",
                 "read=aside,aside,through",
                 "ttl=0,1,200,60000,300000,86400000",
                 "rate=1,1000,1000000",

@@ -5,7 +5,7 @@ use super::*;
 use crate::picture::gestures::Drags;
 use crate::picture::tests::{fault, says};
 use crate::settings::Setting;
-use crate::steady_state::SteadyState;
+use crate::steady_state::{Staleness, SteadyState};
 use draw::scene::Shape;
 use explainer::{Drawing, Drawn, SettingRules, Strokes, View};
 
@@ -89,6 +89,11 @@ fn each_cause_of_stale_reads_has_the_share_that_long_runs_have() {
         "write=delete&replica=40&ttl=5000&rate=100&keys=1&ratio=100",
         "write=delete&replica=50&db=5&hop=1&way=1&late=5&ttl=60000&rate=100&keys=1&ratio=300",
         "write=log&log=500&ttl=60000&rate=10&keys=40&ratio=20",
+        "write=delete-first&db=200&ttl=60000&rate=10&keys=100&skew=0&ratio=3",
+        "write=delete-first&db=100&replica=300&ttl=60000&rate=10&keys=40&ratio=20",
+        // With evictions. A run has the `capacity`, and the steady state the `entries`.
+        "write=around&ttl=20000&rate=100&keys=1000&ratio=20&capacity=200&entries=200",
+        "write=delete&lose=200000&rate=100&keys=1000&skew=50&ratio=3&capacity=300&entries=300",
     ] {
         let formula = figures(&steady(query));
         let runs = simulated(query, 3);
@@ -154,8 +159,11 @@ fn expiry_alone_and_deletes_each_show_the_other_one_s_share() {
     }
 }
 
-fn state_of(query: &str) -> SteadyState {
-    SteadyState::of(&parse_query(query).0).expect("covered")
+fn state_of(query: &str) -> Staleness {
+    match SteadyState::of(&parse_query(query).0) {
+        Ok(SteadyState::Staleness(state)) => state,
+        _ => panic!("{query} has no report on stale reads"),
+    }
 }
 
 #[test]
@@ -213,8 +221,8 @@ fn groups_of_keys_give_the_sum_over_single_keys() {
 
 #[test]
 fn without_expiry_and_deletes_every_read_is_stale_in_the_end() {
-    let state = state_of("write=around&ttl=0");
-    assert_eq!((state.reads.stale_share(), state.reads.mean_age()), (1.0, Some(f64::INFINITY)));
+    let reads = state_of("write=around&ttl=0").cache.reads;
+    assert_eq!((reads.stale_share(), reads.mean_age()), (1.0, Some(f64::INFINITY)));
 }
 
 #[test]

@@ -14,7 +14,7 @@ impl Protocol {
     pub(crate) fn report_start(&mut self) {
         let line = match &self.setup.steady_state {
             None => LogLine::new(self.machines_in_words(), strategies_in_words(self.settings())),
-            Some(Ok(state)) => LogLine::new("After a long time".into(), state.result()),
+            Some(Ok(state)) => LogLine::new("After a long time".into(), state.report().answer),
             Some(Err(why)) => LogLine::new("After a long time".into(), why.to_string()),
         };
         self.log(0, line);

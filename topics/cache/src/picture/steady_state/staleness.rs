@@ -1,18 +1,19 @@
-//! Draws the steady state, which is what the cache does in the long run, as computed by a formula.
-//! Under a few lines of text are two tables: one with a row for each of several times to live, and
-//! one for a few single keys. Each row has a bar of stale reads, fresh hits and misses.
+//! Draws the steady state's report on stale reads. Under a few lines of text are two tables: one
+//! with a row for each of several times to live, and one for a few single keys. Each row has a bar
+//! of stale reads, fresh hits and misses.
 
-use super::Extra;
-use super::pieces::{self, HIT, MISS};
-use crate::steady_state::{Reads, SteadyState};
+use super::BAR_IN_ROW;
+use crate::picture::Extra;
+use crate::picture::pieces::{self, HIT, MISS};
+use crate::steady_state::{Reads, Staleness};
 use crate::wording::{rounded_time, share};
 use crate::world::World;
-use draw::scene::{Scene, Token};
+use draw::scene::Token;
 use explainer::View;
 use explainer::words::{abbreviated, number};
 use sim::{Micros, SECOND};
-use sketch::sizes::{CELL_CORNER, ICON, LINE_HEIGHT, THIN};
-use sketch::{Area, Em, Key, Place, Size, Sketch, Style, Text, Track, faded, tint};
+use sketch::sizes::{ICON, LINE_HEIGHT};
+use sketch::{Area, Em, Key, Place, Size, Sketch, Style, Text, Track, faded};
 
 const HIGHEST_ROW: Em = Em(2.3);
 const HIGHEST_LONE_ROW: Em = Em(4.4);
@@ -22,8 +23,6 @@ const NUMBER_WIDTH: Em = Em(4.8);
 const ALTERNATIVE_WIDTH: Em = Em(11.5);
 /// From this width on, the table has a column for an alternative write strategy.
 const ALTERNATIVE_FROM: Em = Em(55.0);
-/// A bar's height, as a share of its row.
-const BAR_IN_ROW: f32 = 0.62;
 
 #[derive(Clone, Copy, PartialEq)]
 pub enum Detail {
@@ -38,26 +37,29 @@ impl Detail {
     }
 }
 
-fn answer(state: &SteadyState, detail: Detail) -> Text {
+fn answer(state: &Staleness, detail: Detail) -> Text {
     Text::note(&match detail {
         Detail::Bars => {
-            format!("In the long run, {} of the reads are stale.", share(state.reads.stale_share()))
+            format!(
+                "In the long run, {} of the reads are stale.",
+                share(state.cache.reads.stale_share())
+            )
         }
         Detail::Report => state.result(),
     })
 }
 
-fn comparison(state: &SteadyState) -> Text {
+fn comparison(state: &Staleness) -> Text {
     Text::name(&state.comparison()).small().wrapping().optional()
 }
 
-fn assumptions(state: &SteadyState) -> Text {
+fn assumptions(state: &Staleness) -> Text {
     Text::soft(&state.assumptions()).wrapping().optional()
 }
 
 /// The room for the answer, the comparison, the assumptions, the table of times to live, and the
 /// table of keys.
-fn bands(sketch: &Sketch, state: &SteadyState, detail: Detail) -> [Area; 5] {
+fn bands(sketch: &Sketch, state: &Staleness, detail: Detail) -> [Area; 5] {
     let stage = sketch.stage();
     let is_report = detail == Detail::Report;
     let highest_row = if is_report { HIGHEST_ROW } else { HIGHEST_LONE_ROW };
@@ -79,11 +81,7 @@ fn bands(sketch: &Sketch, state: &SteadyState, detail: Detail) -> [Area; 5] {
 }
 
 /// The row of each time to live, under the table's head.
-pub fn ttl_rows(
-    sketch: &Sketch,
-    state: &SteadyState,
-    detail: Detail,
-) -> Vec<(Option<Micros>, Area)> {
+pub fn ttl_rows(sketch: &Sketch, state: &Staleness, detail: Detail) -> Vec<(Option<Micros>, Area)> {
     let [_, _, _, table, _] = bands(sketch, state, detail);
     state
         .by_ttl
@@ -108,16 +106,7 @@ fn columns(sketch: &Sketch, row: Area, detail: Detail) -> [Area; 6] {
     )
 }
 
-pub fn scene(world: &World, state: &Result<SteadyState, &str>, view: &View) -> Scene {
-    let mut sketch = Sketch::new(view);
-    match state {
-        Ok(state) => draw(&mut sketch, world, state, Detail::of(view)),
-        Err(why) => sketch.label(Text::heading(why), Place::inside(sketch.stage())),
-    }
-    sketch.finish()
-}
-
-fn draw(sketch: &mut Sketch, world: &World, state: &SteadyState, detail: Detail) {
+pub fn draw(sketch: &mut Sketch, world: &World, state: &Staleness, detail: Detail) {
     let chosen = world.settings().time_to_live();
     let [note, compared, small_print, by_ttl, by_key] = bands(sketch, state, detail);
     sketch.label(answer(state, detail), Place::left_in(note));
@@ -129,11 +118,7 @@ fn draw(sketch: &mut Sketch, world: &World, state: &SteadyState, detail: Detail)
     draw_head(sketch, by_ttl.row(0, state.by_ttl.len() + 1), state, detail);
     for ((ttl, row), sample) in ttl_rows(sketch, state, detail).into_iter().zip(&state.by_ttl) {
         if ttl == chosen {
-            sketch.rect(
-                row,
-                CELL_CORNER * sketch.em,
-                Style::filled(tint(Token::Blue)).outlined(Token::Blue, THIN),
-            );
+            super::highlight(sketch, row);
         }
         let name = draw_reads(sketch, row, &sample.reads, detail);
         let [.., alternative] = columns(sketch, row, detail);
@@ -180,7 +165,7 @@ fn ttl_name(ttl: Option<Micros>) -> String {
     ttl.map_or("no limit".into(), |ttl| rounded_time(ttl as f64))
 }
 
-fn draw_head(sketch: &mut Sketch, row: Area, state: &SteadyState, detail: Detail) {
+fn draw_head(sketch: &mut Sketch, row: Area, state: &Staleness, detail: Detail) {
     let [name, bar, stale, age, misses, alternative] = columns(sketch, row, detail);
     sketch.label(Text::soft("time to live").or("TTL"), Place::left_in(name));
     sketch.legend(

@@ -1,24 +1,24 @@
-//! Puts the computed steady state into sentences and readouts: its result, a comparison with
+//! Puts the report on stale reads into sentences and readouts: its result, a comparison with
 //! another write strategy, and its assumptions.
 
-use super::SteadyState;
-use super::renewal::seconds;
+use super::Staleness;
 use crate::settings::{MILLION, WriteStrategy, WrittenKeys};
-use crate::wording::{DAY, rate_decimals, rounded_time, share, share_readout, time_readout};
+use crate::steady_state::cache::ROUGH_OVERLAP;
+use crate::steady_state::renewal::seconds;
+use crate::steady_state::write_cost::WriteCost;
+use crate::wording::{DAY, rounded_time, share, share_readout, time_readout};
 use explainer::Readout;
 use explainer::words::{abbreviated, capitalised, count, percent};
 use sim::{SECOND, decimal};
 
-const ROUGH: &str = " Rough: writes often overlap loads.";
-
-impl SteadyState {
+impl Staleness {
     /// The answer: how many reads are stale, and how old their values are.
     pub fn result(&self) -> String {
-        let ttl = match self.settings.time_to_live() {
+        let ttl = match self.cache.settings().time_to_live() {
             Some(ttl) => format!("With a time to live of {}", rounded_time(ttl as f64)),
             None => "With no time to live".into(),
         };
-        let Some((mean, longest)) = self.reads.mean_age().zip(self.longest_age()) else {
+        let Some((mean, longest)) = self.cache.reads.mean_age().zip(self.longest_age()) else {
             return ttl + ", no read is stale under these conditions.";
         };
         let age = if !mean.is_finite() {
@@ -28,11 +28,11 @@ impl SteadyState {
         } else {
             format!("by {} on average, and {} at most", rounded_time(mean), rounded_time(longest))
         };
-        let written = match self.settings.written_keys {
-            WrittenKeys::Popular if self.settings.skew > 0 => "most writes to popular keys",
+        let written = match self.cache.settings().written_keys {
+            WrittenKeys::Popular if self.cache.settings().skew > 0 => "most writes to popular keys",
             _ => "writes to all keys equally",
         };
-        let stale = share(self.reads.stale_share());
+        let stale = share(self.cache.reads.stale_share());
         format!("{ttl} and {written}, {stale} of the reads are stale. They are out of date {age}.")
     }
 
@@ -51,7 +51,7 @@ impl SteadyState {
         } else {
             format!(", mostly because {}", self.lost_deletes())
         };
-        let rough = if alternative.is_rough { ROUGH } else { "" };
+        let rough = if alternative.is_rough { ROUGH_OVERLAP } else { "" };
         format!("If each write deletes the entry, {stale} are stale{cause}.{rough}")
     }
 
@@ -62,7 +62,7 @@ impl SteadyState {
 
     /// A clause that says how many deletes are lost.
     fn lost_deletes(&self) -> String {
-        match f64::from(self.settings.lost_deletes) / f64::from(MILLION) {
+        match f64::from(self.cache.settings().lost_deletes) / f64::from(MILLION) {
             0.0 => "no delete is lost".into(),
             lost if lost < 0.001 => share(lost) + " of the deletes are lost",
             lost => percent(lost) + " of the deletes are lost",
@@ -71,13 +71,13 @@ impl SteadyState {
 
     /// The workload, and what can make an entry stale.
     pub fn assumptions(&self) -> String {
-        let settings = &self.settings;
-        let writes = if self.writes_per_second == 0.0 {
+        let settings = self.cache.settings();
+        let writes = if self.cache.traffic.writes_per_second == 0.0 {
             "no".into()
         } else {
-            per_day(self.writes_per_second)
+            per_day(self.cache.traffic.writes_per_second)
         };
-        let rough = if self.is_rough { ROUGH } else { "" };
+        let rough = self.cache.warning();
         let reading = if settings.write.stores() && settings.is_read_through() {
             "read-through"
         } else {
@@ -85,17 +85,18 @@ impl SteadyState {
         };
         let keys = count(settings.keys, "key");
         let exponent = decimal::trimmed(settings.zipf_exponent(), 2);
-        let reads = per_day(self.reads.all);
+        let reads = per_day(self.cache.reads.all);
         let causes = self.causes_of_staleness();
+        let capacity = self.cache.capacity_in_words();
         format!(
-            "Steady state of {reading}, by formula: {keys}, Zipf {exponent}, no evictions. A day \
+            "Steady state of {reading}, by formula: {keys}, Zipf {exponent}, {capacity}. A day \
              has {reads} reads and {writes} writes. {causes}.{rough}"
         )
     }
 
     fn causes_of_staleness(&self) -> String {
-        let conditions = &self.conditions;
-        let write_strategy = match self.settings.write {
+        let conditions = &self.cache.conditions;
+        let write_strategy = match self.cache.settings().write {
             WriteStrategy::Around => "Writers delete nothing".into(),
             WriteStrategy::Delete | WriteStrategy::DeleteFirst | WriteStrategy::ChangeLog => {
                 capitalised(&self.lost_deletes())
@@ -107,7 +108,7 @@ impl SteadyState {
 
         let mut causes = vec![write_strategy];
         for (delay, seconds) in [
-            ("the log lags", conditions.log_lag),
+            ("the log lags", conditions.delete_lag),
             ("the replica lags", conditions.replica_lag),
             ("a client holds a loaded value for", conditions.store_delay),
         ] {
@@ -119,7 +120,7 @@ impl SteadyState {
     }
 
     pub fn readouts(&self) -> Vec<Readout> {
-        let reads = &self.reads;
+        let reads = &self.cache.reads;
         let stale_label = format!(
             "of the reads are stale: {} of {} a day",
             per_day(reads.stale),
@@ -127,17 +128,18 @@ impl SteadyState {
         );
         let mean_age_label = "average time since the value of a stale read was replaced";
         let longest_age_label = "limit of that time, set by the time to live";
-        let hits_label = "of the reads are hits, stale ones included";
         let entries_label = "entries are in the cache, on average";
-        vec![
+        let mut readouts = vec![
             share_readout("stale-share", Some(reads.stale_share()), &stale_label),
             self.alternative_readout(),
             time_readout("stale-age", reads.mean_age(), mean_age_label),
             time_readout("stale-longest", self.longest_age(), longest_age_label),
-            share_readout("hits", Some(1.0 - reads.miss_share()), hits_label),
-            self.database_load_readout(),
+            self.cache.hit_ratio_readout(),
+            self.cache.database_load_readout(),
             Readout::number("entries", Some(reads.entries), 0, "", entries_label),
-        ]
+        ];
+        readouts.extend(WriteCost::of(&self.cache.traffic, self.cache.settings().write).readouts());
+        readouts
     }
 
     fn alternative_readout(&self) -> Readout {
@@ -147,16 +149,6 @@ impl SteadyState {
         let roughly = if alternative.is_rough { ", roughly" } else { "" };
         let label = format!("would be stale {}{roughly}", self.alternative_name());
         share_readout(key, Some(alternative.stale_share), &label)
-    }
-
-    fn database_load_readout(&self) -> Readout {
-        let misses = self.reads.misses;
-        let (load, label) = if self.settings.write == WriteStrategy::Back {
-            (misses, "operations of the database: misses, without the flushes")
-        } else {
-            (misses + self.writes_per_second, "operations of the database: misses and writes")
-        };
-        Readout::number("load", Some(load), rate_decimals(load), "/s", label)
     }
 }
 
