@@ -50,7 +50,7 @@ fn every_step_has_its_figure_or_a_forwarding_link_on_the_main_page() {
                 }
                 // The first page is the main one.
                 let leads_to = |to: String| {
-                    pages[0].html.contains(&format!("\"{to}\" class=\"forward\" id=\"{id}\""))
+                    pages[0].html.contains(&format!("\"{to}\" id=\"{id}\" class=\"forward\""))
                 };
                 if !step.is_in_article() {
                     assert!(

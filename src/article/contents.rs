@@ -2,7 +2,7 @@
 
 use super::{ENDING, outline, step_id};
 use crate::markup::top_bar::CHEVRON;
-use crate::markup::{Html, address, div, icon, link, tag};
+use crate::markup::{Html, address, div, handle, icon, link, tag};
 use explainer::lesson::{RECAP, timing};
 use explainer::words::count;
 use explainer::{Entry, Lesson};
@@ -19,7 +19,7 @@ pub fn of_main_way(entry: &Entry) -> Html {
     };
     let of_lesson = |lesson: &Lesson| {
         line(step_id(entry, lesson, 0), lesson.title, timing::minutes(lesson, meta.pace))
-            .attr("data-leads-to", lesson.slug)
+            .data(handle::LEADS_TO, lesson.slug)
     };
     let recap = line(address::id(meta.slug, ENDING), RECAP, timing::recap_minutes(outline));
     let lines = outline.main.iter().map(of_lesson).chain([recap]);
@@ -31,7 +31,7 @@ pub fn of_main_way(entry: &Entry) -> Html {
     let summary = tag("summary")
         .child(tag("b").text("Contents"))
         .text(&format!(" {} ", count(outline.main.len(), "chapter")));
-    tag("nav").class("toc").label("Contents").children([
+    tag("nav").is(handle::CONTENTS).label("Contents").children([
         div("toc-margin").child(head).child(list.clone()),
         tag("details").child(summary.child(total).child(icon(CHEVRON))).child(list),
     ])

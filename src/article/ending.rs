@@ -6,7 +6,7 @@ use super::pictures::emblem;
 use super::{DEEPER, ENDING, all_topics, listed, outline};
 use crate::front::paths::ARROW;
 use crate::markup::top_bar::neighbours;
-use crate::markup::{Html, Words, address, button, div, fragment, icon, link, tag, thumbnail};
+use crate::markup::{Html, Words, address, div, fragment, handle, icon, link, tag, thumbnail};
 use explainer::lesson::{IN_PRACTICE, RECAP, glossary, timing};
 use explainer::prose::blocks::{Block, blocks};
 use explainer::prose::{Piece, pieces};
@@ -65,7 +65,7 @@ fn recap(topic: &str, lessons: &[Lesson]) -> Option<Html> {
     let line = |lesson: &Lesson| {
         tag("li")
             .child(emblem_of(topic, lesson))
-            .child(div("prose").child(Words::default().blocks(lesson.recap)))
+            .child(handle::PROSE.div().child(Words::default().blocks(lesson.recap)))
     };
     let lines: Vec<_> =
         lessons.iter().filter(|lesson| !lesson.recap.is_empty()).map(line).collect();
@@ -81,7 +81,7 @@ fn cards(entry: &Entry, lessons: impl Iterator<Item = &'static Lesson>) -> Optio
     let meta = entry.meta;
     let card = |lesson: &Lesson| {
         let way = link(&address::article(&address::page_of(meta.slug, lesson)))
-            .attr("data-leads-to", lesson.slug);
+            .data(handle::LEADS_TO, lesson.slug);
         let minutes = tag("small").text(&format!(" {} min", timing::minutes(lesson, meta.pace)));
         tag("li").child(way.children([
             emblem_of(meta.slug, lesson),
@@ -138,8 +138,10 @@ fn in_practice(lessons: &[Lesson]) -> Option<Html> {
     if all.is_empty() {
         return None;
     }
-    let text =
-        div("prose practice").children(all.iter().map(|block| Words::default().block(block)));
+    let text = handle::PROSE
+        .div()
+        .class("practice")
+        .children(all.iter().map(|block| Words::default().block(block)));
     Some(fragment().child(tag("h2").text(IN_PRACTICE)).child(text))
 }
 
@@ -196,6 +198,11 @@ fn ways_on(entry: &Entry, lessons: &[Lesson]) -> Html {
             "Present",
             "This page as slides, one figure at a time.",
         ),
-        way(button("to-share"), BRACKETS, "Embed", "Any figure, live, in a page of your own."),
+        way(
+            handle::TO_SHARE.button(),
+            BRACKETS,
+            "Embed",
+            "Any figure, live, in a page of your own.",
+        ),
     ])
 }

@@ -2,7 +2,7 @@
 //! figures fetch it from a file for each topic, so no browser needs a highlighter.
 
 use crate::markup::algorithm::{Cursor, listing_name};
-use crate::markup::{Html, div, fragment, tag};
+use crate::markup::{Html, div, fragment, handle, tag};
 use explainer::Entry;
 use explainer::algorithm::listing::{self, SourceLine};
 use explainer::algorithm::{Rules, Walkthrough};
@@ -52,9 +52,9 @@ fn line(SourceLine { text, labels }: &SourceLine, cursor: Cursor) -> Html {
         return item;
     }
     let labels = labels.join(" ");
-    item.attr("data-labels", &labels)
-        .attr("data-status", cursor.status(&labels))
-        .child(tag("b").text(&cursor.value(&labels)))
+    item.data(handle::LINE_LABELS, &labels)
+        .data(handle::LINE_STATUS, cursor.status(&labels))
+        .child(handle::LINE_VALUE.html().text(&cursor.value(&labels)))
 }
 
 fn coloured(mut code: &str) -> Html {

@@ -17,8 +17,8 @@ pub use compact::svg_in_both_themes;
 pub use pictures::{Pictures, Stills};
 
 use crate::explainers::{TOPICS, find};
-use crate::markup::top_bar::{Depth, Topic, top_bar};
-use crate::markup::{Html, Words, address, button, div, link, main_of, tag, written_page};
+use crate::markup::top_bar::{Depth, Topic, topic_bar};
+use crate::markup::{Html, Words, address, div, handle, link, main_of, tag, written_page};
 use explainer::lesson::{Outline, timing};
 use explainer::words::count;
 use explainer::{Entry, Lesson, Registration, prose};
@@ -98,7 +98,7 @@ fn deeper_chapter(topic: &Registration, lesson: &'static Lesson, pictures: &mut 
     let minutes = timing::minutes(lesson, meta.pace);
     let head = div("article-head").children([
         tag("p").class("kicker").text(&format!("{DEEPER} · {}", count(minutes as usize, "minute"))),
-        tag("h1").attr("tabindex", "-1").text(lesson.title),
+        handle::ARTICLE_TITLE.html().attr("tabindex", "-1").text(lesson.title),
         where_it_belongs(entry, lesson),
     ]);
     let article = tag("article").children([
@@ -154,7 +154,7 @@ fn under_top_bar(topic: &Registration, page: &str, article: Html) -> String {
     } else {
         address::article(slug)
     };
-    let bar = top_bar(&all_topics(), listed(topic), Depth::Read, &read);
+    let bar = topic_bar(&all_topics(), listed(topic), Depth::Read, &read);
     written_page(page, div("reading").children([bar, main_of(slug).child(article)]))
 }
 
@@ -175,29 +175,29 @@ fn forward(entry: &Entry, lesson: &Lesson, index: usize) -> Html {
     } else {
         link(&link::write(&lesson.link(index))).text(step.title)
     };
-    way.class("forward").attr("id", &step_id(entry, lesson, index))
+    way.is(handle::FORWARD).attr("id", &step_id(entry, lesson, index))
 }
 
 fn chapter(entry: &Entry, lesson: &'static Lesson, head: Html, pictures: &mut Pictures) -> Html {
     let steps = link::write(&lesson.link(lesson.first_step()));
     let ways = tag("p").class("chapter-ways").children([
-        button("mark-done").text("Mark as done"),
+        handle::MARK_DONE.button().text("Mark as done"),
         link(&steps).text("Step by step, with predictions"),
         link(&format!("?present{steps}")).text("Slides"),
         link(&format!("?handout{steps}")).text("Handout"),
-        button("add-chapter needs-program").text("Add all to my lecture"),
+        handle::ADD_CHAPTER.button().class("needs-program").text("Add all to my lecture"),
     ]);
     // Some steps are only in the step-by-step lesson, and not in the article.
     let skipped = (1..lesson.steps.len()).filter(|index| !lesson.steps[*index].is_in_article());
     tag("section")
         .class("part")
         .attr("id", &step_id(entry, lesson, 0))
-        .attr("data-chapter", lesson.slug)
+        .data(handle::CHAPTER, lesson.slug)
         .children(skipped.map(|index| forward(entry, lesson, index)))
         .children([
-            div("course-place"),
+            handle::COURSE_PLACE.div(),
             head,
-            div("prose").child(Words::default().blocks(lesson.opening)),
+            handle::PROSE.div().child(Words::default().blocks(lesson.opening)),
         ])
         .children(
             lesson

@@ -3,9 +3,9 @@
 use super::ending::test_yourself;
 use super::section::{frame, play_button};
 use super::{Pictures, outline, step_id};
-use crate::markup::controls::control;
+use crate::markup::controls::first_control;
 use crate::markup::run_marks::Described;
-use crate::markup::{Html, Words, address, div, fragment, icon, link, prompts, tag};
+use crate::markup::{Html, Words, address, div, fragment, handle, icon, link, prompts, tag};
 use explainer::lesson::{Control, timing};
 use explainer::snapshots::Screen;
 use explainer::words::count;
@@ -18,7 +18,7 @@ pub fn first_screen(topic: &Registration, pictures: &mut Pictures) -> Html {
     let meta = topic.entry.meta;
     let screen = tag("section").class("first-answer").child(div("article-head").children([
         tag("p").class("kicker").text(topic.listing.category.title()),
-        tag("h1").attr("tabindex", "-1").text(meta.title),
+        handle::ARTICLE_TITLE.html().attr("tabindex", "-1").text(meta.title),
         tag("p").class("standfirst").text(meta.question),
     ]));
     let in_short = outline(entry).in_short.map(|lesson| (lesson, 0));
@@ -36,15 +36,15 @@ pub fn first_screen(topic: &Registration, pictures: &mut Pictures) -> Html {
     let marked =
         |class, text| Described::Start.by(div(class)).children([Described::Start.mark(), text]);
     let bar = div("figure-bar")
-        .child(div("controls").children(step.controls.first().map(|first| control(first, &*run))))
+        .child(first_control(step, &*run))
         .children([marked("scene", tag("p").child(caption)), prompts::reset_button()])
         .children(play_button(step, &*run, ""));
     let in_short = div("in-short").children([
         tag("h2").class("kicker").text("In short"),
-        marked("answer-in-short", div("prose").child(answer)),
+        marked("answer-in-short", handle::PROSE.div().child(answer)),
     ]);
-    screen.attr("data-opens-with", &address::step_name(lesson.slug, index)).children([
-        tag("figure").label(meta.question).child(frame(still)).child(bar),
+    screen.data(handle::OPENS_WITH, &address::step_name(lesson.slug, index)).children([
+        handle::FIGURE.html().label(meta.question).child(frame(still)).child(bar),
         in_short.children(way_in(entry)),
     ])
 }

@@ -5,7 +5,7 @@ use super::{Pictures, listing};
 use crate::markup::algorithm::{self, Cursor};
 use crate::markup::controls::controls;
 use crate::markup::run_marks::{self, Described};
-use crate::markup::{Html, Words, address, button, div, icon, link, prompts, tag};
+use crate::markup::{Html, Words, address, button, div, handle, icon, link, prompts, tag};
 use explainer::algorithm::{Rules, Walkthrough};
 use explainer::handout::{self, Plots};
 use explainer::lesson::{ArticleMode, Depth, Variation};
@@ -36,7 +36,7 @@ pub fn section(
     // The text before and after the figure.
     let words = Words { readouts: &readouts, run: Some(&*run) };
     let (before, after) = step.texts();
-    let mut before = div("prose").child(words.blocks(before));
+    let mut before = handle::PROSE.div().child(words.blocks(before));
     if step.ask.is_some() && !step.article_prompt().is_empty() {
         before = before.child(tag("p").child(words.line(step.article_prompt())));
     }
@@ -44,9 +44,9 @@ pub fn section(
         .by(div("after"))
         .child(mark_under_figure(step))
         .children(pictures.add_charts(Plots::of(entry, step), step.topic, &name))
-        .child(div("prose").children(answer(step, &readouts)).child(words.blocks(after)));
+        .child(handle::PROSE.div().children(answer(step, &readouts)).child(words.blocks(after)));
 
-    let section = tag("section").class("passage").attr("data-step", &name);
+    let section = tag("section").is(handle::PASSAGE).attr("data-step", &name);
     // The first step's id is on its chapter.
     let section =
         if index == 0 { section } else { section.attr("id", &address::id(step.topic, &name)) };
@@ -60,13 +60,13 @@ pub fn section(
     if let Some(rules) = step.rules() {
         return section.child(algorithm_figure(step, &rules, &*run, words, [picture, bar, foot]));
     }
-    let figure = tag("figure").label(step.title).child(picture);
+    let figure = handle::FIGURE.html().label(step.title).child(picture);
     let live_values = run_marks::live_values(step, &*run, &readouts);
     if let Some(task) = &step.task {
         let words_of_task = div("task-words").child(prompts::task(task, words));
         let figure = figure.child(foot).children(live_values);
         let parts = [words_of_task, figure, bar, prompts::task_help(task, words), after];
-        return section.child(div("task").children(parts));
+        return section.child(handle::TASK.div().children(parts));
     }
     let figure = figure.child(div("under").children([bar, foot])).children(live_values);
     section.child(figure).child(after).children(guess(entry, step, words))
@@ -98,10 +98,12 @@ fn algorithm_figure(
     // A missing anchor has already failed the build, when it wrote the topic's listings.
     let source = listing::of_rules(rules, cursor).unwrap_or_default();
     let (before, after) = step.blocks_around_rules();
-    let notes = div("prose").children(before.iter().chain(&after).map(|block| words.block(block)));
+    let notes =
+        handle::PROSE.div().children(before.iter().chain(&after).map(|block| words.block(block)));
 
     let under = div("under").children([bar, algorithm::stepper(cursor), foot]);
-    tag("figure")
+    handle::FIGURE
+        .html()
         .class("algorithm-figure")
         .attr("data-length", algorithm::length(rules))
         .label(step.title)
@@ -112,7 +114,7 @@ fn algorithm_figure(
 
 /// The still, and the place of the live picture over it.
 pub fn frame(still: Html) -> Html {
-    div("frame").child(still).child(div("live-place")).child(div("middle"))
+    handle::FRAME.div().children([still, handle::LIVE_PLACE.div(), handle::FRAME_MIDDLE.div()])
 }
 
 /// `None` if nothing moves in the step.
@@ -121,24 +123,25 @@ pub fn play_button(step: &Step, run: &dyn Timeline, label: &str) -> Option<Html>
     if !has_motion {
         return None;
     }
+    let play = handle::PLAY.button().child(icon(PLAY));
     Some(match label {
-        "" => button("replay").label("Play").child(icon(PLAY)),
-        label => button("replay pill").child(icon(PLAY)).text(label),
+        "" => play.label("Play"),
+        label => play.class("pill").data(handle::PLAY_LABEL, label).text(label),
     })
 }
 
 /// The line of links under a figure.
 fn foot(entry: &Entry, lesson: &Lesson, index: usize) -> Html {
     let run = link::Link { back: lesson.link(index).lesson, ..lesson.steps[index].link() };
-    let explore =
-        link(&link::write(&revision::stamped(run, entry.meta.corrections.len()))).class("to-run");
+    let explore = link(&link::write(&revision::stamped(run, entry.meta.corrections.len())))
+        .is(handle::TO_RUN);
     // Other figures have their Reset button beside a verdict, or in the mark under them.
     let reset = lesson.steps[index].rules().is_some().then(prompts::reset_button);
     let ways = [
-        button("add-step needs-program").text("Add to my lecture"),
+        handle::ADD_STEP.button().class("needs-program").text("Add to my lecture"),
         explore.text("Open in Explore ›"),
     ];
-    div("figure-foot").child(div("fact-place")).children(reset).children(ways)
+    div("figure-foot").child(handle::FACT_PLACE.div()).children(reset).children(ways)
 }
 
 /// The answer to a question in the prose, unless the explanation has that number.
@@ -164,17 +167,15 @@ fn guess(entry: &Entry, step: &Step, words: Words) -> Option<Html> {
     let (varied_run, _) = (entry.open)(&attempt.link_at(attempt.until));
     let readouts = varied_run.readouts();
     let right = guess.right(&readouts)?;
-    let options = guess
-        .options
-        .iter()
-        .enumerate()
-        .map(|(index, (label, _))| button("").flag("data-right", index == right).text(label));
+    let options = guess.options.iter().enumerate().map(|(index, (label, _))| {
+        handle::GUESS_OPTION.button().flag(handle::RIGHT_OPTION.name(), index == right).text(label)
+    });
     let reply = tag("p")
-        .child(tag("b"))
+        .child(tag("b").is(handle::GUESS_VERDICT))
         .text(" ")
         .child(Words { readouts: &readouts, ..words }.line(guess.reply));
-    let reply = reply.text(" ").child(button("linkish").text("Watch it ↑"));
-    Some(Described::Guess.by(div("guess-strip")).children([
+    let reply = reply.text(" ").child(button("linkish").is(handle::WATCH).text("Watch it ↑"));
+    Some(Described::Guess.by(handle::GUESS.div()).children([
         Described::Guess.mark(),
         tag("p").child(tag("small").text("Guess, if you like ")).child(words.line(guess.question)),
         div("options").children(options),

@@ -5,7 +5,7 @@ use super::courses::OurCourse;
 use crate::learning::LessonRef;
 use crate::learning::course::{self, Item, Section};
 use crate::learning::progress::Progress;
-use crate::markup::{Html, address, div, icon, link, tag};
+use crate::markup::{Html, address, div, handle, icon, link, tag};
 
 pub const ARROW: &str = "M4 12h15M13 6l6 6-6 6";
 
@@ -13,7 +13,8 @@ pub const ARROW: &str = "M4 12h15M13 6l6 6-6 6";
 /// `picture` makes the element for a thumbnail's file.
 pub fn paths(all: &[OurCourse], progress: &Progress, picture: fn(&str) -> Html) -> Html {
     let first = all.first().map(|course| with_pictures(course, progress, picture));
-    div("courses")
+    handle::COURSES
+        .div()
         .children(first)
         .children(all.iter().skip(1).map(|course| with_sections(course, progress)))
 }
@@ -23,7 +24,7 @@ pub fn paths(all: &[OurCourse], progress: &Progress, picture: fn(&str) -> Html) 
 fn lesson_link(ours: &OurCourse, item: &Item) -> Html {
     let index = ours.course.items().position(|other| other == item).unwrap_or(0);
     let address = address::in_article(&item.lesson.fragment(0));
-    link(&address).attr("data-course", ours.name).attr("data-lesson", &index.to_string())
+    link(&address).data(handle::COURSE, ours.name).data(handle::COURSE_LESSON, &index.to_string())
 }
 
 fn head(OurCourse { name, course, .. }: &OurCourse, progress: &Progress) -> Html {

@@ -3,10 +3,14 @@
 //! The markup shows one event without a program. `web::widgets::algorithm` then keeps it up to
 //! date, with the functions at the end of this file.
 
-use super::{Html, button, div, tag};
+use super::{Html, div, handle, tag};
 use draw::scene::Subject;
 use explainer::Step;
 use explainer::algorithm::{LineStatus, Rule, Rules, Section, Walkthrough};
+
+/// The [`handle::LINE_STATUS`] of a line that ran, and of the one that decided the outcome.
+pub const RAN: &str = "ran";
+pub const DECIDED: &str = "decided";
 
 /// The event that the rules show.
 #[derive(Clone, Copy)]
@@ -47,24 +51,25 @@ pub fn panel(step: &Step, rules: &Rules, cursor: Cursor, listing: Html) -> Html 
         tag("label").child(radio.flag("checked", value == "rules")).text(label)
     };
     // A pane may scroll, so the keyboard must be able to reach it.
-    let pane = |class, name: &str| {
+    let pane = |class: handle::Class, name: &str| {
         let label = format!("{}: {name}", step.title);
-        div(class).attr("role", "group").attr("tabindex", "0").label(&label)
+        class.div().attr("role", "group").attr("tabindex", "0").label(&label)
     };
 
     let mut tabs = div("algorithm-tabs").attr("role", "radiogroup").label("Show");
     tabs = tabs.child(tab("rules", "Rules"));
     let show_all = tag("input").attr("type", "checkbox");
     let mut panes = div("algorithm-panes").child(
-        pane("rules", "rules")
+        pane(handle::RULES, "rules")
             .children(rules.sections.iter().map(|each| section(each, cursor)))
             .child(tag("label").class("all-rules").child(show_all).text("Show all rules")),
     );
     if !rules.includes.is_empty() {
         tabs = tabs.child(tab("rust", "The Rust that runs here"));
-        panes = panes.child(pane("listing", "source code").attr("translate", "no").child(listing));
+        panes = panes
+            .child(pane(handle::LISTING, "source code").attr("translate", "no").child(listing));
     }
-    div("algorithm").attr("data-length", length(rules)).children([tabs, panes])
+    handle::ALGORITHM.div().attr("data-length", length(rules)).children([tabs, panes])
 }
 
 fn section(section: &Section, cursor: Cursor) -> Html {
@@ -81,30 +86,36 @@ fn section(section: &Section, cursor: Cursor) -> Html {
 fn line(rule: &Rule, cursor: Cursor, shows_value: bool) -> Html {
     let item = tag("li").child(tag("code").text(rule.text));
     let Some(label) = rule.label else { return item };
-    let value = shows_value.then(|| tag("b").text(&cursor.value(label)));
-    item.attr("data-labels", label).attr("data-status", cursor.status(label)).children(value)
+    let value = shows_value.then(|| handle::LINE_VALUE.html().text(&cursor.value(label)));
+    item.data(handle::LINE_LABELS, label)
+        .data(handle::LINE_STATUS, cursor.status(label))
+        .children(value)
 }
 
 /// The choice of a participant, the event's number, and the buttons.
 pub fn stepper(cursor: Cursor) -> Html {
     let actors = cursor.actor_options();
-    div("stepper").children([
-        tag("select").label("Whose events").flag("hidden", !cursor.has_sides()).child(actors),
-        tag("span").class("event-number").text(&cursor.position()),
-        button("earlier").label("Back to the previous event").text("‹ Back"),
-        button("later").text(cursor.forward_label()),
-        div("heard").attr("role", "status"),
+    handle::STEPPER.div().children([
+        handle::ACTORS
+            .html()
+            .label("Whose events")
+            .flag("hidden", !cursor.has_sides())
+            .child(actors),
+        tag("span").is(handle::EVENT_NUMBER).text(&cursor.position()),
+        handle::EARLIER.button().label("Back to the previous event").text("‹ Back"),
+        handle::LATER.button().text(cursor.forward_label()),
+        handle::NARRATION.div().attr("role", "status"),
     ])
 }
 
 impl Cursor<'_> {
-    /// The attribute `data-status` of a line with these labels, which spaces separate. A line of
+    /// The [`handle::LINE_STATUS`] of a line with these labels, which spaces separate. A line of
     /// Rust may have several.
     pub fn status(self, labels: &str) -> &'static str {
         let statuses = labels.split(' ').map(|label| self.walkthrough.status(self.step, label));
         match statuses.max() {
-            Some(LineStatus::Decided) => "decided",
-            Some(LineStatus::Ran) => "ran",
+            Some(LineStatus::Decided) => DECIDED,
+            Some(LineStatus::Ran) => RAN,
             Some(LineStatus::Variable) => "variable",
             Some(LineStatus::NotRun) | None => "not-run",
         }

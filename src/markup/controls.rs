@@ -1,6 +1,6 @@
 //! A step's controls as HTML, and the positions of sliders.
 
-use super::{Html, Words, button, div, tag};
+use super::{Html, Words, button, div, handle, tag};
 use explainer::lesson::control::option_after;
 use explainer::lesson::{Control, Input, SheetNumber};
 use explainer::{Kind, Player, SettingSpec, Step, prose};
@@ -11,11 +11,23 @@ const SHORT_CHOICES: usize = 34;
 
 /// One element for each of the step's controls, in their order, with the values of `run`.
 pub fn controls(step: &Step, run: &dyn Player) -> Html {
-    div("controls").children(step.controls.iter().map(|each| control(each, run)))
+    these_controls(&step.controls, run)
+}
+
+/// Like `controls`, but only the first one.
+pub fn first_control(step: &Step, run: &dyn Player) -> Html {
+    these_controls(step.controls.get(..1).unwrap_or_default(), run)
+}
+
+fn these_controls(controls: &[Control], run: &dyn Player) -> Html {
+    let numbered = |(index, each): (usize, &Control)| {
+        control(each, run).data(handle::CONTROL, &format!("{index}"))
+    };
+    handle::CONTROLS.div().children(controls.iter().enumerate().map(numbered))
 }
 
 /// The element for one control: a slider, a choice, a button or a text field.
-pub fn control(control: &Control, run: &dyn Player) -> Html {
+fn control(control: &Control, run: &dyn Player) -> Html {
     let words = Words { run: Some(run), ..Words::default() };
     // In these closures, `usual` is the label to use if the step gives the control none.
     let label = |usual| if control.label.is_empty() { usual } else { &*control.label };
@@ -25,13 +37,16 @@ pub fn control(control: &Control, run: &dyn Player) -> Html {
         div(&class).child(tag("span").class("control-name").child(words.line(label(usual))))
     };
     let slider = |usual, [min, max, position]: [i64; 3], value: &str| {
-        let input =
-            tag("input").attr("type", "range").attr("autocomplete", "off").label(&name(usual));
+        let input = handle::CONTROL_INPUT
+            .html()
+            .attr("type", "range")
+            .attr("autocomplete", "off")
+            .label(&name(usual));
         let input = input
             .attr("min", &min.to_string())
             .attr("max", &max.to_string())
             .attr("value", &position.to_string());
-        frame(usual).child(tag("b").class("value").text(value)).child(input)
+        frame(usual).child(tag("b").is(handle::CONTROL_VALUE).text(value)).child(input)
     };
     match control.input(run.schema()) {
         Ok(Input::Slider { index, spec }) => {
@@ -63,20 +78,25 @@ pub fn control(control: &Control, run: &dyn Player) -> Html {
             .text(option_after(&options, run.setting_value(index)).map_or("", |(_, label)| label)),
         Ok(Input::Button { .. }) => button("pill").text(&name("")),
         Ok(Input::Text { .. }) => {
-            let field =
-                tag("input").class("text").label(&name("")).attr("placeholder", "Type here");
+            let field = handle::CONTROL_INPUT
+                .html()
+                .class("text")
+                .label(&name(""))
+                .attr("placeholder", "Type here");
             let field = field
                 .attr("autocomplete", "off")
                 .attr("autocapitalize", "off")
                 .attr("enterkeyhint", "go");
-            frame("").child(div("own-words").child(field).child(button("pill").text("Go")))
+            frame("").child(
+                div("own-words").child(field).child(handle::CONTROL_BUTTON.button().text("Go")),
+            )
         }
         Ok(Input::Handles) => {
             const USUAL: &str = "Press a thing in the picture, or choose here";
             frame(USUAL).child(
                 div("handles")
-                    .child(tag("select").label(&name(USUAL)))
-                    .child(button("pill").text("Do it")),
+                    .child(handle::CONTROL_LIST.html().label(&name(USUAL)))
+                    .child(handle::CONTROL_BUTTON.button().text("Do it")),
             )
         }
         // The page names the mistake above the step.
@@ -85,17 +105,16 @@ pub fn control(control: &Control, run: &dyn Player) -> Html {
 }
 
 fn choice(spec: &SettingSpec, options: &[(i64, String)], chosen: i64) -> Html {
-    let filled =
-        |element: Html, value, label| element.attr("value", &spec.write(value)).text(label);
-
     let letters: usize = options.iter().map(|(_, label)| label.len()).sum();
     if letters > SHORT_CHOICES {
-        return tag("select").children(options.iter().map(|(value, label)| {
-            filled(tag("option").flag("selected", *value == chosen), *value, label)
+        return handle::CONTROL_LIST.html().children(options.iter().map(|(value, label)| {
+            let option = tag("option").flag("selected", *value == chosen);
+            option.attr("value", &spec.write(*value)).text(label)
         }));
     }
     div("switch").attr("role", "group").children(options.iter().map(|(value, label)| {
-        filled(button("").attr("aria-pressed", &(*value == chosen).to_string()), *value, label)
+        let option = button("").attr("aria-pressed", &(*value == chosen).to_string());
+        option.data(handle::CONTROL_OPTION, &spec.write(*value)).text(label)
     }))
 }
 

@@ -1,6 +1,7 @@
 //! Builds HTML. Texts and the values of attributes are always escaped, so nothing that a user
 //! writes becomes markup.
 
+use super::handle::{Class, Data};
 use draw::scene::{Scene, Token};
 use draw::theme::Theme;
 
@@ -11,6 +12,7 @@ const WITHOUT_END: [&str; 4] = ["br", "img", "input", "source"];
 pub struct Html {
     /// Empty for several elements without one around them.
     name: &'static str,
+    classes: String,
     attributes: String,
     content: String,
 }
@@ -83,8 +85,21 @@ impl Html {
         if is_set { self.attr(name, "") } else { self }
     }
 
-    pub fn class(self, names: &str) -> Html {
-        if names.is_empty() { self } else { self.attr("class", names.trim()) }
+    /// Adds classes that only style sheets use.
+    pub fn class(mut self, names: &str) -> Html {
+        self.classes.push(' ');
+        self.classes += names;
+        self
+    }
+
+    /// Adds a class by which the app finds the element.
+    pub fn is(self, class: Class) -> Html {
+        self.class(class.0)
+    }
+
+    /// Sets an attribute that the app reads.
+    pub fn data(self, attribute: Data, value: &str) -> Html {
+        self.attr(attribute.name(), value)
     }
 
     pub fn label(self, text: &str) -> Html {
@@ -105,7 +120,11 @@ impl Html {
         children.into_iter().fold(self, Html::child)
     }
 
-    pub fn written(self) -> String {
+    pub fn written(mut self) -> String {
+        let classes = std::mem::take(&mut self.classes);
+        if !classes.trim().is_empty() {
+            self = self.attr("class", classes.trim());
+        }
         match self.name {
             "" => self.content,
             name if WITHOUT_END.contains(&name) => format!("<{name}{}>", self.attributes),

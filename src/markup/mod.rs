@@ -1,9 +1,10 @@
 //! A lesson's parts as HTML. The build writes them into articles, and the page into its screens. In
-//! both places, `web::widgets` then attaches the event handlers.
+//! both places, `web::widgets` then finds the elements by their [`handle`]s, and makes them live.
 
 pub mod address;
 pub mod algorithm;
 pub mod controls;
+pub mod handle;
 mod html;
 pub mod paper;
 pub mod prompts;
@@ -23,6 +24,6 @@ pub fn main_of(page: &str) -> Html {
 /// Marks the content of the page `NAME.html`, so that `web::dom::written` can find it and show it
 /// in any other page.
 pub fn written_page(name: &str, content: Html) -> String {
-    let content = content.attr("id", &address::id(name, address::TOP)).attr("data-written", name);
+    let content = content.attr("id", &address::id(name, address::TOP)).data(handle::WRITTEN, name);
     [address::MARKS[0], &content.written(), address::MARKS[1]].concat()
 }

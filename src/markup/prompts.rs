@@ -2,7 +2,7 @@
 
 use super::run_marks::Described;
 use super::words::with_names_kept;
-use super::{Html, Words, button, div, fragment, tag};
+use super::{Html, Words, button, div, fragment, handle, tag};
 use explainer::Predict;
 use explainer::lesson::Task;
 
@@ -15,7 +15,7 @@ pub fn options(ask: &Predict, names: &[String]) -> Html {
     let has_rows = ask.options.iter().any(|(label, _)| label.chars().count() > SHORT_OPTION);
     let option = |((label, _), number): (&(&str, f64), u32)| {
         button("")
-            .attr("data-choice", &number.to_string())
+            .data(handle::CHOICE, &number.to_string())
             .child(tag("span").child(with_names_kept(label, names)))
     };
     div(if has_rows { "answers rows" } else { "answers" })
@@ -35,14 +35,16 @@ pub fn task_help(task: &Task, words: Words) -> Html {
         .child(tag("summary").text("A hint"))
         .child(Described::Start.mark())
         .child(tag("p").child(words.line(&task.hint)));
-    let state =
-        div("row").child(tag("p").class("task-state").attr("role", "status")).child(reset_button());
-    div("task-help")
+    let state = div("row")
+        .child(tag("p").is(handle::TASK_STATE).attr("role", "status"))
+        .child(reset_button());
+    handle::TASK_HELP
+        .div()
         .child(state)
         .child(hint)
-        .child(button("linkish solve").text("Skip, and show a solution"))
+        .child(button("linkish").is(handle::SOLVE).text("Skip, and show a solution"))
 }
 
 pub fn reset_button() -> Html {
-    button("linkish reset").text("Start again")
+    button("linkish").is(handle::RESET).text("Start again")
 }

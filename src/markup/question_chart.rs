@@ -2,7 +2,7 @@
 //! is one value of the question's slider. Positions are in per cent, so a curve is as wide as the
 //! slider below it.
 
-use super::{Html, div, fragment, tag};
+use super::{Html, div, fragment, handle, tag};
 use questions::{Chart, Level, Metric, Nature, Series};
 use sim::decimal::trimmed;
 
@@ -106,7 +106,7 @@ fn curve(chart: &Chart, series: &Series, position: Option<usize>) -> Html {
         .children(position.map(|stop| dot(series, &axis, stop)));
     div(&format!("curve {}", colour_class(series)))
         .child(heading)
-        .child(div("curve-plot").child(plot))
+        .child(handle::CURVE_PLOT.div().child(plot))
 }
 
 /// The line and its band. Both have a gap where a point has no value.

@@ -2,7 +2,7 @@
 //!
 //! Marks and live values have their room from the start, so that nothing moves when they appear.
 
-use super::{Html, div, prompts, tag};
+use super::{Html, div, handle, prompts, tag};
 use explainer::fact::{Evidence, evidence};
 use explainer::prose::{Piece, pieces};
 use explainer::{Player, Readout, Step};
@@ -26,7 +26,7 @@ impl Described {
         if step.task.is_some() { Described::Solution } else { Described::Start }
     }
 
-    /// The value of the attribute `data-describes`.
+    /// The value of [`handle::DESCRIBES`].
     pub fn word(self) -> &'static str {
         match self {
             Described::Start => "start",
@@ -45,7 +45,7 @@ impl Described {
 
     /// Declares that all within an element describes this run.
     pub fn by(self, element: Html) -> Html {
-        element.attr("data-describes", self.word())
+        element.data(handle::DESCRIBES, self.word())
     }
 
     pub fn mark(self) -> Html {
@@ -54,7 +54,7 @@ impl Described {
 }
 
 pub fn mark(label: &str) -> Html {
-    div("run-mark").child(tag("span").text(label))
+    handle::RUN_MARK.div().child(tag("span").text(label))
 }
 
 /// The mark of the step's own run, with the way back to it.
@@ -80,8 +80,8 @@ pub fn live_values(step: &Step, run: &dyn Player, quoted: &[Readout]) -> Option<
     if keys.is_empty() {
         return None;
     }
-    let place =
-        |key| tag("p").attr("data-readout", key).children([tag("span"), tag("b"), tag("small")]);
+    let parts = [handle::QUOTED_VALUE, handle::LIVE_VALUE, handle::READOUT_LABEL];
+    let place = |key| tag("p").data(handle::READOUT, key).children(parts.map(handle::Tag::html));
     Some(
         Described::by_explanation(step)
             .by(div("live-values"))

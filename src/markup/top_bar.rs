@@ -1,12 +1,52 @@
-//! The bar above a topic's screens, and the topic's neighbours.
+//! The bar at the top of every page, what a topic puts into it, and the topic's neighbours.
 
-use super::{Html, address, button, div, icon, link, tag};
+use super::{Html, address, div, fragment, handle, icon, link, tag};
 use explainer::listing::Category;
 
 // The SVG paths of icons.
-pub const LENS: &str = "M10 3a7 7 0 1 0 .1 0M15 15l6 6";
+const LENS: &str = "M10 3a7 7 0 1 0 .1 0M15 15l6 6";
 pub const CHEVRON: &str = "M6 9l6 6 6-6";
-pub const DOTS: &str = "M4 12a1 1 0 1 0 0-.1M11 12a1 1 0 1 0 0-.1M18 12a1 1 0 1 0 0-.1";
+const DOTS: &str = "M4 12a1 1 0 1 0 0-.1M11 12a1 1 0 1 0 0-.1M18 12a1 1 0 1 0 0-.1";
+
+/// What a page puts into the bar, from left to right. The bar itself brings the link that skips it,
+/// the logo, and “My work”.
+#[derive(Default)]
+pub struct Slots {
+    /// Where the reader is. It follows the logo.
+    pub place: Html,
+    /// One element, or nothing.
+    pub middle: Html,
+    pub links: Html,
+    pub my_work: MyWork,
+    /// Buttons, the search and menus.
+    pub commands: Html,
+}
+
+/// Where a bar offers “My work”.
+#[derive(Clone, Copy, Default)]
+pub enum MyWork {
+    #[default]
+    AfterLinks,
+    /// A narrow window has it only in the menu “More”.
+    AfterLinksAndInMenu,
+    /// The slot `place` has it.
+    InPlace,
+}
+
+impl Slots {
+    /// `page` is the name of the page whose content follows the bar.
+    pub fn top_bar(self, page: &str) -> Html {
+        let my_work = match self.my_work {
+            MyWork::AfterLinks => to_my_work().class("needs-program"),
+            MyWork::AfterLinksAndInMenu => to_my_work().class("needs-program in-more"),
+            MyWork::InPlace => fragment(),
+        };
+        let trail = div("trail").children([logo(), self.place]);
+        let tools = tag("nav").is(handle::BAR_TOOLS).label("This site");
+        let tools = tools.children([self.links, my_work, self.commands]);
+        tag("header").is(handle::TOP_BAR).children([skip_link(page), trail, self.middle, tools])
+    }
+}
 
 #[derive(Clone, Copy)]
 pub struct Topic {
@@ -41,9 +81,9 @@ pub fn neighbours(all: &[Topic], here: Topic) -> [Topic; 2] {
 }
 
 /// The first link of a page, which only the keyboard reaches.
-pub fn skip_link(page: &str) -> Html {
+fn skip_link(page: &str) -> Html {
     link(&format!("#{}", address::id(page, address::CONTENT)))
-        .class("to-content")
+        .is(handle::SKIP_LINK)
         .text("Skip to the content")
 }
 
@@ -61,10 +101,14 @@ pub fn logo_sign() -> Html {
 
 pub fn logo() -> Html {
     link("index.html")
-        .class("mark")
+        .is(handle::LOGO)
         .label("Moving Parts")
         .child(logo_sign())
         .child(tag("span").text("Moving Parts"))
+}
+
+pub fn to_all_topics() -> Html {
+    link(&address::on_front_page(address::ALL_TOPICS)).text("All topics")
 }
 
 pub fn to_practice() -> Html {
@@ -77,64 +121,72 @@ pub fn to_my_work() -> Html {
 
 /// `widgets::search` makes it work.
 pub fn search_field() -> Html {
-    let input = tag("input")
+    let input = handle::SEARCH_INPUT
+        .html()
         .class("text")
         .label("Search topics and lessons")
         .attr("type", "search")
         .attr("placeholder", "Search, or ask a question")
         .attr("autocomplete", "off");
-    div("search").attr("role", "search").child(icon(LENS)).child(input)
+    handle::SEARCH.div().attr("role", "search").child(icon(LENS)).child(input)
 }
 
-fn menu(class: &str, label: &str, sign: &str) -> Html {
-    tag("details")
-        .class(class)
-        .child(tag("summary").label(label).child(icon(sign)))
-        .child(div("menu-list"))
+/// A menu whose button shows only an icon.
+pub fn menu(label: &str, icon_path: &str, lines: Html) -> Html {
+    menu_with(handle::MENU_BUTTON.html().label(label).child(icon(icon_path)), lines)
 }
 
+fn menu_with(button: Html, lines: Html) -> Html {
+    tag("details").is(handle::MENU).children([button, handle::MENU_LIST.div().child(lines)])
+}
+
+/// The app fills this menu and the next.
 pub fn search_menu() -> Html {
-    menu("menu search-menu", "Search", LENS)
+    menu("Search", LENS, fragment()).is(handle::SEARCH_MENU)
 }
 
-/// `read` is the address to which “Read” leads. The page fills the menu `.more-menu` and the place
-/// of the search.
-pub fn top_bar(all: &[Topic], here: Topic, depth: Depth, read: &str) -> Html {
-    let all_topics = || link(&address::on_front_page(address::ALL_TOPICS)).text("All topics");
-    let marked = |way: Html, is_here| if is_here { way.attr("aria-current", "page") } else { way };
-    // On the left: the logo, and a menu of the topics in this category.
-    let in_category = all.iter().filter(|topic| topic.category == here.category);
-    let in_category = in_category.map(|topic| {
-        marked(link(&address::article(topic.slug)).text(topic.title), topic.slug == here.slug)
-    });
-    let category = div("menu-list")
-        .child(tag("p").class("kicker").text(here.category.title()))
-        .children(in_category)
-        .child(all_topics());
-    let name =
-        tag("summary").child(tag("span").class("topic").text(here.title)).child(icon(CHEVRON));
-    let trail =
-        div("trail").child(logo()).child(tag("details").class("menu").child(name).child(category));
+pub fn more_menu() -> Html {
+    menu("More", DOTS, fragment()).is(handle::MORE_MENU)
+}
 
-    let depths = tag("nav").class("switch").label("Ways into this topic").children([
-        marked(link(read).text("Read"), depth == Depth::Read),
-        marked(
-            link(&format!("#/{}", here.slug)).class("to-explore").text("Explore"),
-            depth == Depth::Explore,
-        ),
-    ]);
-    let mut tools = tag("nav")
-        .class("bar-tools")
-        .label("This explainer")
-        .children([all_topics().class("hide"), to_practice().class("hide needs-program")])
-        .child(to_my_work().class("hide needs-program"));
-    if depth == Depth::Steps {
-        tools = tools.child(button("to-present hide").text("Present"));
-    }
-    let tools = tools.children([
-        button("to-share hide").text("Share"),
-        search_menu(),
-        menu("menu more-menu", "More", DOTS),
-    ]);
-    tag("header").class("top-bar").children([skip_link(here.slug), trail, depths, tools])
+/// Links between two views of the same subject, for the middle of the bar.
+pub fn switch(label: &str, links: [Html; 2]) -> Html {
+    tag("nav").class("switch").label(label).children(links)
+}
+
+/// Marks a link if it leads to the page that has it.
+pub fn marked(link: Html, is_here: bool) -> Html {
+    if is_here { link.attr("aria-current", "page") } else { link }
+}
+
+/// The bar above a topic's screens. `read` is the address to which “Read” leads.
+pub fn topic_bar(all: &[Topic], here: Topic, depth: Depth, read: &str) -> Html {
+    let read = link(read).is(handle::TO_ARTICLE).text("Read");
+    let explore = link(&format!("#/{}", here.slug)).is(handle::TO_EXPLORE).text("Explore");
+    let depths = [marked(read, depth == Depth::Read), marked(explore, depth == Depth::Explore)];
+    let links = [to_all_topics().class("hide"), to_practice().class("needs-program in-more")];
+    let present =
+        (depth == Depth::Steps).then(|| handle::TO_PRESENT.button().class("hide").text("Present"));
+    let share = handle::TO_SHARE.button().class("hide").text("Share");
+    let slots = Slots {
+        place: category_menu(all, here),
+        middle: switch("Ways into this topic", depths),
+        links: fragment().children(links),
+        my_work: MyWork::AfterLinksAndInMenu,
+        commands: fragment().children(present).children([share, search_menu(), more_menu()]),
+    };
+    slots.top_bar(here.slug)
+}
+
+/// The topic's title, which opens a list of the topics in its category.
+fn category_menu(all: &[Topic], here: Topic) -> Html {
+    let title = tag("span").class("topic").text(here.title);
+    let to_topic = |topic: &Topic| {
+        marked(link(&address::article(topic.slug)).text(topic.title), topic.slug == here.slug)
+    };
+    let lines = fragment()
+        .child(tag("p").class("kicker").text(here.category.title()))
+        .children(all.iter().filter(|topic| topic.category == here.category).map(to_topic))
+        .child(to_all_topics());
+    menu_with(handle::MENU_BUTTON.html().children([title, icon(CHEVRON)]), lines)
 }

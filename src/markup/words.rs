@@ -1,7 +1,7 @@
 //! A lesson's Markdown as HTML. Besides the usual markup, a text may have readouts such as
 //! `{moved}`, glossary terms, and words that point at a *thing* in the picture and take its colour.
 
-use super::{Html, fragment, link, tag};
+use super::{Html, fragment, handle, link, tag};
 use draw::scene::Token;
 use explainer::description::{is_proper_name, proper_names, split_at_names};
 use explainer::prose::blocks::{Block, CodeLine, LINE_BREAK, blocks};
@@ -41,7 +41,7 @@ impl Words<'_> {
                 let line = |CodeLine { text, lit_when }: &CodeLine| {
                     let mut span = tag("span");
                     if let Some(condition) = lit_when {
-                        span = span.attr("data-when", condition);
+                        span = span.data(handle::WHEN, condition);
                     }
                     span.text(text).text("\n")
                 };
@@ -109,7 +109,7 @@ impl Words<'_> {
                 // These two are no buttons, because reader modes remove those with their words.
                 Piece::About(words, thing) => line.child(self.about(words, thing, &names)),
                 Piece::Term(words, name) => {
-                    line.child(tag("span").class("term").attr("data-term", name).text(words))
+                    line.child(tag("span").class("term").data(handle::TERM, name).text(words))
                 }
                 Piece::Begin(style) => {
                     around.push(line);
@@ -124,7 +124,7 @@ impl Words<'_> {
     /// Words that point at a thing in the picture.
     fn about(self, words: &str, thing: &str, names: &[String]) -> Html {
         let span =
-            tag("span").class(&format!("about {}", self.colour(thing))).attr("data-thing", thing);
+            tag("span").class(&format!("about {}", self.colour(thing))).data(handle::THING, thing);
         // A server that joins later in the step has no name yet.
         let name = self.run.and_then(|run| run.subject_name(run.parse_subject(thing)?));
         if is_proper_name(words) && name.is_none_or(|name| name.ends_with(words)) {

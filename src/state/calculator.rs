@@ -192,7 +192,7 @@ impl PageState {
 
     /// A worksheet's text can be edited beside the picture, so its numbers need no sliders.
     pub fn has_sliders(&self) -> bool {
-        !self.has_worksheet() && self.run().sliders().is_some()
+        self.run().has_extras() && !self.has_worksheet() && self.run().sliders().is_some()
     }
 
     /// Whether the topic may have sampled results.

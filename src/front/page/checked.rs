@@ -4,7 +4,7 @@
 use super::{categories, footer, header};
 use crate::explainers::REGISTRY;
 use crate::markup::address::{self, CHECKED};
-use crate::markup::{Html, div, link, main_of, tag, thumbnail, written_page};
+use crate::markup::{Html, div, handle, link, main_of, tag, thumbnail, written_page};
 use explainer::Meta;
 
 pub const TITLE: &str = "How the models are checked · Moving Parts";
@@ -57,7 +57,7 @@ pub fn write(repository: &str) -> String {
     });
     written_page(
         CHECKED,
-        div("home checked").attr("data-title", TITLE).children([
+        div("home checked").data(handle::TITLE, TITLE).children([
             header(CHECKED),
             main.children(categories),
             footer(repository),

@@ -7,7 +7,7 @@ use crate::front::courses::OurCourse;
 use crate::front::figures::{HEADLINES, Headline};
 use crate::front::paths::ARROW;
 use crate::markup::address::{self, FRONT};
-use crate::markup::{Html, button, div, drawing, fragment, icon, link, tag, thumbnail};
+use crate::markup::{Html, div, drawing, fragment, handle, icon, link, tag, thumbnail};
 use explainer::words::count;
 
 pub fn write(first_course: Option<&OurCourse>, pictures: &mut Pictures) -> Html {
@@ -28,11 +28,16 @@ pub fn write(first_course: Option<&OurCourse>, pictures: &mut Pictures) -> Html 
 /// The start button, which leads to the list of courses. Once the app has loaded, it opens the
 /// reader's next lesson instead.
 fn start(ours: &OurCourse) -> Html {
-    let way = section_link(FRONT, COURSES).class("go-on").attr("data-course", ours.name);
+    let way = section_link(FRONT, COURSES)
+        .class("go-on")
+        .is(handle::START)
+        .data(handle::COURSE, ours.name);
     let about =
         format!("{}, for complete beginners", count(ours.course.items().count(), "short lesson"));
     let label = tag("span").text("Start with the first hour");
-    fragment().child(way.child(label).child(icon(ARROW))).child(tag("p").text(&about))
+    fragment()
+        .child(way.child(label).child(icon(ARROW)))
+        .child(tag("p").is(handle::ABOUT_START).text(&about))
 }
 
 /// The first still is inline SVG, so that it does not queue behind the WebAssembly's download.
@@ -49,14 +54,17 @@ fn figure(
     };
     let read =
         link(&address::article(figure.topic)).class("to-read").label(&format!("Read: {name}"));
-    let bar = div("headline-bar")
-        .children(presses.first().map(|(label, _)| button("press needs-program").text(label)))
-        .children([
-            tag("p").text(about),
-            read.text("Read").child(tag("span").text(": ").text(name)),
-            play_button(),
-        ]);
-    div("headline").child(frame(still)).child(bar)
+    let bar =
+        div("headline-bar")
+            .children(presses.first().map(|(label, _)| {
+                handle::HEADLINE_BUTTON.button().class("needs-program").text(label)
+            }))
+            .children([
+                tag("p").text(about),
+                read.text("Read").child(tag("span").text(": ").text(name)),
+                play_button(),
+            ]);
+    handle::HEADLINE.div().child(frame(still)).child(bar)
 }
 
 fn tile(headline: &Headline, is_first: bool) -> Html {

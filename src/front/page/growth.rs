@@ -6,7 +6,7 @@ use crate::article::Pictures;
 use crate::explainers::TOPICS;
 use crate::front::component_links;
 use crate::front::figures::GROWTH;
-use crate::markup::{Html, address, div, link, tag};
+use crate::markup::{Html, address, div, handle, link, tag};
 use explainer::words::abbreviated;
 use explainer::{SettingsSchema, Simulation};
 use scale_out::stages::STAGES;
@@ -16,7 +16,7 @@ use std::collections::BTreeSet;
 pub fn write(pictures: &mut Pictures) -> Html {
     let (scenes, description) = stills(&GROWTH);
     let overlays = scenes.iter().map(|scene| component_links::over(scene, title_of));
-    let links = div("door-place").child(div("by-window").children(overlays));
+    let links = handle::TOPIC_LINKS.div().child(div("by-window").children(overlays));
     let picture =
         frame(pictures.add(&format!("front/{}", GROWTH.topic), scenes, &description)).child(links);
 
@@ -31,14 +31,18 @@ pub fn write(pictures: &mut Pictures) -> Html {
     let about = "Drag from one user to a hundred million. Each part opens its topic.";
     let bar = div("growth-bar").children([slider(&stops, first), reasons, play_button()]);
     section("growth", "What does a system need as it grows?", about)
-        .child(div("growth card").children([picture, bar]))
+        .child(handle::GROWThandle::div().class("card").children([picture, bar]))
 }
 
 fn slider(stops: &BTreeSet<u32>, first: u32) -> Html {
-    let input = tag("input").attr("type", "range").attr("id", "users").attr("autocomplete", "off");
+    let input = handle::CONTROL_INPUT
+        .html()
+        .attr("type", "range")
+        .attr("id", "users")
+        .attr("autocomplete", "off");
     div("control needs-program").children([
         tag("label").attr("for", "users").text("Daily users"),
-        tag("b").class("value").text(&abbreviated(first)),
+        tag("b").is(handle::CONTROL_VALUE).text(&abbreviated(first)),
         input
             .attr("max", &(stops.len() - 1).to_string())
             .attr("value", &stops.range(..first).count().to_string()),
@@ -61,7 +65,7 @@ fn reason(users: u32) -> Html {
         .last()
         .map(|event| tag("p").child(tag("b").text(&event.head)).text(" ").text(&event.text));
     div("reason")
-        .attr("data-users", &users.to_string())
+        .data(handle::USERS, &users.to_string())
         .children(words)
         .children(topics_of_newest)
         .child(explore.text("Change the assumptions"))

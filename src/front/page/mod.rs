@@ -20,8 +20,10 @@ use crate::learning;
 use crate::learning::progress::Progress;
 use crate::learning::writing::{self, READY_LECTURE, Writing};
 use crate::markup::address::{self, ALL_TOPICS, CHECKED, FRONT, TEACHERS};
-use crate::markup::top_bar::{logo, search_field, skip_link, to_my_work, to_practice};
-use crate::markup::{Html, button, div, icon, link, main_of, tag, thumbnail, written_page};
+use crate::markup::top_bar::{Slots, logo, menu, search_field, to_my_work, to_practice};
+use crate::markup::{
+    Html, button, div, fragment, handle, icon, link, main_of, tag, thumbnail, written_page,
+};
 use draw::scene::Scene;
 use explainer::words::count;
 use explainer::{Parts, View};
@@ -55,7 +57,7 @@ pub fn write(courses: &[OurCourse], repository: &str, pictures: &mut Pictures) -
     ]);
     written_page(
         FRONT,
-        div("home").attr("data-title", TITLE).children([
+        div("home").data(handle::TITLE, TITLE).children([
             header(FRONT),
             main,
             footer(repository).attr("id", &address::id(FRONT, address::OFFLINE)),
@@ -85,18 +87,11 @@ fn header(page: &str) -> Html {
         to_practice().class("needs-program"),
         link("#/design").class("needs-program").text("Build a design"),
         section_link(page, TEACHERS).text("For teachers"),
-        to_my_work().class("needs-program"),
     ];
-    let menu =
-        [tag("summary").label("Menu").child(icon(MENU)), div("menu-list").children(links.clone())];
-    let row = tag("nav").label("This site").children(links);
-    tag("header").children([
-        skip_link(page),
-        logo(),
-        row,
-        search_field(),
-        tag("details").class("menu").children(menu),
-    ])
+    let links = fragment().children(links);
+    let menu = menu("Menu", MENU, links.clone().child(to_my_work().class("needs-program")));
+    let commands = fragment().children([search_field(), menu]);
+    Slots { links, commands, ..Slots::default() }.top_bar(page)
 }
 
 fn footer(repository: &str) -> Html {
@@ -126,7 +121,7 @@ fn own_data() -> Html {
     let example = |(input, question)| {
         tag("li").child(tag("code").text(input)).child(tag("span").text(question))
     };
-    let open = button("to-data needs-program").text("Paste text or choose a file");
+    let open = handle::TO_DATA.button().class("needs-program").text("Paste text or choose a file");
     let place = div("drop-place")
         .child(tag("ul").class("bare").children(examples.map(example)))
         .child(open);
@@ -145,7 +140,7 @@ fn for_teachers() -> Html {
             "M4 20l1-5L16 4l4 4L9 19z",
             "Your own lecture",
             "Pick steps from any topic, and add slides in your own words.",
-            ways().child(build).child(div("contents file-place")),
+            ways().child(build).child(div("contents").is(handle::FILE_PLACE)),
         ),
         offer(
             "M3 4h18v12H3zM12 16v4M8 20h8",
@@ -164,7 +159,7 @@ fn for_teachers() -> Html {
             "M8 7l-5 5 5 5M16 7l5 5-5 5",
             "Embed",
             "Put a live figure into your own post, slides or documentation.",
-            ways().child(button("to-embed").text("Get a figure")),
+            ways().child(handle::TO_EMBED.button().text("Get a figure")),
         ),
     ]);
     section(TEACHERS, "For teachers and authors", "Every picture here can be yours.")
@@ -178,8 +173,8 @@ fn ready_lecture() -> Html {
          for you."
     );
     let ways = [
-        button("primary present-ready").text("Present it"),
-        button("change-ready").text("Change it"),
+        button("primary").is(handle::PRESENT_READY_LECTURE).text("Present it"),
+        handle::CHANGE_READY_LECTURE.button().text("Change it"),
     ];
     let words = [tag("h3").text(learning::title_of(READY_LECTURE)), tag("p").text(&about)];
     let pictures = HEADLINES
@@ -209,9 +204,9 @@ fn title_of(topic: &str) -> Option<&'static str> {
 
 /// The page puts the live picture over the still.
 fn frame(still: Html) -> Html {
-    div("home-frame").child(div("home-still").child(still)).child(div("live-place"))
+    handle::FRONT_FRAME.div().child(div("home-still").child(still)).child(handle::LIVE_PLACE.div())
 }
 
 fn play_button() -> Html {
-    button("replay needs-program").label("Play")
+    handle::PLAY.button().class("needs-program").label("Play")
 }

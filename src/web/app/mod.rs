@@ -12,6 +12,7 @@ mod opening;
 mod own_lesson;
 mod topic_page;
 
+use crate::markup::handle;
 use crate::web::dom::owned::listen;
 use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
@@ -46,6 +47,7 @@ use std::rc::Rc;
 /// The same program runs in the page and in its web worker.
 #[wasm_bindgen::prelude::wasm_bindgen(start)]
 pub fn start() {
+    hooks::on_early_query();
     let is_worker = worker::serve();
     if is_worker {
         return;
@@ -241,9 +243,11 @@ async fn load(
 /// Handles a click on the link that skips the top bar, by moving the focus. Following its `href`
 /// would change the fragment, and so leave the current screen for the article.
 fn skip_to_content(event: ev::MouseEvent) {
-    if bind::target_of(&event, ".to-content").is_some() {
+    if bind::happened_in(&event, handle::SKIP_LINK) {
         event.prevent_default();
-        bind::body().find("main").set_attr("tabindex", Some("-1")).focus();
+        if let Some(main) = bind::body().select("main") {
+            main.set_attr("tabindex", Some("-1")).focus();
+        }
     }
 }
 

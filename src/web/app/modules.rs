@@ -81,7 +81,7 @@ pub async fn load_all(card: &Card, link: &Link) -> Option<&'static Entry> {
     let entry = if needs_extras {
         card.load_with_lessons().await?
     } else {
-        card.load_for(std::slice::from_ref(link)).await.ok()?
+        card.load_without_extras(std::slice::from_ref(link)).await.ok()?
     };
 
     // Wait for the downloads that were started above.

@@ -1,13 +1,13 @@
 //! The screen that is shown while the run of a heavy link is computed.
 
-use crate::markup::address;
-use crate::markup::top_bar::{Depth, top_bar};
+use crate::markup::top_bar::{Depth, topic_bar};
+use crate::markup::{address, handle};
 use crate::web::dom::markup::markup;
 use crate::web::dom::signal::State;
 use crate::web::dom::{browser, frame, site};
 use crate::web::loading::{Lazy, topics};
 use crate::web::widgets::computing::ProgressBar;
-use crate::web::widgets::top_bar::{all_topics, bind_top_bar, listed};
+use crate::web::widgets::top_bar::{all_topics, bind_topic_bar, listed};
 use leptos::prelude::*;
 use link::frame::Kind;
 use wasm_split_helpers::{SplitLoaderError, wasm_split};
@@ -39,10 +39,10 @@ fn opening_bar_module() -> Result<BuildBar, SplitLoaderError> {
 /// The topic's top bar, without the commands that need a run.
 fn top_bar_without_run(topic: &str) -> AnyView {
     let Some(card) = topics::find(topic) else { return ().into_any() };
-    let html = top_bar(&all_topics(), listed(card), Depth::Explore, &address::article(card.slug));
+    let html = topic_bar(&all_topics(), listed(card), Depth::Explore, &address::article(card.slug));
     markup(html, |bar| {
         site::bind_local_links(bar);
-        bar.find(".to-share").remove();
-        bind_top_bar(bar, || ());
+        bar.find(handle::TO_SHARE).remove();
+        bind_topic_bar(bar, || ());
     })
 }

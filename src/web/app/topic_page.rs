@@ -3,8 +3,8 @@
 //! The page shows one of three things: a step of a lesson, a full-screen presentation, or Explore,
 //! where the reader experiments freely with the simulation.
 
-use crate::markup::address;
-use crate::markup::top_bar::{Depth, top_bar};
+use crate::markup::top_bar::{Depth, topic_bar};
+use crate::markup::{address, handle};
 use crate::web::dom::bind::Bound;
 use crate::web::dom::markup::markup;
 use crate::web::dom::owned::effect;
@@ -23,7 +23,7 @@ use crate::web::widgets::keys;
 use crate::web::widgets::notes::{EarlierModel, Notes};
 use crate::web::widgets::open_work::SavedWork;
 use crate::web::widgets::step::LessonScreen;
-use crate::web::widgets::top_bar::{all_topics, bind_top_bar, listed};
+use crate::web::widgets::top_bar::{all_topics, bind_topic_bar, listed};
 use explainer::Lesson;
 use leptos::ev;
 use leptos::prelude::*;
@@ -71,7 +71,7 @@ fn ReadersScreen() -> impl IntoView {
     };
     view! {
         <div class="contents">
-            <Remount on=topic_and_lesson children=|_| view! { <TopBar /> } />
+            <Remount on=topic_and_lesson children=|_| view! { <TopicBar /> } />
         </div>
         <Notes />
         <AuthorshipNotice />
@@ -85,28 +85,28 @@ fn ReadersScreen() -> impl IntoView {
 }
 
 #[component]
-fn TopBar() -> impl IntoView {
+fn TopicBar() -> impl IntoView {
     let page = use_page();
     let card = topics::find(page.topic())?;
     let lesson = page.place().map(|place| place.lesson);
     let depth = if lesson.is_some() { Depth::Steps } else { Depth::Explore };
-    let html = top_bar(&all_topics(), listed(card), depth, &address::article(card.slug));
+    let html = topic_bar(&all_topics(), listed(card), depth, &address::article(card.slug));
 
     Some(markup(html, |bar| {
         site::bind_local_links(bar);
-        bind_read_link(&bar.find(".switch a"), page, card.slug);
-        bar.find(".to-explore").on(ev::click, move |event| {
+        bind_read_link(&bar.find(handle::TO_ARTICLE), page, card.slug);
+        bar.find(handle::TO_EXPLORE).on(ev::click, move |event| {
             event.prevent_default();
             page.update(PageState::leave_lesson);
         });
-        bar.find(".to-share").on(ev::click, move |_| page.open_dialog(Dialog::Share));
+        bar.find(handle::TO_SHARE).on(ev::click, move |_| page.open_dialog(Dialog::Share));
         if depth == Depth::Steps {
-            bar.find(".to-present").on(ev::click, move |_| {
+            bar.find(handle::TO_PRESENT).on(ev::click, move |_| {
                 page.present(true);
                 browser::fullscreen(true);
             });
         }
-        bind_top_bar(bar, || view! { <MoreMenu lesson /> });
+        bind_topic_bar(bar, || view! { <MoreEntries lesson /> });
     }))
 }
 
@@ -133,7 +133,7 @@ fn bind_read_link(link: &Bound, page: PageContext, slug: &'static str) {
 
 /// The entries of the top bar's “More” menu: the commands that a newcomer does not need.
 #[component]
-fn MoreMenu(lesson: Option<&'static Lesson>) -> impl IntoView {
+fn MoreEntries(lesson: Option<&'static Lesson>) -> impl IntoView {
     let page = use_page();
     let edit_button = |lesson| {
         let edit = move |_| authoring::request(Task::StartFrom(page, lesson));

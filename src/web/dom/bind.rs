@@ -1,9 +1,13 @@
 //! Attaches behaviour to HTML that the build has prerendered: listeners, reactive attributes and
 //! text, and Leptos views.
 //!
+//! The `find` methods take the handles that the HTML was written with. The `select` methods take a
+//! CSS selector, and are for standard elements and attributes, and for what a component has made.
+//!
 //! A binding ends with the current reactive owner, which is usually the component that made it.
 
 use super::owned::{effect, keep, listen};
+use crate::markup::handle::{Data, Handle};
 use leptos::ev::EventDescriptor;
 use leptos::prelude::*;
 use leptos::tachys::view::any_view::AnyViewState;
@@ -31,31 +35,60 @@ pub fn target_of(event: &Event, selector: &str) -> Option<Bound> {
     target.closest(selector).ok()?.map(Bound::from)
 }
 
+/// Whether an event happened in an element with this handle.
+pub fn happened_in(event: &Event, handle: impl Handle) -> bool {
+    target_of(event, &handle.selector()).is_some()
+}
+
 impl Bound {
     pub fn element(&self) -> Option<&Element> {
         self.0.as_ref()
     }
 
     /// A descendant that must exist. A missing one is an error in the console.
-    pub fn find(&self, selector: &str) -> Bound {
-        self.try_find(selector).unwrap_or_else(|| {
+    pub fn find(&self, handle: impl Handle) -> Bound {
+        self.require(&handle.selector())
+    }
+
+    /// A descendant that only some markup has.
+    pub fn try_find(&self, handle: impl Handle) -> Option<Bound> {
+        self.select(&handle.selector())
+    }
+
+    pub fn find_all(&self, handle: impl Handle) -> Vec<Bound> {
+        self.select_all(&handle.selector())
+    }
+
+    fn require(&self, selector: &str) -> Bound {
+        self.select(selector).unwrap_or_else(|| {
             let message = format!("No element matches the selector {selector}");
             web_sys::console::error_1(&message.into());
             Bound(None)
         })
     }
 
-    /// A descendant that only some markup has.
-    pub fn try_find(&self, selector: &str) -> Option<Bound> {
+    pub fn select(&self, selector: &str) -> Option<Bound> {
         self.element()?.query_selector(selector).ok()?.map(Bound::from)
     }
 
-    pub fn find_all(&self, selector: &str) -> Vec<Bound> {
+    pub fn select_all(&self, selector: &str) -> Vec<Bound> {
         let Some(element) = self.element() else { return Vec::new() };
         let Ok(list) = element.query_selector_all(selector) else { return Vec::new() };
         (0..list.length())
             .map(|index| Bound(list.item(index).map(JsCast::unchecked_into)))
             .collect()
+    }
+
+    /// Whether an event happened at this element or within it.
+    pub fn contains_target(&self, event: &Event) -> bool {
+        let target = event.target();
+        let node = target.as_ref().and_then(|target| target.dyn_ref());
+        self.element().is_some_and(|element| element.contains(node))
+    }
+
+    /// The value of an attribute; empty if the element lacks it.
+    pub fn data(&self, attribute: Data) -> String {
+        self.get_attr(attribute.name()).unwrap_or_default()
     }
 
     pub fn get_attr(&self, name: &str) -> Option<String> {

@@ -10,6 +10,7 @@ use super::bind::{self, Bound};
 use super::signal::State;
 use super::{browser, frame};
 use crate::markup::address;
+use crate::markup::handle::{self, Handle};
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 use link::frame::Kind;
@@ -108,14 +109,14 @@ pub fn follow(href: &str) {
 /// Makes the links to other pages within an element work in the single file.
 pub fn bind_local_links(root: &Bound) {
     // An `href` with a colon is an absolute URL, which leads to another site.
-    for link in root.find_all("a[href*='.html']:not([href*=':'])") {
+    for link in root.select_all("a[href*='.html']:not([href*=':'])") {
         let local_href = link.get_attr("href").map(|address| href(&address));
         link.set_attr("href", local_href.as_deref());
     }
 
     // The single file contains the licences as an element, and offers them as a download.
-    if let Some(link) = root.try_find("a[href='licences.txt']")
-        && let Some(licences) = bind::body().try_find("#licences")
+    if let Some(link) = root.select("a[href='licences.txt']")
+        && let Some(licences) = bind::body().select("#licences")
         && let Some(text) = licences.element().and_then(|element| element.text_content())
     {
         let encoded = String::from(js_sys::encode_uri_component(&text));
@@ -125,10 +126,11 @@ pub fn bind_local_links(root: &Bound) {
 }
 
 /// Loads the images that name their file in `data-src` or `data-srcset`, as those of the single
-/// file do. Skips the placeholders of an article's figures (`.frame`), which that file lacks.
+/// file do. Skips the placeholders of an article's figures, which that file lacks.
 pub fn load_pictures(root: &Bound) {
+    let frame = handle::FRAME.selector();
     for (packed, attribute) in [("data-src", "src"), ("data-srcset", "srcset")] {
-        for picture in root.find_all(&format!("[{packed}]:not(.frame *)")) {
+        for picture in root.select_all(&format!("[{packed}]:not({frame} *)")) {
             let file = picture.get_attr(packed).unwrap_or_default();
             locate_picture(file, move |address| _ = picture.set_attr(attribute, Some(&address)));
         }

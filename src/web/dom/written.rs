@@ -9,10 +9,10 @@ use super::storage::Store;
 use super::visit::use_visit;
 use super::{browser, markup, site};
 use crate::markup::address::{self, MARKS};
+use crate::markup::handle::{self, Handle};
 use leptos::ev;
 use leptos::prelude::*;
 
-const ROOT: &str = "[data-written]";
 /// Holds a `Position` during a reload. The browser cannot restore the position in content that is
 /// fetched later.
 const SCROLL_KEY: &str = "moving-parts.scroll.1";
@@ -63,12 +63,12 @@ pub enum Written {
 }
 
 fn root() -> Option<Bound> {
-    bind::body().try_find(ROOT)
+    bind::body().try_find(handle::WRITTEN)
 }
 
 /// The name of the page that is shown; empty if there is none.
 pub fn shown() -> String {
-    root().and_then(|root| root.get_attr("data-written")).unwrap_or_default()
+    root().map(|root| root.data(handle::WRITTEN)).unwrap_or_default()
 }
 
 /// The element whose id is the URL fragment.
@@ -76,10 +76,10 @@ fn target() -> Option<web_sys::Element> {
     web_sys::window()?.document()?.get_element_by_id(browser::fragment().trim_start_matches('#'))
 }
 
-/// Whether the page that is shown contains the section that the URL fragment names. An element of
-/// the class `forward` does not count: it only links to that section on another page.
+/// Whether the page that is shown contains the section that the URL fragment names. A
+/// `handle::FORWARD` does not count: it only links to that section on another page.
 pub fn has_target() -> bool {
-    target().is_some_and(|place| place.class_name() != "forward")
+    target().is_some_and(|place| place.matches(&handle::FORWARD.selector()) == Ok(false))
 }
 
 pub fn remove() {
@@ -111,7 +111,7 @@ impl Written {
             insert(&html, left_at.with_value(|left_at| left_at.0));
             listen(&window(), ev::pagehide, |_| Position::now().store());
         }
-        let root = bind::body().find(ROOT);
+        let root = bind::body().find(handle::WRITTEN);
         site::bind_local_links(&root);
         site::load_pictures(&root);
         root.set_attr("data-alive", Some(""));
@@ -130,7 +130,7 @@ fn insert(html: &str, left_at: Option<Position>) {
         let _ = body.append_child(root);
     }
     let place = target();
-    if let Some(heading) = place.clone().map_or(root, Bound::from).try_find("h1, h2, h3") {
+    if let Some(heading) = place.clone().map_or(root, Bound::from).select("h1, h2, h3") {
         heading.set_attr("tabindex", Some("-1")).focus();
     }
     match (left_at.filter(Position::is_here), place) {

@@ -31,7 +31,10 @@ pub struct Card {
 
 impl Card {
     /// Loads the explainer without its extras, and the parsers that these links need.
-    pub async fn load_for(&self, links: &[Link]) -> Result<&'static Entry, SplitLoaderError> {
+    pub async fn load_without_extras(
+        &self,
+        links: &[Link],
+    ) -> Result<&'static Entry, SplitLoaderError> {
         let entry = (self.load)().await?;
         if links.iter().any(|link| link_parsers::are_needed(entry.schema, link)) {
             link_parsers_module().await?;

@@ -204,7 +204,7 @@ pub fn begin(message: &JsValue, report: impl Fn(WorkerEvent) + 'static) {
     spawn_local(async move {
         let links: Vec<_> = run.links.iter().map(|text| link::parse(text).0).collect();
         let Some(card) = links.first().and_then(|link| topics::find(&link.slug)) else { return };
-        let Ok(entry) = card.load_for(&links).await else { return };
+        let Ok(entry) = card.load_without_extras(&links).await else { return };
         if REQUESTS.get() != request {
             return;
         }

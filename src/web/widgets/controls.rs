@@ -4,6 +4,7 @@
 //! adds their behaviour. A change by the reader is an "attempt": the step's run with that change.
 
 use super::{slider, transport};
+use crate::markup::handle;
 use crate::web::dom::bind::{Bound, target_of};
 use crate::web::dom::browser;
 use crate::web::dom::owned::effect;
@@ -17,10 +18,12 @@ use leptos::prelude::*;
 
 /// Binds the controls within `root`, if it has any.
 pub fn bind(root: &Bound, page: PageContext, step: &'static Step) {
-    let Some(controls) = root.try_find(".controls") else { return };
+    let Some(controls) = root.try_find(handle::CONTROLS) else { return };
     controls.flag("inert", move || page.phase() == Phase::Unanswered);
     let schema = page.run().with_untracked(|player| player.schema()).unwrap_or_default();
-    for (element, control) in root.find_all(".controls > *").iter().zip(&step.controls) {
+    for element in &controls.find_all(handle::CONTROL) {
+        let index: Option<usize> = element.data(handle::CONTROL).parse().ok();
+        let Some(control) = index.and_then(|index| step.controls.get(index)) else { continue };
         match control.input(schema) {
             Ok(Input::Slider { index, spec }) => bind_slider(element, page, spec, index),
             Ok(Input::Choice { index, spec, .. }) => bind_choice(element, page, spec, index),
@@ -57,9 +60,14 @@ fn value_of(field: &Bound) -> String {
 
 fn bind_slider(element: &Bound, page: PageContext, spec: SettingSpec, index: usize) {
     let set = move |value| page.update(|state| state.attempt_setting(spec.key, &spec.write(value)));
-    let shown =
-        slider::bind_slider(&element.find("input"), spec, move || setting(page, index), set, || ());
-    element.find(".value").text(move || spec.show(shown.get()));
+    let shown = slider::bind_slider(
+        &element.find(handle::CONTROL_INPUT),
+        spec,
+        move || setting(page, index),
+        set,
+        || (),
+    );
+    element.find(handle::CONTROL_VALUE).text(move || spec.show(shown.get()));
 }
 
 /// A button that cycles through a setting's options. `next` gives the value and the label of the
@@ -85,11 +93,12 @@ fn bind_toggle(
 fn bind_choice(element: &Bound, page: PageContext, spec: SettingSpec, index: usize) {
     let chosen = move || spec.write(setting(page, index));
     let choose = move |value: &str| page.update(|state| state.attempt_setting(spec.key, value));
-    if let Some(list) = element.try_find("select") {
+    if let Some(list) = element.try_find(handle::CONTROL_LIST) {
         list.prop("value", chosen).on(ev::change, move |event| choose(&event_target_value(&event)));
+        return;
     }
-    for button in element.find_all(".switch button") {
-        let value = button.get_attr("value").unwrap_or_default();
+    for button in element.find_all(handle::CONTROL_OPTION) {
+        let value = button.data(handle::CONTROL_OPTION);
         let button_value = value.clone();
         button
             .attr("aria-pressed", move || Some((chosen() == button_value).to_string()))
@@ -114,8 +123,9 @@ fn bind_stops(element: &Bound, page: PageContext, stops: Stops<'static>) {
             })
         })
     };
-    let word = slider::bind_word_slider(&element.find("input"), labels, position, set);
-    element.find(".value").text(move || word.get());
+    let word =
+        slider::bind_word_slider(&element.find(handle::CONTROL_INPUT), labels, position, set);
+    element.find(handle::CONTROL_VALUE).text(move || word.get());
 }
 
 /// A slider for the number with this name in a calculator's text.
@@ -141,7 +151,7 @@ fn bind_sheet_number(element: &Bound, page: PageContext, name: &'static str) {
         });
     };
     slider::bind_word_slider(
-        &element.find("input"),
+        &element.find(handle::CONTROL_INPUT),
         values,
         move || position().unwrap_or(first),
         set,
@@ -149,12 +159,12 @@ fn bind_sheet_number(element: &Bound, page: PageContext, name: &'static str) {
     let value = move || {
         page.run().with_editor(|run| number.try_with_value(|number| number.value_in(run))).flatten()
     };
-    element.find(".value").text(move || value().unwrap_or_default());
+    element.find(handle::CONTROL_VALUE).text(move || value().unwrap_or_default());
 }
 
 /// A text field whose content completes the action that begins with `start`.
 fn bind_text(root: &Bound, element: &Bound, page: PageContext, start: &'static str) {
-    let field = element.find("input");
+    let field = element.find(handle::CONTROL_INPUT);
     let typed = field.clone();
     let send = move || match value_of(&typed).trim() {
         "" => typed.focus(),
@@ -166,7 +176,7 @@ fn bind_text(root: &Bound, element: &Bound, page: PageContext, start: &'static s
             on_enter();
         }
     });
-    element.find(".pill").on(ev::click, move |_| send());
+    element.find(handle::CONTROL_BUTTON).on(ev::click, move |_| send());
     // The picture of such a step shows a text field too, so a click in it focuses the real one. A
     // tap does not, because it would open a keyboard over the picture.
     root.on(ev::pointerup, move |event| {
@@ -182,9 +192,9 @@ fn bind_text(root: &Bound, element: &Bound, page: PageContext, start: &'static s
 /// A list of the actions that clicks in the picture can take ("handles"), and a button that takes
 /// the chosen one.
 fn bind_handles(element: &Bound, page: PageContext) {
-    let list = element.find("select");
+    let list = element.find(handle::CONTROL_LIST);
     list.fill(HandleOptions);
-    element.find(".handles button").on(ev::click, move |_| {
+    element.find(handle::CONTROL_BUTTON).on(ev::click, move |_| {
         let action = value_of(&list);
         if !action.is_empty() {
             page.update(|state| state.act(&action));
@@ -209,7 +219,7 @@ fn HandleOptions() -> impl IntoView {
     view! { <For each=options key=Clone::clone children=option /> }
 }
 
-/// Binds `.task-help` within `root`. `is_solved` becomes true when the goal is met or skipped, and
+/// Binds a task's help within `root`. `is_solved` becomes true when the goal is met or skipped, and
 /// stays so.
 pub fn bind_task(root: &Bound, page: PageContext) {
     let meets_goal = page.memo(verdict_on_attempt);
@@ -218,12 +228,12 @@ pub fn bind_task(root: &Bound, page: PageContext) {
             page.update(|state| state.lesson.is_solved = true);
         }
     });
-    let help = root.find(".task-help");
-    help.find(".task-state")
+    let help = root.find(handle::TASK_HELP);
+    help.find(handle::TASK_STATE)
         .flag("data-done", move || meets_goal.get() == Some(true))
         .text(verdict_text(page, "Done: this run meets the goal."));
-    help.find(".solve").on(ev::click, move |_| page.update(|state| state.show_solution()));
-    transport::bind_reset_button(&help.find(".reset"), page);
+    help.find(handle::SOLVE).on(ev::click, move |_| page.update(|state| state.show_solution()));
+    transport::bind_reset_button(&help.find(handle::RESET), page);
 }
 
 /// Whether the reader's run meets the goal. There is no verdict before their first attempt.

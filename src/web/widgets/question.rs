@@ -3,7 +3,7 @@
 
 use super::typed_answer::{AnswerReading, TypedAnswer};
 use super::words::{Paragraph, about_run};
-use crate::markup::{Words, prompts, tag};
+use crate::markup::{Words, handle, prompts, tag};
 use crate::web::loading::Lazy;
 use crate::web::state::{Answer, PageContext, PageState, Phase, use_page};
 use explainer::description::proper_names;
@@ -47,7 +47,7 @@ fn Options(ask: &'static Predict) -> impl IntoView {
     let page = use_page();
     let names = page.run().with_untracked(|player| proper_names(player)).unwrap_or_default();
     about_run(&[], &|_| prompts::options(ask, &names), &|root| {
-        for (index, option) in root.find_all("[data-choice]").iter().enumerate() {
+        for (index, option) in root.find_all(handle::CHOICE).iter().enumerate() {
             let answer = Answer { option: Some(index), number: None };
             option
                 .attr("class", move || option_class(page, ask, index).map(String::from))

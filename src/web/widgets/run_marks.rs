@@ -2,6 +2,7 @@
 //! describes.
 
 use super::transport;
+use crate::markup::handle;
 use crate::markup::run_marks::{self, Described};
 use crate::web::dom::bind::Bound;
 use crate::web::dom::markup::markup;
@@ -40,15 +41,21 @@ fn has_left(page: PageContext, step: &'static Step, described: Described) -> Mem
 pub fn bind(root: &Bound, page: PageContext, step: &'static Step) {
     for described in Described::ALL {
         let is_changed = has_left(page, step, described);
-        for element in root.find_all(&format!("[data-describes={}]", described.word())) {
+        for element in root.find_all(handle::DESCRIBES.with_value(described.word())) {
             element.flag("data-changed", move || is_changed.get());
         }
     }
-    for button in root.find_all(".run-mark .reset") {
-        transport::bind_reset_button(&button, page);
+    for mark in root.find_all(handle::RUN_MARK) {
+        bind_mark(&mark, page);
     }
-    for place in root.find_all("[data-readout]") {
+    for place in root.find_all(handle::READOUT) {
         bind_live_value(&place, page);
+    }
+}
+
+fn bind_mark(mark: &Bound, page: PageContext) {
+    if let Some(button) = mark.try_find(handle::RESET) {
+        transport::bind_reset_button(&button, page);
     }
 }
 
@@ -91,11 +98,11 @@ impl LiveValue {
 }
 
 fn bind_live_value(place: &Bound, page: PageContext) {
-    let key = place.get_attr("data-readout").unwrap_or_default();
+    let key = place.data(handle::READOUT);
     let value = page.memo(move |state| LiveValue::of(state, &key).unwrap_or_default());
-    place.find("span").text(move || value.get().quoted);
-    place.find("b").text(move || value.get().now);
-    place.find("small").text(move || value.get().label);
+    place.find(handle::QUOTED_VALUE).text(move || value.get().quoted);
+    place.find(handle::LIVE_VALUE).text(move || value.get().now);
+    place.find(handle::READOUT_LABEL).text(move || value.get().label);
 }
 
 /// Texts about a run, under their mark. An article has these in its HTML instead.
@@ -105,11 +112,7 @@ pub fn AboutRun(step: &'static Step, described: Described, children: Children) -
     let is_changed = has_left(page, step, described);
     let mark =
         if described == Described::Start { run_marks::mark_with_reset() } else { described.mark() };
-    let mark = markup(mark, |mark| {
-        if let Some(button) = mark.try_find(".reset") {
-            transport::bind_reset_button(&button, page);
-        }
-    });
+    let mark = markup(mark, |mark| bind_mark(mark, page));
     view! {
         <div data-describes=described.word() data-changed=move || is_changed.get()>
             {mark}

@@ -5,7 +5,7 @@
 //! matched, the "bundle" of that result's topic is fetched too: one file with all its lessons.
 
 use crate::front::search::{self, Found, Hit, Index};
-use crate::markup::{address, top_bar};
+use crate::markup::{address, handle, top_bar};
 use crate::web::dom::bind::Bound;
 use crate::web::dom::browser;
 use crate::web::dom::focus::has_focus;
@@ -129,7 +129,7 @@ pub fn bind(field: &Bound) {
         result_count: State::new(0),
     };
     let has_list = move || search.is_open.get() && search.result_count.get() > 0;
-    let input = field.find("input");
+    let input = field.find(handle::SEARCH_INPUT);
     input
         .set_attr("role", Some("combobox"))
         .set_attr("aria-controls", Some("results"))

@@ -1,5 +1,6 @@
 //! The card with a definition from the glossary, which opens when the reader taps a term in a text.
 
+use crate::markup::handle::{self, Handle};
 use crate::markup::{Words, address, tag};
 use crate::web::dom::bind::{Bound, target_of};
 use crate::web::dom::markup::parse;
@@ -21,7 +22,7 @@ const GAP: f64 = 12.0;
 
 /// Gives each term within an element its definition.
 pub fn bind_terms(root: &Bound) {
-    for word in root.find_all("[data-term]") {
+    for word in root.find_all(handle::TERM) {
         let is_open = State::new(false);
         word.attr("aria-expanded", move || Some(is_open.get().to_string()))
             .on_press(move || _ = is_open.set(!is_open.get_untracked()));
@@ -45,7 +46,7 @@ fn DefinitionCard(
     word: StoredValue<Element, LocalStorage>,
     on_close: impl Fn() + Copy + 'static,
 ) -> impl IntoView {
-    let name = word.get_value().get_attribute("data-term").unwrap_or_default();
+    let name = Bound::from(word.get_value()).data(handle::TERM);
     let position = State::new(word.with_value(Position::beside));
     for kind in ["scroll", "resize"] {
         capture(kind, move |_| _ = position.set(word.with_value(Position::beside)));
@@ -53,8 +54,7 @@ fn DefinitionCard(
     // The card closes when the reader clicks or tabs elsewhere, or presses Escape.
     for kind in ["pointerdown", "focusin"] {
         capture(kind, move |event| {
-            let is_on_word = target_of(event, ".term")
-                .is_some_and(|term| term.element() == Some(&word.get_value()));
+            let is_on_word = Bound::from(word.get_value()).contains_target(event);
             if !is_on_word && target_of(event, ".definition").is_none() {
                 on_close();
             }
@@ -129,7 +129,8 @@ impl Position {
         let (window_width, window_height) = browser::window_size();
         let window_width = f64::from(window_width);
         let word_box = word.get_bounding_client_rect();
-        let column = word.closest(".prose, .guess-card").ok().flatten();
+        let columns = format!("{}, .guess-card", handle::PROSE.selector());
+        let column = word.closest(&columns).ok().flatten();
         let column_right = column.map(|column| column.get_bounding_client_rect().right());
 
         // The card extends either downwards from `below` or upwards from `above`.

@@ -1,9 +1,9 @@
-//! The menus and the search of the bar above a topic's screens.
+//! Shows the bar of `markup::top_bar`, and makes its menus work.
 
 use super::search::SearchField;
 use crate::learning::writing;
-use crate::markup::address;
-use crate::markup::top_bar::{Topic, search_menu, to_my_work, to_practice};
+use crate::markup::top_bar::{Slots, Topic, more_menu, search_menu, to_my_work, to_practice};
+use crate::markup::{address, handle};
 use crate::web::dom::bind::{Bound, body, target_of};
 use crate::web::dom::markup::markup;
 use crate::web::dom::observers::Target;
@@ -26,13 +26,43 @@ pub fn all_topics() -> Vec<Topic> {
     CARDS.iter().map(listed).collect()
 }
 
-/// Binds a bar of `markup::top_bar`, and puts `more` into its last menu.
-pub fn bind_top_bar<V: IntoView + 'static>(bar: &Bound, more: impl FnOnce() -> V) {
-    bar.find(".more-menu .menu-list").fill(|| view! { {more()} <SiteLinks /> });
-    bind_search_menu(&bar.find(".search-menu"));
-    for menu in bar.find_all(".menu") {
+/// The bar of a screen that is about no single topic. Its children are its commands.
+#[component]
+pub fn TopBar(
+    slots: Slots,
+    /// A view for the slot `middle`.
+    #[prop(optional)]
+    middle: Option<AnyView>,
+    children: Children,
+) -> impl IntoView {
+    let slots =
+        if middle.is_some() { Slots { middle: handle::BAR_MIDDLE.div(), ..slots } } else { slots };
+    markup(slots.top_bar(address::FRONT), |bar| {
+        // A fragment leads to the front page without loading the app again.
+        bar.find(handle::LOGO).set_attr("href", Some("#/"));
+        site::bind_local_links(bar);
+        if let Some(middle) = middle {
+            bar.find(handle::BAR_MIDDLE).replace(|| middle);
+        }
+        bar.find(handle::BAR_TOOLS).mount(children);
+    })
+}
+
+/// Binds a `topic_bar`, and puts `more` into its last menu.
+pub fn bind_topic_bar<V: IntoView + 'static>(bar: &Bound, more: impl FnOnce() -> V) {
+    bar.find(handle::MORE_MENU).find(handle::MENU_LIST).fill(|| view! { {more()} <SiteLinks /> });
+    bind_search_menu(&bar.find(handle::SEARCH_MENU));
+    for menu in bar.find_all(handle::MENU) {
         close_when_done(&menu);
     }
+}
+
+#[component]
+pub fn MoreMenu(children: Children) -> impl IntoView {
+    markup(more_menu(), |menu| {
+        menu.find(handle::MENU_LIST).fill(children);
+        close_when_done(menu);
+    })
 }
 
 #[component]
@@ -58,7 +88,7 @@ pub fn SearchMenu() -> impl IntoView {
 fn bind_search_menu(menu: &Bound) {
     let is_open = State::new(false);
     let timer = Timer::new();
-    let list = menu.find(".menu-list");
+    let list = menu.find(handle::MENU_LIST);
     list.fill(|| {
         view! {
             <Show when=move || is_open.get()>
@@ -70,7 +100,7 @@ fn bind_search_menu(menu: &Bound) {
         is_open.set(target_of(&event, "[open]").is_some());
         let list = list.clone();
         timer.start(0, move || {
-            if let Some(input) = list.try_find("input") {
+            if let Some(input) = list.try_find(handle::SEARCH_INPUT) {
                 input.focus();
             }
         });
@@ -94,7 +124,7 @@ pub fn close_when_done(menu: impl Target) {
 
 fn close_when_left(menu: Bound) {
     let close_if_outside = move |event: &Event| {
-        if target_of(event, ".menu").is_none_or(|target| target.element() != menu.element()) {
+        if !menu.contains_target(event) {
             menu.set_attr("open", None);
         }
     };
@@ -113,7 +143,7 @@ fn close_at(menu: &Element, event_name: &'static str, is_done: fn(&Event) -> boo
     let bound = Bound::from(menu.clone());
     let close = move |event: &Event| {
         if is_done(event) {
-            bound.set_attr("open", None).find("summary").focus();
+            bound.set_attr("open", None).find(handle::MENU_BUTTON).focus();
         }
     };
     keep(EventListener::new_with_options(

@@ -3,7 +3,7 @@
 //! holds.
 
 use super::terms;
-use crate::markup::{self, Html, Words, tag};
+use crate::markup::{Html, Words, handle, tag};
 use crate::web::dom::bind::Bound;
 use crate::web::dom::markup::markup;
 use crate::web::dom::{frame, site};
@@ -17,7 +17,7 @@ use std::rc::Rc;
 /// A text of several blocks.
 #[component]
 pub fn Prose(text: &'static str, #[prop(optional)] readouts: Rc<Vec<Readout>>) -> impl IntoView {
-    about_run(&readouts, &|words| markup::div("prose").child(words.blocks(text)), &|_| ())
+    about_run(&readouts, &|words| handle::PROSE.div().child(words.blocks(text)), &|_| ())
 }
 
 #[component]
@@ -53,8 +53,8 @@ pub fn language_of(lesson: &Lesson) -> Option<&'static str> {
 
 /// Ties the words within an element to a run.
 pub fn bind_words(root: &Bound, page: PageContext) {
-    for word in root.find_all("[data-thing]") {
-        let name = word.get_attr("data-thing").unwrap_or_default();
+    for word in root.find_all(handle::THING) {
+        let name = word.data(handle::THING);
         let subject = page.run().with_untracked(|player| player.parse_subject(&name)).flatten();
         word.on_press(move || {
             // A second press stops following.
@@ -69,8 +69,8 @@ pub fn bind_words(root: &Bound, page: PageContext) {
         .on(ev::focus, move |_| page.pictures().set_focus(subject))
         .on(ev::blur, move |_| page.pictures().set_focus(None));
     }
-    for line in root.find_all("[data-when]") {
-        let condition = line.get_attr("data-when").unwrap_or_default();
+    for line in root.find_all(handle::WHEN) {
+        let condition = line.data(handle::WHEN);
         line.attr("aria-current", move || {
             // Subscribes to the passing of time.
             page.time();
@@ -80,7 +80,7 @@ pub fn bind_words(root: &Bound, page: PageContext) {
         });
     }
     if frame::embedded() {
-        for link in root.find_all("a[href^='#']") {
+        for link in root.select_all("a[href^='#']") {
             site::bind_site_link(&link, &link.get_attr("href").unwrap_or_default());
         }
     }

@@ -35,6 +35,10 @@ pub fn is_proper_name(word: &str) -> bool {
 /// The names in a run's picture, which a translation must leave as they are.
 pub fn proper_names(run: &dyn Player) -> Vec<String> {
     let mut names: Vec<_> = run.overlay().names.all().into_iter().map(String::from).collect();
+    if !run.has_extras() {
+        return names;
+    }
+
     for subject in run.followable() {
         // Only the last word counts, because the kind may come first, as in “consumer Ada”.
         let name = run.subject_name(subject).unwrap_or_default();

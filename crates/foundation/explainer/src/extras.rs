@@ -3,8 +3,8 @@
 //!
 //! A session never calls such a function directly, because that would link it into the figure's
 //! WebAssembly module. It calls it through [`Extras`], a table of function pointers, which the
-//! lazily loaded module registers. Until then, [`extras`] returns `None`, and the session's queries
-//! return empty results.
+//! lazily loaded module registers. A query before that is a bug, and is reported. Code that also
+//! runs in a plain figure asks [`Player::has_extras`](crate::Player::has_extras) first.
 
 use crate::overlay::NameGroup;
 use crate::page::{KnownName, KnownNumber, Probe, Table};
@@ -18,6 +18,7 @@ use draw::chart::Chart;
 use draw::scene::Subject;
 use sim::Micros;
 use sim::trace::Recording;
+use std::cell::Cell;
 
 /// The keys and values of URL parameters.
 type Parameters = Vec<(String, String)>;
@@ -88,6 +89,32 @@ impl<E: Explainer> Extras<E> {
     };
 }
 
+/// Puts a query to the extras of `E`. If they are not loaded, that is reported, and the answer is
+/// empty.
+pub(crate) fn query<E: Explainer, T: Default>(ask: impl FnOnce(&'static Extras<E>) -> T) -> T {
+    required::<E>().map(ask).unwrap_or_default()
+}
+
+/// Not inlined, so that a figure has this code once and not once for each query.
+#[inline(never)]
+fn required<E: Explainer>() -> Option<&'static Extras<E>> {
+    let extras = if_loaded::<E>();
+    if extras.is_none() {
+        REPORT_EARLY_QUERY.get()(E::META.slug);
+    }
+    extras
+}
+
+thread_local! {
+    static REPORT_EARLY_QUERY: Cell<fn(&str)> = const { Cell::new(|_| ()) };
+}
+
+/// Sets the function that gets a topic's slug whenever its extras are queried before they are
+/// loaded.
+pub fn on_early_query(report: fn(&str)) {
+    REPORT_EARLY_QUERY.set(report);
+}
+
 #[cfg(target_arch = "wasm32")]
 mod loaded {
     use super::*;
@@ -108,18 +135,19 @@ mod loaded {
         LOADED.with_borrow_mut(|loaded| loaded.insert(E::META.slug, const { &Extras::<E>::ALL }));
     }
 
-    /// The explainer's extras, or `None` if they have not been loaded yet.
-    pub fn extras<E: Explainer>() -> Option<&'static Extras<E>> {
+    pub(crate) fn if_loaded<E: Explainer>() -> Option<&'static Extras<E>> {
         LOADED.with_borrow(|loaded| loaded.get(E::META.slug)?.downcast_ref())
     }
 }
 
 #[cfg(target_arch = "wasm32")]
-pub use loaded::{add, extras};
+pub use loaded::add;
+#[cfg(target_arch = "wasm32")]
+pub(crate) use loaded::if_loaded;
 
 /// Always returns `Some`, because native builds do not load code lazily.
 #[cfg(not(target_arch = "wasm32"))]
-pub fn extras<E: Explainer>() -> Option<&'static Extras<E>> {
+pub(crate) fn if_loaded<E: Explainer>() -> Option<&'static Extras<E>> {
     Some(const { &Extras::<E>::ALL })
 }
 

@@ -17,9 +17,8 @@ pub enum Evidence {
 /// The readout or check to show beside a lesson step's caption, with its current value. A readout
 /// that so far exists only in `final_readouts`, those at the step's end, is shown as “?”.
 pub fn evidence(player: &dyn Player, step: &Step, final_readouts: &[Readout]) -> Option<Evidence> {
-    let current_readouts = player.readouts();
     let readout = |key: &str, label: Option<&str>| {
-        readout_evidence(&current_readouts, final_readouts, key, label)
+        readout_evidence(&player.readouts(), final_readouts, key, label)
     };
     let check =
         |key: &str| player.checks().into_iter().find(|check| check.key == key).map(Evidence::Check);

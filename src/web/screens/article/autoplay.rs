@@ -1,6 +1,7 @@
 //! Decides when an article's figure plays by itself, and makes sure that only one plays at a time.
 
 use super::figure::{Figure, Spot};
+use crate::markup::handle;
 use crate::web::dom::bind::Bound;
 use crate::web::dom::browser;
 use crate::web::dom::observers::{in_window, on_screen};
@@ -24,14 +25,18 @@ pub fn play_when_read(section: &Bound, figure: Figure, page: PageContext, step: 
     let playing = figure.article.playing;
     let is_in_view = State::new(false);
     let text_appeared_at = State::new(browser::now_ms());
-    in_window(&section.find(".middle"), IN_VIEW, Rc::new(move |now| _ = is_in_view.set(now)));
+    in_window(
+        &section.find(handle::FRAME_MIDDLE),
+        IN_VIEW,
+        Rc::new(move |now| _ = is_in_view.set(now)),
+    );
     on_screen(section, move |_| _ = text_appeared_at.set(browser::now_ms()));
 
     // The article's opening figure and figures with a task or with rules wait for the reader to act.
     let plays_by_itself = matches!(figure.spot, Spot::InChapter(_))
         && step.task.is_none()
         && step.rules().is_none()
-        && section.try_find(".replay").is_some();
+        && section.try_find(handle::PLAY).is_some();
     effect(move || {
         let may_play = plays_by_itself
             && !browser::reduced_motion()
@@ -62,7 +67,7 @@ pub fn take_turns(section: &Bound, figure: Figure, page: PageContext) {
             playing.set(None);
         }
     };
-    on_screen(&section.find(".frame"), move |is_seen| {
+    on_screen(&section.find(handle::FRAME), move |is_seen| {
         if !is_seen {
             finish();
         }

@@ -5,6 +5,7 @@
 
 use crate::learning::LessonRef;
 use crate::learning::course::{Course, duration, revision_up_to};
+use crate::markup::handle;
 use crate::web::dom::bind::Bound;
 use crate::web::dom::signal::State;
 use crate::web::state::progress::{note_finished, read_progress};
@@ -30,12 +31,12 @@ impl Chapter {
         }
         if let Some(section) = chapter.section(root) {
             section
-                .find(".mark-done")
+                .find(handle::MARK_DONE)
                 .flag("data-done", move || is_finished.get())
                 .text(move || if is_finished.get() { "Done" } else { "Mark as done" }.to_string())
                 .on(ev::click, move |_| chapter.set_finished(!is_finished.get_untracked()));
             section
-                .find(".add-chapter")
+                .find(handle::ADD_CHAPTER)
                 .on(ev::click, move |_| authoring::request(Task::AddChapter(lesson)));
         }
         chapter
@@ -43,12 +44,12 @@ impl Chapter {
 
     /// `None` if the chapter is on another page.
     pub fn section(self, root: &Bound) -> Option<Bound> {
-        root.try_find(&format!("[data-chapter='{}']", self.lesson.slug))
+        root.try_find(handle::CHAPTER.with_value(self.lesson.slug))
     }
 
     /// The links within `root` that lead to this chapter.
     pub fn links(self, root: &Bound) -> Vec<Bound> {
-        root.find_all(&format!("[data-leads-to='{}']", self.lesson.slug))
+        root.find_all(handle::LEADS_TO.with_value(self.lesson.slug))
     }
 
     pub fn set_finished(self, is_finished: bool) {
@@ -68,7 +69,7 @@ impl Chapter {
         let Some(section) = self.section(root) else { return };
         let position =
             format!("Lesson {number} of {} · {}", course.items().count(), duration(item.minutes));
-        section.find(".course-place").mount(|| {
+        section.find(handle::COURSE_PLACE).mount(|| {
             view! {
                 <b>{position}</b>
                 <a href=fragment.to_string()>{course.title.clone()}</a>

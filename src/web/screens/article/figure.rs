@@ -6,6 +6,7 @@
 
 use super::autoplay;
 use super::chapter::Chapter;
+use crate::markup::handle;
 use crate::web::dom::bind::Bound;
 use crate::web::dom::observers::in_window;
 use crate::web::dom::owned::effect;
@@ -152,7 +153,7 @@ pub fn bind(section: &Bound, figure: Figure, chapter: Option<Chapter>) {
     in_window(section, NEAR, Rc::new(move |now| _ = is_near.set(now)));
     // The keyboard focus may arrive before the browser has scrolled here.
     section.on(ev::focusin, move |_| _ = is_near.set(true));
-    let place = section.find(".live-place");
+    let place = section.find(handle::LIVE_PLACE);
     let section = section.clone();
     let show = move || view! { <LiveFigure section=section.clone() figure chapter step /> };
     let content =
@@ -176,13 +177,13 @@ fn LiveFigure(
     words::bind_words(&section, page);
     run_marks::bind(&section, page, step);
     controls::bind(&section, page, step);
-    if let Some(task) = section.try_find(".task") {
+    if let Some(task) = section.try_find(handle::TASK) {
         controls::bind_task(&task, page);
         task.flag("data-solved", move || page.is_solved());
     }
     algorithm::bind(&section, page, step);
     bind_buttons(&section, figure, step);
-    if let Some(place) = section.try_find(".fact-place") {
+    if let Some(place) = section.try_find(handle::FACT_PLACE) {
         place.fill(Fact);
     }
     keep_memory(figure, guess, chapter);
@@ -229,15 +230,15 @@ fn Outcome(picture: Picture) -> impl IntoView {
 /// Binds the buttons “Play”, “Start again” and “Open in Explore”, if the figure has them.
 fn bind_buttons(section: &Bound, figure: Figure, step: &'static Step) {
     let page = use_page();
-    if let Some(play) = section.try_find(".replay") {
-        let label =
-            if section.try_find(".replay.pill").is_some() { &step.metadata.replay } else { "" };
+    if let Some(play) = section.try_find(handle::PLAY) {
+        let has_label = play.get_attr(handle::PLAY_LABEL.name()).is_some();
+        let label = if has_label { &step.metadata.replay } else { "" };
         transport::bind_play_button(&play, page, label);
     }
-    if let Some(reset) = section.try_find("figure .reset") {
+    if let Some(reset) = section.find(handle::FIGURE).try_find(handle::RESET) {
         transport::bind_reset_button(&reset, page);
     }
-    if let Some(explore) = section.try_find(".to-run") {
+    if let Some(explore) = section.try_find(handle::TO_RUN) {
         explore.clone().on(ev::click, move |_| {
             way_back::leave_article_at(Some(figure.spot.place()));
             // The browser reads `href` after this handler, so the link opens the current run.
@@ -269,10 +270,11 @@ fn keep_memory(figure: Figure, guess: State<Option<usize>>, chapter: Option<Chap
 /// Binds a multiple-choice question that asks the reader to predict a variation of the run. Any
 /// answer plays that variation. `chosen` keeps the index of the reader's first answer.
 fn bind_guess(section: &Bound, figure: Figure, chosen: State<Option<usize>>, step: &'static Step) {
-    let Some(strip) = section.try_find(".guess-strip") else { return };
+    let Some(strip) = section.try_find(handle::GUESS) else { return };
     let page = use_page();
-    let options = strip.find_all(".options button");
-    let right = options.iter().position(|option| option.get_attr("data-right").is_some());
+    let options = strip.find_all(handle::GUESS_OPTION);
+    let right =
+        options.iter().position(|option| option.get_attr(handle::RIGHT_OPTION.name()).is_some());
     let play = move || {
         if let Ok(Some(variation)) = Variation::read(&step.metadata) {
             page.update(|state| {
@@ -288,15 +290,15 @@ fn bind_guess(section: &Bound, figure: Figure, chosen: State<Option<usize>>, ste
         });
     }
 
-    let frame = section.find(".frame");
-    strip.find(".reply button").on(ev::click, move |_| {
+    let frame = section.find(handle::FRAME);
+    strip.find(handle::WATCH).on(ev::click, move |_| {
         if let Some(frame) = frame.element() {
             frame.scroll_into_view();
         }
         play();
     });
     strip
-        .find(".reply b")
+        .find(handle::GUESS_VERDICT)
         .text(move || if chosen.get() == right { "Right." } else { "Not quite." }.to_string());
     strip.flag("data-answered", move || chosen.get().is_some());
 }

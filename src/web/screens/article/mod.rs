@@ -10,7 +10,7 @@ mod figure;
 mod stills;
 
 use crate::learning::course::Course;
-use crate::markup::address;
+use crate::markup::{address, handle};
 use crate::web::dom::bind::Bound;
 use crate::web::dom::observers::in_window;
 use crate::web::dom::owned::{Timer, effect};
@@ -101,7 +101,8 @@ fn place_named(entry: &Entry, name: &str) -> Option<Place> {
 #[component]
 fn LiveArticle(entry: &'static Entry, page: Written) -> impl IntoView {
     let root = page.mount();
-    let title = root.find("h1").element().and_then(|h1| h1.text_content()).unwrap_or_default();
+    let heading = root.find(handle::ARTICLE_TITLE);
+    let title = heading.element().and_then(|h1| h1.text_content()).unwrap_or_default();
     browser::set_title(&format!("{title} · Moving Parts"));
     terms::bind_terms(&root);
 
@@ -144,16 +145,15 @@ struct Passage {
 /// The page's passages in reading order.
 fn find_passages(entry: &Entry, root: &Bound, chapters: &[Chapter]) -> Vec<Passage> {
     let mut passages = Vec::new();
-    if let Some(section) = root.try_find("[data-opens-with]")
-        && let Some(name) = section.get_attr("data-opens-with")
-        && let Some(place) = place_named(entry, &name)
+    if let Some(section) = root.try_find(handle::OPENS_WITH)
+        && let Some(place) = place_named(entry, &section.data(handle::OPENS_WITH))
     {
         passages.push(Passage { spot: Spot::FirstScreen(place), section, chapter: None });
     }
 
     for &chapter in chapters {
         let Some(chapter_section) = chapter.section(root) else { continue };
-        let sections = chapter_section.find_all(".passage");
+        let sections = chapter_section.find_all(handle::PASSAGE);
         for ((step, _), section) in chapter.lesson.article_steps().into_iter().zip(sections) {
             let spot = Spot::InChapter(Place { lesson: chapter.lesson, step });
             passages.push(Passage { spot, section, chapter: Some(chapter) });
@@ -167,14 +167,14 @@ fn bind_passages(article: Article, passages: Vec<Passage>) {
         follow_reader(article, *spot, section);
         if let Spot::InChapter(place) = *spot {
             let add_to_lecture = move |_| authoring::request(Task::AddStep(place));
-            section.find(".add-step").on(ev::click, add_to_lecture);
+            section.find(handle::ADD_STEP).on(ev::click, add_to_lecture);
         }
         figure::bind(section, Figure::new(article, *spot), *chapter);
     }
     article.last_read.set(passages.first().map(|passage| passage.spot));
 
     let frames =
-        passages.iter().map(|passage| (passage.spot.place(), passage.section.find(".frame")));
+        passages.iter().map(|passage| (passage.spot.place(), passage.section.find(handle::FRAME)));
     stills::bind(article.entry, frames.collect());
 }
 
@@ -202,7 +202,7 @@ fn record_progress(article: Article) {
 
 /// Highlights the chapter that is being read in the table of contents.
 fn mark_current_chapter(root: &Bound, chapters: &[Chapter]) {
-    let Some(contents) = root.try_find(".toc") else { return };
+    let Some(contents) = root.try_find(handle::CONTENTS) else { return };
     let current = State::new(0);
     for (index, chapter) in chapters.iter().enumerate() {
         let crosses = move |is_read| {
@@ -221,11 +221,10 @@ fn mark_current_chapter(root: &Bound, chapters: &[Chapter]) {
 
 /// Binds the top bar, and every button for sharing.
 fn bind_menu(root: &Bound, article: Article, share: impl Fn() + Copy + 'static) {
-    for button in root.find_all(".to-share") {
+    for button in root.find_all(handle::TO_SHARE) {
         button.on(ev::click, move |_| share());
     }
-    let first_chapter =
-        root.try_find("[data-chapter]").and_then(|section| section.get_attr("data-chapter"));
+    let first_chapter = root.try_find(handle::CHAPTER).map(|section| section.data(handle::CHAPTER));
     let first_lesson = (article.entry.lessons)()
         .iter()
         .find(|lesson| Some(lesson.slug) == first_chapter.as_deref());
@@ -238,7 +237,7 @@ fn bind_menu(root: &Bound, article: Article, share: impl Fn() + Copy + 'static) 
             authoring::request(Task::AddStep(spot.place()));
         }
     };
-    top_bar::bind_top_bar(&root.find(".top-bar"), || {
+    top_bar::bind_topic_bar(&root.find(handle::TOP_BAR), || {
         view! {
             <button type="button" on:click=add>"Add this figure to my lecture"</button>
             <button type="button" class="only-small" on:click=move |_| share()>"Share"</button>

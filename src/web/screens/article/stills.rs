@@ -55,7 +55,7 @@ fn load_only_if_needed(frame: Bound) {
 
 fn load_if_empty(frame: &Bound) {
     // A canvas gets its width when it is first painted.
-    if frame.try_find("canvas[width]").is_none() {
+    if frame.select("canvas[width]").is_none() {
         for (active, deferred) in SOURCES {
             rename_attribute(frame, deferred, active);
         }
@@ -63,21 +63,21 @@ fn load_if_empty(frame: &Bound) {
 }
 
 fn rename_attribute(frame: &Bound, from: &str, to: &str) {
-    if let Some(element) = frame.try_find(&format!("[{from}]")) {
+    if let Some(element) = frame.select(&format!("[{from}]")) {
         element.set_attr(to, element.get_attr(from).as_deref()).set_attr(from, None);
     }
 }
 
 fn is_loaded(frame: &Bound) -> bool {
     let width = frame
-        .try_find("img[src]")
+        .select("img[src]")
         .and_then(|image| browser::field(image.element()?, "naturalWidth").as_f64());
     width.is_some_and(|width| width > 0.0)
 }
 
 /// Draws a still for printing, unless the frame has one. Printing cannot wait for a download.
 fn draw_still(entry: &Entry, place: Place, frame: &Bound) {
-    let has_still = is_loaded(frame) || frame.try_find(".on-paper").is_some();
+    let has_still = is_loaded(frame) || frame.select(".on-paper").is_some();
     if has_still {
         return;
     }

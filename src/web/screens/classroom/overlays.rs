@@ -116,7 +116,7 @@ fn trap_focus(open: State<Option<Overlay>>, bar: NodeRef<Div>, close_button: Nod
     let focused_before = StoredValue::new_local(None::<Bound>);
     let set_inert = move |is_inert: bool| {
         let bar = bar.try_get_untracked().flatten().map(|bar| Bound::from(Element::from(bar)));
-        for part in [body().try_find("main"), bar].into_iter().flatten() {
+        for part in [body().select("main"), bar].into_iter().flatten() {
             part.set_attr("inert", is_inert.then_some(""));
         }
     };

@@ -6,7 +6,7 @@
 use super::remote::{Panel, Remote};
 use super::what_if::{WhatIfPanel, act_on_click};
 use crate::markup::run_marks::Described;
-use crate::markup::{self, Words};
+use crate::markup::{Words, handle};
 use crate::slides::{self, Kind, Part, Slide};
 use crate::state::slideshow::Slideshow;
 use crate::web::dom::bind::Bound;
@@ -130,7 +130,7 @@ fn FittedText(text: String) -> impl IntoView {
 }
 
 fn prose_of(markdown: &str) -> AnyView {
-    let render = |words: Words| markup::div("prose").child(words.blocks(markdown));
+    let render = |words: Words| handle::PROSE.div().child(words.blocks(markdown));
     let bind_nothing = |_: &Bound| ();
     about_run(&[], &render, &bind_nothing).into_any()
 }

@@ -5,7 +5,7 @@
 //! The link describes all of that. The figure is run as a lesson's `Step` that is made from it.
 
 use crate::markup::run_marks::Described;
-use crate::markup::{self, prompts, top_bar};
+use crate::markup::{self, handle, prompts, top_bar};
 use crate::state::readouts::{AuthorsResult, ShownResult};
 use crate::web::dom::markup::markup;
 use crate::web::dom::site::SiteLink;
@@ -140,11 +140,11 @@ fn final_words(ShownResult { now, at_end }: ShownResult) -> String {
 fn FigureBar(step: &'static Step) -> impl IntoView {
     let page = use_page();
     let html = page.run().with_untracked(|run| {
-        let play = run.is_playable().then(|| markup::button("replay"));
+        let play = run.is_playable().then(|| handle::PLAY.button());
         markup::div("figure-bar").children(play).child(markup::controls::controls(step, run))
     })?;
     Some(markup(html, |bar| {
-        if let Some(play) = bar.try_find(".replay") {
+        if let Some(play) = bar.try_find(handle::PLAY) {
             transport::bind_play_button(&play, page, "");
         }
         controls::bind(bar, page, step);

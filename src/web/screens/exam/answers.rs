@@ -101,7 +101,7 @@ impl Work {
 
     /// Saves the file to hand in. If a typed answer is unclear, this moves the focus there instead.
     pub fn save(self, title: &str) {
-        if let Some(unsettled) = body().try_find(UNSETTLED) {
+        if let Some(unsettled) = body().select(UNSETTLED) {
             self.saved_replies.set(None);
             self.status.set(NOT_SAVED.into());
             if let Some(field) = unsettled.element() {

@@ -17,14 +17,13 @@ mod quiz;
 mod secrecy;
 
 use crate::exam::{Exam, Page};
-use crate::markup::address::FRONT;
-use crate::markup::top_bar::{logo, skip_link};
+use crate::markup::top_bar::Slots;
 use crate::web::dom::download::save;
-use crate::web::dom::markup::markup;
-use crate::web::dom::{browser, frame, site};
+use crate::web::dom::{browser, frame};
 use crate::web::loading::Lazy;
 use crate::web::loading::exercises::load_exercises;
 use crate::web::widgets::search::SearchField;
+use crate::web::widgets::top_bar::TopBar;
 use choice::ChoicePage;
 use explainer::words::capitalised;
 use homework::HomeworkPage;
@@ -73,11 +72,7 @@ fn Layout(link: Link, bad: Vec<Complaint>, built_in: &'static [Exercise]) -> imp
     let content = page(link, &bad, built_in)
         .unwrap_or_else(|why| view! { <Refusal is_homework why /> }.into_any());
     view! {
-        <header>
-            {markup(skip_link(FRONT), |_| ())}
-            {markup(logo(), |logo| _ = logo.set_attr("href", Some(&site::href("index.html"))))}
-            <SearchField />
-        </header>
+        <TopBar slots=Slots::default()><SearchField /></TopBar>
         <main class="exam">{content}</main>
     }
 }

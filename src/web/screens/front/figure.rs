@@ -2,6 +2,7 @@
 //! picture first scrolls into view.
 
 use crate::front::figures::Figure;
+use crate::markup::handle;
 use crate::web::dom::bind::Bound;
 use crate::web::dom::browser;
 use crate::web::dom::observers::{on_screen, was_seen};
@@ -26,7 +27,7 @@ const PHONE_WIDTH: f32 = 560.0;
 /// called with it once the simulation is loaded, to bind any other controls. It can call
 /// `use_page`.
 pub fn bind(place: Bound, figure: &'static Figure, bind_controls: Rc<dyn Fn(&Bound)>) {
-    let live_place = place.find(".live-place");
+    let live_place = place.find(handle::LIVE_PLACE);
     let was_seen = was_seen(&live_place);
     let is_due = Memo::new(move |_| was_seen.get());
     let percent = State::new(None);
@@ -42,7 +43,7 @@ pub fn bind(place: Bound, figure: &'static Figure, bind_controls: Rc<dyn Fn(&Bou
 async fn open(figure: &Figure, percent: State<Option<u8>>) -> Result<OpenedLink, Missing> {
     let (link, _) = link::parse(&topics::current_fragment(figure.link()));
     let card = topics::find(figure.topic).ok_or(Missing)?;
-    let entry = card.load_for(std::slice::from_ref(&link)).await.map_err(|_| Missing)?;
+    let entry = card.load_without_extras(std::slice::from_ref(&link)).await.map_err(|_| Missing)?;
     open_link(entry, None, &link, Vec::new(), percent).await.ok_or(Missing)
 }
 
@@ -54,7 +55,7 @@ fn LiveFigure(
 ) -> impl IntoView {
     let page = use_page();
     keys::follow_window(page);
-    let frame = place.find(".home-frame");
+    let frame = place.find(handle::FRONT_FRAME);
     effect(move || {
         page.track_theme();
         untrack(|| fit_to_window(page, figure, &frame));
@@ -62,7 +63,7 @@ fn LiveFigure(
     // A figure that was hidden when the window was resized had no width then, so it is fitted
     // again.
     on_screen(&place, move |_| page.pictures().refresh());
-    bind_play_button(&place.find(".replay"), page, "");
+    bind_play_button(&place.find(handle::PLAY), page, "");
     bind_controls(&place);
     place.set_attr("data-running", Some(""));
     play(page);

@@ -5,6 +5,7 @@
 use super::figure;
 use crate::front::component_links;
 use crate::front::figures::GROWTH;
+use crate::markup::handle;
 use crate::web::dom::bind::Bound;
 use crate::web::dom::markup;
 use crate::web::dom::owned::effect;
@@ -23,12 +24,10 @@ use web_sys::HtmlInputElement;
 
 pub fn bind(place: Bound) {
     // The HTML has one explanation for each stop of the slider, with its number of users.
-    let reasons = place.find_all(".reason");
-    let users_of = |reason: &Bound| {
-        reason.get_attr("data-users").and_then(|users| users.parse().ok()).unwrap_or(1)
-    };
+    let reasons = place.find_all(handle::USERS);
+    let users_of = |reason: &Bound| reason.data(handle::USERS).parse().unwrap_or(1);
     let stops: Vec<u32> = reasons.iter().map(users_of).collect();
-    let slider = place.find("#users");
+    let slider = place.find(handle::CONTROL_INPUT);
     // The reader may have moved the slider before the program had arrived.
     let first_stop = slider
         .element()
@@ -37,13 +36,13 @@ pub fn bind(place: Bound) {
     let words = stops.iter().map(|users| abbreviated(*users)).collect();
     let word =
         bind_word_slider(&slider, words, move || stop.get(), move |wanted| _ = stop.set(wanted));
-    place.find(".value").text(move || word.get());
+    place.find(handle::CONTROL_VALUE).text(move || word.get());
     for (index, reason) in reasons.iter().enumerate() {
         reason.flag("hidden", move || stop.get() != index);
     }
     let bind_controls = move |place: &Bound| {
         follow_slider(stops.clone(), stop);
-        place.find(".door-place").fill(TopicLinks);
+        place.find(handle::TOPIC_LINKS).fill(TopicLinks);
     };
     figure::bind(place, &GROWTH, Rc::new(bind_controls));
 }

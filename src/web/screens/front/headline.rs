@@ -3,6 +3,7 @@
 
 use super::figure;
 use crate::front::figures::Headline;
+use crate::markup::handle;
 use crate::web::dom::bind::Bound;
 use crate::web::dom::browser;
 use crate::web::dom::remount::Remount;
@@ -20,7 +21,7 @@ const RESULT_SECONDS: u64 = 3;
 pub fn bind(place: Bound, headline: &'static Headline) {
     let bind_controls = move |place: &Bound| {
         if !headline.presses.is_empty() {
-            bind_button(&place.find(".press"), headline);
+            bind_button(&place.find(handle::HEADLINE_BUTTON), headline);
         }
         announce_while_focused(place);
     };

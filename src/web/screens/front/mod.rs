@@ -16,6 +16,7 @@ mod progress;
 use crate::front::figures::HEADLINES;
 use crate::learning::writing;
 use crate::markup::address::FRONT;
+use crate::markup::handle;
 use crate::web::dom::bind::Bound;
 use crate::web::dom::written::{self, Written};
 use crate::web::dom::{browser, frame};
@@ -94,9 +95,9 @@ pub fn CourseScreen(link: Link, bad: Vec<Complaint>) -> impl IntoView {
 #[component]
 fn WrittenPage(name: &'static str, content: Written, bad: Vec<Complaint>) -> impl IntoView {
     let root = content.mount();
-    browser::set_title(&root.get_attr("data-title").unwrap_or_default());
-    search::bind(&root.find(".search"));
-    top_bar::close_when_done(&root.find(".menu"));
+    browser::set_title(&root.data(handle::TITLE));
+    search::bind(&root.find(handle::SEARCH));
+    top_bar::close_when_done(&root.find(handle::MENU));
     view! {
         <AddressNotes bad />
         {(name == FRONT).then(|| view! { <FrontPage root /> })}
@@ -106,21 +107,22 @@ fn WrittenPage(name: &'static str, content: Written, bad: Vec<Complaint>) -> imp
 /// Binds the figures and buttons of the front page.
 #[component]
 fn FrontPage(root: Bound) -> impl IntoView {
-    for (place, headline) in root.find_all(".headline").into_iter().zip(&HEADLINES) {
+    for (place, headline) in root.find_all(handle::HEADLINE).into_iter().zip(&HEADLINES) {
         headline::bind(place, headline);
     }
-    growth::bind(root.find(".growth"));
+    growth::bind(root.find(handle::GROWTH));
     // The button about embedding opens the Share dialog of the first figure's topic, as an example.
     let sample = format!("#/{}", HEADLINES[0].figure.topic);
-    root.find(".to-embed")
+    root.find(handle::TO_EMBED)
         .on(ev::click, move |_| arrival::open_anew(&sample, Some(Arrival::Share)));
-    root.find(".present-ready").on(ev::click, |_| {
+    root.find(handle::PRESENT_READY_LECTURE).on(ev::click, |_| {
         browser::fullscreen(true);
         authoring::request(Task::PresentReadyLecture);
     });
-    root.find(".change-ready").on(ev::click, |_| authoring::request(Task::EditReadyLecture));
-    root.find(".to-data").on(ev::click, |_| offer_data(None));
-    root.find(".file-place").fill(|| view! { <FileButton label="Open a lesson or course" /> });
+    root.find(handle::CHANGE_READY_LECTURE)
+        .on(ev::click, |_| authoring::request(Task::EditReadyLecture));
+    root.find(handle::TO_DATA).on(ev::click, |_| offer_data(None));
+    root.find(handle::FILE_PLACE).fill(|| view! { <FileButton label="Open a lesson or course" /> });
     view! {
         <div class="contents">
             <Lazy load=courses_module let:module>{(module.front_page_progress)(root.clone())}</Lazy>

@@ -7,7 +7,7 @@ use crate::front::courses::Courses;
 use crate::front::paths::{ARROW, paths};
 use crate::learning::course;
 use crate::learning::progress::Progress;
-use crate::markup::tag;
+use crate::markup::{handle, tag};
 use crate::web::dom::bind::Bound;
 use crate::web::dom::markup::markup;
 use crate::web::dom::site;
@@ -28,13 +28,12 @@ pub fn Paths(courses: &'static Courses<'static>) -> impl IntoView {
     })
 }
 
-/// Binds the links with the attribute `data-course`. Each opens the lesson at the index
-/// `data-lesson`, or without that attribute the reader's next lesson in the course.
+/// Binds the links into courses. One that names no lesson opens the reader's next one.
 fn bind_links(root: &Bound, courses: &Courses) {
     for built_in in &courses.ours {
         let fragment = course::fragment_of_ours(built_in.name);
-        for link in root.find_all(&format!("[data-course='{}']", built_in.name)) {
-            let item = match link.get_attr("data-lesson").and_then(|index| index.parse().ok()) {
+        for link in root.find_all(handle::COURSE.with_value(built_in.name)) {
+            let item = match link.data(handle::COURSE_LESSON).parse().ok() {
                 Some(index) => built_in.course.items().nth(index),
                 None => read_progress().next_in(&built_in.course),
             };
@@ -58,16 +57,15 @@ pub fn FrontPageProgress(root: Bound) -> impl IntoView {
 fn show_progress(root: &Bound, courses: &'static Courses<'static>) {
     let progress = read_progress();
     bind_links(root, courses);
-    // `.way-in` has the button that starts the first course. It is empty in a build without
-    // courses.
-    if let Some(start_button) = root.try_find(".way-in .go-on")
+    // A build without courses has no start button.
+    if let Some(start_button) = root.try_find(handle::START)
         && let Some(next) = Next::of(courses, &progress)
     {
         start_button.replace(|| view! { <ContinueButton next /> });
     }
     if !progress.is_empty() {
-        root.find(".courses").replace(|| view! { <Paths courses /> });
-        if let Some(about) = root.try_find(".way-in > p") {
+        root.find(handle::COURSES).replace(|| view! { <Paths courses /> });
+        if let Some(about) = root.try_find(handle::ABOUT_START) {
             about.replace(WhereYouWere);
         }
     }

@@ -10,9 +10,8 @@ mod share;
 mod turn;
 
 use crate::learning::round::{Round, Turn, worth_asking};
-use crate::markup::address::FRONT;
-use crate::markup::top_bar::{logo, skip_link};
-use crate::web::dom::markup::markup;
+use crate::markup::tag;
+use crate::markup::top_bar::Slots;
 use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
 use crate::web::dom::{browser, frame};
@@ -20,6 +19,7 @@ use crate::web::loading::Lazy;
 use crate::web::loading::exercises::load_exercises;
 use crate::web::state::progress::{now, read_progress};
 use crate::web::widgets::exercise::Next;
+use crate::web::widgets::top_bar::TopBar;
 use leptos::prelude::*;
 use link::{Complaint, Link};
 use overview::StartPage;
@@ -132,10 +132,9 @@ fn SingleExercise(exercise: Exercise, seed: u64) -> impl IntoView {
         view! { <TurnView turn next /> }
     };
     view! {
-        <PracticeBar>
-            <span />
+        <TopBar slots=bar_slots()>
             <a class="way-out" href="#/practice">"More practice"</a>
-        </PracticeBar>
+        </TopBar>
         <main>
             <Remount on=Memo::new(move |_| seed.get()) children=ask />
         </main>
@@ -146,17 +145,7 @@ fn fresh_seed() -> u64 {
     (js_sys::Math::random() * SEEDS) as u64
 }
 
-/// The bar at the top. It takes two children: its middle part, and the link or button at its end.
-#[component]
-fn PracticeBar(children: Children) -> impl IntoView {
-    view! {
-        <header class="practice-bar">
-            {markup(skip_link(FRONT), |_| ())}
-            <div class="trail">
-                {markup(logo(), |logo| _ = logo.set_attr("href", Some("#/")))}
-                <span class="hide">"Practice"</span>
-            </div>
-            {children()}
-        </header>
-    }
+/// What the top bar has on every page of practice.
+fn bar_slots() -> Slots {
+    Slots { place: tag("span").class("hide").text("Practice"), ..Slots::default() }
 }

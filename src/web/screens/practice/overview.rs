@@ -3,7 +3,7 @@
 //!
 //! Exercises are repeated at growing intervals. One whose interval is over is *due*.
 
-use super::PracticeBar;
+use super::bar_slots;
 use super::turn::ReadAgain;
 use crate::learning::progress::{DAY, Progress};
 use crate::learning::round::{Round, worth_asking};
@@ -13,6 +13,7 @@ use crate::web::dom::{browser, frame};
 use crate::web::loading::topics::{CARDS, Card};
 use crate::web::state::arrival::open_anew;
 use crate::web::state::progress::{is_progress_kept, now, read_progress};
+use crate::web::widgets::top_bar::TopBar;
 use crate::web::widgets::work::SaveProgress;
 use explainer::words::count;
 use leptos::ev;
@@ -42,10 +43,9 @@ pub fn StartPage(
         None => view! { <Lead next_review /> }.into_any(),
     };
     view! {
-        <PracticeBar>
-            <span />
+        <TopBar slots=bar_slots()>
             <a class="way-out" href=format!("#/{REVISE}")>"Revise"</a>
-        </PracticeBar>
+        </TopBar>
         <main>
             <div class="practice-overview">
                 <h1 tabindex="-1" data-landing="">{title}</h1>

@@ -6,7 +6,7 @@
 
 use super::overview::Results;
 use super::turn::{InRound, TurnView};
-use super::{PracticeBar, fresh_seed};
+use super::{bar_slots, fresh_seed};
 use crate::learning::round::{Reply, Round};
 use crate::markup::icon;
 use crate::web::dom::browser;
@@ -18,6 +18,7 @@ use crate::web::dom::storage::Store;
 use crate::web::state::progress::{change_progress, now};
 use crate::web::state::work::ask_to_persist;
 use crate::web::widgets::exercise::Next;
+use crate::web::widgets::top_bar::TopBar;
 use leptos::prelude::*;
 use link::Link;
 use practice::Exercise;
@@ -82,9 +83,9 @@ pub fn RoundPage(link: Link, round: Round, built_in: &'static [Exercise]) -> imp
         view! { <Results round built_in /> }.into_any()
     };
     let stop = move |_| change(round, Round::stop);
+    let marks = view! { <Marks round /> }.into_any();
     view! {
-        <PracticeBar>
-            <Marks round />
+        <TopBar slots=bar_slots() middle=marks>
             <button
                 type="button"
                 class="way-out"
@@ -95,7 +96,7 @@ pub fn RoundPage(link: Link, round: Round, built_in: &'static [Exercise]) -> imp
                 <span class="hide">"Stop for now"</span>
                 {markup(icon(CROSS), |_| ())}
             </button>
-        </PracticeBar>
+        </TopBar>
         <main>
             <Remount on=place children=content />
         </main>

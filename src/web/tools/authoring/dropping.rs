@@ -2,7 +2,8 @@
 
 use super::folders::{Picked, is_folder};
 use super::{Task, request};
-use crate::web::dom::bind::target_of;
+use crate::markup::handle;
+use crate::web::dom::bind::happened_in;
 use crate::web::dom::notice::announce;
 use crate::web::dom::owned::listen;
 use crate::web::dom::{browser, frame};
@@ -63,7 +64,7 @@ fn paste(event: ClipboardEvent) {
 
     // A text field keeps what is pasted into it, except three or more lines in the search field.
     let is_too_long_for_search =
-        target_of(&event, ".search").is_some() && text.trim().lines().nth(2).is_some();
+        happened_in(&event, handle::SEARCH) && text.trim().lines().nth(2).is_some();
     if browser::is_typing() && !is_too_long_for_search {
         return;
     }

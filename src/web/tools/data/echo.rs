@@ -145,10 +145,10 @@ fn flag_matches(
 ) {
     effect(move || {
         let paste = Bound::from(paste.get().map(Element::from));
-        for cell in paste.find_all(&format!("[{flag}]")) {
+        for cell in paste.select_all(&format!("[{flag}]")) {
             cell.set_attr(flag, None);
         }
-        for cell in paste.find_all(&selector()) {
+        for cell in paste.select_all(&selector()) {
             cell.set_attr(flag, Some(""));
         }
     });

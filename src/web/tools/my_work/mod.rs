@@ -5,14 +5,13 @@ mod row;
 
 use super::authoring::dropping::FileButton;
 use super::authoring::{self, Task};
-use crate::markup::address;
-use crate::markup::top_bar::{logo, skip_link, to_practice};
-use crate::web::dom::markup::markup;
+use crate::markup::top_bar::{MyWork, Slots, to_all_topics, to_practice};
+use crate::markup::{fragment, tag};
+use crate::web::dom::browser;
 use crate::web::dom::remount::Remount;
-use crate::web::dom::{browser, site};
 use crate::web::loading::Lazy;
 use crate::web::state::work::{Durability, with_work};
-use crate::web::widgets::top_bar::SearchMenu;
+use crate::web::widgets::top_bar::{SearchMenu, TopBar};
 use crate::web::widgets::work::BackupButton;
 use leptos::prelude::*;
 use row::{ItemRow, Row};
@@ -43,7 +42,7 @@ fn MyWorkPage() -> impl IntoView {
     let list =
         |rows: Vec<Row>| rows.into_iter().map(|row| view! { <ItemRow row /> }).collect_view();
     view! {
-        <TopBar />
+        <MyWorkBar />
         <main class="course my-work">
             <div class="question">
                 <h1 tabindex="-1" data-landing="">{TITLE}</h1>
@@ -66,21 +65,14 @@ fn MyWorkPage() -> impl IntoView {
 }
 
 #[component]
-fn TopBar() -> impl IntoView {
-    view! {
-        <header class="top-bar">
-            {markup(skip_link(address::FRONT), |_| ())}
-            <div class="trail">
-                {markup(logo(), |logo| _ = logo.set_attr("href", Some("#/")))}
-                <span class="topic">{TITLE}</span>
-            </div>
-            <nav class="bar-tools" aria-label="This site">
-                <a href=site::href(&address::on_front_page(address::ALL_TOPICS))>"All topics"</a>
-                {markup(to_practice().class("hide"), |_| ())}
-                <SearchMenu />
-            </nav>
-        </header>
-    }
+fn MyWorkBar() -> impl IntoView {
+    let slots = Slots {
+        place: tag("span").class("topic").text(TITLE),
+        links: fragment().children([to_all_topics(), to_practice().class("hide")]),
+        my_work: MyWork::InPlace,
+        ..Slots::default()
+    };
+    view! { <TopBar slots><SearchMenu /></TopBar> }
 }
 
 #[component]

@@ -143,7 +143,7 @@ pub fn SlideDownloads(source: impl Fn() -> Source + 'static) -> impl IntoView {
 }
 
 fn remove_printed_slides() {
-    if let Some(pages) = bind::body().try_find(&format!(".{PRINTED_SLIDES}")) {
+    if let Some(pages) = bind::body().select(&format!(".{PRINTED_SLIDES}")) {
         pages.remove();
     }
 }

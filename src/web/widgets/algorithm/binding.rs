@@ -1,7 +1,8 @@
 //! Connects the markup of an algorithm to the run: lines light up as events happen, and the buttons
 //! step from event to event.
 
-use crate::markup::algorithm::Cursor;
+use crate::markup::algorithm::{Cursor, DECIDED, RAN};
+use crate::markup::handle;
 use crate::web::dom::bind::Bound;
 use crate::web::dom::owned::effect;
 use crate::web::dom::signal::State;
@@ -39,8 +40,8 @@ pub fn bind(root: &Bound, page: PageContext, step: &'static Step) {
         shown: State::new((None, None)),
     };
     stepper.follow_run(rules.clone());
-    stepper.bind_lines(&root.find(".algorithm"));
-    stepper.bind_buttons(&root.find(".stepper"), rules);
+    stepper.bind_lines(&root.find(handle::ALGORITHM));
+    stepper.bind_buttons(&root.find(handle::STEPPER), rules);
 }
 
 /// What a recording depends on: the run's link without its moment, and the time up to which the
@@ -77,9 +78,9 @@ impl Stepper {
 
     /// One effect updates all lines, so that it can scroll when they are done.
     fn bind_lines(self, panel: &Bound) {
-        let lines = panel.find_all("[data-labels]");
-        let panes = panel.find_all(".rules, .listing");
-        let scroll = move || panes.iter().for_each(scroll_to_running_lines);
+        let lines = panel.find_all(handle::LINE_LABELS);
+        let panes = [panel.try_find(handle::RULES), panel.try_find(handle::LISTING)];
+        let scroll = move || panes.iter().flatten().for_each(scroll_to_running_lines);
         panel.on(ev::change, {
             let scroll = scroll.clone();
             move |_| scroll()
@@ -92,22 +93,22 @@ impl Stepper {
 
     fn bind_buttons(self, buttons: &Bound, rules: Rules<'static>) {
         let page = self.page;
-        buttons.find(".event-number").text(move || self.with(|cursor| cursor.position()));
+        buttons.find(handle::EVENT_NUMBER).text(move || self.with(|cursor| cursor.position()));
         // A disabled button would lose the keyboard's focus.
         buttons
-            .find(".earlier")
+            .find(handle::EARLIER)
             .attr("aria-disabled", move || {
                 Some(self.with(|cursor| cursor.previous()).is_none().to_string())
             })
             .on(ev::click, move |_| self.go_to(self.with(|cursor| cursor.previous())));
         buttons
-            .find(".later")
+            .find(handle::LATER)
             .text(move || self.with(|cursor| cursor.forward_label()).into())
             .on(ev::click, move |_| self.go_to(self.with(|cursor| cursor.next())));
-        self.bind_actors(buttons.find("select"));
+        self.bind_actors(buttons.find(handle::ACTORS));
 
         // A screen reader hears an event that the reader has caused, once the picture rests.
-        buttons.find(".heard").text(move || {
+        buttons.find(handle::NARRATION).text(move || {
             let is_caused = self.chosen.get().is_some() || page.attempt().is_some();
             if !is_caused || page.is_playing() {
                 return String::new();
@@ -150,9 +151,9 @@ impl Stepper {
 }
 
 fn update_line(line: &Bound, cursor: Cursor) {
-    let labels = line.get_attr("data-labels").unwrap_or_default();
-    line.set_attr("data-status", Some(cursor.status(&labels)));
-    if let Some(value) = line.try_find("b") {
+    let labels = line.data(handle::LINE_LABELS);
+    line.set_attr(handle::LINE_STATUS.name(), Some(cursor.status(&labels)));
+    if let Some(value) = line.try_find(handle::LINE_VALUE) {
         value.set_text(&cursor.value(&labels));
     }
 }
@@ -161,9 +162,9 @@ fn update_line(line: &Bound, cursor: Cursor) {
 /// fit, the one that decided wins.
 fn scroll_to_running_lines(pane: &Bound) {
     let Some(scroller) = pane.element() else { return };
-    let mut lines = pane.find_all("[data-status=ran]");
+    let mut lines = pane.find_all(handle::LINE_STATUS.with_value(RAN));
     lines.reverse();
-    lines.extend(pane.find_all("[data-status=decided]"));
+    lines.extend(pane.find_all(handle::LINE_STATUS.with_value(DECIDED)));
     for line in lines.iter().filter_map(Bound::element) {
         let room = scroller.get_bounding_client_rect();
         let line = line.get_bounding_client_rect();

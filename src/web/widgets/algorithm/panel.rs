@@ -3,7 +3,7 @@
 
 use super::{Extent, binding};
 use crate::markup::algorithm::{self, Cursor};
-use crate::markup::{Words, div, fragment, tag};
+use crate::markup::{Words, div, fragment, handle, tag};
 use crate::web::dom::bind::Bound;
 use crate::web::dom::{browser, frame};
 use crate::web::loading::{LoadingPart, Missing, load_style};
@@ -48,14 +48,14 @@ fn build(step: &'static Step, extent: Extent, listings: &str) -> AnyView {
     let write = |words: Words| {
         let no_event = Cursor { walkthrough: &Walkthrough::default(), step: None, only: None };
         div("explained-algorithm").children([
-            div("prose").children(before.iter().map(|block| words.block(block))),
+            handle::PROSE.div().children(before.iter().map(|block| words.block(block))),
             algorithm::stepper(no_event),
             algorithm::panel(step, &rules, no_event, fragment()),
-            div("prose").children(after.iter().map(|block| words.block(block))),
+            handle::PROSE.div().children(after.iter().map(|block| words.block(block))),
         ])
     };
     about_run(&page.with_untracked(PageState::outcome), &write, &|root| {
-        if let Some(pane) = root.try_find(".listing") {
+        if let Some(pane) = root.try_find(handle::LISTING) {
             fill_listing(&pane, &rules, listings);
         }
         binding::bind(root, page, step);

@@ -43,7 +43,10 @@ impl Autocomplete {
         let Some((line, caret)) = self.editor.selected_line().zip(self.editor.caret()) else {
             return;
         };
-        let known = self.page.with_untracked(|state| state.edited_run().known_names(line));
+        let known = self.page.with_untracked(|state| {
+            let run = state.edited_run();
+            if run.has_extras() { run.known_names(line) } else { Vec::new() }
+        });
         let row = lines
             .get_untracked()
             .and_then(|lines| lines.children().item(line as u32)?.dyn_into::<HtmlElement>().ok());

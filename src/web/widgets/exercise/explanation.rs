@@ -2,7 +2,7 @@
 //! answer, if the exercise has one, and why the right answer is right.
 
 use super::Question;
-use crate::markup::{Words, div, tag};
+use crate::markup::{Words, handle, tag};
 use crate::web::dom::browser;
 use crate::web::dom::markup::markup;
 use crate::web::widgets::terms;
@@ -21,7 +21,8 @@ pub fn Explanation(question: Arc<Question>, given: Option<Answer>) -> impl IntoV
     let remark = given
         .and_then(|answer| variant.remark(answer))
         .map(|text| tag("p").child(words.line(text)));
-    let text = div("prose")
+    let text = handle::PROSE
+        .div()
         .attr("id", EXPLANATION_ID)
         .children(remark)
         .child(words.blocks(&variant.explanation));

@@ -1,6 +1,7 @@
 //! Pressing or dragging in a curve moves its dot, and with it the setting.
 
-use crate::web::dom::bind::target_of;
+use crate::markup::handle;
+use crate::web::dom::bind::{Bound, happened_in};
 use crate::web::dom::owned::{effect, listen};
 use crate::web::dom::signal::State;
 use crate::web::state::{PageState, use_page};
@@ -13,8 +14,9 @@ use questions::Plan;
 pub fn drag_dot(body: NodeRef<html::Div>, plan: State<Option<Plan>>, dot: Memo<Option<usize>>) {
     let page = use_page();
     let move_dot = move |event: &ev::PointerEvent| {
-        let plot = body.get_untracked().and_then(|body| body.query_selector(".curve-plot").ok()?);
-        let (Some(plot), Some(plan)) = (plot, plan.get_untracked()) else { return };
+        let body = Bound::from(body.get_untracked().map(web_sys::Element::from));
+        let Some(plot) = body.try_find(handle::CURVE_PLOT) else { return };
+        let (Some(plot), Some(plan)) = (plot.element(), plan.get_untracked()) else { return };
         let area = plot.get_bounding_client_rect();
         let last = plan.scale.stops.len().saturating_sub(1);
         let share = (f64::from(event.client_x()) - area.left()) / area.width();
@@ -28,7 +30,7 @@ pub fn drag_dot(body: NodeRef<html::Div>, plan: State<Option<Plan>>, dot: Memo<O
         let Some(body) = body.get() else { return };
         let holder = body.clone();
         listen(&body, ev::pointerdown, move |event| {
-            if event.button() == 0 && target_of(&event, ".curve-plot").is_some() {
+            if event.button() == 0 && happened_in(&event, handle::CURVE_PLOT) {
                 let _ = holder.set_pointer_capture(event.pointer_id());
                 // Each drag is one step of Undo.
                 page.update(PageState::end_series);

@@ -63,7 +63,7 @@ pub fn remove(page: PageContext, board: State<Board>) {
 
 /// Focuses the panel. If it has a single text field, that is selected, ready to be typed over.
 pub fn focus() {
-    match &body().find_all(".board-options input.text")[..] {
+    match &body().select_all(".board-options input.text")[..] {
         [only] => {
             only.focus();
             if let Some(field) =

@@ -11,6 +11,7 @@ use crate::page::{Page, equal};
 use crate::setup;
 
 crate::tests::tests![
+    practice_exams_and_courses_lead_to_my_work_on_a_phone,
     homework_in_two_tabs_has_both_answers,
     homework_asks_who_is_there_and_can_be_removed,
     undo_in_one_tab_keeps_the_notes_from_another,
@@ -159,6 +160,20 @@ fn a_sheet_is_offered_with_its_changes_and_follows_another_tab(page: &mut Page) 
     page.click(".bar-tools > a[href='#/work']")?;
     page.wait_text(".work-list", "Photo sharing")?;
     equal("items", page.count(".work-list li")?, 1)?;
+    page.assert_clean()
+}
+
+fn practice_exams_and_courses_lead_to_my_work_on_a_phone(page: &mut Page) -> Result<()> {
+    page.size(390, 720)?;
+    page.open("#/work")?;
+    for (fragment, content) in
+        [("#/practice", ".practice-page"), ("#/exam", "main.exam"), ("#/courses", ".to-courses")]
+    {
+        page.follow(fragment)?;
+        page.wait_for(content)?;
+        page.click(".bar-tools > a[href='#/work']")?;
+        page.wait_text("main h1", "My work")?;
+    }
     page.assert_clean()
 }
 

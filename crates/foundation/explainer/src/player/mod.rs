@@ -44,6 +44,9 @@ pub trait Player:
     + WorkbenchAccess
 {
     fn meta(&self) -> &'static Meta;
+    /// Whether the topic's lazily loaded [extras](crate::extras) have arrived. Only a plain figure
+    /// runs without them.
+    fn has_extras(&self) -> bool;
     fn lessons(&self) -> &'static [Lesson];
     /// Links to other topics.
     fn related(&self) -> Vec<RelatedLink>;
@@ -57,13 +60,13 @@ pub trait Player:
         self.begin_beside(link).finish()
     }
     /// A snapshot of the user's input, including changes that are still being computed. `None`
-    /// until the topic's lazily loaded [extras](crate::extras) have arrived.
+    /// without the extras.
     fn version(&self) -> Option<Version>;
     /// Goes back to a version, at the moment `at`, and leaves the computing to `Timeline::work`.
     /// Ignores a version of another explainer.
     fn begin_restore(&mut self, version: &Version, at: Micros);
     /// A hash of the simulated world at the current moment. The same link leads to the same hash on
-    /// every machine. 0 until the extras are loaded.
+    /// every machine.
     fn digest(&self) -> u64;
     /// A copy of the run that has drawn nothing yet, for tests. It leaves out a change that is
     /// still being computed.

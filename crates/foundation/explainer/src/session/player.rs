@@ -1,8 +1,7 @@
 //! Implements [`Player`], the page's type-erased interface, for a session of any topic. The modules
 //! below implement its supertraits.
 //!
-//! The traits in [`crate::player`] document the methods. Those that go through [`extras`] call code
-//! that the browser loads on demand, and return an empty result until that has arrived.
+//! The traits in [`crate::player`] document the methods.
 
 mod editors;
 mod pictures;
@@ -11,7 +10,7 @@ mod settings;
 mod timeline;
 
 use super::{DEFAULT_SEED, LEFT_OUT, Session, SessionOpening};
-use crate::extras::{early_meta, extras};
+use crate::extras::{early_meta, if_loaded, query};
 use crate::lesson::library;
 use crate::player::Version;
 use crate::{
@@ -24,7 +23,11 @@ use sim::Micros;
 
 impl<E: Explainer> Player for Session<E> {
     fn meta(&self) -> &'static Meta {
-        extras::<E>().map_or(early_meta::<E>(), |extras| extras.meta)
+        if_loaded::<E>().map_or(early_meta::<E>(), |extras| extras.meta)
+    }
+
+    fn has_extras(&self) -> bool {
+        if_loaded::<E>().is_some()
     }
 
     fn lessons(&self) -> &'static [Lesson] {
@@ -32,7 +35,7 @@ impl<E: Explainer> Player for Session<E> {
     }
 
     fn related(&self) -> Vec<RelatedLink> {
-        extras::<E>().map(|extras| (extras.related)(&self.world)).unwrap_or_default()
+        query::<E, _>(|extras| (extras.related)(&self.world))
     }
 
     fn link(&self) -> Link {
@@ -72,17 +75,15 @@ impl<E: Explainer> Player for Session<E> {
     }
 
     fn version(&self) -> Option<Version> {
-        extras::<E>().map(|extras| (extras.version)(self))
+        if_loaded::<E>().map(|extras| (extras.version)(self))
     }
 
     fn begin_restore(&mut self, version: &Version, at: Micros) {
-        if let Some(extras) = extras::<E>() {
-            (extras.begin_restore)(self, version, at);
-        }
+        query::<E, _>(|extras| (extras.begin_restore)(self, version, at))
     }
 
     fn digest(&self) -> u64 {
-        extras::<E>().map_or(0, |extras| (extras.digest)(&self.world))
+        query::<E, _>(|extras| (extras.digest)(&self.world))
     }
 
     #[cfg(not(target_arch = "wasm32"))]

@@ -2,7 +2,7 @@
 //! form changes the user's data, after which the run is computed anew.
 
 use super::Session;
-use crate::extras::extras;
+use crate::extras::if_loaded;
 use crate::form::{Command, CommandContext, Effect, Form, Select};
 use crate::player::WorkbenchAccess;
 use crate::{Explainer, OwnData, View, Workbench};
@@ -15,7 +15,7 @@ impl<E: Explainer> Session<E> {
     /// The topic's workbench, once its lazily loaded code has arrived.
     pub(super) fn workbench() -> Option<&'static dyn Workbench<E>> {
         // Testing a constant lets the compiler drop the callers' code from topics without a form.
-        if const { E::WORKBENCH.is_some() } { extras::<E>()?.workbench } else { None }
+        if const { E::WORKBENCH.is_some() } { if_loaded::<E>()?.workbench } else { None }
     }
 
     /// Begins a new run with only these actions, to be shown at the time `to`.

@@ -6,73 +6,46 @@ use super::super::desk::{Desk, use_desk};
 use super::super::dropping::save_markdown;
 use crate::learning::speaker_notes::{self, link_for_students};
 use crate::learning::writing::Writing;
-use crate::markup::address;
-use crate::markup::top_bar::{CHEVRON, DOTS, logo, skip_link, to_my_work, to_practice};
-use crate::web::dom::markup::markup;
+use crate::markup::top_bar::{CHEVRON, MyWork, Slots, to_my_work, to_practice};
 use crate::web::dom::{browser, notice};
 use crate::web::state::arrival::open_anew;
 use crate::web::tools::slide_export::{SlideDownloads, Source};
 use crate::web::widgets::icon::Icon;
-use crate::web::widgets::top_bar::{SearchMenu, close_when_done};
+use crate::web::widgets::top_bar::{MoreMenu, SearchMenu, TopBar, close_when_done};
 use leptos::html::Details;
 use leptos::prelude::*;
 
-/// A reference for a `<details>` menu, which makes it close after use.
-fn menu() -> NodeRef<Details> {
-    let menu = NodeRef::new();
-    close_when_done(menu);
-    menu
-}
-
 #[component]
-pub fn TopBar() -> impl IntoView {
+pub fn LectureBar() -> impl IntoView {
+    let slots = Slots {
+        place: to_my_work().class("to-my-work"),
+        links: to_practice().class("hide"),
+        my_work: MyWork::InPlace,
+        ..Slots::default()
+    };
     view! {
-        <header class="top-bar">
-            {markup(skip_link(address::FRONT), |_| ())}
-            <div class="trail">
-                {markup(logo(), |logo| _ = logo.set_attr("href", Some("#/")))}
-                {markup(to_my_work().class("to-my-work"), |_| ())}
-            </div>
-            <nav class="bar-tools" aria-label="This site">
-                {markup(to_practice().class("hide"), |_| ())}
-                <OpenButton label="Share" open=commands::share />
-                <SearchMenu />
-                <MoreMenu />
-            </nav>
-        </header>
+        <TopBar slots>
+            <OpenButton label="Share" open=commands::share />
+            <SearchMenu />
+            <MoreMenu><MoreEntries /></MoreMenu>
+        </TopBar>
     }
 }
 
 #[component]
-fn MoreMenu() -> impl IntoView {
+fn MoreEntries() -> impl IntoView {
     let desk = use_desk();
     let disabled_unless = |can: fn(&Writing) -> bool| move || (!desk.with(can)).then_some("true");
     let undo = move |_| desk.restructure(Writing::undo);
     let redo = move |_| desk.restructure(Writing::redo);
     view! {
-        <details class="menu more-menu" node_ref=menu()>
-            <summary aria-label="More"><Icon path=DOTS /></summary>
-            <div class="menu-list">
-                <button
-                    type="button"
-                    aria-disabled=disabled_unless(Writing::can_undo)
-                    on:click=undo
-                >
-                    "Undo"
-                </button>
-                <button
-                    type="button"
-                    aria-disabled=disabled_unless(Writing::can_redo)
-                    on:click=redo
-                >
-                    "Redo"
-                </button>
-                <OpenButton
-                    label="Step by step, as a student"
-                    open=|fragment| open_anew(fragment, None)
-                />
-            </div>
-        </details>
+        <button type="button" aria-disabled=disabled_unless(Writing::can_undo) on:click=undo>
+            "Undo"
+        </button>
+        <button type="button" aria-disabled=disabled_unless(Writing::can_redo) on:click=redo>
+            "Redo"
+        </button>
+        <OpenButton label="Step by step, as a student" open=|fragment| open_anew(fragment, None) />
     }
 }
 
@@ -99,11 +72,13 @@ pub fn DownloadMenu() -> impl IntoView {
         let (link, _complaints) = link::parse(fragment);
         browser::open_in_new_tab("handout", &link::write(&link_for_students(link)))
     };
+    let menu = NodeRef::<Details>::new();
+    close_when_done(menu);
     view! {
         <details
             class="menu download-menu"
             hidden=move || desk.with(Writing::is_empty)
-            node_ref=menu()
+            node_ref=menu
         >
             <summary>"Download" <Icon path=CHEVRON /></summary>
             <div class="menu-list">

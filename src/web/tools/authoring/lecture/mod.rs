@@ -22,7 +22,7 @@ use grid::Grid;
 use leptos::prelude::*;
 use leptos::{ev, html};
 use lesson_form::LessonForm;
-use menus::{DownloadMenu, PresentButton, TopBar};
+use menus::{DownloadMenu, LectureBar, PresentButton};
 use slide_form::SlideForm;
 
 #[component]
@@ -35,7 +35,7 @@ pub fn LecturePage() -> impl IntoView {
     effect(move || browser::set_title(&format!("{} · Moving Parts", title.get())));
     listen(&window(), ev::keydown, undo_by_key);
     view! {
-        <TopBar />
+        <LectureBar />
         <main class="lecture">
             <div class="lecture-head">
                 <div>

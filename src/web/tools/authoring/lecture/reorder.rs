@@ -121,7 +121,7 @@ fn scroll_at_edge(y: f32) {
 
 /// The number of columns of the grid: how many thumbnails have the same top as the first.
 fn columns() -> usize {
-    let cells = bind::body().find_all("[data-slide]");
+    let cells = bind::body().select_all("[data-slide]");
     let tops: Vec<_> = cells
         .iter()
         .filter_map(|cell| Some(cell.element()?.get_bounding_client_rect().top()))

@@ -1,10 +1,7 @@
 //! Lets the page change the user's own input to a session: the text of a calculator, and imported
 //! data. Either change starts the run over, without its actions.
-//!
-//! The traits in [`crate::player`] document the methods. Those that go through [`extras`] call code
-//! that the browser loads on demand, and return an empty result until that has arrived.
 
-use crate::extras::extras;
+use crate::extras::query;
 use crate::page::{KnownName, KnownNumber, Worksheet};
 use crate::player::{DataAccess, Editor, Timeline};
 use crate::session::{Session, is_user_supplied};
@@ -59,27 +56,25 @@ impl<E: Explainer> Editor for Session<E> {
     }
 
     fn known_numbers(&self) -> Vec<KnownNumber> {
-        extras::<E>().map(|extras| (extras.known_numbers)(&self.world)).unwrap_or_default()
+        query::<E, _>(|extras| (extras.known_numbers)(&self.world))
     }
 
     fn known_names(&self, line: usize) -> Vec<KnownName> {
-        extras::<E>().map(|extras| (extras.known_names)(&self.world, line)).unwrap_or_default()
+        query::<E, _>(|extras| (extras.known_names)(&self.world, line))
     }
 
     fn sliders(&self) -> Option<Vec<Slider>> {
-        Some(extras::<E>()?.sliders?.sliders(&self.world))
+        query::<E, _>(|extras| Some(extras.sliders?.sliders(&self.world)))
     }
 
     fn slider_values(&self, nth: usize) -> Vec<String> {
-        extras::<E>()
-            .and_then(|extras| extras.sliders)
+        query::<E, _>(|extras| extras.sliders)
             .map(|sliders| sliders.stops(&self.world, nth))
             .unwrap_or_default()
     }
 
     fn text_with_slider_at(&self, nth: usize, value: &str) -> Result<String, String> {
-        let sliders =
-            extras::<E>().and_then(|extras| extras.sliders).ok_or("there is no slider")?;
+        let sliders = query::<E, _>(|extras| extras.sliders).ok_or("there is no slider")?;
         sliders.text_with(&self.world, nth, value)
     }
 
@@ -93,11 +88,11 @@ impl<E: Explainer> Editor for Session<E> {
     }
 
     fn table(&self) -> Option<Table> {
-        (extras::<E>()?.table)(&self.world, &self.view_cache)
+        query::<E, _>(|extras| (extras.table)(&self.world, &self.view_cache))
     }
 
     fn probes(&self) -> &'static [Probe] {
-        extras::<E>().map_or(&[], |extras| (extras.probes)())
+        query::<E, _>(|extras| (extras.probes)())
     }
 
     fn store_measurement(&mut self, key: &str, found: Measured) {

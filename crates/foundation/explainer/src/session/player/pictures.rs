@@ -1,10 +1,7 @@
 //! Draws the pictures of a session, and describes the objects in them. The topic draws each
 //! picture, and the session adds the note of a figure's author below it, if there is one.
-//!
-//! The traits in [`crate::player`] document the methods. Those that go through [`extras`] call code
-//! that the browser loads on demand, and return an empty result until that has arrived.
 
-use crate::extras::extras;
+use crate::extras::query;
 use crate::player::{DiagramAccess, Pictures, SubjectAccess, Timeline};
 use crate::session::Session;
 use crate::{Drawn, Explainer, Gesture, NameGroup, Overlay, Part, Parts, View};
@@ -23,7 +20,7 @@ impl<E: Explainer> Pictures for Session<E> {
     }
 
     fn name_groups(&self) -> Vec<NameGroup> {
-        extras::<E>().map(|extras| (extras.name_groups)(&self.world)).unwrap_or_default()
+        query::<E, _>(|extras| (extras.name_groups)(&self.world))
     }
 
     fn shop_words(&self) -> &'static [&'static str] {
@@ -118,7 +115,7 @@ impl<E: Explainer> SubjectAccess for Session<E> {
     }
 
     fn state_history(&self, subject: Subject) -> Vec<(Micros, String)> {
-        extras::<E>().map(|extras| (extras.state_history)(self, subject)).unwrap_or_default()
+        query::<E, _>(|extras| (extras.state_history)(self, subject))
     }
 
     fn describe_subject(&self, subject: Subject) -> Option<String> {
@@ -126,7 +123,7 @@ impl<E: Explainer> SubjectAccess for Session<E> {
     }
 
     fn followable(&self) -> Vec<Subject> {
-        extras::<E>().map(|extras| (extras.followable)(&self.world)).unwrap_or_default()
+        query::<E, _>(|extras| (extras.followable)(&self.world))
     }
 
     fn followed(&self) -> Option<Subject> {

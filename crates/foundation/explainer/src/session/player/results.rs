@@ -1,9 +1,6 @@
 //! Gives the page what a session's run reports, at the current time or at the run's end.
-//!
-//! The traits in [`crate::player`] document the methods. Those that go through [`extras`] call code
-//! that the browser loads on demand, and return an empty result until that has arrived.
 
-use crate::extras::extras;
+use crate::extras::query;
 use crate::player::{Results, Timeline};
 use crate::session::Session;
 use crate::{Check, Event, Explainer, KeyResult, Readout, Run, Study, Verdict};
@@ -28,7 +25,7 @@ impl<E: Explainer> Results for Session<E> {
         if check.verdict != Verdict::Holds {
             return None;
         }
-        (extras::<E>()?.pending_reason)(&self.world, check)
+        query::<E, _>(|extras| (extras.pending_reason)(&self.world, check))
     }
 
     fn all_checks(&self) -> Vec<Check> {
@@ -36,23 +33,23 @@ impl<E: Explainer> Results for Session<E> {
     }
 
     fn readouts(&self) -> Vec<Readout> {
-        extras::<E>().map(|extras| (extras.readouts)(&self.world)).unwrap_or_default()
+        query::<E, _>(|extras| (extras.readouts)(&self.world))
     }
 
     fn key_results(&self) -> Vec<KeyResult> {
-        extras::<E>().map(|extras| (extras.key_results)(&self.world)).unwrap_or_default()
+        query::<E, _>(|extras| (extras.key_results)(&self.world))
     }
 
     fn final_results(&self) -> Vec<KeyResult> {
-        extras::<E>().map(|extras| (extras.key_results)(self.final_world())).unwrap_or_default()
+        query::<E, _>(|extras| (extras.key_results)(self.final_world()))
     }
 
     fn charts(&self) -> Vec<Chart> {
-        extras::<E>().map(|extras| (extras.charts)(&self.world)).unwrap_or_default()
+        query::<E, _>(|extras| (extras.charts)(&self.world))
     }
 
     fn trace(&self, until: Micros) -> Recording {
-        extras::<E>().map(|extras| (extras.trace)(self, until)).unwrap_or_default()
+        query::<E, _>(|extras| (extras.trace)(self, until))
     }
 
     fn studies(&self) -> Vec<Box<dyn Study>> {
@@ -64,8 +61,7 @@ impl<E: Explainer> Results for Session<E> {
             end: self.end(),
             follow: self.follow,
         };
-        extras::<E>()
-            .and_then(|extras| extras.studies)
+        query::<E, _>(|extras| extras.studies)
             .map(|studies| studies.studies(&run))
             .unwrap_or_default()
     }

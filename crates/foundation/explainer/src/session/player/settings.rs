@@ -1,9 +1,6 @@
 //! Gives the page access to the settings and the seed of a session, by the index of each setting.
-//!
-//! The traits in [`crate::player`] document the methods. Those that go through [`extras`] call code
-//! that the browser loads on demand, and return an empty result until that has arrived.
 
-use crate::extras::extras;
+use crate::extras::query;
 use crate::player::{Change, Comparison, DataAccess, SettingsAccess};
 use crate::session::{Session, is_user_supplied, no_such_setting, setting_at};
 use crate::{
@@ -49,11 +46,10 @@ impl<E: Explainer> SettingsAccess for Session<E> {
     }
 
     fn present_values(&self) -> Vec<Assignment> {
-        extras::<E>().map(|extras| (extras.present_values)(&self.world)).unwrap_or_default()
+        query::<E, _>(|extras| (extras.present_values)(&self.world))
     }
 
     fn values_before_last_actions(&self, count: usize) -> Vec<Assignment> {
-        let Some(extras) = extras::<E>() else { return Vec::new() };
         let earlier = self.actions.len().saturating_sub(count);
         let usable = self.checkpoints.iter().filter(|checkpoint| checkpoint.applied <= earlier);
         let checkpoint = usable.last().unwrap_or(self.checkpoints.first());
@@ -62,11 +58,11 @@ impl<E: Explainer> SettingsAccess for Session<E> {
             world.advance(*at);
             let _ = world.act(*at, action);
         }
-        (extras.present_values)(&world)
+        query::<E, _>(|extras| (extras.present_values)(&world))
     }
 
     fn setting_help(&self, index: usize) -> &'static str {
-        extras::<E>().and_then(|extras| extras.help.get(index).copied()).unwrap_or_default()
+        query::<E, _>(|extras| extras.help.get(index).copied()).unwrap_or_default()
     }
 
     fn has_use_for(&self, name: &str) -> bool {
@@ -86,7 +82,7 @@ impl<E: Explainer> SettingsAccess for Session<E> {
     }
 
     fn real_names(&self) -> Vec<RealName> {
-        extras::<E>().map(|extras| (extras.real_names)()).unwrap_or_default()
+        query::<E, _>(|extras| (extras.real_names)())
     }
 
     fn is_one_sample(&self) -> bool {
@@ -94,7 +90,7 @@ impl<E: Explainer> SettingsAccess for Session<E> {
     }
 
     fn shared_parameters(&self) -> Vec<(String, String)> {
-        extras::<E>().map(|extras| (extras.shared_parameters)(self)).unwrap_or_default()
+        query::<E, _>(|extras| (extras.shared_parameters)(self))
     }
 
     fn seed(&self) -> u64 {

@@ -1,9 +1,6 @@
 //! Lets the page move in the time of a session, and perform actions, which it passes as text.
-//!
-//! The traits in [`crate::player`] document the methods. Those that go through [`extras`] call code
-//! that the browser loads on demand, and return an empty result until that has arrived.
 
-use crate::extras::extras;
+use crate::extras::query;
 use crate::player::{ActionAccess, BranchLine, Change, Results, Timeline};
 use crate::session::Session;
 use crate::{ActionButton, Explainer, SettingRules, TextAction, TextField};
@@ -96,7 +93,7 @@ impl<E: Explainer> ActionAccess for Session<E> {
     }
 
     fn branches(&self) -> Vec<BranchLine> {
-        extras::<E>().map(|extras| (extras.branches)(self)).unwrap_or_default()
+        query::<E, _>(|extras| (extras.branches)(self))
     }
 
     fn switch_branch(&mut self, branch: usize) {
