@@ -31,7 +31,7 @@ pub fn write(pictures: &mut Pictures) -> Html {
     let about = "Drag from one user to a hundred million. Each part opens its topic.";
     let bar = div("growth-bar").children([slider(&stops, first), reasons, play_button()]);
     section("growth", "What does a system need as it grows?", about)
-        .child(handle::GROWThandle::div().class("card").children([picture, bar]))
+        .child(handle::GROWTH.div().class("card").children([picture, bar]))
 }
 
 fn slider(stops: &BTreeSet<u32>, first: u32) -> Html {
