@@ -22,12 +22,10 @@ pub const PONG: u32 = 1_001;
 
 /// The lower quartile, the median and the upper quartile. They are NaN if there are no values.
 pub fn quartiles(values: &[f64]) -> Measured {
-    let keys: Vec<_> = values.iter().map(|value| order::sort_key(*value)).collect();
-    let sorted_indices = order::sorted_indices(&keys);
+    let sorted = order::sorted_floats(values);
     let quartile = |number: usize| {
         let rank = values.len().saturating_sub(1) * number / 4;
-        let value = sorted_indices.get(rank).and_then(|index| values.get(*index as usize));
-        value.copied().unwrap_or(f64::NAN)
+        sorted.get(rank).copied().unwrap_or(f64::NAN)
     };
     Measured { low: quartile(1), middle: quartile(2), high: quartile(3) }
 }

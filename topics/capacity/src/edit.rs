@@ -220,10 +220,7 @@ pub fn solve(
         .and_then(|line| line.parsed.as_ref())
         .ok_or("the input has no value yet: correct its line first")?;
     let candidates = candidate_numbers(sheet, input, &parsed.expr);
-    let ranks: Vec<_> = candidates
-        .iter()
-        .map(|candidate| input_rank(candidate.literal).map_or(u64::MAX, u64::from))
-        .collect();
+    let rank = |candidate: &Candidate| input_rank(candidate.literal).map_or(u64::MAX, u64::from);
 
     let dependencies = sheet.dependencies(result);
     let is_availability = outcome.downtime.is_some();
@@ -231,8 +228,7 @@ pub fn solve(
     // any other target.
     let limit = if is_availability { 1.0 - wanted } else { wanted };
     let mut why = "there is no number in this line to solve for: choose another line".to_string();
-    for index in sim::order::sorted_indices(&ranks) {
-        let Candidate { id, literal, from, to } = candidates[index as usize];
+    for Candidate { id, literal, from, to } in sim::order::sorted_by_key(candidates, rank) {
         let found = match solve_for(sheet, result, wanted, id) {
             Ok(found) => found,
             Err(error) => {

@@ -96,11 +96,8 @@ impl World {
         if newly_lost.is_empty() {
             return;
         }
-        let ranks: Vec<u64> =
-            self.lost.iter().chain(&newly_lost).map(|rank| u64::from(*rank)).collect();
-        let sorted =
-            order::sorted_indices(&ranks).into_iter().filter_map(|i| ranks.get(i as usize));
-        self.lost = Rc::new(sorted.map(|rank| *rank as u32).collect());
+        let ranks = self.lost.iter().chain(&newly_lost).copied();
+        self.lost = Rc::new(order::sorted_by_key(ranks, |rank| u64::from(*rank)));
     }
 
     /// A crash deletes the server's data. So the server cannot be a source of replicas, even if it

@@ -172,5 +172,5 @@ pub fn by_last_visit(users: u32) -> Vec<User> {
     // of A to K.
     let recency =
         |user: User| if user == READER { u64::MAX } else { user.wrapping_mul(0x9E37_79B9).into() };
-    sim::order::sorted_indices(&(0..users).map(recency).collect::<Vec<_>>())
+    sim::order::sorted_by_key(0..users, |user| recency(*user))
 }

@@ -38,8 +38,7 @@ pub fn moment(at: Micros) -> Ms {
 pub fn captions_in_order(stage: &dyn Stage) -> Rc<Vec<Event>> {
     let mut captions = stage.captions();
     captions.retain(|caption| caption.at <= micros(END));
-    captions.sort_by_key(|caption| caption.at);
-    Rc::new(captions)
+    Rc::new(sim::order::sorted_by_key(captions, |caption| caption.at))
 }
 
 impl Simulation for World {

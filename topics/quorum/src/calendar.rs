@@ -77,7 +77,7 @@ impl Protocol {
                 finished.push(id);
             }
         }
-        finished.sort_unstable();
+        let finished = sim::order::sorted_by_key(finished, |id| u64::from(*id));
 
         self.queue.retain(|_, due| match due {
             Due::CoordinatorTimeout(id) => finished.binary_search(id).is_err(),

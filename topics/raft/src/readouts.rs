@@ -13,7 +13,7 @@ use cluster::{CLIENTS, Readouts};
 use explainer::{Check, Ranked, Readout};
 use histories::zones::Watch;
 use sim::Micros;
-use sim::order::by_time;
+use sim::order;
 
 explainer::checks! {
     /// The first four are the safety properties of the Raft paper. The others are what clients see.
@@ -216,6 +216,7 @@ fn count_duplicates(record: &Record) -> usize {
 }
 
 /// An operation whose answer has reached its client.
+#[derive(Clone, Copy)]
 enum Completed<'a> {
     Write { value: u32 },
     Read { id: u32, read: &'a Read },
@@ -240,7 +241,7 @@ fn linearizability_violation(record: &Record) -> Option<(Micros, String)> {
         }
     }
 
-    for (at, operation) in by_time(completions) {
+    for (at, operation) in order::sorted_by_key(completions, |(at, _)| *at) {
         match operation {
             Completed::Write { value } => checker.acknowledge(value, at),
             Completed::Read { id, read } => checker.read(id, read.sent, read.value, at),

@@ -54,11 +54,12 @@ pub fn even_borders(counts: &[u32], shards: u32) -> Vec<u32> {
 fn even_directory(counts: &[u32], shards: u32) -> Vec<ShardId> {
     let mut directory = vec![0; counts.len()];
     let mut sizes = vec![0; shards as usize];
-    let fullest_first: Vec<_> = counts.iter().map(|count| u64::from(u32::MAX - count)).collect();
-    for column in sim::order::sorted_indices(&fullest_first) {
+    let fullest_first =
+        sim::order::sorted_by_key(0..counts.len(), |column| !u64::from(counts[*column]));
+    for column in fullest_first {
         if let Some((shard, size)) = (0..).zip(&mut sizes).min_by_key(|(_, size)| **size) {
-            *size += counts[column as usize].max(1);
-            directory[column as usize] = shard;
+            *size += counts[column].max(1);
+            directory[column] = shard;
         }
     }
     directory

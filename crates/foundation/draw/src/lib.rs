@@ -37,11 +37,3 @@ pub mod sheet;
 pub mod svg;
 pub mod theme;
 pub mod webm;
-
-use sim::order;
-
-/// The indices that would sort `keys` in ascending order. Equal keys keep their order.
-fn argsort(keys: impl Iterator<Item = f64>) -> Vec<usize> {
-    let keys: Vec<u64> = keys.map(order::sort_key).collect();
-    order::sorted_indices(&keys).into_iter().map(|index| index as usize).collect()
-}

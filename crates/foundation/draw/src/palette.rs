@@ -1,7 +1,6 @@
 //! Colour quantisation for animated GIFs. Theme colours are kept exactly, so only anti-aliased edge
 //! pixels are approximated.
 
-use sim::order;
 use std::cmp::Reverse;
 
 /// The maximum palette size: GIF allows 256 entries, and one is reserved for transparent
@@ -56,12 +55,6 @@ fn slot_of(colour: u32, table_size: usize) -> usize {
     (colour.wrapping_mul(0x9e37_79b1) >> 8) as usize & (table_size - 1)
 }
 
-/// Sorts tallies by a key. The sort is stable.
-fn sorted_by(tallies: &[Tally], key: impl Fn(&Tally) -> u64) -> Vec<Tally> {
-    let keys: Vec<u64> = tallies.iter().map(key).collect();
-    order::sorted_indices(&keys).into_iter().map(|index| tallies[index as usize]).collect()
-}
-
 fn total_pixels(tallies: &[Tally]) -> u64 {
     tallies.iter().map(|tally| u64::from(tally.pixels)).sum()
 }
@@ -106,9 +99,10 @@ impl Counts {
 
     /// Every colour with its count, sorted by colour.
     fn tallies(&self) -> Vec<Tally> {
-        let used: Vec<Tally> =
+        let mut used: Vec<Tally> =
             self.slots.iter().copied().filter(|slot| slot.colour != NO_COLOUR).collect();
-        sorted_by(&used, |tally| u64::from(tally.colour))
+        used.sort_by_key(|tally| tally.colour);
+        used
     }
 }
 
@@ -225,9 +219,8 @@ impl Group {
     /// Splits along the widest channel, so that each half has about half of the pixels, and at
     /// least one colour.
     fn split_at_median(self) -> [Group; 2] {
-        let sorted = sorted_by(&self.tallies, |tally| {
-            u64::from(unpacked(tally.colour)[self.widest_channel])
-        });
+        let mut sorted = self.tallies;
+        sorted.sort_by_key(|tally| unpacked(tally.colour)[self.widest_channel]);
         let total = total_pixels(&sorted);
 
         let mut lower_len = 0;

@@ -2,12 +2,12 @@
 
 use std::fmt::Write;
 
-use super::argsort;
 use super::scene::{
     Anchor, Cloud, Face, Ink, Layer, REGULAR, Scene, Seg, Shape, Stroke, Token, on_circle,
 };
 use super::sheet::Sheet;
 use super::theme::Theme;
+use sim::order;
 
 /// Writes one picture as an SVG file.
 pub fn svg(scene: &Scene, theme: Theme, title: &str) -> String {
@@ -236,8 +236,8 @@ impl Writer {
     /// colours lie on top, as on the canvas.
     fn cloud(&mut self, cloud: &Cloud, scene: &Scene) {
         let half = cloud.size / 2.0;
-        let order = argsort(cloud.inks.iter().map(|ink| f64::from(ink.alpha)));
-        for index in order {
+        for index in order::sorted_by_key(0..cloud.inks.len(), |ink| cloud.inks[*ink].alpha.into())
+        {
             let mut is_path_open = false;
             for (point, ink) in cloud.xy.chunks_exact(2).zip(cloud.ink.iter()) {
                 let x = point[0];

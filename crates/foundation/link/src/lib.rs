@@ -33,7 +33,7 @@ pub mod snippet;
 pub use escape::{decode, encode, encode_value};
 pub use moment::parse_moment;
 
-use sim::order::by_time;
+use sim::order;
 use sim::{Micros, SECOND, time};
 
 /// The current version of the link format.
@@ -184,7 +184,7 @@ fn add_actions(link: &mut Link, list: &str, complaints: &mut Vec<Complaint>) -> 
             None => complaints.push(complaint_about_action(&decode(entry))),
         }
     }
-    link.actions = by_time(std::mem::take(&mut link.actions));
+    link.actions = order::sorted_by_key(std::mem::take(&mut link.actions), |(at, _)| *at);
     Ok(())
 }
 

@@ -2,7 +2,7 @@
 //! old one.
 
 use super::Micros;
-use super::order::by_time;
+use super::order;
 
 /// One complete sequence of actions.
 #[derive(Clone, Debug, PartialEq)]
@@ -30,7 +30,7 @@ impl<A> Default for History<A> {
 impl<A: Clone> History<A> {
     /// A history with a single branch. Its actions are sorted by time.
     pub fn of(actions: Vec<(Micros, A)>) -> Self {
-        let actions = by_time(actions);
+        let actions = order::sorted_by_key(actions, |(at, _)| *at);
         History { branches: vec![Branch { actions, parent: None }], current: 0 }
     }
 

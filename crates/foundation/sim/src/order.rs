@@ -1,9 +1,7 @@
 //! Stable sorting by integer keys, with little code.
 //!
-//! The standard sort adds a few kilobytes of WebAssembly for each type of element. To avoid that,
-//! all lists share the one function [`sort`], which sorts (key, index) pairs.
-
-use super::Micros;
+//! The standard sort adds a few kilobytes of WebAssembly for each type of element, so code that a
+//! figure downloads calls [`sorted_by_key`] instead. All its types share the one function [`sort`].
 
 /// Up to this many pairs, an insertion sort is faster than a radix sort, which has to count all 256
 /// values of each byte.
@@ -11,6 +9,22 @@ const INSERTION_SORT_LIMIT: usize = 32;
 
 /// The sign bit of an `f64`.
 const SIGN_BIT: u64 = 1 << 63;
+
+/// The items in ascending order of their keys. Items with equal keys keep their order.
+///
+/// [`sort_key`] makes a key of a float, and `!key` reverses the order.
+pub fn sorted_by_key<T: Clone>(
+    items: impl IntoIterator<Item = T>,
+    key: impl Fn(&T) -> u64,
+) -> Vec<T> {
+    let items: Vec<T> = items.into_iter().collect();
+    let mut pairs = Vec::with_capacity(items.len());
+    for (index, item) in items.iter().enumerate() {
+        pairs.push((key(item), index as u32));
+    }
+    sort(&mut pairs);
+    pairs.iter().map(|&(_, index)| items[index as usize].clone()).collect()
+}
 
 /// Sorts (key, index) pairs by their key. Pairs with equal keys keep their order. The time is
 /// proportional to the number of pairs.
@@ -70,13 +84,6 @@ fn radix_sort(pairs: &mut Vec<(u64, u32)>) {
     }
 }
 
-/// The indices that sort `keys` in ascending order (a stable argsort).
-pub fn sorted_indices(keys: &[u64]) -> Vec<u32> {
-    let mut pairs: Vec<(u64, u32)> = keys.iter().copied().zip(0..).collect();
-    sort(&mut pairs);
-    pairs.iter().map(|(_, index)| *index).collect()
-}
-
 /// The floats in ascending order.
 pub fn sorted_floats(values: &[f64]) -> Vec<f64> {
     // The key is enough to restore the float, so the index is not used.
@@ -99,18 +106,6 @@ pub fn from_sort_key(key: u64) -> f64 {
     f64::from_bits(if was_negative { !key } else { key & !SIGN_BIT })
 }
 
-/// Sorts by timestamp. The sort is stable.
-pub fn by_time<T>(entries: Vec<(Micros, T)>) -> Vec<(Micros, T)> {
-    let times: Vec<u64> = entries.iter().map(|(time, _)| *time).collect();
-
-    // An `Option` lets each entry be moved out of the list without a clone.
-    let mut entries: Vec<Option<(Micros, T)>> = entries.into_iter().map(Some).collect();
-    sorted_indices(&times)
-        .into_iter()
-        .filter_map(|index| entries.get_mut(index as usize)?.take())
-        .collect()
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -124,9 +119,10 @@ mod tests {
             keys_with_many_ties in vec(0u64..4, 0..60),
         ) {
             for keys in [any_keys, keys_with_many_ties] {
-                let mut expected: Vec<u32> = (0..keys.len() as u32).collect();
-                expected.sort_by_key(|index| keys[*index as usize]);
-                prop_assert_eq!(sorted_indices(&keys), expected);
+                let numbered = || keys.iter().copied().enumerate();
+                let mut expected: Vec<_> = numbered().collect();
+                expected.sort_by_key(|(_, key)| *key);
+                prop_assert_eq!(sorted_by_key(numbered(), |(_, key)| *key), expected);
             }
         }
 

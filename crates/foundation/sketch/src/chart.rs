@@ -6,7 +6,7 @@
 use crate::sizes::{HAIRLINE, LINE_HEIGHT, MEDIUM, THIN};
 use crate::{Area, Em, Key, Path, Place, Point, Size, Sketch, Style, Text, TimeScale, WIRE, tint};
 use draw::scene::{Ink, Token};
-use sim::{Micros, decimal};
+use sim::{Micros, decimal, order};
 
 /// The background of a period in which something is wrong.
 pub const FAULT_SHADE: Ink = Ink::with_alpha(Token::Red, 30);
@@ -209,14 +209,11 @@ impl Sketch {
     /// Puts each label beside its line's end, or as near to that as the other labels allow.
     fn label_ends(&mut self, plot: Area, ends: &[(Point, &Series)]) {
         let spacing = LABEL_SPACING * self.em;
-        let heights: Vec<u64> =
-            ends.iter().map(|(end, _)| sim::order::sort_key(f64::from(-end.y))).collect();
-        let bottom_up = sim::order::sorted_indices(&heights);
+        let bottom_up = order::sorted_by_key(ends, |(end, _)| !order::sort_key(end.y.into()));
 
         // Each label stays above the one before it, and leaves room for those still to come.
         let mut max_y = plot.bottom() - spacing / 2.0;
-        for (labels_below, index) in bottom_up.into_iter().enumerate() {
-            let (end, series) = ends[index as usize];
+        for (labels_below, (end, series)) in bottom_up.into_iter().enumerate() {
             let labels_above = ends.len() - 1 - labels_below;
             let min_y = plot.y + self.space.small + spacing * labels_above as f32;
             let y = end.y.max(min_y).min(max_y);

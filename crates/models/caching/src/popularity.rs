@@ -33,22 +33,20 @@ impl Popularity {
     /// Takes the number of requests for each key. Keys without requests are ignored.
     pub fn of(counts: &[u32]) -> Popularity {
         // Nearly all counts are small, and go into a histogram. Only the few large ones are sorted.
-        // `sim::order::sort` sorts pairs, whose second half is not needed here.
         let mut keys_by_count = vec![0u32; 1 << 16];
-        let mut large_counts: Vec<(u64, u32)> = Vec::new();
+        let mut large_counts = Vec::new();
         for &count in counts.iter().filter(|count| **count > 0) {
             match keys_by_count.get_mut(count as usize) {
                 Some(keys) => *keys += 1,
-                None => large_counts.push((u64::from(count), 0)),
+                None => large_counts.push(count),
             }
         }
-        sim::order::sort(&mut large_counts);
 
         let mut groups: Vec<(u32, u32)> = Vec::new();
-        for &(count, _) in large_counts.iter().rev() {
+        for count in sim::order::sorted_by_key(large_counts, |count| !u64::from(*count)) {
             match groups.last_mut() {
-                Some((group_count, keys)) if u64::from(*group_count) == count => *keys += 1,
-                _ => groups.push((count as u32, 1)),
+                Some((group_count, keys)) if *group_count == count => *keys += 1,
+                _ => groups.push((count, 1)),
             }
         }
         for (count, &keys) in keys_by_count.iter().enumerate().rev() {

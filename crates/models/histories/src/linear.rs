@@ -91,11 +91,9 @@ impl Checker {
     /// Prepares the check of a history. `limit` is the most steps that the search may take for one
     /// key, such as [`STEPS`].
     pub fn new(history: Rc<History>, limit: u64) -> Checker {
-        let mut pairs: Vec<(u64, u32)> =
-            history.ops.iter().map(|op| u64::from(op.key)).zip(0..).collect();
-        order::sort(&mut pairs);
+        let key_at = |place: &u32| u64::from(history.ops[*place as usize].key);
         let mut new = Checker {
-            places: pairs.into_iter().map(|(_, place)| place).collect(),
+            places: order::sorted_by_key(0..history.ops.len() as u32, key_at),
             current: 0..0,
             work: None,
             if_empty: None,

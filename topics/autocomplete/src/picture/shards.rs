@@ -28,8 +28,7 @@ fn total(initial: &Initial) -> u64 {
 
 /// The most frequent first letters, in their order.
 fn largest(initials: &[Initial]) -> Vec<&Initial> {
-    let mut totals: Vec<_> = initials.iter().map(total).collect();
-    totals.sort_unstable();
+    let totals = sim::order::sorted_by_key(initials.iter().map(total), |total| *total);
     let least = totals.iter().rev().nth(MOST_INITIALS - 1).copied().unwrap_or(0);
     initials.iter().filter(|initial| total(initial) >= least).take(MOST_INITIALS).collect()
 }

@@ -251,17 +251,12 @@ impl Orders {
     pub fn sorted_entries(&mut self, number: usize) -> Vec<Key> {
         self.charge(None, Touched { read: self.table.leaves(), written: Vec::new() });
         let Some(index) = self.indexes.get(number) else { return Vec::new() };
-        let entries: Vec<_> =
-            (1..=self.count()).map(|order| index.entry(order, &self.row(order))).collect();
+        let entries = (1..=self.count()).map(|order| index.entry(order, &self.row(order)));
         let rank = |entry: &Entry| match index.storage {
             Storage::Sorted(_) => entry.key(),
             Storage::Hashed(_) => Entry { first: bucket_of(entry.first), ..*entry }.key(),
         };
-        let ranks: Vec<_> = entries.iter().map(rank).collect();
-        sim::order::sorted_indices(&ranks)
-            .into_iter()
-            .map(|place| entries[place as usize].key())
-            .collect()
+        sim::order::sorted_by_key(entries, rank).into_iter().map(|entry| entry.key()).collect()
     }
 
     /// Returns the pages that have changed.

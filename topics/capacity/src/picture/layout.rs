@@ -249,7 +249,9 @@ impl<'a> Painter<'a> {
                 3
             }
         };
-        order::sorted_indices(&self.panels.iter().map(rank).collect::<Vec<_>>())
+        order::sorted_by_key(0..self.panels.len() as u32, |index| {
+            rank(&self.panels[*index as usize])
+        })
     }
 }
 

@@ -88,10 +88,7 @@ fn draw_origin(sketch: &mut Sketch, Stage { world, layout, .. }: &Stage) {
 /// A cache's own order changes with every hit, so its copies are drawn in the order of popularity
 /// and version, which is that of their bodies.
 fn sorted_entries(cache: &Cache<Visit>) -> Vec<&Entry> {
-    let entries: Vec<&Entry> = cache.entries().collect();
-    let bodies: Vec<u64> = entries.iter().map(|entry| entry.response.body).collect();
-    let order = sim::order::sorted_indices(&bodies);
-    order.into_iter().filter_map(|index| entries.get(index as usize).copied()).collect()
+    sim::order::sorted_by_key(cache.entries(), |entry| entry.response.body)
 }
 
 /// A region's edge, or only a dot with the city's name if there is no CDN.

@@ -195,10 +195,10 @@ impl Table {
 
     /// The rows in the order of their keys. Rows with equal keys keep their order.
     pub fn ordered_by(&self, keys: &[u64]) -> Table {
-        let order = sim::order::sorted_indices(keys);
+        let order = sim::order::sorted_by_key(0..keys.len(), |row| keys[*row]);
         let mut table = self.clone();
         for column in &mut table.columns {
-            column.ranks = order.iter().map(|row| column.ranks[*row as usize]).collect();
+            column.ranks = order.iter().map(|row| column.ranks[*row]).collect();
         }
         table
     }

@@ -90,12 +90,10 @@ fn draw_names(sketch: &mut Sketch, world: &World, row: Area, strips: Option<Area
     let columns = &world.store.table.columns;
     let weight =
         |column| if column == world.filter { u64::MAX } else { store.column_bytes(column) };
-    let by_weight = sim::order::sorted_indices(&(0..columns.len()).map(weight).collect::<Vec<_>>());
+    let by_weight = sim::order::sorted_by_key(0..columns.len(), |column| weight(*column));
     let named = &by_weight[columns.len().saturating_sub(MOST_NAMED_COLUMNS)..];
     let areas = row.grid(named.len(), 1, 0.0).cells();
-    for (index, area) in
-        (0..columns.len()).filter(|column| named.contains(&(*column as u32))).zip(areas)
-    {
+    for (index, area) in (0..columns.len()).filter(|column| named.contains(column)).zip(areas) {
         mark_subject(sketch, world, area, SubjectKind::Column, index);
         let mut text =
             sketch.clipped(Text::soft(&brief(&columns[index].name)).ink(hue(index)), area.w);

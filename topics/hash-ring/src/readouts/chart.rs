@@ -61,10 +61,7 @@ impl World {
 }
 
 fn longest_first(bars: &[Bar]) -> Vec<Bar> {
-    // Inverting the bits of a sort key reverses the order.
-    let sort_keys: Vec<u64> = bars.iter().map(|bar| !order::sort_key(bar.value)).collect();
-    let indices = order::sorted_indices(&sort_keys);
-    indices.into_iter().filter_map(|index| bars.get(index as usize).cloned()).collect()
+    order::sorted_by_key(bars.iter().cloned(), |bar| !order::sort_key(bar.value))
 }
 
 fn rounded(value: f64) -> String {

@@ -134,8 +134,8 @@ impl Table {
 /// Sorts keys by their bucket in a hash table, and returns their indexes. Keys in the same bucket
 /// stay in the order given. The number of buckets must be a power of two.
 pub fn walk(hashes: &[u32], buckets: u32) -> Vec<u32> {
-    let buckets: Vec<u64> = hashes.iter().map(|&hash| u64::from(bucket(hash, buckets))).collect();
-    order::sorted_indices(&buckets)
+    let bucket_at = |index: &u32| u64::from(bucket(hashes[*index as usize], buckets));
+    order::sorted_by_key(0..hashes.len() as u32, bucket_at)
 }
 
 /// The number of buckets of a `java.util.HashMap` with this initial capacity after `size`

@@ -2,10 +2,7 @@
 //! member.
 //!
 //! An index that is out of range never panics, because callers may name topics and partitions that
-//! do not exist. Sorting goes through `sim::order`, which takes `u64` keys and adds less to the
-//! download than the standard sort.
-
-use sim::order;
+//! do not exist.
 
 /// `list[index]`, or `otherwise` if the list is too short.
 pub fn get_or<T: Copy>(list: &[T], index: impl Into<u32>, otherwise: T) -> T {
@@ -43,16 +40,6 @@ pub fn remove_at(lists: &mut [Vec<u32>], index: u32, value: u32) {
 /// The items at the given indices, in the order of the indices.
 pub fn in_order<T: Copy>(items: &[T], indices: &[u32]) -> Vec<T> {
     indices.iter().filter_map(|&index| items.get(index as usize).copied()).collect()
-}
-
-/// The items, sorted by a key. Items with equal keys keep their order.
-pub fn sorted_by_key<T: Copy>(items: &[T], key: impl Fn(T) -> u64) -> Vec<T> {
-    let mut pairs = Vec::with_capacity(items.len());
-    for (index, &item) in items.iter().enumerate() {
-        pairs.push((key(item), index as u32));
-    }
-    order::sort(&mut pairs);
-    pairs.iter().map(|&(_, index)| items[index as usize]).collect()
 }
 
 /// A key that sorts by `first`, and then by `second`.

@@ -197,13 +197,13 @@ impl Observation<'_> {
         let may_have_copies = self.observer.stats.copies > 0 || !gained.is_empty();
         let mut kept = Vec::new();
         if !gone.is_empty() && may_have_copies {
-            kept.extend(partition.log.iter().map(|record| (u64::from(record.id), 0)));
-            order::sort(&mut kept);
+            let ids = partition.log.iter().map(|record| record.id);
+            kept = order::sorted_by_key(ids, |id| u64::from(*id));
         }
 
         let mut lost = 0;
         for record in gone {
-            let is_kept = kept.binary_search(&(u64::from(record.id), 0)).is_ok();
+            let is_kept = kept.binary_search(&record.id).is_ok();
             if !is_kept && self.lose(record.id) {
                 lost += 1;
             }

@@ -66,12 +66,9 @@ fn most_lagging_partitions(world: &World) -> Vec<PartitionId> {
     }
 
     let total_lag = |id| samples.iter().map(|sample| u64::from(lag_in(sample, id))).sum::<u64>();
-    let descending_keys: Vec<_> = partitions.iter().map(|id| u64::MAX - total_lag(*id)).collect();
-    let worst = order::sorted_indices(&descending_keys).into_iter().take(MAX_CURVES);
-    let mut chosen: Vec<_> =
-        worst.filter_map(|index| partitions.get(index as usize).copied()).collect();
-    chosen.sort_unstable();
-    chosen
+    let mut worst = order::sorted_by_key(partitions, |id| !total_lag(*id));
+    worst.truncate(MAX_CURVES);
+    order::sorted_by_key(worst, |id| id.index() as u64)
 }
 
 /// The latest rebalances, each labelled with the generation or epoch that it led to.

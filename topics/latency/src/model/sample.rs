@@ -35,8 +35,8 @@ struct Branch {
 
 /// The index of the branch that ends after `rank` others.
 fn nth_to_end(branches: &[Branch], rank: usize) -> Option<usize> {
-    let keys: Vec<u64> = branches.iter().map(|branch| order::sort_key(branch.end)).collect();
-    order::sorted_indices(&keys).get(rank).map(|index| *index as usize)
+    let end_of = |index: &usize| order::sort_key(branches[*index].end);
+    order::sorted_by_key(0..branches.len(), end_of).get(rank).copied()
 }
 
 /// Samples requests one by one.
@@ -450,8 +450,8 @@ impl Sampler {
 
     /// The indices of the inspected requests, the fastest first.
     fn inspected_by_time(&self) -> Vec<u32> {
-        let ranks = self.totals.iter().take(self.inspected).map(|ns| order::sort_key(*ns));
-        order::sorted_indices(&ranks.collect::<Vec<_>>())
+        let count = self.inspected.min(self.totals.len()) as u32;
+        order::sorted_by_key(0..count, |request| order::sort_key(self.totals[*request as usize]))
     }
 
     /// For each hundredth of the inspected requests, the fastest first: in how many of them this

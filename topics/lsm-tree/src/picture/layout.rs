@@ -102,8 +102,8 @@ fn levels<'a>(store: &Store, tables: &[&'a Table]) -> Vec<Group<'a>> {
 /// The groups of size-tiered compaction.
 fn buckets<'a>(store: &Store, tables: &[&'a Table]) -> Vec<Group<'a>> {
     let min_table_size = store.lsm.size_tiered_options().min_table_size;
-    let bucket = |mut positions: Vec<usize>| {
-        positions.sort_unstable();
+    let bucket = |positions: Vec<usize>| {
+        let positions = sim::order::sorted_by_key(positions, |position| *position as u64);
         let members: Vec<_> =
             positions.iter().filter_map(|position| tables.get(*position).copied()).collect();
         let remark = format!(

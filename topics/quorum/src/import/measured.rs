@@ -1,7 +1,7 @@
 //! Collects the message delays that the parsers find in a paste, and turns them into data for the
 //! simulation: either the delays themselves, or a distribution fitted to them.
 
-use super::{DECIMALS, MOST_DELAYS, Mixture, OwnDelays, ascending, rules, spread};
+use super::{DECIMALS, MOST_DELAYS, Mixture, OwnDelays, rules, spread};
 use crate::settings::Setting;
 use explainer::own_data::{Finding, Imported, Located, Span, judge};
 use explainer::words::{count, number};
@@ -64,7 +64,7 @@ impl Measured {
     }
 
     pub fn imported(mut self) -> Result<Imported, String> {
-        self.all = ascending(&self.all);
+        self.all.sort_unstable();
         let spread = spread(&self.all).ok_or(
             "No delays were found. Paste one a line, such as 12.5 (milliseconds) or 264us.",
         )?;

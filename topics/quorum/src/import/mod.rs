@@ -235,13 +235,6 @@ fn micros(text: &str) -> Option<u32> {
     (0.0..=MAX as f64 / MS as f64).contains(&value).then_some((value * MS as f64 + 0.5) as u32)
 }
 
-/// Sorts with `sim::order`, because the standard library's sort would enlarge the download.
-fn ascending(delays: &[u32]) -> Vec<u32> {
-    let mut pairs: Vec<(u64, u32)> = delays.iter().map(|delay| (u64::from(*delay), 0)).collect();
-    order::sort(&mut pairs);
-    pairs.into_iter().map(|pair| pair.0 as u32).collect()
-}
-
 /// The imported delays, as raw samples or as a fitted distribution.
 enum OwnDelays {
     Delays(Rc<[u32]>),
@@ -303,7 +296,7 @@ fn read_samples(text: &str) -> Result<Rc<[u32]>, String> {
     if all.is_empty() {
         return Err("write milliseconds with commas between them, such as 1.2,3.5".into());
     }
-    Ok(ascending(&all).into())
+    Ok(order::sorted_by_key(all, |delay| u64::from(*delay)).into())
 }
 
 /// The distribution of message delays from the reader's own data. `None`: the reader has added no

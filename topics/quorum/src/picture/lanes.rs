@@ -268,12 +268,10 @@ fn stored_history(shown: &Shown, node: NodeId) -> Vec<(Micros, Vec<Entry>)> {
                 && message.arrives <= shown.at
         })
         .collect();
-    let by_arrival =
-        order::sorted_indices(&arrived.iter().map(|message| message.arrives).collect::<Vec<_>>());
 
     let mut held = Vec::new();
     let mut history = Vec::new();
-    for message in by_arrival.into_iter().filter_map(|index| arrived.get(index as usize)) {
+    for message in order::sorted_by_key(arrived, |message| message.arrives) {
         if version::merge_all(&mut held, &message.versions) {
             history.push((message.arrives, held.clone()));
         }

@@ -87,16 +87,9 @@ impl Server {
 
     /// The keys with a deadline, in the order in which samples will reach them.
     pub fn expiring_keys(&self) -> Vec<Bytes> {
-        let keys: Vec<_> =
-            self.keys.iter().filter(|(_, entry)| entry.deadline_ms.is_some()).collect();
-        let distances: Vec<_> = keys
-            .iter()
-            .map(|(key, _)| u64::from(hash(key).wrapping_sub(self.expiry_cursor)))
-            .collect();
-        sim::order::sorted_indices(&distances)
-            .into_iter()
-            .map(|index| keys[index as usize].0.clone())
-            .collect()
+        let expiring = self.keys.iter().filter(|(_, entry)| entry.deadline_ms.is_some());
+        let distance = |key: &Bytes| u64::from(hash(key).wrapping_sub(self.expiry_cursor));
+        sim::order::sorted_by_key(expiring.map(|(key, _)| key.clone()), distance)
     }
 
     /// Checks the next few keys with a deadline, and deletes those that have expired.

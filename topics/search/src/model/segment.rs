@@ -64,8 +64,8 @@ impl Segment {
         let mut union = BTreeMap::<u32, Vec<u32>>::new();
         for posting in lists.flat_map(|(_, list)| list) {
             let positions = union.entry(posting.document).or_default();
-            positions.extend(&posting.positions);
-            positions.sort_unstable();
+            let joined = positions.iter().chain(&posting.positions).copied();
+            *positions = sim::order::sorted_by_key(joined, |position| u64::from(*position));
         }
         union.into_iter().map(|(document, positions)| Posting { document, positions }).collect()
     }

@@ -173,9 +173,7 @@ fn shown_items(sketch: &Sketch, stage: &Stage, row: Area) -> Vec<Shown> {
     let is_removing = stage.done().is_some_and(|focus| focus.verb == Verb::Remove);
 
     let mut shown: Vec<Shown> = Vec::new();
-    let places: Vec<u64> = others(stage).iter().map(|(place, _)| u64::from(*place)).collect();
-    let order = sim::order::sorted_indices(&places);
-    for (_, item) in order.iter().filter_map(|index| others(stage).get(*index as usize)) {
+    for (_, item) in sim::order::sorted_by_key(others(stage), |(place, _)| u64::from(*place)) {
         if shown.len() < room && shown.iter().all(|earlier| *earlier.item != **item) {
             // Hue 0 is the followed item's.
             let colour = if is_removing { Token::Red } else { hue(1 + shown.len() % 5) };
@@ -306,8 +304,7 @@ fn draw_hashes(sketch: &mut Sketch, stage: &Stage, row: Area, cells: &Cells, pla
     );
     let boxes =
         row.narrowed_to(WIDEST_HASH * sketch.em * count as f32).grid(count, 1, sketch.space.small);
-    let left_edges: Vec<u64> = places.iter().map(|place| cells.at(*place).x as u64).collect();
-    let order = sim::order::sorted_indices(&left_edges);
+    let from_left = sim::order::sorted_by_key(places.iter(), |place| cells.at(**place).x as u64);
 
     // The first half of the way leads to the boxes, and the second half to the cells.
     let reach = 2.0 * stage.reach();
@@ -319,7 +316,7 @@ fn draw_hashes(sketch: &mut Sketch, stage: &Stage, row: Area, cells: &Cells, pla
     let has_numbers = sketch.width_of(&Text::soft(&number(last))) <= room;
     for slot in 0..count {
         let area = boxes.cell(slot).narrowed_to(WIDEST_CHIP * sketch.em);
-        let Some(place) = order.get(slot).map(|index| places[*index as usize]) else {
+        let Some(&&place) = from_left.get(slot) else {
             chip(
                 sketch,
                 area,

@@ -205,11 +205,11 @@ fn shown_entries<'a>(stage: &Stage<'a>, table: &'a Lossy, room: usize) -> Vec<(&
         .entries()
         .chain(absent.map(|focus| (&*focus.item, Entry { count: 0, missed: 0 })))
         .collect();
-    let keys: Vec<_> = all.iter().map(|(_, entry)| u64::from(u32::MAX - entry.at_most())).collect();
-    let sorted =
-        sim::order::sorted_indices(&keys).into_iter().map(|index| all[index as usize]).enumerate();
+    let sorted = sim::order::sorted_by_key(all, |(_, entry)| !u64::from(entry.at_most()));
     let is_followed = |item: &str| stage.focus.is_some_and(|focus| *focus.item == *item);
     sorted
+        .into_iter()
+        .enumerate()
         .filter(|(rank, (item, _))| *rank < room || is_followed(item))
         .map(|(_, entry)| entry)
         .collect()

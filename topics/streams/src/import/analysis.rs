@@ -5,7 +5,6 @@ use crate::model::{Ms, SECOND_MS};
 use crate::workload::{LAST_ARRIVAL_MS, MAX_VIEWS, SPAN_MS, Times};
 use explainer::own_data::Span;
 use explainer::words::count;
-use sim::order::sorted_indices;
 
 /// The lengths of time in the log that one window of the run can represent.
 const WINDOW_SIZES: [Ms; 6] =
@@ -17,11 +16,10 @@ const WINDOWS_PLAYED: Ms = SPAN_MS / SECOND_MS / WINDOW_SECONDS;
 
 /// The nearest-rank percentile of `values`, which must not be empty.
 pub fn percentile(values: &[Ms], percent: usize) -> Ms {
-    // The distance from `Ms::MIN` is an unsigned key with the same order as the signed value.
-    let keys: Vec<_> = values.iter().map(|value| value.abs_diff(Ms::MIN)).collect();
-    let order = sorted_indices(&keys);
+    let mut sorted = values.to_vec();
+    sorted.sort_unstable();
     let rank = (values.len() * percent).div_ceil(100).max(1);
-    values[order[rank - 1] as usize]
+    sorted[rank - 1]
 }
 
 /// Sorts by arrival time. Ties keep the order of the log, read from its oldest end.
@@ -32,8 +30,8 @@ fn in_order_of_arrival(mut events: Vec<(Times, Span)>) -> (Vec<Times>, Vec<Span>
         events.reverse();
     }
 
-    let arrivals: Vec<_> = events.iter().map(|event| arrival(event) as u64).collect();
-    sorted_indices(&arrivals).into_iter().map(|index| events[index as usize]).collect()
+    events.sort_by_key(arrival);
+    events.into_iter().unzip()
 }
 
 /// How far each event's time is behind the newest event time that arrived before it. A watermark

@@ -113,17 +113,16 @@ impl Pointer {
         let line_length =
             |area: &Area| self.nearest_in(*area).distance_to(self.target) - self.clearance;
         let first = Area { w, h, ..self.room };
-        let mut areas: Vec<Area> = offsets(self.room.h - h)
+        let areas = offsets(self.room.h - h)
             .flat_map(|down| offsets(self.room.w - w).map(move |right| first.moved(right, down)))
             .filter(|area| (SHORTEST_LINE * em..LONGEST_LINE * em).contains(&line_length(area)))
-            .filter(|area| !self.stairs.iter().any(|piece| piece.overlaps(*area)))
-            .collect();
+            .filter(|area| !self.stairs.iter().any(|piece| piece.overlaps(*area)));
 
         // Bands end above the stairs, so the plane is emptiest below and to the right.
-        areas.sort_by_key(|area| {
-            (line_length(area) + 2.0 * area.top_left().distance_to(self.target)) as u32
-        });
-        areas
+        let distance = |area: &Area| {
+            (line_length(area) + 2.0 * area.top_left().distance_to(self.target)) as u64
+        };
+        sim::order::sorted_by_key(areas, distance)
             .into_iter()
             .map(|area| Place::starting_at(area.left_middle()).within(w))
             .reduce(Place::or)

@@ -55,10 +55,10 @@ fn climb(stairs: &mut Stairs, now: Ms, watermark: Ms) {
 
 impl Windowing {
     pub fn new(settings: &Settings, views: Vec<Times>) -> Windowing {
-        let arrivals: Vec<_> = views.iter().map(|view| view.arrived as u64).collect();
+        let arrival = |index: &u32| views[*index as usize].arrived as u64;
         Windowing {
             settings: settings.clone(),
-            order: sim::order::sorted_indices(&arrivals),
+            order: sim::order::sorted_by_key(0..views.len() as u32, arrival),
             views,
             switches: Vec::new(),
             edited: None,

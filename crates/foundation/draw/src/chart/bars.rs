@@ -12,9 +12,9 @@ use super::labels::{FONT_SIZE, centred_label, label_at, label_width, shortened, 
 use super::numbers::{brief, figure, with_unit};
 use super::scale::Scale;
 use super::{Axis, Bar, Emphasis, hover};
-use crate::argsort;
 use crate::bounds::Bounds;
 use crate::scene::{Anchor, BOLD, Ink, Layer, REGULAR, Seg, Shape, Stroke, Subject, Token};
+use sim::order;
 
 /// Bar values are clamped to this limit, so that their sums stay finite and the axis can extend
 /// above them.
@@ -226,10 +226,9 @@ impl<'a> BarChart<'a> {
 
         // A focused bar that has to be widened overlaps its neighbours, so it is drawn last.
         let is_widened = |bar: &Bar| usual_width < MIN_FOCUSED_WIDTH && self.is_focused(bar);
-        let order = argsort(self.bars.iter().map(|bar| if is_widened(bar) { 1.0 } else { 0.0 }));
+        let bars = self.bars.iter().enumerate();
 
-        for index in order {
-            let bar = &self.bars[index];
+        for (index, bar) in order::sorted_by_key(bars, |(_, bar)| is_widened(bar).into()) {
             let Some(value) = self.values[index] else { continue };
             let width = if is_widened(bar) { MIN_FOCUSED_WIDTH } else { usual_width };
             let centred_left = plot.left + slot_width * (index as f32 + 0.5) - width / 2.0;
@@ -319,8 +318,8 @@ fn drawable(value: f64) -> Option<f64> {
 /// Every n-th bar gets a name. Returns the smallest n of 1, 2, 5, 10, 20, … that leaves room for
 /// nine in ten of the names.
 fn label_step(name_widths: &[f32], slot_width: f32) -> usize {
-    let by_width = argsort(name_widths.iter().map(|width| f64::from(*width)));
-    let p90_width = by_width.get(by_width.len() * 9 / 10).map_or(0.0, |index| name_widths[*index]);
+    let by_width = order::sorted_by_key(name_widths, |width| order::sort_key(f64::from(**width)));
+    let p90_width = by_width.get(by_width.len() * 9 / 10).map_or(0.0, |width| **width);
     let min_step = (((p90_width + X_LABEL_GAP) / slot_width).ceil() as usize).max(1);
 
     let mut round_steps =

@@ -8,10 +8,10 @@ use super::axes::{Axes, Margins, TITLE_ROW};
 use super::labels::{label_at, label_width, shortened};
 use super::scale::Scale;
 use super::{Axis, figure, hover};
-use crate::argsort;
 use crate::bounds::Bounds;
 use crate::scene::{Anchor, BOLD, Layer, REGULAR, Seg, Shape, Stroke, Token};
 use sim::decimal::fixed;
+use sim::order;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Curve {
@@ -66,9 +66,10 @@ pub(super) fn ranked_at_cut<'a>(
     cut: f64,
     curves: &'a [Curve],
 ) -> Vec<(&'a Curve, Option<f64>)> {
-    let values: Vec<Option<f64>> = curves.iter().map(|curve| curve.at(cut, x.log)).collect();
-    let descending = argsort(values.iter().map(|value| -value.unwrap_or(f64::NEG_INFINITY)));
-    descending.into_iter().map(|index| (&curves[index], values[index])).collect()
+    let with_values = curves.iter().map(|curve| (curve, curve.at(cut, x.log)));
+    order::sorted_by_key(with_values, |(_, value)| {
+        !order::sort_key(value.unwrap_or(f64::NEG_INFINITY))
+    })
 }
 
 /// Draws the curves and their legend in `rect` (left, top, right, bottom).

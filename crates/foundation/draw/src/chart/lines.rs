@@ -7,9 +7,9 @@ use super::axes::{Axes, Margins};
 use super::labels::{label_at, label_width, shortened};
 use super::scale::Scale;
 use super::{Axis, Mark, Series, marks};
-use crate::argsort;
 use crate::bounds::Bounds;
 use crate::scene::{Anchor, Layer, REGULAR, Shape, Stroke, Subject, Token};
+use sim::order;
 
 // All lengths are in pixels.
 const LINE_WIDTH: f32 = 2.2;
@@ -129,11 +129,9 @@ fn name_baselines<'a>(axes: &Axes, named: &[&'a Series]) -> Vec<(&'a Series, f32
         let last_point = line.points.iter().rev().find(|(x, y)| x.is_finite() && y.is_finite());
         last_point.map_or(axes.plot.bottom, |(_, y)| axes.pixel_y(*y)) + MIDDLE_TO_BASELINE
     };
-    let top_down = argsort(named.iter().map(|line| f64::from(preferred_baseline(line))));
-    let mut names: Vec<(&Series, f32)> = top_down
-        .into_iter()
-        .map(|index| (named[index], preferred_baseline(named[index])))
-        .collect();
+    let names = named.iter().map(|line| (*line, preferred_baseline(line)));
+    let mut names =
+        order::sorted_by_key(names, |(_, baseline)| order::sort_key(f64::from(*baseline)));
 
     // Push overlapping names down. Then push those back up that have left the plot at the bottom.
     let mut min_y = axes.plot.top + MIDDLE_TO_BASELINE;

@@ -4,9 +4,9 @@
 use super::axes::Axes;
 use super::labels::{label_at, shortened};
 use super::{Emphasis, Mark, Series, hover};
-use crate::argsort;
 use crate::bounds::Bounds;
 use crate::scene::{Anchor, BOLD, Ink, Layer, REGULAR, Shape, Stroke, Subject, Token};
+use sim::order;
 
 /// How far a label may reach beyond the top and the right edge of the plot area, in pixels.
 const OVERHANG: f32 = 8.0;
@@ -63,8 +63,7 @@ fn visible_dots<'a>(axes: &Axes, marks: &'a [Mark], focus: Option<Subject>) -> V
     let is_focused = |mark: &Mark| Emphasis::of(mark.subject, focus) == Emphasis::Focused;
 
     let mut dots = Vec::new();
-    for index in argsort(marks.iter().map(|mark| if is_focused(mark) { 1.0 } else { 0.0 })) {
-        let mark = &marks[index];
+    for mark in order::sorted_by_key(marks, |mark| is_focused(mark).into()) {
         if axes.x.contains(mark.x) && axes.y.contains(mark.y) {
             let emphasis = Emphasis::of(mark.subject, focus);
             dots.push(Dot { mark, centre: axes.place(mark.x, mark.y), emphasis });

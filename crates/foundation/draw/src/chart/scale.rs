@@ -6,7 +6,7 @@
 use plotters::coord::ranged1d::{KeyPointHint, NoDefaultFormatting, Ranged, ValueFormatter};
 
 use super::Axis;
-use crate::argsort;
+use sim::order;
 
 /// An axis that is valid for any data: its ends are finite, and `min` is less than `max`.
 #[derive(Clone, Debug)]
@@ -43,8 +43,9 @@ impl Scale {
         let (min, max) = if log { valid_log_range(min, max) } else { valid_linear_range(min, max) };
 
         let mut scale = Scale { label: axis.label.clone(), log, min, max, ticks: Vec::new() };
-        for index in argsort(axis.ticks.iter().map(|(value, _)| *value)) {
-            let (value, label) = &axis.ticks[index];
+        for (value, label) in
+            order::sorted_by_key(&axis.ticks, |(value, _)| order::sort_key(*value))
+        {
             if scale.contains(*value) {
                 scale.ticks.push((*value, label.clone()));
             }

@@ -66,8 +66,7 @@ impl Walkthrough {
         }
         // Some simulations work ahead, and show the result later.
         turns.retain(|turn| turn.at <= until && !(turn.lines.is_empty() && turn.state.is_empty()));
-        let timed = turns.into_iter().map(|turn| (turn.at, turn)).collect();
-        let turns: Vec<Turn> = order::by_time(timed).into_iter().map(|(_, turn)| turn).collect();
+        let turns = order::sorted_by_key(turns, |turn| turn.at);
 
         let mut subjects: Vec<Subject> = Vec::new();
         for turn in turns.iter().filter(|turn| !turn.lines.is_empty()) {

@@ -136,10 +136,8 @@ fn names_beginning_like(name: &str, names: &[String]) -> Vec<String> {
 }
 
 fn are_distinct(forms: &[String]) -> bool {
-    // Sorting the strings would add another sort to the download. `sim::order` is there already,
-    // and sorts pairs of integers.
-    let mut digests: Vec<_> = forms.iter().map(|form| (sim::digest(form), 0)).collect();
-    sim::order::sort(&mut digests);
+    // Sorting the strings themselves would add the standard sort to the download.
+    let digests = sim::order::sorted_by_key(forms.iter().map(sim::digest), |digest| *digest);
     digests.windows(2).all(|pair| pair[0] != pair[1])
 }
 

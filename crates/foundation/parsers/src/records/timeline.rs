@@ -14,7 +14,6 @@ use super::notation::Notation;
 use super::picker::{Guess, Picker};
 use super::sample::{Field, Sample};
 use link::shorten;
-use sim::order::sorted_floats;
 use std::ops::Range;
 
 const MINUTE_MS: i64 = 60_000;
@@ -263,11 +262,12 @@ fn decide_unit(field: &Field, notation: Notation, picker: &mut Picker) -> Option
     if field.is_mostly(|value| moment::read(value).is_some()) {
         return None;
     }
-    let numbers: Vec<f64> = field.filled().filter_map(|value| notation.number(value)).collect();
+    let mut numbers: Vec<f64> = field.filled().filter_map(|value| notation.number(value)).collect();
     if numbers.is_empty() {
         return Some(SECOND_US);
     }
-    let guess = guess_unit(field, &sorted_floats(&numbers))?;
+    numbers.sort_by(f64::total_cmp);
+    let guess = guess_unit(field, &numbers)?;
     Some(picker.choose("unit", &UNITS, guess))
 }
 

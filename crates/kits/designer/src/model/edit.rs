@@ -328,7 +328,7 @@ pub fn rename(text: &str, name: &str, new_name: &str) -> Result<String, String> 
             Line::Fault(_, name_at) | Line::Place(_, name_at) => vec![name_at],
             _ => Vec::new(),
         };
-        ranges.sort_by_key(|range| range.start);
+        ranges = sim::order::sorted_by_key(ranges, |range| range.start as u64);
         ranges.dedup();
         // From the right, so that a replacement does not shift the ranges that are still to come.
         for range in ranges.into_iter().rev() {

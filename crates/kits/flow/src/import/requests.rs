@@ -4,7 +4,7 @@ use super::LONGEST_MS;
 use crate::arrivals::ImportedArrivals;
 use crate::traffic::MOST_REQUESTS;
 use explainer::words::count;
-use sim::order;
+use std::cmp::Reverse;
 use std::rc::Rc;
 
 /// At most this many requests are read.
@@ -23,7 +23,7 @@ pub struct Requests {
 impl Requests {
     /// Requests that have a row each. `lacks_seconds`: their times have only hours and minutes.
     pub fn single(mut all: Vec<Request>, lacks_seconds: bool) -> Requests {
-        order::sort(&mut all);
+        all.sort_by_key(|(at, _)| *at);
         let (step_ms, note) = if lacks_seconds {
             (
                 60_000,
@@ -49,7 +49,7 @@ impl Requests {
     /// second.
     pub fn counted(rows: Vec<Request>, counts: &[f64], is_rate: bool) -> Result<Requests, String> {
         let mut starts = rows.clone();
-        order::sort(&mut starts);
+        starts.sort_by_key(|(at, _)| *at);
         let step_ms = gaps(&starts).filter(|gap| *gap > 0).min().unwrap_or(1_000);
         let scale = if is_rate { step_ms as f64 / 1e3 } else { 1.0 };
 
@@ -70,7 +70,7 @@ impl Requests {
         if all.is_empty() {
             return Err("These rows count no requests.".into());
         }
-        order::sort(&mut all);
+        all.sort_by_key(|(at, _)| *at);
         spread(&mut all, step_ms);
         Ok(Requests {
             all,
@@ -83,13 +83,13 @@ impl Requests {
         let played = busiest(&self.all, LONGEST_MS - 1_000);
         let played = &played[..played.len().min(MOST_REQUESTS)];
 
-        // Users are numbered by how much they send, so that user 1 is the busiest. Sorting by what
-        // all others send puts that user first.
-        let mut sent_by_others = vec![played.len() as u64; users];
+        // Users are numbered by how much they send, so that user 1 is the busiest.
+        let mut sent = vec![0u64; users];
         for (_, user) in played {
-            sent_by_others[*user as usize] -= 1;
+            sent[*user as usize] += 1;
         }
-        let by_rank = order::sorted_indices(&sent_by_others);
+        let mut by_rank: Vec<u32> = (0..users as u32).collect();
+        by_rank.sort_by_key(|user| Reverse(sent[*user as usize]));
         let mut ranks = vec![0; by_rank.len()];
         for (rank, user) in by_rank.iter().enumerate() {
             ranks[*user as usize] = u16::try_from(rank).unwrap_or(u16::MAX);

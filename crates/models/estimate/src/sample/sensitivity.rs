@@ -55,10 +55,7 @@ pub fn tornado(sheet: &Sheet, line: usize) -> Vec<Swing> {
 
 /// The items in descending order of their sizes.
 fn largest_first<T: Copy>(items: &[T], sizes: &[f64]) -> Vec<T> {
-    // Inverting the bits of the keys reverses their order.
-    let keys: Vec<u64> = sizes.iter().map(|size| !order::sort_key(*size)).collect();
-    order::sorted_indices(&keys)
-        .into_iter()
-        .filter_map(|i| items.get(i as usize).copied())
-        .collect()
+    let sorted =
+        order::sorted_by_key(items.iter().zip(sizes), |(_, size)| !order::sort_key(**size));
+    sorted.into_iter().map(|(item, _)| *item).collect()
 }

@@ -181,8 +181,7 @@ fn stale_on(entries: &[Entry], config: &Config) -> Option<u16> {
     if days.len() <= tolerated {
         return None;
     }
-    let index = *sim::order::sorted_indices(&days).get(tolerated)?;
-    days.get(index as usize).map(|day| *day as u16)
+    sim::order::sorted_by_key(days, |day| *day).get(tolerated).map(|day| *day as u16)
 }
 
 /// A table never changes, so it is enough to hash its description and not its entries.

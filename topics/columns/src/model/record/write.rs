@@ -29,13 +29,13 @@ impl Message {
         // Protobuf writes fields by their numbers, and the others as they are declared.
         let key =
             |field: &Field| if self.format == Format::Protobuf { field.number.into() } else { 0 };
-        let order = sim::order::sorted_indices(&fields.iter().map(key).collect::<Vec<_>>());
+        let order = sim::order::sorted_by_key(0..fields.len(), |index| key(&fields[*index]));
         if self.format == Format::Json {
             self.put(Role::Mark, b"{");
         }
 
         let mut previous = 0;
-        for index in order.into_iter().map(|index| index as usize) {
+        for index in order {
             let Field { number, name, value } = &fields[index];
             let first_piece = self.pieces.len();
             // Only Avro writes anything for an absent value.

@@ -113,8 +113,7 @@ fn ring_of(members: &[Member], group_of: impl Fn(usize, &Member) -> Option<usize
             tokens.extend(member.tokens.iter().map(|value| Token { value: *value, node, group }));
         }
     }
-    let positions: Vec<u64> = tokens.iter().map(|token| token.value.abs_diff(i64::MIN)).collect();
-    order::sorted_indices(&positions).into_iter().map(|index| tokens[index as usize]).collect()
+    order::sorted_by_key(tokens, |token| token.value.abs_diff(i64::MIN))
 }
 
 /// The lowest node number above all that are on the ring.
@@ -146,7 +145,5 @@ fn cut_range(ring: &[Token], index: usize, fraction: f64) -> i64 {
 
 /// The indices of the values, the largest first.
 fn largest_first(values: &[f64]) -> Vec<usize> {
-    // Inverting the bits of a sort key reverses the order.
-    let keys: Vec<u64> = values.iter().map(|value| !order::sort_key(*value)).collect();
-    order::sorted_indices(&keys).into_iter().map(|index| index as usize).collect()
+    order::sorted_by_key(0..values.len(), |index| !order::sort_key(values[*index]))
 }

@@ -235,12 +235,11 @@ impl Servers {
 
     /// Only the ratio of weights matters. If some are out of range, the median is taken as normal.
     fn normal_weight(&self) -> f64 {
-        let weights: Vec<_> = self.weights().collect();
+        let mut weights: Vec<_> = self.weights().collect();
         if weights.iter().all(|weight| WEIGHT_RANGE.contains(weight)) {
             return 1.0;
         }
-        let sort_keys: Vec<_> = self.weights().map(sim::order::sort_key).collect();
-        let order = sim::order::sorted_indices(&sort_keys);
-        weights[order[order.len() / 2] as usize]
+        weights.sort_by(f64::total_cmp);
+        weights[weights.len() / 2]
     }
 }

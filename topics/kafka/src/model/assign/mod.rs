@@ -13,9 +13,9 @@ mod sticky;
 mod uniform;
 
 use super::java::Uuid;
-use super::lists::sorted_by_key;
 use super::{TopicIndex, Tp};
 use group::Group;
+use sim::order::sorted_by_key;
 
 /// A topic that members may subscribe to.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -184,7 +184,7 @@ impl PartitionNumbers {
 
 /// A member's subscriptions, sorted and without duplicates, including unknown topics.
 fn sorted_subscriptions(member: &Member) -> Vec<TopicIndex> {
-    let mut topics = sorted_by_key(&member.topics, u64::from);
+    let mut topics = sorted_by_key(member.topics.iter().copied(), |&topic| topic.into());
     topics.dedup();
     topics
 }

@@ -297,9 +297,8 @@ impl SendQueue {
 /// Where certain records are in a partition's log.
 #[derive(Default)]
 struct LoggedRecords {
-    /// The ids of the records, sorted. They are paired with zeros because `order::sort` takes
-    /// pairs.
-    ids: Vec<(u64, u32)>,
+    /// The ids of the records, sorted.
+    ids: Vec<RecordId>,
     /// For each of `ids`, the first offset at which the log has that record, if any.
     offsets: Vec<Option<u64>>,
 }
@@ -309,8 +308,7 @@ impl LoggedRecords {
         let Some(earliest) = records.iter().map(|record| record.at).min() else {
             return LoggedRecords::default();
         };
-        let mut ids: Vec<_> = records.iter().map(|record| (u64::from(record.id), 0)).collect();
-        order::sort(&mut ids);
+        let ids = order::sorted_by_key(records.iter().map(|record| record.id), |id| u64::from(*id));
         let mut found = LoggedRecords { offsets: vec![None; ids.len()], ids };
 
         // A record cannot have been appended before it was made.
@@ -324,7 +322,7 @@ impl LoggedRecords {
     }
 
     fn position_of(&self, id: RecordId) -> Option<usize> {
-        self.ids.binary_search(&(u64::from(id), 0)).ok()
+        self.ids.binary_search(&id).ok()
     }
 
     fn offset_of(&self, id: RecordId) -> Option<u64> {

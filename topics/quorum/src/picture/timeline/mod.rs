@@ -97,12 +97,8 @@ fn draw_key<'a>(
     key: u32,
     violation: Option<&Violation>,
 ) -> Plan<'a> {
-    let of_key: Vec<_> = history.ops.iter().filter(|op| op.key == key).collect();
-    let begins: Vec<_> = of_key.iter().map(|op| op.invoked).collect();
-    let ops: Vec<&Op> = order::sorted_indices(&begins)
-        .into_iter()
-        .filter_map(|i| of_key.get(i as usize).copied())
-        .collect();
+    let of_key = history.ops.iter().filter(|op| op.key == key);
+    let ops: Vec<&Op> = order::sorted_by_key(of_key, |op| op.invoked);
 
     // The gutter at the left has the clients' names.
     let name = |client: u32| Text::new(&shortened(&history.client(client), 12)).small();

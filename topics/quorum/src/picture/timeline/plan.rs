@@ -95,7 +95,7 @@ fn label(history: &History, op: &Op) -> String {
 fn ranked<'a>(ops: &[&'a Op], broken: Option<&Violation>) -> Vec<&'a Op> {
     let Some(violation) = broken else { return ops.iter().copied().take(MOST_OPS).collect() };
     let place = ops.iter().position(|op| op.id == violation.stuck).unwrap_or(0);
-    let rank = |(index, op): (usize, &&Op)| {
+    let rank = |&(index, op): &(usize, &&Op)| {
         if op.id == violation.stuck {
             return 0;
         }
@@ -109,12 +109,8 @@ fn ranked<'a>(ops: &[&'a Op], broken: Option<&Violation>) -> Vec<&'a Op> {
         let distance = if index < place { 2 * (place - index) } else { 4 * (index - place) };
         100 + distance as u64
     };
-    let ranks: Vec<u64> = ops.iter().enumerate().map(rank).collect();
-    order::sorted_indices(&ranks)
-        .into_iter()
-        .filter_map(|i| ops.get(i as usize).copied())
-        .take(MOST_OPS)
-        .collect()
+    let by_rank = order::sorted_by_key(ops.iter().enumerate(), rank);
+    by_rank.into_iter().map(|(_, op)| *op).take(MOST_OPS).collect()
 }
 
 /// Chooses as many operations as fit into the picture, the most important first. Also returns
@@ -319,8 +315,7 @@ fn plan<'a>(
 
 /// Gives each client a row, in the order of their names, and more rows if its operations overlap.
 fn rows(history: &History, bars: &mut [Bar]) -> Option<Vec<Option<u32>>> {
-    let begins: Vec<u64> = bars.iter().map(|bar| bar.from as u64).collect();
-    let by_begin = order::sorted_indices(&begins);
+    let by_begin = order::sorted_by_key(0..bars.len(), |index| bars[*index].from as u64);
     let mut clients: Vec<u32> = Vec::new();
     for bar in bars.iter() {
         if !clients.contains(&bar.op.client) {
@@ -330,18 +325,15 @@ fn rows(history: &History, bars: &mut [Bar]) -> Option<Vec<Option<u32>>> {
     // Clients whose names are numbers come first, in numeric order. All others follow in the order
     // in which they appear.
     let number = |client: &u32| history.client(*client).parse::<u64>().unwrap_or(u64::MAX);
-    let numbers: Vec<u64> = clients.iter().map(number).collect();
 
     let mut rows = Vec::new();
-    for client in
-        order::sorted_indices(&numbers).into_iter().filter_map(|i| clients.get(i as usize).copied())
-    {
+    for client in order::sorted_by_key(clients, number) {
         // For each of this client's rows, the event index at which the row becomes free for another
         // bar.
         let mut free: Vec<usize> = Vec::new();
         let first = rows.len();
         for i in &by_begin {
-            let Some(bar) = bars.get_mut(*i as usize).filter(|bar| bar.op.client == client) else {
+            let Some(bar) = bars.get_mut(*i).filter(|bar| bar.op.client == client) else {
                 continue;
             };
             let row = free.iter().position(|until| *until <= bar.from).unwrap_or(free.len());

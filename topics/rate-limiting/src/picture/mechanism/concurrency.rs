@@ -50,19 +50,15 @@ pub fn draw(sketch: &mut Sketch, area: Area, counter: &CounterView, detail: Deta
 /// The share of its work that each request has left, and its user's colour. The oldest request is
 /// the first.
 fn requests_in_progress(counter: &CounterView) -> Vec<(f32, Token)> {
-    let mut attempts = Vec::new();
     let mut requests = Vec::new();
     for (ends, timer, request) in counter.lane.system.timers() {
         let is_of_counter =
             matches!(timer, Timer::FreeSlot) && request.tag as usize == counter.index;
         if is_of_counter && counter.lane.topic.holds_slot(&request) {
             let share_left = ends.saturating_sub(counter.now) as f32 / request.work.max(1) as f32;
-            attempts.push(sim::order::sort_key(request.attempt.into()));
-            requests.push((share_left, user_colour(request.user.into())));
+            requests.push((request.attempt, share_left, user_colour(request.user.into())));
         }
     }
-    sim::order::sorted_indices(&attempts)
-        .into_iter()
-        .map(|index| requests[index as usize])
-        .collect()
+    let oldest_first = sim::order::sorted_by_key(requests, |(attempt, ..)| u64::from(*attempt));
+    oldest_first.into_iter().map(|(_, share_left, colour)| (share_left, colour)).collect()
 }

@@ -5,7 +5,6 @@ use crate::duration;
 use crate::records::balancer::Balancer;
 use crate::records::names::{self, DELAY};
 use crate::records::{Field, Format, Guess, Part, Picker, Sample, moment};
-use sim::order::sorted_floats;
 use std::ops::Range;
 
 // The sizes of units, in µs.
@@ -165,7 +164,8 @@ fn among_bare_numbers<'s>(sample: &'s Sample) -> Guess<Option<&'s Field>> {
 
 /// Decides the unit of the bare numbers in a field of delays, and returns its size in µs.
 pub fn delay_unit(sample: &Sample, field: &Field, picker: &mut Picker) -> f64 {
-    let numbers = sorted_floats(&field.numbers());
+    let mut numbers = field.numbers();
+    numbers.sort_by(f64::total_cmp);
     let Some(median) = sim::quantile::upper(&numbers, 0.5) else { return MILLISECONDS };
 
     let question = "Nothing names the unit of these delays. Which is it?";

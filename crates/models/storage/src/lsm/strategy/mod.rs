@@ -84,8 +84,7 @@ fn listed(tables: &[Summary], is_wanted: impl Fn(&Summary) -> bool) -> Vec<Liste
 
 /// The tables in ascending order of `key`. The sort is stable.
 fn sorted<'a>(tables: &[Listed<'a>], key: fn(&Summary) -> u64) -> Vec<Listed<'a>> {
-    let keys: Vec<_> = tables.iter().map(|(_, table)| key(table)).collect();
-    sim::order::sorted_indices(&keys).into_iter().map(|index| tables[index as usize]).collect()
+    sim::order::sorted_by_key(tables.iter().copied(), |(_, table)| key(table))
 }
 
 fn total_size(tables: &[Listed]) -> u64 {

@@ -6,8 +6,9 @@
 
 use super::PartitionNumber;
 use crate::model::assign::{Details, Group, have_same_subscriptions};
-use crate::model::lists::{get_or, list_at, push_at, remove_at, set, sort_key, sorted_by_key};
+use crate::model::lists::{get_or, list_at, push_at, remove_at, set, sort_key};
 use crate::model::{MemberIndex, TopicIndex, Tp, java};
+use sim::order::sorted_by_key;
 use std::cmp::Ordering;
 use std::ops::Range;
 
@@ -84,7 +85,7 @@ impl<'a> Claims<'a> {
                 nonexistent.push(tp);
             }
         }
-        let mut sorted = sorted_by_key(&nonexistent, |tp| sort_key(tp.topic.into(), tp.index));
+        let mut sorted = sorted_by_key(nonexistent, |&tp| sort_key(tp.topic.into(), tp.index));
         sorted.dedup();
         self.partitions.extend(sorted);
     }
@@ -190,7 +191,7 @@ impl<'a> Claims<'a> {
         assigned: &[PartitionNumber],
     ) -> Vec<PartitionNumber> {
         let topic_ranks = self.rank_topics(topic_order);
-        let sorted = sorted_by_key(assigned, |partition| {
+        let sorted = sorted_by_key(assigned.iter().copied(), |&partition| {
             let Tp { topic, index } = self.tp(partition);
             sort_key(get_or(&topic_ranks, topic, 0), index)
         });

@@ -5,8 +5,9 @@
 //! and the free ones are dealt out in turn.
 
 use super::{Assignment, Claims, KafkaThrows, PartitionNumber, Transfer};
-use crate::model::lists::{get_or, list_at, push_at, set, sort_key, sorted_by_key};
+use crate::model::lists::{get_or, list_at, push_at, set, sort_key};
 use crate::model::{MemberIndex, Tp};
+use sim::order::sorted_by_key;
 use std::collections::VecDeque;
 
 struct Builder<'a> {
@@ -78,9 +79,9 @@ impl Builder<'_> {
     /// that is left then goes to a member that is at the quota.
     fn deal_out(mut self, free: Vec<PartitionNumber>) -> Result<Assignment, KafkaThrows> {
         let claims = self.claims;
-        let by_id = |member| u64::from(claims.id_rank(member));
-        let mut below_quota = sorted_by_key(&self.below_quota, by_id);
-        let mut at_quota = VecDeque::from(sorted_by_key(&self.at_quota, by_id));
+        let by_id = |&member: &MemberIndex| u64::from(claims.id_rank(member));
+        let mut below_quota = sorted_by_key(self.below_quota.iter().copied(), by_id);
+        let mut at_quota = VecDeque::from(sorted_by_key(self.at_quota.iter().copied(), by_id));
 
         let mut transfers = Vec::new();
         let mut turn = 0;
@@ -123,7 +124,7 @@ fn owned_by_preference(
 ) -> Vec<PartitionNumber> {
     let mut owned = list_at(&claims.owned, member).to_vec();
     owned.retain(|&partition| !claims.is_contested(partition));
-    sorted_by_key(&owned, |partition| {
+    sorted_by_key(owned, |&partition| {
         let Tp { topic, index } = claims.tp(partition);
         sort_key(index, get_or(topic_ranks, topic, 0))
     })

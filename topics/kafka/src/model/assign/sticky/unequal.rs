@@ -8,9 +8,9 @@
 use super::claims::NO_GENERATION;
 use super::movements::{Movements, Route};
 use super::{Assignment, Claims, KafkaThrows, PartitionNumber};
-use crate::model::lists::{get_or, list_at, set, sort_key, sorted_by_key};
+use crate::model::lists::{get_or, list_at, set, sort_key};
 use crate::model::{MemberIndex, TopicIndex};
-use sim::order;
+use sim::order::{self, sorted_by_key};
 
 /// Replaces a partition that leaves a member's list, so that the later ones need not shift.
 const REMOVED: PartitionNumber = PartitionNumber::MAX;
@@ -53,7 +53,9 @@ pub(super) fn assign(claims: &Claims) -> Result<Assignment, KafkaThrows> {
     let is_first_assignment = builder.lists.iter().all(Vec::is_empty);
 
     // Topics with few subscribers leave the least choice, so they come first.
-    let topics = sorted_by_key(&claims.topics, |topic| builder.subscribers(topic).len() as u64);
+    let topics = sorted_by_key(claims.topics.iter().copied(), |&topic| {
+        builder.subscribers(topic).len() as u64
+    });
     let free = claims.unassigned(&topics, &builder.lists.concat());
     builder.sort_members();
     for &partition in &free {
@@ -267,7 +269,7 @@ impl<'a> Builder<'a> {
     fn is_balanced(&self) -> Result<bool, KafkaThrows> {
         let claims = self.claims;
         let unfixed = self.unfixed_members();
-        let members = sorted_by_key(&unfixed, |member| self.load_key(member));
+        let members = sorted_by_key(unfixed.iter().copied(), |&member| self.load_key(member));
         let (Some(&lightest), Some(&heaviest)) = (members.first(), members.last()) else {
             return Ok(true);
         };
@@ -417,7 +419,7 @@ impl<'a> Builder<'a> {
     /// The sum of the load differences over all pairs of members that are not fixed. It wraps like
     /// a Java `int`.
     fn imbalance(&self) -> i32 {
-        let members = sorted_by_key(&self.unfixed_members(), |member| self.load(member).into());
+        let members = sorted_by_key(self.unfixed_members(), |&member| self.load(member).into());
         let mut sum = 0i64;
         let mut load_of_lighter_members = 0i64;
         for (lighter_members, member) in (0..).zip(members) {

@@ -6,7 +6,8 @@
 //! level, and the range takes in the next member once they have reached that member's load.
 
 use crate::model::MemberIndex;
-use crate::model::lists::{get_or, sort_key, sorted_by_key};
+use crate::model::lists::{get_or, sort_key};
+use sim::order::sorted_by_key;
 
 pub(super) struct Balancer {
     /// The subscribers, in ascending order of their initial loads.
@@ -33,7 +34,8 @@ impl Balancer {
     /// `loads` has the current load of each member of the group, here and in all other methods.
     pub fn new(subscribers: &[MemberIndex], loads: &[u32]) -> Balancer {
         let load_of = |member: MemberIndex| get_or(loads, member, 0);
-        let members = sorted_by_key(subscribers, |member| sort_key(load_of(member), member));
+        let members =
+            sorted_by_key(subscribers.iter().copied(), |&member| sort_key(load_of(member), member));
         let lowest_load = members.first().map_or(0, |&member| load_of(member));
         let highest_load = members.last().map_or(0, |&member| load_of(member));
 

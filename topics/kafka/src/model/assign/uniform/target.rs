@@ -6,8 +6,9 @@
 
 use crate::model::assign::Group;
 use crate::model::java::{self, DEFAULT_CAPACITY, Table};
-use crate::model::lists::{in_order, sort_key, sorted_by_key};
+use crate::model::lists::{in_order, sort_key};
 use crate::model::{TopicIndex, Tp};
+use sim::order::sorted_by_key;
 
 #[derive(Clone)]
 pub(super) struct Target {
@@ -70,8 +71,7 @@ impl Target {
 
     pub fn has_same_partitions(&self, other: &Target) -> bool {
         let sorted = |target: &Target| {
-            let partitions: Vec<Tp> = target.partitions().collect();
-            sorted_by_key(&partitions, |tp| sort_key(tp.topic.into(), tp.index))
+            sorted_by_key(target.partitions(), |&tp| sort_key(tp.topic.into(), tp.index))
         };
         self.entries.len() == other.entries.len() && sorted(self) == sorted(other)
     }

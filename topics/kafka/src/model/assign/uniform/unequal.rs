@@ -8,9 +8,9 @@
 use super::Target;
 use super::balancer::Balancer;
 use crate::model::assign::{Group, PartitionNumbers};
-use crate::model::lists::{get_or, list_at, set, sorted_by_key};
+use crate::model::lists::{get_or, list_at, set};
 use crate::model::{MemberIndex, TopicIndex, Tp};
-use sim::order;
+use sim::order::{self, sorted_by_key};
 use std::ops::Range;
 
 /// The algorithm goes over all topics at most this many times.
@@ -107,7 +107,7 @@ impl Builder<'_> {
         let keys: [&dyn Fn(TopicIndex) -> u64; 4] =
             [&low_half_of_id, &high_half_of_id, &subscriber_count, &descending_share];
         for key in keys {
-            topics = sorted_by_key(&topics, key);
+            topics = sorted_by_key(topics, |&topic| key(topic));
         }
         topics
     }
