@@ -1,8 +1,8 @@
 //! Recognises the lines that database clients and data frames print around their rows: *rules* such
 //! as `----+----`, *footers* such as `(3 rows)`, and *remarks* such as prompts or `Time: 0.4 ms`.
 
-/// The vertical bars of ASCII and of box drawings.
-pub const BARS: [char; 5] = ['|', '│', '┃', '┆', '║'];
+use crate::cells::BARS;
+
 /// The word for rows in footers, in several languages, and without a closing bracket.
 const ROW_NOUNS: [&str; 14] = [
     "row",

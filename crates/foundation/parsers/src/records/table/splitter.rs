@@ -2,10 +2,9 @@
 //! titles, headers and decoration, and joins the lines of a quoted field in CSV.
 
 use super::{Table, declared_names, is_decoration};
-use crate::cells::Separator;
+use crate::cells::{CsvRecord, Separator};
 use crate::records::printed::is_box_drawing;
 use crate::records::row::Texts;
-use csv_core::{ReadRecordResult, ReaderBuilder, Terminator};
 use std::borrow::Cow;
 
 /// A quoted field that is still open after this many lines lacks its closing quotation mark.
@@ -26,11 +25,12 @@ pub struct Splitter {
 
 impl Splitter {
     pub fn new(table: &Table) -> Splitter {
+        let delimiter = if let Separator::Byte(byte) = table.separator { byte } else { b',' };
         Splitter {
             table: table.clone(),
             is_above_header: !table.header_line.is_empty(),
             moved_columns: None,
-            csv: CsvRecord::new(table),
+            csv: CsvRecord::new(delimiter, table.quote),
             unfinished_lines: 0,
             cells: Texts::default(),
         }
@@ -98,7 +98,7 @@ impl Splitter {
             self.csv.discard();
             return Err("a quotation mark is opened but not closed".into());
         }
-        self.csv.move_fields_to(&mut self.cells);
+        self.csv.take_cells(&mut |cell| self.cells.push(cell));
         Ok(true)
     }
 }
@@ -118,74 +118,4 @@ fn with_ascii_bars(line: &str) -> Cow<'_, str> {
         }
     };
     line.chars().map(replace).collect()
-}
-
-/// The current record of CSV. `csv_core` does not allocate, so this holds its buffers.
-struct CsvRecord {
-    reader: csv_core::Reader,
-    /// The decoded fields, back to back, in the first `bytes_used` bytes.
-    bytes: Vec<u8>,
-    bytes_used: usize,
-    /// Where the fields end in `bytes`, in the first `ends_used` entries.
-    ends: Vec<usize>,
-    ends_used: usize,
-}
-
-impl CsvRecord {
-    fn new(table: &Table) -> CsvRecord {
-        let delimiter = if let Separator::Byte(byte) = table.separator { byte } else { b',' };
-        let reader = ReaderBuilder::new()
-            .delimiter(delimiter)
-            .quote(table.quote)
-            .terminator(Terminator::Any(b'\n'))
-            .build();
-        CsvRecord { reader, bytes: vec![0; 256], bytes_used: 0, ends: vec![0; 16], ends_used: 0 }
-    }
-
-    /// Passes bytes to the reader. Returns whether they end the record.
-    fn feed(&mut self, mut input: &[u8]) -> bool {
-        while !input.is_empty() {
-            let free_bytes = &mut self.bytes[self.bytes_used..];
-            let free_ends = &mut self.ends[self.ends_used..];
-            let (result, consumed, new_bytes, new_ends) =
-                self.reader.read_record(input, free_bytes, free_ends);
-            input = &input[consumed..];
-            self.bytes_used += new_bytes;
-            self.ends_used += new_ends;
-
-            match result {
-                ReadRecordResult::OutputFull => self.bytes.resize(self.bytes.len() * 2, 0),
-                ReadRecordResult::OutputEndsFull => self.ends.resize(self.ends.len() * 2, 0),
-                ReadRecordResult::Record | ReadRecordResult::End => return true,
-                ReadRecordResult::InputEmpty => {}
-            }
-        }
-        false
-    }
-
-    /// Appends the fields of a complete record to `cells`, and begins the next record.
-    fn move_fields_to(&mut self, cells: &mut Texts) {
-        let ends = &self.ends[..self.ends_used];
-        let length = ends.last().copied().unwrap_or(0);
-        let text = std::str::from_utf8(&self.bytes[..length]).unwrap_or_default();
-
-        let mut start = 0;
-        for &end in ends {
-            let field = text.get(start..end).unwrap_or_default();
-            // After “, ” a quotation mark does not begin the field, so the reader leaves it there.
-            let still_has_quotes = field.starts_with(" \"");
-            let field = field.trim_ascii();
-            cells.push(if still_has_quotes { field.trim_matches('"') } else { field });
-            start = end;
-        }
-        self.bytes_used = 0;
-        self.ends_used = 0;
-    }
-
-    /// Drops an incomplete record.
-    fn discard(&mut self) {
-        self.reader.reset();
-        self.bytes_used = 0;
-        self.ends_used = 0;
-    }
 }

@@ -7,13 +7,12 @@
 use super::{
     MOST_LINES_TO_HEADER, SPACE_SEPARATORS, Splitter, Table, is_comment, is_number_or_time,
 };
-use crate::cells::Separator;
+use crate::cells::{MOST_COLUMNS, Separator};
 use crate::duration;
 use crate::records::{Operation, Part, log, moment, names};
 
 /// More than three rows are regular if at least this share has the usual number of cells.
 const MIN_REGULAR_SHARE: f64 = 0.7;
-const MOST_COLUMNS: usize = 500;
 /// This many rows show what a column contains.
 const EXAMINED_ROWS: usize = 50;
 

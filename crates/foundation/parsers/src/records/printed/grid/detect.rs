@@ -4,12 +4,13 @@
 //! A *rule* is a horizontal line such as `----+----`, and a *footer* a line such as `(2 rows)`. An
 //! *index* is the column of row labels that pandas and R print on the left.
 
-use super::cut::{Cut, between_gaps, inside_frame, width, word_ends};
-use super::{Grid, MOST_COLUMNS, Stage, unquoted};
+use super::{Grid, Stage, unquoted};
+use crate::cells::aligned::{Cut, inside_frame, width, word_ends};
+use crate::cells::{BARS, MOST_COLUMNS, between_gaps};
 use crate::records::names;
 use crate::records::printed::MOST_LINES_ABOVE;
 use crate::records::printed::margin::{
-    BARS, is_box_drawing, is_ellipsis, is_footer, is_remark, is_rule, row_count,
+    is_box_drawing, is_ellipsis, is_footer, is_remark, is_rule, row_count,
 };
 use crate::records::table::is_number_or_time;
 
@@ -145,7 +146,7 @@ fn cut_without_bars(header: &str, rule: &str, below: &[&str], rows: &[&str]) -> 
     }
 
     // One rule may also underline several names at once, or the title of a text.
-    let has_several_names = between_gaps(header).len() != 1 || header.contains([',', ';']);
+    let has_several_names = between_gaps(header).count() != 1 || header.contains([',', ';']);
     if has_several_names {
         return None;
     }
@@ -283,7 +284,7 @@ fn series(lines: &[&str]) -> Option<Grid> {
 
     // The index may have its name in a line of its own.
     let lines = data_rows(lines);
-    let header_length = lines.iter().take_while(|line| between_gaps(line).len() == 1).count();
+    let header_length = lines.iter().take_while(|line| between_gaps(line).count() == 1).count();
     let (header, rows) = lines.split_at(header_length);
 
     // Row numbers are dropped. Any other index is data, and so is that of `value_counts()`.

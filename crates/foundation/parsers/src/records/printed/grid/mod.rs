@@ -7,17 +7,16 @@
 //! (1 row)             |  7 | rug  |
 //! ```
 //!
-//! `detect` recognises the form from the first lines, and `cut` splits a line into cells. This file
-//! follows a table from its header to its footer.
+//! `detect` recognises the form from the first lines, and `cells` splits each line. This file follows
+//! a table from its header to its footer.
 
-mod cut;
 mod detect;
 
-use super::margin::{BARS, is_ellipsis, is_footer, is_remark, is_rule};
+use super::margin::{is_ellipsis, is_footer, is_remark, is_rule};
+use crate::cells::BARS;
+use crate::cells::aligned::{Cut, width};
 use crate::records::row::Texts;
-use cut::{Cut, width};
 
-const MOST_COLUMNS: usize = 500;
 /// How data frames print a missing value.
 const MISSING_IN_DATA_FRAME: [&str; 5] = ["NaN", "NaT", "None", "<NA>", "..."];
 

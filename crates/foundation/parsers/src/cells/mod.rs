@@ -1,9 +1,18 @@
 //! Splits a line of a table, such as `a,"b,c"` or `│ a │ b │`, into its cells.
 //!
-//! The cells are slices of the line, so that a caller can find their positions and mark them.
+//! This is the one place that cuts tables apart. `named_rows`, `records` and the topics decide above
+//! it which line is a header, and what its names mean. The cells are slices of the line, so that a
+//! caller can find their positions and mark them.
 
-/// The vertical bars of ASCII and of box drawings.
-const BARS: [char; 4] = ['|', '│', '┃', '┆'];
+pub(crate) mod aligned;
+mod csv;
+
+pub(crate) use csv::CsvRecord;
+
+/// The vertical bar of ASCII, followed by those of box drawings.
+pub(crate) const BARS: [char; 5] = ['|', '│', '┃', '┆', '║'];
+/// Anything wider is not taken for a table.
+pub(crate) const MOST_COLUMNS: usize = 500;
 
 /// What separates the cells of a line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -12,7 +21,7 @@ pub enum Separator {
     Byte(u8),
     /// A vertical bar, which may also frame the row.
     Bar,
-    /// Two or more spaces.
+    /// Two or more spaces, or a tab.
     Gap,
     /// Spaces, except within quotation marks and dates.
     Words,
@@ -72,16 +81,38 @@ impl Separator {
             Separator::Bar => {
                 let inside_frame =
                     line.trim().strip_prefix(BARS).and_then(|rest| rest.strip_suffix(BARS));
-                inside_frame.unwrap_or(line).split(BARS).for_each(emit);
+                between_bars(inside_frame.unwrap_or(line), bars_of(line)).for_each(emit);
             }
-            Separator::Gap => {
-                line.split("  ").filter(|cell| !cell.trim().is_empty()).for_each(emit);
-            }
+            Separator::Gap => between_gaps(line).for_each(emit),
             Separator::Words => crate::records::log::words(line).for_each(emit),
             Separator::Spaces => line.split_ascii_whitespace().for_each(emit),
             Separator::None => std::iter::once(line).for_each(emit),
         }
     }
+}
+
+/// The bars that separate the cells of a line: those of box drawings, or `|`. Bars of the other
+/// kind belong to a cell.
+fn bars_of(line: &str) -> &'static [char] {
+    let (ascii, box_drawing) = BARS.split_at(1);
+    let has_ascii_frame = line.trim_start().starts_with(ascii);
+    if has_ascii_frame || !line.contains(box_drawing) { ascii } else { box_drawing }
+}
+
+/// The untrimmed cells between these bars. Markdown's `\|` belongs to a cell.
+fn between_bars<'a>(text: &'a str, bars: &'static [char]) -> impl Iterator<Item = &'a str> {
+    let mut previous = ' ';
+    text.split(move |letter: char| {
+        let is_escaped = previous == '\\';
+        previous = letter;
+        bars.contains(&letter) && !is_escaped
+    })
+}
+
+/// The untrimmed cells between tabs, or two or more spaces.
+pub(crate) fn between_gaps(line: &str) -> impl Iterator<Item = &str> {
+    let cells = line.split("  ").flat_map(|piece| piece.split('\t'));
+    cells.filter(|cell| !cell.trim().is_empty())
 }
 
 /// How many characters precede `cell`, which is a slice of `line`. Tools that align columns count
@@ -135,6 +166,12 @@ mod tests {
     fn cells_lose_their_quotes_and_outer_bars() {
         assert_eq!(Separator::Bar.split("│ a │ b c │"), ["a", "b c"]);
         assert_eq!(Separator::Byte(b',').split("a,\"b,c\", ,"), ["a", "b,c", "", ""]);
+    }
+
+    #[test]
+    fn a_bar_that_is_escaped_or_of_another_kind_stays_in_its_cell() {
+        assert_eq!(Separator::Bar.split("│ a || b │ c │"), ["a || b", "c"]);
+        assert_eq!(Separator::Bar.split(r"| a \| b | c │ d |"), [r"a \| b", "c │ d"]);
     }
 
     #[test]

@@ -1,8 +1,7 @@
 //! Cuts a line of a printed table into cells. Positions count characters, not bytes, as the tools
 //! that align columns do.
 
-use super::MOST_COLUMNS;
-use crate::records::printed::margin::BARS;
+use super::{BARS, MOST_COLUMNS, bars_of, between_bars, between_gaps};
 
 /// Where the lines of a table are cut.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -24,17 +23,12 @@ impl Cut {
     pub fn split<'a>(&self, line: &'a str) -> Vec<&'a str> {
         match self {
             Cut::OneColumn => vec![line],
-            Cut::Bars => {
-                let style =
-                    if line.contains('│') { BarStyle::BoxDrawing } else { BarStyle::Ascii };
-                between_bars(line, style)
-            }
-            Cut::Frame => {
-                let Some(content) = inside_frame(line) else { return Vec::new() };
-                let is_ascii = line.trim_start().starts_with('|');
-                between_bars(content, if is_ascii { BarStyle::Ascii } else { BarStyle::BoxDrawing })
-            }
-            Cut::Gaps => between_gaps(line),
+            Cut::Bars => between_bars(line, bars_of(line)).collect(),
+            Cut::Frame => match inside_frame(line) {
+                Some(content) => between_bars(content, bars_of(line)).collect(),
+                None => Vec::new(),
+            },
+            Cut::Gaps => between_gaps(line).collect(),
             Cut::At(positions) => cut_at(line, positions)
                 .unwrap_or_else(|| split_misaligned(line, positions.len() + 1)),
         }
@@ -90,32 +84,6 @@ fn cut_at<'a>(line: &'a str, positions: &[usize]) -> Option<Vec<&'a str>> {
 /// Splits a row that does not fit the positions of its columns: at gaps if that gives enough cells,
 /// or else at every space.
 fn split_misaligned(line: &str, column_count: usize) -> Vec<&str> {
-    let cells = between_gaps(line);
+    let cells: Vec<&str> = between_gaps(line).collect();
     if cells.len() >= column_count { cells } else { line.split_ascii_whitespace().collect() }
-}
-
-pub fn between_gaps(line: &str) -> Vec<&str> {
-    let cells = line.split("  ").flat_map(|piece| piece.split('\t'));
-    cells.filter(|cell| !cell.trim().is_empty()).collect()
-}
-
-#[derive(Clone, Copy)]
-enum BarStyle {
-    Ascii,
-    BoxDrawing,
-}
-
-/// Splits at the bars of one style. Other bars, and Markdown's `\|`, belong to a cell.
-fn between_bars(line: &str, style: BarStyle) -> Vec<&str> {
-    let mut previous = ' ';
-    let ends_cell = |letter: char| {
-        let is_escaped = previous == '\\';
-        previous = letter;
-        let is_bar = match style {
-            BarStyle::Ascii => letter == '|',
-            BarStyle::BoxDrawing => letter != '|' && BARS.contains(&letter),
-        };
-        is_bar && !is_escaped
-    };
-    line.split(ends_cell).collect()
 }
