@@ -288,10 +288,7 @@ fn opening_saved_progress_loses_nothing_of_either() {
 }
 
 #[test]
-fn files_are_read_however_they_were_saved() {
-    let utf16: Vec<u8> = "\u{feff}# é".encode_utf16().flat_map(u16::to_le_bytes).collect();
-    assert_eq!(files::text_of(&utf16).as_deref(), Ok("# é"));
-    assert!(files::text_of(b"# caf\xe9").unwrap_err().contains("UTF-8"));
+fn a_file_is_recognised_by_its_content() {
     let one = |name: &str, text: &str| files::recognise(vec![(name.into(), text.into())]);
     assert_eq!(one("a.txt", LESSON), Ok(Opened::Lesson(LESSON.into())));
     assert!(matches!(one("a.txt", PROGRESS), Ok(Opened::Work(items)) if items.len() == 1));

@@ -1,7 +1,7 @@
 //! The files that a teacher opens for marking, and the text in which the browser keeps them.
 
 use super::hand_in::{HEAD, HandIn};
-use crate::learning::files::text_of;
+use parsers::encoding::document_text;
 
 pub const MOST_FILES: usize = 2_000;
 /// Enough for homework that consists of own exercises of the largest size.
@@ -24,7 +24,7 @@ impl Received {
     /// `bytes` is the file's content, or the reason why that could not be read.
     pub fn new(path: &str, bytes: Result<&[u8], &str>) -> Received {
         let text = bytes.and_then(|bytes| match bytes.len() as u64 {
-            0..=MOST_BYTES => text_of(bytes).map_err(|_| NO_TEXT),
+            0..=MOST_BYTES => document_text(bytes).map_err(|_| NO_TEXT),
             _ => Err(TOO_LARGE),
         });
         let content =

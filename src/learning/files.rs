@@ -19,24 +19,6 @@ pub enum Opened {
     Exercises(Vec<(String, String)>),
 }
 
-/// The text of a file in UTF-8, or in UTF-16 as Windows saves “Unicode”.
-pub fn text_of(bytes: &[u8]) -> Result<String, &'static str> {
-    let utf16 = |rest: &[u8], unit: fn([u8; 2]) -> u16| {
-        char::decode_utf16(rest.as_chunks().0.iter().map(|pair| unit(*pair)))
-            .collect::<Result<String, _>>()
-            .ok()
-    };
-    let text = match bytes {
-        [0xff, 0xfe, rest @ ..] => utf16(rest, u16::from_le_bytes),
-        [0xfe, 0xff, rest @ ..] => utf16(rest, u16::from_be_bytes),
-        _ => String::from_utf8(bytes.into()).ok(),
-    };
-    let text = text
-        .filter(|text| !text.contains('\0'))
-        .ok_or("this is not text in UTF-8; save it as that")?;
-    Ok(text.trim_start_matches('\u{feff}').into())
-}
-
 /// Whether a file is meant as a lesson, a course or saved data. “# ” alone may also be a comment or
 /// the prompt of root.
 pub fn is_for_learning(name: &str, text: &str) -> bool {

@@ -13,6 +13,7 @@ use moving_parts::front::courses;
 use moving_parts::learning::course;
 use moving_parts::learning::files::{self, Opened};
 use moving_parts::markup::algorithm::listings_file;
+use parsers::encoding::document_text;
 use std::path::Path;
 use std::{fs, io};
 
@@ -63,7 +64,7 @@ pub fn check(files: &[&str]) -> io::Result<()> {
     // A course may name the files of its lessons.
     let named = |file: &&str| {
         let name = Path::new(file).file_name()?.to_str()?.to_string();
-        Some((name, files::text_of(&fs::read(file).ok()?).ok()?))
+        Some((name, document_text(&fs::read(file).ok()?).ok()?))
     };
     let all_files: Vec<_> = files.iter().filter_map(named).collect();
     let mut received = Vec::new();
@@ -114,7 +115,7 @@ fn mistakes_in_file(
 /// The mistakes of a teacher's own lesson, course, progress or exercise, as the page would name
 /// them.
 fn faults_of_own(bytes: &[u8], all_files: &[(String, String)]) -> io::Result<Vec<LineError>> {
-    let text = files::text_of(bytes).map_err(String::from);
+    let text = document_text(bytes).map_err(String::from);
     Ok(match text.and_then(|text| files::recognise(vec![(".md".into(), text)])) {
         Ok(Opened::Lesson(text)) => faults_of_own_lesson(&text),
         Ok(Opened::Course(text)) => {

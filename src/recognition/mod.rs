@@ -6,8 +6,8 @@
 mod shape;
 
 use crate::explainers::{READING, Reading, imports};
-use crate::learning::files::text_of;
 use explainer::own_data::{Fit, Import, InputMode};
+use parsers::encoding::data_text;
 use parsers::paste::{self, HEAD};
 use shape::Shape;
 use std::cmp::Reverse;
@@ -100,7 +100,7 @@ fn typed(topic: &'static Reading, head: &[u8]) -> Option<Offer> {
     if may_be_cut_off {
         return None;
     }
-    let text = text_of(head).ok()?;
+    let text = data_text(head);
     let fit = (typed.fit)(&text);
     if fit == Fit::No {
         return None;

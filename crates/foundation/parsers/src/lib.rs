@@ -26,7 +26,8 @@
 //!   recognises its error messages, and [`diagnosis`] combines the two.
 //! - [`proxy`] reads configurations of nginx and HAProxy, and [`keyspace`] those of Cassandra's
 //!   keyspaces.
-//! - [`cells`], [`duration`], [`http`], [`json`] and [`margin`] are small building blocks.
+//! - [`encoding`] turns bytes into text, and [`cells`] splits the lines of all tables.
+//! - [`duration`], [`http`], [`json`] and [`margin`] are small building blocks.
 //!
 //! # Invariants
 //!
@@ -54,6 +55,7 @@ pub mod configuration;
 pub mod data_centres;
 pub mod diagnosis;
 pub mod duration;
+pub mod encoding;
 #[cfg(test)]
 mod example;
 pub mod http;

@@ -85,7 +85,7 @@ async fn text_of(file: &gloo_file::File) -> Result<String, &'static str> {
         return Err("this is too large for a lesson. Drop logs and tables one at a time");
     }
     let bytes = gloo_file::futures::read_as_bytes(file).await;
-    files::text_of(&bytes.map_err(|_| "the file could not be read")?)
+    parsers::encoding::document_text(&bytes.map_err(|_| "the file could not be read")?)
 }
 
 pub fn open_text(text: String) {

@@ -5,11 +5,10 @@
 //! as soon as it has enough lines to recognise their format, and then gets one line at a time.
 
 use super::answer::{Answer, RemovedPrefix};
-use super::colour_codes;
+use super::plain_line;
 use super::wrapping::{Noise, Wrapping};
 use crate::records;
 use explainer::own_data::{Choice, Finding, Import, InputMode, Line, Reading, Text, offset_in};
-use std::borrow::Cow;
 
 /// Rows of data after this many bytes are parsed, but not kept.
 const MOST_KEPT_BYTES: usize = 16 << 20;
@@ -93,8 +92,7 @@ impl Feed {
 
     fn end_line(&mut self, line_end: &str) {
         let mut buffer = std::mem::take(&mut self.partial_line);
-        let line = utf8_or_latin1(&buffer);
-        self.add_line(&colour_codes::remove_from(line.trim_end_matches(['\n', '\r'])), line_end);
+        self.add_line(plain_line(&buffer).trim_end_matches(['\n', '\r']), line_end);
 
         // The next line reuses the allocation.
         buffer.clear();
@@ -215,13 +213,5 @@ fn format_limit(bytes: usize) -> String {
         format!("{} kB", bytes / kilo)
     } else {
         format!("{} MB", bytes / kilo / kilo)
-    }
-}
-
-/// A line that is not UTF-8 is read as Latin-1, which keeps different bytes different.
-fn utf8_or_latin1(line: &[u8]) -> Cow<'_, str> {
-    match std::str::from_utf8(line) {
-        Ok(text) => Cow::Borrowed(text),
-        Err(_) => line.iter().copied().map(char::from).collect(),
     }
 }

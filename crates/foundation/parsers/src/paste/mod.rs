@@ -3,17 +3,16 @@
 //! A topic has an [`Import`] for each format that it reads. A [`Paste`] takes the input in chunks,
 //! so that a large file does not block the page, and passes it through these stages:
 //!
-//! 1. `decoder` converts UTF-16, and removes a terminal's escape sequences.
+//! 1. `encoding` converts UTF-16, and `terminal` removes escape sequences.
 //! 2. The first bytes, the *head*, show the format, regardless of which import's tab is open. They
 //!    also show the `wrapping`: what was copied along with the data, such as shell prompts.
-//! 3. `feed` removes the wrapping and any broken `colour_codes` from each line, and runs the
+//! 3. `feed` decodes each line, removes its wrapping and any broken `colour_codes`, and runs the
 //!    import's parser.
 //!
 //! The result is an [`Answer`], which [`echo`] prepares for display.
 
 mod answer;
 mod colour_codes;
-mod decoder;
 pub mod echo;
 mod feed;
 mod report;
@@ -21,13 +20,15 @@ mod terminal;
 mod unexplained;
 mod wrapping;
 
+use crate::encoding::{Transcoder, line_text};
 use crate::{proxy, records};
 use explainer::own_data::{Choice, Fit, Import, InputMode};
+use std::borrow::Cow;
 
 pub use answer::Answer;
-use decoder::Decoder;
 use feed::Feed;
 pub use report::{import_report, import_report_with, kinds};
+use terminal::EscapeFilter;
 pub use terminal::without_escape_sequences;
 use wrapping::Wrapping;
 
@@ -38,12 +39,24 @@ pub const HEAD: usize = 64 << 10;
 const EMPTY_INPUT: &str = "There is no text here yet: paste it, or choose a file.";
 const BINARY_INPUT: &str = "This is a binary or compressed file: unpack it, or export it as text.";
 
-const UTF8_BYTE_ORDER_MARK: &[u8] = b"\xef\xbb\xbf";
+const NON_BREAKING_SPACE: char = '\u{a0}';
 /// How a JSON Web Token usually begins.
 const START_OF_JWT: &str = "eyJ";
 
 fn carriage_returns_to_line_feeds(text: &[u8]) -> Vec<u8> {
     text.iter().map(|byte| if *byte == b'\r' { b'\n' } else { *byte }).collect()
+}
+
+/// The text of a line, with ordinary spaces and without colour codes.
+fn plain_line(bytes: &[u8]) -> Cow<'_, str> {
+    let mut line = line_text(bytes);
+    if line.contains(NON_BREAKING_SPACE) {
+        line = line.replace(NON_BREAKING_SPACE, " ").into();
+    }
+    if let Cow::Owned(without_colours) = colour_codes::remove_from(&line) {
+        line = without_colours.into();
+    }
+    line
 }
 
 /// The decoded start of an input.
@@ -59,14 +72,11 @@ struct Head {
 
 impl Head {
     fn of(bytes: &[u8]) -> Head {
-        let bytes = bytes.strip_prefix(UTF8_BYTE_ORDER_MARK).unwrap_or(bytes);
         let has_mac_line_ends = bytes.contains(&b'\r') && !bytes.contains(&b'\n');
         let bytes =
             if has_mac_line_ends { carriage_returns_to_line_feeds(bytes) } else { bytes.to_vec() };
 
-        let coloured_text = String::from_utf8_lossy(&bytes);
-        let plain_lines: Vec<_> =
-            coloured_text.split('\n').map(colour_codes::remove_from).collect();
+        let plain_lines: Vec<_> = bytes.split(|byte| *byte == b'\n').map(plain_line).collect();
         let wrapped_text = plain_lines.join("\n");
 
         let mut lines: Vec<&[u8]> = plain_lines.iter().map(|line| line.as_bytes()).collect();
@@ -97,7 +107,7 @@ impl Head {
 
 /// The start of an input, decoded and without its wrapping, as `Import::fit` gets it.
 pub fn bare_text(head: &[u8]) -> String {
-    Head::of(&Decoder::default().decode(head)).text
+    Head::of(&EscapeFilter::default().clean(&Transcoder::whole(head))).text
 }
 
 /// Reads a whole input with this import and no other.
@@ -111,7 +121,8 @@ pub struct Paste {
     /// An index into `imports`.
     chosen: usize,
     choices: Vec<Choice>,
-    decoder: Decoder,
+    transcoder: Transcoder,
+    escape_filter: EscapeFilter,
     /// Collects the start of the text, until that is long enough to show its format.
     head: Vec<u8>,
     /// `None` until the format is decided.
@@ -130,7 +141,8 @@ impl Paste {
             imports,
             chosen,
             choices: Vec::new(),
-            decoder: Decoder::default(),
+            transcoder: Transcoder::default(),
+            escape_filter: EscapeFilter::default(),
             head: Vec::new(),
             feed,
             has_mac_line_ends: false,
@@ -158,8 +170,9 @@ impl Paste {
             Some(feed) if feed.has_stopped() => {}
             Some(feed) if feed.takes_file() => feed.push(bytes),
             _ => {
-                let text = self.decoder.decode(bytes);
-                self.push_decoded(&text);
+                let transcoded = self.transcoder.push(bytes);
+                let clean = self.escape_filter.clean(&transcoded);
+                self.push_decoded(&clean);
             }
         }
     }
@@ -211,7 +224,8 @@ impl Paste {
 
     /// Ends the input.
     pub fn finish(mut self) -> Answer {
-        let rest = self.decoder.finish();
+        let mut rest = self.escape_filter.clean(&self.transcoder.flush()).into_owned();
+        rest.extend(self.escape_filter.finish());
         self.push_decoded(&rest);
         if self.feed.is_none() {
             self.start_feed();

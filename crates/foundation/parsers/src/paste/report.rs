@@ -3,6 +3,7 @@
 
 use super::echo::Echo;
 use super::{Answer, Paste};
+use crate::encoding::data_text;
 use explainer::{Choice, Entry, Interpretation, Note, Player, Registration, Verdict};
 use link::Link;
 
@@ -33,7 +34,7 @@ pub fn import_report_with(
     choices: &[Choice],
 ) -> (String, bool) {
     let Some(chosen) = topic.imports.iter().position(|import| import.kind == kind) else {
-        return typed_text_report(topic.entry, &String::from_utf8_lossy(bytes));
+        return typed_text_report(topic.entry, &data_text(bytes));
     };
     let answer = Paste::new(topic.imports, chosen).choosing(choices).read(bytes).analysed();
 

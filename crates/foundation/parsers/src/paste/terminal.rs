@@ -1,14 +1,11 @@
 //! Strips terminal escape sequences (colours, cursor movement, window titles) from text, so that
-//! `ESC[1;32mUp ESC[0m` becomes `Up `. It also turns non-breaking spaces into plain ones.
+//! `ESC[1;32mUp ESC[0m` becomes `Up `.
 
 use std::borrow::Cow;
 
 /// The byte that starts every escape sequence.
 const ESCAPE: u8 = 0x1b;
 const BELL: u8 = 0x07;
-/// The two bytes of a non-breaking space in UTF-8.
-const NBSP_FIRST: u8 = 0xc2;
-const NBSP_SECOND: u8 = 0xa0;
 
 /// The state of the escape sequence parser.
 #[derive(Clone, Copy, Default, PartialEq)]
@@ -23,23 +20,16 @@ enum State {
     Title,
     /// Before the last byte of a code such as `ESC ( B`, which selects a character set.
     CharacterSet,
-    /// After the first byte of a character that may be a non-breaking space.
-    MaybeSpace,
 }
 
 impl State {
     /// The byte that has led to this state, if it may still turn out to be ordinary text.
     fn held_byte(self) -> Option<u8> {
-        match self {
-            State::Escape => Some(ESCAPE),
-            State::MaybeSpace => Some(NBSP_FIRST),
-            _ => None,
-        }
+        (self == State::Escape).then_some(ESCAPE)
     }
 }
 
-/// A streaming filter that strips escape sequences and turns non-breaking spaces into plain spaces.
-/// A sequence may span two chunks.
+/// A streaming filter that strips escape sequences. A sequence may span two chunks.
 #[derive(Default)]
 pub struct EscapeFilter {
     state: State,
@@ -48,8 +38,7 @@ pub struct EscapeFilter {
 impl EscapeFilter {
     /// Filters the next chunk.
     pub fn clean<'a>(&mut self, chunk: &'a [u8]) -> Cow<'a, [u8]> {
-        let is_special = |byte: &u8| matches!(*byte, ESCAPE | NBSP_FIRST);
-        if self.state == State::Text && !chunk.iter().any(is_special) {
+        if self.state == State::Text && !chunk.contains(&ESCAPE) {
             return Cow::Borrowed(chunk);
         }
 
@@ -60,8 +49,7 @@ impl EscapeFilter {
         Cow::Owned(out)
     }
 
-    /// Ends the input. Returns the byte held back as the possible start of an escape sequence or
-    /// non-breaking space.
+    /// Ends the input. Returns the byte held back as the possible start of an escape sequence.
     pub fn finish(&mut self) -> Option<u8> {
         std::mem::take(&mut self.state).held_byte()
     }
@@ -77,40 +65,27 @@ fn next_state(state: State, byte: u8, out: &mut Vec<u8>) -> State {
         (State::Escape, b'(' | b')') => State::CharacterSet,
         // The sequence `ESC \` ends a title.
         (State::Escape, b'\\') => State::Text,
-        (State::MaybeSpace, NBSP_SECOND) => {
-            out.push(b' ');
-            State::Text
-        }
         (State::Control, b'@'..=b'~') | (State::Title, BELL) => State::Text,
         (State::CharacterSet, _) if !ends_line => State::Text,
         (State::Control | State::Title, _) if !ends_line && byte != ESCAPE => state,
         _ => {
             // No sequence goes on, so a byte that was held back is text after all.
             out.extend(state.held_byte());
-            match byte {
-                ESCAPE => State::Escape,
-                NBSP_FIRST => State::MaybeSpace,
-                _ => {
-                    out.push(byte);
-                    State::Text
-                }
+            if byte == ESCAPE {
+                return State::Escape;
             }
+            out.push(byte);
+            State::Text
         }
     }
 }
 
-/// Strips the escape sequences from a text that the user goes on editing, so its non-breaking
-/// spaces stay.
+/// Strips the escape sequences from a whole text.
 pub fn without_escape_sequences(text: &str) -> String {
-    const NON_BREAKING_SPACE: &str = "\u{a0}";
-    let strip = |piece: &str| {
-        let mut filter = EscapeFilter::default();
-        let mut bytes = filter.clean(piece.as_bytes()).into_owned();
-        bytes.extend(filter.finish());
-        String::from_utf8_lossy(&bytes).into_owned()
-    };
-    let pieces: Vec<String> = text.split(NON_BREAKING_SPACE).map(strip).collect();
-    pieces.join(NON_BREAKING_SPACE)
+    let mut filter = EscapeFilter::default();
+    let mut bytes = filter.clean(text.as_bytes()).into_owned();
+    bytes.extend(filter.finish());
+    String::from_utf8_lossy(&bytes).into_owned()
 }
 
 #[cfg(test)]
@@ -130,9 +105,9 @@ mod tests {
     #[test]
     fn the_result_is_the_same_wherever_the_text_is_cut_into_chunks() {
         for (text, plain) in [
-            ("\u{1b}[1;32mUp\u{1b}[0m\u{a0}Normal\u{1b}[K", "Up Normal"),
+            ("\u{1b}[1;32mUp\u{1b}[0m Normal\u{1b}[K", "Up Normal"),
             ("\u{1b}]0;ann@host\u{7}a\u{1b}]0;b\u{1b}\\c", "ac"),
-            ("\u{1b}(B\u{1b}[mé\u{a0}\u{a0}b", "é  b"),
+            ("\u{1b}(B\u{1b}[mé\u{a0}b", "é\u{a0}b"),
             ("plain \u{1b}", "plain \u{1b}"),
             ("\u{1b}[1;3\nb", "\nb"),
             ("a\u{1b}b", "a\u{1b}b"),
