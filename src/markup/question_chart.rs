@@ -3,6 +3,7 @@
 //! slider below it.
 
 use super::{Html, div, fragment, handle, tag};
+use draw::scale::Scale;
 use questions::{Chart, Level, Metric, Nature, Series};
 use sim::decimal::trimmed;
 
@@ -21,11 +22,7 @@ pub fn curves(chart: &Chart, dot: Option<usize>) -> Html {
 }
 
 /// The vertical axis of a curve, or the horizontal one of a column of bars.
-pub struct Axis {
-    is_logarithmic: bool,
-    low: f64,
-    high: f64,
-}
+pub struct Axis(Scale);
 
 impl Axis {
     pub fn of(series: &Series) -> Axis {
@@ -41,7 +38,7 @@ impl Axis {
         } else {
             values.clone().fold(metric.floor.value, f64::min)
         };
-        Axis { is_logarithmic: metric.is_logarithmic, low, high: values.fold(low, f64::max) }
+        Axis(Scale { is_log: metric.is_logarithmic, min: low, max: values.fold(low, f64::max) })
     }
 
     /// Columns of bars with the same unit share one axis, so that their lengths can be compared.
@@ -50,28 +47,19 @@ impl Axis {
         let is_comparable = |other: &&Series| {
             other.metric.unit == unit && other.metric.is_logarithmic == is_logarithmic
         };
-        let joined = |one: Axis, other: Axis| Axis {
-            low: one.low.min(other.low),
-            high: one.high.max(other.high),
-            ..one
-        };
-        chart.series.iter().filter(is_comparable).map(Axis::of).fold(Axis::of(series), joined)
+        let scales = chart.series.iter().filter(is_comparable).map(|other| Axis::of(other).0);
+        Axis(scales.fold(Axis::of(series).0, Scale::joined))
     }
 
     /// Follows the name of the result.
     pub fn remark(&self) -> &'static str {
-        if self.is_logarithmic { " (log scale)" } else { "" }
+        if self.0.is_log { " (log scale)" } else { "" }
     }
 
     /// How far along the axis a value lies, from 0 to 1.
     pub fn share(&self, value: f64) -> f64 {
-        if value <= self.low || self.high <= self.low {
-            0.0
-        } else if self.is_logarithmic {
-            libm::log(value / self.low) / libm::log(self.high / self.low)
-        } else {
-            (value - self.low) / (self.high - self.low)
-        }
+        let is_flat = self.0.max <= self.0.min;
+        if is_flat { 0.0 } else { self.0.share(value).max(0.0) }
     }
 
     fn y(&self, value: f64) -> f64 {

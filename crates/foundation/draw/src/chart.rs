@@ -7,11 +7,11 @@ mod bars;
 pub mod curves;
 mod description;
 mod grid;
+mod labelled_scale;
 mod labels;
 mod lines;
 mod marks;
 mod numbers;
-mod scale;
 
 pub use curves::Curve;
 pub use description::describe;

@@ -9,9 +9,9 @@
 //! - Colours are symbolic ([`scene::Token`]), so one scene serves the light and the dark [`theme`].
 //! - Angles are in turns (1 = 360°), clockwise from the top, and y grows downwards.
 //!
-//! [`chart`], [`motion`], [`pen`] and [`polyline`] help to build scenes. [`change`] compares two
-//! frames, and [`legible`] finds texts that cannot be read. [`svg`], [`gif`], [`webm`] and [`qr`]
-//! write files.
+//! [`chart`], [`motion`], [`pen`], [`polyline`] and [`scale`] help to build scenes. [`change`]
+//! compares two frames, and [`legible`] finds texts that cannot be read. [`svg`], [`gif`], [`webm`]
+//! and [`qr`] write files.
 //!
 //! # Example
 //!
@@ -32,6 +32,7 @@ pub mod palette;
 pub mod pen;
 pub mod polyline;
 pub mod qr;
+pub mod scale;
 pub mod scene;
 pub mod sheet;
 pub mod svg;

@@ -5,6 +5,7 @@
 
 use crate::sizes::{HAIRLINE, LINE_HEIGHT, MEDIUM, THIN};
 use crate::{Area, Em, Key, Path, Place, Point, Size, Sketch, Style, Text, TimeScale, WIRE, tint};
+use draw::scale::Scale;
 use draw::scene::{Ink, Token};
 use sim::{Micros, decimal, order};
 
@@ -53,39 +54,20 @@ pub struct Band<'a> {
     pub label: &'a str,
 }
 
-/// The y-axis ends at one of these times a power of ten. They are so close together that the
-/// highest value reaches at least two thirds of the axis.
-const ROUND_FACTORS: &[f64] = &[1.0, 1.5, 2.0, 2.5, 3.0, 4.0, 5.0, 6.0, 8.0];
-
-/// The smallest whole number from `value` on that is one of `ROUND_FACTORS` times a power of ten.
-fn round_up(value: f64) -> f64 {
-    let mut power_of_ten = 1.0;
-    for _ in 0..16 {
-        for factor in ROUND_FACTORS {
-            let candidate = factor * power_of_ten;
-            if candidate.fract() == 0.0 && candidate >= value {
-                return candidate;
-            }
-        }
-        power_of_ten *= 10.0;
-    }
-    value
-}
-
 impl TimeChart<'_> {
     pub const LEAST_HEIGHT: Em = Em(5.0);
 
-    /// The value at the top of the y-axis. It leaves some room above the limit.
-    fn y_max(&self) -> f64 {
+    /// The y-axis. It leaves some room above the limit.
+    fn y_scale(&self) -> Scale {
         let values = self.series.iter().flat_map(|series| series.values).map(|(_, value)| *value);
         let above_limit = self.limit.map(|(limit, _)| limit * 1.15);
-        round_up(values.chain(above_limit).fold(self.least_top, f64::max))
+        Scale::from_zero_to_round(values.chain(above_limit).fold(self.least_top, f64::max))
     }
 }
 
 /// The y-coordinate of a value.
-fn y_of(value: f64, y_max: f64, plot: Area) -> f32 {
-    plot.bottom() - plot.h * (value / y_max).clamp(0.0, 1.0) as f32
+fn y_of(value: f64, y_scale: Scale, plot: Area) -> f32 {
+    plot.bottom() - plot.h * y_scale.clamped_share(value) as f32
 }
 
 impl Sketch {
@@ -112,15 +94,15 @@ impl Sketch {
         self.legend(title_row, keys);
 
         // The y-axis has a grid line at the top, with its value below it, and a 0 at the bottom.
-        let y_max = chart.y_max();
+        let y_scale = chart.y_scale();
         self.line(y_labels.top_left(), plot.top_right(), Style::line(Token::Line, HAIRLINE));
         let below_line = y_labels.top_right().moved(-self.space.small, line_height / 2.0);
-        self.label(Text::soft(&decimal::grouped(y_max as i64)), Place::ending_at(below_line));
+        self.label(Text::soft(&decimal::grouped(y_scale.max as i64)), Place::ending_at(below_line));
         let above_origin = plot.bottom_left().up(self.space.small);
         self.label(Text::soft("0").optional(), Place::left_of(above_origin));
 
         self.time_axis(scale);
-        self.draw_plot(scale, y_max, chart);
+        self.draw_plot(scale, y_scale, chart);
         scale
     }
 
@@ -133,20 +115,20 @@ impl Sketch {
         let (plot, _line_labels) = body.split_right(LANE_LABELS_WIDTH * self.em);
         let scale = TimeScale { plot, from: chart.from, to: chart.to };
 
-        let y_max = chart.y_max();
+        let y_scale = chart.y_scale();
         if let Some((limit, label)) = chart.limit {
-            let line_start = Point::new(titles.right(), y_of(limit, y_max, plot));
+            let line_start = Point::new(titles.right(), y_of(limit, y_scale, plot));
             self.label(Text::soft(label).optional(), Place::left_of(line_start).within(titles.w));
         }
         let title_end = titles.top_right().down(self.em / 2.0);
         self.label(Text::soft(chart.title), Place::left_of(title_end).within(titles.w));
 
-        self.draw_plot(scale, y_max, chart);
+        self.draw_plot(scale, y_scale, chart);
         scale
     }
 
     /// Draws what lies between a chart's axes.
-    fn draw_plot(&mut self, scale: TimeScale, y_max: f64, chart: &TimeChart) {
+    fn draw_plot(&mut self, scale: TimeScale, y_scale: Scale, chart: &TimeChart) {
         let plot = scale.plot;
         for band in chart.bands {
             let is_visible = band.until > scale.from && band.from < scale.to;
@@ -157,13 +139,13 @@ impl Sketch {
 
         self.line(plot.bottom_left(), plot.bottom_right(), Style::line(WIRE, HAIRLINE));
         if let Some((limit, _)) = chart.limit {
-            let start = Point::new(plot.x, y_of(limit, y_max, plot));
+            let start = Point::new(plot.x, y_of(limit, y_scale, plot));
             self.line(start, start.right(plot.w), limit_style());
         }
 
         let mut ends = Vec::new();
         for series in chart.series {
-            if let Some(end) = self.draw_series(scale, y_max, series) {
+            if let Some(end) = self.draw_series(scale, y_scale, series) {
                 ends.push((end, series));
             }
         }
@@ -180,9 +162,10 @@ impl Sketch {
     }
 
     /// Draws a step line with a dot at its end. Returns that end, if the series has any values.
-    fn draw_series(&mut self, scale: TimeScale, y_max: f64, series: &Series) -> Option<Point> {
-        let point =
-            |&(at, value): &(Micros, f64)| Point::new(scale.x(at), y_of(value, y_max, scale.plot));
+    fn draw_series(&mut self, scale: TimeScale, y_scale: Scale, series: &Series) -> Option<Point> {
+        let point = |&(at, value): &(Micros, f64)| {
+            Point::new(scale.x(at), y_of(value, y_scale, scale.plot))
+        };
         let start = point(series.values.first()?);
         let end = point(series.values.last()?);
 

@@ -10,9 +10,9 @@ use plotters::series::LineSeries;
 use plotters::style::{FontDesc, FontFamily, FontStyle, TextStyle};
 
 use super::backend::{LayerBackend, SharedClip, UNITS_PER_PIXEL, to_backend_units, to_style};
+use super::labelled_scale::LabelledScale;
 use super::labels::{FONT_SIZE, label_at, label_width, shortened};
 use super::numbers::{abbreviated, figure, with_unit};
-use super::scale::Scale;
 use crate::bounds::Bounds;
 use crate::scene::{Anchor, Ink, Layer, REGULAR, Stroke, Token};
 
@@ -52,8 +52,8 @@ pub(super) struct Margins {
 pub struct Axes {
     /// The area between the axes.
     pub(super) plot: Bounds,
-    pub(super) x: Scale,
-    pub(super) y: Scale,
+    pub(super) x: LabelledScale,
+    pub(super) y: LabelledScale,
     /// The whole chart. Labels do not go beyond its right and bottom edges.
     chart: Bounds,
 }
@@ -64,8 +64,8 @@ impl Axes {
         layer: &mut Layer,
         chart: Bounds,
         margins: Margins,
-        mut x: Scale,
-        mut y: Scale,
+        mut x: LabelledScale,
+        mut y: LabelledScale,
     ) -> Option<Axes> {
         // A one-character unit, such as %, is appended to the tick labels instead of being shown as
         // the axis title.
@@ -116,12 +116,12 @@ impl Axes {
     }
 
     pub(super) fn pixel_x(&self, value: f64) -> f32 {
-        let share = self.x.share(value).clamp(0.0, 1.0) as f32;
+        let share = self.x.scale.clamped_share(value) as f32;
         self.plot.left + self.plot.width() * share
     }
 
     pub(super) fn pixel_y(&self, value: f64) -> f32 {
-        let share = self.y.share(value).clamp(0.0, 1.0) as f32;
+        let share = self.y.scale.clamped_share(value) as f32;
         self.plot.bottom - self.plot.height() * share
     }
 
@@ -198,11 +198,11 @@ fn title_row(title: &str, chart_height: f32, min_chart_height: f32) -> f32 {
 }
 
 /// Shortens the tick labels of the y-axis, and removes those that would overlap.
-fn fit_y_labels(y: &mut Scale, plot_height: f32, max_width: f32) {
+fn fit_y_labels(y: &mut LabelledScale, plot_height: f32, max_width: f32) {
     for (_, label) in &mut y.ticks {
         *label = shortened(label, max_width, REGULAR);
     }
-    let heights = y.ticks.iter().map(|(value, _)| y.share(*value) as f32 * plot_height);
+    let heights = y.ticks.iter().map(|(value, _)| y.scale.share(*value) as f32 * plot_height);
     let spans: Vec<(f32, f32)> = heights.map(|height| (height, height)).collect();
     remove_crowded_ticks(&mut y.ticks, Y_LABEL_DISTANCE, &spans);
 }
@@ -221,46 +221,14 @@ fn remove_crowded_ticks(ticks: &mut Vec<(f64, String)>, gap: f32, spans: &[(f32,
 }
 
 /// If the axis has no ticks, adds about `wanted` at round values (powers of ten on a log scale).
-fn choose_ticks(scale: &mut Scale, wanted: f32, unit: &str) {
-    if !scale.ticks.is_empty() {
+fn choose_ticks(axis: &mut LabelledScale, wanted: f32, unit: &str) {
+    if !axis.ticks.is_empty() {
         return;
     }
-    let values = if scale.log {
-        powers_of_ten(scale.min, scale.max, (wanted as i32).clamp(1, 8))
-    } else {
-        round_values(scale.min, scale.max, (wanted as usize).clamp(1, 6))
-    };
+    let values = axis.scale.ticks(wanted);
 
     // Abbreviate either all tick labels or none, so that they are easy to compare.
-    let largest_magnitude = scale.max.max(-scale.min);
+    let largest_magnitude = axis.scale.max.max(-axis.scale.min);
     let format = if largest_magnitude < 10_000.0 { figure } else { abbreviated };
-    scale.ticks = values.into_iter().map(|tick| (tick, with_unit(&format(tick), unit))).collect();
-}
-
-/// Lets a tick at the very end of an axis survive rounding errors.
-const TOLERANCE: f64 = 1e-6;
-
-/// About `wanted` evenly spaced powers of ten from `min` to `max`.
-fn powers_of_ten(min: f64, max: f64, wanted: i32) -> Vec<f64> {
-    let first = (libm::log10(min) - TOLERANCE).ceil() as i32;
-    let last = (libm::log10(max) + TOLERANCE).floor() as i32;
-    let step = ((last - first) / wanted).max(1);
-    (first..=last).step_by(step as usize).map(|power| libm::pow(10.0, f64::from(power))).collect()
-}
-
-/// About `wanted` round values from `min` to `max`.
-fn round_values(min: f64, max: f64, wanted: usize) -> Vec<f64> {
-    const MAX_VALUES: f64 = 50.0;
-
-    // Round the step up to 1, 2, 2.5, 5 or 10 times a power of ten.
-    let exact_step = (max - min) / wanted as f64;
-    let power_of_ten = libm::pow(10.0, libm::log10(exact_step).floor());
-    let round_steps = [1.0, 2.0, 2.5, 5.0, 10.0].map(|factor| factor * power_of_ten);
-    let step = round_steps.into_iter().find(|step| *step >= exact_step * 0.999);
-    let step = step.unwrap_or(power_of_ten * 10.0);
-
-    let first_multiple = (min / step - TOLERANCE).ceil();
-    let last_multiple = (max / step + TOLERANCE).floor();
-    let count = (last_multiple - first_multiple + 1.0).clamp(0.0, MAX_VALUES) as usize;
-    (0..count).map(|nth| (first_multiple + nth as f64) * step).collect()
+    axis.ticks = values.into_iter().map(|tick| (tick, with_unit(&format(tick), unit))).collect();
 }

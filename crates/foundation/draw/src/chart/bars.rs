@@ -8,9 +8,9 @@
 use std::rc::Rc;
 
 use super::axes::{Axes, Margins, TICK_ROW, TITLE_ROW, TOP_PADDING, X_LABEL_GAP};
+use super::labelled_scale::LabelledScale;
 use super::labels::{FONT_SIZE, centred_label, label_at, label_width, shortened, width_in_weight};
 use super::numbers::{brief, figure, with_unit};
-use super::scale::Scale;
 use super::{Axis, Bar, Emphasis, hover};
 use crate::bounds::Bounds;
 use crate::scene::{Anchor, BOLD, Ink, Layer, REGULAR, Seg, Shape, Stroke, Subject, Token};
@@ -76,8 +76,11 @@ impl<'a> BarChart<'a> {
         let margins =
             Margins { top: if self.limit.is_some() { TITLE_ROW } else { 0.0 }, right: 0.0 };
         let plot_height = height - margins.top - (TOP_PADDING + TICK_ROW);
-        let x = Scale::without_data(&Axis { max: self.bars.len() as f64, ..Axis::from_zero("") });
-        let y = Scale::without_data(&self.y_axis(value_labels.as_ref(), plot_height));
+        let x = LabelledScale::without_data(&Axis {
+            max: self.bars.len() as f64,
+            ..Axis::from_zero("")
+        });
+        let y = LabelledScale::without_data(&self.y_axis(value_labels.as_ref(), plot_height));
         let Some(mut axes) = Axes::new(layer, Bounds::of_size(width, height), margins, x, y) else {
             return;
         };

@@ -5,8 +5,8 @@
 //! in a narrow one.
 
 use super::axes::{Axes, Margins, TITLE_ROW};
+use super::labelled_scale::LabelledScale;
 use super::labels::{label_at, label_width, shortened};
-use super::scale::Scale;
 use super::{Axis, figure, hover};
 use crate::bounds::Bounds;
 use crate::scene::{Anchor, BOLD, Layer, REGULAR, Seg, Shape, Stroke, Token};
@@ -85,7 +85,7 @@ pub fn draw(layer: &mut Layer, rect: Rect, x: &Axis, y: &Axis, cut: f64, curves:
     let thin = curves.iter().filter(|curve| !curve.bold);
     let bottom_up = thin.chain(curves.iter().filter(|curve| curve.bold));
 
-    let cut_line = [(cut, axes.y.min), (cut, axes.y.max)];
+    let cut_line = [(cut, axes.y.scale.min), (cut, axes.y.scale.max)];
     let mut lines = vec![(cut_line.as_slice(), Stroke::dashed(Token::Soft, 1.0, 2.0, 3.0))];
     lines.extend(bottom_up.clone().map(|curve| (curve.points.as_slice(), curve.stroke())));
     axes.draw(layer, &lines);
@@ -230,5 +230,5 @@ fn lay_out_axes(
     top_margin: f32,
 ) -> Option<Axes> {
     let margins = Margins { top: top_margin, right: 8.0 };
-    Axes::new(layer, area, margins, Scale::without_data(x), Scale::without_data(y))
+    Axes::new(layer, area, margins, LabelledScale::without_data(x), LabelledScale::without_data(y))
 }

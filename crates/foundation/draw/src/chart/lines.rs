@@ -4,8 +4,8 @@
 //! otherwise into a legend above the plot.
 
 use super::axes::{Axes, Margins};
+use super::labelled_scale::LabelledScale;
 use super::labels::{label_at, label_width, shortened};
-use super::scale::Scale;
 use super::{Axis, Mark, Series, marks};
 use crate::bounds::Bounds;
 use crate::scene::{Anchor, Layer, REGULAR, Shape, Stroke, Subject, Token};
@@ -31,8 +31,8 @@ pub(super) fn draw(
         let on_lines = series.iter().flat_map(|line| line.points.iter().copied());
         on_lines.chain(marks.iter().map(|mark| (mark.x, mark.y)))
     };
-    let x = Scale::new(x, &mut all_points().map(|(x, _)| x));
-    let y = Scale::new(y, &mut all_points().map(|(_, y)| y));
+    let x = LabelledScale::new(x, &mut all_points().map(|(x, _)| x));
+    let y = LabelledScale::new(y, &mut all_points().map(|(_, y)| y));
 
     let named = lines_to_name(series);
     let margin_for_names = margin_for_names(&named, width, height);

@@ -64,7 +64,7 @@ fn visible_dots<'a>(axes: &Axes, marks: &'a [Mark], focus: Option<Subject>) -> V
 
     let mut dots = Vec::new();
     for mark in order::sorted_by_key(marks, |mark| is_focused(mark).into()) {
-        if axes.x.contains(mark.x) && axes.y.contains(mark.y) {
+        if axes.x.scale.contains(mark.x) && axes.y.scale.contains(mark.y) {
             let emphasis = Emphasis::of(mark.subject, focus);
             dots.push(Dot { mark, centre: axes.place(mark.x, mark.y), emphasis });
         }
