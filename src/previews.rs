@@ -235,22 +235,3 @@ fn placed(scene: &Scene, theme: Theme, (x, y): (f32, f32), (w, h): (f32, f32)) -
     let _ = write!(out, "<g transform=\"translate({left:.1} {top:.1}) scale({scale:.3})\">");
     out + &svg(scene, theme, "") + "</g>\n"
 }
-
-/// Shrinks the SVG by a third with no visible change: snaps dots to whole pixels, removes
-/// duplicates, and sorts the dots for better compression.
-pub fn with_fewer_dots(mut scene: Scene) -> Scene {
-    let simplify = |layer: &mut Layer| {
-        for item in &mut layer.items {
-            if let Shape::Dots { at, .. } = &mut item.shape {
-                let mut places: Vec<(i32, i32)> =
-                    at.iter().map(|(x, y)| (y.round() as i32, x.round() as i32)).collect();
-                places.sort_unstable();
-                places.dedup();
-                *at = places.into_iter().map(|(y, x)| (x as f32, y as f32)).collect();
-            }
-        }
-    };
-    simplify(Rc::make_mut(&mut scene.base));
-    simplify(&mut scene.live);
-    scene
-}

@@ -1,6 +1,5 @@
 //! Small pictures without words, cropped from real ones. They represent a topic or a step.
 
-use crate::previews;
 use draw::scene::{Layer, Scene, Shape};
 use draw::sheet::{Placed, Sheet};
 use explainer::listing::Thumbnail;
@@ -32,7 +31,7 @@ pub fn of_topic(
 /// Crops a scene, and scales it to fill a thumbnail. `edges` are left, top, right and bottom, in
 /// per cent of the scene. Texts are dropped, and so are shapes that lie mostly outside the edges.
 pub fn wordless(scene: Scene, edges: [u8; 4]) -> Sheet {
-    let mut scene = previews::with_fewer_dots(scene);
+    let mut scene = with_fewer_dots(scene);
     let share = edges.map(|edge| f32::from(edge) / 100.0);
     let left = share[0] * scene.width;
     let top = share[1] * scene.height;
@@ -63,6 +62,21 @@ pub fn wordless(scene: Scene, edges: [u8; 4]) -> Sheet {
     let x = (width as f32 / scale - x0 - x1) / 2.0;
     let y = (height as f32 / scale - y0 - y1) / 2.0;
     Sheet { width, height, scale, parts: vec![Placed { x, y, scene }] }
+}
+
+/// Shrinks the SVG by a third with no visible change: snaps dots to whole pixels, removes
+/// duplicates, and sorts the dots for better compression.
+pub fn with_fewer_dots(mut scene: Scene) -> Scene {
+    for item in layers(&mut scene).into_iter().flat_map(|layer| &mut layer.items) {
+        if let Shape::Dots { at, .. } = &mut item.shape {
+            let mut places: Vec<(i32, i32)> =
+                at.iter().map(|(x, y)| (y.round() as i32, x.round() as i32)).collect();
+            places.sort_unstable();
+            places.dedup();
+            *at = places.into_iter().map(|(y, x)| (x as f32, y as f32)).collect();
+        }
+    }
+    scene
 }
 
 /// Keeps thin lines visible when the picture is scaled down.

@@ -4,9 +4,10 @@
 
 use super::pictures::emblem;
 use super::{DEEPER, ENDING, all_topics, listed, outline};
-use crate::front::paths::ARROW;
 use crate::markup::top_bar::neighbours;
-use crate::markup::{Html, Words, address, div, fragment, handle, icon, link, tag, thumbnail};
+use crate::markup::{
+    ARROW, Html, Words, address, div, fragment, handle, icon, link, tag, thumbnail,
+};
 use explainer::lesson::{IN_PRACTICE, RECAP, glossary, timing};
 use explainer::prose::blocks::{Block, blocks};
 use explainer::prose::{Piece, pieces};

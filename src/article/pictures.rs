@@ -3,7 +3,7 @@
 
 use super::svg_in_both_themes;
 use crate::markup::{Html, address, fragment, tag};
-use crate::{previews, thumbnails};
+use crate::thumbnails;
 use draw::chart;
 use draw::scene::Scene;
 use draw::sheet::{Placed, Sheet};
@@ -109,7 +109,7 @@ impl Pictures {
     ) -> Html {
         let width = scene.width.round() as u32;
         let height = scene.height.round() as u32;
-        let parts = vec![Placed { x: 0.0, y: 0.0, scene: previews::with_fewer_dots(scene) }];
+        let parts = vec![Placed { x: 0.0, y: 0.0, scene: thumbnails::with_fewer_dots(scene) }];
         let svg = svg_in_both_themes(&Sheet { width, height, scale: 1.0, parts });
         self.files.push((path.into(), svg));
 

@@ -5,9 +5,7 @@ use super::courses::OurCourse;
 use crate::learning::LessonRef;
 use crate::learning::course::{self, Item, Section};
 use crate::learning::progress::Progress;
-use crate::markup::{Html, address, div, handle, icon, link, tag};
-
-pub const ARROW: &str = "M4 12h15M13 6l6 6-6 6";
+use crate::markup::{ARROW, Html, address, div, handle, icon, link, tag};
 
 /// The first course has a picture for each lesson, and the others have a stop for each section.
 /// `picture` makes the element for a thumbnail's file.

@@ -17,6 +17,8 @@ const REAL_SYSTEMS: &str = "real-systems";
 /// The pages that are no topic's: the front page, and how the models are checked.
 pub const FRONT: &str = "index";
 pub const CHECKED: &str = "checked";
+/// The screen that lists all that a user has made.
+pub const MY_WORK: &str = "work";
 /// The place of the front page's gallery.
 pub const ALL_TOPICS: &str = "topics";
 /// The place of the button that keeps the site offline.

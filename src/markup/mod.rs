@@ -16,6 +16,9 @@ mod words;
 pub use html::{Html, button, div, drawing, escaped, fragment, icon, link, tag, thumbnail};
 pub use words::Words;
 
+/// The path of the `icon` on a button that leads onwards.
+pub const ARROW: &str = "M4 12h15M13 6l6 6-6 6";
+
 /// The element to which a written page's `skip_link` leads.
 pub fn main_of(page: &str) -> Html {
     tag("main").attr("id", &address::id(page, address::CONTENT)).attr("tabindex", "-1")

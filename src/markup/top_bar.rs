@@ -116,7 +116,7 @@ pub fn to_practice() -> Html {
 }
 
 pub fn to_my_work() -> Html {
-    link(&format!("#/{}", crate::work::SLUG)).text("My work")
+    link(&format!("#/{}", address::MY_WORK)).text("My work")
 }
 
 /// `widgets::search` makes it work.

@@ -3,6 +3,7 @@
 use draw::theme::Theme;
 use moving_parts::explainers::REGISTRY;
 use moving_parts::previews as card;
+use moving_parts::thumbnails::with_fewer_dots;
 use std::path::Path;
 
 use std::{fs, io};
@@ -12,7 +13,7 @@ pub fn write(dir: &Path) -> io::Result<()> {
     fs::create_dir_all(dir)?;
     for entry in REGISTRY {
         for (theme, name) in [(Theme::Light, "light"), (Theme::Dark, "dark")] {
-            let poster = card::poster(entry, theme, (640.0, 420.0), card::with_fewer_dots);
+            let poster = card::poster(entry, theme, (640.0, 420.0), with_fewer_dots);
             fs::write(
                 dir.join(format!("{}-{name}.svg", entry.meta.slug)),
                 with_whole_pixels(&poster),

@@ -23,4 +23,4 @@ pub use item::{Id, Item, Kind, linked_body};
 pub use store::{Storage, Store};
 
 /// The name of the page “My work” in links.
-pub const SLUG: &str = "work";
+pub const SLUG: &str = crate::markup::address::MY_WORK;

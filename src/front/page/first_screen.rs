@@ -5,9 +5,8 @@ use super::{COURSES, SENTENCE, frame, play_button, section_link, stills};
 use crate::article::Pictures;
 use crate::front::courses::OurCourse;
 use crate::front::figures::{HEADLINES, Headline};
-use crate::front::paths::ARROW;
 use crate::markup::address::{self, FRONT};
-use crate::markup::{Html, div, drawing, fragment, handle, icon, link, tag, thumbnail};
+use crate::markup::{ARROW, Html, div, drawing, fragment, handle, icon, link, tag, thumbnail};
 use explainer::words::count;
 
 pub fn write(first_course: Option<&OurCourse>, pictures: &mut Pictures) -> Html {

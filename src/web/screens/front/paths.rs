@@ -4,10 +4,10 @@
 
 use super::progress::{OVERVIEW, WhereYouWere};
 use crate::front::courses::Courses;
-use crate::front::paths::{ARROW, paths};
+use crate::front::paths::paths;
 use crate::learning::course;
 use crate::learning::progress::Progress;
-use crate::markup::{handle, tag};
+use crate::markup::{ARROW, handle, tag};
 use crate::web::dom::bind::Bound;
 use crate::web::dom::markup::markup;
 use crate::web::dom::site;

@@ -2,11 +2,11 @@
 //! that are due for repetition, and then those that the reader has never been asked.
 
 use super::href_of;
-use crate::front::paths::ARROW;
 use crate::learning::progress::{DAY, Minutes, Progress};
 use crate::learning::revision::standing::{Standing, minutes};
 use crate::learning::revision::{Group, Sheet};
 use crate::learning::round::QUESTIONS;
+use crate::markup::ARROW;
 use crate::web::state::progress::now;
 use crate::web::widgets::icon::Icon;
 use crate::web::widgets::work::SaveProgress;

@@ -1,6 +1,6 @@
 //! The pictures of a running figure, from which `assets/poster.js` makes its poster.
 
-use crate::previews::with_fewer_dots;
+use crate::thumbnails::with_fewer_dots;
 use crate::web::state::{PageContext, PaneKind, Side};
 use draw::scene::Scene;
 use draw::sheet::{Placed, Sheet};

@@ -11,8 +11,7 @@ mod outcome;
 mod still;
 
 use super::terms;
-use crate::front::paths::ARROW;
-use crate::markup::icon;
+use crate::markup::{ARROW, icon};
 use crate::web::dom::bind::Bound;
 use crate::web::dom::markup::markup;
 use crate::web::dom::observers::Target;

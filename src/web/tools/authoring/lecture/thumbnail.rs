@@ -2,8 +2,8 @@
 //! Pictures are rendered as SVG when they come into view, and cached.
 
 use super::super::desk::use_desk;
-use crate::previews::with_fewer_dots;
 use crate::slides::Film;
+use crate::thumbnails::with_fewer_dots;
 use crate::web::dom::observers::was_seen;
 use crate::web::dom::owned::{Tasks, effect};
 use crate::web::dom::signal::State;
