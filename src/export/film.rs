@@ -5,7 +5,7 @@ use sim::{MS, Micros, SECOND, time};
 
 /// If a lesson's step would take more than this many seconds, the film shows it faster, as the page
 /// does.
-const LONGEST_STEP_SECONDS: u64 = 15;
+const MAX_STEP_SECONDS: u64 = 15;
 /// How long the video holds a lesson step's last frame. Static steps are held longer, to allow time
 /// for reading.
 pub const REST: Micros = SECOND;
@@ -45,7 +45,7 @@ impl VideoSegment {
         percent: u64,
     ) -> VideoSegment {
         let to = step.end().clamp(begins, end.max(begins));
-        let speed_up = ((to - begins) / pace.max(1)).div_ceil(LONGEST_STEP_SECONDS).max(1);
+        let speed_up = ((to - begins) / pace.max(1)).div_ceil(MAX_STEP_SECONDS).max(1);
         let rest = if to > begins { REST } else { READ };
         VideoSegment {
             run,

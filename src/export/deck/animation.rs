@@ -6,7 +6,7 @@ use draw::scene::Scene;
 const FRAMES_PER_SECOND: u16 = 10;
 /// Durations are in hundredths of a second, as in a GIF. Programs slow down a frame that is shorter
 /// than this.
-const SHORTEST_HOLD: u16 = 2;
+const MIN_FRAME_DURATION: u16 = 2;
 /// The audience looks at the first picture before it moves, and the teacher explains the last one
 /// before it repeats.
 const START_HOLD: u16 = 100;
@@ -55,5 +55,5 @@ pub fn frames(length: f64) -> Vec<Frame> {
         hold: if index == 0 { START_HOLD } else { 100 / FRAMES_PER_SECOND },
     });
     let end = |hold| [Frame { second: length, hold }];
-    end(SHORTEST_HOLD).into_iter().chain(moving).chain(end(END_HOLD)).collect()
+    end(MIN_FRAME_DURATION).into_iter().chain(moving).chain(end(END_HOLD)).collect()
 }

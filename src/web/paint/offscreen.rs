@@ -24,7 +24,7 @@ const SHOWN_MS: u32 = 300;
 
 /// The longest plausible delivery time of a message to a worker, including the worker's startup. A
 /// longer time means that the system clock was changed.
-const LONGEST_DELIVERY_MS: f64 = 60_000.0;
+const MAX_DELIVERY_MS: f64 = 60_000.0;
 
 /// Maps this thread's real time to the run's virtual time during playback.
 #[derive(Clone, Copy)]
@@ -56,7 +56,7 @@ impl Clock {
     /// received the message.
     fn received(sent: f64) -> f64 {
         let passed = js_sys::Date::now() - sent;
-        let is_plausible = (0.0..LONGEST_DELIVERY_MS).contains(&passed);
+        let is_plausible = (0.0..MAX_DELIVERY_MS).contains(&passed);
         let delivery_ms = if is_plausible { passed } else { 0.0 };
         browser::now_ms() - delivery_ms
     }

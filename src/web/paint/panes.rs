@@ -26,7 +26,7 @@ const SMOOTH_PX: f32 = 6.0;
 const MANY_SHAPES: usize = 100;
 /// If a picture is narrower than this, in pixels, the browser has not laid it out yet, so it is not
 /// painted.
-const NARROWEST: f32 = 10.0;
+const MIN_WIDTH: f32 = 10.0;
 
 /// A run's pictures, in the order of `PaneKind`.
 pub type Panes = [Pane; 2];
@@ -113,7 +113,7 @@ impl Pane {
 
     /// Whether the browser has laid out the picture, so that its size is known.
     pub fn is_laid_out(&self) -> bool {
-        self.width >= NARROWEST
+        self.width >= MIN_WIDTH
     }
 
     /// When a diagram has grown by about a pixel, as a `browser::now_ms` timestamp.

@@ -4,7 +4,7 @@
 //! an action if the object is a "handle". In some pictures the reader can also drag an object or
 //! draw a line; such a gesture is a "stroke", which `stroke` tracks.
 
-use super::stroke::{SHORTEST_LINE, Stroke, StrokeLine};
+use super::stroke::{MIN_LINE_LENGTH, Stroke, StrokeLine};
 use crate::web::dom::owned::{effect, listen};
 use crate::web::dom::{browser, frame, site};
 use crate::web::loading::topics::current_fragment;
@@ -181,7 +181,7 @@ impl Pointer {
         // A pointer that has travelled makes no click, even if it has dragged nothing.
         let path = self.pressed_at.take().zip(place(event));
         let is_near = path.is_some_and(|((from_x, from_y), (to_x, to_y))| {
-            (to_x - from_x).abs().max((to_y - from_y).abs()) < SHORTEST_LINE
+            (to_x - from_x).abs().max((to_y - from_y).abs()) < MIN_LINE_LENGTH
         });
         if let Some((gesture, drag)) = self.stroke.end() {
             self.page.pane(self.side, PaneKind::Stage).stroke(gesture, drag);

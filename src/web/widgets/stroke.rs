@@ -14,8 +14,8 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, PointerEvent};
 
 /// A line or a drag counts as a click if it is shorter than this, in pixels.
-pub const SHORTEST_LINE: f32 = 24.0;
-const SHORTEST_DRAG: f32 = 5.0;
+pub const MIN_LINE_LENGTH: f32 = 24.0;
+const MIN_DRAG_LENGTH: f32 = 5.0;
 /// A finger that rests for this many milliseconds draws a line. One that moves sooner scrolls the
 /// page.
 const HOLD_MS: f64 = 250.0;
@@ -72,7 +72,8 @@ impl Stroke {
     /// Follows the pointer. Returns `false` if there is no stroke, or it is still a click.
     pub fn extend(&self, event: &Event) -> bool {
         let (Some(press), Some(to)) = (self.press.get(), place(event)) else { return false };
-        let shortest = if press.gesture == Gesture::Line { SHORTEST_LINE } else { SHORTEST_DRAG };
+        let shortest =
+            if press.gesture == Gesture::Line { MIN_LINE_LENGTH } else { MIN_DRAG_LENGTH };
         let dx = to.0 - press.from.0;
         let dy = to.1 - press.from.1;
         if press.to.is_none() && dx * dx + dy * dy < shortest * shortest {

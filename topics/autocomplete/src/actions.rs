@@ -59,7 +59,7 @@ impl Actions for Service {
     }
 
     fn text_fields(&self) -> Vec<TextField> {
-        let label = format!("Search (up to {} characters)", service::LONGEST_TEXT);
+        let label = format!("Search (up to {} characters)", service::MAX_TEXT_LENGTH);
         vec![TextField { label, text: self.text.clone(), act: "edit", number: 1 }]
     }
 }

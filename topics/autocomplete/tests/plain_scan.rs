@@ -2,7 +2,7 @@
 //! near misses common.
 
 use super::runs;
-use crate::model::{Design, Query, SHORTEST_WITH_TYPO, Shards, Split, Suggestion, Trie, Typos};
+use crate::model::{Design, MIN_LENGTH_WITH_TYPO, Query, Shards, Split, Suggestion, Trie, Typos};
 use sim::random::{Stream, stream};
 use std::collections::BTreeMap;
 
@@ -37,7 +37,7 @@ fn scan(queries: &[Query], typed: &str, top: u32, allowed: Typos) -> Vec<Suggest
     let mut counts = BTreeMap::<&str, u64>::new();
     queries.iter().for_each(|query| *counts.entry(&query.text).or_default() += query.count);
     let typed: Vec<_> = typed.chars().collect();
-    let most = if typed.len() < SHORTEST_WITH_TYPO { 0 } else { allowed.most };
+    let most = if typed.len() < MIN_LENGTH_WITH_TYPO { 0 } else { allowed.most };
     let mut found = Vec::new();
     for (text, count) in counts {
         let letters: Vec<_> = text.chars().collect();

@@ -19,7 +19,7 @@ explainer::subject_kinds! {
 /// The most workers, or tasks of a stage, that can be followed or clicked one by one.
 pub const MOST_LISTED: usize = 12;
 const LETTERS: usize = 26;
-const LONGEST_KEY: usize = 10;
+const MAX_KEY_LENGTH: usize = 10;
 
 impl Subjects for World {
     const KINDS: &'static [&'static str] = SubjectKind::KEYS;
@@ -116,5 +116,5 @@ pub fn task_name(task: Task) -> String {
 
 pub fn key_name(file: &File, key: usize) -> String {
     let name = file.name(key);
-    if name.is_empty() { "NULL".into() } else { shortened(&name, LONGEST_KEY) }
+    if name.is_empty() { "NULL".into() } else { shortened(&name, MAX_KEY_LENGTH) }
 }

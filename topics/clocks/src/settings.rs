@@ -4,7 +4,7 @@ use crate::model::{Correction, Ms, Rules, Scheme, WallClock};
 use explainer::{Assignment, Kind, Millis, Percent, SettingRules};
 use serde::{Deserialize, Serialize};
 
-pub const LARGEST_ERROR: i64 = 40;
+pub const MAX_CLOCK_ERROR: i64 = 40;
 
 explainer::choice! {
     pub enum Example {
@@ -60,7 +60,7 @@ explainer::settings! {
         machines: usize = 3,
         /// At the start, A's wall clock is this far ahead and B's this far behind, in ms. C's is
         /// right, and D's is half as far ahead as A's.
-        #[setting("skew", "Clock error", Kind::linear(0, LARGEST_ERROR))]
+        #[setting("skew", "Clock error", Kind::linear(0, MAX_CLOCK_ERROR))]
         skew: Millis = 15,
         /// A's wall clock runs this much too fast, and B's this much too slow. Real clocks drift by
         /// parts per million, which would not show in 100 ms.
@@ -68,7 +68,7 @@ explainer::settings! {
         drift: Percent = 0,
         /// The largest error that commit wait believes any clock to have, in ms. Spanner calls it
         /// ε.
-        #[setting("uncertainty", "Clock uncertainty", Kind::linear(0, LARGEST_ERROR))]
+        #[setting("uncertainty", "Clock uncertainty", Kind::linear(0, MAX_CLOCK_ERROR))]
         uncertainty: Millis = 15,
         /// Whether a machine holds a message back until it has delivered all messages that happened
         /// before it.

@@ -9,7 +9,7 @@ use explainer::words::{listed, no_such, number};
 use explainer::{ActionButton, Actions, TextAction};
 use sim::Micros;
 
-const LONGEST_CITY_BYTES: usize = 10;
+const MAX_CITY_BYTES: usize = 10;
 /// Prices whose lengths differ in Protobuf.
 const PRICES: [i64; 5] = [300, 70_000, -1, 0, 7];
 /// `next` crosses the values of a column in about this many steps.
@@ -43,11 +43,9 @@ impl Actions for World {
                     .into();
             }
             Action::City(city)
-                if city.len() > LONGEST_CITY_BYTES || city.contains(char::is_control) =>
+                if city.len() > MAX_CITY_BYTES || city.contains(char::is_control) =>
             {
-                return Err(format!(
-                    "write a city of up to {LONGEST_CITY_BYTES} bytes, on one line"
-                ));
+                return Err(format!("write a city of up to {MAX_CITY_BYTES} bytes, on one line"));
             }
             Action::City(city) => self.sale.city = city.clone(),
             Action::Again => {}

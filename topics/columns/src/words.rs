@@ -13,11 +13,11 @@ use explainer::words::{bytes, capitalised, count, number, shortened};
 
 /// A name or a value of the reader’s own, cut to fit a label.
 pub fn brief(text: &str) -> String {
-    const LONGEST: usize = 20;
+    const MAX_LENGTH: usize = 20;
     if text.is_empty() {
         "(empty)".into()
     } else {
-        shortened(text, LONGEST).replace(char::is_control, " ")
+        shortened(text, MAX_LENGTH).replace(char::is_control, " ")
     }
 }
 

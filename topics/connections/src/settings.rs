@@ -6,8 +6,8 @@ use explainer::{Assignment, Kind, Millis, SettingRules};
 use serde::{Deserialize, Serialize};
 
 pub const MAX_KILOBYTES: i64 = 2_000;
-pub const LONGEST_TRIP_MS: i64 = 600;
-pub const LONGEST_WORK_MS: i64 = 5_000;
+pub const MAX_TRIP_MS: i64 = 600;
+pub const MAX_WORK_MS: i64 = 5_000;
 const CALL_PIECES: u32 = 16;
 
 explainer::choice! {
@@ -44,7 +44,7 @@ explainer::choice! {
 explainer::settings! {
     pub struct Settings {
         /// How long a message takes to the server and back, in ms. It grows with the distance.
-        #[setting("rtt", "Round-trip time", Kind::linear(1, LONGEST_TRIP_MS))]
+        #[setting("rtt", "Round-trip time", Kind::linear(1, MAX_TRIP_MS))]
         rtt: Millis = 100,
         /// The size of all files of the page together.
         #[setting("size", "Page size", Kind::log(1, MAX_KILOBYTES).with_unit("kB"))]
@@ -72,7 +72,7 @@ explainer::settings! {
         #[setting("files", "Files", Kind::linear(1, 3))]
         files: u32 = 1,
         /// How long the server works before it can send the first file, in ms.
-        #[setting("work", "Server’s work on the first file", Kind::linear(0, LONGEST_WORK_MS))]
+        #[setting("work", "Server’s work on the first file", Kind::linear(0, MAX_WORK_MS))]
         work: Millis = 0,
         /// How long the open connection was unused before this request, in ms.
         #[setting("idle", "Pause before the request", Kind::linear(0, 10_000))]

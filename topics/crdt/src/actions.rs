@@ -22,7 +22,7 @@ use std::rc::Rc;
 /// stay.
 const MOST_CHARACTERS: usize = 2_000;
 /// The most characters in a register's value or a set's item.
-const LONGEST_VALUE: usize = 12;
+const MAX_VALUE_LENGTH: usize = 12;
 /// The server's number in actions, which count sites from 1.
 const SERVER: u32 = Author::Server as u32 + 1;
 
@@ -188,7 +188,7 @@ fn site_numbered(world: &World, number: u32) -> Result<Author, String> {
 /// Refuses a value that is empty or too long.
 fn checked_value(value: &str) -> Result<&str, String> {
     let length = value.chars().count() as u32;
-    within(length, 1..=LONGEST_VALUE as u32, "the number of characters in a value")?;
+    within(length, 1..=MAX_VALUE_LENGTH as u32, "the number of characters in a value")?;
     Ok(value)
 }
 

@@ -5,7 +5,7 @@ use crate::model::{Author, Id};
 use crate::replica::Replica;
 use sim::{MS, Micros, SECOND};
 
-const LONGEST_QUOTE: usize = 20;
+const MAX_QUOTE_LENGTH: usize = 20;
 
 /// A site at the start of a sentence.
 pub fn name(site: Author) -> &'static str {
@@ -44,7 +44,7 @@ pub fn glyphs(text: &str) -> String {
 }
 
 pub fn quoted(text: &str) -> String {
-    format!("“{}”", clipped(text, LONGEST_QUOTE).replace(' ', "\u{a0}"))
+    format!("“{}”", clipped(text, MAX_QUOTE_LENGTH).replace(' ', "\u{a0}"))
 }
 
 /// What a replica's user reads, for a sentence.
@@ -61,8 +61,8 @@ pub fn reading(replica: &Replica) -> String {
 pub fn reading_at_change(before: &str, replica: &Replica) -> String {
     let value = replica.value();
     let same = before.chars().zip(value.chars()).take_while(|(old, new)| old == new).count();
-    let surplus = value.chars().count().saturating_sub(LONGEST_QUOTE);
-    let skipped = same.saturating_sub(LONGEST_QUOTE / 2).min(surplus + 1);
+    let surplus = value.chars().count().saturating_sub(MAX_QUOTE_LENGTH);
+    let skipped = same.saturating_sub(MAX_QUOTE_LENGTH / 2).min(surplus + 1);
     if surplus == 0 || skipped < 2 || before == value {
         return reading(replica);
     }

@@ -1,7 +1,7 @@
 //! The reader's actions and their buttons.
 
 use crate::model::{self, Name};
-use crate::settings::{Action, LONGEST_TTL, Routing, SHORTEST_TTL, Setting, Settings};
+use crate::settings::{Action, MAX_TTL, MIN_TTL, Routing, Setting, Settings};
 use crate::subjects;
 use crate::words::{first_label, span};
 use crate::world::walk::{HOP, Walk};
@@ -11,7 +11,7 @@ use explainer::{ActionButton, Actions, Assignment, Tone};
 use sim::{Micros, SECOND};
 
 /// After a change, the run plays until the caches have followed, but at most this many seconds.
-const LONGEST_PLAY: u32 = 3_700;
+const MAX_PLAY_SECONDS: u32 = 3_700;
 /// The seconds for which it plays on after that.
 const AFTERMATH: u32 = 10;
 
@@ -111,7 +111,7 @@ impl World {
             Action::Move => self.move_site(at)?,
             Action::Create => self.create(at)?,
             Action::Ttl(ttl) => {
-                self.authority.ttl = within(ttl, SHORTEST_TTL..=LONGEST_TTL, "the TTL in seconds")?;
+                self.authority.ttl = within(ttl, MIN_TTL..=MAX_TTL, "the TTL in seconds")?;
                 let text = "A resolver learns this only when it next asks.".into();
                 self.report(at, Tone::Plain, format!("The TTL is now {}", span(ttl)), text);
             }
@@ -129,7 +129,7 @@ impl World {
         let is_checked = matches!(action, Action::Crash(_)) && self.settings.has_health_checks();
         let noticing =
             if is_checked { self.settings.interval.0 as u32 * self.settings.threshold } else { 0 };
-        let length = (noticing + cached.max(self.authority.ttl) + AFTERMATH).min(LONGEST_PLAY);
+        let length = (noticing + cached.max(self.authority.ttl) + AFTERMATH).min(MAX_PLAY_SECONDS);
         self.play_until(at + Micros::from(length) * SECOND);
         Ok(())
     }

@@ -4,8 +4,8 @@ use crate::model::Stale;
 use explainer::{Assignment, Kind, Percent, Seconds, SettingRules};
 use serde::{Deserialize, Serialize};
 
-pub const SHORTEST_TTL: u32 = 5;
-pub const LONGEST_TTL: u32 = 86_400;
+pub const MIN_TTL: u32 = 5;
+pub const MAX_TTL: u32 = 86_400;
 
 explainer::choice! {
     pub enum Routing {
@@ -27,7 +27,7 @@ explainer::choice! {
 explainer::settings! {
     pub struct Settings {
         /// The time to live of the site's address: how long a resolver may keep it, in seconds.
-        #[setting("ttl", "TTL of the address", Kind::log(SHORTEST_TTL as i64, LONGEST_TTL as i64))]
+        #[setting("ttl", "TTL of the address", Kind::log(MIN_TTL as i64, MAX_TTL as i64))]
         ttl: Seconds = 60,
         /// How many other resolvers have clients that visit the site.
         #[setting("resolvers", "Other resolvers", Kind::log(4, 1_000))]
@@ -44,7 +44,7 @@ explainer::settings! {
         exists: bool = true,
         /// How long a resolver may remember that a name does not exist, in seconds. The zone's SOA
         /// record sets it.
-        #[setting("negative", "Negative TTL", Kind::log(SHORTEST_TTL as i64, 3_600))]
+        #[setting("negative", "Negative TTL", Kind::log(MIN_TTL as i64, 3_600))]
         negative_ttl: Seconds = 300,
         /// The share of answers that name server B.
         #[setting("weight", "Weight of server B", Kind::linear(0, 100))]

@@ -9,8 +9,8 @@ use std::any::Any;
 use std::rc::Rc;
 
 const MOST_BYTES: usize = 8_000_000;
-const LONGEST_NAME: usize = 40;
-const SMALLEST_CHUNK: usize = 256;
+const MAX_NAME_LENGTH: usize = 40;
+const MIN_CHUNK_BYTES: usize = 256;
 
 /// The old version and then the new one, as far as they have been read.
 #[derive(Clone, Default)]
@@ -101,7 +101,7 @@ fn both_files(text: &[u8]) -> Option<[File; 2]> {
             file.bytes.pop_if(|byte| *byte == b'\r' && line.ends_with(b"\r\n"));
         }
         files.push(File {
-            name: shortened(&String::from_utf8_lossy(name), LONGEST_NAME),
+            name: shortened(&String::from_utf8_lossy(name), MAX_NAME_LENGTH),
             bytes: Vec::new(),
         });
     }
@@ -147,7 +147,7 @@ fn read(text: &Text) -> Result<Reading, String> {
 
 /// Near the square root of the file's size, so that neither one chunk nor all hashes are large.
 fn chunk_size(file_bytes: usize) -> usize {
-    file_bytes.isqrt().next_power_of_two().max(SMALLEST_CHUNK)
+    file_bytes.isqrt().next_power_of_two().max(MIN_CHUNK_BYTES)
 }
 
 fn about_one(file: &[u8]) -> Imported {

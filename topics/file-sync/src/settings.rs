@@ -3,7 +3,7 @@
 use explainer::{Assignment, Kind, SettingRules};
 use serde::{Deserialize, Serialize};
 
-pub const HIGHEST_LINE: i64 = 40;
+pub const MAX_THRESHOLD: i64 = 40;
 
 explainer::choice! {
     pub enum Stage {
@@ -63,7 +63,7 @@ explainer::settings! {
         #[setting("method", "Method")]
         method: Method = Method::Content,
         /// The text is cut wherever the window's hash, from 0 to 99, is below this number.
-        #[setting("line", "Threshold", Kind::linear(1, HIGHEST_LINE))]
+        #[setting("line", "Threshold", Kind::linear(1, MAX_THRESHOLD))]
         cut_line: u32 = 10,
         /// The size of each fixed chunk of the text.
         #[setting("size", "Chunk size", Kind::linear(4, 20).with_unit("bytes"))]

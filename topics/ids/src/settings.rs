@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 /// The fewest bits that a Snowflake id may use.
 pub const LEAST_WIDTH: u32 = 48;
 /// The most bits of the machine field, and of the sequence.
-pub const WIDEST_FIELD: u32 = 20;
+pub const MAX_FIELD_BITS: u32 = 20;
 pub const LEAST_RANDOM_BITS: u32 = 8;
 
 explainer::choice! {
@@ -63,11 +63,11 @@ explainer::settings! {
         scheme: Scheme = Scheme::Snowflake,
         /// The width of the field with the machine id. Bits that it gives up go to the timestamp.
         #[setting("machine-bits", "Bits for the machine id",
-            Kind::linear(0, WIDEST_FIELD as i64).measuring(Measure::Bits))]
+            Kind::linear(0, MAX_FIELD_BITS as i64).measuring(Measure::Bits))]
         machine_bits: u32 = 10,
         /// The width of the field that counts a machine's ids within one millisecond.
         #[setting("sequence-bits", "Bits for the sequence",
-            Kind::linear(0, WIDEST_FIELD as i64).measuring(Measure::Bits))]
+            Kind::linear(0, MAX_FIELD_BITS as i64).measuring(Measure::Bits))]
         sequence_bits: u32 = 12,
         /// The moment from which a Snowflake id counts its milliseconds. The id itself does not say
         /// it.

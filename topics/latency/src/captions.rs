@@ -43,7 +43,7 @@ pub fn sources_text(world: &World, number_index: usize) -> String {
 }
 
 /// A caption has at most this many characters.
-const LONGEST_CAPTION: usize = 170;
+const MAX_CAPTION_LENGTH: usize = 170;
 
 /// Describes the round trip from the user's city to California, if the globe shows that in place of
 /// the selected number, which is the trip from Amsterdam.
@@ -113,7 +113,7 @@ pub fn number_caption(world: &World, at: Micros) -> Event {
     for sentence in
         current.note.split_inclusive(". ").take_while(|sentence| !names_source(sentence))
     {
-        if letters(&head) + letters(&text) + letters(sentence) + 2 > LONGEST_CAPTION {
+        if letters(&head) + letters(&text) + letters(sentence) + 2 > MAX_CAPTION_LENGTH {
             break;
         }
         text = format!("{} {sentence}", text.trim_end());

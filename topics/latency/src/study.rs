@@ -16,7 +16,7 @@ const WAITS_PER_SLICE: f64 = 50_000.0;
 const MOST_REQUESTS: u32 = 200_000;
 /// The bins of the chart are logarithmic, from 100 ns to 1,000 s.
 const BINS_PER_DECADE: usize = 40;
-const SHORTEST_NS: f64 = 100.0;
+const MIN_TIME_NS: f64 = 100.0;
 const BINS: usize = 10 * BINS_PER_DECADE + 2;
 
 pub struct LatencyDistribution {
@@ -74,7 +74,7 @@ impl LatencyDistribution {
 
     /// The upper end of a bin in ns.
     fn edge(bin: usize) -> f64 {
-        SHORTEST_NS * libm::pow(10.0, bin as f64 / BINS_PER_DECADE as f64)
+        MIN_TIME_NS * libm::pow(10.0, bin as f64 / BINS_PER_DECADE as f64)
     }
 }
 
@@ -89,7 +89,7 @@ impl Study for LatencyDistribution {
         for _ in 0..slice {
             let ns = requests.next_ns();
             let bin = libm::ceil(
-                libm::log10((ns / SHORTEST_NS).max(1.0)) * BINS_PER_DECADE as f64 - 1e-9,
+                libm::log10((ns / MIN_TIME_NS).max(1.0)) * BINS_PER_DECADE as f64 - 1e-9,
             ) as usize;
             if let Some(count) = self.bins.get_mut(bin.min(BINS - 1)) {
                 *count += 1;

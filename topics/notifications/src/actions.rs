@@ -13,7 +13,7 @@ use sim::{Micros, SECOND};
 
 const LIKE_INTERVAL: Micros = 2 * SECOND;
 const MOST_LIKES: u32 = 30;
-const LONGEST_OUTAGE_SECONDS: u32 = 600;
+const MAX_OUTAGE_SECONDS: u32 = 600;
 /// A lane that has had this many jobs takes no further campaign. This bounds the time and memory of
 /// a run.
 const MOST_JOBS: usize = 6_000;
@@ -30,7 +30,7 @@ impl Actions for World {
             Action::OptOut => self.opt_out(at)?,
             Action::OptIn => self.opt_in(at)?,
             Action::Outage(seconds) => {
-                let seconds = within(seconds, 1..=LONGEST_OUTAGE_SECONDS, "seconds")?;
+                let seconds = within(seconds, 1..=MAX_OUTAGE_SECONDS, "seconds")?;
                 self.start_outage(at, channel, at + Micros::from(seconds) * SECOND);
             }
             Action::LoseAnswer => self.lose_next_answer(at, channel),

@@ -9,7 +9,7 @@ use traffic_control::retrying::backoff::Backoff;
 pub const MOST_WORKERS: u32 = 16;
 /// A campaign that its throttle would hold for longer than this is refused, because its run is slow
 /// to compute.
-const LONGEST_CAMPAIGN_SECONDS: u64 = 5 * 3_600;
+const MAX_CAMPAIGN_SECONDS: u64 = 5 * 3_600;
 
 explainer::choice! {
     pub enum Wait {
@@ -125,10 +125,7 @@ impl Settings {
         let seconds = |channel: Channel| {
             (u64::from(self.audience(channel) / channel.limit()) * 100).checked_div(self.pace.0)
         };
-        Channel::EACH
-            .into_iter()
-            .filter_map(seconds)
-            .any(|seconds| seconds > LONGEST_CAMPAIGN_SECONDS)
+        Channel::EACH.into_iter().filter_map(seconds).any(|seconds| seconds > MAX_CAMPAIGN_SECONDS)
     }
 
     pub fn backoff(&self) -> Backoff {

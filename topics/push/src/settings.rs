@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 pub const MOST_TABS: usize = 10;
 pub const RETRY_MS: (i64, i64) = (500, 30_000);
-pub const LARGEST_PAYLOAD: i64 = 100_000;
+pub const MAX_PAYLOAD_BYTES: i64 = 100_000;
 
 explainer::choice! {
     pub enum Show {
@@ -124,7 +124,7 @@ explainer::settings! {
         #[setting("latency", "Network delay", Kind::linear(10, 1_000))]
         latency: Millis = 200,
         /// The size of one event’s data.
-        #[setting("payload", "Event size", Kind::log(1, LARGEST_PAYLOAD).with_unit("bytes"))]
+        #[setting("payload", "Event size", Kind::log(1, MAX_PAYLOAD_BYTES).with_unit("bytes"))]
         payload: u32 = 50,
         /// The headers that a browser adds to every request, such as User-Agent and Cookie.
         #[setting("headers", "Browser’s headers", Kind::log(100, 8_000).with_unit("bytes"))]

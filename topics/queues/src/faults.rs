@@ -14,14 +14,14 @@ use explainer::faults::{
 };
 use explainer::settings::Choice;
 use explainer::words::{count, listed};
-use flow::{LARGEST_BURST, LARGEST_SLOWDOWN, Pattern, Place};
+use flow::{MAX_BURST_SIZE, MAX_SLOWDOWN, Pattern, Place};
 use sim::{MS, Micros, SECOND};
 
 /// A higher rate would cut the run short, even without regular traffic.
-const HIGHEST_RATE: u64 = 100;
+const MAX_RATE: u64 = 100;
 /// How many messages of a large burst go to each consumer that has no prefetch limit.
 const HELD_WITHOUT_LIMIT: usize = 5;
-const SHORTEST_RUN: Micros = 5 * SECOND;
+const MIN_RUN_DURATION: Micros = 5 * SECOND;
 /// How long after a violation the picture of a finding is taken.
 const SHOWN_AFTER: Micros = 600 * MS;
 
@@ -35,12 +35,12 @@ pub fn plan(run: &dyn Player) -> Result<Plan, String> {
     // About how long one message takes from its publication to its ack.
     let delivery = linger + work + ack_delay;
     let timeout = if settings.is_sqs() { settings.visibility_timeout.micros() } else { 0 };
-    let run_length = SHORTEST_RUN + 2 * timeout + 3 * delivery;
+    let run_length = MIN_RUN_DURATION + 2 * timeout + 3 * delivery;
 
     // A burst that is large enough to fill all consumers and then overflow the queue.
     let prefetch = if settings.prefetch == 0 { HELD_WITHOUT_LIMIT } else { settings.prefetch };
     let held = settings.workers * prefetch.max(settings.batch_size);
-    let overflowing = ((held + settings.queue_limit + 2) as u32).min(LARGEST_BURST);
+    let overflowing = ((held + settings.queue_limit + 2) as u32).min(MAX_BURST_SIZE);
     let send = |size: u32| {
         vec![
             Move::ordinary(Action::Burst(size), count(size as usize, "message"))
@@ -54,7 +54,7 @@ pub fn plan(run: &dyn Player) -> Result<Plan, String> {
         setup: setup(&settings),
         workload_settings: vec![
             Setting::Pattern.to(Pattern::Manual),
-            Setting::Rate.to(settings.rate.min(HIGHEST_RATE)),
+            Setting::Rate.to(settings.rate.min(MAX_RATE)),
             Setting::AckDelay.to(ack_delay / MS),
             Setting::RunLength.to(run_length / SECOND),
         ],
@@ -98,7 +98,7 @@ fn faults(settings: &Settings, delivery: Micros, slowdown: u32) -> Vec<FaultKind
                 .about(consumer)
                 .after(delivery..2 * delivery),
         ]);
-        let slow = Action::Slow(number, slowdown.clamp(2, LARGEST_SLOWDOWN));
+        let slow = Action::Slow(number, slowdown.clamp(2, MAX_SLOWDOWN));
         slowdowns.push(vec![Move::fault(slow, label("slows down")).about(consumer)]);
     }
 

@@ -8,7 +8,7 @@ use std::collections::VecDeque;
 const ATTEMPTS_KEPT: usize = 48;
 const ENTRIES_KEPT: usize = 32;
 /// A smaller backlog comes and goes by chance, so the time that it takes to drain says nothing.
-const SMALLEST_DRAIN: usize = 12;
+const MIN_BACKLOG_TO_DRAIN: usize = 12;
 
 /// How a worker's attempt at a message has ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -215,7 +215,7 @@ impl Records {
                 return;
             }
         }
-        if backlog >= SMALLEST_DRAIN {
+        if backlog >= MIN_BACKLOG_TO_DRAIN {
             self.drain = Some(Drain { peak: backlog, began: now, ended: None });
         }
     }

@@ -16,7 +16,7 @@ use std::rc::Rc;
 
 /// How much of the run's time a day takes at least.
 const DAY: Micros = 4 * MS;
-const LONGEST_WAIT_DAYS: u32 = 60;
+const MAX_WAIT_DAYS: u32 = 60;
 
 #[derive(Clone, Debug, Hash)]
 enum Step {
@@ -47,7 +47,7 @@ impl Agenda {
 
 impl Protocol {
     pub(crate) fn let_days_pass(&mut self, at: Micros, days: u32) -> Result<(), String> {
-        within(days, 1..=LONGEST_WAIT_DAYS, "the number of days")?;
+        within(days, 1..=MAX_WAIT_DAYS, "the number of days")?;
 
         // The days go to the front. If this action was postponed itself, the actions that were
         // postponed after it must wait for its days.

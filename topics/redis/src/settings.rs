@@ -4,7 +4,7 @@ use crate::model::persistence::Saving;
 use explainer::{Assignment, Kind, Millis, Percent, RealDefaults, SettingRules};
 use serde::{Deserialize, Serialize};
 
-pub const LONGEST_JOB_MS: i64 = 2_000;
+pub const MAX_JOB_MS: i64 = 2_000;
 
 explainer::choice! {
     pub enum Show {
@@ -51,7 +51,7 @@ explainer::settings! {
         #[setting("job", "Slow command")]
         job: SlowJob = SlowJob::Absent,
         /// How much of the thread’s time the slow command needs in all, in ms.
-        #[setting("slow", "Time for the slow command", Kind::log(1, LONGEST_JOB_MS))]
+        #[setting("slow", "Time for the slow command", Kind::log(1, MAX_JOB_MS))]
         job_time: Millis = 100,
         /// How long the thread needs for a quick request, in millionths of a second.
         #[setting("cost", "Time per request", Kind::log(1, 100).with_unit("µs"))]

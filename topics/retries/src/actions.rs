@@ -9,7 +9,7 @@ use flow::{Actions, Health, System};
 use sim::time::{self, ms};
 
 const STALL_MS: u32 = 2_000;
-const LONGEST_STALL_MS: u32 = 10_000;
+const MAX_STALL_MS: u32 = 10_000;
 
 /// The label of `Action::Trip`, on its button and on the breaker in the picture.
 pub const TRIP_LABEL: &str = "Open the breaker";
@@ -19,7 +19,7 @@ pub const TRIP_LABEL: &str = "Open the breaker";
 pub fn stall(system: &System) -> ActionButton<Action> {
     let left_ms = (system.stalled_until.saturating_sub(system.now) / sim::MS) as u32;
     let label = if left_ms == 0 { "Stall for 2 s" } else { "Stall longer" };
-    ActionButton::new(label, Action::Stall(LONGEST_STALL_MS.min(left_ms + STALL_MS)), 's')
+    ActionButton::new(label, Action::Stall(MAX_STALL_MS.min(left_ms + STALL_MS)), 's')
 }
 
 impl Actions for Calls {
@@ -40,7 +40,7 @@ impl Actions for Calls {
             Action::Burst(_) => return Ok(()),
             Action::Trip => return self.trip(system),
             Action::Stall(length) => {
-                let length = within(length, 100..=LONGEST_STALL_MS, "the length of a stall in ms")?;
+                let length = within(length, 100..=MAX_STALL_MS, "the length of a stall in ms")?;
                 let lasts = ms(length.into());
                 system.stall(lasts);
                 let who = if system.stations.len() == 1 {
@@ -65,7 +65,7 @@ impl Actions for Calls {
     fn action_buttons(&self, system: &System) -> Vec<ActionButton<Action>> {
         // A burst is two seconds of work.
         let burst =
-            Action::Burst(((2.0 * self.settings.capacity()) as u32).clamp(4, flow::LARGEST_BURST));
+            Action::Burst(((2.0 * self.settings.capacity()) as u32).clamp(4, flow::MAX_BURST_SIZE));
         let mut buttons = vec![stall(system), ActionButton::new("Send a burst", burst, 'r')];
         if self.breaker.is_some() {
             buttons.push(ActionButton::new(TRIP_LABEL, Action::Trip, 'o'));

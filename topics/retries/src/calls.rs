@@ -21,7 +21,7 @@ use sim::{CowVec, MS, Micros, SECOND, decimal};
 use std::collections::VecDeque;
 
 pub const BREAKER: Place = Place::Gate(0);
-const LONGEST_WAIT: Micros = 10 * SECOND;
+const MAX_WAIT: Micros = 10 * SECOND;
 /// The credit that one retry takes from the retry budget. Each new request adds `retry_budget`
 /// credits.
 const RETRY_COST: i64 = 100;
@@ -526,7 +526,7 @@ impl Calls {
             return None;
         }
         let progress = self.progress.entry(request.id as usize);
-        let limits = (self.settings.first_wait.micros(), LONGEST_WAIT);
+        let limits = (self.settings.first_wait.micros(), MAX_WAIT);
         progress.last_wait =
             self.settings.backoff().wait(limits, retries, progress.last_wait, &mut system.random);
         Some(progress.last_wait)

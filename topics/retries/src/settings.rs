@@ -7,7 +7,7 @@ use explainer::{Assignment, Kind, Millis, Percent, Seconds, SettingRules};
 
 pub const MOST_LAYERS: usize = 3;
 /// The highest queue limit, which stands for no load shedding.
-const LONGEST_QUEUE: usize = 10_000;
+const MAX_QUEUE_LENGTH: usize = 10_000;
 
 explainer::choice! {
     pub enum BackoffKind {
@@ -88,8 +88,8 @@ flow::settings! {
         #[setting("volume", "Calls before opossum may open", Kind::linear(0, 100))]
         volume_threshold: u32 = 0,
         /// A server immediately refuses new requests while its queue holds this many.
-        #[setting("shed", "Queue limit (load shedding)", Kind::log(1, LONGEST_QUEUE as i64))]
-        queue_limit: usize = LONGEST_QUEUE,
+        #[setting("shed", "Queue limit (load shedding)", Kind::log(1, MAX_QUEUE_LENGTH as i64))]
+        queue_limit: usize = MAX_QUEUE_LENGTH,
         /// Each request carries its client’s deadline. The server skips a request if the time left
         /// is less than the usual processing time.
         #[setting("deadlines", "Deadlines travel with requests")]
@@ -221,7 +221,7 @@ impl Settings {
     }
 
     pub fn sheds_load(&self) -> bool {
-        self.queue_limit < LONGEST_QUEUE
+        self.queue_limit < MAX_QUEUE_LENGTH
     }
 
     pub fn without_defences(&self) -> Settings {
@@ -229,7 +229,7 @@ impl Settings {
             backoff: BackoffKind::None,
             retry_budget: Percent(0),
             breaker: BreakerKind::None,
-            queue_limit: LONGEST_QUEUE,
+            queue_limit: MAX_QUEUE_LENGTH,
             propagates_deadlines: false,
             hedge_after: Millis(0),
             idempotency_keys: false,

@@ -4,7 +4,7 @@
 use crate::settings::{MOST_USERS, Setting};
 use crate::stages::{STAGES, Stage};
 use crate::subjects::subject;
-use crate::world::{Action, Before, Failure, LARGEST_MACHINE, World, users_in_words};
+use crate::world::{Action, Before, Failure, MAX_MACHINE_SIZE, World, users_in_words};
 use explainer::map::Component;
 use explainer::{ActionButton, Actions, Assignment};
 use sim::Micros;
@@ -47,10 +47,10 @@ impl Actions for World {
         }
         buttons.extend(self.component_buttons());
 
-        buttons.push(if system.machine_size == LARGEST_MACHINE {
+        buttons.push(if system.machine_size == MAX_MACHINE_SIZE {
             ActionButton::new("Use small machines", Action::Resize(1), 'b')
         } else {
-            let larger = (4 * system.machine_size).min(LARGEST_MACHINE);
+            let larger = (4 * system.machine_size).min(MAX_MACHINE_SIZE);
             ActionButton::new("Buy larger machines", Action::Resize(larger), 'b')
         });
         if self.may_fail(Failure::Site).is_ok() {

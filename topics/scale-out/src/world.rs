@@ -36,7 +36,7 @@ pub enum Action {
 impl explainer::LinkAction for Action {}
 
 /// The size of the largest machine that can be bought, as a multiple of the first one.
-pub const LARGEST_MACHINE: u32 = 16;
+pub const MAX_MACHINE_SIZE: u32 = 16;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Failure {
@@ -203,10 +203,10 @@ impl World {
             }
             Action::Resize(size) => {
                 self.system.machine_size =
-                    within(*size, 1..=LARGEST_MACHINE, "the size of a machine")?;
+                    within(*size, 1..=MAX_MACHINE_SIZE, "the size of a machine")?;
                 match *size {
                     1 => "Machines have their first size again.".into(),
-                    LARGEST_MACHINE => {
+                    MAX_MACHINE_SIZE => {
                         format!("The largest machine on sale: {size} times the capacity.")
                     }
                     _ => format!("A larger machine: {size} times the capacity."),

@@ -9,7 +9,7 @@ use explainer::{Drawing, View};
 use sim::Micros;
 use sketch::{Area, Em, Look, Place, Sketch, Text, Track};
 
-const HIGHEST_RACK: Em = Em(13.0);
+const MAX_RACK_HEIGHT: Em = Em(13.0);
 /// A rack's width divided by its height.
 const RACK_ASPECT: f32 = 0.75;
 const METER_HEIGHT: Em = Em(0.5);
@@ -41,7 +41,7 @@ impl Drawing for World {
 /// Draws a server as a rack with its name, and returns the rack's area. `repaired` is the progress
 /// of its repair from 0 to 1, or `None` if the server is running.
 fn draw_server(sketch: &mut Sketch, column: Area, server: usize, repaired: Option<f32>) -> Area {
-    let rack = Track::rest().at_most((HIGHEST_RACK * sketch.em).min(column.w / RACK_ASPECT));
+    let rack = Track::rest().at_most((MAX_RACK_HEIGHT * sketch.em).min(column.w / RACK_ASPECT));
     let bar = Track::fixed(METER_HEIGHT * sketch.em);
     let [rack, caption, bar] = column.rows(sketch.space.small, [rack, sketch.lines(1), bar]);
     let rack = rack.fitted(RACK_ASPECT);

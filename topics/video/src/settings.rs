@@ -5,7 +5,7 @@ use explainer::{Assignment, Kind, Seconds, SettingRules};
 use serde::{Deserialize, Serialize};
 use sim::Micros;
 
-pub const LONGEST_SEGMENT_SECONDS: i64 = 12;
+pub const MAX_SEGMENT_SECONDS: i64 = 12;
 pub const MOST_SEGMENTS_BEHIND: i64 = 5;
 pub const LEAST_ROOM_SECONDS: i64 = 8;
 pub const MOST_ROOM_SECONDS: i64 = 60;
@@ -60,7 +60,7 @@ explainer::settings! {
         #[setting("tunnel", "Time in the tunnel", Kind::linear(2, 60))]
         tunnel: Seconds = 40,
         /// How many seconds of video are in one segment.
-        #[setting("segment", "Length of a segment", Kind::linear(1, LONGEST_SEGMENT_SECONDS))]
+        #[setting("segment", "Length of a segment", Kind::linear(1, MAX_SEGMENT_SECONDS))]
         segment: Seconds = 4,
         /// Whether the video is one file, which plays only when all of it has arrived.
         #[setting("whole", "Download the whole video first")]

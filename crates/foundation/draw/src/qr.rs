@@ -5,7 +5,7 @@ use qrcodegen_no_heap::{QrCode, QrCodeEcc, Version};
 
 /// The largest QR version allowed: 117 × 117 modules, or about 1,200 characters. A phone can still
 /// scan that from a screen a few metres away.
-const LARGEST_VERSION: u8 = 25;
+const MAX_VERSION: u8 = 25;
 /// Width of the light border that the standard requires, in modules.
 pub const QUIET: usize = 4;
 
@@ -21,7 +21,7 @@ pub struct Modules {
 impl Modules {
     /// Encodes a text. `None` if the text is too long.
     pub fn of(text: &str) -> Option<Modules> {
-        let largest = Version::new(LARGEST_VERSION);
+        let largest = Version::new(MAX_VERSION);
         let mut scratch = vec![0; largest.buffer_len()];
         let mut output = vec![0; largest.buffer_len()];
         // The crate qrcodegen panics if the text does not fit into its buffers.

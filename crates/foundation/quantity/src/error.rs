@@ -3,7 +3,7 @@
 use std::fmt;
 
 /// A message quotes at most this many characters of the input.
-const LONGEST_QUOTE: usize = 24;
+const MAX_QUOTE_LENGTH: usize = 24;
 
 /// Each slice is the part of the input that caused the error.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -27,7 +27,7 @@ impl fmt::Display for Error<'_> {
             Error::TooLarge(text) => (text, "is too large"),
             Error::Unexpected(text) => (text, "after the number is not a known unit"),
         };
-        match text.char_indices().nth(LONGEST_QUOTE) {
+        match text.char_indices().nth(MAX_QUOTE_LENGTH) {
             Some((end, _)) => write!(out, "“{}…” {problem}", &text[..end]),
             None => write!(out, "“{text}” {problem}"),
         }

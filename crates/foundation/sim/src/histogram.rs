@@ -65,10 +65,10 @@ struct Bin {
 }
 
 impl Means {
-    const NARROWEST_BIN: Micros = 32;
+    const MIN_BIN_WIDTH: Micros = 32;
 
     pub fn add(&mut self, duration: Micros) {
-        let bin = log_linear_bin(duration / Self::NARROWEST_BIN);
+        let bin = log_linear_bin(duration / Self::MIN_BIN_WIDTH);
         if self.bins.len() <= bin {
             self.bins.resize(bin + 1, Bin::default());
         }

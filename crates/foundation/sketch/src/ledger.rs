@@ -8,8 +8,8 @@ use draw::scene::Token;
 /// A lower ledger has no teeth in its lower edge, to leave its lines more room.
 const LEAST_WITH_TEETH: Em = Em(9.0);
 const TOOTH: Em = Em(0.45);
-const LOWEST_LINE: Em = Em(1.15);
-const HIGHEST_LINE: Em = Em(2.6);
+const MIN_LINE_HEIGHT: Em = Em(1.15);
+const MAX_LINE_HEIGHT: Em = Em(2.6);
 const PADDING: Em = Em(0.45);
 
 /// A line of a ledger.
@@ -44,7 +44,7 @@ impl Sketch {
         let page = above_teeth.padded(PADDING * self.em, tooth / 2.0);
         // Line 0 is the title.
         let even_share = page.h / (wanted + 1) as f32;
-        let line_height = even_share.min(HIGHEST_LINE * self.em).max(LOWEST_LINE * self.em);
+        let line_height = even_share.min(MAX_LINE_HEIGHT * self.em).max(MIN_LINE_HEIGHT * self.em);
         let line =
             |nth: usize| Area { y: page.y + line_height * nth as f32, h: line_height, ..page };
 

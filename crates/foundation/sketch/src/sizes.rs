@@ -59,11 +59,11 @@ pub enum Size {
 
 impl Size {
     pub fn of(view: &View) -> Size {
-        const WIDEST_PHONE: Em = Em(38.0);
+        const MAX_PHONE_WIDTH: Em = Em(38.0);
         const DESK_WIDTH: Em = Em(50.0);
         const DESK_HEIGHT: Em = Em(30.0);
         const PROJECTED_TEXT_PX: f32 = 17.0;
-        if view.width < WIDEST_PHONE * view.text {
+        if view.width < MAX_PHONE_WIDTH * view.text {
             Size::Phone
         } else if view.width >= DESK_WIDTH * view.text && view.height >= DESK_HEIGHT * view.text {
             Size::Desk

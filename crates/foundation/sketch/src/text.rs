@@ -15,9 +15,9 @@ use explainer::ShortNames;
 use explainer::words::shortened;
 
 /// No text has a smaller font size.
-const SMALLEST_PX: f32 = 13.0;
+const MIN_FONT_SIZE_PX: f32 = 13.0;
 /// The size of small text, as a share of ordinary text: 13 px beside 14.
-const SMALL: f32 = SMALLEST_PX / 14.0;
+const SMALL: f32 = MIN_FONT_SIZE_PX / 14.0;
 /// The size of a note, as a multiple of ordinary text.
 const NOTE: f32 = 1.15;
 

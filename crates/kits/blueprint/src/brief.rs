@@ -7,8 +7,8 @@ use draw::scene::Token;
 use sketch::sizes::{CARD_CORNER, PILL_HEIGHT};
 use sketch::{Area, Em, Path, Place, Sketch, Style, Text, Track, hue};
 
-const WIDEST_WISHES: Em = Em(32.0);
-const LARGEST_TEXT: f32 = 1.2;
+const MAX_WISHES_WIDTH: Em = Em(32.0);
+const MAX_TEXT_SCALE: f32 = 1.2;
 
 /// Each list has at most three entries of at most 44 characters, so that all fit on a phone.
 pub struct Brief {
@@ -24,9 +24,9 @@ impl Brief {
         let wishes = Track::rest().at_least(PILL_HEIGHT * sketch.em * self.does.len() as f32);
         let tracks = [wishes, Track::share(2.0), sketch.lines(3), sketch.lines(2)];
         let [wishes, emblems, captions, foot] = area.rows(sketch.space.medium, tracks);
-        self.draw_wishes(sketch, wishes.narrowed_to(WIDEST_WISHES * sketch.em));
+        self.draw_wishes(sketch, wishes.narrowed_to(MAX_WISHES_WIDTH * sketch.em));
 
-        let scale = (area.w / (WIDEST_WISHES * sketch.em)).min(LARGEST_TEXT);
+        let scale = (area.w / (MAX_WISHES_WIDTH * sketch.em)).min(MAX_TEXT_SCALE);
         for (index, (icon, words)) in self.promises.iter().enumerate() {
             let column = emblems.column(index, self.promises.len()).padded(sketch.space.small, 0.0);
             icon(sketch, column.inset(sketch.space.medium).fitted(1.0), hue(index));

@@ -22,16 +22,16 @@ const BLOCK_HEIGHT: Em = Em(9.0);
 const LEAST_WITH_SIGN_ON_TOP: Em = Em(5.4);
 /// In a lower part, the name is small.
 const LEAST_WITH_LARGE_NAME: Em = Em(2.8);
-const SMALLEST_SIGN: Em = Em(1.3);
-const LARGEST_SIGN: Em = Em(5.0);
-const LARGEST_SIGN_BESIDE: Em = Em(2.8);
+const MIN_SIGN_SIZE: Em = Em(1.3);
+const MAX_SIGN_SIZE: Em = Em(5.0);
+const MAX_SIGN_SIZE_BESIDE: Em = Em(2.8);
 const METER_HEIGHT: Em = Em(0.26);
 pub const LINK_BADGE_RADIUS: Em = Em(0.65);
 /// How many pixels wider a wire is for each digit of its rate.
 const WIDTH_PER_DIGIT: f32 = 2.5;
-const SHORTEST_WITH_DOTS: Em = Em(3.0);
+const MIN_ROUTE_LENGTH_WITH_DOTS: Em = Em(3.0);
 const COLUMNS: usize = 3;
-const LARGEST_SEATED_SIGN: Em = Em(7.0);
+const MAX_SEATED_SIGN_SIZE: Em = Em(7.0);
 
 /// How long a dot of traffic takes along a wire.
 const CROSSING: Micros = 2 * SECOND;
@@ -106,7 +106,7 @@ impl Map {
         for block in &self.blocks {
             let seat = self.seats.as_flattened().iter().position(|name| *name == block.name)?;
             let cell = cells.cell(seat);
-            let sign = Track::rest().at_most((LARGEST_SEATED_SIGN * sketch.em).min(cell.w / 2.0));
+            let sign = Track::rest().at_most((MAX_SEATED_SIGN_SIZE * sketch.em).min(cell.w / 2.0));
             let [sign, words] = cell.padded(0.0, cell.h / 10.0).rows(0.0, [sign, sketch.lines(2)]);
             places.push([sign.fitted(1.0), words]);
         }
@@ -166,7 +166,9 @@ impl Wire {
         let dots = (0..digits).map(|dot| {
             route.point_at(0.12 + 0.7 * (travelled + dot as f32 / digits as f32).fract())
         });
-        if route.point_at(0.0).distance_to(route.point_at(1.0)) > SHORTEST_WITH_DOTS * sketch.em {
+        if route.point_at(0.0).distance_to(route.point_at(1.0))
+            > MIN_ROUTE_LENGTH_WITH_DOTS * sketch.em
+        {
             sketch.dots(dots, DOT_RADIUS * sketch.em, Token::Blue);
         }
     }
@@ -240,7 +242,7 @@ impl Block {
         let meter = Track::fixed(METER_HEIGHT * sketch.em).only_if(self.load.is_some());
         let inside = place.inset(THIN + sketch.space.small);
         if place.h >= LEAST_WITH_SIGN_ON_TOP * sketch.em {
-            let sign = Track::rest().at_most(LARGEST_SIGN * sketch.em);
+            let sign = Track::rest().at_most(MAX_SIGN_SIZE * sketch.em);
             let [sign, caption, meter] =
                 inside.rows(sketch.space.tiny, [sign, sketch.lines(2), meter]);
             return [sign, place.in_row(caption), meter];
@@ -248,8 +250,8 @@ impl Block {
 
         // In a low card, the icon is beside the text, or is left out if there is no room.
         let sign = Track::rest()
-            .at_least(SMALLEST_SIGN * sketch.em)
-            .at_most(LARGEST_SIGN_BESIDE * sketch.em)
+            .at_least(MIN_SIGN_SIZE * sketch.em)
+            .at_most(MAX_SIGN_SIZE_BESIDE * sketch.em)
             .optional();
         let caption = Track::rest().at_least(sketch.width_of(&words.clone().small()));
         let door = Track::fixed(LINK_BADGE_RADIUS * sketch.em / 2.0).only_if(self.door.is_some());

@@ -21,7 +21,7 @@ const MOST_ICONS: usize = 500;
 /// An icon's share of its cell.
 const ICON_SHARE: f32 = 0.84;
 const TITLE_HEIGHT: Em = Em(2.0);
-const LARGEST_TITLE: f32 = 1.4;
+const MAX_TITLE_SCALE: f32 = 1.4;
 const FUNNEL_HEIGHT: Em = Em(3.0);
 const FUNNEL: [(f32, f32); 5] = [(0.0, 0.0), (1.0, 0.0), (0.93, 0.66), (0.5, 1.0), (0.07, 0.66)];
 
@@ -142,7 +142,7 @@ impl Estimate {
         let Some((value, shown)) = self.result(heap.line) else { return };
         if grown == 0.0 {
             sketch.card(room, CARD_CORNER * sketch.em, Look::Ghost(colour));
-            return sketch.label(Text::name("?").scaled(LARGEST_TITLE), Place::inside(room));
+            return sketch.label(Text::name("?").scaled(MAX_TITLE_SCALE), Place::inside(room));
         }
 
         let icons = |value: f64| (value / heap.amount_per_icon()).round() as usize;
@@ -178,7 +178,7 @@ impl Estimate {
         sketch.label(Text::soft(legend), Place::inside(key));
         if grown == 1.0 {
             let words = Text::name(shown).ink(colour).then(Text::new(heap.words));
-            sketch.label(words.scaled(LARGEST_TITLE).shrinking(), Place::inside(title));
+            sketch.label(words.scaled(MAX_TITLE_SCALE).shrinking(), Place::inside(title));
         }
     }
 }

@@ -7,9 +7,9 @@ use explainer::{ActionButton, Event, LinkAction, Tone};
 use sketch::Text;
 
 /// The most requests in one burst.
-pub const LARGEST_BURST: u32 = 500;
+pub const MAX_BURST_SIZE: u32 = 500;
 /// The largest factor for a server's service time.
-pub const LARGEST_SLOWDOWN: u32 = 100;
+pub const MAX_SLOWDOWN: u32 = 100;
 
 /// An action available in every request-flow explainer. Server numbers are 1-based, as in URLs.
 #[derive(Clone, Copy)]
@@ -130,7 +130,7 @@ impl System {
     pub(crate) fn slow_down(&mut self, number: u32, factor: u32) -> Result<(), String> {
         let index = self.station_index(number)?;
         self.stations[index].slow =
-            within(factor, 1..=LARGEST_SLOWDOWN, "the factor for a server’s service time")?;
+            within(factor, 1..=MAX_SLOWDOWN, "the factor for a server’s service time")?;
         let is_up = self.stations[index].health == Health::Up;
         let is_slow = factor > 1;
         let tone = if is_slow { Tone::Warn } else { Tone::Plain };

@@ -5,12 +5,12 @@ mod rules;
 mod times;
 
 use crate::arrivals::ImportedArrivals;
-use crate::traffic::LONGEST;
+use crate::traffic::MAX_DURATION;
 use sim::MS;
 use std::rc::Rc;
 pub use times::TIMES;
 
-const LONGEST_MS: u64 = LONGEST / MS;
+const MAX_DURATION_MS: u64 = MAX_DURATION / MS;
 /// The maximum number of imported requests stored in a URL.
 pub const MOST_IN_LINK: usize = 1_000;
 
@@ -32,7 +32,7 @@ pub fn from_link(text: &str) -> Result<ImportedArrivals, String> {
     let mut at = 0u32;
     let request = |text: &str| {
         let (gap, user) = text.split_once('_').unwrap_or((text, "0"));
-        at = at.checked_add(gap.parse().ok()?).filter(|at| u64::from(*at) <= LONGEST_MS)?;
+        at = at.checked_add(gap.parse().ok()?).filter(|at| u64::from(*at) <= MAX_DURATION_MS)?;
         Some((at, user.parse().ok()?))
     };
     let all: Option<Vec<_>> = text.split('.').map(request).collect();

@@ -28,7 +28,7 @@ mod topic;
 mod traffic;
 mod world;
 
-pub use actions::{Act, Common, LARGEST_BURST, LARGEST_SLOWDOWN, RecentAction};
+pub use actions::{Act, Common, MAX_BURST_SIZE, MAX_SLOWDOWN, RecentAction};
 pub use adapter::Own;
 pub use import::TIMES;
 pub use readouts::queueing_theory;

@@ -107,12 +107,12 @@ pub trait HasTraffic {
 /// The approximate limit on simulated requests, applied separately before and after a run's last
 /// action.
 pub const MOST_REQUESTS: usize = 80_000;
-pub const LONGEST: Micros = 600 * SECOND;
+pub const MAX_DURATION: Micros = 600 * SECOND;
 
 impl Traffic {
     /// The latest simulation time at which a user action is allowed.
     pub fn latest(&self) -> Micros {
-        LONGEST.min(MOST_REQUESTS as Micros / self.rate * SECOND)
+        MAX_DURATION.min(MOST_REQUESTS as Micros / self.rate * SECOND)
     }
 }
 

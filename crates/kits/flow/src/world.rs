@@ -4,7 +4,7 @@ use crate::arrivals::Arrivals;
 use crate::stats::{TICK, Tick};
 use crate::system::Due;
 use crate::{
-    Act, Common, HasTraffic, LARGEST_BURST, Outcome, Own, RecentAction, Request, RequestKind,
+    Act, Common, HasTraffic, MAX_BURST_SIZE, Outcome, Own, RecentAction, Request, RequestKind,
     Simulation, System, Timer, Topic,
 };
 use derive_where::derive_where;
@@ -190,7 +190,7 @@ impl<T: Topic> World<T> {
     }
 
     fn send_burst(&mut self, size: u32) -> Result<(), String> {
-        let size = within(size, 1..=LARGEST_BURST, "the size of a burst")?;
+        let size = within(size, 1..=MAX_BURST_SIZE, "the size of a burst")?;
         let (_, noun) = T::NOUNS;
         let (head, text) = if size > 1 {
             (format!("A burst of {size} {noun}s arrives."), "They all come in the same moment.")

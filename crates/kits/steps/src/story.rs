@@ -11,7 +11,7 @@ use std::rc::Rc;
 /// How long a step takes, unless it says otherwise.
 pub const STEP: Micros = 800 * MS;
 /// Every step takes some time, so that endless work cannot stop the clock.
-const SHORTEST_STEP: Micros = MS;
+const MIN_STEP_DURATION: Micros = MS;
 
 /// What a step does to the structure.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -112,7 +112,7 @@ impl<S: Simulation> Story<S> {
     pub fn record(&mut self, after: &S, step: Step<S::Detail>) {
         let begins = self.ends;
         let broken = std::mem::take(&mut self.broken);
-        self.ends = begins.saturating_add(step.duration.max(SHORTEST_STEP));
+        self.ends = begins.saturating_add(step.duration.max(MIN_STEP_DURATION));
         self.steps.push(RecordedStep { step, begins, after: Rc::new(after.clone()), broken });
     }
 

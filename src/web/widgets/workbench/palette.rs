@@ -10,7 +10,7 @@ use leptos::prelude::*;
 use leptos::{ev, html};
 
 /// A pointer that moves less than this many pixels makes a click.
-const SHORTEST_DRAG: i32 = 8;
+const MIN_DRAG_LENGTH: i32 = 8;
 
 /// The state of dragging a tool. Positions are in the window's pixels.
 #[derive(Clone, Copy, Default, PartialEq)]
@@ -26,7 +26,7 @@ enum Grip {
 impl Grip {
     fn moved_to(self, (x, y): (i32, i32)) -> Grip {
         match self {
-            Grip::Pressed(from) if (x - from.0).abs().max((y - from.1).abs()) < SHORTEST_DRAG => {
+            Grip::Pressed(from) if (x - from.0).abs().max((y - from.1).abs()) < MIN_DRAG_LENGTH => {
                 self
             }
             Grip::Pressed(_) | Grip::Carrying(_) => Grip::Carrying((x, y)),

@@ -10,12 +10,12 @@ use serde_json::Value;
 use time::OffsetDateTime;
 
 const MOST_CLAIMS: usize = 30;
-const LONGEST_VALUE: usize = 120;
+const MAX_VALUE_LENGTH: usize = 120;
 const DAY: i64 = 86_400;
 /// As seconds, this is after the year 5000. As milliseconds, it is in 1973.
 const FAR_FUTURE: i64 = 100_000_000_000;
 /// A smaller expiry, in the 1970s, was meant as a duration.
-const LONGEST_DURATION: i64 = 3_650 * DAY;
+const MAX_DURATION: i64 = 3_650 * DAY;
 /// The claims whose values are Unix times.
 const TIMES: [&str; 4] = ["exp", "iat", "nbf", "auth_time"];
 /// The audiences that mean Microsoft Graph.
@@ -51,7 +51,11 @@ pub const RULES: &[Rule<Token>] = &[
 /// token is a credential too, and is hidden.
 fn quoted(value: &Value) -> String {
     let text = value.to_string();
-    if tokens(&text).is_empty() { shortened(&text, LONGEST_VALUE) } else { "another token".into() }
+    if tokens(&text).is_empty() {
+        shortened(&text, MAX_VALUE_LENGTH)
+    } else {
+        "another token".into()
+    }
 }
 
 /// The claim as a Unix time in seconds, if it is a plausible one.
@@ -166,7 +170,7 @@ fn verifiers_error(token: &Token) -> Option<Finding> {
 
     // A malformed expiry has a finding of its own, and a new token would not help.
     let is_malformed = |value: &Value| {
-        value.is_string() || time(token, name).is_none_or(|time| time < LONGEST_DURATION)
+        value.is_string() || time(token, name).is_none_or(|time| time < MAX_DURATION)
     };
     if name == "exp" && token.claim(name).is_some_and(is_malformed) {
         return None;
@@ -249,7 +253,7 @@ fn lifetime(token: &Token) -> Option<Finding> {
     let length = time(token, "iat").or(time(token, "nbf")).map(|from| until - from);
     let was_never_valid = match length {
         Some(length) => length <= 0,
-        None => until <= LONGEST_DURATION,
+        None => until <= MAX_DURATION,
     };
     let finding = if was_never_valid {
         Finding::fault("The token has expired from the start.").check(

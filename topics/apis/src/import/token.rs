@@ -18,7 +18,7 @@ const MOST_WORDS: usize = 1_000;
 /// How many braces are tried as the start of decoded claims.
 const MOST_OBJECTS: usize = 20;
 /// A piece of a wrapped token is recognised by this many letters.
-const SHORTEST_PIECE: usize = 8;
+const MIN_PIECE_LENGTH: usize = 8;
 
 #[derive(Default)]
 pub struct Token {
@@ -56,7 +56,7 @@ impl Token {
             claims: object(1),
             encoded: encoded.into(),
             is_padded: encoded.split('.').any(|part| {
-                part.len() >= SHORTEST_PIECE && text.as_str().contains(&format!("{part}="))
+                part.len() >= MIN_PIECE_LENGTH && text.as_str().contains(&format!("{part}="))
             }),
             ..Token::default()
         };
@@ -75,7 +75,7 @@ impl Token {
         let words = text
             .as_str()
             .split(|character| !is_token_character(character) || ".=".contains(character));
-        for word in words.filter(|word| word.len() >= SHORTEST_PIECE).take(MOST_WORDS) {
+        for word in words.filter(|word| word.len() >= MIN_PIECE_LENGTH).take(MOST_WORDS) {
             let plain = word.replace('+', "-").replace('/', "_");
             let found =
                 parts.iter().find(|(part, _)| part.contains(&plain) || plain.ends_with(part));

@@ -12,13 +12,13 @@ use explainer::settings::Choice;
 use sketch::sizes::{CARD_CORNER, ICON, MEDIUM, THIN};
 use sketch::{Area, Em, Look, Place, Sketch, Style, Text, Track, faded};
 
-const HIGHEST_PICTURE: Em = Em(26.0);
-const LARGEST_CALLER: Em = Em(4.0);
-const LARGEST_KEY: Em = Em(3.4);
+const MAX_PICTURE_HEIGHT: Em = Em(26.0);
+const MAX_CALLER_SIZE: Em = Em(4.0);
+const MAX_KEY_SIZE: Em = Em(3.4);
 const CALLER_COLOURS: [Token; 2] = [Token::Blue, Token::Green];
 
 pub fn draw(sketch: &mut Sketch, room: Area, case: &Keys, frame: &Frame) {
-    let room = room.flattened_to(HIGHEST_PICTURE * sketch.em);
+    let room = room.flattened_to(MAX_PICTURE_HEIGHT * sketch.em);
     let [callers, wires, accounts] = room.columns(0.0, [18.0, 49.0, 33.0].map(Track::share));
     sketch.hit_area(callers.union(wires), CLIENT, "The callers");
     sketch.hit_area(accounts, SERVER, "The server’s keys");
@@ -32,7 +32,7 @@ pub fn draw(sketch: &mut Sketch, room: Area, case: &Keys, frame: &Frame) {
         let cell = rows.cell(index);
         let is_thief = index == REPORT && has_leaked;
         let colour = if is_thief { Token::Red } else { CALLER_COLOURS[index] };
-        let size = (0.6 * cell.shorter_side()).min(LARGEST_CALLER * sketch.em);
+        let size = (0.6 * cell.shorter_side()).min(MAX_CALLER_SIZE * sketch.em);
         if is_thief {
             icons::thief(sketch, cell.middle(), size);
         } else {
@@ -123,7 +123,7 @@ fn draw_account(
     sketch.card(card, CARD_CORNER * sketch.em, Look::Plain);
     let inner = card.padded(0.04 * card.w, 0.06 * card.h);
     let tracks = [
-        Track::share(2.0).at_least(ICON * sketch.em).at_most(LARGEST_KEY * sketch.em),
+        Track::share(2.0).at_least(ICON * sketch.em).at_most(MAX_KEY_SIZE * sketch.em),
         sketch.lines(1).only_if(shows_scopes),
         Track::rest().at_most(ICON * sketch.em),
         sketch.lines(1),

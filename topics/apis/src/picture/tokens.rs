@@ -15,7 +15,7 @@ use sketch::{Area, Em, Look, Path, Place, Size, Sketch, Style, Text, Track};
 
 const LEAST_CARD: Em = Em(4.8);
 const NOTE_ROOM: Em = Em(4.2);
-const HIGHEST_TICKET: Em = Em(11.0);
+const MAX_TICKET_HEIGHT: Em = Em(11.0);
 const THIEF_HEIGHT: Em = Em(5.0);
 
 /// Splits the stage into the area of the machines and that of the timeline.
@@ -37,7 +37,7 @@ pub fn draw(sketch: &mut Sketch, case: &Tokens, frame: &Frame, note: Text, drag:
     let height = if has_thief { 0.55 * machines.h } else { machines.h - NOTE_ROOM * sketch.em };
     let (upper, lower) = machines.split_top(height.max(LEAST_CARD * sketch.em));
     let login = login.in_row(upper);
-    let ticket = middle.in_row(upper).flattened_to(middle.w.min(HIGHEST_TICKET * sketch.em));
+    let ticket = middle.in_row(upper).flattened_to(middle.w.min(MAX_TICKET_HEIGHT * sketch.em));
     let seal = |key| (proof != Proof::Session).then(|| key_colour(key));
 
     draw_login(sketch, login, case, frame);

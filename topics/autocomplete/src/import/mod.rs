@@ -5,7 +5,7 @@ mod fields;
 mod reading;
 
 use crate::model::{Query, normalised};
-use crate::service::LONGEST_TEXT;
+use crate::service::MAX_TEXT_LENGTH;
 use crate::settings::{MOST_QUERIES, Setting};
 use explainer::own_data::{Import, InputMode, OwnData};
 use explainer::{SettingSpec, grouped};
@@ -15,9 +15,9 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 /// The most bytes of queries that a link carries.
-const LONGEST_IN_LINK: usize = 4_000;
+const MAX_LENGTH_IN_LINK: usize = 4_000;
 /// Keeps all sums of counts far from overflowing.
-const HIGHEST_COUNT: u64 = 1_000_000_000_000;
+const MAX_COUNT: u64 = 1_000_000_000_000;
 
 /// The imported queries, or `None` while the made-up sample is in use.
 #[derive(Clone, Default)]
@@ -59,7 +59,7 @@ impl OwnData for OwnQueries {
         let lines: Vec<_> =
             queries.iter().map(|query| format!("{} {}", query.count, query.text)).collect();
         let text = lines.join("\n");
-        if text.len() > LONGEST_IN_LINK {
+        if text.len() > MAX_LENGTH_IN_LINK {
             return (Vec::new(), Some("your queries".into()));
         }
         (vec![("list", text)], None)
@@ -78,9 +78,9 @@ impl OwnData for OwnQueries {
 }
 
 fn from_link(text: &str) -> Result<Vec<Query>, String> {
-    if text.len() > LONGEST_IN_LINK {
+    if text.len() > MAX_LENGTH_IN_LINK {
         return Err(format!(
-            "a list in a link may have at most {LONGEST_IN_LINK} bytes; paste it instead"
+            "a list in a link may have at most {MAX_LENGTH_IN_LINK} bytes; paste it instead"
         ));
     }
     let mut tally = Tally::default();
@@ -112,14 +112,14 @@ impl Tally {
         if text.contains(char::is_control) {
             return Err("the query contains a control character".into());
         }
-        if text.chars().count() > LONGEST_TEXT {
-            return Err(format!("a query may have at most {LONGEST_TEXT} characters"));
+        if text.chars().count() > MAX_TEXT_LENGTH {
+            return Err(format!("a query may have at most {MAX_TEXT_LENGTH} characters"));
         }
 
         let previous = self.counts.get(&text);
         let sum = previous.map_or(count, |previous| previous.saturating_add(count));
-        if sum > HIGHEST_COUNT {
-            return Err(format!("a count may be at most {}", grouped(HIGHEST_COUNT as i64)));
+        if sum > MAX_COUNT {
+            return Err(format!("a count may be at most {}", grouped(MAX_COUNT as i64)));
         }
         if previous.is_none() && self.counts.len() == MOST_QUERIES {
             self.is_overfull = true;

@@ -6,7 +6,7 @@
 
 use super::fields::{self, is_header, is_title};
 use super::{Tally, counted};
-use crate::service::LONGEST_TEXT;
+use crate::service::MAX_TEXT_LENGTH;
 use crate::settings::MOST_QUERIES;
 use explainer::own_data::{Finding, Fit, Imported, Line, Reading, Rows, Span, Text};
 use explainer::words::{number, whole_percent};
@@ -157,7 +157,7 @@ fn counted_list(lines: &[&str]) -> Option<Shape> {
 /// Whether a text looks like something that a person types into a search box.
 fn looks_typed(text: &str) -> bool {
     let is_plain = text.chars().all(|c| c.is_alphanumeric() || " \t-'".contains(c));
-    is_plain && text.len() <= LONGEST_TEXT && text.contains(char::is_alphabetic)
+    is_plain && text.len() <= MAX_TEXT_LENGTH && text.contains(char::is_alphabetic)
 }
 
 /// How likely it is that a pasted text is meant for this import.

@@ -7,7 +7,7 @@
 use super::{ROOT, Trie};
 
 /// A shorter text must match exactly, because a typo would let it match nearly everything.
-pub const SHORTEST_WITH_TYPO: usize = 3;
+pub const MIN_LENGTH_WITH_TYPO: usize = 3;
 
 /// A typo is a letter that is missing, extra or wrong, or two neighbours that are swapped.
 #[derive(Clone, Copy, Debug, Default, Hash)]
@@ -129,7 +129,7 @@ impl Trie {
             return Lookup::default();
         }
 
-        let most = if typed.len() < SHORTEST_WITH_TYPO {
+        let most = if typed.len() < MIN_LENGTH_WITH_TYPO {
             0
         } else {
             typos.most.min(typed.len() as u32 - 1)

@@ -20,7 +20,7 @@ mod shards;
 mod trie;
 
 pub use client::{Arrival, Client, Request};
-pub use lookup::{Lookup, SHORTEST_WITH_TYPO, Suggestion, Typos};
+pub use lookup::{Lookup, MIN_LENGTH_WITH_TYPO, Suggestion, Typos};
 pub use shards::{Contents, Shards, Split};
 pub use trie::{Design, Node, ROOT, Trie};
 

@@ -59,7 +59,7 @@ fn keys(log: &Log) -> Vec<Key<'static>> {
 
 fn draw_days(sketch: &mut Sketch, area: Area, log: &Log) {
     const BAR_SHARE: f32 = 0.7;
-    const LOWEST_BAR_PX: f32 = 1.5;
+    const MIN_BAR_HEIGHT_PX: f32 = 1.5;
     let suggested = Text::soft("suggested");
     let [names, days] =
         area.columns(sketch.space.tiny, [Track::fixed(sketch.width_of(&suggested)), Track::rest()]);
@@ -84,7 +84,7 @@ fn draw_days(sketch: &mut Sketch, area: Area, log: &Log) {
 
         let Some(day) = day else { continue };
         let height = bars.h * day.searches as f32 / log.peak.max(1) as f32;
-        let bar = column.bottom_part(height.max(LOWEST_BAR_PX));
+        let bar = column.bottom_part(height.max(MIN_BAR_HEIGHT_PX));
         sketch.rect(
             bar.narrowed_to(BAR_SHARE * bar.w),
             CELL_CORNER * sketch.em,

@@ -24,7 +24,7 @@ const SUGGESTED: Token = Token::Green;
 const TREND: Token = Token::Pink;
 const LIST: Token = Token::Gold;
 
-const WIDEST_ASIDE: Em = Em(16.0);
+const MAX_ASIDE_WIDTH: Em = Em(16.0);
 /// The width of the column beside the mechanism, as a share of the picture.
 const ASIDE_SHARE: f32 = 0.26;
 
@@ -112,7 +112,7 @@ fn draw_box(sketch: &mut Sketch, service: &Service) -> Area {
         search_box::draw_flat(sketch, search, service);
         return rest;
     }
-    let aside = Track::fixed((ASIDE_SHARE * stage.w).min(WIDEST_ASIDE * sketch.em));
+    let aside = Track::fixed((ASIDE_SHARE * stage.w).min(MAX_ASIDE_WIDTH * sketch.em));
     let [aside, rest] = stage.columns(sketch.space.large, [aside, Track::rest()]);
     search_box::draw_upright(sketch, aside, service);
     rest

@@ -21,7 +21,7 @@ const AHEAD_MS: u32 = 60;
 const TO_SERVER_MS: u32 = 40;
 const MOST_REQUESTS: usize = 12;
 const TIMER_HEIGHT: Em = Em(1.15);
-const WIDEST_TAG: Em = Em(7.0);
+const MAX_TAG_WIDTH: Em = Em(7.0);
 
 fn micros(ms: u32) -> Micros {
     Micros::from(ms) * MS
@@ -155,7 +155,8 @@ fn draw_trip(sketch: &mut Sketch, scale: TimeScale, request: &Request, now_ms: u
 
     let from = if now > turns { turn } else { start };
     let at = |share: f32| Place::at(from.along(end, share));
-    let tag = sketch.clipped(Text::tag(&request.text, Look::Solid(colour)), WIDEST_TAG * sketch.em);
+    let tag =
+        sketch.clipped(Text::tag(&request.text, Look::Solid(colour)), MAX_TAG_WIDTH * sketch.em);
     sketch.label(
         tag.optional_if(request.arrival.is_none()),
         at(0.82).or(at(0.7)).or(at(0.55)).or(at(0.4)).or(at(0.2)),

@@ -16,8 +16,8 @@ use sketch::{Area, Em, Grid, Look, Path, Place, Sketch, Style, Text, Track, hue,
 use std::ops::Range;
 use steps::Moment;
 
-const WIDEST_BAR: Em = Em(4.0);
-const LOWEST_SHARD: Em = Em(6.2);
+const MAX_BAR_WIDTH: Em = Em(4.0);
+const MIN_SHARD_HEIGHT: Em = Em(6.2);
 const MOST_INITIALS: usize = 30;
 /// What a tank holds at least, in even shares. A common scale lets the reader compare splits.
 const TANK: f64 = 2.0;
@@ -46,7 +46,7 @@ pub fn draw(
 ) -> Text {
     let service = moment.after;
     let line = sketch.lines(1);
-    let servers = Track::share(9.0).at_least(LOWEST_SHARD * sketch.em);
+    let servers = Track::share(9.0).at_least(MIN_SHARD_HEIGHT * sketch.em);
     let [title, bars, letters, ribbons, servers] =
         area.rows(0.0, [line, Track::share(7.0), line, Track::share(3.5), servers]);
     let servers = servers.grid(sharding.loads.len(), 1, sketch.space.medium);
@@ -100,7 +100,7 @@ fn draw_searches(sketch: &mut Sketch, column: Area, flow: &Flow, initial: &Initi
     const BAR_SHARE: f32 = 0.75;
     /// The widest ribbon, as a share of a bar.
     const RIBBON_SHARE: f32 = 0.6;
-    let mut free = column.narrowed_to((BAR_SHARE * column.w).min(WIDEST_BAR * sketch.em));
+    let mut free = column.narrowed_to((BAR_SHARE * column.w).min(MAX_BAR_WIDTH * sketch.em));
     for (shard, searches) in
         initial.searches_by_shard.iter().enumerate().filter(|(_, searches)| **searches > 0)
     {

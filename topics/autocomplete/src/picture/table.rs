@@ -8,7 +8,7 @@ use sketch::sizes::CELL_CORNER;
 use sketch::{Area, Em, Place, Point, Sketch, Style, Text, Track, tint};
 use steps::Moment;
 
-const LOWEST_NAMED_ROW: Em = Em(1.5);
+const MIN_NAMED_ROW_HEIGHT: Em = Em(1.5);
 const ROW_ASPECT: f32 = 2.4;
 const MOST_ROWS: usize = 2_000;
 /// Shuffles the sorted queries, since a table has no useful order. It is a prime greater than
@@ -41,7 +41,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, moment: &Moment<Service>) -> Note {
         }
 
         // A row that is too low for text is a plain stripe.
-        if row.h < LOWEST_NAMED_ROW * sketch.em {
+        if row.h < MIN_NAMED_ROW_HEIGHT * sketch.em {
             sketch.rect(
                 row.padded(0.0, row.h / 7.0),
                 row.h / 4.0,

@@ -19,11 +19,11 @@ use sketch::{
 };
 use steps::Moment;
 
-const LOWEST_ROW: Em = Em(1.4);
+const MIN_ROW_HEIGHT: Em = Em(1.4);
 const MOST_ROWS: usize = 14;
 const CLOSE_UP_ROWS: usize = 5;
-const HIGHEST_QUERY: Em = Em(2.4);
-const LARGEST_RADIUS: Em = Em(2.0);
+const MAX_QUERY_HEIGHT: Em = Em(2.4);
+const MAX_RADIUS: Em = Em(2.0);
 /// The most that the queries and the words about them get of the width.
 const QUERIES_SHARE: f32 = 0.4;
 
@@ -88,7 +88,7 @@ impl Lattice {
 
         let cell = area.column(0, columns + 1).row(0, rows);
         let share_of_row = if has_cards { RADIUS_OVER_CARD } else { RADIUS_IN_ROW };
-        let radius = (share_of_row * cell.h).min(radius_share * cell.w).min(LARGEST_RADIUS * em);
+        let radius = (share_of_row * cell.h).min(radius_share * cell.w).min(MAX_RADIUS * em);
         let origin = cell.left_middle().right(radius);
         Lattice {
             origin,
@@ -125,7 +125,7 @@ pub fn draw(sketch: &mut Sketch, body: Area, moment: &Moment<Service>, is_close:
     let service = moment.after;
     let visits = Visits::of(moment);
     let most_rows = if is_close { CLOSE_UP_ROWS } else { MOST_ROWS };
-    let fitting_rows = (body.h / (LOWEST_ROW * sketch.em)) as usize;
+    let fitting_rows = (body.h / (MIN_ROW_HEIGHT * sketch.em)) as usize;
     let queries = chosen_queries(service, fitting_rows.min(most_rows).max(1));
     let placed = place(&service.trie, &queries);
     let (tree, names) =
@@ -252,11 +252,11 @@ fn draw_query(
         || service.suggestions.iter().flatten().any(|suggestion| suggestion.text == words);
     let is_trend = matches!(&service.stage, Stage::Log(log) if log.trend == words);
     let colour = if is_trend { TREND } else { idle_colour.unwrap_or(SUGGESTED) };
-    let height = (lattice.row_height - sketch.space.tiny).min(HIGHEST_QUERY * sketch.em);
+    let height = (lattice.row_height - sketch.space.tiny).min(MAX_QUERY_HEIGHT * sketch.em);
     let cell = names.in_row(Area::around(lattice.end(node), 0.0, height));
 
     let leader = Style::line(if is_lit { colour } else { Token::Line }, THIN).dashed();
-    if is_lit || height < HIGHEST_QUERY * sketch.em {
+    if is_lit || height < MAX_QUERY_HEIGHT * sketch.em {
         sketch.line(lattice.end(node), cell.left_middle(), leader);
     }
     if is_lit {
@@ -283,7 +283,7 @@ fn draw_node(
     service: &Service,
     visits: &Visits,
 ) {
-    const LARGEST_LETTER: f32 = 1.3;
+    const MAX_LETTER_SCALE: f32 = 1.3;
     let area = lattice.area(node);
     let is_root = node.id == ROOT;
     let name = if is_root {
@@ -308,7 +308,7 @@ fn draw_node(
     for (column, letter) in letters.filter(|(column, _)| *column > lattice.skipped) {
         let letter = if letter == ' ' { '_' } else { letter }.to_string();
         let text = Text::name(&letter)
-            .scaled((lattice.radius / sketch.em).min(LARGEST_LETTER))
+            .scaled((lattice.radius / sketch.em).min(MAX_LETTER_SCALE))
             .ink(look.text());
         sketch.label(text, Place::at(lattice.at(column, node.row)));
     }

@@ -48,7 +48,7 @@ explainer::checks! {
 }
 
 /// The most characters in a query and in the search box.
-pub const LONGEST_TEXT: usize = 60;
+pub const MAX_TEXT_LENGTH: usize = 60;
 
 /// A large, immutable value that copies of the state share. It follows from the settings and the
 /// data, so the state's hash leaves it out.

@@ -12,7 +12,7 @@ use steps::Story;
 const SLOWDOWN: u32 = 4;
 const TICK_MS: u32 = 10;
 const TYPING_GAP_MS: u32 = 150;
-const SHORTEST_TRIP_MS: u32 = 80;
+const MIN_TRIP_MS: u32 = 80;
 const JITTER_TICKS: u32 = 5;
 const HOLD_UP_MS: u32 = 700;
 /// Bounds the history that each step keeps.
@@ -48,7 +48,7 @@ impl Network {
     pub(super) fn time_left(&self, letters: u32) -> Micros {
         let is_sending = letters > 0 || self.client.waiting.is_some();
         let hold_up = if self.is_next_slow { HOLD_UP_MS } else { 0 };
-        let trip = SHORTEST_TRIP_MS + JITTER_TICKS * TICK_MS + hold_up;
+        let trip = MIN_TRIP_MS + JITTER_TICKS * TICK_MS + hold_up;
         let to_send =
             if is_sending { letters * TYPING_GAP_MS + self.client.debounce + trip } else { 0 };
         let under_way =
@@ -60,8 +60,7 @@ impl Network {
         let jitter = sim::random::stream(self.seed ^ u64::from(self.now_ms), "round trip")
             .below(JITTER_TICKS);
         let hold_up = if self.is_next_slow { HOLD_UP_MS } else { 0 };
-        let request =
-            self.client.send(self.now_ms, SHORTEST_TRIP_MS + jitter * TICK_MS + hold_up)?;
+        let request = self.client.send(self.now_ms, MIN_TRIP_MS + jitter * TICK_MS + hold_up)?;
         self.is_next_slow = false;
         Some(request)
     }

@@ -1,7 +1,7 @@
 //! Keystrokes, and the lookup that each of them starts. `story.record` records a step of the
 //! animation, and `saying` gives that step its caption.
 
-use super::{Built, Detail, LONGEST_TEXT, Service, Stage, free_step};
+use super::{Built, Detail, MAX_TEXT_LENGTH, Service, Stage, free_step};
 use crate::model::{Lookup, Suggestion};
 use crate::service::Invariant;
 use explainer::Tone;
@@ -18,9 +18,9 @@ const WALK_TIME: Micros = 600 * MS;
 const SEARCH_TIME: Micros = 1_000 * MS;
 
 fn check(text: &str) -> Result<(), String> {
-    if text.chars().count() > LONGEST_TEXT {
+    if text.chars().count() > MAX_TEXT_LENGTH {
         return Err(format!(
-            "the search box holds at most {LONGEST_TEXT} characters; use a shorter text"
+            "the search box holds at most {MAX_TEXT_LENGTH} characters; use a shorter text"
         ));
     }
     if text.contains(char::is_control) {

@@ -62,7 +62,7 @@ pub struct Entry {
 }
 
 impl Entry {
-    pub const LARGEST_VALUE: u32 = 0xffff;
+    pub const MAX_VALUE: u32 = 0xffff;
 
     pub fn key(self) -> Key {
         // 16 bits for each column and 32 for the order, so that keys compare like entries.
@@ -72,7 +72,7 @@ impl Entry {
     pub fn of(key: Key) -> Entry {
         Entry {
             first: (key >> 48) as u32,
-            second: (key >> 32) as u32 & Entry::LARGEST_VALUE,
+            second: (key >> 32) as u32 & Entry::MAX_VALUE,
             order: key as u32,
         }
     }

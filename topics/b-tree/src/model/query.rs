@@ -167,7 +167,7 @@ fn search(index: &Index, query: &Query) -> Result<Vec<Visit>, Unusable> {
             let (least_second, most_second) = index
                 .second
                 .and_then(|column| query.wanted(column))
-                .unwrap_or((0, Entry::LARGEST_VALUE));
+                .unwrap_or((0, Entry::MAX_VALUE));
             let from = Entry { first: least, second: least_second, order: 0 };
             let to = Entry { first: most, second: most_second, order: u32::MAX };
             Ok(tree.scan(from.key()..=to.key(), tree.key_count()))

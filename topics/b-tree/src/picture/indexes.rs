@@ -16,7 +16,7 @@ use sketch::sizes::{CELL_CORNER, DOT_RADIUS, HAIRLINE, LINE_HEIGHT, MEDIUM, PILL
 use sketch::{Area, Em, Path, Place, Point, Size, Sketch, Style, Text, Track, WIRE, faded, tint};
 
 /// From this height on, a note fits between the index and the table.
-const LOWEST_WITH_INNER_NOTE: Em = Em(23.0);
+const MIN_HEIGHT_WITH_INNER_NOTE: Em = Em(23.0);
 const ROOT_WIDTH: Em = Em(4.6);
 /// The least height of an index page with the range of its values above its bars.
 const PAGE_WITH_RANGE: Em = Em(3.2);
@@ -24,10 +24,10 @@ const PAGE_WITH_RANGE: Em = Em(3.2);
 const VALUE_WIDTH: Em = Em(1.45);
 const VALUE_HEIGHT: Em = Em(1.1);
 const TALLY_NAME_WIDTH: Em = Em(11.5);
-const NARROWEST_BLOCK_PX: f32 = 3.0;
+const MIN_BLOCK_WIDTH_PX: f32 = 3.0;
 /// The shortest and the longest bar of an index, as shares of a page's height.
-const SHORTEST_BAR: f32 = 0.3;
-const LONGEST_BAR: f32 = 0.66;
+const MIN_BAR_LENGTH: f32 = 0.3;
+const MAX_BAR_LENGTH: f32 = 0.66;
 /// The thickness of the bar of a row, an entry or a tally, as a share of its room.
 const BAR_SHARE: f32 = 0.72;
 
@@ -91,7 +91,9 @@ pub fn draw(sketch: &mut Sketch, shop: &Shop, motion: f32) {
             sketch.lines(1),
             Track::rest(),
             note.only_if(
-                !activity.is_covered || indexes.len() > 1 || stage.h < LOWEST_WITH_INNER_NOTE * em,
+                !activity.is_covered
+                    || indexes.len() > 1
+                    || stage.h < MIN_HEIGHT_WITH_INNER_NOTE * em,
             ),
             tallies,
         ],
@@ -177,7 +179,7 @@ fn draw_index(
     number: u8,
     places: &mut Places,
 ) {
-    const NARROWEST_MARKED_PX: f32 = 2.5;
+    const MIN_MARKED_COLUMN_WIDTH_PX: f32 = 2.5;
     let activity = &shop.activity;
     let pages = index.pages();
     let address = |page| Address { index: Some(number), page };
@@ -234,8 +236,8 @@ fn draw_index(
             };
 
             let w = if role == Role::Marked {
-                column.w.max(NARROWEST_MARKED_PX)
-            } else if reads().next().is_some() && column.w > NARROWEST_BLOCK_PX {
+                column.w.max(MIN_MARKED_COLUMN_WIDTH_PX)
+            } else if reads().next().is_some() && column.w > MIN_BLOCK_WIDTH_PX {
                 BAR_SHARE * column.w
             } else {
                 column.w
@@ -277,7 +279,7 @@ fn root_area(sketch: &Sketch, top: Area, name_width: f32) -> Area {
 
 /// The length of a value's bar, as a share of the room. The longest one leaves room for a label.
 fn share(column: Column, value: u32) -> f32 {
-    lerp(SHORTEST_BAR, LONGEST_BAR, value as f32 / column.largest() as f32)
+    lerp(MIN_BAR_LENGTH, MAX_BAR_LENGTH, value as f32 / column.largest() as f32)
 }
 
 fn is_new(activity: &Activity, order: u32, address: Address) -> bool {
@@ -424,7 +426,7 @@ fn draw_tallies(sketch: &mut Sketch, area: Area, shop: &Shop) {
         sketch.label(text, Place::left_in(name));
         let lane = lane.flattened_to(BAR_SHARE * lane.h);
         let mut blocks = Path::default();
-        if lane.w < NARROWEST_BLOCK_PX * most as f32 {
+        if lane.w < MIN_BLOCK_WIDTH_PX * most as f32 {
             add_box(&mut blocks, lane.left_part(lane.w * tally.pages as f32 / most as f32));
         } else {
             (0..tally.pages as usize)

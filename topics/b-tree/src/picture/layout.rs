@@ -17,11 +17,11 @@ pub enum Spot {
 const POINTERS_SHARE: f32 = 0.22;
 const LEAF_PADDING_PX: f32 = 3.0;
 const READABLE_ROW: Em = Em(1.02);
-const HIGHEST_ROW: Em = Em(2.7);
-const WIDEST_LEAF: Em = Em(12.0);
-const WIDEST_INNER_PAGE: Em = Em(14.5);
+const MAX_ROW_HEIGHT: Em = Em(2.7);
+const MAX_LEAF_WIDTH: Em = Em(12.0);
+const MAX_INNER_PAGE_WIDTH: Em = Em(14.5);
 const READABLE_INNER_PAGE: Em = Em(1.1);
-pub const HIGHEST_INNER_PAGE: Em = Em(2.4);
+pub const MAX_INNER_PAGE_HEIGHT: Em = Em(2.4);
 /// The distance from one inner level to the next.
 const LEAST_PITCH: Em = Em(1.6);
 const MOST_PITCH: Em = Em(11.0);
@@ -86,13 +86,13 @@ fn leaf_height(room: f32, em: f32, rows: f32, inner_levels: f32) -> f32 {
         .min(room - LEAST_PITCH * em * inner_levels);
     (room / (1.0 + INNER_WEIGHT * inner_levels))
         .max(readable)
-        .min(HIGHEST_ROW * em * rows)
+        .min(MAX_ROW_HEIGHT * em * rows)
         .max(LEAST_SHARE * room)
 }
 
 /// An inner page takes half of its level, and up to three quarters to be readable.
 fn inner_height(pitch: f32, em: f32) -> f32 {
-    (READABLE_INNER_PAGE * em).min(0.75 * pitch).max(pitch / 2.0).min(HIGHEST_INNER_PAGE * em)
+    (READABLE_INNER_PAGE * em).min(0.75 * pitch).max(pitch / 2.0).min(MAX_INNER_PAGE_HEIGHT * em)
 }
 
 /// The areas of all pages and keys. `key_width` is the width of the longest key as text.
@@ -120,9 +120,14 @@ pub fn layout(store: &Store, stage: Area, em: f32, key_width: f32) -> Layout<Spo
         };
         let in_focus: Vec<_> = level.iter().map(is_in_focus).collect();
         let widths = if is_leaf {
-            widths(&in_focus, stage.w, readable_leaf, WIDEST_LEAF * em)
+            widths(&in_focus, stage.w, readable_leaf, MAX_LEAF_WIDTH * em)
         } else {
-            widths(&in_focus, stage.w, readable_inner, readable_inner.max(WIDEST_INNER_PAGE * em))
+            widths(
+                &in_focus,
+                stage.w,
+                readable_inner,
+                readable_inner.max(MAX_INNER_PAGE_WIDTH * em),
+            )
         };
         let h = if is_leaf { leaf_height } else { inner_height(pitch, em) };
         let mut rest: f32 = widths.iter().sum();

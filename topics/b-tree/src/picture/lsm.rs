@@ -14,7 +14,7 @@ use storage::lsm::{Answer, Lsm, Table};
 /// Level 0 has a row for each table, because its tables overlap.
 const LEVEL_0_ROWS: usize = 4;
 /// The answer of a wider table is written on it.
-const WIDEST_WITH_TAG_BESIDE: Em = Em(8.0);
+const MAX_TABLE_WIDTH_WITH_TAG_BESIDE: Em = Em(8.0);
 
 pub fn draw(sketch: &mut Sketch, area: Area, store: &Store, rival: &LsmTree) {
     let lsm = &rival.lsm;
@@ -111,7 +111,8 @@ fn draw_lookup(sketch: &mut Sketch, from: Point, level_0: Area, answers: &[(Area
             Answer::Found { .. } => "found: 1 read",
         };
         let on_way = Area::around(from, sketch.em, 0.0).in_row(*bar);
-        let beside = if bar.w < WIDEST_WITH_TAG_BESIDE * sketch.em { *bar } else { on_way };
+        let beside =
+            if bar.w < MAX_TABLE_WIDTH_WITH_TAG_BESIDE * sketch.em { *bar } else { on_way };
         let right = Place::right_of(beside).within(level_0.right() - beside.right());
         sketch.label(
             Text::tag(words, Look::Tinted(READ)).optional_if(earlier > 0),

@@ -29,8 +29,8 @@ const QUIET: Ink = Ink::with_alpha(Token::Soft, 90);
 const BAR_CORNER: f32 = 2.0;
 
 /// The height of the summaries of two small trees.
-const LOWEST_SUMMARY: Em = Em(3.7);
-const HIGHEST_SUMMARY: Em = Em(6.8);
+const MIN_SUMMARY_HEIGHT: Em = Em(3.7);
+const MAX_SUMMARY_HEIGHT: Em = Em(6.8);
 /// The height of any other second tree, as a share of the first one's: if that shows its keys, and
 /// if it does not.
 const UNDER_KEYS: f32 = 0.62;
@@ -71,7 +71,9 @@ fn draw_trees(sketch: &mut Sketch, store: &Store, moment: &Moment<Database>, vie
     let second = if shows_heap {
         Track::fixed(heap::HEIGHT * sketch.em)
     } else if shows_keys && matches!(rival, Some(Rival::Tree(_))) {
-        Track::share(0.25).at_least(LOWEST_SUMMARY * sketch.em).at_most(HIGHEST_SUMMARY * sketch.em)
+        Track::share(0.25)
+            .at_least(MIN_SUMMARY_HEIGHT * sketch.em)
+            .at_most(MAX_SUMMARY_HEIGHT * sketch.em)
     } else {
         let share = if shows_keys { UNDER_KEYS } else { UNDER_SHAPE };
         Track::share(share).only_if(rival.is_some() || shows_huge)
@@ -122,9 +124,9 @@ fn add_box(path: &mut Path, area: Area) {
 /// The left part of one of many slots in a row, which leaves a gap to the next.
 fn bar_in(row: Area, index: usize, count: usize) -> Area {
     const GAP_SHARE: f32 = 0.2;
-    const WIDEST_GAP_PX: f32 = 4.0;
+    const MAX_GAP_PX: f32 = 4.0;
     let slot = row.column(index, count);
-    slot.left_part(slot.w - (GAP_SHARE * slot.w).min(WIDEST_GAP_PX))
+    slot.left_part(slot.w - (GAP_SHARE * slot.w).min(MAX_GAP_PX))
 }
 
 /// The operation or the statement that plays.

@@ -21,7 +21,7 @@ const PAGE_CORNER: Em = Em(0.4);
 /// The room under the leaves, in which the row that does not fit hangs.
 const MOST_OVERFLOW: Em = Em(3.2);
 /// The height of a row that holds a key, and of one that holds it in ordinary size.
-const LOWEST_KEY: Em = Em(0.85);
+const MIN_KEY_HEIGHT: Em = Em(0.85);
 const LARGE_KEY: Em = Em(1.5);
 /// The ground of a row or a pointer that nothing happens to.
 const GROUND: Ink = Ink::with_alpha(Token::Soft, 28);
@@ -145,7 +145,7 @@ impl Picture<'_> {
     }
 
     fn draw_links(&self, sketch: &mut Sketch, leaves: &[PageId]) {
-        const SHORTEST_PX: f32 = 5.0;
+        const MIN_LINK_LENGTH_PX: f32 = 5.0;
         const HEIGHT_SHARE: f32 = 0.9;
         // Only the textbook's leaves are linked.
         if self.store.main.tree.format.splits != Splits::Textbook {
@@ -161,7 +161,7 @@ impl Picture<'_> {
                 pair.iter().all(|id| self.is_seen(*id)) && self.store.activity.change.is_none();
             let style =
                 if is_followed { Style::line(READ, THICK) } else { Style::line(WIRE, HAIRLINE) };
-            if right.x - left.right() > SHORTEST_PX {
+            if right.x - left.right() > MIN_LINK_LENGTH_PX {
                 sketch.arrow(left.point(1.0, HEIGHT_SHARE), right.point(0.0, HEIGHT_SHARE), style);
             }
         }
@@ -196,13 +196,13 @@ impl Picture<'_> {
     }
 
     fn draw_pointers(&self, sketch: &mut Sketch, id: PageId) {
-        const LONGEST_NECK_PX: f32 = 8.0;
+        const MAX_NECK_LENGTH_PX: f32 = 8.0;
         for (slot, child) in self.store.main.tree.page(id).children.iter().enumerate() {
             let Some((pointer, end)) = self.way(id, slot) else { continue };
             let style = self
                 .pointer_colour(id, *child)
                 .map_or(Style::line(WIRE, HAIRLINE), |colour| Style::line(colour, THICK));
-            let neck = end.up(((end.y - pointer.bottom()) / 3.0).min(LONGEST_NECK_PX));
+            let neck = end.up(((end.y - pointer.bottom()) / 3.0).min(MAX_NECK_LENGTH_PX));
             sketch.path(&Path::at(pointer.bottom_middle()).sweep_upright_to(neck), style);
             sketch.arrow(neck, end, style);
         }
@@ -238,7 +238,7 @@ impl Picture<'_> {
     }
 
     fn draw_pointer_slots(&self, sketch: &mut Sketch, area: Area, id: PageId) {
-        const LARGEST_DOT_PX: f32 = 2.4;
+        const MAX_DOT_RADIUS_PX: f32 = 2.4;
         for slot in 0..=self.slots(id) {
             let pointer = layout::pointer(area, slot, self.slots(id));
             let child = self.store.main.tree.page(id).children.get(slot);
@@ -250,7 +250,7 @@ impl Picture<'_> {
             );
             if child.is_some() {
                 let dot = Style::filled(colour.map_or(Token::Soft, |_| Token::Card));
-                sketch.circle(pointer.middle(), (pointer.w / 3.0).min(LARGEST_DOT_PX), dot);
+                sketch.circle(pointer.middle(), (pointer.w / 3.0).min(MAX_DOT_RADIUS_PX), dot);
             }
         }
     }
@@ -363,14 +363,15 @@ impl Picture<'_> {
         let is_large =
             area.h > LARGE_KEY * sketch.em && sketch.width_of(&text) + sketch.space.small < area.w;
         let text = if is_large { text } else { text.small() };
-        (sketch.width_of(&text) <= area.w + 1.0 && area.h >= LOWEST_KEY * sketch.em).then_some(text)
+        (sketch.width_of(&text) <= area.w + 1.0 && area.h >= MIN_KEY_HEIGHT * sketch.em)
+            .then_some(text)
     }
 
     /// In a wide row, a line stands for what follows the key. Returns the room for the key.
     fn draw_rest_of_row(&self, sketch: &mut Sketch, row: Area, ink: Token) -> Area {
         const LINE_SHARE: f32 = 0.78;
         let (key, rest) = row.split_left(self.key_width + sketch.space.large.min(sketch.em));
-        if rest.w < LOWEST_KEY * sketch.em {
+        if rest.w < MIN_KEY_HEIGHT * sketch.em {
             return row;
         }
         sketch.line(
@@ -402,7 +403,7 @@ impl Picture<'_> {
         let activity = &self.store.activity;
         let beside = |sketch: &Sketch, page: Area| {
             let head = page
-                .top_part(layout::HIGHEST_INNER_PAGE * sketch.em)
+                .top_part(layout::MAX_INNER_PAGE_HEIGHT * sketch.em)
                 .moved(sketch.space.small, 0.0);
             Place::right_of(head).within(sketch.stage().right() - head.right())
         };
@@ -460,8 +461,8 @@ impl Picture<'_> {
         /// How far from a page's side the line ends, as a share of its width.
         const INDENT: f32 = 0.12;
         const ROOT_NAME: Em = Em(4.0);
-        const NARROWEST_CORNER: Em = Em(13.0);
-        const LOWEST_TREE: Em = Em(22.0);
+        const MIN_CORNER_WIDTH: Em = Em(13.0);
+        const MIN_TREE_HEIGHT: Em = Em(22.0);
         let tree = &self.store.main.tree;
         let is_full = |id: &PageId| tree.page(*id).keys.len() == tree.format.leaf.most as usize;
         let is_idle = self.store.activity.task.is_none() && self.store.operations == 0;
@@ -489,7 +490,7 @@ impl Picture<'_> {
             (top.left_part(root.x - sketch.em - top.x), INDENT)
         };
         let has_room =
-            corner.w >= NARROWEST_CORNER * sketch.em && area.h >= LOWEST_TREE * sketch.em;
+            corner.w >= MIN_CORNER_WIDTH * sketch.em && area.h >= MIN_TREE_HEIGHT * sketch.em;
         if has_room && sketch.height_of(&text, corner.w) <= corner.h {
             sketch.note(corner, text, page.point(indent, if page.y > root.y { 0.0 } else { 1.0 }));
         } else {

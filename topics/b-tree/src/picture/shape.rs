@@ -13,9 +13,9 @@ use sketch::sizes::{LINE_HEIGHT, MEDIUM, PILL_HEIGHT};
 use sketch::{Area, Em, Look, Path, Place, Point, Sketch, Style, Text, Track, faded, tint};
 
 const ROOT_WIDTH: Em = Em(3.0);
-const WIDEST_PAGE: Em = Em(4.0);
-const HIGHEST_INNER_BAND: Em = Em(2.0);
-const HIGHEST_LEAF_BAND: Em = Em(9.0);
+const MAX_PAGE_WIDTH: Em = Em(4.0);
+const MAX_INNER_BAND_HEIGHT: Em = Em(2.0);
+const MAX_LEAF_BAND_HEIGHT: Em = Em(9.0);
 /// The least height that a note leaves to the tree.
 const TREE_OVER_NOTE: Em = Em(17.5);
 
@@ -39,7 +39,7 @@ impl Bands {
         let (tree, footer) = area.split_bottom(LINE_HEIGHT * em);
         let pitch = tree.h / widths.len().max(2) as f32;
         let (upper, leaf_row) =
-            tree.split_bottom((LEAVES_SHARE * pitch).min(HIGHEST_LEAF_BAND * em));
+            tree.split_bottom((LEAVES_SHARE * pitch).min(MAX_LEAF_BAND_HEIGHT * em));
         let leaves = widths.last().copied().unwrap_or(1);
         let band = |(depth, pages): (usize, &u64)| {
             let spread = (tree.w - ROOT_WIDTH * em) * pages.max(&1).ilog2() as f32
@@ -47,12 +47,12 @@ impl Bands {
             let row = upper.row(depth, widths.len() - 1);
             let is_inner = depth + 1 < widths.len();
             let band = if is_inner {
-                row.top_part((row.h / 2.0).min(HIGHEST_INNER_BAND * em))
+                row.top_part((row.h / 2.0).min(MAX_INNER_BAND_HEIGHT * em))
                     .narrowed_to(ROOT_WIDTH * em + INNER_SHARE * spread)
             } else {
                 leaf_row.narrowed_to(ROOT_WIDTH * em + spread)
             };
-            band.narrowed_to(WIDEST_PAGE * em * *pages as f32)
+            band.narrowed_to(MAX_PAGE_WIDTH * em * *pages as f32)
         };
         Bands {
             levels: widths.iter().enumerate().map(band).collect(),

@@ -11,10 +11,10 @@ use sketch::{Area, Em, Path, Place, Point, Sketch, Style, Text, Track, WIRE};
 /// Where there are more pages than fit at this size, each tile shows one of its pages.
 const TILE_WIDTH: Em = Em(1.05);
 pub const TILE_HEIGHT: Em = Em(1.35);
-const LOWEST_FILLING_PX: f32 = 2.0;
+const MIN_FILLING_HEIGHT_PX: f32 = 2.0;
 const MARK_SIZE: Em = Em(0.55);
-const WIDEST_LEAF: Em = Em(2.2);
-const LOWEST_LEAF: Em = Em(2.2);
+const MAX_LEAF_WIDTH: Em = Em(2.2);
+const MIN_LEAF_HEIGHT: Em = Em(2.2);
 
 pub fn columns(em: f32, band: Area, pages: usize) -> usize {
     pages.min((band.w / (TILE_WIDTH * em)) as usize).max(1)
@@ -59,7 +59,7 @@ pub fn level(
         add_box(
             fillings,
             slot.bottom_part(
-                (slot.h * page.keys.len() as f32 / bounds.most as f32).max(LOWEST_FILLING_PX),
+                (slot.h * page.keys.len() as f32 / bounds.most as f32).max(MIN_FILLING_HEIGHT_PX),
             ),
         );
         if tile % rows + 1 == rows {
@@ -104,14 +104,16 @@ pub fn summary(sketch: &mut Sketch, area: Area, tree: &CachedTree, name: &str, s
     let recent = recent_leaves(tree, &leaves);
     let marks = Track::fixed(MARK_SIZE * em);
     let (title, rest) = area.split_top(em + sketch.space.tiny);
-    let [_, strip, footer] = rest
-        .rows(0.0, [marks, Track::rest().at_least(LOWEST_LEAF * em), sketch.lines(1).optional()]);
+    let [_, strip, footer] = rest.rows(
+        0.0,
+        [marks, Track::rest().at_least(MIN_LEAF_HEIGHT * em), sketch.lines(1).optional()],
+    );
 
     let size = format!("in {} {}", leaves.len(), if leaves.len() == 1 { "leaf" } else { "leaves" });
     let details = Text::soft(&tree.fill_words()).then(Text::soft(&size).optional());
     sketch.label(Text::name(name).small().then(details.optional()), Place::left_in(title));
 
-    let strip = strip.left_part(WIDEST_LEAF * em * slots as f32);
+    let strip = strip.left_part(MAX_LEAF_WIDTH * em * slots as f32);
     let capacity = tree.tree.format.leaf.most as usize;
     let [mut rows, mut recent_rows]: [Path; 2] = Default::default();
     for (place, id) in leaves.iter().enumerate() {

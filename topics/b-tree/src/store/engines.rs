@@ -165,10 +165,10 @@ impl LsmTree {
     /// size quick.
     pub fn new(format: Format, cache_pages: u32, size: u32) -> LsmTree {
         const MOST_FLUSHES: u32 = 200;
-        const LARGEST_MEMTABLE: u32 = 10_000;
+        const MAX_MEMTABLE_ENTRIES: u32 = 10_000;
         let block_entries = format.leaf.most;
         let memtable_entries =
-            (cache_pages * block_entries).max(size / MOST_FLUSHES).min(LARGEST_MEMTABLE);
+            (cache_pages * block_entries).max(size / MOST_FLUSHES).min(MAX_MEMTABLE_ENTRIES);
         let lsm = Lsm::new(Config {
             memtable_entries,
             block_entries,

@@ -18,7 +18,7 @@ use std::any::Any;
 
 /// The most imported records that are simulated.
 pub const MOST_IN_RUN: usize = 96;
-const LONGEST_IN_LINK: usize = 4_000;
+const MAX_LENGTH_IN_LINK: usize = 4_000;
 const NULL: &str = "NULL";
 
 /// The keys of the run's records, one on each line.
@@ -77,7 +77,7 @@ impl OwnData for Data {
 
     fn to_link(&self) -> (Vec<(&'static str, String)>, Option<String>) {
         match &self.0 {
-            Some(keys) if keys.len() > LONGEST_IN_LINK => (Vec::new(), Some("your keys".into())),
+            Some(keys) if keys.len() > MAX_LENGTH_IN_LINK => (Vec::new(), Some("your keys".into())),
             Some(keys) => (vec![("sample", keys.clone())], None),
             None => (Vec::new(), None),
         }
@@ -88,9 +88,10 @@ impl OwnData for Data {
             return None;
         }
         let is_key = |line: &str| !line.is_empty() && !line.contains(char::is_control);
-        let is_too_long = value.len() > LONGEST_IN_LINK || value.split('\n').count() > MOST_IN_RUN;
+        let is_too_long =
+            value.len() > MAX_LENGTH_IN_LINK || value.split('\n').count() > MOST_IN_RUN;
         if is_too_long || !value.split('\n').all(is_key) {
-            let bytes = number(LONGEST_IN_LINK);
+            let bytes = number(MAX_LENGTH_IN_LINK);
             return Some(Err(format!(
                 "write 1 to {MOST_IN_RUN} lines with a key each, in at most {bytes} bytes"
             )));

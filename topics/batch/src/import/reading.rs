@@ -14,7 +14,7 @@ use std::collections::BTreeMap;
 
 const MOST_KEYS: usize = 200_000;
 const MOST_RECORDS: u64 = 1_000_000_000_000_000;
-const LONGEST_KEY: usize = 500;
+const MAX_KEY_LENGTH: usize = 500;
 
 pub struct Total {
     pub records: u64,
@@ -313,9 +313,9 @@ impl Totals {
             .or_else(|| Some(with_exponent()?.round() as u64))
             .ok_or("the count must be a whole number, 0 or more")?;
         let key = if matches!(key, "" | "null" | "\\N") { NULL } else { key };
-        if key.len() > LONGEST_KEY || key.contains(char::is_control) {
+        if key.len() > MAX_KEY_LENGTH || key.contains(char::is_control) {
             return Err(format!(
-                "a key may have at most {LONGEST_KEY} bytes, and no control characters"
+                "a key may have at most {MAX_KEY_LENGTH} bytes, and no control characters"
             ));
         }
 

@@ -15,8 +15,8 @@ use sketch::{Area, Em, Look, Path, Place, Point, Sketch, Style, Text, Track, tin
 
 const MOST_WORKERS: usize = 6;
 const SHEET_WIDTH: Em = Em(2.4);
-const LOWEST_DISK: Em = Em(1.4);
-const HIGHEST_DISK: Em = Em(2.8);
+const MIN_DISK_HEIGHT: Em = Em(1.4);
+const MAX_DISK_HEIGHT: Em = Em(2.8);
 
 /// Whether the job is small enough for this view.
 pub fn fits(run: &Run) -> bool {
@@ -35,8 +35,9 @@ struct Machine {
 
 impl Machine {
     fn new(sketch: &Sketch, case: Area) -> Machine {
-        let disk =
-            Track::rest().at_least(LOWEST_DISK * sketch.em).at_most(HIGHEST_DISK * sketch.em);
+        let disk = Track::rest()
+            .at_least(MIN_DISK_HEIGHT * sketch.em)
+            .at_most(MAX_DISK_HEIGHT * sketch.em);
         let tracks = [Track::share(2.0), Track::share(0.9), disk, sketch.lines(1)];
         let [task, _, disk, name] = case.inset(sketch.space.medium).rows(sketch.space.tiny, tracks);
         Machine { case, task, disk, name }
@@ -53,7 +54,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, moment: Moment) {
     let workers = run.settings.workers;
     let [network, row] = area.rows(
         sketch.space.medium,
-        [Track::share(1.0).at_least(HIGHEST_DISK * sketch.em), Track::share(3.5)],
+        [Track::share(1.0).at_least(MAX_DISK_HEIGHT * sketch.em), Track::share(3.5)],
     );
     sketch.rect(network, CARD_CORNER * sketch.em, Style::filled(tint(Token::Sky)));
     let [title, wires] = network.rows(0.0, [sketch.lines(1), Track::rest()]);

@@ -16,8 +16,8 @@ use sketch::{Area, Em, Look, Place, Point, Size, Sketch, Style, Text, Track, WIR
 
 const MOST_TASKS: usize = 8;
 pub const MOST_RECORDS: usize = 200;
-const LOWEST_ROW: Em = Em(1.25);
-const HIGHEST_ROW: Em = Em(26.0);
+const MIN_ROW_HEIGHT: Em = Em(1.25);
+const MAX_ROW_HEIGHT: Em = Em(26.0);
 const NAME_WIDTH: Em = Em(1.4);
 const FILES_WIDTH: Em = Em(4.2);
 const SHEET_HEIGHT: Em = Em(2.4);
@@ -26,7 +26,7 @@ const SHEET_ASPECT: f32 = 0.8;
 const TABLE_SHARE: f32 = 0.6;
 const RESULT_WIDTH: Em = Em(5.3);
 /// How wide the smallest reducer is beside the largest.
-const NARROWEST_SHARE: f32 = 0.55;
+const MIN_REDUCER_WIDTH_SHARE: f32 = 0.55;
 
 /// A box of the map column: an attempt at a split, a split that waits, or the table of a shuffle
 /// join.
@@ -41,7 +41,7 @@ pub fn fits(sketch: &Sketch, area: Area, run: &Run) -> bool {
     let tasks = run.plan.splits.len().max(run.plan.partitions.len());
     tasks <= MOST_TASKS
         && run.file.records.len() <= MOST_RECORDS
-        && (tasks + 1) as f32 * (LOWEST_ROW * sketch.em) < area.h
+        && (tasks + 1) as f32 * (MIN_ROW_HEIGHT * sketch.em) < area.h
 }
 
 /// The picture's columns, from left to right. Those that a job does not need have no width.
@@ -216,7 +216,7 @@ fn sources<'a>(
 
     let areas = column.rows_of(
         row_gap(sketch, column, rows.len()),
-        vec![Track::rest().at_most(HIGHEST_ROW * sketch.em); rows.len()],
+        vec![Track::rest().at_most(MAX_ROW_HEIGHT * sketch.em); rows.len()],
     );
     rows.into_iter()
         .zip(areas)
@@ -345,7 +345,9 @@ fn reducer_boxes(sketch: &Sketch, column: Area, Moment { run, at, .. }: Moment) 
         .rows_of(gap, sizes.iter().map(|size| Track::share(size + 0.2).at_least(least)).collect());
     let width = |size: f32| match run.settings.input {
         Input::Words => column.w,
-        Input::Orders => column.w * (NARROWEST_SHARE + (1.0 - NARROWEST_SHARE) * size),
+        Input::Orders => {
+            column.w * (MIN_REDUCER_WIDTH_SHARE + (1.0 - MIN_REDUCER_WIDTH_SHARE) * size)
+        }
     };
     areas.iter().zip(sizes).map(|(area, size)| area.left_part(width(size))).collect()
 }

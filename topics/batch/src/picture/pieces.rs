@@ -14,11 +14,11 @@ use sketch::sizes::{CELL_CORNER, HAIRLINE, MEDIUM, THIN};
 use sketch::{Area, Em, Look, Path, Place, Sketch, Style, Text, faded, tint};
 
 pub const MARK_SIZE: Em = Em(1.05);
-const LARGEST_CELL: Em = Em(1.9);
+const MAX_CELL_SIZE: Em = Em(1.9);
 const MARK_SHARE: f32 = 0.72;
-const LOWEST_CHIP: Em = Em(1.15);
-const HIGHEST_CHIP: Em = Em(2.0);
-const WIDEST_CHIP: Em = Em(5.5);
+const MIN_CHIP_HEIGHT: Em = Em(1.15);
+const MAX_CHIP_HEIGHT: Em = Em(2.0);
+const MAX_CHIP_WIDTH: Em = Em(5.5);
 const ROOMY_SCALE: f32 = 1.7;
 const BOX_CORNER: Em = Em(0.55);
 /// Beyond this, a colour no longer says which key is meant.
@@ -124,7 +124,7 @@ pub fn records(
     let grid = area.packed(all.len(), 1.0, 0.0);
     for (index, record) in all.iter().enumerate().take(shown) {
         let cell = grid.cell(index);
-        let size = MARK_SHARE * cell.w.min(cell.h).min(LARGEST_CELL * sketch.em);
+        let size = MARK_SHARE * cell.w.min(cell.h).min(MAX_CELL_SIZE * sketch.em);
         mark(sketch, Area::around(cell.middle(), size, size), record, fill(index), moment);
     }
 }
@@ -150,9 +150,9 @@ fn chips(sketch: &Sketch, area: Area, all: &[Record], run: &Run) -> Option<Vec<(
         all.iter().map(|record| Some(Text::new(&text(record)?).small())).collect::<Option<_>>()?;
     let width =
         texts.iter().map(|text| sketch.width_of(text)).fold(0.0, f32::max) + sketch.space.small;
-    let height = LOWEST_CHIP * sketch.em;
+    let height = MIN_CHIP_HEIGHT * sketch.em;
     let gap = sketch.space.small;
-    let fits_one_row = all.len() as f32 * (width.max(WIDEST_CHIP * sketch.em) + gap) <= area.w;
+    let fits_one_row = all.len() as f32 * (width.max(MAX_CHIP_WIDTH * sketch.em) + gap) <= area.w;
     let grid = if fits_one_row {
         area.grid(all.len(), 1, gap)
     } else {
@@ -163,12 +163,12 @@ fn chips(sketch: &Sketch, area: Area, all: &[Record], run: &Run) -> Option<Vec<(
     let is_roomy = run.plan.partitions.is_empty()
         && fits_one_row
         && grid.cell(0).w > ROOMY_SCALE * width
-        && area.h > 2.0 * (HIGHEST_CHIP * sketch.em);
+        && area.h > 2.0 * (MAX_CHIP_HEIGHT * sketch.em);
     let scale = if is_roomy { ROOMY_SCALE } else { 1.0 };
     let chip = |(cell, text): (Area, Text)| {
         let chip = cell
-            .flattened_to(HIGHEST_CHIP * sketch.em * scale)
-            .narrowed_to(width.max(WIDEST_CHIP * sketch.em) * scale);
+            .flattened_to(MAX_CHIP_HEIGHT * sketch.em * scale)
+            .narrowed_to(width.max(MAX_CHIP_WIDTH * sketch.em) * scale);
         (chip, if is_roomy { text.scaled(scale) } else { text })
     };
     let all_fit = grid.cell(0).w >= width && grid.cell(0).h >= height;

@@ -11,7 +11,7 @@ use sim::Micros;
 use sketch::{Area, Em, Path, Point, Sketch, Style};
 
 /// A strand is the width that one record adds to a ribbon.
-const WIDEST_STRAND: Em = Em(0.6);
+const MAX_STRAND_WIDTH: Em = Em(0.6);
 /// How much of a box's height its ribbons may take.
 const MOUTH_SHARE: f32 = 0.8;
 /// How many records are on their way to one task at a time.
@@ -66,7 +66,7 @@ fn strand_width(em: f32, sources: &[Source], reducers: &[Area], run: &Run) -> f3
     outputs
         .chain(inputs)
         .map(|(area, records)| MOUTH_SHARE * area.h / records.max(1) as f32)
-        .fold(WIDEST_STRAND * em, f32::min)
+        .fold(MAX_STRAND_WIDTH * em, f32::min)
 }
 
 /// Whether ribbons leave a source. Lost output keeps its ribbons until another attempt replaces it.

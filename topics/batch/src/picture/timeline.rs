@@ -13,12 +13,12 @@ use sketch::{
     Area, Em, Look, Path, Place, Point, Sketch, Style, Text, TimeScale, Track, WIRE, tint,
 };
 
-const LOWEST_LANE: Em = Em(1.2);
-const HIGHEST_LANE: Em = Em(1.7);
+const MIN_LANE_HEIGHT: Em = Em(1.2);
+const MAX_LANE_HEIGHT: Em = Em(1.7);
 const NAME_WIDTH: Em = Em(2.4);
 /// Shares of the picture's height.
 const USUAL_SHARE: f32 = 0.22;
-const LARGEST_SHARE: f32 = 0.33;
+const MAX_HEIGHT_SHARE: f32 = 0.33;
 const BAR_SHARE: f32 = 0.88;
 /// A bar of this height shows its records.
 const TALL_BAR: Em = Em(2.4);
@@ -29,9 +29,10 @@ const FIRST_SPAN: Micros = 48 * SECOND;
 pub fn height(sketch: &Sketch, run: &Run) -> f32 {
     let workers = run.settings.workers as f32;
     let room = sketch.stage().h;
-    let lane =
-        (USUAL_SHARE * room / workers).max(LOWEST_LANE * sketch.em).min(HIGHEST_LANE * sketch.em);
-    (lane * workers).min(LARGEST_SHARE * room) + LINE_HEIGHT * sketch.em + sketch.space.medium
+    let lane = (USUAL_SHARE * room / workers)
+        .max(MIN_LANE_HEIGHT * sketch.em)
+        .min(MAX_LANE_HEIGHT * sketch.em);
+    (lane * workers).min(MAX_HEIGHT_SHARE * room) + LINE_HEIGHT * sketch.em + sketch.space.medium
 }
 
 /// The area of an attempt's bar, as far as it has grown.
@@ -144,7 +145,7 @@ fn draw_bar(
         sketch.label(text, Place::starting_at(title.left_middle().right(sketch.space.small)));
     }
 
-    let is_high_enough = is_tall || (!is_named && area.h > HIGHEST_LANE * sketch.em);
+    let is_high_enough = is_tall || (!is_named && area.h > MAX_LANE_HEIGHT * sketch.em);
     let has_room = is_high_enough && area.w > sketch.em;
     let room = if is_named { rest } else { area };
     if has_room { Some(room.inset(sketch.space.small)) } else { None }

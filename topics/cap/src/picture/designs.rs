@@ -9,8 +9,8 @@ use sketch::sizes::{CELL_CORNER, HAIRLINE, THIN};
 use sketch::{Area, Em, Place, Sketch, Style, Text, Track, tint};
 
 const DESIGNS: [Design; 4] = [Design::Leader, Design::Majority, Design::Chain, Design::Anywhere];
-const NARROWEST_REGION: Em = Em(6.9);
-const HIGHEST_BAR: Em = Em(2.2);
+const MIN_REGION_WIDTH: Em = Em(6.9);
+const MAX_BAR_HEIGHT: Em = Em(2.2);
 /// In a narrower cell a time has no unit, which then stands in the table's corner.
 const LEAST_WITH_UNIT: Em = Em(4.2);
 
@@ -39,7 +39,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, area: Area) {
     });
 
     let [cities, heads, body] = area.rows(0.0, [sketch.lines(1), sketch.lines(1), Track::rest()]);
-    let regions = Track::rest().at_least(NARROWEST_REGION * sketch.em * world.count() as f32);
+    let regions = Track::rest().at_least(MIN_REGION_WIDTH * sketch.em * world.count() as f32);
     let [captions, regions] =
         area.columns(sketch.space.medium, [sketch.column_for(&names), regions]);
     let regions = regions.grid(world.count(), 1, sketch.space.medium);
@@ -71,7 +71,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, area: Area) {
         let row = body.row(index, DESIGNS.len());
         sketch.line(row.top_left(), row.top_right(), Style::line(Token::Line, HAIRLINE));
         sketch.label(name, Place::left_in(captions.in_row(row)));
-        let bars = row.padded(0.0, sketch.space.tiny).flattened_to(HIGHEST_BAR * sketch.em);
+        let bars = row.padded(0.0, sketch.space.tiny).flattened_to(MAX_BAR_HEIGHT * sketch.em);
         for (index, cost) in costs.iter().enumerate() {
             let cell = column(index).in_row(bars);
             let Some(cost) = *cost else {

@@ -13,7 +13,7 @@ use sketch::{
     Area, Em, FAULT_SHADE, Look, Path, Place, Point, Sketch, Style, Text, TimeScale, Track, faded,
 };
 
-const LOWEST_LANES: Em = Em(4.9);
+const MIN_LANES_HEIGHT: Em = Em(4.9);
 const THINNEST_BAR: Em = Em(0.43);
 const THICKEST_BAR: Em = Em(0.8);
 /// A bar's thickness, as a share of its lane's height.
@@ -51,7 +51,7 @@ impl Timeline {
 /// The scale grows with the run, and later slides. It stops a while after the last request or cut.
 fn time_scale(world: &World, plot: Area, em: f32) -> TimeScale {
     const AFTER_THE_LAST: Micros = 400 * MS;
-    const SHORTEST: Micros = 400 * MS;
+    const MIN_TIME_SPAN: Micros = 400 * MS;
     let record = &world.record;
     let last_call =
         record.calls.iter().map(|call| call.ended().unwrap_or(world.now)).max().unwrap_or(0);
@@ -63,7 +63,7 @@ fn time_scale(world: &World, plot: Area, em: f32) -> TimeScale {
         if world.settings.has_traffic { (42.0, Em(5.0)) } else { (52.0, Em(7.5)) };
     let longest = ((plot.w / em * ms_per_em) as Micros).clamp(900, 2_000) * MS;
     let used = 1.0 - (margin * em / plot.w.max(1.0)).min(0.5);
-    let span = ((end as f32 / used) as Micros).clamp(SHORTEST, longest);
+    let span = ((end as f32 / used) as Micros).clamp(MIN_TIME_SPAN, longest);
     let from = end.saturating_sub((span as f32 * used) as Micros + MS);
     TimeScale { plot, from, to: from + span }
 }
@@ -74,8 +74,10 @@ pub fn draw(sketch: &mut Sketch, world: &World, area: Area, noted: Option<&Call>
     let name = |client: u16| {
         Text::name(&format!("Client {}", client + 1)).or(&(client + 1).to_string()).small()
     };
-    let [lanes, axis] = area
-        .rows(0.0, [Track::rest().at_least(LOWEST_LANES * sketch.em), sketch.lines(1).optional()]);
+    let [lanes, axis] = area.rows(
+        0.0,
+        [Track::rest().at_least(MIN_LANES_HEIGHT * sketch.em), sketch.lines(1).optional()],
+    );
     let time = Track::rest()
         .at_least((TIME_WIDTH * sketch.em).min(lanes.w - LINE_HEIGHT * sketch.em - sketch.em));
     let [people, names, plot] = lanes.columns(

@@ -14,9 +14,9 @@ const NORTH: f32 = 68.0;
 
 /// A replica's height, as a share of the map's height.
 const REPLICA_OF_HEIGHT: f32 = 0.52;
-const LOWEST_REPLICA: Em = Em(2.9);
+const MIN_REPLICA_HEIGHT: Em = Em(2.9);
 const HEADROOM_SHARE: f32 = 0.7;
-const NARROWEST_REPLICA: Em = Em(3.6);
+const MIN_REPLICA_WIDTH: Em = Em(3.6);
 
 pub struct Map {
     pub area: Area,
@@ -41,7 +41,7 @@ fn project(earth: Area, east: f32, north: f32) -> Point {
 }
 
 impl Map {
-    pub const LOWEST: Em = Em(6.2);
+    pub const MIN_HEIGHT: Em = Em(6.2);
 
     pub fn new(world: &World, area: Area, sketch: &Sketch) -> Map {
         // The replicas' centres and their greatest width, as shares of the map's width.
@@ -49,8 +49,8 @@ impl Map {
             if world.count() > 2 { (&[0.135, 0.5, 0.865], 0.17) } else { (&[0.16, 0.84], 0.25) };
         let height = (REPLICA_OF_HEIGHT * area.h)
             .min(1.25 * widest * area.w)
-            .max(LOWEST_REPLICA * sketch.em);
-        let width = height.min(widest * area.w).max(NARROWEST_REPLICA * sketch.em);
+            .max(MIN_REPLICA_HEIGHT * sketch.em);
+        let width = height.min(widest * area.w).max(MIN_REPLICA_WIDTH * sketch.em);
         let above_edge = LINE_HEIGHT * sketch.em + sketch.space.medium + height / 2.0;
         let replicas = places
             .iter()

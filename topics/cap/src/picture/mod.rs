@@ -21,9 +21,9 @@ use sim::{MS, Micros};
 use sketch::sizes::PILL_HEIGHT;
 use sketch::{Area, Em, Place, Point, Size, Sketch, Text, Track};
 
-const LOWEST_TABLE: Em = Em(8.6);
-const LOWEST_HISTORY: Em = Em(5.6);
-const LOWEST_SPEECH: Em = Em(2.9);
+const MIN_TABLE_HEIGHT: Em = Em(8.6);
+const MIN_HISTORY_HEIGHT: Em = Em(5.6);
+const MIN_SPEECH_HEIGHT: Em = Em(2.9);
 /// From this height on, a phone has room for a note of two lines.
 const TALL: Em = Em(22.0);
 
@@ -52,10 +52,10 @@ impl Layout {
                 [
                     Track::fixed(PILL_HEIGHT * em)
                         .only_if(has_clients && !has(Extra::HideVerdicts)),
-                    Track::rest().at_least(Map::LOWEST * em),
+                    Track::rest().at_least(Map::MIN_HEIGHT * em),
                     Track::share(0.24).at_least(PILL_HEIGHT * em).only_if(has_clients),
                     Track::share(0.28)
-                        .at_least(LOWEST_SPEECH * em)
+                        .at_least(MIN_SPEECH_HEIGHT * em)
                         .only_if(has_clients && !has(Extra::History)),
                     Track::share(1.5).only_if(has(Extra::Route) && !has(Extra::Designs)),
                     Track::fixed(em / 2.0).only_if(!has(Extra::History)),
@@ -67,10 +67,10 @@ impl Layout {
                         })
                         .only_if(!has(Extra::Designs)),
                     Track::share(0.9)
-                        .at_least(LOWEST_HISTORY * em)
+                        .at_least(MIN_HISTORY_HEIGHT * em)
                         .only_if(has_clients && has(Extra::History)),
                     sketch.lines(2).only_if(has_clients && has(Extra::Guarantees)),
-                    Track::rest().at_least(LOWEST_TABLE * em).only_if(has(Extra::Designs)),
+                    Track::rest().at_least(MIN_TABLE_HEIGHT * em).only_if(has(Extra::Designs)),
                 ],
             );
 

@@ -11,11 +11,11 @@ use draw::scene::Token;
 use sketch::sizes::{CARD_CORNER, CELL_CORNER, MEDIUM, PILL_HEIGHT, THICK};
 use sketch::{Area, Em, Look, Path, Place, Point, Size, Sketch, Style, Text};
 
-const HIGHEST_VALUE: Em = Em(2.8);
+const MAX_VALUE_HEIGHT: Em = Em(2.8);
 /// On a lower replica, the values cover its lid, and its letter stands with its city.
 const LEAST_WITH_LID: Em = Em(4.4);
-const WIDEST_BUBBLE: Em = Em(13.0);
-const HIGHEST_BUBBLE: Em = Em(3.0);
+const MAX_BUBBLE_WIDTH: Em = Em(13.0);
+const MAX_BUBBLE_HEIGHT: Em = Em(3.0);
 const MOST_BUBBLES: usize = 2;
 
 /// While the network is cut, a frame joins two neighbours that still form a majority.
@@ -48,7 +48,7 @@ pub fn draw_replica(sketch: &mut Sketch, world: &World, map: &Map, id: NodeId, r
         area.point(0.88, 0.9),
     );
     for (key, cell) in keys.iter().zip(body.grid(1, keys.len(), sketch.space.tiny).cells()) {
-        draw_value(sketch, world, cell.flattened_to(HIGHEST_VALUE * sketch.em), *key, replica);
+        draw_value(sketch, world, cell.flattened_to(MAX_VALUE_HEIGHT * sketch.em), *key, replica);
     }
 
     let letter = world.name(id);
@@ -99,13 +99,13 @@ pub fn draw_doubt(sketch: &mut Sketch, world: &World, map: &Map) {
 /// A value has the colour of the client that wrote it.
 fn draw_value(sketch: &mut Sketch, world: &World, cell: Area, key: Key, replica: &Replica) {
     const SHARE_OF_HEIGHT: f32 = 0.7;
-    const LARGEST: f32 = 1.8;
+    const MAX_TEXT_SCALE: f32 = 1.8;
     let value = replica.version(key).value;
     let writer = world.record.write_of(key, value).map(|call| subjects::hue(call.client));
     sketch.rect(cell, CELL_CORNER * sketch.em, Style::filled(writer.unwrap_or(Token::Card)));
     let text = Text::name(&assignment(key, value)).ink(writer.map_or(Token::Ink, Token::text_on));
     let text = text
-        .scaled((SHARE_OF_HEIGHT * cell.h.min(cell.w / 2.0) / sketch.em).min(LARGEST))
+        .scaled((SHARE_OF_HEIGHT * cell.h.min(cell.w / 2.0) / sketch.em).min(MAX_TEXT_SCALE))
         .shrinking();
     sketch.label(
         text,
@@ -144,7 +144,7 @@ pub fn draw_client(
     sketch.label(name.small().ink(subjects::hue(client)), place);
 
     let width =
-        (speech.w / MOST_REPLICAS as f32 - sketch.space.medium).min(WIDEST_BUBBLE * sketch.em);
+        (speech.w / MOST_REPLICAS as f32 - sketch.space.medium).min(MAX_BUBBLE_WIDTH * sketch.em);
     let room = Area::around(seat.in_row(speech).middle(), width, speech.h).moved_into(speech);
     if speech.is_empty() {
         return None;
@@ -152,7 +152,7 @@ pub fn draw_client(
     let calls: Vec<_> = world.record.calls_of(client).collect();
 
     let calls = calls.rchunks(MOST_BUBBLES).next()?;
-    let room = room.top_part(room.h.min(HIGHEST_BUBBLE * sketch.em * calls.len() as f32));
+    let room = room.top_part(room.h.min(MAX_BUBBLE_HEIGHT * sketch.em * calls.len() as f32));
     if calls.len() > 1 && calls.iter().all(|call| call.has_timed_out()) {
         sketch.card(room, CARD_CORNER * sketch.em, Look::Ghost(Token::Red));
         sketch.label(Text::name("no answers").ink(Token::Red), Place::inside(room));

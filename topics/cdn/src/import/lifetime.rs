@@ -6,12 +6,12 @@ use crate::model::{Headers, Reason, Rules, SECOND, Sharing, Terms, Time, http_da
 use crate::settings::{Setting, YEAR_SECONDS};
 use explainer::words::{count, shortened};
 
-pub const LONGEST_QUOTE: usize = 120;
+pub const MAX_QUOTE_LENGTH: usize = 120;
 pub const BROWSER: Rules = Rules::Rfc(Sharing::Private);
 pub const CDN: Rules = Rules::Rfc(Sharing::Shared);
 
 pub fn quote(name: &str, value: &str) -> String {
-    shortened(&format!("{name}: {value}"), LONGEST_QUOTE)
+    shortened(&format!("{name}: {value}"), MAX_QUOTE_LENGTH)
 }
 
 fn date(headers: &Headers) -> Option<Time> {

@@ -23,7 +23,7 @@ use parsers::margin::Margin;
 
 const MOST_RESPONSES: usize = 20;
 const MOST_HEADERS: usize = 500;
-const LONGEST_SEARCHED_LINE: u32 = 4_000;
+const MAX_SEARCHED_LINE_LENGTH: u32 = 4_000;
 const NO_RESPONSE: &str = "No response headers were found. Paste what curl -I prints, from the \
                            line HTTP/… on; a request’s headers alone are not enough.";
 
@@ -350,7 +350,7 @@ impl Transcript {
         match printed {
             Printed::Failure(error) => {
                 whole.mark(line, "Error of curl");
-                self.curl_error = Some(shortened(error, lifetime::LONGEST_QUOTE));
+                self.curl_error = Some(shortened(error, lifetime::MAX_QUOTE_LENGTH));
             }
             Printed::Sent(text) | Printed::Received(text) => {
                 let is_sent = matches!(printed, Printed::Sent(_));
@@ -380,7 +380,7 @@ impl Transcript {
 /// done only in a short line. If it is not found, its place is the whole line.
 fn place(part: Line) -> Span {
     let is_slice = offset_in(part.paste.as_str(), part.text).is_some();
-    if is_slice || part.whole().to < LONGEST_SEARCHED_LINE {
+    if is_slice || part.whole().to < MAX_SEARCHED_LINE_LENGTH {
         let found = part.span(part.text);
         if found != Span::default() {
             return found;

@@ -8,7 +8,7 @@ use explainer::words::shortened;
 
 /// Senders that name themselves in the value of the header.
 const NAMED: [&str; 4] = ["CloudFront", "Akamai", "Netlify", "Next.js"];
-const LONGEST_HOST: usize = 40;
+const MAX_HOST_LENGTH: usize = 40;
 pub const UNNAMED: &str = "Your cache";
 const CDN: &str = "Your CDN";
 pub const APPLICATION: &str = "Your application’s cache";
@@ -173,7 +173,7 @@ fn layer(name: &str, part: &str, sender: &'static str, signer: Option<&'static s
     let named = NAMED.into_iter().find(|cdn| lower.contains(&cdn.to_ascii_lowercase()));
     let (sender, host) = match (named, part.split_once(" from ")) {
         (Some(cdn), _) => (cdn, None),
-        (None, Some((_, host))) => (sender, Some(shortened(host, LONGEST_HOST))),
+        (None, Some((_, host))) => (sender, Some(shortened(host, MAX_HOST_LENGTH))),
         (None, None) => (signer.unwrap_or(sender), None),
     };
     Report { header: name.into(), sender, outcome, evidence: quote(name, part), host }

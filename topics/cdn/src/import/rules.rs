@@ -2,7 +2,7 @@
 //! about the last response. Those about what happened to this one request are in `observed`.
 
 use super::exchange::{Exchange, Responses};
-use super::lifetime::{BROWSER, CDN, LONGEST_QUOTE, span, terms, verdict};
+use super::lifetime::{BROWSER, CDN, MAX_QUOTE_LENGTH, span, terms, verdict};
 use super::observed::{self, ASK_ORIGIN, CACHING_GUIDE, COMPARE_USERS};
 use super::report;
 use super::targeted::{self, Policy, cdn_terms};
@@ -119,7 +119,7 @@ fn unknown_directive(Responses { last, .. }: &Responses) -> Option<Finding> {
     let is_unknown =
         |name: &&str| !KNOWN_DIRECTIVES.iter().any(|known| known.eq_ignore_ascii_case(name));
     let name =
-        shortened(Directives::of(&last.response).names().find(is_unknown)?, LONGEST_QUOTE / 2);
+        shortened(Directives::of(&last.response).names().find(is_unknown)?, MAX_QUOTE_LENGTH / 2);
     let finding = Finding::risk(format!("“{name}” is no directive that these caches know."));
     Some(
         finding
@@ -262,7 +262,7 @@ fn variants(Responses { last, .. }: &Responses) -> Option<Finding> {
     }
     let words = format!(
         "Vary asks for a copy per value of {}.",
-        shortened(&listed(&names), LONGEST_QUOTE / 2)
+        shortened(&listed(&names), MAX_QUOTE_LENGTH / 2)
     );
     let is_personal =
         last.is_shared() && (last.varies_by("cookie") || last.varies_by("user-agent"));

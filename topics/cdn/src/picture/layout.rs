@@ -12,10 +12,10 @@ const PIN_SHAPE: f32 = 1.25;
 const ORIGIN_WIDTH: Em = Em(9.6);
 const ORIGIN_HEIGHT: Em = Em(5.4);
 /// The origin's least height.
-const LOWEST_ORIGIN: Em = Em(3.6);
+const MIN_ORIGIN_HEIGHT: Em = Em(3.6);
 const BROWSER_GAP: Em = Em(2.0);
-const WIDEST_PIN: Em = Em(4.2);
-const WIDEST_GROUND: Em = Em(11.0);
+const MAX_PIN_WIDTH: Em = Em(4.2);
+const MAX_GROUND_WIDTH: Em = Em(11.0);
 
 /// Users without a name share this many spots on the ground.
 const ANONYMOUS_SPOTS: usize = 13;
@@ -101,7 +101,7 @@ impl Layout {
 
         // The origin is in the north row, the cities in the middle, and Sydney's users in the
         // south.
-        let bubble = Track::share(2.4).at_most(ORIGIN_HEIGHT * em).at_least(LOWEST_ORIGIN * em);
+        let bubble = Track::share(2.4).at_most(ORIGIN_HEIGHT * em).at_least(MIN_ORIGIN_HEIGHT * em);
         let south = Track::share(if is_only_sydney { 2.4 } else { 1.9 });
         let [north, _, middle, south] =
             room.rows(0.0, [bubble, Track::fixed(em), Track::share(5.4), south]);
@@ -119,7 +119,7 @@ impl Layout {
             Framing::East { .. } => 4.2,
             _ => 5.4,
         };
-        let pin = (middle.h / pins_per_height).min(WIDEST_PIN * em);
+        let pin = (middle.h / pins_per_height).min(MAX_PIN_WIDTH * em);
         let regions = atlas::CITIES.map(|city| {
             let city = atlas::point(sheet, city);
             if framing == Framing::Shelves {
@@ -134,7 +134,7 @@ impl Layout {
             let edge = Area::around(city.up(PIN_SHAPE * pin / 2.0), pin, PIN_SHAPE * pin);
             let ground = Area::around(
                 city.down(0.65 * south.h),
-                (sheet.w / 5.0).min(WIDEST_GROUND * em),
+                (sheet.w / 5.0).min(MAX_GROUND_WIDTH * em),
                 0.7 * south.h,
             );
             Region { edge, ground: ground.moved_into(room) }

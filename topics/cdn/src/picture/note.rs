@@ -6,7 +6,7 @@ use crate::world::{Outcome, Source, Visit, World};
 use explainer::Tone;
 use sketch::{Area, Em, Place, Point, Sketch, Text};
 
-const WIDEST_NOTE: Em = Em(14.5);
+const MAX_NOTE_WIDTH: Em = Em(14.5);
 
 fn explanation(world: &World, visit: Visit, outcome: Outcome) -> &'static str {
     let is_foreign =
@@ -105,7 +105,7 @@ fn draw_latest_event(sketch: &mut Sketch, world: &World, room: Area) {
 /// A note on the map, as near to its target as its room allows.
 fn write_on_map(sketch: &mut Sketch, room: Area, words: &str, target: Point) {
     let text = Text::note(words);
-    let width = room.w.min(WIDEST_NOTE * sketch.em);
+    let width = room.w.min(MAX_NOTE_WIDTH * sketch.em);
     let padding = sketch.space.small;
     let height = sketch.height_of(&text, width - 2.0 * padding) + 2.0 * padding;
     let block =

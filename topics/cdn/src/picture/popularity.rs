@@ -6,7 +6,7 @@ use draw::scene::Token;
 use sketch::sizes::THIN;
 use sketch::{Area, Em, Key, Place, Sketch, Style, Text, Track, tint};
 
-const WIDEST_BAR: Em = Em(6.0);
+const MAX_BAR_WIDTH: Em = Em(6.0);
 /// The scale reaches at least this many answers, so that the first ones look few.
 const LEAST_TOP: u32 = 10;
 
@@ -27,7 +27,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, area: Area) {
         let column = plot
             .column(group, groups)
             .padded(sketch.space.medium, 0.0)
-            .narrowed_to(WIDEST_BAR * sketch.em);
+            .narrowed_to(MAX_BAR_WIDTH * sketch.em);
         let height = |answers: u32| column.h * answers as f32 / most as f32;
         let (misses, hits) =
             column.bottom_part(height(tally.answers)).split_bottom(height(tally.hits));

@@ -14,7 +14,7 @@ const TIME_WIDTH: Em = Em(5.5);
 const MOST_DOTS: u32 = 400;
 const MOST_ROWS: usize = 2;
 /// The room behind the longest bar, for its time and its source.
-const WIDEST_RESULT: Em = Em(8.0);
+const MAX_RESULT_WIDTH: Em = Em(8.0);
 /// The width of the longest bar, as a multiple of that room, where room is short.
 const BAR_TO_RESULT: f32 = 4.0;
 
@@ -120,7 +120,7 @@ fn draw_trip(sketch: &mut Sketch, row: Area, trip: &Trip, now: Micros, span: Mic
     let tracks = [
         Track::fixed(sketch.em),
         Track::share(BAR_TO_RESULT),
-        Track::rest().at_most(WIDEST_RESULT * sketch.em),
+        Track::rest().at_most(MAX_RESULT_WIDTH * sketch.em),
     ];
     let [name, plot, _] = row.columns(sketch.space.small, tracks);
     sketch.label(Text::name(site::user_name(trip.visit.user)).small(), Place::left_in(name));

@@ -22,18 +22,18 @@ use sketch::{
 const MOST_DOTS: u32 = 1_000;
 /// The width of the system, as a multiple of the last reader's phone.
 const SYSTEM_WEIGHT: f32 = 3.9;
-const WIDEST_PHONE: Em = Em(12.0);
+const MAX_PHONE_WIDTH: Em = Em(12.0);
 /// The least width of the phone, as a share of its height.
 const PHONE_ASPECT: f32 = 0.3;
 // The heights of the rows, as multiples of the store's.
 const SERVERS_WEIGHT: f32 = 1.6;
 const CROWDS_WEIGHT: f32 = 2.6;
-const LOWEST_STORE: Em = Em(3.2);
-const LOWEST_SERVERS: Em = Em(4.8);
+const MIN_STORE_HEIGHT: Em = Em(3.2);
+const MIN_SERVERS_HEIGHT: Em = Em(4.8);
 /// The store's width, as a multiple of the room for the authors.
 const STORE_WEIGHT: f32 = 4.0;
-const NARROWEST_AUTHORS: Em = Em(6.0);
-const LARGEST_AUTHOR: Em = Em(2.6);
+const MIN_AUTHORS_WIDTH: Em = Em(6.0);
+const MAX_AUTHOR_SIZE: Em = Em(2.6);
 /// The greatest width of a rack, as a share of its column's.
 const RACK_SHARE: f32 = 0.36;
 const RACK_ASPECT: f32 = 1.25;
@@ -56,19 +56,19 @@ fn comment_look(comment: u32) -> Look {
 pub fn draw(sketch: &mut Sketch, channel: &Channel, at: Micros, note: Area, stage: Area) {
     let em = sketch.em;
     let space = sketch.space;
-    let phone = Track::rest().at_most(WIDEST_PHONE * em).only_if(sketch.size != Size::Phone);
+    let phone = Track::rest().at_most(MAX_PHONE_WIDTH * em).only_if(sketch.size != Size::Phone);
     let [system, phone] = stage.columns(space.large, [Track::share(SYSTEM_WEIGHT), phone]);
     let [top, servers, crowds, legend] = system.rows(
         0.0,
         [
-            Track::rest().at_least(LOWEST_STORE * em),
-            Track::share(SERVERS_WEIGHT).at_least(LOWEST_SERVERS * em),
+            Track::rest().at_least(MIN_STORE_HEIGHT * em),
+            Track::share(SERVERS_WEIGHT).at_least(MIN_SERVERS_HEIGHT * em),
             Track::share(CROWDS_WEIGHT),
             sketch.lines(1),
         ],
     );
     let [authors, store] = top
-        .columns(0.0, [Track::rest().at_least(NARROWEST_AUTHORS * em), Track::share(STORE_WEIGHT)]);
+        .columns(0.0, [Track::rest().at_least(MIN_AUTHORS_WIDTH * em), Track::share(STORE_WEIGHT)]);
     let per_dot = channel.settings.readers.div_ceil(MOST_DOTS);
 
     let inlet = draw_authors(sketch, channel, authors);
@@ -135,7 +135,7 @@ fn waiting_words(waiting: u32) -> Text {
 
 /// Draws the authors, and returns the path from them to the store.
 fn draw_authors(sketch: &mut Sketch, channel: &Channel, area: Area) -> Path {
-    let size = (area.h / 2.0).min(LARGEST_AUTHOR * sketch.em);
+    let size = (area.h / 2.0).min(MAX_AUTHOR_SIZE * sketch.em);
     let person = area.left_part(size + sketch.space.small).flattened_to(size);
     sketch.person(person.middle(), size, Token::Ink);
     sketch.label(
@@ -222,18 +222,19 @@ fn draw_store(sketch: &mut Sketch, channel: &Channel, at: Micros, area: Area) {
 
 /// A grid of inboxes, each in the colour of the latest comment that was written to it.
 fn draw_inboxes(sketch: &mut Sketch, channel: &Channel, at: Micros, title: Area, area: Area) {
-    const NARROWEST: Em = Em(0.9);
-    const LOWEST: Em = Em(0.7);
+    const MIN_READER_WIDTH: Em = Em(0.9);
+    const MIN_READER_HEIGHT: Em = Em(0.7);
     const MOST_ROWS: u32 = 4;
     const MOST_IN_ONE_ROW: u32 = 40;
 
     // With inboxes, all servers advance at the pace of the store, so any of them will do.
     let Some(server) = channel.servers.first() else { return };
     let readers = channel.settings.readers;
-    let rows = ((area.h / (LOWEST * sketch.em)) as u32)
+    let rows = ((area.h / (MIN_READER_HEIGHT * sketch.em)) as u32)
         .min(readers.div_ceil(MOST_IN_ONE_ROW))
         .clamp(1, MOST_ROWS);
-    let columns = ((area.w / (NARROWEST * sketch.em)) as u32).min(readers.div_ceil(rows)).max(1);
+    let columns =
+        ((area.w / (MIN_READER_WIDTH * sketch.em)) as u32).min(readers.div_ceil(rows)).max(1);
     if readers >= 2 * rows * columns {
         sketch.label(Text::soft("a square is many inboxes").optional(), Place::right_in(title));
     }

@@ -21,7 +21,7 @@ use sketch::{
 
 /// The time that the history shows.
 const SPAN: Micros = 15 * SECOND;
-const LOWEST_HISTORY: Em = Em(6.6);
+const MIN_HISTORY_HEIGHT: Em = Em(6.6);
 // The widths of the columns, as multiples of the phone's.
 const SERVER_WEIGHT: f32 = 1.95;
 const FRIENDS_WEIGHT: f32 = 2.05;
@@ -35,7 +35,7 @@ const RACK_ASPECT: f32 = 1.3;
 const FAN_INK: Ink = Ink::with_alpha(Token::Soft, 110);
 
 pub fn draw(sketch: &mut Sketch, presence: &Presence, at: Micros, note: Area, stage: Area) {
-    let history = Track::rest().at_least(LOWEST_HISTORY * sketch.em);
+    let history = Track::rest().at_least(MIN_HISTORY_HEIGHT * sketch.em);
     let [top, history] = stage.rows(sketch.space.medium, [Track::share(2.0), history]);
     let [phone, server, friends] = top
         .columns(0.0, [Track::rest(), Track::share(SERVER_WEIGHT), Track::share(FRIENDS_WEIGHT)]);

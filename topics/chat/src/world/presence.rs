@@ -21,7 +21,7 @@ pub const SERVER: usize = 1;
 pub const FRIENDS_PER_WATCHER: u32 = 20;
 const MOST_FLAPS: u32 = 20;
 /// The shortest time between two changes of a flapping signal.
-const SHORTEST_FLAP_MS: u32 = 400;
+const MIN_FLAP_MS: u32 = 400;
 /// The bound of the random time that is added to it.
 const FLAP_SPREAD_MS: u32 = 1_000;
 
@@ -149,7 +149,7 @@ impl Presence {
         self.stop_flapping(at);
         let mut random = sim::random::stream(self.seed ^ at, "flaps");
         for change in 1..2 * gaps {
-            self.flaps_until += u64::from(SHORTEST_FLAP_MS + random.below(FLAP_SPREAD_MS)) * MS;
+            self.flaps_until += u64::from(MIN_FLAP_MS + random.below(FLAP_SPREAD_MS)) * MS;
             let comes_back = change % 2 == 1;
             self.agenda.schedule(self.flaps_until, Due::Signal(comes_back));
         }

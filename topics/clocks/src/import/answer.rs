@@ -4,7 +4,7 @@
 //! A server's *stratum* is its distance, in servers, from a reference clock.
 
 use super::ClockReports;
-use crate::settings::{Example, LARGEST_ERROR, Setting, Stamps};
+use crate::settings::{Example, MAX_CLOCK_ERROR, Setting, Stamps};
 use explainer::own_data::{Finding, Imported, Located, Rank, Reading, Rule, judge};
 use explainer::settings::Choice;
 use explainer::words::{count, measured_time, quantity};
@@ -99,7 +99,7 @@ pub fn conclude(reports: usize, mut findings: Vec<Finding>, estimates: &[Estimat
             ))
         };
         findings.insert(0, finding.on([ahead.at]));
-        let error = ((bound / 1e3).round() as i64).clamp(1, LARGEST_ERROR);
+        let error = ((bound / 1e3).round() as i64).clamp(1, MAX_CLOCK_ERROR);
         findings.push(Finding::limit(format!(
             "The diagram shows two writes on clocks that are {error} ms wrong."
         )));

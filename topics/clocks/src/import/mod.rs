@@ -56,17 +56,17 @@ impl OwnData for ClockReports {
 }
 
 /// Numbers past a century in milliseconds are no measurements.
-const LARGEST_NUMBER: f64 = 4e12;
+const MAX_NUMBER: f64 = 4e12;
 
 fn number(text: &str) -> Option<f64> {
-    sim::decimal::parse(text).filter(|value| value.abs() < LARGEST_NUMBER)
+    sim::decimal::parse(text).filter(|value| value.abs() < MAX_NUMBER)
 }
 
 fn time_in(unit: Unit, text: &str, units: &[(&str, Unit)]) -> Option<f64> {
     Notation::strict(units)
         .parse(text)
         .ok()
-        .filter(|time| time.number.value.abs() < LARGEST_NUMBER)?
+        .filter(|time| time.number.value.abs() < MAX_NUMBER)?
         .in_unit(unit)
 }
 

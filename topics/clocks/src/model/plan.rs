@@ -16,7 +16,7 @@ pub const SERVER_TIME: Ms = 4;
 /// The least time that a message takes.
 pub(super) const LEAST_DELAY: Ms = 2;
 const MOST_MARKS_ON_A_LINE: usize = 9;
-const LARGEST_JUMP: Ms = 50;
+const MAX_JUMP: Ms = 50;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Kind {
@@ -215,8 +215,8 @@ impl Plan {
             Kind::Receive(_) if has_twin => {
                 Err(format!("that event already sends to {name}; choose another one"))
             }
-            Kind::Jump(by) if by == 0 || !(-LARGEST_JUMP..=LARGEST_JUMP).contains(&by) => {
-                Err(format!("a clock can be set by 1 to {LARGEST_JUMP} ms"))
+            Kind::Jump(by) if by == 0 || !(-MAX_JUMP..=MAX_JUMP).contains(&by) => {
+                Err(format!("a clock can be set by 1 to {MAX_JUMP} ms"))
             }
             kind => kind.cause().map_or(Ok(()), |cause| check_cause(&self.mark(cause)?, mark)),
         }

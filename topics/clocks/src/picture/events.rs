@@ -18,7 +18,7 @@ const BADGE: f32 = 0.5;
 const NAME: f32 = 0.8;
 const STAMP: f32 = 0.9;
 /// As a multiple of ordinary text.
-const LARGEST_STAMP: f32 = 1.25;
+const MAX_STAMP_SCALE: f32 = 1.25;
 
 impl Picture<'_> {
     /// Future events are drawn as outlines, except for a write that waits for a phone call about an
@@ -150,7 +150,7 @@ impl Picture<'_> {
 
     /// Timestamps grow with the events.
     pub(super) fn stamp_scale(&self) -> f32 {
-        (STAMP * self.layout.radius / self.sketch.em).min(LARGEST_STAMP)
+        (STAMP * self.layout.radius / self.sketch.em).min(MAX_STAMP_SCALE)
     }
 
     /// A timestamp in its box, which is filled if it is red.

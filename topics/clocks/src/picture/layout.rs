@@ -11,16 +11,16 @@ use explainer::View;
 use sketch::{Area, Em, Place, Point, Size, Sketch, Track};
 
 /// The note has two lines in a narrower picture.
-const NARROWEST_WITH_ONE_LINE: Em = Em(54.0);
-const LOWEST_PLOT: Em = Em(10.0);
-const LOWEST_LANE: Em = Em(3.8);
+const MIN_WIDTH_WITH_ONE_LINE: Em = Em(54.0);
+const MIN_PLOT_HEIGHT: Em = Em(10.0);
+const MIN_LANE_HEIGHT: Em = Em(3.8);
 /// If the lanes are this high, a note about the lowest one stands under it.
-const LOWEST_LANE_OVER_NOTE: Em = Em(6.5);
+const MIN_LANE_HEIGHT_OVER_NOTE: Em = Em(6.5);
 const AXIS_HEIGHT: Em = Em(1.5);
-const LOWEST_ERRORS: Em = Em(4.1);
-const LOWEST_SORTED: Em = Em(3.8);
-const SMALLEST_EVENT_RADIUS: Em = Em(0.83);
-const LARGEST_EVENT_RADIUS: Em = Em(1.45);
+const MIN_ERROR_STRIP_HEIGHT: Em = Em(4.1);
+const MIN_SORTED_STRIP_HEIGHT: Em = Em(3.8);
+const MIN_EVENT_RADIUS: Em = Em(0.83);
+const MAX_EVENT_RADIUS: Em = Em(1.45);
 /// An event's radius is at most this share of a lane's height, and this many milliseconds.
 const RADIUS_SHARE: f32 = 0.15;
 const RADIUS_MS: f32 = 3.0;
@@ -143,7 +143,7 @@ fn event_radius(world: &World, detail: Detail, plot: Area, lane_height: f32, em:
         (RADIUS_OF_GAP * closest_gap(world) as f32).max(RADIUS_MS)
     };
     let radius = (RADIUS_SHARE * lane_height).min(widest_ms * plot.w / world.span() as f32);
-    radius.min(LARGEST_EVENT_RADIUS * em).max(SMALLEST_EVENT_RADIUS * em)
+    radius.min(MAX_EVENT_RADIUS * em).max(MIN_EVENT_RADIUS * em)
 }
 
 impl Layout {
@@ -163,7 +163,7 @@ impl Layout {
 
         let is_full = detail == Detail::Full;
         let note_row =
-            sketch.note_row(if view.width >= NARROWEST_WITH_ONE_LINE * em { 1 } else { 2 });
+            sketch.note_row(if view.width >= MIN_WIDTH_WITH_ONE_LINE * em { 1 } else { 2 });
         let strip = |part: Extra, weight: f32, least: Em| {
             Track::share(weight).at_least(least * em).optional().only_if(view.parts.has(part))
         };
@@ -171,15 +171,17 @@ impl Layout {
             sketch.space.tiny,
             [
                 note_row,
-                Track::share(8.0).at_least((LOWEST_LANE * em * lanes as f32).max(LOWEST_PLOT * em)),
+                Track::share(8.0)
+                    .at_least((MIN_LANE_HEIGHT * em * lanes as f32).max(MIN_PLOT_HEIGHT * em)),
                 Track::fixed(AXIS_HEIGHT * em).only_if(is_full),
-                strip(Extra::Errors, 2.8, LOWEST_ERRORS).only_if(scheme.reads_wall_clock()),
-                strip(Extra::Sorted, 2.0, LOWEST_SORTED).only_if(scheme.sorts_events()),
+                strip(Extra::Errors, 2.8, MIN_ERROR_STRIP_HEIGHT)
+                    .only_if(scheme.reads_wall_clock()),
+                strip(Extra::Sorted, 2.0, MIN_SORTED_STRIP_HEIGHT).only_if(scheme.sorts_events()),
             ],
         );
 
         // A second place for the note goes under the lines, if they stay high enough.
-        let lowest_lane = if is_full { LOWEST_LANE_OVER_NOTE } else { LOWEST_LANE };
+        let lowest_lane = if is_full { MIN_LANE_HEIGHT_OVER_NOTE } else { MIN_LANE_HEIGHT };
         let lines = Track::rest().at_least(lowest_lane * em * lanes as f32);
         let has_room = if is_full {
             sketch.size != Size::Phone

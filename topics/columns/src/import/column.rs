@@ -5,7 +5,7 @@ use parsers::records::{Field, Notation, Part, Picker, Place, Sample, Timeline};
 
 const MOST_DECIMALS: usize = 18;
 /// Up to here, a float holds every whole number.
-const LARGEST_EXACT: f64 = 9e15;
+const MAX_EXACT_INTEGER: f64 = 9e15;
 const DAY_MS: u64 = 86_400_000;
 const CURRENCIES: [char; 4] = ['$', '€', '£', '¥'];
 
@@ -108,7 +108,7 @@ impl RawColumn {
         let whole = |text: &str| {
             self.notation
                 .number(text)
-                .filter(|value| value.fract() == 0.0 && value.abs() < LARGEST_EXACT)
+                .filter(|value| value.fract() == 0.0 && value.abs() < MAX_EXACT_INTEGER)
         };
         if decimals == 0
             && let Some(column) = self.read_with(|text| Some(Cell::Number(whole(text)? as i64)))

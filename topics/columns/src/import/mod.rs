@@ -15,7 +15,7 @@ use parsers::records;
 use std::any::Any;
 use std::rc::Rc;
 
-const LONGEST_IN_LINK: usize = 2_000;
+const MAX_LENGTH_IN_LINK: usize = 2_000;
 
 pub struct OwnTable {
     pub table: Table,
@@ -69,7 +69,9 @@ impl OwnData for Data {
 
     fn to_link(&self) -> (Vec<(&'static str, String)>, Option<String>) {
         match self.record.as_ref().map(|fields| Message::of(fields, Format::Json).bytes) {
-            Some(json) if json.len() > LONGEST_IN_LINK => (Vec::new(), Some("your record".into())),
+            Some(json) if json.len() > MAX_LENGTH_IN_LINK => {
+                (Vec::new(), Some("your record".into()))
+            }
             Some(json) => (vec![("record", String::from_utf8_lossy(&json).into())], None),
             None => (Vec::new(), self.table.as_ref().map(|_| "your table".into())),
         }

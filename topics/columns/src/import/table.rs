@@ -17,7 +17,7 @@ const MOST_ROWS: usize = 50_000;
 const FEWEST_ROWS: usize = 4;
 const MOST_COLUMNS: usize = 40;
 /// pyarrow stores no minimum and maximum for longer values.
-const LONGEST_CELL_BYTES: usize = 4_096;
+const MAX_CELL_BYTES: usize = 4_096;
 /// As DuckDB and pyarrow name them.
 const METADATA_PREFIXES: [&str; 5] =
     ["stats_min", "row_group_", "path_in_schema", "total_compressed", "num_row_groups"];
@@ -171,11 +171,11 @@ impl Rows for Cells {
                 return Err("this row has fewer columns than the others, and is left out".into());
             }
             let is_too_long =
-                |column: &RawColumn| row.get(Some(&column.place)).len() > LONGEST_CELL_BYTES;
+                |column: &RawColumn| row.get(Some(&column.place)).len() > MAX_CELL_BYTES;
             if self.columns.iter().any(is_too_long) {
                 return Err(format!(
                     "a value has more than {} bytes, so this row is left out",
-                    number(LONGEST_CELL_BYTES)
+                    number(MAX_CELL_BYTES)
                 ));
             }
 

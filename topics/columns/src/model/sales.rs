@@ -8,7 +8,7 @@ pub const PRICE: usize = 2;
 pub const ID: usize = 3;
 pub const FIRST_ID: i64 = 101;
 const DAYS: usize = 30;
-const HIGHEST_PRICE: u32 = 99;
+const MAX_PRICE: u32 = 99;
 const CITIES: [&str; 10] =
     ["Baku", "Bern", "Doha", "Kyiv", "Lima", "Oslo", "Pune", "Riga", "Rome", "Suva"];
 
@@ -52,7 +52,7 @@ pub fn month(rows: usize, seed: u64) -> Table {
             CITIES.map(|city| Cell::Text(city.into())).into(),
             drawn(CITIES.len() as u32),
         ),
-        Column::ranked("price", up_to(HIGHEST_PRICE.into()), drawn(HIGHEST_PRICE)),
+        Column::ranked("price", up_to(MAX_PRICE.into()), drawn(MAX_PRICE)),
     ];
 
     let mut table = with_ids(Table { columns, summed: Some(PRICE) });

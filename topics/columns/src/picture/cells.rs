@@ -9,7 +9,7 @@ use sketch::{Area, Path, Place, Sketch, Style, Text, hue, tint};
 
 const SKIPPED_GROUND_ALPHA: u8 = 16;
 const SKIPPED_SIGN_ALPHA: u8 = 80;
-const HIGHEST_PRICE: f32 = 9.0;
+const PRICE_AT_FULL_HEIGHT: f32 = 9.0;
 /// Sizes as shares of a cell’s shorter side.
 const PIP_RADIUS: f32 = 0.1;
 const SIGN_SIZE: f32 = 0.48;
@@ -77,7 +77,7 @@ pub fn draw_cell(
         PRICE => {
             let full = Area::around(area.middle(), side * BAR_WIDTH, area.h * BAR_HEIGHT);
             sketch.rect(
-                full.bottom_part(full.h * number as f32 / HIGHEST_PRICE),
+                full.bottom_part(full.h * number as f32 / PRICE_AT_FULL_HEIGHT),
                 THIN,
                 Style::filled(ink),
             );

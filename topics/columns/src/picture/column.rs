@@ -15,7 +15,7 @@ use sketch::{
 use std::ops::Range;
 
 const TAB_WIDTH: Em = Em(5.0);
-const HIGHEST_CELL: Em = Em(3.6);
+const MAX_CELL_HEIGHT: Em = Em(3.6);
 /// The room for bytes in a bar, which is the same for all columns.
 const BAR_BYTES: f32 = 108.0;
 const BAR_TITLE_WIDTH: Em = Em(10.8);
@@ -35,7 +35,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, progress: f32, detail: Detail) {
     let (column, shrunk) = world.shrunk();
     let [stage, note] = above_note(sketch, sketch.stage());
     let rows = column.ranks.len();
-    let cell = Track::fixed((HIGHEST_CELL * sketch.em).min(stage.h / 7.0));
+    let cell = Track::fixed((MAX_CELL_HEIGHT * sketch.em).min(stage.h / 7.0));
     let tabs = Track::fixed(PILL_HEIGHT * sketch.em).only_if(detail == Detail::Full);
     let [tabs, plain, encoded, _, cells, below] = stage.rows(
         sketch.space.medium,

@@ -8,7 +8,7 @@ use explainer::words::count;
 use sketch::sizes::LINE_HEIGHT;
 use sketch::{Em, Place, Sketch, Text, Track};
 
-const HIGHEST_BYTE: Em = Em(3.4);
+const MAX_BYTE_HEIGHT: Em = Em(3.4);
 const ROOMY_LINE_BYTES: usize = 18;
 
 pub fn draw(sketch: &mut Sketch, world: &World, progress: f32) {
@@ -31,7 +31,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, progress: f32) {
     let wraps = [readable.min(ROOMY_LINE_BYTES), readable];
     let per_line =
         wraps.into_iter().find(|bytes| line_height(*bytes) >= heading).unwrap_or(longest);
-    let height = line_height(per_line).max(0.0).min(HIGHEST_BYTE * sketch.em);
+    let height = line_height(per_line).max(0.0).min(MAX_BYTE_HEIGHT * sketch.em);
     let tracks = messages
         .each_ref()
         .map(|message| Track::fixed(heading + height * lines_of(message, per_line) as f32));

@@ -23,7 +23,7 @@ use sketch::{Area, Em, Place, Point, Size, Sketch, Style, Text, Track};
 
 const QUERY_HEIGHT: Em = Em(2.1);
 /// A lower picture has no note, and the caption says the same.
-const LOWEST_WITH_NOTE: Em = Em(24.0);
+const MIN_HEIGHT_WITH_NOTE: Em = Em(24.0);
 const NOTE_GAP: Em = Em(1.2);
 const ONE_LINE_NOTE: Em = Em(40.0);
 
@@ -81,7 +81,7 @@ fn mark_subject(sketch: &mut Sketch, world: &World, area: Area, kind: SubjectKin
 
 /// Splits off the band for the note.
 fn above_note(sketch: &Sketch, area: Area) -> [Area; 2] {
-    let has_room = sketch.frame().h >= LOWEST_WITH_NOTE * sketch.em;
+    let has_room = sketch.frame().h >= MIN_HEIGHT_WITH_NOTE * sketch.em;
     let lines = if area.w >= ONE_LINE_NOTE * sketch.em { 1 } else { 2 };
     area.rows(NOTE_GAP * sketch.em, [Track::rest(), sketch.note_row(lines).only_if(has_room)])
 }

@@ -15,11 +15,11 @@ use sketch::{Area, Em, Look, Place, Size, Sketch, Style, Text, Track, faded, tin
 
 const CARD_WIDTH: Em = Em(8.0);
 const NARROW_CARD_WIDTH: Em = Em(5.2);
-const LARGEST_BYTE: Em = Em(3.6);
-const WIDEST_BITS: Em = Em(13.0);
+const MAX_BYTE_WIDTH: Em = Em(3.6);
+const MAX_BITS_WIDTH: Em = Em(13.0);
 const PRICE: usize = Meaning::Price as usize;
 /// Longer numbers are not written out as a sum.
-const LONGEST_SUM: usize = 3;
+const MAX_SUM_LENGTH: usize = 3;
 
 pub fn draw(sketch: &mut Sketch, world: &World, progress: f32) {
     let format = world.settings.format;
@@ -48,9 +48,9 @@ pub fn draw(sketch: &mut Sketch, world: &World, progress: f32) {
     let longest = (0..fields.len())
         .map(|row| pieces_in(row).map(|piece| piece.bytes.len()).sum::<usize>())
         .max();
-    let byte_width = (lanes.w / longest.unwrap_or(1) as f32).min(LARGEST_BYTE * sketch.em);
+    let byte_width = (lanes.w / longest.unwrap_or(1) as f32).min(MAX_BYTE_WIDTH * sketch.em);
     for (index, field) in fields.iter().enumerate() {
-        let byte_height = Track::rest().at_most(LARGEST_BYTE * sketch.em);
+        let byte_height = Track::rest().at_most(MAX_BYTE_WIDTH * sketch.em);
         let [mut lane, captions] =
             lanes.row(index, fields.len()).rows(sketch.space.tiny, [byte_height, sketch.lines(1)]);
         let card = cards.in_row(lane);
@@ -171,7 +171,7 @@ fn draw_bits(sketch: &mut Sketch, area: Area, message: &Message, price: i64) {
     sketch.label(Text::name("The price in bits:").then(about), Place::left_in(title));
     let row = row
         .flattened_to(super::QUERY_HEIGHT * sketch.em)
-        .left_part(WIDEST_BITS * sketch.em * bytes.len() as f32);
+        .left_part(MAX_BITS_WIDTH * sketch.em * bytes.len() as f32);
     for (byte, cell) in bytes.iter().zip(row.grid(bytes.len(), 1, sketch.space.medium).cells()) {
         for (place, bit) in cell.grid(u8::BITS as usize, 1, HAIRLINE).cells().enumerate() {
             let is_set = (byte << place) & MORE != 0;
@@ -181,7 +181,7 @@ fn draw_bits(sketch: &mut Sketch, area: Area, message: &Message, price: i64) {
                 THIN,
                 Style::filled(if is_set { faded(colour) } else { tint(colour) }),
             );
-            if bytes.len() <= LONGEST_SUM {
+            if bytes.len() <= MAX_SUM_LENGTH {
                 sketch.label(
                     Text::new(if is_set { "1" } else { "0" }).small().optional(),
                     Place::inside(bit),
@@ -201,7 +201,7 @@ fn sum_in_words(bytes: &[u8], price: i64, format: Format) -> String {
         return format!("All 64 bits need {}, and the tag one more.", count(bytes.len(), "byte"));
     }
     let mut words = number(Cursor { bytes, at: 0 }.unsigned().unwrap_or(0));
-    if (2..=LONGEST_SUM).contains(&bytes.len()) {
+    if (2..=MAX_SUM_LENGTH).contains(&bytes.len()) {
         let term = |(place, byte): (usize, &u8)| match place {
             0 => number(byte & !MORE),
             _ => format!("{} × {}", byte & !MORE, number(1 << (7 * place))),

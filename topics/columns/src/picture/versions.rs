@@ -16,7 +16,7 @@ use sketch::{Area, Em, Grid, Look, Path, Place, Point, Size, Sketch, Style, Text
 
 const CODE_HEIGHT: Em = Em(6.0);
 const LOW_CODE_HEIGHT: Em = Em(5.0);
-const LARGEST_BYTE: Em = Em(2.8);
+const MAX_BYTE_SIZE: Em = Em(2.8);
 
 pub fn draw(sketch: &mut Sketch, world: &World, progress: f32) {
     let exchange = world.exchange();
@@ -29,10 +29,10 @@ pub fn draw(sketch: &mut Sketch, world: &World, progress: f32) {
             if sketch.size == Size::Phone { LOW_CODE_HEIGHT } else { CODE_HEIGHT } * sketch.em,
         )
     };
-    let bytes = Track::share(0.7).at_most(LARGEST_BYTE * sketch.em);
+    let bytes = Track::share(0.7).at_most(MAX_BYTE_SIZE * sketch.em);
     let [writer, _, row, _, reader] =
         stage.rows(0.0, [code(), Track::rest(), bytes, Track::rest(), code()]);
-    let row = row.narrowed_to(LARGEST_BYTE * sketch.em * message.bytes.len() as f32);
+    let row = row.narrowed_to(MAX_BYTE_SIZE * sketch.em * message.bytes.len() as f32);
     let span_of =
         |field| message.span_of(field).map(|bytes| span_in(row, &bytes, message.bytes.len()));
     let places = exchange.writer.fields.len().max(exchange.reader.fields.len());

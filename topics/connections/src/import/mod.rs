@@ -5,7 +5,7 @@ mod curl;
 mod har;
 mod rules;
 
-use crate::settings::{LONGEST_TRIP_MS, LONGEST_WORK_MS, MAX_KILOBYTES, Setting};
+use crate::settings::{MAX_KILOBYTES, MAX_TRIP_MS, MAX_WORK_MS, Setting};
 use explainer::own_data::{
     Finding, Fit, Import, Imported, InputMode, OwnData, Reading, Span, Text, judge,
 };
@@ -14,7 +14,7 @@ use explainer::words::{count, quantity};
 const FIELDS: &str = include_str!("fields.tsv");
 const HOUR_MS: f64 = 3_600_000.0;
 /// Within a shorter round trip, computing takes more of a handshake than travelling does.
-const SHORTEST_RELIABLE_TRIP_MS: f64 = 10.0;
+const MIN_RELIABLE_TRIP_MS: f64 = 10.0;
 /// A TLS handshake of this many round trips looks like TLS 1.2.
 const TRIPS_OF_OLD_TLS: f64 = 1.8;
 
@@ -183,9 +183,7 @@ impl Request {
         let rtt = self.reused_rtt.unwrap_or(shorter);
         let tls = match self.tls.filter(|time| *time > 0.0) {
             None => "none",
-            Some(time) if rtt >= SHORTEST_RELIABLE_TRIP_MS && time >= TRIPS_OF_OLD_TLS * rtt => {
-                "1.2"
-            }
+            Some(time) if rtt >= MIN_RELIABLE_TRIP_MS && time >= TRIPS_OF_OLD_TLS * rtt => "1.2",
             Some(_) => "1.3",
         };
 
@@ -230,8 +228,8 @@ impl Request {
 
         let mut set = Vec::from(fixed.map(|(setting, value)| (setting.key(), value.to_string())));
         let measured = [
-            (Setting::Rtt, rtt, 1, LONGEST_TRIP_MS, "ms for a round trip"),
-            (Setting::Work, self.wait - rtt, 0, LONGEST_WORK_MS, "ms of work"),
+            (Setting::Rtt, rtt, 1, MAX_TRIP_MS, "ms for a round trip"),
+            (Setting::Work, self.wait - rtt, 0, MAX_WORK_MS, "ms of work"),
             (Setting::Kilobytes, self.bytes.unwrap_or(0.0) / 1_000.0, 1, MAX_KILOBYTES, "kB"),
         ];
         for (setting, value, least, most, unit) in measured {

@@ -3,12 +3,12 @@
 //! Each rule looks at all requests, and returns a finding if it applies. The explanations and the
 //! advice are in `causes.tsv`. A finding's `on` and `label` highlight parts of the paste.
 
-use super::{Phase, Request, Requests, SHORTEST_RELIABLE_TRIP_MS, ms, slowest};
+use super::{MIN_RELIABLE_TRIP_MS, Phase, Request, Requests, ms, slowest};
 use explainer::own_data::{Finding, Rank, Rule};
 use explainer::words::{capitalised, count, listed, quantity};
 
 /// A shorter phase is not mentioned.
-const SHORTEST_REPORTED_MS: f64 = 0.05;
+const MIN_REPORTED_MS: f64 = 0.05;
 /// A phase that takes longer is worth a warning.
 const SLOW_MS: f64 = 500.0;
 /// Linux repeats an unanswered SYN after this time.
@@ -89,10 +89,10 @@ fn bad_status(requests: &Requests) -> Option<Finding> {
 /// Whether a phase takes longer than the distance to the server explains.
 fn is_unusual(request: &Request, phase: Phase) -> bool {
     let time = request.time(phase);
-    let trip = request.connect.max(SHORTEST_RELIABLE_TRIP_MS);
+    let trip = request.connect.max(MIN_RELIABLE_TRIP_MS);
     match phase {
         Phase::Connect => {
-            time >= SYN_TIMEOUT_MS || time > SHORTEST_RELIABLE_TRIP_MS.max(2.0 * request.wait)
+            time >= SYN_TIMEOUT_MS || time > MIN_RELIABLE_TRIP_MS.max(2.0 * request.wait)
         }
         Phase::Tls => time > TOO_MANY_TLS_TRIPS * trip,
         _ => time >= SLOW_MS,
@@ -196,9 +196,9 @@ fn comparison(requests: &Requests) -> Option<Finding> {
 /// Lists the phases of the slowest request.
 fn breakdown(requests: &Requests) -> Option<Finding> {
     let request =
-        slowest(&requests.answered).filter(|request| request.total() > SHORTEST_REPORTED_MS)?;
+        slowest(&requests.answered).filter(|request| request.total() > MIN_REPORTED_MS)?;
     let phases: Vec<_> = (request.phases().into_iter())
-        .filter(|(_, time, _)| *time >= SHORTEST_REPORTED_MS)
+        .filter(|(_, time, _)| *time >= MIN_REPORTED_MS)
         .map(|(_, time, name)| format!("{} for {name}", ms(time)))
         .collect();
     let each = listed(&phases);

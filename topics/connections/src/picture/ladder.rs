@@ -16,12 +16,12 @@ use sim::Micros;
 use sketch::sizes::{BADGE_RADIUS, CELL_CORNER, DOT_RADIUS, LINE_HEIGHT, MEDIUM, THICK, THIN};
 use sketch::{Area, Em, Look, Path, Place, Point, Sketch, Style, Text, faded, tint};
 
-const LARGEST_SIGN: Em = Em(2.3);
-const LARGEST_DEVICE: Em = Em(2.9);
+const MAX_SIGN_SIZE: Em = Em(2.3);
+const MAX_DEVICE_SIZE: Em = Em(2.9);
 /// A narrower round trip has no room for words and acks.
-const NARROWEST_LABELLED_TRIP: Em = Em(2.2);
+const MIN_LABELLED_TRIP_WIDTH: Em = Em(2.2);
 /// Over narrower round trips, the flights share one label.
-const NARROWEST_NAMED_FLIGHT: Em = Em(7.0);
+const MIN_NAMED_FLIGHT_WIDTH: Em = Em(7.0);
 /// The share of its way that a lost segment travels.
 const LOST_AT: f32 = 0.45;
 /// The share of its way that a segment travels if the router drops it.
@@ -54,7 +54,7 @@ impl Picture<'_> {
     }
 
     fn has_room_for_words(&self, sketch: &Sketch) -> bool {
-        self.trip_width() >= NARROWEST_LABELLED_TRIP * sketch.em
+        self.trip_width() >= MIN_LABELLED_TRIP_WIDTH * sketch.em
     }
 
     /// The share of its way that a message has travelled by now, from 0 to 1.
@@ -112,7 +112,7 @@ impl Picture<'_> {
         let plot = self.scale.plot;
         let line = LINE_HEIGHT * sketch.em;
         let size =
-            (LARGEST_DEVICE * sketch.em).min(plot.h - 2.0 * line).min(plot.h / 3.0).max(sketch.em);
+            (MAX_DEVICE_SIZE * sketch.em).min(plot.h - 2.0 * line).min(plot.h / 3.0).max(sketch.em);
         let device = |y| Area::around(Point::new(self.names.middle().x, y), size, size);
         let server = device(plot.y);
         let phone = device(plot.bottom());
@@ -182,7 +182,7 @@ impl Picture<'_> {
                     Path::through([self.phone(begins), self.server(turns), self.phone(ends)])
                         .close();
                 sketch.path(&triangle, Style::filled(tint(colour)));
-                let size = (LARGEST_SIGN * sketch.em).min(area.shorter_side() / 2.5);
+                let size = (MAX_SIGN_SIZE * sketch.em).min(area.shorter_side() / 2.5);
                 signs::handshake(sketch, Area::around(area.point(0.5, 0.7), size, size), handshake);
             }
 
@@ -348,7 +348,7 @@ impl Picture<'_> {
         let transfer = &self.world.transfer;
 
         let is_narrow =
-            self.trip_width() < NARROWEST_NAMED_FLIGHT * sketch.em && transfer.segments.len() > 1;
+            self.trip_width() < MIN_NAMED_FLIGHT_WIDTH * sketch.em && transfer.segments.len() > 1;
         if is_narrow {
             self.name_all_flights(sketch);
         }

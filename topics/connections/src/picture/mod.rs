@@ -12,7 +12,7 @@ mod stranger;
 mod strip;
 mod windows;
 
-use crate::settings::{Action, LONGEST_TRIP_MS, Setting, Settings, Show};
+use crate::settings::{Action, MAX_TRIP_MS, Setting, Settings, Show};
 use crate::transfer::Segment;
 use crate::world::World;
 use draw::scene::{Scene, Token};
@@ -23,7 +23,7 @@ use sketch::{Area, Em, Point, Sketch, Style, TimeScale, Track};
 
 const NAMES_WIDTH: Em = Em(3.7);
 const PLOT_MARGIN: Em = Em(0.7);
-const LOWEST_ROW: Em = Em(1.4);
+const MIN_ROW_HEIGHT: Em = Em(1.4);
 const KNOB_REACH: Em = Em(1.3);
 /// The name and the colour of each file of the page.
 const FILES: [(&str, Token); 3] =
@@ -113,7 +113,7 @@ impl<'a> Picture<'a> {
 
         // Funnels lead from the phone's line to the segments of a single file.
         let has_funnels = lower == Lower::Segments && settings.file_count() == 1;
-        let row = LOWEST_ROW * sketch.em;
+        let row = MIN_ROW_HEIGHT * sketch.em;
         let has_lower = lower != Lower::Trips;
         let tracks = [
             sketch.lines(1),
@@ -168,7 +168,7 @@ impl<'a> Picture<'a> {
     /// The round-trip time that would put the knob at `x`.
     fn rtt_ms_at(&self, x: f32) -> i64 {
         let share = (x - self.scale.plot.x) / self.scale.plot.w;
-        ((share * (self.scale.to / MS) as f32) as i64).clamp(1, LONGEST_TRIP_MS)
+        ((share * (self.scale.to / MS) as f32) as i64).clamp(1, MAX_TRIP_MS)
     }
 }
 

@@ -15,7 +15,7 @@ use sim::Micros;
 use sketch::sizes::{HAIRLINE, MEDIUM};
 use sketch::{Area, Em, Look, Path, Place, Sketch, Style, Text, TimeScale, Track, WIRE, tint};
 
-const NARROWEST_NUMBERED: Em = Em(3.4);
+const MIN_SIZE_WITH_NUMBER: Em = Em(3.4);
 const DEVICE: Em = Em(2.6);
 
 pub fn draw(sketch: &mut Sketch, world: &World, view: &View) {
@@ -103,7 +103,7 @@ fn draw_turn(sketch: &mut Sketch, world: &World, scale: TimeScale, turn: &Turn, 
         let size = (area.w / 2.2).min(area.h / 3.0);
         if let Some(handshake) = handshakes.get(trip) {
             signs::handshake(sketch, Area::around(middle, size, size), *handshake);
-        } else if area.shorter_side() >= NARROWEST_NUMBERED * sketch.em {
+        } else if area.shorter_side() >= MIN_SIZE_WITH_NUMBER * sketch.em {
             sketch.label(name.clone().bold().ink(colour), Place::at(middle));
         }
     }

@@ -14,7 +14,7 @@ use explainer::words::{milliseconds, number};
 use sketch::sizes::{CELL_CORNER, HAIRLINE, MEDIUM};
 use sketch::{Area, Em, Look, Path, Place, Sketch, Style, Text, faded, tint};
 
-const NARROWEST_NUMBERED: Em = Em(1.35);
+const MIN_WIDTH_WITH_NUMBER: Em = Em(1.35);
 /// The heights of the bars of a sound wave, as shares of a cell. They repeat.
 const LOUDNESS: [f32; 7] = [0.3, 0.6, 0.85, 0.5, 0.7, 0.25, 0.45];
 const BARS_PER_PIECE: usize = 3;
@@ -105,7 +105,7 @@ impl Picture<'_> {
         }
         let order_matters = self.world.settings.file_count() == 1 || !self.world.lost.is_empty();
         let is_few = self.world.transfer.segments.len() <= MAX_NUMBERED;
-        if order_matters && is_few && cell.w >= NARROWEST_NUMBERED * sketch.em {
+        if order_matters && is_few && cell.w >= MIN_WIDTH_WITH_NUMBER * sketch.em {
             let ink =
                 if self.is_held(segment) { Look::Solid(Token::Orange).text() } else { Token::Ink };
             sketch.label(

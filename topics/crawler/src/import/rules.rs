@@ -19,7 +19,7 @@ pub const RULES: &[Rule<Site>] =
 /// How many addresses or faulty lines a finding names.
 const MOST_NAMED: usize = 8;
 const MOST_SAMPLES: usize = 4;
-const LONGEST_QUOTE: usize = 70;
+const MAX_QUOTE_LENGTH: usize = 70;
 const TRY: &str = "Paste URLs below the rules to try them, also before you publish a change.";
 /// The real crawlers that the picture can show.
 const WELL_KNOWN: [Agent; 3] = [Agent::Google, Agent::Bing, Agent::Gpt];
@@ -51,7 +51,7 @@ fn sample_paths(robots: &Robots) -> Vec<String> {
 }
 
 fn quoted(text: &str) -> String {
-    format!("“{}”", shortened(text, LONGEST_QUOTE))
+    format!("“{}”", shortened(text, MAX_QUOTE_LENGTH))
 }
 
 /// Whether an address may be fetched, and by which rule.

@@ -19,8 +19,8 @@ use sketch::sizes::{CARD_CORNER, HAIRLINE, THIN};
 use sketch::{Area, Em, Look, Place, Point, Size, Sketch, Style, Text, Track};
 
 const LINK_RADIUS: Em = Em(0.35);
-const LOWEST_SET: Em = Em(3.8);
-const LOWEST_FRONTIER: Em = Em(4.0);
+const MIN_SET_HEIGHT: Em = Em(3.8);
+const MIN_FRONTIER_HEIGHT: Em = Em(4.0);
 /// Where the note's line meets a box, as a share of its width: to the right of its caption.
 const BESIDE_CAPTION: f32 = 0.85;
 
@@ -40,10 +40,10 @@ pub fn draw(sketch: &mut Sketch, crawl: &Crawl, focus: Focus, at: Micros) {
             note.only_if(!is_note_below),
             Track::rest(),
             Track::share(if has_frontier { 0.2 } else { 0.55 })
-                .at_least(LOWEST_SET * em)
+                .at_least(MIN_SET_HEIGHT * em)
                 .only_if(has_set),
             Track::share(if is_about_timers { 0.85 } else { 0.35 })
-                .at_least(LOWEST_FRONTIER * em)
+                .at_least(MIN_FRONTIER_HEIGHT * em)
                 .only_if(has_frontier),
             note.only_if(is_note_below),
         ],

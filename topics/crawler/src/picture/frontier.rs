@@ -18,11 +18,11 @@ use sim::{Micros, SECOND};
 use sketch::sizes::{CARD_CORNER, DOT_RADIUS, MEDIUM, THIN};
 use sketch::{Area, Em, Look, Place, Point, Sketch, Style, Text, Track, WIRE};
 
-const LARGEST_ADDRESS: Em = Em(0.95);
+const MAX_ADDRESS_RADIUS: Em = Em(0.95);
 /// In a lower frontier, a timer is drawn beside its queue, and not above it.
 const HEIGHT_FOR_STACK: Em = Em(6.0);
 /// A smaller timer has no room for its number.
-const SMALLEST_WITH_NUMBER: Em = Em(1.3);
+const MIN_RADIUS_WITH_NUMBER: Em = Em(1.3);
 const FEWEST_SLOTS: usize = 4;
 const MOST_SLOTS: usize = 120;
 
@@ -168,8 +168,9 @@ pub fn slots(sketch: &Sketch, area: Area, count: usize) -> Vec<(Point, f32)> {
     } else {
         area.packed(count.min(MOST_SLOTS), 1.0, 0.0)
     };
-    let slot =
-        |cell: Area| (cell.middle(), (0.35 * cell.shorter_side()).min(LARGEST_ADDRESS * sketch.em));
+    let slot = |cell: Area| {
+        (cell.middle(), (0.35 * cell.shorter_side()).min(MAX_ADDRESS_RADIUS * sketch.em))
+    };
     grid.cells().take(count).map(slot).collect()
 }
 
@@ -238,7 +239,7 @@ fn draw_timer(sketch: &mut Sketch, area: Area, crawl: &Crawl, host: Host, at: Mi
         sketch.gear(middle, 0.6 * radius, gear_turns(at), Look::Solid(colour(host)));
     } else if wait == 0 {
         sketch.tick(middle, radius / 3.0);
-    } else if radius >= SMALLEST_WITH_NUMBER * sketch.em {
+    } else if radius >= MIN_RADIUS_WITH_NUMBER * sketch.em {
         sketch
             .label(Text::name(&format!("{} s", wait.div_ceil(SECOND))).small(), Place::at(middle));
     }

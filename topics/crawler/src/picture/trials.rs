@@ -17,7 +17,7 @@ const MOST_LINES: usize = 8;
 const FEWEST_ROWS: usize = 4;
 const CARD_HEIGHT: Em = Em(3.6);
 /// No column has room for more characters.
-const LONGEST_TEXT: usize = 60;
+const MAX_TEXT_LENGTH: usize = 60;
 
 /// Draws both titles and the sheet on the right. Returns the left column and the inside of the
 /// sheet.
@@ -45,7 +45,7 @@ fn card_area(sketch: &Sketch, column: Area, trials: &Trials, index: usize) -> Ar
 /// Draws a text, cut off where it does not fit, with a remark below it if there is one.
 fn draw_text(sketch: &mut Sketch, area: Area, words: &str, ink: Token, remark: &str) {
     let area = area.padded(sketch.space.medium, 0.0);
-    let text = Text::new(&shortened(words, LONGEST_TEXT)).ink(ink);
+    let text = Text::new(&shortened(words, MAX_TEXT_LENGTH)).ink(ink);
     let text = if sketch.size == Size::Phone { text.small() } else { text.scaled(1.15) };
     let text = sketch.clipped(text, area.w);
     let text = if remark.is_empty() { text } else { text.over(Text::soft(remark).optional()) };

@@ -11,7 +11,7 @@ use draw::scene::{Ink, Token};
 use sketch::sizes::{CARD_CORNER, HAIRLINE, MEDIUM, THICK, THIN};
 use sketch::{Area, Em, Path, Place, Point, Sketch, Style, Text, Track, faded, tint};
 
-const LARGEST_PAGE: Em = Em(1.3);
+const MAX_PAGE_SIZE: Em = Em(1.3);
 const SIGN_WIDTH: Em = Em(9.0);
 const GROUND_ALPHA: u8 = 16;
 /// Each host's share of the width.
@@ -68,7 +68,7 @@ impl Layout {
         let narrowest = if is_close_up { area } else { sites[Host::Blog as usize] };
         let radius = match focus {
             Focus::Host(Host::Shop) => graph.shorter_side() / 9.0,
-            _ => (LARGEST_PAGE * sketch.em).min(narrowest.w / 14.0).min(graph.h / 16.0),
+            _ => (MAX_PAGE_SIZE * sketch.em).min(narrowest.w / 14.0).min(graph.h / 16.0),
         };
         Layout { sites, names, graph, radius, is_close_up }
     }

@@ -10,7 +10,7 @@ use sim::{Micros, SECOND};
 use std::rc::Rc;
 
 const MOST_SHOWN: usize = 5;
-const LONGEST_ADDRESS: usize = 1_000;
+const MAX_ADDRESS_LENGTH: usize = 1_000;
 const TIME_FOR_ONE: Micros = SECOND / 2;
 const PATHS: &[&str] = &["/tea", "/menu.pdf", "/cart"];
 const SPELLINGS: &[&str] =
@@ -103,7 +103,7 @@ impl Trials {
 
 /// The whole address and its normal form. What was typed may lack the scheme, or be only a path.
 pub fn full_and_normal_form(typed: &str) -> Result<(String, String), &'static str> {
-    if typed.is_empty() || typed.len() > LONGEST_ADDRESS || typed.contains(char::is_control) {
+    if typed.is_empty() || typed.len() > MAX_ADDRESS_LENGTH || typed.contains(char::is_control) {
         return Err("a URL must have 1 to 1,000 bytes, and no tabs");
     }
     let start = match typed.split_once('/') {

@@ -10,7 +10,7 @@ use super::{Author, MOST_REPLICAS};
 
 /// A merge that adds can double the count with every message. It stops here, where `f64` is still
 /// exact.
-const LARGEST: i64 = 999_999_999_999;
+const MAX_COUNT: i64 = 999_999_999_999;
 
 explainer::choice! {
     pub enum CounterRule {
@@ -84,7 +84,7 @@ impl Counter {
 
     pub fn merge(&mut self, other: &Counter) {
         self.base = match self.rule {
-            CounterRule::Sum => (self.base + other.base).min(LARGEST),
+            CounterRule::Sum => (self.base + other.base).min(MAX_COUNT),
             _ => self.base.max(other.base),
         };
         for entry in 0..MOST_REPLICAS {

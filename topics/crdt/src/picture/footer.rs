@@ -12,9 +12,9 @@ use sim::{Micros, SECOND};
 use sketch::sizes::{CARD_CORNER, PILL_HEIGHT};
 use sketch::{Area, Em, Look, Place, Series, Sketch, Text, TimeChart, Track};
 
-const LOWEST_ORDERS: Em = Em(3.6);
-const HIGHEST_ORDERS: Em = Em(5.0);
-const NARROWEST_EDIT: Em = Em(7.6);
+const MIN_ORDERS_HEIGHT: Em = Em(3.6);
+const MAX_ORDERS_HEIGHT: Em = Em(5.0);
+const MIN_EDIT_WIDTH: Em = Em(7.6);
 /// The server's log has room for at least this many edits.
 const FEWEST_EDITS: f32 = 3.0;
 
@@ -28,8 +28,8 @@ pub fn draw(sketch: &mut Sketch, world: &World, at: Micros, view: &View) -> Area
             Track::share(5.0),
             Track::fixed(PILL_HEIGHT * em).only_if(world.settings.has_server()),
             Track::rest()
-                .at_least(LOWEST_ORDERS * em)
-                .at_most(HIGHEST_ORDERS * em)
+                .at_least(MIN_ORDERS_HEIGHT * em)
+                .at_most(MAX_ORDERS_HEIGHT * em)
                 .only_if(shows(Extra::Orders)),
             Track::share(2.0).at_least(TimeChart::LEAST_HEIGHT * em).only_if(shows(Extra::Growth)),
         ],
@@ -54,7 +54,7 @@ fn draw_log(sketch: &mut Sketch, world: &World, line: Area) {
         return sketch.label(title.then(Text::soft("is empty")), Place::left_in(line));
     }
 
-    let pitch = NARROWEST_EDIT * sketch.em;
+    let pitch = MIN_EDIT_WIDTH * sketch.em;
     let name = sketch.column_for(std::slice::from_ref(&title));
     let [name, edits] =
         line.columns(sketch.space.medium, [name, Track::rest().at_least(FEWEST_EDITS * pitch)]);

@@ -16,14 +16,14 @@ use sim::Micros;
 use sketch::sizes::{CARD_CORNER, LINE_HEIGHT, THICK};
 use sketch::{Area, Em, Look, Place, Sketch, Style, Text, Track};
 
-const HIGHEST_HEAD: Em = Em(2.2);
-const NARROWEST_WITH_USER: Em = Em(10.0);
+const MAX_HEAD_HEIGHT: Em = Em(2.2);
+const MIN_WIDTH_WITH_USER: Em = Em(10.0);
 
 /// Draws the phones, and returns where their tiles are. After a merge a phone still shows its
 /// earlier state, because the result is drawn below it.
 pub fn draw(sketch: &mut Sketch, world: &World, at: Micros, row: Area) -> Vec<TileGroup> {
     let sites = world.sites();
-    let head = Track::rest().at_least(LINE_HEIGHT * sketch.em).at_most(HIGHEST_HEAD * sketch.em);
+    let head = Track::rest().at_least(LINE_HEIGHT * sketch.em).at_most(MAX_HEAD_HEIGHT * sketch.em);
     let mut groups = Vec::new();
     for (site, column) in
         sites.iter().copied().zip(row.grid(sites.len(), 1, sketch.space.large).cells())
@@ -73,7 +73,7 @@ pub fn draw_case(sketch: &mut Sketch, site: Author, body: Area) -> Area {
 
 pub fn draw_head(sketch: &mut Sketch, world: &World, site: Author, head: Area, caption: Text) {
     let icon = Track::fixed(head.h);
-    let has_user = head.w >= NARROWEST_WITH_USER * sketch.em && site != Author::Server;
+    let has_user = head.w >= MIN_WIDTH_WITH_USER * sketch.em && site != Author::Server;
     let [user, words, signal] =
         head.columns(sketch.space.tiny, [icon.only_if(has_user), Track::rest(), icon]);
     if has_user {

@@ -11,12 +11,12 @@ use sim::Micros;
 use sketch::sizes::LINE_HEIGHT;
 use sketch::{Area, Em, Path, Place, Sketch, Text, Track};
 
-const HIGHEST_HEAD: Em = Em(2.2);
-const HIGHEST_PHONE: Em = Em(13.0);
+const MAX_HEAD_HEIGHT: Em = Em(2.2);
+const MAX_PHONE_HEIGHT: Em = Em(13.0);
 
 pub fn draw(sketch: &mut Sketch, world: &World, at: Micros, stage: Area, note_row: Track) {
-    let head = Track::rest().at_least(LINE_HEIGHT * sketch.em).at_most(HIGHEST_HEAD * sketch.em);
-    let body = Track::share(5.0).at_most(HIGHEST_PHONE * sketch.em);
+    let head = Track::rest().at_least(LINE_HEIGHT * sketch.em).at_most(MAX_HEAD_HEIGHT * sketch.em);
+    let body = Track::share(5.0).at_most(MAX_PHONE_HEIGHT * sketch.em);
     let [heads, bodies, lane, note] =
         stage.rows(sketch.space.small, [head, body, Track::share(2.0), note_row]);
 
@@ -51,7 +51,8 @@ pub fn draw(sketch: &mut Sketch, world: &World, at: Micros, stage: Area, note_ro
 fn draw_phone(sketch: &mut Sketch, world: &World, site: Author, frame: Area, note: Area) {
     sketch.hit_area(frame, subject(site), name(site));
     let screen = phones::draw_case(sketch, site, frame);
-    let title = Track::rest().at_least(LINE_HEIGHT * sketch.em).at_most(HIGHEST_HEAD * sketch.em);
+    let title =
+        Track::rest().at_least(LINE_HEIGHT * sketch.em).at_most(MAX_HEAD_HEIGHT * sketch.em);
     let [title, room] = screen.rows(sketch.space.tiny, [title, Track::share(4.0)]);
     sketch.label(slips::title(world, site, false).shrinking(), Place::inside(title));
 

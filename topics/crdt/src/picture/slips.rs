@@ -12,8 +12,8 @@ use sketch::{Area, Em, Path, Place, Size, Sketch, Style, Text, Track};
 
 /// The height of the zigzag along a slip's torn lower edge.
 const TOOTH: Em = Em(0.4);
-const WIDEST: Em = Em(38.0);
-const HIGHEST_HEAD: Em = Em(2.4);
+const MAX_PAPER_WIDTH: Em = Em(38.0);
+const MAX_HEAD_HEIGHT: Em = Em(2.4);
 
 /// Draws a slip for each site, or a single one if all hold the same, and returns their tiles.
 pub fn draw(sketch: &mut Sketch, world: &World, row: Area, note: Area) -> Vec<TileGroup> {
@@ -31,7 +31,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, row: Area, note: Area) -> Vec<Ti
     for (site, column) in
         sites.iter().copied().zip(row.grid(sites.len(), 1, sketch.space.large).cells())
     {
-        let paper = column.narrowed_to(WIDEST * sketch.em);
+        let paper = column.narrowed_to(MAX_PAPER_WIDTH * sketch.em);
         let replica = preview.as_ref().unwrap_or(world.replica(site));
         let title = match preview {
             Some(_) => Text::name("Merged").then(Text::soft("once online")),
@@ -123,7 +123,7 @@ fn draw_paper(sketch: &mut Sketch, paper: Area, title: Text) -> Area {
     let outline =
         edge.fold(Path::at(paper.top_left()), Path::line_to).line_to(paper.top_right()).close();
     sketch.path(&outline, Style::filled(Token::Card).outlined(Token::Ink, MEDIUM));
-    let head = Track::rest().at_least(LINE_HEIGHT * sketch.em).at_most(HIGHEST_HEAD * sketch.em);
+    let head = Track::rest().at_least(LINE_HEIGHT * sketch.em).at_most(MAX_HEAD_HEIGHT * sketch.em);
     let [head, body, _] = paper
         .inset(sketch.space.small)
         .rows(sketch.space.tiny, [head, Track::share(4.0), Track::fixed(tooth + MEDIUM)]);

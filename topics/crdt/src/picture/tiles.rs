@@ -13,10 +13,10 @@ use sketch::{Area, Em, Look, Place, Sketch, Style, Text, Track, tint};
 /// Of a longer text, only the part around the latest change is drawn.
 const MOST_TILES: usize = 240;
 const MOST_HEARTS: i64 = 60;
-const NARROWEST_IN_ONE_ROW: Em = Em(0.95);
-const SMALLEST_LETTER: Em = Em(0.9);
-const LOWEST_LINE: Em = Em(1.1);
-const LARGEST_TEXT: f32 = 3.0;
+const MIN_WIDTH_IN_ONE_ROW: Em = Em(0.95);
+const MIN_LETTER_SIZE: Em = Em(0.9);
+const MIN_LINE_HEIGHT: Em = Em(1.1);
+const MAX_TEXT_SCALE: f32 = 3.0;
 /// A line through a text that has to stay legible.
 const STRIKE: Ink = Ink::with_alpha(Token::Red, 96);
 
@@ -53,10 +53,10 @@ impl TileGroup {
         let first = centred_start.min(entries.len().saturating_sub(MOST_TILES));
         let count = entries.len().clamp(1, MOST_TILES);
 
-        let fits_one_row = room.w / count as f32 >= NARROWEST_IN_ONE_ROW * sketch.em;
+        let fits_one_row = room.w / count as f32 >= MIN_WIDTH_IN_ONE_ROW * sketch.em;
         let grid = if fits_one_row {
             let aspect = if entries.iter().any(|entry| entry.amount.is_some()) { 4.0 } else { 1.8 };
-            let widest_tile = aspect * room.h.max(3.0 * (LOWEST_LINE * sketch.em));
+            let widest_tile = aspect * room.h.max(3.0 * (MIN_LINE_HEIGHT * sketch.em));
             room.narrowed_to(widest_tile * count as f32).grid(count, 1, 0.0)
         } else {
             room.packed(count, 1.0, 0.0)
@@ -94,10 +94,10 @@ impl TileGroup {
         for (entry, tile) in &self.tiles {
             let tile = tile.inset(MARGIN * tile.shorter_side());
             let foot = Track::rest()
-                .at_least(LOWEST_LINE * sketch.em)
+                .at_least(MIN_LINE_HEIGHT * sketch.em)
                 .at_most(PILL_HEIGHT * sketch.em)
                 .optional();
-            let body = Track::share(2.0).at_least(LOWEST_LINE * sketch.em).at_most(tile.w);
+            let body = Track::share(2.0).at_least(MIN_LINE_HEIGHT * sketch.em).at_most(tile.w);
             let [body, foot] = tile.rows(sketch.space.tiny, [body, foot]);
             let body = if foot.is_empty() { tile } else { body };
 
@@ -148,7 +148,7 @@ fn draw_word(sketch: &mut Sketch, area: Area, entry: &Entry) {
     /// The text's height, as a share of the card's shorter side.
     const OF_SIDE: f32 = 0.62;
     let is_tombstone = entry.status == Status::Tombstone;
-    if area.h < SMALLEST_LETTER * sketch.em {
+    if area.h < MIN_LETTER_SIZE * sketch.em {
         let fill =
             if is_tombstone { Token::Line } else { entry.author.map_or(Token::Soft, colour) };
         return sketch.rect(area, THIN, Style::filled(fill));
@@ -160,7 +160,7 @@ fn draw_word(sketch: &mut Sketch, area: Area, entry: &Entry) {
     }
     let text = Text::name(&entry.body).ink(look(entry).text());
     let widest = area.w / (sketch.width_of(&text) + sketch.space.small);
-    let scale = (OF_SIDE * area.shorter_side() / sketch.em).min(widest).min(LARGEST_TEXT);
+    let scale = (OF_SIDE * area.shorter_side() / sketch.em).min(widest).min(MAX_TEXT_SCALE);
     sketch.label(text.scaled(scale).optional(), Place::inside(area));
 }
 

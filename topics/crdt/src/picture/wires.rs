@@ -26,7 +26,7 @@ const ARRIVAL: f32 = 0.86;
 const HELD: f32 = 0.28;
 /// Where two messages meet, one gives way along its wire by one of these shares.
 const SHIFTS: [f32; 6] = [-0.06, 0.06, -0.12, 0.12, -0.18, 0.18];
-const WIDEST_MESSAGE: Em = Em(9.0);
+const MAX_MESSAGE_WIDTH: Em = Em(9.0);
 
 /// Whether a message to this site has yet to arrive.
 pub fn has_incoming(world: &World, site: Author) -> bool {
@@ -155,7 +155,7 @@ pub fn draw_messages(
     at: Micros,
     route: &dyn Fn(Author, Author) -> Option<Path>,
 ) {
-    let room = WIDEST_MESSAGE * sketch.em;
+    let room = MAX_MESSAGE_WIDTH * sketch.em;
     let travelling = world.network.travelling.iter().take(MOST_MESSAGES).map(|message| {
         let share = lerp(DEPARTURE, ARRIVAL, between(at, message.left, message.arrives));
         (message, share, Look::Solid(colour(author(message))))

@@ -16,10 +16,10 @@ use sketch::{Area, Em, Sketch, Style, Text, faded, hue, tint};
 
 /// How far the highlight around a followed object reaches beyond it, in pixels.
 pub const GLOW: f32 = 5.0;
-const SMALLEST_SIGN: Em = Em(0.4);
-const LOWEST_CELL: Em = Em(0.9);
-const LOWEST_WITH_NAME: Em = Em(2.1);
-const LARGEST_DETAIL: Em = Em(2.0);
+const MIN_SIGN_SIZE: Em = Em(0.4);
+const MIN_CELL_HEIGHT: Em = Em(0.9);
+const MIN_HEIGHT_WITH_NAME: Em = Em(2.1);
+const MAX_DETAIL_HEIGHT: Em = Em(2.0);
 /// The share of its cell that a sign fills.
 const SIGN_SHARE: f32 = 0.84;
 
@@ -129,7 +129,7 @@ impl Painter<'_> {
         }
 
         // A sliver is only a tint, because the outlines of many slivers would flicker.
-        let is_sliver = area.shorter_side() < SMALLEST_SIGN * sketch.em;
+        let is_sliver = area.shorter_side() < MIN_SIGN_SIZE * sketch.em;
         if is_sliver && cells.iter().all(|cell| self.state(*cell) == State::Untouched) {
             return sketch.rect(area, 0.0, Style::filled(tint(self.colour(first))));
         }
@@ -193,7 +193,7 @@ impl Painter<'_> {
         }
 
         let state = self.state(*main);
-        let is_low = self.direction.area(area).h < LOWEST_CELL * sketch.em * cells.len() as f32;
+        let is_low = self.direction.area(area).h < MIN_CELL_HEIGHT * sketch.em * cells.len() as f32;
         let is_idle = state == State::Untouched && !self.has_all_values;
         let is_alike = |&(place, value): &Cell| {
             (value.field == Field::Followed && is_low) || self.state((place, value)) == state
@@ -232,7 +232,7 @@ impl Painter<'_> {
         };
         let inner = area.inset((area.shorter_side() / 4.0).min(HAIRLINE / 2.0));
         sketch.rect(inner, THIN, Style::filled(ground));
-        if area.shorter_side() < SMALLEST_SIGN * sketch.em {
+        if area.shorter_side() < MIN_SIGN_SIZE * sketch.em {
             return;
         }
 
@@ -248,7 +248,7 @@ impl Painter<'_> {
         let large = area.scaled(SIGN_SHARE);
         let is_users_record =
             value.field == Field::User && place.cell == 0 && !meaning::is_stacked(place.collection);
-        let has_room = self.direction.area(large).h >= LOWEST_WITH_NAME * sketch.em;
+        let has_room = self.direction.area(large).h >= MIN_HEIGHT_WITH_NAME * sketch.em;
         if has_text && is_users_record && has_room {
             let (face, name) = match self.direction {
                 Direction::Across => {
@@ -269,7 +269,7 @@ impl Painter<'_> {
     /// Draws a value as a small picture. A post is shown by its first word.
     fn sign(&self, sketch: &mut Sketch, area: Area, (place, value): Cell, colour: Token) {
         let large = area.scaled(SIGN_SHARE);
-        let small = large.flattened_to(LARGEST_DETAIL * sketch.em);
+        let small = large.flattened_to(MAX_DETAIL_HEIGHT * sketch.em);
         match value.field {
             Field::User if place.cell == 0 => {
                 sketch.person(area.middle(), large.shorter_side(), colour)

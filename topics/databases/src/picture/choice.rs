@@ -14,8 +14,8 @@ use sketch::{Area, Em, Look, Path, Place, Size, Sketch, Style, Text, Track, fade
 
 const CHOSEN: Token = Token::Green;
 const ARROW_LENGTH: Em = Em(1.9);
-const LARGEST_DRUM: Em = Em(2.8);
-const LOWEST_WITH_PAYMENT: Em = Em(22.0);
+const MAX_DRUM_WIDTH: Em = Em(2.8);
+const MIN_HEIGHT_WITH_PAYMENT: Em = Em(22.0);
 /// In a cell this high, a store is drawn above its name, and otherwise beside it.
 const HIGH_CELL: Em = Em(4.6);
 /// A question is as high as this many rows of remaining stores.
@@ -37,8 +37,8 @@ pub fn draw(sketch: &mut Sketch, area: Area, comparison: &Comparison, round: Rou
     let left = Layout::all().filter(is_left).count();
 
     // If the latest question is about transactions, it grows to illustrate them with a payment.
-    let has_payment =
-        asked().last() == Some(Question::Transactions) && area.h >= LOWEST_WITH_PAYMENT * sketch.em;
+    let has_payment = asked().last() == Some(Question::Transactions)
+        && area.h >= MIN_HEIGHT_WITH_PAYMENT * sketch.em;
     let weight = |question| match (has_payment, question) {
         (false, _) => 1.0,
         (true, Question::Transactions) => 2.4,
@@ -164,7 +164,7 @@ fn draw_ruled_out(sketch: &mut Sketch, area: Area, comparison: &Comparison, ques
         let (drum, words) = if is_high {
             cell.split_top(0.6 * cell.h)
         } else {
-            cell.split_left((LARGEST_DRUM * sketch.em).min(cell.w / 5.0))
+            cell.split_left((MAX_DRUM_WIDTH * sketch.em).min(cell.w / 5.0))
         };
         sketch.hit_area(drum, subjects::layout(layout), layout.label());
         sketch.database(drum.fitted(1.0).scaled(0.8), Look::Tinted(Token::Red), "");

@@ -30,8 +30,8 @@ use sketch::{Area, Em, Place, Size, Sketch, Text, Track};
 use steps::{Drawing, Moment};
 use strip::Strip;
 
-const LOWEST_PAGE: Em = Em(1.5);
-const HIGHEST_PAGE: Em = Em(4.0);
+const MIN_PAGE_HEIGHT: Em = Em(1.5);
+const MAX_PAGE_HEIGHT: Em = Em(4.0);
 /// The query whose data is lit while nothing runs: post #5, which the buttons name too.
 const SAMPLE: Operation = Operation::Post(4);
 
@@ -66,7 +66,9 @@ impl Drawing for Stores {
         if sketch.size == Size::Phone && is_chosen(view, Extra::AloneOnPhone) {
             shown.truncate(1);
         }
-        let top = Track::rest().at_least(LOWEST_PAGE * sketch.em).at_most(HIGHEST_PAGE * sketch.em);
+        let top = Track::rest()
+            .at_least(MIN_PAGE_HEIGHT * sketch.em)
+            .at_most(MAX_PAGE_HEIGHT * sketch.em);
         let body =
             Track::share(if shown.len() == 1 && sketch.size != Size::Phone { 6.0 } else { 11.0 });
         let [top, body] = stage.rows(sketch.space.medium, [top, body]);

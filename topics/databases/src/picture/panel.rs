@@ -20,9 +20,9 @@ use sketch::{Area, Em, Look, Place, Point, Size, Sketch, Style, Text, Track};
 
 const DRUM_WIDTH: Em = Em(7.0);
 const NARROW_DRUM_WIDTH: Em = Em(1.7);
-const HIGHEST_STRIP: Em = Em(13.0);
+const MAX_STRIP_HEIGHT: Em = Em(13.0);
 const DRUM_HEIGHT: Em = Em(2.5);
-const NARROWEST_AIR: Em = Em(3.4);
+const MIN_AIR_WIDTH: Em = Em(3.4);
 const CAPTION_WIDTH: Em = Em(4.2);
 const COUNT_SCALE: f32 = 1.25;
 
@@ -100,7 +100,7 @@ fn draw_upright(
         area.rows(0.0, [Track::fixed(DRUM_HEIGHT * em), Track::rest(), sketch.lines(1)]);
     let captions = Track::fixed(CAPTION_WIDTH * em).only_if(area.w >= sketch.stage().w - em);
     let tracks = [
-        Track::rest().at_least(NARROWEST_AIR * em),
+        Track::rest().at_least(MIN_AIR_WIDTH * em),
         Track::share(2.4),
         Track::fixed(sketch.space.large),
         captions,
@@ -200,7 +200,7 @@ fn draw_horizontal(
 
     let [head, air, tape, captions] = right.rows(
         0.0,
-        [line, Track::rest(), Track::share(1.9).at_most(HIGHEST_STRIP * sketch.em), line],
+        [line, Track::rest(), Track::share(1.9).at_most(MAX_STRIP_HEIGHT * sketch.em), line],
     );
     let name = Text::name(layout.label()).shrinking();
     let drum =

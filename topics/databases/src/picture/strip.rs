@@ -25,9 +25,9 @@ const LEGIBLE_WIDTH: Em = Em(3.6);
 const LEGIBLE_HEIGHT: Em = Em(1.5);
 const MOST_ENLARGED: f32 = 0.52;
 /// With less room for each record, untouched rows are stacked too.
-const NARROWEST_UNSTACKED: Em = Em(2.8);
-const LOWEST_UNSTACKED: Em = Em(1.45);
-const LOWEST_STACKED: Em = Em(3.0);
+const MIN_UNSTACKED_WIDTH: Em = Em(2.8);
+const MIN_UNSTACKED_HEIGHT: Em = Em(1.45);
+const MIN_STACKED_HEIGHT: Em = Em(3.0);
 const NUMBER_RADIUS: Em = Em(0.62);
 const MOST_NUMBERED: usize = 9;
 const WORK_WIDTH: Em = Em(1.6);
@@ -57,10 +57,10 @@ impl Strip {
     ) -> Strip {
         let area = painter.direction.area(area);
         let (stack_size, least, legible) = match painter.direction {
-            Direction::Across => (STACK, NARROWEST_UNSTACKED, LEGIBLE_WIDTH),
+            Direction::Across => (STACK, MIN_UNSTACKED_WIDTH, LEGIBLE_WIDTH),
             Direction::Down => (
                 ((area.h / (STACKED_WIDTH * sketch.em)) as usize).max(STACK),
-                LOWEST_UNSTACKED,
+                MIN_UNSTACKED_HEIGHT,
                 LEGIBLE_HEIGHT,
             ),
         };
@@ -74,7 +74,7 @@ impl Strip {
             collections.iter().map(|collection| painter.store.records(*collection).len()).sum();
         let is_crowded = area.w < least * sketch.em * (records + nested) as f32;
         let stacks = |tile: &Vec<Cell>| {
-            area.h >= LOWEST_STACKED * sketch.em && can_stack(painter, tile, is_crowded)
+            area.h >= MIN_STACKED_HEIGHT * sketch.em && can_stack(painter, tile, is_crowded)
         };
 
         let mut slots = Vec::new();

@@ -5,7 +5,7 @@
 
 use super::dig::{Content, Entry, Output};
 use crate::model::{Data, Name, Record, Zone, Zones, is_within};
-use crate::settings::{LONGEST_TTL, SHORTEST_TTL, Setting};
+use crate::settings::{MAX_TTL, MIN_TTL, Setting};
 use crate::site::{FIRST_ADDRESS, HOUR, Site, TWO_DAYS, zone};
 use crate::words::value;
 use std::collections::BTreeSet;
@@ -152,9 +152,9 @@ impl<'a> Chain<'a> {
     pub fn ttl(&self) -> Option<(u32, u32)> {
         let (ttl, longest) = match self.end() {
             End::Missing | End::Empty => (self.output.start_of_authority()?.1, HOUR),
-            _ => (self.answers.first()?.ttl, LONGEST_TTL),
+            _ => (self.answers.first()?.ttl, MAX_TTL),
         };
-        Some((ttl, ttl.clamp(SHORTEST_TTL, longest)))
+        Some((ttl, ttl.clamp(MIN_TTL, longest)))
     }
 
     /// Whether a record answers a question about another name than those of this chain.

@@ -9,10 +9,10 @@ use quantity::{Notation, Separators, Unit};
 use std::net::IpAddr;
 
 const MOST_RECORDS: usize = 500;
-const LONGEST_QUOTE: usize = 140;
-const LONGEST_NAME: usize = 253;
+const MAX_QUOTE_LENGTH: usize = 140;
+const MAX_NAME_LENGTH: usize = 253;
 /// RFC 2181, section 8.
-const LONGEST_TTL: u32 = i32::MAX as u32;
+const MAX_TTL: u32 = i32::MAX as u32;
 const EXPECTED: &str = "expected a record, such as “www.example.org. 300 IN A 192.0.2.7”";
 
 pub enum Content {
@@ -115,7 +115,7 @@ pub fn name(word: &str) -> Result<Name, String> {
         (1..=63).contains(&label.len())
             && label.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_*".contains(&byte))
     };
-    let is_valid = word == "." || (bare.len() <= LONGEST_NAME && bare.split('.').all(is_label));
+    let is_valid = word == "." || (bare.len() <= MAX_NAME_LENGTH && bare.split('.').all(is_label));
     if !is_valid {
         return Err("expected a domain name in ASCII, such as “www.example.org.”".into());
     }
@@ -133,7 +133,7 @@ fn seconds(word: &str) -> Option<u32> {
         ("w W", Unit::WEEK),
     ]);
     let seconds = TTL.with_separators(Separators::DigitsOnly).value(word, Unit::SECOND)?;
-    if seconds <= f64::from(LONGEST_TTL) { Some(seconds as u32) } else { None }
+    if seconds <= f64::from(MAX_TTL) { Some(seconds as u32) } else { None }
 }
 
 /// Whether the words are only the data of a record, as `+short` prints an address, an alias, MX or
@@ -249,5 +249,5 @@ fn is_masked(address: &str) -> bool {
 }
 
 pub fn shortened(text: &str) -> String {
-    explainer::words::shortened(text, LONGEST_QUOTE)
+    explainer::words::shortened(text, MAX_QUOTE_LENGTH)
 }

@@ -9,15 +9,15 @@
 use super::cache::{Cache, Entry};
 use super::zones::{Data, Name, Record, Reply, is_within};
 
-const LONGEST_TTL: u32 = 86_400;
-const LONGEST_NEGATIVE_TTL: u32 = 3_600;
+const MAX_TTL: u32 = 86_400;
+const MAX_NEGATIVE_TTL: u32 = 3_600;
 const STALE_TTL: u32 = 30;
 /// How long a failed lookup is remembered.
 pub const FAILURE_TTL: u32 = 5;
 /// The refresh after a stale answer also renews what would expire within this time.
 const REFRESH_AHEAD: u32 = 60;
 /// A longer chain of aliases is taken for a loop.
-const LONGEST_CHAIN: usize = 12;
+const MAX_CHAIN_LENGTH: usize = 12;
 
 /// When a resolver answers with expired records.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
@@ -205,7 +205,7 @@ impl Resolver {
     }
 
     fn entry(&self, Record { name, data, ttl }: Record, zone: Name, now: u32) -> Entry {
-        let longest = if data == Data::Missing { LONGEST_NEGATIVE_TTL } else { LONGEST_TTL };
+        let longest = if data == Data::Missing { MAX_NEGATIVE_TTL } else { MAX_TTL };
         let ttl = ttl.max(self.policy.least_ttl).min(longest);
         Entry { name, data, zone, ttl, expires: now.saturating_add(ttl) }
     }
@@ -220,7 +220,7 @@ impl Resolver {
 
     /// Follows the cache from a name, until the answer is whole or a name server must be asked.
     fn follow(&mut self, lookup: &mut Lookup, mut name: Name, source: Source, now: u32) {
-        while lookup.chain.len() < LONGEST_CHAIN {
+        while lookup.chain.len() < MAX_CHAIN_LENGTH {
             // A refresh after a stale answer asks for every link of the chain again.
             let is_refresh = lookup.answer.is_some();
             let known = if is_refresh { None } else { self.cached_links(&name, now) };
@@ -252,7 +252,7 @@ impl Resolver {
             return self.cache.closest_zone(name, horizon);
         }
         if self.root_expires.is_none_or(|expires| expires < now) {
-            self.root_expires = Some(now.saturating_add(LONGEST_TTL));
+            self.root_expires = Some(now.saturating_add(MAX_TTL));
         }
         Name::default()
     }

@@ -11,7 +11,7 @@ use sketch::sizes::{CELL_CORNER, HAIRLINE, ICON};
 use sketch::{Area, Em, Look, Place, Style, Text, Track, WIRE};
 
 /// An entry of this height has its clock above its words.
-const LOWEST_UPRIGHT: Em = Em(6.0);
+const MIN_UPRIGHT_HEIGHT: Em = Em(6.0);
 
 impl Picture<'_> {
     /// The index of the last entry that is wanted.
@@ -105,7 +105,7 @@ impl Picture<'_> {
         let space = self.sketch.space;
         let icon =
             Track::fixed(if self.detail == Detail::Full { ICON * em } else { em + space.small });
-        let [clock, words] = if row.h >= LOWEST_UPRIGHT * em {
+        let [clock, words] = if row.h >= MIN_UPRIGHT_HEIGHT * em {
             let tracks = [Track::rest().at_most(row.w - em), self.sketch.lines(2)];
             row.inset(space.medium).rows(space.small, tracks)
         } else {

@@ -13,7 +13,7 @@ use sketch::sizes::{MARK_ARM, MEDIUM, THICK, THIN};
 use sketch::{Area, Em, Place, Point, Style, Text, Track, WIRE};
 
 const BETWEEN_ARROWS: Em = Em(0.75);
-const LOWEST_WITH_QUESTION: Em = Em(3.6);
+const MIN_HEIGHT_WITH_QUESTION: Em = Em(3.6);
 
 fn reply_text(reply: &Reply) -> Text {
     let Some(record) = reply else { return strong("no answer") };
@@ -29,7 +29,7 @@ impl Picture<'_> {
         let Some(walk) = &self.world.walk else { return };
         let line = self.sketch.lines(1);
         let question = line.only_if(
-            self.detail == Detail::Full && lane.h >= LOWEST_WITH_QUESTION * self.sketch.em,
+            self.detail == Detail::Full && lane.h >= MIN_HEIGHT_WITH_QUESTION * self.sketch.em,
         );
         let tracks = [question, Track::fixed(BETWEEN_ARROWS * self.sketch.em), line.optional()];
         let [above, arrows, below] = lane.padded(THICK, 0.0).rows(THIN, tracks);

@@ -14,10 +14,10 @@ use sketch::{Area, Em, Place, Style, Text, Track};
 const RECENT: u32 = 10;
 const CLIENT_HEIGHT: Em = Em(2.5);
 /// The arrows between the client and the resolver.
-const SHORTEST_ARROW: Em = Em(1.0);
+const MIN_ARROW_LENGTH: Em = Em(1.0);
 /// The cache keeps this height, even if the note has to go.
-const LOWEST_CACHE: Em = Em(12.0);
-const LOWEST_LAST_ROW: Em = Em(4.8);
+const MIN_CACHE_HEIGHT: Em = Em(12.0);
+const MIN_LAST_ROW_HEIGHT: Em = Em(4.8);
 
 impl<'a> Picture<'a> {
     pub(super) fn draw_lookup(&mut self, area: Area, action_note: Option<Text>) {
@@ -30,8 +30,8 @@ impl<'a> Picture<'a> {
             0.0,
             [
                 Track::fixed(CLIENT_HEIGHT * em),
-                Track::rest().at_least(SHORTEST_ARROW * em),
-                Track::share(11.0).at_least(LOWEST_CACHE * em),
+                Track::rest().at_least(MIN_ARROW_LENGTH * em),
+                Track::share(11.0).at_least(MIN_CACHE_HEIGHT * em),
                 Track::fixed(em).optional().only_if(!is_alias),
                 self.sketch.note_row(1).optional().only_if(!is_alias),
             ],
@@ -91,7 +91,7 @@ impl<'a> Picture<'a> {
         let other = self.other_entry(name);
         let first = if other.is_some() { 1 } else { 0 };
         let count = first + above.len();
-        let last = Track::share(2.0).at_least(LOWEST_LAST_ROW * self.sketch.em);
+        let last = Track::share(2.0).at_least(MIN_LAST_ROW_HEIGHT * self.sketch.em);
         let [upper, last] = cache.rows(0.0, [Track::share(count as f32).only_if(count > 0), last]);
         let gap = self.sketch.space.small;
         let row = |index| upper.row(index, count).split_bottom(gap).0;

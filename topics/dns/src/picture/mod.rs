@@ -23,7 +23,7 @@ use sketch::{Area, Em, Size, Sketch, Style, Text, Track, tint};
 /// The colour of referrals and of the way through the tree.
 const REFERRAL: Token = Token::Green;
 /// The strip of the other resolvers, under a lookup.
-const LOWEST_STRIP: Em = Em(3.4);
+const MIN_STRIP_HEIGHT: Em = Em(3.4);
 /// A rack's width, as a share of its height.
 const RACK_ASPECT: f32 = 0.88;
 
@@ -81,7 +81,8 @@ impl Picture<'_> {
     fn draw_close_up(&mut self, stage: Area, has_resolvers: bool) {
         let space = self.sketch.space;
         let lookup = Track::share(if self.detail == Detail::Full { 3.1 } else { 4.2 });
-        let strip = Track::rest().at_least(LOWEST_STRIP * self.sketch.em).only_if(has_resolvers);
+        let strip =
+            Track::rest().at_least(MIN_STRIP_HEIGHT * self.sketch.em).only_if(has_resolvers);
         let [lookup, strip] = stage.rows(space.small, [lookup, strip]);
         self.draw_lookup(lookup, note::of_action(self.world, self.at, has_resolvers));
         if has_resolvers {

@@ -1,6 +1,6 @@
 //! Draws the picture zoomed out. From top to bottom there are the site's name servers between its
 //! two web servers, streams that show where the resolvers send their clients, a tile for each
-//! resolver, a note, and a chart of the answers over time. A constant `LOWEST_…` is a least height.
+//! resolver, a note, and a chart of the answers over time.
 
 use super::{Detail, Picture, RACK_ASPECT, colour, geo, note, or_truncated, strong, tiles};
 use crate::settings::{Action, Routing};
@@ -17,11 +17,11 @@ const MOST_POINTS: usize = 200;
 /// The chart's time axis grows in these steps, in seconds.
 const CHART_SPANS: [Micros; 9] = [100, 200, 300, 400, 700, 1_000, 1_500, 2_500, 4_000];
 /// The resolvers keep this height, even if the chart has to go.
-const LOWEST_GRID: Em = Em(7.0);
-const LOWEST_GRID_UNDER_QUERY: Em = Em(4.6);
-const LOWEST_QUERY: Em = Em(4.4);
-const LOWEST_CHART: Em = Em(6.0);
-const LOWEST_RACK: Em = Em(2.2);
+const MIN_GRID_HEIGHT: Em = Em(7.0);
+const MIN_GRID_HEIGHT_UNDER_QUERY: Em = Em(4.6);
+const MIN_QUERY_HEIGHT: Em = Em(4.4);
+const MIN_CHART_HEIGHT: Em = Em(6.0);
+const MIN_RACK_HEIGHT: Em = Em(2.2);
 
 impl Picture<'_> {
     pub(super) fn draw_overview(&mut self, stage: Area) {
@@ -29,23 +29,24 @@ impl Picture<'_> {
         let is_full = self.detail == Detail::Full;
         let distant = geo::distant_resolver(self.world);
         let (flows, lowest_grid) = match distant {
-            Some(_) => {
-                (Track::share(3.4).at_least(LOWEST_QUERY * em).optional(), LOWEST_GRID_UNDER_QUERY)
-            }
-            None => (Track::share(1.6).at_least(em), LOWEST_GRID),
+            Some(_) => (
+                Track::share(3.4).at_least(MIN_QUERY_HEIGHT * em).optional(),
+                MIN_GRID_HEIGHT_UNDER_QUERY,
+            ),
+            None => (Track::share(1.6).at_least(em), MIN_GRID_HEIGHT),
         };
         let [names, racks, flows, counts, grid, _, note, chart] = stage.rows(
             self.sketch.space.tiny,
             [
                 self.sketch.lines(2),
-                Track::share(1.7).at_least(LOWEST_RACK * em),
+                Track::share(1.7).at_least(MIN_RACK_HEIGHT * em),
                 flows,
                 self.sketch.lines(1),
                 Track::share(6.0).at_least(lowest_grid * em),
                 Track::fixed(em).only_if(is_full || distant.is_none()),
                 self.sketch.note_row(if is_full { 1 } else { 2 }),
                 Track::share(2.5)
-                    .at_least(LOWEST_CHART * em)
+                    .at_least(MIN_CHART_HEIGHT * em)
                     .optional()
                     .only_if(is_full && !self.is_focused),
             ],

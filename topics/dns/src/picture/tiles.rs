@@ -19,9 +19,9 @@ pub const KINDS: [Gives; 5] = [
 ];
 
 /// A resolver with less room is a dot.
-const SMALLEST_CLOCK: Em = Em(0.8);
+const MIN_CLOCK_SIZE: Em = Em(0.8);
 /// The tiles of a region keep this height, even if its heading has to go.
-const LOWEST_BLOCK: Em = Em(3.0);
+const MIN_BLOCK_HEIGHT: Em = Em(3.0);
 
 /// The resolvers that give the same answer.
 pub struct Group {
@@ -104,7 +104,7 @@ impl Picture<'_> {
         for gives in KINDS {
             let places = self.places(grid, gives);
             let Some(size) = places.first().map(|place| place.w) else { continue };
-            if size < SMALLEST_CLOCK * self.sketch.em {
+            if size < MIN_CLOCK_SIZE * self.sketch.em {
                 self.sketch.dots(places.iter().map(|place| place.middle()), size / 2.0, ink(gives));
                 continue;
             }
@@ -131,7 +131,7 @@ impl Picture<'_> {
     /// With GeoDNS, the tiles are in two blocks, by the region of their clients. Returns their
     /// room.
     fn draw_regions(&mut self, grid: Area) -> Area {
-        let blocks = Track::rest().at_least(LOWEST_BLOCK * self.sketch.em);
+        let blocks = Track::rest().at_least(MIN_BLOCK_HEIGHT * self.sketch.em);
         let [heading, blocks] = grid.rows(0.0, [self.sketch.lines(1).optional(), blocks]);
         if heading.is_empty() {
             return blocks;

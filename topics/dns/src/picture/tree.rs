@@ -13,8 +13,8 @@ use sketch::sizes::{
 };
 use sketch::{Area, Em, Look, Path, Place, Style, Text, Track, WIRE, tint};
 
-const LOWEST_PARENT: Em = Em(1.3);
-const HIGHEST_RACK: Em = Em(13.0);
+const MIN_PARENT_HEIGHT: Em = Em(1.3);
+const MAX_RACK_HEIGHT: Em = Em(13.0);
 /// A line through an address, which leaves it legible.
 const STRIKE: Ink = Ink::with_alpha(Token::Ink, 95);
 
@@ -38,7 +38,7 @@ impl Picture<'_> {
     pub(super) fn draw_parent_zone(&mut self, row: Area, zone: &Zone) {
         const LEAVES: [f32; 6] = [0.06, 0.2, 0.34, 0.66, 0.8, 0.94];
         let em = self.sketch.em;
-        let (card, twigs) = row.split_top((row.h / 2.0).max(LOWEST_PARENT * em));
+        let (card, twigs) = row.split_top((row.h / 2.0).max(MIN_PARENT_HEIGHT * em));
         let fork = card.bottom_middle();
         let has_room = twigs.h > em && self.detail == Detail::Full;
         let leaves: &[f32] = if has_room { &LEAVES } else { &[] };
@@ -77,7 +77,7 @@ impl Picture<'_> {
             None if is_site => authority.ttl,
             None => settings.negative_ttl.0 as u32,
         };
-        let rack = Track::share(3.0).at_least(ICON * em).at_most(HIGHEST_RACK * em).optional();
+        let rack = Track::share(3.0).at_least(ICON * em).at_most(MAX_RACK_HEIGHT * em).optional();
         let margin = Track::fixed(self.sketch.space.medium).optional();
         let line = Track::rest().at_least(em + THIN).at_most(ICON * em);
         let [rack, title, first, second, timer, _] = card

@@ -56,7 +56,7 @@ const LOAD_WINDOW: usize = 30;
 
 /// Clients never stop asking, so a run goes on for a while after the last change has arrived.
 const QUIET_END: Micros = 30 * SECOND;
-const SHORTEST_RUN: Micros = 240 * SECOND;
+const MIN_RUN_DURATION: Micros = 240 * SECOND;
 
 /// The resolvers' clock at a moment of the run.
 pub fn clock(at: Micros) -> u32 {
@@ -186,7 +186,7 @@ impl Simulation for World {
     }
 
     fn settled(&self) -> Micros {
-        (self.busy_until + QUIET_END).clamp(SHORTEST_RUN, END)
+        (self.busy_until + QUIET_END).clamp(MIN_RUN_DURATION, END)
     }
 
     fn events(&self) -> &[Event] {

@@ -9,12 +9,12 @@ use draw::scene::Token;
 use sketch::sizes::{ICON, MEDIUM, THICK};
 use sketch::{Area, Em, Look, Path, Place, Point, Size, Sketch, Style, Text, Track, WIRE};
 
-const HIGHEST_TILE: Em = Em(3.2);
-const WIDEST_FILE: Em = Em(24.0);
+const MAX_TILE_HEIGHT: Em = Em(3.2);
+const MAX_FILE_WIDTH: Em = Em(24.0);
 
 pub fn draw(sketch: &mut Sketch, room: Area, accounts: &Accounts) {
     let gap = sketch.space.small;
-    let row = || Track::share(1.0).at_most(HIGHEST_TILE * sketch.em);
+    let row = || Track::share(1.0).at_most(MAX_TILE_HEIGHT * sketch.em);
     let line = || sketch.lines(if sketch.size == Size::Phone { 1 } else { 2 });
     let tracks = [
         line(),
@@ -35,7 +35,7 @@ pub fn draw(sketch: &mut Sketch, room: Area, accounts: &Accounts) {
         if accounts.is_guessing { "another user’s guesses" } else { "another user’s file" },
     );
     let shelves = stores(sketch, server, accounts);
-    let yours = yours.narrowed_to(WIDEST_FILE * sketch.em).grid(FILE.len(), 1, gap);
+    let yours = yours.narrowed_to(MAX_FILE_WIDTH * sketch.em).grid(FILE.len(), 1, gap);
     let stored = |store: usize, at: usize| shelves[store].column(at, FILE.len());
     for (at, word) in FILE.iter().enumerate() {
         tile(sketch, yours.cell(at), Look::Tinted(old_colour(at)), Text::name(word));
@@ -50,7 +50,7 @@ pub fn draw(sketch: &mut Sketch, room: Area, accounts: &Accounts) {
     let offered = accounts.offered();
     let last = shelves.len() - 1;
     let theirs =
-        theirs.narrowed_to(WIDEST_FILE * sketch.em * offered.len() as f32 / FILE.len() as f32);
+        theirs.narrowed_to(MAX_FILE_WIDTH * sketch.em * offered.len() as f32 / FILE.len() as f32);
     for (index, (area, word)) in theirs.grid(offered.len(), 1, gap).cells().zip(offered).enumerate()
     {
         let Some(&was_there) = accounts.answers.get(index) else {
@@ -104,10 +104,10 @@ fn stores(sketch: &mut Sketch, area: Area, accounts: &Accounts) -> Vec<Area> {
     for (index, store) in accounts.stores.iter().enumerate() {
         panel(sketch, panels.cell(index));
         let inner =
-            panels.cell(index).inset(sketch.space.medium).narrowed_to(WIDEST_FILE * sketch.em);
+            panels.cell(index).inset(sketch.space.medium).narrowed_to(MAX_FILE_WIDTH * sketch.em);
         let [shelf, name] = inner.rows(
             sketch.space.small,
-            [Track::rest().at_most(HIGHEST_TILE * sketch.em), sketch.lines(1)],
+            [Track::rest().at_most(MAX_TILE_HEIGHT * sketch.em), sketch.lines(1)],
         );
         sketch.label(Text::new(names[index]), Place::inside(name));
         let cells = shelf.grid(FILE.len(), 1, sketch.space.small);

@@ -17,11 +17,11 @@ use sketch::{
     Area, Em, Look, Path, Place, Point, Size, Sketch, Style, Text, Track, WIRE, faded, tint,
 };
 
-const LOWEST_DEVICE: Em = Em(6.6);
-const LOWEST_SERVER: Em = Em(6.2);
-const HIGHEST_HASH: Em = Em(2.4);
-const WIDEST_FILE: Em = Em(8.0);
-const WIDEST_CHUNK: Em = Em(7.0);
+const MIN_DEVICE_HEIGHT: Em = Em(6.6);
+const MIN_SERVER_HEIGHT: Em = Em(6.2);
+const MAX_HASH_HEIGHT: Em = Em(2.4);
+const MAX_FILE_WIDTH: Em = Em(8.0);
+const MAX_CHUNK_WIDTH: Em = Em(7.0);
 /// The widths of the devices, as multiples of their height.
 const ASPECTS: [f32; 2] = [1.65, 0.85];
 
@@ -45,9 +45,9 @@ pub fn draw(sketch: &mut Sketch, room: Area, all: &Devices, motion: f32, view: &
     }
 
     let tracks = [
-        Track::rest().at_least(LOWEST_DEVICE * sketch.em),
+        Track::rest().at_least(MIN_DEVICE_HEIGHT * sketch.em),
         Track::share(0.36),
-        Track::share(1.15).at_least(LOWEST_SERVER * sketch.em),
+        Track::share(1.15).at_least(MIN_SERVER_HEIGHT * sketch.em),
     ];
     let [top, wires, server] = room.rows(0.0, tracks);
     let remark = picture.server(sketch, server);
@@ -141,7 +141,7 @@ impl Picture<'_> {
         );
         let screen =
             if index == LAPTOP { laptop(sketch, body) } else { sketch.phone(body, Token::Soft) };
-        let sheet = Track::rest().at_most(WIDEST_FILE * sketch.em);
+        let sheet = Track::rest().at_most(MAX_FILE_WIDTH * sketch.em);
         let [file, beside] = screen
             .inset(sketch.space.tiny)
             .columns(sketch.space.medium, [sheet, sheet.only_if(copy.is_some())]);
@@ -236,14 +236,14 @@ impl Picture<'_> {
             if self.has_store {
                 self.hashes(
                     sketch,
-                    column.row(0, CHUNKS).top_part(HIGHEST_HASH * sketch.em),
+                    column.row(0, CHUNKS).top_part(MAX_HASH_HEIGHT * sketch.em),
                     &row.hashes,
                     body,
                 );
                 continue;
             }
 
-            let sheet = column.narrowed_to(WIDEST_FILE * sketch.em);
+            let sheet = column.narrowed_to(MAX_FILE_WIDTH * sketch.em);
             let (outline, words) = match row.version {
                 None => (Token::Ink, Some("A conflicted copy keeps the second edit.")),
                 version if version == self.all.overwritten => {
@@ -293,7 +293,7 @@ impl Picture<'_> {
         body.bottom_part(body.h / 3.0)
             .column(index, self.all.service.store.chunks.len())
             .padded(sketch.space.tiny, 0.0)
-            .narrowed_to(WIDEST_CHUNK * sketch.em)
+            .narrowed_to(MAX_CHUNK_WIDTH * sketch.em)
     }
 
     fn hashes(&self, sketch: &mut Sketch, list: Area, hashes: &Hashes, body: Area) {

@@ -4,7 +4,7 @@
 use super::text::Layout;
 use crate::model::cuts::{HASH_VALUES, WINDOW, window_hash};
 use crate::run::{Run, State};
-use crate::settings::{Action, HIGHEST_LINE, Setting, Settings};
+use crate::settings::{Action, MAX_THRESHOLD, Setting, Settings};
 use draw::scene::Token;
 use explainer::{Drawn, Gesture, SettingRules, Strokes, View};
 use sim::Micros;
@@ -22,7 +22,7 @@ fn y_of(plot: Area, hash: f32) -> f32 {
 
 fn line_at(plot: Area, y: f32) -> u32 {
     (((plot.bottom() - y) / plot.h * HASH_VALUES as f32).round() as u32)
-        .clamp(1, HIGHEST_LINE as u32)
+        .clamp(1, MAX_THRESHOLD as u32)
 }
 
 /// `seen` is the text as far as the window has come. Returns the top of a cut’s dot.

@@ -11,10 +11,10 @@ use sketch::sizes::{HAIRLINE, MEDIUM};
 use sketch::{Area, Em, Key, Look, Place, Sketch, Style, Text, Track, WIRE, faded, tint};
 use std::ops::Range;
 
-const HIGHEST_STRIP: Em = Em(3.2);
+const MAX_STRIP_HEIGHT: Em = Em(3.2);
 const EDIT_MARK: Em = Em(0.6);
 /// Narrower chunks are drawn without their cuts.
-const NARROWEST_CHUNK_PX: f32 = 2.5;
+const MIN_CHUNK_WIDTH_PX: f32 = 2.5;
 const AIM_WIDTH: Em = Em(2.8);
 const BAR_SHARE: f32 = 0.75;
 const MOST_BARS: usize = 400;
@@ -77,7 +77,7 @@ pub fn draw_uploads(sketch: &mut Sketch, room: Area, large: &Large, progress: f3
     sketch.legend(legend, keys);
     let rows = rows.grid(1, large.outcomes.len(), sketch.space.small);
     for (index, outcome) in large.outcomes.iter().enumerate() {
-        let tracks = [sketch.lines(1), Track::rest().at_most(HIGHEST_STRIP * sketch.em)];
+        let tracks = [sketch.lines(1), Track::rest().at_most(MAX_STRIP_HEIGHT * sketch.em)];
         let [head, area] = rows.cell(index).rows(sketch.space.tiny, tracks);
         sketch.hit_area(area, method(index), outcome.name);
         sketch.label(Text::name(outcome.name), Place::left_in(head));
@@ -124,7 +124,7 @@ fn strip(sketch: &mut Sketch, area: Area, delta: &Delta, length: usize, progress
     for run in runs {
         sketch.rect(run, 0.0, Style::filled(NEW));
     }
-    if delta.pieces.len() as f32 * NARROWEST_CHUNK_PX <= area.w {
+    if delta.pieces.len() as f32 * MIN_CHUNK_WIDTH_PX <= area.w {
         for piece in delta.pieces.iter().skip(1).map(|piece| span(area, &piece.bytes, length)) {
             if piece.x < done.right() && piece.w > MEDIUM {
                 sketch.line(

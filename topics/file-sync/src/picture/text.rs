@@ -22,9 +22,9 @@ use std::ops::Range;
 use steps::Moment;
 
 const GUTTER: Em = Em(6.4);
-const LOWEST_CARD: Em = Em(2.8);
-const HIGHEST_CARD: Em = Em(7.5);
-const HIGHEST_SIGN: Em = Em(2.6);
+const MIN_CARD_HEIGHT: Em = Em(2.8);
+const MAX_CARD_HEIGHT: Em = Em(7.5);
+const MAX_SIGN_HEIGHT: Em = Em(2.6);
 const CORNER: Em = Em(0.4);
 /// A narrower byte has no room for its own letter.
 const LETTER_WIDTH_PX: f32 = 11.5;
@@ -37,7 +37,7 @@ const ARROW: [(f32, f32); 7] =
 const RIBBON_ALPHA: u8 = 28;
 const LARGE_WORDS: f32 = 1.15;
 /// In bytes.
-const LONGEST_PHRASE: usize = 20;
+const MAX_PHRASE_LENGTH: usize = 20;
 
 pub struct Layout {
     /// Left of everything else, for names. A phone has none.
@@ -68,7 +68,9 @@ impl Layout {
             _ => sketch.lines(if is_phone { 1 } else { 2 }).only_if(method == Method::Rsync),
         };
         let card = || {
-            Track::share(1.0).at_least(LOWEST_CARD * sketch.em).at_most(HIGHEST_CARD * sketch.em)
+            Track::share(1.0)
+                .at_least(MIN_CARD_HEIGHT * sketch.em)
+                .at_most(MAX_CARD_HEIGHT * sketch.em)
         };
         let heading = Track::fixed(LINE_HEIGHT * sketch.em + 2.0 * sketch.space.small);
         let wire = Track::share(1.1).only_if(has_server);
@@ -213,7 +215,7 @@ impl Picture<'_> {
                 .bottom_middle()
                 .up(LINE_HEIGHT * sketch.em - sketch.space.medium);
             sketch.label(Text::name(name).over(Text::soft(version)), Place::at(words));
-            let height = (HIGHEST_SIGN * sketch.em).min(row.h / 2.0);
+            let height = (MAX_SIGN_HEIGHT * sketch.em).min(row.h / 2.0);
             Area::around(
                 words.up(LINE_HEIGHT * sketch.em + sketch.space.small + height / 2.0),
                 gutter.w,
@@ -433,7 +435,7 @@ impl Picture<'_> {
 fn phrases(sketch: &mut Sketch, row: Area, bytes: &[u8]) {
     let words: Vec<_> = bytes.split_inclusive(|byte| *byte == b' ').collect();
     let mut rest = row;
-    let words_in_phrase = if bytes.len() > LONGEST_PHRASE { 2 } else { LONGEST_PHRASE };
+    let words_in_phrase = if bytes.len() > MAX_PHRASE_LENGTH { 2 } else { MAX_PHRASE_LENGTH };
     for phrase in words.chunks(words_in_phrase).map(|phrase| phrase.concat()) {
         let (area, after) = rest.split_left(row.w * phrase.len() as f32 / bytes.len() as f32);
         let text = Text::new(phrase.into_iter().map(letter).collect::<String>().trim()).optional();

@@ -16,8 +16,8 @@ use sketch::{
     Area, Band, Em, FAULT_SHADE, Key, Place, Point, Series, Sketch, Style, Text, TimeChart, Track,
 };
 
-const SHORTEST_SPAN: Micros = 10 * SECOND;
-const LONGEST_SPAN: Micros = 26 * SECOND;
+const MIN_SPAN: Micros = 10 * SECOND;
+const MAX_SPAN: Micros = 26 * SECOND;
 const SAMPLES: Micros = 260;
 /// The top of the chart. A higher phi is cut off there.
 const MAX_PHI: f64 = 10.0;
@@ -60,8 +60,8 @@ pub fn draw(
         return None;
     };
 
-    let to = world.now.max(SHORTEST_SPAN);
-    let from = to.saturating_sub(LONGEST_SPAN);
+    let to = world.now.max(MIN_SPAN);
+    let from = to.saturating_sub(MAX_SPAN);
     let moments = (0..SAMPLES)
         .map(|sample| from + (to - from) * sample / SAMPLES)
         .filter(|at| *at < world.now);

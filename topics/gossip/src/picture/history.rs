@@ -8,7 +8,7 @@ use super::lanes;
 use super::tree::{self, Wave};
 use crate::World;
 use crate::settings::Method;
-use crate::trace::{LONGEST_HISTORY, Situation};
+use crate::trace::{MAX_HISTORY_SPAN, Situation};
 use cluster::NodeId;
 use draw::scene::Token;
 use explainer::grouped;
@@ -44,7 +44,7 @@ impl Timeline {
         let is_about_member = focus(world) == Focus::Member;
 
         let run_on_after_last_change = if tracked.known_by_all.is_none() {
-            LONGEST_HISTORY / 2
+            MAX_HISTORY_SPAN / 2
         } else if is_about_member {
             2 * SECOND
         } else {
@@ -55,7 +55,7 @@ impl Timeline {
         let shortest_axis = if is_about_member { 4 * SECOND } else { 2 * SECOND };
         let to = now.max(tracked.began + shortest_axis);
 
-        let mut from = to.saturating_sub(LONGEST_HISTORY).max(tracked.began);
+        let mut from = to.saturating_sub(MAX_HISTORY_SPAN).max(tracked.began);
         // With counters, nothing happens for a whole timeout, which would take most of the room.
         let skips_wait = world.settings.method == Method::Counters && is_about_member;
         if skips_wait && let Some(first_change) = trace.updates.get(0) {

@@ -20,8 +20,8 @@ const WIDTH_OF_ONE_LINE: Em = Em(55.0);
 const MIN_WIDTH_WITH_STRIP: Em = Em(48.0);
 const MIN_HEIGHT_ABOVE_STRIP: Em = Em(18.4);
 const STRIP_HEIGHT: Em = Em(3.0);
-const NARROWEST_STEPS: Em = Em(9.4);
-const WIDEST_STEPS: Em = Em(16.0);
+const MIN_STEPS_WIDTH: Em = Em(9.4);
+const MAX_STEPS_WIDTH: Em = Em(16.0);
 /// The cluster's width is at most this many times its height, if a panel can use the rest.
 const CLUSTER_ASPECT: f32 = 1.35;
 
@@ -152,7 +152,7 @@ impl Layout {
             Arrangement::Stacked => body.rows(space.tiny, [Track::share(11.0), Track::share(9.0)]),
             Arrangement::BesideSteps => {
                 let steps =
-                    Track::share(3.0).at_least(NARROWEST_STEPS * em).at_most(WIDEST_STEPS * em);
+                    Track::share(3.0).at_least(MIN_STEPS_WIDTH * em).at_most(MAX_STEPS_WIDTH * em);
                 body.columns(space.large, [Track::share(7.0), steps])
             }
             Arrangement::SideBySide => body.columns(

@@ -17,7 +17,7 @@ use sketch::{Area, Em, Key, Place, Sketch, Style, Text, Track};
 
 const MIN_ROWS: usize = 5;
 const MAX_ROWS: usize = 20;
-const SMALLEST_CELL: Em = Em(0.6);
+const MIN_CELL_SIZE: Em = Em(0.6);
 const MAX_CELL_HEIGHT: Em = Em(3.6);
 /// The least size of a cell with a counter, with a word, and with a timer.
 const MIN_HEIGHT_WITH_TEXT: Em = Em(0.95);
@@ -32,7 +32,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, area: Area, highlighted: Option<
     let names_width = longest_name(sketch, world).max(em) + sketch.space.small;
     let table = area.split_left(names_width).1.padded(1.0, 0.0);
     let side = table.w.min(table.h - 3.0 * (LINE_HEIGHT * em));
-    let most = ((side / (SMALLEST_CELL * em)) as usize).clamp(MIN_ROWS, MAX_ROWS);
+    let most = ((side / (MIN_CELL_SIZE * em)) as usize).clamp(MIN_ROWS, MAX_ROWS);
 
     // The table outlines one node's row, or else the tracked member's column.
     let row = shown_request(world).map(|request| request.entry).or(highlighted);

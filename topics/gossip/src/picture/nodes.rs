@@ -141,20 +141,20 @@ pub fn label_opinions(sketch: &mut Sketch, world: &World, ring: &Ring) {
 
 fn large_name(sketch: &Sketch, world: &World, id: NodeId, radius: f32) -> Text {
     const LETTERS_OF_RADIUS: f32 = 0.6;
-    const LARGEST: f32 = 1.55;
-    Text::name(&world.name(id)).scaled((LETTERS_OF_RADIUS * radius / sketch.em).min(LARGEST))
+    const MAX_TEXT_SCALE: f32 = 1.55;
+    Text::name(&world.name(id)).scaled((LETTERS_OF_RADIUS * radius / sketch.em).min(MAX_TEXT_SCALE))
 }
 
 /// In small discs, all names have the size and the form in which the longest fits.
 fn small_name(sketch: &Sketch, world: &World, id: NodeId, radius: f32) -> Text {
     const WIDTH_OF_RADIUS: f32 = 1.5;
     const LETTERS_OF_RADIUS: f32 = 0.8;
-    const LARGEST: f32 = 1.2;
+    const MAX_TEXT_SCALE: f32 = 1.2;
     let name = world.name(id);
     let longest = longest_name(sketch, world);
     let scale = (WIDTH_OF_RADIUS * radius / longest)
         .min(LETTERS_OF_RADIUS * radius / sketch.em)
-        .min(LARGEST);
+        .min(MAX_TEXT_SCALE);
     Text::name(if longest < 2.0 * radius { &name } else { short_name(&name) }).scaled(scale)
 }
 
@@ -325,8 +325,8 @@ fn draw_crowd(sketch: &mut Sketch, world: &World, ring: &Ring, highlighted: Opti
 fn draw_headcount(sketch: &mut Sketch, world: &World, ring: &Ring) {
     /// The number's height, as a share of the cluster's shorter side, and its limits in text sizes.
     const NUMBER_OF_RING: f32 = 0.095;
-    const SMALLEST: f32 = 1.4;
-    const LARGEST: f32 = 2.2;
+    const MIN_TEXT_SCALE: f32 = 1.4;
+    const MAX_TEXT_SCALE: f32 = 2.2;
     let tracked = &world.record.tracked;
     let of_all = |verb: &str| format!("of {} {verb}", grouped(tracked.audience as i64));
     let (count, colour, words) = match focus(world) {
@@ -335,7 +335,8 @@ fn draw_headcount(sketch: &mut Sketch, world: &World, ring: &Ring) {
         Focus::Member => (tracked.informed_count(), DEAD, of_all("say dead")),
         Focus::Routine | Focus::Partition => (world.count(), Token::Ink, "nodes".into()),
     };
-    let scale = (NUMBER_OF_RING * ring.area.shorter_side() / sketch.em).clamp(SMALLEST, LARGEST);
+    let scale = (NUMBER_OF_RING * ring.area.shorter_side() / sketch.em)
+        .clamp(MIN_TEXT_SCALE, MAX_TEXT_SCALE);
     let text =
         Text::name(&grouped(count as i64)).scaled(scale).ink(colour).over(Text::soft(&words));
     let plate = sketch.inside(sketch.area_of(&text, ring.centre).grown(sketch.space.medium));

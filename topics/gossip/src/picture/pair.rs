@@ -11,7 +11,7 @@ use sketch::sizes::MEDIUM;
 use sketch::{Em, Look, Place, Sketch, Style, Text, Track, WIRE};
 
 const NODE: Em = Em(3.2);
-const WIDEST_PAIR: Em = Em(30.0);
+const MAX_PAIR_WIDTH: Em = Em(30.0);
 
 pub fn is_shown(world: &World, view: &View) -> bool {
     let shows = |part| view.parts.has(part);
@@ -26,7 +26,7 @@ pub fn draw(sketch: &mut Sketch, world: &World) {
     let [note, _, chart, _, pair, states] = sketch
         .stage()
         .rows(space.small, [sketch.note_row(2), gap, Track::rest(), gap, node, sketch.lines(1)]);
-    let pair = pair.padded(space.huge, 0.0).narrowed_to(WIDEST_PAIR * em);
+    let pair = pair.padded(space.huge, 0.0).narrowed_to(MAX_PAIR_WIDTH * em);
     let [sender, link, listener] = pair.columns(space.small, [node, Track::rest(), node]);
 
     for (id, area, role) in [(member, sender, "sends"), (OBSERVER, listener, "listens")] {

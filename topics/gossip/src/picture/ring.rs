@@ -37,10 +37,10 @@ const TIMER_MARGIN: Em = Em(0.55);
 const TAG_MARGIN_SHARE: f32 = 0.06;
 const TAG_MARGIN: Em = Em(1.7);
 /// A narrower ring may be higher than wide, so that it fills its room.
-const NARROWEST_ROUND: Em = Em(18.0);
-const LARGEST_DISC: Em = Em(2.9);
-const LARGEST_CLOSE_UP: Em = Em(2.2);
-const LARGEST_DOT: Em = Em(0.7);
+const MIN_ROUND_WIDTH: Em = Em(18.0);
+const MAX_DISC_RADIUS: Em = Em(2.9);
+const MAX_CLOSE_UP_RADIUS: Em = Em(2.2);
+const MAX_DOT_RADIUS: Em = Em(0.7);
 
 /// How the nodes are drawn, which depends on their number.
 #[derive(Clone, Copy, PartialEq)]
@@ -101,7 +101,7 @@ impl Formation {
             Formation::Circle | Formation::Crowd => 1.1,
         };
         let most_height_per_width =
-            if self == Formation::Mesh || room.w < NARROWEST_ROUND * em { 1.2 } else { 1.0 };
+            if self == Formation::Mesh || room.w < MIN_ROUND_WIDTH * em { 1.2 } else { 1.0 };
         let outline = room
             .narrowed_to(room.h * most_width_per_height)
             .flattened_to(room.w * most_height_per_width);
@@ -136,15 +136,15 @@ impl Ring {
         let dot_spacing = (band_area / count as f32).sqrt();
         let radius = match formation {
             Formation::Mesh => {
-                radius_in_mesh(mean_radius, least_radius, count).min(LARGEST_DISC * em)
+                radius_in_mesh(mean_radius, least_radius, count).min(MAX_DISC_RADIUS * em)
             }
             Formation::Circle => {
                 mean_radius * DISC_OF_SPACING * TAU / (count as f32 + DISC_OF_SPACING * TAU + 1.0)
             }
-            Formation::Crowd => (dot_spacing * DOT_OF_SPACING).min(LARGEST_DOT * em),
+            Formation::Crowd => (dot_spacing * DOT_OF_SPACING).min(MAX_DOT_RADIUS * em),
         };
         let large_radius = match formation {
-            Formation::Crowd => (least_radius * CLOSE_UP_OF_RING).min(LARGEST_CLOSE_UP * em),
+            Formation::Crowd => (least_radius * CLOSE_UP_OF_RING).min(MAX_CLOSE_UP_RADIUS * em),
             _ => radius.max(least_radius * HUB_OF_RING),
         };
 

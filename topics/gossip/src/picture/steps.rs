@@ -17,7 +17,7 @@ const STEPS: usize = 4;
 /// In less height, the steps are drawn side by side.
 const MIN_COLUMN_HEIGHT: Em = Em(5.0);
 const MAX_COLUMN_HEIGHT: Em = Em(26.0);
-const LARGEST_RADIUS: Em = Em(1.6);
+const MAX_RADIUS: Em = Em(1.6);
 /// The radius of a step's sign is at most these shares of its cell's width and height.
 const RADIUS_OF_WIDTH: f32 = 0.095;
 const RADIUS_OF_HEIGHT: f32 = 0.42;
@@ -130,8 +130,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, area: Area) {
         probes::shown(world).map_or([Progress::NotReached; STEPS], |trail| progress(world, trail));
     for (index, (step, progress)) in steps(world).iter().zip(reached).enumerate() {
         let cell = grid.cell(index);
-        let radius =
-            (cell.w * RADIUS_OF_WIDTH).min(cell.h * RADIUS_OF_HEIGHT).min(LARGEST_RADIUS * em);
+        let radius = (cell.w * RADIUS_OF_WIDTH).min(cell.h * RADIUS_OF_HEIGHT).min(MAX_RADIUS * em);
         let centre = cell.left_middle().right(radius);
         if !is_strip && index + 1 < STEPS {
             let clear = radius + space.small;

@@ -20,7 +20,7 @@ use sketch::{Area, Em, Look, Place, Sketch, Style, Text};
 const OUTSIDE_TIMER: f32 = 1.25;
 /// The client's height: a share of the cluster's, up to a limit.
 const CLIENT_SHARE: f32 = 0.13;
-const LARGEST_CLIENT: Em = Em(2.8);
+const MAX_CLIENT_SIZE: Em = Em(2.8);
 
 pub fn draw(sketch: &mut Sketch, world: &World, ring: &Ring) {
     for (id, node) in world.nodes() {
@@ -143,7 +143,7 @@ pub fn has_rejoined(world: &World, id: NodeId, node: &Node) -> bool {
 /// The client of a request, in the corner that is nearest to the node that it asks.
 fn draw_client(sketch: &mut Sketch, ring: &Ring, request: &Request) {
     let entry = ring.disc(request.entry);
-    let size = (ring.area.h * CLIENT_SHARE).min(LARGEST_CLIENT * sketch.em);
+    let size = (ring.area.h * CLIENT_SHARE).min(MAX_CLIENT_SIZE * sketch.em);
     let is_left = entry.centre.x <= ring.centre.x;
     let is_upper = entry.centre.y <= ring.centre.y;
     let corners = ring.area.inset(size / 2.0 + sketch.space.medium);

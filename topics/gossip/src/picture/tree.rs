@@ -18,13 +18,13 @@ const MAX_WAVES: usize = 3;
 /// How long the tree takes to make room for a new node.
 const UNFOLDING: Micros = 200 * MS;
 /// The distance between two rows of the tree, unless the panel is too low.
-const WIDEST_PITCH: Em = Em(2.8);
-const NARROWEST_PITCH: Em = Em(0.7);
+const MAX_PITCH: Em = Em(2.8);
+const MIN_PITCH: Em = Em(0.7);
 /// A node's radius: a share of the pitch, within limits.
 const RADIUS_OF_PITCH: f32 = 0.52;
-const LARGEST_RADIUS: Em = Em(1.4);
-const SMALLEST_RADIUS_PX: f32 = 1.3;
-const SMALLEST_LIT_RADIUS_PX: f32 = 2.8;
+const MAX_RADIUS: Em = Em(1.4);
+const MIN_RADIUS_PX: f32 = 1.3;
+const MIN_LIT_RADIUS_PX: f32 = 2.8;
 /// A dot grows with the mean distance between dots.
 const DOT_OF_SPACING: f32 = 0.08;
 const MIN_RADIUS_WITH_NAME: Em = Em(0.62);
@@ -164,10 +164,10 @@ pub fn draw(
     let colour = beliefs::colour(wave.belief);
     let (rows, total) = wave.rows(world.now);
     // The size of a node does not change while the tree grows.
-    let final_pitch = (plot.h / world.count() as f32).min(WIDEST_PITCH * em);
-    let radius = (final_pitch * RADIUS_OF_PITCH).min(LARGEST_RADIUS * em).max(SMALLEST_RADIUS_PX);
-    let pitch = ((plot.h - 2.0 * radius).max(0.0) / total.max(1.0))
-        .min(final_pitch.max(NARROWEST_PITCH * em));
+    let final_pitch = (plot.h / world.count() as f32).min(MAX_PITCH * em);
+    let radius = (final_pitch * RADIUS_OF_PITCH).min(MAX_RADIUS * em).max(MIN_RADIUS_PX);
+    let pitch =
+        ((plot.h - 2.0 * radius).max(0.0) / total.max(1.0)).min(final_pitch.max(MIN_PITCH * em));
     let place = |(update, row): (&Update, f32)| {
         scale.point(update.at, plot).down((row - total / 2.0) * pitch)
     };
@@ -208,7 +208,7 @@ pub fn draw(
         sketch.dots(places.iter().copied(), radius, colour);
         sketch.dots(
             way.iter().map(|index| places[*index]),
-            radius.max(SMALLEST_LIT_RADIUS_PX),
+            radius.max(MIN_LIT_RADIUS_PX),
             Token::Ink,
         );
     }

@@ -19,7 +19,7 @@ use sim::{CowVec, MS, Micros, SECOND};
 /// The node for which the arrivals of heartbeats are recorded.
 pub const OBSERVER: NodeId = 0;
 /// How far the picture looks back.
-pub const LONGEST_HISTORY: Micros = 30 * SECOND;
+pub const MAX_HISTORY_SPAN: Micros = 30 * SECOND;
 /// Enough for a suspicion, its refutation and a verdict in the largest cluster.
 const MAX_UPDATES: usize = 3_200;
 

@@ -16,7 +16,7 @@ pub const MOST_NODES: usize = 40;
 const MAX_ARRIVALS: usize = 32;
 /// As in Cassandra, longer gaps do not count towards the mean, so that an outage does not make the
 /// detector patient.
-const LONGEST_GAP: Micros = 2 * SECOND;
+const MAX_GAP: Micros = 2 * SECOND;
 
 /// When one member's latest heartbeats reached the observer.
 #[derive(Clone, Default, Hash)]
@@ -35,8 +35,7 @@ impl Arrivals {
     /// exponentially.
     pub fn phi(&self, at: Micros) -> f64 {
         let times = &self.times[..self.times.partition_point(|time| *time <= at)];
-        let gaps =
-            || times.windows(2).map(|pair| pair[1] - pair[0]).filter(|gap| *gap <= LONGEST_GAP);
+        let gaps = || times.windows(2).map(|pair| pair[1] - pair[0]).filter(|gap| *gap <= MAX_GAP);
         let mean_gap =
             gaps().sum::<Micros>().checked_div(gaps().count() as Micros).unwrap_or(SECOND);
         times.last().map_or(0.0, |last| LOG10_E * (at - last) as f64 / mean_gap.max(1) as f64)

@@ -60,9 +60,11 @@ pub fn long_ids(line: &str) -> Vec<&str> {
 
 /// The values of a line that are long ids, or may be damaged ones.
 pub fn long_values(line: &str) -> impl Iterator<Item = &str> {
-    const SHORTEST: usize = 16;
+    const MIN_ID_LENGTH: usize = 16;
     let values = line.split([',', ';', '\t', ' ', '|', '(', ')', '[', ']']);
-    values.filter(|value| value.len() >= SHORTEST && value.contains(|c: char| c.is_ascii_digit()))
+    values.filter(|value| {
+        value.len() >= MIN_ID_LENGTH && value.contains(|c: char| c.is_ascii_digit())
+    })
 }
 
 /// The value in a line such as `_id: ObjectId('…')`.

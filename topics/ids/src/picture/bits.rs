@@ -15,10 +15,10 @@ use sketch::{Area, Em, Look, Path, Place, Style, Text, Track, faded, hue, tint};
 
 /// The size of the id, as a share of its row's height.
 const TITLE_SIZE: f32 = 0.6;
-const LARGEST_TITLE: f32 = 1.7;
+const MAX_TITLE_SCALE: f32 = 1.7;
 /// The gap between two bits, as a share of a bit's width.
 const BIT_GAP: f32 = 0.12;
-const NARROWEST_BIT_WITH_DIGIT: Em = Em(0.6);
+const MIN_BIT_WIDTH_WITH_DIGIT: Em = Em(0.6);
 const ICON_MARGINS: Em = Em(2.0);
 /// A digit's width, as a share of its bit's.
 const DIGIT_WIDTH: f32 = 0.44;
@@ -32,10 +32,10 @@ const BOXES_TO_FUNNELS: f32 = 2.4;
 const BOX_ALPHA: u8 = 26;
 const BLACK_BOX_ALPHA: u8 = 14;
 /// A bold heading would not fit into a narrower box.
-const NARROWEST_BOLD_BOX: Em = Em(9.5);
+const MIN_BOLD_BOX_WIDTH: Em = Em(9.5);
 /// The size of the text in a box, as a share of its line's height.
 const BOX_TEXT_SIZE: f32 = 0.45;
-const LARGEST_BOX_TEXT: f32 = 1.25;
+const MAX_BOX_TEXT_SCALE: f32 = 1.25;
 
 /// An id and its fields. Before the first id, the fields are empty.
 pub struct Dissection {
@@ -135,7 +135,7 @@ impl Picture<'_> {
     }
 
     pub(super) fn write_title(&mut self, row: Area, id: &str) {
-        let scale = (TITLE_SIZE * row.h / self.sketch.em).clamp(1.0, LARGEST_TITLE);
+        let scale = (TITLE_SIZE * row.h / self.sketch.em).clamp(1.0, MAX_TITLE_SCALE);
         self.sketch.label(Text::name(id).scaled(scale).shrinking(), Place::inside(row));
     }
 
@@ -212,7 +212,7 @@ impl Picture<'_> {
             let is_unused = role == Role::Unused;
             sketch.path(&full, Style::filled(colour));
             sketch.path(&pale, Style::filled(if is_unused { UNUSED_BIT } else { tint(colour) }));
-            if pitch >= NARROWEST_BIT_WITH_DIGIT * sketch.em {
+            if pitch >= MIN_BIT_WIDTH_WITH_DIGIT * sketch.em {
                 sketch.path(&ones, Style::line(Token::Card, THIN));
                 sketch.path(
                     &zeros,
@@ -356,7 +356,7 @@ impl Picture<'_> {
         let em = self.sketch.em;
         let heading = heading.or(name);
         let mut lines =
-            vec![if area.w < NARROWEST_BOLD_BOX * em { heading } else { heading.bold() }];
+            vec![if area.w < MIN_BOLD_BOX_WIDTH * em { heading } else { heading.bold() }];
         let has_three_lines = self.bands.panel != Panel::Top && area.h >= 3.0 * (LINE_HEIGHT * em);
 
         // The cards show a made id's fields, but nothing else shows those of a pasted id.
@@ -371,7 +371,7 @@ impl Picture<'_> {
 
         let rows = area.inset(HAIRLINE).grid(1, lines.len(), 0.0);
         for (text, row) in lines.into_iter().zip(rows.cells()) {
-            let scale = (BOX_TEXT_SIZE * row.h / em).min(LARGEST_BOX_TEXT);
+            let scale = (BOX_TEXT_SIZE * row.h / em).min(MAX_BOX_TEXT_SCALE);
             self.sketch.label(text.scaled(scale).shrinking(), Place::inside(row));
         }
     }

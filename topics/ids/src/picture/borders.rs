@@ -5,7 +5,7 @@
 use super::Picture;
 use super::layout::{Bands, Rows};
 use crate::settings::{
-    Action, LEAST_RANDOM_BITS, LEAST_WIDTH, Scheme, Setting, Settings, WIDEST_FIELD,
+    Action, LEAST_RANDOM_BITS, LEAST_WIDTH, MAX_FIELD_BITS, Scheme, Setting, Settings,
 };
 use crate::world::World;
 use draw::scene::Token;
@@ -80,12 +80,12 @@ pub fn dragged(world: &World, view: &View, Drag { from, to }: Drag) -> Option<Se
     match border {
         Border::Time => settings.width = bits.clamp(LEAST_WIDTH, u64::BITS),
         Border::Machine => {
-            settings.machine_bits = bits.saturating_sub(settings.sequence_bits).min(WIDEST_FIELD)
+            settings.machine_bits = bits.saturating_sub(settings.sequence_bits).min(MAX_FIELD_BITS)
         }
         Border::Sequence => {
             // The two fields trade bits, and neither may exceed the widest field.
             settings.sequence_bits =
-                bits.min(both).min(WIDEST_FIELD).max(both.saturating_sub(WIDEST_FIELD));
+                bits.min(both).min(MAX_FIELD_BITS).max(both.saturating_sub(MAX_FIELD_BITS));
             settings.machine_bits = both - settings.sequence_bits;
         }
         Border::Random => settings.random_bits = bits.clamp(LEAST_RANDOM_BITS, u64::BITS),

@@ -22,7 +22,7 @@ const CARD_MARGIN: f32 = 0.07;
 /// The size of a card's digits, as a share of their row's height and of the card's width.
 const DIGITS_TO_ROW: f32 = 0.55;
 const DIGITS_TO_CARD: f32 = 0.28;
-const LARGEST_DIGITS: f32 = 1.6;
+const MAX_DIGIT_SCALE: f32 = 1.6;
 /// The outline of the card whose id is at the top, and the thread that is lit.
 const BOLD_PX: f32 = 3.2;
 const QUIET_THREAD_ALPHA: u8 = 60;
@@ -30,7 +30,7 @@ const QUIET_THREAD_ALPHA: u8 = 60;
 const NEARLY_THERE: f32 = 0.9;
 /// The radius of the sign of a duplicate, as a share of the picture's height.
 const EQUALS_RADIUS: f32 = 0.022;
-const SMALLEST_EQUALS: Em = Em(0.45);
+const MIN_EQUALS_RADIUS: Em = Em(0.45);
 
 /// What the rows of a card hold.
 pub fn row_names(settings: &Settings) -> &'static [&'static str] {
@@ -149,7 +149,8 @@ impl Picture<'_> {
 
     /// Draws the equals sign that marks a duplicate, just above `edge`.
     pub(super) fn draw_equals_sign(&mut self, edge: Point) {
-        let radius = (EQUALS_RADIUS * self.sketch.frame().h).max(SMALLEST_EQUALS * self.sketch.em);
+        let radius =
+            (EQUALS_RADIUS * self.sketch.frame().h).max(MIN_EQUALS_RADIUS * self.sketch.em);
         let centre = self.sketch.disc_inside(edge.up(THICK), radius);
         self.sketch.circle(centre, radius, Style::filled(Token::Card).outlined(Token::Red, MEDIUM));
         let bars = Area::around(centre, radius, radius / 2.0);
@@ -215,7 +216,7 @@ impl Picture<'_> {
         let rows = card.padded(0.0, THIN).grid(1, labels.len(), 0.0);
         for (label, row) in labels.iter().zip(rows.cells()) {
             let scale = ((DIGITS_TO_ROW * row.h).min(DIGITS_TO_CARD * row.w) / sketch.em)
-                .clamp(1.0, LARGEST_DIGITS);
+                .clamp(1.0, MAX_DIGIT_SCALE);
             let text = if labels.len() == 1 { Text::name(label) } else { Text::new(label) };
             sketch.label(
                 text.ink(look.text()).scaled(scale).shrinking().optional_if(is_gliding),

@@ -26,7 +26,7 @@ const ABOVE_TO_LINE: f32 = 1.5;
 /// A curve rises to three quarters of its control points, so these lie higher than the room for the
 /// hops.
 const HOP_CONTROL: f32 = 1.2;
-const WIDEST_SERVER: Em = Em(6.0);
+const MAX_SERVER_WIDTH: Em = Em(6.0);
 /// A disk's lid takes up to this share of its height.
 const LID_SHARE: f32 = 0.35;
 
@@ -55,7 +55,7 @@ impl Picture<'_> {
         self.bands
             .stream
             .in_row(self.bands.top)
-            .narrowed_to(WIDEST_SERVER * self.sketch.em + SERVER_MARGINS * self.sketch.em)
+            .narrowed_to(MAX_SERVER_WIDTH * self.sketch.em + SERVER_MARGINS * self.sketch.em)
     }
 
     pub(super) fn draw_counted(&mut self) {
@@ -236,7 +236,7 @@ impl Picture<'_> {
             disks.padded(sketch.space.small, 0.0).grid(servers.len(), 1, sketch.space.small);
         let junction = disks.area.in_row(wires).bottom_middle();
         for (index, (server, column)) in servers.iter().zip(disks.cells()).enumerate() {
-            let disk = column.narrowed_to(WIDEST_SERVER * sketch.em);
+            let disk = column.narrowed_to(MAX_SERVER_WIDTH * sketch.em);
             sketch.wire(&Path::through([
                 disk.bottom_middle(),
                 disk.in_row(wires).bottom_middle(),

@@ -21,8 +21,8 @@ const AROUND_DIGITS: Em = Em(0.5);
 const DOT_TO_LANE: f32 = 0.3;
 const DOT_TO_COLUMN: f32 = 0.14;
 const PERSON_TO_SLOT: f32 = 0.66;
-const SMALLEST_DOT: Em = Em(0.3);
-const LARGEST_DOT: Em = Em(0.8);
+const MIN_DOT_RADIUS: Em = Em(0.3);
+const MAX_DOT_RADIUS: Em = Em(0.8);
 
 /// The horizontal position of an answer, both in the lanes and among the sorted cards below them.
 #[derive(Clone, Copy)]
@@ -242,7 +242,7 @@ impl Picture<'_> {
     fn dot_radius(&self, slot: &Slot) -> f32 {
         let radius =
             (DOT_TO_LANE * self.lane(self.bands.stream, 0).h).min(DOT_TO_COLUMN * slot.width);
-        radius.min(LARGEST_DOT * self.sketch.em).max(SMALLEST_DOT * self.sketch.em)
+        radius.min(MAX_DOT_RADIUS * self.sketch.em).max(MIN_DOT_RADIUS * self.sketch.em)
     }
 
     fn draw_answer(&mut self, slot: &Slot) {

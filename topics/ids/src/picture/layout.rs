@@ -16,13 +16,13 @@ const CHART_WEIGHT: f32 = 4.8;
 const LANES_WEIGHT: f32 = 2.8;
 const THREADS_WEIGHT: f32 = 1.5;
 const CARD_ROW_WEIGHT: f32 = 0.7;
-const LOWEST_NUMBER_LINE: Em = Em(5.2);
-const HIGHEST_NUMBER_LINE: Em = Em(9.0);
-const LOWEST_FIELDS: Em = Em(6.1);
-const HIGHEST_FIELDS: Em = Em(11.2);
-const LOWEST_CHART: Em = Em(8.0);
-const LOWEST_CARD_ROW: Em = Em(1.1);
-const HIGHEST_CARD_ROW: Em = Em(2.4);
+const MIN_NUMBER_LINE_HEIGHT: Em = Em(5.2);
+const MAX_NUMBER_LINE_HEIGHT: Em = Em(9.0);
+const MIN_FIELDS_HEIGHT: Em = Em(6.1);
+const MAX_FIELDS_HEIGHT: Em = Em(11.2);
+const MIN_CHART_HEIGHT: Em = Em(8.0);
+const MIN_CARD_ROW_HEIGHT: Em = Em(1.1);
+const MAX_CARD_ROW_HEIGHT: Em = Em(2.4);
 /// A card with one row is as high as this many.
 const FEWEST_CARD_ROWS: f32 = 1.6;
 /// The title and the bits each take at most this share of the picture's height.
@@ -30,11 +30,11 @@ const TOP_ROW_SHARE: f32 = 0.057;
 /// The height of what is drawn under the bits, as a multiple of theirs.
 const BELOW_TO_BITS: f32 = 2.7;
 /// A narrower picture has two lines for its note.
-const LONGEST_NOTE: Em = Em(50.0);
+const ONE_LINE_NOTE_WIDTH: Em = Em(50.0);
 /// A short list of the reader's ids lets the fields grow by up to this factor.
 const MOST_GROWTH: f32 = 1.7;
 const AROUND_LIST: Em = Em(5.0);
-pub const HIGHEST_LIST_ROW: Em = Em(2.9);
+pub const MAX_LIST_ROW_HEIGHT: Em = Em(2.9);
 
 /// The widths of the gutter, a machine's icon, the narrowest column of a lane, and the waiting
 /// requests.
@@ -93,8 +93,8 @@ impl Bands {
         let row_names = cards::row_names(&world.settings);
         let row_names = if is_chosen(view, Extra::Time) { &row_names[..1] } else { row_names };
         let card_rows = (row_names.len() as f32).max(FEWEST_CARD_ROWS);
-        let cards =
-            Track::share(CARD_ROW_WEIGHT * card_rows).at_least(LOWEST_CARD_ROW * em * card_rows);
+        let cards = Track::share(CARD_ROW_WEIGHT * card_rows)
+            .at_least(MIN_CARD_ROW_HEIGHT * em * card_rows);
 
         let has_servers_over_lanes = panel == Panel::Lanes && !world.servers.is_empty();
         let has_top = panel != Panel::Lanes || !world.servers.is_empty();
@@ -105,9 +105,9 @@ impl Bands {
             sketch.lines(if has_servers_over_lanes { 2 } else { 1 }),
             Track::share(LANES_WEIGHT).at_least(em * world.machines.len() as f32),
             Track::share(THREADS_WEIGHT).at_least(em).at_most(highest_threads),
-            cards.at_most(HIGHEST_CARD_ROW * em * card_rows),
+            cards.at_most(MAX_CARD_ROW_HEIGHT * em * card_rows),
             Track::fixed(if panel == Panel::Both { sketch.space.large } else { sketch.space.huge }),
-            sketch.note_row(if page.w < LONGEST_NOTE * em { 2 } else { 1 }),
+            sketch.note_row(if page.w < ONE_LINE_NOTE_WIDTH * em { 2 } else { 1 }),
         ];
 
         // If only the top is shown, it takes the room of all the other bands.
@@ -119,7 +119,7 @@ impl Bands {
 
         // The top grows into the room that a short list of pasted ids leaves.
         if let Some(pasted) = &world.pasted {
-            let list = AROUND_LIST * em + HIGHEST_LIST_ROW * em * pasted.ids.len() as f32;
+            let list = AROUND_LIST * em + MAX_LIST_ROW_HEIGHT * em * pasted.ids.len() as f32;
             top.h = (page.h - list).min(MOST_GROWTH * top.h).max(top.h);
         }
         let widths = if sketch.size == Size::Phone { NARROW } else { WIDE };
@@ -148,17 +148,17 @@ pub fn is_chosen(view: &View, part: Extra) -> bool {
 
 fn top_track(em: f32, world: &World, has_limits: bool) -> Track {
     let second_title = if has_second_title(world) { LINE_HEIGHT * em } else { 0.0 };
-    let fields = Track::share(FIELDS_WEIGHT).at_least(LOWEST_FIELDS * em + second_title);
+    let fields = Track::share(FIELDS_WEIGHT).at_least(MIN_FIELDS_HEIGHT * em + second_title);
     match world.settings.scheme {
         Scheme::Increment | Scheme::Ticket if world.pasted.is_none() => {
             Track::share(NUMBER_LINE_WEIGHT)
-                .at_least(LOWEST_NUMBER_LINE * em)
-                .at_most(HIGHEST_NUMBER_LINE * em)
+                .at_least(MIN_NUMBER_LINE_HEIGHT * em)
+                .at_most(MAX_NUMBER_LINE_HEIGHT * em)
         }
         Scheme::Random | Scheme::Uuid4 if has_limits && world.pasted.is_none() => {
-            Track::share(CHART_WEIGHT).at_least(LOWEST_CHART * em)
+            Track::share(CHART_WEIGHT).at_least(MIN_CHART_HEIGHT * em)
         }
-        _ => fields.at_most(HIGHEST_FIELDS * em + second_title),
+        _ => fields.at_most(MAX_FIELDS_HEIGHT * em + second_title),
     }
 }
 

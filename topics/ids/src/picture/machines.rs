@@ -18,10 +18,10 @@ const NAME_ROOM: Em = Em(2.0);
 /// A rack's width, as a share of its height, where its lane is high enough.
 const RACK_ASPECT: f32 = 0.87;
 /// A lower machine is a plain box, even if it is a database.
-const LOWEST_DATABASE: Em = Em(2.5);
+const MIN_DATABASE_HEIGHT: Em = Em(2.5);
 /// The height of a line of a machine's state.
 const STATE_LINE: Em = Em(1.0);
-const HIGHEST_RACK: Em = Em(4.0);
+const MAX_RACK_HEIGHT: Em = Em(4.0);
 const REQUEST_RADIUS: Em = Em(0.45);
 const REQUEST_PITCH: Em = Em(1.1);
 /// Up to this many waiting requests are drawn in one row, and more of them in this many rows.
@@ -40,7 +40,7 @@ impl Picture<'_> {
         if self.bands.panel != Panel::Both {
             let room =
                 lane.split_right(NAME_ROOM * self.sketch.em).0.padded(0.0, self.sketch.space.small);
-            return room.flattened_to(HIGHEST_RACK * self.sketch.em).fitted(RACK_ASPECT);
+            return room.flattened_to(MAX_RACK_HEIGHT * self.sketch.em).fitted(RACK_ASPECT);
         }
         let rack = lane.left_part(self.bands.widths.rack * self.sketch.em);
         rack.padded(0.0, self.sketch.space.tiny / 2.0).flattened_to(rack.w / RACK_ASPECT)
@@ -56,7 +56,9 @@ impl Picture<'_> {
             subject(SubjectKind::Machine, index),
             &format!("Machine {}", letter(index)),
         );
-        if self.world.settings.scheme == Scheme::Increment && rack.h > LOWEST_DATABASE * sketch.em {
+        if self.world.settings.scheme == Scheme::Increment
+            && rack.h > MIN_DATABASE_HEIGHT * sketch.em
+        {
             sketch.database(rack, look, letter(index));
         } else if self.bands.panel != Panel::Both {
             sketch.server(rack, Look::Tinted(hue(index)));

@@ -8,7 +8,7 @@ use explainer::words::{count, number};
 use sketch::sizes::CELL_CORNER;
 use sketch::{Em, Look, Place, Text, hue};
 
-const HIGHEST_FIELD: Em = Em(4.5);
+const MAX_FIELD_HEIGHT: Em = Em(4.5);
 
 impl Picture<'_> {
     pub(super) fn draw_recipe(&mut self) {
@@ -19,7 +19,8 @@ impl Picture<'_> {
             let fields = self.recipe(machine);
             let lane = self.lane(self.bands.stream, machine);
             let sketch = &mut self.sketch;
-            let row = lane.padded(0.0, sketch.space.tiny).flattened_to(HIGHEST_FIELD * sketch.em);
+            let row =
+                lane.padded(0.0, sketch.space.tiny).flattened_to(MAX_FIELD_HEIGHT * sketch.em);
             let cells = row.grid(fields.len(), 1, sketch.space.small);
             for ((name, value, colour), cell) in fields.iter().zip(cells.cells()) {
                 sketch.card(cell, CELL_CORNER * sketch.em, Look::Tinted(*colour));

@@ -2,7 +2,7 @@
 //! ids, each with its time, machine and other facts.
 
 use super::bits::Dissection;
-use super::layout::{HIGHEST_LIST_ROW, Rows};
+use super::layout::{MAX_LIST_ROW_HEIGHT, Rows};
 use super::{Picture, first_that_fits};
 use crate::model::{Id, Role};
 use crate::pasted::{Pasted, kind, possible_dates};
@@ -81,7 +81,7 @@ impl Picture<'_> {
         let [area, footer] = area.rows(0.0, [Track::rest(), self.sketch.lines(1)]);
         let has_two_lines = self.sketch.size == Size::Phone;
         let lowest = if has_two_lines { TWO_LINE_ROW } else { ONE_LINE_ROW };
-        let wanted = pasted.ids.len().max((area.h / (HIGHEST_LIST_ROW * em)) as usize);
+        let wanted = pasted.ids.len().max((area.h / (MAX_LIST_ROW_HEIGHT * em)) as usize);
         let rows_per_page = ((area.h / (lowest * em)) as usize).min(wanted).max(1);
         let shown = shown_index(pasted, self.lit);
         let start = shown / rows_per_page * rows_per_page;

@@ -15,10 +15,10 @@ use sketch::{Area, Em, Key, Path, Place, Point, Size, Sketch, Style, Text, Track
 
 const SIGN_WIDTH: Em = Em(1.3);
 /// A cell that is this large says in a word what its sign means.
-const LOWEST_WITH_WORD: Em = Em(2.6);
-const NARROWEST_WITH_WORD: Em = Em(4.4);
+const MIN_HEIGHT_WITH_WORD: Em = Em(2.6);
+const MIN_WIDTH_WITH_WORD: Em = Em(4.4);
 /// The levels are written in full above cells that are this wide, and otherwise as initials.
-const NARROWEST_UNDER_NAME: Em = Em(5.2);
+const MIN_WIDTH_WITH_FULL_NAME: Em = Em(5.2);
 /// The least that the cells take of the width.
 const SHARE_OF_CELLS: f32 = 0.58;
 
@@ -118,8 +118,11 @@ fn draw_levels(sketch: &mut Sketch, table: &Table) {
             Isolation::Serializable => ("", "serializable", "serial.", "S"),
         };
         let in_full = Text::soft(first).over(Text::soft(second).or(short));
-        let text =
-            if head.w < NARROWEST_UNDER_NAME * sketch.em { Text::soft(initials) } else { in_full };
+        let text = if head.w < MIN_WIDTH_WITH_FULL_NAME * sketch.em {
+            Text::soft(initials)
+        } else {
+            in_full
+        };
         sketch.label(text, Place::aligned_in(head, 0.5, 1.0));
     }
 }
@@ -136,7 +139,7 @@ fn draw_cell(sketch: &mut Sketch, slot: Area, index: usize, cell: Cell) {
         ground
     };
     sketch.rect(area, CELL_CORNER * em, style);
-    let has_word = area.h >= LOWEST_WITH_WORD * em && area.w >= NARROWEST_WITH_WORD * em;
+    let has_word = area.h >= MIN_HEIGHT_WITH_WORD * em && area.w >= MIN_WIDTH_WITH_WORD * em;
     let line = Track::fixed(LINE_HEIGHT * em);
     let [sign, word] = area.rows(0.0, [line, line.only_if(has_word)]);
     draw_sign(sketch, cell, sign.middle());

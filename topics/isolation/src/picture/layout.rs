@@ -16,7 +16,7 @@ use sketch::{Area, Em, Point, Size, Sketch, Text, Track};
 
 /// The room above a version for the name of a snapshot.
 pub const RIM: Em = Em(1.25);
-const WIDEST_TEXT: Em = Em(16.0);
+const MAX_TEXT_WIDTH: Em = Em(16.0);
 /// A version's width, as a share of its column.
 const CARD_SHARE: f32 = 0.78;
 /// The least distance from a version to a beat above or below it, and to the next version.
@@ -217,7 +217,7 @@ impl Layout {
         // The columns of its body, from the left.
         let on_left = if has_right { 1 } else { sessions };
         let on_right = sessions - on_left;
-        let texts = Track::fixed((measures.text_share * stage.w).min(WIDEST_TEXT * em));
+        let texts = Track::fixed((measures.text_share * stage.w).min(MAX_TEXT_WIDTH * em));
         let lines =
             |count: usize| Track::fixed(measures.line_pitch * em * count as f32).only_if(count > 0);
         let [left_texts, left_lines, table, right_lines, right_texts] =

@@ -133,7 +133,7 @@ impl Picture<'_> {
 
     /// Puts a padlock on each bar, and names the first lock of each kind that a session takes.
     pub(super) fn draw_padlocks(&mut self, spans: &[Span]) {
-        const NARROWEST_NAMED_GAP: Em = Em(3.0);
+        const MIN_NAMED_GAP_WIDTH: Em = Em(3.0);
         let mut named: Vec<String> = Vec::new();
         for span in spans {
             let Lock { session, target, mode } = span.lock;
@@ -146,7 +146,7 @@ impl Picture<'_> {
                     let text = remark(&words, colour(session)).optional();
                     (words, text, place)
                 }
-                (_, Some(gap)) if gap.w > NARROWEST_NAMED_GAP * self.sketch.em => {
+                (_, Some(gap)) if gap.w > MIN_NAMED_GAP_WIDTH * self.sketch.em => {
                     let words = words("gap lock");
                     let text = bold(&words, colour(session)).or(letter(session));
                     let first_line = gap.top_middle().down(LINE_HEIGHT * self.sketch.em / 2.0);
@@ -299,8 +299,8 @@ impl Picture<'_> {
         const INDENT: f32 = 0.25;
         /// If it has room, the tag is this far along the arrow, short of the line between versions.
         const NEAR_READ: f32 = 0.14;
-        const SHORTEST_WITH_TAG: Em = Em(7.0);
-        const SHORTEST_WITH_ROOM: Em = Em(9.0);
+        const MIN_LENGTH_WITH_TAG: Em = Em(7.0);
+        const MIN_LENGTH_WITH_ROOM: Em = Em(9.0);
 
         let Some((read, version)) = self.conflict_ends(conflict, found) else { return };
         let reader = conflict.reader;
@@ -313,7 +313,7 @@ impl Picture<'_> {
             self.progress_of(found),
             Style::line(Token::Orange, THICK),
         );
-        if curve.length() < SHORTEST_WITH_TAG * self.sketch.em {
+        if curve.length() < MIN_LENGTH_WITH_TAG * self.sketch.em {
             return;
         }
         let place = Place::at(curve.at(NEAR_READ))
@@ -322,7 +322,7 @@ impl Picture<'_> {
             .or(Place::around(curve.at(0.5).into()));
         self.sketch.label(
             Text::tag("missed", Look::Tinted(Token::Orange))
-                .optional_if(curve.length() < SHORTEST_WITH_ROOM * self.sketch.em),
+                .optional_if(curve.length() < MIN_LENGTH_WITH_ROOM * self.sketch.em),
             place,
         );
     }

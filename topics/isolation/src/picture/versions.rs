@@ -138,13 +138,13 @@ impl<'a> Picture<'a> {
         /// The most that a band takes, on each side, of the room between two versions.
         const SHARE_OF_GAP: f32 = 0.4;
         /// In a narrower table, two names do not fit into the bands.
-        const NARROWEST_WITH_RIMS: Em = Em(17.0);
+        const MIN_WIDTH_WITH_RIMS: Em = Em(17.0);
         const FILL_ALPHA: u8 = 26;
         const OUTLINE_ALPHA: u8 = 150;
         let em = self.sketch.em;
         let layout = &self.layout;
         let has_room_above = layout.arrangement == Arrangement::BothSides;
-        let has_rim = has_room_above && layout.table.w >= NARROWEST_WITH_RIMS * em;
+        let has_rim = has_room_above && layout.table.w >= MIN_WIDTH_WITH_RIMS * em;
         let pad = self.sketch.space.small * PADDINGS[usize::from(session) % SESSIONS];
         let overhang = if layout.ids.len() == 1 && has_rim { OVERHANG * em } else { 0.0 };
         let side = (pad + overhang).min(SHARE_OF_GAP * (layout.column_width() - layout.card_width));
@@ -346,8 +346,8 @@ impl<'a> Picture<'a> {
 
     /// Draws what a card contains. `should_be` is the correct value after a lost update.
     fn draw_value(&mut self, number: u32, version: &Version, ink: Token, should_be: Option<i32>) {
-        const NARROWEST_WITH_ONE_ITEM: Em = Em(3.5);
-        const NARROWEST_WITH_ITEMS: Em = Em(6.0);
+        const MIN_WIDTH_WITH_ONE_ITEM: Em = Em(3.5);
+        const MIN_WIDTH_WITH_ITEMS: Em = Em(6.0);
         const NUMBER_WIDTH: Em = Em(2.9);
         const SHARE_BESIDE_ONE_ITEM: f32 = 0.6;
         let em = self.sketch.em;
@@ -366,7 +366,7 @@ impl<'a> Picture<'a> {
             .and_then(|(_, version)| version.value)
             .unwrap_or(value);
         let places = value.max(before).max(1);
-        let narrowest = if places > 1 { NARROWEST_WITH_ITEMS } else { NARROWEST_WITH_ONE_ITEM };
+        let narrowest = if places > 1 { MIN_WIDTH_WITH_ITEMS } else { MIN_WIDTH_WITH_ONE_ITEM };
         let has_room = card.w >= narrowest * em && card.h >= LINE_HEIGHT * em;
         let can_count = names.schema.is_pair() && has_room && value >= 0 && places <= MOST_ITEMS;
         let item = match Item::counted_in(names.table(), &names.row(version.id)) {
@@ -414,7 +414,7 @@ impl<'a> Picture<'a> {
         /// The size of a number without its column's name: a share of the height, and at most a
         /// multiple of ordinary text.
         const SHARE_OF_HEIGHT: f32 = 0.55;
-        const LARGEST: f32 = 1.6;
+        const MAX_TEXT_SCALE: f32 = 1.6;
         let room = room.padded(self.sketch.space.tiny, 0.0);
         let column = &self.scenario.schedule.names.value();
         let separator = if self.layout.is_plain { " " } else { " = " };
@@ -438,7 +438,7 @@ impl<'a> Picture<'a> {
         } else if self.sketch.width_of(&bold(value, ink)) > room.w {
             clipped(value)
         } else {
-            alone.scaled((SHARE_OF_HEIGHT * room.h / self.sketch.em).min(LARGEST))
+            alone.scaled((SHARE_OF_HEIGHT * room.h / self.sketch.em).min(MAX_TEXT_SCALE))
         };
         self.sketch.label(text.shrinking(), Place::inside(room));
     }

@@ -166,7 +166,7 @@ fn text(bytes: usize) -> Vec<u8> {
 
 /// A match has at least four bytes. Adding this to its length gives a tag byte of 128 or more.
 const MATCH_TAG_OFFSET: usize = 124;
-const LONGEST_MATCH: usize = u8::MAX as usize - MATCH_TAG_OFFSET;
+const MAX_MATCH_LENGTH: usize = u8::MAX as usize - MATCH_TAG_OFFSET;
 
 /// A small compressor like Snappy and LZ4 (Lempel and Ziv 1977): repeated bytes become references.
 pub struct Compress {
@@ -224,7 +224,7 @@ impl Compress {
                 .iter()
                 .skip(match_start)
                 .zip(bytes.iter().skip(at))
-                .take(LONGEST_MATCH)
+                .take(MAX_MATCH_LENGTH)
                 .take_while(|(a, b)| a == b)
                 .count();
             literal(out, bytes.get(literal_start..at).unwrap_or_default());

@@ -9,7 +9,7 @@ use sketch::sizes::{HAIRLINE, MEDIUM, PILL_HEIGHT};
 use sketch::{Area, Em, Path, Place, Point, Size, Sketch, Style, Text};
 
 const PLUS_RADIUS: Em = Em(0.64);
-const NARROWEST_PILL: Em = Em(2.0);
+const MIN_PILL_WIDTH: Em = Em(2.0);
 
 /// Shrinks a cell for use as a pointer target. The page enlarges every target by a few pixels, and
 /// it would otherwise cover its neighbours.
@@ -73,7 +73,7 @@ fn draw_pill(
         (Style::line(Token::Line, HAIRLINE), Token::Soft)
     };
     let text = Text::new(words).small().ink(ink);
-    let width = (sketch.width_of(&text) + sketch.em).max(NARROWEST_PILL * sketch.em);
+    let width = (sketch.width_of(&text) + sketch.em).max(MIN_PILL_WIDTH * sketch.em);
     let area = row.right_part(width).flattened_to(PILL_HEIGHT * sketch.em);
 
     if let Some((label, act)) = button {

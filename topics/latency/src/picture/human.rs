@@ -23,7 +23,7 @@ const DAYS_OF_YEAR: f32 = 365.0;
 const YEAR_ROWS: u32 = 5;
 const YEAR_COLUMNS: u32 = 73;
 const YEARS: usize = 5;
-const HIGHEST_ICON: Em = Em(3.6);
+const MAX_ICON_HEIGHT: Em = Em(3.6);
 
 pub fn draw(sketch: &mut Sketch, area: Area, journey: &Journey, frame: Frame) {
     let panel = Style::filled(Ink::with_alpha(Token::Wash, 110)).outlined(Token::Line, HAIRLINE);
@@ -53,7 +53,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, journey: &Journey, frame: Frame) {
         let fills = stop.station.role == Role::Current && frame.at > since && since > 0;
         let passed =
             ns as f32 * if fills { between(frame.at, since, since + GROWTH_TIME) } else { 1.0 };
-        let icon = room.flattened_to(HIGHEST_ICON * sketch.em);
+        let icon = room.flattened_to(MAX_ICON_HEIGHT * sketch.em);
 
         let duration = humanised(ns).replace("half a", "½");
         let (amount, unit) = duration.split_once(' ').unwrap_or_default();

@@ -13,7 +13,7 @@ use sketch::{Area, Em, Place, Sketch, Style, Text, Track, faded, tint};
 const MEDIAN: usize = 49;
 const P99: usize = 98;
 /// The columns are cut at this multiple of p99, so that the slowest does not flatten the others.
-const HIGHEST: f64 = 1.6;
+const MAX_MULTIPLE_OF_P99: f64 = 1.6;
 /// How far the median's name reaches over the higher columns at its right.
 const MEDIAN_OVERHANG: Em = Em(3.2);
 
@@ -24,7 +24,8 @@ pub fn draw(sketch: &mut Sketch, area: Area, frame: Frame) {
     let [_, plot, foot] =
         area.rows(sketch.space.tiny, [sketch.lines(1), Track::rest(), sketch.lines(1)]);
 
-    let slowest = requests.last().copied().unwrap_or(0.0).min(HIGHEST * outcome.p99).max(1.0);
+    let slowest =
+        requests.last().copied().unwrap_or(0.0).min(MAX_MULTIPLE_OF_P99 * outcome.p99).max(1.0);
     let budget = super::waterfall::budget_near(setup, slowest);
     let top = slowest.max(budget.unwrap_or(0.0));
     let height = |ns: f64| (plot.h * (ns / top).min(1.0) as f32).max(THIN);

@@ -18,10 +18,10 @@ use sketch::{Area, Em, Path, Place, Point, Size, Sketch, Style, Text, Track};
 /// A trip that is more than this many times shorter than the current one cannot be followed by eye.
 const BLURS_FROM: f64 = 12.0;
 /// The most that a place's column is wider than its lens.
-const WIDEST_GAP: Em = Em(6.5);
+const MAX_GAP: Em = Em(6.5);
 /// The most that a long name widens its column beyond an equal share.
-const WIDEST_OVERHANG: Em = Em(3.0);
-const NARROWEST_GLOBE: Em = Em(4.8);
+const MAX_OVERHANG: Em = Em(3.0);
+const MIN_GLOBE_WIDTH: Em = Em(4.8);
 /// A ratio's label is tried at this many heights, and at `LEANS` horizontal offsets on each.
 const RATIO_TRIES: usize = 7;
 const LEANS: usize = 3;
@@ -79,11 +79,11 @@ impl<'a> Journey<'a> {
         let track = |station: &Station| {
             let widest = sketch.width_of(&station.caption.clone().small());
             let least = if station.site == Site::Earth {
-                NARROWEST_GLOBE * sketch.em
+                MIN_GLOBE_WIDTH * sketch.em
             } else {
-                widest.min(area.w / stations.len() as f32 + WIDEST_OVERHANG * sketch.em)
+                widest.min(area.w / stations.len() as f32 + MAX_OVERHANG * sketch.em)
             };
-            let most = (unit * size_of(station.site)).max(widest) + WIDEST_GAP * sketch.em;
+            let most = (unit * size_of(station.site)).max(widest) + MAX_GAP * sketch.em;
             Track::share(size_of(station.site)).at_least(least).at_most(most)
         };
         let columns = captions.columns_of(sketch.space.small, stations.iter().map(track).collect());

@@ -39,10 +39,10 @@ use journey::Journey;
 use sim::Micros;
 use sketch::{Area, Em, Sketch, Track};
 
-const LOWEST_JOURNEY: Em = Em(10.5);
-const LOWEST_TABLE: Em = Em(15.0);
-const LOWEST_BAND: Em = Em(5.5);
-const HIGHEST_HUMAN: Em = Em(9.5);
+const MIN_JOURNEY_HEIGHT: Em = Em(10.5);
+const MIN_TABLE_HEIGHT: Em = Em(15.0);
+const MIN_BAND_HEIGHT: Em = Em(5.5);
+const MAX_HUMAN_HEIGHT: Em = Em(9.5);
 /// From this height on, there is room for both the human scale and the request.
 const THREE_BANDS: Em = Em(32.0);
 /// The shares of the picture's height that a request takes from the journey.
@@ -192,7 +192,8 @@ impl Frame<'_> {
         let is_table_chosen = world.is_table_open || world.setup.settings.shows_table();
         let has_sources = self.has(Extra::Sources) || (is_table_chosen && !world.has_recent_edit());
 
-        let band = |share: f32| Track::share(share).at_least(LOWEST_BAND * sketch.em).optional();
+        let band =
+            |share: f32| Track::share(share).at_least(MIN_BAND_HEIGHT * sketch.em).optional();
         let gap = if builds_request && stage.h >= THREE_BANDS * sketch.em {
             sketch.space.large
         } else {
@@ -200,8 +201,8 @@ impl Frame<'_> {
         };
         let tracks = [
             Track::rest()
-                .at_least(if is_table { LOWEST_TABLE } else { LOWEST_JOURNEY } * sketch.em),
-            band(0.42).at_most(HIGHEST_HUMAN * sketch.em).only_if(has_human && !is_table),
+                .at_least(if is_table { MIN_TABLE_HEIGHT } else { MIN_JOURNEY_HEIGHT } * sketch.em),
+            band(0.42).at_most(MAX_HUMAN_HEIGHT * sketch.em).only_if(has_human && !is_table),
             band(0.5).only_if(self.has(Extra::Scale)),
             sketch.lines(sources::LINES).optional().only_if(has_sources),
             Track::fixed(request).optional().only_if(has_request),

@@ -10,7 +10,7 @@ use draw::scene::Token;
 use sketch::sizes::HAIRLINE;
 use sketch::{Area, Em, Place, Size, Sketch, Style, Text, Track};
 
-const WIDEST: Em = Em(36.0);
+const MAX_TABLE_WIDTH: Em = Em(36.0);
 /// The shares of the table's width: a name, the median, p99, and the share of the time of slow
 /// requests.
 const COLUMNS: [f32; 4] = [2.3, 1.0, 1.0, 1.5];
@@ -48,7 +48,7 @@ pub fn line_count(setup: &Setup, parts: &[&Leg]) -> usize {
 pub fn draw(sketch: &mut Sketch, area: Area, world: &World, parts: &[&Leg]) {
     let setup = &world.setup;
     let outcome = world.setup.outcome();
-    let area = area.narrowed_to(area.w.min(WIDEST * sketch.em));
+    let area = area.narrowed_to(area.w.min(MAX_TABLE_WIDTH * sketch.em));
     let columns = area.columns(sketch.space.small, COLUMNS.map(Track::share));
     let plain = |words: &str| Text::new(words).small();
 

@@ -10,11 +10,11 @@ use draw::scene::{Scene, Token};
 use sketch::sizes::HAIRLINE;
 use sketch::{Area, Em, Place, Sketch, Text, Track};
 
-const LOWEST_SCENERY: Em = Em(8.0);
+const MIN_SCENERY_HEIGHT: Em = Em(8.0);
 /// The scenery's greatest height, as a share of its width.
 const SCENERY_ASPECT: f32 = 0.5;
-const LOWEST_TRACE: Em = Em(13.0);
-const LOWEST_HUNDRED: Em = Em(8.5);
+const MIN_TRACE_HEIGHT: Em = Em(13.0);
+const MIN_HUNDRED_HEIGHT: Em = Em(8.5);
 /// In a lower picture, a hundred requests leave room for either the scenery or the steps.
 const THREE_BANDS: Em = Em(41.0);
 /// The steps can do with this share of the height that they would like.
@@ -56,10 +56,14 @@ pub fn scene(frame: Frame) -> Scene {
     let has_hundred = frame.has(Extra::Hundred) && setup.path.varies();
     let parts = calls::parts(setup);
     if !parts.is_empty() {
-        let below =
-            Track::share(0.3).at_least(LOWEST_HUNDRED * sketch.em).optional().only_if(has_hundred);
-        let [above, below] = stage
-            .rows(sketch.space.large, [Track::rest().at_least(LOWEST_TRACE * sketch.em), below]);
+        let below = Track::share(0.3)
+            .at_least(MIN_HUNDRED_HEIGHT * sketch.em)
+            .optional()
+            .only_if(has_hundred);
+        let [above, below] = stage.rows(
+            sketch.space.large,
+            [Track::rest().at_least(MIN_TRACE_HEIGHT * sketch.em), below],
+        );
         trace::draw(&mut sketch, above, frame, &parts);
         if !below.is_empty() {
             hundred::draw(&mut sketch, below, frame);
@@ -79,13 +83,13 @@ pub fn scene(frame: Frame) -> Scene {
     let has_steps = !has_hundred
         || scenery.is_none()
         || (setup.title().is_none() && stage.h >= THREE_BANDS * sketch.em);
-    let lowest_hundred = if has_hundred { LOWEST_HUNDRED * sketch.em } else { 0.0 };
+    let lowest_hundred = if has_hundred { MIN_HUNDRED_HEIGHT * sketch.em } else { 0.0 };
     let steps_height = (SQUEEZED * waterfall::height(&sketch, frame))
         .min(stage.h - lowest_hundred - sketch.space.large);
     let tracks = [
         Track::share(1.2)
-            .at_least(LOWEST_SCENERY * sketch.em)
-            .at_most((SCENERY_ASPECT * stage.w).max(LOWEST_SCENERY * sketch.em))
+            .at_least(MIN_SCENERY_HEIGHT * sketch.em)
+            .at_most((SCENERY_ASPECT * stage.w).max(MIN_SCENERY_HEIGHT * sketch.em))
             .optional()
             .only_if(scenery.is_some()),
         Track::share(if setup.legs.len() > 2 { 1.0 } else { 0.45 })

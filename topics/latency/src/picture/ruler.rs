@@ -18,7 +18,7 @@ const LEFT_END: f64 = -0.6;
 const RIGHT_END: f64 = 9.5;
 const LAST_MARK: u32 = 9;
 const RULER_HEIGHT: Em = Em(2.3);
-const HIGHEST_ROW: Em = Em(2.4);
+const MAX_ROW_HEIGHT: Em = Em(2.4);
 /// Flags of shorter times are drawn below the ruler and the others above it, so that no pole
 /// crosses a name.
 const FIRST_ABOVE_NS: f64 = 1e5;
@@ -30,7 +30,7 @@ pub fn scene(frame: Frame) -> Scene {
     let (long, short): (Vec<_>, Vec<_>) =
         flagged(frame).partition(|(_, entry)| entry.ns >= FIRST_ABOVE_NS);
     let rows_above = if long.is_empty() { 1.0 } else { ROWS_ABOVE };
-    let rows = |count: f32| Track::share(count).at_most(HIGHEST_ROW * sketch.em * count);
+    let rows = |count: f32| Track::share(count).at_most(MAX_ROW_HEIGHT * sketch.em * count);
     let tracks = [
         sketch.note_row(2),
         rows(rows_above),

@@ -18,10 +18,10 @@ use sketch::sizes::{DOT_RADIUS, HAIRLINE, MARK_ARM, MEDIUM, THICK};
 use sketch::{Area, Em, Look, Path, Place, Point, Sketch, Style, Text, Track, faded, tint};
 
 const USER_SIZE: Em = Em(3.0);
-const LARGEST_SERVER: Em = Em(7.5);
+const MAX_SERVER_SIZE: Em = Em(7.5);
 const MOST_REPLICAS: usize = 3;
 /// A chain of more steps than this is not drawn as machines.
-const LONGEST_CHAIN: usize = 3;
+const MAX_CHAIN_LENGTH: usize = 3;
 /// Shuffles the servers, so that the slow ones are spread over the grid. It is a prime above the
 /// number of drawn servers.
 const STRIDE: usize = 137;
@@ -55,11 +55,11 @@ impl<'a> Scenery<'a> {
         let chain = match legs.iter().position(|leg| leg.depth == 0 && leg.hit_ratio.is_some()) {
             // If only one step comes before the cache, it is drawn too. Otherwise the chain is the
             // cache and the step behind it.
-            Some(1) => legs.get(..LONGEST_CHAIN)?,
+            Some(1) => legs.get(..MAX_CHAIN_LENGTH)?,
             Some(cache) => legs.get(cache..=cache + 1)?,
             None if varies
                 && setup.is_in_series()
-                && legs.len() <= LONGEST_CHAIN
+                && legs.len() <= MAX_CHAIN_LENGTH
                 && legs.iter().all(|leg| leg.depth == 0) =>
             {
                 legs
@@ -233,13 +233,13 @@ fn servers(sketch: &mut Sketch, area: Area, frame: Frame, leg: &Leg) -> Note {
 /// cache narrows the road behind it to its misses.
 fn chain(sketch: &mut Sketch, area: Area, frame: Frame, legs: &[&Leg]) -> Note {
     /// The width of the road on which all requests travel, as a share of a machine's height.
-    const WIDEST_ROAD: f32 = 0.5;
+    const MAX_ROAD_WIDTH: f32 = 0.5;
     const DOTS_PER_LANE: usize = 20;
     let width_in_servers = 2.0 + 2.5 * legs.len() as f32;
-    let area = area.narrowed_to(LARGEST_SERVER * sketch.em * width_in_servers);
+    let area = area.narrowed_to(MAX_SERVER_SIZE * sketch.em * width_in_servers);
     let [row, names] = area.rows(
         sketch.space.small,
-        [Track::rest().at_most(LARGEST_SERVER * sketch.em), sketch.lines(2)],
+        [Track::rest().at_most(MAX_SERVER_SIZE * sketch.em), sketch.lines(2)],
     );
     let mut start = user(sketch, row);
     let machines = row.right_part(0.8 * row.w);
@@ -254,7 +254,7 @@ fn chain(sketch: &mut Sketch, area: Area, frame: Frame, legs: &[&Leg]) -> Note {
         let colour = if leg.depth > 0 { Token::Orange } else { Token::Blue };
         let end = machine.left_middle().left(sketch.space.small);
         let road = Area::between(start, end)
-            .padded(0.0, -(WIDEST_ROAD * row.h * share as f32).max(HAIRLINE) / 2.0);
+            .padded(0.0, -(MAX_ROAD_WIDTH * row.h * share as f32).max(HAIRLINE) / 2.0);
         sketch.rect(road.grown(MEDIUM), MEDIUM, Style::filled(tint(colour)));
 
         // A dot for each of a hundred requests. They move along the road and start over.
@@ -264,7 +264,7 @@ fn chain(sketch: &mut Sketch, area: Area, frame: Frame, legs: &[&Leg]) -> Note {
             let at_rest = ((dot / lanes) as f32 + 0.5) / dots.div_ceil(lanes) as f32;
             (at_rest + frame.progress().unwrap_or(0.0)).fract()
         };
-        let radius = (DOT_RADIUS * sketch.em).min(road.w / 50.0).min(WIDEST_ROAD * row.h / 12.0);
+        let radius = (DOT_RADIUS * sketch.em).min(road.w / 50.0).min(MAX_ROAD_WIDTH * row.h / 12.0);
         sketch.dots(
             (0..dots).map(|dot| road.row(dot % lanes, lanes).point(along(dot), 0.5)),
             if lanes == 1 { 1.5 * radius } else { radius },

@@ -11,7 +11,7 @@ use draw::scene::Token;
 use sketch::sizes::{CELL_CORNER, DOT_RADIUS, HAIRLINE, PILL_HEIGHT};
 use sketch::{Area, Em, Grid, Path, Place, Point, Sketch, Style, Text, Track, faded, tint};
 
-const LOWEST_ROW: Em = Em(1.0);
+const MIN_ROW_HEIGHT: Em = Em(1.0);
 /// With lower rows than this, the table has two columns.
 const EASY_ROW: Em = Em(1.15);
 /// In a narrower column, the bars lie behind the words.
@@ -40,7 +40,7 @@ impl<'a> Table<'a> {
         let [head, body, _] =
             area.rows(0.0, [Track::fixed(PILL_HEIGHT * sketch.em), Track::rest(), sketch.lines(1)]);
         let column_count = if body.h < EASY_ROW * sketch.em * NUMBERS.len() as f32 { 2 } else { 1 };
-        let rows = ((body.h / (LOWEST_ROW * sketch.em)) as usize)
+        let rows = ((body.h / (MIN_ROW_HEIGHT * sketch.em)) as usize)
             .clamp(1, NUMBERS.len().div_ceil(column_count));
         let columns = body.grid(column_count, 1, sketch.space.large);
 

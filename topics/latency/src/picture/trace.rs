@@ -19,7 +19,7 @@ use std::ops::Range;
 
 const THICKEST_CALL: Em = Em(1.3);
 const SHORT_NAME_LETTERS: usize = 12;
-const LOWEST_PANEL: Em = Em(3.6);
+const MIN_PANEL_HEIGHT: Em = Em(3.6);
 /// A fan-out's share of a panel's height, where calls in series have 1.
 const FAN_OUT_SHARE: f32 = 4.0;
 /// A budget beyond this multiple of p99 would make the calls too short, and gets no line.
@@ -69,7 +69,7 @@ struct Trace<'a> {
 pub fn draw(sketch: &mut Sketch, area: Area, frame: Frame, parts: &[&Leg]) {
     let world = frame.world;
     let setup = &frame.world.setup;
-    let panel = Track::rest().at_least(LOWEST_PANEL * sketch.em);
+    let panel = Track::rest().at_least(MIN_PANEL_HEIGHT * sketch.em);
     let is_phone = sketch.size == Size::Phone;
     let note = sketch.note_row(if is_phone { 2 } else { 1 }).optional().only_if(parts.len() > 1);
     let assumptions = sketch.lines(if is_phone { 2 } else { 1 });

@@ -22,7 +22,7 @@ use sketch::sizes::{HAIRLINE, ICON, PILL_HEIGHT, THIN};
 use sketch::{Area, Em, Path, Place, Point, Size, Sketch, Style, Text, Track, WIRE, faded};
 
 const ROW: Em = Em(1.85);
-const LOWEST_ROW: Em = Em(1.15);
+const MIN_ROW_HEIGHT: Em = Em(1.15);
 /// From this height on, a row has room for a name above its bar.
 const STACKED_ROW: Em = Em(2.3);
 const THICKEST_BAR: Em = Em(1.7);
@@ -31,7 +31,7 @@ const CAPTION_GAP: Em = Em(0.35);
 const ROOM_BESIDE_ATTEMPTS: Em = Em(8.0);
 const NEAR_BUDGET: Em = Em(3.0);
 /// Closer cuts in a bar would flicker.
-pub const NARROWEST_PIECE_PX: f32 = 5.0;
+pub const MIN_PIECE_WIDTH_PX: f32 = 5.0;
 /// Readers count up to this many pieces of a bar at a glance.
 const MOST_COUNTED: u32 = 7;
 /// The journey keeps room for this many steps, so that its places stay put while the reader presses
@@ -136,7 +136,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, frame: Frame) {
     }
     // If not all steps fit, the last row counts those that are left out. Otherwise it may show the
     // baseline.
-    let fit = ((body.h / (LOWEST_ROW * sketch.em)) as usize).max(1);
+    let fit = ((body.h / (MIN_ROW_HEIGHT * sketch.em)) as usize).max(1);
     let baseline = if setup.legs.len() < fit { world.baseline() } else { None };
     let legs = longest(frame, if setup.legs.len() > fit { fit - 1 } else { fit });
     let left_out = setup.legs.len() - legs.len();
@@ -560,7 +560,7 @@ pub fn paint(sketch: &mut Sketch, bar: Area, leg: &Leg, share: Share, colour: To
         return;
     }
     sketch.rect(bar, 2.0, Style::filled(colour));
-    let most = if leg.is_parallel() { MOST_STRIPES } else { (bar.w / NARROWEST_PIECE_PX) as u32 };
+    let most = if leg.is_parallel() { MOST_STRIPES } else { (bar.w / MIN_PIECE_WIDTH_PX) as u32 };
 
     // Readers would count a few pieces, so do not cut a bar into fewer than it has trips.
     let would_mislead = !leg.is_parallel() && most < leg.count.min(MOST_COUNTED);

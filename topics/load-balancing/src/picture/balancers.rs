@@ -134,7 +134,7 @@ fn draw_heartbeat(sketch: &mut Sketch, lane: &Lane, is_beating: bool) {
     const INDENT: f32 = 0.08;
     /// How far from its top a disc's rim is at that place.
     const RIM: f32 = 0.23;
-    const WIDEST_PULSE: Em = Em(1.4);
+    const MAX_PULSE_WIDTH: Em = Em(1.4);
     /// The corners of the heartbeat's zigzag, as shares of its width and height.
     const PULSE: [(f32, f32); 6] =
         [(0.5, 0.0), (0.5, 0.33), (0.0, 0.42), (1.0, 0.58), (0.5, 0.67), (0.5, 1.0)];
@@ -148,7 +148,7 @@ fn draw_heartbeat(sketch: &mut Sketch, lane: &Lane, is_beating: bool) {
         return sketch.cross(link.middle(), MARK_ARM * sketch.em);
     }
 
-    let widest = WIDEST_PULSE * sketch.em;
+    let widest = MAX_PULSE_WIDTH * sketch.em;
     let width = lerp(widest, widest / 3.0, between(lane.now() % SECOND, 0, SECOND));
     sketch.path(
         &Path::in_area(link.padded(-width / 2.0, 0.0), &PULSE),

@@ -22,10 +22,10 @@ use sketch::{Area, Em, Path, Place, Point, Sketch, Style, Text, WIRE, hue};
 /// Above this many requests a second, they are drawn as a stream.
 pub const MOST_SINGLE_REQUESTS: u64 = 60;
 const REFUSAL_SHOWN: Micros = 700 * MS;
-const LARGEST_REQUEST_RADIUS: Em = Em(1.2);
-const LARGEST_RADIUS_AMONG_USERS: Em = Em(0.75);
-const LOWEST_USER: Em = Em(1.05);
-const HIGHEST_USER: Em = Em(3.0);
+const MAX_REQUEST_RADIUS: Em = Em(1.2);
+const MAX_RADIUS_AMONG_USERS: Em = Em(0.75);
+const MIN_USER_HEIGHT: Em = Em(1.05);
+const MAX_USER_HEIGHT: Em = Em(3.0);
 
 /// The requests that will arrive next. The picture shows them approaching the balancer.
 pub struct Arriving {
@@ -65,7 +65,7 @@ pub fn draw(sketch: &mut Sketch, lane: &Lane, arriving: &Arriving) {
 fn draw_arriving(sketch: &mut Sketch, lane: &Lane, arriving: &Arriving) {
     let area = lane.plan.clients;
     let track = lane.plan.server_places.first().map_or(0.0, |places| places.track.shorter_side());
-    let limit = if lane.shown.users { LARGEST_RADIUS_AMONG_USERS } else { LARGEST_REQUEST_RADIUS };
+    let limit = if lane.shown.users { MAX_RADIUS_AMONG_USERS } else { MAX_REQUEST_RADIUS };
     let largest = (FILL * track.min(area.w / 2.5) / 2.0).min(limit * sketch.em);
     for request in &arriving.requests {
         let radius = lane.radius_of(request.work, largest);
@@ -93,7 +93,7 @@ fn draw_source(sketch: &mut Sketch, lane: &Lane) {
     let Sketch { em, space, .. } = *sketch;
     let area = lane.plan.clients;
     let (above, below) = area.split_top(source(lane).y - area.y);
-    let (_, below_requests) = below.split_top(LARGEST_REQUEST_RADIUS * em + space.medium);
+    let (_, below_requests) = below.split_top(MAX_REQUEST_RADIUS * em + space.medium);
     let caption = Place::aligned_in(below_requests, 0.0, 0.0);
     if lane.shown.users {
         let users = user_count(lane);
@@ -129,7 +129,7 @@ pub fn user_count(lane: &Lane) -> usize {
 }
 
 fn has_single_users(sketch: &Sketch, lane: &Lane) -> bool {
-    lane.shown.users && lane.plan.clients.h / user_count(lane) as f32 >= LOWEST_USER * sketch.em
+    lane.shown.users && lane.plan.clients.h / user_count(lane) as f32 >= MIN_USER_HEIGHT * sketch.em
 }
 
 /// The room of one user, and the columns in it.
@@ -144,7 +144,7 @@ struct UserPlaces {
 fn places_of(sketch: &Sketch, lane: &Lane, user: usize) -> UserPlaces {
     const DIGIT: Em = Em(0.65);
     let em = sketch.em;
-    let row = lane.plan.clients.row(user, user_count(lane)).flattened_to(HIGHEST_USER * em);
+    let row = lane.plan.clients.row(user, user_count(lane)).flattened_to(MAX_USER_HEIGHT * em);
     let cell = row.split_right(row.w / 5.0).0;
     let digits = if user_count(lane) < 10 { 1.0 } else { 2.0 };
     let (number, rest) = cell.split_left(digits * (DIGIT * em) + sketch.space.tiny);
@@ -152,7 +152,7 @@ fn places_of(sketch: &Sketch, lane: &Lane, user: usize) -> UserPlaces {
     let (figure, rest) = rest.split_left(size.min(cell.h * 0.6));
     let has_cookie = lane.pool.settings.sessions == Sessions::Sticky;
     let cookie_width =
-        if has_cookie { size.max(LOWEST_USER * em) + sketch.space.tiny } else { 0.0 };
+        if has_cookie { size.max(MIN_USER_HEIGHT * em) + sketch.space.tiny } else { 0.0 };
     UserPlaces { cell, number, figure, cookie: rest.left_part(cookie_width) }
 }
 
@@ -203,9 +203,9 @@ fn ink_of(pool: &Pool, user: User) -> Ink {
 
 /// One cross for each session that a user has lost, or a bar if the crosses do not fit.
 fn draw_lost_logins(sketch: &mut Sketch, area: Area, lost: usize) {
-    const SMALLEST_STEP_PX: f32 = 4.0;
+    const MIN_STEP_PX: f32 = 4.0;
     let step = sketch.em.min(area.w / lost.max(1) as f32);
-    if step < SMALLEST_STEP_PX {
+    if step < MIN_STEP_PX {
         return sketch.rect(area.flattened_to(THICK), THICK, Style::filled(Token::Red));
     }
     for index in 0..lost {

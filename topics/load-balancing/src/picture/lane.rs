@@ -76,8 +76,8 @@ impl Lane<'_> {
     /// The radius of a request, whose area is its work. `largest` is the most that there is room
     /// for.
     pub fn radius_of(&self, work: Micros, largest: f32) -> f32 {
-        const SMALLEST_PX: f32 = 2.0;
-        (largest * self.share_of(work).sqrt()).max(SMALLEST_PX).min(largest)
+        const MIN_REQUEST_SIZE_PX: f32 = 2.0;
+        (largest * self.share_of(work).sqrt()).max(MIN_REQUEST_SIZE_PX).min(largest)
     }
 
     /// A request's work, as a share of the work that fills its room.

@@ -28,8 +28,8 @@ const USERS_WIDTH: Extent = Extent(Em(4.0), Em(7.5));
 const CARD_WIDTH: Extent = Extent(Em(6.2), Em(12.0));
 const COUNT_WIDTH: Extent = Extent(Em(2.4), Em(5.0));
 const SESSIONS_WIDTH: Extent = Extent(Em(4.6), Em(9.5));
-const HIGHEST_CARD: Extent = Extent(Em(3.0), Em(5.0));
-const LOWEST_CARD_WITH_CAPTION: Extent = Extent(Em(2.05), Em(3.25));
+const MAX_CARD_HEIGHT: Extent = Extent(Em(3.0), Em(5.0));
+const MIN_CARD_HEIGHT_WITH_CAPTION: Extent = Extent(Em(2.05), Em(3.25));
 
 pub struct Layout {
     pub lanes: Vec<LanePlan>,
@@ -128,15 +128,15 @@ struct Planner<'a> {
 
 impl Layout {
     pub fn new(sketch: &Sketch, first: &flow::Lane<Pool>, count: usize, shown: Shown) -> Layout {
-        const LOWEST_LANE: Em = Em(9.6);
-        const LOWEST_TWO_LANES: Em = Em(12.6);
-        const LOWEST_WITH_STANDBY: Em = Em(15.6);
-        const LOWEST_CHOICES: Em = Em(6.0);
+        const MIN_LANE_HEIGHT: Em = Em(9.6);
+        const MIN_HEIGHT_WITH_TWO_LANES: Em = Em(12.6);
+        const MIN_HEIGHT_WITH_STANDBY: Em = Em(15.6);
+        const MIN_CHOICES_HEIGHT: Em = Em(6.0);
         const ERRORS_HEIGHT: Extent = Extent(Em(5.7), Em(6.7));
         /// From this width on, every note fits into one line.
-        const LONGEST_NOTE: Em = Em(55.0);
-        const NARROWEST_NOTE: Em = Em(29.0);
-        const NARROWEST_LEGEND: Em = Em(8.0);
+        const ONE_LINE_NOTE_WIDTH: Em = Em(55.0);
+        const MIN_NOTE_WIDTH: Em = Em(29.0);
+        const MIN_LEGEND_WIDTH: Em = Em(8.0);
         let Sketch { em, space, .. } = *sketch;
         let has_several_slots = first.system.stations.iter().any(|station| station.slots() > 1);
         let planner = Planner { sketch, shown, pool: &first.topic, has_several_slots };
@@ -145,9 +145,9 @@ impl Layout {
         // The charts get only the room that the lanes can spare. Where two lanes leave too little
         // for both, their latencies matter more than the note.
         let lowest = match (shown.standby, is_pair) {
-            (true, _) => LOWEST_WITH_STANDBY * em,
-            (false, true) => LOWEST_TWO_LANES * em,
-            (false, false) => LOWEST_LANE * em,
+            (true, _) => MIN_HEIGHT_WITH_STANDBY * em,
+            (false, true) => MIN_HEIGHT_WITH_TWO_LANES * em,
+            (false, false) => MIN_LANE_HEIGHT * em,
         };
         let upper = Track::rest().at_least(if is_pair {
             lowest
@@ -157,7 +157,7 @@ impl Layout {
         let latency =
             history::latency_row(sketch, count).optional().only_if(shown.latency || shown.tail);
         let choices =
-            Track::share(0.45).at_least(LOWEST_CHOICES * em).optional().only_if(shown.choices);
+            Track::share(0.45).at_least(MIN_CHOICES_HEIGHT * em).optional().only_if(shown.choices);
         let [upper, latency, choices] =
             sketch.stage().rows(space.medium, [upper, latency, choices]);
         let errors = Track::fixed(planner.pixels(ERRORS_HEIGHT)).optional().only_if(shown.errors);
@@ -165,7 +165,7 @@ impl Layout {
 
         if !is_pair {
             let is_phone = sketch.size == Size::Phone;
-            let note = sketch.note_row(if upper.w >= LONGEST_NOTE * em { 1 } else { 2 });
+            let note = sketch.note_row(if upper.w >= ONE_LINE_NOTE_WIDTH * em { 1 } else { 2 });
             let [note, lane, errors] = upper.rows(space.medium, [note, lane, errors]);
             // The note's line may run down the right margin.
             let lane = lane.split_right(space.large).0;
@@ -186,9 +186,9 @@ impl Layout {
         let note =
             if latency.is_empty() { sketch.note_row(2) } else { sketch.note_row(2).optional() };
         let [first, band, second, errors] = upper.rows(space.medium, [lane, note, lane, errors]);
-        let legend = Track::rest().at_least(NARROWEST_LEGEND * em).optional();
+        let legend = Track::rest().at_least(MIN_LEGEND_WIDTH * em).optional();
         let [note, legend] =
-            band.columns(space.small, [Track::share(2.0).at_least(NARROWEST_NOTE * em), legend]);
+            band.columns(space.small, [Track::share(2.0).at_least(MIN_NOTE_WIDTH * em), legend]);
         let lanes = vec![
             planner.lane(first, Heading::Above, NoteSide::Below),
             planner.lane(second, Heading::Above, NoteSide::Above),
@@ -217,7 +217,7 @@ impl Planner<'_> {
         const MOST_ROWS: usize = 8;
         /// From the left of the standby to the middle of its name.
         const NAME_CLEAR_OF_HEARTBEAT: Em = Em(3.8);
-        const HIGHEST_STORE: Em = Em(11.0);
+        const MAX_STORE_HEIGHT: Em = Em(11.0);
         let Sketch { em, space, .. } = *self.sketch;
         let shown = self.shown;
         let is_below = heading == Heading::Below;
@@ -299,7 +299,7 @@ impl Planner<'_> {
             housings,
             standby,
             server_places: (0..servers).map(places).collect(),
-            store: store.flattened_to(HIGHEST_STORE * em),
+            store: store.flattened_to(MAX_STORE_HEIGHT * em),
         }
     }
 
@@ -316,19 +316,20 @@ impl Planner<'_> {
     /// One of several machines.
     fn housing(&self, slot: Area) -> Housing {
         const NAME_WITH_GAP: Em = Em(1.8);
-        const LOWEST_WITH_NAME: Em = Em(4.4);
+        const MIN_HEIGHT_WITH_NAME: Em = Em(4.4);
         /// Only its name tells the standby from the first balancer.
-        const LOWEST_STANDBY_WITH_NAME: Em = Em(3.0);
-        const SMALLEST_DISC: Em = Em(5.5);
+        const MIN_STANDBY_HEIGHT_WITH_NAME: Em = Em(3.0);
+        const MIN_DISC_SIZE: Em = Em(5.5);
         let Sketch { em, space, .. } = *self.sketch;
-        let lowest = if self.shown.standby { LOWEST_STANDBY_WITH_NAME } else { LOWEST_WITH_NAME };
+        let lowest =
+            if self.shown.standby { MIN_STANDBY_HEIGHT_WITH_NAME } else { MIN_HEIGHT_WITH_NAME };
         let tracks =
             [Track::fixed(NAME_WITH_GAP * em).optional(), Track::rest().at_least(lowest * em)];
         let [name, room] = slot.padded(0.0, space.tiny).rows(0.0, tracks);
         let size = room.shorter_side();
         let area = Area::around(
             room.middle(),
-            if size >= SMALLEST_DISC * em { size } else { room.w },
+            if size >= MIN_DISC_SIZE * em { size } else { room.w },
             size,
         );
         Housing { area, name: name.bottom_part(LINE_HEIGHT * em).moved(0.0, area.y - room.y) }
@@ -339,12 +340,12 @@ impl Planner<'_> {
         /// As a share of the card's height.
         const TRACK_HEIGHT: f32 = 0.86;
         const PROBES_WIDTH: Em = Em(2.4);
-        const WIDEST_JOB_AREA: Em = Em(4.7);
-        const NARROWEST_PLATE: Em = Em(1.5);
+        const MAX_JOB_AREA_WIDTH: Em = Em(4.7);
+        const MIN_PLATE_WIDTH: Em = Em(1.5);
         let Sketch { em, space, .. } = *self.sketch;
         let line = Track::rest()
-            .at_least(self.pixels(LOWEST_CARD_WITH_CAPTION))
-            .at_most(self.pixels(HIGHEST_CARD));
+            .at_least(self.pixels(MIN_CARD_HEIGHT_WITH_CAPTION))
+            .at_most(self.pixels(MAX_CARD_HEIGHT));
         let [caption, line] =
             row.padded(0.0, space.tiny).rows(0.0, [Track::fixed(TIGHT_LINE * em).optional(), line]);
         let track = line.flattened_to(TRACK_HEIGHT * line.h);
@@ -352,8 +353,8 @@ impl Planner<'_> {
 
         let card = cards.in_row(line);
         let job_area = if self.has_several_slots { 2.0 * card.h } else { card.h };
-        let (job_area, plate) =
-            card.split_left(job_area.min(card.w - NARROWEST_PLATE * em).min(WIDEST_JOB_AREA * em));
+        let (job_area, plate) = card
+            .split_left(job_area.min(card.w - MIN_PLATE_WIDTH * em).min(MAX_JOB_AREA_WIDTH * em));
         ServerPlaces {
             entrance: track.left_middle(),
             track,
@@ -374,23 +375,23 @@ impl Planner<'_> {
     fn server_in_column(&self, column: Area) -> ServerPlaces {
         /// As a share of the distance to the next column.
         const WIDTH: f32 = 0.88;
-        const WIDEST: Em = Em(3.6);
-        const NARROWEST_WITH_COUNT: Em = Em(1.6);
+        const MAX_COLUMN_WIDTH: Em = Em(3.6);
+        const MIN_WIDTH_WITH_COUNT: Em = Em(1.6);
         const COUNT_HEIGHT: Em = Em(1.9);
-        const LOWEST_TRACK_WITH_JOB_AREA: Em = Em(5.5);
-        const HIGHEST_JOB_AREA: Em = Em(2.2);
+        const MIN_TRACK_HEIGHT_WITH_JOB_AREA: Em = Em(5.5);
+        const MAX_JOB_AREA_HEIGHT: Em = Em(2.2);
         let Sketch { em, space, .. } = *self.sketch;
-        let column = column.narrowed_to((WIDTH * column.w).min(WIDEST * em));
+        let column = column.narrowed_to((WIDTH * column.w).min(MAX_COLUMN_WIDTH * em));
         let bend = space.tiny + em.min(column.w) / 2.0;
         let tracks = [
-            Track::rest().at_least(LOWEST_TRACK_WITH_JOB_AREA * em),
-            Track::fixed(column.w.min(HIGHEST_JOB_AREA * em))
+            Track::rest().at_least(MIN_TRACK_HEIGHT_WITH_JOB_AREA * em),
+            Track::fixed(column.w.min(MAX_JOB_AREA_HEIGHT * em))
                 .optional()
                 .only_if(column.w >= TIGHT_LINE * em),
         ];
         let shelf_height =
             if self.pool.settings.has_local_sessions() { column.h / 7.0 } else { 0.0 };
-        let has_count = self.shown.counts && column.w >= NARROWEST_WITH_COUNT * em;
+        let has_count = self.shown.counts && column.w >= MIN_WIDTH_WITH_COUNT * em;
 
         // From the bottom up: sessions, count, name, jobs and the queue.
         let (_, below_rail) = column.split_top(bend);

@@ -160,12 +160,12 @@ fn draw_line(sketch: &mut Sketch, lane: &Lane, server: usize, places: &ServerPla
 /// Fills a track with a dot for each request, in as few rows as they need, or with colour if the
 /// dots are too small.
 fn draw_mass(sketch: &mut Sketch, room: Area, count: usize, colour: Token) {
-    const SMALLEST_STEP_PX: f32 = 2.5;
+    const MIN_STEP_PX: f32 = 2.5;
     let room = room.inset(GAP);
     let rows = ((count as f32 * room.h / room.w.max(1.0)).sqrt().ceil() as usize).max(2);
     let columns = count.div_ceil(rows);
     let step = (room.h / rows as f32).min(room.w / columns as f32);
-    if step < SMALLEST_STEP_PX {
+    if step < MIN_STEP_PX {
         return sketch.rect(room, GAP, Style::filled(colour));
     }
 

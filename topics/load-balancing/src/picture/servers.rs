@@ -104,12 +104,12 @@ fn draw_row_details(sketch: &mut Sketch, lane: &Lane, server: usize, places: &Se
 /// Draws a server's icon and name, with its speed or a remark. Returns whether these already state
 /// its fault.
 fn draw_plate(sketch: &mut Sketch, lane: &Lane, server: usize, plate: Area) -> bool {
-    const NARROWEST_WORDS: Em = Em(4.6);
-    const NARROWEST_BESIDE_RACK: Em = Em(5.2);
+    const MIN_WIDTH_WITH_WORDS: Em = Em(4.6);
+    const MIN_WIDTH_BESIDE_RACK: Em = Em(5.2);
     let Sketch { em, space, .. } = *sketch;
     let station = &lane.system.stations[server];
-    let is_letter = plate.w < NARROWEST_WORDS * em && !lane.shown.speed;
-    let words = if is_letter { TIGHT_LINE } else { NARROWEST_BESIDE_RACK };
+    let is_letter = plate.w < MIN_WIDTH_WITH_WORDS * em && !lane.shown.speed;
+    let words = if is_letter { TIGHT_LINE } else { MIN_WIDTH_BESIDE_RACK };
     let tracks = [Track::fixed(ICON * em).optional(), Track::rest().at_least(words * em)];
     let [rack, plate] = plate.columns(space.tiny, tracks);
     if !rack.is_empty() {
@@ -121,7 +121,7 @@ fn draw_plate(sketch: &mut Sketch, lane: &Lane, server: usize, plate: Area) -> b
     let is_broken = station.health != Health::Up;
     let has_speed =
         !is_broken && !is_letter && (lane.shown.speed || lane.system.fault(server).is_some());
-    let has_room_for_remark = !has_speed && plate.w >= NARROWEST_WORDS * em;
+    let has_room_for_remark = !has_speed && plate.w >= MIN_WIDTH_WITH_WORDS * em;
     let remark = if has_room_for_remark { remark(lane, server) } else { None };
 
     // The speed or the remark goes on a second line. Without one, the speed shares the first.
@@ -162,7 +162,7 @@ fn remark(lane: &Lane, server: usize) -> Option<(String, Token)> {
 fn draw_speed(sketch: &mut Sketch, lane: &Lane, server: usize, area: Area) -> bool {
     const CHEVRONS: u32 = 4;
     const CHEVRON_WIDTH: Em = Em(0.65);
-    const NARROWEST_CHEVRON_PX: f32 = 3.0;
+    const MIN_CHEVRON_WIDTH_PX: f32 = 3.0;
     const FIGURE_WIDTH: Em = Em(2.0);
     let em = sketch.em;
     let slow = lane.system.stations[server].slow.max(1);
@@ -180,7 +180,7 @@ fn draw_speed(sketch: &mut Sketch, lane: &Lane, server: usize, area: Area) -> bo
     sketch.label(text.optional(), Place::starting_at(figure.left_middle()).within(2.0 * figure.w));
 
     let step = (chevrons.w / CHEVRONS as f32).min(CHEVRON_WIDTH * em);
-    if step >= NARROWEST_CHEVRON_PX {
+    if step >= MIN_CHEVRON_WIDTH_PX {
         for index in 0..CHEVRONS {
             let ink = if index < (CHEVRONS / slow).max(1) { colour } else { Token::Line };
             sketch.chevron(

@@ -77,15 +77,15 @@ fn draw_sessions(
     capacity: usize,
     colour: Token,
 ) {
-    const SMALLEST_CARD: Em = Em(1.1);
-    const LARGEST_CARD: Em = Em(2.0);
+    const MIN_CARD_SIZE: Em = Em(1.1);
+    const MAX_CARD_SIZE: Em = Em(2.0);
     /// With more sessions, no grid is even tried.
     const MOST_CARDS: usize = 60;
     let em = sketch.em;
     let capacity = capacity.max(sessions.len());
     let grid = area.packed(capacity.min(MOST_CARDS), 1.0, 0.0);
-    let step = grid.cell(0).shorter_side().min(LARGEST_CARD * em);
-    if step < SMALLEST_CARD * em || capacity > MOST_CARDS {
+    let step = grid.cell(0).shorter_side().min(MAX_CARD_SIZE * em);
+    if step < MIN_CARD_SIZE * em || capacity > MOST_CARDS {
         let kept = sessions.iter().filter(|(_, look)| matches!(look, Look::Solid(_))).count();
         return sketch.pile(area, kept, capacity, DOT_RADIUS * em, colour);
     }

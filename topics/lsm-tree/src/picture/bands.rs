@@ -11,14 +11,14 @@ use sketch::{Area, Em, Size, Sketch, Track};
 const NAMES_WIDTH: Em = Em(7.6);
 const NAMES_WIDTH_ON_PHONE: Em = Em(6.2);
 /// The height of the log, the memtable or the replica.
-const LOWEST_ROW: Em = Em(1.45);
-const HIGHEST_ROW: Em = Em(2.5);
-const LONGEST_WIRES: Em = Em(6.0);
+const MIN_ROW_HEIGHT: Em = Em(1.45);
+const MAX_ROW_HEIGHT: Em = Em(2.5);
+const MAX_WIRES_LENGTH: Em = Em(6.0);
 /// The least height that the legend leaves to the tables.
 const DISK_OVER_LEGEND: Em = Em(7.0);
 const AXIS_HEIGHT: Em = Em(1.75);
-const LOWEST_CHART: Em = Em(5.2);
-const HIGHEST_CHART: Em = Em(8.2);
+const MIN_CHART_HEIGHT: Em = Em(5.2);
+const MAX_CHART_HEIGHT: Em = Em(8.2);
 
 /// The part of the tree that a lesson's step shows.
 #[derive(Clone, Copy, PartialEq)]
@@ -82,10 +82,10 @@ impl Bands {
         let is_phone = sketch.size == Size::Phone;
 
         let row = Track::share(if is_short { 1.5 } else { 1.0 })
-            .at_least(LOWEST_ROW * em)
-            .at_most(HIGHEST_ROW * em);
-        let wires =
-            Track::share(if is_short && has_log { 2.4 } else { 0.7 }).at_most(LONGEST_WIRES * em);
+            .at_least(MIN_ROW_HEIGHT * em)
+            .at_most(MAX_ROW_HEIGHT * em);
+        let wires = Track::share(if is_short && has_log { 2.4 } else { 0.7 })
+            .at_most(MAX_WIRES_LENGTH * em);
         let row = if focus == Focus::Memory { Track::rest() } else { row };
         let wires = if focus == Focus::Memory { Track::share(2.0) } else { wires };
 
@@ -125,8 +125,8 @@ impl Bands {
                 axis.only_if(!is_close_up),
                 sketch.lines(1).optional().only_if(!is_phone && !is_close_up),
                 Track::share(4.0)
-                    .at_least(LOWEST_CHART * em)
-                    .at_most(HIGHEST_CHART * em)
+                    .at_least(MIN_CHART_HEIGHT * em)
+                    .at_most(MAX_CHART_HEIGHT * em)
                     .only_if(has_chart),
                 sketch
                     .lines(if is_close_up || sketch.size == Size::Desk { 4 } else { 3 })

@@ -181,11 +181,11 @@ pub struct Shelves<'a> {
 /// The gap above a table in a row of this height. If the row is high enough, the gap has room for
 /// the answer of the table's Bloom filter.
 fn gap_above_table(row: f32, em: f32) -> f32 {
-    const LOWEST_ROW_WITH_ANSWER: Em = Em(2.25);
+    const MIN_ROW_HEIGHT_WITH_ANSWER: Em = Em(2.25);
     const ANSWER: Em = Em(1.15);
-    const HIGHEST_TABLE: Em = Em(3.4);
-    if row > LOWEST_ROW_WITH_ANSWER * em {
-        (row / 2.0).max(ANSWER * em).max(row - HIGHEST_TABLE * em)
+    const MAX_TABLE_HEIGHT: Em = Em(3.4);
+    if row > MIN_ROW_HEIGHT_WITH_ANSWER * em {
+        (row / 2.0).max(ANSWER * em).max(row - MAX_TABLE_HEIGHT * em)
     } else {
         row / 4.0
     }
@@ -195,7 +195,7 @@ fn gap_above_table(row: f32, em: f32) -> f32 {
 pub fn shelves<'a>(store: &'a Store, disk: Area, scale: KeyScale, em: f32) -> Shelves<'a> {
     /// Rows up to this size all have the same height.
     const PLAIN_ROW_ENTRIES: u64 = 64;
-    const HIGHEST_ROW: Em = Em(11.0);
+    const MAX_ROW_HEIGHT: Em = Em(11.0);
     const ROOM_FOR_NAME: Em = Em(1.45);
     let groups = groups(store);
     let base = u64::from(store.lsm.config().memtable_entries).max(PLAIN_ROW_ENTRIES);
@@ -208,7 +208,7 @@ pub fn shelves<'a>(store: &'a Store, disk: Area, scale: KeyScale, em: f32) -> Sh
         * (ROOM_FOR_NAME * em / disk.h.max(1.0)).min(0.7 / groups.len() as f32);
     let weight_of = |group: &Group| group.rows.iter().map(weight).sum::<f32>();
     let total: f32 = groups.iter().map(|group| weight_of(group).max(least_weight)).sum();
-    let unit = (disk.h / total).min(HIGHEST_ROW * em);
+    let unit = (disk.h / total).min(MAX_ROW_HEIGHT * em);
 
     // Spare room stays at the top, so that new tables pile up on the old ones.
     let mut rest = disk.bottom_part(unit * total);

@@ -13,13 +13,13 @@ const MOST_SINGLE_MARKS: u64 = 400;
 const MOST_MARKS: u64 = 1_500;
 const SAMPLE_PITCH: f32 = 4.5;
 /// A narrower mark is pale instead of hollow.
-const NARROWEST_HOLLOW: f32 = 4.5;
+const MIN_HOLLOW_MARK_WIDTH: f32 = 4.5;
 const PALE: u8 = 70;
 /// The greatest width of a mark with a number, and the least distance between two of them.
 const WIDE_MARK: Em = Em(1.45);
 const WIDE_PITCH: Em = Em(1.2);
-const WIDEST_PLAIN_MARK: Em = Em(0.6);
-const NARROWEST_MARK_PX: f32 = 2.2;
+const MAX_PLAIN_MARK_WIDTH: Em = Em(0.6);
+const MIN_MARK_WIDTH_PX: f32 = 2.2;
 /// A plain mark's share of the distance between two keys.
 const WIDTH_SHARE: f32 = 0.72;
 /// A mark's share of the height of its table.
@@ -115,9 +115,9 @@ impl<'a> Marks<'a> {
         if self.is_wide(em) {
             (WIDE_MARK * em).min(self.scale.pitch() - HAIRLINE)
         } else if self.is_detailed {
-            (WIDTH_SHARE * self.scale.pitch()).min(WIDEST_PLAIN_MARK * em).max(NARROWEST_MARK_PX)
+            (WIDTH_SHARE * self.scale.pitch()).min(MAX_PLAIN_MARK_WIDTH * em).max(MIN_MARK_WIDTH_PX)
         } else {
-            NARROWEST_MARK_PX
+            MIN_MARK_WIDTH_PX
         }
     }
 
@@ -219,12 +219,12 @@ impl<'a> Marks<'a> {
 
     /// Draws the symbol of a status: a cross, a hollow box or a filled one. The legend uses it too.
     pub fn sign(&self, sketch: &mut Sketch, status: Status, area: Area, live: Token) {
-        let is_hollow = area.w >= NARROWEST_HOLLOW;
+        let is_hollow = area.w >= MIN_HOLLOW_MARK_WIDTH;
         let style = match status {
             Status::Tombstone if self.is_detailed => {
                 return sketch.cross(
                     area.middle(),
-                    (MARK_SHARE * area.w).min(area.h / 2.0 - HAIRLINE).max(NARROWEST_MARK_PX),
+                    (MARK_SHARE * area.w).min(area.h / 2.0 - HAIRLINE).max(MIN_MARK_WIDTH_PX),
                 );
             }
             Status::Shadowed if is_hollow => Style::filled(Token::Card).outlined(live, HAIRLINE),

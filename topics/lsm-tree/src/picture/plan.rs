@@ -8,7 +8,7 @@ use explainer::words::count;
 use sketch::sizes::{MEDIUM, THIN};
 use sketch::{Area, Em, Look, Place, Style, Text, Track};
 
-const HIGHEST_ROW: Em = Em(2.4);
+const MAX_ROW_HEIGHT: Em = Em(2.4);
 const MERGED: Look = Look::Tinted(Token::Orange);
 /// The places for keys in a table of the diagram, and the one that is followed.
 const KEYS: usize = 30;
@@ -38,7 +38,7 @@ impl Picture<'_> {
 
     fn plan_row(&mut self, area: Area, index: usize, rows: usize, name: &str) -> Area {
         let row =
-            area.row(index, rows).padded(0.0, THIN).flattened_to(HIGHEST_ROW * self.sketch.em);
+            area.row(index, rows).padded(0.0, THIN).flattened_to(MAX_ROW_HEIGHT * self.sketch.em);
         self.name_band(row, row.h, Text::name(name), "");
         row
     }

@@ -15,7 +15,7 @@ const BIT_PITCH: Em = Em(0.55);
 const BIT_WIDTH: Em = Em(0.4);
 const BIT_HEIGHT: Em = Em(0.8);
 /// The least gap above a table in which its answer stands.
-const LOWEST_ANSWER: Em = Em(0.9);
+const MIN_ANSWER_HEIGHT: Em = Em(0.9);
 
 pub fn get_tag(key: u64, colour: Token) -> Text {
     Text::tag(&format!("get {key}"), Look::Solid(colour))
@@ -148,7 +148,7 @@ impl<'a> Picture<'a> {
         let Some((table, area)) = table.zip(self.places.area(&probe.table)) else { return };
         let em = self.sketch.em;
         let strip = self.strip_above(area, key);
-        let is_crowded = strip.h < LOWEST_ANSWER * em;
+        let is_crowded = strip.h < MIN_ANSWER_HEIGHT * em;
         let stop =
             if is_crowded { self.at(key, area).top_middle() } else { self.at(key, strip).middle() };
         let fill = if probe.answer == Answer::Filtered { Token::Card } else { Token::Blue };

@@ -4,7 +4,7 @@ use crate::model::histogram::{Histogram, exceeds};
 use crate::words::figure;
 
 const MOST_BUCKETS: usize = 300;
-const LARGEST_NUMBER: f64 = 1e19;
+const MAX_NUMBER: f64 = 1e19;
 
 /// An upper limit, and the count of the values up to it.
 pub type Bucket = (f64, f64);
@@ -15,13 +15,12 @@ pub fn is_open(bound: &str) -> bool {
 }
 
 pub fn bucket(bound: &str, count: Option<f64>) -> Result<Bucket, String> {
-    let number =
-        |text: &str| sim::decimal::parse(text).filter(|value| value.abs() <= LARGEST_NUMBER);
+    let number = |text: &str| sim::decimal::parse(text).filter(|value| value.abs() <= MAX_NUMBER);
     let without_negative_zero = |value: f64| value + 0.0;
     let bound =
         if is_open(bound) { Some(f64::INFINITY) } else { number(bound).map(without_negative_zero) };
     let bound = bound.ok_or("“le” must be +Inf or a number such as 0.25, up to 1e19")?;
-    let count = count.filter(|count| (0.0..=LARGEST_NUMBER).contains(count));
+    let count = count.filter(|count| (0.0..=MAX_NUMBER).contains(count));
     Ok((bound, count.ok_or("a bucket needs a count such as 1200, from 0 to 1e19")?))
 }
 
@@ -77,7 +76,7 @@ pub fn sum<'a>(parts: impl Iterator<Item = &'a Histogram> + Clone) -> Result<His
     let sum = Histogram::from_counts(bounds.clone(), counts);
     match sum.total() {
         0.0 => Err("all buckets are empty; scrape again after some requests".into()),
-        ..=LARGEST_NUMBER => Ok(sum),
+        ..=MAX_NUMBER => Ok(sum),
         _ => Err("the counts add up to more than 1e19; paste fewer sets of labels".into()),
     }
 }

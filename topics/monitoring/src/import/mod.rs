@@ -19,8 +19,8 @@ use sim::decimal;
 use std::any::Any;
 
 const MOST_HISTOGRAMS: usize = 500;
-const LONGEST_NAME: usize = 80;
-const LONGEST_IN_LINK: usize = 1_500;
+const MAX_NAME_LENGTH: usize = 80;
+const MAX_LENGTH_IN_LINK: usize = 1_500;
 
 #[derive(Clone, Default)]
 pub struct Data(pub Option<Histogram>);
@@ -65,7 +65,7 @@ impl OwnData for Data {
             .zip(&histogram.cumulative)
             .map(|(bound, count)| Some([bound?, exact(count)?].join(":")))
             .collect();
-        match pairs.map(|pairs| pairs.join(",")).filter(|text| text.len() <= LONGEST_IN_LINK) {
+        match pairs.map(|pairs| pairs.join(",")).filter(|text| text.len() <= MAX_LENGTH_IN_LINK) {
             Some(text) => (vec![("histogram", text)], None),
             None => (Vec::new(), Some("your histogram".into())),
         }
@@ -110,7 +110,7 @@ fn fit(text: &str) -> Fit {
 
 fn read(text: &Text) -> Result<Reading, String> {
     let full_name = choose_histogram(text)?;
-    let name = shortened(full_name.trim_end_matches(SUFFIX), LONGEST_NAME);
+    let name = shortened(full_name.trim_end_matches(SUFFIX), MAX_NAME_LENGTH);
     let metric =
         Metric::read(text, full_name).map_err(|why| format!("“{name}” cannot be read: {why}."))?;
     let buckets: usize = metric.all_sets().map(|set| set.buckets.len()).sum();

@@ -32,7 +32,7 @@ pub const RULES: &[Rule<Metric>] = &[
     assumptions,
 ];
 
-const LONGEST_LABELS: usize = 160;
+const MAX_LABELS_LENGTH: usize = 160;
 /// How OpenTelemetry's default bounds begin. They are meant for milliseconds.
 const OPENTELEMETRY_BOUNDS: [f64; 5] = [5.0, 10.0, 25.0, 50.0, 75.0];
 
@@ -72,7 +72,7 @@ pub fn totals(metric: &Metric) -> Vec<Vec<String>> {
     sets.sort_by(|(_, a), (_, b)| b.total().total_cmp(&a.total()));
     sets.iter()
         .map(|(labels, histogram)| {
-            let labels = shortened(labels, LONGEST_LABELS);
+            let labels = shortened(labels, MAX_LABELS_LENGTH);
             vec![labels, figure(histogram.total()), reported(histogram, P99)]
         })
         .collect()
@@ -264,7 +264,7 @@ fn hides_slow_set(metric: &Metric) -> Option<Finding> {
         return None;
     }
 
-    let labels = shortened(&set.labels, LONGEST_LABELS);
+    let labels = shortened(&set.labels, MAX_LABELS_LENGTH);
     let total = figure(highest.total());
     let finding = Finding::risk("The sum of all labels hides a higher p99.")
         .because(format!(

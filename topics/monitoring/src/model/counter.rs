@@ -4,7 +4,7 @@ use std::ops::Range;
 
 /// A gap to the window’s edge of this many sample intervals means that the series began or ended
 /// there.
-const LONGEST_GAP: f64 = 1.1;
+const MAX_GAP_IN_INTERVALS: f64 = 1.1;
 
 #[derive(Clone, Copy)]
 pub struct Sample {
@@ -55,7 +55,8 @@ impl Series {
         // How long before the first sample the counter would have been at zero.
         let since_zero =
             if rise > 0.0 { covered * (first.value as f64 / rise) } else { f64::INFINITY };
-        let bridged = |gap: f64| if gap < interval * LONGEST_GAP { gap } else { interval / 2.0 };
+        let bridged =
+            |gap: f64| if gap < interval * MAX_GAP_IN_INTERVALS { gap } else { interval / 2.0 };
         // The counter cannot have been below zero.
         let before = bridged(f64::from(first.second + seconds - end)).min(since_zero);
         let after = bridged(f64::from(end - last.second));

@@ -11,7 +11,7 @@ use sketch::sizes::{HAIRLINE, MEDIUM, THIN};
 use sketch::{Area, Em, Place, Size, Style, Text, Track};
 
 /// The failures in 1,000 at the top of the plot, unless the second blip is higher.
-const HIGHEST: u32 = 100;
+const MIN_PLOT_TOP: u32 = 100;
 const NAME_WIDTH: Em = Em(5.5);
 const LANE_HEIGHT: Em = Em(3.4);
 const KNOB_GAP: Em = Em(0.85);
@@ -43,7 +43,7 @@ impl Picture<'_> {
             right.rows(self.sketch.space.tiny, [self.sketch.lines(1), Track::rest(), lanes]);
         self.selectable(plot, SubjectKind::Incidents);
         self.selectable(lanes.row(count - 1, count), SubjectKind::Rule);
-        let highest = HIGHEST.max(self.settings.blip) as f32;
+        let highest = MIN_PLOT_TOP.max(self.settings.blip) as f32;
         for incident in &day_with_blip(self.settings.blip) {
             self.draw_incident(plot, highest, incident);
         }

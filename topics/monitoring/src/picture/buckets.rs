@@ -20,7 +20,7 @@ const FALLING: usize = 14;
 /// The distance between dots shrinks by this factor until all piles fit.
 const PITCH_STEP: f32 = 0.9;
 const PITCH_TRIES: usize = 30;
-const SMALLEST_PITCH: f32 = 0.5;
+const MIN_PITCH: f32 = 0.5;
 const DOT_RADIUS_OF_PITCH: f32 = 0.42;
 const BAR_OF_BUCKET: f32 = 0.8;
 const GUESS_RADIUS: Em = Em(0.42);
@@ -70,7 +70,7 @@ impl Tray<'_> {
         std::iter::successors(Some(largest), |pitch| Some(pitch * PITCH_STEP))
             .take(PITCH_TRIES)
             .find(fits)
-            .unwrap_or(SMALLEST_PITCH)
+            .unwrap_or(MIN_PITCH)
     }
 
     /// Where the `nth` dot of a bucket's pile rests.

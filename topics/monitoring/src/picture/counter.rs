@@ -14,7 +14,7 @@ use sketch::{Area, Em, Look, Path, Place, Style, Text, Track, faded, tint};
 
 const SAMPLE_RADIUS: Em = Em(0.33);
 /// The share of the height that the counter reaches without a restart.
-const HIGHEST: f32 = 0.84;
+const FULL_HEIGHT_SHARE: f32 = 0.84;
 const SCRAPE_HEIGHT: Em = Em(6.0);
 
 /// A moment as a share of the plot's width.
@@ -37,7 +37,7 @@ impl Picture<'_> {
             [line, Track::rest(), line.only_if(self.has(Extra::Window)), line],
         );
         let plot = plot.padded(self.sketch.em, 0.0);
-        let full = counter.served_until(COUNTER_SECONDS) as f32 / HIGHEST;
+        let full = counter.served_until(COUNTER_SECONDS) as f32 / FULL_HEIGHT_SHARE;
         let at = |second: u32, value: u64| plot.point(share(second), 1.0 - value as f32 / full);
         let end = self.settings.query_second;
         let window = self.settings.window_seconds;

@@ -12,7 +12,7 @@ use explainer::words::number;
 use sketch::sizes::{MEDIUM, THICK};
 use sketch::{Area, Place, Style, Text, Track};
 
-const SHORTEST_AXIS_MS: u32 = 1000;
+const MIN_AXIS_MS: u32 = 1000;
 const AXIS_OVERHANG: f32 = 1.1;
 const TICK_MS: usize = 500;
 /// The slow requests can be grabbed within this share of their time.
@@ -27,7 +27,7 @@ const ARRIVING: f32 = 0.8;
 
 /// The time at the right edge, in ms.
 pub fn axis_end(timed: &Timed) -> f32 {
-    timed.times.iter().copied().fold(SHORTEST_AXIS_MS, u32::max) as f32 * AXIS_OVERHANG
+    timed.times.iter().copied().fold(MIN_AXIS_MS, u32::max) as f32 * AXIS_OVERHANG
 }
 
 pub fn colour_of(time: u32) -> Token {

@@ -16,8 +16,8 @@ use sketch::{Area, Em, Path, Place, Style, Text, Track, tint};
 
 const NAME_WIDTH: Em = Em(6.8);
 const TIME_WIDTH: Em = Em(6.2);
-const HIGHEST_SPAN: Em = Em(3.0);
-const LOWEST_TRACE: Em = Em(8.0);
+const MAX_SPAN_HEIGHT: Em = Em(3.0);
+const MIN_TRACE_HEIGHT: Em = Em(8.0);
 const LOG_LINES: f32 = 2.2;
 const TRACE_TO_METRIC_HEIGHT: f32 = 1.8;
 const CARD_ASPECT: f32 = 1.2;
@@ -47,7 +47,7 @@ impl Picture<'_> {
             if self.settings.show == Show::Trace { self.so_far(request.ms) } else { request.ms };
         let share = |time: u32| time.min(now) as f32 / request.ms as f32;
         let lane = |service: usize| {
-            plot.row(service, SERVICES.len()).flattened_to((plot.h / 8.0).min(HIGHEST_SPAN * em))
+            plot.row(service, SERVICES.len()).flattened_to((plot.h / 8.0).min(MAX_SPAN_HEIGHT * em))
         };
 
         for (nth, (service, span)) in SERVICES.iter().zip(request.trace(culprit)).enumerate() {
@@ -112,7 +112,8 @@ impl Picture<'_> {
     }
 
     pub(super) fn draw_signals(&mut self, body: Area, timed: &Timed) {
-        let trace = Track::share(TRACE_TO_METRIC_HEIGHT).at_least(LOWEST_TRACE * self.sketch.em);
+        let trace =
+            Track::share(TRACE_TO_METRIC_HEIGHT).at_least(MIN_TRACE_HEIGHT * self.sketch.em);
         let [metric, trace, log] = body.rows(
             self.sketch.space.medium,
             [Track::rest(), trace, Track::fixed(self.line_height() * LOG_LINES)],

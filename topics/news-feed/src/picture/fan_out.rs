@@ -15,11 +15,11 @@ use explainer::words::count;
 use sketch::sizes::{DOT_RADIUS, HAIRLINE, LINE_HEIGHT, MEDIUM};
 use sketch::{Area, Em, Path, Place, Point, Style, Text, Track, WIRE};
 
-const LOWEST_ACCOUNTS: Em = Em(4.2);
-const LOWEST_QUEUE: Em = Em(1.7);
-const LOWEST_CACHE: Em = Em(4.2);
-const LARGEST_AUTHOR: Em = Em(5.4);
-const WIDEST_OTHER_LIST: Em = Em(3.0);
+const MIN_ACCOUNTS_HEIGHT: Em = Em(4.2);
+const MIN_QUEUE_HEIGHT: Em = Em(1.7);
+const MIN_CACHE_HEIGHT: Em = Em(4.2);
+const MAX_AUTHOR_SIZE: Em = Em(5.4);
+const MAX_OTHER_LIST_WIDTH: Em = Em(3.0);
 const MOST_OWN_POSTS: usize = 3;
 /// The size of a post on its way.
 const POST_WIDTH: Em = Em(1.9);
@@ -57,11 +57,11 @@ impl Picture<'_> {
         let [accounts, _, queue, workers, cache, lists] = stage.rows(
             0.0,
             [
-                Track::share(1.3).at_least(LOWEST_ACCOUNTS * em),
+                Track::share(1.3).at_least(MIN_ACCOUNTS_HEIGHT * em),
                 Track::share(0.25).only_if(has_queue || others.is_empty()),
-                Track::share(0.4).at_least(LOWEST_QUEUE * em).only_if(has_queue),
+                Track::share(0.4).at_least(MIN_QUEUE_HEIGHT * em).only_if(has_queue),
                 Track::share(if has_queue { 0.9 } else { 0.4 }),
-                Track::share(1.2).at_least(LOWEST_CACHE * em),
+                Track::share(1.2).at_least(MIN_CACHE_HEIGHT * em),
                 Track::share(1.25).only_if(!others.is_empty()),
             ],
         );
@@ -147,7 +147,7 @@ impl Picture<'_> {
         let (caption, room) = column.split_top(2.0 * (LINE_HEIGHT * self.em));
         let room = room.split_top(self.sketch.space.small).1;
         let room = if account == AUTHOR {
-            room.narrowed_to(LARGEST_AUTHOR * self.em)
+            room.narrowed_to(MAX_AUTHOR_SIZE * self.em)
         } else {
             room.padded(self.sketch.space.large, 0.0)
         };
@@ -267,7 +267,7 @@ impl Picture<'_> {
             Text::name(&format!("lists of {}", count(accounts.len(), "more account"))).small(),
             Place::right_in(foot),
         );
-        let row = row.right_part(WIDEST_OTHER_LIST * self.em * accounts.len() as f32);
+        let row = row.right_part(MAX_OTHER_LIST_WIDTH * self.em * accounts.len() as f32);
         let rows = self.rows_in(row).clamp(1, MOST_OWN_POSTS);
         let mut tops = Vec::new();
         for (place, account) in accounts.iter().enumerate() {

@@ -45,12 +45,12 @@ const SECOND_LINES_ALPHA: f32 = 80.0;
 const READER_RADIUS: f32 = 0.085;
 const FRIEND_RADIUS: f32 = 0.018;
 const USER_RADIUS: f32 = 0.3;
-const SMALLEST_DOT_PX: f32 = 0.8;
+const MIN_DOT_RADIUS_PX: f32 = 0.8;
 const SECOND_HOP_GROWTH: f32 = 1.4;
 
-const NARROWEST_TABLE: Em = Em(9.6);
-const WIDEST_TABLE: Em = Em(13.5);
-const HIGHEST_TABLE: Em = Em(24.0);
+const MIN_TABLE_WIDTH: Em = Em(9.6);
+const MAX_TABLE_WIDTH: Em = Em(13.5);
+const MAX_TABLE_HEIGHT: Em = Em(24.0);
 /// The disc's width, as a multiple of the table's.
 const DISC_WEIGHT: f32 = 2.2;
 
@@ -73,10 +73,10 @@ impl Picture<'_> {
         // All hops are worded alike.
         let unit = if is_phone { "" } else { " new" };
         let [note, body] = self.sketch.stage().rows(self.sketch.space.tiny, [note, Track::rest()]);
-        let table = Track::rest().at_least(NARROWEST_TABLE * em).at_most(WIDEST_TABLE * em);
+        let table = Track::rest().at_least(MIN_TABLE_WIDTH * em).at_most(MAX_TABLE_WIDTH * em);
         let [disc, table] =
             body.columns(self.sketch.space.medium, [Track::share(DISC_WEIGHT), table]);
-        let entries = table.flattened_to(HIGHEST_TABLE * em).grid(1, MOST_HOPS + 1, 0.0);
+        let entries = table.flattened_to(MAX_TABLE_HEIGHT * em).grid(1, MOST_HOPS + 1, 0.0);
 
         let unreached = self.draw_rings(disc.fitted(1.0));
         for (index, hop) in world.hops.iter().enumerate() {
@@ -166,7 +166,7 @@ impl Picture<'_> {
 
         let size = (USER_RADIUS * radius / (users as f32).sqrt())
             .min(DOT_RADIUS * self.em)
-            .max(SMALLEST_DOT_PX);
+            .max(MIN_DOT_RADIUS_PX);
         self.sketch.dots(outside.iter().flatten().copied(), size, faded(Token::Soft));
         for (index, places) in rings.into_iter().enumerate() {
             let size = match index {

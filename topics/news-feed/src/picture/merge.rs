@@ -21,8 +21,8 @@ const DATABASE_WEIGHT: f32 = 2.6;
 const NAMED_ROW_SHARE: f32 = 0.1;
 const NAME_WIDTH: Em = Em(5.0);
 const MERGE_WIDTH: Em = Em(3.6);
-const NARROWEST_POST: Em = Em(3.7);
-const HIGHEST_POST: Em = Em(2.0);
+const MIN_POST_WIDTH: Em = Em(3.7);
+const MAX_POST_HEIGHT: Em = Em(2.0);
 /// A post's height, as a share of its row's.
 const POST_SHARE: f32 = 0.82;
 /// How many posts the row of an account without a name shows.
@@ -121,9 +121,9 @@ impl Picture<'_> {
     /// The posts that are on the phone are drawn in full colour.
     fn draw_row(&mut self, row: Area, account: User, merge: Point) {
         let world = self.world;
-        let columns = ((row.w / (NARROWEST_POST * self.em)) as usize).clamp(1, PAGE);
+        let columns = ((row.w / (MIN_POST_WIDTH * self.em)) as usize).clamp(1, PAGE);
         self.sketch.line(row.left_middle(), row.right_middle(), Style::line(Token::Line, HAIRLINE));
-        let cards = row.flattened_to((POST_SHARE * row.h).min(HIGHEST_POST * self.em));
+        let cards = row.flattened_to((POST_SHARE * row.h).min(MAX_POST_HEIGHT * self.em));
         let most =
             if people::role(account).is_some() { columns } else { columns.min(UNNAMED_POSTS) };
         for (place, post) in world.service.posts(account).iter().rev().take(most).enumerate() {

@@ -27,14 +27,14 @@ use sim::Micros;
 use sketch::{Area, Em, Place, Point, Size, Sketch, Text, Track};
 
 /// The least width of the phone, without its margins.
-const NARROWEST_PHONE: Em = Em(4.8);
+const MIN_PHONE_WIDTH: Em = Em(4.8);
 /// With two pages, a card has only one line for its time and its fault.
-const NARROWEST_PAGING_PHONE: Em = Em(7.7);
-const WIDEST_PHONE: Em = Em(10.2);
+const MIN_PAGING_PHONE_WIDTH: Em = Em(7.7);
+const MAX_PHONE_WIDTH: Em = Em(10.2);
 /// The stage's width, as a multiple of the phone's.
 const STAGE_TO_PHONE: f32 = 4.0;
 /// The height that the mechanism keeps. In a lower picture, the costs are left out.
-const LOWEST_MECHANISM: Em = Em(27.0);
+const MIN_MECHANISM_HEIGHT: Em = Em(27.0);
 
 /// How much of the fan-out a lesson's step shows.
 #[derive(Clone, Copy, PartialEq)]
@@ -75,7 +75,7 @@ impl Picture<'_> {
         let margins = 2.0 * space.medium + space.small;
         let phone = Track::rest()
             .at_least(narrowest_phone * self.em + margins)
-            .at_most(WIDEST_PHONE * self.em);
+            .at_most(MAX_PHONE_WIDTH * self.em);
         let for_wires = if self.sketch.size == Size::Desk {
             2.0 * space.huge
         } else {
@@ -88,11 +88,11 @@ impl Picture<'_> {
     }
 
     fn draw_feed(&mut self, shows_costs: bool) {
-        let mechanism = Track::rest().at_least(LOWEST_MECHANISM * self.em);
+        let mechanism = Track::rest().at_least(MIN_MECHANISM_HEIGHT * self.em);
         let costs = Track::fixed(costs::HEIGHT * self.em).optional().only_if(shows_costs);
         let [mechanism, costs] =
             self.sketch.stage().rows(self.sketch.space.medium, [mechanism, costs]);
-        let regions = self.regions(mechanism, NARROWEST_PHONE);
+        let regions = self.regions(mechanism, MIN_PHONE_WIDTH);
         if self.world.settings.has_timelines() {
             self.draw_fan_out(regions);
         } else {
@@ -155,7 +155,7 @@ impl Drawing for World {
                 }
             }
             Show::Pages => {
-                picture.draw_paging(picture.regions(picture.sketch.stage(), NARROWEST_PAGING_PHONE))
+                picture.draw_paging(picture.regions(picture.sketch.stage(), MIN_PAGING_PHONE_WIDTH))
             }
             Show::Feed => picture.draw_feed(shows_costs),
         }

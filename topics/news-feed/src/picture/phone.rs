@@ -21,7 +21,7 @@ pub const MERGED: f32 = 0.5;
 /// A card's height, as a share of its row's.
 const CARD_SHARE: f32 = 0.86;
 /// A lower card has one line.
-const LOWEST_TWO_LINES: Em = Em(2.4);
+const MIN_HEIGHT_WITH_TWO_LINES: Em = Em(2.4);
 const STROKE_INK: Ink = Ink::with_alpha(Token::Soft, 90);
 
 /// Says where in the picture a post has come from.
@@ -132,7 +132,7 @@ impl Picture<'_> {
         };
         self.sketch.rect(card, self.card_corner(card), style);
 
-        let lines = if card.h >= LOWEST_TWO_LINES * em { 2 } else { 1 };
+        let lines = if card.h >= MIN_HEIGHT_WITH_TWO_LINES * em { 2 } else { 1 };
         let inside = card.padded(space.small, 0.0).flattened_to(LINE_HEIGHT * em * lines as f32);
         let time = Text::name(&time_of(post)).small();
         let (symbol, rest) = inside.row(0, lines).split_left(SYMBOL_WIDTH * em + space.tiny);

@@ -31,7 +31,7 @@ pub const GOLDEN_TURN: f32 = 0.381_966;
 pub const SYMBOL_RADIUS: Em = Em(0.28);
 pub const SYMBOL_WIDTH: Em = Em(0.85);
 /// A lower post has only its author's symbol.
-const LOWEST_TIMED_POST: Em = Em(0.85);
+const MIN_TIMED_POST_HEIGHT: Em = Em(0.85);
 /// The height that a stack needs for each post with a time.
 const POST_PITCH: Em = Em(1.06);
 
@@ -133,7 +133,7 @@ impl Picture<'_> {
         let is_quiet = shade == Shade::Grey
             || (shade == Shade::Pale && self.world.settings.show != Show::Pages);
         let is_too_small =
-            area.w < width + self.sketch.space.medium || area.h < LOWEST_TIMED_POST * em;
+            area.w < width + self.sketch.space.medium || area.h < MIN_TIMED_POST_HEIGHT * em;
         if is_quiet || is_too_small {
             return self.draw_author_symbol(area.middle(), radius, post.author, symbol_ink);
         }

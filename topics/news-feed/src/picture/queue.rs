@@ -12,9 +12,9 @@ use sketch::sizes::{HAIRLINE, THIN};
 use sketch::{Area, Em, Look, Path, Place, Point, Style, Text, WIRE, faded};
 
 /// The least width of a job, without its gap.
-const NARROWEST_JOB: Em = Em(1.1);
+const MIN_JOB_WIDTH: Em = Em(1.1);
 
-const LARGEST_WORKER: Em = Em(2.6);
+const MAX_WORKER_SIZE: Em = Em(2.6);
 /// A worker's greatest size, as a share of its row's height.
 const WORKER_SHARE: f32 = 0.45;
 /// The size of a copy on its way, as shares of the largest worker's.
@@ -33,7 +33,7 @@ impl Picture<'_> {
         );
         let room = queue.inset(padding);
         let jobs = self.world.queue.ready.len();
-        let needed_width = jobs as f32 * (NARROWEST_JOB * self.em + self.sketch.space.medium);
+        let needed_width = jobs as f32 * (MIN_JOB_WIDTH * self.em + self.sketch.space.medium);
         if jobs == 0 {
             self.sketch.label(Text::soft("queue of jobs: empty").or("queue"), Place::inside(room));
         } else if needed_width <= room.w {
@@ -48,7 +48,7 @@ impl Picture<'_> {
         let world = self.world;
         let ready = &world.queue.ready;
         let slots =
-            ready.len().max((room.w / (NARROWEST_JOB * self.em + self.sketch.space.huge)) as usize);
+            ready.len().max((room.w / (MIN_JOB_WIDTH * self.em + self.sketch.space.huge)) as usize);
         for (place, job) in ready.iter().enumerate() {
             let Some(batch) = world.batch(job.tag) else { continue };
             let slot = room.column(slots - 1 - place, slots).padded(HAIRLINE, 0.0);
@@ -93,7 +93,7 @@ impl Picture<'_> {
         let workers = world.workers.len();
         let name = Text::name(&count(workers, "worker")).small();
         let width = self.sketch.width_of(&name) + self.sketch.space.medium;
-        let largest = (WORKER_SHARE * area.h).min(LARGEST_WORKER * em);
+        let largest = (WORKER_SHARE * area.h).min(MAX_WORKER_SIZE * em);
         let line = area.top_part(largest).moved(0.0, self.sketch.space.medium);
         let row = line.right_part((line.w - width).min(2.0 * largest * workers as f32));
         self.sketch.label(name, Place::left_of(row));

@@ -12,9 +12,9 @@ use explainer::words::capitalised;
 use sketch::sizes::{CELL_CORNER, HAIRLINE, THIN};
 use sketch::{Area, Em, Place, Point, Style, Text, Track, WIRE};
 
-const NARROWEST_TIMELINE: Em = Em(2.6);
-const NARROWEST_READER: Em = Em(4.4);
-const WIDEST_READER: Em = Em(5.4);
+const MIN_TIMELINE_WIDTH: Em = Em(2.6);
+const MIN_READER_WIDTH: Em = Em(4.4);
+const MAX_READER_WIDTH: Em = Em(5.4);
 /// The width of the lettered timelines together, as a multiple of the reader's.
 const LETTERED_WEIGHT: f32 = 4.5;
 const ELLIPSIS_WIDTH: Em = Em(0.9);
@@ -52,7 +52,7 @@ impl Picture<'_> {
         let space = self.sketch.space;
         let (stacks, names) = self.draw_store(cache).split_bottom(em + space.tiny);
         let others = Track::fixed(ELLIPSIS_WIDTH * em + space.medium);
-        let reader = Track::rest().at_least(NARROWEST_READER * em).at_most(WIDEST_READER * em);
+        let reader = Track::rest().at_least(MIN_READER_WIDTH * em).at_most(MAX_READER_WIDTH * em);
         let [lettered, others, stack] =
             stacks.columns(0.0, [Track::share(LETTERED_WEIGHT), others, reader]);
         let reader = Drawn { stack, cells: Vec::new() };
@@ -60,7 +60,7 @@ impl Picture<'_> {
         // Letters matter only where single followers differ.
         let has_letters = matches!(world.latest, Latest::Visit { .. })
             || world.service.timelines() < world.settings.users as usize;
-        let fitting = ((lettered.w / (NARROWEST_TIMELINE * em)) as usize).min(LETTERED.len());
+        let fitting = ((lettered.w / (MIN_TIMELINE_WIDTH * em)) as usize).min(LETTERED.len());
         let shown = if has_letters { LETTERED.len() } else { fitting };
         let mut timelines =
             Timelines { cache, lettered, shown, elsewhere: others.top_middle(), reader };

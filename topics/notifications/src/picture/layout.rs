@@ -14,15 +14,15 @@ use sketch::{Area, Em, Point, Size, Sketch, Track};
 
 /// From this height on, a lane has room for the trays and the frequency cap.
 const FULL_LANE: Em = Em(11.0);
-const LOWEST_STRIP: Em = Em(5.6);
-const LOWEST_CAP: Em = Em(2.1);
-const HIGHEST_PRIORITY_LANE: Em = Em(3.0);
-const NARROWEST_PROVIDER: Em = Em(5.3);
-const NARROWEST_PHONE: Em = Em(8.0);
+const MIN_STRIP_HEIGHT: Em = Em(5.6);
+const MIN_CAP_HEIGHT: Em = Em(2.1);
+const MAX_PRIORITY_LANE_HEIGHT: Em = Em(3.0);
+const MIN_PROVIDER_WIDTH: Em = Em(5.3);
+const MIN_PHONE_WIDTH: Em = Em(8.0);
 const PHONE_ASPECT: f32 = 0.48;
 /// The height that the provider keeps, before the other users' phones below it get any room.
 const PROVIDER_OVER_CROWD: Em = Em(10.0);
-const LOWEST_CROWD: Em = Em(6.0);
+const MIN_CROWD_HEIGHT: Em = Em(6.0);
 
 /// Which variant of the picture is drawn. The steps of a lesson can ask for a simpler one.
 #[derive(Clone, Copy, PartialEq)]
@@ -96,7 +96,7 @@ impl Layout {
         let has_campaign = world.settings.has_campaign();
         let strip = |part| {
             Track::share(0.36)
-                .at_least(LOWEST_STRIP * em)
+                .at_least(MIN_STRIP_HEIGHT * em)
                 .optional()
                 .only_if(has_campaign && wants(part))
         };
@@ -108,7 +108,7 @@ impl Layout {
         let has_chart = !backlog.is_empty() || !funnel.is_empty();
         let is_tight = sketch.size == Size::Phone && has_chart;
         let has_phone = !wants(Extra::NoPhone) && !is_tight;
-        let width = (PHONE_ASPECT * main.h).min(main.w / 3.0).max(NARROWEST_PHONE * em);
+        let width = (PHONE_ASPECT * main.h).min(main.w / 3.0).max(MIN_PHONE_WIDTH * em);
         let [left, phone] =
             main.columns(space.huge, [Track::rest(), Track::fixed(width).only_if(has_phone)]);
 
@@ -154,10 +154,11 @@ impl Places {
         });
         let calls = Track::share(0.8).only_if(layout.focus == Focus::All);
         let [queues, calls, side] =
-            body.columns(0.0, [Track::rest(), calls, side.at_least(NARROWEST_PROVIDER * em)]);
+            body.columns(0.0, [Track::rest(), calls, side.at_least(MIN_PROVIDER_WIDTH * em)]);
 
         let has_crowd = !layout.phone.is_empty() && !holds_queue && settings.has_campaign();
-        let crowd = Track::share(0.85).at_least(LOWEST_CROWD * em).optional().only_if(has_crowd);
+        let crowd =
+            Track::share(0.85).at_least(MIN_CROWD_HEIGHT * em).optional().only_if(has_crowd);
         let [provider, crowd] = side.rows(
             space.huge,
             [Track::rest().at_least((PROVIDER_OVER_CROWD * em).min(side.h)), crowd],
@@ -207,8 +208,9 @@ impl Places {
             settings.has_priority && settings.codes == lane.channel && !layout.phone.is_empty();
         let has_cap = is_full && lane.channel == Channel::Push && world.cap.is_some();
 
-        let priority = Track::share(0.16).at_least(em).at_most(HIGHEST_PRIORITY_LANE * em);
-        let cap = Track::share(if settings.push > 0 { 0.7 } else { 1.6 }).at_least(LOWEST_CAP * em);
+        let priority = Track::share(0.16).at_least(em).at_most(MAX_PRIORITY_LANE_HEIGHT * em);
+        let cap =
+            Track::share(if settings.push > 0 { 0.7 } else { 1.6 }).at_least(MIN_CAP_HEIGHT * em);
         [
             priority.only_if(has_priority),
             sketch.lines(1).only_if(is_full && lane.pacer.is_some()),
@@ -222,7 +224,7 @@ impl Places {
     pub fn worker(&self, index: usize, count: usize, em: f32) -> WorkerPlace {
         /// Workers of this size stay in fewer columns, even if more would make them larger.
         const LARGE_ENOUGH: Em = Em(2.2);
-        const LARGEST_RADIUS: Em = Em(2.6);
+        const MAX_RADIUS: Em = Em(2.6);
         const RADIUS_SHARE: f32 = 0.46;
         const MOST_COLUMNS: usize = 6;
 
@@ -245,7 +247,7 @@ impl Places {
         WorkerPlace {
             is_crowded: track.h < LINE_HEIGHT * em,
             centre: cell.middle(),
-            radius: (RADIUS_SHARE * size(columns)).min(LARGEST_RADIUS * em),
+            radius: (RADIUS_SHARE * size(columns)).min(MAX_RADIUS * em),
             from,
             to: Area::from(from).moved_into(side).middle(),
         }

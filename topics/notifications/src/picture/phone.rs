@@ -16,8 +16,8 @@ use sketch::sizes::{
 };
 use sketch::{Area, Em, Look, Path, Place, Point, Sketch, Style, Text, Track, WIRE};
 
-const LOWEST_BANNER: Em = Em(2.3);
-const BEST_BANNER: Em = Em(5.6);
+const MIN_BANNER_HEIGHT: Em = Em(2.3);
+const MAX_BANNER_HEIGHT: Em = Em(5.6);
 /// The outline of the hills on the wallpaper, as shares of its width and height.
 const HILLS: [(f32, f32); 7] =
     [(0.0, 0.76), (0.28, 0.62), (0.5, 0.74), (0.74, 0.58), (1.0, 0.72), (1.0, 1.0), (0.0, 1.0)];
@@ -148,8 +148,8 @@ pub fn draw(sketch: &mut Sketch, world: &World, at: Micros, phone: Area) {
     sketch.action_button(button, "Ask for a login code", &Action::Code);
     sketch.pill(button, Look::Plain, Text::new("Log in"));
 
-    let banners = banners(world, at, (list.h / (LOWEST_BANNER * em)) as usize);
-    let list = list.top_part(BEST_BANNER * em * banners.len() as f32);
+    let banners = banners(world, at, (list.h / (MIN_BANNER_HEIGHT * em)) as usize);
+    let list = list.top_part(MAX_BANNER_HEIGHT * em * banners.len() as f32);
     for (cell, banner) in list.grid(1, banners.len().max(1), space.small).cells().zip(banners) {
         draw_banner(sketch, cell, banner);
     }
@@ -159,7 +159,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, at: Micros, phone: Area) {
 fn draw_banner(sketch: &mut Sketch, area: Area, banner: Banner) {
     const WORDS_HEIGHT: Em = Em(3.1);
     const ICON_BESIDE: Em = Em(11.0);
-    const LARGEST_TITLE: f32 = 1.4;
+    const MAX_TITLE_SCALE: f32 = 1.4;
 
     sketch.card(area, CARD_CORNER * sketch.em, banner.look);
     let inner = area.inset(sketch.space.small);
@@ -175,7 +175,7 @@ fn draw_banner(sketch: &mut Sketch, area: Area, banner: Banner) {
         draw_icon(sketch, icon, &banner);
     }
 
-    let title = banner.title.scaled(LARGEST_TITLE).ink(banner.look.text());
+    let title = banner.title.scaled(MAX_TITLE_SCALE).ink(banner.look.text());
     sketch.label(
         title.over(Text::new(&banner.detail).small().optional()).shrinking(),
         Place::inside(words),

@@ -12,8 +12,8 @@ use sim::Micros;
 use sketch::sizes::{CARD_CORNER, MEDIUM, THIN};
 use sketch::{Area, Em, Look, Path, Place, Sketch, Style, Text, Track};
 
-const LOWEST_MAST: Em = Em(2.4);
-const HIGHEST_MAST: Em = Em(5.0);
+const MIN_MAST_HEIGHT: Em = Em(2.4);
+const MAX_MAST_HEIGHT: Em = Em(5.0);
 
 pub fn draw(sketch: &mut Sketch, world: &World, lane: &Lane, at: Micros, places: &Places) {
     let area = places.provider;
@@ -29,8 +29,8 @@ pub fn draw(sketch: &mut Sketch, world: &World, lane: &Lane, at: Micros, places:
 
     let has_status = is_down || world.settings.has_campaign();
     let mast = Track::share(0.5)
-        .at_least(LOWEST_MAST * sketch.em)
-        .at_most(HIGHEST_MAST * sketch.em)
+        .at_least(MIN_MAST_HEIGHT * sketch.em)
+        .at_most(MAX_MAST_HEIGHT * sketch.em)
         .optional();
     let status = Track::rest().at_least(sketch.em).only_if(has_status);
     let tracks = [mast, sketch.lines(1), status, sketch.lines(1).only_if(has_status)];
@@ -95,11 +95,11 @@ fn draw_status(sketch: &mut Sketch, world: &World, lane: &Lane, at: Micros, area
 /// A token for each batch that the provider would accept, and an empty place for each that is used
 /// up.
 fn draw_quota(sketch: &mut Sketch, lane: &Lane, at: Micros, area: Area) {
-    const LARGEST_TOKEN: Em = Em(1.2);
+    const MAX_TOKEN_SIZE: Em = Em(1.2);
     let capacity = (lane.provider.capacity() / lane.channel.limit()) as usize;
     let left = lane.provider.room(at).div_ceil(lane.channel.limit()) as usize;
     for (count, ink) in [(capacity, Token::Line.into()), (left, Ink::with_alpha(Token::Green, 170))]
     {
-        sketch.pile(area, count, capacity, LARGEST_TOKEN * sketch.em, ink);
+        sketch.pile(area, count, capacity, MAX_TOKEN_SIZE * sketch.em, ink);
     }
 }

@@ -3,8 +3,8 @@
 use sketch::{Area, Em, Path, Point};
 use std::f32::consts::PI;
 
-const SMALLEST_PITCH_PX: f32 = 0.8;
-const WIDEST: Em = Em(3.6);
+const MIN_PITCH_PX: f32 = 0.8;
+const MAX_PITCH: Em = Em(3.6);
 /// The room that the walls and the gap between two rows take.
 const WALLS_PX: f32 = 7.0;
 /// The least distance from one row to the next, in widths of the pipe and without the walls.
@@ -35,9 +35,8 @@ impl Snake {
             Snake { area, rows: most_rows, row_pitch, pitch }
         };
 
-        let mut pitch =
-            (WIDEST * em).min(area.w / 5.0).min(area.h - WALLS_PX).max(SMALLEST_PITCH_PX);
-        while pitch > SMALLEST_PITCH_PX && with_pitch(pitch).capacity() < capacity {
+        let mut pitch = (MAX_PITCH * em).min(area.w / 5.0).min(area.h - WALLS_PX).max(MIN_PITCH_PX);
+        while pitch > MIN_PITCH_PX && with_pitch(pitch).capacity() < capacity {
             pitch *= 0.97;
         }
         with_pitch(pitch)

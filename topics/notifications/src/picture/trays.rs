@@ -164,10 +164,10 @@ fn draw_dead_tokens(sketch: &mut Sketch, world: &World, lane: &Lane, area: Area)
 /// Draws the frequency cap, and below it a tray with the likes that it has held back or dropped.
 fn draw_cap(sketch: &mut Sketch, world: &World, cap: &Cap, at: Micros, area: Area) {
     const LIKES_IN_TRAY: usize = 12;
-    const LARGEST_LIKE: Em = Em(0.7);
-    const LOWEST_TRAY: Em = Em(2.2);
+    const MAX_LIKE_SIZE: Em = Em(0.7);
+    const MIN_TRAY_HEIGHT: Em = Em(2.2);
     let gate = Track::rest().at_least(LINE_HEIGHT * sketch.em);
-    let tray = Track::share(1.15).at_least(LOWEST_TRAY * sketch.em).optional();
+    let tray = Track::share(1.15).at_least(MIN_TRAY_HEIGHT * sketch.em).optional();
     let [gate, tray] = area.rows(sketch.space.medium, [gate, tray]);
     draw_gate(sketch, world, cap.room(at) as usize, gate);
     if tray.is_empty() {
@@ -182,13 +182,13 @@ fn draw_cap(sketch: &mut Sketch, world: &World, cap: &Cap, at: Micros, area: Are
     let long = count(likes, "like") + long_fate;
     let brief = count(likes, "like") + short_fate;
     let tray = draw_tray(sketch, tray, Text::soft(&long).or(&brief).or(short_fate));
-    sketch.pile(inside_of(tray), likes, LIKES_IN_TRAY, LARGEST_LIKE * sketch.em, ink);
+    sketch.pile(inside_of(tray), likes, LIKES_IN_TRAY, MAX_LIKE_SIZE * sketch.em, ink);
 }
 
 /// Draws the cap as a box with a circle (a seat) for each notification that it allows in a minute.
 /// All but the `free` ones are filled.
 fn draw_gate(sketch: &mut Sketch, world: &World, free: usize, gate: Area) {
-    const LARGEST_SEAT: Em = Em(1.3);
+    const MAX_SEAT_SIZE: Em = Em(1.3);
     const SEAT_SHARE: f32 = 0.4;
     let seats = world.settings.cap as usize;
     sketch.rect(
@@ -208,7 +208,7 @@ fn draw_gate(sketch: &mut Sketch, world: &World, free: usize, gate: Area) {
     } else {
         let name = Text::name(&words).or(&format!("cap: {}/min", seats)).or("cap").small();
         let row =
-            Track::rest().at_least((LARGEST_SEAT * sketch.em * seats as f32).max(inner.w / 3.0));
+            Track::rest().at_least((MAX_SEAT_SIZE * sketch.em * seats as f32).max(inner.w / 3.0));
         let [head, row] = inner.columns(0.0, [sketch.column_for(std::slice::from_ref(&name)), row]);
         sketch.label(name, Place::left_in(head.in_row(gate)));
         row
@@ -220,7 +220,7 @@ fn draw_gate(sketch: &mut Sketch, world: &World, free: usize, gate: Area) {
             if seat + free < seats { Look::Solid(Token::Pink) } else { Look::Ghost(Token::Pink) };
         sketch.circle(
             cell.middle(),
-            (SEAT_SHARE * cell.shorter_side()).min(LARGEST_SEAT * sketch.em),
+            (SEAT_SHARE * cell.shorter_side()).min(MAX_SEAT_SIZE * sketch.em),
             look.style(),
         );
     }

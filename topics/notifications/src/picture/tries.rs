@@ -12,14 +12,14 @@ use sim::{Micros, SECOND};
 use sketch::sizes::{BADGE_RADIUS, CARD_CORNER, MEDIUM, THICK};
 use sketch::{Area, Em, Look, Path, Place, Point, Sketch, Style, Text, Track, tint};
 
-const NARROWEST_WORKER: Em = Em(4.5);
+const MIN_WORKER_WIDTH: Em = Em(4.5);
 
 /// Draws a worker on the left, and a row for each of its attempts to send the latest login code.
 /// Returns a point on the worker, at which a note can point.
 pub fn draw(sketch: &mut Sketch, world: &World, lane: &Lane, at: Micros, places: &Places) -> Point {
     let area = places.queue.in_row(places.provider);
     let [worker, rows] = area
-        .columns(0.0, [Track::rest().at_least(NARROWEST_WORKER * sketch.em), Track::share(2.3)]);
+        .columns(0.0, [Track::rest().at_least(MIN_WORKER_WIDTH * sketch.em), Track::share(2.3)]);
     let component = Component::Workers(lane.channel);
     sketch.rect(worker, CARD_CORNER * sketch.em, Style::line(Token::Soft, MEDIUM));
     let gear = worker.inset(sketch.space.medium).fitted(1.0);

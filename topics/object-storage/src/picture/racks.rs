@@ -16,13 +16,13 @@ use steps::Moment;
 
 /// Leaves a ghost of the shard that a dead rack held.
 const VEIL: Ink = Ink::with_alpha(Token::Card, 210);
-const WIDEST_RACK: Em = Em(16.0);
+const MAX_RACK_WIDTH: Em = Em(16.0);
 const NAME_MARGIN: Em = Em(0.6);
 const UNIT_HEIGHT: Em = Em(0.8);
-const LOWEST_SHARD: Em = Em(3.0);
-const LOWEST_TOP: Em = Em(4.4);
+const MIN_SHARD_HEIGHT: Em = Em(3.0);
+const MIN_TOP_HEIGHT: Em = Em(4.4);
 /// Small, so that the metadata does not seem to hold the shards themselves.
-const TALLEST_METADATA_ICON: Em = Em(2.2);
+const MAX_METADATA_ICON_HEIGHT: Em = Em(2.2);
 const METADATA_RIM: Em = Em(0.6);
 /// A lower picture has room for the original or for zones and checksums, but not for both.
 const HEIGHT_FOR_ALL: Em = Em(23.0);
@@ -64,7 +64,7 @@ pub fn draw(sketch: &mut Sketch, room: Area, moment: &Moment<Store>, view: &View
         0.0,
         [
             Track::share(if focus == Focus::Writing { 3.0 } else { 2.4 })
-                .at_least(LOWEST_TOP * sketch.em)
+                .at_least(MIN_TOP_HEIGHT * sketch.em)
                 .only_if(has_top),
             Track::share(0.9).only_if(has_top),
             sketch.lines(1).only_if(has_zones),
@@ -80,7 +80,7 @@ pub fn draw(sketch: &mut Sketch, room: Area, moment: &Moment<Store>, view: &View
         && store.object.shards.iter().all(|shard| shard.rack < store.object.code.total());
     let hides_spare = focus != Focus::Everything && is_spare_idle;
     let count = if hides_spare { store.object.code.total() } else { store.object.racks() } as usize;
-    let racks = Track::rest().at_most(WIDEST_RACK * sketch.em * count as f32);
+    let racks = Track::rest().at_most(MAX_RACK_WIDTH * sketch.em * count as f32);
     let [side, row] = row
         .columns(sketch.space.small, [sketch.column_for(&heading).only_if(has_checksums), racks]);
     let racks: Vec<_> = row.grid(count, 1, sketch.space.large).cells().collect();
@@ -100,7 +100,8 @@ pub fn draw(sketch: &mut Sketch, room: Area, moment: &Moment<Store>, view: &View
     // Where each shard's wire begins.
     let mut origins = Vec::new();
     if has_top {
-        let database = Track::rest().at_most(WIDEST_RACK * sketch.em).only_if(has(Extra::Metadata));
+        let database =
+            Track::rest().at_most(MAX_RACK_WIDTH * sketch.em).only_if(has(Extra::Metadata));
         let [original, metadata] = top.columns(
             sketch.space.large,
             [Track::share(1.7).only_if(focus != Focus::Reading), database],
@@ -205,7 +206,7 @@ fn draw_metadata(sketch: &mut Sketch, area: Area, store: &Store) {
     for (index, shard) in store.object.shards.iter().enumerate() {
         let column = icons.column(index, store.written.len());
         let icon = column
-            .bottom_part(column.h.min(TALLEST_METADATA_ICON * sketch.em))
+            .bottom_part(column.h.min(MAX_METADATA_ICON_HEIGHT * sketch.em))
             .inset(sketch.space.tiny);
         pixels::draw_shard(sketch, icon.fitted(pixels::shard_aspect(store)), store, index);
         let ink = match shard.bytes {
@@ -277,7 +278,7 @@ fn draw_rack(
     draw_cabinet(sketch, area, is_dead);
     let inner = area.inset(sketch.space.small);
     let unit = Track::fixed(UNIT_HEIGHT * sketch.em).optional();
-    let slot = Track::rest().at_least(LOWEST_SHARD * sketch.em);
+    let slot = Track::rest().at_least(MIN_SHARD_HEIGHT * sketch.em);
     let tracks = [sketch.lines(1), unit, slot, sketch.lines(2).only_if(has_checksums)];
     let [name, unit, slot, _checksums] = inner.rows(sketch.space.small, tracks);
     let text = Text::new(&format!("rack {number}")).or(&number.to_string()).small();

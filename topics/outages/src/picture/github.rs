@@ -28,7 +28,7 @@ const CROWN: Edges = [28, 0, 72, 0];
 const CONTENT: Edges = [7, 25, 93, 80];
 const NAME: Edges = [0, 84, 100, 93];
 
-const WIDEST_DATABASE: Em = Em(12.0);
+const MAX_DATABASE_WIDTH: Em = Em(12.0);
 /// How far down a database's side the cable is attached.
 const CABLE_HEIGHT_SHARE: f32 = 0.18;
 /// A database holds a grid of dots with this many columns and rows.
@@ -79,8 +79,8 @@ pub fn draw(sketch: &mut Sketch, replay: &Replay) {
         map(sketch, replay.place(MAP));
     }
 
-    let west = replay.place(WEST).narrowed_to(WIDEST_DATABASE * sketch.em);
-    let east = replay.place(EAST).narrowed_to(WIDEST_DATABASE * sketch.em);
+    let west = replay.place(WEST).narrowed_to(MAX_DATABASE_WIDTH * sketch.em);
+    let east = replay.place(EAST).narrowed_to(MAX_DATABASE_WIDTH * sketch.em);
     let has_failed_over = world.primary_region() == Region::West;
     let primary = if has_failed_over { west } else { east };
 

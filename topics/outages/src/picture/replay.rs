@@ -13,7 +13,7 @@ use sim::{Micros, SECOND};
 use sketch::sizes::{DOT_RADIUS, MEDIUM};
 use sketch::{Area, Em, Look, Path, Place, Point, Sketch, Style, Text, faded, tint};
 
-const NARROWEST_STREAM: Em = Em(0.6);
+const MIN_STREAM_WIDTH: Em = Em(0.6);
 /// How much wider a stream is at its full strength.
 const STREAM_GROWTH: Em = Em(1.5);
 /// The distance between two dots of a stream at its full strength.
@@ -122,7 +122,7 @@ impl Replay<'_> {
         }
 
         let extra_width = STREAM_GROWTH * sketch.em * strength;
-        sketch.path(route, Style::line(tint(colour), NARROWEST_STREAM * sketch.em + extra_width));
+        sketch.path(route, Style::line(tint(colour), MIN_STREAM_WIDTH * sketch.em + extra_width));
 
         let middle = route.point_at(0.5);
         let rough_length =

@@ -25,7 +25,7 @@ const CHIP: Edges = [11, 24, 29, 48];
 const CARD_NUMBER: Edges = [11, 66, 89, 74];
 
 /// A stack has room for at least this many coins, so that they keep their size with fewer retries.
-const LOWEST_STACK: usize = 4;
+const MIN_STACK_LEVELS: usize = 4;
 /// The distance between the arrows of two attempts.
 const ARROW_STEP: Em = Em(0.7);
 
@@ -143,7 +143,7 @@ fn customers(sketch: &mut Sketch, replay: &Replay) {
     replay.part(sketch, columns.in_row(people), "top-ups");
 
     let top_ups = replay.world.top_ups();
-    let levels = top_ups.iter().map(|top_up| top_up.charges).fold(LOWEST_STACK, usize::max);
+    let levels = top_ups.iter().map(|top_up| top_up.charges).fold(MIN_STACK_LEVELS, usize::max);
     let places = if sketch.size == Size::Phone { 6 } else { 8 };
     let shown = top_ups.len().min(places);
     for index in 0..shown {

@@ -11,9 +11,9 @@ use sketch::{Area, Em, Point, Sketch, Track};
 
 /// The height of the map, as a multiple of the stored places under it, where room is short.
 const MAP_TO_STRIP: f32 = 4.4;
-const LOWEST_STRIP: Em = Em(3.5);
+const MIN_STRIP_HEIGHT: Em = Em(3.5);
 /// The most that the map is wider than high.
-const WIDEST_MAP: f64 = 3.0;
+const MAX_MAP_ASPECT: f64 = 3.0;
 
 /// The room around the search in a close-up, as a multiple of its cells, or of its circle in a
 /// tree.
@@ -21,7 +21,7 @@ const AROUND_CELLS: f32 = 1.08;
 const AROUND_CIRCLE: f32 = 2.4;
 const AROUND_QUADTREE: f32 = 2.7;
 const CLOSE_UP_TO_STRIP: f32 = 7.0;
-const LOWEST_SLIM_STRIP: Em = Em(2.8);
+const MIN_SLIM_STRIP_HEIGHT: Em = Em(2.8);
 
 #[derive(Clone, Copy)]
 pub struct Layout {
@@ -52,7 +52,7 @@ impl Layout {
             Track::share(CLOSE_UP_TO_STRIP)
         };
         let strip = Track::rest()
-            .at_least(if is_close { LOWEST_SLIM_STRIP } else { LOWEST_STRIP } * sketch.em);
+            .at_least(if is_close { MIN_SLIM_STRIP_HEIGHT } else { MIN_STRIP_HEIGHT } * sketch.em);
         let rows = [
             sketch.note_row(1),
             Track::fixed(sketch.space.small),
@@ -144,5 +144,5 @@ impl Layout {
 /// A unit of longitude is twice one of latitude at the equator, and shrinks towards the poles.
 fn aspect_of(shown: Rect) -> f32 {
     let units = (shown.east - shown.west) as f64 / (shown.north - shown.south) as f64;
-    (2.0 * units * libm::cos(shown.middle().latitude())).clamp(1.0, WIDEST_MAP) as f32
+    (2.0 * units * libm::cos(shown.middle().latitude())).clamp(1.0, MAX_MAP_ASPECT) as f32
 }

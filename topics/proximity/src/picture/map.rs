@@ -13,7 +13,7 @@ use sketch::{Area, Em, Look, Path, Place, Point, Style, Text, faded, hue, tint};
 const CIRCLE_CORNERS: u32 = 72;
 /// More outlines than this would only make the map grey.
 const MOST_OUTLINES: usize = 2_100;
-const NARROWEST_OUTLINE_PX: f32 = 5.0;
+const MIN_OUTLINE_WIDTH_PX: f32 = 5.0;
 const GRID_LINE: Ink = Ink::with_alpha(Token::Soft, 80);
 const BRANCH_LINE: Ink = Ink::with_alpha(Token::Soft, 45);
 const LEAF_SHADE: Ink = Ink::with_alpha(Token::Soft, 16);
@@ -21,15 +21,15 @@ const LEAF_SHADE: Ink = Ink::with_alpha(Token::Soft, 16);
 const PLACE_RADIUS: f32 = 0.12;
 /// The radius of the star, as a share of the map's height.
 const STAR_RADIUS: f32 = 0.022;
-const SMALLEST_STAR: Em = Em(0.4);
+const MIN_STAR_RADIUS: Em = Em(0.4);
 const GRIP: Em = Em(0.6);
-const LARGEST_PLACE: Em = Em(0.42);
+const MAX_PLACE_RADIUS: Em = Em(0.42);
 /// Cells have names on the map only if they are this few and this large.
 const MOST_NAMED_CELLS: usize = 64;
-const SMALLEST_NAMED_CELL: Em = Em(2.4);
+const MIN_NAMED_CELL_SIZE: Em = Em(2.4);
 /// In a larger cell that was read, the name stands on the read's colour, as it does under the
 /// piles.
-const SMALLEST_CELL_WITH_BADGE: Em = Em(4.0);
+const MIN_CELL_SIZE_WITH_BADGE: Em = Em(4.0);
 const BADGE_MARGIN: Em = Em(0.8);
 
 /// The point of an area that is farthest from all places and from the disc of the search.
@@ -66,7 +66,7 @@ impl Picture<'_> {
         let outlined = index
             .nodes
             .iter()
-            .filter(|node| layout.area(node.area).w > NARROWEST_OUTLINE_PX)
+            .filter(|node| layout.area(node.area).w > MIN_OUTLINE_WIDTH_PX)
             .take(MOST_OUTLINES);
         let outlines = |of_leaves: bool| {
             let nodes = outlined.clone().filter(|node| (node.below == 0) == of_leaves);
@@ -169,7 +169,7 @@ impl Picture<'_> {
         draw_marks(
             sketch,
             &places,
-            (PLACE_RADIUS * spacing).min(LARGEST_PLACE * sketch.em).max(HAIRLINE),
+            (PLACE_RADIUS * spacing).min(MAX_PLACE_RADIUS * sketch.em).max(HAIRLINE),
         );
 
         let nearest = town.answer().and_then(|search| search.nearest);
@@ -181,7 +181,7 @@ impl Picture<'_> {
             draw_star(
                 sketch,
                 at(nearest),
-                (STAR_RADIUS * layout.map.h).max(SMALLEST_STAR * sketch.em),
+                (STAR_RADIUS * layout.map.h).max(MIN_STAR_RADIUS * sketch.em),
             );
         }
 
@@ -262,7 +262,7 @@ impl Picture<'_> {
         let search = Area::of_disc(you, you.distance_to(self.layout.grip(self.town)));
         for (rank, (cell, colour)) in cells.iter().zip(self.node_colours()).enumerate() {
             let area = self.layout.area(cell.area);
-            if area.shorter_side() > SMALLEST_NAMED_CELL * self.sketch.em
+            if area.shorter_side() > MIN_NAMED_CELL_SIZE * self.sketch.em
                 && cells.len() <= MOST_NAMED_CELLS
                 && (self.names_all_cells || colour.is_some())
                 && let Some(name) = cell_name(self.town, rank, cell)
@@ -276,7 +276,7 @@ impl Picture<'_> {
                         Text::name(&name).ink(colour)
                     }
                     Some(colour)
-                        if area.shorter_side() > SMALLEST_CELL_WITH_BADGE * self.sketch.em =>
+                        if area.shorter_side() > MIN_CELL_SIZE_WITH_BADGE * self.sketch.em =>
                     {
                         Text::tag(&name, Look::Solid(colour))
                     }

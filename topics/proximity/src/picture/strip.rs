@@ -24,11 +24,11 @@ const PILE_WIDTH: f32 = 0.9;
 /// With more cells than this, a close-up shows only which stretches of the index are read.
 const MOST_BARS: usize = 64;
 const MOST_PER_ROW: usize = 200;
-const WIDEST_PITCH: Em = Em(1.1);
+const MAX_PITCH: Em = Em(1.1);
 /// The radius of a dot, as a share of the distance to the next.
 const DOT_TO_PITCH: f32 = 0.42;
-const SMALLEST_DOT_PX: f32 = 0.9;
-const WIDEST_THIN_PILE_DOT_PX: f32 = 2.0;
+const MIN_DOT_RADIUS_PX: f32 = 0.9;
+const MAX_THIN_PILE_DOT_RADIUS_PX: f32 = 2.0;
 /// The bar has names if each pile has this width: for a letter of a geohash, or for a rank of two
 /// digits.
 const LETTER_WIDTH: Em = Em(0.8);
@@ -61,11 +61,11 @@ impl Packing {
     fn radius(self) -> f32 {
         // Thin piles are mostly empty, so their dots may be wider than they are.
         let least = if self.per_row == 1 {
-            (DOT_TO_PITCH * self.rise).min(WIDEST_THIN_PILE_DOT_PX)
+            (DOT_TO_PITCH * self.rise).min(MAX_THIN_PILE_DOT_RADIUS_PX)
         } else {
             0.0
         };
-        (DOT_TO_PITCH * self.pitch).max(least).max(SMALLEST_DOT_PX)
+        (DOT_TO_PITCH * self.pitch).max(least).max(MIN_DOT_RADIUS_PX)
     }
 }
 
@@ -115,7 +115,7 @@ impl Picture<'_> {
         let column = |pile: usize| room.column(pile, piles.len());
         let fullest = piles.iter().map(|slots| slots.len()).max().unwrap_or(0);
         let packing =
-            packing(column(0).narrowed_to(PILE_WIDTH * column(0).w), fullest, WIDEST_PITCH * em);
+            packing(column(0).narrowed_to(PILE_WIDTH * column(0).w), fullest, MAX_PITCH * em);
         let dots = piles
             .iter()
             .enumerate()
@@ -250,7 +250,7 @@ impl Picture<'_> {
                 .copied()
                 .filter(|id| town.shard_of(*id) == number)
                 .collect();
-            let packing = packing(room, fullest, WIDEST_PITCH * sketch.em);
+            let packing = packing(room, fullest, MAX_PITCH * sketch.em);
             let dots = self.pile(room, packing, &ids);
             draw_marks(&mut self.sketch, &dots, packing.radius());
         }

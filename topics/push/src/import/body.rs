@@ -4,7 +4,7 @@
 //! Every value keeps its place in the paste, so that a finding can point at it.
 
 use crate::model::event_source::{self, EventSource};
-use crate::settings::{LARGEST_PAYLOAD, RETRY_MS, Setting};
+use crate::settings::{MAX_PAYLOAD_BYTES, RETRY_MS, Setting};
 use explainer::own_data::{Line, Located, Span};
 
 /// The names and data of heartbeats, in lower case and without punctuation.
@@ -166,7 +166,7 @@ impl<'a> Body<'a> {
     /// The settings that make the simulation behave like this stream.
     pub fn settings(&self) -> Vec<(&'static str, String)> {
         let resume = if self.has_ids() { "on" } else { "off" };
-        let payload = self.mean_bytes().clamp(1, LARGEST_PAYLOAD);
+        let payload = self.mean_bytes().clamp(1, MAX_PAYLOAD_BYTES);
         let mut settings = vec![
             (Setting::Show.key(), "lanes".into()),
             (Setting::Payload.key(), payload.to_string()),

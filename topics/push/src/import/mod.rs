@@ -16,7 +16,7 @@ use head::Head;
 use parsers::http::{self, Printed};
 use parsers::margin::Margin;
 
-const LONGEST_QUOTE: usize = 100;
+const MAX_QUOTE_LENGTH: usize = 100;
 /// How curl's error begins when its own `--max-time` or a closed pipe has ended the stream.
 const ENDED_BY_CURL: [&str; 2] = ["(28) Operation", "(23)"];
 /// How the line ends in which `curl -v` logs a complete response.
@@ -51,7 +51,7 @@ impl OwnData for EventStream {
 }
 
 fn quoted(text: &str) -> String {
-    format!("“{}”", shortened(text, LONGEST_QUOTE))
+    format!("“{}”", shortened(text, MAX_QUOTE_LENGTH))
 }
 
 fn is_stream_line(line: &str) -> bool {

@@ -5,7 +5,7 @@
 
 use super::body::{Block, is_error, is_whole_message};
 use super::{Stream, quoted};
-use crate::settings::LARGEST_PAYLOAD;
+use crate::settings::MAX_PAYLOAD_BYTES;
 use explainer::own_data::Finding;
 use explainer::words::{count, listed};
 use std::collections::BTreeSet;
@@ -495,7 +495,7 @@ fn unjudged(Stream { head, body, .. }: &Stream) -> Option<Finding> {
 fn size_in_lanes(stream: &Stream) -> Option<Finding> {
     let words = format!(
         "The lanes use the largest size that they allow, {}.",
-        count(LARGEST_PAYLOAD, "byte")
+        count(MAX_PAYLOAD_BYTES, "byte")
     );
-    (stream.body.mean_bytes() > LARGEST_PAYLOAD).then(|| Finding::limit(words))
+    (stream.body.mean_bytes() > MAX_PAYLOAD_BYTES).then(|| Finding::limit(words))
 }

@@ -24,7 +24,7 @@ const ROOM_TO_RACK: f32 = 3.4;
 const RACK_ASPECT: f32 = 0.45;
 /// The radius of a client, as a share of its seat.
 const DOT_SHARE: f32 = 0.38;
-const SMALLEST_DOT_PX: f32 = 0.6;
+const MIN_DOT_RADIUS_PX: f32 = 0.6;
 /// The width of a bar, as a share of its second.
 const BAR_SHARE: f32 = 0.88;
 
@@ -147,7 +147,7 @@ fn draw_clients(sketch: &mut Sketch, deploy: &Deploy, since: Option<Ms>, seats: 
         crowd.push(position);
     }
 
-    let radius = (DOT_SHARE * seats.old.cell(0).shorter_side()).max(SMALLEST_DOT_PX);
+    let radius = (DOT_SHARE * seats.old.cell(0).shorter_side()).max(MIN_DOT_RADIUS_PX);
     for (crowd, colour) in [
         (on_old, Token::Blue),
         (waiting, Token::Soft),

@@ -42,9 +42,9 @@ impl Drawing for World {
 
 /// The band for the note, and the rest of the picture. The band has two lines if the longest note
 /// needs them.
-fn note_and_stage(sketch: &Sketch, longest_note: Em) -> [Area; 2] {
+fn note_and_stage(sketch: &Sketch, one_line_width: Em) -> [Area; 2] {
     let page = sketch.frame().padded(sketch.space.medium, sketch.space.small);
-    let lines = if page.w < longest_note * sketch.em { 2 } else { 1 };
+    let lines = if page.w < one_line_width * sketch.em { 2 } else { 1 };
     page.rows(sketch.space.small, [sketch.note_row(lines), Track::rest()])
 }
 

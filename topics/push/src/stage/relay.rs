@@ -16,7 +16,7 @@ use std::rc::Rc;
 
 const FIRST_MESSAGE: Ms = 500;
 const BUTTON_OUTAGE: Ms = 5_000;
-const LONGEST_OUTAGE: Ms = 60_000;
+const MAX_OUTAGE: Ms = 60_000;
 
 #[derive(Clone)]
 pub struct Room {
@@ -82,7 +82,7 @@ impl Stage for Room {
                 return Err("server 2 is cut off already; wait until it is back".into());
             }
             Action::Cut(length) => {
-                room.outages.push(at..at + within(length, 1..=LONGEST_OUTAGE, "the outage in ms")?);
+                room.outages.push(at..at + within(length, 1..=MAX_OUTAGE, "the outage in ms")?);
                 let head = format!("Server 2 loses the broker for {}", duration(length));
                 caption(at, Tone::Bad, head, "Cem’s WebSocket stays open.")
             }

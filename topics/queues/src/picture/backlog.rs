@@ -13,8 +13,8 @@ use sim::{Micros, SECOND};
 use sketch::sizes::{LINE_HEIGHT, THIN};
 use sketch::{Area, Em, Look, Place, Point, Series, Sketch, Style, Text, TimeChart, Track};
 
-const SHORTEST_SPAN: Micros = 20 * SECOND;
-const LONGEST_SPAN: Micros = 60 * SECOND;
+const MIN_SPAN: Micros = 20 * SECOND;
+const MAX_SPAN: Micros = 60 * SECOND;
 
 /// Messages a second.
 pub struct Rates {
@@ -92,8 +92,8 @@ fn scaling_threshold(moment: Moment, since: Micros) -> Vec<(Micros, f64)> {
 
 pub fn draw_chart(sketch: &mut Sketch, moment: Moment, area: Area) {
     let Moment { broker, settings, system, now, .. } = moment;
-    let from = now.saturating_sub(LONGEST_SPAN);
-    let to = now.max(SHORTEST_SPAN);
+    let from = now.saturating_sub(MAX_SPAN);
+    let to = now.max(MIN_SPAN);
     let backlog = broker.backlog(system);
     let mut measured = system.levels(from);
     measured.push((now, backlog as f64));
@@ -141,8 +141,8 @@ pub fn draw_chart(sketch: &mut Sketch, moment: Moment, area: Area) {
 
 pub fn draw_rates(sketch: &mut Sketch, moment: Moment, area: Area) {
     const LEAST_SCALE: f64 = 8.0;
-    const LOWEST_BARS: Em = Em(4.6);
-    const HIGHEST_BARS: Em = Em(11.0);
+    const MIN_BARS_HEIGHT: Em = Em(4.6);
+    const MAX_BARS_HEIGHT: Em = Em(11.0);
     let rates = Rates::of(moment);
     let Rates { arriving, capacity } = rates;
     let matched = arriving.min(capacity);
@@ -174,7 +174,8 @@ pub fn draw_rates(sketch: &mut Sketch, moment: Moment, area: Area) {
         },
     ];
 
-    let top = Track::rest().at_least(LOWEST_BARS * sketch.em).at_most(HIGHEST_BARS * sketch.em);
+    let top =
+        Track::rest().at_least(MIN_BARS_HEIGHT * sketch.em).at_most(MAX_BARS_HEIGHT * sketch.em);
     let [top, bottom] = area.rows(
         sketch.space.small,
         [top, sketch.lines(3).optional().only_if(moment.shows(Extra::Drain))],

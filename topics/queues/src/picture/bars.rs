@@ -18,20 +18,20 @@ pub struct Bar {
 
 /// Draws a title and bars. Returns the track of each bar.
 pub fn draw(sketch: &mut Sketch, area: Area, title: &str, bars: &[Bar]) -> Vec<Area> {
-    const HIGHEST_ROW: Em = Em(4.2);
+    const MAX_ROW_HEIGHT: Em = Em(4.2);
     /// A lower row has its words beside the bar.
-    const LOWEST_STACK: Em = Em(2.2);
-    const HIGHEST_BAR: Em = Em(1.7);
+    const MIN_STACKED_ROW_HEIGHT: Em = Em(2.2);
+    const MAX_BAR_HEIGHT: Em = Em(1.7);
     const WORDS_WIDTH: Em = Em(11.0);
     let Sketch { em, space, .. } = *sketch;
-    let body = Track::rest().at_most(HIGHEST_ROW * em * bars.len() as f32);
+    let body = Track::rest().at_most(MAX_ROW_HEIGHT * em * bars.len() as f32);
     let [head, body] = area.rows(0.0, [sketch.lines(1), body]);
     sketch.label(Text::name(title).shrinking(), Place::left_in(head));
 
     let draw_row = |(nth, bar): (usize, &Bar)| {
         let row = body.row(nth, bars.len());
-        let (words, track) = if row.h >= LOWEST_STACK * em {
-            row.flattened_to(LINE_HEIGHT * em + HIGHEST_BAR * em).split_top(LINE_HEIGHT * em)
+        let (words, track) = if row.h >= MIN_STACKED_ROW_HEIGHT * em {
+            row.flattened_to(LINE_HEIGHT * em + MAX_BAR_HEIGHT * em).split_top(LINE_HEIGHT * em)
         } else {
             let (words, track) = row.split_left((row.w / 2.0).max(WORDS_WIDTH * em));
             (words, track.padded(0.0, space.small))
@@ -46,7 +46,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, title: &str, bars: &[Bar]) -> Vec<A
 }
 
 fn draw_blocks(sketch: &mut Sketch, track: Area, bar: &Bar) {
-    const NARROWEST_BLOCK: f32 = 9.0;
+    const MIN_BLOCK_WIDTH: f32 = 9.0;
     const GAP: f32 = 3.0;
     let block = track.w / bar.scale.max(1.0) as f32;
     let corner = CELL_CORNER * sketch.em;
@@ -58,7 +58,7 @@ fn draw_blocks(sketch: &mut Sketch, track: Area, bar: &Bar) {
         (stretch, rest) = rest.split_left(length as f32 * block);
 
         // Blocks that would be too narrow merge into one.
-        let step = if block >= NARROWEST_BLOCK { block } else { stretch.w };
+        let step = if block >= MIN_BLOCK_WIDTH { block } else { stretch.w };
         while stretch.w > 0.5 {
             let piece;
             (piece, stretch) = stretch.split_left(step);

@@ -8,10 +8,10 @@ use sketch::{Em, Point, Size, Sketch, Track};
 
 /// The room for the wire from the pipe's head to the workers.
 const HEAD_ROOM: Em = Em(1.8);
-const WIDEST_BORE: Em = Em(10.5);
+const MAX_BORE: Em = Em(10.5);
 const TRAY_ASPECT: f32 = 1.5;
 /// The width of a close-up with few messages, as a multiple of its height.
-const WIDEST_STAGE: f32 = 1.45;
+const MAX_STAGE_ASPECT: f32 = 1.45;
 const NARROW_BORE: Em = Em(6.0);
 
 impl Planner<'_> {
@@ -22,7 +22,7 @@ impl Planner<'_> {
         // A close-up on acks or dead letters follows a few single messages, not a backlog.
         let follows_single_messages = shows_acks || self.has_tray();
         let stage = if follows_single_messages && size != Size::Phone {
-            stage.narrowed_to(WIDEST_STAGE * stage.h)
+            stage.narrowed_to(MAX_STAGE_ASPECT * stage.h)
         } else {
             stage
         };
@@ -39,7 +39,7 @@ impl Planner<'_> {
         let [above, body, below] = stage
             .rows(em, [note.only_if(is_note_above), Track::rest(), note.only_if(!is_note_above)]);
         let name = self.sketch.lines(1);
-        let bore = if follows_single_messages { NARROW_BORE } else { WIDEST_BORE };
+        let bore = if follows_single_messages { NARROW_BORE } else { MAX_BORE };
         let [over, pipe, under, workers, strip] = body.rows(
             space.small,
             [

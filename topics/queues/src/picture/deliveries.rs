@@ -29,7 +29,7 @@ const ROW_WITH_REMARK: Em = Em(4.0);
 /// The height of a ghost, as a share of its ring's radius.
 const GHOST: f32 = 0.9;
 /// In a small ring it takes a larger share, to have room for its number.
-const LARGEST_GHOST: f32 = 1.1;
+const MAX_GHOST_SHARE: f32 = 1.1;
 const LEFTWARDS: f32 = 0.75;
 
 /// How far the envelope of a new job has come on its way to the gear, while it is on its way.
@@ -167,7 +167,7 @@ fn draw_ghost(
     let colour = envelopes::colour(moment.settings, request);
     let kept = moment.broker.count_kept_for(places.worker);
     let radius = places.ghost_radius;
-    let height = (PILL_HEIGHT * sketch.em).min(LARGEST_GHOST * radius).max(GHOST * radius);
+    let height = (PILL_HEIGHT * sketch.em).min(MAX_GHOST_SHARE * radius).max(GHOST * radius);
     let words = if moment.settings.is_sqs() {
         let timeout = moment.settings.visibility_timeout.micros();
         let left = seconds((delivered_at + timeout).saturating_sub(moment.now));
@@ -358,8 +358,8 @@ fn draw_inbox(
 ) -> bool {
     const LEAST_CAPACITY: usize = 6;
     const USUAL_CAPACITY: usize = 20;
-    const LOWEST_UNDER_WORDS: Em = Em(2.0);
-    const HIGHEST_SHELF: Em = Em(5.0);
+    const MIN_HEIGHT_UNDER_WORDS: Em = Em(2.0);
+    const MAX_SHELF_HEIGHT: Em = Em(5.0);
     let Sketch { em, space, .. } = *sketch;
     let inbox = &moment.system.stations[places.worker].queue;
     if inbox.is_empty() {
@@ -368,9 +368,9 @@ fn draw_inbox(
     let is_row = queue.arrangement == Arrangement::Rows;
     let room = places.link.padded(space.small, space.tiny);
     let margin = LINE_HEIGHT * em;
-    let has_words = is_row && room.h >= LOWEST_UNDER_WORDS * em + 2.0 * margin;
+    let has_words = is_row && room.h >= MIN_HEIGHT_UNDER_WORDS * em + 2.0 * margin;
     let shelf =
-        room.padded(0.0, if has_words { margin } else { 0.0 }).flattened_to(HIGHEST_SHELF * em);
+        room.padded(0.0, if has_words { margin } else { 0.0 }).flattened_to(MAX_SHELF_HEIGHT * em);
 
     // All inboxes have the same scale.
     let longest =
@@ -425,7 +425,7 @@ fn draw_redelivery(
             envelopes::draw(
                 sketch,
                 halfway,
-                LARGEST_GHOST * gap,
+                MAX_GHOST_SHARE * gap,
                 Look::Solid(envelopes::AGAIN),
                 attempt.request.id,
             );

@@ -19,9 +19,9 @@ const FILLED: f32 = 0.82;
 pub const AGAIN: Token = Token::Pink;
 pub const URGENT: Token = Token::Orange;
 /// Smaller cells hold dots in place of envelopes.
-const SMALLEST_ENVELOPE: f32 = 12.0;
+const MIN_ENVELOPE_SIZE: f32 = 12.0;
 /// With smaller cells, the messages melt into a bar.
-const SMALLEST_DOT: f32 = 4.4;
+const MIN_DOT_SIZE: f32 = 4.4;
 const MOST_ROWS: usize = 12;
 /// The corners of a small envelope after its upper left one, as shares of its width and height.
 const OUTLINE_AND_FLAP: [(f32, f32); 6] =
@@ -77,12 +77,12 @@ fn holds_number(sketch: &Sketch, height: f32, id: u32) -> bool {
 /// Draws an envelope of this height, with the message's number if that fits. Returns its area.
 pub fn draw(sketch: &mut Sketch, at: Point, height: f32, look: Look, id: u32) -> Area {
     /// A lower envelope gives the room of its flap to the number.
-    const LOWEST_WITH_BOTH: Em = Em(1.6);
-    const LARGEST_NUMBER_SCALE: f32 = 1.4;
+    const MIN_HEIGHT_WITH_FLAP_AND_NUMBER: Em = Em(1.6);
+    const MAX_NUMBER_SCALE: f32 = 1.4;
     const SHARE_UNDER_FLAP: f32 = 0.68;
     let area = sketch.inside(Area::around(at, ASPECT * height, height));
     let ink = if let Look::Ghost(colour) = look { colour } else { look.text() };
-    let scale = (height / 2.4 / sketch.em).min(LARGEST_NUMBER_SCALE);
+    let scale = (height / 2.4 / sketch.em).min(MAX_NUMBER_SCALE);
     let number = Text::name(&id.to_string())
         .or(&short_number(id))
         .ink(ink)
@@ -90,7 +90,7 @@ pub fn draw(sketch: &mut Sketch, at: Point, height: f32, look: Look, id: u32) ->
         .shrinking()
         .optional();
 
-    let is_high = height >= LOWEST_WITH_BOTH * sketch.em;
+    let is_high = height >= MIN_HEIGHT_WITH_FLAP_AND_NUMBER * sketch.em;
     let has_number = holds_number(sketch, height, id);
     if has_number && !is_high {
         sketch.card(area, CELL_CORNER * sketch.em, look);
@@ -133,8 +133,8 @@ impl Shelf {
     pub fn holding(capacity: usize, area: Area, front: Front) -> Shelf {
         for rows in 1..=MOST_ROWS {
             let height = area.h / rows as f32;
-            let width = if height < SMALLEST_ENVELOPE { height } else { height * CELL_ASPECT };
-            if height >= SMALLEST_DOT && rows * (area.w / width) as usize >= capacity {
+            let width = if height < MIN_ENVELOPE_SIZE { height } else { height * CELL_ASPECT };
+            if height >= MIN_DOT_SIZE && rows * (area.w / width) as usize >= capacity {
                 return Shelf { area, front, rows, step: width / rows as f32 };
             }
         }
@@ -201,7 +201,7 @@ impl Shelf {
         }
         let height = self.envelope_height();
         for (colour, places) in groups {
-            if self.area.h / (self.rows as f32) < SMALLEST_ENVELOPE {
+            if self.area.h / (self.rows as f32) < MIN_ENVELOPE_SIZE {
                 sketch.dots(places, height / 2.0, colour);
                 continue;
             }

@@ -20,9 +20,9 @@ const MAKING_ROOM: Micros = 300 * MS;
 /// The width of the pipe's bend, as a share of its bore.
 const BEND: f32 = 0.8;
 pub const PRODUCER_WIDTH: Em = Em(4.8);
-const LOWEST_PANEL: Em = Em(6.0);
-const HIGHEST_TRAY: Em = Em(5.0);
-const LARGEST_GEAR: Em = Em(10.0);
+const MIN_PANEL_HEIGHT: Em = Em(6.0);
+const MAX_TRAY_HEIGHT: Em = Em(5.0);
+const MAX_GEAR_SIZE: Em = Em(10.0);
 /// From this height on, the lines of a worker's label have a gap between them for an arrow.
 pub const HIGH_LABEL: Em = Em(3.2);
 
@@ -188,17 +188,17 @@ impl Planner<'_> {
 
     /// The layout with a row for each worker. `None` if the rows would be too low.
     fn rows(&self) -> Option<Layout> {
-        const NARROWEST_BORE: Em = Em(2.9);
-        const WIDEST_BORE: Em = Em(6.5);
+        const MIN_BORE: Em = Em(2.9);
+        const MAX_BORE: Em = Em(6.5);
         const BORE_SHARE: f32 = 0.145;
         const STRIP_SHARE: f32 = 0.25;
-        const LOWEST_ROW: Em = Em(2.3);
+        const MIN_ROW_HEIGHT: Em = Em(2.3);
         const TURNED_AWAY_WIDTH: Em = Em(6.6);
         const TRAY_WIDTH: Em = Em(8.0);
-        const NARROWEST_PLOT: Em = Em(16.5);
+        const MIN_PLOT_WIDTH: Em = Em(16.5);
         let Sketch { em, space, .. } = *self.sketch;
         let stage = self.sketch.stage();
-        let bore = (BORE_SHARE * stage.h).min(WIDEST_BORE * em).max(NARROWEST_BORE * em);
+        let bore = (BORE_SHARE * stage.h).min(MAX_BORE * em).max(MIN_BORE * em);
         let [heading, top, rest] =
             stage.rows(space.tiny, [self.sketch.lines(1), Track::fixed(bore), Track::rest()]);
         let [run, turned_away_area, producer] = self.pipe_row(top, TURNED_AWAY_WIDTH);
@@ -208,13 +208,13 @@ impl Planner<'_> {
         let at_side = self.wanted.iter().copied().find(|panel| !panel.is_over_time());
         let mut below: Vec<_> =
             self.wanted.iter().copied().filter(|panel| Some(*panel) != at_side).take(2).collect();
-        let lowest_body = LOWEST_ROW * em * self.moment.broker.workers_per_queue() as f32;
+        let lowest_body = MIN_ROW_HEIGHT * em * self.moment.broker.workers_per_queue() as f32;
         let note_column = stage.split_left(bore + space.large).1;
         let divided = |strip: Track| {
             let tracks = [self.note_row(note_column.w), Track::rest().at_least(lowest_body), strip];
             rest.split_top(space.medium).1.rows(space.medium, tracks)
         };
-        let charts = Track::content(LOWEST_PANEL * em, STRIP_SHARE * stage.h)
+        let charts = Track::content(MIN_PANEL_HEIGHT * em, STRIP_SHARE * stage.h)
             .optional()
             .only_if(!below.is_empty());
         let [mut note, mut body, mut strip] = divided(charts);
@@ -222,7 +222,8 @@ impl Planner<'_> {
         // Without room for panels, the strip holds at most the tray.
         if strip.is_empty() {
             below.clear();
-            [note, body, strip] = divided(Track::fixed(HIGHEST_TRAY * em).only_if(self.has_tray()));
+            [note, body, strip] =
+                divided(Track::fixed(MAX_TRAY_HEIGHT * em).only_if(self.has_tray()));
         }
         if body.h + 1.0 < lowest_body {
             return None;
@@ -233,7 +234,7 @@ impl Planner<'_> {
         let side_width = match at_side {
             None => 0.1 * body.w,
             Some(Panel::Ledger) if self.shows_acks => 0.28 * body.w,
-            Some(_) if self.shows_acks => NARROWEST_PLOT * em,
+            Some(_) if self.shows_acks => MIN_PLOT_WIDTH * em,
             Some(_) => 0.46 * body.w,
         };
         let (machine, side) = body.split_right(side_width);
@@ -246,7 +247,7 @@ impl Planner<'_> {
             run,
             route: vec![run.right_middle(), Point { x: leg.x, ..run.middle() }, leg],
             worker_places: self.workers_in_rows(machine.split_bottom(space.small).0, bore),
-            tray: self.has_tray().then_some(tray.top_part(HIGHEST_TRAY * em)),
+            tray: self.has_tray().then_some(tray.top_part(MAX_TRAY_HEIGHT * em)),
         };
         let mut panels: Vec<_> = at_side.map(|panel| (panel, side)).into_iter().collect();
         panels.extend(self.side_by_side(strip, &below));
@@ -260,14 +261,15 @@ impl Planner<'_> {
     }
 
     fn workers_in_rows(&self, area: Area, bore: f32) -> Vec<WorkerPlaces> {
-        const NARROWEST_LABEL: Em = Em(7.3);
-        const WIDEST_LABEL: Em = Em(11.3);
+        const MIN_LABEL_WIDTH: Em = Em(7.3);
+        const MAX_LABEL_WIDTH: Em = Em(11.3);
         let Sketch { em, space, .. } = *self.sketch;
         let pitch = area.h / self.smooth_worker_count();
         let (leg, beside) = area.split_left(bore);
         let gear_share = if self.shows_acks { 0.23 } else { 0.3 };
-        let size = (pitch - space.small).min(gear_share * beside.w).min(LARGEST_GEAR * em).max(0.0);
-        let label_width = (beside.w / 3.0).min(WIDEST_LABEL * em).max(NARROWEST_LABEL * em);
+        let size =
+            (pitch - space.small).min(gear_share * beside.w).min(MAX_GEAR_SIZE * em).max(0.0);
+        let label_width = (beside.w / 3.0).min(MAX_LABEL_WIDTH * em).max(MIN_LABEL_WIDTH * em);
         let (machine, labels) = beside.split_right(label_width);
         let (machine, _gap) = machine.split_right(space.medium);
         let (links, gears) = machine.split_right(size);
@@ -296,20 +298,23 @@ impl Planner<'_> {
 
     /// The layout with a column for each worker.
     fn columns(&self) -> Layout {
-        const LOWEST_BAND: Em = Em(8.0);
-        const LOWEST_BAND_WITH_ACKS: Em = Em(11.2);
-        const LOWEST_LEDGER: Em = Em(4.4);
-        const NARROWEST_PANEL: Em = Em(18.0);
+        const MIN_BAND_HEIGHT: Em = Em(8.0);
+        const MIN_BAND_HEIGHT_WITH_ACKS: Em = Em(11.2);
+        const MIN_LEDGER_HEIGHT: Em = Em(4.4);
+        const MIN_PANEL_WIDTH: Em = Em(18.0);
         const TURNED_AWAY_WIDTH: Em = Em(3.6);
         let Sketch { em, space, .. } = *self.sketch;
         let stage = self.sketch.stage();
         let count = self.moment.broker.queues.len();
         let note = self.note_row(stage.w);
         let [highest, _] = stage.rows(space.medium, [Track::rest(), note]);
-        let lowest_band = if self.shows_acks { LOWEST_BAND_WITH_ACKS } else { LOWEST_BAND };
+        let lowest_band = if self.shows_acks { MIN_BAND_HEIGHT_WITH_ACKS } else { MIN_BAND_HEIGHT };
         let lowest = lowest_band * em * count as f32;
-        let lowest_panel =
-            if self.wanted.first() == Some(&Panel::Ledger) { LOWEST_LEDGER } else { LOWEST_PANEL };
+        let lowest_panel = if self.wanted.first() == Some(&Panel::Ledger) {
+            MIN_LEDGER_HEIGHT
+        } else {
+            MIN_PANEL_HEIGHT
+        };
         let strip = Track::share(1.0)
             .at_least(lowest_panel * em)
             .optional()
@@ -331,7 +336,7 @@ impl Planner<'_> {
         let room = if strip.is_empty() {
             0
         } else {
-            ((strip.w / (NARROWEST_PANEL * em)) as usize).clamp(1, 2)
+            ((strip.w / (MIN_PANEL_WIDTH * em)) as usize).clamp(1, 2)
         };
         let panels = self.side_by_side(strip, &self.wanted[..self.wanted.len().min(room)]);
         Layout { queues: (0..count).map(queue).collect(), producer, turned_away_area, note, panels }
@@ -339,8 +344,8 @@ impl Planner<'_> {
 
     /// The heading of a queue, its pipe, and what is under the pipe.
     fn band_rows(&self, band: Area) -> [Area; 3] {
-        const WIDEST_BORE: Em = Em(4.6);
-        let pipe = Track::share(1.0).at_most(WIDEST_BORE * self.sketch.em);
+        const MAX_BORE: Em = Em(4.6);
+        let pipe = Track::share(1.0).at_most(MAX_BORE * self.sketch.em);
         band.rows(
             0.0,
             [self.sketch.lines(1), pipe, Track::share(if self.shows_acks { 3.0 } else { 1.8 })],
@@ -383,7 +388,7 @@ impl Planner<'_> {
             worker_places,
             tray: self
                 .has_tray()
-                .then_some(tray.split_top(tray.h / 5.0).1.top_part(HIGHEST_TRAY * em)),
+                .then_some(tray.split_top(tray.h / 5.0).1.top_part(MAX_TRAY_HEIGHT * em)),
         }
     }
 
@@ -396,21 +401,23 @@ impl Planner<'_> {
         outlets_y: f32,
         bore: f32,
     ) -> Vec<WorkerPlaces> {
-        const LONGEST_LINK: Em = Em(5.0);
+        const MAX_LINK_LENGTH: Em = Em(5.0);
         /// A place of this width has its label beside the gear.
         const WIDE_PLACE: Em = Em(10.5);
         const LABEL_WIDTH: Em = Em(7.0);
         let Sketch { em, space, .. } = *self.sketch;
         let pitch = area.w / self.smooth_worker_count();
         let link_share = if self.has_inboxes() || self.shows_acks { 0.42 } else { 0.2 };
-        let (links, places) = area.split_top((link_share * area.h).min(LONGEST_LINK * em));
+        let (links, places) = area.split_top((link_share * area.h).min(MAX_LINK_LENGTH * em));
         let worker_place = |(nth, worker)| {
             let place = Area::around(places.point(self.worker_share(nth), 0.5), pitch, places.h);
             let gear;
             let label;
             if pitch >= WIDE_PLACE * em {
-                let size =
-                    place.h.min((pitch / 3.0).max(pitch - LABEL_WIDTH * em)).min(LARGEST_GEAR * em);
+                let size = place
+                    .h
+                    .min((pitch / 3.0).max(pitch - LABEL_WIDTH * em))
+                    .min(MAX_GEAR_SIZE * em);
                 let both = place.top_part(size).narrowed_to(size + LABEL_WIDTH * em);
                 gear = both.left_part(size);
                 label = both.split_left(size + space.medium).1;
@@ -418,7 +425,7 @@ impl Planner<'_> {
                 let line = LINE_HEIGHT * em;
                 let words = (place.h / 3.0).min(2.0 * line).max(em + space.tiny);
                 let size =
-                    (place.h - words).min(pitch - space.medium).min(LARGEST_GEAR * em).max(0.0);
+                    (place.h - words).min(pitch - space.medium).min(MAX_GEAR_SIZE * em).max(0.0);
                 gear = place.top_part(size).narrowed_to(size);
                 label = place.split_top(size).1.top_part(2.0 * line);
             }

@@ -42,11 +42,11 @@ fn shown(moment: Moment, room: usize) -> Vec<Entry> {
 /// Draws the receipt. Returns the right end of the line that the picture's note is about, if there
 /// is one.
 pub fn draw(sketch: &mut Sketch, moment: Moment, layout: &Layout, area: Area) -> Option<Point> {
-    const HIGHEST: Em = Em(19.0);
+    const MAX_HEIGHT: Em = Em(19.0);
     /// From this height on, the lines have air between them.
     const HIGH: Em = Em(9.0);
     const AIRY_LINE: Em = Em(1.85);
-    let area = area.flattened_to(HIGHEST * sketch.em);
+    let area = area.flattened_to(MAX_HEIGHT * sketch.em);
     let line = if area.h < HIGH * sketch.em { LINE_HEIGHT } else { AIRY_LINE } * sketch.em;
     let wanted = ((area.h / line) as usize).saturating_sub(1);
     let title = if moment.broker.queues.len() > 1 { "Ledger of queue 1" } else { "Ledger" };

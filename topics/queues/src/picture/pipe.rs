@@ -192,13 +192,13 @@ struct Line {
 impl Line {
     /// Chooses the most detailed form in which the line fits into the pipe.
     fn new(sketch: &Sketch, moment: Moment, queue: &QueueLayout) -> Line {
-        const LOWEST_WITH_CAPTIONS: Em = Em(3.9);
+        const MIN_HEIGHT_WITH_CAPTIONS: Em = Em(3.9);
         /// The heights that a single row of envelopes may have, as shares of the pipe's.
         const ROW_SHARES: [f32; 4] = [1.0, 0.8, 0.62, 0.46];
         let em = sketch.em;
         let capacity = Line::capacity(moment, queue.index);
         let (inside, _) = queue.run.inset(queue.run.h / 11.0).split_right(em / 2.0);
-        let is_high = inside.h >= LOWEST_WITH_CAPTIONS * em;
+        let is_high = inside.h >= MIN_HEIGHT_WITH_CAPTIONS * em;
         let (above_words, _) = inside.split_bottom(CAPTION_HEIGHT * em);
         let captioned = Shelf::holding(capacity, above_words, Front::Left);
         let whole = |front, has_captions| Line {
@@ -414,9 +414,9 @@ fn draw_ruler(sketch: &mut Sketch, line: &Line, rest: &Shelf) {
 
 /// A message that the queue has just lost falls out at its head.
 fn draw_dropped(sketch: &mut Sketch, moment: Moment, queue: &QueueLayout) {
-    const HIGHEST: Em = Em(2.0);
+    const MAX_HEIGHT: Em = Em(2.0);
     let Some((at, request)) = moment.broker.queues[queue.index].dropped.latest else { return };
-    let height = (queue.run.h / 2.5).min(HIGHEST * sketch.em);
+    let height = (queue.run.h / 2.5).min(MAX_HEIGHT * sketch.em);
     let outside = queue.run.top_left().moved(-queue.run.h / 3.0, height / 3.0);
     let place = queue.run.left_middle().along(outside, ease(moment.progress(at, FALLING_OUT)));
     let envelope = envelopes::draw(sketch, place, height, Look::Ghost(Token::Red), request.id);
@@ -432,7 +432,7 @@ pub fn tray_and_name(sketch: &Sketch, area: Area) -> [Area; 2] {
 fn draw_dead_letters(sketch: &mut Sketch, moment: Moment, queue: &QueueLayout, area: Area) {
     const MOST_SHOWN: usize = 4;
     const MOST_CROSSES: usize = 3;
-    const HIGHEST_LETTER: Em = Em(4.5);
+    const MAX_LETTER_HEIGHT: Em = Em(4.5);
     let dead = &moment.broker.queues[queue.index].dead_letters;
     let [tray, name] = tray_and_name(sketch, area);
     sketch.hit_area(area, DEAD_LETTERS.subject(), "Dead letters");
@@ -440,7 +440,7 @@ fn draw_dead_letters(sketch: &mut Sketch, moment: Moment, queue: &QueueLayout, a
 
     let inside = tray.padded(tray.h / 4.0, sketch.space.small);
     let (pile, crosses) = inside.split_left(inside.w / 2.0);
-    let height = (pile.w / ASPECT).min(HIGHEST_LETTER * sketch.em).min(area.h / 2.0);
+    let height = (pile.w / ASPECT).min(MAX_LETTER_HEIGHT * sketch.em).min(area.h / 2.0);
     let mut top = pile.bottom_middle().up(height / 2.0);
     for _ in 1..dead.len().min(MOST_SHOWN) {
         sketch.envelope(Area::around(top, ASPECT * height, height), Look::Plain, "");

@@ -15,12 +15,12 @@ use sketch::{Area, Em, Look, Path, Place, Point, Sketch, Style, Text, Track, WIR
 const BOUNCING: Micros = 350 * MS;
 
 pub fn draw(sketch: &mut Sketch, moment: Moment, layout: &Layout) {
-    const LARGEST_PERSON: Em = Em(3.2);
+    const MAX_PERSON_SIZE: Em = Em(3.2);
     let Sketch { em, space, .. } = *sketch;
     let area = layout.producer;
     let colour = if moment.broker.blocked.is_empty() { Token::Soft } else { Token::Orange };
     let [person, name] =
-        area.rows(space.tiny, [Track::rest().at_most(LARGEST_PERSON * em), Track::fixed(em)]);
+        area.rows(space.tiny, [Track::rest().at_most(MAX_PERSON_SIZE * em), Track::fixed(em)]);
     let person = person.fitted(1.0);
     sketch.hit_area(area, flow::Place::Clients.subject(), "Producer");
     sketch.person(person.middle(), person.h, colour);

@@ -16,19 +16,19 @@ use sketch::{
 
 /// About this many service times are shown, unless they are very long.
 const JOBS_SHOWN: Micros = 16;
-const LONGEST_SPAN: Micros = 8 * SECOND;
-const HIGHEST_BAR: Em = Em(1.7);
+const MAX_SPAN: Micros = 8 * SECOND;
+const MAX_BAR_HEIGHT: Em = Em(1.7);
 const MOST_WAITING_SHOWN: usize = 100;
 
 pub fn draw(sketch: &mut Sketch, moment: Moment, area: Area) {
     let Moment { broker, now, .. } = moment;
-    let length = (JOBS_SHOWN * moment.settings.service_time.micros()).min(LONGEST_SPAN);
+    let length = (JOBS_SHOWN * moment.settings.service_time.micros()).min(MAX_SPAN);
     // Above each worker's lane is an empty one, for the lines that lead to its jobs.
     let mut lanes = vec![(Text::soft("sent"), Track::fixed(sketch.em))];
     for worker in broker.workers_of(0) {
         let name = Text::soft(&moment.system.station_name(worker))
             .or(&flow::Place::letter(worker).to_string());
-        let jobs = Track::share(1.6).at_least(sketch.em).at_most(HIGHEST_BAR * sketch.em);
+        let jobs = Track::share(1.6).at_least(sketch.em).at_most(MAX_BAR_HEIGHT * sketch.em);
         lanes.extend([(Text::new(""), Track::share(1.0)), (name, jobs)]);
     }
     let lanes = sketch.lanes(

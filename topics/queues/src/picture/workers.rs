@@ -45,8 +45,8 @@ pub fn draw(sketch: &mut Sketch, moment: Moment, queue: &QueueLayout) {
 pub fn envelope_height(places: &WorkerPlaces, em: f32) -> f32 {
     // In a small gear it takes a larger share, to have room for its number.
     const SHARE: f32 = 0.4;
-    const LARGEST_SHARE: f32 = 0.53;
-    (PILL_HEIGHT * em).min(LARGEST_SHARE * places.gear.h).max(SHARE * places.gear.h)
+    const MAX_SHARE: f32 = 0.53;
+    (PILL_HEIGHT * em).min(MAX_SHARE * places.gear.h).max(SHARE * places.gear.h)
 }
 
 fn draw_gear(
@@ -137,9 +137,9 @@ fn idle_words(
 /// The rows for a worker's name, its state and a further remark. The last two may be empty. Beside
 /// a gear, its centre is at the height between name and state.
 fn label_rows(places: &WorkerPlaces, em: f32) -> [Area; 3] {
-    const LOWEST_WITH_STATE: Em = Em(2.0);
+    const MIN_HEIGHT_WITH_STATE: Em = Em(2.0);
     let area = places.label;
-    if area.h < LOWEST_WITH_STATE * em {
+    if area.h < MIN_HEIGHT_WITH_STATE * em {
         return [area, Area::default(), Area::default()];
     }
     let (upper, lower) = area.split_top(area.h / 2.0);

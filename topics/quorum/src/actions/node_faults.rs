@@ -10,8 +10,8 @@ use explainer::Tone;
 use sim::{MS, Micros};
 use std::rc::Rc;
 
-const LARGEST_SLOWDOWN: u32 = 100;
-const LARGEST_SKEW_MS: u32 = 10_000;
+const MAX_SLOWDOWN: u32 = 100;
+const MAX_SKEW_MS: u32 = 10_000;
 
 impl Protocol {
     pub(super) fn crash_node(&mut self, at: Micros, number: u32) -> Result<(), String> {
@@ -78,9 +78,9 @@ impl Protocol {
 
     pub(super) fn slow_node(&mut self, at: Micros, number: u32, factor: u32) -> Result<(), String> {
         let id = self.node_id_of(number)?;
-        if !(1..=LARGEST_SLOWDOWN).contains(&factor) {
+        if !(1..=MAX_SLOWDOWN).contains(&factor) {
             return Err(format!(
-                "the slowdown must be a factor from 1 to {LARGEST_SLOWDOWN}, not {factor}"
+                "the slowdown must be a factor from 1 to {MAX_SLOWDOWN}, not {factor}"
             ));
         }
 
@@ -107,8 +107,8 @@ impl Protocol {
         ahead_ms: u32,
     ) -> Result<(), String> {
         let id = self.node_id_of(number)?;
-        if ahead_ms > LARGEST_SKEW_MS {
-            return Err(format!("a clock can be 0 to {LARGEST_SKEW_MS} ms ahead, not {ahead_ms}"));
+        if ahead_ms > MAX_SKEW_MS {
+            return Err(format!("a clock can be 0 to {MAX_SKEW_MS} ms ahead, not {ahead_ms}"));
         }
 
         if let Some(node) = self.node_mut(id) {

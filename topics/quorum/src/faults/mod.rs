@@ -164,7 +164,7 @@ fn dynamo_remedies(settings: &Settings) -> Vec<Remedy> {
 
     if settings.write_level == WriteLevel::Count {
         // The smallest W with R + W > N.
-        let w = (settings.replication_factor() + 1 - read_quorum(settings)).min(LARGEST_QUORUM);
+        let w = (settings.replication_factor() + 1 - read_quorum(settings)).min(MAX_QUORUM);
         if w > settings.write_quorum {
             remedies.push(Remedy::new(format!("W = {w}"), vec![Setting::WriteQuorum.to(w)]));
         }

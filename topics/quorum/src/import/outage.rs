@@ -7,7 +7,7 @@
 use super::cassandra::stated_factors;
 use crate::model::level::Level;
 use crate::observer::event_texts::{READ_TIMEOUT, UNAVAILABLE, WRITE_TIMEOUT};
-use crate::settings::{LARGEST_QUORUM, Settings};
+use crate::settings::{MAX_QUORUM, Settings};
 use explainer::own_data::{Finding, Text};
 use explainer::words::count;
 use parsers::configuration::Configuration;
@@ -75,7 +75,7 @@ impl Shortfall {
 /// The replication factors that fit a message, for a paste that states none.
 fn likely_factors(shortfall: &Shortfall, default: Vec<u8>) -> Option<Vec<u8>> {
     let usual = [default, vec![USUAL_REPLICAS], vec![USUAL_REPLICAS; 2], vec![USUAL_REPLICAS; 3]];
-    let single = (1..=LARGEST_QUORUM as u8).rev().map(|factor| vec![factor]);
+    let single = (1..=MAX_QUORUM as u8).rev().map(|factor| vec![factor]);
     usual.into_iter().chain(single).find(|factors| shortfall.fits(factors))
 }
 

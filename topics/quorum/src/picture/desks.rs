@@ -23,8 +23,8 @@ use sim::{MS, Micros, quantile};
 use sketch::sizes::{CARD_CORNER, ICON, LINE_HEIGHT, MARK_ARM, MEDIUM, PILL_HEIGHT, THICK, THIN};
 use sketch::{Area, Em, Look, Place, Size, Sketch, Style, Text, TimeScale, faded};
 
-const WIDEST_SLOT: Em = Em(4.8);
-const LARGEST_DOT: Em = Em(0.33);
+const MAX_SLOT_WIDTH: Em = Em(4.8);
+const MAX_DOT_SIZE: Em = Em(0.33);
 const PERSON: Em = Em(3.2);
 
 pub fn draw(sketch: &mut Sketch, shown: &Shown, desk: &Desk) {
@@ -87,7 +87,7 @@ fn draw_title(sketch: &mut Sketch, shown: &Shown, desk: &Desk, area: Area) {
 
     let name = coordinator_name(sketch, shown, desk, &node);
     let needed = shown.world.needed_text(desk.kind, shown.key, desk.dc);
-    let is_narrow = area.w < 1.5 * (WIDEST_SLOT * sketch.em);
+    let is_narrow = area.w < 1.5 * (MAX_SLOT_WIDTH * sketch.em);
     let is_plain_number = needed == desk.needed.to_string();
     let title = if desk.op.is_some_and(|op| op.phase == Phase::Orphaned) {
         name.then(Text::soft("crashed"))
@@ -124,8 +124,11 @@ fn draw_tally(sketch: &mut Sketch, shown: &Shown, desk: &Desk, area: Area) {
     let reply_of = |node| desk.op?.replies.iter().find(|reply| reply.counted && reply.from == node);
     let replies: Vec<_> = shown.nodes().into_iter().rev().filter_map(reply_of).collect();
     let count = desk.needed.max(replies.len()).max(1);
-    let slots =
-        area.narrowed_to(WIDEST_SLOT * sketch.em * count as f32).grid(count, 1, sketch.space.small);
+    let slots = area.narrowed_to(MAX_SLOT_WIDTH * sketch.em * count as f32).grid(
+        count,
+        1,
+        sketch.space.small,
+    );
     let corner = sketch.space.small;
     // A refused request was sent to nobody, so only the replicas that it lacks get a cross.
     let alive = match desk.op {
@@ -389,7 +392,7 @@ fn draw_crowd(sketch: &mut Sketch, shown: &Shown, desk: &Desk, title: Area, tray
             area.inset(sketch.space.tiny),
             dots as usize,
             capacity,
-            LARGEST_DOT * sketch.em,
+            MAX_DOT_SIZE * sketch.em,
             colour,
         );
     }

@@ -15,13 +15,13 @@ use sim::{MS, Micros};
 use sketch::sizes::{MARK_ARM, PILL_HEIGHT, THIN};
 use sketch::{Area, Em, Key, Look, Place, Sketch, Style, Text, TimeScale, Track};
 
-const HIGHEST_LANE: Em = Em(5.5);
+const MAX_LANE_HEIGHT: Em = Em(5.5);
 const ICON_COLUMN: Em = Em(3.0);
 /// The room at the right for the last answer.
 const ANSWER_COLUMN: Em = Em(4.0);
 /// The largest share of the width for custom names of nodes.
 const NAME_SHARE: f32 = 0.18;
-const SHORTEST_AXIS: Micros = 40 * MS;
+const MIN_AXIS_SPAN: Micros = 40 * MS;
 
 pub struct Waterfall;
 
@@ -62,7 +62,7 @@ fn draw(sketch: &mut Sketch, world: &World, at: Micros, op: &Op) {
     let lanes = 1 + nodes.count_ones() as usize;
 
     let line = || sketch.lines(1);
-    let body = Track::rest().at_most(HIGHEST_LANE * em * lanes as f32);
+    let body = Track::rest().at_most(MAX_LANE_HEIGHT * em * lanes as f32);
     let [title, body, _axis, legend] =
         sketch.stage().rows(sketch.space.small, [line(), body, line(), line()]);
     let own_names = &world.naming.custom_nodes;
@@ -82,7 +82,7 @@ fn draw(sketch: &mut Sketch, world: &World, at: Micros, op: &Op) {
         .map(|message| message.lost.unwrap_or(message.arrives))
         .fold(op.completed.unwrap_or(at), Micros::max);
     let length =
-        last.min(at).saturating_sub(op.invoked).max(if last < at { MS } else { SHORTEST_AXIS });
+        last.min(at).saturating_sub(op.invoked).max(if last < at { MS } else { MIN_AXIS_SPAN });
     let scale = TimeScale { plot, from: op.invoked, to: op.invoked + length };
 
     draw_title(sketch, world, op, title);

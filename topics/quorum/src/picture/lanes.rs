@@ -20,7 +20,7 @@ use sketch::{Area, Em, Key, Lanes, Look, Place, Size, Sketch, Style, Text, TimeS
 const WINDOW: Micros = 140 * MS;
 /// How far the axis goes on after the last message.
 const AFTERMATH: Micros = 15 * MS;
-const HIGHEST_LANE: Em = Em(5.0);
+const MAX_LANE_HEIGHT: Em = Em(5.0);
 const BAR_HEIGHT: Em = Em(2.2);
 
 fn operations<'a>(shown: &'a Shown, kind: OpKind) -> impl Iterator<Item = &'a Op> {
@@ -46,7 +46,7 @@ fn draw_frame(
     names: Vec<Text>,
     keys: Vec<Key>,
 ) -> Lanes {
-    let body = Track::rest().at_most(HIGHEST_LANE * sketch.em * names.len() as f32);
+    let body = Track::rest().at_most(MAX_LANE_HEIGHT * sketch.em * names.len() as f32);
     let [head, body, legend] =
         sketch.stage().rows(sketch.space.medium, [sketch.note_row(2), body, sketch.lines(1)]);
     sketch.label(

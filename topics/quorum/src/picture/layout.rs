@@ -16,14 +16,14 @@ use crate::types::{ClientId, NodeId, Op, OpKind};
 use draw::scene::Token;
 use sketch::{Area, Em, Size, Sketch, Text, Track};
 
-const HIGHEST_PICTURE: Em = Em(42.0);
-const WIDEST_PICTURE: Em = Em(64.0);
-const WIDEST_COLUMN: Em = Em(13.5);
-const LOWEST_DESK: Em = Em(3.3);
-const HIGHEST_DESK: Em = Em(7.0);
-const LOWEST_DISK: Em = Em(4.6);
+const MAX_PICTURE_HEIGHT: Em = Em(42.0);
+const MAX_PICTURE_WIDTH: Em = Em(64.0);
+const MAX_COLUMN_WIDTH: Em = Em(13.5);
+const MIN_DESK_HEIGHT: Em = Em(3.3);
+const MAX_DESK_HEIGHT: Em = Em(7.0);
+const MIN_DISK_HEIGHT: Em = Em(4.6);
 const SPARSE_DISK: Em = Em(4.0);
-const HIGHEST_DISK: Em = Em(11.0);
+const MAX_DISK_HEIGHT: Em = Em(11.0);
 const RULE_HEIGHT: Em = Em(3.3);
 /// The width of a disk that has a timestamp beside each price.
 const STAMPED_DISK: Em = Em(8.6);
@@ -35,10 +35,10 @@ const NAMED_DISK_IN_CELL: f32 = 0.88;
 const NAME_ROWS_FROM: Em = Em(20.0);
 /// In a narrower picture, a note with an author's names does not fit beside the reader.
 const NAMED_NOTE_BESIDE_FROM: Em = Em(58.0);
-const WIDEST_NAME: Em = Em(10.0);
+const MAX_NAME_WIDTH: Em = Em(10.0);
 const NAME_PADDING: Em = Em(1.6);
 /// A client's name may take room from the coordinator's card, down to this width.
-const NARROWEST_CARD: Em = Em(7.5);
+const MIN_CARD_WIDTH: Em = Em(7.5);
 /// The room on a card for a coordinator's name in place of its letter.
 const COORDINATOR_NAME: Em = Em(2.5);
 
@@ -106,8 +106,10 @@ impl<'a> Layout<'a> {
     pub fn new(sketch: &Sketch, shown: &Shown<'a>) -> Layout<'a> {
         let em = sketch.em;
         let gap = sketch.space.small;
-        let stage =
-            sketch.stage().flattened_to(HIGHEST_PICTURE * em).narrowed_to(WIDEST_PICTURE * em);
+        let stage = sketch
+            .stage()
+            .flattened_to(MAX_PICTURE_HEIGHT * em)
+            .narrowed_to(MAX_PICTURE_WIDTH * em);
         if shown.form == Form::Tree {
             return Layout::with_tree(sketch, shown, stage);
         }
@@ -117,7 +119,7 @@ impl<'a> Layout<'a> {
         let [stage, footer] =
             stage.rows(sketch.space.large, [Track::rest(), sketch.note_row(2).only_if(has_footer)]);
         let share = if shown.form == Form::Crowd { 0.22 } else { 0.18 };
-        let desk_height = (share * stage.h).max(LOWEST_DESK * em).min(HIGHEST_DESK * em);
+        let desk_height = (share * stage.h).max(MIN_DESK_HEIGHT * em).min(MAX_DESK_HEIGHT * em);
         let has_calendar = shown.day_of_delete().is_some();
         let rule_height =
             if shown.has_part(Extra::Rule) || has_calendar { RULE_HEIGHT * em } else { 0.0 };
@@ -207,7 +209,7 @@ impl<'a> Layout<'a> {
 
     /// The nodes above a Merkle tree, without desks.
     fn with_tree(sketch: &Sketch, shown: &Shown, stage: Area) -> Layout<'a> {
-        let nodes = Track::share(0.75).at_least(1.6 * (LOWEST_DISK * sketch.em));
+        let nodes = Track::share(0.75).at_least(1.6 * (MIN_DISK_HEIGHT * sketch.em));
         let [middle, tree, note] =
             stage.rows(sketch.space.small, [nodes, Track::rest(), sketch.note_row(2)]);
         let node_places = node_places(sketch, shown, middle.bottom_part(0.75 * middle.h));
@@ -231,13 +233,14 @@ fn needs_footer_for_names(sketch: &Sketch, shown: &Shown) -> bool {
 fn node_places(sketch: &Sketch, shown: &Shown, band: Area) -> Vec<NodePlace> {
     let nodes = shown.nodes();
     let em = sketch.em;
-    let band =
-        band.padded(sketch.space.small, 0.0).narrowed_to(WIDEST_COLUMN * em * nodes.len() as f32);
+    let band = band
+        .padded(sketch.space.small, 0.0)
+        .narrowed_to(MAX_COLUMN_WIDTH * em * nodes.len() as f32);
     let share = if nodes.len() == 1 || shown.form == Form::Tree { 0.9 } else { 0.56 };
     let height = (share * band.h)
         .min(band.w / nodes.len() as f32)
-        .max(LOWEST_DISK * em)
-        .min(HIGHEST_DISK * em)
+        .max(MIN_DISK_HEIGHT * em)
+        .min(MAX_DISK_HEIGHT * em)
         .min(band.h);
     let height = if shown.is_sparse() { height.min(SPARSE_DISK * em) } else { height };
     let width =
@@ -263,7 +266,7 @@ fn node_places(sketch: &Sketch, shown: &Shown, band: Area) -> Vec<NodePlace> {
 /// The width that a disk needs for a custom name of its node or key, or 0 if there is none.
 fn width_for_names(sketch: &Sketch, shown: &Shown, room: f32) -> f32 {
     let naming = &shown.world.naming;
-    let room = room.min(WIDEST_NAME * sketch.em);
+    let room = room.min(MAX_NAME_WIDTH * sketch.em);
     let key = sketch.width_of(&Text::new(&naming.key(shown.key)).small());
     let key = if naming.is_plain && key < room { key } else { 0.0 };
     let widest = naming.custom_nodes.width(sketch, room - sketch.space.small).max(key);
@@ -309,7 +312,7 @@ impl<'a> Desk<'a> {
         let naming = &shown.world.naming;
         let card_width = card_width
             + if naming.custom_nodes.exist() && is_roomy { COORDINATOR_NAME * em } else { 0.0 };
-        let spare = (room.w - line_width - NARROWEST_CARD * em).min(WIDEST_NAME * em);
+        let spare = (room.w - line_width - MIN_CARD_WIDTH * em).min(MAX_NAME_WIDTH * em);
         let name_width = if shown.form == Form::Crowd || !name_row.is_empty() {
             0.0
         } else {

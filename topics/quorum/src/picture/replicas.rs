@@ -22,7 +22,7 @@ const HINT_WIDTH: Em = Em(8.4);
 const TAG_ROW: Em = Em(1.8);
 /// From the foot of a disk to the middle of the tag that says what is wrong with it.
 const FAULT_DROP: Em = Em(0.7);
-const LARGEST_TAG: f32 = 1.9;
+const MAX_TAG_SCALE: f32 = 1.9;
 
 pub fn draw_data_centres(sketch: &mut Sketch, shown: &Shown, layout: &Layout) {
     for (area, name) in data_centres(sketch, shown, layout) {
@@ -234,7 +234,7 @@ fn draw_price(sketch: &mut Sketch, shown: &Shown, node: &Node, mut room: Area, v
         sketch,
         &shown.world.naming,
         room.padded(sketch.space.tiny, 0.0),
-        (room.h / (TAG_ROW * sketch.em)).min(LARGEST_TAG),
+        (room.h / (TAG_ROW * sketch.em)).min(MAX_TAG_SCALE),
         &looks::tag_text(&shown.world.naming, versions),
         look,
     );

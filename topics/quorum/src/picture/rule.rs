@@ -6,7 +6,7 @@ use super::shown::Shown;
 use crate::model::level::Level;
 use crate::observer::event_texts::kind_text;
 use crate::promise::{Overlap, Pool};
-use crate::settings::LARGEST_QUORUM;
+use crate::settings::MAX_QUORUM;
 use crate::subjects::SETS;
 use crate::subjects::SubjectKind;
 use crate::types::OpKind;
@@ -15,7 +15,7 @@ use draw::scene::Token;
 use sketch::sizes::{LINE_HEIGHT, MEDIUM};
 use sketch::{Area, Em, Look, Place, Point, Sketch, Style, Text};
 
-const WIDEST_REPLICA: Em = Em(2.4);
+const MAX_REPLICA_WIDTH: Em = Em(2.4);
 const SUM_WIDTH: Em = Em(9.2);
 /// In a narrower room, the sum is one small line under the bars.
 const SIDE_BY_SIDE_FROM: Em = Em(13.0);
@@ -36,7 +36,7 @@ impl Rule {
     pub fn new(sketch: &Sketch, shown: &Shown, area: Area) -> Rule {
         let em = sketch.em;
         let overlap = shown.overlap();
-        let largest_quorum = shown.world.replicas(shown.key).len().min(LARGEST_QUORUM);
+        let largest_quorum = shown.world.replicas(shown.key).len().min(MAX_QUORUM);
         let (bars, sum) = if overlap.refused.is_some() || shown.is_sparse() {
             (Area::default(), area)
         } else if area.w < SIDE_BY_SIDE_FROM * em {
@@ -44,7 +44,7 @@ impl Rule {
             (bars.padded(BAR * em, 0.0).moved(0.0, -sketch.space.medium), sum)
         } else {
             let (bars, rest) =
-                area.split_left((WIDEST_REPLICA * em * f32::from(overlap.n)).min(area.w / 2.0));
+                area.split_left((MAX_REPLICA_WIDTH * em * f32::from(overlap.n)).min(area.w / 2.0));
             (bars, rest.left_part(rest.w.min(SUM_WIDTH * em)).moved(sketch.space.medium, 0.0))
         };
         Rule { bars, sum, overlap, largest_quorum }

@@ -1,7 +1,7 @@
 //! The warnings that the page shows beside a setting: if another setting limits it (such as W > N),
 //! or if the timeout is too short for the delays.
 
-use super::{LONGEST_PLAIN_DELAY, MessageDelays, Setting, Settings};
+use super::{MAX_PLAIN_DELAY, MessageDelays, Setting, Settings};
 use crate::holding::slowest_write;
 use crate::model::level::Level;
 use explainer::SettingRules;
@@ -116,7 +116,7 @@ fn short_timeout(settings: &Settings) -> Option<String> {
         ));
     }
 
-    let longest_ms = (round_trip + 2 * LONGEST_PLAIN_DELAY) / MS;
+    let longest_ms = (round_trip + 2 * MAX_PLAIN_DELAY) / MS;
     if settings.delays == MessageDelays::Plain && dc_delay > 0 && longest_ms > timeout_ms {
         return Some(format!(
             "An answer from another data centre takes up to {longest_ms} ms, and the timeout is \

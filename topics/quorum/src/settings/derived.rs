@@ -1,9 +1,7 @@
 //! What follows from the settings: the size of the cluster, its consistency levels, the delays of
 //! messages, the random load, and the schedule of repairs.
 
-use super::{
-    ConflictResolution, LONGEST_PLAIN_DELAY, MessageDelays, ReadLevel, Settings, WriteLevel,
-};
+use super::{ConflictResolution, MAX_PLAIN_DELAY, MessageDelays, ReadLevel, Settings, WriteLevel};
 use crate::import::{self, Data};
 use crate::model::level::Level;
 use crate::model::pbs::{Fitted, Legs};
@@ -123,7 +121,7 @@ impl Settings {
         // The simplest distribution has delays from 1 to 20 ms. They vary enough for a read to
         // overtake a write: while the write is still on its way to one replica, another replica can
         // acknowledge it, and a read can begin and end.
-        let plain = || Delay::Uniform { from: MS, to: LONGEST_PLAIN_DELAY };
+        let plain = || Delay::Uniform { from: MS, to: MAX_PLAIN_DELAY };
         match self.delays {
             MessageDelays::Plain | MessageDelays::WorstCase => Legs::new(plain(), plain()),
             MessageDelays::LinkedInSsd => Fitted::LnkdSsd.legs(),

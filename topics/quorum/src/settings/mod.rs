@@ -15,10 +15,10 @@ use serde::{Deserialize, Serialize};
 use sim::{MS, Micros};
 
 /// The upper end of `MessageDelays::Plain`.
-const LONGEST_PLAIN_DELAY: Micros = 20 * MS;
+const MAX_PLAIN_DELAY: Micros = 20 * MS;
 
 /// The largest W and R that can be given as a number.
-pub const LARGEST_QUORUM: usize = 7;
+pub const MAX_QUORUM: usize = 7;
 
 /// The index of the node whose clock the setting `skew` moves.
 pub const SKEWED_NODE: usize = 1;
@@ -191,10 +191,10 @@ explainer::settings! {
         #[setting("n", "Replicas N", Kind::linear(1, 7))]
         replicas: usize = 3,
         /// How many replicas must acknowledge a write before it succeeds; at most N.
-        #[setting("w", "Write quorum W", Kind::linear(1, LARGEST_QUORUM as i64))]
+        #[setting("w", "Write quorum W", Kind::linear(1, MAX_QUORUM as i64))]
         write_quorum: usize = 2,
         /// How many replicas must answer a read before it succeeds; at most N.
-        #[setting("r", "Read quorum R", Kind::linear(1, LARGEST_QUORUM as i64))]
+        #[setting("r", "Read quorum R", Kind::linear(1, MAX_QUORUM as i64))]
         read_quorum: usize = 2,
         /// How many replicas must acknowledge a write, given as a Cassandra consistency level such
         /// as QUORUM. Overrides the write quorum W. With a named level, nodes also gossip and

@@ -12,10 +12,10 @@ use sim::{MS, Micros, digest, quantile};
 
 /// How many random operations each client does per second if the user's own run has none.
 const DEFAULT_LOAD: u64 = 100;
-const SHORTEST_LOAD: Millis = Millis(2_000);
-const LONGEST_LOAD: Millis = Millis(5_000);
+const MIN_LOAD_DURATION: Millis = Millis(2_000);
+const MAX_LOAD_DURATION: Millis = Millis(5_000);
 /// How much time one step of the study simulates at most.
-const LONGEST_STEP: Micros = 100 * MS;
+const MAX_STEP_DURATION: Micros = 100 * MS;
 /// How long a run goes on after its load and two timeouts are over.
 const TAIL: Micros = 100 * MS;
 
@@ -121,9 +121,9 @@ impl Grid {
         self.actions.get(run.actions_done).filter(|(at, _)| *at <= self.end)
     }
 
-    /// Simulates up to the user's next action and performs it, but stops after `LONGEST_STEP`.
+    /// Simulates up to the user's next action and performs it, but stops after `MAX_STEP_DURATION`.
     fn advance(&self, run: &mut CellRun) {
-        let step_end = (run.now + LONGEST_STEP).min(self.end);
+        let step_end = (run.now + MAX_STEP_DURATION).min(self.end);
         let due_action = self.next_action(run).filter(|(at, _)| *at <= step_end);
 
         run.now = due_action.map_or(step_end, |(at, _)| *at);
@@ -175,9 +175,9 @@ fn settings_for_cells(run: &Run<World>) -> Settings {
     }
 
     let last_action_ms = run.actions.last().map_or(0, |(at, _)| *at / MS);
-    let past_last_action = Millis(last_action_ms + SHORTEST_LOAD.0 / 2);
+    let past_last_action = Millis(last_action_ms + MIN_LOAD_DURATION.0 / 2);
     settings.load_duration =
-        settings.load_duration.max(past_last_action).clamp(SHORTEST_LOAD, LONGEST_LOAD);
+        settings.load_duration.max(past_last_action).clamp(MIN_LOAD_DURATION, MAX_LOAD_DURATION);
     settings
 }
 

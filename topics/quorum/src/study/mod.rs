@@ -14,14 +14,14 @@ use grid::Grid;
 use staleness::Staleness;
 
 /// With more replicas, the grid has too many cells to read.
-const LARGEST_GRID: usize = 9;
+const MAX_REPLICAS_IN_GRID: usize = 9;
 
 pub struct StalenessStudies;
 
 impl Studies<World> for StalenessStudies {
     fn studies(&self, run: &Run<World>) -> Vec<Box<dyn Study>> {
         let mut studies: Vec<Box<dyn Study>> = Vec::new();
-        if run.settings.replication_factor() <= LARGEST_GRID {
+        if run.settings.replication_factor() <= MAX_REPLICAS_IN_GRID {
             studies.push(Box::new(Grid::new(run)));
         }
         // The trials simulate random delays in a single data centre, so other runs have no

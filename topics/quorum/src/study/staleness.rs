@@ -18,11 +18,11 @@ const TRIALS: u32 = 1_000_000;
 const TRIALS_PER_STEP: u32 = 4_000;
 const TRIALS_PER_UPDATE: u32 = 20 * TRIALS_PER_STEP;
 
-/// The number of points on a curve: one at 0 ms, and 61 from `SHORTEST_MS` to `LONGEST_MS`.
+/// The number of points on a curve: one at 0 ms, and 61 from `MIN_DELAY_MS` to `MAX_DELAY_MS`.
 const POINTS: usize = 62;
 const POINTS_PER_DECADE: f64 = 15.0;
-const SHORTEST_MS: f64 = 0.1;
-const LONGEST_MS: f64 = 1_000.0;
+const MIN_DELAY_MS: f64 = 0.1;
+const MAX_DELAY_MS: f64 = 1_000.0;
 /// The share of reads that counts as “almost all”; the PBS paper uses it too.
 const ALMOST_ALL: f64 = 0.999;
 
@@ -33,7 +33,7 @@ fn time_at(point: usize) -> f64 {
     if point == 0 {
         return 0.0;
     }
-    SHORTEST_MS * libm::pow(10.0, (point - 1) as f64 / POINTS_PER_DECADE)
+    MIN_DELAY_MS * libm::pow(10.0, (point - 1) as f64 / POINTS_PER_DECADE)
 }
 
 /// The results for one pair of R and W.
@@ -104,7 +104,7 @@ impl Curve {
 
     /// Marks where almost all reads see the write.
     fn visibility_mark(&self, ink: Token) -> Mark {
-        let x = self.visible_after_ms.clamp(SHORTEST_MS, LONGEST_MS);
+        let x = self.visible_after_ms.clamp(MIN_DELAY_MS, MAX_DELAY_MS);
         let label = format!("99.9% after {} ms", fixed(self.visible_after_ms, 2));
         Mark { x, y: ALMOST_ALL * 100.0, ink, label, hollow: false, subject: None }
     }
@@ -236,7 +236,7 @@ impl Study for Staleness {
             title: "Reads that see a write, by the time since it was acknowledged".into(),
             note: self.note(),
             plot: Plot::Lines {
-                x: Axis { min: SHORTEST_MS, max: LONGEST_MS, log: true, ..time_axis },
+                x: Axis { min: MIN_DELAY_MS, max: MAX_DELAY_MS, log: true, ..time_axis },
                 y: Axis { min: y_min, max: 100.5, ..axis("%") },
                 series,
                 marks,

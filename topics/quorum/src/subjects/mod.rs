@@ -17,7 +17,7 @@ const FOLLOWABLE_MANUAL_OPS: usize = 8;
 const FOLLOWABLE_RANDOM_OPS: usize = 4;
 
 /// Higher numbers are not accepted as the ids of operations.
-const HIGHEST_OP_NUMBER: u32 = 10_000_000;
+const MAX_OP_NUMBER: u32 = 10_000_000;
 
 explainer::subject_kinds! {
     pub enum SubjectKind {
@@ -98,7 +98,7 @@ impl World {
             }
             SubjectKind::Key if index < self.keys().len() => Some(self.naming.key(index as KeyId)),
             SubjectKind::Set => SETS.get(index).map(|(name, _)| (*name).into()),
-            SubjectKind::Op if subject.id <= HIGHEST_OP_NUMBER => {
+            SubjectKind::Op if subject.id <= MAX_OP_NUMBER => {
                 let number = subject.id;
                 // An operation has a name even before it starts, because a URL may refer to it.
                 match self.op(index as OpId) {

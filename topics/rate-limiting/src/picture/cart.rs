@@ -84,22 +84,23 @@ impl Cart {
 
     /// A heap with one piece for each request, up to fifteen.
     fn draw_cargo(&self, sketch: &mut Sketch, rim: Point, width: f32) {
-        const WIDEST_BASE: u32 = 5;
+        const MAX_BASE_WIDTH: u32 = 5;
         const HEAP_SHARE: f32 = 0.92;
         // The heights of the lowest pieces over the rim, and of a row over the next, in radii.
-        const LOWEST_ROW: f32 = 0.7;
+        const BOTTOM_ROW_LIFT: f32 = 0.7;
         const ROW_PITCH: f32 = 1.7;
         let colour = self.look.colour();
         // The heap is a triangle. Find the shortest bottom row with which it holds all pieces.
-        let base = (1..WIDEST_BASE)
+        let base = (1..MAX_BASE_WIDTH)
             .find(|base| base * (base + 1) / 2 >= self.count)
-            .unwrap_or(WIDEST_BASE);
+            .unwrap_or(MAX_BASE_WIDTH);
         let pieces_across = if self.count > 2 { base + 1 } else { 2 };
         let radius = HEAP_SHARE * width / pieces_across as f32 / 2.0;
         let places = (0..base).flat_map(|row| (0..base - row).map(move |place| (row, place)));
         for (row, place) in places.take(self.count as usize) {
             let across = (2 * place + row + 1) as f32 - base as f32;
-            let at = rim.right(radius * across).up(radius * (LOWEST_ROW + ROW_PITCH * row as f32));
+            let at =
+                rim.right(radius * across).up(radius * (BOTTOM_ROW_LIFT + ROW_PITCH * row as f32));
             match self.cargo {
                 Cargo::Tokens => marks::coin(sketch, at, radius, 255),
                 Cargo::NoTokens => marks::empty_place(sketch, at, HEAP_SHARE * radius, colour),

@@ -26,13 +26,13 @@ const GLOW: Micros = 600 * MS;
 const MOST_TICKETS: usize = 6;
 const MOST_GATEWAYS_WITH_NUMBERS: usize = 6;
 /// The fleet keeps this height, even if the history has to go.
-const LOWEST_FLEET: Em = Em(26.0);
-const HIGHEST_GATEWAY: Em = Em(10.0);
-const WIDEST_GATEWAY: Em = Em(10.0);
+const MIN_FLEET_HEIGHT: Em = Em(26.0);
+const MAX_GATEWAY_HEIGHT: Em = Em(10.0);
+const MAX_GATEWAY_WIDTH: Em = Em(10.0);
 /// The *ground* is the bottom row, with the user, the bar and the server.
-const LOWEST_GROUND: Em = Em(3.5);
-const HIGHEST_GROUND: Em = Em(4.8);
-const LONGEST_WIRES: Em = Em(4.2);
+const MIN_GROUND_HEIGHT: Em = Em(3.5);
+const MAX_GROUND_HEIGHT: Em = Em(4.8);
+const MAX_WIRES_LENGTH: Em = Em(4.2);
 
 struct Fleet<'a> {
     lane: &'a Lane,
@@ -46,15 +46,16 @@ struct Fleet<'a> {
 
 pub fn draw(sketch: &mut Sketch, area: Area, lane: &Lane, parts: Parts, users: usize) {
     let em = sketch.em;
-    let area = history::draw_below(sketch, area, LOWEST_FLEET, lane, parts);
+    let area = history::draw_below(sketch, area, MIN_FLEET_HEIGHT, lane, parts);
     let [band, area] = area.rows(sketch.space.large, [notes::row(sketch, area), Track::rest()]);
     let [counters, gateways, wires, ground] = area.rows(
         0.0,
         [
             Track::share(4.0),
-            Track::share(if tickets(lane) > 1 { 4.2 } else { 2.8 }).at_most(HIGHEST_GATEWAY * em),
-            Track::rest().at_most(LONGEST_WIRES * em),
-            Track::share(1.5).at_least(LOWEST_GROUND * em).at_most(HIGHEST_GROUND * em),
+            Track::share(if tickets(lane) > 1 { 4.2 } else { 2.8 })
+                .at_most(MAX_GATEWAY_HEIGHT * em),
+            Track::rest().at_most(MAX_WIRES_LENGTH * em),
+            Track::share(1.5).at_least(MIN_GROUND_HEIGHT * em).at_most(MAX_GROUND_HEIGHT * em),
         ],
     );
     let [row, name] =
@@ -141,7 +142,7 @@ impl<'a> Fleet<'a> {
         let card = self
             .column(gateway)
             .padded(sketch.space.small, 0.0)
-            .narrowed_to(WIDEST_GATEWAY * sketch.em);
+            .narrowed_to(MAX_GATEWAY_WIDTH * sketch.em);
         let [rack, tickets] =
             card.rows(sketch.space.small, [Track::rest().at_most(card.w), Track::share(1.2)]);
         sketch.hit_area(
@@ -182,25 +183,25 @@ impl<'a> Fleet<'a> {
     }
 
     fn own_counter_frame(&self, sketch: &Sketch, area: Area, gateway: usize) -> Area {
-        const LOWEST: Em = Em(6.0);
+        const MIN_HEIGHT: Em = Em(6.0);
         const FOR_EACH_REQUEST: Em = Em(2.4);
-        const HIGHEST: Em = Em(16.0);
-        const WIDEST: Em = Em(22.0);
+        const MAX_HEIGHT: Em = Em(16.0);
+        const MAX_WIDTH: Em = Em(22.0);
         let em = sketch.em;
-        let height =
-            (LOWEST * em + FOR_EACH_REQUEST * em * self.counter.capacity as f32).min(HIGHEST * em);
+        let height = (MIN_HEIGHT * em + FOR_EACH_REQUEST * em * self.counter.capacity as f32)
+            .min(MAX_HEIGHT * em);
         let column = self
             .column(gateway)
             .in_row(area)
             .padded(sketch.space.tiny, 0.0)
-            .narrowed_to(WIDEST * em);
+            .narrowed_to(MAX_WIDTH * em);
         let (above_wire, _) = column.split_bottom(sketch.space.large);
         above_wire.bottom_part(height)
     }
 
     /// Draws a framed counter above each gateway. Returns a point on the first one.
     fn draw_own_counters(&self, sketch: &mut Sketch, area: Area) -> Point {
-        const NARROWEST_MECHANISM: Em = Em(9.0);
+        const MIN_MECHANISM_WIDTH: Em = Em(9.0);
         for gateway in 0..self.verdicts.len() {
             let counter = CounterView::new(self.lane, 0, gateway);
             let frame = self.own_counter_frame(sketch, area, gateway);
@@ -216,7 +217,7 @@ impl<'a> Fleet<'a> {
                 sketch.space.medium.min(CARD_CORNER * sketch.em),
                 Style::line(outline, THIN),
             );
-            if inner.w >= NARROWEST_MECHANISM * sketch.em {
+            if inner.w >= MIN_MECHANISM_WIDTH * sketch.em {
                 mechanism::draw(sketch, inner, &counter);
             } else {
                 self.draw_narrow_counter(sketch, inner, &counter);
@@ -227,9 +228,9 @@ impl<'a> Fleet<'a> {
 
     /// A counter as a column of slots, under its number if there is room.
     fn draw_narrow_counter(&self, sketch: &mut Sketch, area: Area, counter: &CounterView) {
-        const NARROWEST_READING: Em = Em(3.0);
+        const MIN_READING_WIDTH: Em = Em(3.0);
         let reading = counter.reading_at(counter.left);
-        let has_reading = area.w >= NARROWEST_READING * sketch.em;
+        let has_reading = area.w >= MIN_READING_WIDTH * sketch.em;
         let [heading, slots] =
             area.rows(0.0, [sketch.lines(1).only_if(has_reading), Track::rest()]);
 
@@ -255,13 +256,13 @@ impl<'a> Fleet<'a> {
     fn draw_store(&self, sketch: &mut Sketch, area: Area) -> Point {
         const ASPECT: f32 = 1.35;
         const HEIGHT_SHARE: f32 = 0.68;
-        const NARROWEST: Em = Em(5.6);
-        const LARGEST_READING: f32 = 2.6;
+        const MIN_WIDTH: Em = Em(5.6);
+        const MAX_READING_SCALE: f32 = 2.6;
         let em = sketch.em;
         let settings = self.counter.settings;
         let is_racy = settings.has_race() && settings.rule().is_some();
         let top = area.top_part(HEIGHT_SHARE * area.h);
-        let store = Track::fixed((ASPECT * top.h).max(NARROWEST * em).min(top.w / 3.0));
+        let store = Track::fixed((ASPECT * top.h).max(MIN_WIDTH * em).min(top.w / 3.0));
         let [title, store, beside] =
             top.columns(sketch.space.large, [Track::rest(), store, Track::rest()]);
 
@@ -270,7 +271,7 @@ impl<'a> Fleet<'a> {
         sketch.database(store, Look::Plain, "");
         let reading = mechanism::reading(
             &self.counter,
-            (store.h / em / LARGEST_READING).min(LARGEST_READING),
+            (store.h / em / MAX_READING_SCALE).min(MAX_READING_SCALE),
         );
         sketch.label(reading, Place::inside(store.bottom_part(0.68 * store.h).padded(THIN, 0.0)));
         let manner = if is_racy {
@@ -343,8 +344,8 @@ impl<'a> Fleet<'a> {
 
     /// The user, with a wire to each gateway, the bar of passed requests, and the server.
     fn draw_ground(&self, sketch: &mut Sketch, wires: Area, ground: Area, user_name: &str) {
-        const LARGEST_USER: Em = Em(3.4);
-        let size = ground.h.min(LARGEST_USER * sketch.em);
+        const MAX_USER_SIZE: Em = Em(3.4);
+        let size = ground.h.min(MAX_USER_SIZE * sketch.em);
         let server_name = Text::name("Server").small();
         let server = Track::fixed(size.max(sketch.width_of(&server_name)));
         let [name, user, bar, server] = ground.columns(

@@ -7,13 +7,13 @@ use sketch::sizes::{CARD_CORNER, THIN};
 use sketch::{Area, Em, Place, Sketch, Style, Text, Track};
 
 const LINES: usize = 4;
-const LOWEST: Em = Em(5.1);
-const HIGHEST: Em = Em(7.0);
+const MIN_HEIGHT: Em = Em(5.1);
+const MAX_HEIGHT: Em = Em(7.0);
 /// Where the meanings begin, as a share of the width.
 const MEANINGS_AT: f32 = 0.54;
 
 pub fn row(sketch: &Sketch) -> Track {
-    Track::share(0.33).at_least(LOWEST * sketch.em).at_most(HIGHEST * sketch.em)
+    Track::share(0.33).at_least(MIN_HEIGHT * sketch.em).at_most(MAX_HEIGHT * sketch.em)
 }
 
 pub fn draw(sketch: &mut Sketch, area: Area, lane: &Lane) {

@@ -14,15 +14,15 @@ use sim::{Micros, SECOND};
 use sketch::sizes::{HAIRLINE, LINE_HEIGHT, MEDIUM, THIN};
 use sketch::{Area, Em, Path, Place, Point, Sketch, Style, Text, TimeScale, Track, WIRE, tint};
 
-const LOWEST_TRACK: Em = Em(2.4);
-const HIGHEST_TRACK: Em = Em(5.4);
+const MIN_TRACK_HEIGHT: Em = Em(2.4);
+const MAX_TRACK_HEIGHT: Em = Em(5.4);
 const LEVEL_HEIGHT: Em = Em(3.0);
 /// The column left of the plots.
-const NARROWEST_LABELS: Em = Em(6.6);
-const WIDEST_LABELS: Em = Em(8.0);
+const MIN_LABELS_WIDTH: Em = Em(6.6);
+const MAX_LABELS_WIDTH: Em = Em(8.0);
 /// From one mark to the next.
-const SMALLEST_PITCH: Em = Em(0.4);
-const LARGEST_PITCH: Em = Em(0.52);
+const MIN_PITCH: Em = Em(0.4);
+const MAX_PITCH: Em = Em(0.52);
 /// Marks may come as near as this share of their pitch.
 const CLOSEST: f32 = 0.8;
 
@@ -38,7 +38,7 @@ pub fn scale(lane: &Lane, plot: Area) -> TimeScale {
 
 fn mark_pitch(sketch: &Sketch) -> f32 {
     const MARKS_ACROSS: f32 = 80.0;
-    (sketch.frame().w / MARKS_ACROSS).max(SMALLEST_PITCH * sketch.em).min(LARGEST_PITCH * sketch.em)
+    (sketch.frame().w / MARKS_ACROSS).max(MIN_PITCH * sketch.em).min(MAX_PITCH * sketch.em)
 }
 
 /// Joins the batches that would be drawn on top of each other.
@@ -86,8 +86,8 @@ pub fn draw_below(sketch: &mut Sketch, area: Area, needed: Em, lane: &Lane, part
     let has_track = parts.has(Extra::History);
     let has_level = parts.has(Extra::Level);
     let axis = LINE_HEIGHT * em;
-    let lowest_part = if has_track { LOWEST_TRACK } else { LEVEL_HEIGHT };
-    let highest_track = if has_track { HIGHEST_TRACK * em } else { 0.0 };
+    let lowest_part = if has_track { MIN_TRACK_HEIGHT } else { LEVEL_HEIGHT };
+    let highest_track = if has_track { MAX_TRACK_HEIGHT * em } else { 0.0 };
     let level_height = if has_level { LEVEL_HEIGHT * em } else { 0.0 };
     let least = axis + lowest_part * em;
     let most = axis + highest_track + level_height;
@@ -102,9 +102,9 @@ pub fn draw_below(sketch: &mut Sketch, area: Area, needed: Em, lane: &Lane, part
     // If there is no room for both parts, the level is left out.
     let level = Track::fixed(LEVEL_HEIGHT * em).only_if(has_level);
     let level = if has_track { level.optional() } else { level };
-    let track = Track::rest().at_least(LOWEST_TRACK * em).only_if(has_track);
+    let track = Track::rest().at_least(MIN_TRACK_HEIGHT * em).only_if(has_track);
     let [level, track, _] = history.rows(0.0, [level, track, sketch.lines(1)]);
-    let labels = Track::share(0.2).at_least(NARROWEST_LABELS * em).at_most(WIDEST_LABELS * em);
+    let labels = Track::share(0.2).at_least(MIN_LABELS_WIDTH * em).at_most(MAX_LABELS_WIDTH * em);
     let [labels, plot, _] = history.columns(0.0, [labels, Track::rest(), Track::fixed(em)]);
 
     if !level.is_empty() {
@@ -218,7 +218,7 @@ fn draw_columns(
 
 /// Writes the size of each burst that has no other column near it.
 fn number_columns(sketch: &mut Sketch, scale: TimeScale, columns: &[Batch], fate: Fate) {
-    const SMALLEST_BURST: u32 = 3;
+    const MIN_BURST_SIZE: u32 = 3;
     const FAR_APART: Micros = 4 * TICK;
     let pitch = mark_pitch(sketch);
     let on_line = |at| scale.point(at, scale.plot);
@@ -227,7 +227,7 @@ fn number_columns(sketch: &mut Sketch, scale: TimeScale, columns: &[Batch], fate
         let before = columns[..index].last().map(|previous| previous.at);
         let after = columns.get(index + 1).map(|next| next.at);
         let is_far = |other: Micros| other.abs_diff(column.at) > FAR_APART;
-        if column.count < SMALLEST_BURST || !before.is_none_or(is_far) || !after.is_none_or(is_far)
+        if column.count < MIN_BURST_SIZE || !before.is_none_or(is_far) || !after.is_none_or(is_far)
         {
             continue;
         }
@@ -254,8 +254,7 @@ fn draw_window_edges(sketch: &mut Sketch, scale: TimeScale, lane: &Lane) {
         }
     }
     if let Some(at) = lane.topic.trail.counters_lost_at.filter(|at| scale.shows(*at)) {
-        let band =
-            Area::around(scale.point(at, scale.plot), LARGEST_PITCH * sketch.em, scale.plot.h);
+        let band = Area::around(scale.point(at, scale.plot), MAX_PITCH * sketch.em, scale.plot.h);
         sketch.rect(band, 0.0, Style::filled(Ink::with_alpha(Token::Red, 60)));
     }
 }

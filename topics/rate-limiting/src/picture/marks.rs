@@ -36,9 +36,9 @@ pub fn user(sketch: &mut Sketch, at: Point, size: f32, user: usize) {
 }
 
 pub fn coin(sketch: &mut Sketch, at: Point, radius: f32, alpha: u8) {
-    const SMALLEST_WITH_RING_PX: f32 = 5.0;
+    const MIN_RADIUS_WITH_RING_PX: f32 = 5.0;
     sketch.circle(at, radius, Style::filled(Ink::with_alpha(TOKEN_COLOUR, alpha)));
-    if radius >= SMALLEST_WITH_RING_PX {
+    if radius >= MIN_RADIUS_WITH_RING_PX {
         sketch.circle(
             at,
             0.66 * radius,
@@ -54,12 +54,12 @@ pub fn drop(sketch: &mut Sketch, at: Point, radius: f32, colour: Token) {
 }
 
 pub fn empty_place(sketch: &mut Sketch, at: Point, radius: f32, ink: impl Into<Ink>) {
-    const SMALLEST_DASHED_PX: f32 = 6.0;
+    const MIN_DASHED_RADIUS_PX: f32 = 6.0;
     let outline = Style::line(ink, HAIRLINE);
     sketch.circle(
         at,
         radius,
-        if radius >= SMALLEST_DASHED_PX { outline.dashed() } else { outline },
+        if radius >= MIN_DASHED_RADIUS_PX { outline.dashed() } else { outline },
     );
 }
 
@@ -94,16 +94,22 @@ pub fn grid(
 
 /// A place for each request that a counter allows, of which `filled` are taken.
 pub fn slots(sketch: &mut Sketch, area: Area, capacity: usize, filled: usize, ink: Ink) {
-    const LARGEST_SLOT: Em = Em(1.7);
-    const LARGEST_IN_PILE: Em = Em(0.5);
-    const SMALLEST_SLOT_PX: f32 = 2.0;
-    const SMALLEST_OUTLINED_PX: f32 = 4.0;
-    let (places, radius) = grid(area, capacity.min(MOST_PLACES), LARGEST_SLOT * sketch.em);
-    if capacity > MOST_PLACES || radius < SMALLEST_SLOT_PX {
-        return sketch.pile(area, filled.min(capacity), capacity, LARGEST_IN_PILE * sketch.em, ink);
+    const MAX_SLOT_SIZE: Em = Em(1.7);
+    const MAX_SIZE_IN_PILE: Em = Em(0.5);
+    const MIN_SLOT_RADIUS_PX: f32 = 2.0;
+    const MIN_OUTLINED_RADIUS_PX: f32 = 4.0;
+    let (places, radius) = grid(area, capacity.min(MOST_PLACES), MAX_SLOT_SIZE * sketch.em);
+    if capacity > MOST_PLACES || radius < MIN_SLOT_RADIUS_PX {
+        return sketch.pile(
+            area,
+            filled.min(capacity),
+            capacity,
+            MAX_SIZE_IN_PILE * sketch.em,
+            ink,
+        );
     }
     sketch.dots(places.clone().take(filled), radius, ink);
-    if capacity <= MOST_PLACES / 3 && radius >= SMALLEST_OUTLINED_PX {
+    if capacity <= MOST_PLACES / 3 && radius >= MIN_OUTLINED_RADIUS_PX {
         places.skip(filled).for_each(|at| empty_place(sketch, at, radius, WIRE));
     } else {
         sketch.dots(places.skip(filled), radius, Token::Line);

@@ -330,6 +330,6 @@ pub fn about_lanes(lanes: &[Lane]) -> (Text, usize) {
 
 /// The row for a note that is as wide as an area.
 pub fn row(sketch: &Sketch, area: Area) -> Track {
-    const LONGEST_NOTE: Em = Em(54.0);
-    sketch.note_row(if area.w >= LONGEST_NOTE * sketch.em { 1 } else { 2 })
+    const ONE_LINE_NOTE_WIDTH: Em = Em(54.0);
+    sketch.note_row(if area.w >= ONE_LINE_NOTE_WIDTH * sketch.em { 1 } else { 2 })
 }

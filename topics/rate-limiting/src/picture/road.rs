@@ -32,10 +32,10 @@ pub const REFUSAL_SHOWN: Micros = 2 * SECOND;
 /// Above this many requests a second, they are drawn as a stream.
 const MOST_CARTS_PER_SECOND: u64 = 20;
 const USUAL_PASSES_PER_SECOND: f32 = 3.0;
-const LOWEST_ROAD: Em = Em(4.2);
-const HIGHEST_ROAD: Em = Em(7.4);
+const MIN_ROAD_HEIGHT: Em = Em(4.2);
+const MAX_ROAD_HEIGHT: Em = Em(7.4);
 /// The size of the user and of the server, at the ends of the road.
-const SMALLEST_END: Em = Em(2.4);
+const MIN_END_SIZE: Em = Em(2.4);
 
 pub struct Road {
     /// Where the carts travel. Its lower edge is the surface.
@@ -56,21 +56,21 @@ impl Road {
     /// The road's row, beside one `Track::rest()` for the mechanism.
     pub fn row(sketch: &Sketch, width: f32) -> Track {
         const LEAST_ASPECT: f32 = 5.0;
-        let highest = (HIGHEST_ROAD * sketch.em).min(width / LEAST_ASPECT);
-        Track::share(0.32).at_least(LOWEST_ROAD * sketch.em).at_most(highest)
+        let highest = (MAX_ROAD_HEIGHT * sketch.em).min(width / LEAST_ASPECT);
+        Track::share(0.32).at_least(MIN_ROAD_HEIGHT * sketch.em).at_most(highest)
     }
 
     pub fn new(sketch: &Sketch, area: Area, counter: &CounterView) -> Road {
         // Shares of the road's height.
         const END: f32 = 0.76;
-        const LARGEST_CART: f32 = 0.92;
-        const SMALLEST_CART: f32 = 0.67;
+        const MAX_CART_SHARE: f32 = 0.92;
+        const MIN_CART_SHARE: f32 = 0.67;
         /// From one cart to the next, in carts.
         const SPACING: f32 = 1.2;
         /// In carts.
-        const SHORTEST_WAY: f32 = 7.3;
+        const MIN_WAY_LENGTH: f32 = 7.3;
         let (above, verge) = area.split_bottom(LINE_HEIGHT * sketch.em + sketch.space.small);
-        let end = Track::fixed((END * above.h).max(SMALLEST_END * sketch.em));
+        let end = Track::fixed((END * above.h).max(MIN_END_SIZE * sketch.em));
         let [user, way, server] = above.columns(sketch.space.medium, [end, Track::rest(), end]);
         let [user, server] = [user, server].map(|end| end.bottom_part(end.w).fitted(1.0));
 
@@ -79,9 +79,9 @@ impl Road {
         let rate =
             if is_manual { 2.0 } else { counter.settings.rate.min(MOST_CARTS_PER_SECOND) as f32 };
         let unit = (way.w / 2.0 / rate)
-            .max(SMALLEST_CART * way.h)
-            .min(LARGEST_CART * way.h)
-            .min(way.w / SHORTEST_WAY);
+            .max(MIN_CART_SHARE * way.h)
+            .min(MAX_CART_SHARE * way.h)
+            .min(way.w / MIN_WAY_LENGTH);
         let time_for = |length: f32, rate: f32| {
             let seconds_without_touching = length / (SPACING * unit * rate);
             ((seconds_without_touching * SECOND as f32) as Micros).clamp(TRAVEL / 3, TRAVEL)

@@ -12,12 +12,12 @@ use sketch::sizes::LINE_HEIGHT;
 use sketch::{Area, Em, Key, Place, Sketch, Style, Text, Track};
 
 /// A track gains nothing from being higher.
-pub const HIGHEST_TRACK: Em = Em(9.0);
-const LOWEST_PLOT: Em = Em(2.0);
+pub const MAX_TRACK_HEIGHT: Em = Em(9.0);
+const MIN_PLOT_HEIGHT: Em = Em(2.0);
 /// Beside the title of a narrower track, the totals have no words.
-const NARROWEST_WITH_WORDS: Em = Em(21.5);
+const MIN_WIDTH_WITH_WORDS: Em = Em(21.5);
 /// In a narrower track, the totals are under the title.
-const NARROWEST_WITH_ONE_LINE: Em = Em(12.5);
+const MIN_WIDTH_WITH_ONE_LINE: Em = Em(12.5);
 
 fn short_name(limiter: LimiterKind) -> &'static str {
     match limiter {
@@ -43,13 +43,13 @@ pub fn draw_titled_track(
 ) -> Area {
     let em = sketch.em;
     let line = Track::share(0.3).at_least(em).at_most(LINE_HEIGHT * em + sketch.space.small);
-    let second = line.optional().only_if(area.w < NARROWEST_WITH_ONE_LINE * em);
-    let plot = Track::rest().at_least((LOWEST_PLOT * em).min(area.h / 2.0));
+    let second = line.optional().only_if(area.w < MIN_WIDTH_WITH_ONE_LINE * em);
+    let plot = Track::rest().at_least((MIN_PLOT_HEIGHT * em).min(area.h / 2.0));
     let [mut first, second, plot] = area.rows(0.0, [line, second, plot]);
 
     if !track.is_empty() {
         let words =
-            |words| Text::soft(if area.w >= NARROWEST_WITH_WORDS * em { words } else { "" });
+            |words| Text::soft(if area.w >= MIN_WIDTH_WITH_WORDS * em { words } else { "" });
         let keys = vec![
             Key::dot(
                 history::total(&track.passed, Token::Green).then(words("passed")),
@@ -96,7 +96,7 @@ pub fn draw_lanes(sketch: &mut Sketch, area: Area, lanes: &[Lane], users: usize)
     for (index, (lane, row)) in lanes.iter().zip(rows.cells()).enumerate() {
         let limiter = lane.topic.settings.limiter;
         let title = Text::name(limiter.label()).or(short_name(limiter)).small();
-        let track = tracks.in_row(row).flattened_to(HIGHEST_TRACK * sketch.em);
+        let track = tracks.in_row(row).flattened_to(MAX_TRACK_HEIGHT * sketch.em);
         draw_titled_track(sketch, track, lane, &lane.topic.trail.everyone, title, tallest);
         let joints = mechanism::draw(sketch, mechanisms.in_row(row), &CounterView::first(lane));
         if index == noted_lane {

@@ -16,10 +16,10 @@ use sketch::sizes::{CARD_CORNER, HAIRLINE, LINE_HEIGHT, THIN};
 use sketch::{Area, Em, Path, Place, Point, Sketch, Style, Text, Track, WIRE};
 
 /// The note, the mechanism and the road keep this height, even if the history has to go.
-const LOWEST_LIMITER: Em = Em(14.5);
+const MIN_LIMITER_HEIGHT: Em = Em(14.5);
 /// The height of a mechanism that hangs above the road.
-const HIGHEST_MECHANISM: Em = Em(19.0);
-const NARROWEST_BESIDE_NOTE: Em = Em(40.0);
+const MAX_MECHANISM_HEIGHT: Em = Em(19.0);
+const MIN_WIDTH_BESIDE_NOTE: Em = Em(40.0);
 const NEIGHBOUR_SIZE: Em = Em(11.0);
 
 /// Whether there is one other user, whose token bucket fits beside the first user's.
@@ -46,9 +46,9 @@ pub fn draw(sketch: &mut Sketch, area: Area, world: &World, parts: Parts, users:
     let lane = world.first();
     let counter = CounterView::first(lane);
     let limiter = counter.settings.limiter;
-    let is_note_beside = mechanism::is_pail(limiter) && area.w >= NARROWEST_BESIDE_NOTE * sketch.em;
+    let is_note_beside = mechanism::is_pail(limiter) && area.w >= MIN_WIDTH_BESIDE_NOTE * sketch.em;
     let area = area.flattened_to(MOST_HEIGHT_PER_WIDTH * area.w);
-    let area = history::draw_below(sketch, area, LOWEST_LIMITER, lane, parts);
+    let area = history::draw_below(sketch, area, MIN_LIMITER_HEIGHT, lane, parts);
     let note_row = notes::row(sketch, area).only_if(!is_note_beside);
     let [band, area] = area.rows(sketch.space.large, [note_row, Track::rest()]);
 
@@ -90,10 +90,10 @@ fn room_beside_pail(
 
 /// Two algorithms side by side, above their tracks.
 pub fn draw_two(sketch: &mut Sketch, area: Area, world: &World) {
-    const HIGHEST_TRACK: Em = Em(8.0);
+    const MAX_TRACK_HEIGHT: Em = Em(8.0);
     const TITLE_SCALE: f32 = 1.1;
     let space = sketch.space;
-    let tracks = Track::share(0.3).at_most(HIGHEST_TRACK * sketch.em);
+    let tracks = Track::share(0.3).at_most(MAX_TRACK_HEIGHT * sketch.em);
     let [band, titles, limiters, tracks] =
         area.rows(space.medium, [notes::row(sketch, area), sketch.lines(1), Track::rest(), tracks]);
     let (tracks, _) = tracks.split_bottom(LINE_HEIGHT * sketch.em);
@@ -141,7 +141,7 @@ fn draw_limiter(sketch: &mut Sketch, area: Area, world: &World, counter: &Counte
     let [above_road, road] = area.rows(0.0, [Track::rest(), Road::row(sketch, area.w)]);
     let road = Road::new(sketch, road, counter);
     let (above_gap, _) = above_road.split_bottom(sketch.space.large);
-    let hanging = above_gap.bottom_part(HIGHEST_MECHANISM * sketch.em);
+    let hanging = above_gap.bottom_part(MAX_MECHANISM_HEIGHT * sketch.em);
     let area = if mechanism::is_pail(limiter) { above_road } else { hanging };
 
     sketch.hit_area(area, flow::Place::Gate(0).subject(), "Limiter");

@@ -4,7 +4,7 @@
 use super::counter::CounterView;
 use super::marks::{self, user_colour};
 use super::notes::{self, Target};
-use super::rows::{HIGHEST_TRACK, draw_titled_track};
+use super::rows::{MAX_TRACK_HEIGHT, draw_titled_track};
 use super::{Lane, World, history, mechanism};
 use crate::settings::Scope;
 use crate::trail::TRACKED_USERS;
@@ -13,7 +13,7 @@ use sketch::sizes::{CARD_CORNER, LINE_HEIGHT, MEDIUM, THIN};
 use sketch::{Area, Em, Grid, Path, Place, Point, Sketch, Style, Text, Track, WIRE};
 
 /// A counter keeps this height, even if its heading has to go.
-const LOWEST_COUNTER: Em = Em(3.5);
+const MIN_COUNTER_HEIGHT: Em = Em(3.5);
 
 /// How many users get a row, where all after `TRACKED_USERS` share one. Imported requests bring
 /// their own users.
@@ -73,7 +73,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, lane: &Lane, count: usize) {
             Text::name("All others").or("Others")
         };
         let title = name.small().ink(user_colour(user));
-        let room = tracks.in_row(row).flattened_to(HIGHEST_TRACK * sketch.em);
+        let room = tracks.in_row(row).flattened_to(MAX_TRACK_HEIGHT * sketch.em);
         let plot = draw_titled_track(sketch, room, lane, track, title, tallest);
         if let Target::Refusal(refused, at) = note.target
             && refused.min(TRACKED_USERS) == user
@@ -135,7 +135,7 @@ impl Users<'_> {
 
         let group = group_name(settings.scope);
         let heading = sketch.lines(1).optional().only_if(group.is_some());
-        let counter = Track::rest().at_least(LOWEST_COUNTER * sketch.em);
+        let counter = Track::rest().at_least(MIN_COUNTER_HEIGHT * sketch.em);
         let [heading, counter] = card.inset(sketch.space.small).rows(0.0, [heading, counter]);
         let top = mechanism::draw(sketch, counter, &CounterView::new(self.lane, first_user, 0)).top;
         let Some(group) = group else { return top };

@@ -42,7 +42,7 @@ const SESSIONS: u32 = 100;
 const MOST_TYPED: usize = 30_000;
 /// Enough for a hash that is too large to be packed.
 const MOST_WORDS: u32 = 1_200;
-const LONGEST_REPLY: usize = 50_000;
+const MAX_REPLY_LENGTH: usize = 50_000;
 /// A date in 2026, because the largest possible lifetime depends on it.
 const START_MS: i64 = 1_780_000_000_000;
 const MOST_SEARCH_STEPS: usize = 30;
@@ -282,10 +282,10 @@ impl Console {
         self.size_before = self.sorted_set().map(|set| (set.list.count(), set.memory(&self.key)));
         let server = Rc::make_mut(&mut self.server);
         let reply = server.run(line)?;
-        if reply.data_bytes() > LONGEST_REPLY {
+        if reply.data_bytes() > MAX_REPLY_LENGTH {
             return Err(format!(
                 "this model shows replies of up to {} bytes; ask for less",
-                number(LONGEST_REPLY)
+                number(MAX_REPLY_LENGTH)
             ));
         }
         if lab.settings.show == Show::Table && !lab.settings.is_gradual {

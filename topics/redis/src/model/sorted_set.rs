@@ -6,7 +6,7 @@
 use super::Bytes;
 use super::numbers::score_text;
 use super::skip_list::{MOST_LEVELS, Node, Probe, SkipList};
-use super::value::{LISTPACK_FRAME_BYTES, LONGEST_PACKED, listpack_entry_bytes};
+use super::value::{LISTPACK_FRAME_BYTES, MAX_PACKED_LENGTH, listpack_entry_bytes};
 use sim::random::Stream;
 use std::collections::BTreeMap;
 
@@ -44,7 +44,7 @@ impl SortedSet {
 
     pub fn put(&mut self, member: &[u8], score: f64, most_packed: usize, chance: &mut Stream) {
         self.remove(member);
-        if self.list.count() >= most_packed || member.len() > LONGEST_PACKED {
+        if self.list.count() >= most_packed || member.len() > MAX_PACKED_LENGTH {
             self.unpack(chance);
         }
         // A listpack stores −0 as the integer 0.

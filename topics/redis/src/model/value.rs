@@ -8,9 +8,9 @@ use super::Bytes;
 use super::numbers::integer;
 use super::sorted_set::SortedSet;
 
-pub const LONGEST_PACKED: usize = 64;
+pub const MAX_PACKED_LENGTH: usize = 64;
 pub const LISTPACK_FRAME_BYTES: usize = 7;
-const LONGEST_EMBEDDED: usize = 44;
+const MAX_EMBEDDED_LENGTH: usize = 44;
 const MOST_IN_INTSET: usize = 512;
 const MOST_PACKED_MEMBERS: usize = 128;
 pub const MOST_PACKED_FIELDS: usize = 512;
@@ -45,7 +45,7 @@ impl Value {
 
     pub fn encoding(&self) -> &'static str {
         match self {
-            Value::Text { bytes, is_edited } if *is_edited || bytes.len() > LONGEST_EMBEDDED => {
+            Value::Text { bytes, is_edited } if *is_edited || bytes.len() > MAX_EMBEDDED_LENGTH => {
                 "raw"
             }
             Value::Text { bytes, .. } if integer(bytes).is_some() => "int",
@@ -85,8 +85,8 @@ impl Fields {
             Some([_, known]) => *known = value.to_vec(),
             None => self.pairs.push([field.to_vec(), value.to_vec()]),
         }
-        self.is_unpacked |=
-            field.len().max(value.len()) > LONGEST_PACKED || self.pairs.len() > MOST_PACKED_FIELDS;
+        self.is_unpacked |= field.len().max(value.len()) > MAX_PACKED_LENGTH
+            || self.pairs.len() > MOST_PACKED_FIELDS;
     }
 }
 
@@ -117,7 +117,7 @@ impl Set {
                 continue;
             }
             let mut place = self.members.len();
-            if member.len() > LONGEST_PACKED {
+            if member.len() > MAX_PACKED_LENGTH {
                 self.encoding = SetEncoding::Table;
             } else if self.encoding == SetEncoding::Integers {
                 // An intset is sorted.

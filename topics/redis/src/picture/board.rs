@@ -17,12 +17,12 @@ use explainer::words::{count, number, shortened};
 use sketch::sizes::{HAIRLINE, THICK, THIN};
 use sketch::{Area, Em, Look, Place, Point, Size, Sketch, Style, Text, Track, faded};
 
-const HIGHEST_LEVEL: Em = Em(6.5);
+const MAX_LEVEL_HEIGHT: Em = Em(6.5);
 const HEAD_WIDTH: Em = Em(2.0);
 const SCORE_HEIGHT: Em = Em(2.5);
 const BAR_HEIGHT: Em = Em(0.55);
 /// In a narrower column, a tower is only a line.
-const NARROWEST_COLUMN: Em = Em(1.0);
+const MIN_COLUMN_WIDTH: Em = Em(1.0);
 /// Towers that would be closer than this merge into a band.
 const LEAST_GAP: Em = Em(0.3);
 /// The player who is highlighted until the first command.
@@ -80,12 +80,12 @@ pub fn draw(sketch: &mut Sketch, body: Area, board: &Board, motion: f32) -> Poin
     let count = set.list.count();
     let levels = set.list.head().links.len();
     let column_width = (body.w - HEAD_WIDTH * em) / count as f32;
-    let is_detailed = column_width >= NARROWEST_COLUMN * em;
+    let is_detailed = column_width >= MIN_COLUMN_WIDTH * em;
     // On average, each level has a quarter of the nodes of the level below.
     let gap_on = |level: usize| column_width * (1_u64 << (2 * level.min(16))) as f32;
     let bands = (0..levels).take_while(|level| gap_on(*level) < LEAST_GAP * em).count();
     let tracks = [
-        Track::rest().at_most(HIGHEST_LEVEL * em * levels as f32),
+        Track::rest().at_most(MAX_LEVEL_HEIGHT * em * levels as f32),
         Track::fixed((SCORE_HEIGHT * em).min(column_width)).only_if(is_detailed),
         sketch.lines(1).only_if(is_detailed),
         Track::fixed(BAR_HEIGHT * em).only_if(!console.line.is_empty()),

@@ -18,16 +18,16 @@ use steps::Moment;
 const MEMBERS_IN_A_ROW: usize = 4;
 /// The bytes that a full bar stands for, unless a set is larger.
 const BAR_BYTES: usize = 14_000;
-const HIGHEST_SAMPLE: Em = Em(14.0);
+const MAX_SAMPLE_HEIGHT: Em = Em(14.0);
 const MOST_BUCKETS: usize = 128;
 const MOST_NUMBERED_BUCKETS: usize = 16;
-const LARGEST_KEY: Em = Em(2.3);
+const MAX_KEY_HEIGHT: Em = Em(2.3);
 const DATA: Look = Look::Tinted(Token::Blue);
 const OVERHEAD: Look = Look::Tinted(Token::Orange);
 
 /// The first members, packed side by side or each with its pointers, above bars of the set's size.
 pub fn draw_packing(sketch: &mut Sketch, body: Area, console: &Console, set: &SortedSet) {
-    let sample = Track::share(3.0).at_most(HIGHEST_SAMPLE * sketch.em);
+    let sample = Track::share(3.0).at_most(MAX_SAMPLE_HEIGHT * sketch.em);
     let [sample, legend, bars] =
         body.rows(sketch.space.medium, [sample, sketch.lines(1), Track::share(2.4)]);
     let gap = if set.is_unpacked { sketch.space.huge } else { 0.0 };
@@ -194,7 +194,7 @@ fn draw_bucket(
     items: &[Item],
 ) {
     tile(sketch, area, look);
-    let height = (LARGEST_KEY * sketch.em).min(area.h / chain.len().max(1) as f32);
+    let height = (MAX_KEY_HEIGHT * sketch.em).min(area.h / chain.len().max(1) as f32);
     for (depth, (key, _)) in chain.iter().enumerate() {
         let slot = area.bottom_part(height).moved(0.0, -height * depth as f32);
         let is_listed =

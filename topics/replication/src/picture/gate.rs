@@ -168,7 +168,7 @@ fn draw_gate(sketch: &mut Sketch, stage: &Stage, leader: Server) {
 
 fn draw_waiting_acks(sketch: &mut Sketch, stage: &Stage, leader: Server) {
     /// The acks of narrower entries share one pill.
-    const NARROWEST_ENTRY: Em = Em(2.0);
+    const MIN_ENTRY_WIDTH: Em = Em(2.0);
     let replica = &leader.node.replica;
     let waiting = replica.acknowledged.max(stage.window.first_index())..replica.log.len();
 
@@ -179,7 +179,7 @@ fn draw_waiting_acks(sketch: &mut Sketch, stage: &Stage, leader: Server) {
         (true, false) => Look::Tinted(Token::Orange),
     };
 
-    if stage.window.pitch < NARROWEST_ENTRY * sketch.em {
+    if stage.window.pitch < MIN_ENTRY_WIDTH * sketch.em {
         if let Some(cells) = stage.window.run(leader.row, waiting.start, waiting.end) {
             let acks = replica.log.len().saturating_sub(replica.acknowledged);
             let text = Text::new(&count(acks, "ack")).or(&acks.to_string()).optional();
@@ -206,11 +206,11 @@ fn draw_waiting_acks(sketch: &mut Sketch, stage: &Stage, leader: Server) {
 fn draw_ack(sketch: &mut Sketch, leader: Server, cells: Area, look: Look, text: Text) {
     const SHARE_OF_STRIP: f32 = 0.75;
     /// A wider pill keeps clear of the gate.
-    const WIDEST: Em = Em(3.4);
+    const MAX_PILL_WIDTH: Em = Em(3.4);
     let height = (SHARE_OF_STRIP * leader.row.strip.h).max(sketch.em).min(PILL_HEIGHT * sketch.em);
     let pill = Area::around(
         leader.row.on_lane(cells.middle().x),
-        cells.w.min(WIDEST * sketch.em).max(cells.w - sketch.em),
+        cells.w.min(MAX_PILL_WIDTH * sketch.em).max(cells.w - sketch.em),
         height,
     );
     sketch.line(pill.bottom_middle(), cells.top_middle(), Style::line(WIRE, THIN));

@@ -117,22 +117,22 @@ const COMPACT: Sizes = Sizes {
 };
 
 /// A row keeps this height, even if the panels have to go.
-const LOWEST_ROW: Em = Em(2.35);
+const MIN_ROW_HEIGHT: Em = Em(2.35);
 /// A row keeps this height, even if the wires above the header have to go.
 const COMFORTABLE_ROW: Em = Em(4.6);
-const HIGHEST_ROW: Em = Em(9.5);
+const MAX_ROW_HEIGHT: Em = Em(9.5);
 const HEADER: Em = Em(3.1);
 const WRITE_LOOP: Em = Em(2.3);
 /// The height of the lines from the modes to their gates.
 const LEADS: Em = Em(1.1);
 /// A client with its words.
 const CLIENT_WIDTH: Em = Em(10.5);
-const WIDEST_NOTE: Em = Em(26.5);
+const MAX_NOTE_WIDTH: Em = Em(26.5);
 /// The note with its rule, on a phone and elsewhere.
 const COMPACT_NOTE_GAP: Em = Em(3.1);
 const NOTE_GAP: Em = Em(3.5);
-const HIGHEST_NOTE_GAP: Em = Em(4.6);
-const NARROWEST_PANEL: Em = Em(16.5);
+const MAX_NOTE_GAP_HEIGHT: Em = Em(4.6);
+const MIN_PANEL_WIDTH: Em = Em(16.5);
 
 impl Layout {
     pub fn new(sketch: &Sketch, world: &World, parts: Parts) -> Layout {
@@ -165,7 +165,7 @@ impl Layout {
         // other panels may.
         let spares_rows =
             !is_wide && icon_row_height(sketch, world, parts, sizes) > em && !has_bars(parts);
-        let least = height_with(if spares_rows { COMFORTABLE_ROW } else { LOWEST_ROW });
+        let least = height_with(if spares_rows { COMFORTABLE_ROW } else { MIN_ROW_HEIGHT });
         let Foot { body, icon_row, watchers, panels } =
             Foot::new(sketch, world, parts, sizes, trunk, least);
 
@@ -180,8 +180,8 @@ impl Layout {
             ],
         );
         let rows =
-            |count: usize| Track::share(count as f32).at_most(HIGHEST_ROW * em * count as f32);
-        let gap = Track::share(0.95).at_least(note_gap * em).at_most(HIGHEST_NOTE_GAP * em);
+            |count: usize| Track::share(count as f32).at_most(MAX_ROW_HEIGHT * em * count as f32);
+        let gap = Track::share(0.95).at_least(note_gap * em).at_most(MAX_NOTE_GAP_HEIGHT * em);
         // `above` is the number of rows above the note.
         let has_low_note = parts != Parts::ALL && parts.has(Extra::LowNote);
         let above = if has_low_note { servers - 1 } else { 1 };
@@ -193,7 +193,7 @@ impl Layout {
         };
 
         let between_rows = databases.union(logs).in_row(gap);
-        let (note, beside_note) = between_rows.split_left(WIDEST_NOTE * em);
+        let (note, beside_note) = between_rows.split_left(MAX_NOTE_WIDTH * em);
         let [_, note, _] = note.rows(0.0, [Track::share(2.0), sketch.note_row(2), Track::rest()]);
         let client = |row: Area| {
             let figure =
@@ -302,7 +302,7 @@ impl Foot {
 
         // The panels go between the icons if there is room, and else below them.
         let (column, above_panels) =
-            if between.w >= NARROWEST_PANEL * em { (between, 0.0) } else { (whole, icon_row) };
+            if between.w >= MIN_PANEL_WIDTH * em { (between, 0.0) } else { (whole, icon_row) };
 
         let panel = |part: Extra, [lowest, highest]: [Em; 2]| {
             let track = Track::share(highest.0).at_least(lowest * em).at_most(highest * em);
@@ -333,17 +333,17 @@ impl Foot {
 
 impl Row {
     fn new(sketch: &Sketch, area: Area, databases: Area, captions: Area, logs: Area) -> Row {
-        const HIGHEST_STRIP: Em = Em(2.7);
-        const HIGHEST_LOG: Em = Em(4.0);
-        const LOWEST_DATABASE: Em = Em(1.9);
+        const MAX_STRIP_HEIGHT: Em = Em(2.7);
+        const MAX_LOG_HEIGHT: Em = Em(4.0);
+        const MIN_DATABASE_HEIGHT: Em = Em(1.9);
         const MOST_HEIGHT_PER_WIDTH: f32 = 1.15;
         let em = sketch.em;
-        let strip = Track::share(30.0).at_most(HIGHEST_STRIP * em);
-        let log = Track::share(31.0).at_most(HIGHEST_LOG * em);
+        let strip = Track::share(30.0).at_most(MAX_STRIP_HEIGHT * em);
+        let log = Track::share(31.0).at_most(MAX_LOG_HEIGHT * em);
         let [_, strip, log, _] =
             logs.in_row(area).rows(0.0, [Track::rest(), strip, log, Track::share(3.0)]);
         let height = (log.h + sketch.space.small)
-            .max(LOWEST_DATABASE * em)
+            .max(MIN_DATABASE_HEIGHT * em)
             .min(MOST_HEIGHT_PER_WIDTH * databases.w);
         let level = Area::around(log.middle(), log.w, area.h);
         let database = databases.in_row(level).flattened_to(height);

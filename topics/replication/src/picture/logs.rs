@@ -99,11 +99,11 @@ fn remark(words: &str) -> Text {
 
 /// An entry with its value. A narrow entry has no room for the value.
 pub fn draw_cell(sketch: &mut Sketch, cell: Area, value: u32, below: Text, look: Look) {
-    const LOWEST_WITH_LARGE_VALUE: Em = Em(2.5);
+    const MIN_HEIGHT_WITH_LARGE_VALUE: Em = Em(2.5);
     const LARGE_VALUE: f32 = 1.25;
     const SHARE_FOR_WORDS: f32 = 0.86;
     const CORNER_SHARE: f32 = 0.16;
-    let is_large = cell.h >= LOWEST_WITH_LARGE_VALUE * sketch.em;
+    let is_large = cell.h >= MIN_HEIGHT_WITH_LARGE_VALUE * sketch.em;
     let value = Text::name(&format!("v{value}")).scaled(if is_large { LARGE_VALUE } else { 1.0 });
     sketch.card(cell, CORNER_SHARE * cell.shorter_side(), look);
     let room = cell.scaled(SHARE_FOR_WORDS).moved(0.0, -HAIRLINE);
@@ -182,14 +182,15 @@ fn label_log_out_of_view(sketch: &mut Sketch, stage: &Stage, server: Server) {
 
 /// Says what the red entries of the first row are, below them.
 pub fn label_risk(sketch: &mut Sketch, stage: &Stage) {
-    const WIDEST: Em = Em(10.6);
+    const MAX_LABEL_WIDTH: Em = Em(10.6);
     let Some(server) = stage.server(0).filter(Server::is_leading) else { return };
     let replica = &server.node.replica;
     let from = at_risk_from(stage, server);
     let Some(run) = stage.window.run(server.row, from, replica.log.len()) else { return };
     let text = warning("at risk in a failover").or("at risk").wrapping().optional();
     let room = stage.layout.beside_note;
-    let below_run = Area { x: run.x + sketch.space.medium, ..room.left_part(WIDEST * sketch.em) }
-        .moved_into(room);
+    let below_run =
+        Area { x: run.x + sketch.space.medium, ..room.left_part(MAX_LABEL_WIDTH * sketch.em) }
+            .moved_into(room);
     sketch.label(text, Place::aligned_in(below_run, 0.0, 0.0));
 }

@@ -36,14 +36,14 @@ fn waits_for(stage: &Stage) -> String {
 
 const LEAD_IN: &str = "The ack waits for";
 /// A narrower header names only the current mode.
-const NARROWEST_WITH_LEVELS: Em = Em(38.0);
+const MIN_WIDTH_WITH_LEVELS: Em = Em(38.0);
 const LEVELS_WIDTH: Em = Em(26.0);
 
 pub fn draw(sketch: &mut Sketch, stage: &Stage) {
     let header = stage.layout.header;
     let has_choice =
         can_choose_level(stage.world) && stage.world.settings.commit_mode != CommitMode::Off;
-    if stage.shows(Extra::Modes) && has_choice && header.w >= NARROWEST_WITH_LEVELS * sketch.em {
+    if stage.shows(Extra::Modes) && has_choice && header.w >= MIN_WIDTH_WITH_LEVELS * sketch.em {
         return draw_levels(sketch, stage);
     }
     let Some(leader) = stage.servers().find(Server::has_led) else { return };
@@ -100,8 +100,8 @@ fn draw_levels(sketch: &mut Sketch, stage: &Stage) {
 
 /// A curved line from a level's label down to its gate.
 fn draw_lead(sketch: &mut Sketch, from: Point, to: Point, colour: Token) {
-    const HIGHEST_BEND: Em = Em(2.0);
-    let bend = Point::new(to.x, to.y.min(from.y + HIGHEST_BEND * sketch.em));
+    const MAX_BEND_HEIGHT: Em = Em(2.0);
+    let bend = Point::new(to.x, to.y.min(from.y + MAX_BEND_HEIGHT * sketch.em));
     sketch.path(&Path::at(from).sweep_upright_to(bend).line_to(to), Style::line(colour, THIN));
 }
 

@@ -196,14 +196,14 @@ fn draw_partition(sketch: &mut Sketch, stage: &Stage) {
 
 fn draw_break(sketch: &mut Sketch, stage: &Stage, id: NodeId, words: &str) {
     const WIDTH: Em = Em(0.7);
-    const LONGEST: Em = Em(3.2);
+    const MAX_HEIGHT: Em = Em(3.2);
     let at = branch_break(stage, id);
     let em = sketch.em;
     let Some(server) = stage.server(id) else {
         sketch.zigzag(at.left(em), at.right(em));
         return sketch.label(warning(words), Place::left_of(at.left(em)));
     };
-    let gap = Area::around(at, WIDTH * em, server.row.log.h.min(LONGEST * em));
+    let gap = Area::around(at, WIDTH * em, server.row.log.h.min(MAX_HEIGHT * em));
     sketch.rect(gap, 0.0, Style::filled(Token::Card));
     sketch.zigzag(gap.top_middle(), gap.bottom_middle());
     sketch.keep_clear(gap);

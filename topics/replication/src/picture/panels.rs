@@ -35,12 +35,12 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage) {
 }
 
 fn draw_lag_chart(sketch: &mut Sketch, world: &World, area: Area) {
-    const SHORTEST_SPAN: Micros = 750 * MS;
+    const MIN_SPAN: Micros = 750 * MS;
     const STEP: Micros = 10 * MS;
     let now = world.now;
     let history = &world.record.history;
     let from = now.saturating_sub(KEPT_FOR);
-    let to = now.max(SHORTEST_SPAN);
+    let to = now.max(MIN_SPAN);
     let moments = (from.div_ceil(STEP)..=now / STEP).map(|index| index * STEP).chain([now]);
     let samples: Vec<_> = moments.map(|at| (at, history.at(at))).collect();
     let values: Vec<_> = samples.iter().map(|(at, sample)| (*at, f64::from(sample.lag))).collect();
@@ -91,8 +91,8 @@ fn draw_bar(
     legs: &[Leg],
     scale: Micros,
 ) {
-    const HIGHEST_BAR: Em = Em(1.9);
-    let bar = Track::rest().at_most(HIGHEST_BAR * sketch.em);
+    const MAX_BAR_HEIGHT: Em = Em(1.9);
+    let bar = Track::rest().at_most(MAX_BAR_HEIGHT * sketch.em);
     let [heading, bar] = area.split_bottom(sketch.space.small).0.rows(0.0, [sketch.lines(1), bar]);
     sketch.label(Text::name(title).small(), Place::starting_at(heading.left_middle()));
     sketch.rect(bar, CELL_CORNER * sketch.em, Style::filled(Token::Wash));

@@ -46,14 +46,14 @@ struct Map {
 
 impl Map {
     fn new(sketch: &Sketch) -> Map {
-        const NARROWEST_OCEAN: Em = Em(3.0);
+        const MIN_OCEAN_WIDTH: Em = Em(3.0);
         /// A region keeps this width, even if the ocean gets narrow.
-        const NARROWEST_LAND: Em = Em(12.2);
+        const MIN_LAND_WIDTH: Em = Em(12.2);
         let whole = sketch.frame().inset(sketch.space.small);
         let [world, note] = whole.rows(sketch.space.large, [Track::rest(), sketch.note_row(2)]);
-        let land = Track::share(2.0).at_least(NARROWEST_LAND * sketch.em);
+        let land = Track::share(2.0).at_least(MIN_LAND_WIDTH * sketch.em);
         let [west, ocean, east] =
-            world.columns(0.0, [land, Track::rest().at_least(NARROWEST_OCEAN * sketch.em), land]);
+            world.columns(0.0, [land, Track::rest().at_least(MIN_OCEAN_WIDTH * sketch.em), land]);
         let note = note.padded(sketch.space.small, 0.0);
         Map { regions: [Region::new(sketch, 0, west), Region::new(sketch, 1, east)], ocean, note }
     }
@@ -71,7 +71,7 @@ impl Region {
         const CLIENT_WORDS: Em = Em(5.5);
         const CLOCK_WIDTH: Em = Em(5.0);
         /// An entry is wide enough for its timestamp.
-        const NARROWEST_ENTRY: Em = Em(4.8);
+        const MIN_ENTRY_WIDTH: Em = Em(4.8);
         let em = sketch.em;
         let inner = land.inset(sketch.space.medium);
         let line = sketch.lines(1);
@@ -103,7 +103,7 @@ impl Region {
         } else {
             east.left_part(CLOCK_WIDTH * em)
         };
-        let entries = ((log.w / (NARROWEST_ENTRY * em)) as usize).clamp(2, 4);
+        let entries = ((log.w / (MIN_ENTRY_WIDTH * em)) as usize).clamp(2, 4);
         Region {
             id,
             land,
@@ -221,13 +221,13 @@ fn draw_leader(sketch: &mut Sketch, world: &World, region: &Region) {
 
 /// A clock whose hand goes round once a second, above the time that it shows.
 fn draw_clock(sketch: &mut Sketch, world: &World, id: NodeId, area: Area) {
-    const LARGEST: Em = Em(2.9);
+    const MAX_SIZE: Em = Em(2.9);
     const HOURS: u8 = 12;
     /// How far the hand and the hours are from the centre, in radii.
     const REACH: f32 = 0.75;
     const HOUR_RADIUS_PX: f32 = 0.8;
     let [face, reading] =
-        area.rows(0.0, [Track::rest().at_most(LARGEST * sketch.em), sketch.lines(1)]);
+        area.rows(0.0, [Track::rest().at_most(MAX_SIZE * sketch.em), sketch.lines(1)]);
     let centre = face.middle();
     let radius = face.shorter_side() / 2.0;
     let time = world.time_of_day(id);

@@ -24,12 +24,12 @@ const FEWEST_ENTRIES: f32 = 3.0;
 /// The same for a run without automatic writes.
 const FEWEST_QUIET_ENTRIES: f32 = 2.0;
 const MOST_ENTRIES: f32 = 14.0;
-const WIDEST_ENTRY: Em = Em(6.0);
+const MAX_ENTRY_WIDTH: Em = Em(6.0);
 
 impl Window {
     pub fn new(world: &World, layout: &Layout, em: f32) -> Window {
         let Area { x: left, w: width, .. } = layout.logs;
-        let fitting = (width / (WIDEST_ENTRY * em) - MARGIN).round();
+        let fitting = (width / (MAX_ENTRY_WIDTH * em) - MARGIN).round();
         let quiet = fitting.max(FEWEST_QUIET_ENTRIES) + MARGIN;
         let few = fitting.max(FEWEST_ENTRIES) + MARGIN;
 
@@ -78,8 +78,8 @@ impl Window {
     /// The part of a row's log that the entries `from..to` take, as far as it is in view.
     pub fn run(&self, row: &Row, from: usize, to: usize) -> Option<Area> {
         const GAP_SHARE: f32 = 0.08;
-        const WIDEST_GAP_PX: f32 = 5.0;
-        let gap = (GAP_SHARE * self.pitch).min(WIDEST_GAP_PX);
+        const MAX_GAP_PX: f32 = 5.0;
+        let gap = (GAP_SHARE * self.pitch).min(MAX_GAP_PX);
         let left = self.x(from as f32) + gap;
         let right = self.x(to as f32) - gap;
         (right > left).then_some(Area { x: left, w: right - left, ..row.log })

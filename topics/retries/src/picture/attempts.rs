@@ -64,19 +64,19 @@ pub fn with_circle(path: Path, centre: Point, radius: f32) -> Path {
 /// Draws attempts of one size. Large ones have their labels; small ones of the same look become one
 /// shape.
 pub fn draw(sketch: &mut Sketch, lane: Lane, attempts: &[(Point, Request)], radius: f32) {
-    const SMALLEST_WITH_LABEL: Em = Em(0.65);
-    const LARGEST_LABEL_SCALE: f32 = 1.4;
+    const MIN_RADIUS_WITH_LABEL: Em = Em(0.65);
+    const MAX_LABEL_SCALE: f32 = 1.4;
     let mut groups: Vec<(Look, Vec<Point>)> = Vec::new();
     for (at, request) in attempts {
         let colour = lane.colour(request);
         let is_awaited = lane.system.is_awaited(request);
         let look = if is_awaited { Look::Solid(colour) } else { Look::Ghost(colour) };
-        let has_room_for_label = radius >= SMALLEST_WITH_LABEL * sketch.em;
+        let has_room_for_label = radius >= MIN_RADIUS_WITH_LABEL * sketch.em;
         if has_room_for_label && let Some(label) = lane.label(request) {
             sketch.circle(*at, radius, look.style());
             let text = Text::name(&label)
                 .ink(look.text())
-                .scaled((0.8 * radius / sketch.em).min(LARGEST_LABEL_SCALE));
+                .scaled((0.8 * radius / sketch.em).min(MAX_LABEL_SCALE));
             sketch.label(text.optional(), Place::inside(Area::of_disc(*at, radius)));
         } else if let Some((_, places)) = groups.iter_mut().find(|(other, _)| *other == look) {
             places.push(*at);

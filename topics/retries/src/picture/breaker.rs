@@ -26,7 +26,7 @@ const LARGE_WIDTH: Em = Em(11.0);
 const LARGE_HEIGHT: Em = Em(12.5);
 /// How far any other breaker reaches below its wire.
 const SMALL_HEIGHT: Em = Em(6.4);
-const LOWEST_WINDOW: Em = Em(1.1);
+const MIN_WINDOW_HEIGHT: Em = Em(1.1);
 const LEFTWARDS: f32 = 0.75;
 const RIGHTWARDS: f32 = 0.25;
 
@@ -50,7 +50,7 @@ fn lift(state: State) -> f32 {
 /// Draws as much of the breaker as the area has room for, on a wire at the height `y`. Returns
 /// where a note may point.
 pub fn draw(sketch: &mut Sketch, area: Area, y: f32, lane: Lane) -> Option<Point> {
-    const LOWEST_LEVER: Em = Em(1.6);
+    const MIN_LEVER_HEIGHT: Em = Em(1.6);
     let breaker = lane.calls.breaker.as_ref()?;
     let Sketch { em, space, .. } = *sketch;
     let (above, below) = area.split_top(y - area.y);
@@ -61,7 +61,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, y: f32, lane: Lane) -> Option<Point
     sketch.hit_area(panel, BREAKER.subject(), "Breaker");
 
     let title = Track::fixed(PILL_HEIGHT * em + space.tiny).optional();
-    let [title, lever] = above.rows(0.0, [title, Track::rest().at_least(LOWEST_LEVER * em)]);
+    let [title, lever] = above.rows(0.0, [title, Track::rest().at_least(MIN_LEVER_HEIGHT * em)]);
     // One of several lanes has the name in its heading.
     let name = Text::name("Circuit breaker").or("Breaker").optional_if(!lane.is_alone());
     sketch.label(name, Place::inside(title.padded(space.small, 0.0)));
@@ -80,7 +80,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, y: f32, lane: Lane) -> Option<Point
 /// The state in a word, over the window and the attempts that were turned away.
 fn draw_small(sketch: &mut Sketch, area: Area, lane: Lane, breaker: &Breaker) {
     let line = sketch.lines(1);
-    let window = Track::content(LOWEST_WINDOW * sketch.em, LINE_HEIGHT * sketch.em).optional();
+    let window = Track::content(MIN_WINDOW_HEIGHT * sketch.em, LINE_HEIGHT * sketch.em).optional();
     let [status, window, sum, refusals, _] =
         area.rows(0.0, [line, window, line.optional(), line.optional(), Track::rest()]);
     sketch.label(name_of(breaker.state(lane.now() / MS), true), Place::at(status.middle()));
@@ -99,11 +99,11 @@ fn draw_large(
     lane: Lane,
     breaker: &Breaker,
 ) -> Point {
-    const HIGHEST_WINDOW: Em = Em(3.4);
-    const LOWEST_TRIANGLE: Em = Em(9.5);
+    const MAX_WINDOW_HEIGHT: Em = Em(3.4);
+    const MIN_TRIANGLE_HEIGHT: Em = Em(9.5);
     let Sketch { em, space, .. } = *sketch;
     let state = breaker.state(lane.now() / MS);
-    let window = Track::share(1.0).at_most(HIGHEST_WINDOW * em);
+    let window = Track::share(1.0).at_most(MAX_WINDOW_HEIGHT * em);
     let tracks =
         [Track::fixed(PILL_HEIGHT * em + space.medium), window, sketch.lines(1), Track::share(2.6)];
     let [refusals, window, sum, states] = area.rows(space.tiny, tracks);
@@ -119,7 +119,7 @@ fn draw_large(
     draw_window(sketch, window.padded(space.small, 0.0), sum, lane, breaker);
 
     // With the chart of the load, which shows when the breaker was open, the simple form is enough.
-    if states.h >= LOWEST_TRIANGLE * em && !lane.shows(Extra::Load) {
+    if states.h >= MIN_TRIANGLE_HEIGHT * em && !lane.shows(Extra::Load) {
         draw_states(sketch, states, lane, breaker);
     } else {
         draw_states_in_row(sketch, states, state);
@@ -241,10 +241,10 @@ fn draw_latest(sketch: &mut Sketch, area: Area, lane: Lane) {
 /// A mark for each call in the window, the failures first; or a bar, if the calls are too many for
 /// that.
 fn draw_share(sketch: &mut Sketch, area: Area, calls: usize, failures: usize, percent: u32) {
-    const NARROWEST_MARK: Em = Em(0.6);
+    const MIN_MARK_WIDTH: Em = Em(0.6);
     let rows = ((area.h / sketch.em) as usize).clamp(1, 2);
     let grid = area.grid(calls.div_ceil(rows).max(LATEST_KEPT), rows, 0.0);
-    if grid.cell(0).w < NARROWEST_MARK * sketch.em {
+    if grid.cell(0).w < MIN_MARK_WIDTH * sketch.em {
         sketch.meter(
             area.flattened_to(sketch.em),
             failures as f32 / calls.max(1) as f32,
@@ -273,13 +273,18 @@ fn name_of(state: State, is_current: bool) -> Text {
 
 /// The three states as a triangle, with the transitions between them.
 fn draw_states(sketch: &mut Sketch, area: Area, lane: Lane, breaker: &Breaker) {
-    const LARGEST_DISC: Em = Em(3.2);
-    const LONGEST_WAY: Em = Em(4.0);
+    const MAX_DISC_SIZE: Em = Em(3.2);
+    const MAX_WAY_LENGTH: Em = Em(4.0);
     let Sketch { em, space, .. } = *sketch;
     let current = breaker.state(lane.now() / MS);
-    let disc = Track::share(1.0).at_most(LARGEST_DISC * em);
-    let tracks =
-        [sketch.lines(1), disc, Track::share(1.0).at_most(LONGEST_WAY * em), disc, sketch.lines(1)];
+    let disc = Track::share(1.0).at_most(MAX_DISC_SIZE * em);
+    let tracks = [
+        sketch.lines(1),
+        disc,
+        Track::share(1.0).at_most(MAX_WAY_LENGTH * em),
+        disc,
+        sketch.lines(1),
+    ];
     let [_, upper, ways, lower, _] = area.rows(space.small, tracks);
 
     let radius = upper.h / 2.0;
@@ -343,10 +348,10 @@ fn draw_states(sketch: &mut Sketch, area: Area, lane: Lane, breaker: &Breaker) {
 /// The three states as a cycle in a low area.
 fn draw_states_in_row(sketch: &mut Sketch, area: Area, current: State) {
     const STATES: [State; 3] = [State::Closed, State::Open, State::HalfOpen];
-    const LARGEST_DISC: Em = Em(2.4);
+    const MAX_DISC_SIZE: Em = Em(2.4);
     let Sketch { em, space, .. } = *sketch;
     let tracks =
-        [sketch.lines(1), Track::rest().at_most(LARGEST_DISC * em), Track::fixed(space.large)];
+        [sketch.lines(1), Track::rest().at_most(MAX_DISC_SIZE * em), Track::fixed(space.large)];
     let [names, row, way_back] = area.rows(0.0, tracks);
     let columns = row.columns(
         0.0,

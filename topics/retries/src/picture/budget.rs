@@ -11,7 +11,7 @@ use sketch::{Area, Em, Path, Place, Point, Sketch, Style, Text, Track};
 
 /// How far the jar and its words reach above the wire, and below it.
 const REACH: Em = Em(5.6);
-const LOWEST_JAR: Em = Em(2.8);
+const MIN_JAR_HEIGHT: Em = Em(2.8);
 /// The jar's width, as a share of its height.
 const JAR_ASPECT: f32 = 0.75;
 
@@ -25,7 +25,7 @@ pub fn draw(sketch: &mut Sketch, column: Area, y: f32, lane: Lane) -> Option<Poi
     let area = above.bottom_part(REACH * sketch.em).union(below.top_part(REACH * sketch.em));
 
     let line = sketch.lines(1);
-    let jar = Track::rest().at_least(LOWEST_JAR * sketch.em);
+    let jar = Track::rest().at_least(MIN_JAR_HEIGHT * sketch.em);
     let [title, upper, jar, lower] =
         area.rows(0.0, [line.optional(), line.only_if(is_tall), jar, line.only_if(!is_tall)]);
     let denials = if is_tall { upper } else { lower };

@@ -62,17 +62,17 @@ fn activity(client: &Client, lane: Lane) -> Activity {
 /// Draws the clients, and their wires to `outlet` at the right edge of the area.
 pub fn draw(sketch: &mut Sketch, area: Area, outlet: Point, lane: Lane) {
     /// The heading is left out if the clients would be lower than this.
-    const LOWEST_BODY: Em = Em(8.0);
-    const LOWEST_CROWD: Em = Em(10.5);
-    const LOWEST_SINGLE_CLIENT: Em = Em(4.0);
+    const MIN_BODY_HEIGHT: Em = Em(8.0);
+    const MIN_CROWD_HEIGHT: Em = Em(10.5);
+    const MIN_SINGLE_CLIENT_HEIGHT: Em = Em(4.0);
     let is_one = lane.is_manual() && lane.calls.records.clients.all().len() == 1;
     let timeout = lane.calls.settings.timeout;
     let lowest = if is_one {
-        LOWEST_SINGLE_CLIENT
+        MIN_SINGLE_CLIENT_HEIGHT
     } else if lane.has_names() {
-        LOWEST_BODY
+        MIN_BODY_HEIGHT
     } else {
-        LOWEST_CROWD
+        MIN_CROWD_HEIGHT
     };
     // Under the heading of a lane, a crowd is named by its count alone.
     let line = sketch.lines(1).optional().only_if(lane.is_alone() || lane.has_names());
@@ -101,7 +101,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, outlet: Point, lane: Lane) {
 }
 
 fn draw_named(sketch: &mut Sketch, area: Area, outlet: Point, lane: Lane) {
-    const LARGEST_RING: Em = Em(4.0);
+    const MAX_RING_SIZE: Em = Em(4.0);
     /// The count of further clients is left out if a client's row would be lower than this.
     const LOW_ROW: Em = Em(2.6);
     let Sketch { em, space, .. } = *sketch;
@@ -122,7 +122,7 @@ fn draw_named(sketch: &mut Sketch, area: Area, outlet: Point, lane: Lane) {
     }
 
     let ring =
-        (area.h / count as f32 - space.tiny).min(LARGEST_RING * em).min(area.w / 2.0).max(0.0);
+        (area.h / count as f32 - space.tiny).min(MAX_RING_SIZE * em).min(area.w / 2.0).max(0.0);
     let bus = outlet.left(space.medium);
     for index in 0..count {
         let row = if count == 1 {
@@ -158,7 +158,7 @@ fn draw_named(sketch: &mut Sketch, area: Area, outlet: Point, lane: Lane) {
 fn draw_client(sketch: &mut Sketch, centre: Point, radius: f32, index: usize, activity: Activity) {
     /// The share of a ring's radius that the disc in it has.
     const DISC: f32 = 0.7;
-    const SMALLEST_WITH_NAME: Em = Em(1.75);
+    const MIN_RADIUS_WITH_NAME: Em = Em(1.75);
     let hue = client_hue(index);
     let (look, left) = match activity {
         Activity::Waiting(left) => (Look::Solid(hue), left),
@@ -169,7 +169,7 @@ fn draw_client(sketch: &mut Sketch, centre: Point, radius: f32, index: usize, ac
         return sketch.person(centre, radius, faded(hue));
     }
     sketch.circle(centre, DISC * radius, look.style());
-    let has_room_for_name = radius >= SMALLEST_WITH_NAME * sketch.em;
+    let has_room_for_name = radius >= MIN_RADIUS_WITH_NAME * sketch.em;
     let whole = if has_room_for_name { NAMES.get(index).copied() } else { None };
     let name = Text::name(whole.unwrap_or(initial(index))).or(initial(index));
     let disc = Area::of_disc(centre, DISC * radius).inset(MEDIUM);

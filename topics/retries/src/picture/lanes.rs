@@ -8,14 +8,15 @@ use sketch::sizes::{HAIRLINE, LINE_HEIGHT};
 use sketch::{Area, Em, Place, Sketch, Style, Text, Track};
 
 /// The charts are left out if a lane with one server would be lower than this.
-const LOWEST_WITH_CHART: Em = Em(7.0);
-const WIDEST_BREAKER: Em = Em(10.0);
+const MIN_HEIGHT_WITH_CHART: Em = Em(7.0);
+const MAX_BREAKER_WIDTH: Em = Em(10.0);
 
 /// Draws all lanes. Returns the area for the note, which is about the first lane.
 pub fn draw(sketch: &mut Sketch, first: Lane, spots: &mut Spots) -> Area {
     let count = first.all.len();
     let more_servers = LINE_HEIGHT * sketch.em * (first.system.stations.len() - 1) as f32;
-    let is_high = sketch.stage().h / count as f32 >= LOWEST_WITH_CHART * sketch.em + more_servers;
+    let is_high =
+        sketch.stage().h / count as f32 >= MIN_HEIGHT_WITH_CHART * sketch.em + more_servers;
     let has_chart = first.shows(Extra::Load) && is_high && !first.shows(Extra::Tree);
     let axis = sketch.lines(1).only_if(has_chart || first.shows(Extra::Timeline));
     let [note, lanes, axis] =
@@ -56,7 +57,7 @@ fn draw_lane(
     } else if lane.shows(Extra::Timeline) {
         sketch.label(timeline::summary(lane).small(), Place::left_in(beside_name));
         let breaker = Track::share(1.0)
-            .at_most(WIDEST_BREAKER * sketch.em)
+            .at_most(MAX_BREAKER_WIDTH * sketch.em)
             .only_if(!lane.compares_breakers());
         let [breaker, attempts] = body.columns(sketch.space.medium, [breaker, Track::share(4.0)]);
         if breaker.is_empty() {

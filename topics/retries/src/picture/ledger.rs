@@ -10,7 +10,7 @@ use flow::Request;
 use sketch::sizes::{ICON, THIN};
 use sketch::{Area, Charge, Em, Key, Look, Place, Point, Sketch, Style, Text, Track, WIRE, tint};
 
-const HIGHEST_ROW: Em = Em(2.7);
+const MAX_ROW_HEIGHT: Em = Em(2.7);
 /// The room for a key's sign and its three letters.
 const KEY_WIDTH: Em = Em(3.7);
 const AMOUNT_WIDTH: Em = Em(2.45);
@@ -36,7 +36,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, lane: Lane) -> Option<Point> {
     let charges = &lane.calls.records.charges;
     let most_lines =
         settings.batch_size.max(if lane.is_manual() { FEWEST_LINES } else { LATEST_KEPT });
-    let paper = area.top_part(HIGHEST_ROW * sketch.em * (most_lines + 2) as f32);
+    let paper = area.top_part(MAX_ROW_HEIGHT * sketch.em * (most_lines + 2) as f32);
     let lines = sketch.ledger(paper, "Ledger", "", settings.batch_size.max(FEWEST_LINES));
     let shown = charges.iter().skip(charges.len().saturating_sub(lines.len()));
 
@@ -78,7 +78,7 @@ pub fn draw_batch(sketch: &mut Sketch, area: Area, lane: Lane) -> Option<Point> 
     let rows = settings.batch_size + 1;
     let [table, legend, _] = area.rows(
         0.0,
-        [Track::content(0.0, HIGHEST_ROW * em * rows as f32), sketch.lines(1), Track::rest()],
+        [Track::content(0.0, MAX_ROW_HEIGHT * em * rows as f32), sketch.lines(1), Track::rest()],
     );
     let names = Track::share(1.0).at_least(2.0 * (AMOUNT_WIDTH * em));
     let [names, cells] = table.columns(0.0, [names, Track::share(2.5)]);

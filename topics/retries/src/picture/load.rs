@@ -20,7 +20,7 @@ use sketch::{
 /// A chart begins with this span. It then grows as far as the records reach, and then scrolls.
 const FIRST_SPAN: Micros = 15 * SECOND;
 const OPEN_SHADE: Ink = Ink::with_alpha(Token::Soft, 30);
-const HIGHEST_SCORE: Em = Em(2.4);
+const MAX_SCORE_HEIGHT: Em = Em(2.4);
 const SCORE_LABEL_WIDTH: Em = Em(12.6);
 
 /// A value for each whole second, and the last once more at the end of its second.
@@ -159,7 +159,7 @@ pub fn scores_row(sketch: &Sketch, lane: Lane) -> Track {
     let count =
         [Extra::Errors, Extra::Latency].into_iter().filter(|part| lane.shows(*part)).count() as f32;
     let track = Track::share(SHARE * count).at_least(LINE_HEIGHT * sketch.em * count);
-    track.at_most(HIGHEST_SCORE * sketch.em * count).only_if(count > 0.0)
+    track.at_most(MAX_SCORE_HEIGHT * sketch.em * count).only_if(count > 0.0)
 }
 
 pub fn draw_scores(sketch: &mut Sketch, area: Area, lane: Lane) {

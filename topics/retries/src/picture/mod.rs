@@ -28,14 +28,14 @@ use flow::{Drawing, HasTraffic, Pattern, System, World};
 use sim::Micros;
 use sketch::{Area, Em, Point, Size, Sketch, Track};
 
-const LOWEST_CHART: Em = Em(5.4);
+const MIN_CHART_HEIGHT: Em = Em(5.4);
 /// With several servers, the capacity is a third line with a label.
-const LOWEST_CHART_WITH_CAPACITY: Em = Em(6.2);
-const HIGHEST_CHART: Em = Em(11.0);
-const LOWEST_STAGE: Em = Em(5.2);
+const MIN_CHART_HEIGHT_WITH_CAPACITY: Em = Em(6.2);
+const MAX_CHART_HEIGHT: Em = Em(11.0);
+const MIN_STAGE_HEIGHT: Em = Em(5.2);
 /// The chart is left out if the stage, the note and the details would together be lower than this.
-const LOWEST_WITH_DETAILS: Em = Em(22.0);
-const WIDEST_LEDGER: Em = Em(20.0);
+const MIN_HEIGHT_WITH_DETAILS: Em = Em(22.0);
+const MAX_LEDGER_WIDTH: Em = Em(20.0);
 
 /// One variant of the system, and how it is to be drawn.
 #[derive(Clone, Copy)]
@@ -167,22 +167,25 @@ fn draw_alone(sketch: &mut Sketch, lane: Lane, spots: &mut Spots) -> Area {
     // From the bottom up: the scores, the chart, and then the rest.
     let has_chart =
         lane.shows(Extra::Load) && !(lane.shows(Extra::OnePanel) && sketch.size == Size::Phone);
-    let lowest_chart =
-        if lane.system.stations.len() > 1 { LOWEST_CHART_WITH_CAPACITY } else { LOWEST_CHART };
+    let lowest_chart = if lane.system.stations.len() > 1 {
+        MIN_CHART_HEIGHT_WITH_CAPACITY
+    } else {
+        MIN_CHART_HEIGHT
+    };
     let chart = Track::share(1.0)
         .at_least(lowest_chart * em)
-        .at_most(HIGHEST_CHART * em)
+        .at_most(MAX_CHART_HEIGHT * em)
         .only_if(has_chart);
     let [body, scores] =
         sketch.stage().rows(space.small, [Track::share(4.0), load::scores_row(sketch, lane)]);
     load::draw_scores(sketch, scores, lane);
 
     let lowest = if has_details {
-        LOWEST_WITH_DETAILS * em
+        MIN_HEIGHT_WITH_DETAILS * em
     } else if lane.shows(Extra::Tree) {
-        tree::LOWEST_BAND * em * (lane.calls.settings.layers + 2) as f32
+        tree::MIN_BAND_HEIGHT * em * (lane.calls.settings.layers + 2) as f32
     } else {
-        LOWEST_STAGE * em + LOWEST_CHART * em
+        MIN_STAGE_HEIGHT * em + MIN_CHART_HEIGHT * em
     };
     let gap = if lane.shows(Extra::OnePanel) { space.large } else { space.small };
     let [body, chart] = body.rows(gap, [Track::share(3.0).at_least(lowest), chart.optional()]);
@@ -199,7 +202,7 @@ fn draw_alone(sketch: &mut Sketch, lane: Lane, spots: &mut Spots) -> Area {
         return stage::draw(sketch, body, None, lane, spots);
     }
     let details = Track::share(if lane.has_names() { 1.35 } else { 2.8 }).only_if(has_details);
-    let tracks = [Track::share(1.0).at_least(LOWEST_STAGE * em), sketch.note_row(2), details];
+    let tracks = [Track::share(1.0).at_least(MIN_STAGE_HEIGHT * em), sketch.note_row(2), details];
     let [stage, note, details] = body.rows(space.medium, tracks);
     stage::draw(sketch, stage, None, lane, spots);
     if has_details {
@@ -211,10 +214,10 @@ fn draw_alone(sketch: &mut Sketch, lane: Lane, spots: &mut Spots) -> Area {
 /// The time line or the payments of one request, and beside them the ledger.
 fn draw_details(sketch: &mut Sketch, area: Area, lane: Lane, spots: &mut Spots) {
     let paper =
-        Track::share(2.0).at_most(WIDEST_LEDGER * sketch.em).only_if(lane.shows(Extra::Ledger));
+        Track::share(2.0).at_most(MAX_LEDGER_WIDTH * sketch.em).only_if(lane.shows(Extra::Ledger));
     let [attempts, paper] = if lane.shows(Extra::Ledger) && lane.shows(Extra::OnePanel) {
         let [attempts, paper] = area.rows(sketch.space.large, [Track::share(1.3), Track::rest()]);
-        [attempts, paper.narrowed_to(WIDEST_LEDGER * sketch.em)]
+        [attempts, paper.narrowed_to(MAX_LEDGER_WIDTH * sketch.em)]
     } else {
         area.columns(sketch.space.large, [Track::share(3.0), paper])
     };

@@ -20,13 +20,13 @@ use sketch::{Area, Em, Look, Path, Place, Point, Sketch, Style, Text, WIRE};
 const MOST_DOTS: usize = 600;
 /// The share of a pipe's width that dots may take.
 const INNER: f32 = 0.92;
-const SMALLEST_CELL: f32 = 4.6;
+const MIN_CELL_SIZE: f32 = 4.6;
 const RIGHTWARDS: f32 = 0.25;
 /// How long an attempt is shown moving to the place that it has taken.
 const GLIDE: Micros = 300 * MS;
 
 /// The colour of the part of a pipe that its queue has filled at its longest.
-const LONGEST: Ink = Ink::with_alpha(Token::Soft, 34);
+const PEAK_QUEUE_INK: Ink = Ink::with_alpha(Token::Soft, 34);
 
 /// Whether the only queue has shrunk so much that its longest extent is worth a mark.
 fn shows_longest(lane: Lane) -> bool {
@@ -85,21 +85,22 @@ struct Packing {
 impl Packing {
     fn new(attempts: usize, width: f32, length: f32) -> Packing {
         /// The distances between ranks, and a dot's radius, in cells.
-        const LONGEST_STEP: f32 = 1.4;
-        const SHORTEST_STEP: f32 = 0.9;
+        const MAX_STEP_LENGTH: f32 = 1.4;
+        const MIN_STEP_LENGTH: f32 = 0.9;
         const RADIUS: f32 = 0.43;
         let inner = INNER * width;
 
         // How many dots fit into the pipe, if this many are side by side.
-        let fit =
-            |abreast: usize| abreast * (length * abreast as f32 / (SHORTEST_STEP * inner)) as usize;
-        let most_abreast = ((inner / SMALLEST_CELL) as usize).max(1);
+        let fit = |abreast: usize| {
+            abreast * (length * abreast as f32 / (MIN_STEP_LENGTH * inner)) as usize
+        };
+        let most_abreast = ((inner / MIN_CELL_SIZE) as usize).max(1);
         let abreast = (1..most_abreast)
             .find(|abreast| fit(*abreast) >= attempts.min(MOST_DOTS))
             .unwrap_or(most_abreast);
         let attempts_per_dot = attempts.div_ceil(fit(abreast).clamp(1, MOST_DOTS));
         let ranks = attempts.div_ceil(attempts_per_dot * abreast).max(1);
-        let step = (length / ranks as f32).min(LONGEST_STEP * inner);
+        let step = (length / ranks as f32).min(MAX_STEP_LENGTH * inner);
         Packing { abreast, attempts_per_dot, step, radius: RADIUS * inner / abreast as f32 }
     }
 
@@ -128,7 +129,8 @@ pub fn draw(sketch: &mut Sketch, pipe: Pipe, lane: Lane, server: usize) -> (Poin
     let packing = Packing::new(room_needed(lane), width, (middle.length() - width / 5.0).max(1.0));
     if shows_longest(lane) {
         let reach = packing.reach(lane.calls.records.longest_queue);
-        sketch.path(&middle.path_within(reach), Style::line(LONGEST, width - 2.0 * HAIRLINE));
+        sketch
+            .path(&middle.path_within(reach), Style::line(PEAK_QUEUE_INK, width - 2.0 * HAIRLINE));
     }
     if lane.has_names() {
         draw_trace(sketch, &middle.path(), lane, server);

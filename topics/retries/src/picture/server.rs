@@ -53,7 +53,7 @@ fn turns(lane: Lane, station: &Station) -> f32 {
 
 /// The slots, in a square grid inside a circle. The ring around a job shows how much of it is done.
 fn draw_jobs(sketch: &mut Sketch, centre: Point, radius: f32, lane: Lane, station: &Station) {
-    const SMALLEST_WITH_RING: Em = Em(1.95);
+    const MIN_SIZE_WITH_RING: Em = Em(1.95);
     /// Radii, as shares of a cell.
     const SLOT: f32 = 0.47;
     const JOB: f32 = 0.42;
@@ -68,7 +68,7 @@ fn draw_jobs(sketch: &mut Sketch, centre: Point, radius: f32, lane: Lane, statio
         |slot: usize| centre.moved(offset(slot % columns, columns), offset(slot / columns, rows));
     sketch.dots((0..station.slots()).map(place), SLOT * cell, Token::Card);
 
-    let has_rings = cell >= SMALLEST_WITH_RING * sketch.em;
+    let has_rings = cell >= MIN_SIZE_WITH_RING * sketch.em;
     let mut jobs = Vec::new();
     for (slot, job) in station.jobs().iter().enumerate() {
         let Some(job) = job else { continue };
@@ -131,7 +131,7 @@ fn fault_word(lane: Lane, index: usize) -> &'static str {
 /// label is under it.
 pub fn draw_tray(sketch: &mut Sketch, area: Area, lane: Lane) {
     const LEAST_CAPACITY: usize = 200;
-    const LARGEST_ATTEMPT: Em = Em(1.1);
+    const MAX_ATTEMPT_RADIUS: Em = Em(1.1);
     let discarded_in = |lane: Lane<'_>| {
         let records = &lane.calls.records;
         if lane.system.honours_deadlines { records.skipped.count } else { records.wasted.count }
@@ -166,7 +166,7 @@ pub fn draw_tray(sketch: &mut Sketch, area: Area, lane: Lane) {
     } else {
         &records.wasted.latest
     };
-    let radius = (inside.h / 2.0).min(LARGEST_ATTEMPT * sketch.em).max(1.0);
+    let radius = (inside.h / 2.0).min(MAX_ATTEMPT_RADIUS * sketch.em).max(1.0);
     let room = (inside.w / (2.0 * radius + sketch.space.tiny)) as usize;
     let shown = latest.iter().skip(latest.len().saturating_sub(room)).enumerate();
     let place = |index: usize| inside.column(index, room).bottom_middle().up(radius);

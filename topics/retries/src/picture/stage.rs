@@ -17,10 +17,10 @@ use sketch::{Area, Em, Look, Path, Place, Point, Sketch, Style, Text, Track, WIR
 
 /// From this height on, a single server is under its queue, and the breaker shows its states.
 const TALL: Em = Em(18.0);
-const LARGEST_GEAR: Em = Em(9.0);
+const MAX_GEAR_SIZE: Em = Em(9.0);
 /// The room for a server's name and state, if they are beside it.
-const NARROWEST_LABEL: Em = Em(4.8);
-const WIDEST_LABEL: Em = Em(8.0);
+const MIN_LABEL_WIDTH: Em = Em(4.8);
+const MAX_LABEL_WIDTH: Em = Em(8.0);
 
 /// A column's share of the width, and its limits. The servers have a share of 3.
 struct Column {
@@ -48,7 +48,7 @@ impl Column {
 /// The columns for clients, budget, breaker, services, wires and servers. They are the same in all
 /// lanes.
 fn columns(sketch: &Sketch, area: Area, lane: Lane) -> [Area; 6] {
-    const NARROWEST_SERVERS: Em = Em(11.0);
+    const MIN_SERVERS_WIDTH: Em = Em(11.0);
     let em = sketch.em;
     let has_budget = lane.each().any(|lane| !lane.calls.settings.retry_budget.is_zero());
     let has_breaker = lane.each().any(|lane| lane.calls.breaker.is_some());
@@ -61,7 +61,7 @@ fn columns(sketch: &Sketch, area: Area, lane: Lane) -> [Area; 6] {
         breaker.track(if has_breaker { 1 } else { 0 }, em),
         SERVICE.track(lane.calls.settings.layers - 1, em),
         Track::fixed(wires),
-        Track::share(3.0).at_least(NARROWEST_SERVERS * em),
+        Track::share(3.0).at_least(MIN_SERVERS_WIDTH * em),
     ];
     area.columns(0.0, tracks)
 }
@@ -172,19 +172,18 @@ fn draw_server(sketch: &mut Sketch, pipe: Pipe, gear: Area, lane: Lane, spots: &
 
 /// A winding queue above its server. Returns the free area beside the server.
 fn draw_stacked(sketch: &mut Sketch, area: Area, lane: Lane, spots: &mut Spots) -> Area {
-    const WIDEST_PIPE_SHARE: f32 = 0.17;
-    const WIDEST_GEAR_SHARE: f32 = 0.42;
-    const SMALLEST_GEAR_OVER_LABEL: Em = Em(7.6);
-    const NARROWEST_TRAY: Em = Em(14.0);
-    const WIDEST_TRAY: Em = Em(18.0);
-    const HIGHEST_TRAY: Em = Em(5.0);
+    const MAX_PIPE_SHARE: f32 = 0.17;
+    const MAX_GEAR_SHARE: f32 = 0.42;
+    const MIN_GEAR_SIZE_OVER_LABEL: Em = Em(7.6);
+    const MIN_TRAY_WIDTH: Em = Em(14.0);
+    const MAX_TRAY_WIDTH: Em = Em(18.0);
+    const MAX_TRAY_HEIGHT: Em = Em(5.0);
     let Sketch { em, space, .. } = *sketch;
-    let winding = Track::share(1.2).at_most(Pipe::height(true, WIDEST_PIPE_SHARE * area.w));
+    let winding = Track::share(1.2).at_most(Pipe::height(true, MAX_PIPE_SHARE * area.w));
     let [winding, lower] = area.rows(space.medium, [winding, Track::rest()]);
-    let gear =
-        Track::rest().at_least((SMALLEST_GEAR_OVER_LABEL * em).min(WIDEST_GEAR_SHARE * area.w));
+    let gear = Track::rest().at_least((MIN_GEAR_SIZE_OVER_LABEL * em).min(MAX_GEAR_SHARE * area.w));
     let [gear, below_gear] = lower.rows(0.0, [gear, sketch.lines(2).optional()]);
-    let size = gear.h.min(WIDEST_GEAR_SHARE * area.w).min(LARGEST_GEAR * em);
+    let size = gear.h.min(MAX_GEAR_SHARE * area.w).min(MAX_GEAR_SIZE * em);
     let (beside, column) = lower.split_right(size);
     let gear = column.top_part(size).scaled(1.0 / WITH_HALO);
     let pipe =
@@ -194,13 +193,14 @@ fn draw_stacked(sketch: &mut Sketch, area: Area, lane: Lane, spots: &mut Spots) 
     let beside = beside.split_right(space.small).0;
     // Beside the server's label, a tray is too low for attempts with names.
     let has_tray = lane.shows(Extra::Discarded) && !(below_gear.is_empty() && lane.has_names());
-    let tray = Track::content(NARROWEST_TRAY * em, WIDEST_TRAY * em).optional().only_if(has_tray);
-    let label = if below_gear.is_empty() { WIDEST_LABEL * em } else { space.large };
+    let tray =
+        Track::content(MIN_TRAY_WIDTH * em, MAX_TRAY_WIDTH * em).optional().only_if(has_tray);
+    let label = if below_gear.is_empty() { MAX_LABEL_WIDTH * em } else { space.large };
     let [_, tray, label] =
         beside.columns(space.small, [Track::rest(), tray, Track::fixed(label.min(beside.w))]);
 
     let foot =
-        if tray.is_empty() { sketch.lines(2) } else { Track::rest().at_most(HIGHEST_TRAY * em) };
+        if tray.is_empty() { sketch.lines(2) } else { Track::rest().at_most(MAX_TRAY_HEIGHT * em) };
     let [note, foot] = beside.split_top(space.medium).1.rows(space.small, [Track::rest(), foot]);
     if below_gear.is_empty() {
         sketch.label(server::label(lane, 0), Place::right_in(label.in_row(foot)));
@@ -218,32 +218,34 @@ fn draw_stacked(sketch: &mut Sketch, area: Area, lane: Lane, spots: &mut Spots) 
 
 /// A row for each server, with its queue at its left and its name at its right.
 fn draw_rows(sketch: &mut Sketch, area: Area, lane: Lane, spots: &mut Spots) {
-    const LOWEST_WINDING: Em = Em(6.0);
+    const MIN_WINDING_HEIGHT: Em = Em(6.0);
     /// Labels and the tray get room beyond their least only from longer queues.
     const SHORT_QUEUE: Em = Em(16.0);
     const TRAY_WIDTH: Em = Em(6.4);
-    const LOWEST_TRAY: Em = Em(3.0);
-    const HIGHEST_TRAY: Em = Em(5.0);
+    const MIN_TRAY_HEIGHT: Em = Em(3.0);
+    const MAX_TRAY_HEIGHT: Em = Em(5.0);
     let Sketch { em, space, .. } = *sketch;
     let servers = lane.system.stations.len();
-    let is_winding = servers == 1 && area.h >= LOWEST_WINDING * em && !lane.is_manual();
-    let wide = Track::rest().at_least(SHORT_QUEUE * em + WIDEST_LABEL * em);
+    let is_winding = servers == 1 && area.h >= MIN_WINDING_HEIGHT * em && !lane.is_manual();
+    let wide = Track::rest().at_least(SHORT_QUEUE * em + MAX_LABEL_WIDTH * em);
     let tray = Track::fixed(TRAY_WIDTH * em)
         .optional()
         .only_if(lane.shows(Extra::Discarded) && !is_winding);
     let [area, tray] = area.columns(0.0, [wide, tray]);
 
-    let label_width = (area.w - SHORT_QUEUE * em).min(WIDEST_LABEL * em).max(NARROWEST_LABEL * em);
+    let label_width =
+        (area.w - SHORT_QUEUE * em).min(MAX_LABEL_WIDTH * em).max(MIN_LABEL_WIDTH * em);
     let (queues, labels) = area.split_right(label_width);
     let labels = labels.split_left(space.small).1;
-    let mut tray = tray.flattened_to(HIGHEST_TRAY * em);
+    let mut tray = tray.flattened_to(MAX_TRAY_HEIGHT * em);
     for index in 0..servers {
         let (pipe, gear) = lay_out_row(queues.row(index, servers), is_winding, em);
         draw_server(sketch, pipe, gear, lane, spots);
         let mut label = labels.row(index, servers);
         if is_winding {
             let has_tray = lane.shows(Extra::Discarded) && label.w >= TRAY_WIDTH * em;
-            let under = Track::content(LOWEST_TRAY * em, HIGHEST_TRAY * em).only_if(has_tray);
+            let under =
+                Track::content(MIN_TRAY_HEIGHT * em, MAX_TRAY_HEIGHT * em).only_if(has_tray);
             let name = if has_tray { sketch.lines(2) } else { Track::fixed(WITH_HALO * gear.h) };
             [_, label, tray] = label.rows(0.0, [Track::rest(), name, under]);
         }
@@ -262,18 +264,19 @@ fn draw_rows(sketch: &mut Sketch, area: Area, lane: Lane, spots: &mut Spots) {
 
 /// A pipe, and the gear at its right end.
 fn lay_out_row(row: Area, is_winding: bool, em: f32) -> (Pipe, Area) {
-    const WIDEST_STRAIGHT_PIPE: Em = Em(3.2);
-    const WIDEST_GEAR_SHARE: f32 = 0.35;
+    const MAX_STRAIGHT_PIPE_WIDTH: Em = Em(3.2);
+    const MAX_GEAR_SHARE: f32 = 0.35;
     /// The share of the height that the gear beside a winding pipe may take.
     const GEAR_SHARE_OF_WINDING: f32 = 0.72;
     let highest = if is_winding { GEAR_SHARE_OF_WINDING * row.h } else { row.h };
-    let size = highest.min(WIDEST_GEAR_SHARE * row.w).min(LARGEST_GEAR * em);
+    let size = highest.min(MAX_GEAR_SHARE * row.w).min(MAX_GEAR_SIZE * em);
     let (length, column) = row.split_right(size);
     let halo = if is_winding { column.bottom_part(size) } else { column.flattened_to(size) };
     let gear = halo.scaled(1.0 / WITH_HALO);
     let y = gear.middle().y;
     // Two and a half rows of a winding pipe lie above the gear's centre.
-    let widest = if is_winding { (y - row.y - 2.0 * GAP) / 2.5 } else { WIDEST_STRAIGHT_PIPE * em };
+    let widest =
+        if is_winding { (y - row.y - 2.0 * GAP) / 2.5 } else { MAX_STRAIGHT_PIPE_WIDTH * em };
     let width = widest.min(size / 2.0);
     let area =
         length.top_part(y + width / 2.0 - row.y).bottom_part(Pipe::height(is_winding, width));

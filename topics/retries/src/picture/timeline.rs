@@ -18,13 +18,13 @@ use sketch::{
 };
 
 const RUNNING: Ink = Ink::with_alpha(Token::Soft, 90);
-const LONGEST_SPAN: Micros = 10 * SECOND;
+const MAX_SPAN: Micros = 10 * SECOND;
 
 /// The scale stands still until the present nears its end, and then scrolls. The rest is room for
 /// planned retries.
 pub fn time_scale(plot: Area, lane: Lane) -> TimeScale {
     let settings = &lane.calls.settings;
-    let mut length = settings.traffic().run_length.micros().min(LONGEST_SPAN);
+    let mut length = settings.traffic().run_length.micros().min(MAX_SPAN);
     if !lane.is_manual() {
         let end = (lane.now() + length / 4).max(length);
         return TimeScale { plot, from: end - length, to: end };
@@ -354,7 +354,7 @@ fn draw_attempts_apart(
     history: &RequestHistory,
     lane: Lane,
 ) -> Option<Point> {
-    const HIGHEST_BAR: Em = Em(2.4);
+    const MAX_BAR_HEIGHT: Em = Em(2.4);
     let Sketch { em, space, .. } = *sketch;
     let hue = client_hue(0);
 
@@ -370,8 +370,11 @@ fn draw_attempts_apart(
             Place::left_in(names.in_row(row)),
         );
         let ended = attempt.ended.map_or(lane.now(), |(at, _)| at);
-        let bar =
-            axis.during(attempt.sent, ended, row.flattened_to((row.h / 2.0).min(HIGHEST_BAR * em)));
+        let bar = axis.during(
+            attempt.sent,
+            ended,
+            row.flattened_to((row.h / 2.0).min(MAX_BAR_HEIGHT * em)),
+        );
         sketch.rect(bar, CELL_CORNER * em, Style::filled(hue));
         let arm = (bar.h / 3.0).min(MARK_ARM * em);
         let mark = bar.right_middle().right(2.0 * arm);

@@ -11,11 +11,11 @@ use sketch::sizes::{CARD_CORNER, HAIRLINE, MEDIUM, THICK};
 use sketch::{Area, Em, Look, Path, Place, Point, Sketch, Style, Text, Track, WIRE};
 
 /// A layer's band holds two lines of text.
-pub const LOWEST_BAND: Em = Em(2.4);
-const HIGHEST_BAND: Em = Em(4.0);
-const LONGEST_BRANCH: Em = Em(22.0);
+pub const MIN_BAND_HEIGHT: Em = Em(2.4);
+const MAX_BAND_HEIGHT: Em = Em(4.0);
+const MAX_BRANCH_LENGTH: Em = Em(22.0);
 const NAME_WIDTH: Em = Em(5.2);
-const LARGEST_CALL: Em = Em(1.3);
+const MAX_CALL_RADIUS: Em = Em(1.3);
 const BAND: Ink = Ink::with_alpha(Token::Wash, 170);
 
 /// Which attempt each layer was making when it caused a call, counted from 0, the client first.
@@ -50,10 +50,10 @@ impl Tree {
     /// The square of a call to the server. The calls of one caller are packed into a bunch if a row
     /// would make them tiny.
     fn leaf(&self, path: &CallPath) -> Area {
-        const SMALLEST_IN_ROW_PX: f32 = 5.0;
+        const MIN_RADIUS_IN_ROW_PX: f32 = 5.0;
         let caller = self.levels.saturating_sub(1);
         let radius = self.radius(self.levels);
-        if radius >= SMALLEST_IN_ROW_PX {
+        if radius >= MIN_RADIUS_IN_ROW_PX {
             return Area::of_disc(self.place(path, self.levels), radius);
         }
         let bunch = Area::of_disc(
@@ -79,19 +79,21 @@ impl Tree {
 
 /// Returns the place of the latest call to the server, for a note.
 pub fn draw(sketch: &mut Sketch, area: Area, lane: Lane) -> Option<Point> {
-    const WIDEST_ICON_SHARE: f32 = 0.085;
+    const MAX_ICON_SHARE: f32 = 0.085;
     let Sketch { em, space, .. } = *sketch;
     let levels = lane.calls.settings.layers;
     let icon =
-        (area.h / 2.0 / (levels + 1) as f32).min(WIDEST_ICON_SHARE * area.w).min(HIGHEST_BAND * em);
-    let band_height = icon.max(LOWEST_BAND * em).min(area.h / (levels + 1) as f32);
+        (area.h / 2.0 / (levels + 1) as f32).min(MAX_ICON_SHARE * area.w).min(MAX_BAND_HEIGHT * em);
+    let band_height = icon.max(MIN_BAND_HEIGHT * em).min(area.h / (levels + 1) as f32);
     let tracks = [Track::fixed(icon), Track::fixed(NAME_WIDTH * em), Track::rest()];
     let [icons, names, plot] = area.padded(space.small, 0.0).columns(space.small, tracks);
     let tree = Tree {
-        area: plot.padded(0.0, band_height / 2.0).flattened_to(LONGEST_BRANCH * em * levels as f32),
+        area: plot
+            .padded(0.0, band_height / 2.0)
+            .flattened_to(MAX_BRANCH_LENGTH * em * levels as f32),
         levels,
         attempts: lane.calls.settings.retries + 1,
-        largest_radius: (icon / 3.0).min(LARGEST_CALL * em),
+        largest_radius: (icon / 3.0).min(MAX_CALL_RADIUS * em),
     };
     for level in 0..=levels {
         let band = Area::around(Point { y: tree.y(level), ..area.middle() }, area.w, band_height);

@@ -14,7 +14,7 @@ pub const TIMEOUT: u8 = 4;
 /// The beats for which a delayed message is held: longer than a timeout and the hop after it.
 const DELAY: u8 = TIMEOUT + 2;
 pub const STEPS: u8 = 3;
-const LONGEST_TRAIL: usize = 64;
+const MAX_TRAIL_LENGTH: usize = 64;
 
 explainer::choice! {
     pub enum Lead {
@@ -383,7 +383,7 @@ impl Saga {
     }
 
     fn trace(&mut self, trace: Trace) {
-        if self.trail.len() == LONGEST_TRAIL {
+        if self.trail.len() == MAX_TRAIL_LENGTH {
             self.trail.remove(0);
         }
         self.trail.push(trace);

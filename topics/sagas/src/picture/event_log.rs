@@ -14,12 +14,12 @@ use sketch::sizes::{CELL_CORNER, DOT_RADIUS, LINE_HEIGHT, MEDIUM, PILL_HEIGHT, T
 use sketch::{Area, Em, Entry, Look, Path, Place, Point, Sketch, Style, Text, Track, tint};
 
 const FEWEST_CELLS: usize = 6;
-const LOWEST_CELL: Em = Em(2.8);
-const LOWEST_PROJECTOR: Em = Em(4.3);
-const LOWEST_READ_MODEL: Em = Em(3.8);
-const NARROWEST_SIDE: Em = Em(5.7);
-const LARGEST_GEAR: Em = Em(4.6);
-const LARGEST_PERSON: Em = Em(3.6);
+const MIN_CELL_HEIGHT: Em = Em(2.8);
+const MIN_PROJECTOR_HEIGHT: Em = Em(4.3);
+const MIN_READ_MODEL_HEIGHT: Em = Em(3.8);
+const MIN_SIDE_WIDTH: Em = Em(5.7);
+const MAX_GEAR_SIZE: Em = Em(4.6);
+const MAX_PERSON_SIZE: Em = Em(3.6);
 /// A person's height, as a share of its row.
 const PERSON_SHARE: f32 = 0.7;
 /// The gear turns once while it applies this many events.
@@ -56,14 +56,14 @@ pub fn draw(sketch: &mut Sketch, log: &EventLog, position: f32) {
             sketch.lines(2).only_if(!log.writers.is_empty()),
             sketch.lines(1),
             Track::share(7.0),
-            row(2.0, LOWEST_CELL),
-            row(4.0, LOWEST_PROJECTOR),
-            row(4.0, LOWEST_READ_MODEL),
+            row(2.0, MIN_CELL_HEIGHT),
+            row(4.0, MIN_PROJECTOR_HEIGHT),
+            row(4.0, MIN_READ_MODEL_HEIGHT),
         ],
     );
-    let [cells, commands] = events.columns(0.0, [Track::share(5.0), row(1.0, NARROWEST_SIDE)]);
+    let [cells, commands] = events.columns(0.0, [Track::share(5.0), row(1.0, MIN_SIDE_WIDTH)]);
     let [name, model, query] =
-        bottom.columns(0.0, [Track::share(3.0), row(2.0, NARROWEST_SIDE), Track::share(4.0)]);
+        bottom.columns(0.0, [Track::share(3.0), row(2.0, MIN_SIDE_WIDTH), Track::share(4.0)]);
     let cells = Cells { row: cells, count: log.events.len().max(FEWEST_CELLS) };
 
     let remark = Text::soft("bars: the sum of the events so far").or("and its sum");
@@ -190,7 +190,7 @@ fn draw_projector(
     log: &EventLog,
     position: f32,
 ) {
-    let gear = Track::share(3.0).at_most(LARGEST_GEAR * sketch.em);
+    let gear = Track::share(3.0).at_most(MAX_GEAR_SIZE * sketch.em);
     let [lag, gear, _] = area.rows(0.0, [sketch.lines(1), gear, Track::rest()]);
     let read_head = Point::new(cells.x_after(position), gear.middle().y);
     let gear = Area::around(read_head, gear.h, gear.h).moved_into(area);
@@ -235,7 +235,7 @@ fn read_model_colour(log: &EventLog) -> Token {
 /// Draws a person at the right end of a row, with its name at a place beside it. Returns the
 /// person.
 fn draw_person(sketch: &mut Sketch, row: Area, name: Text, place: fn(Area) -> Place) -> Area {
-    let size = (PERSON_SHARE * row.h).min(LARGEST_PERSON * sketch.em);
+    let size = (PERSON_SHARE * row.h).min(MAX_PERSON_SIZE * sketch.em);
     let column = row.right_part(sketch.width_of(&name).max(size));
     let person = Area::around(column.middle(), size, size);
     sketch.person(person.middle(), size, Token::Soft);
@@ -272,12 +272,12 @@ fn draw_commands(sketch: &mut Sketch, area: Area, below: Area, log: &EventLog) {
 fn draw_read_model(sketch: &mut Sketch, name: Area, model: Area, log: &EventLog) {
     /// The side of the cylinder under its lid, as a share of its height.
     const FACE: f32 = 0.6;
-    const LARGEST_BALANCE: f32 = 2.2;
+    const MAX_BALANCE_SCALE: f32 = 2.2;
     sketch.hit_area(model, READ_MODEL, "The read model");
     sketch.database(model, Look::Tinted(read_model_colour(log)), "");
     let face = model.bottom_part(FACE * model.h);
     let balance =
-        Text::name(&dollars(log.shown)).scaled((face.h / 2.0 / sketch.em).min(LARGEST_BALANCE));
+        Text::name(&dollars(log.shown)).scaled((face.h / 2.0 / sketch.em).min(MAX_BALANCE_SCALE));
     sketch.label(balance, Place::inside(face));
     let reach =
         if log.position == 0 { "empty".into() } else { format!("up to event {}", log.position) };

@@ -18,11 +18,11 @@ use sketch::sizes::{CARD_CORNER, ICON, THIN};
 use sketch::{Area, Em, Look, Path, Place, Point, Sketch, Style, Text, Track, WIRE};
 
 /// The database holds its name, two rows and its log.
-const LOWEST_DATABASE: Em = Em(10.5);
-const NARROWEST_SIDE: Em = Em(5.2);
+const MIN_DATABASE_HEIGHT: Em = Em(10.5);
+const MIN_SIDE_WIDTH: Em = Em(5.2);
 /// A gear's size, as a share of its column.
 const GEAR_SHARE: f32 = 0.6;
-const HIGHEST_PIPE: Em = Em(7.0);
+const MAX_PIPE_HEIGHT: Em = Em(7.0);
 /// The width of the ellipse at the end of the broker's pipe, as a share of its height.
 const PIPE_END: f32 = 0.3;
 const TRAVELLING_HEIGHT: Em = Em(1.9);
@@ -30,14 +30,14 @@ const TRAVELLING_HEIGHT: Em = Em(1.9);
 const DEPARTURE: f32 = 0.2;
 const ARRIVAL: f32 = 0.7;
 const MOST_PARCELS: usize = 9;
-const LOWEST_VAN: Em = Em(1.5);
+const MIN_VAN_HEIGHT: Em = Em(1.5);
 
 pub fn draw(sketch: &mut Sketch, outbox: &Outbox, travelled: f32) {
-    let top = Track::share(3.0).at_least(LOWEST_DATABASE * sketch.em);
+    let top = Track::share(3.0).at_least(MIN_DATABASE_HEIGHT * sketch.em);
     let [top, band, bottom] =
         sketch.stage().rows(sketch.em / 2.0, [top, sketch.note_row(2), Track::share(1.8)]);
     let bottom = bottom.split_top(sketch.space.medium).1;
-    let side = Track::rest().at_least(NARROWEST_SIDE * sketch.em);
+    let side = Track::rest().at_least(MIN_SIDE_WIDTH * sketch.em);
     let [left, middle, right] = top.columns(0.0, [side, Track::share(3.0), side]);
     let [shipping, broker] = bottom.columns(sketch.space.huge, [Track::rest(), Track::share(1.5)]);
 
@@ -103,7 +103,7 @@ fn draw_gear(
     sketch.hit_area(gear, subject, name);
     sketch.gear(gear.middle(), gear.w / 2.0, 0.0, machine_look(downtime.is_down()));
     let width =
-        (gear.w / GEAR_SHARE - sketch.em).max(NARROWEST_SIDE * sketch.em + sketch.space.medium);
+        (gear.w / GEAR_SHARE - sketch.em).max(MIN_SIDE_WIDTH * sketch.em + sketch.space.medium);
     sketch.label(
         crash_mark(downtime).over(Text::name(name).or(short)),
         Place::above(gear).within(width),
@@ -169,7 +169,7 @@ fn draw_broker(sketch: &mut Sketch, area: Area, outbox: &Outbox) -> (Area, Optio
     const FILLED: f32 = 0.66;
     /// A duplicate must be seen beside its original.
     const FEWEST_PLACES: usize = 2;
-    let pipe = Track::rest().at_most(HIGHEST_PIPE * sketch.em);
+    let pipe = Track::rest().at_most(MAX_PIPE_HEIGHT * sketch.em);
     let [pipe, caption] =
         area.padded(0.0, sketch.space.small).rows(sketch.space.tiny, [pipe, sketch.lines(1)]);
     let end = PIPE_END * pipe.h;
@@ -238,7 +238,7 @@ fn draw_shipping(sketch: &mut Sketch, area: Area, outbox: &Outbox) {
             Handling::Skipped => (Look::Ghost(Token::Soft), "ignored"),
             Handling::ShippedAgain => (Look::Solid(Token::Red), "again"),
         };
-        let icon = Track::rest().at_least(LOWEST_VAN * sketch.em).at_most(place.w / VAN_ASPECT);
+        let icon = Track::rest().at_least(MIN_VAN_HEIGHT * sketch.em).at_most(place.w / VAN_ASPECT);
         let [icon, caption] = place.rows(0.0, [icon, sketch.lines(1).optional()]);
         let icon = icon.padded(sketch.space.small, sketch.space.tiny);
         if *handling == Handling::Skipped {

@@ -9,9 +9,9 @@ use sketch::sizes::THICK;
 use sketch::{Em, Place, Sketch, Style, Text, Track};
 
 /// The order service holds its name and two orders.
-const LOWEST_ORDER_SERVICE: Em = Em(4.8);
+const MIN_ORDER_SERVICE_HEIGHT: Em = Em(4.8);
 
-const LOWEST_WIRES: Em = Em(4.0);
+const MIN_WIRES_HEIGHT: Em = Em(4.0);
 
 pub fn draw(sketch: &mut Sketch, saga: &Saga, travelled: f32) {
     let [parts, band] = sketch.stage().rows(sketch.em, [Track::rest(), sketch.note_row(1)]);
@@ -20,8 +20,8 @@ pub fn draw(sketch: &mut Sketch, saga: &Saga, travelled: f32) {
     let [orders, wires, services] = parts.rows(
         0.0,
         [
-            Track::share(orders_weight).at_least(LOWEST_ORDER_SERVICE * sketch.em),
-            Track::rest().at_least(LOWEST_WIRES * sketch.em),
+            Track::share(orders_weight).at_least(MIN_ORDER_SERVICE_HEIGHT * sketch.em),
+            Track::rest().at_least(MIN_WIRES_HEIGHT * sketch.em),
             Track::share(services_weight),
         ],
     );

@@ -13,11 +13,11 @@ use sketch::sizes::{CARD_CORNER, MEDIUM, THICK};
 use sketch::{Area, Em, Look, Place, Sketch, Style, Text, Track};
 
 const MOST_ORDERS: usize = 4;
-const LOWEST_ROW: Em = Em(1.45);
-const HIGHEST_ROW: Em = Em(2.1);
+const MIN_ROW_HEIGHT: Em = Em(1.45);
+const MAX_ROW_HEIGHT: Em = Em(2.1);
 /// The width of a step, as a share of its row.
 const STEP_SHARE: f32 = 0.205;
-const WIDEST_STEP: Em = Em(8.0);
+const MAX_STEP_WIDTH: Em = Em(8.0);
 const TIMER_SIZE: Em = Em(1.4);
 
 pub fn draw(sketch: &mut Sketch, area: Area, saga: &Saga) {
@@ -30,13 +30,13 @@ pub fn draw(sketch: &mut Sketch, area: Area, saga: &Saga) {
 
     let [head, body] =
         area.padded(0.0, sketch.space.small).rows(0.0, [sketch.lines(1), Track::rest()]);
-    let room = ((body.h / (LOWEST_ROW * sketch.em)) as usize).clamp(1, MOST_ORDERS);
+    let room = ((body.h / (MIN_ROW_HEIGHT * sketch.em)) as usize).clamp(1, MOST_ORDERS);
     let shown = shown_orders(saga, room);
     let head = head.padded(CARD_CORNER * sketch.em + sketch.space.small, 0.0);
     write_head(sketch, head, saga, shown.len());
     for (index, order) in shown.iter().enumerate() {
         let row = body.row(index, shown.len()).padded(0.0, sketch.space.tiny);
-        draw_order(sketch, row.flattened_to(HIGHEST_ROW * sketch.em), saga, *order);
+        draw_order(sketch, row.flattened_to(MAX_ROW_HEIGHT * sketch.em), saga, *order);
     }
 }
 
@@ -82,7 +82,7 @@ fn shown_orders(saga: &Saga, room: usize) -> Vec<Order> {
 }
 
 fn draw_order(sketch: &mut Sketch, row: Area, saga: &Saga, order: Order) {
-    let width = (STEP_SHARE * row.w).min(WIDEST_STEP * sketch.em);
+    let width = (STEP_SHARE * row.w).min(MAX_STEP_WIDTH * sketch.em);
     let [first, second, third] =
         [0, 1, 2].map(|step| row.column(step, STEPS.into()).narrowed_to(width));
     let number = row.left_part(first.x - row.x);

@@ -15,10 +15,10 @@ use sketch::{Area, Em, Look, Path, Place, Point, Size, Sketch, Style, Text, Trac
 
 const MOST_ENTRIES: usize = 6;
 const LID_HEIGHT: Em = Em(2.2);
-const LARGEST_SIGN: Em = Em(6.5);
+const MAX_SIGN_SIZE: Em = Em(6.5);
 /// The most width of a sign, as a share of its room.
 const SIGN_SHARE: f32 = 0.68;
-const SMALLEST_SIGN: Em = Em(1.4);
+const MIN_SIGN_SIZE: Em = Em(1.4);
 /// The width that an entry's word needs.
 const WORD_WIDTH: Em = Em(4.6);
 
@@ -161,12 +161,12 @@ fn draw_sign(
 ) -> Area {
     let aspect = if service == Service::Shipping { VAN_ASPECT } else { 1.0 };
     let largest =
-        (LARGEST_SIGN * sketch.em).min(SIGN_SHARE * cell.w / aspect.sqrt()).min(0.8 * cell.h);
+        (MAX_SIGN_SIZE * sketch.em).min(SIGN_SHARE * cell.w / aspect.sqrt()).min(0.8 * cell.h);
     let caption =
         sketch.lines(1).optional().only_if(word.is_some() && cell.w >= WORD_WIDTH * sketch.em);
     let [caption, sign] = cell.rows(
         sketch.space.tiny,
-        [caption, Track::rest().at_least(SMALLEST_SIGN * sketch.em).at_most(largest)],
+        [caption, Track::rest().at_least(MIN_SIGN_SIZE * sketch.em).at_most(largest)],
     );
     let sign = sign.fitted(aspect);
     if let Some(word) = word

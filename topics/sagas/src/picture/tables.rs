@@ -13,10 +13,10 @@ use sketch::sizes::{CARD_CORNER, HAIRLINE, ICON, LINE_HEIGHT, MEDIUM, THICK, THI
 use sketch::{Area, Em, Entry, Look, Path, Place, Size, Sketch, Style, Text, Track, WIRE};
 
 /// The least height of a row, without its padding.
-const LOWEST_ROW: Em = Em(1.5);
-const LOWEST_LOG: Em = Em(1.45);
-const NARROWEST_COMMIT: Em = Em(2.2);
-const HIGHEST_SIGN: Em = Em(6.5);
+const MIN_ROW_HEIGHT: Em = Em(1.5);
+const MIN_LOG_HEIGHT: Em = Em(1.45);
+const MIN_COMMIT_WIDTH: Em = Em(2.2);
+const MAX_SIGN_HEIGHT: Em = Em(6.5);
 /// The room for a row's state beside its sign.
 const STATE_WIDTH: Em = Em(5.4);
 const LID_SHARE: f32 = 0.12;
@@ -32,7 +32,8 @@ pub fn draw(sketch: &mut Sketch, area: Area, outbox: &Outbox) {
         Text::name("Database"),
         (LID_SHARE * area.h).max(LINE_HEIGHT * sketch.em),
     );
-    let log = Track::rest().at_least(LOWEST_LOG * sketch.em).only_if(reader == Some(Reader::Log));
+    let log =
+        Track::rest().at_least(MIN_LOG_HEIGHT * sketch.em).only_if(reader == Some(Reader::Log));
     let [tables, log] = inner.rows(sketch.space.tiny, [Track::share(4.5), log]);
     let [head, body] = tables.rows(0.0, [sketch.lines(1), Track::rest()]);
 
@@ -41,7 +42,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, outbox: &Outbox) {
         sketch.label(Text::name(name).small(), Place::inside(table.in_row(head)));
     }
 
-    let room = ((body.h / (LOWEST_ROW * sketch.em + sketch.space.medium)) as usize).max(1);
+    let room = ((body.h / (MIN_ROW_HEIGHT * sketch.em + sketch.space.medium)) as usize).max(1);
     let places = body.grid(1, outbox.expected_orders().min(room), sketch.space.tiny);
     for (index, row) in latest(&outbox.tables.rows, room).iter().enumerate() {
         let is_named = places.rows == 1 && reader.is_some();
@@ -82,7 +83,7 @@ fn draw_transaction(sketch: &mut Sketch, area: Area, state: State, is_named: boo
         _ => Style::filled(Token::Card).outlined(WIRE, HAIRLINE),
     };
     sketch.rect(area, CARD_CORNER * sketch.em, outline);
-    let rows = Track::rest().at_least(LOWEST_ROW * sketch.em);
+    let rows = Track::rest().at_least(MIN_ROW_HEIGHT * sketch.em);
     let [rows, foot] = area
         .inset(sketch.space.tiny)
         .rows(0.0, [rows, sketch.lines(1).optional().only_if(is_named)]);
@@ -131,7 +132,7 @@ fn place_sign(sketch: &mut Sketch, cell: Area, aspect: f32, state: &str) -> Area
     const LEAST_STACKED: f32 = 0.8;
     let text = Text::new(state).or(if state == "not committed" { "open" } else { "" }).shrinking();
     let cell = cell.padded(sketch.space.tiny, sketch.space.small);
-    let highest = cell.h.min(HIGHEST_SIGN * sketch.em);
+    let highest = cell.h.min(MAX_SIGN_HEIGHT * sketch.em);
 
     // Lay out both arrangements, and compare the sizes of their signs.
     let sign = Track::rest().at_most(highest);
@@ -156,10 +157,10 @@ fn place_sign(sketch: &mut Sketch, cell: Area, aspect: f32, state: &str) -> Area
 /// An order, as a slip with a folded corner. A large one has lines of writing.
 fn draw_order(sketch: &mut Sketch, slip: Area, look: Look, id: u32) {
     const OUTLINE: [(f32, f32); 5] = [(0.0, 0.0), (0.7, 0.0), (1.0, 0.24), (1.0, 1.0), (0.0, 1.0)];
-    const LOWEST_WITH_WRITING: Em = Em(2.6);
+    const MIN_HEIGHT_WITH_WRITING: Em = Em(2.6);
     sketch.path(&Path::in_area(slip, &OUTLINE).close(), look.style());
     let mut face = slip;
-    if slip.h > LOWEST_WITH_WRITING * sketch.em {
+    if slip.h > MIN_HEIGHT_WITH_WRITING * sketch.em {
         face = slip.top_part(0.75 * slip.h);
         for line in [0.7, 0.84] {
             sketch.line(
@@ -182,7 +183,7 @@ fn draw_log(sketch: &mut Sketch, area: Area, outbox: &Outbox) {
     sketch.label(title, Place::left_in(name));
 
     let confirmed = outbox.tables.confirmed as usize;
-    let room = ((log.w / log.h.max(NARROWEST_COMMIT * sketch.em)) as usize).max(1);
+    let room = ((log.w / log.h.max(MIN_COMMIT_WIDTH * sketch.em)) as usize).max(1);
     let shown = latest(&outbox.tables.commits, room);
     let hidden = outbox.tables.commits.len() - shown.len();
     let passed = confirmed.saturating_sub(hidden);

@@ -15,7 +15,7 @@ use sketch::{Area, Point, Style, Text, WIRE};
 const MIDDLE_X: f32 = 0.54;
 const WIDTH: f32 = 0.38;
 const ZOOMED_WIDTH: f32 = 0.52;
-const HIGHEST: f32 = 0.3;
+const MAX_HEIGHT_SHARE: f32 = 0.3;
 
 const ENTRIES_IN_A_ROW: usize = 4;
 /// The corner radius and the padding of the cache, as a share of its side.
@@ -33,7 +33,9 @@ impl Picture<'_> {
     pub(super) fn cache_area(&self, plan: &Plan) -> Area {
         let column = self.layout.queries;
         let w = if self.layout.is_zoomed() { ZOOMED_WIDTH } else { WIDTH } * column.w;
-        let h = w.min(HIGHEST * column.h).max(self.query_widths().reads + self.sketch.space.small);
+        let h = w
+            .min(MAX_HEIGHT_SHARE * column.h)
+            .max(self.query_widths().reads + self.sketch.space.small);
         if self.is_about_cache() {
             return Area::around(
                 Point { x: column.right() - w / 2.0, y: self.layout.axis },

@@ -17,7 +17,7 @@ use sketch::{Area, Path, Point, Style, Text, hue};
 /// over a disc.
 const GOLDEN_ANGLE: f32 = 0.381_966;
 /// The radius of the smallest crowd, as a share of the largest one's.
-const SMALLEST_CROWD: f32 = 0.3;
+const MIN_CROWD_SHARE: f32 = 0.3;
 /// The figures grow with this power of the users.
 const FIGURES_EXPONENT: f32 = 0.42;
 /// With fewer square pixels of the radius for each, the figures would melt into a disc.
@@ -47,7 +47,7 @@ impl Crowd {
         let magnitude = libm::log10f(users) / libm::log10f(MOST_USERS as f32);
         let figures = (libm::powf(users, FIGURES_EXPONENT) / 2.0)
             .min(largest * largest / LEAST_ROOM_PER_FIGURE);
-        let radius = largest * lerp(SMALLEST_CROWD, 1.0, magnitude);
+        let radius = largest * lerp(MIN_CROWD_SHARE, 1.0, magnitude);
         Crowd { centre: room.middle(), radius, figures: figures.max(1.0) as usize }
     }
 
@@ -132,7 +132,7 @@ impl Picture<'_> {
     /// Draws a crowd in `groups` sectors of different colours. The share `faded` of it is grey.
     pub(super) fn draw_crowd(&mut self, crowd: &Crowd, groups: usize, faded: f32) {
         const MAX_PERSONS: usize = 140;
-        const SMALLEST_PERSON_PX: f32 = 5.0;
+        const MIN_PERSON_SIZE_PX: f32 = 5.0;
         let size = crowd.figure_size();
         let ink_at = |turn: f32| -> Ink {
             if turn < faded {
@@ -144,7 +144,7 @@ impl Picture<'_> {
             }
         };
         let places = (0..crowd.figures).map(|figure| crowd.place(figure));
-        if crowd.figures <= MAX_PERSONS && size >= SMALLEST_PERSON_PX {
+        if crowd.figures <= MAX_PERSONS && size >= MIN_PERSON_SIZE_PX {
             for (at, turn) in places {
                 self.sketch.person(at, size, ink_at(turn));
             }

@@ -22,7 +22,7 @@ const FEATURES: [(&str, Token); 4] = [
     ("chats", Token::Pink),
     ("photos", Token::Gold),
 ];
-const NARROWEST_COLUMN_PX: f32 = 3.0;
+const MIN_COLUMN_WIDTH_PX: f32 = 3.0;
 /// A cylinder's size, as a share of its cell's.
 const CYLINDER_SHARE: f32 = 0.84;
 /// A cell's width, as a share of its height: of the only primary, and at most of one among several.
@@ -78,7 +78,7 @@ impl Picture<'_> {
     pub(super) fn database_plan(&self) -> Plan {
         let room = self.layout.databases;
         let columns =
-            self.animated_count("primaries").min((room.w / NARROWEST_COLUMN_PX) as usize).max(1);
+            self.animated_count("primaries").min((room.w / MIN_COLUMN_WIDTH_PX) as usize).max(1);
         // A tiered layout has a row for replicas below the primaries.
         let is_tiered = self.has(Component::Replicas) || self.layout.shows(Extra::Data);
         let h = (self.primary_height(is_tiered, columns) * self.growth()).min(room.h / 2.0);
@@ -275,7 +275,7 @@ impl Picture<'_> {
         let corner = successor.bottom_right().right(self.sketch.space.small);
         let side = (SIZE * successor.w)
             .min(self.layout.databases.right() - corner.x)
-            .max(NARROWEST_COLUMN_PX);
+            .max(MIN_COLUMN_WIDTH_PX);
         self.draw_cylinder(
             Area::between(corner, corner.moved(side, -side)),
             Machine { colour: REQUESTS, load: None },

@@ -26,7 +26,7 @@ const LINK_SHARE: f32 = 0.64;
 /// The side of the files' sign, as a multiple of the link's bore.
 const SIGN_TO_BORE: f32 = 1.5;
 /// The stream from a CDN is at most this many bores wide.
-const WIDEST_DELIVERY: f32 = 1.6;
+const MAX_DELIVERY_WIDTH: f32 = 1.6;
 /// Where a jam has its full width, as a share of the way from the link to the files.
 const SHOULDER: f32 = 0.3;
 const MAX_CDN_SERVERS: usize = 3;
@@ -62,7 +62,7 @@ impl Picture<'_> {
             let cdn = users
                 .padded(space.small, 0.0)
                 .flattened_to((SIGN_TO_ROW * row.h).min(BORE_TO_USERS * users.w));
-            let delivered = width_of(self.animated("cdn_need").min(WIDEST_DELIVERY));
+            let delivered = width_of(self.animated("cdn_need").min(MAX_DELIVERY_WIDTH));
             self.draw_stream_if(
                 flows,
                 &Path::through([origin.left_middle(), cdn.right_middle()]),

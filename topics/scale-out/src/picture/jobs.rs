@@ -22,7 +22,7 @@ const MAX_ENVELOPES: usize = 12;
 /// An envelope's width, as a share of the queue's height.
 const ENVELOPE_SHARE: f32 = 0.84;
 const ENVELOPE_ASPECT: f32 = 1.35;
-const LARGEST_GEAR: Em = Em(3.4);
+const MAX_GEAR_SIZE: Em = Em(3.4);
 // Radii, as shares of a cell's width.
 const GEAR_RADIUS: f32 = 0.47;
 const SAVED_GEAR_RADIUS: f32 = 0.38;
@@ -71,7 +71,7 @@ impl Picture<'_> {
 
         let [queue, room, beside] = self.divide_job_row(row, &name);
         let shown = if is_close_up { at_peak.max(working) } else { working };
-        let field = Field::new(room, shown, 1.0, LARGEST_GEAR * self.em);
+        let field = Field::new(room, shown, 1.0, MAX_GEAR_SIZE * self.em);
 
         let flows = !self.world.is_down(Component::Web) && working > 0;
         let workers = field.grid.area.left_middle();
@@ -166,7 +166,7 @@ impl Picture<'_> {
     /// saved.
     fn draw_workers(&mut self, field: Field, working: usize) {
         const MAX_GEARS: usize = 24;
-        const SMALLEST_GEAR_PX: f32 = 10.5;
+        const MIN_GEAR_SIZE_PX: f32 = 10.5;
         const TURN: u64 = 12 * SECOND;
         if self.has(Component::Workers) {
             self.mark_subject(Component::Workers, field.grid.area);
@@ -176,7 +176,7 @@ impl Picture<'_> {
             field.grid.at(0, field.grid.rows - 1).left_middle(),
         );
         let is_down = self.world.is_down(Component::Web);
-        if field.count > MAX_GEARS || field.grid.cell(0).w < SMALLEST_GEAR_PX {
+        if field.count > MAX_GEARS || field.grid.cell(0).w < MIN_GEAR_SIZE_PX {
             let busy = Field { count: working.min(field.count), ..field };
             return self
                 .draw_tiles(busy, Machine { colour: JOBS, load: (!is_down).then_some(1.0) });

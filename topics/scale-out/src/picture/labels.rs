@@ -13,8 +13,8 @@ use sketch::{Area, Em, Place, Point, Size, Style, Text, WIRE};
 
 /// From a caption's name to its detail.
 const LINE_PITCH: Em = Em(1.2);
-const WIDEST_EMPTY_PLACE: Em = Em(11.0);
-const HIGHEST_EMPTY_PLACE: Em = Em(1.8);
+const MAX_EMPTY_PLACE_WIDTH: Em = Em(11.0);
+const MAX_EMPTY_PLACE_HEIGHT: Em = Em(1.8);
 
 /// Whether a load exceeds 100% by more than a rounding error.
 pub fn is_over(load: f32) -> bool {
@@ -95,8 +95,8 @@ impl Picture<'_> {
             None => Text::soft(name),
         };
         let area = room
-            .narrowed_to(WIDEST_EMPTY_PLACE * self.em)
-            .flattened_to(HIGHEST_EMPTY_PLACE * self.em);
+            .narrowed_to(MAX_EMPTY_PLACE_WIDTH * self.em)
+            .flattened_to(MAX_EMPTY_PLACE_HEIGHT * self.em);
         self.sketch.rect(area, CARD_CORNER * self.em, Style::line(WIRE, HAIRLINE).dashed());
         self.sketch
             .label(text.or(short_name), Place::inside(area.padded(self.sketch.space.small, 0.0)));

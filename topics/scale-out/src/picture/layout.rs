@@ -15,9 +15,9 @@ use sketch::sizes::{LINE_HEIGHT, PILL_HEIGHT};
 use sketch::{Area, Em, Point, Size, Sketch, Track};
 
 /// The picture's greatest height, as a share of its width.
-const TALLEST: f32 = 1.1;
+const MAX_HEIGHT_TO_WIDTH: f32 = 1.1;
 /// A lower overview leaves out the ruler of limits.
-const LOWEST_OVERVIEW: Em = Em(24.0);
+const MIN_OVERVIEW_HEIGHT: Em = Em(24.0);
 const RULER_HEIGHT: Em = Em(3.3);
 /// From this width on, a note fits into one line.
 const ONE_LINE_NOTE: Em = Em(52.0);
@@ -30,7 +30,7 @@ const AXIS: f32 = 0.58;
 /// The main row is at least this many units wide and high.
 const UNITS_ACROSS: f32 = 56.0;
 const UNITS_DOWN: f32 = 16.0;
-const SMALLEST_UNIT: Em = Em(0.4);
+const MIN_UNIT_SIZE: Em = Em(0.4);
 
 /// Which stretch of a request's path fills the picture.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -158,7 +158,8 @@ impl Framing {
     fn bands(self, sketch: &Sketch) -> [Area; 3] {
         let em = sketch.em;
         let margin = if self.is_whole() { sketch.space.small } else { sketch.space.large };
-        let room = sketch.frame().flattened_to(TALLEST * sketch.frame().w).inset(margin);
+        let room =
+            sketch.frame().flattened_to(MAX_HEIGHT_TO_WIDTH * sketch.frame().w).inset(margin);
 
         // A note about the lower rows goes below them, so that its line does not cross the main
         // row.
@@ -177,7 +178,7 @@ impl Framing {
         let [above, room, below] = room.rows(gap, tracks);
 
         let system =
-            Track::rest().at_least(if self.is_overview { LOWEST_OVERVIEW * em } else { 0.0 });
+            Track::rest().at_least(if self.is_overview { MIN_OVERVIEW_HEIGHT * em } else { 0.0 });
         let limits =
             Track::fixed(RULER_HEIGHT * em).optional().only_if(self.parts.has(Extra::Limits));
         let [system, limits] = room.rows(0.0, [system, limits]);
@@ -244,7 +245,7 @@ impl Layout {
         let shore = if parts.has(Extra::Ocean) { sketch.space.tiny } else { 0.0 };
         let site = Area::between(Point::new(balancer.x, upper.y), footer.bottom_right().up(shore));
         let units_across = if is_whole { UNITS_ACROSS } else { UNITS_ACROSS / 2.0 };
-        let unit = (main.w / units_across).min(main.h / UNITS_DOWN).max(SMALLEST_UNIT * sketch.em);
+        let unit = (main.w / units_across).min(main.h / UNITS_DOWN).max(MIN_UNIT_SIZE * sketch.em);
         Layout {
             zoom,
             parts,

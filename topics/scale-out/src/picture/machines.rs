@@ -3,7 +3,7 @@
 
 use super::labels::is_over;
 use super::{Picture, REQUESTS};
-use crate::world::LARGEST_MACHINE;
+use crate::world::MAX_MACHINE_SIZE;
 use draw::motion::lerp;
 use draw::scene::{Ink, Stroke, Token};
 use sketch::sizes::{CELL_CORNER, HAIRLINE, LINE_HEIGHT, MARK_ARM, THICK, THIN};
@@ -53,12 +53,12 @@ impl Field {
     /// Cells have the proportion `aspect` of width to height, and are at most `widest` wide. Where
     /// `count` cells would be too small to tell apart, the field has fewer.
     pub fn new(room: Area, count: usize, aspect: f32, widest: f32) -> Field {
-        const NARROWEST_PX: f32 = 2.4;
+        const MIN_WIDTH_PX: f32 = 2.4;
         const SHRINK_STEP: f32 = 0.97;
         let columns_at = |width: f32| (room.w / width) as usize;
         let rows_at = |width: f32| (room.h * aspect / width) as usize;
-        let mut width = widest.min(room.fitted(aspect).w).max(NARROWEST_PX);
-        while width > NARROWEST_PX && columns_at(width) * rows_at(width) < count {
+        let mut width = widest.min(room.fitted(aspect).w).max(MIN_WIDTH_PX);
+        while width > MIN_WIDTH_PX && columns_at(width) * rows_at(width) < count {
             width *= SHRINK_STEP;
         }
         // Make the rows about equally full.
@@ -86,7 +86,7 @@ pub fn extent(count: f32) -> f32 {
 /// The side of a machine of this size, as a share of the largest machine's side.
 pub fn side_share(size: f32) -> f32 {
     const GROWTH_EXPONENT: f32 = 0.17;
-    libm::powf(size / LARGEST_MACHINE as f32, GROWTH_EXPONENT)
+    libm::powf(size / MAX_MACHINE_SIZE as f32, GROWTH_EXPONENT)
 }
 
 /// The outline of what fills a share of a database's cylinder.
@@ -125,8 +125,8 @@ impl Picture<'_> {
 
     /// Draws a database machine. One that is too small for a cylinder becomes a rectangle.
     pub(super) fn draw_cylinder(&mut self, area: Area, machine: Machine) {
-        const NARROWEST_CYLINDER_PX: f32 = 8.0;
-        if area.shorter_side() < NARROWEST_CYLINDER_PX
+        const MIN_CYLINDER_WIDTH_PX: f32 = 8.0;
+        if area.shorter_side() < MIN_CYLINDER_WIDTH_PX
             || (machine.load.is_none() && !self.holds_badge(area))
         {
             let ground =

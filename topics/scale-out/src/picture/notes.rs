@@ -8,7 +8,7 @@ use super::labels::is_over;
 use super::ocean::ALL_TRIPS_WATCHED;
 use super::{Extra, Picture};
 use crate::stages::Stage;
-use crate::world::{Failure, LARGEST_MACHINE, users_in_words};
+use crate::world::{Failure, MAX_MACHINE_SIZE, users_in_words};
 use explainer::map::Component::{self, *};
 use explainer::words::whole_percent;
 use sketch::Text;
@@ -117,7 +117,7 @@ impl Picture<'_> {
         let over = |line| is_over(self.value(line)).then(|| whole_percent(self.value(line)));
         if let Some(load) = over("web_load") {
             return Some(match self.world.system.machine_size {
-                LARGEST_MACHINE => {
+                MAX_MACHINE_SIZE => {
                     (Web, "Requests pile up, even on the largest machine on sale.".into())
                 }
                 _ => (

@@ -37,10 +37,10 @@ const FAR_CAPTION: Em = Em(3.1);
 /// The widest distant crowd, as a share of the users' column.
 const FAR_CROWD_SHARE: f32 = 0.52;
 /// The widest stream into the second data centre, as a share of its height.
-const WIDEST_INFLOW: f32 = 0.42;
-const WIDEST_SITE_NAME: Em = Em(13.0);
-const LARGEST_SERVER: Em = Em(1.2);
-const LARGEST_DATABASE: Em = Em(2.4);
+const MAX_INFLOW_WIDTH: f32 = 0.42;
+const MAX_SITE_NAME_WIDTH: Em = Em(13.0);
+const MAX_SERVER_SIZE: Em = Em(1.2);
+const MAX_DATABASE_SIZE: Em = Em(2.4);
 const MAX_CYLINDERS: usize = 24;
 /// A cylinder's size, as a share of its cell's.
 const CYLINDER_SHARE: f32 = 0.84;
@@ -87,7 +87,7 @@ impl Picture<'_> {
     pub(super) fn draw_ocean_streams(&mut self, all_requests: f32) {
         let site = self.second_site_area();
         let far_share = self.value("far_users") / self.value("users");
-        let bounded = |width: f32| width.max(THINNEST).min(WIDEST_INFLOW * site.h);
+        let bounded = |width: f32| width.max(THINNEST).min(MAX_INFLOW_WIDTH * site.h);
         let width = bounded(all_requests * far_share);
         let start = self.far_crowd().disc().right_middle();
         let fork = self.layout.axis_in(self.layout.internet);
@@ -179,7 +179,7 @@ impl Picture<'_> {
         self.draw_site_ground(area, false);
         self.mark_subject(Component::SecondSite, area);
         let tracks = [
-            Track::share(3.0).at_most(WIDEST_SITE_NAME * self.em),
+            Track::share(3.0).at_most(MAX_SITE_NAME_WIDTH * self.em),
             Track::share(2.0),
             Track::rest(),
         ];
@@ -190,11 +190,11 @@ impl Picture<'_> {
 
         let machine = Machine { colour: REQUESTS, load: Some(self.value("other_load").min(1.0)) };
         self.draw_tiles(
-            Field::new(web, self.animated_count("web_servers"), 1.0, LARGEST_SERVER * self.em),
+            Field::new(web, self.animated_count("web_servers"), 1.0, MAX_SERVER_SIZE * self.em),
             machine,
         );
         let count = self.animated_count("primaries") + self.animated_count("replicas");
-        let field = Field::new(databases, count, 1.0, LARGEST_DATABASE * self.em);
+        let field = Field::new(databases, count, 1.0, MAX_DATABASE_SIZE * self.em);
         if field.count > MAX_CYLINDERS {
             return self.draw_tiles(field, machine);
         }

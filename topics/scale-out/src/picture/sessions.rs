@@ -11,7 +11,7 @@ use sketch::{Area, Em, Path, Place, Style, Text, WIRE, hue};
 
 /// The radius of a key's ring, as a share of its rack's height.
 const RING_SHARE: f32 = 0.3;
-const LARGEST_RING: Em = Em(1.2);
+const MAX_RING_RADIUS: Em = Em(1.2);
 /// A key's length, as a multiple of its ring's radius.
 const KEY_TO_RING: f32 = 1.35;
 /// The store's width, as a share of its column.
@@ -28,7 +28,7 @@ impl Picture<'_> {
 
     /// The sessions on a web server. `None`: they are lost with the server.
     pub(super) fn draw_session_in_memory(&mut self, rack: Area, colour: Option<Token>) {
-        let radius = (RING_SHARE * rack.h).min(LARGEST_RING * self.em);
+        let radius = (RING_SHARE * rack.h).min(MAX_RING_RADIUS * self.em);
         let at = rack.right_middle().left(self.sketch.space.tiny);
         let ring = Style::filled(Token::Card).outlined(colour.unwrap_or(Token::Red), THIN);
         self.sketch.circle(at, radius, if colour.is_some() { ring } else { ring.dashed() });

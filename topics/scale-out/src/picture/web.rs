@@ -8,7 +8,7 @@ use super::layout::Zoom;
 use super::machines::{Field, Machine, extent, side_share};
 use super::streams::{STREAM_ALPHA, THINNEST};
 use super::{Extra, Picture, REQUESTS};
-use crate::world::{Failure, LARGEST_MACHINE};
+use crate::world::{Failure, MAX_MACHINE_SIZE};
 use draw::scene::{Ink, Token};
 use explainer::map::Component;
 use sketch::sizes::{BADGE_RADIUS, HAIRLINE, LINE_HEIGHT, MEDIUM};
@@ -21,7 +21,7 @@ const MAX_RACKS: usize = 30;
 const MAX_ZOOMED_SERVERS: usize = 120;
 const RACK_ASPECT: f32 = 1.1;
 const FLATTEST_RACK: f32 = 1.5;
-const LOWEST_RACK: Em = Em(1.2);
+const MIN_RACK_HEIGHT: Em = Em(1.2);
 /// The gap around a rack, as a share of its height.
 const RACK_MARGIN: f32 = 0.07;
 /// The width of the smallest and of the largest rack, as shares of its column's width.
@@ -30,7 +30,7 @@ const LARGE_RACK: f32 = 0.95;
 /// The most width of a rack, as a share of its column's height.
 const RACK_TO_HEIGHT: f32 = 0.66;
 /// The most height of a field, as a multiple of its column's width.
-const TALLEST_FIELD: f32 = 2.2;
+const MAX_FIELD_HEIGHT_TO_WIDTH: f32 = 2.2;
 
 /// How much wider than its column the caption may be.
 const OVERHANG: Em = Em(2.4);
@@ -74,7 +74,7 @@ impl Picture<'_> {
         let count = self.animated_count("web_servers").min(most).max(1);
         let widest = room.w * (SMALL_RACK * self.growth()).min(LARGE_RACK);
         let height_of_each = room.h / count as f32;
-        if count <= MAX_IN_A_COLUMN && height_of_each >= LOWEST_RACK * self.em {
+        if count <= MAX_IN_A_COLUMN && height_of_each >= MIN_RACK_HEIGHT * self.em {
             let w = widest.min(FLATTEST_RACK * height_of_each).min(RACK_TO_HEIGHT * room.h);
             let area = room.narrowed_to(w).flattened_to(w / RACK_ASPECT * count as f32);
             return Field { grid: area.grid(1, count, 0.0), count };
@@ -86,7 +86,7 @@ impl Picture<'_> {
         let room = Area::around(
             room.middle(),
             room.w * share.sqrt(),
-            room.h.min(TALLEST_FIELD * room.w) * share,
+            room.h.min(MAX_FIELD_HEIGHT_TO_WIDTH * room.w) * share,
         );
         Field::new(room, count, RACK_ASPECT, widest)
     }
@@ -161,7 +161,7 @@ impl Picture<'_> {
         let excess =
             self.draw_overflow(area, machine, self.layout.web.y + self.sketch.space.medium);
         let is_at_ceiling =
-            self.world.system.machine_size == LARGEST_MACHINE && !self.has(Component::Database);
+            self.world.system.machine_size == MAX_MACHINE_SIZE && !self.has(Component::Database);
         let has_pile_close_up = !excess.is_empty() && self.layout.is_zoomed();
         if machine.load.is_some() && !is_at_ceiling && !has_pile_close_up {
             self.draw_limit_line(

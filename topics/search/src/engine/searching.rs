@@ -12,7 +12,7 @@ use std::rc::Rc;
 use steps::{STEP, Step, Story, Touch};
 
 /// The walk through the lists takes at most this long, and this many steps.
-const LONGEST_WALK: Micros = 4 * SECOND;
+const MAX_WALK_DURATION: Micros = 4 * SECOND;
 const MOST_STEPS: usize = 40;
 const CONCLUSION_TIME: Micros = 1_500 * MS;
 
@@ -103,7 +103,7 @@ impl Engine {
 
         let reads = &search.outcome.reads;
         let batches = reads.chunks(reads.len().div_ceil(MOST_STEPS).max(1));
-        let duration = STEP.min(LONGEST_WALK / batches.len().max(1) as Micros);
+        let duration = STEP.min(MAX_WALK_DURATION / batches.len().max(1) as Micros);
         let mut read = 0;
         for batch in batches {
             read += batch.len();

@@ -18,7 +18,7 @@ use std::rc::Rc;
 const MOST_DOCUMENTS: usize = 2_000;
 const MOST_TEXT_BYTES: usize = 200_000;
 const MOST_FILE_BYTES: usize = 16 << 20;
-const LONGEST_IN_LINK: usize = 4_000;
+const MAX_LENGTH_IN_LINK: usize = 4_000;
 
 /// The imported texts, or `None` while the generated documents are used.
 #[derive(Clone, Default)]
@@ -50,7 +50,7 @@ impl OwnData for OwnDocuments {
     fn to_link(&self) -> (Vec<(&'static str, String)>, Option<String>) {
         match self.0.as_ref().map(|texts| texts.join("\n")) {
             None => (Vec::new(), None),
-            Some(lines) if lines.len() > LONGEST_IN_LINK => {
+            Some(lines) if lines.len() > MAX_LENGTH_IN_LINK => {
                 (Vec::new(), Some("your documents".into()))
             }
             Some(lines) => (vec![("texts", lines)], None),
@@ -61,7 +61,7 @@ impl OwnData for OwnDocuments {
         if key != "texts" {
             return None;
         }
-        if value.len() > LONGEST_IN_LINK {
+        if value.len() > MAX_LENGTH_IN_LINK {
             let why = "documents in a link may have at most 4,000 bytes; paste them instead";
             return Some(Err(why.into()));
         }

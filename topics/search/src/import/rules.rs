@@ -8,7 +8,7 @@ use explainer::words::{count, listed, shortened};
 pub const RULES: &[Rule<Collection>] = &[markup, terms, split_word, unindexed];
 
 const MOST_NAMED: usize = 3;
-const LONGEST_WORD: usize = 30;
+const MAX_WORD_LENGTH: usize = 30;
 
 fn markup(collection: &Collection) -> Option<Finding> {
     let finding = Finding::risk("HTML tags are indexed as words.").on([collection.markup?]);
@@ -36,8 +36,10 @@ fn split_word(collection: &Collection) -> Option<Finding> {
     let word = words.find(|word| {
         word.starts_with(char::is_alphabetic) && word.contains(['+', '#', '@', '-', '_'])
     })?;
-    let head =
-        format!("This index drops the signs in words such as “{}”.", shortened(word, LONGEST_WORD));
+    let head = format!(
+        "This index drops the signs in words such as “{}”.",
+        shortened(word, MAX_WORD_LENGTH)
+    );
     Some(
         Finding::note(head)
             .because("Only a keyword field or another tokenizer would keep that spelling."),

@@ -14,13 +14,13 @@ use sketch::sizes::{CELL_CORNER, HAIRLINE, LINE_HEIGHT, MARK_ARM, THIN};
 use sketch::{Area, Em, Look, Path, Place, Point, Sketch, Style, Text, Track, WIRE, faded};
 
 pub const CORNER: Em = Em(0.35);
-const HIGHEST_SHEET: Em = Em(3.6);
+const MAX_SHEET_HEIGHT: Em = Em(3.6);
 /// The least width of a column that holds its document's number.
 const NUMBERED_COLUMN: Em = Em(1.35);
 /// The most that a posting or a sheet is wide, and that a posting is high.
-const LARGEST_CELL: Em = Em(3.2);
+const MAX_CELL_SIZE: Em = Em(3.2);
 /// The height that is kept for a line of text under a posting.
-const LOWEST_REMARK: Em = Em(1.1);
+const MIN_REMARK_HEIGHT: Em = Em(1.1);
 const QUIET: Ink = Ink::with_alpha(Token::Soft, 110);
 
 pub struct Board {
@@ -51,7 +51,8 @@ impl Board {
     pub fn under_database(sketch: &Sketch, area: Area, engine: &Engine, rows: usize) -> Board {
         let board =
             Board::new(sketch, area, (1..=engine.last_document()).collect::<Vec<_>>(), rows);
-        let sheets = Track::fixed((area.h / 5.0).min(HIGHEST_SHEET * sketch.em).min(area.w / 12.0));
+        let sheets =
+            Track::fixed((area.h / 5.0).min(MAX_SHEET_HEIGHT * sketch.em).min(area.w / 12.0));
         let [sheets, index] = board.lists.rows(sketch.space.small, [sheets, Track::rest()]);
         let (titles, lists) = index.split_top(LINE_HEIGHT * sketch.em + sketch.space.tiny);
         Board { sheets, titles, lists, ..board }
@@ -82,16 +83,19 @@ impl Board {
     pub fn cell(&self, row: usize, document: u32) -> Area {
         const BEAD_SHARE: f32 = 0.8;
         let room = self.column(document).in_row(self.row(row));
-        let room =
-            if self.has_high_rows() { room.split_bottom(LOWEST_REMARK * self.em).0 } else { room };
+        let room = if self.has_high_rows() {
+            room.split_bottom(MIN_REMARK_HEIGHT * self.em).0
+        } else {
+            room
+        };
         let cell =
-            room.scaled(BEAD_SHARE).grown(HAIRLINE / 2.0).flattened_to(LARGEST_CELL * self.em);
+            room.scaled(BEAD_SHARE).grown(HAIRLINE / 2.0).flattened_to(MAX_CELL_SIZE * self.em);
         if self.has_numbers() { cell.fitted(1.0) } else { cell }
     }
 
     /// Whether a row holds a posting and a line of text below it.
     pub fn has_high_rows(&self) -> bool {
-        self.row(0).h >= 2.0 * (LINE_HEIGHT * self.em) + LOWEST_REMARK * self.em
+        self.row(0).h >= 2.0 * (LINE_HEIGHT * self.em) + MIN_REMARK_HEIGHT * self.em
     }
 
     /// The line of text under the postings of a row.
@@ -201,7 +205,7 @@ impl Board {
     /// Draws the database. If the columns are narrow, it is one bar, on which only the deleted and
     /// the highlighted documents are drawn.
     fn draw_sheets(&self, sketch: &mut Sketch, engine: &Engine) {
-        const NARROWEST_PX: f32 = 2.0;
+        const MIN_WIDTH_PX: f32 = 2.0;
         if !self.has_numbers() {
             let all = format!("documents 1 to {}", number(self.documents.len()));
             sketch.rect(
@@ -217,7 +221,7 @@ impl Board {
             if self.has_numbers() || is_lit || engine.deleted.contains(&document) {
                 let middle = self.column(document).in_row(self.sheets).middle();
                 let sheet =
-                    Area::around(middle, self.cell(0, document).w.max(NARROWEST_PX), self.sheets.h);
+                    Area::around(middle, self.cell(0, document).w.max(MIN_WIDTH_PX), self.sheets.h);
                 draw_page_icon(sketch, sheet, engine, document, paper(Token::Soft));
                 if engine.deleted.contains(&document) {
                     sketch.cross(sheet.middle(), MARK_ARM * self.em);
@@ -291,7 +295,7 @@ pub fn draw_bead(sketch: &mut Sketch, bead: Area, document: u32, look: Look) {
     sketch.hit_area(bead, document_subject(document), &format!("Document {document}"));
     sketch.rect(bead, bead.h / 2.0, Style::filled(Token::Card));
     sketch.rect(bead, bead.h / 2.0, look.style());
-    let text = Text::name(&document.to_string()).scaled(bead.h / (LARGEST_CELL * sketch.em));
+    let text = Text::name(&document.to_string()).scaled(bead.h / (MAX_CELL_SIZE * sketch.em));
     sketch.label(text.ink(look.text()), Place::at(bead.middle()));
 }
 

@@ -15,7 +15,7 @@ use steps::Moment;
 
 const MOST_TERMS: usize = 5;
 const MOST_WORDS: usize = 7;
-const HIGHEST_ROW: Em = Em(3.4);
+const MAX_ROW_HEIGHT: Em = Em(3.4);
 
 /// The documents that contain a term.
 pub fn list_of(engine: &Engine, term: &str) -> Vec<u32> {
@@ -92,7 +92,7 @@ pub fn draw_document(
     let [page, _, index] =
         body.columns(0.0, [Track::share(3.0), Track::share(2.0), Track::share(9.0)]);
     let page = page.padded(0.0, page.h / 8.0);
-    let height = (HIGHEST_ROW * sketch.em).min(index.w / 7.0);
+    let height = (MAX_ROW_HEIGHT * sketch.em).min(index.w / 7.0);
     let row_of = |row| index.row(row, terms.len()).flattened_to(height);
     draw_paper(sketch, page, document, paper(Token::Soft));
     sketch.label(

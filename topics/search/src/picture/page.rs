@@ -6,10 +6,10 @@ use draw::scene::Token;
 use sketch::sizes::{CELL_CORNER, HAIRLINE, LINE_HEIGHT, THIN};
 use sketch::{Area, Em, Path, Place, Sketch, Style, Text, faded, tint};
 
-const LARGEST_FOLD: Em = Em(1.0);
+const MAX_FOLD_SIZE: Em = Em(1.0);
 const BETWEEN_WORDS: Em = Em(0.35);
 const STROKE_FOR_LETTER: Em = Em(0.24);
-const LARGEST_PRINT: f32 = 1.4;
+const MAX_PRINT_SCALE: f32 = 1.4;
 const LARGE_PRINT_FROM: Em = Em(10.0);
 
 /// Gives the colour in which a word is highlighted, if it is.
@@ -31,7 +31,7 @@ struct PlacedWord<'a> {
 
 /// Draws an empty sheet with a folded corner.
 pub fn draw_paper(sketch: &mut Sketch, page: Area, document: u32, style: Style) {
-    let fold = (page.w.min(page.h) / 4.0).min(LARGEST_FOLD * sketch.em);
+    let fold = (page.w.min(page.h) / 4.0).min(MAX_FOLD_SIZE * sketch.em);
     let top = page.top_right().left(fold);
     let side = page.top_right().down(fold);
     sketch.hit_area(page, document_subject(document), &format!("Document {document}"));
@@ -79,12 +79,12 @@ pub fn write(sketch: &mut Sketch, page: Area, head: Text, text: &str, marker: Ma
         .split_top(LINE_HEIGHT * sketch.em);
     sketch.label(
         head,
-        Place::left_in(top.split_right(LARGEST_FOLD * sketch.em).0.moved(sketch.space.tiny, 0.0)),
+        Place::left_in(top.split_right(MAX_FOLD_SIZE * sketch.em).0.moved(sketch.space.tiny, 0.0)),
     );
 
     let words: Vec<_> = text.split_whitespace().take(MOST_WORDS).collect();
     let first_mark = words.iter().position(|word| marker(word).is_some());
-    let scale = (page.w / (LARGE_PRINT_FROM * sketch.em)).min(LARGEST_PRINT);
+    let scale = (page.w / (LARGE_PRINT_FROM * sketch.em)).min(MAX_PRINT_SCALE);
     let from_mark =
         words.get(first_mark.unwrap_or(0).saturating_sub(WORDS_BEFORE_MARK)..).unwrap_or_default();
 

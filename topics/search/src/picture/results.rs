@@ -11,13 +11,15 @@ use sim::decimal;
 use sketch::sizes::{CELL_CORNER, LINE_HEIGHT, THICK};
 use sketch::{Area, Em, Path, Place, Sketch, Style, Text, Track, hue};
 
-const WIDEST_PAGE: Em = Em(17.0);
+const MAX_PAGE_WIDTH: Em = Em(17.0);
 pub const MOST_PAGES: usize = 5;
 const MOST_WEIGHTS: usize = 3;
 
 /// The area of one of `count` pages in a row.
 pub fn page_at(sketch: &Sketch, row: Area, index: usize, count: usize) -> Area {
-    row.grid(count.max(1), 1, sketch.space.large).cell(index).narrowed_to(WIDEST_PAGE * sketch.em)
+    row.grid(count.max(1), 1, sketch.space.large)
+        .cell(index)
+        .narrowed_to(MAX_PAGE_WIDTH * sketch.em)
 }
 
 /// A page on which the words of the query are marked in their colours.
@@ -110,13 +112,13 @@ fn repeats(engine: &Engine, search: &Search, hit: &Hit) -> usize {
 fn draw_tower(sketch: &mut Sketch, room: Area, search: &Search, hit: &Hit, repeats: usize) {
     /// Scores near 0 stay low.
     const LEAST_FULL_SCORE: f64 = 0.5;
-    const LOWEST_PART_PX: f32 = 2.0;
+    const MIN_PART_HEIGHT_PX: f32 = 2.0;
     let full = search.outcome.hits.iter().map(|hit| hit.score).fold(LEAST_FULL_SCORE, f64::max);
     let height = room.h - LINE_HEIGHT * sketch.em - sketch.space.small;
     let mut above_tower = room;
     for (phrase, score) in hit.parts.iter().enumerate().filter(|(_, score)| **score > 0.0) {
         let (rest, part) =
-            above_tower.split_bottom(((score / full) as f32 * height).max(LOWEST_PART_PX));
+            above_tower.split_bottom(((score / full) as f32 * height).max(MIN_PART_HEIGHT_PX));
         sketch.rect(part, CELL_CORNER * sketch.em, Style::filled(hue(phrase)));
 
         // BM25 gives each further repeat less, so the slices get thinner towards the top.
@@ -150,7 +152,7 @@ fn draw_weights(sketch: &mut Sketch, row: Area, engine: &Engine, search: &Search
     let shown = counts.holding.len().min(MOST_WEIGHTS);
     let phrases = search.query.phrases.iter().zip(&counts.holding).take(shown);
     for (phrase, (words, holding)) in phrases.enumerate() {
-        let tracks = [Track::fixed(row.h), Track::rest().at_most(WIDEST_PAGE * sketch.em / 2.0)];
+        let tracks = [Track::fixed(row.h), Track::rest().at_most(MAX_PAGE_WIDTH * sketch.em / 2.0)];
         let [icon, name] = row.column(phrase, shown).columns(sketch.space.medium, tracks);
         let weight = counts.weight(phrase, engine.settings.weighting);
         let iron = icon.scaled((weight as f32 / HEAVIEST).min(1.0).sqrt().max(LEAST_SCALE));

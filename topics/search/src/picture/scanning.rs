@@ -9,7 +9,7 @@ use explainer::words::count;
 use sketch::sizes::THICK;
 use sketch::{Em, Look, Path, Place, Sketch, Style, Text, Track, hue, tint};
 
-const LOWEST_OPEN_PAGE: Em = Em(3.4);
+const MIN_OPEN_PAGE_HEIGHT: Em = Em(3.4);
 const PAGE_SHARE: f32 = 0.82;
 const TRAIL: Token = Token::Orange;
 
@@ -45,7 +45,7 @@ pub fn draw(sketch: &mut Sketch, engine: &Engine, scan: &Scan) {
             draw_page_icon(sketch, page, engine, document, paper(Token::Line));
         } else if marker(text).is_none() {
             draw_page_icon(sketch, page, engine, document, Style::filled(tint(TRAIL)));
-        } else if page.h < LOWEST_OPEN_PAGE * sketch.em {
+        } else if page.h < MIN_OPEN_PAGE_HEIGHT * sketch.em {
             draw_paper(sketch, page, document, Look::Solid(hue(0)).style());
         } else {
             draw_paper(sketch, page, document, paper(hue(0)));

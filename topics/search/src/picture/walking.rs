@@ -18,12 +18,12 @@ use sketch::{Area, Em, Look, Path, Place, Size, Sketch, Style, Text, Track, WIRE
 use steps::Moment;
 
 const FIELD_HEIGHT: Em = Em(2.0);
-const HIGHEST_JUMP: Em = Em(3.0);
+const MAX_JUMP_HEIGHT: Em = Em(3.0);
 const WIRES_HEIGHT: Em = Em(1.4);
 /// How many pixels a cursor or a band is larger than a posting, at each side.
 const AROUND_POSTING_PX: f32 = 3.0;
 const MOST_COLUMNS: usize = 16;
-const WIDEST_WORD: Em = Em(13.0);
+const MAX_WORD_WIDTH: Em = Em(13.0);
 const OTHER_TERMS: usize = 2;
 const MATCH: Token = Token::Green;
 
@@ -188,7 +188,7 @@ fn draw_stems(
             .in_row(area)
             .row(0, 2)
             .padded(sketch.em / 2.0, sketch.space.small)
-            .narrowed_to(WIDEST_WORD * sketch.em);
+            .narrowed_to(MAX_WORD_WIDTH * sketch.em);
 
         let [kept, cut] = room.columns(
             sketch.space.small,
@@ -374,7 +374,7 @@ fn draw_jumps(sketch: &mut Sketch, board: &Board, row: usize, done: &[Read], col
     /// An arc reaches only half as high as its control point.
     const CONTROL_HEIGHT: f32 = 1.6;
     let top = |document| board.cell(row, document).top_middle();
-    let rise = (CONTROL_HEIGHT * (top(1).y - board.row(row).y)).min(HIGHEST_JUMP * sketch.em);
+    let rise = (CONTROL_HEIGHT * (top(1).y - board.row(row).y)).min(MAX_JUMP_HEIGHT * sketch.em);
     let mut jumps = Path::default();
     for read in done.iter().filter(|read| read.word == row) {
         let Some(from) = read.skipped_from.map(top) else { continue };

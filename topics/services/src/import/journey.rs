@@ -11,7 +11,7 @@ use parsers::proxy::Directive;
 
 const MOST_REWRITES: usize = 16;
 const MOST_RESTARTS: usize = 3;
-const LONGEST_PATH: usize = 400;
+const MAX_PATH_LENGTH: usize = 400;
 
 /// What `rewrite` and `return` make of a path.
 #[derive(PartialEq)]
@@ -58,7 +58,7 @@ pub fn rewritten(directives: &[Directive], path: &str) -> Rewritten {
         if is_url(second) || flag == "permanent" || flag == "redirect" {
             return Rewritten::Redirect(new);
         }
-        if new.len() > LONGEST_PATH || new.contains('$') {
+        if new.len() > MAX_PATH_LENGTH || new.contains('$') {
             return Rewritten::Unknown;
         }
         match flag {

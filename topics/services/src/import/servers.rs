@@ -7,7 +7,7 @@ use link::shorten;
 use parsers::proxy::{NginxBlock, TEMPLATE_TAGS, nginx_blocks};
 
 const MOST_LOCATIONS: usize = 100;
-const LONGEST_PATTERN: usize = 1_000;
+const MAX_PATTERN_LENGTH: usize = 1_000;
 /// How a template's tag begins, once it is read.
 const PLACEHOLDER: &str = "${";
 pub const UNCLOSED: &str = "this location block is never closed; paste it up to its }";
@@ -63,7 +63,7 @@ pub fn split_heading(heading: &[String]) -> Result<(Modifier, &str), &'static st
         _ => None,
     };
     (Modifier::ALL.into_iter().find_map(with))
-        .filter(|(_, pattern)| (1..=LONGEST_PATTERN).contains(&pattern.len()))
+        .filter(|(_, pattern)| (1..=MAX_PATTERN_LENGTH).contains(&pattern.len()))
         .ok_or("a location needs one pattern of up to 1,000 bytes, perhaps after =, ^~, ~ or ~*")
 }
 

@@ -17,7 +17,7 @@ use std::collections::BTreeSet;
 /// Rules compare each route with the others, so these bound their work.
 const MOST_ROUTES: usize = 200;
 const MOST_DIRECTIVES: usize = 200;
-const LONGEST_WORD: usize = 1_000;
+const MAX_WORD_LENGTH: usize = 1_000;
 const MOST_ASKED: usize = 3;
 
 pub struct Site {
@@ -153,7 +153,7 @@ impl Site {
             for directive in block.directives.iter_mut().chain([&mut block.opening]) {
                 code_lines.extend(directive.spans.iter().map(|at| at.line));
                 for word in &mut directive.words {
-                    *word = unescaped(&word[..word.floor_char_boundary(LONGEST_WORD)]);
+                    *word = unescaped(&word[..word.floor_char_boundary(MAX_WORD_LENGTH)]);
                 }
             }
             is_shortened |= block.directives.len() > MOST_DIRECTIVES;

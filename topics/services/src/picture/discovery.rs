@@ -18,7 +18,7 @@ use sketch::{Area, Em, Look, Path, Place, Point, Sketch, Style, Text, Track};
 const GATEWAY_WIDTH: Em = Em(7.0);
 const GATEWAY_HEIGHT: Em = Em(10.5);
 const RACK: Em = Em(3.8);
-const LARGEST_RING: Em = Em(2.2);
+const MAX_RING_SIZE: Em = Em(2.2);
 const PULSE: Em = Em(1.5);
 const PULSE_SHAPE: [(f32, f32); 4] = [(0.0, 0.5), (0.3, 0.0), (0.7, 1.0), (1.0, 0.5)];
 
@@ -262,7 +262,7 @@ fn draw_countdown(sketch: &mut Sketch, area: Area, left: f32, colour: Token, wor
     let (ring, text) = area.split_left(area.w * 0.48);
     let radius = (ring.shorter_side() / 2.0 - sketch.space.medium)
         .max(sketch.space.medium)
-        .min(LARGEST_RING * sketch.em);
+        .min(MAX_RING_SIZE * sketch.em);
     sketch.circle(ring.middle(), radius, Style::filled(Token::Line));
     sketch.sector(ring.middle(), 0.0..radius, 0.0..left, colour.into());
     sketch.circle(ring.middle(), radius * 0.66, Style::filled(Token::Card));

@@ -12,7 +12,7 @@ use sketch::sizes::{ICON, THICK};
 use sketch::{Area, Em, Look, Path, Place, Sketch, Style, Text, Track};
 
 const LEAST_ROW: Em = Em(1.8);
-const HIGHEST_ROW: Em = Em(5.0);
+const MAX_ROW_HEIGHT: Em = Em(5.0);
 const SIGNPOST: [(f32, f32); 5] = [(0.0, 0.0), (0.88, 0.0), (1.0, 0.5), (0.88, 1.0), (0.0, 1.0)];
 const MATCHING: Look = Look::Tinted(Token::Blue);
 const CHOSEN: Look = Look::Solid(Token::Blue);
@@ -28,7 +28,7 @@ pub fn draw(sketch: &mut Sketch, frame: Frame, locations: &Locations) -> Note {
     let all = locations.blocks.len();
     let shown = ((body.h / (LEAST_ROW * sketch.em)) as usize).max(1).min(all);
     let first = locations.chosen().unwrap_or(0).saturating_sub(shown / 2).min(all - shown);
-    let body = body.top_part(body.h.min(HIGHEST_ROW * sketch.em * shown as f32));
+    let body = body.top_part(body.h.min(MAX_ROW_HEIGHT * sketch.em * shown as f32));
     for (index, row) in (first..).zip(body.grid(1, shown, sketch.space.medium).cells()) {
         let block = &locations.blocks[index];
         let card = blocks.in_row(row).flattened_to(1.4 * (ICON * sketch.em));

@@ -12,7 +12,7 @@ use explainer::words::{count, milliseconds, number};
 use sketch::sizes::{MEDIUM, THICK, THIN};
 use sketch::{Area, Em, Look, Path, Place, Point, Sketch, Style, Text, Track, faded};
 
-const LARGEST_SERVER: Em = Em(3.4);
+const MAX_SERVER_SIZE: Em = Em(3.4);
 const PERSON: Em = Em(1.8);
 const PAGES_PER_SHEET: usize = 10;
 const SHEETS_IN_COLUMN: usize = 5;
@@ -76,11 +76,11 @@ fn draw_calls(sketch: &mut Sketch, area: Area, settings: &Settings, page: Page) 
     sketch.person(user.middle(), person, Token::Soft);
 
     let width = (row.w / settings.services as f32 * if is_chain { 0.6 } else { 0.7 })
-        .min(LARGEST_SERVER * sketch.em);
+        .min(MAX_SERVER_SIZE * sketch.em);
     let height = if is_chain {
         row.h.min(1.5 * width)
     } else {
-        (LARGEST_SERVER * sketch.em).min(row.h / 5.0)
+        (MAX_SERVER_SIZE * sketch.em).min(row.h / 5.0)
     };
     let rack = |service: usize| match row.column(service, settings.services) {
         cell if is_chain => cell.right_part(width).flattened_to(height),

@@ -6,8 +6,8 @@ use explainer::words::shortened;
 use sim::Micros;
 use std::rc::Rc;
 
-const LONGEST_PATH: usize = 200;
-const LONGEST_QUOTE: usize = 48;
+const MAX_PATH_LENGTH: usize = 200;
+const MAX_QUOTE_LENGTH: usize = 48;
 
 #[derive(Clone, Hash)]
 pub struct Locations {
@@ -60,7 +60,7 @@ impl Lookup {
 
     /// What becomes of the request, without a full stop.
     pub fn sentence(&self, blocks: &[Location]) -> String {
-        let quote = |text: &str| shortened(text, LONGEST_QUOTE);
+        let quote = |text: &str| shortened(text, MAX_QUOTE_LENGTH);
         let request = quote(&self.request);
         let Some((index, outcome)) = &self.routed else {
             return format!("{request} matches no location");
@@ -85,9 +85,9 @@ impl Lookup {
 /// Refuses what nginx would decode or tidy before it compares.
 pub fn check_path(request: &str) -> Result<(), String> {
     let path = without_query(request);
-    if !path.starts_with('/') || request.len() > LONGEST_PATH {
+    if !path.starts_with('/') || request.len() > MAX_PATH_LENGTH {
         return Err(format!(
-            "write a path such as /orders/7, with at most {LONGEST_PATH} characters"
+            "write a path such as /orders/7, with at most {MAX_PATH_LENGTH} characters"
         ));
     }
     let is_plain = request.bytes().all(|byte| byte.is_ascii_graphic() && byte != b'#')

@@ -7,7 +7,7 @@ use crate::table::{Table, Value};
 use sim::order::sort_key;
 
 /// The longest name or value that is shown, in characters.
-const LONGEST_LABEL: usize = 20;
+const MAX_LABEL_LENGTH: usize = 20;
 
 #[derive(Clone, Default)]
 pub struct Column {
@@ -20,10 +20,10 @@ pub struct Column {
 
 /// A text as a short label, without control characters.
 pub fn brief(text: &str) -> String {
-    let letters = text.chars().take(LONGEST_LABEL);
+    let letters = text.chars().take(MAX_LABEL_LENGTH);
     let mut shown: String =
         letters.map(|letter| if letter.is_control() { ' ' } else { letter }).collect();
-    if text.chars().nth(LONGEST_LABEL).is_some() {
+    if text.chars().nth(MAX_LABEL_LENGTH).is_some() {
         shown.push('…');
     }
     shown

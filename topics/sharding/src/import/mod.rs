@@ -18,7 +18,7 @@ use std::rc::Rc;
 const MOST_BYTES: usize = 16 << 20;
 const FEWEST_ROWS: usize = 12;
 /// A column travels in a link if its text has at most this many bytes.
-const LONGEST_IN_LINK: usize = 4_000;
+const MAX_LENGTH_IN_LINK: usize = 4_000;
 
 #[derive(Clone, Default)]
 pub struct Data {
@@ -78,7 +78,7 @@ impl OwnData for Data {
     fn to_link(&self) -> (Vec<(&'static str, String)>, Option<String>) {
         match self.table {
             None => (Vec::new(), None),
-            Some(_) if self.lines.len() > LONGEST_IN_LINK => {
+            Some(_) if self.lines.len() > MAX_LENGTH_IN_LINK => {
                 (Vec::new(), Some("your table".into()))
             }
             Some(_) => (vec![("rows", self.lines.to_string())], None),
@@ -89,7 +89,7 @@ impl OwnData for Data {
         if key != "rows" {
             return None;
         }
-        if value.len() > LONGEST_IN_LINK {
+        if value.len() > MAX_LENGTH_IN_LINK {
             let why = "a table in a link may have at most 4,000 bytes; paste it instead";
             return Some(Err(why.into()));
         }

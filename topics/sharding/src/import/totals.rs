@@ -10,7 +10,7 @@ use parsers::records::{Field, Guess, Notation, Picker, Place, Records, Sample};
 use std::collections::BTreeMap;
 
 /// With this limit, the sum of all counts cannot overflow.
-const LARGEST_COUNT: u64 = 100_000_000_000_000;
+const MAX_COUNT: u64 = 100_000_000_000_000;
 
 struct Totals {
     records: Records,
@@ -67,7 +67,7 @@ impl Rows for Totals {
         self.records.line(line, &mut |row| {
             row.unless_total()?;
             let rows =
-                Notation::whole(row.get(Some(&self.count))).filter(|rows| *rows <= LARGEST_COUNT);
+                Notation::whole(row.get(Some(&self.count))).filter(|rows| *rows <= MAX_COUNT);
             let rows = rows.ok_or("the count must be a whole number from 0 to 100 trillion")?;
             self.seen += 1;
             if self.seen <= MOST_ROWS {

@@ -23,7 +23,7 @@ const WRITE_TRAVELS: Micros = 500 * MS;
 const BEAM: Ink = Ink::with_alpha(Token::Ink, 22);
 /// A write that is this near to the hash function is hidden in it.
 const INSIDE_HASH: Em = Em(2.1);
-const WIDEST_PHASES: Em = Em(23.0);
+const MAX_PHASES_WIDTH: Em = Em(23.0);
 /// How many rows are drawn on the arrow of a move.
 const IN_FLIGHT: u32 = 6;
 /// The arrow of a move begins and ends this far from the corners that face each other, as a share
@@ -225,7 +225,7 @@ impl<'a> Picture<'a> {
         let Some(moving) = self.shown_move() else { return };
         let phases =
             [(Phase::Copy, "copy"), (Phase::CatchUp, "catch up"), (Phase::Switch, "cutover")];
-        let strip = self.layout.request.narrowed_to(WIDEST_PHASES * self.sketch.em);
+        let strip = self.layout.request.narrowed_to(MAX_PHASES_WIDTH * self.sketch.em);
         let pills = strip.grid(phases.len(), 1, self.sketch.space.small).cells();
         for ((phase, name), pill) in phases.into_iter().zip(pills) {
             let is_skipped = phase == Phase::CatchUp && !moving.catches_up();

@@ -15,7 +15,7 @@ use sketch::{Area, Em, Look, Path, Place, Size, Style, Text, faded, tint};
 /// Dots are sized for a multiple of this many rows in a column, so that they seldom change their
 /// size.
 const CAPACITY_STEP: u32 = 4;
-const WIDEST_PITCH: Em = Em(1.2);
+const MAX_PITCH: Em = Em(1.2);
 /// The share of its column that a pile may fill.
 const PILE_WIDTH: f32 = 0.92;
 /// A pile is one dot wide, which keeps the keys apart, if its dots then have this share of their
@@ -25,7 +25,7 @@ const SINGLE_FILE_SHARE: f32 = 0.75;
 const FEW_COLUMNS: u32 = 10;
 const GRIP_WIDTH: Em = Em(0.6);
 /// The width of a pipe that carries all writes.
-const WIDEST_PIPE: Em = Em(1.5);
+const MAX_PIPE_WIDTH: Em = Em(1.5);
 const MAP_ALPHA: u8 = 64;
 const COUNTRIES: [(&str, &str); 5] =
     [("BR", "Brazil"), ("DE", "Germany"), ("FR", "France"), ("IN", "India"), ("JP", "Japan")];
@@ -118,7 +118,7 @@ impl Picture<'_> {
         let pitch = Stack::pitch_for(
             first.narrowed_to(PILE_WIDTH * first.w),
             tallest as usize,
-            WIDEST_PITCH * self.sketch.em,
+            MAX_PITCH * self.sketch.em,
         );
         let single_file = first.h / tallest.max(1) as f32;
         let pitch =
@@ -216,7 +216,7 @@ impl Picture<'_> {
     pub(super) fn draw_wires(&mut self) {
         let Some(hash) = self.layout.hash else { return };
         let world = self.world;
-        let widest = WIDEST_PIPE * self.sketch.em;
+        let widest = MAX_PIPE_WIDTH * self.sketch.em;
         self.draw_funnel(self.layout.map, Area::around(hash, widest, 0.0), tint(Token::Soft));
         if self.query.is_none() || self.shows_load {
             let recent = world.recent_rows();

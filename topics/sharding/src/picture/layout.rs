@@ -12,10 +12,10 @@ use sketch::{Area, Em, Path, Point, Size, Sketch, Track};
 /// them.
 const ROWS_TO_WIRES: f32 = 0.8;
 const MACHINES_TO_WIRES: f32 = 1.75;
-const LOWEST_ROWS: Em = Em(2.2);
+const MIN_ROWS_HEIGHT: Em = Em(2.2);
 /// Two answers of a shard fit above each other.
-const SHORTEST_WIRES: Em = Em(2.8);
-const LOWEST_MACHINE: Em = Em(6.6);
+const MIN_WIRES_LENGTH: Em = Em(2.8);
+const MIN_MACHINE_HEIGHT: Em = Em(6.6);
 /// How far down the wires the hash function is drawn.
 const HASH_DEPTH: f32 = 0.3;
 /// The room for the rule over the note.
@@ -54,19 +54,19 @@ impl Layout {
     pub fn new(sketch: &Sketch, world: &World) -> Layout {
         let em = sketch.em;
         let piles = if sketch.size != Size::Phone {
-            Track::share(ROWS_TO_WIRES).at_least(LOWEST_ROWS * em)
+            Track::share(ROWS_TO_WIRES).at_least(MIN_ROWS_HEIGHT * em)
         } else if world.table().is_keyed_by(ShardKey::Time) {
             Track::fixed(sketch.space.large)
         } else {
-            Track::fixed(LOWEST_ROWS * em)
+            Track::fixed(MIN_ROWS_HEIGHT * em)
         };
         let tracks = [
             Track::content(LINE_HEIGHT * em, PILL_HEIGHT * em).optional(),
             Track::fixed(PILL_HEIGHT * em),
             piles,
             sketch.lines(1),
-            Track::rest().at_least(SHORTEST_WIRES * em),
-            Track::share(MACHINES_TO_WIRES).at_least(LOWEST_MACHINE * em),
+            Track::rest().at_least(MIN_WIRES_LENGTH * em),
+            Track::share(MACHINES_TO_WIRES).at_least(MIN_MACHINE_HEIGHT * em),
             Track::fixed(OVER_NOTE * em),
             sketch.note_row(1),
         ];

@@ -19,7 +19,7 @@ use std::collections::BTreeSet;
 /// Dots are sized for a multiple of this many rows in a shard, so that they seldom change their
 /// size.
 const CAPACITY_STEP: usize = 20;
-const WIDEST_PITCH: Em = Em(1.3);
+const MAX_PITCH: Em = Em(1.3);
 const SHARD_CORNER: Em = Em(0.35);
 const LOAD_BAR_HEIGHT: Em = Em(0.24);
 /// A higher cell has room over its name for half of a tag.
@@ -179,11 +179,7 @@ impl Picture<'_> {
             if matches!(self.world.router.cut, Cut::Function) { USERS as usize } else { 1 };
         let capacity = fullest.max(fewest).next_multiple_of(CAPACITY_STEP);
         let pitch = |cell: &Cell| {
-            Stack::pitch_for(
-                self.cell_parts(cell.area).rows,
-                capacity,
-                WIDEST_PITCH * self.sketch.em,
-            )
+            Stack::pitch_for(self.cell_parts(cell.area).rows, capacity, MAX_PITCH * self.sketch.em)
         };
         let narrowest = self
             .layout

@@ -47,7 +47,7 @@ const ANIMATED_ITEMS: u32 = 3;
 const MANY_ITEMS: u32 = 50;
 /// The others come in batches, each of which is this part of all items before it.
 const BATCH_DIVISOR: u32 = 16;
-const LARGEST_BATCH: u32 = 10_000;
+const MAX_BATCH_SIZE: u32 = 10_000;
 const SLOWDOWN: u16 = 3;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -284,7 +284,7 @@ pub fn items(count: u32) -> String {
 
 /// The size of the next batch, when `fed` items of `length` have been added.
 fn batch_after(fed: u32, length: u32) -> u32 {
-    (fed / BATCH_DIVISOR).clamp(1, LARGEST_BATCH).min(length - fed)
+    (fed / BATCH_DIVISOR).clamp(1, MAX_BATCH_SIZE).min(length - fed)
 }
 
 fn batch_duration(batch: u32) -> Micros {

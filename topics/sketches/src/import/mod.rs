@@ -12,16 +12,16 @@ use parsers::records;
 use std::any::Any;
 use std::rc::Rc;
 
-const LONGEST_ITEM: usize = 2_000;
+const MAX_ITEM_LENGTH: usize = 2_000;
 /// A stream travels in a link if its text has at most this many bytes.
-const LONGEST_IN_LINK: usize = 4_000;
+const MAX_LENGTH_IN_LINK: usize = 4_000;
 
 /// An item as the reader has written it, without the spaces around it.
 pub fn checked_item(text: &str) -> Result<&str, String> {
     match text.trim() {
         "" => Err("the item is empty; write any text, such as kiwi".into()),
-        item if item.len() > LONGEST_ITEM => {
-            Err(format!("an item may have at most {} bytes", number(LONGEST_ITEM)))
+        item if item.len() > MAX_ITEM_LENGTH => {
+            Err(format!("an item may have at most {} bytes", number(MAX_ITEM_LENGTH)))
         }
         item if item.contains(char::is_control) => {
             Err("an item must not have tabs or other control characters".into())
@@ -72,7 +72,7 @@ impl OwnData for Data {
             if let Some(time) = stream.time(position) {
                 text.push_str(&format!("\t{time}"));
             }
-            if text.len() > LONGEST_IN_LINK {
+            if text.len() > MAX_LENGTH_IN_LINK {
                 return (
                     Vec::new(),
                     Some(format!("your {}", count(stream.length() as usize, "item"))),
@@ -95,10 +95,10 @@ impl OwnData for Data {
 }
 
 fn from_link(text: &str) -> Result<Stream, String> {
-    if text.len() > LONGEST_IN_LINK {
+    if text.len() > MAX_LENGTH_IN_LINK {
         return Err(format!(
             "a list in a link may have at most {} bytes; paste it instead",
-            number(LONGEST_IN_LINK)
+            number(MAX_LENGTH_IN_LINK)
         ));
     }
 

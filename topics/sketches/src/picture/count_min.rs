@@ -2,7 +2,7 @@
 //! through its counter in each row. Beside the rows, a bar splits each of these counters into the
 //! item's own share and that of other items. The top-k list is below.
 
-use super::parts::{BAR_CORNER, NARROWEST_BOX, QUIET, Thinned, between_levels, thread};
+use super::parts::{BAR_CORNER, MIN_BOX_WIDTH, QUIET, Thinned, between_levels, thread};
 use super::{FOLLOWED, Note, OTHERS, Stage};
 use crate::experiment::Phase;
 use crate::model::{CountMin, TopList};
@@ -12,33 +12,33 @@ use sketch::sizes::{CARD_CORNER, CELL_CORNER, MEDIUM, THIN};
 use sketch::{Area, Em, Place, Point, Sketch, Style, Text, Track, tint};
 
 /// A counter is drawn as full at this many times the mean.
-const TALLEST: u32 = 2;
+const FULL_MULTIPLE_OF_MEAN: u32 = 2;
 /// A counter is not drawn as full below this value.
 const LEAST_FULL: u32 = 4;
-const NARROWEST_COUNTER_PX: f32 = 10.0;
-const NARROWEST_LIT_COUNTER: Em = Em(0.7);
+const MIN_COUNTER_WIDTH_PX: f32 = 10.0;
+const MIN_LIT_COUNTER_WIDTH: Em = Em(0.7);
 const COUNT_MARGINS: Em = Em(2.0);
-const HIGHEST_ROW: Em = Em(5.5);
+const MAX_ROW_HEIGHT: Em = Em(5.5);
 /// The least room that the rows leave to the top-k list.
 const ROWS_OVER_LIST: Em = Em(5.0);
-const LOWEST_LIST: Em = Em(2.9);
-const HIGHEST_LIST: Em = Em(5.5);
-const NARROWEST_SHARES: Em = Em(7.6);
+const MIN_LIST_HEIGHT: Em = Em(2.9);
+const MAX_LIST_HEIGHT: Em = Em(5.5);
+const MIN_SHARES_WIDTH: Em = Em(7.6);
 const SHARE_HEIGHT: Em = Em(1.1);
 const TOP_BAR_HEIGHT: Em = Em(0.7);
 
 pub fn draw(sketch: &mut Sketch, stage: &Stage, table: &CountMin, top: Option<&TopList>) -> Note {
     let em = sketch.em;
     let list = Track::rest()
-        .at_least(LOWEST_LIST * em)
-        .at_most(HIGHEST_LIST * em)
+        .at_least(MIN_LIST_HEIGHT * em)
+        .at_most(MAX_LIST_HEIGHT * em)
         .optional()
         .only_if(top.is_some());
     let [body, list] = stage
         .area
         .rows(sketch.space.small, [Track::share(3.0).at_least(ROWS_OVER_LIST * em), list]);
     let [counters, shares] =
-        body.columns(em, [Track::share(3.0), Track::rest().at_least(NARROWEST_SHARES * em)]);
+        body.columns(em, [Track::share(3.0), Track::rest().at_least(MIN_SHARES_WIDTH * em)]);
     let top = if list.is_empty() { None } else { top };
 
     draw_rows(sketch, stage, counters, table);
@@ -75,20 +75,21 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage, table: &CountMin, top: Option<&T
 fn lane(sketch: &Sketch, area: Area, row: usize, depth: usize) -> Area {
     const HEIGHT_SHARE: f32 = 0.74;
     let lane = area.row(row, depth);
-    lane.flattened_to((HEIGHT_SHARE * lane.h).min(HIGHEST_ROW * sketch.em))
+    lane.flattened_to((HEIGHT_SHARE * lane.h).min(MAX_ROW_HEIGHT * sketch.em))
 }
 
 fn draw_rows(sketch: &mut Sketch, stage: &Stage, area: Area, table: &CountMin) {
     let width = table.width();
     let depth = table.depth() as usize;
-    let cells = Thinned::new(width, area.w / NARROWEST_COUNTER_PX);
+    let cells = Thinned::new(width, area.w / MIN_COUNTER_WIDTH_PX);
     let drawn = || {
         (0..table.depth()).flat_map(|row| cells.places().map(move |column| row * width + column))
     };
     let highest = drawn().map(|place| table.counter(place)).fold(LEAST_FULL, u32::max);
 
     // In a wide table, the few counters of frequent items would flatten all others.
-    let full = highest.min(LEAST_FULL + TALLEST * stage.now.truth.total() / width) as f32;
+    let full =
+        highest.min(LEAST_FULL + FULL_MULTIPLE_OF_MEAN * stage.now.truth.total() / width) as f32;
     let own = stage.focus.map_or(0, |focus| stage.now.truth.count(&focus.item));
     let places = stage.places();
 
@@ -106,7 +107,7 @@ fn draw_rows(sketch: &mut Sketch, stage: &Stage, area: Area, table: &CountMin) {
             &format!("row {}", row + 1),
             if row == 0 { &remark } else { "" },
         );
-        if cells.column(lane, 0).w < NARROWEST_BOX {
+        if cells.column(lane, 0).w < MIN_BOX_WIDTH {
             sketch.rect(lane, CELL_CORNER * sketch.em, Style::filled(Token::Wash));
         }
 
@@ -126,7 +127,7 @@ fn draw_rows(sketch: &mut Sketch, stage: &Stage, area: Area, table: &CountMin) {
         from = cell.bottom_middle();
         if lit.is_some() {
             let cell =
-                Area::around(cell.middle(), cell.w.max(NARROWEST_LIT_COUNTER * sketch.em), cell.h);
+                Area::around(cell.middle(), cell.w.max(MIN_LIT_COUNTER_WIDTH * sketch.em), cell.h);
             draw_counter(sketch, cell, table.counter(*place), full, Some(own));
         }
     }
@@ -136,7 +137,7 @@ fn draw_rows(sketch: &mut Sketch, stage: &Stage, area: Area, table: &CountMin) {
 /// counters.
 fn draw_counter(sketch: &mut Sketch, cell: Area, value: u32, full: f32, own: Option<u32>) {
     let corner = CELL_CORNER * sketch.em;
-    if cell.w >= NARROWEST_BOX {
+    if cell.w >= MIN_BOX_WIDTH {
         sketch.rect(cell, corner, Style::filled(Token::Wash));
     }
 

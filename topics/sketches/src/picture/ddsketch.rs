@@ -12,7 +12,7 @@ use sketch::{Place, Sketch, Style, Text, Track};
 
 const LEAST_TOP: u32 = 4;
 /// A bucket that is narrower than this has no gap to its neighbours.
-const NARROWEST_WITH_GAP_PX: f32 = 2.0;
+const MIN_WIDTH_WITH_GAP_PX: f32 = 2.0;
 
 pub fn draw(sketch: &mut Sketch, stage: &Stage, buckets: &DdSketch) -> Note {
     let line = sketch.lines(1);
@@ -25,7 +25,7 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage, buckets: &DdSketch) -> Note {
     let column = |bucket| {
         let [left, right] = buckets.limits(bucket).map(|ms| axis.across(ms as f32, bars));
         let whole = left.union(right);
-        if whole.w < NARROWEST_WITH_GAP_PX {
+        if whole.w < MIN_WIDTH_WITH_GAP_PX {
             whole.padded(-HAIRLINE / 2.0, 0.0)
         } else {
             slim(whole)

@@ -15,7 +15,7 @@ use std::ops::Range;
 const PROMISE: Token = Token::Green;
 const LEAST_HEIGHT: Em = Em(3.9);
 const MOST_HEIGHT: Em = Em(6.0);
-const NARROWEST_PANEL: Em = Em(17.0);
+const MIN_PANEL_WIDTH: Em = Em(17.0);
 const SCALE_HEIGHT: Em = Em(0.7);
 const ESTIMATE_RADIUS: Em = Em(0.48);
 const BARS_HEIGHT: Em = Em(1.8);
@@ -26,7 +26,7 @@ type Panel = fn(&mut Sketch, &Stage, Area);
 pub fn panels(sketch: &Sketch, has: impl Fn(Extra) -> bool) -> Vec<Panel> {
     let all: [(Extra, Panel); 3] =
         [(Extra::Error, draw_gauge), (Extra::History, draw_history), (Extra::Memory, draw_memory)];
-    let room = (sketch.frame().w / (NARROWEST_PANEL * sketch.em)).max(1.0) as usize;
+    let room = (sketch.frame().w / (MIN_PANEL_WIDTH * sketch.em)).max(1.0) as usize;
     let mut asked: Vec<_> = all.into_iter().filter(|(part, _)| has(*part)).collect();
     if asked.len() > room {
         asked.retain(|(part, _)| *part != Extra::History);
@@ -121,11 +121,11 @@ impl Gauge {
     /// only if that is near.
     fn scale(&self) -> Range<f64> {
         const MARGIN_SHARE: f64 = 0.25;
-        const NARROWEST: f64 = 1e-3;
+        const MIN_RANGE: f64 = 1e-3;
         let promised = self.promised.as_ref().map_or(0.0..0.0, |(range, _)| range.clone());
         let least = self.estimate.min(self.mark).min(promised.start);
         let most = self.estimate.max(self.mark).max(promised.end);
-        let margin = MARGIN_SHARE * (most - least).max(NARROWEST);
+        let margin = MARGIN_SHARE * (most - least).max(MIN_RANGE);
         let start = if least < 0.0 { least - margin } else { (least - margin).max(0.0) };
         start..most + margin
     }
@@ -227,7 +227,7 @@ fn draw_history(sketch: &mut Sketch, stage: &Stage, area: Area) {
 }
 
 fn draw_memory(sketch: &mut Sketch, stage: &Stage, area: Area) {
-    const SHORTEST_BAR_PX: f32 = 2.0;
+    const MIN_BAR_LENGTH_PX: f32 = 2.0;
     let own = stage.now.used_bytes();
     let exact = stage.now.exact_bytes();
     let [body, legend] = heading(sketch, area, "Memory", &bytes(own), FOLLOWED);
@@ -239,7 +239,7 @@ fn draw_memory(sketch: &mut Sketch, stage: &Stage, area: Area) {
     for ((size, ink), row) in [(own, FOLLOWED.into()), (exact, QUIET)].into_iter().zip(rows.cells())
     {
         let bar = row
-            .left_part((row.w * size as f32 / own.max(exact).max(1) as f32).max(SHORTEST_BAR_PX));
+            .left_part((row.w * size as f32 / own.max(exact).max(1) as f32).max(MIN_BAR_LENGTH_PX));
         sketch.rect(bar, CELL_CORNER * sketch.em, Style::filled(ink));
     }
     let text = Text::soft(&format!("exact: at least {}", bytes(exact)));

@@ -14,7 +14,7 @@ use sketch::{Area, Em, Place, Point, Sketch, Style, Text, Track, faded, tint};
 /// The colour of the bits that give the rank.
 pub const RANK: Token = OTHERS;
 const SCALE_WIDTH: Em = Em(4.6);
-const NARROWEST_REGISTER_PX: f32 = 10.0;
+const MIN_REGISTER_WIDTH_PX: f32 = 10.0;
 /// With more registers than this, they have no backgrounds.
 const MOST_BACKGROUNDS: u32 = 16;
 /// The scale reaches at least this rank.
@@ -26,7 +26,7 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage, registers: &HyperLogLog) -> Note
     let [_, hash, _, body] =
         stage.area.rows(0.0, [Track::share(0.5), hash, Track::share(1.5), Track::share(10.0)]);
     let (plot, scale) = body.padded(THICK, 0.0).split_right(SCALE_WIDTH * em);
-    let cells = Thinned::new(registers.registers().len() as u32, plot.w / NARROWEST_REGISTER_PX);
+    let cells = Thinned::new(registers.registers().len() as u32, plot.w / MIN_REGISTER_WIDTH_PX);
     let split = stage.focus.map(|focus| registers.split(focus.item.as_bytes()));
     let drawn = cells.places().chain(split.map(|hash| hash.register));
     let ranks = drawn.map(|place| registers.register(place)).chain(split.map(|hash| hash.rank));

@@ -9,7 +9,7 @@ use sketch::{Area, Em, Look, Place, Sketch, Style, Text, hue};
 const LETTERS_IN_ROW: usize = 8;
 const FEWEST_ROWS: usize = 3;
 const MOST_LETTERS: u64 = 60;
-const HIGHEST_LETTER: Em = Em(5.0);
+const MAX_LETTER_HEIGHT: Em = Em(5.0);
 const LEAST_BYTES_IN_SQUARE: u64 = 1_000;
 const MOST_SQUARES: u64 = 100;
 
@@ -48,7 +48,7 @@ fn draw_letters(sketch: &mut Sketch, stage: &Stage) -> Option<Area> {
         squares.div_ceil(LETTERS_IN_ROW).max(FEWEST_ROWS),
         sketch.space.small,
     );
-    let square = |index| grid.cell(index).flattened_to(HIGHEST_LETTER * sketch.em);
+    let square = |index| grid.cell(index).flattened_to(MAX_LETTER_HEIGHT * sketch.em);
     let squares: Vec<_> = (0..squares).map(square).collect();
     stage.side_label(sketch, stage.area, "memory", "a byte a letter");
     let mut end = 0;

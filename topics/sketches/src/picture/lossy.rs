@@ -2,7 +2,7 @@
 //! on a dashed base for the arrivals that it may have missed. A water line rises by one with each
 //! window. At the end of a window, the entries that do not reach above it are dropped.
 
-use super::parts::{BAR_CORNER, NARROWEST_BOX, QUIET, between_levels, bricks, slim, thread};
+use super::parts::{BAR_CORNER, MIN_BOX_WIDTH, QUIET, between_levels, bricks, slim, thread};
 use super::{FOLLOWED, Note, Stage};
 use crate::experiment::{Phase, Verb};
 use crate::model::{Entry, Lossy, Summary};
@@ -14,10 +14,10 @@ use sketch::{Area, Em, Place, Point, Sketch, Style, Text, Track, tint};
 const LINE: Token = Token::Sky;
 const FEWEST_SLOTS: usize = 7;
 const WINDOW_HEIGHT: Em = Em(0.9);
-const WIDEST_PILE: Em = Em(3.6);
+const MAX_PILE_WIDTH: Em = Em(3.6);
 /// The least room of an entry that keeps its name.
 const NAMED_SLOT: Em = Em(3.3);
-const NARROWEST_SLOT_PX: f32 = 5.0;
+const MIN_SLOT_WIDTH_PX: f32 = 5.0;
 
 /// The piles of the entries, with the heights in them.
 struct Piles {
@@ -34,7 +34,7 @@ impl Piles {
     }
 
     fn column(&self, index: usize) -> Area {
-        slim(self.slot(index)).narrowed_to(WIDEST_PILE * self.em)
+        slim(self.slot(index)).narrowed_to(MAX_PILE_WIDTH * self.em)
     }
 
     /// The counted arrivals of an entry, above those that it may have missed.
@@ -57,7 +57,7 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage, after: &Lossy) -> Note {
     let [window, _, counts, plot, names] = stage.area.rows(0.0, tracks);
 
     // A picture without a margin shows few entries, so that they keep their names.
-    let narrowest = if stage.margin.is_empty() { NAMED_SLOT * em } else { NARROWEST_SLOT_PX };
+    let narrowest = if stage.margin.is_empty() { NAMED_SLOT * em } else { MIN_SLOT_WIDTH_PX };
     let entries = shown_entries(stage, table, (plot.w / narrowest) as usize);
     let (line, _) = last_window(table);
     let unit = plot.h / top(&entries, line) as f32;
@@ -140,7 +140,7 @@ fn draw_entry(
     } else {
         QUIET
     };
-    if entry.missed > 0 && column.w >= NARROWEST_BOX {
+    if entry.missed > 0 && column.w >= MIN_BOX_WIDTH {
         let base = between_levels(column, piles.unit, 0.0..entry.missed as f32);
         sketch.rect(base, BAR_CORNER, Style::line(QUIET, HAIRLINE).dashed());
     }
@@ -234,7 +234,7 @@ fn draw_window(sketch: &mut Sketch, stage: &Stage, row: Area, table: &Lossy) {
         &format!("window {}", number(window)),
         &remark,
     );
-    if row.w / (size as f32) < NARROWEST_BOX {
+    if row.w / (size as f32) < MIN_BOX_WIDTH {
         return sketch.meter(row, filled as f32 / size as f32, LINE);
     }
 

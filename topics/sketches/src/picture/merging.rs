@@ -15,7 +15,7 @@ const SERVERS: [(&str, Token); 2] = [("server A", Token::Green), ("server B", To
 
 /// The colour of a merged cell in which both servers have the same value.
 const TIE: Token = Token::Soft;
-const NARROWEST_CELL_PX: f32 = 5.0;
+const MIN_CELL_WIDTH_PX: f32 = 5.0;
 /// With more cells than this, a lane has one ground for all.
 const MOST_BACKGROUNDS: u32 = 64;
 
@@ -51,7 +51,7 @@ impl Lane {
 pub fn draw(sketch: &mut Sketch, stage: &Stage) -> Note {
     let now = stage.now;
     let [a, b] = &now.servers[..] else { return None };
-    let cells = Thinned::new(now.summary.cell_count(), stage.area.w / NARROWEST_CELL_PX);
+    let cells = Thinned::new(now.summary.cell_count(), stage.area.w / MIN_CELL_WIDTH_PX);
     let tracks = [Track::rest(), Track::rest(), Track::rest().only_if(now.is_whole())];
     let lanes = stage.area.rows(sketch.space.medium, tracks).map(|row| {
         let [head, plot] = row.rows(0.0, [sketch.lines(1), Track::rest()]);

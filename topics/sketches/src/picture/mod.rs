@@ -42,7 +42,7 @@ const MARGIN_WIDTH: Em = Em(7.3);
 const STREAM_HEIGHT: Em = Em(1.9);
 /// The distance from one waiting item to the next.
 const QUEUE_PITCH: Em = Em(4.7);
-const NARROWEST_PILL: Em = Em(7.6);
+const MIN_PILL_WIDTH: Em = Em(7.6);
 
 /// What each mechanism is drawn from.
 struct Stage<'a> {
@@ -193,7 +193,7 @@ fn draw_stream(sketch: &mut Sketch, stage: &Stage, row: Area) {
     });
     let text = Text::name(&words);
     let pill =
-        Track::fixed(sketch.width_of(&text) + sketch.em).at_least(NARROWEST_PILL * sketch.em);
+        Track::fixed(sketch.width_of(&text) + sketch.em).at_least(MIN_PILL_WIDTH * sketch.em);
     let [queue, pill, tally] =
         row.columns(sketch.space.small, [Track::rest(), pill, Track::rest()]);
     sketch.hit_area(queue.union(pill), STREAM, "The stream");

@@ -9,7 +9,7 @@ use std::ops::Range;
 pub const QUIET: Ink = Ink::with_alpha(Token::Soft, 110);
 pub const CHIP_HEIGHT: Em = Em(1.6);
 /// A column that is narrower than this, in pixels, has no outline, ground or bricks of its own.
-pub const NARROWEST_BOX: f32 = 8.0;
+pub const MIN_BOX_WIDTH: f32 = 8.0;
 /// The corner radius of a bar, in pixels.
 pub const BAR_CORNER: f32 = 1.5;
 
@@ -92,13 +92,13 @@ pub fn between_levels(column: Area, unit: f32, levels: Range<f32>) -> Area {
 
 /// A pile of bricks between two heights, or one bar if bricks would be too small.
 pub fn bricks(sketch: &mut Sketch, column: Area, unit: f32, levels: Range<f32>, ink: Ink) {
-    const LOWEST_BRICK_PX: f32 = 6.0;
+    const MIN_BRICK_HEIGHT_PX: f32 = 6.0;
     const JOINT_PX: f32 = 1.5;
     if levels.is_empty() {
         return;
     }
 
-    if unit < LOWEST_BRICK_PX || column.w < NARROWEST_BOX {
+    if unit < MIN_BRICK_HEIGHT_PX || column.w < MIN_BOX_WIDTH {
         return sketch.rect(between_levels(column, unit, levels), BAR_CORNER, Style::filled(ink));
     }
     let mut level = levels.start;

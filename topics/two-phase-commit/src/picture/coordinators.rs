@@ -7,7 +7,7 @@ use cluster::NodeId;
 use draw::scene::Token;
 use sketch::{Em, Look, Place, Sketch, Text, Track};
 
-const NARROWEST_ENTRY: Em = Em(7.5);
+const MIN_ENTRY_WIDTH: Em = Em(7.5);
 
 pub fn draw(sketch: &mut Sketch, stage: &Stage, id: NodeId, node: &Node) {
     let inner = parts::card(sketch, stage, id, Some(Token::Blue));
@@ -32,11 +32,11 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage, id: NodeId, node: &Node) {
         None => Text::name(&format!("{role} {name}")).small(),
     };
 
-    let is_narrow = head.w < NARROWEST_ENTRY * sketch.em;
+    let is_narrow = head.w < MIN_ENTRY_WIDTH * sketch.em;
     sketch.label(if is_narrow { Text::name(&name) } else { title }, Place::inside(head));
     let tracks = [
         Track::fixed(1.3 * body.h).optional(),
-        Track::rest().at_least(body.w.min(NARROWEST_ENTRY * sketch.em)),
+        Track::rest().at_least(body.w.min(MIN_ENTRY_WIDTH * sketch.em)),
     ];
     let [rack, log] = body.columns(sketch.space.medium, tracks);
     if !rack.is_empty() {

@@ -13,18 +13,18 @@ use draw::scene::Token;
 use sketch::sizes::{CELL_CORNER, LINE_HEIGHT, THIN};
 use sketch::{Em, Look, Path, Place, Size, Sketch, Style, Text, Track};
 
-const LOWEST_ROOF: Em = Em(1.6);
-const LOWEST_HALL: Em = Em(5.0);
+const MIN_ROOF_HEIGHT: Em = Em(1.6);
+const MIN_HALL_HEIGHT: Em = Em(5.0);
 /// A pillar's width, as a share of the bank's.
 const PILLAR: f32 = 0.06;
 
 pub fn draw(sketch: &mut Sketch, stage: &Stage, id: NodeId, node: &Node) {
     let bank = stage.layout.card(id);
     let beam = Track::fixed(LINE_HEIGHT * sketch.em + sketch.space.small);
-    let roof = Track::rest().at_least(LOWEST_ROOF * sketch.em);
+    let roof = Track::rest().at_least(MIN_ROOF_HEIGHT * sketch.em);
     let is_busy = stage.setup.tolerated > 0 || !stage.layout.timeline.is_empty();
     let has_log =
-        sketch.size != Size::Phone && !is_busy && bank.h > 2.0 * (LOWEST_HALL * sketch.em);
+        sketch.size != Size::Phone && !is_busy && bank.h > 2.0 * (MIN_HALL_HEIGHT * sketch.em);
     let [roof, lintel, hall, base, log] =
         bank.rows(0.0, [roof, beam, Track::share(3.4), beam, beam.only_if(has_log)]);
 
@@ -43,7 +43,7 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage, id: NodeId, node: &Node) {
     sketch.label(
         title,
         Place::aligned_in(roof, 0.5, 0.82)
-            .within((roof.w * (1.0 - LOWEST_ROOF * sketch.em / roof.h)).max(sketch.em)),
+            .within((roof.w * (1.0 - MIN_ROOF_HEIGHT * sketch.em / roof.h)).max(sketch.em)),
     );
     let (status, colour) = status(stage, id, node.state());
     sketch.card(lintel, CELL_CORNER * sketch.em, Look::Tinted(colour));

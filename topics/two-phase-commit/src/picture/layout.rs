@@ -10,27 +10,27 @@ use sketch::{Area, Em, Size, Sketch, Track};
 
 /// The room for the line of the note.
 const ABOVE_NOTE: Em = Em(1.15);
-const LOWEST_NODES: Em = Em(12.0);
+const MIN_NODES_HEIGHT: Em = Em(12.0);
 const SHARDS: Em = Em(6.8);
-const LOWEST_ABOVE_SHARDS: Em = Em(16.0);
-const LOWEST_COORDINATOR: Em = Em(3.5);
-const WIDEST_COORDINATOR: Em = Em(15.5);
+const MIN_HEIGHT_ABOVE_SHARDS: Em = Em(16.0);
+const MIN_COORDINATOR_HEIGHT: Em = Em(3.5);
+const MAX_COORDINATOR_WIDTH: Em = Em(15.5);
 const TIMELINE: Em = Em(5.0);
-const LOWEST_ABOVE_TIMELINE: Em = Em(24.0);
-const NARROWEST_COIN: Em = Em(3.5);
-const LOWEST_WIRES: Em = Em(2.3);
+const MIN_HEIGHT_ABOVE_TIMELINE: Em = Em(24.0);
+const MIN_COIN_WIDTH: Em = Em(3.5);
+const MIN_WIRES_HEIGHT: Em = Em(2.3);
 const QUEUE_BESIDE: Em = Em(4.2);
 const QUEUE_BELOW: Em = Em(2.0);
-const NARROWEST_BANK_WITH_QUEUE: Em = Em(14.0);
-const WIDEST_BANK: Em = Em(15.5);
+const MIN_BANK_WIDTH_WITH_QUEUE: Em = Em(14.0);
+const MAX_BANK_WIDTH: Em = Em(15.5);
 /// The most that a lone coordinator takes of the width.
 const COORDINATOR_SHARE: f32 = 0.7;
 /// The padding of a card, as a share of the height of all nodes.
 const PADDING_SHARE: f32 = 0.018;
-const NARROWEST_CLIENT: Em = Em(2.9);
+const MIN_CLIENT_WIDTH: Em = Em(2.9);
 const CLIENT_WORDS: Em = Em(2.0 * LINE_HEIGHT.0);
 /// The room between Percolator's client and its rows, which the longest message needs.
-const NARROWEST_WIRES: Em = Em(5.4);
+const MIN_WIRES_WIDTH: Em = Em(5.4);
 
 /// How the two halves of a strip are arranged.
 #[derive(Clone, Copy, PartialEq)]
@@ -68,13 +68,13 @@ impl Layout {
         let shards = Track::fixed(SHARDS * sketch.em).optional().only_if(parts.has(Extra::Shards));
         let [run, shards] = sketch.stage().rows(
             sketch.space.medium,
-            [Track::rest().at_least(LOWEST_ABOVE_SHARDS * sketch.em), shards],
+            [Track::rest().at_least(MIN_HEIGHT_ABOVE_SHARDS * sketch.em), shards],
         );
         let has = |part| parts.has(part);
         let timeline = Track::fixed(TIMELINE * sketch.em).optional().only_if(has(Extra::Timeline));
         let [run, timeline] = run.rows(
             sketch.space.small,
-            [Track::rest().at_least(run.h.min(LOWEST_ABOVE_TIMELINE * sketch.em)), timeline],
+            [Track::rest().at_least(run.h.min(MIN_HEIGHT_ABOVE_TIMELINE * sketch.em)), timeline],
         );
 
         let note = sketch.note_row(note_lines);
@@ -84,7 +84,7 @@ impl Layout {
             [note.only_if(is_above), Track::rest(), note.only_if(!is_above)],
         );
         let note = if is_above { above } else { below };
-        let nodes = Track::rest().at_least(LOWEST_NODES * sketch.em);
+        let nodes = Track::rest().at_least(MIN_NODES_HEIGHT * sketch.em);
         let [points, costs, nodes] = body.rows(
             sketch.space.medium,
             [strip(Extra::Points, PILL_HEIGHT), strip(Extra::Costs, LINE_HEIGHT), nodes],
@@ -115,15 +115,17 @@ fn tiers(
     gap: f32,
     has_queues: bool,
 ) -> (Area, Vec<Area>, Vec<Area>) {
-    let top = Track::rest().at_least(LOWEST_COORDINATOR * sketch.em);
-    let [mut top, wires, bottom] = area
-        .rows(0.0, [top, Track::share(0.8).at_least(LOWEST_WIRES * sketch.em), Track::share(3.7)]);
+    let top = Track::rest().at_least(MIN_COORDINATOR_HEIGHT * sketch.em);
+    let [mut top, wires, bottom] = area.rows(
+        0.0,
+        [top, Track::share(0.8).at_least(MIN_WIRES_HEIGHT * sketch.em), Track::share(3.7)],
+    );
 
     // The first coordinator goes in the middle.
     let mut coordinators = setup.coordinators();
     coordinators[..=usize::from(setup.tolerated)].rotate_left(1);
     if coordinators.len() == 1 {
-        top = top.narrowed_to((WIDEST_COORDINATOR * sketch.em).min(COORDINATOR_SHARE * top.w));
+        top = top.narrowed_to((MAX_COORDINATOR_WIDTH * sketch.em).min(COORDINATOR_SHARE * top.w));
     }
 
     let bank = |id| bank_and_queue(sketch, bottom, setup, id, has_queues);
@@ -149,15 +151,15 @@ fn bank_and_queue(
     has_queues: bool,
 ) -> (Area, Area) {
     let count = usize::from(setup.participants);
-    let coin = (row.w / (count * count + 1) as f32).max(NARROWEST_COIN * sketch.em);
+    let coin = (row.w / (count * count + 1) as f32).max(MIN_COIN_WIDTH * sketch.em);
     let is_payer = id == FIRST_PARTICIPANT;
     let side = if is_payer { row.left_part(row.w - coin) } else { row.right_part(row.w - coin) };
     let plot = side.column(usize::from(id - 1), count).padded(sketch.space.small, 0.0);
     if !has_queues {
-        return (plot.narrowed_to(WIDEST_BANK * sketch.em), Area::default());
+        return (plot.narrowed_to(MAX_BANK_WIDTH * sketch.em), Area::default());
     }
 
-    if plot.w < NARROWEST_BANK_WITH_QUEUE * sketch.em {
+    if plot.w < MIN_BANK_WIDTH_WITH_QUEUE * sketch.em {
         let (bank, queue) = plot.split_bottom(QUEUE_BELOW * sketch.em);
         return (
             bank,
@@ -174,8 +176,8 @@ fn bank_and_queue(
 /// the cards.
 fn table(sketch: &Sketch, area: Area, setup: &Setup, gap: f32) -> (Area, Vec<Area>, Vec<Area>) {
     let [_headings, body] = area.rows(0.0, [sketch.lines(1), Track::rest()]);
-    let client = Track::rest().at_least(NARROWEST_CLIENT * sketch.em);
-    let wires = Track::share(2.0).at_least(NARROWEST_WIRES * sketch.em);
+    let client = Track::rest().at_least(MIN_CLIENT_WIDTH * sketch.em);
+    let wires = Track::share(2.0).at_least(MIN_WIRES_WIDTH * sketch.em);
     let line_of_note = Track::fixed(sketch.space.medium);
     let [client, wires, rows, _] =
         body.columns(0.0, [client, wires, Track::share(9.5), line_of_note]);

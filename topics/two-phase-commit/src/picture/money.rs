@@ -12,7 +12,7 @@ const COIN_VALUE: u32 = 10;
 /// The height of a vault, in coins.
 const VAULT_COINS: f32 = 14.0;
 const CHAIN_LINKS: u8 = 12;
-const LARGEST_COIN: Em = Em(4.0);
+const MAX_COIN_SIZE: Em = Em(4.0);
 
 pub fn balance(stage: &Stage, id: NodeId) -> u32 {
     if record::state(stage.world, id) == State::Ended(Outcome::Commit) {
@@ -95,7 +95,7 @@ pub fn draw_payment(sketch: &mut Sketch, stage: &Stage) {
         total.abs_diff(due)
     };
 
-    let side = (0.68 * gap.w).min(LARGEST_COIN * sketch.em);
+    let side = (0.68 * gap.w).min(MAX_COIN_SIZE * sketch.em);
     let coin = Area::around(gap.point(0.5, 0.58), side, side);
     let way = gap.grown(sketch.space.tiny).in_row(coin);
     sketch.line(way.left_middle(), coin.left_middle(), Style::line(look.colour(), MEDIUM));

@@ -34,8 +34,8 @@ pub fn card(sketch: &mut Sketch, stage: &Stage, id: NodeId, colour: Option<Token
 /// The text in a size that suits the height of an area.
 pub fn sized(sketch: &Sketch, text: Text, area: Area) -> Text {
     const SHARE_OF_HEIGHT: f32 = 0.48;
-    const LARGEST: f32 = 1.2;
-    text.scaled((SHARE_OF_HEIGHT * area.h / sketch.em).min(LARGEST)).shrinking()
+    const MAX_TEXT_SCALE: f32 = 1.2;
+    text.scaled((SHARE_OF_HEIGHT * area.h / sketch.em).min(MAX_TEXT_SCALE)).shrinking()
 }
 
 pub fn database(sketch: &mut Sketch, stage: &Stage, id: NodeId, area: Area, look: Look) {
@@ -143,7 +143,7 @@ pub fn queue(sketch: &mut Sketch, stage: &Stage, id: NodeId, area: Area) {
 /// Returns its area.
 fn draw_crowd(sketch: &mut Sketch, area: Area, count: u32) -> Area {
     const MOST_DRAWN: usize = 120;
-    const SMALLEST_PERSON: Em = Em(0.5);
+    const MIN_PERSON_SIZE: Em = Em(0.5);
     /// The size of a person or a dot, as a share of its place.
     const FILLING: f32 = 0.84;
     let count = MOST_DRAWN.min(count as usize);
@@ -152,7 +152,7 @@ fn draw_crowd(sketch: &mut Sketch, area: Area, count: u32) -> Area {
     let first = area.bottom_part(size).left_part(size).middle();
     let places = (0..count)
         .map(|place| first.moved(size * (place % across) as f32, -size * (place / across) as f32));
-    if size < SMALLEST_PERSON * sketch.em {
+    if size < MIN_PERSON_SIZE * sketch.em {
         sketch.dots(places, FILLING * size / 2.0, Token::Blue);
     } else {
         places.for_each(|at| sketch.person(at, FILLING * size, Token::Blue));

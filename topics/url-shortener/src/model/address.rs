@@ -2,12 +2,12 @@
 
 /// The shortener's own host.
 pub const DOMAIN: &str = "s.example";
-const LONGEST: usize = 2_000;
+const MAX_LENGTH: usize = 2_000;
 
 /// The address as it is stored, or what is wrong with it. One without a scheme gets `https://`.
 pub fn read_address(typed: &str) -> Result<String, String> {
     let typed = typed.trim();
-    if typed.chars().count() > LONGEST {
+    if typed.chars().count() > MAX_LENGTH {
         return Err("this URL has more than 2,000 characters; use a shorter one".into());
     }
 

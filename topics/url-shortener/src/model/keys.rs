@@ -6,13 +6,13 @@ use super::{Design, Table};
 use sim::random::{Stream, stream};
 use unique_ids::AutoIncrement;
 
-const LONGEST_KEY: usize = 12;
+const MAX_KEY_LENGTH: usize = 12;
 /// How many keys are made in advance.
 const STOCK: usize = 12;
 
 /// The part of a short link after the slash. Unused bytes are zero.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Key([u8; LONGEST_KEY]);
+pub struct Key([u8; MAX_KEY_LENGTH]);
 
 impl Key {
     pub fn read(text: &str) -> Result<Key, String> {
@@ -20,9 +20,9 @@ impl Key {
         if !text.bytes().all(is_allowed) {
             return Err("a key may have only the letters a to z and A to Z, digits, - and _".into());
         }
-        if !(1..=LONGEST_KEY).contains(&text.len()) {
+        if !(1..=MAX_KEY_LENGTH).contains(&text.len()) {
             return Err(format!(
-                "a key must have 1 to {LONGEST_KEY} characters, not {}",
+                "a key must have 1 to {MAX_KEY_LENGTH} characters, not {}",
                 text.len()
             ));
         }

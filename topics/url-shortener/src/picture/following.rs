@@ -88,7 +88,7 @@ fn draw_u_turn(sketch: &mut Sketch, wire: Wire) {
 /// Draws a hop as a labelled arrow. Requests and answers run on opposite sides of the wire.
 fn draw_hop(sketch: &mut Sketch, hop: &Hop, wire: Wire, progress: f32, colour: Token) {
     const ASIDE: Em = Em(0.45);
-    const WIDEST: Em = Em(4.4);
+    const MAX_LABEL_WIDTH: Em = Em(4.4);
     let aside = ASIDE * sketch.em;
     let (ends, aside) =
         if hop.is_answer { ([wire.to, wire.from], -aside) } else { ([wire.from, wire.to], aside) };
@@ -97,7 +97,7 @@ fn draw_hop(sketch: &mut Sketch, hop: &Hop, wire: Wire, progress: f32, colour: T
     sketch.arrow(from, from.along(to, progress.max(0.2)), Style::line(colour, THICK));
     let route = Area::between(from, to).grown(THICK);
     let place = match (wire.is_upright(), hop.is_answer) {
-        (true, false) => Place::right_of(route).within(WIDEST * sketch.em),
+        (true, false) => Place::right_of(route).within(MAX_LABEL_WIDTH * sketch.em),
         (true, true) => Place::left_of(route).or(Place::left_of(route.row(3, 4))),
         (false, false) => Place::above(route).within(route.w),
         (false, true) => Place::below(route).within(route.w),
@@ -119,7 +119,7 @@ fn draw_hop(sketch: &mut Sketch, hop: &Hop, wire: Wire, progress: f32, colour: T
 
 /// A window with a title, an address bar, the page, and a badge if it has cached the redirect.
 fn draw_browser(sketch: &mut Sketch, site: &Site, window: Area, number: usize) {
-    const HIGHEST_BAR: Em = Em(1.8);
+    const MAX_BAR_HEIGHT: Em = Em(1.8);
     /// The margin in a window, as a share of its height.
     const MARGIN: f32 = 0.025;
     let em = sketch.em;
@@ -127,7 +127,7 @@ fn draw_browser(sketch: &mut Sketch, site: &Site, window: Area, number: usize) {
     let colour = hue(number);
     let margin = MARGIN * window.h;
     let is_remembered = tab.browser.recall(tab.key, site.now).is_some();
-    let bar_height = (window.h / 5.0).min(HIGHEST_BAR * em).max(LINE_HEIGHT * em);
+    let bar_height = (window.h / 5.0).min(MAX_BAR_HEIGHT * em).max(LINE_HEIGHT * em);
     let (title, body) = window.split_top(bar_height);
     let memory = Track::fixed(bar_height.min(PILL_HEIGHT * em)).only_if(is_remembered);
     let tracks =
@@ -137,7 +137,7 @@ fn draw_browser(sketch: &mut Sketch, site: &Site, window: Area, number: usize) {
     sketch.hit_area(window, user(number), &format!("Browser {name}"));
     sketch.rect(window, CARD_CORNER * em, Style::filled(Token::Card).outlined(colour, MEDIUM));
     sketch.rect(title, CARD_CORNER * em, Style::filled(tint(colour)));
-    let (icon, words) = title.split_left(HIGHEST_BAR * em);
+    let (icon, words) = title.split_left(MAX_BAR_HEIGHT * em);
     sketch.person(icon.middle(), em, colour);
     sketch.label(Text::name(&format!("browser {name}")).small(), Place::left_in(words));
     sketch.action_button(page.union(memory), "Follow the link", &Action::Click(number as u32 + 1));
@@ -164,11 +164,13 @@ fn draw_browser(sketch: &mut Sketch, site: &Site, window: Area, number: usize) {
 }
 
 fn draw_page(sketch: &mut Sketch, area: Area, page: &Page) {
-    const LARGEST_STATUS: f32 = 3.0;
+    const MAX_STATUS_SCALE: f32 = 3.0;
     let text = match page {
         Page::Blank => Text::soft("no page yet"),
         Page::Loading => Text::soft("loading"),
-        Page::NotFound => Text::name("404").scaled((area.h / 2.0 / sketch.em).min(LARGEST_STATUS)),
+        Page::NotFound => {
+            Text::name("404").scaled((area.h / 2.0 / sketch.em).min(MAX_STATUS_SCALE))
+        }
         Page::Shown(_) => return draw_photo(sketch, area, COLOUR_OF_A),
         Page::Wrong(_) => return draw_photo(sketch, area, Token::Red),
     };

@@ -16,9 +16,9 @@ use sketch::sizes::{MEDIUM, PILL_HEIGHT, THIN};
 use sketch::{Area, Em, Look, Path, Place, Point, Sketch, Style, Text, Track, WIRE};
 
 /// The greatest height of the address field, and of the Bloom filter.
-const HIGHEST_STRIP: Em = Em(2.6);
-const LOWEST_WHEEL: Em = Em(2.6);
-const HIGHEST_WHEEL: Em = Em(11.0);
+const MAX_STRIP_HEIGHT: Em = Em(2.6);
+const MIN_WHEEL_HEIGHT: Em = Em(2.6);
+const MAX_WHEEL_HEIGHT: Em = Em(11.0);
 /// A wheel of this height also shows the characters before and after its own.
 const WHEEL_WITH_NEIGHBOURS: Em = Em(4.2);
 const WHEEL_PITCH: Em = Em(4.4);
@@ -48,7 +48,7 @@ pub fn draw(sketch: &mut Sketch, context: &Context, making: &Making, own: Option
     let em = sketch.em;
     let settings = &context.site.settings;
     let has_filter = settings.guard == Guard::Filter;
-    let strip = Track::rest().at_least(LINK_BUTTON_HEIGHT * em).at_most(HIGHEST_STRIP * em);
+    let strip = Track::rest().at_least(LINK_BUTTON_HEIGHT * em).at_most(MAX_STRIP_HEIGHT * em);
     let is_short = settings.scheme == Scheme::Counter
         && making.attempt.candidate.key.text().len() <= SHORT_KEY;
     let source = if is_short {
@@ -56,7 +56,7 @@ pub fn draw(sketch: &mut Sketch, context: &Context, making: &Making, own: Option
     } else {
         Track::share(6.0)
     };
-    let key = Track::share(3.8).at_least(LOWEST_WHEEL * em).at_most(HIGHEST_WHEEL * em);
+    let key = Track::share(3.8).at_least(MIN_WHEEL_HEIGHT * em).at_most(MAX_WHEEL_HEIGHT * em);
     let foot = if has_filter { strip } else { sketch.lines(1) };
     let [request, source, key, foot] =
         context.stage.rows(sketch.space.medium, [strip, source, key, foot]);
@@ -118,7 +118,7 @@ fn draw_request(sketch: &mut Sketch, area: Area, making: &Making) {
 
 /// The domain, and the wheels after it.
 fn draw_link(sketch: &mut Sketch, context: &Context, row: Area, making: &Making) -> Wheels {
-    const LARGEST_DOMAIN: f32 = 2.4;
+    const MAX_DOMAIN_SCALE: f32 = 2.4;
     const DOMAIN_SHARE: f32 = 0.25;
     let em = sketch.em;
     let count = making.attempt.candidate.key.text().len().max(1);
@@ -134,8 +134,10 @@ fn draw_link(sketch: &mut Sketch, context: &Context, row: Area, making: &Making)
         "Follow the link",
         &Action::Click(2),
     );
-    sketch
-        .label(domain.scaled(LARGEST_DOMAIN).shrinking(), Place::right_in(prefix.padded(1.0, 0.0)));
+    sketch.label(
+        domain.scaled(MAX_DOMAIN_SCALE).shrinking(),
+        Place::right_in(prefix.padded(1.0, 0.0)),
+    );
     let wheels = Wheels { area, count };
     draw_wheels(sketch, context, making, &wheels);
     wheels
@@ -147,7 +149,7 @@ fn draw_wheels(sketch: &mut Sketch, context: &Context, making: &Making, wheels: 
     /// The window's share of a wheel's height, and the character's share of the window.
     const WINDOW: f32 = 0.42;
     const CHARACTER: f32 = 0.72;
-    const LARGEST_CHARACTER: f32 = 2.4;
+    const MAX_CHARACTER_SCALE: f32 = 2.4;
     let known = making.known_characters();
     let was_known = match &context.moment.before.stage {
         Stage::Making(before) => before.known_characters(),
@@ -175,7 +177,7 @@ fn draw_wheels(sketch: &mut Sketch, context: &Context, making: &Making, wheels: 
             };
             // Adding whole turns changes no character, and keeps the subtractions above zero.
             let digit = number % BASE + 2 * BASE - to_turn;
-            let scale = (CHARACTER * window.shorter_side() / sketch.em).min(LARGEST_CHARACTER);
+            let scale = (CHARACTER * window.shorter_side() / sketch.em).min(MAX_CHARACTER_SCALE);
             sketch.label(
                 Text::name(&character(digit)).ink(look.text()).scaled(scale),
                 Place::inside(window),

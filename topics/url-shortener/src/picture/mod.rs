@@ -18,7 +18,7 @@ use explainer::{Part, View};
 use sketch::{Area, Em, Place, Point, Size, Sketch, Text, Track};
 use steps::{Drawing, Moment};
 
-const LOWEST_TABLE: Em = Em(6.4);
+const MIN_TABLE_HEIGHT: Em = Em(6.4);
 /// What the stage and the table under it keep for themselves, before a note gets room.
 const HEIGHT_OVER_NOTE: Em = Em(19.4);
 
@@ -45,7 +45,7 @@ impl<'a> Context<'a> {
         let tracks = [note.only_if(!is_about_table), both, note.only_if(is_about_table)];
         let [above, both, below] = sketch.stage().rows(sketch.space.large, tracks);
         let table = Track::rest()
-            .at_least(LOWEST_TABLE * sketch.em)
+            .at_least(MIN_TABLE_HEIGHT * sketch.em)
             .only_if(!matches!(site.stage, Stage::Space(_)));
         let [stage, table] = both.rows(sketch.space.medium, [Track::share(2.1), table]);
         let band = if is_about_table { below } else { above };

@@ -19,10 +19,10 @@ pub const COLOUR_OF_A: Token = hue(0);
 pub const LINK_BUTTON_HEIGHT: Em = Em(1.8);
 /// A server's width, as a share of its height.
 const SERVER_ASPECT: f32 = 0.66;
-const NARROWEST_CACHE: Em = Em(7.2);
+const MIN_CACHE_WIDTH: Em = Em(7.2);
 /// In a narrower row, a long address shows only its site.
 const WIDTH_WITH_PATH: Em = Em(20.0);
-const HIGHEST_SLOT: Em = Em(2.4);
+const MAX_SLOT_HEIGHT: Em = Em(2.4);
 
 /// A's link has A's colour, and a name that B has chosen has B's.
 pub fn look_of(site: &Site, link: &Link) -> Look {
@@ -105,7 +105,7 @@ impl Backend {
     pub fn new(sketch: &Sketch, context: &Context, area: Area) -> Backend {
         // The column on the right holds the cache, or else a crowd's heap of failed clicks.
         let has_side = context.shows_cache || matches!(context.site.stage, Stage::Crowd(_));
-        let cache = Track::share(1.1).at_least(NARROWEST_CACHE * sketch.em).only_if(has_side);
+        let cache = Track::share(1.1).at_least(MIN_CACHE_WIDTH * sketch.em).only_if(has_side);
         let tracks = [
             Track::share(1.2),
             Track::share(0.65),
@@ -145,7 +145,7 @@ fn draw_cache(sketch: &mut Sketch, site: &Site, area: Area) {
         let slot = slots
             .row(index, count)
             .inset(sketch.space.small)
-            .flattened_to(HIGHEST_SLOT * sketch.em);
+            .flattened_to(MAX_SLOT_HEIGHT * sketch.em);
 
         let Some(copy) = site.service.cached().get(index) else {
             draw_ticket(sketch, slot, Look::Ghost(Token::Green), "");

@@ -28,17 +28,18 @@ pub fn draw_funnel(sketch: &mut Sketch, area: Area, making: &Making) {
 
 /// The counter, and the divisions whose remainders drop onto the wheels.
 pub fn draw_divisions(sketch: &mut Sketch, area: Area, making: &Making, wheels: &Wheels) {
-    const HIGHEST_COUNTER: Em = Em(3.4);
-    const LOWEST_STEP: Em = Em(1.1);
-    let head =
-        Track::rest().at_least(LINK_BUTTON_HEIGHT * sketch.em).at_most(HIGHEST_COUNTER * sketch.em);
+    const MAX_COUNTER_HEIGHT: Em = Em(3.4);
+    const MIN_STEP_HEIGHT: Em = Em(1.1);
+    let head = Track::rest()
+        .at_least(LINK_BUTTON_HEIGHT * sketch.em)
+        .at_most(MAX_COUNTER_HEIGHT * sketch.em);
     let [head, stair] = area.rows(sketch.space.small, [head, Track::share(4.0)]);
     let mut rest = making.attempt.candidate.number;
     draw_counter(sketch, head, rest);
 
     // Each division gets a line of its own, like the steps of a stair. Without room for that, only
     // the latest division is written, over a single row of remainders.
-    let has_stair = stair.h >= LOWEST_STEP * sketch.em * wheels.count as f32;
+    let has_stair = stair.h >= MIN_STEP_HEIGHT * sketch.em * wheels.count as f32;
     let (latest, row) = stair.split_bottom(LINE_HEIGHT * sketch.em + sketch.space.tiny);
     let known = making.known_characters();
     for place in 0..known {
@@ -95,16 +96,17 @@ pub fn draw_hashes(
     making: &Making,
     wheels: &Wheels,
 ) {
-    const LOWEST_TRY: Em = Em(2.5);
-    const HIGHEST_TRY: Em = Em(5.0);
+    const MIN_TRY_HEIGHT: Em = Em(2.5);
+    const MAX_TRY_HEIGHT: Em = Em(5.0);
     const MOST_TRIES: usize = 3;
 
     /// The share of the height in which lines lead from the hash to the wheels.
     const FUNNEL: f32 = 0.18;
     let area = area.split_bottom(FUNNEL * area.h).0;
     let tries = making.earlier.len() + 1;
-    let shown = tries.min((area.h / (LOWEST_TRY * sketch.em)).max(1.0) as usize).min(MOST_TRIES);
-    let rows = area.bottom_part(HIGHEST_TRY * sketch.em * shown as f32);
+    let shown =
+        tries.min((area.h / (MIN_TRY_HEIGHT * sketch.em)).max(1.0) as usize).min(MOST_TRIES);
+    let rows = area.bottom_part(MAX_TRY_HEIGHT * sketch.em * shown as f32);
     sketch.hit_area(rows, SOURCE, "The hash");
     for (row, retry) in (tries - shown..tries).enumerate() {
         let is_latest = retry + 1 == tries;
@@ -139,12 +141,13 @@ pub fn draw_hashes(
 
 /// A hash, with the cut before the characters that are kept.
 fn draw_hash(sketch: &mut Sketch, cells: Area, hash: &str, length: usize, colour: Token) {
-    const WIDEST_CHARACTER: Em = Em(1.15);
+    const MAX_CHARACTER_WIDTH: Em = Em(1.15);
     const LINE_SHARE: f32 = 0.68;
-    const LARGEST: f32 = 1.5;
+    const MAX_TEXT_SCALE: f32 = 1.5;
     let pitch = cells.w / DIGEST_CHARACTERS as f32;
-    let scale =
-        (pitch / (WIDEST_CHARACTER * sketch.em)).min(LINE_SHARE * cells.h / sketch.em).min(LARGEST);
+    let scale = (pitch / (MAX_CHARACTER_WIDTH * sketch.em))
+        .min(LINE_SHARE * cells.h / sketch.em)
+        .min(MAX_TEXT_SCALE);
     let cut = DIGEST_CHARACTERS.saturating_sub(length);
     let (before, kept) = cells.split_left(pitch * cut as f32);
     let dropped = Text::soft(hash.get(..cut).unwrap_or_default()).scaled(scale);
@@ -162,9 +165,9 @@ fn draw_hash(sketch: &mut Sketch, cells: Area, hash: &str, length: usize, colour
 pub fn draw_stock(sketch: &mut Sketch, area: Area, making: &Making) {
     const COLUMNS: usize = 4;
     const MOST_ROWS: usize = 3;
-    const LOWEST_ROW: Em = Em(1.7);
-    const HIGHEST_KEY: Em = Em(2.6);
-    let tray = Track::share(6.0).at_least(LOWEST_ROW * sketch.em);
+    const MIN_ROW_HEIGHT: Em = Em(1.7);
+    const MAX_KEY_HEIGHT: Em = Em(2.6);
+    let tray = Track::share(6.0).at_least(MIN_ROW_HEIGHT * sketch.em);
     let [head, tray, chute] = area.rows(
         sketch.space.small,
         [Track::fixed(LINK_BUTTON_HEIGHT * sketch.em).optional(), tray, Track::rest()],
@@ -180,10 +183,10 @@ pub fn draw_stock(sketch: &mut Sketch, area: Area, making: &Making) {
 
     sketch.hit_area(tray, SOURCE, "The key pool");
     sketch.rect(tray, CARD_CORNER * sketch.em, Look::Plain.style());
-    let rows = ((tray.h / (LOWEST_ROW * sketch.em)) as usize).clamp(1, MOST_ROWS);
+    let rows = ((tray.h / (MIN_ROW_HEIGHT * sketch.em)) as usize).clamp(1, MOST_ROWS);
     let cells = tray.inset(sketch.space.small).grid(COLUMNS, rows, sketch.space.small);
     for (place, waiting) in making.stock.iter().enumerate().take(rows * COLUMNS) {
-        let pill = cells.cell(rows * COLUMNS - 1 - place).flattened_to(HIGHEST_KEY * sketch.em);
+        let pill = cells.cell(rows * COLUMNS - 1 - place).flattened_to(MAX_KEY_HEIGHT * sketch.em);
         let is_chosen = *waiting == making.attempt.candidate;
         let has_left_pool = making.known_characters() > 0;
         let look = if !is_chosen {

@@ -19,7 +19,7 @@ const KEYS: u64 = BASE * BASE;
 /// With more cells than this, neighbours in a row are joined, which keeps the path short.
 const MOST_SINGLE_CELLS: usize = 1_500;
 /// Lower cells have no gaps between them.
-const LOWEST_SINGLE_CELL_PX: f32 = 5.0;
+const MIN_SINGLE_CELL_HEIGHT_PX: f32 = 5.0;
 /// The digits that are written beside the square, the most important first.
 const TICKS: [u64; 6] = [0, 10, 35, 61, 23, 48];
 const TAKEN: Ink = Ink::with_alpha(Token::Soft, 190);
@@ -44,7 +44,7 @@ impl Square {
             is_marked[(number % KEYS) as usize] = true;
         }
 
-        let has_gaps = self.cell(0).h >= LOWEST_SINGLE_CELL_PX;
+        let has_gaps = self.cell(0).h >= MIN_SINGLE_CELL_HEIGHT_PX;
         let marked = is_marked.iter().filter(|marked| **marked).count();
         let joins_neighbours = !has_gaps || marked > MOST_SINGLE_CELLS;
         let inset = if has_gaps { 0.5 } else { 0.0 };

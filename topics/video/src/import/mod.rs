@@ -5,7 +5,7 @@
 mod playlist;
 mod rules;
 
-use crate::settings::{LONGEST_SEGMENT_SECONDS, MOST_SEGMENTS_BEHIND, Setting};
+use crate::settings::{MAX_SEGMENT_SECONDS, MOST_SEGMENTS_BEHIND, Setting};
 use explainer::own_data::{
     Finding, Fit, Import, Imported, InputMode, OwnData, Reading, Text, judge,
 };
@@ -97,7 +97,7 @@ fn read(text: &Text) -> Result<Reading, String> {
     }
 
     if let Some(usual) = playlist.usual_duration() {
-        let length = (usual.round() as i64).clamp(1, LONGEST_SEGMENT_SECONDS);
+        let length = (usual.round() as i64).clamp(1, MAX_SEGMENT_SECONDS);
         limits.push(format!(
             "The run uses segments of {length} s, the nearest that it has to the usual length."
         ));

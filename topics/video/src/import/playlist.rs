@@ -10,7 +10,7 @@ use sim::decimal;
 const MOST_VARIANTS: usize = 1_000;
 /// A player should begin this many target durations before the end of a live playlist.
 const TARGETS_BEHIND: f64 = 3.0;
-const LONGEST_SECONDS: f64 = 86_400.0;
+const MAX_SECONDS: f64 = 86_400.0;
 const SOUND_CODECS: [&str; 7] = ["mp4a", "ac-3", "ec-3", "ac-4", "opus", "flac", "alac"];
 const VARIANT_ATTRIBUTES: [&str; 4] = ["BANDWIDTH", "RESOLUTION", "CODECS", "AUDIO"];
 /// Attributes whose value is a quoted string in every tag.
@@ -68,7 +68,7 @@ fn attribute<'a>(list: &'a str, name: &str) -> Option<&'a str> {
 
 fn seconds(text: &str) -> Option<f64> {
     let number = text.trim_start().split([',', ' ', '\t', '\\', '"']).next()?;
-    decimal::parse(number).filter(|seconds| (0.0..=LONGEST_SECONDS).contains(seconds))
+    decimal::parse(number).filter(|seconds| (0.0..=MAX_SECONDS).contains(seconds))
 }
 
 impl Playlist {

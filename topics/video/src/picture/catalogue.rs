@@ -15,7 +15,7 @@ use sketch::sizes::{BADGE_RADIUS, CELL_CORNER, DOT_RADIUS, MEDIUM};
 use sketch::{Area, Key, Look, Path, Place, Point, Sketch, Style, Text, Track, faded, tint};
 
 /// The bill's curve leaves room for its label.
-const HIGHEST_BILL: f32 = 0.75;
+const MAX_BILL_SHARE: f32 = 0.75;
 /// Smaller bills share one scale, so that a saving can be seen.
 const LEAST_SCALE_DOLLARS: u32 = 5_000;
 const EDGE_SERVERS: usize = 3;
@@ -162,7 +162,7 @@ fn draw_bill(sketch: &mut Sketch, world: &World, rooms: &Rooms) {
     let bill = world.bill();
     let plot = rooms.bill;
     let highest = bills.iter().map(Bill::total).fold(LEAST_SCALE_DOLLARS, u32::max);
-    let per_dollar = plot.h * HIGHEST_BILL * between(world.now, 0, MONTH) / highest as f32;
+    let per_dollar = plot.h * MAX_BILL_SHARE * between(world.now, 0, MONTH) / highest as f32;
     let point = |kept: u32, amount: u32| {
         Point::new(rooms.line_x(kept), plot.bottom() - amount as f32 * per_dollar)
     };
@@ -200,7 +200,7 @@ fn draw_bill(sketch: &mut Sketch, world: &World, rooms: &Rooms) {
         Style::line(Token::Ink, MEDIUM),
     );
     sketch.circle(top, DOT_RADIUS * sketch.em, Style::filled(Token::Ink));
-    let beside = Point::new(top.x, plot.y + plot.h * (1.0 - HIGHEST_BILL) / 2.0);
+    let beside = Point::new(top.x, plot.y + plot.h * (1.0 - MAX_BILL_SHARE) / 2.0);
     let place =
         if top.x < plot.middle().x { Place::right_of(beside) } else { Place::left_of(beside) };
     sketch.label(Text::name(&format!("The month’s bill: {}", written(bill.total()))), place);

@@ -10,7 +10,7 @@ use sim::{Micros, SECOND};
 use sketch::sizes::{CELL_CORNER, HAIRLINE, MARK_ARM, MEDIUM, THIN};
 use sketch::{Area, Em, Path, Place, Point, Sketch, Style, Text, TimeScale, Track};
 
-const LOWEST_RUNG: Em = Em(1.1);
+const MIN_RUNG_HEIGHT: Em = Em(1.1);
 const PLAYHEAD_RADIUS: Em = Em(0.65);
 const TRAIL_DOT: Em = Em(0.16);
 const CAMERA_WIDTH: Em = Em(1.5);
@@ -166,7 +166,7 @@ fn rung_rows(sketch: &Sketch, world: &World, plot: Area, lowest: usize) -> Vec<A
     let playback = &world.playback;
     let share = |rung| playback.bitrate(rung) as f32 / playback.bitrate(playback.best()) as f32;
     let rungs = lowest..playback.ladder.len();
-    let least = (LOWEST_RUNG * sketch.em).min(plot.h / rungs.len() as f32);
+    let least = (MIN_RUNG_HEIGHT * sketch.em).min(plot.h / rungs.len() as f32);
     let rows = plot.rows_of(
         0.0,
         rungs.clone().rev().map(|rung| Track::share(share(rung)).at_least(least)).collect(),

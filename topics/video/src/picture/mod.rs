@@ -23,13 +23,13 @@ use sim::decimal::fixed;
 use sketch::sizes::LINE_HEIGHT;
 use sketch::{Area, Em, Path, Place, Point, Size, Sketch, Style, Text, Track};
 
-const LOWEST_LADDER: Em = Em(5.8);
+const MIN_LADDER_HEIGHT: Em = Em(5.8);
 const PIPE_WIDTH: Em = Em(0.9);
-const NARROWEST_TANK: Em = Em(5.6);
+const MIN_TANK_WIDTH: Em = Em(5.6);
 /// A lower picture has its note in one line at the top.
 const ROOMY_HEIGHT: Em = Em(25.0);
 const SCREEN_ASPECT: f32 = 1.6;
-const NARROWEST_SCREEN: f32 = 1.3;
+const MIN_SCREEN_ASPECT: f32 = 1.3;
 const CLOSE_UP_GAP: Em = Em(1.3);
 
 /// What is drawn above the buffer and the screen.
@@ -89,7 +89,7 @@ impl Rooms {
         }
         let live_row = if world.settings.is_live() { LINE_HEIGHT * em } else { 0.0 };
         let film = if has_ladder(world, view) {
-            Track::share(0.8).at_least(LOWEST_LADDER * em + live_row)
+            Track::share(0.8).at_least(MIN_LADDER_HEIGHT * em + live_row)
         } else {
             Track::share(if world.settings.is_live() { 0.7 } else { 0.5 })
         };
@@ -109,7 +109,7 @@ impl Rooms {
             ],
         );
 
-        let tank = Track::rest().at_least(NARROWEST_TANK * em);
+        let tank = Track::rest().at_least(MIN_TANK_WIDTH * em);
         let [chart, tank, right] =
             lower.columns(space.large, [Track::share(2.9), tank, Track::share(1.7)]);
         let (bandwidth_title, chart) = chart.split_top(LINE_HEIGHT * em);
@@ -152,7 +152,7 @@ impl Rooms {
             ],
         );
 
-        let screen = right.bottom_part(right.h.min(right.w / NARROWEST_SCREEN));
+        let screen = right.bottom_part(right.h.min(right.w / MIN_SCREEN_ASPECT));
         let (bandwidth_title, chart) = film.split_top(LINE_HEIGHT * sketch.em);
         let (_, plot) = chart.split_left(sketch.width_of(&Text::soft("30")) + sketch.space.medium);
         let none = names.top_part(0.0);

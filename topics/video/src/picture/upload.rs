@@ -14,11 +14,11 @@ use sim::{Micros, SECOND};
 use sketch::sizes::{CELL_CORNER, HAIRLINE, MEDIUM};
 use sketch::{Area, Em, Look, Place, Sketch, Style, Text, TimeScale, Track, faded};
 
-const LOWEST_QUALITIES: Em = Em(4.4);
+const MIN_QUALITIES_HEIGHT: Em = Em(4.4);
 /// A smaller piece is a plain bar.
-const LOWEST_FRAMES: Em = Em(2.3);
+const MIN_WIDTH_WITH_FRAMES: Em = Em(2.3);
 const STRIP_HEIGHT: Em = Em(3.2);
-const HIGHEST_LANE: Em = Em(4.0);
+const MAX_LANE_HEIGHT: Em = Em(4.0);
 const GEAR_WIDTH: Em = Em(1.8);
 /// The time axis ends at a multiple of this.
 const AXIS_STEP: Micros = 35 * SECOND;
@@ -30,9 +30,9 @@ pub fn draw(sketch: &mut Sketch, world: &World) {
     let qualities = if is_cut {
         Track::fixed(STRIP_HEIGHT * sketch.em)
     } else {
-        Track::share(0.5).at_least(LOWEST_QUALITIES * sketch.em)
+        Track::share(0.5).at_least(MIN_QUALITIES_HEIGHT * sketch.em)
     };
-    let lanes = Track::rest().at_most(HIGHEST_LANE * sketch.em * world.settings.workers as f32);
+    let lanes = Track::rest().at_most(MAX_LANE_HEIGHT * sketch.em * world.settings.workers as f32);
     let gap = Track::fixed(sketch.space.small);
     let [head, qualities, _, note, _, lanes, _axis] = sketch
         .stage()
@@ -77,7 +77,7 @@ fn draw_pieces(sketch: &mut Sketch, world: &World, strip: Area) {
         .cells()
     {
         sketch.rect(piece, CELL_CORNER * sketch.em, Style::filled(Token::Soft));
-        if piece.w >= LOWEST_FRAMES * sketch.em {
+        if piece.w >= MIN_WIDTH_WITH_FRAMES * sketch.em {
             draw_frames(sketch, piece, LADDER.len() - 1, 1.0);
         }
     }
@@ -93,7 +93,7 @@ fn draw_qualities(sketch: &mut Sketch, world: &World, area: Area, names_width: f
         sketch.rect(cell, corner, Style::filled(Token::Wash).outlined(faded(colour), HAIRLINE));
         let done = between(world.now, job.begins + SETUP, job.ends);
         sketch.rect(cell.left_part(cell.w * done), corner, Style::filled(colour));
-        if cell.h >= LOWEST_FRAMES * sketch.em {
+        if cell.h >= MIN_WIDTH_WITH_FRAMES * sketch.em {
             draw_frames(sketch, cell, job.rung, done);
         }
         let name = Text::name(&world.quality_name(job.rung)).small().ink(colour);

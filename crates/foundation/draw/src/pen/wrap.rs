@@ -4,7 +4,7 @@ use super::measure_text;
 
 /// A word is split only if it is wider than this many times the text's size. In a narrower place, a
 /// caller does better to try a shorter wording.
-const NARROWEST_SPLIT: f32 = 14.0;
+const MIN_SPLIT_WORD_WIDTH: f32 = 14.0;
 /// In Chinese and Japanese, no line begins with one of these characters.
 const CLOSING: &str = "、。，．：；？！）」』】》ー々ゃゅょっャュョッ”’…,.:;?!)%";
 /// In Chinese and Japanese, no line ends with one of these characters.
@@ -20,7 +20,7 @@ pub fn is_wide(letter: char) -> bool {
 /// do not fit on one line.
 pub fn wrap(text: &str, room: f32, size: f32, weight: u16) -> Vec<String> {
     let fits = |text: &str| measure_text(text, size, weight) <= room;
-    let keeps_words_whole = room < NARROWEST_SPLIT * size;
+    let keeps_words_whole = room < MIN_SPLIT_WORD_WIDTH * size;
 
     let mut lines = Vec::new();
     for phrase in text.split(' ') {

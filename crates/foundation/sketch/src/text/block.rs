@@ -1,6 +1,6 @@
 //! Typesets a [`Text`]: breaks it into lines, measures it, and turns it into shapes.
 
-use super::{Background, Phrase, SMALL, SMALLEST_PX, Text};
+use super::{Background, MIN_FONT_SIZE_PX, Phrase, SMALL, Text};
 use crate::sizes::{LINE_HEIGHT, PILL_HEIGHT};
 use crate::{Area, Em, Size, Sketch};
 use draw::note::NoteMark;
@@ -147,6 +147,6 @@ impl Sketch {
         // On a phone, a note is no larger than ordinary text.
         let max_scale = if phrase.is_note && self.size == Size::Phone { 1.0 } else { f32::MAX };
         let scale = (phrase.scale * factor).min(max_scale).max(SMALL);
-        (scale * self.em).max(SMALLEST_PX)
+        (scale * self.em).max(MIN_FONT_SIZE_PX)
     }
 }

@@ -1,6 +1,6 @@
 //! Turns imported requests into the arrivals of a run.
 
-use super::LONGEST_MS;
+use super::MAX_DURATION_MS;
 use crate::arrivals::ImportedArrivals;
 use crate::traffic::MOST_REQUESTS;
 use explainer::words::count;
@@ -80,7 +80,7 @@ impl Requests {
 
     /// The part of the requests that a run plays, and the user who sends the most of those.
     pub fn arrivals(&self, users: usize) -> (ImportedArrivals, u32) {
-        let played = busiest(&self.all, LONGEST_MS - 1_000);
+        let played = busiest(&self.all, MAX_DURATION_MS - 1_000);
         let played = &played[..played.len().min(MOST_REQUESTS)];
 
         // Users are numbered by how much they send, so that user 1 is the busiest.

@@ -8,7 +8,7 @@ use explainer::own_data::{Imported, judge};
 use explainer::words::count;
 use parsers::records::Operation as Kind;
 
-const LONGEST_KEY: usize = 1_024;
+const MAX_KEY_LENGTH: usize = 1_024;
 /// If at least this share of all keys are numbers, the others are taken for mistakes, such as a
 /// header.
 const MIN_NUMERIC_SHARE: f64 = 0.8;
@@ -59,7 +59,7 @@ fn is_rounded(key: &str) -> bool {
 
 impl Collected {
     pub fn add(&mut self, kind: Kind, key: &str) -> Result<(), String> {
-        if key.is_empty() || key.len() > LONGEST_KEY {
+        if key.is_empty() || key.len() > MAX_KEY_LENGTH {
             return Err("a key of 1 to 1,024 bytes was expected".into());
         } else if is_rounded(key) {
             return Err("a spreadsheet has rounded this key; format the column as text, and \

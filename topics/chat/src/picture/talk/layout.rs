@@ -10,13 +10,13 @@ const LEFT_TO_RIGHT: [usize; 4] = [0, 1, 3, 2];
 // The heights of the rows, as multiples of the store's.
 const PHONES_WEIGHT: f32 = 2.2;
 const SERVERS_WEIGHT: f32 = 1.3;
-const LOWEST_SERVERS: Em = Em(4.8);
-const LOWEST_RING: Em = Em(4.9);
-const LOWEST_LOG: Em = Em(4.3);
+const MIN_SERVERS_HEIGHT: Em = Em(4.8);
+const MIN_RING_HEIGHT: Em = Em(4.9);
+const MIN_LOG_HEIGHT: Em = Em(4.3);
 /// A phone is as wide as its title bar needs, and wider by a share of its height.
 const PHONE_HEAD_WIDTH: Em = Em(7.0);
 const PHONE_WIDENING: f32 = 0.6;
-const WIDEST_PHONE: Em = Em(16.0);
+const MAX_PHONE_WIDTH: Em = Em(16.0);
 /// A rack's height, as a share of its row's, and its greatest width, as a share of its column's.
 const RACK_HEIGHT_SHARE: f32 = 0.27;
 const RACK_WIDTH_SHARE: f32 = 0.33;
@@ -70,11 +70,11 @@ impl Layout {
         let em = sketch.em;
         let space = sketch.space;
         let store = match (has_ring, talk.settings.has_log()) {
-            (true, _) => Track::rest().at_least(LOWEST_RING * em),
-            (false, true) => Track::rest().at_least(LOWEST_LOG * em),
+            (true, _) => Track::rest().at_least(MIN_RING_HEIGHT * em),
+            (false, true) => Track::rest().at_least(MIN_LOG_HEIGHT * em),
             (false, false) => Track::fixed(ICON * em),
         };
-        let servers = Track::share(SERVERS_WEIGHT).at_least(LOWEST_SERVERS * em);
+        let servers = Track::share(SERVERS_WEIGHT).at_least(MIN_SERVERS_HEIGHT * em);
         let [phones, servers, store] =
             stage.rows(0.0, [Track::share(PHONES_WEIGHT), servers, store]);
         let caption =
@@ -85,7 +85,7 @@ impl Layout {
         );
 
         let devices = talk.clients.len();
-        let widest = (PHONE_HEAD_WIDTH * em + PHONE_WIDENING * phones.h).min(WIDEST_PHONE * em);
+        let widest = (PHONE_HEAD_WIDTH * em + PHONE_WIDENING * phones.h).min(MAX_PHONE_WIDTH * em);
         let phone = |device: usize| {
             let mut in_use = LEFT_TO_RIGHT.into_iter().filter(|index| *index < devices);
             let column = in_use.position(|index| index == device).unwrap_or(0);

@@ -18,7 +18,7 @@ use sketch::{Area, Em, Look, Place, Point, Size, Sketch, Style, Text, hue};
 /// A screen has room for at least this many bubbles.
 const FEWEST_ROWS: usize = 2;
 const KEYS_IN_A_ROW: usize = 7;
-const HIGHEST_ROW: Em = Em(4.8);
+const MAX_ROW_HEIGHT: Em = Em(4.8);
 /// A lower bubble has only one line.
 const TWO_LINE_BUBBLE: Em = Em(2.6);
 /// A bubble's height, as a share of its row's.
@@ -69,7 +69,7 @@ pub fn draw(sketch: &mut Sketch, talk: &Talk, index: usize, area: Area, shows_id
         .iter()
         .map(|client| client.device.screen().len() + client.missing.len())
         .fold(FEWEST_ROWS, usize::max);
-    let pitch = (screen.h / most as f32).min(HIGHEST_ROW * em).max(LINE_HEIGHT * em);
+    let pitch = (screen.h / most as f32).min(MAX_ROW_HEIGHT * em).max(LINE_HEIGHT * em);
     let hidden = bubbles.len().saturating_sub(((screen.h + THICK) / pitch) as usize);
     for (row, bubble) in bubbles.iter().skip(hidden).enumerate() {
         let row = Area { y: screen.y + pitch * row as f32, h: BUBBLE_SHARE * pitch, ..screen };

@@ -17,8 +17,8 @@ use sketch::{Area, Em, Look, Path, Place, Point, Sketch, Style, Text, Track, WIR
 
 /// The side of a sign on the ring, as a share of the ring's, and its limits.
 const SIGN_SHARE: f32 = 0.2;
-const SMALLEST_SIGN: Em = Em(1.05);
-const LARGEST_SIGN: Em = Em(1.5);
+const MIN_SIGN_SIZE: Em = Em(1.05);
+const MAX_SIGN_SIZE: Em = Em(1.5);
 /// The height of the row with the link to the explainer of hash rings.
 const LINK_ROW: Em = Em(1.8);
 const SHORT_NAME_WIDTH: Em = Em(2.5);
@@ -43,7 +43,7 @@ fn draw_sign(sketch: &mut Sketch, area: Area, corner: f32, style: Style, letter:
 pub fn draw_ring(sketch: &mut Sketch, talk: &Talk, square: Area, caption: Area) {
     let em = sketch.em;
     let ring = square.inset(BADGE_RADIUS * em);
-    let side = (SIGN_SHARE * square.h).min(LARGEST_SIGN * em).max(SMALLEST_SIGN * em);
+    let side = (SIGN_SHARE * square.h).min(MAX_SIGN_SIZE * em).max(MIN_SIGN_SIZE * em);
     let sign = |position: u64| {
         Area::around(ring.middle().on_circle(ring.w / 2.0, turn(position)), side, side)
     };

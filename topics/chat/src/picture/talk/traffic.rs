@@ -135,10 +135,10 @@ fn place_on_wire(layout: &Layout, flight: &Flight, share: f32, em: f32) -> sketc
 /// The text and style of the tag for a chat message: its first few characters, in its author's
 /// colour.
 fn message_tag(talk: &Talk, id: MessageId, shows_ids: bool) -> (String, Look) {
-    const LONGEST: usize = 8;
+    const MAX_QUOTE_LENGTH: usize = 8;
     let message = talk.message(id);
     let prefix = if shows_ids { talk.id_of(id) + ": " } else { String::new() };
-    let start: String = message.text.chars().take(LONGEST).collect();
+    let start: String = message.text.chars().take(MAX_QUOTE_LENGTH).collect();
     let ellipsis = if start.len() < message.text.len() { "…" } else { "" };
     (format!("{prefix}{start}{ellipsis}"), Look::Solid(hue(message.user)))
 }

@@ -13,7 +13,7 @@ const MOST_MESSAGES: usize = 40;
 /// Every reconnection sends a whole outbox again, so the messages alone do not limit the work of a
 /// run.
 const MOST_TRIES: u32 = 120;
-const LONGEST_TEXT: usize = 60;
+const MAX_TEXT_LENGTH: usize = 60;
 const SMALL_TALK: [&str; 12] = [
     "Lunch?", "Yes!", "Where?", "Park", "When?", "At 1", "Good", "Pizza?", "Soup", "Fine", "Bye",
     "Ciao",
@@ -93,9 +93,9 @@ impl Talk {
             return Err("the message is empty; type a few words".into());
         }
 
-        if length > LONGEST_TEXT {
+        if length > MAX_TEXT_LENGTH {
             return Err(format!(
-                "the message has {length} characters; shorten it to {LONGEST_TEXT}"
+                "the message has {length} characters; shorten it to {MAX_TEXT_LENGTH}"
             ));
         }
 

@@ -226,9 +226,9 @@ impl Talk {
 
     /// A message's text in quotation marks, cut to a length that suits a sentence.
     pub fn quoted(&self, message: MessageId) -> String {
-        const LONGEST: usize = 16;
+        const MAX_QUOTE_LENGTH: usize = 16;
         let text = &self.message(message).text;
-        let start: String = text.chars().take(LONGEST).collect();
+        let start: String = text.chars().take(MAX_QUOTE_LENGTH).collect();
         let ellipsis = if start.len() < text.len() { "…" } else { "" };
         format!("“{start}{ellipsis}”")
     }

@@ -88,7 +88,7 @@ const PER_SIZE: [(&str, &str, f64); 6] = [
     ("hash", "hash", 64.0),
 ];
 /// Below this many bytes, finding the data on a drive takes longer than reading it.
-const SMALLEST_SEQUENTIAL_READ: f64 = 100e3;
+const MIN_SEQUENTIAL_READ_BYTES: f64 = 100e3;
 /// The sizes in bytes for which the sources give the time of a random read.
 const PAGE_SIZES: std::ops::RangeInclusive<f64> = 4_000.0..=8_192.0;
 
@@ -251,7 +251,7 @@ fn meant(words: &[&str], tokens: &[Token], numbers: NumberSet) -> Option<Value> 
     if key == "net-mb" && numbers == NumberSet::Today {
         return measured(named("zone send"));
     }
-    let is_small_drive_read = is_among(key, "ssd-mb disk-mb") && size < SMALLEST_SEQUENTIAL_READ;
+    let is_small_drive_read = is_among(key, "ssd-mb disk-mb") && size < MIN_SEQUENTIAL_READ_BYTES;
     if has(tokens, "random randomly") || is_small_drive_read {
         // The time of a random read does not scale with its size.
         let is_ssd_page = key == "ssd-mb" && PAGE_SIZES.contains(&size);

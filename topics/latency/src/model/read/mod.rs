@@ -50,14 +50,14 @@ use token::{Kind, Token, at, before, has, span_of};
 use value::copies;
 
 /// All runs of a step together may take at most this many ns.
-const LONGEST: f64 = MOST_TIMES as f64 * 3_600.0 * SECOND;
+const MAX_TOTAL_NS: f64 = MOST_TIMES as f64 * 3_600.0 * SECOND;
 
 /// Reads a single time with its unit. Returns it in ns.
 pub fn time_ns(text: &str) -> Option<f64> {
     let time = Notation::typed(&[]).parse(text).ok()?;
     time.unit?
         .convert(time.number.value, Unit::NANOSECOND)
-        .filter(|ns| (0.0..=LONGEST).contains(ns))
+        .filter(|ns| (0.0..=MAX_TOTAL_NS).contains(ns))
 }
 
 /// Reads a line by itself.
@@ -126,7 +126,7 @@ pub fn budget(text: &str, mentions: &[Mention], numbers: NumberSet) -> Result<f6
     if let [only] = phrases.iter().filter_map(Token::value).collect::<Vec<_>>()[..]
         && only.varies()
         && let Some(longest) = times(&text[after_label(text)..]).into_iter().reduce(f64::max)
-        && longest <= LONGEST
+        && longest <= MAX_TOTAL_NS
     {
         return Ok(longest);
     }
@@ -136,7 +136,7 @@ pub fn budget(text: &str, mentions: &[Mention], numbers: NumberSet) -> Result<f6
     let time = Parser::new(text, numbers)
         .time(&phrase::join(text, tokens, numbers)?)
         .ok()
-        .filter(|value| !value.varies() && value.amount * SECOND <= LONGEST);
+        .filter(|value| !value.varies() && value.amount * SECOND <= MAX_TOTAL_NS);
     time.map(|value| value.fixed_ns().unwrap_or(value.amount * SECOND)).ok_or_else(|| {
         Problem::new(&(0..text.len()), "a budget needs one time, such as “budget 200 ms”")
     })
@@ -407,10 +407,9 @@ fn timed<'a>(
             "a hit ratio belongs to a single step: put that step on a line of its own",
         ));
     }
-    if !delays
-        .iter()
-        .all(|delay| (0.0..=LONGEST).contains(&(delay.time.quantile(0.99) * f64::from(step.times))))
-    {
+    if !delays.iter().all(|delay| {
+        (0.0..=MAX_TOTAL_NS).contains(&(delay.time.quantile(0.99) * f64::from(step.times)))
+    }) {
         return Err(Problem::new(&whole, "a step takes from 0 to 100,000 hours"));
     }
     (step.delays, step.origins) =

@@ -24,7 +24,7 @@ type Match = Result<Option<(usize, Kind)>, Problem>;
 type Rule<'a> = &'a dyn Fn(&str, &[Token], &[Token]) -> Match;
 
 /// The most tokens in a name of the table.
-const LONGEST_NAME: usize = 6;
+const MAX_NAME_TOKENS: usize = 6;
 
 /// Replaces each phrase with a single token.
 pub fn join<'a>(
@@ -96,7 +96,7 @@ fn full_name(line: &str, earlier: &[Token], rest: &[Token], numbers: NumberSet) 
     if !at(rest, 0).is_word() || !begins_operand(earlier, rest) {
         return Ok(None);
     }
-    for length in (2..=LONGEST_NAME.min(rest.len())).rev() {
+    for length in (2..=MAX_NAME_TOKENS.min(rest.len())).rev() {
         let (name, after) = rest.split_at(length);
         let ends =
             |next: &Token| next.kind == Kind::Plus || (next.is(",") && at(after, 1).is_word());

@@ -12,7 +12,7 @@ use estimate::notepad::{
 use std::ops::Range;
 
 /// A line may have at most this many bytes.
-const LONGEST_LINE: usize = 2_000;
+const MAX_LINE_LENGTH: usize = 2_000;
 
 /// One line of the request, and what its position says about it.
 #[derive(Clone, Default)]
@@ -83,7 +83,7 @@ impl Source {
             is_set_apart: body.starts_with("**") || body.starts_with("| **"),
             ..Source::default()
         };
-        if typed.len() > LONGEST_LINE {
+        if typed.len() > MAX_LINE_LENGTH {
             source.text = body.into();
             return source;
         }
@@ -171,7 +171,7 @@ impl Source {
     /// The words before the value.
     pub(super) fn label(&self) -> &str {
         let text = self.text.as_str();
-        if text.len() > LONGEST_LINE {
+        if text.len() > MAX_LINE_LENGTH {
             return "";
         }
         let begins_value = |(at, letter): &(usize, char)| {
@@ -207,7 +207,7 @@ impl Source {
 }
 
 fn has_time(line: &&str) -> bool {
-    line.len() <= LONGEST_LINE && !read::times(line).is_empty()
+    line.len() <= MAX_LINE_LENGTH && !read::times(line).is_empty()
 }
 
 /// Whether the sign at the start of this line is a bullet, although it looks like an operator.
@@ -257,7 +257,7 @@ fn settled_role(
             Some((Role::Text, "not used: beside a load test, only its percentiles count"))
         }
         Some(LaterRow | Skipped) => Some((Role::Text, "")),
-        _ if source.typed.len() > LONGEST_LINE => fault("a line has 2,000 characters at most"),
+        _ if source.typed.len() > MAX_LINE_LENGTH => fault("a line has 2,000 characters at most"),
         Some(Summary) => fault("this summary has no percentiles: “wrk --latency” prints them"),
         Some(Table(known)) => Some((Role::Step(Box::new(Step::measured(known.clone()))), "")),
         None => None,
@@ -304,7 +304,7 @@ pub fn all(text: &str, numbers: NumberSet) -> Vec<Source> {
 fn label_percentiles(sources: &mut [Source]) {
     let mut heading = String::new();
     for source in sources {
-        if !source.text.contains('/') || source.text.len() > LONGEST_LINE {
+        if !source.text.contains('/') || source.text.len() > MAX_LINE_LENGTH {
             continue;
         }
         if source.settled.is_none()

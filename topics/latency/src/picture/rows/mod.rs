@@ -24,7 +24,7 @@ use explainer::words::whole_percent;
 use sketch::sizes::{HAIRLINE, THIN};
 use sketch::{Area, Em, Place, Point, Size, Sketch, Style, Text, Track, WIRE, faded};
 
-const LOWEST_ROW: Em = Em(1.5);
+const MIN_ROW_HEIGHT: Em = Em(1.5);
 const THICKEST_BAR: Em = Em(2.8);
 const ICON_RADIUS: Em = Em(1.7);
 const QUESTION_RADIUS: Em = Em(0.95);
@@ -80,7 +80,7 @@ impl Layout {
             .enumerate()
             .filter(|(_, line)| matches!(line.kind, Kind::Step | Kind::Faulty(_)));
         let lines: Vec<_> = drawn.map(|(index, _)| index).collect();
-        let least = LOWEST_ROW * sketch.em * lines.len() as f32;
+        let least = MIN_ROW_HEIGHT * sketch.em * lines.len() as f32;
         let tracks = [
             sketch
                 .note_row(note::LINES)

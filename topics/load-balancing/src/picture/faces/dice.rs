@@ -88,7 +88,7 @@ fn tilt(face: &Face, [left, right]: [usize; 2]) -> f32 {
 
 /// One pan of the scales, which hangs from `hook`.
 fn draw_pan(sketch: &mut Sketch, face: &Face, hook: Point, server: Option<usize>, is_chosen: bool) {
-    const SMALLEST_RADIUS_WITH_COUNTS: Em = Em(4.6);
+    const MIN_RADIUS_WITH_COUNTS: Em = Em(4.6);
     let em = sketch.em;
     let radius = face.radius;
     let colour = server.map_or(Token::Soft, hue);
@@ -109,7 +109,7 @@ fn draw_pan(sketch: &mut Sketch, face: &Face, hook: Point, server: Option<usize>
     let mut below = middle.down(0.12 * radius);
     if let Some(open) = server.map(|server| face.load(server)) {
         draw_heap(sketch, middle.up(HAIRLINE), 1.5 * PAN * radius, open, colour);
-        if radius >= SMALLEST_RADIUS_WITH_COUNTS * em {
+        if radius >= MIN_RADIUS_WITH_COUNTS * em {
             let number = grouped(open as i64);
             let text = Text::new(&format!("{number} open")).or(&number).small();
             let place = Place::at(below.down(TIGHT_LINE * em / 2.0))
@@ -128,10 +128,11 @@ fn draw_pan(sketch: &mut Sketch, face: &Face, hook: Point, server: Option<usize>
 
 /// A triangular heap with a dot for each open request. `base` is the middle of its lower edge.
 fn draw_heap(sketch: &mut Sketch, base: Point, width: f32, count: u64, colour: Token) {
-    const WIDEST_ROW: u64 = 12;
+    const MAX_ROW_LENGTH: u64 = 12;
 
     // The shortest bottom row whose triangle holds all dots.
-    let bottom_row = (1..WIDEST_ROW).find(|row| row * (row + 1) / 2 >= count).unwrap_or(WIDEST_ROW);
+    let bottom_row =
+        (1..MAX_ROW_LENGTH).find(|row| row * (row + 1) / 2 >= count).unwrap_or(MAX_ROW_LENGTH);
     let step = width / bottom_row.max(3) as f32;
     let row = |level: u64| {
         let length = bottom_row - level;

@@ -14,9 +14,9 @@ const RING_SAMPLES: u32 = 128;
 /// From top to bottom: the key, a funnel for the hash function, the hash, and an arrow to the
 /// chosen server in a row of all servers. In a low housing, the upper parts are left out.
 pub fn draw_table(sketch: &mut Sketch, face: &Face) {
-    const SMALLEST_RADIUS_WITH_REMAINDERS: Em = Em(5.5);
-    const LOWEST_WITH_KEY: Em = Em(2.0);
-    const LOWEST_WITH_FUNNEL: Em = Em(5.4);
+    const MIN_RADIUS_WITH_REMAINDERS: Em = Em(5.5);
+    const MIN_HEIGHT_WITH_KEY: Em = Em(2.0);
+    const MIN_HEIGHT_WITH_FUNNEL: Em = Em(5.4);
 
     let Sketch { em, space, .. } = *sketch;
     let servers = face.servers();
@@ -26,7 +26,7 @@ pub fn draw_table(sketch: &mut Sketch, face: &Face) {
     for server in 0..servers {
         let cell = table.column(server, servers);
         draw_chip(sketch, cell.narrowed_to(0.88 * cell.w), server, face.look_of(server));
-        if face.radius >= SMALLEST_RADIUS_WITH_REMAINDERS * em && !face.lane.pool.is_weighted() {
+        if face.radius >= MIN_RADIUS_WITH_REMAINDERS * em && !face.lane.pool.is_weighted() {
             sketch.label(
                 Text::soft(&server.to_string()).optional(),
                 Place::below(cell).within(cell.w),
@@ -38,8 +38,8 @@ pub fn draw_table(sketch: &mut Sketch, face: &Face) {
         return sketch.label(Text::soft("hash").optional(), Place::inside(room));
     };
     let (key, hash) = face.balancer.key_and_hash(decision.user);
-    let has_funnel = room.h >= LOWEST_WITH_FUNNEL * em;
-    if room.h >= LOWEST_WITH_KEY * em {
+    let has_funnel = room.h >= MIN_HEIGHT_WITH_FUNNEL * em;
+    if room.h >= MIN_HEIGHT_WITH_KEY * em {
         draw_key(sketch, face, room.top_middle().down(space.small), &key);
         room = room.split_top(space.small + PILL_HEIGHT * em / 2.0).1;
     }
@@ -52,11 +52,11 @@ pub fn draw_table(sketch: &mut Sketch, face: &Face) {
 
 /// Draws the hash function as a funnel, with its result below. Returns the rest of `area`.
 fn draw_funnel(sketch: &mut Sketch, face: &Face, area: Area, hash: u32, server: usize) -> Area {
-    const WIDEST_FUNNEL: Em = Em(8.0);
+    const MAX_FUNNEL_WIDTH: Em = Em(8.0);
     let Sketch { em, space, .. } = *sketch;
     let (upper, rest) = area.split_top(area.h / 3.0);
     let (_, funnel) = upper.split_top(space.tiny);
-    let funnel = funnel.narrowed_to((0.7 * area.w).min(WIDEST_FUNNEL * em));
+    let funnel = funnel.narrowed_to((0.7 * area.w).min(MAX_FUNNEL_WIDTH * em));
     let outline = Path::in_area(funnel, &[(0.0, 0.0), (1.0, 0.0), (0.72, 1.0), (0.28, 1.0)]);
     sketch.path(&outline.close(), Look::Plain.style());
     sketch.label(Text::name("hash").small(), Place::inside(funnel));
@@ -85,7 +85,7 @@ pub fn draw_ring(sketch: &mut Sketch, face: &Face) {
     /// The edges of the ring, as shares of the radius.
     const INNER: f32 = 0.72;
     const OUTER: f32 = 0.88;
-    const SMALLEST_RADIUS_WITH_KEY: Em = Em(4.0);
+    const MIN_RADIUS_WITH_KEY: Em = Em(4.0);
     let Face { centre, radius, .. } = *face;
     let owner = |sample: u32| face.balancer.ring_owner(sample * (u32::MAX / RING_SAMPLES));
 
@@ -118,7 +118,7 @@ pub fn draw_ring(sketch: &mut Sketch, face: &Face) {
         decision.server,
         face.look_of(decision.server),
     );
-    if radius >= SMALLEST_RADIUS_WITH_KEY * sketch.em {
+    if radius >= MIN_RADIUS_WITH_KEY * sketch.em {
         draw_key(sketch, face, centre, &key);
     }
 }

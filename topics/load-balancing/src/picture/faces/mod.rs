@@ -116,7 +116,7 @@ fn draw_policy(sketch: &mut Sketch, face: &Face, family: Family, is_cramped: boo
 
 /// The latest pick in words, for a panel that is too low for scales or counts beside its timer.
 fn draw_pick(sketch: &mut Sketch, face: &Face) {
-    const LARGEST_CHIP: Em = Em(1.8);
+    const MAX_CHIP_SIZE: Em = Em(1.8);
     let Some(decision) = face.decision else { return };
     let text = match decision.pair {
         Some((first, second)) => {
@@ -125,14 +125,14 @@ fn draw_pick(sketch: &mut Sketch, face: &Face) {
         }
         None => Text::new("lowest report:").or("best:"),
     };
-    let (words, chip) = face.area.split_right(face.area.h.min(LARGEST_CHIP * sketch.em));
+    let (words, chip) = face.area.split_right(face.area.h.min(MAX_CHIP_SIZE * sketch.em));
     sketch.label(text.small().optional(), Place::inside(words));
     draw_chip(sketch, chip.fitted(1.0), decision.server, face.look_of(decision.server));
 }
 
 fn draw_sticky(sketch: &mut Sketch, face: &Face, decision: &Decision) {
-    const SMALLEST_RADIUS_WITH_WORDS: Em = Em(3.0);
-    let has_words = face.radius >= SMALLEST_RADIUS_WITH_WORDS * sketch.em;
+    const MIN_RADIUS_WITH_WORDS: Em = Em(3.0);
+    let has_words = face.radius >= MIN_RADIUS_WITH_WORDS * sketch.em;
     draw_cookie(
         sketch,
         face.at(0.0, if has_words { -0.2 } else { 0.0 }),

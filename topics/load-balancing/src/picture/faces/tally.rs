@@ -13,30 +13,30 @@ use sim::MS;
 use sketch::sizes::{CELL_CORNER, ICON, THICK};
 use sketch::{Area, Em, Place, Sketch, Style, Text, Track, hue};
 
-const WIDEST_COLUMN: Em = Em(3.2);
-const LOWEST_UNDER_TITLE: Em = Em(2.3);
-const NARROWEST_WITH_LETTER: Em = Em(0.9);
-const NARROWEST_WITH_COUNT: Em = Em(1.3);
-const NARROWEST_WITH_TIME: Em = Em(2.0);
-const LOWEST_WITH_VALUE: Em = Em(3.0);
+const MAX_COLUMN_WIDTH: Em = Em(3.2);
+const MIN_HEIGHT_UNDER_TITLE: Em = Em(2.3);
+const MIN_WIDTH_WITH_LETTER: Em = Em(0.9);
+const MIN_WIDTH_WITH_COUNT: Em = Em(1.3);
+const MIN_WIDTH_WITH_TIME: Em = Em(2.0);
+const MIN_HEIGHT_WITH_VALUE: Em = Em(3.0);
 
 pub fn draw(sketch: &mut Sketch, face: &Face, family: Family) {
     let Sketch { em, space, .. } = *sketch;
     let servers = face.servers();
-    let tracks = [sketch.lines(1).optional(), Track::rest().at_least(LOWEST_UNDER_TITLE * em)];
+    let tracks = [sketch.lines(1).optional(), Track::rest().at_least(MIN_HEIGHT_UNDER_TITLE * em)];
     let [heading, area] = face.area.rows(space.small, tracks);
     sketch.label(title(face, family).optional(), Place::inside(heading.padded(-space.small, 0.0)));
 
-    let area = area.narrowed_to(WIDEST_COLUMN * em * servers as f32);
+    let area = area.narrowed_to(MAX_COLUMN_WIDTH * em * servers as f32);
     let width = area.w / servers as f32;
-    let has_letters = width >= NARROWEST_WITH_LETTER * em && area.h >= 2.0 * (TIGHT_LINE * em);
+    let has_letters = width >= MIN_WIDTH_WITH_LETTER * em && area.h >= 2.0 * (TIGHT_LINE * em);
     let chip_height =
         if has_letters { (0.8 * width).min(ICON * em).max(TIGHT_LINE * em) } else { THICK };
     let is_count = matches!(family, Family::FewestOpen | Family::FirstFree);
-    let value_width = if is_count { NARROWEST_WITH_COUNT } else { NARROWEST_WITH_TIME };
+    let value_width = if is_count { MIN_WIDTH_WITH_COUNT } else { MIN_WIDTH_WITH_TIME };
     let has_values = family != Family::FewestBytes
         && width >= value_width * em
-        && area.h - chip_height >= LOWEST_WITH_VALUE * em;
+        && area.h - chip_height >= MIN_HEIGHT_WITH_VALUE * em;
 
     // A balancer's own counts are drawn as they are now, so that they agree with the servers beside
     // them.
@@ -96,10 +96,10 @@ fn draw_column(
     is_count: bool,
     colour: Token,
 ) -> Area {
-    const SMALLEST_DOT_PX: f32 = 5.0;
+    const MIN_DOT_SIZE_PX: f32 = 5.0;
     let room = room.narrowed_to(room.w * 2.0 / 3.0);
     let step = (room.h / top as f32).min(room.w);
-    if is_count && step >= SMALLEST_DOT_PX {
+    if is_count && step >= MIN_DOT_SIZE_PX {
         let dot = |index| room.bottom_middle().up(step * (index as f32 + 0.5));
         sketch.dots((0..load).map(dot), FILL * step / 2.0, colour);
         return room.bottom_part(step * load as f32);

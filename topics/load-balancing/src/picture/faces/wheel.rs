@@ -14,8 +14,8 @@ const INNER: f32 = 0.52;
 const OUTER: f32 = 0.9;
 /// The circle of arrows that shows the direction, as a share of the radius.
 const ARROWS: f32 = 0.3;
-const SMALLEST_RADIUS_WITH_ARROWS: Em = Em(4.0);
-const LARGEST_LETTER: f32 = 1.5;
+const MIN_RADIUS_WITH_ARROWS: Em = Em(4.0);
+const MAX_LETTER_SCALE: f32 = 1.5;
 
 pub fn draw(sketch: &mut Sketch, face: &Face) {
     let Face { centre, radius, .. } = *face;
@@ -32,13 +32,13 @@ pub fn draw(sketch: &mut Sketch, face: &Face) {
         let ring = radius * (INNER + OUTER) / 2.0;
         let room = (radius * (OUTER - INNER)).min((end - start) * std::f32::consts::TAU * ring);
         let text = Text::name(&letter(server))
-            .scaled((0.55 * room / sketch.em).min(LARGEST_LETTER))
+            .scaled((0.55 * room / sketch.em).min(MAX_LETTER_SCALE))
             .ink(look.text());
         let cell = Area::around(centre.on_circle(ring, (start + end) / 2.0), room, room);
         sketch.label(text.optional(), Place::inside(cell));
     }
 
-    if radius >= SMALLEST_RADIUS_WITH_ARROWS * sketch.em {
+    if radius >= MIN_RADIUS_WITH_ARROWS * sketch.em {
         sketch.circle(centre, ARROWS * radius, Style::line(Token::Line, THIN));
         for turn in [0.0, 0.25, 0.5, 0.75] {
             sketch.chevron(

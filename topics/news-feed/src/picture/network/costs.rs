@@ -12,7 +12,7 @@ use sketch::{Area, Em, Path, Place, Style, Text, Track, faded};
 
 pub const INDEX_COLOUR: Token = Token::Pink;
 const CAPTION_WIDTH: Em = Em(10.4);
-const WIDEST_LIST: Em = Em(1.1);
+const MAX_LIST_WIDTH: Em = Em(1.1);
 /// A list's card, as a share of its room.
 const LIST_SIZE: f32 = 0.8;
 /// The heights of the lines on a list's card, and their two ends, as shares of the card.
@@ -56,7 +56,7 @@ impl NetworkPicture<'_> {
             .count()
             .max(self.network.lists_from_one_end)
             .max(1);
-        let cards = cards.left_part(cards.w.min(most as f32 * (WIDEST_LIST * em)));
+        let cards = cards.left_part(cards.w.min(most as f32 * (MAX_LIST_WIDTH * em)));
         let mut lines = Path::default();
         for (index, ink) in inks.iter().enumerate() {
             let card = cards.column(index, most).scaled(LIST_SIZE);

@@ -19,7 +19,7 @@ use sketch::{Area, Em, Key, Place, Point, Sketch, Style, Text, Track, faded, tin
 /// The radius of a person, as a share of the root of the area that all people have.
 const PERSON_RADIUS: f32 = 0.027;
 const KEY_PERSON: Em = Em(1.05);
-const LOWEST_COSTS: Em = Em(2.6);
+const MIN_COSTS_HEIGHT: Em = Em(2.6);
 /// The height of the people's area, as a multiple of that of the costs.
 const MAP_WEIGHT: f32 = 6.0;
 const SHARDS_WEIGHT: f32 = 3.6;
@@ -49,7 +49,7 @@ pub fn draw(sketch: &mut Sketch, settings: &Settings, network: &Network, at: Mic
     let tracks = [
         sketch.note_row(1),
         people,
-        Track::rest().at_least(LOWEST_COSTS * sketch.em),
+        Track::rest().at_least(MIN_COSTS_HEIGHT * sketch.em),
         sketch.lines(1),
     ];
     let [note, people, costs, legend] = sketch.stage().rows(sketch.space.small, tracks);

@@ -15,7 +15,7 @@ use sketch::{Area, Em, Look, Path, Place, Point, Style, Text, faded, hue};
 const SHRUNK: f32 = 0.85;
 const APP_WIDTH: Em = Em(3.6);
 /// The most room that one list has in a request.
-const WIDEST_SLOT: Em = Em(1.1);
+const MAX_SLOT_WIDTH: Em = Em(1.1);
 // Sizes, as shares of that room.
 const REQUEST_GAP: f32 = 0.3;
 const LIST_RADIUS: f32 = 0.3;
@@ -75,8 +75,8 @@ impl NetworkPicture<'_> {
         // A request is as wide as its lists, and all requests of the whole search must fit.
         let slots: f32 =
             requests.iter().map(|(_, request)| request.users.len() as f32 + REQUEST_GAP).sum();
-        let slot = (tray.w / slots.max(1.0)).min(WIDEST_SLOT * self.sketch.em);
-        let height = (tray.h / 4.0).min(WIDEST_SLOT * self.sketch.em);
+        let slot = (tray.w / slots.max(1.0)).min(MAX_SLOT_WIDTH * self.sketch.em);
+        let height = (tray.h / 4.0).min(MAX_SLOT_WIDTH * self.sketch.em);
         let mut rest = tray.top_part(height).narrowed_to(slots * slot);
         for (hop, request) in requests {
             let lists = request.users.len();

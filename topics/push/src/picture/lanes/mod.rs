@@ -19,7 +19,7 @@ use layout::{Flow, Plan};
 use sketch::sizes::THIN;
 use sketch::{Area, Em, Place, Point, Sketch, Style, Text, TimeScale, WIRE};
 
-const WIDEST_PIPE: Em = Em(1.6);
+const MAX_PIPE_WIDTH: Em = Em(1.6);
 /// The distance between neighbouring pipes, as a multiple of their width.
 const PITCH: f32 = 1.5;
 /// How many pipes fit side by side: between two polls, along a lane of long polls, along any other
@@ -158,7 +158,7 @@ impl Canvas<'_> {
             Way::LongPoll => LONG_POLLS_ALONG,
             _ => PIPES_ALONG,
         };
-        let widest = (WIDEST_PIPE * self.sketch.em)
+        let widest = (MAX_PIPE_WIDTH * self.sketch.em)
             .min(self.plan.depth / PIPES_ACROSS)
             .min(self.plan.lead / 2.3);
         (self.plan.length / along.max(PIPES_ALONG)).min(widest)

@@ -17,7 +17,7 @@ const LIMIT: f32 = 0.45;
 /// The width of a stream's outlet, as a share of the stream's.
 const OUTLET: f32 = 0.6;
 /// A narrower pipe is a plain line.
-const NARROWEST_PIPE_PX: f32 = 7.5;
+const MIN_PIPE_WIDTH_PX: f32 = 7.5;
 
 impl Canvas<'_> {
     pub(super) fn draw_outages(&mut self) {
@@ -109,7 +109,7 @@ impl Canvas<'_> {
             None => Path::rounded(&[foot, bend, end], width),
         };
         self.draw_pipe(&route, outlets, colour);
-        if width >= NARROWEST_PIPE_PX {
+        if width >= MIN_PIPE_WIDTH_PX {
             self.draw_chevrons([foot, bend], 0.0, colour);
             if let Some(way_back) = answer {
                 self.draw_chevrons(way_back, 0.5, colour);
@@ -126,10 +126,10 @@ impl Canvas<'_> {
     fn draw_pipe(&mut self, route: &Path, outlets: Option<Path>, colour: Token) {
         let width = self.pipe_width();
         match outlets {
-            Some(outlets) if OUTLET * width >= NARROWEST_PIPE_PX => {
+            Some(outlets) if OUTLET * width >= MIN_PIPE_WIDTH_PX => {
                 signs::pipes(self.sketch, &[(&outlets, OUTLET * width), (route, width)], colour)
             }
-            _ if width >= NARROWEST_PIPE_PX || self.is_stream() => {
+            _ if width >= MIN_PIPE_WIDTH_PX || self.is_stream() => {
                 signs::pipes(self.sketch, &[(route, width)], colour)
             }
             _ => {

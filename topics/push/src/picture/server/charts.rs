@@ -14,7 +14,7 @@ use sketch::{Area, Em, Place, Sketch, Style, Text, Track, WIRE, hue, tint};
 /// How far back the chart of waits reaches.
 const HISTORY: Ms = 12_000;
 /// The axis of the waits gives way to stems of this height.
-const LOWEST_STEMS: Em = Em(1.5);
+const MIN_STEMS_HEIGHT: Em = Em(1.5);
 
 impl Design<'_> {
     /// Both designs have the same scale.
@@ -56,7 +56,7 @@ impl Design<'_> {
 
     /// A stem for each recent message, as high as its wait for a handler.
     pub(super) fn draw_waits(&self, sketch: &mut Sketch, area: Area) {
-        let stems = Track::rest().at_least(LOWEST_STEMS * sketch.em);
+        let stems = Track::rest().at_least(MIN_STEMS_HEIGHT * sketch.em);
         let [title, plot, axis] =
             area.rows(sketch.space.tiny, [sketch.lines(1), stems, sketch.lines(1).optional()]);
         let longest = self.server.longest_wait(self.schedule, self.now);

@@ -20,7 +20,7 @@ const STACK: Look = Look::Tinted(Token::Orange);
 const MOST_SELECTED: u32 = 1_024;
 /// The width of the busy connections, as a multiple of the idle ones.
 const BUSY_TO_IDLE: f32 = 4.0;
-const NARROWEST_IDLE: Em = Em(4.0);
+const MIN_IDLE_WIDTH: Em = Em(4.0);
 /// The side of a connection's square is at most this share of the height.
 const SOCKET_SHARE: f32 = 0.27;
 /// The radius of a connection or a gear, as a share of its square. The rest is for a mark or a ring
@@ -31,8 +31,8 @@ const INBOX_WEIGHT: f32 = 1.4;
 const FUNNEL_WEIGHT: f32 = 0.9;
 const LOOP_WEIGHT: f32 = 2.2;
 const STACK_WEIGHT: f32 = 0.8;
-const HIGHEST_LOOP: Em = Em(11.0);
-const HIGHEST_STACK: Em = Em(4.0);
+const MAX_LOOP_HEIGHT: Em = Em(11.0);
+const MAX_STACK_HEIGHT: Em = Em(4.0);
 /// An envelope's width, as a share of its connection's square, and as a multiple of its height.
 const ENVELOPE_SHARE: f32 = 0.6;
 const ENVELOPE_ASPECT: f32 = 1.4;
@@ -49,7 +49,7 @@ const GEAR_RING: f32 = 1.18;
 /// The size of a gear's letter, as a share of its radius, and at most as a multiple of ordinary
 /// text.
 const LETTER_TO_GEAR: f32 = 0.7;
-const LARGEST_LETTER: f32 = 1.55;
+const MAX_LETTER_SCALE: f32 = 1.55;
 const TURNS_PER_MESSAGE: f32 = 0.2;
 const AWAITED_RADIUS: Em = Em(0.85);
 const MOST_AWAITED: usize = 3;
@@ -63,16 +63,16 @@ impl Design<'_> {
         let has_threads = self.kind == Kind::Threads;
         let [title, body] = area.rows(sketch.space.tiny, [sketch.lines(1), Track::rest()]);
         let tracks =
-            [Track::share(BUSY_TO_IDLE), Track::rest().at_least(NARROWEST_IDLE * sketch.em)];
+            [Track::share(BUSY_TO_IDLE), Track::rest().at_least(MIN_IDLE_WIDTH * sketch.em)];
         let [busy, idle] = body.columns(sketch.space.tiny, tracks);
         let side = (busy.w / f32::from(BUSY)).min(SOCKET_SHARE * body.h);
         let square = Track::fixed(side);
         let [middle, bottom] = if has_threads {
-            [square, Track::share(STACK_WEIGHT).at_most(HIGHEST_STACK * sketch.em)]
+            [square, Track::share(STACK_WEIGHT).at_most(MAX_STACK_HEIGHT * sketch.em)]
         } else {
             [
                 Track::share(FUNNEL_WEIGHT),
-                Track::share(LOOP_WEIGHT).at_most(HIGHEST_LOOP * sketch.em),
+                Track::share(LOOP_WEIGHT).at_most(MAX_LOOP_HEIGHT * sketch.em),
             ]
         };
 
@@ -208,7 +208,7 @@ impl Design<'_> {
         let Some(Job { message, handled, is_in_call }) = job else {
             return sketch.gear(centre, radius, 0.0, Look::Plain);
         };
-        let scale = (LETTER_TO_GEAR * radius / sketch.em).min(LARGEST_LETTER);
+        let scale = (LETTER_TO_GEAR * radius / sketch.em).min(MAX_LETTER_SCALE);
         let worked = handled.began + message.work;
         let look =
             Look::Solid(if is_in_call { Token::Red } else { hue(message.connection.into()) });

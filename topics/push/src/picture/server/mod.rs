@@ -12,7 +12,7 @@ use explainer::View;
 use explainer::words::count;
 use sketch::{Em, Sketch, Track};
 
-const LONGEST_NOTE: Em = Em(36.0);
+const ONE_LINE_NOTE_WIDTH: Em = Em(36.0);
 /// The width of the mechanism, as a multiple of the charts beside it.
 const MECHANISM_TO_CHARTS: f32 = 2.5;
 
@@ -37,7 +37,7 @@ pub fn draw(sketch: &mut Sketch, view: &View, server: &Server, now: Ms) {
     let has_memory = view.parts.has(Extra::Memory);
     let has_waits = view.parts.has(Extra::Waits);
     let space = sketch.space;
-    let [note, stage] = note_and_stage(sketch, LONGEST_NOTE);
+    let [note, stage] = note_and_stage(sketch, ONE_LINE_NOTE_WIDTH);
     let panels = stage.grid(1, server.designs.len(), space.small);
     let mut words = String::new();
     for (area, (kind, schedule)) in panels.cells().zip(&server.designs) {

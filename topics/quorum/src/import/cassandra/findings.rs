@@ -20,7 +20,7 @@ use parsers::configuration::{Statement, seconds_as_millis};
 type Configuration = parsers::configuration::Configuration<Settings>;
 
 /// `level::overlap` tries every split of the replicas, so it gets no larger factors.
-const LARGEST_FACTOR: u8 = 9;
+const MAX_REPLICATION_FACTOR: u8 = 9;
 
 /// Statements that are risky by themselves: the statement's name, the headline, and the reason.
 const RISKS: [(&str, &str, &str); 4] = [
@@ -202,7 +202,7 @@ fn quorums(configuration: &Configuration) -> Option<Finding> {
 fn overlap(configuration: &Configuration) -> Option<Finding> {
     let factors = stated_factors(configuration)?;
     let is_small = factors.len() <= MOST_DATA_CENTRES
-        && factors.iter().all(|factor| *factor <= LARGEST_FACTOR);
+        && factors.iter().all(|factor| *factor <= MAX_REPLICATION_FACTOR);
     if !is_small || place_of(configuration, VARIABLE).is_some() {
         return None;
     }

@@ -12,7 +12,7 @@ use explainer::{Tone, grouped};
 use sim::Micros;
 
 /// The maximum length of a caption, in characters.
-const LONGEST_CAPTION: usize = 130;
+const MAX_CAPTION_LENGTH: usize = 130;
 
 impl Protocol {
     /// A client has its result. A random operation is logged only if it has failed or is stale.
@@ -128,7 +128,7 @@ impl Protocol {
         // Operations have no numbers here, because a caption has no list in which users could look
         // them up.
         let mut clauses = self.why_not_linearizable(read, &|id| self.op_name(id));
-        while clauses.len() > 1 && clauses.concat().chars().count() > LONGEST_CAPTION {
+        while clauses.len() > 1 && clauses.concat().chars().count() > MAX_CAPTION_LENGTH {
             clauses.pop();
         }
 

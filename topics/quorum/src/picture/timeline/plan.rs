@@ -13,7 +13,7 @@ use sim::order;
 /// The minimum distance between two events (the start or end of an operation), in pixels.
 const STEP: f32 = 9.0;
 /// The most that is added to the distance between two events to fill the width, in pixels.
-const WIDEST: f32 = 84.0;
+const MAX_EXTRA_GAP_PX: f32 = 84.0;
 /// The smallest distance between two events if operations are omitted between them, in pixels.
 const GAP: f32 = 14.0;
 /// The width reserved for a violation marker (cross or dot) to the left of a bar's label.
@@ -288,7 +288,7 @@ fn plan<'a>(
     }
 
     // Share the remaining width among the events.
-    let extra = ((room - total) / events.len().max(1) as f32).min(WIDEST);
+    let extra = ((room - total) / events.len().max(1) as f32).min(MAX_EXTRA_GAP_PX);
     let mut event_x = Vec::with_capacity(events.len());
     let mut x = 0.0;
     for (event, step) in steps.iter().enumerate() {

@@ -1,7 +1,7 @@
 //! Draws a concurrency limit as a box with a slot for each request that may be in progress. A ring
 //! around a taken slot shows the time that its request still needs.
 
-use super::{Detail, Joints, WIDEST_BOX, box_margin, current_box, heading_scale, reading};
+use super::{Detail, Joints, MAX_BOX_WIDTH, box_margin, current_box, heading_scale, reading};
 use crate::gateways::Timer;
 use crate::picture::counter::CounterView;
 use crate::picture::marks::{self, MOST_PLACES, user_colour};
@@ -10,12 +10,12 @@ use sketch::sizes::{HAIRLINE, LINE_HEIGHT};
 use sketch::{Area, Em, Place, Sketch, Style, WIRE};
 
 const ASPECT: f32 = 2.4;
-const LARGEST_SLOT: Em = Em(2.0);
-const SMALLEST_WITH_TIMER_PX: f32 = 6.0;
+const MAX_SLOT_SIZE: Em = Em(2.0);
+const MIN_RADIUS_WITH_TIMER_PX: f32 = 6.0;
 
 pub fn draw(sketch: &mut Sketch, area: Area, counter: &CounterView, detail: Detail) -> Joints {
     let em = sketch.em;
-    let frame = area.narrowed_to((ASPECT * area.h).min(WIDEST_BOX * em)).padded(0.0, HAIRLINE);
+    let frame = area.narrowed_to((ASPECT * area.h).min(MAX_BOX_WIDTH * em)).padded(0.0, HAIRLINE);
     sketch.rect(frame, box_margin(frame), current_box(frame));
     let mut inner = frame.inset(box_margin(frame));
     if detail == Detail::Labelled {
@@ -26,8 +26,8 @@ pub fn draw(sketch: &mut Sketch, area: Area, counter: &CounterView, detail: Deta
     }
 
     let (mut places, radius) =
-        marks::grid(inner, counter.capacity.min(MOST_PLACES), LARGEST_SLOT * em);
-    if counter.capacity > MOST_PLACES || radius < SMALLEST_WITH_TIMER_PX {
+        marks::grid(inner, counter.capacity.min(MOST_PLACES), MAX_SLOT_SIZE * em);
+    if counter.capacity > MOST_PLACES || radius < MIN_RADIUS_WITH_TIMER_PX {
         marks::slots(
             sketch,
             inner,

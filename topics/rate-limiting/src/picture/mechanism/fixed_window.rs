@@ -2,7 +2,7 @@
 //! allowed request, and a remark at the bottom.
 
 use super::belt::{Belt, Stops};
-use super::{Detail, Joints, WIDEST_BOX, box_margin, count_colour, current_box, heading_scale};
+use super::{Detail, Joints, MAX_BOX_WIDTH, box_margin, count_colour, current_box, heading_scale};
 use crate::picture::counter::CounterView;
 use crate::picture::marks::{self, bold_number, user_colour};
 use crate::settings::LimiterKind;
@@ -81,7 +81,7 @@ pub fn draw_from_first_request(
 ) -> Joints {
     const ASPECT: f32 = 2.2;
     let whole =
-        area.narrowed_to((ASPECT * area.h).min(WIDEST_BOX * sketch.em)).padded(0.0, HAIRLINE);
+        area.narrowed_to((ASPECT * area.h).min(MAX_BOX_WIDTH * sketch.em)).padded(0.0, HAIRLINE);
     let [timer, frame] = whole.columns(sketch.space.medium, [Track::rest(), Track::share(2.2)]);
     let timer = timer.fitted(1.0);
     let (_, count) = counter.limiter.window_counts();

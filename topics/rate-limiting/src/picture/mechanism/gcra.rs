@@ -10,18 +10,20 @@ use explainer::words::{duration, seconds};
 use sketch::sizes::{CELL_CORNER, MEDIUM, THICK};
 use sketch::{Area, Em, Path, Place, Point, Sketch, Style, Text, Track};
 
-const WIDEST: Em = Em(44.0);
-const HIGHEST: Em = Em(11.0);
-const HIGHEST_FLAG: Em = Em(2.0);
-const NARROWEST_BLOCK_PX: f32 = 5.0;
+const MAX_WIDTH: Em = Em(44.0);
+const MAX_HEIGHT: Em = Em(11.0);
+const MAX_FLAG_HEIGHT: Em = Em(2.0);
+const MIN_BLOCK_WIDTH_PX: f32 = 5.0;
 const READING_SCALE: f32 = 1.15;
 
 pub fn draw(sketch: &mut Sketch, area: Area, counter: &CounterView, detail: Detail) -> Joints {
     let em = sketch.em;
-    let whole =
-        area.padded(sketch.space.medium, 0.0).narrowed_to(WIDEST * em).flattened_to(HIGHEST * em);
+    let whole = area
+        .padded(sketch.space.medium, 0.0)
+        .narrowed_to(MAX_WIDTH * em)
+        .flattened_to(MAX_HEIGHT * em);
     let words = sketch.lines(1).only_if(detail == Detail::Labelled);
-    let flag = Track::rest().at_most(HIGHEST_FLAG * em);
+    let flag = Track::rest().at_most(MAX_FLAG_HEIGHT * em);
     let [above, flag, track, overhang, below] =
         whole.rows(0.0, [words, flag, Track::share(2.8), Track::share(0.3), words]);
     let blocks = counter.deadline().saturating_sub(counter.now) as f32 / counter.interval() as f32;
@@ -75,7 +77,7 @@ fn draw_bookings(
     const GAP_SHARE: f32 = 0.03;
     let colour = user_colour(counter.user);
     let corner = CELL_CORNER * sketch.em;
-    if counter.capacity > MOST_PLACES || block_width < NARROWEST_BLOCK_PX {
+    if counter.capacity > MOST_PLACES || block_width < MIN_BLOCK_WIDTH_PX {
         return sketch.rect(booked, corner, Style::filled(colour));
     }
     let mut rest = booked;

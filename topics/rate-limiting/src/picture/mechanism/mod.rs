@@ -23,11 +23,11 @@ pub use leaky_bucket::inlet;
 pub use pail::{Pail, Pipe};
 
 /// A smaller mechanism has only shapes, and its reading beside them.
-const NARROWEST_LABELLED: Em = Em(14.0);
-const LOWEST_LABELLED: Em = Em(6.0);
-const NARROWEST_READING: Em = Em(2.4);
+const MIN_LABELLED_WIDTH: Em = Em(14.0);
+const MIN_LABELLED_HEIGHT: Em = Em(6.0);
+const MIN_READING_WIDTH: Em = Em(2.4);
 /// The width of a mechanism that is only a box.
-const WIDEST_BOX: Em = Em(30.0);
+const MAX_BOX_WIDTH: Em = Em(30.0);
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Detail {
@@ -56,12 +56,12 @@ impl Joints {
 
 pub fn draw(sketch: &mut Sketch, area: Area, counter: &CounterView) -> Joints {
     let em = sketch.em;
-    if area.h >= LOWEST_LABELLED * em && area.w >= NARROWEST_LABELLED * em {
+    if area.h >= MIN_LABELLED_HEIGHT * em && area.w >= MIN_LABELLED_WIDTH * em {
         return draw_with(sketch, area, counter, Detail::Labelled);
     }
     let (number, words) = counter.reading();
     let words = Text::soft(&words);
-    let width = sketch.width_of(&words).max(NARROWEST_READING * em) + sketch.space.small;
+    let width = sketch.width_of(&words).max(MIN_READING_WIDTH * em) + sketch.space.small;
     let (shapes, mut beside) = area.split_right(width);
     if is_pail(counter.settings.limiter) {
         // A bucket does not fill the width, and its reading stays near it.

@@ -4,7 +4,7 @@
 //! *rim* to its floor, which has a *spout*. It has a round *place* for each token or drop, and the
 //! dashed line above the top row is its *brim*. The *pitch* is the distance between two places.
 
-use super::{Detail, NARROWEST_LABELLED, reading_with};
+use super::{Detail, MIN_LABELLED_WIDTH, reading_with};
 use crate::picture::counter::CounterView;
 use crate::picture::marks::{self, MOST_PLACES};
 use crate::settings::LimiterKind;
@@ -14,8 +14,8 @@ use explainer::grouped;
 use sketch::sizes::{HAIRLINE, THICK, THIN};
 use sketch::{Area, Em, Path, Place, Point, Sketch, Style, Text, WIRE};
 
-const WIDEST: Em = Em(21.0);
-const WIDEST_PIPE: Em = Em(3.2);
+const MAX_WIDTH: Em = Em(21.0);
+const MAX_PIPE_WIDTH: Em = Em(3.2);
 const ASPECT: f32 = 1.4;
 /// The width of the floor, as a share of the rim's.
 const TAPER: f32 = 0.68;
@@ -25,9 +25,9 @@ const TAP_OVER_RIM: f32 = 0.26;
 const BRIM_UNDER_RIM: f32 = 0.16;
 const CORNER: f32 = 0.08;
 const FLOOR_MARGIN: f32 = 0.04;
-const LARGEST_PITCH: f32 = 0.33;
+const MAX_PITCH: f32 = 0.33;
 
-const SMALLEST_PITCH_PX: f32 = 3.5;
+const MIN_PITCH_PX: f32 = 3.5;
 const MOST_NESTED: usize = 18;
 
 /// The pipe that leads to the tap.
@@ -62,20 +62,20 @@ pub struct Pail {
 }
 
 fn pipe_width_in(area: Area, em: f32) -> f32 {
-    (0.13 * area.h).min(0.09 * area.w).min(WIDEST_PIPE * em).max(THICK)
+    (0.13 * area.h).min(0.09 * area.w).min(MAX_PIPE_WIDTH * em).max(THICK)
 }
 
 /// A bucket leaves room for the pipe above it, and for labels at its sides if it has any.
 fn bucket_width_in(area: Area, em: f32) -> f32 {
-    let share = if area.w >= NARROWEST_LABELLED * em { 0.52 } else { 0.8 };
-    (0.9 * area.h).min(share * area.w).min(WIDEST * em)
+    let share = if area.w >= MIN_LABELLED_WIDTH * em { 0.52 } else { 0.8 };
+    (0.9 * area.h).min(share * area.w).min(MAX_WIDTH * em)
 }
 
 impl Pail {
     pub fn new(area: Area, capacity: usize, em: f32) -> Pail {
         // In widths of the pipe.
-        const SHORTEST_DROP: f32 = 1.2;
-        const LONGEST_DROP: f32 = 2.2;
+        const MIN_DROP_LENGTH: f32 = 1.2;
+        const MAX_DROP_LENGTH: f32 = 2.2;
         let pipe_width = pipe_width_in(area, em);
         let width = bucket_width_in(area, em);
         let height = width / ASPECT;
@@ -84,12 +84,14 @@ impl Pail {
 
         let tap = Point::new(
             spout.x,
-            (body.y - TAP_OVER_RIM * height).max(area.y + SHORTEST_DROP * pipe_width),
+            (body.y - TAP_OVER_RIM * height).max(area.y + MIN_DROP_LENGTH * pipe_width),
         );
         // The bounds of a thick line reach beyond its end.
         let inlet_x = area.x.max(pipe_width / 2.0 + 1.0);
-        let inlet =
-            Point::new(inlet_x, (tap.y - LONGEST_DROP * pipe_width).max(area.y + pipe_width / 2.0));
+        let inlet = Point::new(
+            inlet_x,
+            (tap.y - MAX_DROP_LENGTH * pipe_width).max(area.y + pipe_width / 2.0),
+        );
 
         let brim = body.y + BRIM_UNDER_RIM * height;
         let mut pail = Pail {
@@ -103,7 +105,7 @@ impl Pail {
             brim,
             capacity,
         };
-        pail.arrange_places(LARGEST_PITCH * height);
+        pail.arrange_places(MAX_PITCH * height);
         pail
     }
 
@@ -120,7 +122,7 @@ impl Pail {
         const RADIUS: f32 = 0.43;
         const BRIM_OVER_TOP_ROW: f32 = 0.58;
         let floor = self.body.bottom() - FLOOR_MARGIN * self.body.h;
-        while pitch >= SMALLEST_PITCH_PX {
+        while pitch >= MIN_PITCH_PX {
             let row_y = |row: usize| floor - pitch * (row as f32 + 0.5);
             let fitting = |row: usize| (USABLE_WIDTH * self.width_at(row_y(row)) / pitch) as usize;
             let rows = ((floor - self.brim) / pitch) as usize;
@@ -206,11 +208,11 @@ impl Pail {
         colour: Token,
         draw_one: &dyn Fn(&mut Sketch, Point),
     ) {
-        const SMALLEST_DRAWN_PX: f32 = 3.0;
+        const MIN_DRAWN_RADIUS_PX: f32 = 3.0;
         let (taken, free) = self.places.split_at(count.min(self.places.len()));
         if self.places.is_empty() {
             self.flood(sketch, self.level(count), Style::filled(colour));
-        } else if self.capacity > MOST_PLACES || self.radius < SMALLEST_DRAWN_PX {
+        } else if self.capacity > MOST_PLACES || self.radius < MIN_DRAWN_RADIUS_PX {
             sketch.dots(taken.iter().copied(), self.radius, colour);
             sketch.dots(free.iter().copied(), self.radius, Token::Line);
         } else {
@@ -235,7 +237,7 @@ impl Pail {
     /// The capacity as a line, and the counter's reading beside the floor.
     pub fn label(&self, sketch: &mut Sketch, area: Area, counter: &CounterView, detail: Detail) {
         const BUCKET_OF_ORDINARY_TEXT: Em = Em(6.0);
-        const LARGEST_READING: f32 = 1.6;
+        const MAX_READING_SCALE: f32 = 1.6;
         if detail == Detail::Bare {
             return;
         }
@@ -256,7 +258,7 @@ impl Pail {
             _ => Text::soft(&short).optional(),
         };
         let scale =
-            (self.body.h / (BUCKET_OF_ORDINARY_TEXT * sketch.em)).clamp(1.0, LARGEST_READING);
+            (self.body.h / (BUCKET_OF_ORDINARY_TEXT * sketch.em)).clamp(1.0, MAX_READING_SCALE);
         let y = self.body.bottom() - scale * sketch.em / 2.0;
         let beside_wall = self.spout.x + self.width_at(y - sketch.em) / 2.0 + sketch.space.medium;
         sketch.label(reading_with(counter, scale, words), room(Point::new(beside_wall, y)));

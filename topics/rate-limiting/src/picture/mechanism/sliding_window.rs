@@ -17,7 +17,7 @@ use sketch::{Area, Em, Path, Place, Point, Sketch, Style, Text, Track, WIRE};
 
 /// Of a longer log, only a sample is drawn.
 const MOST_STAMPS: usize = 100;
-const LARGEST_STAMP: Em = Em(0.6);
+const MAX_STAMP_SIZE: Em = Em(0.6);
 const HEADING_SCALE: f32 = 1.25;
 const HEADING_HEIGHT: Em = Em(1.5);
 /// A heading in turns, clockwise from up.
@@ -42,7 +42,7 @@ impl Pane {
         let [heading, frame] = column.rows(0.0, [heading, Track::rest()]);
         let rows = frame.inset((PADDING_SHARE * frame.h).max(MEDIUM));
         let radius = (STAMP_SHARE * rows.h / counter.capacity as f32)
-            .min(LARGEST_STAMP * sketch.em)
+            .min(MAX_STAMP_SIZE * sketch.em)
             .max(MEDIUM);
         Pane { heading, frame, rows, capacity: counter.capacity, radius }
     }
@@ -61,11 +61,11 @@ impl Pane {
 
     /// `words` follow the count above the window.
     fn draw(&self, sketch: &mut Sketch, counter: &CounterView, words: Text) {
-        const LOWEST_RULED_ROW_PX: f32 = 6.0;
-        const NARROWEST_WITH_CHEVRON: Em = Em(8.0);
+        const MIN_RULED_ROW_HEIGHT_PX: f32 = 6.0;
+        const MIN_WIDTH_WITH_CHEVRON: Em = Em(8.0);
         let Pane { heading, frame, rows, .. } = *self;
         sketch.rect(frame, CELL_CORNER * sketch.em, current_box(frame));
-        if self.row_height() >= LOWEST_RULED_ROW_PX {
+        if self.row_height() >= MIN_RULED_ROW_HEIGHT_PX {
             let rule = |path: Path, row| {
                 path.jump_to(self.at(rows.x, row)).line_to(self.at(rows.right(), row))
             };
@@ -79,7 +79,7 @@ impl Pane {
         }
         sketch
             .label(reading_with(counter, HEADING_SCALE, words.optional()), Place::left_in(heading));
-        if frame.w >= NARROWEST_WITH_CHEVRON * sketch.em {
+        if frame.w >= MIN_WIDTH_WITH_CHEVRON * sketch.em {
             let ahead = frame.right_middle().right(self.radius + sketch.space.medium);
             sketch.chevron(ahead, MARK_ARM * sketch.em, RIGHTWARDS, WIRE);
         }
@@ -92,11 +92,11 @@ impl Pane {
 
 /// The log, with a dot for each timestamp.
 pub fn draw_log(sketch: &mut Sketch, area: Area, counter: &CounterView, detail: Detail) -> Joints {
-    const NARROWEST_WITH_TIMES: Em = Em(12.0);
+    const MIN_WIDTH_WITH_TIMES: Em = Em(12.0);
     let belt = Belt::new(sketch, area, counter, Stops { first: 1.0, last: 1.5, end: 1.64 }, detail);
     let pane = Pane::new(sketch, &belt, belt.area, counter, detail);
     let has_times =
-        pane.row_height() >= sketch.em && pane.frame.w >= NARROWEST_WITH_TIMES * sketch.em;
+        pane.row_height() >= sketch.em && pane.frame.w >= MIN_WIDTH_WITH_TIMES * sketch.em;
     let limit = format!("of {}", grouped(counter.capacity as i64));
     let last = format!("in the last {} s", counter.settings.window.0);
     pane.draw(

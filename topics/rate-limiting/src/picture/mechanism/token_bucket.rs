@@ -79,8 +79,8 @@ fn landing(pail: &Pail, counter: &CounterView) -> Point {
 /// Single tokens: some in the pipe, and perhaps one that falls from the tap.
 fn draw_drips(sketch: &mut Sketch, pail: &Pail, pipe: &Pipe, counter: &CounterView) {
     /// As a share of the time between two tokens.
-    const LONGEST_FALL: f32 = 0.45;
-    let fall = (FALL as f32 / counter.interval() as f32).min(LONGEST_FALL);
+    const MAX_FALL_SHARE: f32 = 0.45;
+    let fall = (FALL as f32 / counter.interval() as f32).min(MAX_FALL_SHARE);
     let phase = drip_phase(counter);
     let radius = pipe.load_radius();
     for token in 0..=TOKENS_IN_PIPE as u32 {
@@ -136,16 +136,16 @@ fn draw_spill(sketch: &mut Sketch, pail: &Pail, pipe: &Pipe, area: Area, counter
 
 /// The rate under the pipe. Beside a large bucket, the time between two tokens is shown above it.
 fn label_refill(sketch: &mut Sketch, pail: &Pail, area: Area, counter: &CounterView) {
-    const NARROWEST_WITH_INTERVAL: Em = Em(13.0);
-    const LOWEST_WITH_INTERVAL: Em = Em(8.0);
+    const MIN_WIDTH_WITH_INTERVAL: Em = Em(13.0);
+    const MIN_HEIGHT_WITH_INTERVAL: Em = Em(8.0);
     const MOST_LINES: f32 = 3.0;
     let em = sketch.em;
     let line = LINE_HEIGHT * em;
     let interval = counter.interval();
     let under_pipe = Point::new(area.x, pail.inlet.y + pail.pipe_width / 2.0 + sketch.space.medium);
     let mut room = Area::between(under_pipe, pail.body.bottom_left().left(sketch.space.small));
-    if room.w >= NARROWEST_WITH_INTERVAL * em
-        && pail.body.h >= LOWEST_WITH_INTERVAL * em
+    if room.w >= MIN_WIDTH_WITH_INTERVAL * em
+        && pail.body.h >= MIN_HEIGHT_WITH_INTERVAL * em
         && interval >= FASTEST_DRIP
     {
         let spacing = (pail.tap.x - pail.inlet.x + pail.tap.y - pail.inlet.y) / TOKENS_IN_PIPE;

@@ -15,7 +15,7 @@ use std::sync::LazyLock;
 const ESSENTIAL_NUMBERS: [&str; 4] =
     ["used_memory", "used_memory_rss", "maxmemory", "evicted_keys"];
 pub const MOST_FIELDS: usize = 5_000;
-const LONGEST_VALUE: usize = 300;
+const MAX_VALUE_LENGTH: usize = 300;
 
 /// Maps each spelling of a field to its name in the table.
 static KINDS: LazyLock<BTreeMap<&str, &str>> = LazyLock::new(|| {
@@ -158,7 +158,7 @@ fn family(word: &str) -> Option<&'static str> {
 
 /// The value in what follows a name. `None` if a sentence only mentions the field.
 fn value_after<'a>(name: &str, rest: &'a str) -> Option<&'a str> {
-    let rest = &rest[..rest.floor_char_boundary(LONGEST_VALUE)];
+    let rest = &rest[..rest.floor_char_boundary(MAX_VALUE_LENGTH)];
     let word = words(rest).next()?;
     let next = words(rest).nth(1);
     let (gap, value) = rest.split_at(offset_in(rest, word)?);

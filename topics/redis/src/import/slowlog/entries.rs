@@ -19,7 +19,7 @@ use explainer::words::shortened;
 /// Words that clients print between the values. `b` is Python's prefix of a byte string.
 const LABELS: [&str; 4] = ["(integer)", "start_time", "duration", "b"];
 pub const UNIX_TIMES: std::ops::Range<u64> = 1_200_000_000..4_000_000_000;
-const LONGEST_NAME: usize = 30;
+const MAX_NAME_LENGTH: usize = 30;
 
 pub struct Entry {
     pub time: Option<u64>,
@@ -85,7 +85,7 @@ fn without_complexity(text: &str) -> impl Iterator<Item = &str> {
 }
 
 pub fn command_name(word: &str) -> String {
-    shortened(word, LONGEST_NAME).to_ascii_uppercase()
+    shortened(word, MAX_NAME_LENGTH).to_ascii_uppercase()
 }
 
 /// Reads the objects of redis-py and ElastiCache, whose fields can come in any order.

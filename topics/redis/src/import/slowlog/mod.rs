@@ -5,7 +5,7 @@ mod entries;
 mod rules;
 
 use super::{Reports, words};
-use crate::settings::{LONGEST_JOB_MS, Setting};
+use crate::settings::{MAX_JOB_MS, Setting};
 use entries::{Log, UNIX_TIMES};
 use explainer::own_data::{Finding, Fit, Imported, Reading, Text, judge};
 use explainer::words::{entries, number};
@@ -36,7 +36,7 @@ pub fn read(text: &Text) -> Result<Reading, String> {
         .into());
     };
 
-    let ms = ((longest.micros.value as i64 + 500) / 1_000).clamp(1, LONGEST_JOB_MS);
+    let ms = ((longest.micros.value as i64 + 500) / 1_000).clamp(1, MAX_JOB_MS);
     let mut findings = judge(&log, rules::RULES);
     findings.push(Finding::limit("The log omits the time in the queue and on the network."));
     findings.push(Finding::limit(format!(

@@ -1,7 +1,9 @@
 //! The commands for keys of any type, such as `DEL`, `EXPIRE` and `KEYS`, and the glob patterns
 //! that `KEYS` and `SCAN` take.
 
-use super::{Failure, LONGEST_QUOTE, Outcome, SYNTAX, deadline, integer, lower, quoted, refuse_if};
+use super::{
+    Failure, MAX_QUOTE_LENGTH, Outcome, SYNTAX, deadline, integer, lower, quoted, refuse_if,
+};
 use crate::model::Bytes;
 use crate::model::protocol::{OK, Reply};
 use crate::model::server::Server;
@@ -80,7 +82,7 @@ fn object(server: &mut Server, verb: &[u8], arguments: &[Bytes]) -> Outcome {
         }
         _ => Err(Failure::Error(format!(
             "unknown subcommand '{}'. Try OBJECT HELP.",
-            quoted(verb, LONGEST_QUOTE)
+            quoted(verb, MAX_QUOTE_LENGTH)
         ))),
     }
 }

@@ -20,7 +20,7 @@ const REAL_NAMES: &str = include_str!("names.txt");
 const MODULES: [&str; 8] = ["json", "ft", "ts", "bf", "cf", "cms", "topk", "tdigest"];
 const SYNTAX: &str = "syntax error";
 /// An error quotes at most this many bytes.
-const LONGEST_QUOTE: usize = 128;
+const MAX_QUOTE_LENGTH: usize = 128;
 
 enum Failure {
     /// What Redis says after “ERR”.
@@ -125,14 +125,14 @@ fn module_of(name: &str) -> Option<&'static str> {
 fn unknown(name: &[u8], arguments: &[Bytes]) -> Failure {
     let mut list = Vec::new();
     for argument in arguments {
-        if list.len() < LONGEST_QUOTE {
-            list.extend([b"'", c_string(argument, LONGEST_QUOTE - list.len()), b"' "].concat());
+        if list.len() < MAX_QUOTE_LENGTH {
+            list.extend([b"'", c_string(argument, MAX_QUOTE_LENGTH - list.len()), b"' "].concat());
         }
     }
     let list = String::from_utf8_lossy(&list);
     Failure::Error(format!(
         "unknown command '{}', with args beginning with: {list}",
-        quoted(name, LONGEST_QUOTE)
+        quoted(name, MAX_QUOTE_LENGTH)
     ))
 }
 

@@ -12,7 +12,7 @@ use steps::World;
 /// A product's radius and the height of the lists, as shares of the map's and the stage's height.
 const DOT_SHARE: f32 = 0.012;
 const STORAGE_SHARE: f32 = 0.075;
-const SMALLEST_DOT: f32 = 2.6;
+const MIN_DOT_RADIUS: f32 = 2.6;
 
 pub struct Layout {
     pub note: Area,
@@ -32,7 +32,7 @@ impl Layout {
             [sketch.note_row(1), map, Track::fixed(stage.h * STORAGE_SHARE), sketch.lines(1)];
         let [note, map, storage, legend] = stage.rows(sketch.space.medium, tracks);
         let map = map.fitted(aspect);
-        let dot_radius = (map.h * DOT_SHARE).max(SMALLEST_DOT);
+        let dot_radius = (map.h * DOT_SHARE).max(MIN_DOT_RADIUS);
         Layout { note, map, storage: map.in_row(storage), legend: map.in_row(legend), dot_radius }
     }
 
